@@ -30,6 +30,9 @@ func TestTheServersMayReadWhatTheyWatchAndNoMore(t *testing.T) {
 		if !slices.Contains(rule.Verbs, "list") {
 			continue
 		}
+		if slices.Equal(rule.Resources, []string{"pods"}) && len(rule.Verbs) == 1 {
+			continue // listed on demand
+		}
 		if !slices.Equal(rule.Verbs, []string{"get", "list", "watch"}) || len(rule.ResourceNames) > 0 {
 			t.Errorf("%+v", rule)
 		}

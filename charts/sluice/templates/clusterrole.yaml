@@ -1,5 +1,5 @@
 {{- if .Values.replicas }}
-# What the servers may do in the whole cluster. They read no Secrets and no Pods here.
+# The webhook's cluster-wide permissions. They include no Secrets.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -42,6 +42,11 @@ rules:
   - apiGroups: [""]
     resources: [configmaps]
     verbs: [get]
+  # list finds the running Kafka nodes of one namespace: a new pod must not lose the mesh identity
+  # that they have, and a Secret rotation must wait for their proxies. Pods are not watched.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list]
   # Owners of pods are told what was changed or found. create writes an event, patch
   # counts one that repeats itself.
   - apiGroups: [events.k8s.io]
