@@ -1,0 +1,58 @@
+package rotation
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+const (
+	// pageSize keeps a large namespace within the webhook's memory limit.
+	pageSize = 100
+	// maxNames is how many pods a message names.
+	maxNames = 5
+)
+
+// NewClient returns an uncached client for Secrets and pods.
+func NewClient(config *rest.Config) (client.Client, error) {
+	scheme := runtime.NewScheme()
+	if err := corev1.AddToScheme(scheme); err != nil {
+		return nil, err
+	}
+	return client.New(config, client.Options{Scheme: scheme})
+}
+
+// Check returns nil if every proxy in the namespace holds the current value, so that the
+// previous one can be dropped. Otherwise the error names the pods, or the failed lookup.
+//
+// A proxy that has yet to start counts too: it would get the next value before the kubelet
+// updates the volume that its broker has already mounted.
+func (h History) Check(ctx context.Context, reader client.Reader, namespace string) error {
+	var names []string
+	for next := ""; ; {
+		var pods corev1.PodList
+		if err := reader.List(ctx, &pods, client.InNamespace(namespace), client.Limit(pageSize), client.Continue(next)); err != nil {
+			return fmt.Errorf("cannot list the pods in namespace %s, whose proxies may still hold the previous value: %w", namespace, err)
+		}
+		for i := range pods.Items {
+			if state := h.State(&pods.Items[i]); state == Older || state == Unknown {
+				names = append(names, pods.Items[i].Name)
+			}
+		}
+		if next = pods.Continue; next == "" {
+			break
+		}
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	if len(names) > maxNames {
+		names = append(names[:maxNames], fmt.Sprintf("and %d more", len(names)-maxNames))
+	}
+	return fmt.Errorf("proxies in namespace %s may still hold the previous value, or have not started: %s; restart these pods one at a time", namespace, strings.Join(names, ", "))
+}
