@@ -39,10 +39,13 @@ func (m InitOrdering) Mutate(ctx context.Context, review *Review) {
 	if review.Settings.Images.Wait == "" {
 		if asked != nil {
 			review.skip(verdict.OrderNoImage, asked, "nothing waits: the settings do not name images.wait, the image with sluice-wait")
-		} else {
-			review.skip(verdict.OrderUnconfigured, review.pod(), "nothing waits for Kafka or ZooKeeper: the settings do not name images.wait")
+			return
 		}
-		return
+		// A client without the annotation would not wait with an image either, so it misses nothing.
+		if slices.ContainsFunc(review.Workload.Processes, func(p *workload.Process) bool { return p.Role != catalogue.Client }) {
+			review.skip(verdict.OrderUnconfigured, review.pod(), "init ordering is not configured: set the chart value initOrdering.enabled, or images.wait in the settings")
+			return
+		}
 	}
 	groups := ordering.groups(ctx, asked)
 	if len(groups) == 0 {

@@ -260,6 +260,13 @@ func TestShadowModeShowsWhatWouldWait(t *testing.T) {
 	}
 }
 
+func TestAClientDoesNotMissTheWaitImage(t *testing.T) {
+	review, _ := mutate(t, manifest("", native, "", `image: "confluentinc/cp-ksqldb-server:7.6.1"`), settings.Default(), cluster{documents(t, servicesOfStreams)})
+	if got := outcomes(review, "init-ordering"); got != "-not-asked" {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestNothingWaitsWithoutAnImage(t *testing.T) {
 	review, root := mutate(t, manifest("", native, "", broker("zookeeper:12181")), settings.Default(), cluster{documents(t, servicesOfStreams)})
 	if got := outcomes(review, "init-ordering"); got != "-unconfigured" || waits(root) != "" {

@@ -62,7 +62,7 @@ func Reasons() []Reason { return slices.Clone(table) }
 // so that a reader in a hurry can pass it by.
 func (c Code) Settled() bool {
 	switch c {
-	case ExposeAlready, HoldAlready, HoldNative, ListenAlready, LinksAlready, LinksHarmless, OrderAlready, OrderNotAsked, OrderUnconfigured,
+	case ExposeAlready, HoldAlready, HoldNative, ListenAlready, LinksAlready, LinksHarmless, OrderAlready, OrderNotAsked,
 		PrincipalAlready, PrincipalNoProxy, RackAlready, ShutdownAlready, ShutdownNative:
 		return true
 	default:
