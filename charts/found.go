@@ -129,14 +129,23 @@ func (f *found) flags(name string) []any {
 	return all
 }
 
-// text returns the settings as they are written, and nil if nobody can read them.
+// text returns the settings without the image that the chart added, or nil if they are unreadable.
 func (f *found) text() any {
 	text, ok := f.settings.at("data", "settings.yaml").(string)
 	var settings map[string]any
 	if !ok || yaml.Unmarshal([]byte(text), &settings) != nil || settings == nil {
 		return nil
 	}
+	if image, ok := f.chartWaitImage(); ok && at(settings, "images", "wait") == image {
+		delete(mappingOf(settings["images"]), "wait")
+	}
 	return settings
+}
+
+// chartWaitImage returns the image that initOrdering.enabled added to the settings, and whether that value is set.
+func (f *found) chartWaitImage() (image string, enabled bool) {
+	image, enabled = f.settings.at("metadata", "annotations", "sluice.dev/chart-wait-image").(string)
+	return image, enabled
 }
 
 // unless returns a text, which is empty where it is missing or what it is anyway; nil if there

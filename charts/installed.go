@@ -19,6 +19,11 @@ type Installed struct {
 	Name, Version, Service string
 	// Settings is the text that the servers read.
 	Settings string
+	// Image is the webhook's image; empty without a Deployment.
+	Image string
+	// ImageTooOld reports that Image was installed before the webhook had all flags that this
+	// chart passes. templates/NOTES.txt makes the same check for Helm.
+	ImageTooOld bool
 }
 
 // Read tells the values of an installation by its objects, with the values that are known to
@@ -49,6 +54,8 @@ func Read(release Release, objects []map[string]any, given map[string]any) (Inst
 		installed.Service, _ = of.at("metadata", "labels", "app.kubernetes.io/managed-by").(string)
 	}
 	installed.Settings, _ = f.settings.at("data", "settings.yaml").(string)
+	installed.Image, _ = f.container.at("image").(string)
+	installed.ImageTooOld = f.container != nil && f.flag("--settings-configmap") == nil
 	for _, row := range rows {
 		if row.there && given != nil {
 			continue
@@ -110,6 +117,10 @@ func (i Installed) All(given map[string]any) (map[string]any, error) {
 func (i Installed) Given() (map[string]any, error) {
 	defaults, err := over(Sluice(), nil)
 	if err != nil {
+		return nil, err
+	}
+	// Earlier charts wrote this default. Carried along, it would contradict a mesh with another trust domain.
+	if err := Set(defaults, "settings.identity.trustDomain", "cluster.local"); err != nil {
 		return nil, err
 	}
 	given := map[string]any{}

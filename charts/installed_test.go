@@ -37,6 +37,7 @@ var samples = map[string]string{
 	"settings.distributions":                      "{settings: {distributions: [{name: ours, title: Ours, product: kafka, images: [{repository: ours/kafka}], starts: [{program: run.sh}], serviceLinks: ignored}]}}",
 	"settings.images":                             "{settings: {images: {wait: 'sluice:v1', pullSecrets: [pull]}}}",
 	"settings.initOrdering.timeout":               "{settings: {initOrdering: {timeout: 90s}}}",
+	"initOrdering.enabled":                        "{initOrdering: {enabled: true}}",
 	"log.format":                                  "{log: {format: text}}",
 	"log.level":                                   "{log: {level: debug}}",
 	"certificates.provider":                       "{certificates: {provider: cert-manager}}",

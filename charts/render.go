@@ -27,6 +27,9 @@ type Release struct {
 	// Program is the version of the program, if that was released: its image has that tag.
 	// Otherwise it is the chart's appVersion.
 	Program string
+	// Build is the program's version as an image tag, released or not. If set, it is the default
+	// for image.tag. Labels keep Program, from which the webhook learns the settings' version.
+	Build string
 	// Lacked are those of the Optional kinds that the cluster does not have.
 	Lacked []Kind
 }
@@ -90,8 +93,13 @@ func load(release Release, values []map[string]any) (*template.Template, map[str
 	if release.Program != "" {
 		about.AppVersion = release.Program
 	}
+	if image := mappingOf(merged["image"]); image != nil && empty(image["tag"]) {
+		image["tag"] = cmp.Or(release.Build, about.AppVersion)
+	}
+	// A map, as in Helm, so that templates can read keys that only one of the two sets.
+	info := map[string]any{"Name": release.Name, "Namespace": release.Namespace, "Service": release.Service, "Build": release.Build}
 	templates, err := parse(files, release.Lacked)
-	return templates, map[string]any{"Release": release, "Chart": about, "Values": merged}, err
+	return templates, map[string]any{"Release": info, "Chart": about, "Values": merged}, err
 }
 
 // document is one object as text.
@@ -182,6 +190,18 @@ func parse(files fs.FS, lacked []Kind) (*template.Template, error) {
 			sum := sha256.Sum256([]byte(text))
 			return hex.EncodeToString(sum[:])
 		},
+		"omit": func(mapping map[string]any, keys ...string) map[string]any {
+			rest := copied(mapping)
+			for _, key := range keys {
+				delete(rest, key)
+			}
+			return rest
+		},
+		"set": func(mapping map[string]any, key string, value any) map[string]any {
+			mapping[key] = value
+			return mapping
+		},
+		"dict":       func() map[string]any { return map[string]any{} },
 		"list":       func(values ...any) []any { return values },
 		"replace":    func(old, with, text string) string { return strings.ReplaceAll(text, old, with) },
 		"splitList":  func(separator, text string) []string { return strings.Split(text, separator) },
@@ -200,7 +220,7 @@ func parse(files fs.FS, lacked []Kind) (*template.Template, error) {
 		return nil, err
 	}
 	for _, name := range found {
-		if strings.HasSuffix(name, "/tests") {
+		if strings.HasSuffix(name, "/tests") || path.Base(name) == "NOTES.txt" {
 			continue
 		}
 		text, err := fs.ReadFile(files, name)

@@ -56,3 +56,19 @@ func TestTheRulesAreThoseOfTheChartsRelease(t *testing.T) {
 		t.Errorf("the chart's version does not begin with policies.Release, %s: set it when a minor version begins", policies.Release)
 	}
 }
+
+func TestInitOrderingUsesTheChartsImageUnlessOneIsPinned(t *testing.T) {
+	const enabled = "initOrdering: {enabled: true}, image: {repository: r, tag: v2}"
+	for values, want := range map[string]string{
+		"":                                     "",
+		"initOrdering: null":                   "",
+		enabled:                                "r:v2",
+		enabled + ", settings: {images: null}": "r:v2",
+		enabled + ", settings: {images: {wait: ''}}":     "r:v2",
+		enabled + ", settings: {images: {wait: 'w:v1'}}": "w:v1",
+	} {
+		if got := settingsOf(t, "{"+values+"}").Images.Wait; got != want {
+			t.Errorf("%s: got %q, want %q", values, got, want)
+		}
+	}
+}

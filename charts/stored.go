@@ -23,10 +23,12 @@ metadata:
     {{- include "sluice.labels" . | nindent 4 }}
 data:
   format: "` + storedFormat + `"
+  build: {{ .Release.Build | quote }}
+  tag: {{ .Values.image.tag | quote }}
   values.yaml: |
     {{- toYaml .Given | nindent 4 }}
   settings.yaml: |
-    {{- toYaml .Values.settings | nindent 4 }}
+    {{- include "sluice.configuredSettings" . | nindent 4 }}
 `
 
 // StoredName is the name of the ConfigMap with the values of a release.
@@ -56,6 +58,8 @@ type Stored struct {
 	Given map[string]any
 	// Settings are those that came of them, the chart's defaults included.
 	Settings map[string]any
+	// Build is the Release.Build that stored them; empty if that program did not record it.
+	Build string
 }
 
 // ReadStored reads the data of a ConfigMap that Store has made.
@@ -63,7 +67,7 @@ func ReadStored(data map[string]string) (*Stored, error) {
 	if format := data["format"]; format != storedFormat {
 		return nil, fmt.Errorf("the format is %q, and this program reads %s; use the version of sluice that wrote it, or a later one", format, storedFormat)
 	}
-	stored := &Stored{}
+	stored := &Stored{Build: data["build"]}
 	if err := yaml.Unmarshal([]byte(data["values.yaml"]), &stored.Given); err != nil {
 		return nil, fmt.Errorf("values.yaml: %w", err)
 	}

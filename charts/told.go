@@ -29,6 +29,13 @@ var rows = []struct {
 		return f.deployment.at("spec", "replicas")
 	}},
 	{path: "settings", read: (*found).text},
+	{path: "initOrdering.enabled", read: func(f *found) any {
+		if f.settings == nil {
+			return nil
+		}
+		_, enabled := f.chartWaitImage()
+		return enabled
+	}},
 	{path: "log.format", read: flagged("--log-format")},
 	{path: "log.level", read: flagged("--log-level")},
 	{path: "certificates.provider", read: func(f *found) any {
@@ -162,7 +169,7 @@ var rows = []struct {
 		if f.deployment == nil {
 			return nil
 		}
-		own := map[string]any{"sluice.dev/settings-checksum": nil}
+		own := map[string]any{"sluice.dev/settings-checksum": nil, "sluice.dev/installer-version": nil}
 		if f.sidecar() {
 			own["traffic.sidecar.istio.io/excludeInboundPorts"], own["proxy.istio.io/config"] = nil, nil
 		}

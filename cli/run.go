@@ -19,7 +19,7 @@ import (
 // It touches nothing but what it is given and the files that the arguments name, so
 // that tests can call it.
 func Run(ctx context.Context, arguments []string, stdin io.Reader, stdout, stderr io.Writer) int {
-	a := &app.App{Released: releasedVersion(), Stdin: stdin, Stdout: &app.Screen{Writer: stdout}, Stderr: &app.Screen{Writer: stderr}, ContextRead: map[string]*document.File{}, Warned: map[string]bool{}}
+	a := &app.App{Released: releasedVersion(), ImageTag: imageTag(readBuild().Version), Stdin: stdin, Stdout: &app.Screen{Writer: stdout}, Stderr: &app.Screen{Writer: stderr}, ContextRead: map[string]*document.File{}, Warned: map[string]bool{}}
 	root := command(a)
 	root.SetArgs(arguments)
 	root.SetIn(stdin)

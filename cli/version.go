@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"runtime"
 	"runtime/debug"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -25,6 +26,13 @@ func releasedVersion() string {
 		return known
 	}
 	return ""
+}
+
+var invalidInTag = regexp.MustCompile(`[^\w.-]+`)
+
+// imageTag turns a version into a valid image tag. Go reports versions such as "(devel)" and "v0.2.0+dirty".
+func imageTag(version string) string {
+	return strings.Trim(invalidInTag.ReplaceAllString(version, "-"), "-.")
 }
 
 // build is what is known of the program itself.

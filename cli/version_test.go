@@ -11,3 +11,13 @@ func TestOnlyReleasesHaveAnImage(t *testing.T) {
 		}
 	}
 }
+
+func TestEveryVersionIsAnImageTag(t *testing.T) {
+	for version, want := range map[string]string{
+		"v0.2.0": "v0.2.0", "17da0d7-dirty": "17da0d7-dirty", "v0.2.0+dirty": "v0.2.0-dirty", "(devel)": "devel",
+	} {
+		if got := imageTag(version); got != want {
+			t.Errorf("imageTag(%q) = %q, want %q", version, got, want)
+		}
+	}
+}

@@ -8,7 +8,7 @@ commonLabels: {}
 image:
   # -- Where the image is.
   repository: ghcr.io/sluice-dev/sluice
-  # -- Its tag; empty for the chart's appVersion.
+  # -- Its tag. Empty follows upgrades: `sluice install` uses its own version, Helm the chart's appVersion. See [pinned images](upgrades.md#pinned-images).
   tag: ""
   # -- Its digest, as in sha256:…; wins over the tag.
   digest: ""
@@ -42,17 +42,21 @@ settings:
   identity:
     # -- Ports on which brokers learn whom the mesh has proved, as in `[9092, 9093]`. [The mesh's identity in Kafka](identity.md) says what that takes. Further keys: `image`, which is otherwise the server's own, `imageVolume` and `assumeProxy`.
     ports: []
-    # -- The trust domain of the mesh.
-    trustDomain: cluster.local
+    # -- The trust domain. Leave it empty to use the one in the mesh config.
+    trustDomain: ""
     # -- Whether brokers that take the mesh's identity tell [what their clients do](clients.md), by service account. With `limits: kafka-limits` beside it, or alone, they limit them by the ConfigMap of that name in their own namespace.
     clients: false
   # -- Rows of your own for the catalogue, written as those in [catalogue/distributions](../catalogue/distributions/README.md). The match conditions follow from them.
   distributions: []
-  # -- Images of what is added to pods, as in `{wait: "ghcr.io/sluice-dev/sluice:v1.2.3", registry: mirror.example.com, pullSecrets: [mirror]}`. Without `wait` no pod waits for what it depends on: nodes have to be able to pull it for any pod, and policies to let it pass.
+  # -- Images of what is added to pods, as in `{wait: "ghcr.io/sluice-dev/sluice:v1.2.3", registry: mirror.example.com, pullSecrets: [mirror]}`. `wait` turns on init ordering with a pinned image, and takes precedence over `initOrdering.enabled`.
   images: {}
   initOrdering:
     # -- How long an application is held back at most, until what it depends on answers.
     timeout: 3m
+
+initOrdering:
+  # -- Whether pods [wait for their dependencies](decisions.md#what-starts-after-kafka), using the webhook's own image, which follows upgrades. Pods in every Kafka namespace must be able to pull it; for a private registry set `settings.images.pullSecrets`.
+  enabled: false
 
 log:
   # -- `json` or `text`.

@@ -21,6 +21,8 @@ type App struct {
 
 	// Released is the version of the program, empty for one that somebody has built in between.
 	Released string
+	// ImageTag is the version of the program, released or not, as an image tag.
+	ImageTag string
 
 	SettingsFile string
 	// decided are the settings, once they were read: check --fix needs them several times, and

@@ -31,7 +31,7 @@ type installing struct {
 }
 
 func installCommand(a *app.App) *cobra.Command {
-	i := installing{release: charts.Release{Name: "sluice", Service: "sluice", Program: a.Released}}
+	i := installing{release: charts.Release{Name: "sluice", Service: "sluice", Program: a.Released, Build: a.ImageTag}}
 	command := &cobra.Command{
 		Use:   "install",
 		Short: "Install the webhook in a cluster, or print what would be",
@@ -44,6 +44,9 @@ Installing again is an upgrade, and forgets nothing: the values that were given 
 the cluster, and --set adds to them. -f replaces them all. What changes is printed, and what
 the new values leave out is removed. Before the first write it looks whether something is in
 the way. --dry-run goes by its flags alone, since it asks no cluster.
+
+The default image tag is the version of this program. If another version pinned image.tag or
+image.digest, the upgrade stops until you select an image; see docs/upgrades.md.
 
 Values are those of the chart; docs/values.md lists them.`,
 		Example: `  # Print the objects, and apply them with kubectl
@@ -105,11 +108,11 @@ func runInstall(ctx context.Context, a *app.App, i *installing) error {
 	if i.release.Lacked, err = lacked(applying); err != nil {
 		return err
 	}
-	u := &upgrade{app: a, release: i.release, applying: applying}
-	if err := u.look(ctx, given, len(i.values) > 0); err != nil {
+	u := &upgrade{app: a, release: i.release, applying: applying, flags: values[len(values)-1], fromFile: len(i.values) > 0}
+	if err := u.look(ctx, given); err != nil {
 		return err
 	}
-	if len(i.values) == 0 {
+	if !u.fromFile {
 		before, err := u.given()
 		if err != nil {
 			return err
@@ -125,8 +128,8 @@ func runInstall(ctx context.Context, a *app.App, i *installing) error {
 func doubtImage(a *app.App, release charts.Release, given map[string]any) {
 	image, _ := given["image"].(map[string]any)
 	if release.Program == "" && fmt.Sprint(given["replicas"]) != "0" && image["repository"] == nil && image["tag"] == nil && image["digest"] == nil {
-		a.Warn(errors.New("this program was not released, so that its servers may have no image to pull; " +
-			"make image PUSH=REGISTRY/sluice:dev makes one, for --set image.repository=REGISTRY/sluice --set image.tag=dev"))
+		a.Warn(fmt.Errorf("this program was not released, so its image may not exist; "+
+			"build it with make image PUSH=REGISTRY/sluice:%s and add --set image.repository=REGISTRY/sluice", release.Build))
 	}
 }
 
@@ -183,7 +186,7 @@ func installer(ctx context.Context, a *app.App, cluster webhook.Cluster) (*webho
 	})
 }
 
-// chartValues reads the values that were given, those that count least first.
+// chartValues reads the values that were given, lowest precedence first. The last are those of --set.
 func chartValues(a *app.App, i *installing) ([]map[string]any, error) {
 	var all []map[string]any
 	for _, name := range i.values {
@@ -206,6 +209,9 @@ func chartValues(a *app.App, i *installing) ([]map[string]any, error) {
 		var value any
 		if err := yaml.Unmarshal([]byte(text), &value); err != nil {
 			return nil, fmt.Errorf("--set %s: %w", each, err)
+		}
+		if _, number := value.(float64); number && key == "image.tag" {
+			value = text // a commit hash may look like a number
 		}
 		if err := charts.Set(set, key, value); err != nil {
 			return nil, fmt.Errorf("--set %s: %w", each, err)
@@ -235,4 +241,19 @@ func readValues(a *app.App, name string) ([]byte, error) {
 		return nil, fmt.Errorf("reading values from %s: %w", name, err)
 	}
 	return text, nil
+}
+
+// valueAt returns the chart value at a dotted path, or nil.
+func valueAt(values map[string]any, path string) any {
+	var value any = values
+	for key := range strings.SplitSeq(path, ".") {
+		mapping, _ := value.(map[string]any)
+		value = mapping[key]
+	}
+	return value
+}
+
+func stringAt(values map[string]any, path string) string {
+	text, _ := valueAt(values, path).(string)
+	return text
 }

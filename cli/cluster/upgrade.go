@@ -19,6 +19,9 @@ type upgrade struct {
 	app      *app.App
 	release  charts.Release
 	applying *webhook.Installer
+	// flags are the values of --set. fromFile reports that -f replaces the stored values.
+	flags    map[string]any
+	fromFile bool
 	// installed is what the objects tell, and stored what was remembered of the last time.
 	installed charts.Installed
 	stored    *charts.Stored
@@ -26,13 +29,13 @@ type upgrade struct {
 
 // look reads what is installed. Another name than the release's may be given, or remembered. What
 // was remembered need not be legible if all of it is to be replaced.
-func (u *upgrade) look(ctx context.Context, given map[string]any, replaced bool) error {
+func (u *upgrade) look(ctx context.Context, given map[string]any) error {
 	data, err := u.applying.ConfigMap(ctx, u.release.Namespace, charts.StoredName(u.release))
 	if err != nil {
 		return err
 	}
 	if data != nil {
-		if u.stored, err = charts.ReadStored(data); err != nil && !replaced {
+		if u.stored, err = charts.ReadStored(data); err != nil && !u.fromFile {
 			return fmt.Errorf("the values of this installation, in configmap %s in %s: %w; or give all values with -f", charts.StoredName(u.release), u.release.Namespace, err)
 		}
 	}
@@ -101,11 +104,19 @@ func (u *upgrade) given() (map[string]any, error) {
 
 // run installs with these values, once it is known that nothing is in the way.
 func (u *upgrade) run(ctx context.Context, given map[string]any) error {
+	given, warnings, err := u.checkImage(given)
+	if err != nil {
+		return err
+	}
 	text, err := rendered(u.release, given)
 	if err != nil {
 		return err
 	}
-	changes, err := u.changes(given, text)
+	next, err := charts.ReadText(u.release, text, given)
+	if err != nil {
+		return err
+	}
+	changes, err := u.changes(given, next)
 	if err != nil {
 		return err
 	}
@@ -137,7 +148,11 @@ func (u *upgrade) run(ctx context.Context, given map[string]any) error {
 	if u.installed.Service == "Helm" {
 		u.app.Warn(fmt.Errorf("a release of Helm has these objects, too, and helm uninstall would remove them; let Helm forget it: kubectl -n %s delete secret -l owner=helm,name=%s", u.release.Namespace, u.release.Name))
 	}
-	return nil
+	for _, warning := range append(warnings, u.podImageWarnings(next)...) {
+		u.app.Warn(warning)
+	}
+	_, err = fmt.Fprint(u.app.Stdout, mutatorSummary(next))
+	return err
 }
 
 // lacked says what is left out because the cluster has no such kind.
@@ -163,13 +178,9 @@ func namespaces(given map[string]any) (names []string) {
 
 // changes compares what is installed with the objects that are to be, in which given values
 // have resulted.
-func (u *upgrade) changes(given map[string]any, objects []byte) ([]charts.Change, error) {
+func (u *upgrade) changes(given map[string]any, next charts.Installed) ([]charts.Change, error) {
 	if u.installed.Name == "" {
 		return nil, nil
-	}
-	next, err := charts.ReadText(u.release, objects, given)
-	if err != nil {
-		return nil, err
 	}
 	var known map[string]any
 	if u.stored != nil {

@@ -21,7 +21,7 @@ func TestToHelmAndBack(t *testing.T) {
 	if err := os.WriteFile(values, []byte(stored.Data["values.yaml"]), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	shell(t, "helm install sluice charts/sluice --namespace sluice-system --take-ownership -f "+values)
+	shell(t, "helm install sluice charts/sluice --namespace sluice-system --take-ownership -f "+values+" --set-string image.tag="+stored.Data["tag"])
 	if d := server(t); *d.Spec.Replicas != 3 || d.Labels["app.kubernetes.io/managed-by"] != "Helm" {
 		t.Errorf("%d of %v", *d.Spec.Replicas, d.Labels)
 	}
@@ -71,7 +71,9 @@ func TestAnInstallationGoesToHelmAndBack(t *testing.T) {
 
 	person := newUpgrading(t)
 	person.install(t, "--set", "replicas=3", "--set", "settings.mode=shadow", "--set", "guard.action=Deny")
+	image := webhookContainer(t).Image
 	shell(t, to)
+	wantImage(t, image)
 	if d := server(t); *d.Spec.Replicas != 3 || d.Labels["app.kubernetes.io/managed-by"] != "Helm" {
 		t.Errorf("%d of %v", *d.Spec.Replicas, d.Labels)
 	}

@@ -123,6 +123,7 @@ func TestTheREADMEInstallsOnAFreshCluster(t *testing.T) {
 		if !strings.Contains(said, "Sluice sees the pods of namespace default") {
 			t.Errorf("verify said:\n%s", said)
 		}
+		wantInitOrdering(t)
 		// Installing again is an upgrade.
 		shell(t, "bin/sluice install --set replicas=3 && bin/sluice install && bin/sluice verify")
 		shell(t, "bin/sluice uninstall")
@@ -135,6 +136,7 @@ func TestTheREADMEInstallsOnAFreshCluster(t *testing.T) {
 		if !strings.Contains(said, "Phase:          Succeeded") {
 			t.Errorf("helm test said:\n%s", said)
 		}
+		wantInitOrdering(t)
 		shell(t, "helm upgrade sluice charts/sluice --namespace sluice-system --set replicas=3 --set settings.mode=shadow\n"+
 			"helm rollback sluice 1 --namespace sluice-system\nhelm test sluice --namespace sluice-system")
 		// While it goes, pods are created as ever.

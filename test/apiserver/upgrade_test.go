@@ -182,11 +182,11 @@ func TestAnUpgradeForgetsNothingOfWhatHasStoredNoValues(t *testing.T) {
 	if err := plane.client.Update(t.Context(), settings, client.FieldOwner("kubectl-edit")); err != nil {
 		t.Fatal(err)
 	}
-	if said := person.refused(t); !strings.Contains(said, "give what is right with --set") {
+	if said := person.refused(t, "--set", "image.tag=v2"); !strings.Contains(said, "give what is right with --set") {
 		t.Error("it does not say what to do")
 	}
-	said := person.install(t, "--set", "settings.mode=enforce")
-	if want := []string{"settings.mode: enforced -> enforce", "set back configmap sluice in sluice-system: .data.settings.yaml (kubectl-edit)"}; !slices.Equal(said, want) {
+	said := person.install(t, "--set", "settings.mode=enforce", "--set", "image.tag=v2")
+	if want := []string{"image.tag: v1 -> v2", "settings.mode: enforced -> enforce", "set back configmap sluice in sluice-system: .data.settings.yaml (kubectl-edit)"}; !slices.Equal(said, want) {
 		t.Errorf("said %q", said)
 	}
 	if said := person.install(t); len(said) > 0 {

@@ -34,7 +34,11 @@ spec:
       annotations:
         # Servers read changed settings by themselves. An upgrade restarts them all the same, since
         # rights may have changed with the settings.
-        sluice.dev/settings-checksum: {{ toYaml .Values.settings | sha256sum }}
+        sluice.dev/settings-checksum: {{ include "sluice.settings" . | sha256sum }}
+{{- with .Release.Build }}
+        # Replaces the pods when a new version was pushed under the same tag.
+        sluice.dev/installer-version: {{ . | quote }}
+{{- end }}
 {{- if .Values.istio.sidecar }}
         # The API server is not in the mesh: the webhook has TLS of its own.
         traffic.sidecar.istio.io/excludeInboundPorts: {{ printf "%v,%v" .Values.ports.webhook .Values.ports.metrics | quote }}

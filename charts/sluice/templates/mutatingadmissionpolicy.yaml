@@ -1,12 +1,14 @@
+{{- /* With --reuse-values from a chart that predates it, admissionPolicy is missing; the default applies. */ -}}
+{{- $enabled := ne (print (.Values.admissionPolicy).enabled) "false" -}}
 {{- $possible := .Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1/MutatingAdmissionPolicy" }}
 {{- if not .Values.replicas }}
 {{- if .Values.settings.identity.ports }}
 {{- fail "replicas: 0 leaves no server, and settings.identity.ports need one: a broker that is to take the mesh's identity is refused without it. Move the brokers back to plaintext and take the ports away first, as docs/identity.md says, or keep a replica" }}
-{{- else if not (and $possible .Values.admissionPolicy.enabled) }}
+{{- else if not (and $possible $enabled) }}
 {{- fail "replicas: 0 leaves nothing but the MutatingAdmissionPolicy, which takes Kubernetes 1.36 or later and admissionPolicy.enabled; keep a replica" }}
 {{- end }}
 {{- end }}
-{{- if and $possible .Values.admissionPolicy.enabled }}
+{{- if and $possible $enabled }}
 {{- $policy := (.Files.Get "files/webhooks.yaml" | fromYaml).policy }}
 # Needs no server: the API server itself makes the simple changes. A server that answers takes
 # them back first, and decides alone.

@@ -6,9 +6,14 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "sluice.labels" . | nindent 4 }}
+{{- if (.Values.initOrdering).enabled }}
+  annotations:
+    # Lets an upgrade distinguish the chart's images.wait from one that the user pinned.
+    sluice.dev/chart-wait-image: {{ include "sluice.waitImage" . | quote }}
+{{- end }}
 data:
   settings.yaml: |
-    {{- toYaml .Values.settings | nindent 4 }}
+    {{- include "sluice.settings" . | nindent 4 }}
 {{- if .Values.replicas }}
 ---
 # The servers keep here what they have read last that was right, for a start when it is not.
