@@ -78,11 +78,17 @@ var (
 		[]Span{{Since: Release{"3.4.0", "2023-01-31"}}},
 		"https://kafka.apache.org/39/documentation.html#kraft_zk_migration",
 	}
-	// KafkaIsCounted is that Sluice's plug-in was tested where it counts and limits clients;
-	// Observer.java has the same versions.
+	// KafkaIsCounted covers the versions on which the plugin counts requests and reads. A test
+	// keeps KafkaVersion.java in step.
 	KafkaIsCounted = Behaviour{
-		[]Span{{Release{"3.9.0", "2024-10-30"}, Release{Version: "4.4.0"}}},
-		"https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#cost-and-bounds",
+		[]Span{{Release{"3.9.0", "2024-10-30"}, Release{Version: "4.5.0"}}},
+		"https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#kafka-versions",
+	}
+	// KafkaSupportsLimits covers the versions that can run the plugin's quota callback. It uses only
+	// Kafka's public API, so newer releases are included.
+	KafkaSupportsLimits = Behaviour{
+		[]Span{{Since: Release{"3.9.0", "2024-10-30"}}},
+		"https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#kafka-versions",
 	}
 
 	// ZooKeeperServesAdmin is that a server has an admin server.

@@ -40,14 +40,19 @@ func countClients(review *Review, process *workload.Process) {
 	if !asked.Clients && asked.Limits == "" {
 		return
 	}
-	if !catalogue.KafkaIsCounted.Of(process.VersionNumber()) {
+	if !catalogue.KafkaSupportsLimits.Of(process.VersionNumber()) {
 		review.skip(verdict.PrincipalClientsLeft, process.Container, fmt.Sprintf(
 			"clients of container %s are neither counted nor limited: the tag of its image does not tell a version of Kafka with which that was tested", process.Name()))
 		return
 	}
+	counting := asked.Clients && catalogue.KafkaIsCounted.Of(process.VersionNumber())
+	if asked.Clients && !counting {
+		review.skip(verdict.PrincipalClientsLeft, process.Container, fmt.Sprintf(
+			"container %s does not count requests and reads: the plugin was not tested with Kafka %s; rates and limits are unaffected", process.Name(), process.Version))
+	}
 	limiting := false
 	for i := range standIns {
-		if each := &standIns[i]; each.of(process.Role) && (asked.Clients || each.limits) {
+		if each := &standIns[i]; each.of(process.Role) && (counting || each.limits) {
 			there := each.apply(review, process)
 			limiting = limiting || there && each.limits
 		}

@@ -102,7 +102,15 @@
     <profile>
       <id>kafka-4</id>
       <properties>
+        <kafka.version>4.4.0</kafka.version>
+      </properties>
+    </profile>
+    <!-- Between the oldest and the newest release, only the tests that exercise Kafka's own classes. -->
+    <profile>
+      <id>kafka-4.3</id>
+      <properties>
         <kafka.version>4.3.1</kafka.version>
+        <test>BrokerTest,ClientsBrokerTest,CountingAuthorizerTest,MeshPrincipalBuilderTest,ObserverTest</test>
       </properties>
     </profile>
   </profiles>

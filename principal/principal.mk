@@ -13,10 +13,11 @@ principal: ## Build bin/sluice-principal.jar, the Kafka plug-in; needs a JDK and
 	cp principal/target/sluice-principal.jar $(principal_jar)
 
 # The jar that ships is compiled once, against the oldest Kafka, and tested with
-# the newest as well: with its class files, not with others from the same source.
+# newer ones as well: with its class files, not with others from the same source.
 .PHONY: principal-test
-principal-test: ## Test the Kafka plug-in with the jars of Kafka 3.9 and 4, and that it is reproducible
+principal-test: ## Test the Kafka plugin with Kafka 3.9, 4.3 and 4.4, and that it is reproducible
 	$(maven) package
+	$(maven) -Pkafka-4.3 -Dmaven.main.skip=true test
 	$(maven) -Pkafka-4 -Dmaven.main.skip=true test
 	@$(principal_again)
 

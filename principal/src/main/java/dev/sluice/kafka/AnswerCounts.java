@@ -28,11 +28,16 @@ final class AnswerCounts {
                 Action action = actions.get(i);
                 AuthorizationResult answer = answers.get(i);
                 boolean denied = answer == AuthorizationResult.DENIED;
-                if (denied ? action.logIfDenied() : action.logIfAllowed()) {
+                if ((denied ? action.logIfDenied() : action.logIfAllowed()) && !isProbe(action)) {
                     count(clients, counts, context, action.resourcePattern().resourceType(), action.resourcePattern().name(), answer);
                 }
             }
         });
+    }
+
+    /** Authorizer.authorizeByResourceType detects super users with a made-up resource that no request refers to. */
+    private static boolean isProbe(Action action) {
+        return action.resourceReferenceCount() == 0 && action.resourcePattern().name().equals("hardcode");
     }
 
     /** A producer is asked so whether it may write to any topic at all, before it says to which. */

@@ -5,7 +5,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import org.apache.kafka.common.utils.Sanitizer;
 
 /** Tells whom a principal stands for. Kafka asks several times a request, so the answers are kept. */
 final class Clients {
@@ -32,7 +31,7 @@ final class Clients {
 
     private Client find(String name) {
         Matcher account = ofAccounts.matcher(name);
-        String user = Sanitizer.sanitize(name);
+        String user = MetricNames.escape(name);
         Client client = account.matches()
             ? new Client(account.group(PrincipalName.NAMESPACE), account.group(PrincipalName.ACCOUNT), user)
             : new Client("", user, user);

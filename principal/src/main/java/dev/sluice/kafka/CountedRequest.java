@@ -3,7 +3,6 @@ package dev.sluice.kafka;
 import java.util.Locale;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.utils.Sanitizer;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
 
 /** What requests have in common that are counted together: their kind and version, what they ask for, and the answer. */
@@ -49,6 +48,6 @@ final class CountedRequest {
     public String toString() {
         return "type=requests,answer=" + answer.name().toLowerCase(Locale.ROOT) + ",request=" + request.name + ",version=" + version
             + ",deprecated=" + request.isVersionDeprecated(version) + ",resource=" + type.name().toLowerCase(Locale.ROOT)
-            + ",resource-name=" + Sanitizer.sanitize(name);
+            + ",resource-name=" + MetricNames.escape(name);
     }
 }

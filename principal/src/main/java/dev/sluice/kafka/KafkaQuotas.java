@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.kafka.common.utils.Sanitizer;
 import org.apache.kafka.server.quota.ClientQuotaEntity;
 
 /** Quotas of one type that are set in Kafka itself, with kafka-configs.sh. Each method returns null if there is none. */
@@ -27,7 +26,7 @@ final class KafkaQuotas {
         for (ClientQuotaEntity.ConfigEntity part : entity.configEntities()) {
             switch (part.entityType()) {
                 case USER:
-                    user = Sanitizer.sanitize(part.name());
+                    user = MetricNames.escape(part.name());
                     break;
                 case DEFAULT_USER:
                     user = DEFAULT;

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.kafka.server.quota.ClientQuotaType;
 
 /**
@@ -78,6 +79,12 @@ final class Limits {
 
     List<String> mistakes() {
         return Collections.unmodifiableList(mistakes);
+    }
+
+    /** Returns the clients whose consumer_byte_rate is below a rate, sorted. */
+    List<String> consumersBelow(long rate) {
+        return limits.get(ClientQuotaType.FETCH).entrySet().stream()
+            .filter(limit -> limit.getValue() < rate).map(Map.Entry::getKey).sorted().collect(Collectors.toList());
     }
 
     /** Returns the limit of a client, such as payments or payments/checkout, or null. */

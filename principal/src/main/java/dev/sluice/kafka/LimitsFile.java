@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -16,13 +17,14 @@ import org.slf4j.LoggerFactory;
 /**
  * The limits in a file, which is read again at most once a second, when somebody asks. A file with a mistake changes
  * nothing. At the start there is nothing to keep, so what is right in it counts: a node that does not start would
- * cost more than a limit that is missing.
+ * cost more than a limit that is missing. An absent file means no limits, because its ConfigMap is optional.
  */
 final class LimitsFile {
     private static final Logger log = LoggerFactory.getLogger(LimitsFile.class);
     private static final long READ_AFTER = TimeUnit.SECONDS.toNanos(1);
     private static final int LARGEST = 1 << 20; // a ConfigMap holds no more
-    private static final int MISTAKES_SHOWN = 10;
+    private static final int ITEMS_SHOWN = 10;
+    private static final String ABSENT = "\0absent";
     /** In the file as it was read last; a node that is broker and controller reads it twice. */
     private static final AtomicLong MISTAKES = new AtomicLong();
 
@@ -31,13 +33,15 @@ final class LimitsFile {
     }
 
     private final Path file;
+    private final long minimumConsumerRate;
     private final LongSupplier clock;
     private final AtomicLong readAt;
     private volatile String text; // or why there is none
     private volatile Limits limits;
 
-    LimitsFile(Path file, LongSupplier nanoClock) {
+    LimitsFile(Path file, long minimumConsumerRate, LongSupplier nanoClock) {
         this.file = file;
+        this.minimumConsumerRate = minimumConsumerRate;
         this.clock = nanoClock;
         this.readAt = new AtomicLong(nanoClock.getAsLong());
         read();
@@ -67,6 +71,11 @@ final class LimitsFile {
             read = Limits.parse(now);
             mistakes = read.mistakes();
         } catch (IOException e) {
+            // Without its ConfigMap the volume is an empty directory. A missing directory is a wrong path or mount.
+            if (e instanceof NoSuchFileException && Files.isDirectory(file.toAbsolutePath().getParent())) {
+                removeLimits();
+                return;
+            }
             now = e.toString();
             mistakes = Collections.singletonList("it cannot be read: " + e);
         }
@@ -80,10 +89,32 @@ final class LimitsFile {
         } else {
             log.error("The limits of clients in {} have mistakes, and {}: {}", file,
                 limits == null ? "only the lines without one count" : "stay as they were",
-                mistakes.subList(0, Math.min(MISTAKES_SHOWN, mistakes.size())));
+                firstOf(mistakes));
         }
         if (mistakes.isEmpty() || limits == null) {
             limits = read;
+            warnAboutStalls();
         }
+    }
+
+    private void removeLimits() {
+        if (!ABSENT.equals(text)) {
+            text = ABSENT;
+            limits = Limits.NONE;
+            MISTAKES.set(0);
+            log.info("The client limits file {} does not exist; only quotas set in Kafka apply", file);
+        }
+    }
+
+    private void warnAboutStalls() {
+        List<String> clients = limits.consumersBelow(minimumConsumerRate);
+        if (!clients.isEmpty()) {
+            log.warn("A consumer_byte_rate below {} can stall consumers on a large record batch; raise it for {} in {}",
+                minimumConsumerRate, firstOf(clients), file);
+        }
+    }
+
+    private static List<String> firstOf(List<String> items) {
+        return items.subList(0, Math.min(ITEMS_SHOWN, items.size()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.sluice.kafka;
 
+import java.lang.reflect.Constructor;
 import java.security.Principal;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -22,12 +23,22 @@ import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuild
  * <p>Kafka makes one builder for each connection, and asks it with each request: nothing here is costly.
  */
 public final class MeshPrincipalBuilder implements KafkaPrincipalBuilder, KafkaPrincipalSerde {
-    private static final DefaultKafkaPrincipalBuilder SERDE = new DefaultKafkaPrincipalBuilder(null, null);
+    private static final KafkaPrincipalSerde SERDE = defaultSerde();
 
     private KafkaPrincipal ofCertificate; // of the one connection that this builder is for
 
     /** Made by Kafka. */
     public MeshPrincipalBuilder() {}
+
+    /** Uses reflection to avoid linking to the constructor's parameter types, which are internal and which serialization does not use. */
+    private static KafkaPrincipalSerde defaultSerde() {
+        Constructor<?> constructor = DefaultKafkaPrincipalBuilder.class.getConstructors()[0];
+        try {
+            return (KafkaPrincipalSerde) constructor.newInstance(new Object[constructor.getParameterCount()]);
+        } catch (ReflectiveOperationException | IllegalArgumentException e) {
+            throw new IllegalStateException("Cannot create Kafka's default principal builder", e);
+        }
+    }
 
     /**
      * Returns the client's principal.

@@ -37,7 +37,7 @@ public final class MeshQuotaCallback implements ClientQuotaCallback {
     public void configure(Map<String, ?> properties) {
         clients = Clients.read(properties);
         String file = ClientsConfig.read(properties).limits();
-        limits = file.isEmpty() ? () -> Limits.NONE : new LimitsFile(Paths.get(file), System::nanoTime)::limits;
+        limits = file.isEmpty() ? () -> Limits.NONE : new LimitsFile(Paths.get(file), ConsumerRate.minimum(properties), System::nanoTime)::limits;
     }
 
     @Override

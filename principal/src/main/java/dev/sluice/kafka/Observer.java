@@ -2,8 +2,6 @@ package dev.sluice.kafka;
 
 import java.lang.management.ManagementFactory;
 import java.util.Map;
-import java.util.regex.Pattern;
-import org.apache.kafka.common.utils.AppInfoParser;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,8 +10,6 @@ import org.slf4j.LoggerFactory;
  * get without: after a first failure nothing is counted any more, nor on a version of Kafka that was not tested.
  */
 final class Observer {
-    /** {@code mvn -Dkafka.version=4.1.1 -Dmaven.main.skip=true test} tests another one. */
-    private static final Pattern TESTED = Pattern.compile("(3\\.9|4\\.[0-3])\\..*");
     private static final Logger log = LoggerFactory.getLogger(Observer.class);
 
     /** A node that is broker and controller has an authorizer for each, and one set of MBeans. */
@@ -27,12 +23,12 @@ final class Observer {
     }
 
     void configure(Map<String, ?> properties) {
-        configure(properties, AppInfoParser.getVersion());
+        configure(properties, KafkaVersion.running());
     }
 
     void configure(Map<String, ?> properties, String version) {
         ClientsConfig config = ClientsConfig.read(properties);
-        if (!TESTED.matcher(version).matches()) {
+        if (!KafkaVersion.isTested(version)) {
             log.warn("Clients are not counted: this plug-in was not tested with Kafka {}, and leaves all to Kafka's own classes", version);
             return;
         }

@@ -72,7 +72,7 @@ class AnswerCountsTest {
         assertEquals(0, series(""));
     }
 
-    private static final class Context implements AuthorizableRequestContext {
+    static final class Context implements AuthorizableRequestContext {
         private final String user;
         private final int request;
 

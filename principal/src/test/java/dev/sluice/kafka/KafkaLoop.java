@@ -19,7 +19,6 @@ import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.network.NetworkReceive;
 import org.apache.kafka.common.network.Selector;
 import org.apache.kafka.common.network.SslChannelBuilder;
-import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.common.utils.Time;
 
 /**
@@ -38,7 +37,14 @@ final class KafkaLoop implements AutoCloseable {
     private KafkaLoop(ChannelBuilder builder, ServerSocketChannel listener) {
         this.builder = builder;
         this.listener = listener;
-        this.selector = new Selector(LONGEST_REQUEST, -1, metrics, Time.SYSTEM, "test", Map.of(), true, builder, new LogContext());
+        try {
+            Class<?> logContext = KafkaUtils.find("LogContext");
+            this.selector = Selector.class
+                .getConstructor(int.class, long.class, Metrics.class, Time.class, String.class, Map.class, boolean.class, ChannelBuilder.class, logContext)
+                .newInstance(LONGEST_REQUEST, -1L, metrics, Time.SYSTEM, "test", Map.of(), true, builder, logContext.getConstructor().newInstance());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     static KafkaLoop server(Map<String, ?> properties) throws IOException {
@@ -67,7 +73,7 @@ final class KafkaLoop implements AutoCloseable {
                 } else if (type == boolean.class) {
                     arguments.add(mode.equals("SERVER")); // as the listener between brokers, which Kafka validates
                 } else {
-                    arguments.add(new LogContext());
+                    arguments.add(type.getConstructor().newInstance());
                 }
             }
             ChannelBuilder builder = (ChannelBuilder) constructor.newInstance(arguments.toArray());

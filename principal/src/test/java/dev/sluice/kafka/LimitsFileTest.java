@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.management.ObjectName;
@@ -36,7 +37,7 @@ class LimitsFileTest {
 
     @Test
     void isReadAgainAndAMistakeChangesNothing() throws Exception {
-        LimitsFile file = new LimitsFile(write(RIGHT), clock::get);
+        LimitsFile file = new LimitsFile(write(RIGHT), 0, clock::get);
         assertEquals(5.0, shop(file));
         write("shop.producer_byte_rate = 6\nshop.nonsense = 1\nnonsense");
         assertEquals(5.0, shop(file));
@@ -44,9 +45,6 @@ class LimitsFileTest {
         write("shop.producer_byte_rate = 7");
         assertEquals(7.0, shop(file));
         assertEquals(0, mistakes());
-        Files.delete(directory.resolve("limits"));
-        assertEquals(7.0, shop(file));
-        assertEquals(1, mistakes());
         write("");
         assertNull(shop(file));
         assertEquals(0, mistakes());
@@ -54,7 +52,7 @@ class LimitsFileTest {
 
     @Test
     void isNotReadMoreThanOnceASecond() throws Exception {
-        LimitsFile file = new LimitsFile(write(RIGHT), clock::get);
+        LimitsFile file = new LimitsFile(write(RIGHT), 0, clock::get);
         write("");
         clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(999));
         assertEquals(5.0, file.limits().of(ClientQuotaType.PRODUCE, "shop"));
@@ -63,16 +61,44 @@ class LimitsFileTest {
 
     @Test
     void aNodeStartsWithWhatIsRight() throws Exception {
-        LimitsFile file = new LimitsFile(write("nonsense\n" + RIGHT), clock::get);
+        LimitsFile file = new LimitsFile(write("nonsense\n" + RIGHT), 0, clock::get);
         assertEquals(5.0, shop(file));
         assertEquals(1, mistakes());
-        assertNull(shop(new LimitsFile(directory.resolve("missing"), clock::get)));
+        assertNull(shop(new LimitsFile(directory.resolve("not-mounted/limits"), 0, clock::get)));
         assertEquals(1, mistakes());
     }
 
     @Test
+    void anAbsentFileIsNoErrorAndLiftsTheLimits() throws Exception {
+        try (CapturedLog log = new CapturedLog()) {
+            LimitsFile file = new LimitsFile(directory.resolve("limits"), 0, clock::get);
+            assertNull(shop(file));
+            for (int round = 0; round < 2; round++) {
+                Path written = write(RIGHT);
+                assertEquals(5.0, shop(file));
+                Files.delete(written);
+                assertNull(shop(file));
+                assertEquals(0, mistakes());
+            }
+            assertEquals(3, log.linesWith("does not exist"));
+            assertEquals(0, log.linesWith("ERROR " + LimitsFile.class.getName()));
+        }
+    }
+
+    @Test
+    void warnsAboutALimitThatCanStallConsumersAndAppliesIt() throws Exception {
+        try (CapturedLog log = new CapturedLog()) {
+            Path written = write(RIGHT + "slow.consumer_byte_rate = 104858\nfast.consumer_byte_rate = 104859");
+            LimitsFile file = new LimitsFile(written, ConsumerRate.minimum(Map.of()), clock::get);
+            assertEquals(104858.0, file.limits().of(ClientQuotaType.FETCH, "slow"));
+            assertEquals(1, log.linesWith("raise it for [slow]"));
+        }
+        assertEquals(250, ConsumerRate.minimum(Map.of("message.max.bytes", "1000", "quota.window.num", 3, "quota.window.size.seconds", " 2")));
+    }
+
+    @Test
     void isBounded() throws Exception {
-        LimitsFile file = new LimitsFile(write(RIGHT), clock::get);
+        LimitsFile file = new LimitsFile(write(RIGHT), 0, clock::get);
         write("#".repeat((1 << 20) + 1));
         assertEquals(5.0, shop(file));
         assertEquals(1, mistakes());

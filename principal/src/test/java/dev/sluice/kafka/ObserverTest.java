@@ -13,11 +13,17 @@ class ObserverTest {
     private final AtomicInteger counted = new AtomicInteger();
 
     @ParameterizedTest
-    @CsvSource({"3.9.2, 1", "4.3.1, 1", "3.9.0.redhat-00001, 1", "3.8.1, 0", "4.10.0, 0", "5.0.0, 0", "7.9.0-ccs, 0", "unknown, 0"})
+    @CsvSource({"3.9.2, 1", "4.3.1, 1", "3.9.0.redhat-00001, 1", "3.8.1, 0", "4.10.0, 0", "5.0.0, 0", "unknown, 0",
+        "4.4.0, 1", "4.5.0, 0", "7.9.0-ccs, 1", "8.1.1-ce, 1", "7.8.2-ccs, 0", "8.1.0, 0"})
     void countsOnlyOnVersionsThatWereTested(String version, int times) {
         observer.configure(Map.of(), version);
         observer.observe((clients, counts) -> counted.incrementAndGet());
         assertEquals(times, counted.get());
+    }
+
+    @Test
+    void readsTheVersionOfTheRunningKafka() {
+        assertEquals(System.getProperty("sluice.test.kafka"), KafkaVersion.running());
     }
 
     @Test
