@@ -1,6 +1,7 @@
 package pods
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -40,6 +41,31 @@ var kafkasAuthorizers = []string{"StandardAuthorizer", "AclAuthorizer", "SimpleA
 
 var errNoAuthorizer = errors.New("this cluster has no authorization, so that everybody may do everything, whatever its ACLs are")
 
+// requireACLAuthorizer returns an error unless the class decides by ACLs alone.
+func requireACLAuthorizer(class string) error {
+	class = cmp.Or(countedAuthorizers[class], class)
+	if slices.Contains(kafkasAuthorizers, class[strings.LastIndexByte(class, '.')+1:]) {
+		return nil
+	}
+	return fmt.Errorf("this cluster's authorizer is %s, which does not go by ACLs alone", class)
+}
+
+// requireManagedACLs returns an error unless a Strimzi authorization of type custom behaves like
+// type simple.
+func requireManagedACLs(authorization *document.Node) error {
+	class := authorization.Get("authorizerClass").Text()
+	if class == "" {
+		return errors.New("this cluster's custom authorization has no authorizerClass")
+	}
+	if err := requireACLAuthorizer(class); err != nil {
+		return err
+	}
+	if !authorization.Get("supportsAdminApi").IsTrue() {
+		return errors.New("this cluster's custom authorization does not set supportsAdminApi: true, so Strimzi does not apply the ACLs of KafkaUsers")
+	}
+	return nil
+}
+
 // authorization reads the properties of a broker.
 func (p *process) authorization() *Authorization {
 	owner := workload.OwnerOf(p.Root)
@@ -66,8 +92,8 @@ func (p *process) authorization() *Authorization {
 	case class == "":
 		a.Undecided = errNoAuthorizer
 		return a
-	case class != string(mesh.Unknown) && !slices.Contains(kafkasAuthorizers, class[strings.LastIndexByte(class, '.')+1:]):
-		a.Undecided = fmt.Errorf("this cluster's authorizer is %s, which does not go by ACLs alone", class)
+	case class != string(mesh.Unknown):
+		a.Undecided = requireACLAuthorizer(class)
 	}
 	for user := range strings.SplitSeq(read(superUsersProperty), ";") {
 		if user = strings.TrimSpace(user); user != "" {
@@ -83,10 +109,17 @@ func strimziAuthorization(in facts.Home) *Authorization {
 	kafka := in.Root.At("spec", "kafka")
 	a := &Authorization{Brokers: in.Name, Cluster: ClusterName{in.Name.Namespace, in.Name.Name}, Operated: true, At: in.Root}
 	authorization := kafka.Get("authorization")
+	operator := in.Root.At("spec", "entityOperator")
+	managesAllUsers := operator.Get("userOperator") != nil && document.EnvEntry(operator.At("template", "userOperatorContainer"), operators.IgnoredUsersVariable) == nil
 	switch kind := authorization.Get("type").Text(); kind {
 	case "simple":
-		operator := in.Root.At("spec", "entityOperator")
-		a.Keeps = operator.Get("userOperator") != nil && document.EnvEntry(operator.At("template", "userOperatorContainer"), operators.IgnoredUsersVariable) == nil
+		a.Keeps = managesAllUsers
+	case "custom":
+		if err := requireManagedACLs(authorization); err != nil {
+			a.At, a.Undecided = authorization, err
+		} else {
+			a.Keeps = managesAllUsers
+		}
 	case "":
 		a.Undecided = errNoAuthorizer
 	default:
