@@ -90,6 +90,12 @@ var (
 		[]Span{{Since: Release{"3.9.0", "2024-10-30"}}},
 		"https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#kafka-versions",
 	}
+	// KafkaQuotaCallbackFaults covers the versions in which any client quota callback causes a
+	// metadata publishing fault while a broker is fenced.
+	KafkaQuotaCallbackFaults = Behaviour{
+		[]Span{{Release{"4.0.0", "2025-03-14"}, Release{Version: "4.2.2"}}, {Release{"4.3.0", "2026-05-13"}, Release{Version: "4.3.2"}}},
+		"https://issues.apache.org/jira/browse/KAFKA-20746",
+	}
 
 	// ZooKeeperServesAdmin is that a server has an admin server.
 	ZooKeeperServesAdmin = Behaviour{

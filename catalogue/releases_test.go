@@ -1,6 +1,11 @@
 package catalogue
 
-import "testing"
+import (
+	"fmt"
+	"os"
+	"regexp"
+	"testing"
+)
 
 func TestWhatReleasesChangedIsKnownFromTheirFirstVersionOn(t *testing.T) {
 	for _, test := range []struct {
@@ -19,6 +24,7 @@ func TestWhatReleasesChangedIsKnownFromTheirFirstVersionOn(t *testing.T) {
 		{"a protocol that migrates", &KafkaProtocolMigrates, map[string]bool{"3.3.2": false, "3.4.0": true}},
 		{"clients that are counted", &KafkaIsCounted, map[string]bool{"3.8.1": false, "3.9.0": true, "4.3.1": true, "4.4.0": true, "4.5.0": false}},
 		{"limits", &KafkaSupportsLimits, map[string]bool{"3.8.1": false, "3.9.0": true, "4.5.0": true}},
+		{"KAFKA-20746", &KafkaQuotaCallbackFaults, map[string]bool{"3.9.2": false, "4.0.0": true, "4.1.2": true, "4.2.1": true, "4.2.2": false, "4.3.1": true, "4.3.2": false, "4.4.0": false}},
 		{"admin server", &ZooKeeperServesAdmin, map[string]bool{"3.4.14": false, "3.5.0": true}},
 		{"sent addresses", &ZooKeeperDialsSentAddress, map[string]bool{"3.4.14": false, "3.5.0": true, "3.5.7": true, "3.5.8": false, "3.6.0": true, "3.6.1": false}},
 		{"SASL ignored", &ZooKeeperQuorumIgnoresSASL, map[string]bool{"3.7.1": true, "3.7.2": false, "3.8.2": true, "3.8.3": false, "3.9.0": true, "3.9.1": false}},
@@ -40,5 +46,31 @@ func TestWhatReleasesChangedIsKnownFromTheirFirstVersionOn(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestPluginAndMutatorAgreeOnTestedVersions(t *testing.T) {
+	source, err := os.ReadFile("../principal/src/main/java/dev/sluice/kafka/KafkaVersion.java")
+	if err != nil {
+		t.Fatal(err)
+	}
+	pattern := regexp.MustCompile(`TESTED = Pattern\.compile\("(.*)"\)`).FindSubmatch(source)
+	if pattern == nil {
+		t.Fatal("KafkaVersion.java has no TESTED pattern")
+	}
+	tested := regexp.MustCompile("^(?:" + string(pattern[1]) + ")$")
+	compare := func(reported, kafka string) {
+		if plugin, mutator := tested.MatchString(reported), KafkaIsCounted.Of(VersionNumber(kafka)); plugin != mutator {
+			t.Errorf("%s is tested according to the plugin: %t, according to the mutator: %t", reported, plugin, mutator)
+		}
+	}
+	for i := range 100 {
+		version := fmt.Sprintf("%d.%d.0", i/10, i%10)
+		compare(version, version)
+	}
+	for confluent, kafka := range BuiltIn().Row("confluent-kafka").Version.Releases {
+		if VersionNumber(confluent+".0") >= VersionNumber("5.3.0") { // earlier releases have no -ccs builds
+			compare(confluent+".0-ccs", kafka+".0")
+		}
 	}
 }

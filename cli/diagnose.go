@@ -20,6 +20,7 @@ func diagnoseCommand(a *app.App) *cobra.Command {
 and says what the lines mean that it knows: what is wrong, and how to put it right. A symptom is
 shown where it is first seen, as soon as it is read, and counted afterwards. Of several causes
 the likeliest comes first, and each with a command that decides whether it is this one.
+It also recognizes the messages of Sluice's broker plugin and admission policies.
 
 Where Kafka's authorizer refuses somebody, diagnose writes the ACL that he lacked, as a call of
 kafka-acls.sh, or the one that denies it to him. Whether he should have the right is for you to say.

@@ -139,6 +139,16 @@ killed:
   rules: [mesh/proxy-exits-before-broker, mesh/grace-period-too-short]
   look: kubectl get pods -o custom-columns=POD:.metadata.name,SECONDS:.spec.terminationGracePeriodSeconds
   shows: less than 120 SECONDS, or a classic sidecar that stops before the broker
+unclean-shutdown:
+  title: The shutdown was unclean only if the data logs are recovered too
+  look: kubectl logs --tail=-1 POD | grep 'clean shutdown file'
+  shows: '"no clean shutdown file was found"'
+  fix: Nothing, unless that line appears. If it does, run sluice diagnose on the whole log.
+early-liveness-probe:
+  title: The liveness probe starts before the server listens
+  look: kubectl describe pod POD | grep -E 'Liveness:|Startup:'
+  shows: a short delay and no startup probe
+  fix: Add a startupProbe that allows enough time for log recovery.
 out-of-memory:
   rules: [security/heap-exceeds-memory-limit]
   look: kubectl describe pods | grep -A3 'Last State'
@@ -185,6 +195,11 @@ connection-limit:
   look: kubectl get destinationrules -A -o yaml | grep -E 'host:|maxConnections'
   shows: maxConnections below the host of the Service
   fix: Raise connectionPool.tcp.maxConnections, which counts for each client's istio-proxy.
+authorization-policy:
+  title: An AuthorizationPolicy denies the client
+  rules: [mesh/client-cut-off]
+  look: kubectl get authorizationpolicies -A
+  shows: a policy that selects the brokers; sluice can-connect NAMESPACE/CLIENT HOST:PORT evaluates it
 not-allowed:
   title: No policy allows this client
   rules: [mesh/client-cut-off]
@@ -236,6 +251,11 @@ no-super-user:
   look: kubectl get pods -o yaml | grep -iE -A1 'super.?users'
   shows: another name than that in the line
   fix: Add the name in the line to super.users of all brokers and controllers.
+node-principal:
+  title: The node's principal is not a super user on the controllers
+  look: kubectl logs --tail=-1 CONTROLLER | grep 'Denied operation = CLUSTER_ACTION'
+  shows: the node's principal, such as the service account of another broker pool
+  fix: Run all nodes under one service account, or add each node's principal to super.users on every broker and controller.
 joined-super-users:
   rules: [identity/super-users-joined-by-comma]
 no-login:

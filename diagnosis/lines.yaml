@@ -59,6 +59,13 @@
   says: The kubelet asks a container in vain whether it has started.
   normal: while it starts
   causes: [stuck-sidecar, probe]
+- lines: ['Readiness probe failed: ...dial tcp ']
+  says: The kubelet's readiness probe could not connect to the container.
+  normal: while the container starts or stops
+  causes: [server-gone, out-of-reach]
+- lines: ['Liveness probe failed: ...dial tcp ']
+  says: The kubelet's liveness probe could not connect to the container. Repeated failures restart it.
+  causes: [early-liveness-probe, server-gone, out-of-reach]
 
 # Names and controllers
 - lines:
@@ -87,14 +94,14 @@
     - an immediate EOF, which often means
     - received EOF during api versions discovery
     - 'at org.apache.kafka.common.network.NetworkReceive.readFrom'
-  says: A proxy has taken the connection, and cut it again. The log of the broker's istio-proxy says more.
-  causes: [plaintext, no-proxy, server-gone, out-of-reach, other-tls, guessed-protocol]
+  says: A proxy accepted the connection and then closed it. Run sluice can-connect, or read the logs of the broker and its istio-proxy.
+  causes: [plaintext, no-proxy, authorization-policy, identity-rejected, server-gone, out-of-reach, other-tls, guessed-protocol]
 - lines: [terminated during authentication, Failed to send SSL Close message, WRONG_VERSION_NUMBER]
   says: One side speaks TLS, and the other does not, or another.
   causes: [mtls-to-outside, other-tls]
 - lines: [SSL handshake failed]
-  says: Kafka's own TLS has failed.
-  causes: [untrusted, mtls-to-outside, other-tls]
+  says: The handshake on an SSL listener failed. Kafka also logs this when mesh identity rejects a connection.
+  causes: [untrusted, identity-rejected, mtls-to-outside, other-tls]
 - lines: ['could not connect to kafka brokers: ']
   says: Koperator has reached no broker.
   causes: [operator, server-gone]
@@ -206,6 +213,9 @@
 - lines: ['Principal = ... is Denied operation = CLUSTER_ACTION']
   says: Kafka refuses a broker or controller, because it is no super user.
   causes: [no-super-user, joined-super-users]
+- lines: [Received cluster authorization error]
+  says: A controller denied this node CLUSTER_ACTION, which is fatal. The controller's authorizer log names the principal.
+  causes: [node-principal, unknown-nodes, joined-super-users]
 - lines: ['Principal = User:ANONYMOUS is Denied']
   says: Kafka refuses a client that has not logged in.
   causes: [no-login, unseen-account, blind-builder, no-mapping]
@@ -240,6 +250,10 @@
 - lines: ['The node was low on resource: memory', 'Out of memory: Killed process']
   says: The node has run out of memory.
   causes: [node-heap, no-limit]
+- lines: ['Recovering unflushed segment ...__cluster_metadata-', '__cluster_metadata-...Recovering unflushed segment']
+  says: Kafka is checking its metadata log.
+  normal: at every restart of a KRaft node, even after a clean shutdown
+  causes: [unclean-shutdown]
 - lines:
     - since no clean shutdown file was found
     - Recovering unflushed segment

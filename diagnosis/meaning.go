@@ -40,25 +40,42 @@ func ofRule(rule *policies.Rule) Cause {
 	}
 }
 
-//go:embed lines.yaml causes.yaml
+//go:embed *.yaml
 var files embed.FS
+
+// lineEntry is a group of lines with one meaning, and the names of its causes.
+type lineEntry struct {
+	Lines   []string `yaml:"lines"`
+	Meaning `yaml:",inline"`
+	Names   []string `yaml:"causes"`
+}
+
+// load decodes embedded files as one document, so that lists keep their order and a duplicate key
+// is an error.
+func load(into any, names ...string) error {
+	var joined []byte
+	for _, name := range names {
+		text, err := files.ReadFile(name)
+		if err != nil {
+			return err
+		}
+		joined = append(joined, text...)
+	}
+	if err := yaml.Load(joined, into, yaml.WithKnownFields()); err != nil {
+		return fmt.Errorf("%v: %w", names, err)
+	}
+	return nil
+}
 
 // ambiguous returns the signs of lines that have several causes, in the order in which they count.
 func ambiguous() ([]*Sign, error) {
 	var causes map[string]Cause
-	var entries []struct {
-		Lines   []string `yaml:"lines"`
-		Meaning `yaml:",inline"`
-		Names   []string `yaml:"causes"`
+	if err := load(&causes, "sluice-causes.yaml", "causes.yaml"); err != nil {
+		return nil, err
 	}
-	for name, into := range map[string]any{"causes.yaml": &causes, "lines.yaml": &entries} {
-		text, err := files.ReadFile(name)
-		if err != nil {
-			return nil, err
-		}
-		if err := yaml.Load(text, into, yaml.WithKnownFields()); err != nil {
-			return nil, fmt.Errorf("%s: %w", name, err)
-		}
+	var entries []lineEntry
+	if err := load(&entries, "sluice-lines.yaml", "lines.yaml"); err != nil {
+		return nil, err
 	}
 	var all []*Sign
 	for i := range entries {

@@ -18,7 +18,11 @@ type Limit struct {
 	// Mistake says what is wrong, and what to write instead; empty where nothing is. Then there is
 	// no Namespace.
 	Mistake string
+	// ConsumerByteRate is the value of a consumer_byte_rate limit, and 0 for any other line.
+	ConsumerByteRate float64
 }
+
+const consumerByteRate = "consumer_byte_rate"
 
 // These expressions are those of Limits.java, in which \s has one character more. To compile them takes longer than
 // most that the program does.
@@ -27,7 +31,7 @@ var (
 		return regexp.MustCompile(`^(([a-z0-9-]{1,63})(?:/([a-z0-9.-]{1,253}))?)\.(\w+)[\s\v]*=[\s\v]*([^\s\v]+)$`)
 	})
 	limitNumber = regexp.MustCompile(`^[0-9]{1,15}(\.[0-9]{1,6})?$`)
-	limitNames  = []string{"producer_byte_rate", "consumer_byte_rate", "request_percentage", "controller_mutation_rate"}
+	limitNames  = []string{"producer_byte_rate", consumerByteRate, "request_percentage", "controller_mutation_rate"}
 )
 
 // ReadLimits reads such a file as the plug-in does. A test gives both the same lines.
@@ -68,7 +72,11 @@ func readLimit(line string, seen map[string]bool) Limit {
 		return Limit{Mistake: client + " has a " + name + " already"}
 	}
 	seen[limited] = true
-	return Limit{Namespace: parts[2], Account: parts[3]}
+	limit := Limit{Namespace: parts[2], Account: parts[3]}
+	if name == consumerByteRate {
+		limit.ConsumerByteRate = value
+	}
+	return limit
 }
 
 // longestQuote bounds what a message repeats of a line, in bytes.

@@ -47,3 +47,23 @@ func TestClientsAreCountedOnlyInPlaceOfKafkasOwnClasses(t *testing.T) {
 		})
 	}
 }
+
+func TestCountingAndLimitsByKafkaVersion(t *testing.T) {
+	t.Parallel()
+	const authorizer = "    - {name: KAFKA_AUTHORIZER_CLASS_NAME, value: org.apache.kafka.metadata.authorizer.StandardAuthorizer}\n"
+	for tag, want := range map[string]struct{ counted, limited bool }{
+		"3.8.1": {}, "latest": {}, "4.4.0": {counted: true, limited: true}, "4.99.0": {limited: true},
+	} {
+		asked := identified(9092)
+		asked.Identity.Clients, asked.Identity.Limits = true, "limits"
+		manifest := strings.NewReplacer("CLIENT://", "PLAINTEXT://", "kafka:4.0.0", "kafka:"+tag, "    env:\n", "    env:\n"+authorizer).Replace(meshed(""))
+		review, root := mutate(t, manifest, asked, injected())
+		container := root.At("spec", "containers").Items()[0]
+		counted := strings.HasSuffix(document.EnvEntry(container, "KAFKA_AUTHORIZER_CLASS_NAME").Get("value").Text(), "CountingAuthorizer")
+		limited := document.EnvEntry(container, "KAFKA_SLUICE_CLIENTS_LIMITS") != nil
+		reported := outcomes(review, "principal-builder")
+		if counted != want.counted || limited != want.limited || strings.Contains(reported, clientsLeft) == counted {
+			t.Errorf("%s: counted %t, limited %t, reported %s", tag, counted, limited, reported)
+		}
+	}
+}

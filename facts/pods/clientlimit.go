@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strconv"
 
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/identity"
@@ -32,6 +33,12 @@ var clientLimitTable = []facts.Row{
 	facts.Text("client_exists", facts.Answers,
 		"whether there is such a namespace or service account; unknown unless documents describe it, or have all of a namespace or cluster, as sluice context export writes them",
 		(*clientLimit).clientExists, (*clientLimit).place),
+	facts.Number("minimum_consumer_rate",
+		"the lowest consumer_byte_rate at which a batch of message.max.bytes fits in the broker's quota window; Kafka's defaults stand in for settings that are not visible",
+		func(l *clientLimit) any { return l.minimumConsumerRate() }, (*clientLimit).place),
+	facts.Boolean("stalls_consumers",
+		"whether the line sets a consumer_byte_rate below that minimum",
+		(*clientLimit).stallsConsumers, (*clientLimit).place),
 }
 
 // clientLimit is a line of a file with the limits of clients that a broker reads.
@@ -93,4 +100,21 @@ func (l *clientLimit) client() any {
 		return l.Namespace
 	}
 	return l.Namespace + "/" + l.Account
+}
+
+func (l *clientLimit) stallsConsumers() any {
+	return l.ConsumerByteRate > 0 && l.ConsumerByteRate < float64(l.minimumConsumerRate())
+}
+
+// minimumConsumerRate mirrors ConsumerRate.java, which warns about limits that change at runtime.
+func (l *clientLimit) minimumConsumerRate() int {
+	number := func(property string, kafkaDefault int64) int64 {
+		if value, err := strconv.ParseInt(l.textOf(property), 10, 32); err == nil {
+			return value
+		}
+		return kafkaDefault
+	}
+	// The current window may have only just begun, so it does not count.
+	seconds := max(1, (number("quota.window.num", 11)-1)*number("quota.window.size.seconds", 1))
+	return int((number("message.max.bytes", 1048588) + seconds - 1) / seconds)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"strings"
 
+	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/mesh"
@@ -22,6 +23,12 @@ var plugInFacts = []facts.Row{
 	facts.Text("plug_in_found", []string{"", "no", "unknown"},
 		"whether the image or the pod has that class: no for a published image to which the pod adds nothing; empty without such a class",
 		(*process).plugInFound, (*process).plugInPlace),
+	facts.Text("plugin_tested", []string{"", "yes", "no", "unknown"},
+		"whether that class was tested with the node's Kafka version: unknown if the image tag names no version; empty without such a class",
+		(*process).pluginTested, (*process).imagePlace),
+	facts.Text("quota_callback_faults", facts.Answers,
+		"whether the node has a client quota callback on a Kafka version with KAFKA-20746",
+		(*process).quotaCallbackFaults, (*process).imagePlace),
 	facts.Text("limits_file", []string{"", "read", "awaited", "missing", "frozen", "unused", "unknown"},
 		"what becomes of the file in sluice.clients.limits: awaited where its ConfigMap may be made later, missing where the volume has no such file, frozen where it stays as it was when the pod started, unused without the class that reads it; empty without such a file",
 		(*process).limitsFile, (*process).limitsPlace),
@@ -53,6 +60,33 @@ func (p *process) plugInProperty() any {
 func (p *process) plugInFound() any {
 	_, class := p.findPlugIn()
 	return p.classFound(class)
+}
+
+func (p *process) pluginTested() any {
+	switch _, class := p.findPlugIn(); {
+	case class == "":
+		return ""
+	case p.VersionNumber() == 0:
+		return string(mesh.Unknown)
+	case catalogue.KafkaIsCounted.Of(p.VersionNumber()):
+		return string(mesh.Yes)
+	default:
+		return string(mesh.No)
+	}
+}
+
+func (p *process) quotaCallbackFaults() any {
+	if !p.Role.ServesKafka() {
+		return string(mesh.No)
+	}
+	switch class, version := p.textOf(identity.QuotaProperty), p.VersionNumber(); {
+	case class == "" || version != 0 && !catalogue.KafkaQuotaCallbackFaults.Of(version):
+		return string(mesh.No)
+	case class == string(mesh.Unknown) || version == 0:
+		return string(mesh.Unknown)
+	default:
+		return string(mesh.Yes)
+	}
 }
 
 func (p *process) plugInPlace() facts.Place {

@@ -100,3 +100,44 @@ func TestLinesOfTheFileWithLimits(t *testing.T) {
 		t.Errorf("got\n%s", strings.Join(got, "\n"))
 	}
 }
+
+func TestPluginFactsFollowTheKafkaVersion(t *testing.T) {
+	for _, test := range []struct{ tag, variables, tested, faults string }{
+		{"4.3.1", quotas, "yes", "yes"},
+		{"4.4.0", quotas, "yes", "no"},
+		{"4.99.0", quotas, "no", "no"},
+		{"3.8.1", quotas, "no", "no"},
+		{"latest", quotas, "unknown", "unknown"},
+		{"4.3.1", "", "", "no"},
+		{"4.3.1", "{name: KAFKA_CLIENT_QUOTA_CALLBACK_CLASS, value: a.B}", "", "yes"},
+		{"4.3.1", "{name: KAFKA_CLIENT_QUOTA_CALLBACK_CLASS, valueFrom: {secretKeyRef: {name: a, key: b}}}", "", "unknown"},
+	} {
+		values := valuesOf(t, strings.Replace(limiting(test.variables, "", ""), "4.1.0", test.tag, 1), factstest.Modern)
+		if values["plugin_tested"] != test.tested || values["quota_callback_faults"] != test.faults {
+			t.Errorf("%+v: tested %q, faults %q", test, values["plugin_tested"], values["quota_callback_faults"])
+		}
+	}
+}
+
+func TestAConsumerLimitStallsBelowOneBatchPerQuotaWindow(t *testing.T) {
+	for _, test := range []struct{ limit, variables, want string }{
+		{"consumer_byte_rate = 104858", "", "true 104859"},
+		{"consumer_byte_rate = 104859", "", "false 104859"},
+		{"producer_byte_rate = 5", "", "false 104859"},
+		{"consumer_byte_rate = 500000", "{name: KAFKA_MESSAGE_MAX_BYTES, value: '10000000'}", "true 1000000"},
+		{"consumer_byte_rate = 51200", "{name: KAFKA_QUOTA_WINDOW_SIZE_SECONDS, value: '10'}", "false 10486"},
+		{"consumer_byte_rate = 51200", "{name: KAFKA_QUOTA_WINDOW_NUM, value: '1'}", "true 1048588"},
+	} {
+		w, _ := factstest.Recognised(t, limiting(quotas+", "+test.variables, "", ""))
+		around := factstest.Described(t, "{apiVersion: v1, kind: ConfigMap, metadata: {name: limits}, data: {limits.properties: shop."+test.limit+"}}")
+		var got string
+		for _, sheet := range policies.Facts(t.Context(), w, around) {
+			if values := factstest.Named(sheet); sheet.Subject == facts.ClientLimit {
+				got = fmt.Sprint(values["stalls_consumers"], values["minimum_consumer_rate"])
+			}
+		}
+		if got != test.want {
+			t.Errorf("%+v: got %s", test, got)
+		}
+	}
+}

@@ -123,6 +123,8 @@ broker_identity := {
 	"plug_in_class": "dev.sluice.kafka.MeshQuotaCallback",
 	"plug_in_property": "client.quota.callback.class",
 	"plug_in_found": "unknown",
+	"plugin_tested": "yes",
+	"quota_callback_faults": "no",
 	"limits_file": "read",
 	"client_version": "4.1.0",
 	"client_support": "",
@@ -406,6 +408,8 @@ client_limit := {
 	"mistake": "",
 	"client": "payments/checkout",
 	"client_exists": "yes",
+	"minimum_consumer_rate": 104859,
+	"stalls_consumers": false,
 }
 
 client_setting := {

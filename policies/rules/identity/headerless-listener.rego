@@ -12,8 +12,6 @@ package sluice.identity
 #   subjects: [broker, controller]
 #   symptom: |
 #     Refused a connection from 10.244.0.17:41312 (by the proxy at 127.0.0.6): no-header: it did not begin with the header that the proxy writes
-#   signs:
-#     - 'no-header: it did not begin with the header that the proxy writes'
 #   cause: |
 #     The label selects the EnvoyFilter of the port. Without it istio-proxy writes no header,
 #     and the broker refuses every connection: from clients, brokers and controllers. The

@@ -11,6 +11,7 @@ package sluice.identity
 #   subjects: [broker, controller]
 #   symptom: |
 #     ERROR The limits of clients in /etc/sluice/limits/limits.properties have mistakes, and only the lines without one count: [it cannot be read: java.nio.file.NoSuchFileException: /etc/sluice/limits/limits.properties]
+#     INFO The client limits file /etc/sluice/limits/limits.properties does not exist; only quotas set in Kafka apply
 #   signs:
 #     - 'The limits of clients in ...it cannot be read'
 #   cause: |

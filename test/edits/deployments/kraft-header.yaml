@@ -58,7 +58,7 @@ spec:
                   app: kafka
       containers:
         - name: kafka
-          image: apache/kafka:4.1.0@sha256:bff074a5d0051dbc0bbbcd25b045bb1fe84833ec0d3c7c965d1797dd289ec88f
+          image: apache/kafka:4.4.0@sha256:4444444444444444444444444444444444444444444444444444444444444444
           command: [/bin/sh, -c]
           args:
             - |

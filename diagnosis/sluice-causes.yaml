@@ -1,0 +1,149 @@
+# Causes that concern Sluice's broker plugin and admission policies, in the format of causes.yaml.
+# The two files share one set of names.
+
+identity-rejected:
+  title: A mesh identity listener rejected the connection
+  look: kubectl logs --tail=-1 BROKER | grep 'Refused a connection'
+  shows: the client's address and a reason
+  fix: Run sluice diagnose on the broker's log to get the fix for that reason.
+loopback-client:
+  title: A tool or probe in the broker's pod, or kubectl port-forward, connects to localhost
+  look: kubectl get pod POD -o yaml | grep -E 'localhost|127.0.0.1'
+  shows: the probe or sidecar that connects; no match points to kubectl exec or port-forward
+  fix: Run the tool in another pod of the mesh, or connect to another broker's hostname. Use tcpSocket for probes.
+identity-label:
+  rules: [identity/headerless-listener]
+identity-filter:
+  title: The port has no identity EnvoyFilter
+  look: kubectl get envoyfilters -A
+  shows: no Sluice filter for the listener's port
+  fix: Add the port to the chart's settings.identity.ports, or apply the output of sluice identity filter.
+bypassed-sidecar:
+  title: The connection bypassed the broker's istio-proxy
+  look: kubectl describe pod POD | grep -E '^IP:|^  istio-proxy:|InboundPorts'
+  shows: no istio-proxy, an excluded port, or that the rejected address is the pod's own IP
+  fix: Inject the sidecar and let it intercept the port. Tools in the broker's pod must connect to another broker.
+stale-secret:
+  title: The broker's istio-proxy still has a secret that was rotated out or replaced
+  look: kubectl get pods -o custom-columns=POD:.metadata.name,STARTED:.status.startTime
+  shows: Kafka pods that started before the last change of the Secret sluice-identity
+  fix: |
+    The proxy reads the secret only at startup, and a rolling restart can get stuck. Follow
+    https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#brokers-reject-connections-with-wrong-secret
+proxy-without-secret:
+  title: The broker's istio-proxy was not given the secret
+  look: kubectl describe pod POD | grep "in secret 'sluice-identity'"
+  shows: no environment variable from that Secret
+  fix: Recreate the pod so that the webhook patches it, or set the variable as docs/identity.md describes.
+foreign-header:
+  title: The header did not come from Sluice's EnvoyFilter
+  look: kubectl get envoyfilters,destinationrules -A -o yaml | grep -iE '^    name:|proxy_?protocol'
+  shows: another source of PROXY headers, or no Sluice filter for the port
+  fix: Turn off the PROXY protocol in other filters and load balancers for this port. If there are none, investigate the client; it may be forging headers.
+overloaded-pod:
+  title: The broker or its istio-proxy is overloaded
+  look: kubectl top pod POD --containers
+  shows: a container at its CPU limit
+  fix: Give that container more CPU.
+trust-domain:
+  title: The client's trust domain is not in sluice.identity.trust.domains
+  look: kubectl get configmap istio -n istio-system -o yaml | grep -A2 trustDomain
+  shows: a trust domain that the broker config lacks; otherwise the client is from another mesh
+  fix: Correct identity.trustDomain in Sluice's settings, or sluice.identity.trust.domains in the broker config, and restart the brokers.
+unusable-spiffe-id:
+  title: The certificate does not have exactly one SPIFFE ID in Istio's format
+  look: kubectl exec CLIENT -c istio-proxy -- pilot-agent request GET certs
+  shows: several URI SANs, or one that is not spiffe://TRUST-DOMAIN/ns/NAMESPACE/sa/SERVICE-ACCOUNT
+  fix: Configure the certificate issuer to set one URI SAN in that format.
+
+unreadable-secret:
+  title: The Secret sluice-identity is missing, not mounted, or invalid
+  look: kubectl describe secret sluice-identity
+  shows: no Secret, no key named current, or a value of the wrong length
+  fix: Restore the Secret with the value that running proxies have, and mount it at sluice.identity.secret.directory. For a new cluster, create it with sluice identity secret.
+unreadable-certificates:
+  title: The certificate files from istio-proxy are missing or inconsistent
+  look: kubectl logs --tail=-1 POD | grep -E 'the certificates in|sluice.identity.tls.directory'
+  shows: an error with no successful reload after it
+  fix: If the error persists, make sure that the proxy's OUTPUT_CERTS and sluice.identity.tls.directory are the same volume, and that Kafka can read it.
+plugin-property:
+  title: A plugin property is misspelled, missing or invalid
+  look: kubectl logs --previous POD | grep ConfigException
+  shows: the property and what is wrong with it
+  fix: Correct the property. They are listed in docs/identity.md and docs/clients.md.
+zookeeper-authorizer:
+  title: The broker config still names the authorizer for ZooKeeper mode
+  look: kubectl get pods,configmaps -o yaml | grep CountingAclAuthorizer
+  shows: the value of authorizer.class.name
+  fix: Set authorizer.class.name to dev.sluice.kafka.CountingAuthorizer.
+builder-without-engine:
+  title: MeshPrincipalBuilder is set for a listener that does not use mesh identity
+  look: kubectl get pods,configmaps -o yaml | grep -iE -A1 'principal.builder.class|ssl.engine.factory|protocol.map'
+  shows: a builder for all listeners, or for one without SSL and the plugin's engine factory
+  fix: Set listener.name.LISTENER.principal.builder.class only for SSL listeners that have the plugin's ssl.engine.factory.class.
+missing-self:
+  title: The broker config lacks sluice.identity.self
+  look: kubectl get pods,configmaps -o yaml | grep -i 'sluice.identity.self'
+  shows: no match
+  fix: Set sluice.identity.self to the SPIFFE ID of the node's service account.
+shared-hostname:
+  title: The broker config addresses nodes by the name of a headless Service
+  look: kubectl get pods,configmaps -o yaml | grep -iE -A1 'quorum.(bootstrap.servers|voters)|advertised'
+  shows: the hostname from the log line
+  fix: List each node by its own hostname, such as kafka-0.kafka-headless.
+interface-lookup:
+  title: The operating system failed the interface lookup
+  look: kubectl logs --tail=-1 POD | grep -A3 'is an address of this machine'
+  shows: a SocketException with the reason, such as too many open files
+  fix: Fix the error in that exception and restart the pod.
+unlisted-server:
+  title: The other node runs under a different service account
+  look: kubectl get pods -o custom-columns=POD:.metadata.name,ACCOUNT:.spec.serviceAccountName
+  shows: Kafka nodes with different service accounts
+  fix: If the SPIFFE ID in the line belongs to this cluster, add it to sluice.identity.tls.server.ids.
+
+outdated-plugin:
+  title: The plugin is older than the Kafka that runs it
+  look: kubectl logs --tail=-1 POD | grep 'at dev.sluice.kafka'
+  shows: stack frames of Sluice's plugin
+  fix: Upgrade Sluice and recreate the pod. In manifests written by sluice inject, update the plugin's image. If the error remains, report it with the stack trace.
+series-limit:
+  title: The node, or one client, has reached its limit of metric series
+  look: kubectl logs --tail=-1 POD | grep sluice.clients.series
+  shows: the current limit; one client gets a tenth of it
+  fix: Raise sluice.clients.series in the broker config.
+unread-limits:
+  rules: [identity/limits-without-effect]
+duplicate-plugin:
+  title: Two class loaders have loaded the plugin
+  look: kubectl exec POD -- find / -name 'sluice-principal*.jar'
+  shows: more than one jar, or one in another plugin's directory
+  fix: Keep one copy of the jar, on Kafka's classpath.
+rejected-mbean:
+  title: The JVM rejected an MBean
+  look: kubectl logs --tail=-1 POD | grep -A3 'Cannot register dev.sluice.kafka'
+  shows: a JMX exception with the reason
+  fix: Report the line and the exception as a Sluice bug.
+
+webhook-unavailable:
+  title: The Sluice webhook was unavailable when the pod was created
+  look: kubectl get pods -A -l app.kubernetes.io/name=sluice
+  shows: no ready webhook pod, or one that started after the event
+  fix: |
+    Restore the webhook and confirm with sluice verify. A denied pod is retried with backoff;
+    annotating its StatefulSet triggers a retry now. Recreate a pod that was admitted unpatched.
+protected-label:
+  title: The labels select the EnvoyFilter that the broker depends on
+  look: kubectl get pod POD --show-labels
+  shows: labels named sluice.dev/identity-PORT
+  fix: Change the pod template instead, and let the pod be replaced.
+protected-filter:
+  title: Brokers may still depend on the EnvoyFilter
+  look: kubectl get pods -A -l sluice.dev/identity-PORT
+  shows: the pods that use the filter for that port
+  fix: Once no pod uses the filter, annotate it with sluice.dev/unused=true and delete it. Create a separate filter for another port.
+protected-secret:
+  title: Brokers may still depend on the Secret
+  look: kubectl get pods --show-labels | grep sluice.dev/identity-
+  shows: the pods that use the Secret
+  fix: To change the value, rotate it as docs/identity.md describes. Once no pod uses the Secret, annotate it with sluice.dev/unused=true and delete it.
