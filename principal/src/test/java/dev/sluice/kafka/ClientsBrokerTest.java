@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,10 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -32,6 +37,8 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -40,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A stock broker that counts and limits clients, seen through Prometheus' JMX exporter. */
 class ClientsBrokerTest {
     private static final Path SERIES = Path.of("src", "test", "resources", "series-clients.txt");
+    private static final Map<String, String> QUOTA_WINDOW = Map.of("quota.window.num", "3", "quota.window.size.seconds", "1");
 
     @TempDir
     static Path directory;
@@ -52,6 +60,8 @@ class ClientsBrokerTest {
     static void start() throws Exception {
         limits = Files.write(directory.resolve("limits"), List.of(
             "shop/greedy.producer_byte_rate = 10000", "shop/greedy.consumer_byte_rate = 10000",
+            "batch/enough.consumer_byte_rate = " + ConsumerRate.minimum(QUOTA_WINDOW),
+            "batch/stalled.consumer_byte_rate = " + ConsumerRate.minimum(QUOTA_WINDOW) / 4,
             "shop/busy.request_percentage = 0.01", "shop/builder.controller_mutation_rate = 0.1"));
         int strimzi = Broker.freePort();
         strimzisReporter = URI.create("http://localhost:" + strimzi + "/metrics");
@@ -60,8 +70,8 @@ class ClientsBrokerTest {
             "client.quota.callback.class", MeshQuotaCallback.class.getName(),
             "replica.selector.class", CountingReplicaSelector.class.getName(),
             "sluice.clients.limits", limits.toString(),
-            "allow.everyone.if.no.acl.found", "true", "broker.rack", "a",
-            "quota.window.num", "3", "quota.window.size.seconds", "1"));
+            "allow.everyone.if.no.acl.found", "true", "broker.rack", "a"));
+        properties.putAll(QUOTA_WINDOW);
         properties.put("metric.reporters", JmxReporter.class.getName() + "," + ServerKafkaMetricsReporter.class.getName());
         properties.put("prometheus.metrics.reporter.listener", "http://localhost:" + strimzi);
         broker = new Broker(directory, properties);
@@ -70,6 +80,7 @@ class ClientsBrokerTest {
                 new AccessControlEntry("User:" + Broker.SELF, "*", AclOperation.ALL, AclPermissionType.ALLOW)))).all().get(60, TimeUnit.SECONDS);
             create(admin, "orders", 1);
             create(admin, "salaries", 1);
+            create(admin, "large", 1);
         }
         traffic = new Traffic(broker);
         traffic.write(id("shop", "checkout"), "orders");
@@ -143,6 +154,29 @@ class ClientsBrokerTest {
                 List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 10000.0))))).all().get(60, TimeUnit.SECONDS);
         }
         eventually(() -> heldBack("client_account=\"own\"") > 0);
+    }
+
+    @Test
+    void theMinimumConsumerRateDeliversALargeBatchThatALowerRateWithholds() throws Exception {
+        try (var producer = new KafkaProducer<>(broker.client(Broker.SELF), new ByteArraySerializer(), new ByteArraySerializer())) {
+            producer.send(new ProducerRecord<>("large", new byte[1_048_000])).get(60, TimeUnit.SECONDS);
+        }
+        try (var enough = largeBatchConsumer("enough"); var stalled = largeBatchConsumer("stalled")) {
+            eventually(() -> !enough.poll(Duration.ofMillis(100)).isEmpty());
+            eventually(() -> {
+                assertEquals(0, stalled.poll(Duration.ofMillis(100)).count());
+                return stalled.metrics().values().stream()
+                    .anyMatch(metric -> metric.metricName().name().equals("fetch-throttle-time-max") && (Double) metric.metricValue() > 0);
+            });
+        }
+    }
+
+    private static KafkaConsumer<byte[], byte[]> largeBatchConsumer(String account) {
+        var consumer = new KafkaConsumer<>(broker.client(id("batch", account)), new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        TopicPartition partition = new TopicPartition("large", 0);
+        consumer.assign(List.of(partition));
+        consumer.seek(partition, 0);
+        return consumer;
     }
 
     @Test
