@@ -19,6 +19,7 @@ type checking struct {
 	asWritten bool
 	fix       bool
 	failOn    string
+	istio     string
 	outputs   outputFlag
 	// baselineFile is the report of an earlier run, known what is in it.
 	baselineFile string
@@ -49,6 +50,10 @@ output:
 The settings say what becomes of findings at admission: deny, warn, audit or off. What
 would be refused fails the run whatever its severity; what is only recorded (audit) is
 shown, and does not.
+
+Mesh identity that is requested and would be skipped is a finding. Pass the webhook's
+settings with --settings. Without --istio-version, the proxies are assumed to support it.
+With running pods in --context, check also finds a change that takes identity from them.
 
 With --fix, what is mechanical is written into the files first: what they do not change
 stays byte for byte. The report is about what is left, and standard error says what was
@@ -93,6 +98,7 @@ usage, or input that could not be read. What could be read is judged all the sam
 	a.CompleteFlag(command)
 	flags := command.Flags()
 	flags.BoolVar(&c.asWritten, "as-written", false, "judge the manifests as they are, without Sluice's changes")
+	flags.StringVar(&c.istio, "istio-version", "", "`VERSION` of the mesh's proxies, such as 1.29: check brokers as inject writes them for that version")
 	flags.BoolVar(&c.fix, "fix", false, "write what is mechanical into the files")
 	flags.StringVar(&c.baselineFile, "baseline", "", "report only what is not in `FILE`, which an earlier run wrote with -o json=FILE")
 	_ = command.MarkFlagFilename("baseline", "json")
@@ -105,6 +111,9 @@ usage, or input that could not be read. What could be read is judged all the sam
 
 // arguments checks the arguments before anything runs.
 func (c *checking) arguments(command *cobra.Command, arguments []string) error {
+	if err := checkIstioVersion(c.istio); err != nil {
+		return err
+	}
 	if !c.fix {
 		return app.AtLeastOneFile(command, arguments)
 	}
@@ -161,7 +170,7 @@ func (c *checking) run(ctx context.Context, arguments []string) (failed error) {
 // judge reviews the inputs, and hands what is to be reported of each to emit.
 func (c *checking) judge(ctx context.Context, review *app.Review, inputs []*app.Input, emit func(*app.Reviewed) error) error {
 	review.Request.Namespace = c.Namespace
-	review.Request.SkipMutators = c.asWritten
+	review.Request.SkipMutators, review.Request.Istio = c.asWritten, c.istio
 	shared, known, names := shared{}, c.known.again(), map[string]bool{}
 	for _, in := range inputs {
 		names[in.Name] = true

@@ -11,6 +11,7 @@ import (
 
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/report"
+	"github.com/sluice-dev/sluice/verdict"
 )
 
 // injection is one run of inject: its flags.
@@ -43,8 +44,9 @@ there. With --istio-version all of it is written into the files, so that such br
 start without the webhook, too. The settings name identity.ports and identity.image.
 
 Exit code: 0 all is written; 1 a change could not be written into its file, which
-the report shows as sluice/not-spliced; 2 wrong usage, or input that could not be
-read. What could be read is written all the same.`,
+the report shows as sluice/not-spliced, or identity.trustDomain contradicts the mesh; 2
+wrong usage, or input that could not be read. What could be read is written all the
+same.`,
 		Example: `  # Look first: a diff, and the reasons
   sluice inject --diff manifests/
 
@@ -77,13 +79,20 @@ read. What could be read is written all the same.`,
 
 var istioVersion = regexp.MustCompile(`^1\.\d{1,3}(\.\d{1,3})?$`)
 
+func checkIstioVersion(version string) error {
+	if version != "" && !istioVersion.MatchString(version) {
+		return fmt.Errorf("--istio-version %q: write a version such as 1.29 or 1.29.1", version)
+	}
+	return nil
+}
+
 // arguments checks the arguments before anything runs.
 func (in *injection) arguments(command *cobra.Command, arguments []string) error {
 	if in.inPlace && slices.Contains(arguments, app.StandardInput) {
 		return errors.New("--in-place cannot write into standard input")
 	}
-	if in.istio != "" && !istioVersion.MatchString(in.istio) {
-		return fmt.Errorf("--istio-version %q: write a version such as 1.29 or 1.29.1", in.istio)
+	if err := checkIstioVersion(in.istio); err != nil {
+		return err
 	}
 	return app.AtLeastOneFile(command, arguments)
 }
@@ -147,7 +156,7 @@ func (in *injection) run(ctx context.Context, arguments []string) error {
 		if err != nil {
 			return err
 		}
-		if result.Unspliced > 0 {
+		if result.Unspliced > 0 || contradictsMesh(result.Report) {
 			outcome.Failed = true
 		}
 		return said.Write(result.Report)
@@ -162,4 +171,14 @@ func (in *injection) run(ctx context.Context, arguments []string) error {
 		return err
 	}
 	return outcome.Exit()
+}
+
+// contradictsMesh reports whether identity was skipped because the settings have the wrong trust domain.
+func contradictsMesh(file report.File) bool {
+	for i := range file.Objects {
+		if slices.ContainsFunc(file.Objects[i].Verdict.Skips, func(skip verdict.Skip) bool { return skip.Reason == verdict.PrincipalTrustDomain }) {
+			return true
+		}
+	}
+	return false
 }

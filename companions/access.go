@@ -42,7 +42,7 @@ func (s *search) access(ctx context.Context) {
 		if s.decided(ctx, []string{number}) {
 			continue
 		}
-		if accounts, ok := s.mayDial(&open[i], own, dialled); ok && s.proven([]string{number}) {
+		if accounts, ok := s.mayDial(ctx, &open[i], own, dialled); ok && s.proven([]string{number}) {
 			rules = addRule(rules, accounts, number)
 		}
 	}
@@ -135,7 +135,7 @@ func (s *search) leads(client *links.Client, number int) bool {
 
 // mayDial returns the accounts that have to dial a port, sorted. Where these are not known
 // it says so.
-func (s *search) mayDial(port *pods.Port, own string, by dialled) (accounts []string, ok bool) {
+func (s *search) mayDial(ctx context.Context, port *pods.Port, own string, by dialled) (accounts []string, ok bool) {
 	clients, outside := by.clients(port.Number), by.outside(port.Number)
 	alone := port.Nodes && port.Process.Role == catalogue.Broker
 	if accounts = []string{own}; !port.Nodes {
@@ -166,7 +166,7 @@ func (s *search) mayDial(port *pods.Port, own string, by dialled) (accounts []st
 		}
 	}
 	for i := range accounts {
-		accounts[i] = trustDomain + accounts[i]
+		accounts[i] = s.principal(ctx, accounts[i])
 	}
 	slices.Sort(accounts)
 	return slices.Compact(accounts), true

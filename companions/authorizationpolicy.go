@@ -61,7 +61,7 @@ func (s *search) authorization(ctx context.Context) {
 		s.write(surroundings.AuthorizationPolicy, verdict.CompanionAuthorization,
 			s.newManifest("security.istio.io/v1", "AuthorizationPolicy", s.workload.Object.Name+"-quorum", authorizationSpec{
 				labelSelector{surroundings.Labels(s.labels)}, "DENY", []authorizationRule{{
-					[]map[string]source{{"source": {[]string{trustDomain + account}}}},
+					[]map[string]source{{"source": {[]string{s.principal(ctx, account)}}}},
 					[]map[string]operation{{"operation": {ports}}},
 				}},
 			}),
@@ -121,8 +121,12 @@ func (s *search) account() string {
 	return "ns/" + s.namespace() + "/sa/" + account
 }
 
-// trustDomain is how Istio lets policies begin for whichever trust domain the mesh has.
-const trustDomain = "cluster.local/"
+// principal is a service account as policies name it. Sidecars read the default, cluster.local, as
+// the mesh's own trust domain, but ztunnel takes it literally.
+func (s *search) principal(ctx context.Context, account string) string {
+	domain, _ := mesh.TrustDomain(ctx, s.workload.Sidecar, s.around)
+	return domain + "/" + account
+}
 
 // decides reports whether an AuthorizationPolicy is for these pods, and says who may dial
 // one of the ports. One that allows does so for all of them: Istio denies the rest.

@@ -243,7 +243,7 @@ func (s *search) admit(ctx context.Context, gateway *links.Client) {
 		s.write(surroundings.AuthorizationPolicy, verdict.CompanionExposed,
 			s.newManifest("security.istio.io/v1", "AuthorizationPolicy", s.workload.Object.Name+"-outside", authorizationSpec{
 				labelSelector{surroundings.Labels(s.labels)}, "DENY", []authorizationRule{{
-					[]map[string]source{{"source": {[]string{trustDomain + gateway.Account()}}}},
+					[]map[string]source{{"source": {[]string{s.principal(ctx, gateway.Account())}}}},
 					[]map[string]operation{{"operation": {[]string{port}}}},
 				}},
 			}), "the listener on port %s is for clients outside, and these come by the gateway", port)

@@ -33,6 +33,8 @@ const (
 	EnvoyPatch Subject = "envoy-patch"
 	// Job is the pod of a Job, or of a CronJob.
 	Job Subject = "job"
+	// MeshIdentity is a problem with the mesh identity of a Kafka node.
+	MeshIdentity Subject = "mesh-identity"
 	// Mirror is what a MirrorMaker copies from one cluster to another.
 	Mirror Subject = "mirror"
 	// Operator is the pod of an operator of Kafka or ZooKeeper.

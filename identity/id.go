@@ -24,3 +24,16 @@ func (id ID) Name(form string) string {
 	return strings.NewReplacer("{id}", id.String(), "{trust-domain}", id.TrustDomain, "{namespace}", id.Namespace,
 		"{service-account}", id.Account).Replace(form)
 }
+
+// EngineFactoryProperty is the listener property that selects the plugin's SSL engine.
+const EngineFactoryProperty = "ssl.engine.factory.class"
+
+// Trusts reports whether a value of TrustDomainsProperty lists a trust domain.
+func Trusts(domains, domain string) bool {
+	for each := range strings.SplitSeq(domains, ",") {
+		if strings.TrimSpace(each) == domain {
+			return true
+		}
+	}
+	return false
+}

@@ -123,6 +123,14 @@ func (c *Connection) conclude() {
 	}
 }
 
+// RejectAtListener records that the broker rejects a connection which the mesh delivers.
+func (c *Connection) RejectAtListener(because, fix string) {
+	c.Hops, c.Next = c.Hops[:slices.Index(c.steps(), "listener")], nil
+	c.end(because, fix, Hop{Code: verdict.LinkIdentityRejected, Message: "mesh identity rejects the client", In: c.Server.In, Node: c.Server.In.Root})
+	c.conclude()
+	c.Answer = mesh.No
+}
+
 // add notes a hop, and reports whether the connection goes on behind it.
 func (c *Connection) add(hop Hop) bool {
 	hop.Name = c.steps()[len(c.Hops)]

@@ -10,7 +10,7 @@ import (
 )
 
 // localDomain stands for the trust domain of the mesh, whatever that is.
-const localDomain = "cluster.local"
+const localDomain = surroundings.DefaultTrustDomain
 
 // domainsOf returns the trust domain of a mesh, and then its aliases; none where it is not known.
 func domainsOf(m surroundings.Mesh) []string {

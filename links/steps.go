@@ -158,7 +158,8 @@ func (c *Connection) policy(ctx context.Context, around surroundings.Surrounding
 		}
 	}
 	if worst.Code == verdict.LinkNotAllowed && sent == Mutual {
-		c.Fix = fmt.Sprintf("in %s, add %s/ns/%s/sa/%s to from.source.principals", worst.Message, localDomain, c.From.Object.Namespace, c.From.account())
+		domain, _ := mesh.TrustDomain(ctx, mesh.FindSidecar(c.From.Pod), around)
+		c.Fix = fmt.Sprintf("in %s, add %s/ns/%s/sa/%s to from.source.principals", worst.Message, domain, c.From.Object.Namespace, c.From.account())
 	}
 	return c.add(worst)
 }

@@ -87,6 +87,11 @@ type Review struct {
 	asked bool
 	// withoutIdentity says what principal-builder has left alone, and why; nil until it ran.
 	withoutIdentity []verdict.Code
+	// identityPorts are the ports that principal-builder labelled, or would have in shadow mode.
+	identityPorts []int
+	// predicting and proxyImage are set by Predict.
+	predicting bool
+	proxyImage string
 }
 
 // NewReview starts a review; changes are made through the editor.
@@ -148,7 +153,7 @@ func (r *Review) LeaveTo(owner *catalogue.Owner) {
 // proxied reports whether the pod has its proxy, or it is known which one it will get.
 func (r *Review) proxied() bool {
 	_, said := r.foreseenIstio()
-	return said || r.Workload.Sidecar.Container != nil
+	return said || r.predicting || r.Workload.Sidecar.Container != nil
 }
 
 // foreseenIstio is the minor version of Istio 1 of the proxy that the pod will get.

@@ -1,6 +1,7 @@
 package mutators
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -56,7 +57,7 @@ func takeIdentity(ctx context.Context, review *Review, process *workload.Process
 		return
 	}
 	var plan listenerPlan
-	found := obstacle(review, process, mesh.ProxyDefaults(review.Surroundings.Mesh(ctx)))
+	found := obstacle(ctx, review, process)
 	if found == nil {
 		plan, found = planListeners(ctx, review, process, now, newHeader(ctx, review, process))
 	}
@@ -101,13 +102,14 @@ type hindrance struct {
 
 // obstacle looks for what makes it impossible or unsafe, whatever the listeners are. Before
 // the pod has its proxy, that is what no settings and no proxy can change.
-func obstacle(review *Review, process *workload.Process, defaults mesh.ProxyConfig) *hindrance {
-	pod, proxy, proxied := review.pod(), review.Workload.Sidecar.Container, review.proxied()
+func obstacle(ctx context.Context, review *Review, process *workload.Process) *hindrance {
+	pod, proxied := review.pod(), review.proxied()
 	if node := pod.At("spec", "hostNetwork"); node.IsTrue() {
 		return &hindrance{verdict.PrincipalRedirection, script.At(node), "the pod has hostNetwork, so its connections do not pass a proxy"}
 	}
 	mode, node := review.Workload.Sidecar.Interception()
 	if mode == "" {
+		defaults := mesh.ProxyDefaults(review.Surroundings.Mesh(ctx))
 		mode, node = defaults.Interception(), pod
 	}
 	if mode != "" && mode != mesh.Redirect {
@@ -118,11 +120,11 @@ func obstacle(review *Review, process *workload.Process, defaults mesh.ProxyConf
 		return &hindrance{verdict.PrincipalRedirection, script.At(node), fmt.Sprintf(
 			"container %s runs as the proxy's own user or group, so what it sends to other nodes bypasses the proxy", process.Name())}
 	}
-	if proxy != nil && !review.Settings.Identity.AssumeProxy && !capableProxy(proxy.Get("image").Text()) {
-		return &hindrance{verdict.PrincipalProxyVersion, script.At(proxy), fmt.Sprintf(
-			"the tag of istio-proxy's image does not tell that it is of Istio 1.%d or later, whose Envoy knows the client before it connects", identity.LeastIstio)}
+	if found := unsupportedProxy(review); found != nil {
+		return found
 	}
-	if found := outdated(review); proxy == nil && found != nil {
+	// The setting has no effect on an operator's pods: their resource has the trust domain.
+	if found := trustDomainConflict(ctx, review); found != nil && process.Owner == nil {
 		return found
 	}
 	account := pod.At("spec", "serviceAccountName")
@@ -134,7 +136,7 @@ func obstacle(review *Review, process *workload.Process, defaults mesh.ProxyConf
 		return &hindrance{verdict.PrincipalAccount, script.At(near),
 			"the pod has no service account of its own: with default as a super user, every pod of the namespace would be one"}
 	}
-	if proxied && review.Namespace == "" {
+	if proxied && !review.predicting && review.Namespace == "" {
 		return &hindrance{verdict.PrincipalUnknownValue, script.At(pod), "the pod's namespace is a part of its identity, and is not known"}
 	}
 	if node := askingProbe(process.Container); node != nil {
@@ -145,6 +147,19 @@ func obstacle(review *Review, process *workload.Process, defaults mesh.ProxyConf
 		return &hindrance{verdict.PrincipalNoRoute, script.At(process.Container), noImage}
 	}
 	return nil
+}
+
+// unsupportedProxy checks the version of the proxy that the pod has, or will get.
+func unsupportedProxy(review *Review) *hindrance {
+	proxy := review.Workload.Sidecar.Container
+	if proxy == nil && review.proxyImage == "" {
+		return outdated(review)
+	}
+	if review.Settings.Identity.AssumeProxy || capableProxy(cmp.Or(proxy.Get("image").Text(), review.proxyImage)) {
+		return nil
+	}
+	return &hindrance{verdict.PrincipalProxyVersion, script.At(cmp.Or(proxy, review.pod())), fmt.Sprintf(
+		"the image tag of istio-proxy does not show Istio 1.%d or later, and identity.assumeProxy is not set", identity.LeastIstio)}
 }
 
 // outdated says of the proxies that pods will get that they are too old.

@@ -1,9 +1,13 @@
 package mutators
 
 import (
-	"strings"
+	"context"
 
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/script"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -25,10 +29,23 @@ func trusted(written, own string) string {
 	if written == "" {
 		return own
 	}
-	for domain := range strings.SplitSeq(written, ",") {
-		if strings.TrimSpace(domain) == own {
-			return written
-		}
+	if identity.Trusts(written, own) {
+		return written
 	}
 	return written + "," + own
+}
+
+// trustDomain returns the trust domain of the pod under review.
+func (r *Review) trustDomain(ctx context.Context) string {
+	domain, _ := mesh.TrustDomain(ctx, r.Workload.Sidecar, surroundings.WithTrustDomain(r.Surroundings, r.Settings.Identity.TrustDomain))
+	return domain
+}
+
+// trustDomainConflict reports a setting that contradicts the mesh. Neither value is used then: ACLs
+// may have been written for the wrong one.
+func trustDomainConflict(ctx context.Context, review *Review) *hindrance {
+	if err := review.Settings.CheckTrustDomain(review.trustDomain(ctx)); err != nil {
+		return &hindrance{verdict.PrincipalTrustDomain, script.At(review.pod()), err.Error()}
+	}
+	return nil
 }

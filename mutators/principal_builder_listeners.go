@@ -17,7 +17,7 @@ import (
 
 // The properties of a listener with the classes of the plug-in, in principal/.
 const (
-	engineFactoryProperty    = "ssl.engine.factory.class"
+	engineFactoryProperty    = identity.EngineFactoryProperty
 	engineFactoryClass       = "dev.sluice.kafka.MeshIdentitySslEngineFactory"
 	principalBuilderProperty = "principal.builder.class"
 	principalBuilderClass    = "dev.sluice.kafka.MeshPrincipalBuilder"
@@ -58,7 +58,7 @@ func planListeners(ctx context.Context, review *Review, process *workload.Proces
 			"container %s has no plaintext listener: TLS and SASL know their clients already", process.Name())}
 	}
 	plan.open = len(names) > 0
-	if review.Workload.Sidecar.Container == nil {
+	if !review.proxied() {
 		// Which filters there are is asked again once the pod has its proxy.
 		known := len(others)
 		others = slices.DeleteFunc(others, func(other *hindrance) bool { return other.why == verdict.PrincipalNoFilter })
@@ -73,7 +73,7 @@ func planListeners(ctx context.Context, review *Review, process *workload.Proces
 	if len(others) > 0 {
 		now = now.withPlaintext(review, process)
 	}
-	if found := plan.wants(review, process, protocols, names, now); found != nil {
+	if found := plan.wants(ctx, review, process, protocols, names, now); found != nil {
 		return listenerPlan{}, found
 	}
 	found = plan.blocked(process)
@@ -132,11 +132,11 @@ func visible(process *workload.Process, name string) (workload.Setting, *hindran
 }
 
 // wants gathers the properties that have another value than they need.
-func (l *listenerPlan) wants(review *Review, process *workload.Process, by workload.Protocols, names []string, now phase) *hindrance {
+func (l *listenerPlan) wants(ctx context.Context, review *Review, process *workload.Process, by workload.Protocols, names []string, now phase) *hindrance {
 	for _, name := range names {
 		by.Set(name, "SSL")
 	}
-	self := identity.ID{TrustDomain: review.Settings.Identity.TrustDomain, Namespace: review.Namespace, Account: review.pod().At("spec", "serviceAccountName").Text()}
+	self := identity.ID{TrustDomain: review.trustDomain(ctx), Namespace: review.Namespace, Account: review.pod().At("spec", "serviceAccountName").Text()}
 	own, found := principalOf(self, process)
 	if found != nil {
 		return found

@@ -8,7 +8,6 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -35,7 +34,7 @@ func equip(ctx context.Context, review *Review, process *workload.Process) {
 		leaveToResource(review, process)
 		return
 	}
-	found, proxied := obstacle(review, process, mesh.ProxyDefaults(review.Surroundings.Mesh(ctx))), review.proxied()
+	found, proxied := obstacle(ctx, review, process), review.proxied()
 	if found == nil && !proxied {
 		found = noProxyYet(review)
 	}

@@ -1,6 +1,7 @@
 package mutators
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -82,6 +83,7 @@ func placeJar(ctx context.Context, review *Review, process *workload.Process) {
 // labelPorts sets the labels that select the filters.
 func labelPorts(review *Review, plan *listenerPlan) {
 	metadata, unless := review.pod().Get("metadata"), ""
+	review.identityPorts = plan.ports
 	if plan.unserved {
 		unless = ", if a Service has the port: none that selects the pod can be seen"
 	}
@@ -145,3 +147,14 @@ func copier(ctx context.Context, review *Review, volume string) *document.Node {
 }
 
 func onClassPath(path, jar string) bool { return slices.Contains(strings.Split(path, ":"), jar) }
+
+// PluginImage returns the image from which a pod gets the broker plugin, or "" if Sluice did not add it.
+func PluginImage(pod *document.Node) string {
+	return cmp.Or(named(pod.At("spec", "initContainers"), plugInContainer).Get("image").Text(),
+		named(pod.At("spec", "volumes"), plugInVolume).At("image", "reference").Text())
+}
+
+// LimitsConfigMap returns the ConfigMap with client limits that Sluice mounted into a pod, or "".
+func LimitsConfigMap(pod *document.Node) string {
+	return named(pod.At("spec", "volumes"), limitsVolume).At("configMap", "name").Text()
+}

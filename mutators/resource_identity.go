@@ -34,7 +34,7 @@ type dialect interface {
 	// closed says, in a report, that there is no listener for the mesh, and what one looks like.
 	closed() string
 	// complete writes what brokers and the operator need beside the listeners.
-	complete(*Review)
+	complete(review *Review, trustDomain string)
 	// setting returns a property of all brokers, and where it is written, or would be.
 	setting(name string) (value string, near *document.Node, path string)
 	set(name, value string)
@@ -73,25 +73,36 @@ func (i resourceIdentity) Mutate(ctx context.Context, review *Review) {
 		return
 	}
 	now := phaseOf(ctx, review)
-	var words dialect
-	switch surroundings.KindOf(p.root) {
-	case surroundings.StrimziKafka:
-		words = strimziIdentity{p}
-	case operators.KoperatorCluster:
-		words = koperatorIdentity{p, now}
-	default:
+	words := p.dialect(now)
+	if words == nil {
 		review.skip(verdict.PrincipalNoRoute, p.Node, "the brokers cannot take the mesh's identity: "+p.Owner().Identity)
+		return
+	}
+	if found := trustDomainConflict(ctx, review); found != nil && now != phasePlaintext {
+		review.skip(found.why, p.Node, found.message)
 		return
 	}
 	taken, changed := 0, len(review.Changes)
 	if now == phasePlaintext {
 		i.giveBack(review, words)
 	} else if taken = i.take(ctx, review, words); taken > 0 {
-		words.complete(review)
+		words.complete(review, review.trustDomain(ctx))
 	}
 	superUsersOf(review, words, now)
 	if taken > 0 && len(review.Changes) == changed {
 		review.skip(verdict.PrincipalAlready, p.Node, "the listeners of the resource already take the mesh's identity")
+	}
+}
+
+// dialect returns nil for a resource that cannot express mesh identity.
+func (p *resourcePart) dialect(now phase) dialect {
+	switch surroundings.KindOf(p.root) {
+	case surroundings.StrimziKafka:
+		return strimziIdentity{p}
+	case operators.KoperatorCluster:
+		return koperatorIdentity{p, now}
+	default:
+		return nil
 	}
 }
 
@@ -160,7 +171,7 @@ func (i resourceIdentity) obstacle(ctx context.Context, review, pods *Review) *h
 		return &hindrance{outside.Reason, outside.Near, outside.Message}
 	}
 	process := &workload.Process{Container: mapping("name", "kafka"), Owner: i.part.Owner()}
-	if found := obstacle(pods, process, mesh.ProxyDefaults(review.Surroundings.Mesh(ctx))); found != nil {
+	if found := obstacle(ctx, pods, process); found != nil {
 		return found
 	}
 	if _, said := review.foreseenIstio(); said || review.Settings.Identity.AssumeProxy {
@@ -189,13 +200,13 @@ func (i resourceIdentity) giveBack(review *Review, words dialect) {
 }
 
 // trust names the trust domain whose clients are let in.
-func trust(review *Review, words dialect) {
+func trust(review *Review, words dialect, domain string) {
 	written, near, path := words.setting(identity.TrustDomainsProperty)
-	domains := trusted(written, review.Settings.Identity.TrustDomain)
+	domains := trusted(written, domain)
 	if written == domains {
 		return
 	}
-	review.change(verdict.PrincipalListener, near, path, "the brokers now let in clients of the trust domain "+review.Settings.Identity.TrustDomain,
+	review.change(verdict.PrincipalListener, near, path, "the brokers now let in clients of the trust domain "+domain,
 		func(*document.Editor) { words.set(identity.TrustDomainsProperty, domains) })
 }
 

@@ -100,7 +100,9 @@ func (koperatorIdentity) closed() string {
 
 // complete leaves out what Strimzi needs: the operator replaces a broker that has ended, and deletes no ACLs but
 // those of its own users.
-func (k koperatorIdentity) complete(review *Review) { trust(review, k) }
+func (k koperatorIdentity) complete(review *Review, trustDomain string) {
+	trust(review, k, trustDomain)
+}
 
 func (k koperatorIdentity) setting(name string) (value string, near *document.Node, path string) {
 	spec := k.root.Get("spec")

@@ -58,10 +58,10 @@ func (strimziIdentity) closed() string {
 	return "TLS and authentication know their clients already; add one such as {name: mesh, port: 9092, type: internal, tls: false} to spec.kafka.listeners"
 }
 
-func (s strimziIdentity) complete(review *Review) {
+func (s strimziIdentity) complete(review *Review, trustDomain string) {
 	s.ask(review)
-	trust(review, s)
-	s.keepACLs(review)
+	trust(review, s, trustDomain)
+	s.keepACLs(review, trustDomain)
 }
 
 func (s strimziIdentity) setting(name string) (value string, near *document.Node, path string) {
@@ -137,7 +137,7 @@ func (s strimziIdentity) ask(review *Review) {
 const allIDs = "spiffe://.*"
 
 // keepACLs keeps the User Operator from deleting the ACLs of service accounts.
-func (s strimziIdentity) keepACLs(review *Review) {
+func (s strimziIdentity) keepACLs(review *Review, trustDomain string) {
 	container := []string{"template", "userOperatorContainer"}
 	operator, authorization := s.root.At("spec", "entityOperator"), s.Node.Get("authorization")
 	if operator.Get("userOperator") == nil || authorization.Get("type").Text() != "simple" && !authorization.Get("supportsAdminApi").IsTrue() {
@@ -146,7 +146,7 @@ func (s strimziIdentity) keepACLs(review *Review) {
 	env := operator.At(container...).Get("env")
 	entry := named(env, operators.IgnoredUsersVariable)
 	value := entry.Get("value")
-	somebody := identity.ID{TrustDomain: review.Settings.Identity.TrustDomain, Namespace: "a", Account: "a"}
+	somebody := identity.ID{TrustDomain: trustDomain, Namespace: "a", Account: "a"}
 	pattern, err := regexp.Compile("^(?:" + value.Text() + ")$")
 	if entry.Get("valueFrom") != nil || err != nil || pattern.MatchString(somebody.String()) {
 		return

@@ -14,6 +14,9 @@ import (
 // created while Sluice was away.
 const SummaryAnnotation = annotationPrefix + "summary"
 
+// nativeCodes replace changes that were made before Istio chose a native sidecar, on which they have no effect.
+var nativeCodes = map[string]verdict.Code{HoldApplication{}.Name(): verdict.HoldNative, ShutdownOrder{}.Name(): verdict.ShutdownNative}
+
 // Summarise leaves the SummaryAnnotation, where Sluice may change the pod at all, and the
 // IdentityAnnotation. A later pass over the same pod only adds what it changed: what the first
 // pass did is there already for the second one, and no news. Whether the pod can take the
@@ -34,6 +37,10 @@ func Summarise(ctx context.Context, review *Review, recognised bool) {
 			continue // it was not written by us
 		}
 		first = false
+		if native, ok := nativeCodes[reason.Code.Subject()]; ok && reason.Outcome == verdict.OutcomeChange && nativeSidecar(review) != nil {
+			codes = append(codes, native)
+			continue
+		}
 		if review.withoutIdentity == nil || reason.Outcome != verdict.OutcomeSkip || !ofPrincipalBuilder(reason.Code) || slices.Contains(review.withoutIdentity, reason.Code) {
 			codes = append(codes, reason.Code)
 		}

@@ -7,7 +7,10 @@ import (
 
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/mutators"
+	"github.com/sluice-dev/sluice/surroundings"
 )
 
 // Doors finds the listeners of the brokers that an object runs or describes, and what these say of
@@ -15,14 +18,29 @@ import (
 // into a mesh.
 func (p *Pipeline) Doors(ctx context.Context, request Request) ([]pods.Door, *pods.Authorization, error) {
 	if doors, says := pods.Described(request.Root, request.Namespace); says != nil {
-		return doors, says, nil
+		return inTrustDomain(ctx, doors, mesh.Sidecar{}, p.surroundings), says, nil
 	}
 	w, around, err := p.admitted(ctx, request)
 	if err != nil || !runsBroker(w) {
 		return nil, nil, err
 	}
+	if !request.SkipMutators && mutators.NewReview(w, nil, &p.settings, around, w.Object.Namespace).IdentityRequest(ctx).Enforced {
+		if err := p.settings.CheckTrustDomain(around.Mesh(ctx).TrustDomain); err != nil {
+			return nil, nil, err
+		}
+	}
 	doors, says := pods.Doors(ctx, w, around)
-	return doors, says, nil
+	return inTrustDomain(ctx, doors, w.Sidecar, around), says, nil
+}
+
+// inTrustDomain makes listeners name clients by the mesh's trust domain, if that is known.
+func inTrustDomain(ctx context.Context, doors []pods.Door, proxy mesh.Sidecar, around surroundings.Surroundings) []pods.Door {
+	if domain, known := mesh.TrustDomain(ctx, proxy, around); known {
+		for i := range doors {
+			doors[i].SetTrustDomain(domain)
+		}
+	}
+	return doors
 }
 
 // Grants reads the ACLs that an object writes; nil for one that writes none.
@@ -38,6 +56,8 @@ type Arrival struct {
 	Refused   bool
 	// Because says what decides it.
 	Because string
+	// Fix says what makes the brokers accept a client that they reject.
+	Fix string
 }
 
 // Arrive says whom the brokers behind a door take a client for. users are the KafkaUsers that are
@@ -72,7 +92,12 @@ func proven(client *Client, door *pods.Door) Arrival {
 	because := "the mesh proves its service account"
 	switch {
 	case client.Sidecar() == mesh.No:
-		return Arrival{Refused: true, Because: fmt.Sprintf("the listener %s takes the mesh's identity, and the client has no sidecar that proves one", door.Listener)}
+		return Arrival{Refused: true, Fix: "inject a sidecar into the client", Because: fmt.Sprintf("the listener %s takes the mesh's identity, and the client has no sidecar that proves one", door.Listener)}
+	case door.UntrustedDomain != "":
+		return Arrival{
+			Refused: true, Fix: "add " + door.UntrustedDomain + " to " + identity.TrustDomainsProperty,
+			Because: fmt.Sprintf("the listener %s rejects the mesh's trust domain %s, which is not in %s", door.Listener, door.UntrustedDomain, identity.TrustDomainsProperty),
+		}
 	case client.Object.Namespace == "":
 		return Arrival{Because: "its service account decides, and its namespace is not known: name it with --namespace"}
 	case client.SharesAccount():

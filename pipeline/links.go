@@ -2,14 +2,12 @@ package pipeline
 
 import (
 	"context"
-	"fmt"
 	"net"
 	"slices"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
@@ -98,7 +96,7 @@ func (p *Pipeline) admitted(ctx context.Context, request Request) (*workload.Wor
 	if request.SkipMutators {
 		return w, around, nil
 	}
-	admitted := Request{Root: request.Root.Copy(), Namespace: request.Namespace, SkipRules: true, Istio: fmt.Sprintf("1.%d", identity.LeastIstio)}
+	admitted := Request{Root: request.Root.Copy(), Namespace: request.Namespace, SkipRules: true, Predict: true}
 	if _, err := p.Review(ctx, admitted); err != nil {
 		return nil, nil, err
 	}

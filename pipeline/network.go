@@ -167,10 +167,15 @@ func (n *Network) introduce(ctx context.Context, from *Member, c *Connection) er
 		return nil
 	}
 	doors, _, err := n.pipeline.Doors(ctx, n.sources[c.Server])
-	if at := slices.IndexFunc(doors, func(door pods.Door) bool { return door.Port == c.Port }); at >= 0 {
-		c.Principal = Arrive(from.client, &doors[at], n.users).Principal
+	at := slices.IndexFunc(doors, func(door pods.Door) bool { return door.Port == c.Port })
+	if at < 0 {
+		return err
 	}
-	return err
+	arrival := Arrive(from.client, &doors[at], n.users)
+	if c.Principal = arrival.Principal; arrival.Refused {
+		c.RejectAtListener(arrival.Because, arrival.Fix)
+	}
+	return nil
 }
 
 // Connections follows those from a member to all Services that its configuration names.

@@ -36,11 +36,12 @@ type Pipeline struct {
 
 // New returns a pipeline that asks around for what lies outside the objects.
 func New(s settings.Settings, around surroundings.Surroundings) *Pipeline {
-	return &Pipeline{settings: s, catalogue: workload.By(s.Catalogue()), surroundings: around, mutators: mutators.All(), engine: policies.New()}
+	return (&Pipeline{mutators: mutators.All(), engine: policies.New()}).With(s, around)
 }
 
 // With returns a pipeline that decides by other settings, and judges by the same rules.
 func (p *Pipeline) With(s settings.Settings, around surroundings.Surroundings) *Pipeline {
+	around = surroundings.WithTrustDomain(around, s.Identity.TrustDomain)
 	return &Pipeline{settings: s, catalogue: workload.By(s.Catalogue()), surroundings: around, mutators: p.mutators, engine: p.engine}
 }
 
@@ -92,6 +93,9 @@ type Request struct {
 	// Istio is the version of the proxies that pods will get, such as 1.29, if somebody says
 	// so: what only they decide is then written before they are there.
 	Istio string
+	// Predict applies mesh identity as the webhook will after sidecar injection. The patched tree is
+	// for inspection only.
+	Predict bool
 	// Zoneless says that the cluster has written no zone onto Sluice's own pod.
 	Zoneless bool
 	// Summarise leaves an annotation with the codes on the object, which has to be a
@@ -126,6 +130,11 @@ type Result struct {
 	Sheets []facts.Sheet
 	// Operations are the patch, in order; empty when nothing was changed.
 	Operations []jsonpatch.Operation
+	// IdentityLoss explains why admission denies the object's pods for lack of mesh identity. It is
+	// empty if it admits them, and with SkipRules.
+	IdentityLoss string
+	// DeniedForIdentity is true if admission denies the object itself for that reason.
+	DeniedForIdentity bool
 }
 
 // Review takes one object through. An error means that the rules could not be
@@ -156,6 +165,9 @@ func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) 
 		review := mutators.NewReview(w, editor, &p.settings, around, w.Object.Namespace)
 		review.Skips, review.Complete, w.Creating = misdeclared, request.Complete != nil, request.Creating
 		review.Istio, review.Zoneless = request.Istio, request.Zoneless
+		if request.Predict {
+			review.Predict(p.identityChecker(&request, around).ProxyImage(ctx, w))
+		}
 		p.mutators.Mutate(ctx, review)
 		if request.Summarise {
 			mutators.Summarise(ctx, review, true)
@@ -183,14 +195,16 @@ func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) 
 		result.Verdict.Skips = append(result.Verdict.Skips, statement.skips([]mutators.Skip{mutators.OutsideMesh(membership)})...)
 	}
 	w.Creating, w.AwaitsIdentity = request.Creating, awaitsIdentity
-	ended := request.Endings.of(request.Root, w.Object)
+	identity := p.checkIdentity(ctx, &request, w, around)
+	problems := append(request.Endings.of(request.Root, w.Object), identity.Problems...)
 	if request.Facts {
-		result.Sheets = append(policies.Facts(ctx, w, around, missing...), policies.FactsOf(ended)...)
+		result.Sheets = append(policies.Facts(ctx, w, around, missing...), policies.FactsOf(problems)...)
 	}
 	findings, err := p.engine.Judge(ctx, w, around, missing...)
-	more, failed := p.engine.JudgeEach(ctx, ended)
+	more, failed := p.engine.JudgeEach(ctx, problems)
 	findings, err = append(findings, more...), errors.Join(err, failed)
 	p.judged(&result, findings, request.Root, w, statement)
+	result.recordIdentity(identity)
 	if err != nil {
 		result.Verdict.Skips = append(result.Verdict.Skips, statement.failed(err, request.Root))
 		return result, fmt.Errorf("judging %s: %w", result.Object, err)
@@ -224,23 +238,25 @@ func (p *Pipeline) withoutProcess(ctx context.Context, request *Request) (Result
 	}
 	named := result.Object
 	named.Namespace = cmp.Or(named.Namespace, request.Namespace)
-	ended := request.Endings.of(request.Root, named)
+	identity := p.checkObjectIdentity(ctx, request, named.Namespace)
+	problems := append(request.Endings.of(request.Root, named), identity.Problems...)
 	missing, err := p.missingBeside(ctx, request)
 	if err != nil {
 		return result, err
 	}
 	if request.Facts {
-		result.Sheets = append(policies.ObjectFacts(ctx, request.Root, request.Namespace, p.surroundings, missing...), policies.FactsOf(ended)...)
+		result.Sheets = append(policies.ObjectFacts(ctx, request.Root, request.Namespace, p.surroundings, missing...), policies.FactsOf(problems)...)
 	}
 	findings, judged, err := p.engine.JudgeObject(ctx, request.Root, request.Namespace, p.surroundings, missing...)
-	if !judged && len(ended) == 0 {
+	if !judged && len(problems) == 0 {
 		return result, nil
 	}
-	more, failed := p.engine.JudgeEach(ctx, ended)
+	more, failed := p.engine.JudgeEach(ctx, problems)
 	findings, err = append(findings, more...), errors.Join(err, failed)
 	result.Object = named
 	statement := writer{result.Object, request.Document}
 	p.judged(&result, findings, request.Root, nil, statement)
+	result.recordIdentity(identity)
 	if err != nil {
 		result.Verdict.Skips = append(result.Verdict.Skips, statement.failed(err, request.Root))
 		err = fmt.Errorf("judging %s: %w", result.Object, err)

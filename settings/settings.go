@@ -4,6 +4,8 @@
 package settings
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/sluice-dev/sluice/catalogue"
@@ -84,8 +86,9 @@ type Identity struct {
 	// Ports are the ports for which the mesh has Sluice's EnvoyFilter. Listeners on
 	// other ports are left alone.
 	Ports []int `json:"ports,omitempty"`
-	// TrustDomain is the trust domain of the mesh: its brokers' and their clients'.
-	TrustDomain string `json:"trustDomain"`
+	// TrustDomain is only needed if Sluice cannot see the mesh config and the trust domain is not
+	// cluster.local. A value that contradicts the mesh config is an error.
+	TrustDomain string `json:"trustDomain,omitempty"`
 	// Image is Sluice's own image, which holds the plug-in.
 	Image string `json:"image,omitempty"`
 	// ImageVolume mounts the image as a volume, where the cluster has image volumes,
@@ -125,13 +128,29 @@ func (m Mesh) Delivers() (delivery surroundings.Delivery, ok bool) {
 // Catalogue is the catalogue with the rows of the settings.
 func (s *Settings) Catalogue() *catalogue.Catalogue { return catalogue.BuiltIn().With(s.Distributions) }
 
+// Effective returns the settings that a webhook running the given image decides by. Commands that
+// predict admission call it too.
+func (s *Settings) Effective(webhookImage string) Settings {
+	effective := *s
+	effective.Identity.Image = cmp.Or(s.Identity.Image, webhookImage)
+	return effective
+}
+
+// CheckTrustDomain returns an error if identity.trustDomain contradicts the mesh's trust domain,
+// which is empty if it is unknown.
+func (s *Settings) CheckTrustDomain(ofMesh string) error {
+	if set := s.Identity.TrustDomain; set != "" && ofMesh != "" && set != ofMesh {
+		return fmt.Errorf("the setting identity.trustDomain is %s, but the mesh's trust domain is %s; remove the setting", set, ofMesh)
+	}
+	return nil
+}
+
 // Default returns the settings of somebody who has no settings file.
 func Default() Settings {
 	return Settings{
 		Mode:         Enforce,
 		Actions:      Actions{RuleActions: RuleActions{Default: verdict.ActionWarn}},
 		Mesh:         Mesh{RootNamespace: "istio-system", InboundDelivery: DeliveryAuto},
-		Identity:     Identity{TrustDomain: "cluster.local"},
 		InitOrdering: InitOrdering{Timeout: defaultTimeout},
 	}
 }

@@ -21,8 +21,8 @@ import (
 )
 
 // Cluster answers from a cluster. It watches the rows of kinds, and of the ConfigMaps
-// only the mesh configuration; any other ConfigMap is read when it is asked for. It
-// reads no Pods and no Secrets.
+// only the mesh configuration; other ConfigMaps and pods are read on demand. It
+// reads no Secrets.
 type Cluster struct {
 	live     dynamic.Interface
 	watches  map[Kind]*watch

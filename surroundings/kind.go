@@ -54,7 +54,7 @@ var (
 
 	written = []Kind{
 		AuthorizationPolicy, Certificate, Deployment, Gateway, Job, KoperatorCluster, KoperatorUser, PravegaCluster, ServiceAccount, ServiceEntry, Sidecar, StatefulSet,
-		StrimziKafka, StrimziNodePool, SupertubesSelector, VirtualService,
+		StrimziKafka, StrimziNodePool, SupertubesSelector, VirtualService, podRow.kind,
 	}
 )
 
@@ -132,11 +132,18 @@ var hints = map[string]func(text []byte) bool{
 	Job.Name:           namesIdentity,
 	KoperatorUser.Name: func(text []byte) bool { return bytes.Contains(text, []byte(KoperatorUser.Group)) },
 	StatefulSet.Name: func(text []byte) bool {
-		return namesIdentity(text) || hasOneRole(text) || runsNewKafka(text) || namesRack(text)
+		return namesIdentity(text) || hasOneRole(text) || runsNewKafka(text) || namesRack(text) || mayUseIdentity(text)
 	},
+	podRow.kind.Name: func(text []byte) bool { return bytes.Contains(text, []byte("sluice.dev/identity-")) },
 }
 
 func namesIdentity(text []byte) bool { return bytes.Contains(text, []byte("spiffe://")) }
+
+// mayUseIdentity finds Kafka nodes with their own service account. Their namespace or the settings
+// can request mesh identity without a trace in the manifest.
+func mayUseIdentity(text []byte) bool {
+	return bytes.Contains(text, []byte("serviceAccountName")) && (bytes.Contains(text, []byte("kafka")) || bytes.Contains(text, []byte("KAFKA_")))
+}
 
 // rackNames are how brokers get a rack, or ask Sluice for one.
 var rackNames = [][]byte{[]byte("sluice.dev/rack"), []byte("BROKER_RACK"), []byte("broker.rack")}

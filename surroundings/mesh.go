@@ -13,6 +13,9 @@ import (
 // MeshConfigKey is the key of a ConfigMap that holds the mesh configuration.
 const MeshConfigKey = "mesh"
 
+// DefaultTrustDomain is the trust domain of a mesh whose config does not set one.
+const DefaultTrustDomain = "cluster.local"
+
 // meshConfigMap is the ConfigMap with the configuration of a mesh without revisions; a revision
 // has one of its own, with its name behind a dash.
 const meshConfigMap = "istio"
@@ -69,7 +72,7 @@ func parseMesh(text, istiod string) (Mesh, error) {
 		PlainClients:       scalar(root.Get("enableAutoMtls")) == "false",
 		OnlyKnown:          root.At("outboundTrafficPolicy", "mode").Text() == "REGISTRY_ONLY",
 		RootNamespace:      cmp.Or(root.Get("rootNamespace").Text(), istiod),
-		TrustDomain:        cmp.Or(root.Get("trustDomain").Text(), "cluster.local"),
+		TrustDomain:        cmp.Or(root.Get("trustDomain").Text(), DefaultTrustDomain),
 		TrustDomainAliases: root.Get("trustDomainAliases"),
 		Proxy:              root.Get("defaultConfig"),
 	}

@@ -1,6 +1,9 @@
 package surroundings
 
-import "context"
+import (
+	"cmp"
+	"context"
+)
 
 // Decided is what a person has decided about the mesh.
 type Decided interface {
@@ -30,5 +33,30 @@ func (s settled) MeshOf(ctx context.Context, revision string) Mesh {
 
 func (s settled) settle(mesh Mesh) Mesh {
 	mesh.Delivery = s.delivery
+	return mesh
+}
+
+// WithTrustDomain supplies a trust domain for a mesh whose config is not visible. It never
+// overrides the mesh config.
+func WithTrustDomain(around Surroundings, fallback string) Surroundings {
+	if fallback == "" {
+		return around
+	}
+	return trustDomain{around, fallback}
+}
+
+type trustDomain struct {
+	Surroundings
+	fallback string
+}
+
+func (d trustDomain) Mesh(ctx context.Context) Mesh { return d.fill(d.Surroundings.Mesh(ctx)) }
+
+func (d trustDomain) MeshOf(ctx context.Context, revision string) Mesh {
+	return d.fill(d.Surroundings.MeshOf(ctx, revision))
+}
+
+func (d trustDomain) fill(mesh Mesh) Mesh {
+	mesh.TrustDomain = cmp.Or(mesh.TrustDomain, d.fallback)
 	return mesh
 }

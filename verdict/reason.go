@@ -79,7 +79,7 @@ func (c Code) AwaitsProxy() bool { return c == OrderNoProxy || c == PrincipalNoP
 func (c Code) Unmet() bool {
 	switch c {
 	case PrincipalAccount, PrincipalExcludedPort, PrincipalNoFilter, PrincipalNoMTLS, PrincipalNoRoute, PrincipalNoService,
-		PrincipalOutside, PrincipalProbe, PrincipalProxyVersion, PrincipalRedirection, PrincipalUnknownValue,
+		PrincipalOutside, PrincipalProbe, PrincipalProxyVersion, PrincipalRedirection, PrincipalTrustDomain, PrincipalUnknownValue,
 		RackNamespace, RackNoRoute, RackNoUse, RackNoZone, RackScripted:
 		return true
 	default:

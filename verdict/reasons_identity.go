@@ -26,6 +26,7 @@ const (
 	PrincipalProxySecret    Code = "principal-builder/proxy-secret"
 	PrincipalProxyVersion   Code = "principal-builder/proxy-version"
 	PrincipalRedirection    Code = "principal-builder/redirection"
+	PrincipalTrustDomain    Code = "principal-builder/trust-domain"
 	PrincipalUnknownValue   Code = "principal-builder/unknown-value"
 )
 
@@ -181,6 +182,12 @@ var identityReasons = []Reason{
 		Title: "Connections do not reach the proxy in the usual way",
 		Why:   "With hostNetwork, and with the interception mode NONE, there is no redirection at all. With TPROXY the header has not been tried. What runs as user or group 1337, the proxy's own, sends past the proxy.",
 		Do:    "Run the brokers in the pod network, as a user of their own, with Istio's default interception mode, REDIRECT. The mode is that of the annotation sidecar.istio.io/interceptionMode, or the default of the mesh.",
+	},
+	{
+		Code: PrincipalTrustDomain, Outcome: OutcomeSkip,
+		Title: "The setting identity.trustDomain contradicts the mesh",
+		Why:   "A broker rejects clients and peers from a trust domain that it does not list, and ACLs written for the wrong domain match no client.",
+		Do:    "Remove identity.trustDomain from the settings: Sluice reads the trust domain from the mesh config. Check that your ACLs use that domain.",
 	},
 	{
 		Code: PrincipalUnknownValue, Outcome: OutcomeSkip,

@@ -2,21 +2,22 @@ package verdict
 
 // The codes of connections that end somewhere.
 const (
-	LinkDenied        Code = "link/denied"
-	LinkGatewayTLS    Code = "link/gateway-tls"
-	LinkHTTP          Code = "link/http-port"
-	LinkNoService     Code = "link/no-such-service"
-	LinkNoSidecar     Code = "link/no-sidecar"
-	LinkNotAllowed    Code = "link/not-allowed"
-	LinkOneRoute      Code = "link/one-route"
-	LinkOutOfReach    Code = "link/listener-out-of-reach"
-	LinkNotListening  Code = "link/not-listening"
-	LinkOutside       Code = "link/outside-of-mesh"
-	LinkPlainToStrict Code = "link/plaintext-to-strict"
-	LinkBypassed      Code = "link/port-bypassed"
-	LinkNoPort        Code = "link/port-not-offered"
-	LinkTLSDisabled   Code = "link/tls-disabled"
-	LinkAdvertised    Code = "link/useless-address"
+	LinkDenied           Code = "link/denied"
+	LinkGatewayTLS       Code = "link/gateway-tls"
+	LinkHTTP             Code = "link/http-port"
+	LinkIdentityRejected Code = "link/identity-rejected"
+	LinkNoService        Code = "link/no-such-service"
+	LinkNoSidecar        Code = "link/no-sidecar"
+	LinkNotAllowed       Code = "link/not-allowed"
+	LinkOneRoute         Code = "link/one-route"
+	LinkOutOfReach       Code = "link/listener-out-of-reach"
+	LinkNotListening     Code = "link/not-listening"
+	LinkOutside          Code = "link/outside-of-mesh"
+	LinkPlainToStrict    Code = "link/plaintext-to-strict"
+	LinkBypassed         Code = "link/port-bypassed"
+	LinkNoPort           Code = "link/port-not-offered"
+	LinkTLSDisabled      Code = "link/tls-disabled"
+	LinkAdvertised       Code = "link/useless-address"
 )
 
 // linkReasons are sorted by code.
@@ -41,6 +42,12 @@ var linkReasons = []Reason{
 		Why: "The name of the Service's port, or its appProtocol, says HTTP. The proxy then reads what Kafka and ZooKeeper send as HTTP, answers with an error, and the client " +
 			"sees a response that makes no sense.",
 		Do: "Name the port with the prefix tcp-, or set appProtocol: tcp.",
+	},
+	{
+		Code: LinkIdentityRejected, Outcome: OutcomeLink,
+		Title: "A listener with mesh identity rejects the client",
+		Why:   "The mesh delivers the connection, but the client has no SPIFFE ID, or its trust domain is not in sluice.identity.trust.domains. The broker logs no-id or foreign-trust-domain, and the client times out.",
+		Do:    "Inject a sidecar into the client, and list the mesh's trust domain in sluice.identity.trust.domains. PERMISSIVE mTLS does not help.",
 	},
 	{
 		Code: LinkOutOfReach, Outcome: OutcomeLink,

@@ -1,6 +1,7 @@
 package webhook
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/cache"
 
+	"github.com/sluice-dev/sluice/internal/nodeidentity"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -25,6 +27,8 @@ type EventRecorder interface {
 const (
 	eventPatched = "SluicePatched"
 	eventFound   = "SluiceFound"
+	// The recorder merges Events of one reason whatever their notes, so the second pass needs its own.
+	eventIdentity = "SluiceMeshIdentity"
 )
 
 // The bounds of events: a StatefulSet that is scaled from one to a hundred tells its
@@ -54,9 +58,16 @@ func (a *Admission) TellOwners(recorder EventRecorder) {
 // changed tells of changes, and of what was left alone although it may matter.
 func (e *events) changed(r *review, v *verdict.Verdict) {
 	var changes, left codes
+	pod := workload.Outline(r.object, r.namespace)
+	injected := pod != nil && pod.Sidecar.Container != nil
 	for i := range v.Changes {
-		if !v.Changes[i].Shadow {
-			changes.add(string(v.Changes[i].Reason))
+		reason := v.Changes[i].Reason
+		switch {
+		case v.Changes[i].Shadow:
+		case !injected && slices.Contains([]verdict.Code{verdict.HoldSet, verdict.HoldMerged, verdict.ShutdownSet, verdict.ShutdownMerged}, reason):
+			changes.add(string(reason) + " (no effect with a native sidecar)")
+		default:
+			changes.add(string(reason))
 		}
 	}
 	for i := range v.Skips {
@@ -72,6 +83,9 @@ func (e *events) changed(r *review, v *verdict.Verdict) {
 		note += ". Left alone: " + strings.Join(left, ", ")
 	}
 	e.tell(r, corev1.EventTypeNormal, eventPatched, note+". sluice explain CODE says more.")
+	if slices.Contains(changes, string(verdict.PrincipalLabel)) {
+		e.tell(r, corev1.EventTypeNormal, eventIdentity, fmt.Sprintf("Enabled mesh identity on ports %v of its pods.", nodeidentity.Ports(r.object)))
+	}
 }
 
 // found tells of findings that only a controller would hear, since it made the object.

@@ -1,7 +1,6 @@
 package webhook
 
 import (
-	"cmp"
 	"context"
 	"log/slog"
 	"sync/atomic"
@@ -123,6 +122,5 @@ func (r *reviewer) decide(s settings.Settings) {
 	if workload.By(s.Catalogue()).MatchExpression() != workload.By(r.begun.Catalogue()).MatchExpression() {
 		r.log.Warn("the API server does not send all pods of distributions yet: install Sluice again with them, which says so in its webhook configurations")
 	}
-	s.Identity.Image = cmp.Or(s.Identity.Image, r.image)
-	r.inUse.Store(r.inUse.Load().With(s, surroundings.WithSettings(r.around, s.Mesh)))
+	r.inUse.Store(r.inUse.Load().With(s.Effective(r.image), surroundings.WithSettings(r.around, s.Mesh)))
 }

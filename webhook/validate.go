@@ -4,12 +4,13 @@ import (
 	"context"
 	"log/slog"
 
+	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/pipeline"
 )
 
 // validate judges pods as they will run, after all mutating webhooks, and templates
-// as their pods will be once mutate has had them. It refuses only what the settings
-// ask it to, and of that only what no controller made.
+// as their pods will be once mutate has had them. It denies a Kafka node that would lose
+// mesh identity, and otherwise only what the settings ask for and no controller made.
 func (a *Admission) validate(ctx context.Context, r *review) (Response, error) {
 	pod := r.isPod()
 	template, ok := r.template()
@@ -46,10 +47,21 @@ func (a *Admission) validate(ctx context.Context, r *review) (Response, error) {
 		told.addDisagreements(result.Verdict.Skips)
 	}
 	list, response := told.all(), Allowed(Unchanged, "nothing to warn of")
-	if why := refusal(result.Object, result.Verdict.Findings); why != "" {
+	if result.DeniedForIdentity {
+		response = Denied(identityDenial(&result)).WithWarnings(list)
+	} else if why := refusal(result.Object, result.Verdict.Findings); why != "" {
 		response = Denied(why).WithWarnings(list)
 	} else if len(list) > 0 {
 		response = Allowed(Warned, "judged").WithWarnings(list)
 	}
 	return response.WithAnnotations(&result.Verdict), nil
+}
+
+// maxIdentityLoss leaves room for the advice in a FailedCreate Event, which holds 1 KiB.
+const maxIdentityLoss = 560
+
+func identityDenial(result *pipeline.Result) string {
+	return pipeline.IdentityLossRule + ": " + cut(clean(result.IdentityLoss), maxIdentityLoss) +
+		". Fix the cause, or override with the annotation " + mutators.AllowIdentityLossAnnotation + `: "true" on the pod template or its namespace. ` +
+		"See https://github.com/sluice-dev/sluice/blob/main/docs/identity.md#protection-against-losing-identity"
 }

@@ -17,6 +17,7 @@ var Classes = []facts.Class{
 	{Subjects: []facts.Subject{facts.Connection}, Meaning: "a connection between the pods of manifests that certainly ends before Kafka or ZooKeeper sees it", Table: connectionTable},
 	{Subjects: []facts.Subject{facts.Dial}, Meaning: "a command of a pod by which it connects to others, to see whether they are there or to ask them something", Table: dialTable},
 	{Subjects: []facts.Subject{facts.Job}, Meaning: "the pod of a Job or CronJob that runs Kafka, ZooKeeper or their tools", Table: jobTable},
+	{Subjects: []facts.Subject{facts.MeshIdentity}, Meaning: "a reason why mesh identity does not work on a Kafka node, given the settings and the other nodes of its cluster", Table: identityProblemTable},
 	{Subjects: []facts.Subject{facts.Mirror}, Meaning: "what a MirrorMaker 2 copies from one cluster to another, by the file that a pod reads or by a KafkaMirrorMaker2 of Strimzi", Table: mirrorTable},
 	{Subjects: []facts.Subject{facts.Sidecar}, Meaning: "a native sidecar beside istio-proxy: Kroxylicious' in any pod, and all of a pod that runs Kafka or ZooKeeper", Table: sidecarTable},
 	{Subjects: []facts.Subject{facts.Streams}, Meaning: "a container of a Kafka Streams application whose instances tell each other where they are, by application.server", Table: streamsTable},

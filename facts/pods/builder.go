@@ -144,7 +144,7 @@ var headerFacts = []facts.Row{
 		(*process).headerlessPort, (*process).headerlessPlace),
 }
 
-const engineFactoryProperty = "ssl.engine.factory.class"
+const engineFactoryProperty = identity.EngineFactoryProperty
 
 // takesHeader reports whether a listener has our engine, whose handshake is the header.
 func (p *process) takesHeader(listener string) bool {

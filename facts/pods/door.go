@@ -40,8 +40,11 @@ type Door struct {
 	// Secrets begin with; both are empty for others.
 	Cluster      ClusterName
 	SecretPrefix string
+	// UntrustedDomain is the mesh's trust domain if the brokers reject it; see SetTrustDomain.
+	UntrustedDomain string
 
-	trustDomain, form string
+	// trusted is sluice.identity.trust.domains of a listener with mesh identity.
+	trusted, trustDomain, form string
 }
 
 // Address is a port of a Service.
@@ -96,7 +99,7 @@ func (p *process) names(door *Door) {
 	builder := p.builderOf(door.Listener)
 	switch {
 	case p.takesHeader(door.Listener) && strings.HasSuffix(builder, ".MeshPrincipalBuilder"):
-		door.provenBy(p.trustDomain(), p.textOf(identity.NameProperty))
+		door.provenBy(p.textOf(identity.TrustDomainsProperty), p.trustDomain(), p.textOf(identity.NameProperty))
 	case builder != "" || p.patched():
 		door.By = KnownUnseen
 	default:
@@ -108,10 +111,22 @@ func (p *process) names(door *Door) {
 }
 
 // provenBy says that the mesh names who comes: with one trust domain that is known, in a form that is.
-func (d *Door) provenBy(trustDomain, form string) {
-	d.By, d.trustDomain, d.form = KnownByMesh, trustDomain, form
+func (d *Door) provenBy(trusted, trustDomain, form string) {
+	d.By, d.trusted, d.trustDomain, d.form = KnownByMesh, trusted, trustDomain, form
 	if trustDomain == "" || form == string(mesh.Unknown) {
 		d.By = KnownUnseen
+	}
+}
+
+// SetTrustDomain replaces the trust domain that the broker config suggests with the mesh's own, which
+// is the one in the clients' certificates. It only affects listeners with mesh identity.
+func (d *Door) SetTrustDomain(domain string) {
+	switch {
+	case d.trusted == "":
+	case d.trusted == string(mesh.Unknown) || identity.Trusts(d.trusted, domain):
+		d.provenBy(d.trusted, domain, d.form)
+	default:
+		d.By, d.trustDomain, d.UntrustedDomain = KnownByMesh, domain, domain
 	}
 }
 
@@ -154,7 +169,8 @@ func strimziDoors(in facts.Home) (doors []Door) {
 		}
 		config := in.Root.At("spec", "kafka", "config")
 		if strings.HasSuffix(listener.At("authentication", "listenerConfig", principalBuilderProperty).Text(), ".MeshPrincipalBuilder") {
-			door.provenBy(single(config.Get(identity.TrustDomainsProperty).Text()), config.Get(identity.NameProperty).Text())
+			trusted := config.Get(identity.TrustDomainsProperty).Text()
+			door.provenBy(trusted, single(trusted), config.Get(identity.NameProperty).Text())
 		}
 		for _, service := range services {
 			door.Addresses = append(door.Addresses, Address{in.Name.Namespace, in.Name.Name + service, int(port)})

@@ -418,6 +418,14 @@ client_setting := {
 	"support": "",
 }
 
+mesh_identity := {
+	"subject": "mesh-identity",
+	"problem": "",
+	"impact": "possible",
+	"detail": "",
+	"remedy": "",
+}
+
 sidecar := {
 	"subject": "sidecar",
 	"container": "kroxylicious-proxy",

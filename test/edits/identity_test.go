@@ -14,7 +14,41 @@ const (
 	classPath = "/opt/extensions/*"
 )
 
+const foreignMesh = `---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: istio, namespace: istio-system}
+data: {mesh: "trustDomain: east.example"}
+`
+
+const secondPool = `---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: pool, namespace: streams}
+spec:
+  template:
+    spec:
+      serviceAccountName: pool
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 120
+      initContainers: [{name: istio-proxy, image: "istio/proxyv2:1.31.0", restartPolicy: Always}]
+      containers:
+        - name: kafka
+          image: apache/kafka:4.1.0
+          envFrom: [{secretRef: {name: pool}}]
+          env:
+            - {name: KAFKA_PROCESS_ROLES, value: broker}
+            - {name: KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS, value: "kafka-headless.streams.svc:9093"}
+`
+
 var identityEdits = []edit{
+	{rule: "identity/would-be-lost", deployment: "kraft-header", old: "istio-injection: enabled", new: "istio.io/dataplane-mode: ambient", at: "  template:"},
+	{rule: "identity/requested-but-skipped", deployment: "kraft",
+		old: "    istio-injection: enabled\n", new: "    istio-injection: enabled\n  annotations: {sluice.dev/principal-builder: enforce}\n", at: "value: CLIENTS://:9092"},
+	{rule: "identity/trust-domain-mismatch", deployment: "kraft-header",
+		old: "    istio-injection: enabled\n", new: "    istio-injection: enabled\n" + foreignMesh, at: "value: cluster.local"},
+	{rule: "identity/node-not-super-user", deployment: "kraft-header",
+		old: "    istio-injection: enabled\n", new: "    istio-injection: enabled\n" + secondPool, at: "serviceAccountName: kafka\n      automount"},
 	{rule: "identity/anonymous-super-user", deployment: "kraft", old: "User:kafka", new: "User:ANONYMOUS"},
 	{rule: "identity/authorizer-of-another-mode", deployment: "kraft", old: standard, new: "kafka.security.authorizer.AclAuthorizer"},
 	{rule: "identity/controllers-disagree", deployment: "kraft-separated", old: "value: User:kafka\n", new: "value: User:kafka;User:administrator\n"},

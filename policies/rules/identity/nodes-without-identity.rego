@@ -29,7 +29,8 @@ package sluice.identity
 #     with sluice.dev/principal-builder: enforce, or use SASL, or TLS with
 #     ssl.client.auth=required, on the listeners of inter.broker.listener.name and
 #     controller.listener.names. Do not make User:ANONYMOUS a super user: that would give
-#     every client all rights.
+#     every client all rights. If the pods already have the annotation, the finding
+#     identity/requested-but-skipped or identity/would-be-lost has the reason.
 #   versions: All versions of Kafka with KRaft.
 #   source: https://kafka.apache.org/documentation/#security_authz
 findings contains {

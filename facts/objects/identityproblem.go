@@ -1,0 +1,56 @@
+package objects
+
+import "github.com/sluice-dev/sluice/facts"
+
+// The kinds of IdentityProblem.
+const (
+	IdentitySkipped     = "skipped"
+	IdentityLost        = "lost"
+	IdentityTrustDomain = "trust-domain"
+	IdentitySuperUser   = "super-user"
+)
+
+// The impacts of an IdentityProblem.
+const (
+	ImpactOutage    = "outage"
+	ImpactPossible  = "possible"
+	ImpactUnchecked = "unchecked"
+)
+
+var identityProblemTable = []facts.Row{
+	facts.Text("subject", []string{string(facts.MeshIdentity)},
+		"always the same",
+		func(*IdentityProblem) any { return string(facts.MeshIdentity) }, (*IdentityProblem).place),
+	facts.Text("problem", []string{"", IdentitySkipped, IdentityLost, IdentityTrustDomain, IdentitySuperUser},
+		"skipped: identity was requested and not applied; lost: admission denies the pod; trust-domain: a setting contradicts the mesh; super-user: one node is not a super user of another",
+		func(p *IdentityProblem) any { return p.Kind }, (*IdentityProblem).place),
+	facts.Text("impact", []string{ImpactOutage, ImpactPossible, ImpactUnchecked},
+		"outage: the whole node is affected; possible: only some listeners are, the loss is overridden, or an input could not be read; unchecked: no identity settings were given",
+		func(p *IdentityProblem) any { return p.Impact }, (*IdentityProblem).place),
+	facts.Text("detail", nil,
+		"the problem and its cause, in one sentence",
+		func(p *IdentityProblem) any { return p.Detail }, (*IdentityProblem).place),
+	facts.Text("remedy", nil,
+		"how to fix this particular cause; may be empty",
+		func(p *IdentityProblem) any { return p.Remedy }, (*IdentityProblem).place),
+}
+
+// IdentityProblem is a reason why mesh identity does not work on a Kafka node. The pipeline
+// supplies it, because it depends on the settings, the mutators and other pods.
+type IdentityProblem struct {
+	facts.Home
+	Kind, Impact   string
+	Detail, Remedy string
+	At             facts.Place
+}
+
+// Named is the subject by which rules select it.
+func (*IdentityProblem) Named() facts.Subject { return facts.MeshIdentity }
+
+// Called is its name in error messages.
+func (p *IdentityProblem) Called() string { return "the mesh identity of " + p.Name.String() }
+
+// Within is the pod, workload or operator resource.
+func (p *IdentityProblem) Within() facts.Home { return p.Home }
+
+func (p *IdentityProblem) place() facts.Place { return p.At }

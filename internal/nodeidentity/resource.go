@@ -1,0 +1,83 @@
+package nodeidentity
+
+import (
+	"context"
+	"slices"
+
+	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/mutators"
+	"github.com/sluice-dev/sluice/operators"
+	"github.com/sluice-dev/sluice/script"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// Resource checks an operator's resource. The report is empty for any other object.
+func (c *Checker) Resource(ctx context.Context, root *document.Node, namespace string) (report Report) {
+	resource := operators.ReadResource(root)
+	if resource == nil {
+		return report
+	}
+	w := &workload.Workload{Object: workload.Identify(root), Root: root, Pod: root}
+	w.Object.Namespace = namespace
+	status := mutators.TryResourceIdentity(ctx, resource, root, c.Settings, c.Around, namespace, c.Istio)
+	if status.Listener != nil {
+		c.compareTrustDomains(ctx, w, status.TrustDomains, script.At(status.TrustDomainsAt), &report)
+		if c.addMissingSidecar(ctx, w, status.Listener, &report) {
+			return report
+		}
+	}
+	for _, cause := range status.Unmet {
+		// The listeners stay as they are written, so nothing that works is lost.
+		report.addSkip(w, cause, false)
+	}
+	return report
+}
+
+// addMissingSidecar reports brokers of a resource that name the plugin and get no sidecar.
+func (c *Checker) addMissingSidecar(ctx context.Context, resource *workload.Workload, listener *document.Node, report *Report) (found bool) {
+	for _, pod := range c.brokerPods(ctx, resource) {
+		n := c.newNode(ctx, &workload.Workload{Object: resource.Object, Root: pod, Pod: pod, Sidecar: mesh.FindSidecar(pod)}, false)
+		if n.resolveSidecar(ctx, c.Around); !n.noSidecar {
+			continue
+		}
+		problem := objects.IdentityProblem{
+			Kind: objects.IdentityLost, Impact: objects.ImpactOutage, Remedy: sidecarRemedy,
+			Detail: needsSidecar + ": " + describeCauses(n.causes),
+		}
+		if n.request.LossAllowed {
+			problem.Impact = objects.ImpactPossible
+		}
+		report.add(resource, script.At(listener), problem)
+		return true
+	}
+	return false
+}
+
+// brokerPods returns the pod templates of a resource's brokers. The template of a Strimzi node pool
+// replaces that of its Kafka resource.
+func (c *Checker) brokerPods(ctx context.Context, resource *workload.Workload) (templates []*document.Node) {
+	inherited := false
+	pools, _ := c.Around.Objects(ctx, surroundings.StrimziNodePool, resource.Object.Namespace)
+	for _, pool := range pools {
+		described := operators.ReadResource(pool.Root)
+		if described == nil || pool.Root.At("metadata", "labels", "strimzi.io/cluster").Text() != resource.Object.Name ||
+			!slices.ContainsFunc(described.Parts, func(part operators.Part) bool { return part.Role == catalogue.Broker }) {
+			continue
+		}
+		if pod := pool.Root.At("spec", "template", "pod"); pod != nil {
+			templates = append(templates, pod)
+		} else {
+			inherited = true
+		}
+	}
+	if inherited || len(templates) == 0 {
+		for _, made := range operators.Brokers(resource.Root, resource.Object.Namespace) {
+			templates = append(templates, made.Pod.Root)
+		}
+	}
+	return templates
+}

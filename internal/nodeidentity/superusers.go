@@ -1,0 +1,182 @@
+package nodeidentity
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/script"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+const superUsersProperty = "super.users"
+
+// checkSuperUsers finds nodes of one Kafka cluster that deny each other CLUSTER_ACTION.
+// principal-builder makes only a node's own service account a super user: adding those of other
+// workloads would let any pod that names the quorum take over the cluster.
+func (c *Checker) checkSuperUsers(ctx context.Context, n *node, running []*workload.Workload, report *Report) {
+	if n.process.Owner != nil || n.Object.Namespace == "" {
+		return // operators authenticate their nodes themselves
+	}
+	for _, peer := range c.peers(ctx, n, running) {
+		for _, pair := range [][2]*node{{n, peer}, {peer, n}} {
+			client, server := pair[0], pair[1]
+			principal, denied := c.denies(ctx, server, client)
+			if !denied {
+				continue
+			}
+			report.add(n.Workload, script.At(n.Pod.At("spec", "serviceAccountName")), objects.IdentityProblem{
+				Kind: objects.IdentitySuperUser, Impact: c.denialImpact(ctx, server, principal),
+				Detail: fmt.Sprintf("%s is not in super.users of %s, so %s is denied CLUSTER_ACTION", principal, server.ownerName(), client.ownerName()),
+			})
+			return
+		}
+	}
+}
+
+// peers returns one node for each workload of the same Kafka cluster that runs as another service
+// account. Running pods of the node's own workload count: its template may be changing the account.
+func (c *Checker) peers(ctx context.Context, n *node, running []*workload.Workload) (peers []*node) {
+	quorum := quorumOf(n.Workload)
+	if len(quorum) == 0 {
+		return nil
+	}
+	namespaces := []string{n.Object.Namespace}
+	if host, known := mesh.ResolveHost(ctx, c.Around, quorum[0].host, n.Object.Namespace); known == surroundings.Found && host.Namespace != n.Object.Namespace {
+		remote, _ := c.runningNodes(ctx, n, host.Namespace)
+		namespaces, running = append(namespaces, host.Namespace), slices.Concat(running, remote)
+	}
+	seen := map[string]bool{}
+	for _, candidate := range slices.Concat(c.otherStatefulSets(ctx, n, namespaces), running) {
+		namespace := candidate.Object.Namespace
+		key := namespace + "/" + workload.OwnerOf(candidate.Root).Name
+		if seen[key] || namespace == n.Object.Namespace && accountOf(candidate) == accountOf(n.Workload) {
+			continue
+		}
+		seen[key] = true
+		if w := c.Recogniser.Recognise(ctx, candidate.Root, namespace, c.Around); w != nil && overlap(quorum, quorumOf(w)) {
+			peer := c.newNode(ctx, w, w.Pod == w.Root)
+			c.resolve(ctx, peer, nil)
+			peers = append(peers, peer)
+		}
+	}
+	return peers
+}
+
+// otherStatefulSets returns those that files describe.
+func (c *Checker) otherStatefulSets(ctx context.Context, n *node, namespaces []string) (all []*workload.Workload) {
+	for _, namespace := range namespaces {
+		sets, _ := c.Around.Objects(ctx, surroundings.StatefulSet, namespace)
+		for _, set := range sets {
+			if w := workload.Outline(set.Root, namespace); w != nil && w.Object != n.Object {
+				all = append(all, w)
+			}
+		}
+	}
+	return all
+}
+
+// denies reports whether server authenticates client by mesh identity and does not have it as a super user.
+func (c *Checker) denies(ctx context.Context, server, client *node) (principal string, denied bool) {
+	authorizer, _ := server.process.Property(identity.AuthorizerProperty)
+	users, set := server.process.Property(superUsersProperty)
+	form, named := server.process.Property(identity.NameProperty)
+	if authorizer.Value == "" || set && !users.Known || named && !form.Known || !server.authenticatesPeer(client) {
+		return "", false
+	}
+	domain, known := mesh.TrustDomain(ctx, client.Sidecar, c.Around)
+	id := identity.ID{TrustDomain: domain, Namespace: client.Object.Namespace, Account: accountOf(client.Workload)}
+	principal = "User:" + id.Name(form.Value)
+	return principal, !slices.ContainsFunc(server.superUsers(), func(user string) bool {
+		return user == principal || !known && strings.HasSuffix(user, "/ns/"+id.Namespace+"/sa/"+id.Account)
+	})
+}
+
+// denialImpact is not an outage for certain if an ACL, or the lack of any, may allow the principal.
+func (c *Checker) denialImpact(ctx context.Context, server *node, principal string) string {
+	open, _ := server.process.Property("allow.everyone.if.no.acl.found")
+	granted := slices.ContainsFunc(pods.Grants(ctx, server.Object.Namespace, c.Around), func(grant pods.Grant) bool { return grant.Principal.Text == principal })
+	if granted || strings.EqualFold(open.Value, "true") {
+		return objects.ImpactPossible
+	}
+	return objects.ImpactOutage
+}
+
+// authenticatesPeer reports whether another node connects to one of this node's identity listeners.
+// Every node connects to controllers, but only brokers connect to brokers.
+func (n *node) authenticatesPeer(peer *node) bool {
+	names := n.process.ControllerListeners()
+	if peer.isBroker() {
+		names = n.process.NodeListeners()
+	}
+	return slices.ContainsFunc(n.ports, func(port int) bool { return slices.Contains(names, ListenerOn(n.process, port).Name) })
+}
+
+func (n *node) superUsers() (users []string) {
+	setting, _ := n.process.Property(superUsersProperty)
+	for user := range strings.SplitSeq(setting.Value, ";") {
+		users = append(users, strings.TrimSpace(user))
+	}
+	return users
+}
+
+func (n *node) ownerName() string {
+	owner := workload.OwnerOf(n.Root)
+	if n.admitted && owner.Kind != n.Object.Kind {
+		return "a pod of " + owner.Kind + " " + owner.Name
+	}
+	return owner.Kind + " " + owner.Name
+}
+
+func accountOf(w *workload.Workload) string {
+	return cmp.Or(w.Pod.At("spec", "serviceAccountName").Text(), "default")
+}
+
+// quorumMember is a controller or ZooKeeper server, as a node in a namespace addresses it.
+type quorumMember struct{ host, chroot, namespace string }
+
+func quorumOf(w *workload.Workload) (members []quorumMember) {
+	process := KafkaProcess(w)
+	if process == nil {
+		return nil
+	}
+	for _, property := range []string{"controller.quorum.voters", "controller.quorum.bootstrap.servers", "zookeeper.connect"} {
+		setting, _ := process.Property(property)
+		addresses, chroot, _ := strings.Cut(setting.Value, "/")
+		for address := range strings.SplitSeq(addresses, ",") {
+			address = strings.TrimSpace(address[strings.IndexByte(address, '@')+1:])
+			if host, _, err := net.SplitHostPort(address); err == nil {
+				address = host
+			}
+			if address != "" && !workload.IsLoopback(address) {
+				members = append(members, quorumMember{address, chroot, w.Object.Namespace})
+			}
+		}
+	}
+	return members
+}
+
+// overlap reports whether two nodes name a common quorum member, and so belong to one cluster.
+func overlap(a, b []quorumMember) bool {
+	return slices.ContainsFunc(a, func(member quorumMember) bool { return slices.ContainsFunc(b, member.same) })
+}
+
+func (m quorumMember) same(other quorumMember) bool {
+	if m.chroot != other.chroot {
+		return false
+	}
+	theirs := mesh.Meanings(other.host, other.namespace)
+	return m == other || slices.ContainsFunc(mesh.Meanings(m.host, m.namespace), func(a mesh.Host) bool {
+		return slices.ContainsFunc(theirs, func(b mesh.Host) bool {
+			return a.Namespace == b.Namespace && a.Name == b.Name && (a.Pod == b.Pod || a.Pod == "" || b.Pod == "")
+		})
+	})
+}

@@ -1,0 +1,128 @@
+package mutators
+
+import (
+	"context"
+	"slices"
+
+	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/operators"
+	"github.com/sluice-dev/sluice/script"
+	"github.com/sluice-dev/sluice/settings"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// AllowIdentityLossAnnotation, set to "true" on a pod or its namespace, admits a Kafka node that
+// would be denied for losing mesh identity.
+const AllowIdentityLossAnnotation = annotationPrefix + "allow-identity-loss"
+
+// IdentityRequest is what annotations and settings ask of principal-builder for a workload.
+type IdentityRequest struct {
+	// Enforced is true if the mutator runs and its changes are applied. Otherwise Disabled says why not.
+	Enforced bool
+	Disabled string
+	// Plaintext, Moving and Moved are the migration phase. At most one is true.
+	Plaintext, Moving, Moved bool
+	// PhaseKnown is false if the pod has no phase and its namespace could not be read.
+	PhaseKnown bool
+	// LossAllowed is the value of AllowIdentityLossAnnotation.
+	LossAllowed bool
+}
+
+// IdentityRequest reads the annotations and settings that control mesh identity.
+func (r *Review) IdentityRequest(ctx context.Context) IdentityRequest {
+	chosen, asked := WithMode{PrincipalBuilder{}}.mode(ctx, r)
+	written, hasPhase := r.annotated(ctx, PhaseAnnotation)
+	allowed, _ := r.annotated(ctx, AllowIdentityLossAnnotation)
+	_, namespace := r.Surroundings.Namespace(ctx, r.Namespace)
+	now := phase(written.mode)
+	request := IdentityRequest{
+		Enforced:  asked && chosen.mode == settings.Enforce,
+		Plaintext: now == phasePlaintext, Moving: now == phaseMoving, Moved: now == phaseMoved,
+		PhaseKnown: hasPhase || namespace == surroundings.Found, LossAllowed: allowed.mode == "true",
+	}
+	switch {
+	case !asked:
+		request.Disabled = "no annotation or setting enables principal-builder for it"
+	case !request.Enforced:
+		request.Disabled = "principal-builder is not enforced: " + chosen.origin(r)
+	}
+	return request
+}
+
+// webhookImage stands for the webhook's own image, which files do not show.
+const webhookImage = "sluice"
+
+// Predict makes principal-builder decide as the webhook will once the pod has a namespace and a
+// sidecar. proxyImage is the sidecar's image; if it is empty, a recent proxy is assumed. The
+// resulting tree has placeholders and must not be applied.
+func (r *Review) Predict(proxyImage string) {
+	r.predicting, r.proxyImage, r.Settings = true, proxyImage, new(r.Settings.Effective(webhookImage))
+}
+
+// TryIdentity runs principal-builder without changing the pod. It returns the ports that would get
+// mesh identity, and the reasons for which the node or one of its listeners would not.
+func (r *Review) TryIdentity(ctx context.Context) (ports []int, unmet []Skip) {
+	trial := *r
+	trial.shadow, trial.Changes, trial.Skips, trial.identityPorts = true, nil, nil, nil
+	InMesh{PrincipalBuilder{}}.Mutate(ctx, &trial)
+	return trial.identityPorts, unmetSkips(trial.Skips)
+}
+
+func unmetSkips(skips []Skip) []Skip {
+	return slices.DeleteFunc(skips, func(skip Skip) bool { return !skip.Reason.Unmet() && skip.Reason != verdict.NotInMesh })
+}
+
+// ResourceIdentity is the state of mesh identity in an operator's resource.
+type ResourceIdentity struct {
+	// Listener is the first listener that names the plugin, or nil.
+	Listener *document.Node
+	// TrustDomains is the value of sluice.identity.trust.domains, written at TrustDomainsAt.
+	TrustDomains   string
+	TrustDomainsAt *document.Node
+	// Unmet are the reasons why identity is requested and cannot be written.
+	Unmet []Skip
+}
+
+// TryResourceIdentity is TryIdentity for an operator's resource. The arguments are those of Resource.
+func TryResourceIdentity(
+	ctx context.Context, resource *operators.Resource, root *document.Node, s *settings.Settings, around surroundings.Surroundings, namespace, istio string,
+) (status ResourceIdentity) {
+	at := slices.IndexFunc(resource.Parts, func(part operators.Part) bool { return part.Role == catalogue.Broker && !part.Inherited })
+	if at < 0 {
+		return status
+	}
+	part := &resourcePart{Part: &resource.Parts[at], resource: resource, root: root}
+	if words := part.dialect(phaseNone); words != nil {
+		status.TrustDomains, status.TrustDomainsAt, _ = words.setting(identity.TrustDomainsProperty)
+		listeners := words.listeners()
+		if first := slices.IndexFunc(listeners, func(listener describedListener) bool { return listener.takes }); first >= 0 {
+			status.Listener = listeners[first].node
+		}
+	}
+	review := part.review(s, around, namespace)
+	if request := review.IdentityRequest(ctx); !request.Enforced || request.Plaintext {
+		return status
+	}
+	review.Istio, review.shadow = istio, true
+	InMesh{resourceIdentity{part, new(false)}}.Mutate(ctx, review)
+	for _, skip := range unmetSkips(review.Skips) {
+		if !isBelow(skip.Near.Node, root) { // it points into the model of the operator's pods
+			skip.Near = script.At(part.Node)
+		}
+		// Node pools may have the sidecar that the resource's own template lacks.
+		if skip.Reason != verdict.NotInMesh || status.Listener == nil {
+			status.Unmet = append(status.Unmet, skip)
+		}
+	}
+	return status
+}
+
+func isBelow(node, root *document.Node) bool {
+	for node != nil && node != root {
+		node = node.Parent()
+	}
+	return node != nil
+}

@@ -1,0 +1,47 @@
+package pipeline
+
+import (
+	"context"
+
+	"github.com/sluice-dev/sluice/internal/nodeidentity"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// IdentityLossRule reports a Kafka node that admission denies for losing mesh identity.
+const IdentityLossRule = "identity/would-be-lost"
+
+func (p *Pipeline) identityChecker(request *Request, around surroundings.Surroundings) *nodeidentity.Checker {
+	return &nodeidentity.Checker{Settings: &p.settings, Around: around, Recogniser: p.catalogue, Complete: request.Complete != nil, Istio: request.Istio}
+}
+
+// checkIdentity checks the mesh identity of a pod or pod template.
+func (p *Pipeline) checkIdentity(ctx context.Context, request *Request, w *workload.Workload, around surroundings.Surroundings) nodeidentity.Report {
+	checker := p.identityChecker(request, around)
+	// A pod in a file has been through admission only if it was exported from a cluster.
+	if w.Pod == w.Root && request.SkipMutators && (request.Document == nil || w.Root.At("metadata", "uid") != nil) {
+		return checker.Pod(ctx, w)
+	}
+	return checker.Template(ctx, w)
+}
+
+// checkObjectIdentity checks an object in which no process is recognised.
+func (p *Pipeline) checkObjectIdentity(ctx context.Context, request *Request, namespace string) nodeidentity.Report {
+	if w := workload.Outline(request.Root, namespace); w != nil {
+		w.Creating = request.Creating
+		return p.checkIdentity(ctx, request, w, p.surroundings)
+	}
+	return p.identityChecker(request, p.surroundings).Resource(ctx, request.Root, namespace)
+}
+
+// recordIdentity adds the admission decision to a result whose findings are complete. The decision
+// does not depend on them: neither an action nor a rule that times out may let such a node start.
+func (r *Result) recordIdentity(report nodeidentity.Report) {
+	r.IdentityLoss, r.DeniedForIdentity = report.Loss, report.Deny
+	for i := range r.Verdict.Findings {
+		if finding := &r.Verdict.Findings[i]; report.Deny && finding.Rule == IdentityLossRule {
+			finding.Asked, finding.Action = verdict.ActionDeny, verdict.ActionDeny
+		}
+	}
+}
