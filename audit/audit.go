@@ -23,6 +23,8 @@ import (
 type Report struct {
 	// Cluster is the address of the API server.
 	Cluster string `json:"cluster"`
+	// Context is the kubeconfig context, if one was named.
+	Context string `json:"context,omitempty"`
 	// Time is when the cluster was looked at.
 	Time time.Time `json:"time"`
 	// Issues are what there is to mend, the worst first.
@@ -75,6 +77,8 @@ type Pod struct {
 	Summary  string            `json:"summary,omitempty"`
 	Problems []Problem         `json:"problems"`
 	Findings []verdict.Finding `json:"findings"`
+	// Identity is nil for a pod that is neither a broker nor a controller.
+	Identity *Identity `json:"identity,omitempty"`
 
 	labels map[string]string
 	member member
@@ -90,6 +94,7 @@ type Problem struct {
 // Audit judges a cluster by the settings that Sluice has there.
 func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error) {
 	report := &Report{Cluster: c.Address, Time: time.Now().UTC().Truncate(time.Second), Meshes: c.meshes(), Namespaces: []Namespace{}, Pods: []Pod{}, Zones: []Spread{}, Connections: []Connection{}, Webhooks: []Webhook{}, Problems: []Problem{}}
+	s = c.effective(s)
 	around := surroundings.WithSettings(c, s.Mesh)
 	review := pipeline.New(s, around)
 	catalogue := workload.By(s.Catalogue())
@@ -115,6 +120,8 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 			pod.Findings = []verdict.Finding{}
 		}
 		c.judge(ctx, &pod, w, s, around)
+		c.checkIdentity(ctx, &pod, w, &s)
+		pod.checkContainers(w)
 		counts[w.Object.Namespace]++
 		report.Pods = append(report.Pods, pod)
 		return nil
@@ -133,9 +140,14 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 	if len(report.Pods) > 0 {
 		report.connect(ctx, c, s)
 	}
+	report.checkBlocked(ctx, c, s)
+	report.checkReplicas(ctx, c, catalogue, around)
 	report.judgeWebhooks(c)
 	report.judgeServers(ctx, c)
 	report.judgeSettings(ctx, c)
+	if err := c.CheckTrustDomain(ctx, &s); err != nil {
+		report.Problems = append(report.Problems, Problem{verdict.PrincipalTrustDomain, verdict.Error, err.Error()})
+	}
 	report.judgePolicy(c, &s)
 	report.Conclude()
 	return report, nil

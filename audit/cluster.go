@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
@@ -44,7 +45,22 @@ type Cluster struct {
 	mutating   []admissionregistrationv1.MutatingWebhookConfiguration
 	validating []admissionregistrationv1.ValidatingWebhookConfiguration
 	// policy is the one that changes pods, nil where there is none.
-	policy *admissionregistrationv1.MutatingAdmissionPolicy
+	policy  *admissionregistrationv1.MutatingAdmissionPolicy
+	webhook deployedWebhook
+	// secrets and podLists cache the answers of identitySecret and PodsWith.
+	secrets, podLists sync.Map
+}
+
+// PodsWith caches the lists of surroundings.Cluster, which every broker of a namespace asks for.
+func (c *Cluster) PodsWith(ctx context.Context, namespace string, labels []string) (pods []surroundings.Object, complete bool) {
+	key := namespace + " " + strings.Join(labels, " ")
+	if known, ok := c.podLists.Load(key); ok {
+		return known.([]surroundings.Object), true
+	}
+	if pods, complete = c.Cluster.PodsWith(ctx, namespace, labels); complete {
+		c.podLists.Store(key, pods)
+	}
+	return pods, complete
 }
 
 // labelled is what is read of a namespace.
@@ -85,6 +101,7 @@ func Read(ctx context.Context, config *rest.Config, names Names) (*Cluster, erro
 			return nil, fmt.Errorf("the cluster at %s has no namespace %s", config.Host, name)
 		}
 	}
+	c.webhook = c.readDeployedWebhook(ctx)
 	if err := c.watch(ctx); err != nil {
 		return nil, err
 	}

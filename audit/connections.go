@@ -57,6 +57,11 @@ func (r *Report) connect(ctx context.Context, c *Cluster, s settings.Settings) {
 	slices.SortStableFunc(r.Connections, func(a, b Connection) int {
 		return cmp.Or(cmp.Compare(a.Server.String(), b.Server.String()), links.Compare(a.Answer, b.Answer), cmp.Compare(a.From.String(), b.From.String()))
 	})
+	for _, one := range r.Connections {
+		if one.Answer == mesh.No {
+			r.Problems = append(r.Problems, Problem{verdict.AuditClientBlocked, verdict.Error, fmt.Sprintf("%s cannot connect to %s", one.From, one.To)})
+		}
+	}
 }
 
 func newConnection(from *pipeline.Connection) Connection {

@@ -5,6 +5,7 @@ import (
 	_ "embed"
 	"io"
 	"slices"
+	"strings"
 	"sync"
 
 	template "github.com/DataDog/datadog-agent/pkg/template/html"
@@ -23,6 +24,7 @@ var pageTemplate = sync.OnceValues(func() (*template.Template, error) {
 		"noZones": (*Report).NoZones, "rows": (*Report).Rows, "said": (*Issue).Said,
 		"sentence": (*Report).Sentence, "served": (*Report).Served, "spread": (*Spread).Sentence,
 		"urgent": (*Issue).Urgent, "zonesUnknown": (*Report).ZonesUnknown,
+		"identityRows": (*Report).identityRows, "spans": spans, "hostAndPort": hostAndPort,
 	}).Parse(page)
 })
 
@@ -33,6 +35,32 @@ func WriteHTML(to io.Writer, reports ...*Report) error {
 		return err
 	}
 	return parsed.Execute(to, reports)
+}
+
+// span is a part of a text. Code marks one that was between backticks.
+type span struct {
+	Text string
+	Code bool
+}
+
+// spans splits a text at pairs of backticks, and leaves escaping to the template.
+func spans(text string) (all []span) {
+	parts := strings.Split(text, "`")
+	if len(parts)%2 == 0 {
+		return []span{{Text: text}}
+	}
+	for i, part := range parts {
+		all = append(all, span{part, i%2 == 1})
+	}
+	return all
+}
+
+// hostAndPort splits an address before its last colon, so that a line does not break within the port.
+func hostAndPort(address string) []string {
+	if colon := strings.LastIndexByte(address, ':'); colon >= 0 {
+		return []string{address[:colon], address[colon:]}
+	}
+	return []string{address, ""}
 }
 
 // shownPlaces is how many places of one message a page shows before a reader asks for the rest.

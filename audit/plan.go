@@ -10,7 +10,6 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -25,6 +24,16 @@ type Plan struct {
 	Steps          []Step `json:"steps"`
 	// Left is what somebody asked for, and no restart brings.
 	Left []verdict.Skip `json:"left"`
+	// Blocked are workloads that must not be restarted. They have no step.
+	Blocked []Blocked `json:"blocked"`
+	// Unknown lists what could not be compared, and why.
+	Unknown []string `json:"unknown"`
+}
+
+func (p *Plan) addUnknown(what string) {
+	if !slices.Contains(p.Unknown, what) {
+		p.Unknown = append(p.Unknown, what)
+	}
 }
 
 // Step is one workload to restart. The next one waits until all pods of this one are
@@ -57,57 +66,54 @@ var planned = []schema.GroupVersionKind{
 // against something that is about to restart.
 var rank = map[catalogue.Role]int{catalogue.ZooKeeper: 0, catalogue.Controller: 1, catalogue.Broker: 2}
 
+// planner holds the state of one MakePlan.
+type planner struct {
+	cluster   *Cluster
+	settings  settings.Settings
+	around    surroundings.Surroundings
+	review    *pipeline.Pipeline
+	catalogue workload.Recogniser
+	plan      *Plan
+	// running are the pods with a recognised process, and compared those of them that have a template.
+	running  []*workload.Workload
+	compared map[*workload.Workload]bool
+}
+
 // MakePlan compares running pods with what Sluice would make of their templates.
 func MakePlan(ctx context.Context, c *Cluster, s settings.Settings) (*Plan, error) {
-	if c.WithoutServers() {
-		s = byPolicyAlone(s)
-	}
-	around := surroundings.WithSettings(c, s.Mesh)
-	review := pipeline.New(s, around)
-	catalogue := workload.By(s.Catalogue())
-	plan := &Plan{WithoutServers: c.WithoutServers(), Steps: []Step{}, Left: []verdict.Skip{}}
-	var templates []*podTemplate
-	for _, kind := range planned {
-		err := c.eachObject(ctx, kind, func(raw []byte) error {
-			root, err := document.ParseJSON(raw)
-			if err != nil {
-				return err
-			}
-			w := catalogue.Recognise(ctx, root, "", around)
-			if w == nil {
-				return nil
-			}
-			t := &podTemplate{
-				step:     Step{Object: w.Object, Runs: runs(w), rank: rankOf(w)},
-				labels:   surroundings.Labels(w.Pod.At("metadata", "labels")),
-				onDelete: root.At("spec", "updateStrategy", "type").Text() == "OnDelete",
-				lacked:   map[verdict.Code]bool{},
-			}
-			result, err := review.Review(ctx, pipeline.Request{Root: root, SkipRules: true})
-			if err != nil {
-				return err
-			}
-			t.changes = result.Verdict.Changes
-			if plan.WithoutServers { // what pods ask for themselves takes one, too
-				t.changes = slices.DeleteFunc(t.changes, func(change verdict.Change) bool {
-					return !slices.Contains(mutators.InPolicy(), change.Reason.Subject())
-				})
-			}
-			t.atInjection = skipped(result.Verdict.Skips, verdict.Code.AwaitsProxy)
-			plan.Left = append(plan.Left, skipped(result.Verdict.Skips, verdict.Code.Unmet)...)
-			templates = append(templates, t)
-			return nil
-		})
-		if err != nil {
-			return nil, err
-		}
-	}
-	if err := c.compare(ctx, templates, review); err != nil {
+	blocked, err := FindBlocked(ctx, c, s)
+	if err != nil {
 		return nil, err
 	}
-	for _, t := range templates {
-		if len(t.step.Pods) > 0 {
-			plan.Steps = append(plan.Steps, t.finish())
+	plan := &Plan{WithoutServers: c.WithoutServers(), Steps: []Step{}, Left: []verdict.Skip{}, Blocked: blocked, Unknown: []string{}}
+	if c.webhook.unread != nil {
+		plan.addUnknown(c.webhook.unread.Error())
+	}
+	s = c.effective(s)
+	around := surroundings.WithSettings(c, s.Mesh)
+	p := &planner{
+		cluster: c, settings: s, around: around, review: pipeline.New(s, around), catalogue: workload.By(s.Catalogue()), plan: plan,
+		compared: map[*workload.Workload]bool{},
+	}
+	err = c.eachPod(ctx, func(raw []byte) error {
+		root, err := document.ParseJSON(raw)
+		if err != nil || gone(root) {
+			return err
+		}
+		if w := p.catalogue.Recognise(ctx, root, "", around); w != nil {
+			p.running = append(p.running, w)
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	if err := c.eachTemplate(ctx, func(root *document.Node) error { return p.addTemplate(ctx, root) }); err != nil {
+		return nil, err
+	}
+	for _, pod := range p.running {
+		if !p.compared[pod] && isServer(pod) {
+			plan.addUnknown(workload.OwnerOf(pod.Root).String() + " has no pod template that plan can read; sluice audit shows its pods")
 		}
 	}
 	slices.SortFunc(plan.Steps, func(a, b Step) int {

@@ -16,29 +16,16 @@ func (p *Plan) WriteText(to io.Writer, style report.Style) error {
 	if p.WithoutServers {
 		out.WriteString("Sluice has no servers here. Its policy makes these changes where one look at a pod can tell, and leaves others out.\n\n")
 	}
-	if len(p.Steps) == 0 {
+	p.writeBlocked(&out, style)
+	switch {
+	case len(p.Steps)+len(p.Blocked) > 0:
+	case len(p.Unknown) > 0:
+		out.WriteString("No change was found, but the plan is incomplete.\n")
+	default:
 		out.WriteString("Nothing would change: every running pod has what Sluice would give it.\n")
 	}
 	for i := range p.Steps {
-		step := &p.Steps[i]
-		fmt.Fprintf(&out, "%s %s\n", style.Heading(fmt.Sprintf("%d. %s", i+1, step.Object)), style.Faint(strings.Join(step.Runs, ", ")))
-		fmt.Fprintf(&out, "   pods, in this order: %s\n", strings.Join(step.Pods, ", "))
-		for j := range step.Changes {
-			change := &step.Changes[j]
-			what := "would change"
-			if change.Shadow {
-				what = "would change, but for shadow mode"
-			}
-			fmt.Fprintf(&out, "   %s: %s %s\n", what, change.Message, style.Faint("["+string(change.Reason)+"]"))
-		}
-		for j := range step.AtInjection {
-			skip := &step.AtInjection[j]
-			fmt.Fprintf(&out, "   may change, decided at injection: %s %s\n", skip.Message, style.Faint("["+string(skip.Reason)+"]"))
-		}
-		for _, command := range step.Commands {
-			fmt.Fprintf(&out, "   $ %s\n", command)
-		}
-		fmt.Fprintf(&out, "   %s\n", style.Faint("back: "+strings.Join(step.Back, " && ")))
+		p.Steps[i].write(&out, style, i+1)
 	}
 	if len(p.Steps) > 0 {
 		out.WriteString("\nOne step after the other, and the next one only when all pods are ready and the quorum is whole:\ntwo voters that restart at the same time may be the majority.\n")
@@ -55,6 +42,41 @@ func (p *Plan) WriteText(to io.Writer, style report.Style) error {
 		left := &p.Left[i]
 		fmt.Fprintf(&out, "   %s: %s %s\n", left.Object, left.Message, style.Faint("["+string(left.Reason)+"]"))
 	}
+	if len(p.Unknown) > 0 {
+		fmt.Fprintf(&out, "\n%s\n   %s\n", style.Heading("Unknown"), strings.Join(p.Unknown, "\n   "))
+	}
 	_, err := io.WriteString(to, out.String())
 	return err
+}
+
+func (s *Step) write(out *strings.Builder, style report.Style, number int) {
+	fmt.Fprintf(out, "%s %s\n", style.Heading(fmt.Sprintf("%d. %s", number, s.Object)), style.Faint(strings.Join(s.Runs, ", ")))
+	fmt.Fprintf(out, "   pods, in this order: %s\n", strings.Join(s.Pods, ", "))
+	for j := range s.Changes {
+		change := &s.Changes[j]
+		what := "would change"
+		if change.Shadow {
+			what = "would change, but for shadow mode"
+		}
+		fmt.Fprintf(out, "   %s: %s %s\n", what, change.Message, style.Faint("["+string(change.Reason)+"]"))
+	}
+	for j := range s.AtInjection {
+		skip := &s.AtInjection[j]
+		fmt.Fprintf(out, "   may change, decided at injection: %s %s\n", skip.Message, style.Faint("["+string(skip.Reason)+"]"))
+	}
+	for _, command := range s.Commands {
+		fmt.Fprintf(out, "   $ %s\n", command)
+	}
+	fmt.Fprintf(out, "   %s\n", style.Faint("back: "+strings.Join(s.Back, " && ")))
+	if slices.ContainsFunc(s.Changes, func(change verdict.Change) bool { return isIdentity(change.Reason) && !change.Shadow }) {
+		fmt.Fprintf(out, "   %s\n", style.Faint("That does not undo changes to mesh identity: restore the previous phase or setting, then restart."))
+	}
+}
+
+func (p *Plan) writeBlocked(out *strings.Builder, style report.Style) {
+	for _, blocked := range p.Blocked {
+		reason, _ := verdict.Lookup(blocked.Code)
+		fmt.Fprintf(out, "%s %s %s\n", style.Bad("Do not restart "+blocked.Object.String()+"."), reason.Title+".", style.Faint("["+string(blocked.Code)+"]"))
+		fmt.Fprintf(out, "   %s\n   %s\n\n", blocked.Message, indented("fix: "+reason.Do, style, "   "))
+	}
 }

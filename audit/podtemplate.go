@@ -8,17 +8,22 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/nodeidentity"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
 )
 
 // podTemplate is a workload whose running pods are compared with what would come of it now.
 type podTemplate struct {
 	step Step
-	// labels are those of its pods.
-	labels   map[string]string
+	// next is the template after admission, or nil if that cannot be predicted. updates are the values
+	// in which running pods differ from it.
+	next     *workload.Workload
+	updates  []verdict.Change
 	onDelete bool
 	// changes and atInjection are what Sluice would do to its next pod, lacked which of that a
 	// running pod is without.
@@ -29,44 +34,106 @@ type podTemplate struct {
 	running int
 }
 
-// compare looks at all running pods of the templates.
-func (c *Cluster) compare(ctx context.Context, templates []*podTemplate, review *pipeline.Pipeline) error {
-	return c.eachPod(ctx, func(raw []byte) error {
-		root, err := document.ParseJSON(raw)
-		if err != nil || gone(root) {
+// addTemplate adds a step for a workload if a restart would change any of its pods.
+func (p *planner) addTemplate(ctx context.Context, root *document.Node) error {
+	w := p.catalogue.Recognise(ctx, root, "", p.around)
+	if w == nil {
+		return nil
+	}
+	pods := slices.DeleteFunc(slices.Clone(p.running), func(pod *workload.Workload) bool { return !owns(w, pod) })
+	for _, pod := range pods {
+		p.compared[pod] = true
+	}
+	if why := p.cluster.leftOut(w); why != "" {
+		p.plan.Left = append(p.plan.Left, verdict.Skip{Reason: verdict.AuditNotSent, Message: why, Object: w.Object})
+		return nil
+	}
+	t := &podTemplate{
+		step:     Step{Object: w.Object, Runs: runs(w), rank: rankOf(w)},
+		onDelete: root.At("spec", "updateStrategy", "type").Text() == "OnDelete",
+		lacked:   map[verdict.Code]bool{}, running: len(pods),
+	}
+	result, err := p.reviewFor(ctx, pods).Review(ctx, pipeline.Request{Root: root, SkipRules: true, Predict: true, Zoneless: p.cluster.webhook.zoneless})
+	if err != nil {
+		return err
+	}
+	t.changes, t.atInjection = result.Verdict.Changes, skipped(result.Verdict.Skips, verdict.Code.AwaitsProxy)
+	switch {
+	case p.plan.WithoutServers: // a pod's own annotations can enable mutators that need the webhook
+		t.changes = slices.DeleteFunc(t.changes, func(change verdict.Change) bool {
+			return !slices.Contains(mutators.InPolicy(), change.Reason.Subject())
+		})
+	case w.WrittenBy() == nil: // the review leaves an operator's object unpatched
+		t.next = p.catalogue.Recognise(ctx, root, "", p.around)
+	}
+	p.plan.Left = append(p.plan.Left, skipped(result.Verdict.Skips, verdict.Code.Unmet)...)
+	if mountsIdentitySecret(w.Pod) {
+		if err := p.cluster.identitySecret(ctx, w.Object.Namespace).unread; err != nil {
+			p.plan.addUnknown(err.Error())
+		}
+	}
+	for _, pod := range pods {
+		if err := p.compare(ctx, t, pod); err != nil {
 			return err
 		}
-		namespace, labels := root.At("metadata", "namespace").Text(), surroundings.Labels(root.At("metadata", "labels"))
-		seen := strings.Split(root.At("metadata", "annotations", mutators.SummaryAnnotation).Text(), ",")
-		name := root.At("metadata", "name").Text()
-		var missed *verdict.Verdict
-		for _, t := range templates {
-			if t.step.Object.Namespace != namespace || !includes(labels, t.labels) {
-				continue
-			}
-			t.running++
-			lacking := slices.DeleteFunc(t.codes(), func(code verdict.Code) bool { return slices.Contains(seen, string(code)) })
-			if len(lacking) == 0 {
-				continue
-			}
-			if missed == nil {
-				result, err := review.Review(ctx, pipeline.Request{Root: root, SkipRules: true})
-				if err != nil {
-					return err
-				}
-				missed = &result.Verdict
-			}
-			lacking = slices.DeleteFunc(lacking, func(code verdict.Code) bool { return !misses(missed, code) })
-			for _, code := range lacking {
-				t.lacked[code] = true
-			}
-			if len(lacking) > 0 {
-				t.step.Pods = append(t.step.Pods, name)
-			}
-		}
-		return nil
-	})
+	}
+	if len(t.step.Pods) > 0 && !slices.ContainsFunc(p.plan.Blocked, func(blocked Blocked) bool { return blocked.Object == w.Object }) {
+		p.plan.Steps = append(p.plan.Steps, t.finish())
+	}
+	return nil
 }
+
+// reviewFor returns the pipeline for the template of these pods. If the mesh config is not visible, the
+// webhook takes the trust domain from the proxy, which a template does not have.
+func (p *planner) reviewFor(ctx context.Context, pods []*workload.Workload) *pipeline.Pipeline {
+	for _, pod := range pods {
+		if domain, known := mesh.TrustDomain(ctx, pod.Sidecar, surroundings.None{}); known {
+			return p.review.With(p.settings, surroundings.WithTrustDomain(p.around, domain))
+		}
+	}
+	return p.review
+}
+
+// owns goes by labels only for a pod without a controller: pools of one cluster often share labels.
+func owns(template, pod *workload.Workload) bool {
+	if workload.ControllerOf(pod.Root) != nil {
+		return workload.OwnerOf(pod.Root) == template.Object
+	}
+	return pod.Object.Namespace == template.Object.Namespace &&
+		includes(surroundings.Labels(pod.Pod.At("metadata", "labels")), surroundings.Labels(template.Pod.At("metadata", "labels")))
+}
+
+// compare records what a restart would change in a running pod.
+func (p *planner) compare(ctx context.Context, t *podTemplate, pod *workload.Workload) error {
+	seen := strings.Split(pod.Root.At("metadata", "annotations", mutators.SummaryAnnotation).Text(), ",")
+	lacking := slices.DeleteFunc(t.codes(), func(code verdict.Code) bool { return slices.Contains(seen, string(code)) })
+	if len(lacking) > 0 {
+		result, err := p.review.Review(ctx, pipeline.Request{Root: pod.Root.Copy(), SkipRules: true, Predict: true})
+		if err != nil {
+			return err
+		}
+		// The running pod may have an obstacle to mesh identity that its template no longer has.
+		gainsIdentity := t.next != nil && len(nodeidentity.Ports(pod.Pod)) == 0 && len(nodeidentity.Ports(t.next.Pod)) > 0
+		lacking = slices.DeleteFunc(lacking, func(code verdict.Code) bool {
+			return !misses(&result.Verdict, code) && (!gainsIdentity || !isIdentity(code))
+		})
+	}
+	for _, code := range lacking {
+		t.lacked[code] = true
+	}
+	changed := p.identityChanges(ctx, pod, t.next)
+	for _, change := range changed {
+		if !slices.Contains(lacking, change.Reason) && !slices.Contains(t.updates, change) {
+			t.updates = append(t.updates, change)
+		}
+	}
+	if len(lacking)+len(changed) > 0 {
+		t.step.Pods = append(t.step.Pods, pod.Object.Name)
+	}
+	return nil
+}
+
+func isIdentity(code verdict.Code) bool { return code.Subject() == mutators.PrincipalBuilder{}.Name() }
 
 // codes are those of all that Sluice would do to the next pod.
 func (t *podTemplate) codes() []verdict.Code {
@@ -103,6 +170,7 @@ func includes(all, wanted map[string]string) bool {
 func (t *podTemplate) finish() Step {
 	step := t.step
 	step.Changes = slices.DeleteFunc(append([]verdict.Change{}, t.changes...), func(change verdict.Change) bool { return !t.lacked[change.Reason] })
+	step.Changes = append(step.Changes, t.updates...)
 	step.AtInjection = slices.DeleteFunc(append([]verdict.Skip{}, t.atInjection...), func(skip verdict.Skip) bool { return !t.lacked[skip.Reason] })
 	// The last ordinal comes first, as a StatefulSet restarts its own.
 	slices.SortFunc(step.Pods, func(a, b string) int { return cmp.Or(cmp.Compare(len(b), len(a)), cmp.Compare(b, a)) })

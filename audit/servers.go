@@ -50,13 +50,13 @@ func failingServers(ctx context.Context, reader client.Reader, sends *admissionr
 	if !ok {
 		return nil, nil
 	}
-	var pods corev1.PodList
-	if err := reader.List(ctx, &pods, client.InNamespace(key.Namespace), client.MatchingLabels{"app.kubernetes.io/name": "sluice", "app.kubernetes.io/instance": key.Name}); err != nil {
+	pods, err := webhookPods(ctx, reader, key)
+	if err != nil {
 		return nil, err
 	}
 	var all []string
-	for i := range pods.Items {
-		pod := &pods.Items[i]
+	for i := range pods {
+		pod := &pods[i]
 		for _, status := range pod.Status.ContainerStatuses {
 			if why := failure(pod, &status); why != "" && !slices.Contains(all, why) {
 				all = append(all, why)

@@ -3,7 +3,6 @@ package audit
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"text/tabwriter"
 
@@ -11,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// WriteText writes a report for people. What matters most comes last, where a terminal stops.
+// WriteText writes a report for people. Issues follow the tables, errors first.
 func (r *Report) WriteText(to io.Writer, style report.Style) error {
 	var out strings.Builder
 	fmt.Fprintf(&out, "%s %s, %s\n", style.Heading("Cluster"), r.Cluster, r.Date())
@@ -22,9 +21,10 @@ func (r *Report) WriteText(to io.Writer, style report.Style) error {
 		out.WriteString("No control plane of Istio was found.\n")
 	}
 	r.writeTables(&out, style)
+	r.writeIdentity(&out, style)
 	r.writeZones(&out, style)
 	r.writeConnections(&out, style)
-	for i := range slices.Backward(r.Issues) {
+	for i := range r.Issues {
 		r.Issues[i].write(&out, style)
 	}
 	fmt.Fprintf(&out, "\n%s\n", style.Heading(r.Sentence()))

@@ -3,13 +3,19 @@ package verdict
 // The codes of the audit.
 const (
 	AuditLate           Code = "audit/after-istio"
+	AuditClientBlocked  Code = "audit/client-blocked"
 	AuditComesLater     Code = "audit/comes-later"
+	AuditNextPodDenied  Code = "audit/next-pod-denied"
+	AuditNodeDown       Code = "audit/node-down"
 	AuditNotInjected    Code = "audit/not-injected"
 	AuditNotInstalled   Code = "audit/not-installed"
 	AuditNotSeen        Code = "audit/not-seen"
 	AuditNotSent        Code = "audit/not-sent"
 	AuditNotTrusted     Code = "audit/not-trusted"
+	AuditPluginOutdated Code = "audit/plugin-outdated"
 	AuditPolicyDiffers  Code = "audit/policy-differs"
+	AuditSecretMissing  Code = "audit/secret-missing"
+	AuditSecretOutdated Code = "audit/secret-outdated"
 	AuditServerFails    Code = "audit/server-fails"
 	AuditSettingsUnread Code = "audit/settings-unread"
 	AuditSettingsWrong  Code = "audit/settings-wrong"
@@ -28,11 +34,29 @@ var auditReasons = []Reason{
 		Do: "Name the MutatingWebhookConfiguration so that it sorts before Istio's: aa-sluice is the default.",
 	},
 	{
+		Code: AuditClientBlocked, Outcome: OutcomeProblem,
+		Title: "A client cannot connect to Kafka or ZooKeeper",
+		Why:   "The client's config names this address, but the mesh or the broker blocks the connection.",
+		Do:    "Run sluice can-connect with the client and the address. It shows the step that fails, and the fix.",
+	},
+	{
 		Code: AuditComesLater, Outcome: OutcomeProblem,
 		Title: "Another webhook may change pods after Sluice",
 		Why: "A mutating webhook that comes later can undo what Sluice did. Sluice is asked again after each change, unless its reinvocation policy is Never, " +
 			"but the last word belongs to whoever comes last.",
 		Do: "Nothing, if the pods have what they need: the findings of this audit are those of the pods that run. Otherwise exclude these pods from that webhook.",
+	},
+	{
+		Code: AuditNextPodDenied, Outcome: OutcomeProblem,
+		Title: "The next pod would lose mesh identity and be denied",
+		Why:   "The running pods are unaffected, but a change to their template, their namespace, the mesh or the settings means that a pod that is deleted or evicted will not come back.",
+		Do:    "Fix the cause before the next restart or node drain. sluice explain identity/would-be-lost describes the override.",
+	},
+	{
+		Code: AuditNodeDown, Outcome: OutcomeProblem,
+		Title: "A Kafka or ZooKeeper server is missing or failing",
+		Why:   "A container crashes or cannot start, or a StatefulSet has fewer pods than replicas.",
+		Do:    "Pipe kubectl logs --all-containers --previous into sluice diagnose. For a missing pod, read the StatefulSet's FailedCreate Events.",
 	},
 	{
 		Code: AuditNotInjected, Outcome: OutcomeProblem,
@@ -68,11 +92,29 @@ var auditReasons = []Reason{
 		Do: "Look at the log of sluice serve: it says why it could not write caBundle. With cert-manager look at its cainjector.",
 	},
 	{
+		Code: AuditPluginOutdated, Outcome: OutcomeProblem,
+		Title: "The broker runs another plugin version than the webhook injects",
+		Why:   "A broker keeps the plugin that it started with. Different versions work together in one cluster.",
+		Do:    "Restart the brokers one at a time, before you upgrade Kafka. If sluice inject wrote the plugin into the manifest, update its image there.",
+	},
+	{
 		Code: AuditPolicyDiffers, Outcome: OutcomeProblem,
 		Title: "The policy does not go by the settings",
 		Why: "The MutatingAdmissionPolicy that needs no server has the modes of the settings when Sluice was installed, and the settings were changed since. A server that " +
 			"answers takes back what the policy should not have done; while none does, the old modes count.",
 		Do: "sluice install takes over what was changed.",
+	},
+	{
+		Code: AuditSecretMissing, Outcome: OutcomeProblem,
+		Title: "The Secret for mesh identity is missing",
+		Why:   "Brokers with mesh identity mount the Secret sluice-identity. Without it, a new pod hangs in Init.",
+		Do:    "Add the namespace to the chart value identity.namespaces, or run sluice identity secret --namespace NAMESPACE | kubectl create -f -.",
+	},
+	{
+		Code: AuditSecretOutdated, Outcome: OutcomeProblem,
+		Title: "A proxy may not hold the current identity secret",
+		Why:   "A proxy keeps the value that it started with, and brokers accept the last two values. After one more rotation this broker rejects every connection.",
+		Do:    "Restart the brokers one at a time; sluice plan lists them. If they already log wrong-secret, follow the runbook in docs/runbooks.md.",
 	},
 	{
 		Code: AuditServerFails, Outcome: OutcomeProblem,

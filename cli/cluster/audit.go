@@ -80,6 +80,7 @@ func auditAll(ctx context.Context, a *app.App, l Looking, contexts []string) (re
 		}
 		switch {
 		case err == nil:
+			report.Context = name
 			reports = append(reports, report)
 		case len(contexts) > 1:
 			failed = errors.Join(failed, fmt.Errorf("cluster of the context %s: %w", name, err))

@@ -108,7 +108,7 @@ func runInstall(ctx context.Context, a *app.App, i *installing) error {
 	if i.release.Lacked, err = lacked(applying); err != nil {
 		return err
 	}
-	u := &upgrade{app: a, release: i.release, applying: applying, flags: values[len(values)-1], fromFile: len(i.values) > 0}
+	u := &upgrade{app: a, release: i.release, cluster: i.cluster, applying: applying, flags: values[len(values)-1], fromFile: len(i.values) > 0}
 	if err := u.look(ctx, given); err != nil {
 		return err
 	}

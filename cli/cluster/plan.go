@@ -21,7 +21,12 @@ then brokers, one voter at a time. It restarts nothing, and says how to go back.
 
 Changes that shadow mode holds back are in the plan too, and marked. In the end it says what
 somebody asked for and no restart brings, such as the mesh's identity on a port that bypasses
-the proxy.`,
+the proxy.
+
+For brokers with mesh identity, the plan includes a new phase, plugin version or Secret value.
+A workload whose next pod would be denied, or would lack its Secret, is listed first, without
+restart commands. Comparing Secret values needs permission to get the Secret sluice-identity;
+only its metadata is read.`,
 		Example: `  # Before and after enforcing
   sluice plan
 

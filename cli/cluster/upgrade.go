@@ -18,6 +18,7 @@ import (
 type upgrade struct {
 	app      *app.App
 	release  charts.Release
+	cluster  webhook.Cluster
 	applying *webhook.Installer
 	// flags are the values of --set. fromFile reports that -f replaces the stored values.
 	flags    map[string]any
@@ -124,7 +125,7 @@ func (u *upgrade) run(ctx context.Context, given map[string]any) error {
 		return fmt.Errorf("%s: nothing was changed, since that makes a second installation beside %s; remove this one first: sluice uninstall --name %[2]s", changes[at], u.installed.Name)
 	}
 	prepared, err := u.applying.Prepare(ctx, text, namespaces(given))
-	if err := errors.Join(u.refuse(ctx, changes), err); err != nil {
+	if err := errors.Join(u.refuse(ctx, changes), u.checkIdentity(ctx, next, text), err); err != nil {
 		return fmt.Errorf("nothing was changed, since this is in the way:\n%w", err)
 	}
 	for _, change := range changes {

@@ -1,0 +1,70 @@
+package audit
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/sluice-dev/sluice/settings"
+)
+
+// deployedWebhook holds what the webhook decides by in addition to its settings.
+type deployedWebhook struct {
+	image    string
+	zoneless bool
+	// unread says why the other fields are unknown.
+	unread error
+}
+
+// readDeployedWebhook returns the zero value if no webhook runs in the cluster.
+func (c *Cluster) readDeployedWebhook(ctx context.Context) (deployed deployedWebhook) {
+	at := slices.IndexFunc(c.mutating, func(each admissionregistrationv1.MutatingWebhookConfiguration) bool {
+		return each.Name == c.names.MutatingConfiguration
+	})
+	if at < 0 {
+		return deployed
+	}
+	key, ok := serversOf(&c.mutating[at])
+	if !ok {
+		return deployed
+	}
+	var deployment appsv1.Deployment
+	if err := c.reader.Get(ctx, key, &deployment); err != nil {
+		return deployedWebhook{unread: fmt.Errorf("the webhook's plugin version is unknown: %w", err)}
+	}
+	for _, container := range deployment.Spec.Template.Spec.Containers {
+		for _, argument := range container.Args {
+			if image, ok := strings.CutPrefix(argument, "--image="); ok {
+				deployed.image = image
+			}
+		}
+	}
+	pods, err := webhookPods(ctx, c.reader, key)
+	if err != nil {
+		deployed.unread = fmt.Errorf("whether pods get zone labels is unknown: %w", err)
+	}
+	deployed.zoneless = slices.ContainsFunc(pods, func(pod corev1.Pod) bool {
+		return pod.Spec.NodeName != "" && pod.Labels[corev1.LabelTopologyZone] == ""
+	})
+	return deployed
+}
+
+func webhookPods(ctx context.Context, reader client.Reader, key client.ObjectKey) ([]corev1.Pod, error) {
+	var pods corev1.PodList
+	err := reader.List(ctx, &pods, client.InNamespace(key.Namespace), client.MatchingLabels{"app.kubernetes.io/name": "sluice", instanceLabel: key.Name})
+	return pods.Items, err
+}
+
+// effective returns the settings that admission in this cluster decides by, given the written ones.
+func (c *Cluster) effective(written settings.Settings) settings.Settings {
+	if c.WithoutServers() {
+		return byPolicyAlone(written)
+	}
+	return written.Effective(c.webhook.image)
+}
