@@ -252,10 +252,9 @@ no-super-user:
   shows: another name than that in the line
   fix: Add the name in the line to super.users of all brokers and controllers.
 node-principal:
-  title: The node's principal is not a super user on the controllers
+  rules: [identity/node-not-super-user]
   look: kubectl logs --tail=-1 CONTROLLER | grep 'Denied operation = CLUSTER_ACTION'
   shows: the node's principal, such as the service account of another broker pool
-  fix: Run all nodes under one service account, or add each node's principal to super.users on every broker and controller.
 joined-super-users:
   rules: [identity/super-users-joined-by-comma]
 no-login:

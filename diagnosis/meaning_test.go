@@ -40,7 +40,7 @@ func TestWhatLinesTell(t *testing.T) {
 		{"Recovering unflushed segment 7. 0 recovered for orders-0.", "was killed", "was killed"},
 		{"Readiness probe failed: dial tcp 10.0.1.2:9092: connect: connection refused", "readiness probe", "has not started"},
 		{`Liveness probe failed: Get "http://10.0.1.2:8080/": dial tcp 10.0.1.2:8080: connect: connection refused`, "liveness probe", "starts before"},
-		{"ClusterAuthorizationException: Received cluster authorization error in response InboundResponse(correlationId=3)", "CLUSTER_ACTION", "not a super user"},
+		{"ClusterAuthorizationException: Received cluster authorization error in response InboundResponse(correlationId=3)", "CLUSTER_ACTION", "super users"},
 	} {
 		signs := In(test.line)
 		if len(signs) != 1 {

@@ -46,10 +46,9 @@ overloaded-pod:
   shows: a container at its CPU limit
   fix: Give that container more CPU.
 trust-domain:
-  title: The client's trust domain is not in sluice.identity.trust.domains
+  rules: [identity/trust-domain-mismatch]
   look: kubectl get configmap istio -n istio-system -o yaml | grep -A2 trustDomain
   shows: a trust domain that the broker config lacks; otherwise the client is from another mesh
-  fix: Correct identity.trustDomain in Sluice's settings, or sluice.identity.trust.domains in the broker config, and restart the brokers.
 unusable-spiffe-id:
   title: The certificate does not have exactly one SPIFFE ID in Istio's format
   look: kubectl exec CLIENT -c istio-proxy -- pilot-agent request GET certs

@@ -11,8 +11,6 @@ package sluice.identity
 #   subjects: [mesh-identity]
 #   symptom: |
 #     Refused a connection from 10.244.0.17:41312 (by the proxy at 127.0.0.6): foreign-trust-domain: the client's trust domain is not among sluice.identity.trust.domains
-#   signs:
-#     - 'foreign-trust-domain: the client'
 #   cause: |
 #     Workload certificates carry the mesh's trust domain, and the plugin rejects every domain
 #     that is not listed. trustDomainAliases apply to Istio's policies only, not to Kafka. A
