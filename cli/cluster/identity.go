@@ -9,12 +9,17 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/rotation"
 	"github.com/sluice-dev/sluice/settings"
+	"github.com/sluice-dev/sluice/webhook"
 )
 
 func identityCommand(a *app.App) *cobra.Command {
@@ -82,6 +87,7 @@ the listeners of running brokers at once.`,
 func identitySecret(a *app.App) *cobra.Command {
 	var namespace string
 	var rotate bool
+	var cluster webhook.Cluster
 	command := &cobra.Command{
 		Use:   "secret --namespace NAMESPACE",
 		Short: "Print a Secret with a new random value",
@@ -89,17 +95,19 @@ func identitySecret(a *app.App) *cobra.Command {
 --rotate it reads the value that is in use from standard input, and keeps it as the previous
 one.
 
-A proxy keeps the value with which its pod started. Restart the brokers after a rotation and
-before the next: with the one after that, proxies that were not restarted are refused.`,
+A proxy keeps the value it started with, and brokers accept only the last two. Restart the
+brokers between two rotations. --rotate reads the Secret and the pods from the cluster, and
+warns if a proxy may still hold the value that this rotation drops, or if it cannot check.
+It prints the Secret either way, so do a dry run first.`,
 		Example: `  # The first. With apply it would take the place of one that is in use
   sluice identity secret --namespace kafka | kubectl create -f -
 
-  # A new one; the brokers take the old one until the next
+  # Rotate; first add --dry-run=server to kubectl apply to see any warning
   kubectl get secret sluice-identity -n kafka -o jsonpath='{.data.current}' | base64 -d |
     sluice identity secret --namespace kafka --rotate | kubectl apply -f -`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
-		RunE: app.Running(func(context.Context, []string) error {
+		RunE: app.Running(func(ctx context.Context, _ []string) error {
 			previous := ""
 			if rotate {
 				var err error
@@ -111,13 +119,49 @@ before the next: with the one after that, proxies that were not restarted are re
 			if err != nil {
 				return app.Exit(app.ExitUnusable, err)
 			}
+			if rotate {
+				if err := checkRotation(ctx, cluster, namespace, previous); err != nil {
+					a.Warn(fmt.Errorf("applying this Secret may make brokers reject all connections: %w. "+
+						"If it is already applied, see docs/runbooks.md#brokers-reject-connections-with-wrong-secret", err))
+				}
+			}
 			_, err = io.WriteString(a.Stdout, text)
 			return err
 		}),
 	}
 	command.Flags().StringVarP(&namespace, "namespace", "n", "", "`NAMESPACE` of the brokers")
 	command.Flags().BoolVar(&rotate, "rotate", false, "read the present value from standard input, and keep it as the previous one")
+	Flags(command, &cluster)
 	return command
+}
+
+// rotationTimeout bounds each request of the check: the command also works without a cluster.
+const rotationTimeout = 5 * time.Second
+
+// checkRotation returns nil if every proxy is known to work with a Secret that retains
+// only the given value.
+func checkRotation(ctx context.Context, cluster webhook.Cluster, namespace, retained string) error {
+	const unchecked = "cannot check that all brokers were restarted since the last rotation: %w"
+	config, err := cluster.Config()
+	if err != nil {
+		return fmt.Errorf(unchecked, err)
+	}
+	config.Timeout = rotationTimeout
+	reader, err := rotation.NewClient(config)
+	if err != nil {
+		return fmt.Errorf(unchecked, err)
+	}
+	secret := &corev1.Secret{}
+	if err := reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: identity.SecretName}, secret); err != nil {
+		return fmt.Errorf(unchecked, err)
+	}
+	if strings.TrimSpace(string(secret.Data[identity.SecretCurrent])) != retained {
+		return fmt.Errorf("standard input is not the current value of Secret %s/%s at %s; check the input and --kube-context", namespace, identity.SecretName, config.Host)
+	}
+	if len(secret.Data[identity.SecretPrevious]) == 0 {
+		return nil
+	}
+	return rotation.HistoryOf(secret).Check(ctx, reader, namespace)
 }
 
 // longestSecret bounds what is read as one, in bytes; the plug-in takes fewer.

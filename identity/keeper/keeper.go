@@ -1,16 +1,16 @@
-// Package keeper keeps the Secrets by which brokers believe their proxies: one in each
-// namespace that a person names.
+// Package keeper manages the Secret that brokers share with their proxies, in each
+// configured namespace.
 //
-// It makes a Secret that is missing, and gives it a new value when an annotation asks
-// for that. It never does so by itself: a proxy keeps the value with which its pod
-// started, brokers take the last two, and only a person knows that all pods have been
-// restarted since the last time. So a Secret that somebody deletes comes back as it was.
+// It creates a missing Secret, restores a deleted one, and rotates the value on request.
+// A proxy keeps the value it started with and brokers accept only the last two, so a
+// request waits while a proxy may still hold the previous value.
 //
-// No replica leads. A value is written on the condition that nobody else has written
-// meanwhile, and the request goes away with the same write.
+// There is no leader election. Writes use optimistic concurrency, and the write that
+// rotates the value also removes the request.
 package keeper
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -18,13 +18,14 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	eventsv1 "k8s.io/api/events/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/rotation"
 )
 
 // RotateAnnotation asks for a new value, whatever it says. It is taken away with the
@@ -47,21 +48,25 @@ type Keeper struct {
 	said map[string]string
 	// kept is what each namespace's Secret held when it last had a value that brokers take.
 	kept map[string]map[string][]byte
+	// seen is when this replica first saw each namespace's current value.
+	seen map[string]time.Time
+	// lastEvent is the last Event recorded in each namespace.
+	lastEvent map[string]recorded
 }
 
 // New returns a Keeper that has not asked the cluster anything yet.
 func New(config *rest.Config, namespaces []string, logger *slog.Logger) (*Keeper, error) {
-	scheme := runtime.NewScheme()
-	if err := corev1.AddToScheme(scheme); err != nil {
-		return nil, err
+	asking, err := rotation.NewClient(config)
+	if err == nil {
+		err = eventsv1.AddToScheme(asking.Scheme())
 	}
-	asking, err := client.New(config, client.Options{Scheme: scheme})
 	if err != nil {
 		return nil, fmt.Errorf("preparing to keep the Secrets %s: %w", identity.SecretName, err)
 	}
 	return &Keeper{
 		client: asking, namespaces: namespaces, logger: logger,
 		said: map[string]string{}, kept: map[string]map[string][]byte{},
+		seen: map[string]time.Time{}, lastEvent: map[string]recorded{},
 	}, nil
 }
 
@@ -103,7 +108,7 @@ func (k *Keeper) keep(ctx context.Context, namespace string) error {
 	}
 	current := string(secret.Data[identity.SecretCurrent])
 	if identity.ValidSecret(current) {
-		k.kept[namespace] = secret.Data
+		k.remember(secret)
 	}
 	if secret.Type != corev1.SecretTypeOpaque {
 		return fmt.Errorf("it is of type %s and not ours, so it is left alone; rotate it yourself, and delete it only if no broker uses it", secret.Type)
@@ -115,13 +120,15 @@ func (k *Keeper) keep(ctx context.Context, namespace string) error {
 		}
 		return nil
 	}
-	delete(secret.Annotations, RotateAnnotation)
-	next := map[string][]byte{identity.SecretCurrent: []byte(identity.NewSecret())}
-	if last := k.kept[namespace][identity.SecretCurrent]; last != nil {
-		next[identity.SecretPrevious] = last
+	return k.rotate(ctx, secret)
+}
+
+// remember stores the values of a valid Secret.
+func (k *Keeper) remember(secret *corev1.Secret) {
+	if !bytes.Equal(k.kept[secret.Namespace][identity.SecretCurrent], secret.Data[identity.SecretCurrent]) {
+		k.seen[secret.Namespace] = time.Now()
 	}
-	secret.Data = next
-	return k.wrote(secret, "it has a new value; restart the brokers before the next one", k.client.Update(ctx, secret, client.FieldOwner(fieldManager)))
+	k.kept[secret.Namespace] = secret.Data
 }
 
 // create makes the Secret, with what it held before if that is known: proxies that run
@@ -147,7 +154,7 @@ func (k *Keeper) wrote(secret *corev1.Secret, what string, err error) error {
 	if err != nil {
 		return fmt.Errorf("writing it: %w", err)
 	}
-	k.kept[secret.Namespace] = secret.Data
+	k.remember(secret)
 	k.logger.Info("the Secret by which brokers believe their proxies: "+what, "namespace", secret.Namespace, "secret", identity.SecretName)
 	return nil
 }
