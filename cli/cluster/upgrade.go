@@ -196,6 +196,10 @@ func (u *upgrade) changes(given map[string]any, next charts.Installed) ([]charts
 		return nil, err
 	}
 	changes := charts.Changes(before, after)
+	if (u.installed.Image == "" || next.Image == "") && stringAt(known, "image.tag") == stringAt(given, "image.tag") {
+		// Only a Deployment shows the default tag; adding or removing one does not change it.
+		changes = slices.DeleteFunc(changes, func(change charts.Change) bool { return change.Path == "image.tag" })
+	}
 	if u.installed.Version != next.Version {
 		changes = slices.Insert(changes, 0, charts.Change{Path: "version", From: u.installed.Version, To: next.Version})
 	}
