@@ -14,7 +14,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/nodeidentity"
@@ -78,14 +77,6 @@ func mountsIdentitySecret(pod *document.Node) bool {
 	})
 }
 
-// imageVersion ignores the registry, which other webhooks may rewrite.
-func imageVersion(image string) string {
-	if _, digest, ok := strings.Cut(image, "@"); ok || image == "" {
-		return digest
-	}
-	return cmp.Or(catalogue.ParseReference(image).Tag, "latest")
-}
-
 // checkIdentity describes the mesh identity of a pod, and reports what a restart would update.
 func (c *Cluster) checkIdentity(ctx context.Context, pod *Pod, w *workload.Workload, s *settings.Settings) {
 	process := nodeidentity.KafkaProcess(w)
@@ -99,7 +90,7 @@ func (c *Cluster) checkIdentity(ctx context.Context, pod *Pod, w *workload.Workl
 	if len(pod.Identity.Listeners) == 0 {
 		return
 	}
-	version, current := imageVersion(mutators.PluginImage(w.Pod)), imageVersion(s.Identity.Image)
+	version, current := nodeidentity.ImageVersion(mutators.PluginImage(w.Pod)), nodeidentity.ImageVersion(s.Identity.Image)
 	if pod.Identity.PluginVersion = cmp.Or(version, "unknown"); version != "" && current != "" && version != current {
 		pod.Problems = append(pod.Problems, Problem{verdict.AuditPluginOutdated, verdict.Info, "runs plugin version " + version + ", and the webhook injects " + current})
 	}
@@ -113,7 +104,7 @@ func (c *Cluster) checkIdentity(ctx context.Context, pod *Pod, w *workload.Workl
 	case state == rotation.Older:
 		pod.Problems = append(pod.Problems, Problem{verdict.AuditSecretOutdated, verdict.Warning, "its proxy started before the last rotation of Secret " + identity.SecretName})
 	case state == rotation.Unknown && w.Root.At("status", "phase").Text() == string(corev1.PodRunning) && mountsIdentitySecret(w.Pod):
-		pod.Problems = append(pod.Problems, Problem{verdict.AuditSecretOutdated, verdict.Info,
+		pod.Problems = append(pod.Problems, Problem{verdict.AuditSecretOutdated, verdict.Warning,
 			"the timestamps do not show whether its proxy holds the current value of Secret " + identity.SecretName})
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/nodeidentity"
@@ -19,7 +20,7 @@ var identityProperties = []struct {
 	name string
 	code verdict.Code
 }{
-	{"super.users", verdict.PrincipalAnonymous},
+	{"super.users", verdict.PrincipalListener},
 	{identity.TrustDomainsProperty, verdict.PrincipalListener},
 	{identity.AuthorizerProperty, verdict.PrincipalClients},
 	{identity.QuotaProperty, verdict.PrincipalClients},
@@ -49,16 +50,11 @@ func (p *planner) identityChanges(ctx context.Context, running, next *workload.W
 			add(verdict.PrincipalLabel, "port %d gets mesh identity", port)
 		}
 	}
-	for _, property := range identityProperties {
-		from, _ := before.Property(property.name)
-		if to, _ := after.Property(property.name); from.Written() != to.Written() {
-			add(property.code, "%s changes from %s to %s", property.name, cmp.Or(from.Written(), "unset"), cmp.Or(to.Written(), "unset"))
-		}
-	}
+	changes = append(changes, propertyChanges(before, after, next.Object)...)
 	if len(had) == 0 || len(gets) == 0 {
 		return changes
 	}
-	from, to := imageVersion(mutators.PluginImage(running.Pod)), imageVersion(mutators.PluginImage(next.Pod))
+	from, to := nodeidentity.ImageVersion(mutators.PluginImage(running.Pod)), nodeidentity.ImageVersion(mutators.PluginImage(next.Pod))
 	if from != to && p.settings.Identity.Image != "" {
 		add(verdict.PrincipalPlugIn, "the plugin changes from version %s to %s", cmp.Or(from, "unknown"), cmp.Or(to, "unknown"))
 	}
@@ -71,6 +67,25 @@ func (p *planner) identityChanges(ctx context.Context, running, next *workload.W
 		add(verdict.PrincipalProxySecret, "istio-proxy gets the current value of Secret %s", identity.SecretName)
 	case state == rotation.Unknown && secret.unread == nil && !secret.missing && running.Root.At("status", "phase").Text() == "Running":
 		p.plan.addUnknown(fmt.Sprintf("%s may hold an older value of Secret %s; restart it before the next rotation", running.Object, identity.SecretName))
+	}
+	return changes
+}
+
+func propertyChanges(before, after *workload.Process, object verdict.Object) (changes []verdict.Change) {
+	const anonymous = "User:ANONYMOUS"
+	for _, property := range identityProperties {
+		from, _ := before.Property(property.name)
+		to, _ := after.Property(property.name)
+		if from.Value == to.Value || to.Shape != "" { // a template does not show what depends on the pod
+			continue
+		}
+		if strings.Contains(from.Value, anonymous) != strings.Contains(to.Value, anonymous) {
+			property.code = verdict.PrincipalAnonymous
+		}
+		changes = append(changes, verdict.Change{
+			Reason: property.code, Object: object,
+			Message: fmt.Sprintf("%s changes from %s to %s", property.name, cmp.Or(from.Written(), "unset"), cmp.Or(to.Written(), "unset")),
+		})
 	}
 	return changes
 }

@@ -84,6 +84,12 @@ var (
 		[]Span{{Release{"3.9.0", "2024-10-30"}, Release{Version: "4.5.0"}}},
 		"https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#kafka-versions",
 	}
+	// KafkaBreaksEarlyPlugins covers the versions that moved internal classes which early builds of the
+	// plugin load at startup.
+	KafkaBreaksEarlyPlugins = Behaviour{
+		[]Span{{Since: Release{"4.4.0", "2026-10-06"}}},
+		"https://issues.apache.org/jira/browse/KAFKA-20297",
+	}
 	// KafkaSupportsLimits covers the versions that can run the plugin's quota callback. It uses only
 	// Kafka's public API, so newer releases are included.
 	KafkaSupportsLimits = Behaviour{

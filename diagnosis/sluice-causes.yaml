@@ -102,6 +102,7 @@ unlisted-server:
   fix: If the SPIFFE ID in the line belongs to this cluster, add it to sluice.identity.tls.server.ids.
 
 outdated-plugin:
+  rules: [identity/plugin-pinned]
   title: The plugin is older than the Kafka that runs it
   look: kubectl logs --tail=-1 POD | grep 'at dev.sluice.kafka'
   shows: stack frames of Sluice's plugin

@@ -108,7 +108,7 @@ var auditReasons = []Reason{
 		Code: AuditSecretMissing, Outcome: OutcomeProblem,
 		Title: "The Secret for mesh identity is missing",
 		Why:   "Brokers with mesh identity mount the Secret sluice-identity. Without it, a new pod hangs in Init.",
-		Do:    "Add the namespace to the chart value identity.namespaces, or run sluice identity secret --namespace NAMESPACE | kubectl create -f -.",
+		Do:    "Add the namespace to the chart value identity.namespaces, or create the Secret with sluice identity secret. If brokers with mesh identity are already running, restore its old value instead: with a new one they reject every connection (see wrong-secret in docs/runbooks.md).",
 	},
 	{
 		Code: AuditSecretOutdated, Outcome: OutcomeProblem,

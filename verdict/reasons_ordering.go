@@ -92,7 +92,7 @@ var orderReasons = []Reason{
 		Code: OrderNoImage, Outcome: OutcomeSkip,
 		Title: "There is no image with which to wait",
 		Why:   "The pod's annotation sluice.dev/wait-for asks to wait, but the settings do not name the image that has the program for it.",
-		Do:    "Set images.wait in the settings to the image of Sluice, by its digest or its version, in a registry from which the nodes can pull it.",
+		Do:    "Install with --set initOrdering.enabled=true. Over files, set images.wait in the settings to Sluice's image, in a registry that the nodes can pull from.",
 	},
 	{
 		Code: OrderNoProxy, Outcome: OutcomeSkip,
@@ -142,7 +142,7 @@ var orderReasons = []Reason{
 		Code: OrderUnconfigured, Outcome: OutcomeSkip,
 		Title: "No image is set up with which to wait",
 		Why:   "What waits is a container of its own, and its image has to be one that the cluster's nodes can pull. Without images.wait in the settings this mutator does nothing.",
-		Do:    "Nothing, or set images.wait to the image of Sluice.",
+		Do:    "To turn init ordering on, install with --set initOrdering.enabled=true. Over files, set images.wait in the settings to Sluice's image.",
 	},
 	{
 		Code: OrderUnknown, Outcome: OutcomeSkip,

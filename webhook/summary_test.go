@@ -64,3 +64,13 @@ func TestNothingIsLeftOnAPodThatMustNotBeChanged(t *testing.T) {
 		})
 	}
 }
+
+func TestTheSummaryClaimsNoChangeThatANativeSidecarIgnores(t *testing.T) {
+	const pod = `{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a", "annotations": {"sluice.dev/summary": "hold-application/set"}}, "spec": {
+		"initContainers": [{"name": "istio-proxy", "image": "proxyv2", "restartPolicy": "Always"}], "containers": [{"name": "zookeeper", "image": "zookeeper:3.9"}]}}`
+	review := podReview(t).with("object", json.RawMessage(pod))
+	summary := summaryOf(applied(t, json.RawMessage(pod), answered(t, newDesk(t, settings.Default()).MutateHandler(), review.String()).Patch))
+	if strings.Contains(summary, string(verdict.HoldSet)) || !strings.Contains(summary, string(verdict.HoldNative)) {
+		t.Errorf("the summary is %q", summary)
+	}
+}

@@ -26,7 +26,7 @@ settings:
   # -- Modes of single mutators, as in `{service-links: off}`.
   mutators: {}
   actions:
-    # -- What becomes of findings: `deny` refuses what a person submits, `warn` tells them, `audit` records, `off` drops. What a controller makes is never refused: its owner gets an event.
+    # -- What becomes of findings: `deny` refuses what a person submits, `warn` tells them, `audit` records, `off` drops. No action denies an object that a controller creates: its owner gets an Event.
     default: warn
     # -- Actions of single rules and groups, as in `{mesh: deny, mesh/host-port: audit}`.
     rules: {}

@@ -25,9 +25,14 @@ away or that its configuration leaves out, other webhooks that may undo what it 
 sum of all time-outs, and Istio's version and mode for each namespace. It tells who speaks to
 Kafka and ZooKeeper, as whom, and who does not come through; -o dot draws that with Graphviz.
 
-It needs the right to list pods, namespaces, webhook configurations and, where istiod
-runs, Deployments and ConfigMaps; to get ConfigMaps that pods name, and that of Sluice's
-settings; and writes nothing.
+With mesh identity it lists each broker's identity listeners, its plugin version, and whether
+its proxy holds the current secret. Blocked clients, crashing servers and workloads whose
+next pod would be denied are errors.
+
+Audit writes nothing. It needs permission to list pods, namespaces, webhook configurations
+and, where istiod runs, Deployments and ConfigMaps, and to get Sluice's settings and the
+ConfigMaps that pods name. It also lists StatefulSets, Deployments and DaemonSets and gets
+the metadata of the Secret sluice-identity; without these permissions it reports "unknown".
 As kubectl-sluice on $PATH the program is a plugin: kubectl sluice audit.`,
 		Example: `  # What is wrong in the cluster of the current kubeconfig
   sluice audit

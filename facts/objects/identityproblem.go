@@ -4,10 +4,11 @@ import "github.com/sluice-dev/sluice/facts"
 
 // The kinds of IdentityProblem.
 const (
-	IdentitySkipped     = "skipped"
-	IdentityLost        = "lost"
-	IdentityTrustDomain = "trust-domain"
-	IdentitySuperUser   = "super-user"
+	IdentitySkipped      = "skipped"
+	IdentityLost         = "lost"
+	IdentityTrustDomain  = "trust-domain"
+	IdentitySuperUser    = "super-user"
+	IdentityPluginPinned = "plugin-pinned"
 )
 
 // The impacts of an IdentityProblem.
@@ -21,8 +22,8 @@ var identityProblemTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.MeshIdentity)},
 		"always the same",
 		func(*IdentityProblem) any { return string(facts.MeshIdentity) }, (*IdentityProblem).place),
-	facts.Text("problem", []string{"", IdentitySkipped, IdentityLost, IdentityTrustDomain, IdentitySuperUser},
-		"skipped: identity was requested and not applied; lost: admission denies the pod; trust-domain: a setting contradicts the mesh; super-user: one node is not a super user of another",
+	facts.Text("problem", []string{"", IdentitySkipped, IdentityLost, IdentityTrustDomain, IdentitySuperUser, IdentityPluginPinned},
+		"skipped: identity was requested and not applied; lost: admission denies the pod; trust-domain: a setting contradicts the mesh; super-user: one node is not a super user of another; plugin-pinned: the plugin may be too old for the Kafka version",
 		func(p *IdentityProblem) any { return p.Kind }, (*IdentityProblem).place),
 	facts.Text("impact", []string{ImpactOutage, ImpactPossible, ImpactUnchecked},
 		"outage: the whole node is affected; possible: only some listeners are, the loss is overridden, or an input could not be read; unchecked: no identity settings were given",

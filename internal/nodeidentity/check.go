@@ -63,6 +63,7 @@ func (c *Checker) check(ctx context.Context, w *workload.Workload, admitted bool
 	}
 	if len(n.ports) > 0 && n.process != nil {
 		c.checkTrustDomain(ctx, n, &report)
+		c.checkPinnedPlugin(n, &report)
 		c.checkSuperUsers(ctx, n, running, &report)
 	}
 	return report

@@ -134,6 +134,7 @@ func TestSkippedIdentityIsAFinding(t *testing.T) {
 		{excluded, "", "warning: ...QUORUM"},
 		{edits{"[9092, 9093]", "[9092]"}, "", "warning: ...no-filter"},
 		{edits{"[9092, 9093]", "[9000]"}, "1.31", "error: ...no-filter"},
+		{edits{"selector: {app: log}", "selector: {app: other}"}, "", "error: ...no-service"},
 		{noSettings, "", "info: ...unknown"},
 		{noSettings.and(probe), "", "error: ...probe"},
 	} {
@@ -208,5 +209,19 @@ func TestAnOperatorsBrokerMigratesBackWithoutThePhaseAnnotation(t *testing.T) {
   "process.roles=broker\nlisteners=MESH://:9092\nlistener.security.protocol.map=MESH:PLAINTEXT\nauthorizer.class.name=a.B\nsuper.users=`+users+`"}}`)
 		request := pipeline.Request{Root: documenttest.Parse(t, strings.Replace(pod, "LABELS", "", 1)), SkipMutators: true, Creating: true}
 		expect(t, newCluster(t, nil, sibling, config).review(request).IdentityLoss, loss)
+	}
+}
+
+func TestAPinnedPluginIsReportedWhenKafkaIsUpgraded(t *testing.T) {
+	counting := edits{"identity: {", "identity: {clients: true, "}
+	injected := newCluster(t, counting).statefulSet("log")
+	newCluster(t, counting).review(pipeline.Request{Root: injected, Istio: "1.31", SkipRules: true})
+	for _, test := range []struct{ kafka, sluice, want string }{
+		{"4.4.0", "sluice:2", "warning: ...pins plugin version 1...current version is 2"},
+		{"4.4.0", "mirror/sluice:1", ""},
+		{"4.3.1", "sluice:2", ""},
+	} {
+		upgraded := documenttest.Parse(t, strings.Replace(string(injected.AppendJSON(nil)), "4.1.0", test.kafka, 1))
+		expect(t, found(newCluster(t, edits{"sluice:1", test.sluice}).review(pipeline.Request{Root: upgraded}), "identity/plugin-pinned"), test.want)
 	}
 }

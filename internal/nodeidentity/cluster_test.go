@@ -111,7 +111,7 @@ func (c *cluster) pod(name string) *document.Node {
 }
 
 func (c *cluster) statefulSet(name string) *document.Node {
-	return documenttest.Parse(c.t, "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: "+name+", namespace: data}, spec: {template: {"+
+	return documenttest.Parse(c.t, "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: "+name+", namespace: data}, spec: {serviceName: log, template: {"+
 		strings.NewReplacer("SIDECAR", "", ", OWNER", "").Replace(c.template)+"}}}")
 }
 

@@ -92,6 +92,7 @@ func (c *Checker) tryMutator(ctx context.Context, n *node, siblings []*workload.
 		}
 		n.review.Settings = &assumed
 	}
+	n.review.Complete = c.Complete || c.servicesKnown(ctx, n)
 	image, confirmed := c.proxyImage(ctx, n.Workload, siblings)
 	if c.Istio == "" && (n.Sidecar.Container == nil || n.unconfigured) {
 		n.review.Predict(image)
@@ -107,6 +108,17 @@ func (c *Checker) tryMutator(ctx context.Context, n *node, siblings []*workload.
 		c.Recogniser.Recognise(ctx, n.Root, n.Object.Namespace, lookups)
 		n.unread = lookups.failed.Load()
 	}
+}
+
+// servicesKnown reports whether it is a fault that no Service selects the pod. Otherwise the Service
+// may be in another file, or about to be created.
+func (c *Checker) servicesKnown(ctx context.Context, n *node) bool {
+	if n.admitted {
+		_, complete := c.Around.Objects(ctx, surroundings.Service, n.Object.Namespace)
+		return complete && len(n.ports) == 0 // as the mutating webhook saw it
+	}
+	_, governing := c.Around.Object(ctx, surroundings.Service, n.Object.Namespace, n.Root.At("spec", "serviceName").Text())
+	return governing == surroundings.Found && !n.Creating
 }
 
 // configMapLookups records whether a ConfigMap could not be read. One that is absent counts too:
@@ -140,7 +152,7 @@ func (n *node) namesPlugin() bool {
 	}
 	// The counting classes work without a sidecar, but principal-builder only adds the jar to a pod that has one.
 	return slices.ContainsFunc(listeners, func(listener workload.Listener) bool { return usesPlugin(n.process, listener.Name) }) ||
-		n.request.Enforced && isPluginClass(n.process, identity.AuthorizerProperty, identity.QuotaProperty, identity.SelectorProperty)
+		n.request.Enforced && n.countsClients()
 }
 
 // wantsIdentity reports whether identity is requested for the node. A namespace-wide request does

@@ -11,9 +11,10 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// checkTrustDomain compares a broker config that admission does not rewrite with the mesh.
+// checkTrustDomain compares the broker config with the mesh, unless admission is about to write it. A
+// manifest that inject wrote has to be right by itself, because it also starts without the webhook.
 func (c *Checker) checkTrustDomain(ctx context.Context, n *node, report *Report) {
-	if setting, _ := n.process.Property(identity.TrustDomainsProperty); !n.patched {
+	if setting, _ := n.process.Property(identity.TrustDomainsProperty); !n.patched || len(Ports(n.Pod)) > 0 {
 		c.compareTrustDomains(ctx, n.Workload, setting.Value, setting.Place, report)
 	}
 }
@@ -25,6 +26,6 @@ func (c *Checker) compareTrustDomains(ctx context.Context, w *workload.Workload,
 	}
 	report.add(w, at, objects.IdentityProblem{
 		Kind: objects.IdentityTrustDomain, Impact: objects.ImpactOutage,
-		Detail: fmt.Sprintf("%s is %s, but the mesh's trust domain is %s: the broker rejects every client in the mesh", identity.TrustDomainsProperty, trusted, domain),
+		Detail: fmt.Sprintf("%s is %s, but the mesh's trust domain is %s: with this config the broker rejects every client in the mesh", identity.TrustDomainsProperty, trusted, domain),
 	})
 }

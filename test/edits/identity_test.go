@@ -49,6 +49,7 @@ var identityEdits = []edit{
 		old: "    istio-injection: enabled\n", new: "    istio-injection: enabled\n" + foreignMesh, at: "value: cluster.local"},
 	{rule: "identity/node-not-super-user", deployment: "kraft-header",
 		old: "    istio-injection: enabled\n", new: "    istio-injection: enabled\n" + secondPool, at: "serviceAccountName: kafka\n      automount"},
+	{rule: "identity/plugin-pinned", deployment: "kraft-header", old: "name: plug-in\n          image:", new: "name: sluice-principal\n          image:", at: "image: apache/kafka"},
 	{rule: "identity/anonymous-super-user", deployment: "kraft", old: "User:kafka", new: "User:ANONYMOUS"},
 	{rule: "identity/authorizer-of-another-mode", deployment: "kraft", old: standard, new: "kafka.security.authorizer.AclAuthorizer"},
 	{rule: "identity/controllers-disagree", deployment: "kraft-separated", old: "value: User:kafka\n", new: "value: User:kafka;User:administrator\n"},
