@@ -171,6 +171,7 @@ func (c *checking) run(ctx context.Context, arguments []string) (failed error) {
 func (c *checking) judge(ctx context.Context, review *app.Review, inputs []*app.Input, emit func(*app.Reviewed) error) error {
 	review.Request.Namespace = c.Namespace
 	review.Request.SkipMutators, review.Request.Istio = c.asWritten, c.istio
+	review.Request.Predict = c.istio != "" // the webhook's settings need not name its image
 	shared, known, names := shared{}, c.known.again(), map[string]bool{}
 	for _, in := range inputs {
 		names[in.Name] = true

@@ -53,11 +53,11 @@ func (r *Review) IdentityRequest(ctx context.Context) IdentityRequest {
 }
 
 // webhookImage stands for the webhook's own image, which files do not show.
-const webhookImage = "sluice"
+const webhookImage = "sluice:unknown"
 
 // Predict makes principal-builder decide as the webhook will once the pod has a namespace and a
-// sidecar. proxyImage is the sidecar's image; if it is empty, a recent proxy is assumed. The
-// resulting tree has placeholders and must not be applied.
+// sidecar. proxyImage is the sidecar's image; if it is empty, a recent proxy is assumed. A version
+// in Istio takes precedence. The resulting tree has placeholders and must not be applied.
 func (r *Review) Predict(proxyImage string) {
 	r.predicting, r.proxyImage, r.Settings = true, proxyImage, new(r.Settings.Effective(webhookImage))
 }

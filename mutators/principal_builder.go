@@ -136,7 +136,7 @@ func obstacle(ctx context.Context, review *Review, process *workload.Process) *h
 		return &hindrance{verdict.PrincipalAccount, script.At(near),
 			"the pod has no service account of its own: with default as a super user, every pod of the namespace would be one"}
 	}
-	if proxied && !review.predicting && review.Namespace == "" {
+	if proxied && (!review.predicting || review.Istio != "") && review.Namespace == "" {
 		return &hindrance{verdict.PrincipalUnknownValue, script.At(pod), "the pod's namespace is a part of its identity, and is not known"}
 	}
 	if node := askingProbe(process.Container); node != nil {
@@ -152,7 +152,7 @@ func obstacle(ctx context.Context, review *Review, process *workload.Process) *h
 // unsupportedProxy checks the version of the proxy that the pod has, or will get.
 func unsupportedProxy(review *Review) *hindrance {
 	proxy := review.Workload.Sidecar.Container
-	if proxy == nil && review.proxyImage == "" {
+	if proxy == nil && (review.proxyImage == "" || review.Istio != "") {
 		return outdated(review)
 	}
 	if review.Settings.Identity.AssumeProxy || capableProxy(cmp.Or(proxy.Get("image").Text(), review.proxyImage)) {

@@ -148,10 +148,14 @@ func copier(ctx context.Context, review *Review, volume string) *document.Node {
 
 func onClassPath(path, jar string) bool { return slices.Contains(strings.Split(path, ":"), jar) }
 
-// PluginImage returns the image from which a pod gets the broker plugin, or "" if Sluice did not add it.
+// PluginImage returns the image from which a pod gets the broker plugin, or "" if that is unknown.
 func PluginImage(pod *document.Node) string {
-	return cmp.Or(named(pod.At("spec", "initContainers"), plugInContainer).Get("image").Text(),
+	image := cmp.Or(named(pod.At("spec", "initContainers"), plugInContainer).Get("image").Text(),
 		named(pod.At("spec", "volumes"), plugInVolume).At("image", "reference").Text())
+	if strings.HasSuffix(image, webhookImage) {
+		return ""
+	}
+	return image
 }
 
 // LimitsConfigMap returns the ConfigMap with client limits that Sluice mounted into a pod, or "".

@@ -24,12 +24,17 @@ func (p *Pipeline) Doors(ctx context.Context, request Request) ([]pods.Door, *po
 	if err != nil || !runsBroker(w) {
 		return nil, nil, err
 	}
-	if !request.SkipMutators && mutators.NewReview(w, nil, &p.settings, around, w.Object.Namespace).IdentityRequest(ctx).Enforced {
+	doors, says := pods.Doors(ctx, w, around)
+	if asked := mutators.NewReview(w, nil, &p.settings, around, w.Object.Namespace).IdentityRequest(ctx); !request.SkipMutators && asked.Enforced && !asked.Plaintext {
 		if err := p.settings.CheckTrustDomain(around.Mesh(ctx).TrustDomain); err != nil {
 			return nil, nil, err
 		}
+		for i := range doors {
+			if doors[i].By == pods.KnownByNothing && p.settings.Identity.Unconfigured() {
+				doors[i].By, doors[i].NeedsSettings = pods.KnownUnseen, true
+			}
+		}
 	}
-	doors, says := pods.Doors(ctx, w, around)
 	return inTrustDomain(ctx, doors, w.Sidecar, around), says, nil
 }
 
@@ -82,6 +87,9 @@ func Arrive(client *Client, door *pods.Door, users []*objects.Granting) Arrival 
 		}
 		return Arrival{Because: "the name by which it logs in decides, which the manifests do not show"}
 	default:
+		if door.NeedsSettings {
+			return Arrival{Because: "the brokers request mesh identity; pass the webhook's settings with --settings"}
+		}
 		return Arrival{Because: fmt.Sprintf("how the listener %s names its clients cannot be seen", door.Listener)}
 	}
 }

@@ -104,6 +104,10 @@ type Identity struct {
 	Limits string `json:"limits,omitempty"`
 }
 
+// Unconfigured reports whether a command runs without the webhook's identity settings. The webhook
+// itself always has an image.
+func (i *Identity) Unconfigured() bool { return len(i.Ports) == 0 && i.Image == "" }
+
 // Mesh is what Sluice is told of the mesh.
 type Mesh struct {
 	// RootNamespace is where istiod runs and where its mesh configuration is read.

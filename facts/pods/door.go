@@ -42,6 +42,8 @@ type Door struct {
 	SecretPrefix string
 	// UntrustedDomain is the mesh's trust domain if the brokers reject it; see SetTrustDomain.
 	UntrustedDomain string
+	// NeedsSettings is true if By is unknown because the webhook's identity settings are.
+	NeedsSettings bool
 
 	// trusted is sluice.identity.trust.domains of a listener with mesh identity.
 	trusted, trustDomain, form string

@@ -126,10 +126,10 @@ func describeCauses(causes []mutators.Skip) string {
 // addSkips reports identity that was requested and not applied.
 func (r *Report) addSkips(n *node) {
 	switch {
-	case !n.wantsIdentity():
+	case !n.wantsIdentity() && !n.rejectsAll:
 	case len(n.causes) > 0:
 		for _, cause := range n.causes {
-			r.addSkip(n.Workload, cause, len(n.ports) == 0 && !n.unread && !n.authenticatesItself())
+			r.addSkip(n.Workload, cause, n.rejectsAll || len(n.ports) == 0 && !n.unread && !n.authenticatesItself())
 		}
 	case len(n.ports) == 0:
 		r.addSkip(n.Workload, n.explanation()[0], false)

@@ -2,6 +2,7 @@ package nodeidentity
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"sync/atomic"
 
@@ -32,6 +33,8 @@ type node struct {
 	// causes are the reasons why the node, or one of its listeners, has no identity.
 	causes    []mutators.Skip
 	noSidecar bool
+	// rejectsAll is true if a listener expects the identity header and is certain not to get it.
+	rejectsAll bool
 	// unread is true if the prediction depends on a ConfigMap that could not be read, and unconfigured
 	// if there are no identity settings to predict with.
 	unread, unconfigured bool
@@ -61,8 +64,10 @@ func (c *Checker) resolve(ctx context.Context, n *node, siblings []*workload.Wor
 	n.ports = slices.DeleteFunc(n.ports, func(port int) bool {
 		bypass := mesh.InboundBypass(n.Pod, port)
 		if bypass != nil && len(n.causes) == 0 {
-			n.causes = []mutators.Skip{{Reason: verdict.PrincipalExcludedPort, Near: script.At(bypass), Message: "inbound traffic on an identity port bypasses the sidecar"}}
+			n.causes = []mutators.Skip{{Reason: verdict.PrincipalExcludedPort, Near: script.At(bypass), Message: fmt.Sprintf(
+				"port %d bypasses the sidecar, so its listener rejects every connection", port)}}
 		}
+		n.rejectsAll = n.rejectsAll || bypass != nil
 		return bypass != nil
 	})
 }
@@ -83,9 +88,8 @@ func (n *node) resolveSidecar(ctx context.Context, around surroundings.Surroundi
 
 // tryMutator asks principal-builder, so that its conditions are not repeated here.
 func (c *Checker) tryMutator(ctx context.Context, n *node, siblings []*workload.Workload) {
-	// The webhook always has an image, so this is a run over files without --settings. Assume that
-	// every port has a filter, to find the obstacles that no setting would remove.
-	if n.unconfigured = len(c.Settings.Identity.Ports) == 0 && c.Settings.Identity.Image == ""; n.unconfigured {
+	// Without settings, assume that every port has a filter, to find the obstacles that no setting would remove.
+	if n.unconfigured = c.Settings.Identity.Unconfigured() && c.Istio == ""; n.unconfigured {
 		assumed := *c.Settings
 		for _, listener := range listenersOf(n.process) {
 			assumed.Identity.Ports = append(assumed.Identity.Ports, listener.Port)
@@ -94,7 +98,7 @@ func (c *Checker) tryMutator(ctx context.Context, n *node, siblings []*workload.
 	}
 	n.review.Complete = c.Complete || c.servicesKnown(ctx, n)
 	image, confirmed := c.proxyImage(ctx, n.Workload, siblings)
-	if c.Istio == "" && (n.Sidecar.Container == nil || n.unconfigured) {
+	if n.Sidecar.Container == nil || n.unconfigured {
 		n.review.Predict(image)
 	}
 	ports, causes := n.review.TryIdentity(ctx)
@@ -102,6 +106,7 @@ func (c *Checker) tryMutator(ctx context.Context, n *node, siblings []*workload.
 		return
 	}
 	n.ports, n.patched = append(n.ports, ports...), len(ports) > 0 && n.process.Owner == nil
+	n.rejectsAll = c.Istio != "" && len(n.ports) > 0 && n.causedBy(verdict.PrincipalProxyVersion)
 	n.injectorMayDiffer = !confirmed && n.causedBy(verdict.PrincipalProxyVersion)
 	if n.causedBy(verdict.PrincipalUnknownValue) {
 		lookups := &configMapLookups{Surroundings: c.Around}
