@@ -17,7 +17,7 @@ const needsSidecar = "the broker config depends on the mesh identity plugin"
 // addLoss reports the three cases in which admission denies a Kafka node.
 func (r *Report) addLoss(n *node, siblings []*workload.Workload) (found bool) {
 	lost, sibling := n.lostListeners(siblings)
-	uncertain := n.unread
+	uncertain := n.unread && !n.admitted // an admitted pod shows whether it was patched
 	var what string
 	switch {
 	case n.noSidecar && n.namesPlugin():

@@ -35,7 +35,7 @@ type node struct {
 	noSidecar bool
 	// rejectsAll is true if a listener expects the identity header and is certain not to get it.
 	rejectsAll bool
-	// unread is true if the prediction depends on a ConfigMap that could not be read, and unconfigured
+	// unread is true if a cause is a ConfigMap that could not be read, and unconfigured
 	// if there are no identity settings to predict with.
 	unread, unconfigured bool
 	// injectorMayDiffer is true if the prediction depends on how Istio's injector is configured.
@@ -102,17 +102,18 @@ func (c *Checker) tryMutator(ctx context.Context, n *node, siblings []*workload.
 		n.review.Predict(image)
 	}
 	ports, causes := n.review.TryIdentity(ctx)
-	if n.causes = causes; n.admitted {
-		return
-	}
-	n.ports, n.patched = append(n.ports, ports...), len(ports) > 0 && n.process.Owner == nil
-	n.rejectsAll = c.Istio != "" && len(n.ports) > 0 && n.causedBy(verdict.PrincipalProxyVersion)
-	n.injectorMayDiffer = !confirmed && n.causedBy(verdict.PrincipalProxyVersion)
+	n.causes = causes
 	if n.causedBy(verdict.PrincipalUnknownValue) {
 		lookups := &configMapLookups{Surroundings: c.Around}
 		c.Recogniser.Recognise(ctx, n.Root, n.Object.Namespace, lookups)
 		n.unread = lookups.failed.Load()
 	}
+	if n.admitted {
+		return
+	}
+	n.ports, n.patched = append(n.ports, ports...), len(ports) > 0 && n.process.Owner == nil
+	n.rejectsAll = c.Istio != "" && len(n.ports) > 0 && n.causedBy(verdict.PrincipalProxyVersion)
+	n.injectorMayDiffer = !confirmed && n.causedBy(verdict.PrincipalProxyVersion)
 }
 
 // servicesKnown reports whether it is a fault that no Service selects the pod. Otherwise the Service

@@ -24,6 +24,7 @@ import (
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/webhook"
+	"github.com/sluice-dev/sluice/workload"
 )
 
 // gate is Sluice for one namespace: its real handlers behind TLS, its real
@@ -65,7 +66,7 @@ func newGate(t *testing.T, namespace string, s settings.Settings) *gate {
 	mux.Handle(webhook.ValidatePath, g.recording(admission.ValidateHandler()))
 	g.serve(t, mux)
 
-	endpoint := webhook.Endpoint{Namespace: "sluice-system", URL: g.url, CABundle: g.authority}
+	endpoint := webhook.Endpoint{Namespace: "sluice-system", URL: g.url, CABundle: g.authority, Expression: workload.By(s.Catalogue()).MatchExpression()}
 	mutating := webhook.MutatingConfiguration(endpoint)
 	mutating.Name += "-" + namespace
 	for i := range mutating.Webhooks {

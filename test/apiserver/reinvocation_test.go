@@ -40,7 +40,7 @@ func afterUs(t *testing.T, namespace string, done func(*corev1.Pod) bool, change
 	configuration.Name = "istio-sidecar-injector-" + namespace
 	second := &configuration.Webhooks[0]
 	second.Name = "namespace.sidecar-injector.istio.io"
-	second.MatchConditions = nil
+	second.MatchConditions, second.TimeoutSeconds = nil, new(gatePatience)
 	second.ReinvocationPolicy = new(admissionregistrationv1.NeverReinvocationPolicy)
 	second.FailurePolicy = new(admissionregistrationv1.Fail)
 	only(second.NamespaceSelector, namespace)

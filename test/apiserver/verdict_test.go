@@ -35,7 +35,7 @@ func TestCommandLineAndServerGiveTheSameVerdict(t *testing.T) {
 			command := a.check(t, a.mutated)
 			equal(t, "changes", command.Changes, a.mutated.result.Verdict.Changes)
 			equal(t, "skips", slices.DeleteFunc(command.Skips, ofRules), a.mutated.result.Verdict.Skips)
-			equal(t, "findings of the pod to be", a.unnamed(command.Findings), a.unnamed(written(a.judged.result.Verdict.Findings)))
+			equal(t, "findings of the pod to be", a.unnamed(command.Findings), slices.DeleteFunc(a.unnamed(written(a.judged.result.Verdict.Findings)), notInjected))
 			said += len(command.Changes) + len(command.Skips)
 		}
 		if a.judged != nil {
@@ -48,6 +48,11 @@ func TestCommandLineAndServerGiveTheSameVerdict(t *testing.T) {
 	if said < 100 {
 		t.Errorf("only %d statements were compared", said)
 	}
+}
+
+// notInjected is what files cannot predict: this cluster has no injector, whatever a namespace's labels say.
+func notInjected(finding verdict.Finding) bool {
+	return strings.Contains(finding.Message, "Istio did not inject")
 }
 
 // ofRules tells the skips of rules, which /validate has, from those of mutators.
