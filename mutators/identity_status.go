@@ -14,8 +14,8 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// AllowIdentityLossAnnotation, set to "true" on a pod or its namespace, admits a Kafka node that
-// would be denied for losing mesh identity.
+// AllowIdentityLossAnnotation admits a Kafka node that would be denied for losing mesh identity.
+// It is set to "true" on the pod or its namespace.
 const AllowIdentityLossAnnotation = annotationPrefix + "allow-identity-loss"
 
 // IdentityRequest is what annotations and settings ask of principal-builder for a workload.

@@ -56,7 +56,7 @@ func (u *upgrade) identityConflicts(ctx context.Context, before, after settings.
 		return nil, err
 	}
 	if conflict := cluster.CheckTrustDomain(ctx, &after); conflict != nil {
-		return append(conflicts, conflict), nil //nolint:nilerr // a result, not a failed lookup
+		return append(conflicts, conflict), nil
 	}
 	blocked, err := audit.Preflight(ctx, cluster, after, mutatingConfiguration(manifests))
 	if err != nil || len(blocked) == 0 {
