@@ -57,7 +57,7 @@ func spans(text string) (all []span) {
 
 // hostAndPort splits an address before its last colon, so that a line does not break within the port.
 func hostAndPort(address string) []string {
-	if colon := strings.LastIndexByte(address, ':'); colon >= 0 {
+	if colon := strings.LastIndexByte(address, ':'); colon >= 0 && len(address[colon:]) <= len(":65535") {
 		return []string{address[:colon], address[colon:]}
 	}
 	return []string{address, ""}

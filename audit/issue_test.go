@@ -97,3 +97,22 @@ func TestThePageBeginsWithWhatMatters(t *testing.T) {
 		t.Errorf("%d clusters", got)
 	}
 }
+
+func TestTheTextListsErrorsBeforeInfos(t *testing.T) {
+	var text bytes.Buffer
+	if err := fleet(1).WriteText(&text, report.NewStyle(false)); err != nil {
+		t.Fatal(err)
+	}
+	if _, rest, _ := strings.Cut(text.String(), "\nerror: "); !strings.Contains(rest, "\ninfo: ") {
+		t.Error(text.String())
+	}
+}
+
+func TestThePageShowsBackticksAsEscapedCode(t *testing.T) {
+	r := fleet(1)
+	r.Issues[0].Fix = "Run `sluice <b>` again."
+	var page bytes.Buffer
+	if err := WriteHTML(&page, r); err != nil || !strings.Contains(page.String(), "Run <code>sluice &lt;b&gt;</code> again.") {
+		t.Error(err, page.String())
+	}
+}

@@ -67,9 +67,11 @@ func (s *Step) write(out *strings.Builder, style report.Style, number int) {
 	for _, command := range s.Commands {
 		fmt.Fprintf(out, "   $ %s\n", command)
 	}
-	fmt.Fprintf(out, "   %s\n", style.Faint("back: "+strings.Join(s.Back, " && ")))
+	if !slices.Equal(s.Back, s.Commands) {
+		fmt.Fprintf(out, "   %s\n", style.Faint("back: "+strings.Join(s.Back, " && ")))
+	}
 	if slices.ContainsFunc(s.Changes, func(change verdict.Change) bool { return isIdentity(change.Reason) && !change.Shadow }) {
-		fmt.Fprintf(out, "   %s\n", style.Faint("That does not undo changes to mesh identity: restore the previous phase or setting, then restart."))
+		fmt.Fprintf(out, "   %s\n", style.Faint("back, for mesh identity: restore the previous phase or setting, then restart. Leave it only through the phases moving and plaintext."))
 	}
 }
 

@@ -175,6 +175,9 @@ func (t *podTemplate) finish() Step {
 	// The last ordinal comes first, as a StatefulSet restarts its own.
 	slices.SortFunc(step.Pods, func(a, b string) int { return cmp.Or(cmp.Compare(len(b), len(a)), cmp.Compare(b, a)) })
 	step.Commands = t.commands(step.Pods)
+	if step.Back = step.Commands; !slices.ContainsFunc(step.Changes, func(change verdict.Change) bool { return !isIdentity(change.Reason) }) && len(step.AtInjection) == 0 {
+		return step // the mode annotation does not affect principal-builder
+	}
 	step.Back = append([]string{fmt.Sprintf("kubectl annotate --overwrite namespace %s %s=off", step.Object.Namespace, mutators.ModeAnnotation)}, step.Commands...)
 	return step
 }

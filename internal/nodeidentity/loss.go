@@ -129,7 +129,7 @@ func (r *Report) addSkips(n *node) {
 	case !n.wantsIdentity() && !n.rejectsAll:
 	case len(n.causes) > 0:
 		for _, cause := range n.causes {
-			r.addSkip(n.Workload, cause, n.rejectsAll || len(n.ports) == 0 && !n.unread && !n.authenticatesItself())
+			r.addSkip(n.Workload, cause, n.rejectsAll || n.deniesAnonymousPeers() || len(n.ports) == 0 && !n.unread && !n.authenticatesItself())
 		}
 	case len(n.ports) == 0:
 		r.addSkip(n.Workload, n.explanation()[0], false)

@@ -183,7 +183,7 @@ func (n *node) migratesBack() bool {
 	}
 	listeners := listenersOf(n.process)
 	authorizer, _ := n.process.Property(identity.AuthorizerProperty)
-	return len(listeners) > 0 && (authorizer.Written() == "" || slices.Contains(n.superUsers(), "User:ANONYMOUS")) &&
+	return len(listeners) > 0 && (authorizer.Written() == "" || slices.Contains(n.superUsers(), anonymous)) &&
 		!slices.ContainsFunc(listeners, func(listener workload.Listener) bool { return usesPlugin(n.process, listener.Name) })
 }
 

@@ -17,7 +17,10 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-const superUsersProperty = "super.users"
+const (
+	superUsersProperty = "super.users"
+	anonymous          = "User:ANONYMOUS"
+)
 
 // checkSuperUsers finds nodes of one Kafka cluster that deny each other CLUSTER_ACTION.
 // principal-builder makes only a node's own service account a super user: adding those of other
@@ -102,9 +105,8 @@ func (c *Checker) denies(ctx context.Context, server, client *node) (principal s
 
 // denialImpact is not an outage for certain if an ACL, or the lack of any, may allow the principal.
 func (c *Checker) denialImpact(ctx context.Context, server *node, principal string) string {
-	open, _ := server.process.Property("allow.everyone.if.no.acl.found")
 	granted := slices.ContainsFunc(pods.Grants(ctx, server.Object.Namespace, c.Around), func(grant pods.Grant) bool { return grant.Principal.Text == principal })
-	if granted || strings.EqualFold(open.Value, "true") {
+	if granted || server.allowsEveryone() {
 		return objects.ImpactPossible
 	}
 	return objects.ImpactOutage
@@ -118,6 +120,23 @@ func (n *node) authenticatesPeer(peer *node) bool {
 		names = n.process.NodeListeners()
 	}
 	return slices.ContainsFunc(n.ports, func(port int) bool { return slices.Contains(names, ListenerOn(n.process, port).Name) })
+}
+
+// deniesAnonymousPeers reports whether a listener between nodes is left in plaintext, where the
+// authorizer denies them.
+func (n *node) deniesAnonymousPeers() bool {
+	if n.process == nil || len(n.ports) == 0 || n.request.Moving || n.allowsEveryone() || slices.Contains(n.superUsers(), anonymous) {
+		return false
+	}
+	authorizer, _ := n.process.Property(identity.AuthorizerProperty)
+	return authorizer.Value != "" && slices.ContainsFunc(listenersOf(n.process), func(listener workload.Listener) bool {
+		return slices.Contains(n.process.NodeListeners(), listener.Name) && !slices.Contains(n.ports, listener.Port) && isPlaintext(n.process, listener.Name)
+	})
+}
+
+func (n *node) allowsEveryone() bool {
+	setting, _ := n.process.Property("allow.everyone.if.no.acl.found")
+	return strings.EqualFold(setting.Value, "true")
 }
 
 func (n *node) superUsers() (users []string) {

@@ -143,7 +143,7 @@ func TestPlanAuditAndInstallSeeMeshIdentity(t *testing.T) {
 	}
 
 	patchNamespace(t, namespace, `{"annotations":{"sluice.dev/identity-phase":"moved"}}`)
-	prints("plan", "kafka-1, kafka-0", `super.users changes from User:ANONYMOUS;\S+ to User:spiffe://east.example/`)
+	prints("plan", "kafka-1, kafka-0", "!mode=off", `super.users changes from User:ANONYMOUS;\S+ to User:spiffe://east.example/`)
 	user.install(t, "--set", "image.tag=two", "--set", "settings.identity.clients=true")
 	prints("plan", "the plugin changes from version one to two", "principal-builder/clients")
 

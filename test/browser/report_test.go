@@ -25,6 +25,7 @@ func sample() *audit.Report {
 	}
 	well, unseen, found, odd := pod("zookeeper-0"), pod("zookeeper-1"), pod(long), pod("zookeeper-2")
 	well.Owner = "StatefulSet observers"
+	found.Identity = &audit.Identity{Listeners: []string{"CLIENTS:9092", "CONTROLLER:9093"}, PluginVersion: "0.1.0", Secret: "older"}
 	unseen.Summary, unseen.Sidecar = "", "none"
 	unseen.Problems = []audit.Problem{
 		{Code: "audit/not-injected", Severity: verdict.Error, Message: "the namespace asks for a sidecar, and this pod has none: it was created while Istio's injector was away; restart it"},

@@ -4,8 +4,8 @@ package sluice.identity
 # title: Mesh identity was requested but is not applied
 # description: |
 #   principal-builder is enforced for this Kafka node, but skips the node or one of its
-#   listeners. It is an error if the node gets no identity at all, and a warning if only
-#   some listeners are skipped or an input could not be read.
+#   listeners. It is an error if the node gets no identity, if the nodes would deny each other,
+#   or if a listener would reject every client. Otherwise it is a warning.
 # custom:
 #   rule: identity/requested-but-skipped
 #   severity: error
