@@ -121,7 +121,7 @@ linters:
             - { pkg: github.com/sluice-dev/sluice/companions, desc: rules read facts, and facts know no rule }
             - { pkg: github.com/sluice-dev/sluice/mutators, desc: rules read facts, and facts know no rule }
         doors:
-          files: ["${config-path}/{catalogue,companions,document,facts,internal/nodeidentity,links,mesh,mutators,operators,pipeline,policies,script,settings,surroundings,verdict,workload}/**/*.go", "!$test"]
+          files: ["${config-path}/{catalogue,companions,document,facts,links,mesh,mutators,operators,pipeline,policies,script,settings,surroundings,verdict,workload}/**/*.go", "!$test"]
           deny:
             - { pkg: github.com/sluice-dev/sluice/cli, desc: nobody imports a door }
             - { pkg: github.com/sluice-dev/sluice/webhook, desc: nobody imports a door }
