@@ -112,6 +112,11 @@ var leftToServers = map[string][]string{
 		"zookeeper-in-a-script-localhost/StatefulSet-zk quorum-listen/appended",
 		"zookeeper-in-a-script-localhost/StatefulSet-zk service-links/disabled",
 	},
+	"the image is a custom distribution in the fixture's settings, which this policy was not installed with": {
+		"rows-of-ones-own/StatefulSet-coordinator hold-application/set",
+		"rows-of-ones-own/StatefulSet-coordinator quorum-listen/flipped",
+		"rows-of-ones-own/StatefulSet-coordinator service-links/disabled",
+	},
 	"what an image makes of arguments beside its own is for a parser to say": {
 		"kroxylicious/Deployment-events hold-application/set",
 		"kroxylicious/Pod-checkout hold-application/set",
