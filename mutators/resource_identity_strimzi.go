@@ -146,9 +146,9 @@ func (s strimziIdentity) keepACLs(review *Review, trustDomain string) {
 	env := operator.At(container...).Get("env")
 	entry := named(env, operators.IgnoredUsersVariable)
 	value := entry.Get("value")
-	somebody := identity.ID{TrustDomain: trustDomain, Namespace: "a", Account: "a"}
+	sample := identity.ID{TrustDomain: trustDomain, Namespace: "a", Account: "a"}
 	pattern, err := regexp.Compile("^(?:" + value.Text() + ")$")
-	if entry.Get("valueFrom") != nil || err != nil || pattern.MatchString(somebody.String()) {
+	if entry.Get("valueFrom") != nil || err != nil || pattern.MatchString(sample.String()) {
 		return
 	}
 	near := operator
