@@ -188,7 +188,7 @@ func podFrom(template corev1.PodTemplateSpec, namespace, name string) *corev1.Po
 func createAll(t *testing.T, objects ...client.Object) {
 	t.Helper()
 	for _, object := range objects {
-		if err := plane.client.Create(t.Context(), object); client.IgnoreAlreadyExists(err) != nil {
+		if err := client.IgnoreAlreadyExists(plane.client.Create(t.Context(), object)); err != nil {
 			t.Fatal(err)
 		}
 	}
