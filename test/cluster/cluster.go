@@ -34,7 +34,7 @@ type part interface {
 func (c *Cluster) parts() []part {
 	return []part{
 		node{inert{c}}, network{inert{c}}, etcd(c), apiServer(c), controllerManager(c), scheduler(c),
-		containerd{c}, images{inert{c}}, newKubelet(c), kubeProxy(c), addons{inert{c}}, istio{inert{c}},
+		containerd{c}, images{inert{c}}, newKubelet(c), kubeProxy(c), addons{inert{c}}, storage{inert{c}}, istio{inert{c}},
 	}
 }
 

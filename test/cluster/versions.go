@@ -56,6 +56,10 @@ var releases = []javaRelease{
 		{"confluentinc/cp-kafka:8.3.0", "", "/etc/confluent/docker/run"},
 		{"bitnamilegacy/kafka:4.0.0-debian-12-r10", "/opt/bitnami/scripts/kafka/entrypoint.sh", "/opt/bitnami/scripts/kafka/run.sh"},
 	}},
+	{product: "kafka", tag: "apache/kafka:4.4.0", artifacts: []string{
+		"org.apache.kafka:kafka_2.13:4.4.0", "org.apache.kafka:kafka-tools:4.4.0",
+		"org.apache.logging.log4j:log4j-slf4j-impl:2.25.3",
+	}},
 	{product: "zookeeper", tag: "zookeeper:3.5.7", artifacts: []string{"org.apache.zookeeper:zookeeper:3.5.7"}},
 	{product: "zookeeper", tag: "zookeeper:3.9.5", artifacts: []string{
 		"org.apache.zookeeper:zookeeper:3.9.5", "org.slf4j:slf4j-reload4j:2.0.13",

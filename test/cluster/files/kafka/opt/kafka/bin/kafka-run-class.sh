@@ -10,7 +10,9 @@ for dir in /etc/kafka/docker /opt/kafka/config; do
 	file=$dir/${LOGGING:-}$name
 	[ ! -e "$file" ] || logging=$option$file
 done
+# Most JVMs here live for a minute and share a few cores, so favor startup over peak speed.
+performance=${KAFKA_JVM_PERFORMANCE_OPTS:--XX:TieredStopAtLevel=1 -XX:+UseSerialGC}
 # The variables hold several words each.
 # shellcheck disable=SC2086
-exec java ${KAFKA_HEAP_OPTS:--Xmx512M} ${KAFKA_JVM_PERFORMANCE_OPTS:-} ${KAFKA_GC_LOG_OPTS:-} ${KAFKA_JMX_OPTS:-} \
+exec java ${KAFKA_HEAP_OPTS:--Xmx512M} $performance ${KAFKA_GC_LOG_OPTS:-} ${KAFKA_JMX_OPTS:-} \
 	${KAFKA_LOG4J_OPTS:-$logging} ${KAFKA_OPTS:-} -cp "${CLASSPATH:+$CLASSPATH:}/opt/kafka/libs/*" "$@"
