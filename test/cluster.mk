@@ -70,6 +70,23 @@ e2e-short: $(gotestsum) $(helm) ## The first claims, and those that your change 
 		$(gotestsum) --format standard-verbose --rerun-fails=1 --rerun-fails-run-root-test --packages . -- \
 		-vet=off -count=1 -timeout 80m -short -run "^($(first_claims)$$(printf '|%s$$' $$touched))"
 
+# An earlier revision's programs and plugin, built by its own Makefile.
+bin/releases/%/bin/sluice-principal.jar:
+	mkdir -p bin/releases/$*
+	git archive $* | tar -x -C bin/releases/$*
+	$(MAKE) -C bin/releases/$* build principal VERSION=$*
+
+release_image = $(addprefix $(CURDIR)/bin/releases/$(1)/bin/,sluice sluice-wait sluice-principal.jar)
+default_repository := ghcr.io/sluice-dev/sluice
+
+# 976e3f8 is installed with its default image and 5e3bb6e with a pinned one, as their READMEs say.
+.PHONY: e2e-operations
+e2e-operations: cluster $(foreach revision,976e3f8 5e3bb6e,bin/releases/$(revision)/bin/sluice-principal.jar) ## Change and upgrade examples/identity under load; update docs/proof.md
+	@$(cluster_command) load $(default_repository):0.1.0 $(call release_image,976e3f8)
+	@$(cluster_command) load $(default_repository):$(VERSION) $(cluster_image)
+	@$(cluster_command) load sluice:5e3bb6e $(call release_image,5e3bb6e)
+	$(e2e_test) -run TestRoutineOperations . -args -releases $(CURDIR)/bin/releases -proof $(CURDIR)/docs/proof.md
+
 .PHONY: e2e-perf
 e2e-perf: ## Compare the throughput of plaintext, Kafka's TLS and Istio's mutual TLS; write docs/throughput.md
 	$(e2e_test) -run TestThroughput . -args -rounds 5 -throughput $(CURDIR)/docs/throughput.md

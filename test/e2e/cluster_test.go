@@ -48,6 +48,9 @@ func TestMain(m *testing.M) {
 			fmt.Fprintln(os.Stderr, err)
 			return 1
 		}
+		if *releases != "" {
+			return m.Run() // TestRoutineOperations installs Sluice itself
+		}
 		remove, err := installSluice(context.Background())
 		defer remove()
 		if err != nil {

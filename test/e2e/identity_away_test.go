@@ -12,6 +12,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kgo"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -77,8 +80,17 @@ func (g *guarded) comesInPlaintext(t *testing.T, name string) {
 		}
 		return err
 	})
-	// The nodes' own listener is in plaintext, and theirs are not.
-	saying(t, g.namespace, name, "kafka", `Principal = User:ANONYMOUS is Denied|disconnected`)
+	// With its data it rejoins as a follower without an error. Only a request to it shows the damage.
+	saying(t, g.namespace, name, "kafka", kraftStarted)
+	eventually(t, name+" denies a client that has an ACL", func(ctx context.Context) error {
+		c := g.client(t, alice, kgo.SeedBrokers(g.address(name, 9092)))
+		defer c.Close()
+		if _, err := kadm.NewClient(c).Metadata(ctx, "orders"); !errors.Is(err, kerr.TopicAuthorizationFailed) {
+			return errors.Join(errors.New("the request was not denied"), err)
+		}
+		return nil
+	})
+	saying(t, g.namespace, name, "kafka", `Principal = User:ANONYMOUS is Denied`)
 }
 
 // isRefused shows that a broker is not created, and that the others go on.
@@ -108,19 +120,11 @@ func (g *guarded) isRefused(t *testing.T, name string) {
 
 // tries creates a pod as the StatefulSet does, without leaving one.
 func (g *guarded) tries(ctx context.Context, name string) error {
-	set := object("apps/v1", "StatefulSet", g.namespace, "kafka")
-	if err := world.Get(ctx, client.ObjectKeyFromObject(set), set); err != nil {
-		return err
-	}
-	template, _, err := unstructured.NestedMap(set.Object, "spec", "template")
+	pod, err := g.nextPod(ctx)
 	if err != nil {
 		return err
 	}
-	pod := &unstructured.Unstructured{Object: template}
-	pod.SetAPIVersion("v1")
-	pod.SetKind("Pod")
-	pod.SetNamespace(g.namespace)
-	pod.SetName(name + "-tried")
+	pod.Name = name + "-tried"
 	return world.Create(ctx, pod, client.DryRunAll)
 }
 

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
@@ -94,6 +95,7 @@ func (g *guarded) replace(t *testing.T, name string, grace int64) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	storage := g.storageID(t, name)
 	if err := world.Delete(t.Context(), pod, client.GracePeriodSeconds(grace)); err != nil {
 		t.Fatal(err)
 	}
@@ -107,7 +109,20 @@ func (g *guarded) replace(t *testing.T, name string, grace int64) {
 	})
 	meshed(t, g.namespace, name)
 	saying(t, g.namespace, name, "kafka", kraftStarted)
+	if after := g.storageID(t, name); after != storage {
+		t.Errorf("%s did not restart on its data: %s became %s", name, storage, after)
+	}
 	g.whole(t)
+}
+
+// storageID is the random ID that a node's log directory got when it was formatted.
+func (g *guarded) storageID(t *testing.T, pod string) string {
+	t.Helper()
+	id, err := run(t.Context(), g.namespace, pod, "kafka", "sh", "-c", `grep directory.id "$KAFKA_LOG_DIRS/meta.properties"`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return id
 }
 
 // whole waits until every partition is on all brokers.
@@ -223,6 +238,9 @@ type worker struct {
 // workKey is the key of its records; their values count them.
 const workKey = "work"
 
+// workPause between records leaves the CPU to the broker that is starting.
+const workPause = 50 * time.Millisecond
+
 func (g *guarded) work(t *testing.T) *worker {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
@@ -242,6 +260,7 @@ func (g *guarded) work(t *testing.T) *worker {
 				return
 			}
 			w.acked.Add(1)
+			time.Sleep(workPause)
 		}
 	}()
 	return w
@@ -251,7 +270,13 @@ func (g *guarded) work(t *testing.T) *worker {
 func (w *worker) nothingLost(t *testing.T) {
 	t.Helper()
 	w.stop()
-	<-w.done
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	select {
+	case <-w.done:
+	case <-ctx.Done():
+		t.Fatalf("record %d was never acknowledged", w.acked.Load())
+	}
 	acked := int(w.acked.Load())
 	if w.err != nil {
 		t.Fatalf("after %d records: %v", acked, w.err)
@@ -260,7 +285,7 @@ func (w *worker) nothingLost(t *testing.T) {
 	defer c.Close()
 	seen := map[string]int{}
 	for len(seen) < acked {
-		fetches := c.PollFetches(t.Context())
+		fetches := c.PollFetches(ctx)
 		if err := fetches.Err(); err != nil {
 			t.Fatalf("of %d records %d were read: %v", acked, len(seen), err)
 		}

@@ -103,18 +103,32 @@ func (g *guarded) move(t *testing.T, next phase, look func(pod string)) {
 // willBe waits until a pod that is made now is one of a phase.
 func (g *guarded) willBe(t *testing.T, next phase) {
 	t.Helper()
-	var set appsv1.StatefulSet
-	if err := world.Get(t.Context(), client.ObjectKey{Namespace: g.namespace, Name: "kafka"}, &set); err != nil {
-		t.Fatal(err)
-	}
 	eventually(t, "new pods are "+next.name, func(ctx context.Context) error {
-		pod := &corev1.Pod{ObjectMeta: *set.Spec.Template.ObjectMeta.DeepCopy(), Spec: *set.Spec.Template.Spec.DeepCopy()}
-		pod.Namespace, pod.GenerateName = g.namespace, "kafka-"
+		pod, err := g.nextPod(ctx)
+		if err != nil {
+			return err
+		}
 		if err := world.Create(ctx, pod, client.DryRunAll); err != nil {
 			return err
 		}
 		return next.fits(pod)
 	})
+}
+
+// nextPod returns a pod as the StatefulSet controller would submit it, for a dry run.
+func (g *guarded) nextPod(ctx context.Context) (*corev1.Pod, error) {
+	var set appsv1.StatefulSet
+	if err := world.Get(ctx, client.ObjectKey{Namespace: g.namespace, Name: "kafka"}, &set); err != nil {
+		return nil, err
+	}
+	pod := &corev1.Pod{ObjectMeta: set.Spec.Template.ObjectMeta, Spec: set.Spec.Template.Spec}
+	pod.Namespace, pod.GenerateName = g.namespace, "kafka-"
+	pod.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(&set, appsv1.SchemeGroupVersion.WithKind("StatefulSet"))}
+	for _, claim := range set.Spec.VolumeClaimTemplates {
+		source := corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: claim.Name}}
+		pod.Spec.Volumes = append(pod.Spec.Volumes, corev1.Volume{Name: claim.Name, VolumeSource: source})
+	}
+	return pod, nil
 }
 
 func (g *guarded) is(ctx context.Context, name string, now phase) error {

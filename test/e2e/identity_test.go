@@ -17,6 +17,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/yaml"
 )
 
@@ -41,6 +42,8 @@ type guarded struct {
 	// speak plaintext.
 	pairs     map[string]string
 	authority string
+	// clientPods overrides the pod that an account connects from, by default ACCOUNT-client.
+	clientPods map[string]types.NamespacedName
 }
 
 // A layout is how nodes share the work.
@@ -151,7 +154,8 @@ func (g *guarded) client(t *testing.T, account string, options ...kgo.Opt) *kgo.
 	c, err := kgo.NewClient(append([]kgo.Opt{
 		kgo.SeedBrokers(g.bootstrap...), kgo.RecordPartitioner(kgo.RoundRobinPartitioner()), kgo.MetadataMinAge(200 * time.Millisecond),
 		kgo.Dialer(func(ctx context.Context, _, address string) (net.Conn, error) {
-			connection, err := dial(g.namespace, account+"-client", "client", address)
+			from := cmp.Or(g.clientPods[account], types.NamespacedName{Namespace: g.namespace, Name: account + "-client"})
+			connection, err := dial(from.Namespace, from.Name, "client", address)
 			if err != nil || g.pairs == nil {
 				return connection, err
 			}

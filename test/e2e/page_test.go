@@ -66,7 +66,11 @@ func writeProof(ctx context.Context) error {
 			fmt.Fprintf(&table, "| %s | %s | %s |\n", c.title, c.seen[without], c.seen[with])
 		}
 	}
-	if err := os.WriteFile(*proofFile, []byte(page.String()+identityPage()+routesPage()+notReproduced), 0o644); err != nil {
+	_, operations, err := splitProof()
+	if err != nil {
+		return err
+	}
+	if err := os.WriteFile(*proofFile, []byte(page.String()+identityPage()+routesPage()+notReproduced+operations), 0o644); err != nil {
 		return err
 	}
 	return between(filepath.Join(filepath.Dir(*proofFile), "..", "README.md"), "proof", table.String())

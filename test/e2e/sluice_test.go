@@ -114,8 +114,12 @@ func renew(ctx context.Context, values ...string) error {
 }
 
 // removeSluice deletes whatever of Sluice is there.
-func removeSluice(ctx context.Context) error {
-	text, err := sluice(ctx, append(installation(), "--dry-run")...)
+func removeSluice(ctx context.Context) error { return removeInstallation(ctx, installation()...) }
+
+// removeInstallation deletes every object that these arguments install, including those
+// that sluice uninstall keeps.
+func removeInstallation(ctx context.Context, arguments ...string) error {
+	text, err := sluice(ctx, append(arguments, "--dry-run")...)
 	if err != nil {
 		return err
 	}

@@ -20,3 +20,6 @@ const kafkaOnZooKeeper = "3.9.2"
 
 // kafkaNewest is the version for what needs no ZooKeeper.
 const kafkaNewest = "4.3.1"
+
+// kafkaUpgrade is the version that the identity example is upgraded to.
+const kafkaUpgrade = "4.4.0"

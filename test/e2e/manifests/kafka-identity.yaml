@@ -16,6 +16,9 @@ kind: StatefulSet
 metadata: {name: controller}
 spec:
   serviceName: controller
+  volumeClaimTemplates:
+    - metadata: {name: data}
+      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
   replicas: 1
   selector: {matchLabels: {app: controller}}
   template:
@@ -28,12 +31,14 @@ spec:
     spec:
       serviceAccountName: kafka
       enableServiceLinks: false
+      securityContext: {fsGroup: 1000}
       terminationGracePeriodSeconds: 5
       containers:
         - name: kafka
           image: apache/kafka:{{.Version}}
           env:
             - {name: CLUSTER_ID, value: c2x1aWNlLWUyZS1jbHVzdA}
+            - {name: KAFKA_LOG_DIRS, value: /var/lib/kafka/data/log}
             - {name: KAFKA_HEAP_OPTS, value: -Xmx256M}
             - {name: KAFKA_NODE_ID, value: "100"}
             - {name: KAFKA_PROCESS_ROLES, value: controller}
@@ -46,6 +51,8 @@ spec:
           ports:
             - {name: tcp-controller, containerPort: 9093}
           resources: {requests: {cpu: 50m, memory: 256Mi}}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/kafka/data}
 ---
 {{- end }}
 apiVersion: v1
@@ -71,6 +78,9 @@ kind: StatefulSet
 metadata: {name: kafka}
 spec:
   serviceName: kafka
+  volumeClaimTemplates:
+    - metadata: {name: data}
+      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
   replicas: {{.Brokers}}
   podManagementPolicy: Parallel
   selector: {matchLabels: {app: kafka}}
@@ -84,6 +94,7 @@ spec:
     spec:
       serviceAccountName: kafka
       enableServiceLinks: false
+      securityContext: {fsGroup: 1000}
       terminationGracePeriodSeconds: 30
       containers:
         - name: kafka
@@ -96,6 +107,7 @@ spec:
               exec /etc/kafka/docker/run
           env:
             - {name: CLUSTER_ID, value: c2x1aWNlLWUyZS1jbHVzdA}
+            - {name: KAFKA_LOG_DIRS, value: /var/lib/kafka/data/log}
             - {name: KAFKA_HEAP_OPTS, value: -Xmx320M}
             - {name: KAFKA_PROCESS_ROLES, value: "{{if .Separate}}broker{{else}}broker,controller{{end}}"}
             - {name: KAFKA_CONTROLLER_LISTENER_NAMES, value: CONTROLLER}
@@ -140,7 +152,9 @@ spec:
             - {name: tcp-controller, containerPort: 9093}
             - {name: tcp-internal, containerPort: 9094}
           resources: {requests: {cpu: 50m, memory: 256Mi}}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/kafka/data}
 {{- if .Certified }}
-          volumeMounts: [{name: certificates, mountPath: /certificates}]
+            - {name: certificates, mountPath: /certificates}
       volumes: [{name: certificates, secret: {secretName: certificates}}]
 {{- end }}

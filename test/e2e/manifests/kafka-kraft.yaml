@@ -24,6 +24,9 @@ kind: StatefulSet
 metadata: {name: controller}
 spec:
   serviceName: controller
+  volumeClaimTemplates:
+    - metadata: {name: data}
+      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
   replicas: 1
   selector: {matchLabels: {app: controller}}
   template:
@@ -32,12 +35,14 @@ spec:
       annotations: {sidecar.istio.io/nativeSidecar: "{{.Native}}"}
     spec:
       enableServiceLinks: false
+      securityContext: {fsGroup: 1000}
       terminationGracePeriodSeconds: 5
       containers:
         - name: kafka
           image: apache/kafka:{{.Version}}
           env:
             - {name: CLUSTER_ID, value: c2x1aWNlLWUyZS1jbHVzdA}
+            - {name: KAFKA_LOG_DIRS, value: /var/lib/kafka/data/log}
             - {name: KAFKA_HEAP_OPTS, value: -Xmx256M}
             - {name: KAFKA_NODE_ID, value: "100"}
             - {name: KAFKA_PROCESS_ROLES, value: controller}
@@ -47,12 +52,17 @@ spec:
           ports:
             - {name: tcp-controller, containerPort: 9093}
           resources: {requests: {cpu: 50m, memory: 256Mi}}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/kafka/data}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: kafka}
 spec:
   serviceName: kafka
+  volumeClaimTemplates:
+    - metadata: {name: data}
+      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
   replicas: 2
   podManagementPolicy: Parallel
   selector: {matchLabels: {app: kafka}}
@@ -62,6 +72,7 @@ spec:
       annotations: {sidecar.istio.io/nativeSidecar: "{{.Native}}"}
     spec:
       enableServiceLinks: false
+      securityContext: {fsGroup: 1000}
       terminationGracePeriodSeconds: 30
       containers:
         - name: kafka
@@ -74,6 +85,7 @@ spec:
               exec /etc/kafka/docker/run
           env:
             - {name: CLUSTER_ID, value: c2x1aWNlLWUyZS1jbHVzdA}
+            - {name: KAFKA_LOG_DIRS, value: /var/lib/kafka/data/log}
             - {name: KAFKA_HEAP_OPTS, value: -Xmx256M}
             - {name: KAFKA_PROCESS_ROLES, value: broker}
             - {name: KAFKA_CONTROLLER_LISTENER_NAMES, value: CONTROLLER}
@@ -85,3 +97,5 @@ spec:
           ports:
             - {name: tcp-kafka, containerPort: 9092}
           resources: {requests: {cpu: 50m, memory: 256Mi}}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/kafka/data}

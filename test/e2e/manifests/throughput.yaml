@@ -27,6 +27,7 @@ spec:
       image: apache/kafka:{{.Version}}
       env:
         - {name: KAFKA_HEAP_OPTS, value: -Xmx512M -Xms512M}
+        - {name: KAFKA_JVM_PERFORMANCE_OPTS, value: -server} # the JVM's defaults, whatever the image sets
         - {name: KAFKA_NODE_ID, value: "1"}
         - {name: KAFKA_PROCESS_ROLES, value: "broker,controller"}
         - {name: KAFKA_CONTROLLER_LISTENER_NAMES, value: CONTROLLER}
@@ -59,6 +60,8 @@ spec:
     - name: client
       image: apache/kafka:{{.Version}}
       command: [tail, -f, /dev/null]
+      env:
+        - {name: KAFKA_JVM_PERFORMANCE_OPTS, value: -server} # the JVM's defaults, whatever the image sets
       volumeMounts:
         - {name: tls, mountPath: /tls}
   volumes:
