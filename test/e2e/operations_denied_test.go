@@ -27,7 +27,7 @@ func tempFile(t *testing.T, content string) string {
 // checkCommand is sluice check with the example's identity settings.
 func checkCommand(t *testing.T) string {
 	t.Helper()
-	settings := tempFile(t, "identity: {ports: [9092, 9093, 9094], image: 'sluice:dev'}")
+	settings := tempFile(t, "identity: {ports: [9092, 9093, 9094]}")
 	return "sluice check --istio-version 1.29 --settings " + settings + " namespaces.yaml "
 }
 
@@ -79,7 +79,7 @@ func (e *example) editTemplate(t *testing.T) {
 	} {
 		t.Run(edit.reason, func(t *testing.T) {
 			file := tempFile(t, others+strings.Replace(statefulSet, edit.from, edit.to, 1))
-			fails(t, check+"--fail-on warning - <"+file, edit.reason)
+			fails(t, check+"- <"+file, edit.reason)
 			fails(t, "kubectl apply -f - <"+file, edit.reason, "identity/would-be-lost")
 			deniedFor(t, e.submit(t.Context(), edit.pod), edit.reason)
 		})
