@@ -64,11 +64,19 @@ e2e: build $(helm) ## Show on a cluster with Istio what breaks without Sluice an
 # A claim that fails is tried once more, alone: the machine may have been busy. Twice is a failure.
 first_claims := TestZooKeeperElects|TestBrokersOutlast|TestBrokersWithANative|TestRollingRestart
 
+e2e_short = cd test/e2e && HELM=$(helm) KUBECTL=$(wildcard $(CURDIR)/bin/assets/kubectl) \
+	$(gotestsum) --format standard-verbose --rerun-fails=1 --rerun-fails-run-root-test --packages . -- \
+	-vet=off -count=1 -timeout 80m -short
+
 .PHONY: e2e-short
 e2e-short: $(gotestsum) $(helm) ## The first claims, and those that your change touches, with Sluice and one version of each part
-	touched=$$(test/touched claims) && both=$$(test/touched mesh) && cd test/e2e && SLUICE_BOTH_HALVES=$$both HELM=$(helm) KUBECTL=$(wildcard $(CURDIR)/bin/assets/kubectl) \
-		$(gotestsum) --format standard-verbose --rerun-fails=1 --rerun-fails-run-root-test --packages . -- \
-		-vet=off -count=1 -timeout 80m -short -run "^($(first_claims)$$(printf '|%s$$' $$touched))"
+	touched=$$(test/touched claims) && both=$$(test/touched mesh) && export SLUICE_BOTH_HALVES=$$both && \
+		$(e2e_short) -run "^($(first_claims)$$(printf '|%s$$' $$touched))"
+
+# A fixed set, because the claims that a large change touches take longer than CI may.
+.PHONY: e2e-smoke
+e2e-smoke: $(gotestsum) $(helm) ## The first claims and two on mesh identity; CI runs these
+	$(e2e_short) -run '^($(first_claims)|TestNobodyForgesAnIdentity|TestAnIdentityInTheManifest)'
 
 # An earlier revision's programs and plugin, built by its own Makefile.
 bin/releases/%/bin/sluice-principal.jar:
