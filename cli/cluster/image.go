@@ -3,9 +3,9 @@ package cluster
 import (
 	"errors"
 	"fmt"
-	"strings"
 
 	"github.com/sluice-dev/sluice/charts"
+	"github.com/sluice-dev/sluice/internal/nodeidentity"
 )
 
 // newBuild reports whether an installation exists that this version of the program did not write.
@@ -33,7 +33,7 @@ func (u *upgrade) checkImage(given map[string]any) (values map[string]any, warni
 		return nil, nil, fmt.Errorf("nothing was changed: %s is pinned to %s from an earlier installation, and that image may not run this chart; "+
 			"select the image of this version with %s", key, pin, fix)
 	}
-	if pin != tagOrDigest(u.installed.Image) {
+	if pin != nodeidentity.ImageVersion(u.installed.Image) {
 		return given, nil, nil
 	}
 	// Only a tag can have been pushed again, and only --set shows that the user chose it for this run.
@@ -69,7 +69,7 @@ func (u *upgrade) podImageWarnings(next charts.Installed) (warnings []error) {
 		{"settings.identity.image", "--set settings.identity.image="},
 	} {
 		pin := stringAt(next.Values, setting.key)
-		if upgraded && pin != "" && pin == stringAt(u.installed.Values, setting.key) && tagOrDigest(pin) != tagOrDigest(next.Image) {
+		if upgraded && pin != "" && pin == stringAt(u.installed.Values, setting.key) && nodeidentity.ImageVersion(pin) != nodeidentity.ImageVersion(next.Image) {
 			warnings = append(warnings, fmt.Errorf("%s stays pinned to %s while the webhook runs %s; to follow upgrades, use %s", setting.key, pin, next.Image, setting.fix))
 		}
 	}
@@ -79,12 +79,4 @@ func (u *upgrade) podImageWarnings(next charts.Installed) (warnings []error) {
 			"unless they can pull it already, create a Secret in their namespaces and list it in settings.images.pullSecrets"))
 	}
 	return warnings
-}
-
-// tagOrDigest returns the part of an image reference that stays the same in a mirror.
-func tagOrDigest(image string) string {
-	if _, digest, ok := strings.Cut(image, "@"); ok {
-		return digest
-	}
-	return image[strings.LastIndex(image, ":")+1:]
 }
