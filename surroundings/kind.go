@@ -128,13 +128,22 @@ func kindOf(apiVersion, kind string) Kind {
 // hints tell by the text which documents of a kind anybody will ask for, where that is few
 // of many: workloads that say who somebody is, and brokers that not everybody can speak to.
 var hints = map[string]func(text []byte) bool{
-	Deployment.Name:    namesRack,
+	Deployment.Name:    func(text []byte) bool { return namesRack(text) || runsStrimziOperator(text) },
 	Job.Name:           namesIdentity,
 	KoperatorUser.Name: func(text []byte) bool { return bytes.Contains(text, []byte(KoperatorUser.Group)) },
 	StatefulSet.Name: func(text []byte) bool {
 		return namesIdentity(text) || hasOneRole(text) || runsNewKafka(text) || namesRack(text) || mayUseIdentity(text)
 	},
-	podRow.kind.Name: func(text []byte) bool { return bytes.Contains(text, []byte("sluice.dev/identity-")) },
+	podRow.kind.Name: func(text []byte) bool {
+		return bytes.Contains(text, []byte("sluice.dev/identity-")) || runsStrimziOperator(text)
+	},
+}
+
+// StrimziOperatorScript is the program that Strimzi's Cluster Operator container runs.
+const StrimziOperatorScript = "cluster_operator_run.sh"
+
+func runsStrimziOperator(text []byte) bool {
+	return bytes.Contains(text, []byte(StrimziOperatorScript))
 }
 
 func namesIdentity(text []byte) bool { return bytes.Contains(text, []byte("spiffe://")) }

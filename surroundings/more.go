@@ -43,6 +43,17 @@ func (m *more) Objects(ctx context.Context, kind Kind, namespace string) ([]Obje
 	return all, complete
 }
 
+func (m *more) NamespacesWith(kind Kind, name string) []string {
+	all := slices.Clone(m.Surroundings.NamespacesWith(kind, name))
+	for _, object := range m.objects {
+		if metadata := object.Root.Get("metadata"); KindOf(object.Root) == kind && (name == "" || metadata.Get("name").Text() == name) {
+			all = append(all, metadata.Get("namespace").Text())
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
 // Whole answers as around does, and takes its lists of objects for complete: for somebody who asks
 // about what is given alone. missing is what it says of an object that is not among them.
 func Whole(around Surroundings, missing Knowledge) Surroundings { return whole{around, missing} }
