@@ -38,6 +38,16 @@ untrusted:
   look: kubectl logs --tail=-1 POD | grep -E 'PKIX|certificate'
   shows: PKIX path building failed, certificate_unknown or No subject alternative names
   fix: Give the trust store the authority that signed the certificate, and the certificate the name that clients dial.
+proxy-certificate:
+  title: A TLS client outside the mesh received the certificate of the server's istio-proxy
+  look: kubectl get peerauthentications -A
+  shows: STRICT for the server, while the client's pod has no istio-proxy
+  fix: Add the client to the mesh. Changing its truststore does not help, because the proxy also requires a mesh certificate from the client.
+strimzi-ca:
+  title: The Kafka nodes have certificates from a cluster CA that the operator no longer trusts
+  look: kubectl get pods,secrets -l strimzi.io/kind=Kafka -o yaml | grep 'ca-cert-generation'
+  shows: pods with an older generation than the Secret NAME-cluster-ca-cert
+  fix: Restore the previous CA certificate in that Secret, alongside the new one, until Strimzi has rolled all nodes.
 
 app-first:
   rules: [mesh/app-before-proxy]

@@ -83,6 +83,41 @@
   normal: until the others have started
   causes: [server-gone, app-first, not-ready-names, wrong-member, localhost-quorum]
 
+# Strimzi's operators. Ports 9090 and 9091 of its Services are closed to other clients.
+- lines:
+    - 'Reconciliation #... Kafka(...SslAuthenticationException'
+    - 'Reconciliation #... Kafka(...SSLHandshakeException'
+    - 'Reconciliation #... Kafka(...PKIX path building failed'
+    - 'Error getting broker config: ...SslAuthenticationException'
+    - 'Error getting controller config: ...SslAuthenticationException'
+    - '[AdminClient ...-kafka-brokers...:9090) failed authentication due to: SSL handshake failed'
+    - '[AdminClient ...-kafka-brokers...:9091) failed authentication due to: SSL handshake failed'
+    - '[AdminClient ...-kafka-bootstrap...:9091) failed authentication due to: SSL handshake failed'
+  says: >-
+    A Strimzi operator failed the TLS handshake with a Kafka node. Under STRICT mTLS, istio-proxy answers it with a mesh
+    certificate. That also explains "PKIX path building failed" in this log, and no truststore change fixes it.
+  causes: [operator, plaintext, strimzi-ca]
+- lines:
+    - An error while trying to determine the active controller
+    - An error while trying to determine the quorum leader id
+    - An error while trying to determine the possibility of updating Kafka
+    - Error while trying to determine the cluster controller from pod
+    - 'Reconciliation #...Error determining the active controller'
+    - 'Reconciliation #...Error determining the controller quorum leader id'
+  says: Strimzi's Cluster Operator got no answer on port 9090 or 9091, so it cannot roll the Kafka nodes safely.
+  causes: [operator, server-gone]
+- lines:
+    - 'Problem: Error getting broker config'
+    - 'Problem: Error getting controller config'
+    - 'Reconciliation #...failed to connect to zookeeper'
+  says: Strimzi's Cluster Operator got no answer from a Kafka or ZooKeeper node.
+  normal: for a moment while a node restarts
+  causes: [operator, server-gone]
+- lines: ['Reconciliation #...Failed to get broker state', Failed to send HTTP request to Kafka Agent]
+  says: Strimzi's Cluster Operator could not ask the Kafka agent on port 8443 why a pod is not ready.
+  normal: while a node starts
+  causes: [server-gone, operator]
+
 # Clients of Kafka
 - lines:
     - Bootstrap broker ... disconnected
@@ -101,7 +136,10 @@
   causes: [mtls-to-outside, other-tls]
 - lines: [SSL handshake failed]
   says: The handshake on an SSL listener failed. Kafka also logs this when mesh identity rejects a connection.
-  causes: [untrusted, identity-rejected, mtls-to-outside, other-tls]
+  causes: [untrusted, proxy-certificate, identity-rejected, mtls-to-outside, other-tls]
+- lines: [PKIX path building failed]
+  says: A Java client does not trust the certificate that it received.
+  causes: [untrusted, proxy-certificate]
 - lines: ['could not connect to kafka brokers: ']
   says: Koperator has reached no broker.
   causes: [operator, server-gone]

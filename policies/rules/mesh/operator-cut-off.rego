@@ -10,6 +10,9 @@ package sluice.mesh
 #   severity: error
 #   subjects: [operator]
 #   symptom: |
+#     [AdminClient clientId=adminclient-4] Connection to node -1 (events-main-0.events-kafka-brokers.streams.svc/10.244.0.9:9091) failed authentication due to: SSL handshake failed
+#     Reconciliation #7(timer) Kafka(streams/events): Will temporarily skip verifying pod events-main-0/0 is up-to-date due to ForceableProblem: Error getting broker config: org.apache.kafka.common.errors.SslAuthenticationException: SSL handshake failed, retrying after at least 250ms
+#     UnforceableProblem: An error while trying to determine the active controller
 #     org.apache.kafka.common.errors.TimeoutException: Timed out waiting for a node assignment. Call: listNodes
 #     could not connect to kafka brokers: events-all-broker.streams.svc.cluster.local:29092: kafka: client has run out of available brokers to talk to
 #     Error doing exists check for znode /zookeeper-operator/zookeeper: Znode exists check failed for path /zookeeper-operator/zookeeper: zk: could not connect to a server
