@@ -65,30 +65,3 @@ func rackOf(owner *catalogue.Owner) string {
 func fieldOf(owner *catalogue.Owner) string {
 	return cmp.Or(owner.Fields[workload.RackProperty], owner.Fields[clientRackProperty], owner.Fields["kafka."+clientRackProperty])
 }
-
-// resourceRack is Rack for a resource. Its pods are given the variable when they are created: no field can
-// take it from the pod itself.
-type resourceRack struct{ part *resourcePart }
-
-func (resourceRack) Name() string              { return Rack{}.Name() }
-func (resourceRack) OptIn()                    {}
-func (resourceRack) OfTemplates() verdict.Code { return Rack{}.OfTemplates() }
-
-func (r resourceRack) Mutate(_ context.Context, review *Review) {
-	owner, node := r.part.Owner(), r.part.Node
-	if owner == nil || r.part.Role == catalogue.Controller || fieldOf(owner) == "" {
-		review.skip(verdict.RackNoUse, node, "the pods of this part have no use for a rack, or their operator has no field for it")
-		return
-	}
-	variable := node.At("rack", "envVarName")
-	switch pool := surroundings.KindOf(r.part.root) == surroundings.StrimziNodePool; {
-	case owner.Rack != nil && (variable != nil || pool):
-		near := node
-		if variable != nil {
-			near = variable
-		}
-		review.skip(verdict.ResourceCannotSay, near, "the variable with the rack was not written: no field of the resource takes it from the pod itself. Sluice's webhook gives it to the pods")
-	default:
-		review.skip(verdict.RackNoRoute, node, "nothing gives these pods a rack so far: ask for it in "+fieldOf(owner))
-	}
-}

@@ -1,0 +1,111 @@
+package mutators
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/operators"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// strimziClusterLabel names the Kafka resource of a node pool.
+const strimziClusterLabel = "strimzi.io/cluster"
+
+// resourceRack is Rack for an operator's resource. It writes the replica selector. The zone variable is
+// left to the webhook, because no field of a resource can refer to the pod's own labels.
+type resourceRack struct{ part *resourcePart }
+
+func (resourceRack) Name() string              { return Rack{}.Name() }
+func (resourceRack) OptIn()                    {}
+func (resourceRack) OfTemplates() verdict.Code { return Rack{}.OfTemplates() }
+
+func (r resourceRack) Mutate(ctx context.Context, review *Review) {
+	owner, node := r.part.Owner(), r.part.Node
+	if owner == nil || r.part.Role == catalogue.Controller || fieldOf(owner) == "" {
+		review.skip(verdict.RackNoUse, node, "the pods of this part have no use for a rack, or their operator has no field for it")
+		return
+	}
+	spec := r.part.root.Get("spec")
+	rack := cmp.Or(node.Get("rack"), spec.Get("rackAwareness"), spec.Get("rackAssignment"))
+	switch variable, pool := rack.Get("envVarName"), surroundings.KindOf(r.part.root) == surroundings.StrimziNodePool; {
+	case variable != nil || pool:
+		review.skip(verdict.ResourceCannotSay, cmp.Or(variable, node),
+			"the variable with the rack was not written: no field of the resource takes it from the pod itself. Sluice's webhook gives it to the pods")
+	case len(rack.Entries()) > 0:
+		review.skip(verdict.RackAlready, rack, fmt.Sprintf("%s already sets the rack from %s", owner.Operator, rack.Path(r.part.root)))
+	default:
+		review.skip(verdict.RackNoRoute, node, "nothing gives these pods a rack so far: ask for it in "+fieldOf(owner))
+		return
+	}
+	if r.part.Role == catalogue.Broker {
+		replicaSelector(r).Mutate(ctx, review)
+	}
+}
+
+// poolRack writes the replica selector into a Kafka resource whose node pools request a rack while
+// its own pod template does not. Node pools have no broker config.
+type poolRack struct{ part *resourcePart }
+
+func (poolRack) Name() string { return Rack{}.Name() }
+
+func (r poolRack) Mutate(ctx context.Context, review *Review) {
+	own, _ := review.annotation(workload.RackAnnotation)
+	if own != nil || surroundings.KindOf(r.part.root) != surroundings.StrimziKafka || r.part.Role != catalogue.Broker || len(r.part.Node.Get("rack").Entries()) == 0 {
+		return
+	}
+	pools, _ := review.Surroundings.Objects(ctx, surroundings.StrimziNodePool, review.Namespace)
+	if slices.ContainsFunc(pools, func(pool surroundings.Object) bool {
+		resource := operators.ReadResource(pool.Root)
+		return resource != nil && resource.Parts[0].Role == catalogue.Broker && workload.AsksForRack(pool.Root.At("spec", "template", "pod")) &&
+			pool.Root.At("metadata", "labels", strimziClusterLabel).Text() == review.Workload.Object.Name
+	}) {
+		review.mode(ctx, ModeAnnotation).run(ctx, review, replicaSelector(r))
+	}
+}
+
+// replicaSelector lets consumers of an operator's brokers read from their own zone, unless the
+// resource already names a selector.
+type replicaSelector struct{ part *resourcePart }
+
+func (replicaSelector) Name() string { return Rack{}.Name() }
+
+func (r replicaSelector) Mutate(ctx context.Context, review *Review) {
+	const setting = selectorProperty + "=" + selectorClass
+	p := r.part
+	switch surroundings.KindOf(p.root) {
+	case surroundings.StrimziKafka:
+		r.write(review)
+	case surroundings.StrimziNodePool:
+		cluster := p.root.At("metadata", "labels", strimziClusterLabel).Text()
+		if _, known := review.Surroundings.Object(ctx, surroundings.StrimziKafka, review.Namespace, cluster); known != surroundings.Found {
+			review.skip(verdict.OperatorOwned, p.Node, fmt.Sprintf(
+				"consumers read from a replica in their zone only with %s in spec.kafka.config; pass the Kafka resource too, and inject writes it", setting))
+		}
+	default:
+		if _, set := p.resource.Describe(ctx, p.Part, review.Namespace, review.Surroundings).Processes[0].Property(selectorProperty); !set {
+			review.skip(verdict.OperatorOwned, p.Node, fmt.Sprintf("consumers read only from leaders, in any zone: set %s in %s", setting, p.Owner().Properties))
+		}
+	}
+}
+
+// write sets the selector in spec.kafka.config.
+func (r replicaSelector) write(review *Review) {
+	p, config := r.part, []string{"config"}
+	if p.Node.At(config...).Get(selectorProperty) != nil {
+		return
+	}
+	if existing := p.Node.At(config...); existing != nil && existing.Kind != document.Mapping && existing.Kind != document.Null {
+		review.skip(verdict.RackNoRoute, existing, selectorProperty+" was not written: spec.kafka.config is not a mapping")
+		return
+	}
+	review.change(verdict.RackSelector, p.nearest(config), p.Node.PathBelow(p.root, "config", selectorProperty),
+		"consumers that set client.rack now read from a replica in their zone", func(*document.Editor) {
+			p.set(config, selectorProperty, document.NewString(selectorClass))
+		})
+}
