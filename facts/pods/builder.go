@@ -87,6 +87,8 @@ func (p *process) classFound(class string) string {
 		return ""
 	case class == string(mesh.Unknown) || p.addsClasses() || !published(p.Container.Get("image").Text()):
 		return string(mesh.Unknown)
+	case strings.HasPrefix(class, identity.PlugInPackage) && p.awaitsPlugin():
+		return string(mesh.Unknown)
 	case strings.HasPrefix(class, "io.confluent."), strings.HasPrefix(class, "org.apache.kafka."), strings.HasPrefix(class, "io.strimzi."):
 		return string(mesh.Yes)
 	default:
@@ -152,7 +154,7 @@ func (p *process) takesHeader(listener string) bool {
 }
 
 func (p *process) headerlessPort() any {
-	if !p.Role.ServesKafka() {
+	if !p.Role.ServesKafka() || p.awaitsPlugin() {
 		return 0
 	}
 	labels := p.Pod.At("metadata", "labels")

@@ -2,6 +2,7 @@ package pods
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
@@ -10,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/workload"
 )
 
 // plugInFacts are the facts about Sluice's plug-in where it counts and limits clients.
@@ -60,6 +62,25 @@ func (p *process) plugInProperty() any {
 func (p *process) plugInFound() any {
 	_, class := p.findPlugIn()
 	return p.classFound(class)
+}
+
+// awaitsPlugin reports whether the webhook will add the plugin and its labels when the pod is created.
+// It does so after sidecar injection, and with its own image unless the settings name one, so a
+// template shows neither. identity/requested-but-skipped reports anything that would stop it.
+func (p *process) awaitsPlugin() bool {
+	if p.Sidecar.Container != nil || p.membership.Answer == mesh.No || p.Pod.At("metadata", "uid") != nil {
+		return false
+	}
+	if p.AwaitsIdentity {
+		return true
+	}
+	annotations := p.Pod.At("metadata", "annotations")
+	if request := annotations.Get("sluice.dev/principal-builder"); request != nil {
+		return request.Text() == "enforce"
+	}
+	// An operator's node that only counts or limits clients gets the jar without a request.
+	return p.Owner != nil && annotations.Get("sluice.dev/mode") == nil &&
+		!slices.ContainsFunc(p.listeners(), func(listener workload.Listener) bool { return p.takesHeader(listener.Name) })
 }
 
 func (p *process) pluginTested() any {
