@@ -178,6 +178,9 @@ func (d *Distribution) prepareConfiguration(problems *complaints) {
 	if d.Environment == nil {
 		return
 	}
+	if security := d.Environment.Security; security != nil && security.Property == "" {
+		problems.add("environment.security: property is required")
+	}
 	for i := range d.Environment.Sources {
 		if err := d.Environment.Sources[i].prepare(); err != nil {
 			problems.add("environment.sources[%d]: %w", i, err)

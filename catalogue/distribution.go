@@ -235,6 +235,21 @@ type Environment struct {
 	BuiltIn map[string]string `yaml:"builtIn"`
 	// FileSuffix makes NAME<suffix> the name of a file from which NAME is read.
 	FileSuffix string `yaml:"fileSuffix"`
+	// OnlyWith lists variables that identify the releases which have this contract. A container
+	// that sets none of them reads its configuration file instead.
+	OnlyWith []string `yaml:"onlyWith"`
+	// Security is set if the start script computes a client's security protocol.
+	Security *Security `yaml:"security"`
+}
+
+// Security describes how a start script chooses between PLAINTEXT, SSL, SASL_PLAINTEXT and SASL_SSL.
+type Security struct {
+	// Property receives the protocol.
+	Property string `yaml:"property"`
+	// TLS lists variables that enable TLS if they are "true".
+	TLS []string `yaml:"tls"`
+	// SASL lists variables that enable SASL if they are not empty.
+	SASL []string `yaml:"sasl"`
 }
 
 // Source is one step of an environment contract: exactly one of Variables, Switches, Rule

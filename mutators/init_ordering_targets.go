@@ -104,9 +104,13 @@ func (o *ordering) brokers(p *workload.Process, property, security string) []dep
 	})
 }
 
-// mirrored are the clusters of a MirrorMaker 2.
+// mirrored are the clusters of a MirrorMaker 2. An operator runs it as a Connect worker, which needs
+// only the cluster that stores its state: connectors for the other clusters start later.
 func (o *ordering) mirrored(p *workload.Process) []dependency {
 	clusters, ok := p.Property("clusters")
+	if !ok && p.Distribution.Owner != nil {
+		return o.brokers(p, "bootstrap.servers", "security.protocol")
+	}
 	if !ok || !clusters.Known {
 		return o.read(p, "clusters", nil)
 	}

@@ -326,7 +326,7 @@ func TestWhatDependsOnBrokersWaitsForThem(t *testing.T) {
 			"-unknown-target", ""},
 		{"Debezium", "", with("debezium/connect:2.7", "BOOTSTRAP_SERVERS", "kafka:9092"), "init-container", "kafka://kafka:9092"},
 		{"an operator's Connect", "labels: {strimzi.io/cluster: my}", `image: "quay.io/strimzi/kafka:0.45.0-kafka-3.9.0", command: [/opt/kafka/kafka_connect_run.sh], env: [{name: KAFKA_CONNECT_BOOTSTRAP_SERVERS, value: "kafka:9092"}]`,
-			"-unknown-target", ""},
+			"init-container", "kafka://kafka:9092"},
 		{"Schema Registry, with listeners' protocols", "", with("confluentinc/cp-schema-registry:7.6.1", "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS", "SSL://kafka:9092,PLAINTEXT://kafka.streams:9092"),
 			"init-container", "tls://kafka:9092,kafka://kafka.streams:9092"},
 		{"REST Proxy", "", with("confluentinc/cp-kafka-rest:7.6.1", "KAFKA_REST_BOOTSTRAP_SERVERS", "PLAINTEXT://kafka:9092"), "init-container", "kafka://kafka:9092"},

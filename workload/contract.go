@@ -107,6 +107,9 @@ func (p *Process) fromEnvironment(name string) (Setting, bool) {
 	if strings.HasPrefix(name, catalogue.ListenerPrefix) && !p.underlain && len(p.environment.From) == 0 && !p.madeOf().listeners {
 		return Setting{}, false // most listeners have no properties of their own, and rules ask each for many
 	}
+	if contract.Security != nil && name == contract.Security.Property {
+		return p.securityProtocol(contract.Security), true
+	}
 	if at, ok := p.setBy(name); ok {
 		return p.settingAt(at, name), true
 	}

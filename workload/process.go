@@ -83,7 +83,7 @@ func (p *Process) reading() Reading {
 		return slices.Contains(d.Configures, program)
 	})
 	switch {
-	case d.Environment == nil:
+	case d.Environment == nil || !p.hasContract():
 		return NoContract
 	case !configured || p.scriptReplacesFile():
 		return Bypassed

@@ -85,6 +85,9 @@ func (p *Process) Properties() iter.Seq2[string, Setting] {
 		for name := range contract.BuiltIn {
 			names[name] = true
 		}
+		if contract.Security != nil {
+			names[contract.Security.Property] = true
+		}
 	}
 	for name := range p.Distribution.Defaults {
 		names[name] = true

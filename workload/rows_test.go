@@ -23,7 +23,7 @@ func TestEveryRowDescribesItsOwnImage(t *testing.T) {
 			continue
 		}
 		want := Read
-		if d.Environment == nil {
+		if d.Environment == nil || d.Environment.OnlyWith != nil {
 			want = NoContract
 		}
 		f := found{distribution: d, start: startOf(d, r.Calls[i], nil), call: r.Calls[i], row: d}

@@ -1,4 +1,7 @@
 # Strimzi's HTTP bridge, and its forks, with the operator or without.
+#
+# The operator starts the script in bin/docker. Up to Strimzi 0.45 it passes variables, and since
+# 0.46 a properties file in a ConfigMap.
 # Sources: bin/ and Dockerfile of strimzi/strimzi-kafka-bridge, KafkaBridgeCluster.java of
 # strimzi/strimzi-kafka-operator.
 name: strimzi-bridge
@@ -11,7 +14,14 @@ images:
 
 command: [/opt/strimzi/bin/kafka_bridge_run.sh]
 starts:
+  - {program: /opt/strimzi/bin/docker/kafka_bridge_run.sh, readsEnvironment: true, reads: /opt/strimzi/custom-config/application.properties, anywhere: true}
   - {program: kafka_bridge_run.sh, anywhere: true}
+environment:
+  onlyWith: [KAFKA_BRIDGE_BOOTSTRAP_SERVERS]
+  security: {property: kafka.security.protocol, tls: [KAFKA_BRIDGE_TLS], sasl: [KAFKA_BRIDGE_SASL_MECHANISM]}
+  sources:
+    - variables:
+        KAFKA_BRIDGE_BOOTSTRAP_SERVERS: kafka.bootstrap.servers
 
 ports:
   rest: 8080

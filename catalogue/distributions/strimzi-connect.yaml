@@ -13,8 +13,10 @@ version:
   tags: ['(?:^|-)kafka-(\d+\.\d+(?:\.\d+)?)']
 
 starts:
-  - {program: /opt/kafka/kafka_connect_run.sh, readsEnvironment: true, anywhere: true}
+  - {program: /opt/kafka/kafka_connect_run.sh, readsEnvironment: true, reads: /opt/kafka/custom-config/kafka-connect.properties, anywhere: true}
 environment:
+  onlyWith: [KAFKA_CONNECT_BOOTSTRAP_SERVERS]
+  security: {property: security.protocol, tls: [KAFKA_CONNECT_TLS], sasl: [KAFKA_CONNECT_SASL_MECHANISM]}
   sources:
     - list:
         variable: KAFKA_CONNECT_CONFIGURATION

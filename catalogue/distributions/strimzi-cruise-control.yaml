@@ -1,4 +1,7 @@
 # Cruise Control as Strimzi makes it, and its forks.
+#
+# The run script always connects to the replication listener, with TLS. spec.cruiseControl.config
+# can override neither that nor the address, and Sluice does not read the file with its properties.
 # Sources: docker-images/kafka-based/kafka/cruise-control-scripts/cruise_control_run.sh and
 # CruiseControl.java of strimzi/strimzi-kafka-operator.
 name: strimzi-cruise-control
@@ -10,7 +13,13 @@ version:
   tags: ['(?:^|-)kafka-(\d+\.\d+(?:\.\d+)?)']
 
 starts:
-  - {program: /opt/cruise-control/cruise_control_run.sh, anywhere: true}
+  - {program: /opt/cruise-control/cruise_control_run.sh, readsEnvironment: true, anywhere: true}
+environment:
+  sources:
+    - variables:
+        STRIMZI_KAFKA_BOOTSTRAP_SERVERS: bootstrap.servers
+defaults:
+  security.protocol: SSL
 
 ports:
   rest: 9090

@@ -1,5 +1,8 @@
 # MirrorMaker as Strimzi makes it, and its forks: version 2, a worker of Connect, or the
 # first one, which ended with 0.45.
+#
+# Version 2 is configured like strimzi-connect, and bootstrap.servers is the cluster that stores
+# its Connect state. For the first version it is the cluster that the producer writes to.
 # Sources: docker-images/kafka-based/kafka/scripts/kafka_mirror_maker_2_run.sh and
 # kafka_mirror_maker_run.sh of release 0.45, KafkaMirrorMaker2Cluster.java since then, of
 # strimzi/strimzi-kafka-operator.
@@ -12,10 +15,23 @@ version:
   tags: ['(?:^|-)kafka-(\d+\.\d+(?:\.\d+)?)']
 
 starts:
-  - {program: /opt/kafka/kafka_mirror_maker_2_run.sh, anywhere: true}
-  - {program: /opt/kafka/kafka_connect_run.sh, labels: {strimzi.io/kind: KafkaMirrorMaker2}, anywhere: true}
-  - {program: /opt/kafka/kafka_connect_run.sh, labels: {eventstreams.ibm.com/kind: KafkaMirrorMaker2}, anywhere: true}
-  - {program: /opt/kafka/kafka_mirror_maker_run.sh, anywhere: true}
+  - {program: /opt/kafka/kafka_mirror_maker_2_run.sh, readsEnvironment: true, reads: /opt/kafka/custom-config/kafka-connect.properties, anywhere: true}
+  - {program: /opt/kafka/kafka_connect_run.sh, labels: {strimzi.io/kind: KafkaMirrorMaker2}, readsEnvironment: true, reads: /opt/kafka/custom-config/kafka-connect.properties, anywhere: true}
+  - {program: /opt/kafka/kafka_connect_run.sh, labels: {eventstreams.ibm.com/kind: KafkaMirrorMaker2}, readsEnvironment: true, reads: /opt/kafka/custom-config/kafka-connect.properties, anywhere: true}
+  - {program: /opt/kafka/kafka_mirror_maker_run.sh, readsEnvironment: true, anywhere: true}
+environment:
+  onlyWith: [KAFKA_CONNECT_BOOTSTRAP_SERVERS, KAFKA_MIRRORMAKER_BOOTSTRAP_SERVERS_PRODUCER]
+  security:
+    property: security.protocol
+    tls: [KAFKA_CONNECT_TLS, KAFKA_MIRRORMAKER_TLS_PRODUCER]
+    sasl: [KAFKA_CONNECT_SASL_MECHANISM, KAFKA_MIRRORMAKER_SASL_MECHANISM_PRODUCER]
+  sources:
+    - list:
+        variable: KAFKA_CONNECT_CONFIGURATION
+        separator: "\n"
+    - variables:
+        KAFKA_CONNECT_BOOTSTRAP_SERVERS: bootstrap.servers
+        KAFKA_MIRRORMAKER_BOOTSTRAP_SERVERS_PRODUCER: bootstrap.servers
 
 serviceLinks: ignored
 owner:

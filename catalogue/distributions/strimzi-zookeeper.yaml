@@ -17,6 +17,10 @@ environment:
     - list:
         variable: ZOOKEEPER_CONFIGURATION
         separator: "\n"
+# The script always writes these, and spec.zookeeper.config cannot override them.
+defaults:
+  secureClientPort: "2181"
+  sslQuorum: "true"
 
 ports:
   client: 2181

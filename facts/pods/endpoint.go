@@ -110,9 +110,13 @@ func (p *process) zooKeeperEndpoints() []endpoint {
 		return p.Distribution.Ports[name]
 	}
 	secured, seen := p.isOn("sslQuorum"), p.Complete()
+	plainPort, securePort := port("clientPort", "client"), port("secureClientPort", "")
+	if _, set := p.Property("clientPort"); !set && plainPort == securePort {
+		plainPort = 0 // the usual client port has TLS
+	}
 	all := []endpoint{
-		{process: p, port: port("clientPort", "client"), serves: servesZooKeeper, certain: seen},
-		{process: p, port: port("secureClientPort", ""), serves: servesZooKeeper, certain: seen, tls: true, mutual: true},
+		{process: p, port: plainPort, serves: servesZooKeeper, certain: seen},
+		{process: p, port: securePort, serves: servesZooKeeper, certain: seen, tls: true, mutual: true},
 		{process: p, port: port("admin.serverPort", "admin"), serves: servesHTTP, certain: seen},
 	}
 	// The ports of the quorum, and whether followers come to them.

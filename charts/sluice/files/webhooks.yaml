@@ -216,8 +216,8 @@ policy:
       || first.matches(''(^|/)(connect-mirror-maker\\.sh|connect-mirror-maker|kafka-mirror-maker\\.sh|kafka-mirror-maker)$'')
       ? ''mirrormaker'' : first in [''/opt/cruise-control/cruise_control_run.sh'']
       || first.matches(''(^|/)(kafka-cruise-control-start\\.sh)$'') ? ''cruise-control''
-      : first.matches(''(^|/)(kafka_bridge_run\\.sh)$'') ? ''bridge'' : '''')[0] !=
-      '''')'
+      : first in [''/opt/strimzi/bin/docker/kafka_bridge_run.sh''] || first.matches(''(^|/)(kafka_bridge_run\\.sh)$'')
+      ? ''bridge'' : '''')[0] != '''')'
     name: may-run-kafka-or-zookeeper
   - expression: '[object.spec.containers + object.spec.?initContainers.orValue([])].all(all,
       all.size() <= 32 && all.all(container, (container.?command.orValue([]) + container.?args.orValue([])).size()
@@ -325,8 +325,8 @@ policy:
       ''strimzi-bridge'': [''/opt/strimzi/bin/kafka_bridge_run.sh''], ''wurstmeister-kafka'':
       [''start-kafka.sh''], ''wurstmeister-zookeeper'': [''sh'', ''-c'', ''/usr/sbin/sshd
       && bash /usr/bin/start-zk.sh'']}[row]] || row + '' '' + container.?command[?0].or(container.?args[?0]).orValue('''')
-      in [''bitnami-kafka /scripts/setup.sh'', ''bitnami-zookeeper /scripts/setup.sh''])
-      ? row : '''')[0])'
+      in [''bitnami-kafka /scripts/setup.sh'', ''bitnami-zookeeper /scripts/setup.sh'',
+      ''strimzi-bridge /opt/strimzi/bin/docker/kafka_bridge_run.sh'']) ? row : '''')[0])'
     name: images
   - expression: 'object.spec.containers.map(container, [!has(container.command) &&
       has(container.image) && (container.image.contains("kroxylicious/proxy") || container.image.contains("kroxylicious/kroxylicious"))
@@ -342,7 +342,8 @@ policy:
       || first.matches(''(^|/)(connect-mirror-maker\\.sh|connect-mirror-maker|kafka-mirror-maker\\.sh|kafka-mirror-maker)$'')
       ? ''mirrormaker'' : first in [''/opt/cruise-control/cruise_control_run.sh'']
       || first.matches(''(^|/)(kafka-cruise-control-start\\.sh)$'') ? ''cruise-control''
-      : first.matches(''(^|/)(kafka_bridge_run\\.sh)$'') ? ''bridge'' : '''')[0])'
+      : first in [''/opt/strimzi/bin/docker/kafka_bridge_run.sh''] || first.matches(''(^|/)(kafka_bridge_run\\.sh)$'')
+      ? ''bridge'' : '''')[0])'
     name: programs
   - expression: '''sluice.dev/role'' in variables.pod ? (variables.pod[''sluice.dev/role'']
       in [''zookeeper'', ''controller'', ''broker'', ''schema-registry'', ''connect'',
