@@ -204,7 +204,7 @@ func (f *Files) Object(_ context.Context, kind Kind, namespace, name string) (Ob
 			if found.Root == nil {
 				return Object{}, Unknown
 			}
-			if kind == StrimziNodePool {
+			if kind == StrimziNodePool || kind == StrimziKafka {
 				found.Root = withStatus(found.Root, f.known[at][name].object().Root)
 			}
 			return found, Found
@@ -214,13 +214,14 @@ func (f *Files) Object(_ context.Context, kind Kind, namespace, name string) (Ob
 }
 
 // withStatus adds what a cluster says of an object to one that a person writes, which has no status: only there a
-// pool tells the numbers of its nodes.
+// pool tells the numbers of its nodes, and a Kafka resource the version of its operator.
 func withStatus(written, running *document.Node) *document.Node {
 	status := running.Get("status")
-	if status == nil || written.Get("status") != nil {
+	if status == nil || len(written.Get("status").Entries()) > 0 {
 		return written
 	}
-	return document.View(append(slices.Clone(written.Children), status)...)
+	fields := slices.DeleteFunc(slices.Clone(written.Children), func(field *document.Node) bool { return field.Key == "status" })
+	return document.View(append(fields, status)...)
 }
 
 // Described reports whether a document describes an object of that kind and name, even if

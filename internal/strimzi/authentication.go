@@ -1,0 +1,50 @@
+package strimzi
+
+import (
+	"strings"
+
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/identity"
+)
+
+// UsesMeshIdentity reports whether an item of spec.kafka.listeners names the plugin's SSL engine.
+func UsesMeshIdentity(listener *document.Node) bool {
+	return listener.At("authentication", "listenerConfig", identity.EngineFactoryProperty).Text() == identity.PlugInPackage+"MeshIdentitySslEngineFactory"
+}
+
+// AnonymousListeners returns the listeners of a Kafka resource on which a client can be User:ANONYMOUS.
+func AnonymousListeners(kafka *document.Node) (open []*document.Node) {
+	for _, listener := range kafka.At("spec", "kafka", "listeners").Items() {
+		if !authenticates(kafka, listener) {
+			open = append(open, listener)
+		}
+	}
+	return open
+}
+
+// authenticates does not trust the type custom by itself: without SASL, its listenerConfig decides.
+func authenticates(kafka, listener *document.Node) bool {
+	const builder = "principal.builder.class"
+	authentication := listener.Get("authentication")
+	config := authentication.Get("listenerConfig")
+	switch kind := authentication.Get("type").Text(); {
+	case kind != "custom" || authentication.Get("sasl").IsTrue():
+		return kind != ""
+	case UsesMeshIdentity(listener):
+		return config.Get(builder) != nil || kafka.At("spec", "kafka", "config", builder) != nil
+	default:
+		return listener.Get("tls").IsTrue() && strings.EqualFold(config.Get("ssl.client.auth").Text(), "required")
+	}
+}
+
+// ListenerNames formats listeners for a message, as in "listeners plain, guests".
+func ListenerNames(listeners []*document.Node) string {
+	names := make([]string, len(listeners))
+	for i, listener := range listeners {
+		names[i] = listener.Get("name").Text()
+	}
+	if len(names) == 1 {
+		return "listener " + names[0]
+	}
+	return "listeners " + strings.Join(names, ", ")
+}
