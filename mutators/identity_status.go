@@ -71,6 +71,15 @@ func (r *Review) TryIdentity(ctx context.Context) (ports []int, unmet []Skip) {
 	return trial.identityPorts, unmetSkips(trial.Skips)
 }
 
+// TryWidening runs principal-builder without changing the pod. If it would make ANONYMOUS a super
+// user while an authorizer is on, the result says on which listeners. Otherwise it is empty.
+func (r *Review) TryWidening(ctx context.Context) string {
+	trial := *r
+	trial.shadow, trial.Changes, trial.Skips, trial.widening = true, nil, nil, ""
+	InMesh{PrincipalBuilder{}}.Mutate(ctx, &trial)
+	return trial.widening
+}
+
 func unmetSkips(skips []Skip) []Skip {
 	return slices.DeleteFunc(skips, func(skip Skip) bool { return !skip.Reason.Unmet() && skip.Reason != verdict.NotInMesh })
 }
@@ -84,6 +93,8 @@ type ResourceIdentity struct {
 	TrustDomainsAt *document.Node
 	// Unmet are the reasons why identity is requested and cannot be written.
 	Unmet []Skip
+	// Widening is as the result of TryWidening.
+	Widening string
 }
 
 // TryResourceIdentity is TryIdentity for an operator's resource. The arguments are those of Resource.
@@ -95,25 +106,30 @@ func TryResourceIdentity(
 		return status
 	}
 	part := &resourcePart{Part: &resource.Parts[at], resource: resource, root: root}
-	if words := part.dialect(phaseNone); words != nil {
+	review := part.review(s, around, namespace)
+	if words := part.dialect(ctx, review, phaseNone); words != nil {
 		status.TrustDomains, status.TrustDomainsAt, _ = words.setting(identity.TrustDomainsProperty)
 		listeners := words.listeners()
 		if first := slices.IndexFunc(listeners, func(listener describedListener) bool { return listener.takes }); first >= 0 {
 			status.Listener = listeners[first].node
 		}
 	}
-	review := part.review(s, around, namespace)
-	if request := review.IdentityRequest(ctx); !request.Enforced || request.Plaintext {
+	request := review.IdentityRequest(ctx)
+	if !request.Enforced {
 		return status
 	}
 	review.Istio, review.shadow = istio, true
 	InMesh{resourceIdentity{part, new(false)}}.Mutate(ctx, review)
+	if status.Widening = review.widening; request.Plaintext {
+		return status
+	}
 	for _, skip := range unmetSkips(review.Skips) {
 		if !isBelow(skip.Near.Node, root) { // it points into the model of the operator's pods
 			skip.Near = script.At(part.Node)
 		}
-		// Node pools may have the sidecar that the resource's own template lacks.
-		if skip.Reason != verdict.NotInMesh || status.Listener == nil {
+		// Node pools may have the sidecar that the resource's own template lacks, and rules report a
+		// listener that already has mesh identity on an unsupported Strimzi.
+		if status.Listener == nil || skip.Reason != verdict.NotInMesh && !isVersionSkip(skip) {
 			status.Unmet = append(status.Unmet, skip)
 		}
 	}

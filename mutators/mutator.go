@@ -89,6 +89,8 @@ type Review struct {
 	withoutIdentity []verdict.Code
 	// identityPorts are the ports that principal-builder labelled, or would have in shadow mode.
 	identityPorts []int
+	// widening is set if principal-builder makes ANONYMOUS a super user while an authorizer is on.
+	widening string
 	// predicting and proxyImage are set by Predict.
 	predicting bool
 	proxyImage string

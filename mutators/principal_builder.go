@@ -53,7 +53,7 @@ func takeIdentity(ctx context.Context, review *Review, process *workload.Process
 	}
 	now := phaseOf(ctx, review)
 	if now == phasePlaintext {
-		stayInPlaintext(review, process)
+		stayInPlaintext(ctx, review, process)
 		return
 	}
 	var plan listenerPlan
@@ -70,11 +70,12 @@ func takeIdentity(ctx context.Context, review *Review, process *workload.Process
 	}
 	if found != nil || !proxied || len(plan.ports) == 0 {
 		if now == phaseMoving && proxied && inPlaintext(process) {
-			admitAnonymous(review, process) // as whom it knows the nodes that do move
+			admitAnonymous(ctx, review, process, nil) // as whom it knows the nodes that do move
 		}
 		return
 	}
 	before := len(review.Changes)
+	review.widening = plan.widening
 	for _, p := range plan.properties {
 		p.apply(review)
 	}

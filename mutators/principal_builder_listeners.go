@@ -33,6 +33,8 @@ type listenerPlan struct {
 	unserved bool
 	// refuses says that a listener takes the identity already, and gets none.
 	refuses bool
+	// widening is set if the properties make ANONYMOUS a super user while an authorizer is on.
+	widening string
 }
 
 // planListeners decides which listeners take the identity: those in plaintext that get it in
@@ -163,6 +165,7 @@ func (l *listenerPlan) wants(ctx context.Context, review *Review, process *workl
 	for _, each := range want {
 		l.want(process, each[0], each[1], verdict.PrincipalListener, fmt.Sprintf("container %s now takes the mesh's identity", process.Name()))
 	}
+	l.widening = announceWidening(ctx, review, process, now, users, l.ports)
 	l.properties = append(l.properties, users...)
 	return nil
 }

@@ -63,22 +63,26 @@ func (now phase) withPlaintext(review *Review, process *workload.Process) phase 
 }
 
 // stayInPlaintext makes a node get on with others that are in plaintext, too, or about to be.
-func stayInPlaintext(review *Review, process *workload.Process) {
+func stayInPlaintext(ctx context.Context, review *Review, process *workload.Process) {
 	review.skip(verdict.PrincipalPlaintext, process.Container, fmt.Sprintf(
 		"left the listeners of container %s as they are: the annotation %s is %q", process.Name(), PhaseAnnotation, phasePlaintext))
-	admitAnonymous(review, process)
+	admitAnonymous(ctx, review, process, review.Settings.Identity.Ports)
 }
 
 // admitAnonymous makes ANONYMOUS a super user of a node in plaintext, to which the other nodes
-// are nobody else.
-func admitAnonymous(review *Review, process *workload.Process) {
+// are nobody else. converted are the ports that get mesh identity in a later phase.
+func admitAnonymous(ctx context.Context, review *Review, process *workload.Process, converted []int) {
 	users, found := superUsers(process, phasePlaintext)
 	if found != nil {
 		review.skipAt(found.why, found.near, found.message)
 		return
 	}
+	message, before := announceWidening(ctx, review, process, phasePlaintext, users, converted), len(review.Changes)
 	for _, p := range users {
 		p.apply(review)
+	}
+	if len(review.Changes) > before {
+		review.widening = message
 	}
 }
 

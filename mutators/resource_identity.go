@@ -1,8 +1,10 @@
 package mutators
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
@@ -31,19 +33,19 @@ type dialect interface {
 	// take lets one take the identity, and giveBack puts it into plaintext again.
 	take(describedListener)
 	giveBack(describedListener)
+	// consequence is appended to the report of either change.
+	consequence() string
 	// closed says, in a report, that there is no listener for the mesh, and what one looks like.
 	closed() string
 	// complete writes what brokers and the operator need beside the listeners.
-	complete(review *Review, trustDomain string)
+	complete(review *Review)
+	// prepare writes what has to be in effect before a listener is converted.
+	prepare(review *Review)
+	// superUsers changes them as the phase requires.
+	superUsers(review *Review)
 	// setting returns a property of all brokers, and where it is written, or would be.
 	setting(name string) (value string, near *document.Node, path string)
 	set(name, value string)
-	// anonymous reports whether ANONYMOUS is a super user, and where that is written; decided is false
-	// where everybody may do everything.
-	anonymous() (is, decided bool, near *document.Node, path string)
-	setAnonymous(is bool)
-	// open reports whether a listener is left on which everybody is ANONYMOUS.
-	open() bool
 }
 
 // describedListener is a listener of a resource.
@@ -55,6 +57,8 @@ type describedListener struct {
 	takes, plain bool
 	// fixed is why it stays as it is, and hindered why it cannot take the identity.
 	fixed, hindered *hindrance
+	// premature is why it cannot be converted yet, if nothing else prevents that.
+	premature *hindrance
 }
 
 func (resourceIdentity) Name() string { return PrincipalBuilder{}.Name() }
@@ -69,11 +73,11 @@ func (i resourceIdentity) Mutate(ctx context.Context, review *Review) {
 	}
 	*i.settled = true
 	if surroundings.KindOf(p.root) == surroundings.StrimziNodePool {
-		strimziIdentity{p}.pool(ctx, review)
+		p.annotatePool(ctx, review)
 		return
 	}
 	now := phaseOf(ctx, review)
-	words := p.dialect(now)
+	words := p.dialect(ctx, review, now)
 	if words == nil {
 		review.skip(verdict.PrincipalNoRoute, p.Node, "the brokers cannot take the mesh's identity: "+p.Owner().Identity)
 		return
@@ -85,22 +89,23 @@ func (i resourceIdentity) Mutate(ctx context.Context, review *Review) {
 	taken, changed := 0, len(review.Changes)
 	if now == phasePlaintext {
 		i.giveBack(review, words)
+		words.prepare(review)
 	} else if taken = i.take(ctx, review, words); taken > 0 {
-		words.complete(review, review.trustDomain(ctx))
+		words.complete(review)
 	}
-	superUsersOf(review, words, now)
-	if taken > 0 && len(review.Changes) == changed {
+	words.superUsers(review)
+	if taken > 0 && len(review.Changes) == changed && !slices.ContainsFunc(review.Skips, isVersionSkip) {
 		review.skip(verdict.PrincipalAlready, p.Node, "the listeners of the resource already take the mesh's identity")
 	}
 }
 
 // dialect returns nil for a resource that cannot express mesh identity.
-func (p *resourcePart) dialect(now phase) dialect {
+func (p *resourcePart) dialect(ctx context.Context, review *Review, now phase) dialect {
 	switch surroundings.KindOf(p.root) {
 	case surroundings.StrimziKafka:
-		return strimziIdentity{p}
+		return newStrimziIdentity(ctx, review, p, now)
 	case operators.KoperatorCluster:
-		return koperatorIdentity{p, now}
+		return koperatorIdentity{p, now, review.trustDomain(ctx)}
 	default:
 		return nil
 	}
@@ -119,16 +124,13 @@ func (i resourceIdentity) take(ctx context.Context, review *Review, words dialec
 			continue
 		}
 		plain++
-		found := listener.fixed
-		if found == nil {
-			found = listener.hindered
-		}
+		found := cmp.Or(listener.fixed, listener.hindered)
 		for _, lacks := range missing {
 			if found == nil {
 				found = lacks(listener)
 			}
 		}
-		if found != nil {
+		if found = cmp.Or(found, listener.premature); found != nil {
 			if found.near.Node == nil {
 				found.near = script.At(listener.node)
 			}
@@ -137,7 +139,7 @@ func (i resourceIdentity) take(ctx context.Context, review *Review, words dialec
 		}
 		taken++
 		review.change(verdict.PrincipalListener, listener.node, listener.node.Path(i.part.root),
-			fmt.Sprintf("the listener %s on port %d now takes the mesh's identity", listener.name, listener.port), func(*document.Editor) { words.take(listener) })
+			fmt.Sprintf("the listener %s on port %d now takes the mesh's identity%s", listener.name, listener.port, words.consequence()), func(*document.Editor) { words.take(listener) })
 	}
 	if taken+plain == 0 {
 		review.skip(verdict.PrincipalNoFilter, i.part.Node, "no listener of the resource is for the mesh: "+words.closed())
@@ -190,7 +192,7 @@ func (i resourceIdentity) giveBack(review *Review, words dialect) {
 		case listener.fixed != nil:
 			review.skipAt(listener.fixed.why, listener.fixed.near, fmt.Sprintf("left the listener %s with the mesh's identity: %s", listener.name, listener.fixed.message))
 		default:
-			review.change(verdict.PrincipalBack, listener.node, listener.node.Path(i.part.root), fmt.Sprintf("the listener %s is in plaintext again", listener.name),
+			review.change(verdict.PrincipalBack, listener.node, listener.node.Path(i.part.root), fmt.Sprintf("the listener %s is in plaintext again%s", listener.name, words.consequence()),
 				func(*document.Editor) { words.giveBack(listener) })
 		}
 	}
@@ -208,18 +210,4 @@ func trust(review *Review, words dialect, domain string) {
 	}
 	review.change(verdict.PrincipalListener, near, path, "the brokers now let in clients of the trust domain "+domain,
 		func(*document.Editor) { words.set(identity.TrustDomainsProperty, domains) })
-}
-
-// superUsersOf makes ANONYMOUS a super user of a resource, or no longer, as the phase wants it.
-func superUsersOf(review *Review, words dialect, now phase) {
-	is, decided, near, path := words.anonymous()
-	switch {
-	case now == phaseNone || !decided || is == (now != phaseMoved):
-	case now != phaseMoved:
-		review.change(verdict.PrincipalAnonymous, near, path, anonymous+" is a super user while brokers are in plaintext", func(*document.Editor) { words.setAnonymous(true) })
-	case words.open():
-		review.skip(verdict.PrincipalAnonymousStays, near, "left "+anonymous+" among the super users: the resource still has a listener on which everybody is ANONYMOUS")
-	default:
-		review.change(verdict.PrincipalAnonymous, near, path, anonymous+" is no longer a super user", func(*document.Editor) { words.setAnonymous(false) })
-	}
 }

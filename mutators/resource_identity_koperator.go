@@ -18,7 +18,8 @@ import (
 // Sources: configmap.go, configs.go and kafka.go in pkg/resources/kafka of adobe/koperator.
 type koperatorIdentity struct {
 	*resourcePart
-	now phase
+	now         phase
+	trustDomain string
 }
 
 // koperatorOwn are the fields of a listener by which nodes, Cruise Control or the operator itself use it.
@@ -100,9 +101,11 @@ func (koperatorIdentity) closed() string {
 
 // complete leaves out what Strimzi needs: the operator replaces a broker that has ended, and deletes no ACLs but
 // those of its own users.
-func (k koperatorIdentity) complete(review *Review, trustDomain string) {
-	trust(review, k, trustDomain)
-}
+func (k koperatorIdentity) complete(review *Review) { trust(review, k, k.trustDomain) }
+
+func (koperatorIdentity) prepare(*Review) {}
+
+func (koperatorIdentity) consequence() string { return "" }
 
 func (k koperatorIdentity) setting(name string) (value string, near *document.Node, path string) {
 	spec := k.root.Get("spec")
@@ -118,23 +121,44 @@ func (k koperatorIdentity) set(name, value string) {
 	k.editor.Set(spec, "readOnlyConfig", document.NewString(workload.WithProperty(spec.Get("readOnlyConfig").Text(), name, value)))
 }
 
-func (k koperatorIdentity) anonymous() (is, decided bool, near *document.Node, path string) {
-	users, near, path := k.setting("super.users")
+// superUsers makes ANONYMOUS a super user until phase moved, because the nodes may talk to each other in plaintext.
+func (k koperatorIdentity) superUsers(review *Review) {
+	written, near, path := k.setting("super.users")
 	authorizer, _, _ := k.setting(identity.AuthorizerProperty)
-	return slices.Contains(principals(users), anonymous), authorizer != "", near, path
-}
-
-func (k koperatorIdentity) setAnonymous(is bool) {
-	written, _, _ := k.setting("super.users")
-	users := slices.DeleteFunc(principals(written), func(user string) bool { return user == anonymous })
-	if is {
-		users = append(users, anonymous)
+	users := principals(written)
+	write := func(users []string) func(*document.Editor) {
+		return func(*document.Editor) { k.set("super.users", strings.Join(users, ";")) }
 	}
-	k.set("super.users", strings.Join(users, ";"))
+	switch {
+	case k.now == phaseNone || authorizer == "" || slices.Contains(users, anonymous) == (k.now != phaseMoved):
+	case k.now != phaseMoved:
+		review.widening = describeWidening(k.openListeners(review))
+		review.change(verdict.PrincipalAnonymous, near, path, review.widening, write(append(users, anonymous)))
+	case slices.ContainsFunc(k.allListeners(), func(listener *document.Node) bool { return listener.Get("type").Text() == "plaintext" }):
+		review.skip(verdict.PrincipalAnonymousStays, near, "left "+anonymous+" among the super users: the resource still has a listener on which everybody is ANONYMOUS")
+	default:
+		review.change(verdict.PrincipalAnonymous, near, path, anonymous+" is no longer a super user",
+			write(slices.DeleteFunc(users, func(user string) bool { return user == anonymous })))
+	}
 }
 
-func (k koperatorIdentity) open() bool {
+func (k koperatorIdentity) allListeners() []*document.Node {
 	config := k.root.At("spec", "listenersConfig")
-	return slices.ContainsFunc(slices.Concat(config.Get("internalListeners").Items(), config.Get("externalListeners").Items()),
-		func(listener *document.Node) bool { return listener.Get("type").Text() == "plaintext" })
+	return slices.Concat(config.Get("internalListeners").Items(), config.Get("externalListeners").Items())
+}
+
+// openListeners includes those with mesh identity, which admit ANONYMOUS on the brokers that run in
+// plaintext during the phase. Koperator requires client certificates unless sslClientAuth says otherwise.
+func (k koperatorIdentity) openListeners(review *Review) (open []openListener) {
+	clients := k.listeners()
+	for _, node := range k.allListeners() {
+		converts := slices.ContainsFunc(clients, func(listener describedListener) bool {
+			return listener.node == node && (listener.takes || convertible(listener) && listener.fixed == nil && slices.Contains(review.Settings.Identity.Ports, listener.port))
+		})
+		kind, clientAuth := node.Get("type").Text(), node.Get("sslClientAuth").Text()
+		if converts || kind == "plaintext" || kind == "ssl" && (clientAuth == "none" || clientAuth == "requested") {
+			open = append(open, openListener{name: node.Get("name").Text(), external: node.Parent().Key == "externalListeners", stays: !converts})
+		}
+	}
+	return open
 }

@@ -2,12 +2,13 @@ package mutators
 
 import (
 	"context"
-	"regexp"
+	"fmt"
 	"slices"
-	"strings"
 
+	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/strimzi"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/settings"
@@ -15,10 +16,25 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// strimziIdentity is the dialect of a Kafka resource of Strimzi's.
-type strimziIdentity struct{ *resourcePart }
+// strimziIdentity is the dialect of a Strimzi Kafka resource. Its nodes and operators authenticate
+// with certificates, so no phase needs ANONYMOUS as a super user.
+type strimziIdentity struct {
+	*resourcePart
+	now         phase
+	trustDomain string
+	version     strimzi.Version
+	ignored     strimzi.IgnoredUsers
+}
 
-func (s strimziIdentity) listeners() (all []describedListener) {
+func newStrimziIdentity(ctx context.Context, review *Review, part *resourcePart, now phase) *strimziIdentity {
+	return &strimziIdentity{
+		resourcePart: part, now: now, trustDomain: review.trustDomain(ctx),
+		version: strimzi.InferVersion(ctx, part.root, review.Namespace, review.Surroundings),
+		ignored: strimzi.ReadIgnoredUsers(ctx, part.root, review.Namespace, review.Surroundings),
+	}
+}
+
+func (s *strimziIdentity) listeners() (all []describedListener) {
 	for _, node := range s.root.At("spec", "kafka", "listeners").Items() {
 		port, ok := node.Get("port").Int()
 		if !ok {
@@ -26,7 +42,8 @@ func (s strimziIdentity) listeners() (all []describedListener) {
 		}
 		listener := describedListener{
 			node: node, name: node.Get("name").Text(), port: int(port),
-			takes: describesEngine(node), plain: !asksFor(node) && !node.Get("tls").IsTrue(),
+			takes: strimzi.UsesMeshIdentity(node), plain: node.At("authentication", "type").Text() == "" && !node.Get("tls").IsTrue(),
+			hindered: s.unsupported(), premature: s.unprotectedACLs(),
 		}
 		if kind := node.Get("type").Text(); kind != "internal" && kind != "cluster-ip" {
 			listener.hindered = &hindrance{verdict.PrincipalOutside, script.At(node.Get("type")), "clients from outside of the mesh have no identity; its type is " + kind}
@@ -36,136 +53,140 @@ func (s strimziIdentity) listeners() (all []describedListener) {
 	return all
 }
 
-// asksFor reports whether a listener has an authentication. Without one everybody is ANONYMOUS there.
-func asksFor(listener *document.Node) bool { return listener.At("authentication", "type").Text() != "" }
+// convertible reports whether the resource itself lets a listener be converted, now or after the first step.
+func convertible(listener describedListener) bool { return listener.plain && listener.hindered == nil }
 
-func describesEngine(listener *document.Node) bool {
-	return listener.At("authentication", "listenerConfig", engineFactoryProperty).Text() == engineFactoryClass
-}
-
-func (s strimziIdentity) take(listener describedListener) {
+func (s *strimziIdentity) take(listener describedListener) {
 	s.editor.Set(listener.node, "tls", document.NewBool(true)) // which makes its protocol SSL; the engine speaks no TLS
 	s.editor.Set(listener.node, "authentication", mapping("type", "custom", "sasl", document.NewBool(false), "listenerConfig", mapping(
 		engineFactoryProperty, engineFactoryClass, principalBuilderProperty, principalBuilderClass)))
 }
 
-func (s strimziIdentity) giveBack(listener describedListener) {
+func (s *strimziIdentity) giveBack(listener describedListener) {
 	s.editor.Set(listener.node, "tls", document.NewBool(false))
 	s.editor.Remove(listener.node.Get("authentication"))
 }
 
-func (strimziIdentity) closed() string {
+func (s *strimziIdentity) consequence() string {
+	switch {
+	case s.Node.Get("authorization") == nil:
+		return ""
+	case s.now != phasePlaintext && s.anonymousSuperUser() != nil:
+		return "; its clients are no longer the super user ANONYMOUS, and need ACLs of their own"
+	case s.now != phasePlaintext:
+		return "; ACLs for " + anonymous + ", including Deny, no longer apply to its clients"
+	case s.anonymousSuperUser() != nil:
+		return "; its clients are " + anonymous + " again, which is in superUsers, so they may do everything"
+	default:
+		return "; its clients are " + anonymous + " again, and have only the permissions of that user"
+	}
+}
+
+func (*strimziIdentity) closed() string {
 	return "TLS and authentication know their clients already; add one such as {name: mesh, port: 9092, type: internal, tls: false} to spec.kafka.listeners"
 }
 
-func (s strimziIdentity) complete(review *Review, trustDomain string) {
-	s.ask(review)
-	trust(review, s, trustDomain)
-	s.keepACLs(review, trustDomain)
+// prepare is the first step of a migration.
+func (s *strimziIdentity) prepare(review *Review) {
+	if found := s.unsupported(); found != nil {
+		review.skipAt(found.why, found.near, "the cluster cannot move on to mesh identity: "+found.message)
+		return
+	}
+	s.keepACLs(review)
 }
 
-func (s strimziIdentity) setting(name string) (value string, near *document.Node, path string) {
+func (s *strimziIdentity) complete(review *Review) {
+	found := s.unsupported()
+	if found != nil {
+		review.skipAt(found.why, found.near, "a listener already uses mesh identity, but "+found.message)
+	}
+	if s.version.Engine.Answer == mesh.No {
+		return
+	}
+	s.ask(review)
+	trust(review, s, s.trustDomain)
+	// With the pattern written here, a second run would convert the listeners that wait for it.
+	if found == nil && (s.unprotectedACLs() == nil || !slices.ContainsFunc(s.listeners(), convertible)) {
+		s.keepACLs(review)
+	}
+}
+
+func (s *strimziIdentity) setting(name string) (value string, near *document.Node, path string) {
 	return s.Node.At("config", name).Text(), s.nearest([]string{"config", name}), s.Node.PathBelow(s.root, "config", name)
 }
 
-func (s strimziIdentity) set(name, value string) {
+func (s *strimziIdentity) set(name, value string) {
 	s.resourcePart.set([]string{"config"}, name, document.NewString(value))
 }
 
-// superUsers are spelled without "User:", which the operator puts in front of each.
-func (s strimziIdentity) superUsers() (users, anonym *document.Node) {
-	users = s.Node.At("authorization", "superUsers")
-	for _, user := range users.Items() {
+// anonymousSuperUser returns the entry in superUsers, where Strimzi adds the prefix "User:" itself.
+func (s *strimziIdentity) anonymousSuperUser() *document.Node {
+	for _, user := range s.Node.At("authorization", "superUsers").Items() {
 		if "User:"+user.Text() == anonymous {
-			anonym = user
+			return user
 		}
 	}
-	return users, anonym
+	return nil
 }
 
-func (s strimziIdentity) anonymous() (is, decided bool, near *document.Node, path string) {
-	field := []string{"authorization", "superUsers"}
-	_, anonym := s.superUsers()
-	if near = anonym; near == nil {
-		near = s.nearest(field)
+// superUsers only ever removes ANONYMOUS, and only if no client can depend on it.
+func (s *strimziIdentity) superUsers(review *Review) {
+	entry := s.anonymousSuperUser()
+	if entry == nil || s.now != phaseMoved {
+		return
 	}
-	return anonym != nil, s.Node.Get("authorization") != nil, near, s.Node.PathBelow(s.root, field...)
+	if open := strimzi.AnonymousListeners(s.root); len(open) > 0 {
+		review.skip(verdict.PrincipalAnonymousStays, entry, fmt.Sprintf(
+			"left ANONYMOUS in superUsers: unauthenticated clients of %s may do everything, and may depend on that. "+
+				"Strimzi does not need the entry; give these clients authentication or ACLs, then remove it", strimzi.ListenerNames(open)))
+		return
+	}
+	review.change(verdict.PrincipalAnonymous, entry, s.Node.PathBelow(s.root, "authorization", "superUsers"), anonymous+" is no longer a super user", func(e *document.Editor) {
+		for ; entry != nil; entry = s.anonymousSuperUser() {
+			e.Remove(entry)
+		}
+	})
 }
 
-func (s strimziIdentity) setAnonymous(is bool) {
-	users, anonym := s.superUsers()
-	name := document.NewString(strings.TrimPrefix(anonymous, "User:"))
-	switch {
-	case !is:
-		s.editor.Remove(anonym)
-	case users != nil && users.Kind == document.Sequence:
-		s.editor.Append(users, name)
-	default:
-		s.resourcePart.set([]string{"authorization"}, "superUsers", document.NewSequence(name))
+// annotatePool makes the pods of a node pool request the plugin if its cluster has, or gets, a
+// listener with mesh identity. If the cluster is not visible, only the version can rule that out.
+func (p *resourcePart) annotatePool(ctx context.Context, review *Review) {
+	found, known := review.Surroundings.Object(ctx, surroundings.StrimziKafka, review.Namespace, p.root.At("metadata", "labels", "strimzi.io/cluster").Text())
+	if known != surroundings.Found {
+		if why := engineUnsupported(strimzi.InferVersion(ctx, p.root, review.Namespace, review.Surroundings).Engine); why != nil {
+			review.skip(why.why, p.Node, "left the pool's pods without the plugin: its Kafka resource is not visible, and "+why.message)
+			return
+		}
+		p.ask(review)
+		return
+	}
+	resource := operators.ReadResource(found.Root)
+	if resource == nil || resource.Parts[0].Role != catalogue.Broker {
+		return
+	}
+	part := &resourcePart{Part: &resource.Parts[0], resource: resource, root: found.Root}
+	clusterReview := part.review(review.Settings, review.Surroundings, review.Namespace)
+	cluster := newStrimziIdentity(ctx, clusterReview, part, phaseOf(ctx, clusterReview))
+	needed := cluster.now != phasePlaintext && cluster.version.Engine.Answer != mesh.No && slices.ContainsFunc(cluster.listeners(), func(listener describedListener) bool {
+		return listener.takes || convertible(listener) && listener.premature == nil
+	})
+	if needed {
+		p.ask(review)
+	} else if why := cluster.unsupported(); why != nil {
+		review.skip(why.why, p.Node, "left the pool's pods without the plugin: "+why.message)
 	}
 }
 
-func (s strimziIdentity) open() bool {
-	return slices.ContainsFunc(s.root.At("spec", "kafka", "listeners").Items(), func(listener *document.Node) bool { return !asksFor(listener) })
-}
-
-// pool has the brokers of a pool ask whose cluster has listeners for the mesh, as far as that can be seen.
-func (s strimziIdentity) pool(ctx context.Context, review *Review) {
-	cluster, known := review.Surroundings.Object(ctx, surroundings.StrimziKafka, review.Namespace, s.root.At("metadata", "labels", "strimzi.io/cluster").Text())
-	if known != surroundings.Found || slices.ContainsFunc(cluster.Root.At("spec", "kafka", "listeners").Items(), func(listener *document.Node) bool {
-		return describesEngine(listener) || !asksFor(listener) && !listener.Get("tls").IsTrue()
-	}) {
-		s.ask(review)
-	}
-}
-
-// ask has the pods ask for the identity by themselves. So none is created while no server answers, without
-// the plug-in: it would not start, and the operator leaves such a pod as it is.
-func (s strimziIdentity) ask(review *Review) {
-	annotations := s.Node.At(s.Annotations...)
+// ask makes the pods request mesh identity themselves, so that none is created without the plugin
+// while the webhook is unavailable. Such a pod would not start, and Strimzi would not replace it.
+func (p *resourcePart) ask(review *Review) {
+	annotations := p.Node.At(p.Annotations...)
 	if annotations.Get(PrincipalBuilderAnnotation).Text() == string(settings.Enforce) && annotations.Get(PlugInNeededAnnotation).Text() == "true" {
 		return
 	}
-	review.change(verdict.PrincipalListener, s.nearest(s.Annotations), s.Node.PathBelow(s.root, slices.Concat(s.Annotations, []string{PrincipalBuilderAnnotation})...),
+	review.change(verdict.PrincipalListener, p.nearest(p.Annotations), p.Node.PathBelow(p.root, slices.Concat(p.Annotations, []string{PrincipalBuilderAnnotation})...),
 		"the brokers now ask for the plug-in when they are created", func(*document.Editor) {
-			s.resourcePart.set(s.Annotations, PrincipalBuilderAnnotation, document.NewString(string(settings.Enforce)))
-			s.resourcePart.set(s.Annotations, PlugInNeededAnnotation, document.NewString("true"))
+			p.set(p.Annotations, PrincipalBuilderAnnotation, document.NewString(string(settings.Enforce)))
+			p.set(p.Annotations, PlugInNeededAnnotation, document.NewString("true"))
 		})
-}
-
-// allIDs is the pattern of all service accounts.
-const allIDs = "spiffe://.*"
-
-// keepACLs keeps the User Operator from deleting the ACLs of service accounts.
-func (s strimziIdentity) keepACLs(review *Review, trustDomain string) {
-	container := []string{"template", "userOperatorContainer"}
-	operator, authorization := s.root.At("spec", "entityOperator"), s.Node.Get("authorization")
-	if operator.Get("userOperator") == nil || authorization.Get("type").Text() != "simple" && !authorization.Get("supportsAdminApi").IsTrue() {
-		return // it looks after no ACLs
-	}
-	env := operator.At(container...).Get("env")
-	entry := named(env, operators.IgnoredUsersVariable)
-	value := entry.Get("value")
-	sample := identity.ID{TrustDomain: trustDomain, Namespace: "a", Account: "a"}
-	pattern, err := regexp.Compile("^(?:" + value.Text() + ")$")
-	if entry.Get("valueFrom") != nil || err != nil || pattern.MatchString(sample.String()) {
-		return
-	}
-	near := operator
-	if entry != nil {
-		near = entry
-	}
-	review.change(verdict.PrincipalACLsKept, near, operator.PathBelow(s.root, append(slices.Clone(container), "env")...), "the User Operator now leaves the ACLs of service accounts alone", func(*document.Editor) {
-		fresh := mapping("name", operators.IgnoredUsersVariable, "value", allIDs)
-		switch {
-		case value.Text() != "":
-			s.editor.Replace(value, document.NewString(value.Text()+"|"+allIDs))
-		case entry != nil:
-			s.editor.Set(entry, "value", document.NewString(allIDs))
-		case env != nil && env.Kind == document.Sequence:
-			s.editor.Append(env, fresh)
-		default:
-			s.setBelow(operator, container, "env", document.NewSequence(fresh))
-		}
-	})
 }

@@ -16,7 +16,7 @@ import (
 // strimziKafka is a resource; its %s is the rest of spec.kafka, and what stands behind that.
 const strimziKafka = "{apiVersion: kafka.strimzi.io/v1, kind: Kafka, metadata: {name: k, namespace: n}, spec: {kafka: {listeners: [LISTENERS]REST}}}"
 
-func strimzi(listeners, rest string) string {
+func strimziResource(listeners, rest string) string {
 	return strings.NewReplacer("LISTENERS", listeners, "REST", rest).Replace(strimziKafka)
 }
 
@@ -40,11 +40,11 @@ func TestAResourceIsLeftAloneWhereNobodyAsksForTheIdentity(t *testing.T) {
 	t.Parallel()
 	s := described()
 	s.Mutators = nil
-	root, changes, skips := mutateResource(t, strimzi(meshListener, ""), s)
+	root, changes, skips := mutateResource(t, strimziResource(meshListener, ""), s)
 	if slices.Contains(reasons(changes), verdict.PrincipalListener) || root.At("spec", "kafka", "listeners").Items()[0].Get("authentication") != nil {
 		t.Errorf("changed %v, skipped %v", changes, skips)
 	}
-	asked := strimzi(meshListener, ", template: {pod: {metadata: {annotations: {sluice.dev/principal-builder: enforce}}}}")
+	asked := strimziResource(meshListener, ", template: {pod: {metadata: {annotations: {sluice.dev/principal-builder: enforce}}}}")
 	if _, changes, _ := mutateResource(t, asked, s); !slices.Contains(reasons(changes), verdict.PrincipalListener) {
 		t.Errorf("asked for by an annotation, and changed %v", changes)
 	}
@@ -64,7 +64,7 @@ func TestAResourceSaysWhatIsInTheWayOfTheIdentity(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			_, changes, skips := mutateResource(t, strimzi(test.listeners, test.rest), described())
+			_, changes, skips := mutateResource(t, strimziResource(test.listeners, test.rest), described())
 			if slices.Contains(reasons(changes), verdict.PrincipalListener) || !slices.ContainsFunc(skips, func(skip Skip) bool { return skip.Reason == test.want }) {
 				t.Errorf("changed %v, skipped %+v", changes, skips)
 			}
@@ -83,7 +83,7 @@ func TestNoShapeOfAKafkaResourceIsAPanicAndASecondRunChangesNothing(t *testing.T
 		} {
 			rest := ", template: {pod: {metadata: {annotations: {sluice.dev/identity-phase: '" + phase + "'}}}}" + rest
 			for _, listeners := range []string{meshListener, "x", "{port: a}", "{name: mesh, port: 9092, type: internal, authentication: x}"} {
-				root, _, _ := mutateResource(t, strimzi(listeners, rest), described())
+				root, _, _ := mutateResource(t, strimziResource(listeners, rest), described())
 				if _, changes, _ := mutateResource(t, string(root.AppendJSON(nil)), described()); len(changes) != 0 {
 					t.Errorf("%s %s: a second run changes %v", listeners, rest, changes)
 				}
@@ -96,7 +96,7 @@ func TestInShadowAResourceStays(t *testing.T) {
 	t.Parallel()
 	s := described()
 	s.Mode, s.Mutators = settings.Shadow, map[string]settings.Mode{"principal-builder": settings.Shadow}
-	root, changes, _ := mutateResource(t, strimzi(meshListener, ", authorization: {type: simple}"), s)
+	root, changes, _ := mutateResource(t, strimziResource(meshListener, ", authorization: {type: simple}"), s)
 	if !slices.Contains(reasons(changes), verdict.PrincipalListener) || root.At("spec", "kafka", "config") != nil {
 		t.Errorf("changed %v to %s", changes, root.AppendJSON(nil))
 	}
@@ -106,7 +106,7 @@ func TestInShadowAResourceStays(t *testing.T) {
 func TestAResourceWaitsForTheVersionOfTheProxies(t *testing.T) {
 	t.Parallel()
 	for istio, taken := range map[string]bool{"": false, "1.28": false, "1.29": true, "1.31.0": true} {
-		root := documenttest.Parse(t, strimzi(meshListener, ""))
+		root := documenttest.Parse(t, strimziResource(meshListener, ""))
 		s := identified(9092)
 		changes, skips := Resource(t.Context(), operators.ReadResource(root), root, document.NewEditor(root), &s, surroundings.None{}, "", istio)
 		if got := slices.Contains(reasons(changes), verdict.PrincipalListener); got != taken {

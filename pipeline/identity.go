@@ -3,6 +3,7 @@ package pipeline
 import (
 	"context"
 
+	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/nodeidentity"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -19,11 +20,31 @@ func (p *Pipeline) identityChecker(request *Request, around surroundings.Surroun
 // checkIdentity checks the mesh identity of a pod or pod template.
 func (p *Pipeline) checkIdentity(ctx context.Context, request *Request, w *workload.Workload, around surroundings.Surroundings) nodeidentity.Report {
 	checker := p.identityChecker(request, around)
-	// A pod in a file has been through admission only if it was exported from a cluster.
-	if w.Pod == w.Root && request.SkipMutators && (request.Document == nil || w.Root.At("metadata", "uid") != nil) {
+	if isAdmitted(request, w) {
 		return checker.Pod(ctx, w)
 	}
 	return checker.Template(ctx, w)
+}
+
+// widening has to see a workload before the mutators do.
+func (p *Pipeline) widening(ctx context.Context, request *Request, w *workload.Workload, around surroundings.Surroundings) []facts.Judged {
+	if request.SkipRules || isAdmitted(request, w) {
+		return nil
+	}
+	return p.identityChecker(request, around).Widening(ctx, w)
+}
+
+// resourceWidening is widening for an operator's resource.
+func (p *Pipeline) resourceWidening(ctx context.Context, request *Request, namespace string) []facts.Judged {
+	if request.SkipRules {
+		return nil
+	}
+	return p.identityChecker(request, p.surroundings).ResourceWidening(ctx, request.Root, namespace)
+}
+
+// isAdmitted reports whether a pod has passed admission. One in a file has only if it was exported from a cluster.
+func isAdmitted(request *Request, w *workload.Workload) bool {
+	return w.Pod == w.Root && request.SkipMutators && (request.Document == nil || w.Root.At("metadata", "uid") != nil)
 }
 
 // checkObjectIdentity checks an object in which no process is recognised.

@@ -154,6 +154,7 @@ func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) 
 		return result, err
 	}
 
+	widening := p.widening(ctx, &request, w, around)
 	root, patched, awaitsIdentity := request.Root, false, false
 	if !request.SkipMutators {
 		owner := w.WrittenBy()
@@ -196,7 +197,7 @@ func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) 
 	}
 	w.Creating, w.AwaitsIdentity = request.Creating, awaitsIdentity
 	identity := p.checkIdentity(ctx, &request, w, around)
-	problems := append(request.Endings.of(request.Root, w.Object), identity.Problems...)
+	problems := slices.Concat(request.Endings.of(request.Root, w.Object), identity.Problems, widening)
 	if request.Facts {
 		result.Sheets = append(policies.Facts(ctx, w, around, missing...), policies.FactsOf(problems)...)
 	}
@@ -232,6 +233,7 @@ func (p *Pipeline) withoutProcess(ctx context.Context, request *Request) (Result
 		mutators.Summarise(ctx, review, false)
 		result.Operations = editor.Operations()
 	}
+	widening := p.resourceWidening(ctx, request, cmp.Or(result.Object.Namespace, request.Namespace))
 	p.resource(ctx, request, &result)
 	if request.SkipRules {
 		return result, nil
@@ -239,7 +241,7 @@ func (p *Pipeline) withoutProcess(ctx context.Context, request *Request) (Result
 	named := result.Object
 	named.Namespace = cmp.Or(named.Namespace, request.Namespace)
 	identity := p.checkObjectIdentity(ctx, request, named.Namespace)
-	problems := append(request.Endings.of(request.Root, named), identity.Problems...)
+	problems := slices.Concat(request.Endings.of(request.Root, named), identity.Problems, widening)
 	missing, err := p.missingBeside(ctx, request)
 	if err != nil {
 		return result, err

@@ -2,32 +2,37 @@ package verdict
 
 // The codes of the mutator principal-builder.
 const (
-	PrincipalACLsKept       Code = "principal-builder/acls-kept"
-	PrincipalAlready        Code = "principal-builder/already"
-	PrincipalAnonymous      Code = "principal-builder/anonymous"
-	PrincipalAnonymousStays Code = "principal-builder/anonymous-stays"
-	PrincipalBack           Code = "principal-builder/back"
-	PrincipalAccount        Code = "principal-builder/default-account"
-	PrincipalClients        Code = "principal-builder/clients"
-	PrincipalClientsLeft    Code = "principal-builder/clients-left-alone"
-	PrincipalExcludedPort   Code = "principal-builder/excluded-port"
-	PrincipalLabel          Code = "principal-builder/label"
-	PrincipalListener       Code = "principal-builder/listener"
-	PrincipalNoFilter       Code = "principal-builder/no-filter"
-	PrincipalNoMTLS         Code = "principal-builder/no-mtls"
-	PrincipalNoPhase        Code = "principal-builder/no-phase"
-	PrincipalNoProxy        Code = "principal-builder/no-proxy"
-	PrincipalNoRoute        Code = "principal-builder/no-route"
-	PrincipalNoService      Code = "principal-builder/no-service"
-	PrincipalOutside        Code = "principal-builder/outside"
-	PrincipalPlaintext      Code = "principal-builder/plaintext"
-	PrincipalPlugIn         Code = "principal-builder/plug-in"
-	PrincipalProbe          Code = "principal-builder/probe"
-	PrincipalProxySecret    Code = "principal-builder/proxy-secret"
-	PrincipalProxyVersion   Code = "principal-builder/proxy-version"
-	PrincipalRedirection    Code = "principal-builder/redirection"
-	PrincipalTrustDomain    Code = "principal-builder/trust-domain"
-	PrincipalUnknownValue   Code = "principal-builder/unknown-value"
+	PrincipalACLsFirst           Code = "principal-builder/acls-first"
+	PrincipalACLsKept            Code = "principal-builder/acls-kept"
+	PrincipalACLsUnknown         Code = "principal-builder/acls-unknown"
+	PrincipalAlready             Code = "principal-builder/already"
+	PrincipalAnonymous           Code = "principal-builder/anonymous"
+	PrincipalAnonymousStays      Code = "principal-builder/anonymous-stays"
+	PrincipalBack                Code = "principal-builder/back"
+	PrincipalAccount             Code = "principal-builder/default-account"
+	PrincipalClients             Code = "principal-builder/clients"
+	PrincipalClientsLeft         Code = "principal-builder/clients-left-alone"
+	PrincipalExcludedPort        Code = "principal-builder/excluded-port"
+	PrincipalLabel               Code = "principal-builder/label"
+	PrincipalListener            Code = "principal-builder/listener"
+	PrincipalNoFilter            Code = "principal-builder/no-filter"
+	PrincipalNoMTLS              Code = "principal-builder/no-mtls"
+	PrincipalNoPhase             Code = "principal-builder/no-phase"
+	PrincipalNoProxy             Code = "principal-builder/no-proxy"
+	PrincipalNoRoute             Code = "principal-builder/no-route"
+	PrincipalNoService           Code = "principal-builder/no-service"
+	PrincipalOutside             Code = "principal-builder/outside"
+	PrincipalPlaintext           Code = "principal-builder/plaintext"
+	PrincipalPlugIn              Code = "principal-builder/plug-in"
+	PrincipalProbe               Code = "principal-builder/probe"
+	PrincipalProxySecret         Code = "principal-builder/proxy-secret"
+	PrincipalProxyVersion        Code = "principal-builder/proxy-version"
+	PrincipalRedirection         Code = "principal-builder/redirection"
+	PrincipalStrimziUnknown      Code = "principal-builder/strimzi-unknown"
+	PrincipalStrimziVersion      Code = "principal-builder/strimzi-version"
+	PrincipalTrustDomain         Code = "principal-builder/trust-domain"
+	PrincipalUnknownValue        Code = "principal-builder/unknown-value"
+	PrincipalUserOperatorVersion Code = "principal-builder/user-operator-version"
 )
 
 const whyPrincipal = "Behind its proxy a broker sees every client as User:ANONYMOUS, from 127.0.0.6, although the proxies have proved to each other " +
@@ -36,10 +41,25 @@ const whyPrincipal = "Behind its proxy a broker sees every client as User:ANONYM
 // identityReasons are sorted by code.
 var identityReasons = []Reason{
 	{
+		Code: PrincipalACLsFirst, Outcome: OutcomeSkip,
+		Title: "The User Operator has to ignore service accounts before the listener changes",
+		Why: "Strimzi restarts the User Operator after the brokers. If STRIMZI_IGNORED_USERS_PATTERN and the listener change together, " +
+			"the old User Operator deletes the clients' new ACLs during the rolling restart.",
+		Do: "Set the annotation sluice.dev/identity-phase to plaintext, run sluice inject and apply the resource. When the Entity Operator has restarted, write the ACLs and continue with moving. " +
+			"If a listener already has mesh identity, set the pattern with sluice check --fix instead. A new cluster needs no phase. See docs/identity-strimzi.md.",
+	},
+	{
 		Code: PrincipalACLsKept, Outcome: OutcomeChange,
 		Title: "The User Operator leaves the ACLs of service accounts alone",
 		Why:   "Strimzi's User Operator deletes the ACLs of everybody who has no KafkaUser, and none can have the name of a service account. STRIMZI_IGNORED_USERS_PATTERN says whom it leaves alone, since Strimzi 0.48.",
-		Do:    "Nothing. With an earlier Strimzi, run the cluster without the User Operator, or update first.",
+		Do:    "Apply the resource. On a running cluster, wait until the Entity Operator has restarted before you write ACLs for service accounts.",
+	},
+	{
+		Code: PrincipalACLsUnknown, Outcome: OutcomeSkip,
+		Title: "The User Operator's ignore pattern cannot be evaluated",
+		Why: "STRIMZI_IGNORED_USERS_PATTERN comes from a Secret or from a ConfigMap that is not visible, or it is not a valid Go regular expression. " +
+			"If it does not match service accounts, the User Operator deletes their ACLs.",
+		Do: "Write the pattern as a value in the resource, or pass its ConfigMap with --context. End a pattern that uses Java-only syntax with |spiffe://.* so that Sluice can rely on it.",
 	},
 	{
 		Code: PrincipalAlready, Outcome: OutcomeSkip,
@@ -51,20 +71,22 @@ var identityReasons = []Reason{
 		Code: PrincipalAnonymous, Outcome: OutcomeChange,
 		Title: "User:ANONYMOUS is a super user, or no longer, as the phase wants it",
 		Why: "To a broker in plaintext everybody is User:ANONYMOUS, the other nodes too. So it is a super user while a cluster moves to the mesh's identity, or back, and is none once all nodes have moved. " +
-			"The annotation sluice.dev/identity-phase says which of it is.",
-		Do: "Go on with the next phase once all nodes have been restarted in this one: docs/identity.md.",
+			"The annotation sluice.dev/identity-phase sets the phase. With an authorizer, adding it widens access: every client of a listener without authentication may do everything. " +
+			"Sluice never adds it to a Strimzi resource, whose nodes authenticate with certificates.",
+		Do: "Before you apply a step that widens access, close or authenticate the listeners that the message marks as external or as staying open. " +
+			"Continue with the next phase when all nodes have restarted: docs/identity.md.",
 	},
 	{
 		Code: PrincipalAnonymousStays, Outcome: OutcomeSkip,
 		Title: "User:ANONYMOUS stays a super user",
-		Why:   "All nodes have moved, but this one still has a listener in plaintext. Whoever comes there is ANONYMOUS, and would lose all rights.",
-		Do:    "Let the listener take the identity, too: name its port in identity.ports. Or take User:ANONYMOUS out of super.users yourself.",
+		Why:   "The phase is moved, but a listener without authentication remains. Its clients are User:ANONYMOUS and may do everything. Sluice cannot tell whether they depend on that, or whether a migration phase added the entry.",
+		Do:    "Give the listener mesh identity (add its port to identity.ports) or another authentication, or write ACLs for User:ANONYMOUS. Then remove User:ANONYMOUS from super.users; with Strimzi, ANONYMOUS from spec.kafka.authorization.superUsers.",
 	},
 	{
 		Code: PrincipalBack, Outcome: OutcomeChange,
 		Title: "The listener of the resource is in plaintext again",
 		Why:   "The annotation sluice.dev/identity-phase says plaintext, and the listener had what sluice inject writes for the mesh's identity.",
-		Do:    "Apply the resource. The operator restarts the brokers one after the other.",
+		Do:    "Apply the resource. The operator restarts the brokers one at a time, and the listener's clients become User:ANONYMOUS. With Strimzi they have only that user's permissions, so write its ACLs first: docs/identity-strimzi.md.",
 	},
 	{
 		Code: PrincipalClients, Outcome: OutcomeChange,
@@ -184,6 +206,21 @@ var identityReasons = []Reason{
 		Do:    "Run the brokers in the pod network, as a user of their own, with Istio's default interception mode, REDIRECT. The mode is that of the annotation sidecar.istio.io/interceptionMode, or the default of the mesh.",
 	},
 	{
+		Code: PrincipalStrimziUnknown, Outcome: OutcomeSkip,
+		Title: "The Strimzi version is unknown",
+		Why: "Mesh identity needs Strimzi 0.46, or 0.48 if a User Operator manages ACLs. Older versions make brokers crash-loop or delete ACLs. " +
+			"The visible evidence does not show the version, or is contradictory.",
+		Do: "Pass the Cluster Operator's Deployment or the live Kafka resource with --context. During a Strimzi upgrade, wait until status.operatorLastSuccessfulVersion shows the new version. " +
+			"docs/identity-strimzi.md lists all evidence.",
+	},
+	{
+		Code: PrincipalStrimziVersion, Outcome: OutcomeSkip,
+		Title: "Strimzi is too old for mesh identity",
+		Why:   "Strimzi 0.45 and older drop all ssl.* options from a listener's listenerConfig. The broker then does not get the plugin, and crash-loops.",
+		Do: "Migrate to KRaft and upgrade to Strimzi 0.48 or later. If a listener already has mesh identity, set the annotation sluice.dev/identity-phase to plaintext, " +
+			"run sluice inject and apply the resource.",
+	},
+	{
 		Code: PrincipalTrustDomain, Outcome: OutcomeSkip,
 		Title: "The setting identity.trustDomain contradicts the mesh",
 		Why:   "A broker rejects clients and peers from a trust domain that it does not list, and ACLs written for the wrong domain match no client.",
@@ -194,5 +231,11 @@ var identityReasons = []Reason{
 		Title: "A property cannot be seen, or not be decided",
 		Why:   "Which listeners there are, and who the super users are, has to be known to be changed.",
 		Do:    "Say it in the open: in a variable with a value, or on the command line. Brokers that have no inter.broker.listener.name need one.",
+	},
+	{
+		Code: PrincipalUserOperatorVersion, Outcome: OutcomeSkip,
+		Title: "The User Operator is too old to keep the ACLs of service accounts",
+		Why:   "Strimzi's User Operator deletes the ACLs of users without a KafkaUser, and a KafkaUser cannot be named after a SPIFFE ID. STRIMZI_IGNORED_USERS_PATTERN exists only since Strimzi 0.48.",
+		Do:    "Upgrade to Strimzi 0.48 or later. If you have no KafkaUser resources, you can remove spec.entityOperator.userOperator instead; apply that before you write ACLs.",
 	},
 }

@@ -3,13 +3,10 @@ package objects
 import (
 	"cmp"
 	"context"
-	"regexp"
-	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
-	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/operators"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -25,7 +22,7 @@ var entityOperatorTable = []facts.Row{
 		"watchedNamespace; empty when it is not set",
 		(*entityOperator).watched, (*entityOperator).watchedPlace),
 	facts.Boolean("deletes_mesh_acls",
-		"whether it is a User Operator that deletes the ACLs of service accounts, of which the cluster knows some",
+		"whether it is a User Operator that deletes the ACLs of service accounts, in a cluster that has mesh identity or is migrating to it",
 		(*entityOperator).deletesMeshACLs, (*entityOperator).root),
 	facts.Text("mesh_identity", nil,
 		"the first service account with rights in the cluster, as a SPIFFE id: a super user, or whom a Job of the namespace gives an ACL; empty when there is none",
@@ -33,6 +30,19 @@ var entityOperatorTable = []facts.Row{
 	facts.Text("ignored_users", nil,
 		"STRIMZI_IGNORED_USERS_PATTERN of the User Operator, whose ACLs it leaves alone; empty when it is not set",
 		(*entityOperator).ignoredUsers, (*entityOperator).ignoredUsersPlace),
+	facts.Boolean("ignored_users_set",
+		"whether the resource has that variable, even without a value",
+		func(o *entityOperator) any { return o.ignored.Entry != nil }, (*entityOperator).ignoredUsersPlace),
+	facts.Text("acl_risk", []string{"", riskPattern, riskCertain, riskPossible},
+		"whether a User Operator deletes the ACLs of service accounts. pattern: yes, and setting the variable in the resource fixes it; certain: yes, and the fix takes more; "+
+			"possible: it is unknown, or mesh identity is only planned; empty: no",
+		func(o *entityOperator) any { return o.risk.kind }, (*entityOperator).root),
+	facts.Text("acl_risk_detail", nil,
+		"the risk and its cause, in one sentence",
+		func(o *entityOperator) any { return o.risk.detail }, (*entityOperator).root),
+	facts.Text("acl_risk_remedy", nil,
+		"how to remove this risk on a running cluster",
+		func(o *entityOperator) any { return o.risk.remedy }, (*entityOperator).root),
 }
 
 // entityOperator is the Topic Operator or the User Operator of a Kafka resource.
@@ -41,13 +51,19 @@ type entityOperator struct {
 	node *document.Node
 	// identity is a SPIFFE id that the cluster knows.
 	identity string
+	ignored  strimzi.IgnoredUsers
+	risk     aclRisk
 }
 
-func entityOperators(ctx context.Context, in facts.Home, around surroundings.Surroundings) (all []facts.Judged) {
-	identity := meshIdentityOf(ctx, in, around)
+func (k *kafkaResource) entityOperators(ctx context.Context, around surroundings.Surroundings) (all []facts.Judged) {
+	accounts, ignored := k.serviceAccounts(ctx, around), strimzi.ReadIgnoredUsers(ctx, k.Root, k.Name.Namespace, around)
 	for _, name := range []string{"topicOperator", "userOperator"} {
-		if node := in.Root.At("spec", "entityOperator", name); node != nil {
-			all = append(all, &entityOperator{in, node, identity})
+		operator := &entityOperator{Home: k.Home, node: k.Root.At("spec", "entityOperator", name), identity: cmp.Or(accounts...), ignored: ignored}
+		if name == "userOperator" {
+			operator.risk = k.aclRisk(accounts, ignored)
+		}
+		if operator.node != nil {
+			all = append(all, operator)
 		}
 	}
 	return all
@@ -69,47 +85,17 @@ func (o *entityOperator) watchesElsewhere() any {
 	return own != "" && o.watched() != "" && o.watched() != own
 }
 
-// meshIdentityOf finds a service account that has rights in a Kafka resource of Strimzi's beside
-// its KafkaUsers, which cannot have such a name.
-func meshIdentityOf(ctx context.Context, in facts.Home, around surroundings.Surroundings) string {
-	for _, user := range in.Root.At("spec", "kafka", "authorization", "superUsers").Items() {
-		if strings.HasPrefix(user.Text(), "spiffe://") {
-			return user.Text()
-		}
-	}
-	for _, grant := range pods.Grants(ctx, in.Name.Namespace, around) {
-		id, isUser := strings.CutPrefix(grant.Principal.Text, "User:")
-		if isUser && strings.HasPrefix(id, "spiffe://") && strings.HasPrefix(grant.Bootstrap, in.Name.Name+"-kafka-") {
-			return id
-		}
-	}
-	return ""
-}
-
-// ignoring is the variable of the User Operator with those whom it leaves alone, or nil.
-func (o *entityOperator) ignoring() *document.Node {
-	return document.EnvEntry(o.Root.At("spec", "entityOperator", "template", "userOperatorContainer"), operators.IgnoredUsersVariable)
-}
-
 func (o *entityOperator) meshIdentity() any { return o.identity }
-func (o *entityOperator) ignoredUsers() any { return o.ignoring().Get("value").Text() }
+func (o *entityOperator) ignoredUsers() any { return o.ignored.Pattern }
 
 // ignoredUsersPlace is the value, or the list of variables that lacks it.
 func (o *entityOperator) ignoredUsersPlace() facts.Place {
-	if entry := o.ignoring(); entry != nil {
+	if entry := o.ignored.Entry; entry != nil {
 		return facts.Nearest(entry, "value")
 	}
 	return facts.Nearest(o.Root, "spec", "entityOperator", "template", "userOperatorContainer", "env")
 }
 
-// deletesMeshACLs speaks of the operator that keeps the cluster's ACLs. Its pattern has to match
-// the whole name; of one that cannot be read nothing is said.
 func (o *entityOperator) deletesMeshACLs() any {
-	authorization := o.Root.At("spec", "kafka", "authorization")
-	keeps := authorization.Get("type").Text() == "simple" || authorization.Get("supportsAdminApi").IsTrue()
-	if o.identity == "" || o.node.Key != "userOperator" || !keeps || o.ignoring().Get("valueFrom") != nil {
-		return false
-	}
-	pattern, err := regexp.Compile("^(?:" + cmp.Or(o.ignoring().Get("value").Text(), "$") + ")$")
-	return err == nil && !pattern.MatchString(o.identity)
+	return o.risk.kind == riskPattern || o.risk.kind == riskCertain
 }

@@ -9,6 +9,7 @@ const (
 	IdentityTrustDomain  = "trust-domain"
 	IdentitySuperUser    = "super-user"
 	IdentityPluginPinned = "plugin-pinned"
+	IdentityWidened      = "widened"
 )
 
 // The impacts of an IdentityProblem.
@@ -22,8 +23,8 @@ var identityProblemTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.MeshIdentity)},
 		"always the same",
 		func(*IdentityProblem) any { return string(facts.MeshIdentity) }, (*IdentityProblem).place),
-	facts.Text("problem", []string{"", IdentitySkipped, IdentityLost, IdentityTrustDomain, IdentitySuperUser, IdentityPluginPinned},
-		"skipped: identity was requested and not applied; lost: admission denies the pod; trust-domain: a setting contradicts the mesh; super-user: one node is not a super user of another; plugin-pinned: the plugin may be too old for the Kafka version",
+	facts.Text("problem", []string{"", IdentitySkipped, IdentityLost, IdentityTrustDomain, IdentitySuperUser, IdentityPluginPinned, IdentityWidened},
+		"skipped: identity was requested and not applied; lost: admission denies the pod; trust-domain: a setting contradicts the mesh; super-user: one node is not a super user of another; plugin-pinned: the plugin may be too old for the Kafka version; widened: the phase makes ANONYMOUS a super user",
 		func(p *IdentityProblem) any { return p.Kind }, (*IdentityProblem).place),
 	facts.Text("impact", []string{ImpactOutage, ImpactPossible, ImpactUnchecked},
 		"outage: the whole node is affected; possible: only some listeners are, the loss is overridden, or an input could not be read; unchecked: no identity settings were given",

@@ -7,6 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -42,6 +43,18 @@ var strimziListenerTable = []facts.Row{
 	facts.Boolean("open_listener_refuses",
 		"always false: whether the mesh lets anybody in is judged in the pods",
 		(*strimziListener).openListenerRefuses, (*strimziListener).typePlace),
+	facts.Boolean("has_mesh_identity",
+		"whether its listenerConfig names the SSL engine of Sluice's plugin",
+		func(l *strimziListener) any { return strimzi.UsesMeshIdentity(l.node) }, (*strimziListener).authenticationPlace),
+	facts.Text("identity_supported", facts.Answers,
+		"whether Strimzi is 0.46 or later, which mesh identity needs",
+		func(l *strimziListener) any { return string(l.version.Engine.Answer) }, (*strimziListener).authenticationPlace),
+	facts.Text("version_evidence", nil,
+		"the evidence for that answer",
+		func(l *strimziListener) any { return l.version.Engine.Evidence }, (*strimziListener).root),
+	facts.Text("version_remedy", nil,
+		"how to settle that answer if it is unknown; empty otherwise",
+		func(l *strimziListener) any { return l.version.Engine.Remedy }, (*strimziListener).root),
 }
 
 // strimziSuperUserTable is the fact table of a super user of such a resource.
@@ -58,6 +71,12 @@ var strimziSuperUserTable = []facts.Row{
 	facts.Boolean("super_users_anonymous",
 		"whether it is ANONYMOUS",
 		(*strimziSuperUser).anonymous, (*strimziSuperUser).root),
+	facts.Boolean("anonymous_removable",
+		"whether it is ANONYMOUS and removing it cannot lock a client out",
+		(*strimziSuperUser).removable, (*strimziSuperUser).root),
+	facts.Text("anonymous_remedy", nil,
+		"the steps to remove it if it is ANONYMOUS; empty otherwise",
+		(*strimziSuperUser).remedy, (*strimziSuperUser).root),
 	facts.Text("authorizer", nil,
 		"the type of authorization",
 		(*strimziSuperUser).authorizer, (*strimziSuperUser).root),
@@ -65,26 +84,26 @@ var strimziSuperUserTable = []facts.Row{
 
 // strimziListener is a listener of a Kafka resource.
 type strimziListener struct {
-	facts.Home
+	*kafkaResource
 	node *document.Node
 }
 
 // strimziSuperUser is a super user of a Kafka resource.
 type strimziSuperUser struct {
-	facts.Home
+	*kafkaResource
 	node *document.Node
 }
 
 // strimziKafka finds what there is to judge of a Kafka resource.
 func strimziKafka(ctx context.Context, in facts.Home, around surroundings.Surroundings) (all []facts.Judged) {
-	kafka := in.Root.At("spec", "kafka")
+	kafka, cluster := in.Root.At("spec", "kafka"), readKafkaResource(ctx, in, around)
 	for _, node := range kafka.Get("listeners").Items() {
-		all = append(all, &strimziListener{in, node})
+		all = append(all, &strimziListener{cluster, node})
 	}
 	for _, node := range kafka.At("authorization", "superUsers").Items() {
-		all = append(all, &strimziSuperUser{in, node})
+		all = append(all, &strimziSuperUser{cluster, node})
 	}
-	return append(all, entityOperators(ctx, in, around)...)
+	return append(all, cluster.entityOperators(ctx, around)...)
 }
 
 func (l *strimziListener) Named() facts.Subject { return facts.StrimziListener }
@@ -188,6 +207,15 @@ func (u *strimziSuperUser) root() facts.Place { return facts.At(u.node) }
 func (u *strimziSuperUser) written() any      { return u.node.Text() }
 func (u *strimziSuperUser) hasType() any      { return strings.HasPrefix(u.node.Text(), "User:") }
 func (u *strimziSuperUser) anonymous() any    { return u.node.Text() == "ANONYMOUS" }
+
+func (u *strimziSuperUser) removable() any { return u.anonymous() == true && u.anonymousRemovable() }
+
+func (u *strimziSuperUser) remedy() any {
+	if u.anonymous() == false {
+		return ""
+	}
+	return u.anonymousRemedy()
+}
 
 func (u *strimziSuperUser) authorizer() any {
 	return u.Root.At("spec", "kafka", "authorization", "type").Text()

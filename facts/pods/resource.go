@@ -14,7 +14,7 @@ import (
 // the operator adds by itself is judged in its pods.
 var resourceFacts = []string{
 	"subject", "container", "in_mesh",
-	"authorizer", "allow_everyone", "super_users", "super_users_anonymous", "super_user_malformed",
+	"authorizer", "allow_everyone", "super_users", "super_users_anonymous", "anonymous_removable", "anonymous_remedy", "super_user_malformed",
 	"super_users_joined", "super_user_default_account", "super_user_gateway",
 	"grace", "grace_seconds", "pre_stop_seconds",
 	"privileged", "runs_as_root", "capability", "privilege_escalation", "image_tag", "image_moves",

@@ -205,7 +205,9 @@ func TestAnOperatorsBrokerMigratesBackWithoutThePhaseAnnotation(t *testing.T) {
   ownerReferences: [{kind: StrimziPodSet, name: log-a, controller: true}]}, spec: {` + sidecar + ` volumes: [{name: config, configMap: {name: config}}],
   containers: [{name: kafka, image: "strimzi/kafka:1.2.0-kafka-4.2.0", command: [/opt/kafka/kafka_run.sh], volumeMounts: [{name: config, mountPath: /opt/kafka/custom-config/}]}]}}`
 	sibling := documenttest.Parse(t, strings.NewReplacer("LABELS", ", sluice.dev/identity-9092: mesh", "log-a-0", "log-a-1").Replace(pod))
-	for users, loss := range map[string]string{"User:ANONYMOUS": "", "User:admin": "would lose mesh identity on 9092"} {
+	for users, loss := range map[string]string{
+		"User:ANONYMOUS": "", `User:admin\nsluice.identity.trust.domains=east.example`: "", "User:admin": "would lose mesh identity on 9092",
+	} {
 		config := documenttest.Parse(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: config, namespace: data}, data: {server.config:
   "process.roles=broker\nlisteners=MESH://:9092\nlistener.security.protocol.map=MESH:PLAINTEXT\nauthorizer.class.name=a.B\nsuper.users=`+users+`"}}`)
 		request := pipeline.Request{Root: documenttest.Parse(t, strings.Replace(pod, "LABELS", "", 1)), SkipMutators: true, Creating: true}

@@ -176,14 +176,17 @@ func (n *node) wantsIdentity() bool {
 
 // migratesBack reports whether the node is in phase plaintext. An operator's resource carries the
 // phase in one group of brokers only, so the others are recognised by what that phase writes into
-// the config: no identity listener, and ANONYMOUS may do everything.
+// the config: no identity listener, and ANONYMOUS may do everything. Strimzi gets no such super user;
+// there the trust domain stays in the config, which a manifest that inject never saw lacks.
 func (n *node) migratesBack() bool {
 	if n.request.Plaintext || n.request.Moving || n.request.Moved || n.process == nil || n.process.Owner == nil {
 		return n.request.Plaintext
 	}
 	listeners := listenersOf(n.process)
 	authorizer, _ := n.process.Property(identity.AuthorizerProperty)
-	return len(listeners) > 0 && (authorizer.Written() == "" || slices.Contains(n.superUsers(), anonymous)) &&
+	_, trusts := n.process.Property(identity.TrustDomainsProperty)
+	rolledBack := trusts && n.Pod.At("metadata", "labels", "strimzi.io/cluster") != nil
+	return len(listeners) > 0 && (authorizer.Written() == "" || slices.Contains(n.superUsers(), anonymous) || rolledBack) &&
 		!slices.ContainsFunc(listeners, func(listener workload.Listener) bool { return usesPlugin(n.process, listener.Name) })
 }
 

@@ -90,6 +90,8 @@ broker_identity := {
 	"authorizer": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
 	"super_users": "known",
 	"super_users_anonymous": false,
+	"anonymous_removable": false,
+	"anonymous_remedy": "",
 	"super_user_malformed": "",
 	"super_users_joined": "",
 	"super_user_default_account": "",
@@ -373,6 +375,10 @@ strimzi_listener := {
 	"open_listener": "",
 	"open_listener_way": "",
 	"open_listener_refuses": false,
+	"has_mesh_identity": false,
+	"identity_supported": "yes",
+	"version_evidence": "",
+	"version_remedy": "",
 }
 
 strimzi_entity_operator := {
@@ -382,6 +388,10 @@ strimzi_entity_operator := {
 	"deletes_mesh_acls": false,
 	"mesh_identity": "",
 	"ignored_users": "",
+	"ignored_users_set": false,
+	"acl_risk": "",
+	"acl_risk_detail": "",
+	"acl_risk_remedy": "",
 }
 
 strimzi_super_user := {
@@ -389,6 +399,8 @@ strimzi_super_user := {
 	"super_user": "CN=alice",
 	"super_user_has_type": false,
 	"super_users_anonymous": false,
+	"anonymous_removable": false,
+	"anonymous_remedy": "",
 	"authorizer": "simple",
 }
 

@@ -8,14 +8,29 @@ deleting(facts) := {finding |
 	finding.rule == "acl/deleted-by-user-operator"
 }
 
-test_an_operator_that_leaves_nobody_alone_is_found if {
-	some finding in deleting({"deletes_mesh_acls": true, "mesh_identity": "spiffe://cluster.local/ns/shop/sa/checkout"})
+test_a_missing_pattern_is_added if {
+	some finding in deleting({"acl_risk": "pattern"})
 	finding.fix.add.value == "spiffe://.*"
 }
 
-test_one_that_leaves_others_alone_goes_on_to if {
-	some finding in deleting({"deletes_mesh_acls": true, "ignored_users": "ANONYMOUS"})
+test_an_existing_pattern_is_extended if {
+	some finding in deleting({"acl_risk": "pattern", "ignored_users_set": true, "ignored_users": "ANONYMOUS"})
 	finding.fix.set == "ANONYMOUS|spiffe://.*"
 }
 
-test_one_that_leaves_them_alone_is_fine if count(deleting({"ignored_users": "spiffe://.*"})) == 0
+test_an_empty_pattern_is_replaced if {
+	some finding in deleting({"acl_risk": "pattern", "ignored_users_set": true})
+	finding.fix.set == "spiffe://.*"
+}
+
+test_an_old_user_operator_has_no_automatic_fix if {
+	some finding in deleting({"acl_risk": "certain"})
+	not finding.fix
+}
+
+test_a_possible_deletion_is_a_warning if {
+	some finding in deleting({"acl_risk": "possible"})
+	finding.severity == "warning"
+}
+
+test_a_matching_pattern_is_fine if count(deleting({"ignored_users": "spiffe://.*"})) == 0

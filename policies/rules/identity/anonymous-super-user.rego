@@ -23,7 +23,9 @@ package sluice.identity
 #     each other, too, and need the rights of a super user. Giving them to User:ANONYMOUS
 #     makes the cluster start, and makes every client a super user. Strimzi 1.3 and later do
 #     so by themselves where the annotation strimzi.io/internal-cluster-security of the Kafka
-#     resource turns authentication off.
+#     resource turns authentication off. Otherwise Strimzi's nodes have certificates and do not
+#     need the entry, which an earlier sluice inject added during a migration. The finding for
+#     a Kafka resource lists the steps to remove it.
 #   fix: |
 #     Give the brokers an identity and name that in super.users. Only then take User:ANONYMOUS
 #     out, or they refuse each other. The identity can come from the mesh (annotate the pods
@@ -38,7 +40,20 @@ findings contains {
 	"rule": "identity/anonymous-super-user",
 	"fact": "super_users_anonymous",
 	"message": "User:ANONYMOUS is a super user: every client that does not log in may do everything",
+	"advice": input.anonymous_remedy,
 } if {
 	input.super_users_anonymous == true
+	input.authorizer != ""
+	input.anonymous_removable == false
+}
+
+findings contains {
+	"rule": "identity/anonymous-super-user",
+	"fact": "super_users_anonymous",
+	"message": "User:ANONYMOUS is a super user: every client that does not log in may do everything",
+	"advice": input.anonymous_remedy,
+	"fix": {"set": null},
+} if {
+	input.anonymous_removable == true
 	input.authorizer != ""
 }

@@ -22,3 +22,10 @@ test_without_an_authorizer_there_are_no_super_users if {
 }
 
 test_named_super_users_are_fine if count(anonymous({})) == 0
+
+test_only_an_entry_that_no_client_needs_is_removed if {
+	some kept in anonymous({"super_users_anonymous": true})
+	not kept.fix
+	some removed in anonymous({"super_users_anonymous": true, "anonymous_removable": true})
+	removed.fix.set == null
+}

@@ -1,0 +1,96 @@
+package mutators
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// openListener is a listener on which a client can be User:ANONYMOUS.
+type openListener struct {
+	name string
+	// external is true if it is exposed outside the cluster, and stays if it gets no mesh identity.
+	external, stays bool
+}
+
+func (l openListener) rank() int {
+	switch {
+	case l.external:
+		return 0
+	case l.stays:
+		return 1
+	default:
+		return 2
+	}
+}
+
+// describeWidening reports that ANONYMOUS becomes a super user. The listeners that matter most come
+// first, because admission warnings are truncated.
+func describeWidening(open []openListener) string {
+	const widens = "access widens: " + anonymous + " becomes a super user"
+	if len(open) == 0 {
+		return widens + " on any listener without authentication; none is visible"
+	}
+	slices.SortStableFunc(open, func(a, b openListener) int { return cmp.Compare(a.rank(), b.rank()) })
+	names := make([]string, len(open))
+	for i, listener := range open {
+		note := "until it has mesh identity"
+		if listener.stays {
+			note = "stays open"
+		}
+		if listener.external {
+			note = "external, " + note
+		}
+		names[i] = listener.name + " (" + note + ")"
+	}
+	return widens + " on " + strings.Join(names, ", ")
+}
+
+// announceWidening makes the change of super.users report that it widens access, if it does, and returns that report.
+func announceWidening(ctx context.Context, review *Review, process *workload.Process, now phase, users []property, converted []int) string {
+	if len(users) == 0 || now == phaseMoved || users[0].set != verdict.PrincipalAnonymous {
+		return ""
+	}
+	message := widening(ctx, review, process, converted)
+	users[0].message = cmp.Or(message, users[0].message)
+	return message
+}
+
+// widening describes the effect of making ANONYMOUS a super user of a node whose listeners on
+// these ports get mesh identity. It is empty without an authorizer, where everything is allowed anyway.
+func widening(ctx context.Context, review *Review, process *workload.Process, converted []int) string {
+	if authorizer, set := process.Property(identity.AuthorizerProperty); !set || authorizer.Known && strings.TrimSpace(authorizer.Value) == "" {
+		return ""
+	}
+	setting, _ := process.Property("listeners")
+	listeners := workload.ReadListeners(setting.Written())
+	protocols, _ := process.Protocols(listeners)
+	ports := pods.Look(ctx, review.Workload, review.Surroundings).Ports
+	var open []openListener
+	for _, listener := range listeners {
+		protocol := protocols.Of(listener.Name)
+		if strings.HasPrefix(protocol, "SASL_") || protocol == "SSL" && (wantsHeader(process, listener.Name) || requiresCertificate(process, listener.Name)) {
+			continue
+		}
+		open = append(open, openListener{
+			name: listener.Name, stays: protocol != "PLAINTEXT" || !slices.Contains(converted, listener.Port),
+			external: slices.ContainsFunc(ports, func(port pods.Port) bool { return port.Number == listener.Port && port.Outside != "" }),
+		})
+	}
+	return describeWidening(open)
+}
+
+func requiresCertificate(process *workload.Process, listener string) bool {
+	const name = "ssl.client.auth"
+	setting, set := process.Property(workload.ListenerProperty(listener, name))
+	if !set {
+		setting, _ = process.Property(name)
+	}
+	return strings.EqualFold(setting.Value, "required")
+}

@@ -1,0 +1,115 @@
+package mutators
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strimzi"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/script"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// unsupported returns why mesh identity cannot work with this Strimzi version, or may not.
+func (s *strimziIdentity) unsupported() *hindrance {
+	if found := engineUnsupported(s.version.Engine); found != nil {
+		return found
+	}
+	switch support := s.version.IgnorePattern; {
+	case !strimzi.ManagesACLs(s.root) || support.Answer == mesh.Yes:
+		return nil
+	case support.Answer == mesh.No:
+		return &hindrance{verdict.PrincipalUserOperatorVersion, script.At(support.Node), fmt.Sprintf(
+			"the User Operator is older than Strimzi 0.48 (%s), so it deletes the ACLs of service accounts and has no setting to keep them. Upgrade Strimzi first", support.Evidence)}
+	default:
+		return unknownVersion("the User Operator keeps the ACLs of service accounts only since Strimzi 0.48", support)
+	}
+}
+
+func engineUnsupported(support strimzi.Support) *hindrance {
+	switch support.Answer {
+	case mesh.Yes:
+		return nil
+	case mesh.No:
+		return &hindrance{verdict.PrincipalStrimziVersion, script.At(support.Node), fmt.Sprintf(
+			"Strimzi is older than 0.46 (%s), so it drops %s and brokers with mesh identity crash-loop. Stay in plaintext until Strimzi is upgraded", support.Evidence, engineFactoryProperty)}
+	default:
+		return unknownVersion("mesh identity needs Strimzi 0.46 or later", support)
+	}
+}
+
+func isVersionSkip(skip Skip) bool {
+	return skip.Reason == verdict.PrincipalStrimziVersion || skip.Reason == verdict.PrincipalUserOperatorVersion || skip.Reason == verdict.PrincipalStrimziUnknown
+}
+
+func unknownVersion(need string, support strimzi.Support) *hindrance {
+	return &hindrance{verdict.PrincipalStrimziUnknown, script.At(support.Node), fmt.Sprintf("%s, and the version is unknown: %s. %s", need, support.Evidence, support.Remedy)}
+}
+
+// unprotectedACLs returns why the User Operator may delete the ACLs of service accounts if a listener
+// is converted now. Strimzi restarts it after the brokers, so on a running cluster the pattern has to
+// be applied in an earlier step.
+func (s *strimziIdentity) unprotectedACLs() *hindrance {
+	if !strimzi.ManagesACLs(s.root) || s.ignored.IgnoresServiceAccounts(s.trustDomain) == mesh.Yes {
+		return nil
+	}
+	if found := s.uneditablePattern(); found != nil {
+		return found
+	}
+	if s.now == phaseNone && !s.version.Running {
+		return nil
+	}
+	step := fmt.Sprintf("Set the annotation %s to %q and run sluice inject", PhaseAnnotation, phasePlaintext)
+	if slices.ContainsFunc(s.root.At("spec", "kafka", "listeners").Items(), strimzi.UsesMeshIdentity) {
+		step = "Set it with sluice check --fix" // phase plaintext would roll that listener back
+	}
+	return &hindrance{verdict.PrincipalACLsFirst, script.At(s.root.At("spec", "entityOperator", "userOperator")), fmt.Sprintf(
+		"the User Operator would delete the ACLs of service accounts while the brokers restart, because %s does not match them yet. "+
+			"%s, apply the resource, wait for the Entity Operator to restart, and write the ACLs; then continue", strimzi.IgnoredUsersVariable, step)}
+}
+
+// uneditablePattern is for a pattern that is not known to match service accounts.
+func (s *strimziIdentity) uneditablePattern() *hindrance {
+	switch near := script.At(s.ignored.Entry); {
+	case s.ignored.Unreadable != "":
+		return &hindrance{verdict.PrincipalACLsUnknown, near, fmt.Sprintf("it is unknown whether %s protects the ACLs of service accounts: %s. %s",
+			strimzi.IgnoredUsersVariable, s.ignored.Unreadable, s.ignored.Remedy())}
+	case s.ignored.External:
+		return &hindrance{verdict.PrincipalACLsFirst, near, fmt.Sprintf(
+			"%s comes from a ConfigMap and does not match service accounts. Append |%s there and restart the Entity Operator first", strimzi.IgnoredUsersVariable, strimzi.AllServiceAccounts)}
+	default:
+		return nil
+	}
+}
+
+// keepACLs keeps the User Operator from deleting the ACLs of service accounts.
+func (s *strimziIdentity) keepACLs(review *Review) {
+	if !strimzi.ManagesACLs(s.root) || s.ignored.IgnoresServiceAccounts(s.trustDomain) == mesh.Yes {
+		return
+	}
+	if found := s.uneditablePattern(); found != nil {
+		review.skipAt(found.why, found.near, found.message)
+		return
+	}
+	message := "the User Operator now leaves the ACLs of service accounts alone"
+	if s.now != phaseNone || s.version.Running {
+		message = "the User Operator will leave the ACLs of service accounts alone: apply the resource, and wait for the Entity Operator to restart before you write them"
+	}
+	container := []string{"template", "userOperatorContainer"}
+	operator, entry := s.root.At("spec", "entityOperator"), s.ignored.Entry
+	review.change(verdict.PrincipalACLsKept, cmp.Or(entry, operator), operator.PathBelow(s.root, append(slices.Clone(container), "env")...), message, func(e *document.Editor) {
+		fresh := mapping("name", strimzi.IgnoredUsersVariable, "value", strimzi.AllServiceAccounts)
+		switch env := operator.At(container...).Get("env"); {
+		case s.ignored.Pattern != "":
+			e.Set(entry, "value", document.NewString(s.ignored.Pattern+"|"+strimzi.AllServiceAccounts))
+		case entry != nil:
+			e.Set(entry, "value", document.NewString(strimzi.AllServiceAccounts))
+		case env != nil && env.Kind == document.Sequence:
+			e.Append(env, fresh)
+		default:
+			s.setBelow(operator, container, "env", document.NewSequence(fresh))
+		}
+	})
+}
