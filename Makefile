@@ -92,7 +92,7 @@ test-browser: ## Open the audit's page in a real browser, and look at it in bin/
 	$(GO) test -C test/browser -count=1 . -args -screenshots $(CURDIR)/bin/screenshots
 
 .PHONY: test-servers
-test-servers: ## Run the tests against real Kafka and ZooKeeper servers; needs Java 17 and Maven
+test-servers: ## Test against real Kafka and ZooKeeper servers and Strimzi's CRDs; needs Maven, Java 17, and a JDK 21 or later for Strimzi
 	$(GO) test -C test/servers -timeout 30m ./...
 
 .PHONY: race

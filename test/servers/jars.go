@@ -1,5 +1,6 @@
 // Package servers runs real Kafka and ZooKeeper servers on this machine, from their
-// jars, for tests of what speaks their protocols. It needs Java 17 and Maven.
+// jars, for tests of what speaks their protocols. It needs Java 17 and Maven. The test
+// against Strimzi's API jars needs JDK 21 or later.
 package servers
 
 import (
