@@ -8,6 +8,8 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strimzi"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -32,7 +34,7 @@ type resourceExposing struct{ resourceExpose }
 // outsideName is the name of the listener in a resource. Strimzi takes small letters and digits alone.
 const outsideName = "outside"
 
-func (r resourceExposing) Mutate(_ context.Context, review *Review) {
+func (r resourceExposing) Mutate(ctx context.Context, review *Review) {
 	to, near, ok := exposure(review)
 	if !ok {
 		return
@@ -44,10 +46,13 @@ func (r resourceExposing) Mutate(_ context.Context, review *Review) {
 	var listener *document.Node
 	var list []string
 	var found *hindrance
+	var caveat string
 	switch surroundings.KindOf(r.part.root) {
 	case surroundings.StrimziKafka:
 		list = []string{"listeners"}
-		listener, found = r.strimzi(to)
+		if listener, found = r.strimzi(to); found == nil {
+			caveat, found = r.strimziSupports(ctx, review, listener, to)
+		}
 	case operators.ConfluentKafka:
 		list = []string{"listeners", "custom"}
 		listener, found = r.confluent(to)
@@ -60,7 +65,7 @@ func (r resourceExposing) Mutate(_ context.Context, review *Review) {
 	}
 	port, _ := listener.Get("port").Int()
 	review.change(verdict.ExposeAdded, r.part.nearest(list), r.part.Node.PathBelow(r.part.root, list...),
-		fmt.Sprintf("the brokers now have a listener for clients outside, on port %d", port), func(*document.Editor) {
+		fmt.Sprintf("the brokers now have a listener for clients outside, on port %d%s", port, caveat), func(*document.Editor) {
 			if there := r.part.Node.At(list...); there != nil && there.Kind == document.Sequence {
 				r.part.editor.Append(there, listener)
 				return
@@ -97,14 +102,38 @@ func (r resourceExposing) strimzi(to workload.Exposure) (*document.Node, *hindra
 	}
 	configuration := []any{"bootstrap", mapping("alternativeNames", texts(to.Host)), "advertisedHostTemplate", to.Of("{nodePodName}")}
 	if port != to.Port {
-		if _, version, _ := strings.Cut(r.part.root.Get("apiVersion").Text(), "/"); version != "v1" {
-			return nil, &hindrance{verdict.ExposeNoRoute, script.At(listeners), fmt.Sprintf(
-				"before its API v1, Strimzi tells clients the port of the listener, which cannot be %d; ask for one of the gateway from %d on, as in %s:%d", to.Port, clientPort, to.Host, port)}
-		}
 		configuration = append(configuration, "advertisedPortTemplate", strconv.Itoa(to.Port))
 	}
 	return mapping("name", outsideName, "port", document.NewNumber(int64(port)), "type", "cluster-ip", "tls", document.NewBool(true),
 		"authentication", mapping("type", login), "configuration", mapping(configuration...)), nil
+}
+
+// strimziSupports checks that the operator's CRD has the listener's fields. If its version is unknown,
+// the listener is written with a caveat: kubectl rejects an unknown field, so nothing that runs breaks.
+func (r resourceExposing) strimziSupports(ctx context.Context, review *Review, listener *document.Node, to workload.Exposure) (caveat string, found *hindrance) {
+	version := strimzi.InferVersion(ctx, r.part.root, review.Namespace, review.Surroundings)
+	if host := version.HostTemplate; host.Answer == mesh.No {
+		return "", &hindrance{verdict.ExposeNoRoute, script.At(host.Node), "advertisedHostTemplate needs Strimzi 0.44, but " + host.Evidence + "; upgrade Strimzi first"}
+	}
+	support, requirement := version.HostTemplate, "advertisedHostTemplate needs Strimzi 0.44"
+	if listener.At("configuration", "advertisedPortTemplate") != nil {
+		support, requirement = version.PortTemplate, "advertisedPortTemplate needs Strimzi 1.0"
+		// Strimzi 1.0 serves only v1.
+		if apiVersion := r.part.root.Get("apiVersion"); !strings.HasSuffix(apiVersion.Text(), "/v1") {
+			support = strimzi.Support{Answer: mesh.No, Evidence: "the apiVersion is " + apiVersion.Text()}
+		}
+	}
+	switch support.Answer {
+	case mesh.Yes:
+		return "", nil
+	case mesh.No:
+		port, _ := listener.Get("port").Int()
+		return "", &hindrance{verdict.ExposeNoRoute, script.At(r.part.Node.Get("listeners")), fmt.Sprintf(
+			"%s, but %s. Without it brokers advertise the listener's own port, which cannot be %d; use a free gateway port from %d up, as in %s:%d",
+			requirement, support.Evidence, to.Port, clientPort, to.Host, port)}
+	default:
+		return fmt.Sprintf("; %s, and the operator's version is unknown. %s", requirement, strings.TrimSuffix(support.Remedy, ".")), nil
+	}
 }
 
 // offsetAnnotation shifts the numbers of the brokers of Confluent's operator.

@@ -19,13 +19,15 @@ import (
 type release int
 
 const (
-	lastWithZooKeeper release = 45
+	firstWithHostTemplate release = 44
+	lastWithZooKeeper     release = 45
 	// firstWithEngine lets listenerConfig set ssl.* options (KafkaListenerAuthenticationCustom.FORBIDDEN_PREFIXES).
 	firstWithEngine release = 46
 	// firstWithPattern has STRIMZI_IGNORED_USERS_PATTERN (UserOperatorConfig).
-	firstWithPattern release = 48
-	firstWithV1      release = 49
-	unbounded        release = math.MaxInt
+	firstWithPattern      release = 48
+	firstWithV1           release = 49
+	firstWithPortTemplate release = 1000
+	unbounded             release = math.MaxInt
 )
 
 func (r release) String() string { return fmt.Sprintf("%d.%d", r/1000, r%1000) }
@@ -66,6 +68,9 @@ type Version struct {
 	Engine Support
 	// IgnorePattern is whether the User Operator reads STRIMZI_IGNORED_USERS_PATTERN, which needs 0.48.
 	IgnorePattern Support
+	// HostTemplate and PortTemplate are whether a listener has advertisedHostTemplate, which needs
+	// 0.44, and advertisedPortTemplate, which needs 1.0.
+	HostTemplate, PortTemplate Support
 	// Running is true if the resource has a status, here or in the surroundings.
 	Running bool
 }
@@ -90,6 +95,8 @@ func InferVersion(ctx context.Context, resource *document.Node, namespace string
 	version := Version{
 		Engine:        decide(resource, all, firstWithEngine),
 		IgnorePattern: decide(resource, append(all, userOperator...), firstWithPattern),
+		HostTemplate:  decide(resource, all, firstWithHostTemplate),
+		PortTemplate:  decide(resource, all, firstWithPortTemplate),
 		Running:       len(status.Entries()) > 0,
 	}
 	if image := resource.At("spec", "entityOperator", "userOperator", "image"); image.Text() != "" {
@@ -236,6 +243,8 @@ func fromKafkaVersion(field string, node *document.Node) []evidence {
 	switch {
 	case !ok:
 		return nil
+	case kafka < 3007:
+		found.oldest, found.newest = 0, 42
 	case kafka < 3009 || kafka == 3009 && patch >= 2:
 		found.oldest, found.newest = 0, lastWithZooKeeper
 	case kafka < 4000:
@@ -244,8 +253,10 @@ func fromKafkaVersion(field string, node *document.Node) []evidence {
 		found.oldest, found.newest = 46, 50
 	case kafka == 4000:
 		found.oldest, found.newest = 49, 50
-	default:
+	case kafka < 4003:
 		found.oldest, found.newest = 48, unbounded
+	default:
+		found.oldest, found.newest = 1001, unbounded
 	}
 	return []evidence{found}
 }
