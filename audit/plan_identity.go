@@ -50,7 +50,12 @@ func (p *planner) identityChanges(ctx context.Context, running, next *workload.W
 			add(verdict.PrincipalLabel, "port %d gets mesh identity", port)
 		}
 	}
-	changes = append(changes, propertyChanges(before, after, next.Object)...)
+	for _, change := range propertyChanges(before, after, next.Object) {
+		if change.Reason == verdict.PrincipalAnonymous && nodeidentity.Widens(running, next) {
+			change.Message = "access widens on every listener without authentication: " + change.Message
+		}
+		changes = append(changes, change)
+	}
 	if len(had) == 0 || len(gets) == 0 {
 		return changes
 	}

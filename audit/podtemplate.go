@@ -114,8 +114,10 @@ func (p *planner) compare(ctx context.Context, t *podTemplate, pod *workload.Wor
 		}
 		// The running pod may have an obstacle to mesh identity that its template no longer has.
 		gainsIdentity := t.next != nil && len(nodeidentity.Ports(pod.Pod)) == 0 && len(nodeidentity.Ports(t.next.Pod)) > 0
+		// It may also have an earlier phase than its template.
+		widens := nodeidentity.Widens(pod, t.next)
 		lacking = slices.DeleteFunc(lacking, func(code verdict.Code) bool {
-			return !misses(&result.Verdict, code) && (!gainsIdentity || !isIdentity(code))
+			return !misses(&result.Verdict, code) && (!gainsIdentity || !isIdentity(code)) && (!widens || code != verdict.PrincipalAnonymous)
 		})
 	}
 	for _, code := range lacking {

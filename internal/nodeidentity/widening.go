@@ -62,6 +62,16 @@ func widening(w *workload.Workload, at script.Place, detail string) []facts.Judg
 	return report.Problems
 }
 
+// Widens reports whether replacing a running pod makes ANONYMOUS a super user of a node with an
+// authorizer. next may be nil.
+func Widens(running, next *workload.Workload) bool {
+	if next == nil || KafkaProcess(next) == nil {
+		return false
+	}
+	n := node{process: KafkaProcess(next)}
+	return restrictsAnonymous(running) && slices.Contains(n.superUsers(), anonymous)
+}
+
 // restrictsAnonymous reports whether a running pod may limit what ANONYMOUS can do.
 func restrictsAnonymous(pod *workload.Workload) bool {
 	n := node{process: KafkaProcess(pod)}

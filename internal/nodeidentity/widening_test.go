@@ -1,11 +1,13 @@
 package nodeidentity_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/sluice-dev/sluice/document/documenttest"
 	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/verdict"
 )
 
 const widens = "identity/anonymous-access-widens"
@@ -48,4 +50,13 @@ func TestAKoperatorPhaseThatWidensAccessIsReported(t *testing.T) {
 			expect(t, found(newCluster(t, nil).review(request), widens), want)
 		}
 	}
+}
+
+func TestAdmissionWarnsOfAWideningOnceAndDoesNotDenyIt(t *testing.T) {
+	moving := newCluster(t, phase("moving"), newCluster(t, phase("moved")).pod("log-0"))
+	result := moving.updateStatefulSet("log")
+	if !slices.ContainsFunc(result.Verdict.Findings, func(f verdict.Finding) bool { return f.Rule == widens && f.Action == verdict.ActionWarn }) {
+		t.Errorf("got %+v", result.Verdict.Findings)
+	}
+	expect(t, found(newCluster(t, phase("moving"), moving.pod("log-0")).updateStatefulSet("log"), widens), "")
 }
