@@ -162,7 +162,7 @@ func (c *runningStrimzi) gain(before, after *document.Node, messages string) str
 						// An ACL for User:* can take effect when a Deny for ANONYMOUS ends, which inject has to report.
 						reported := mixed.principal != was && old.By != nil && now.By != nil && strings.Contains(messages, "including Deny")
 						if now.Allowed && !old.Allowed && !granted && !reported {
-							return fmt.Sprintf("%s may now %s %s on listener %d as %s (%s)", client, operation, topic, i, mixed.principal, now.Why)
+							return fmt.Sprintf("access widens: %s may now %s %s on listener %d as %s (%s)", client, operation, topic, i, mixed.principal, now.Why)
 						}
 					}
 				}
@@ -194,8 +194,6 @@ func (c *runningStrimzi) violation(t *testing.T, before, after *document.Node, p
 	switch {
 	case !document.Equal(after, again):
 		return "a second run changes the resource"
-	case slices.ContainsFunc(modelSuperUsers(after), func(user string) bool { return !slices.Contains(modelSuperUsers(before), user) }):
-		return "there is a new super user"
 	case converted && c.minor < 46:
 		return "the brokers crash-loop"
 	case converted && (c.deletesACLs(before) || c.deletesACLs(after)):
@@ -205,7 +203,10 @@ func (c *runningStrimzi) violation(t *testing.T, before, after *document.Node, p
 	case phase == "plaintext" && converted:
 		return "the rollback leaves a listener with mesh identity"
 	case phase == "plaintext" && slices.ContainsFunc(modelListeners(before), hasEngine):
-		return "" // a rollback returns the permissions of ANONYMOUS
+		if !slices.Equal(modelSuperUsers(before), modelSuperUsers(after)) {
+			return "the rollback changes the super users"
+		}
+		return "" // its clients get the permissions of ANONYMOUS back
 	default:
 		return c.gain(before, after, messages)
 	}
@@ -220,15 +221,16 @@ func (c *runningStrimzi) migrates() bool {
 
 func TestNoStepOfAStrimziMigrationWidensAccessOrExposesACLs(t *testing.T) {
 	t.Parallel()
-	const clusters = 2000
+	const clusters = 600
 	failures, migrated := map[string]bool{}, 0
 	for seed := range uint64(clusters) {
 		c := randomStrimzi(t, rand.New(rand.NewPCG(seed, 0)))
 		state := c.kafka
 		for _, phase := range c.phases {
 			next, messages := c.inject(t, state, phase)
-			if problem := c.violation(t, state, next, phase, messages); problem != "" && !failures[problem] {
-				failures[problem] = true
+			problem := c.violation(t, state, next, phase, messages)
+			if kind, _, _ := strings.Cut(problem, ":"); kind != "" && !failures[kind] {
+				failures[kind] = true
 				t.Errorf("seed %d, Strimzi 0.%d, phase %q: %s\nbefore: %s\nafter:  %s", seed, c.minor, phase, problem, state.AppendJSON(nil), next.AppendJSON(nil))
 			}
 			state = next

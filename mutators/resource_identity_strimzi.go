@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
@@ -35,6 +36,7 @@ func newStrimziIdentity(ctx context.Context, review *Review, part *resourcePart,
 }
 
 func (s *strimziIdentity) listeners() (all []describedListener) {
+	unsupported, premature := s.warnIfMoved(s.unsupported()), s.warnIfMoved(s.unprotectedACLs())
 	for _, node := range s.root.At("spec", "kafka", "listeners").Items() {
 		port, ok := node.Get("port").Int()
 		if !ok {
@@ -43,7 +45,7 @@ func (s *strimziIdentity) listeners() (all []describedListener) {
 		listener := describedListener{
 			node: node, name: node.Get("name").Text(), port: int(port),
 			takes: strimzi.UsesMeshIdentity(node), plain: node.At("authentication", "type").Text() == "" && !node.Get("tls").IsTrue(),
-			hindered: s.unsupported(), premature: s.unprotectedACLs(),
+			hindered: unsupported, premature: premature,
 		}
 		if kind := node.Get("type").Text(); kind != "internal" && kind != "cluster-ip" {
 			listener.hindered = &hindrance{verdict.PrincipalOutside, script.At(node.Get("type")), "clients from outside of the mesh have no identity; its type is " + kind}
@@ -51,6 +53,14 @@ func (s *strimziIdentity) listeners() (all []describedListener) {
 		all = append(all, listener)
 	}
 	return all
+}
+
+// warnIfMoved adds that the webhook denies brokers that request mesh identity in phase moved and have none.
+func (s *strimziIdentity) warnIfMoved(found *hindrance) *hindrance {
+	if found != nil && s.now == phaseMoved {
+		found.message = strings.TrimSuffix(found.message, ".") + ". Do not apply phase moved yet: the webhook may deny brokers without mesh identity"
+	}
+	return found
 }
 
 // convertible reports whether the resource itself lets a listener be converted, now or after the first step.

@@ -25,6 +25,8 @@ type operated struct {
 	port int
 	// configure writes what a node reads.
 	configure func(t *testing.T, c *configuration, resource *unstructured.Unstructured)
+	// migrate takes the resource through the earlier migration phases, if there are any.
+	migrate func(t *testing.T, namespace string, resource *unstructured.Unstructured) *unstructured.Unstructured
 }
 
 // proves compares clients in the mesh, and the operator's own, with the resource as it is written and with what
@@ -41,7 +43,11 @@ func (o operated) proves(t *testing.T, c *claim) {
 	})
 	c.half(t, with, "with what `sluice inject` makes of the resource, one account may write, read, join its group, run transactions and create a topic, another may do none of it",
 		func(t *testing.T, namespace string) {
-			clients, operator := o.operate(t, namespace, withIdentity(t, namespace, render(t, namespace, o.resource, nil))[0])
+			resources := render(t, namespace, o.resource, nil)
+			if o.migrate != nil {
+				resources[0] = o.migrate(t, namespace, resources[0])
+			}
+			clients, operator := o.operate(t, namespace, withIdentity(t, namespace, resources)[0])
 			operator.grant(t, operatedNodes)
 			clients.allowsAndDenies(t)
 			if err := produce(t.Context(), t, operator, nodes); err != nil {

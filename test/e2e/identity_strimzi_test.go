@@ -1,19 +1,40 @@
 package e2e
 
-// Proves: mutators/resource_identity.go mutators/resource_identity_strimzi.go mutators/principal_builder_operator.go catalogue/distributions/strimzi-kafka.yaml
+// Proves: mutators/resource_identity.go mutators/resource_identity_strimzi.go mutators/resource_identity_strimzi_support.go mutators/principal_builder_operator.go catalogue/distributions/strimzi-kafka.yaml
 
 import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
 func TestStrimzisBrokersKnowServiceAccounts(t *testing.T) {
-	operated{resource: "strimzi-resource.yaml", pods: "strimzi-pods.yaml", port: 9091, configure: asStrimzi}.proves(t,
+	operated{resource: "strimzi-resource.yaml", pods: "strimzi-pods.yaml", port: 9091, configure: asStrimzi, migrate: migrateStrimzi}.proves(t,
 		prove(t, identities, "Strimzi's brokers know service accounts on one listener, and the operator's clients by their certificates on its own"))
+}
+
+// migrateStrimzi runs inject in the documented phases, and leaves the resource in phase moved. No
+// User Operator runs here, so only the order of the steps is checked.
+func migrateStrimzi(t *testing.T, namespace string, resource *unstructured.Unstructured) *unstructured.Unstructured {
+	t.Helper()
+	for _, step := range []struct {
+		phase             string
+		pattern, listener bool
+	}{{"moving", false, false}, {"plaintext", true, false}, {"moving", true, true}, {"moved", true, true}} {
+		if err := unstructured.SetNestedField(resource.Object, step.phase, "spec", "kafka", "template", "pod", "metadata", "annotations", "sluice.dev/identity-phase"); err != nil {
+			t.Fatal(err)
+		}
+		resource = withIdentity(t, namespace, []*unstructured.Unstructured{resource})[0]
+		text := fmt.Sprint(resource.Object)
+		if strings.Contains(text, "STRIMZI_IGNORED_USERS_PATTERN") != step.pattern || strings.Contains(text, "ssl.engine.factory.class") != step.listener || strings.Contains(text, "ANONYMOUS") {
+			t.Fatalf("in phase %s, inject wrote %s", step.phase, text)
+		}
+	}
+	return resource
 }
 
 // asStrimzi writes it as KafkaBrokerConfigurationBuilder.java of strimzi/strimzi-kafka-operator does.

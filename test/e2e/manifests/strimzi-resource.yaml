@@ -1,4 +1,4 @@
-# What a person writes for Strimzi: a listener for the mesh, and an authorizer.
+# What a person writes for Strimzi: a listener for the mesh, an authorizer and a User Operator.
 apiVersion: kafka.strimzi.io/v1
 kind: Kafka
 metadata: {name: kafka}
@@ -8,3 +8,4 @@ spec:
       - {name: mesh, port: 9092, type: internal, tls: false}
     authorization: {type: simple}
     template: {pod: {metadata: {annotations: {sluice.dev/principal-builder: enforce}}}}
+  entityOperator: {userOperator: {}}
