@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -35,6 +36,8 @@ type Report struct {
 	Namespaces []Namespace `json:"namespaces"`
 	// Pods are those that run Kafka or ZooKeeper, by namespace and name.
 	Pods []Pod `json:"pods"`
+	// Resources are the operators' pods and Strimzi's Kafka resources that have findings of their own.
+	Resources []Resource `json:"resources,omitempty"`
 	// Zones says how brokers and voters lie in zones.
 	Zones []Spread `json:"zones"`
 	// Connections are those to Kafka and ZooKeeper, by their servers, broken ones first.
@@ -99,13 +102,20 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 	review := pipeline.New(s, around)
 	catalogue := workload.By(s.Catalogue())
 	counts := map[string]int{}
+	var operators []surroundings.Object
 	err := c.eachPod(ctx, func(raw []byte) error {
 		root, err := document.ParseJSON(raw)
 		if err != nil {
 			return err
 		}
 		w := catalogue.Recognise(ctx, root, "", around)
-		if w == nil || gone(root) {
+		if gone(root) {
+			return nil
+		}
+		if w == nil {
+			if objects.RunsOperator(root) {
+				operators = append(operators, surroundings.Object{Root: root})
+			}
 			return nil
 		}
 		result, err := review.Review(ctx, pipeline.Request{Root: root, SkipMutators: true})
@@ -137,6 +147,9 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 		report.Namespaces = append(report.Namespaces, c.namespace(name, pods, s))
 	}
 	slices.SortFunc(report.Namespaces, func(a, b Namespace) int { return cmp.Compare(a.Name, b.Name) })
+	if err := report.checkOperators(ctx, c, s, append(operators, c.operatorsElsewhere(ctx)...)); err != nil {
+		return nil, err
+	}
 	if len(report.Pods) > 0 {
 		report.connect(ctx, c, s)
 	}
@@ -184,15 +197,21 @@ func (r *Report) Worst() (worst verdict.Severity, ok bool) {
 	for _, problem := range r.Problems {
 		see(problem.Severity)
 	}
+	seeAll := func(findings []verdict.Finding) {
+		for i := range findings {
+			if findings[i].Asked != verdict.ActionAudit {
+				see(findings[i].Severity)
+			}
+		}
+	}
 	for i := range r.Pods {
 		for _, problem := range r.Pods[i].Problems {
 			see(problem.Severity)
 		}
-		for j := range r.Pods[i].Findings {
-			if finding := &r.Pods[i].Findings[j]; finding.Asked != verdict.ActionAudit {
-				see(finding.Severity)
-			}
-		}
+		seeAll(r.Pods[i].Findings)
+	}
+	for i := range r.Resources {
+		seeAll(r.Resources[i].Findings)
 	}
 	return worst, ok
 }

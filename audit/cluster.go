@@ -186,11 +186,11 @@ func (c *Cluster) readWebhooks(ctx context.Context) error {
 }
 
 // each lists objects, page by page; all of them where no namespace is named.
-func (c *Cluster) each(ctx context.Context, kind schema.GroupVersionKind, namespace string, do func(*unstructured.Unstructured) error) error {
+func (c *Cluster) each(ctx context.Context, kind schema.GroupVersionKind, namespace string, do func(*unstructured.Unstructured) error, options ...client.ListOption) error {
 	for next := ""; ; {
 		list := &unstructured.UnstructuredList{}
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-		if err := c.reader.List(ctx, list, client.InNamespace(namespace), client.Limit(pageSize), client.Continue(next)); err != nil {
+		if err := c.reader.List(ctx, list, append(slices.Clip(options), client.InNamespace(namespace), client.Limit(pageSize), client.Continue(next))...); err != nil {
 			return err
 		}
 		for i := range list.Items {

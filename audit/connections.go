@@ -14,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/settings"
+	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -29,6 +30,9 @@ type Connection struct {
 	Fix     string `json:"fix,omitempty"`
 	// Principal is whom Kafka takes the client for.
 	Principal string `json:"principal,omitempty"`
+
+	// rule reports one of Strimzi's own connections; empty for others.
+	rule string
 }
 
 // connect finds who speaks to the servers of the cluster. Who may not read the policies of the mesh
@@ -47,25 +51,52 @@ func (r *Report) connect(ctx context.Context, c *Cluster, s settings.Settings) {
 		}
 		for _, one := range connections {
 			if one.Server != nil && len(one.Server.Ports) > 0 {
-				r.Connections = append(r.Connections, newConnection(one))
+				r.addConnection(one)
 			}
 		}
 	}
 	for _, one := range network.Entering(ctx) {
-		r.Connections = append(r.Connections, newConnection(one))
+		r.addConnection(one)
 	}
 	slices.SortStableFunc(r.Connections, func(a, b Connection) int {
 		return cmp.Or(cmp.Compare(a.Server.String(), b.Server.String()), links.Compare(a.Answer, b.Answer), cmp.Compare(a.From.String(), b.From.String()))
 	})
-	for _, one := range r.Connections {
-		if one.Answer == mesh.No {
-			r.Problems = append(r.Problems, Problem{verdict.AuditClientBlocked, verdict.Error, fmt.Sprintf("%s cannot connect to %s", one.From, one.To)})
+	r.reportConnections()
+	for _, resource := range network.Unoperated() {
+		if resource.Kind == surroundings.StrimziKafka.Name && c.covers(resource.Namespace) {
+			r.Problems = append(r.Problems, Problem{verdict.AuditOperatorUnknown, verdict.Info,
+				fmt.Sprintf("no running Cluster Operator was found for %s, so it is unknown whether the operator can reach it", resource)})
 		}
 	}
 }
 
-func newConnection(from *pipeline.Connection) Connection {
-	return Connection{from.From.Object, from.To, from.Server.Object, from.Answer, from.Because, from.Fix, from.Principal}
+func (r *Report) addConnection(c *pipeline.Connection) {
+	r.Connections = append(r.Connections, Connection{c.From.Object, c.To, c.Server.Object, c.Answer, c.Because, c.Fix, c.Principal, c.Rule})
+}
+
+// reportConnections makes problems of the failed connections. Strimzi's own connections between two
+// workloads are reported once per fix.
+func (r *Report) reportConnections() {
+	type cause struct {
+		from, server verdict.Object
+		fix          string
+	}
+	seen := map[cause]bool{}
+	for _, one := range r.Connections {
+		key := cause{one.From, one.Server, one.Fix}
+		switch {
+		case one.Answer != mesh.No:
+		case one.rule == "":
+			r.Problems = append(r.Problems, Problem{verdict.AuditClientBlocked, verdict.Error, fmt.Sprintf("%s cannot connect to %s", one.From, one.To)})
+		case !seen[key] && !r.hasFinding(one.From, one.rule):
+			seen[key] = true
+			message := fmt.Sprintf("%s cannot connect to %s: %s", one.From, one.To, one.Because)
+			if one.Fix != "" {
+				message += "; " + one.Fix
+			}
+			r.Problems = append(r.Problems, Problem{verdict.Code(one.rule), verdict.Error, message})
+		}
+	}
 }
 
 // Served is a server with those who speak to it.

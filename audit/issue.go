@@ -55,6 +55,12 @@ func (r *Report) Conclude() {
 			issues.add(finding.Rule, finding.Severity, pod.place(finding.Message, at))
 		}
 	}
+	for _, resource := range r.Resources {
+		for i := range resource.Findings {
+			finding := &resource.Findings[i]
+			issues.add(finding.Rule, finding.Severity, Place{Workload: resource.Object.String(), Message: finding.Message, At: finding.Where()})
+		}
+	}
 	r.Issues = issues
 	slices.SortStableFunc(r.Issues, func(a, b Issue) int {
 		return cmp.Or(b.Severity.Compare(a.Severity), cmp.Compare(b.Pods(), a.Pods()), cmp.Compare(a.Code, b.Code))

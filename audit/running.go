@@ -3,6 +3,7 @@ package audit
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -12,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -20,25 +22,42 @@ import (
 
 // Running returns each workload once, by the newest of its pods as it runs.
 func (c *Cluster) Running(ctx context.Context) ([]pipeline.Request, error) {
+	return c.newestPods(ctx, func(*document.Node) string { return "" })
+}
+
+// meshVariant tells apart the pods of a Strimzi node pool that the mesh treats differently. Strimzi
+// restarts them one at a time, and stops if the mesh cuts it off.
+func meshVariant(pod *document.Node) string {
+	if workload.OwnerOf(pod).Kind != "StrimziPodSet" {
+		return ""
+	}
+	variant := string(mesh.FindSidecar(pod).Kind)
+	for _, annotation := range pod.At("metadata", "annotations").Entries() {
+		if strings.HasPrefix(annotation.Key, "traffic.sidecar.istio.io/") {
+			variant += " " + annotation.Key + "=" + annotation.Text()
+		}
+	}
+	return variant
+}
+
+// newestPods returns the newest pod of each workload and variant.
+func (c *Cluster) newestPods(ctx context.Context, variant func(pod *document.Node) string) ([]pipeline.Request, error) {
 	newest := map[string]*document.Node{}
 	err := c.eachPod(ctx, func(raw []byte) error {
 		root, err := document.ParseJSON(raw)
 		if err != nil || gone(root) {
 			return err
 		}
-		name := workload.OwnerOf(root).String()
+		name := workload.OwnerOf(root).String() + " " + variant(root)
 		if before := newest[name]; before == nil || before.At("metadata", "creationTimestamp").Text() < root.At("metadata", "creationTimestamp").Text() {
 			newest[name] = root
 		}
 		return nil
 	})
 	all := make([]pipeline.Request, 0, len(newest))
-	for _, root := range newest {
-		all = append(all, pipeline.Request{Root: root, SkipMutators: true})
+	for _, name := range slices.Sorted(maps.Keys(newest)) {
+		all = append(all, pipeline.Request{Root: newest[name], SkipMutators: true})
 	}
-	slices.SortFunc(all, func(a, b pipeline.Request) int {
-		return strings.Compare(workload.OwnerOf(a.Root).String(), workload.OwnerOf(b.Root).String())
-	})
 	return all, err
 }
 
@@ -63,31 +82,40 @@ func (c *Cluster) ObjectsOf(ctx context.Context, kind surroundings.Kind) (all []
 
 // Network reads who speaks to whom in the cluster.
 func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.Network, error) {
-	requests, err := c.Running(ctx)
+	requests, err := c.newestPods(ctx, meshVariant)
 	if err != nil {
 		return nil, err
 	}
-	scalers := []surroundings.Kind{surroundings.ScaledObject, surroundings.ScaledJob}
-	for _, kind := range append([]surroundings.Kind{surroundings.StrimziKafka, surroundings.StrimziUser, surroundings.ServiceEntry, surroundings.VirtualService}, scalers...) {
-		resources, err := c.ObjectsOf(ctx, kind)
-		if apierrors.IsForbidden(err) && slices.Contains(scalers, kind) {
-			continue // KEDA's are seldom anybody's but its own
-		}
-		if err != nil {
-			return nil, err
-		}
-		for _, resource := range resources {
-			requests = append(requests, pipeline.Request{Root: resource.Root, SkipMutators: true})
-		}
+	for _, pod := range c.operatorsElsewhere(ctx) {
+		requests = append(requests, pipeline.Request{Root: pod.Root, SkipMutators: true})
 	}
-	var policies []surroundings.Object
-	for _, kind := range []surroundings.Kind{surroundings.AuthorizationPolicy, surroundings.Gateway, surroundings.Sidecar} {
-		found, err := c.ObjectsOf(ctx, kind)
-		if err != nil {
-			return nil, err
-		}
-		policies = append(policies, found...)
+	resources, err := c.objectsOfKinds(ctx,
+		[]surroundings.Kind{surroundings.StrimziKafka, surroundings.StrimziUser, surroundings.ServiceEntry, surroundings.VirtualService},
+		// Without Strimzi's other resources, its pods show enough.
+		[]surroundings.Kind{surroundings.ScaledObject, surroundings.ScaledJob, surroundings.StrimziConnect, surroundings.StrimziMirrorMaker, surroundings.StrimziBridge})
+	if err != nil {
+		return nil, err
+	}
+	for _, resource := range resources {
+		requests = append(requests, pipeline.Request{Root: resource.Root, SkipMutators: true})
+	}
+	policies, err := c.objectsOfKinds(ctx,
+		[]surroundings.Kind{surroundings.AuthorizationPolicy, surroundings.Gateway, surroundings.Sidecar}, []surroundings.Kind{surroundings.StrimziNodePool})
+	if err != nil {
+		return nil, err
 	}
 	around := surroundings.With(surroundings.WithSettings(c, s.Mesh), policies...)
 	return pipeline.New(s, around).Network(ctx, requests, nil, pipeline.Running)
+}
+
+// objectsOfKinds lists the objects of several kinds. It leaves out an optional kind that is forbidden.
+func (c *Cluster) objectsOfKinds(ctx context.Context, required, optional []surroundings.Kind) (all []surroundings.Object, err error) {
+	for _, kind := range slices.Concat(required, optional) {
+		found, err := c.ObjectsOf(ctx, kind)
+		if err != nil && (!apierrors.IsForbidden(err) || !slices.Contains(optional, kind)) {
+			return nil, err
+		}
+		all = append(all, found...)
+	}
+	return all, nil
 }

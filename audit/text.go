@@ -62,6 +62,8 @@ func indented(text string, style report.Style, indentation string) string {
 // Count says how many pods of a workload a place has, or which one.
 func (p *Place) Count() string {
 	switch {
+	case len(p.Pods) == 0:
+		return ""
 	case len(p.Pods) != 1:
 		return " (" + many(len(p.Pods), "pod") + ")"
 	case strings.HasSuffix(p.Workload, "/"+p.Pods[0]):

@@ -37,6 +37,9 @@ need beside them in a mesh and that the manifests do not have:
   EnvoyFilter          short elections of ZooKeeper
   Service              the headless one that a StatefulSet names, with protocols
 
+For a Strimzi Kafka resource it writes the first two and the AuthorizationPolicy. Ports 9090, 9091
+and 8443 are left open unless the Cluster Operator is among the files and has a sidecar.
+
 With --expose HOST, or for pods with the annotation sluice.dev/expose: HOST, it also writes what clients
 outside of the mesh need, who then find the pod kafka-0 by kafka-0.HOST:
 

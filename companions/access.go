@@ -24,7 +24,7 @@ func (s *search) access(ctx context.Context) {
 	own := s.account()
 	var open []pods.Port
 	for _, port := range s.surface.Ports {
-		if port.Certain && port.Number != s.outside.port() && (!port.Quorum || port.Process.Role.ServesKafka()) {
+		if port.Certain && port.Number != s.outside.port() && !slices.Contains(s.withheld, port.Number) && (!port.Quorum || port.Process.Role.ServesKafka()) {
 			open = append(open, port)
 		}
 	}

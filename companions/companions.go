@@ -10,6 +10,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -72,6 +73,8 @@ type search struct {
 	labels, selector *document.Node
 	// outside is how clients outside of the mesh are to reach the pods.
 	outside exposed
+	// withheld are ports that get neither STRICT nor an AuthorizationPolicy, because an operator needs them.
+	withheld []int
 }
 
 // Of finds the companions of a workload. Each kind of them is either missing or left, for
@@ -83,37 +86,56 @@ func Of(ctx context.Context, w *workload.Workload, around Around) Companions {
 	}
 	s.budget(ctx)
 	s.surface = pods.Look(ctx, w, around)
-	switch member := s.surface.Membership; {
-	case member.Answer == mesh.No:
-		s.leave(verdict.CompanionOutside, member.Node, "nothing is written for the mesh: %s", member.Reason)
-		return s.Companions
-	case s.namespace() == "":
-		// Policies name service accounts by it.
-		s.leave(verdict.CompanionMeshUnknown, w.Root, "nothing is written for the mesh: the pod's namespace is not known; name it with --namespace")
-		return s.Companions
-	case member.Answer == mesh.Unknown:
-		s.leave(verdict.CompanionMeshUnknown, member.Node, "nothing is written for the mesh: %s; give the Namespace with --context", member.Reason)
+	if !s.inMesh(ctx) {
 		return s.Companions
 	}
-	s.plainBy, s.plain = mesh.PlainClients(ctx, around, s.namespace())
 	s.outside = s.exposure()
 	s.service(ctx)
-	if s.namespace() == around.Mesh(ctx).RootNamespace {
-		s.leave(verdict.CompanionRootNamespace, w.Root, "no policy and no EnvoyFilter is written: in %s, the root namespace of the mesh, one for certain pods is ignored, or is for all namespaces", s.namespace())
-	} else {
+	if !s.inRootNamespace(ctx) {
 		s.peerAuthentication(ctx)
 		s.electionRetry(ctx)
 		s.authorization(ctx)
 		s.access(ctx)
 	}
 	s.lead(ctx)
+	s.services()
+	return s.Companions
+}
+
+// inMesh reports whether mesh objects can be written for the pods, and says why not.
+func (s *search) inMesh(ctx context.Context) bool {
+	switch member := s.surface.Membership; {
+	case member.Answer == mesh.No:
+		s.leave(verdict.CompanionOutside, member.Node, "nothing is written for the mesh: %s", member.Reason)
+	case s.namespace() == "":
+		// Policies name service accounts by it.
+		s.leave(verdict.CompanionMeshUnknown, s.workload.Root, "nothing is written for the mesh: the pod's namespace is not known; name it with --namespace")
+	case member.Answer == mesh.Unknown:
+		s.leave(verdict.CompanionMeshUnknown, member.Node, "nothing is written for the mesh: %s; give the Namespace with --context", member.Reason)
+	default:
+		s.plainBy, s.plain = mesh.PlainClients(ctx, s.around, s.namespace())
+		return true
+	}
+	return false
+}
+
+// inRootNamespace reports, and says, that policies cannot be limited to the pods.
+func (s *search) inRootNamespace(ctx context.Context) bool {
+	if s.namespace() != s.around.Mesh(ctx).RootNamespace {
+		return false
+	}
+	s.leave(verdict.CompanionRootNamespace, s.workload.Root, "no policy and no EnvoyFilter is written: in %s, the root namespace of the mesh, one for certain pods is ignored, or is for all namespaces", s.namespace())
+	return true
+}
+
+// services looks at the Services that select the pods.
+func (s *search) services() {
 	for i := range s.surface.Services {
 		if reach := &s.surface.Services[i]; reach.Headless && len(reach.Ports) > 0 || reach.Refused {
 			s.destinationRule(reach)
 		}
 		s.protocols(&s.surface.Services[i])
 	}
-	return s.Companions
 }
 
 // applicable finds how to select the pods, and whether anything is to be written at all.
@@ -132,6 +154,8 @@ func (s *search) applicable() bool {
 	switch {
 	case !slices.ContainsFunc(w.Processes, func(p *workload.Process) bool { return p.Role.Serves() }):
 		s.leave(verdict.CompanionNoServer, root, "nothing is written: the pods run neither brokers, controllers nor ZooKeeper")
+	case operated && strimzi.ClusterOf(w.Pod) != "":
+		s.leave(verdict.CompanionOperator, root, "nothing is written for pods that Strimzi creates: pass the Kafka resource %s and its KafkaNodePools instead", strimzi.ClusterOf(w.Pod))
 	case operated:
 		s.leave(verdict.CompanionOperator, root, "nothing is written: an operator makes these pods and what belongs beside them")
 	case workload.ControllerOf(root) != nil:

@@ -13,9 +13,15 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// OfResource finds what leads clients outside of the mesh to the brokers that an operator makes of a resource, where
-// somebody has asked for it. All else beside them is the operator's.
+// OfResource finds the companions of an operator's resource: the mesh policies of a Strimzi cluster,
+// and the routes for external clients where they are requested.
 func OfResource(ctx context.Context, resource *operators.Resource, object verdict.Object, around Around) Companions {
+	policies, routes := ofStrimzi(ctx, resource, object, around), routesOf(ctx, resource, object, around)
+	return Companions{append(policies.Missing, routes.Missing...), append(policies.Left, routes.Left...)}
+}
+
+// routesOf finds the objects that route clients outside the mesh to the brokers.
+func routesOf(ctx context.Context, resource *operators.Resource, object verdict.Object, around Around) Companions {
 	at := slices.IndexFunc(resource.Parts, func(part operators.Part) bool { return part.Role == catalogue.Broker && part.Owner() != nil })
 	if at < 0 || surroundings.KindOf(resource.Root) == surroundings.StrimziNodePool { // whose Kafka has the listeners
 		return Companions{}
@@ -74,7 +80,7 @@ func (s *search) operated(ctx context.Context, listener *operators.Exposed) {
 		s.leave(verdict.CompanionOperator, listener.Node, "the routes are for brokers with the numbers that Strimzi gives those of a new cluster. If it runs already, give its KafkaNodePools with --context as kubectl get -o yaml writes them")
 	}
 	port := strconv.Itoa(s.outside.port())
-	if !s.decided(ctx, []string{port}) {
+	if surroundings.KindOf(s.workload.Root) != surroundings.StrimziKafka && !s.decided(ctx, []string{port}) { // ofStrimzi covers its ports
 		s.leave(verdict.CompanionOperator, listener.Node, "no AuthorizationPolicy is written for port %s: Sluice cannot see whether the gateway reaches an operator's pods by the mesh's mTLS. The listener itself asks clients who they are", port)
 	}
 }

@@ -25,15 +25,21 @@ func (s *search) peerAuthentication(ctx context.Context) {
 	exceptions := map[int]mtls{}
 	var lax []pods.Port
 	var numbers []int
+	withheld := false
 	for _, port := range s.surface.Ports {
 		switch {
+		case slices.Contains(s.withheld, port.Number) && port.Peer != "strict":
+			withheld, exceptions[port.Number] = true, mtls{"PERMISSIVE"}
+			if port.Peer == "disable" {
+				exceptions[port.Number] = mtls{"DISABLE"}
+			}
 		case port.Outside != "" && port.Bypass == nil && port.TLSKnown && port.TLS:
 			exceptions[port.Number] = mtls{"PERMISSIVE"}
 		case port.Peer != "strict":
 			lax, numbers = append(lax, port), append(numbers, port.Number)
 		}
 	}
-	if len(lax) == 0 && len(s.surface.Ports) > 0 {
+	if len(lax) == 0 && len(s.surface.Ports) > 0 && !withheld {
 		s.leave(verdict.CompanionAlready, s.workload.Root, "PeerAuthentications demand mTLS on all ports of Kafka and ZooKeeper")
 		return
 	}
@@ -82,7 +88,10 @@ func (s *search) peerAuthentication(ctx context.Context) {
 		return
 	}
 	why := "without it the proxy takes plaintext from anybody, and nobody knows who that is. What connects without a sidecar, such as a Prometheus, needs a port in portLevelMtls"
-	if len(exceptions) > 0 {
+	if withheld {
+		why += ". Strimzi's operators may connect without mTLS" + onPort(s.withheld) + ", where Strimzi checks their certificates"
+	}
+	if slices.ContainsFunc(s.surface.Ports, func(port pods.Port) bool { return port.Outside != "" && exceptions[port.Number].Mode != "" }) {
 		why += ". The exceptions are for clients outside of the cluster, which reach TLS of the server's own"
 	}
 	if probed := s.surface.Probed; len(probed) > 0 {

@@ -172,7 +172,7 @@ probe:
   look: kubectl get pods -o yaml | grep rewriteAppHTTPProbers
   shows: "\"false\", and the pod is READY although nobody listens"
 no-strict:
-  rules: [mesh/mtls-not-strict]
+  rules: [mesh/mtls-not-strict, mesh/strimzi-objects-missing]
   look: kubectl get peerauthentications -A
   shows: PERMISSIVE, DISABLE or nothing
 job:
@@ -212,7 +212,7 @@ authorization-policy:
   shows: a policy that selects the brokers; sluice can-connect NAMESPACE/CLIENT HOST:PORT evaluates it
 not-allowed:
   title: No policy allows this client
-  rules: [mesh/client-cut-off]
+  rules: [mesh/client-cut-off, mesh/nodes-cut-off]
   look: kubectl get authorizationpolicies -A -o yaml | grep -E 'principals|namespaces|cluster.local/ns'
   shows: no rule with the client's service account
 http-fields:

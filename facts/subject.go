@@ -50,6 +50,8 @@ const (
 	// StrimziListener and StrimziSuperUser are items of a Kafka resource of Strimzi's.
 	StrimziListener  Subject = "strimzi-listener"
 	StrimziSuperUser Subject = "strimzi-super-user"
+	// StrimziCompanion is an Istio object that such a resource lacks.
+	StrimziCompanion Subject = "strimzi-companion"
 	// StrimziEntityOperator is the Topic Operator or the User Operator of such a resource.
 	StrimziEntityOperator Subject = "strimzi-entity-operator"
 	// StrimziUser and StrimziTopic are a KafkaUser and a KafkaTopic of Strimzi's.

@@ -84,9 +84,10 @@ func (c *Client) ServesKafka() bool {
 	return slices.ContainsFunc(c.Processes, func(p *workload.Process) bool { return p.Role.ServesKafka() })
 }
 
-// eachText calls read with all texts below a node, but for images: these the node fetches, and no pod.
+// eachText calls read with all texts below a node. It leaves out images, which the node pulls, and the
+// sidecar, whose connection to istiod does not go through the mesh.
 func eachText(node *document.Node, read func(text string)) {
-	if node != nil && node.Key == "image" {
+	if node != nil && node.Key == "image" || node.Get("name").Text() == "istio-proxy" && node.Get("image") != nil {
 		return
 	}
 	if text := node.Text(); text != "" {

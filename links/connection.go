@@ -24,6 +24,20 @@ type Server struct {
 	// all.
 	Ports    []Listening
 	Complete bool
+	// Config is the object that declares the listeners, if that is not In.
+	Config surroundings.Object
+	// HasPod reports whether a pod of that name belongs to the server; nil if its pods' names are not modelled.
+	HasPod func(name string) bool
+	// Unknown says why connections to the server cannot be evaluated; empty if they can.
+	Unknown string
+}
+
+// config returns the object that declares the listeners.
+func (s *Server) config() surroundings.Object {
+	if s.Config.Root != nil {
+		return s.Config
+	}
+	return s.In
 }
 
 // Listening is a port on which a process listens.
@@ -126,7 +140,7 @@ func (c *Connection) conclude() {
 // RejectAtListener records that the broker rejects a connection which the mesh delivers.
 func (c *Connection) RejectAtListener(because, fix string) {
 	c.Hops, c.Next = c.Hops[:slices.Index(c.steps(), "listener")], nil
-	c.end(because, fix, Hop{Code: verdict.LinkIdentityRejected, Message: "mesh identity rejects the client", In: c.Server.In, Node: c.Server.In.Root})
+	c.end(because, fix, Hop{Code: verdict.LinkIdentityRejected, Message: "mesh identity rejects the client", In: c.Server.config(), Node: c.Server.config().Root})
 	c.conclude()
 	c.Answer = mesh.No
 }
@@ -156,13 +170,15 @@ func (c *Connection) follow(ctx context.Context, around surroundings.Surrounding
 		return
 	case surroundings.Found:
 	}
-	behind := selected(found.Service, servers)
-	c.add(c.named(found, behind))
+	all := selected(found.Service, servers)
+	behind := reached(found, port, all)
+	name := resolved(found, all, behind)
+	c.add(name)
 	if len(behind) > 0 {
 		c.Server = behind[0]
 	}
-	target, ok := c.port(found, port, behind)
-	if !ok || len(behind) == 0 {
+	target, ok := c.port(found, port, all, behind)
+	if !ok || name.Answer != mesh.Yes {
 		return
 	}
 	c.Port = target.Number
@@ -180,33 +196,10 @@ func (c *Connection) follow(ctx context.Context, around surroundings.Surrounding
 	}
 }
 
-// selected are the servers whose pods a Service leads to.
-func selected(service surroundings.Object, servers []*Server) (behind []*Server) {
-	namespace := service.Root.At("metadata", "namespace").Text()
-	for _, server := range servers {
-		if (namespace == "" || server.Object.Namespace == namespace) && (surroundings.Serves(service, server.labels()) || workload.ServesOne(service, server.Object, server.labels())) {
-			behind = append(behind, server)
-		}
-	}
-	return behind
-}
-
-func (c *Connection) named(found mesh.Host, behind []*Server) Hop {
-	name := found.Name + "." + found.Namespace
-	if len(behind) == 0 {
-		return Hop{Answer: mesh.Unknown, Message: name + ", and the pods behind it are not here", In: found.Service, Node: found.Service.Root}
-	}
-	var names []string
-	for _, server := range behind {
-		names = append(names, strings.TrimSpace(server.Object.Kind+" "+server.Object.Name))
-	}
-	return Hop{Answer: mesh.Yes, Message: name + " leads to " + strings.Join(names, ", "), In: found.Service, Node: found.Service.Root}
-}
-
 // port finds the port of the pods to which the one that is dialled leads.
-func (c *Connection) port(found mesh.Host, port int, behind []*Server) (*Target, bool) {
+func (c *Connection) port(found mesh.Host, port int, all, behind []*Server) (*Target, bool) {
 	target := &Target{Service: found, Port: port, Number: port}
-	for _, server := range behind {
+	for _, server := range all {
 		target.Pods = append(target.Pods, server.End)
 	}
 	ports := found.Service.Root.At("spec", "ports").Items()

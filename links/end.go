@@ -24,6 +24,8 @@ type End struct {
 	Pod *document.Node
 	// Proxy says whether the pod has Istio's sidecar, and why.
 	Proxy mesh.Membership
+	// Called replaces the name of Object in messages: the node pool of a Kafka resource, for example.
+	Called string
 	// ambient says that the proxy of its node takes the place of a sidecar, which is not followed:
 	// nobody knows then what comes through.
 	ambient bool
@@ -91,4 +93,4 @@ func (e *End) account() string {
 }
 
 // called is the end as a sentence names it.
-func (e *End) called() string { return e.Object.Name }
+func (e *End) called() string { return cmp.Or(e.Called, e.Object.Name) }

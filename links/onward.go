@@ -35,7 +35,7 @@ func (c *Connection) address(ctx context.Context, around surroundings.Surroundin
 	if useless != "" {
 		c.end(fmt.Sprintf("%s tells clients to connect to %s, which is %s", c.Server.called(), listening.told(), useless),
 			fmt.Sprintf("an address in advertised.listeners of %s that its clients can reach", c.Server.called()),
-			Hop{Code: verdict.LinkAdvertised, Message: listening.told(), In: c.Server.In, Node: c.Server.Pod, At: listening.AdvertisedAt})
+			Hop{Code: verdict.LinkAdvertised, Message: listening.told(), In: c.Server.config(), Node: c.Server.Pod, At: listening.AdvertisedAt})
 		return
 	}
 	if c.goOn(ctx, around, host, port, servers); c.Next == nil || c.Next.Answer != mesh.No {

@@ -129,7 +129,7 @@ func (c *Connection) told(ctx context.Context, around surroundings.Surroundings,
 		c.add(Hop{Answer: answer, Message: cmp.Or(useless, listening.told())})
 		return
 	}
-	hop := Hop{Code: verdict.LinkAdvertised, Message: cmp.Or(listening.told(), "names of the pods"), In: c.Server.In, Node: c.Server.Pod, At: listening.AdvertisedAt}
+	hop := Hop{Code: verdict.LinkAdvertised, Message: cmp.Or(listening.told(), "names of the pods"), In: c.Server.config(), Node: c.Server.Pod, At: listening.AdvertisedAt}
 	because := fmt.Sprintf("%s tells clients outside to connect to %s, which %s", c.Server.called(), hop.Message, useless)
 	for i := range c.Server.Ports {
 		other := &c.Server.Ports[i]

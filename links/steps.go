@@ -125,7 +125,7 @@ func (c *Connection) servicesOf(ctx context.Context, around surroundings.Surroun
 	services, _ := around.Objects(ctx, surroundings.Service, to.Service.Namespace)
 	for _, service := range services {
 		other := mesh.Host{Service: service, Namespace: to.Service.Namespace, Name: service.Root.At("metadata", "name").Text()}
-		if other.Name == to.Service.Name || !surroundings.Serves(service, server.labels()) {
+		if other.Name == to.Service.Name || !server.selectedBy(service) {
 			continue
 		}
 		rule, known := mesh.TLSOf(ctx, around, mesh.Outbound{Namespace: c.From.Object.Namespace, Labels: c.From.labels(), Service: other, Port: to.Port})

@@ -5,19 +5,20 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
 // IgnoredUsersVariable tells Strimzi's User Operator whose ACLs it leaves alone.
-const IgnoredUsersVariable = "STRIMZI_IGNORED_USERS_PATTERN"
+const IgnoredUsersVariable = strimzi.IgnoredUsersVariable
 
 // Client is what a resource of Strimzi's says of Connect or MirrorMaker 2 as clients of Kafka.
 type Client struct {
 	// Settings are properties, by the names that they have in the files of these programs.
 	Settings map[string]string
-	// logins have, by the names of the clusters, whom it is there.
-	logins map[string]*document.Node
+
+	upstreams []strimzi.Upstream
 }
 
 // workerFields are the properties of a worker that have fields of their own since Strimzi's API v1.
@@ -27,20 +28,19 @@ var workerFields = map[string]string{
 
 // The kinds of resources that describe clients.
 var (
-	StrimziConnect     = surroundings.Kind{Group: "kafka.strimzi.io", Name: "KafkaConnect"}
-	StrimziMirrorMaker = surroundings.Kind{Group: "kafka.strimzi.io", Name: "KafkaMirrorMaker2"}
+	StrimziConnect     = surroundings.StrimziConnect
+	StrimziMirrorMaker = surroundings.StrimziMirrorMaker
 )
 
 // ReadClient reads a KafkaConnect or KafkaMirrorMaker2; nil for any other object.
 // Sources: KafkaConnectSpec, KafkaMirrorMaker2Spec and KafkaMirrorMaker2Cluster.java of
 // strimzi/strimzi-kafka-operator.
 func ReadClient(root *document.Node) *Client {
-	c := &Client{map[string]string{}, map[string]*document.Node{}}
+	c := &Client{map[string]string{}, strimzi.Upstreams(root)}
 	spec := root.Get("spec")
 	switch surroundings.KindOf(root) {
 	case StrimziConnect:
 		c.worker(spec)
-		c.logins[""] = spec.Get("authentication")
 	case StrimziMirrorMaker:
 		c.mirrors(spec)
 	default:
@@ -74,7 +74,7 @@ func (c *Client) mirrors(spec *document.Node) {
 	names := []string{}
 	cluster := func(described *document.Node) string {
 		name := described.Get("alias").Text()
-		names, c.logins[name] = append(names, name), described.Get("authentication")
+		names = append(names, name)
 		return name
 	}
 	target := spec.Get("target")
@@ -112,6 +112,21 @@ func (c *Client) mirrors(spec *document.Node) {
 // Login is whom it is in a cluster: the user by whose name it logs in, or the Secret with its
 // certificate. MirrorMaker has names for its clusters.
 func (c *Client) Login(cluster string) (user, secret string) {
-	authentication := c.logins[cluster]
-	return authentication.Get("username").Text(), authentication.At("certificateAndKey", "secretName").Text()
+	upstream := c.upstream(cluster)
+	if upstream.User != "" {
+		return upstream.User, ""
+	}
+	return "", upstream.Secret
+}
+
+// Bootstrap returns the bootstrap servers of a cluster, which is named as for Login.
+func (c *Client) Bootstrap(cluster string) string { return c.upstream(cluster).Bootstrap }
+
+func (c *Client) upstream(cluster string) strimzi.Upstream {
+	for _, upstream := range c.upstreams {
+		if upstream.Alias == cluster {
+			return upstream
+		}
+	}
+	return strimzi.Upstream{}
 }

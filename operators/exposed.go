@@ -5,16 +5,19 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
 // ConfluentKafka is the kind of resource out of which Confluent for Kubernetes makes brokers.
 var ConfluentKafka = surroundings.Kind{Group: "platform.confluent.io", Name: "Kafka"}
+
+// maxNodes bounds the brokers of one cluster that are looked at.
+const maxNodes = 1000
 
 // confluentPort is that of the listener that Confluent for Kubernetes calls external.
 const confluentPort = 9092
@@ -39,9 +42,9 @@ type Exposed struct {
 func FindExposed(root *document.Node, domain string) *Exposed {
 	switch surroundings.KindOf(root) {
 	case surroundings.StrimziKafka:
-		for _, listener := range root.At("spec", "kafka", "listeners").Items() {
-			if port, ok := listener.Get("port").Int(); ok && slices.ContainsFunc(advertised(listener), func(name string) bool { return strings.HasSuffix(name, "."+domain) }) {
-				return &Exposed{listener, listener.Get("name").Text(), int(port), listener.Get("tls").IsTrue(), asks(listener), root}
+		for _, l := range strimzi.Listeners(root) {
+			if slices.ContainsFunc(l.AdvertisedHosts(), func(name string) bool { return strings.HasSuffix(name, "."+domain) }) {
+				return &Exposed{l.Node, l.Name, l.Port, l.Node.Get("tls").IsTrue(), asks(l.Node), root}
 			}
 		}
 	case ConfluentKafka:
@@ -67,15 +70,6 @@ func asks(listener *document.Node) bool {
 func TakesListener(root *document.Node) bool {
 	kind := surroundings.KindOf(root)
 	return kind == surroundings.StrimziKafka || kind == ConfluentKafka
-}
-
-// advertised are the names that a listener of Strimzi's tells, or the template for them.
-func advertised(listener *document.Node) (names []string) {
-	configuration := listener.Get("configuration")
-	for _, broker := range configuration.Get("brokers").Items() {
-		names = append(names, broker.Get("advertisedHost").Text())
-	}
-	return append(names, configuration.Get("advertisedHostTemplate").Text())
 }
 
 // routing is how a listener of Confluent's operator says the names of its brokers.
@@ -106,22 +100,14 @@ func (e *Exposed) Brokers(ctx context.Context, namespace string, around surround
 		}
 		return all, "", true
 	}
-	nodes, settled := brokersOf(ctx, e.root, namespace, around)
-	for _, one := range nodes {
-		all = append(all, Broker{tells(e.Node, one), one.pod(), serviceFor(e.Node, one)})
-	}
-	return all, bootstrapFor(e.Node, name), settled
-}
-
-// tells is the name that a broker tells at a listener of Strimzi's.
-func tells(listener *document.Node, broker node) string {
-	id := strconv.FormatInt(broker.id, 10)
-	for _, one := range listener.At("configuration", "brokers").Items() {
-		if said, _ := one.Get("broker").Int(); said == broker.id && one.Get("advertisedHost") != nil {
-			return one.Get("advertisedHost").Text()
+	m := strimzi.Describe(ctx, surroundings.Object{Root: e.root}, namespace, around)
+	listener := strimzi.Listener{Node: e.Node, Name: e.Name, Port: e.Port}
+	for _, g := range m.Brokers() {
+		for _, id := range g.IDs {
+			all = append(all, Broker{listener.AdvertisedHost(g, id), g.PodName(id), listener.BrokerService(g, id)})
 		}
 	}
-	return strings.NewReplacer("{nodeId}", id, "{nodePodName}", broker.pod()).Replace(listener.At("configuration", "advertisedHostTemplate").Text())
+	return all, listener.Bootstrap(name), m.Settled
 }
 
 // Selector has the labels by which the operator's pods of brokers are found.
@@ -135,41 +121,10 @@ func (e *Exposed) Selector(namespace string) *document.Node {
 	return Selector(name)
 }
 
-// bootstrapFor is the Service that Strimzi makes for a listener that is no internal one, and serviceFor the one that it
-// makes for a single broker there.
-func bootstrapFor(listener *document.Node, cluster string) string {
-	return cluster + "-kafka-" + listener.Get("name").Text() + "-bootstrap"
-}
-
-func serviceFor(listener *document.Node, broker node) string {
-	name := listener.Get("name").Text()
-	if port, _ := listener.Get("port").Int(); name == "external" && port == 9094 {
-		return broker.pod() // as it was before listeners had names
-	}
-	return fmt.Sprintf("%s-%s-%d", broker.set, name, broker.id)
-}
-
 // ServicesOfBrokers are those that Strimzi makes for each broker of a Kafka resource, and that lead to no other.
-func ServicesOfBrokers(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings) (all []surroundings.Object) {
-	if surroundings.KindOf(root) != surroundings.StrimziKafka {
-		return nil
+func ServicesOfBrokers(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings) []surroundings.Object {
+	if m := strimzi.Describe(ctx, surroundings.Object{Root: root}, namespace, around); m != nil {
+		return m.BrokerServices()
 	}
-	object := workload.Identify(root)
-	namespace = cmp.Or(object.Namespace, namespace)
-	var brokers []node
-	for _, listener := range root.At("spec", "kafka", "listeners").Items() {
-		number := listener.Get("port")
-		if kind := listener.Get("type").Text(); kind == "internal" || kind == "" || number == nil {
-			continue
-		}
-		if brokers == nil {
-			brokers, _ = brokersOf(ctx, root, namespace, around)
-		}
-		for _, broker := range brokers {
-			port := mapping("name", "tcp-"+listener.Get("name").Text(), number.As("port"), number.As("targetPort"), text("protocol", "TCP"))
-			// All pods of a cluster are alike here, and have no names.
-			all = append(all, serviceOf(serviceFor(listener, broker), namespace, "", Selector(object.Name), []*document.Node{port}))
-		}
-	}
-	return all
+	return nil
 }

@@ -4,11 +4,11 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
@@ -83,19 +83,12 @@ func (d *describer) voters(ctx context.Context, namespace, name string, around s
 		return replicas
 	}
 	// All controllers of a cluster vote, whatever pool they are of.
-	cluster := clusterOf(d.root)
-	pools, _ := around.Objects(ctx, surroundings.StrimziNodePool, namespace)
-	for _, pool := range pools {
-		isController := slices.ContainsFunc(pool.Root.At("spec", "roles").Items(), func(role *document.Node) bool { return role.Text() == string(catalogue.Controller) })
-		if others, _ := pool.Root.At("spec", "replicas").Int(); isController && clusterOf(pool.Root) == cluster && workload.Identify(pool.Root).Name != name {
+	for _, pool := range strimzi.Pools(ctx, around, namespace, strimzi.ClusterOf(d.root)) {
+		if others, _ := pool.Root.At("spec", "replicas").Int(); strimzi.HasRole(pool.Root, string(catalogue.Controller)) && workload.Identify(pool.Root).Name != name {
 			replicas += others
 		}
 	}
 	return replicas
-}
-
-func clusterOf(resource *document.Node) string {
-	return resource.At("metadata", "labels", "strimzi.io/cluster").Text()
 }
 
 // seat adds the list of voters that the operator makes of their number, unless the resource has

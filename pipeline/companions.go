@@ -8,6 +8,8 @@ import (
 	"github.com/sluice-dev/sluice/companions"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/strimzi"
+	"github.com/sluice-dev/sluice/internal/strimzinet"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/script"
@@ -63,9 +65,14 @@ func (a described) AllClients() bool   { return a.files.AllClients }
 
 func (a described) Expose() *workload.Exposure { return a.files.Expose }
 
-// Client reads whom the pods of an object may dial; nil for one without pods.
+// Client reads whom the pods of an object may dial; nil for one without pods. A KafkaConnect,
+// KafkaMirrorMaker2 or KafkaBridge has the pods that Strimzi creates for it.
 func (p *Pipeline) Client(ctx context.Context, request Request) *Client {
-	end := links.NewEnd(ctx, surroundings.Object{Root: request.Root, Document: request.Document}, request.Namespace, p.surroundings)
+	object := surroundings.Object{Root: request.Root, Document: request.Document}
+	if m := strimzi.Describe(ctx, object, request.Namespace, p.surroundings); m != nil && len(m.Nodes()) == 0 && len(m.Groups) > 0 {
+		return strimzinet.Client(ctx, m, strimzinet.End(ctx, m, m.Groups[0], p.surroundings), p.surroundings)
+	}
+	end := links.NewEnd(ctx, object, request.Namespace, p.surroundings)
 	if end == nil {
 		return nil
 	}
@@ -81,8 +88,7 @@ func (p *Pipeline) Beside(ctx context.Context, request Request, files *Files) Be
 	return besideOf(w.Object, companions.Of(ctx, w, described{p.around(ctx, w), files}), request.Document)
 }
 
-// besideResource finds what leads clients outside to the brokers of an operator's resource. All else beside them
-// is the operator's.
+// besideResource finds the companions of an operator's resource.
 func (p *Pipeline) besideResource(ctx context.Context, request Request, files *Files) Beside {
 	object := workload.Identify(request.Root)
 	resource := operators.ReadResource(request.Root)
@@ -90,9 +96,9 @@ func (p *Pipeline) besideResource(ctx context.Context, request Request, files *F
 		return Beside{Object: object}
 	}
 	object.Namespace = cmp.Or(object.Namespace, request.Namespace)
-	around := surroundings.With(p.surroundings, operators.ServicesOfBrokers(ctx, request.Root, request.Namespace, p.surroundings)...)
-	if made := operators.Makes(request.Root, request.Namespace); made != nil {
-		around = surroundings.With(around, made.Services...)
+	around := p.surroundings
+	if m := strimzi.Describe(ctx, surroundings.Object{Root: request.Root}, request.Namespace, around); m != nil {
+		around = surroundings.With(around, missingServices(ctx, m, around)...)
 	}
 	beside := besideOf(object, companions.OfResource(ctx, resource, object, described{around, files}), request.Document)
 	beside.Recognised = len(beside.Missing)+len(beside.Left) > 0

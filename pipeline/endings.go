@@ -27,32 +27,17 @@ type Endings map[verdict.Object][]*objects.Connection
 
 // Endings follows all connections of those who are judged to Kafka and ZooKeeper.
 func (n *Network) Endings(ctx context.Context) Endings {
-	all := Endings{}
-	type ending struct {
-		at      *document.Node
-		missing string
-	}
-	first := map[ending]*objects.Connection{}
+	all := &endings{Endings{}, map[ending]*objects.Connection{}}
 	tell := func(member *Member, to Address, one *links.Connection) {
-		hop := telling(member, one)
-		if hop == nil {
-			return
+		if hop := telling(member, one); hop != nil {
+			home := facts.Home{Object: surroundings.Object{Root: member.In.Root}, Name: member.Named()}
+			all.add(&objects.Connection{Home: home, Connection: one, Missing: n.lacking(ctx, member, to, one)}, hop)
 		}
-		missing, ends := n.lacking(ctx, member, to, one), ending{at: hop.Node}
-		if missing != nil { // each server has a fix of its own
-			ends.missing = missing.Text
-		}
-		if before := first[ends]; ends.at != nil && before != nil {
-			if before.Name != member.Named() {
-				before.Others++
-			}
-			return
-		}
-		found := &objects.Connection{Home: facts.Home{Object: surroundings.Object{Root: member.In.Root}, Name: member.Named()}, Connection: one, Missing: missing}
-		first[ends] = found
-		all[found.Name] = append(all[found.Name], found)
 	}
-	for _, member := range n.Members[:n.judged] {
+	for _, member := range n.Members {
+		if !member.judged {
+			continue
+		}
 		for _, to := range n.dialled(ctx, member) {
 			one := n.follow(ctx, member, to)
 			tell(member, to, one)
@@ -61,8 +46,42 @@ func (n *Network) Endings(ctx context.Context) Endings {
 			}
 		}
 	}
-	n.endOutside(ctx, all)
-	return all
+	n.dutyEndings(ctx, all)
+	n.endOutside(ctx, all.Endings)
+	return all.Endings
+}
+
+// endings collects Endings, and merges those that have the same cause and the same fix.
+type endings struct {
+	Endings
+	first map[ending]*objects.Connection
+}
+
+type ending struct {
+	at   *document.Node
+	kind objects.ClientKind
+	// missing is the text of the objects that fix it, which differ by server. fix and server tell
+	// Strimzi's own connections apart.
+	missing, fix string
+	server       verdict.Object
+}
+
+func (e *endings) add(found *objects.Connection, hop *links.Hop) {
+	key := ending{at: hop.Node, kind: found.Kind}
+	if found.Missing != nil {
+		key.missing = found.Missing.Text
+	}
+	if found.Kind != objects.OtherClient {
+		key.fix, key.server = found.Fix, found.Server.Object
+	}
+	if before := e.first[key]; before != nil && (key.at != nil || found.Kind != objects.OtherClient) {
+		if before.Name != found.Name {
+			before.Others++
+		}
+		return
+	}
+	e.first[key] = found
+	e.Endings[found.Name] = append(e.Endings[found.Name], found)
 }
 
 // telling is the hop of a connection to Kafka or ZooKeeper of which a rule speaks: where it ends, or the port

@@ -89,7 +89,7 @@ func (n *Network) homeOf(c *links.Connection, ends *links.Hop) (home facts.Home,
 		}
 	}
 	if written := ok && ends.In.Root == c.Routes(); !written && n.judges(c.Server.End) {
-		return facts.Home{Object: surroundings.Object{Root: c.Server.In.Root}, Name: c.Server.Object}, true
+		return facts.Home{Object: surroundings.Object{Root: n.sources[c.Server].Root}, Name: c.Server.Object}, true
 	}
 	return home, ok
 }

@@ -1,24 +1,28 @@
 package pipeline
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
 )
 
 // Network is who speaks to whom among objects.
 type Network struct {
 	Members []*Member
 
-	// judged is how many of the members are under review; the others lie around them.
-	judged   int
+	// reviewed are the objects under review; the others lie around them.
+	reviewed map[verdict.Object]bool
+	extent   Extent
+	managed  []*managed
 	around   surroundings.Surroundings
 	pipeline *Pipeline
 	servers  []*links.Server
@@ -38,7 +42,16 @@ type Member struct {
 	client *Client
 	// scales is the resource for which it is KEDA's operator that dials; empty for all others.
 	scales verdict.Object
+	// judged is true if it is under review. absent is true for pods that an operator has not created yet.
+	judged, absent bool
+	// aliases are its other names, duties its connections for Strimzi resources, and kind its part in them.
+	aliases []verdict.Object
+	duties  []duty
+	kind    objects.ClientKind
 }
+
+// Names are all objects by which a user may refer to the member.
+func (m *Member) Names() []verdict.Object { return append([]verdict.Object{m.Named()}, m.aliases...) }
 
 // Named is the object by which somebody knows it.
 func (m *Member) Named() verdict.Object {
@@ -53,6 +66,8 @@ type Connection struct {
 	*links.Connection
 	// Principal is whom Kafka takes the client for; empty where that is not known.
 	Principal string
+	// Rule is the rule that reports the connection if it is one of Strimzi's own and fails; empty for others.
+	Rule string
 }
 
 // Extent is how much of a mesh objects show.
@@ -71,50 +86,17 @@ const (
 // Network reads who is among objects and whom they dial. others are objects that lie around those
 // under review.
 func (p *Pipeline) Network(ctx context.Context, requests, others []Request, extent Extent) (*Network, error) {
-	n := &Network{pipeline: p, sources: map[*links.Server]Request{}}
-	var made []surroundings.Object
+	n := &Network{pipeline: p, extent: extent, sources: map[*links.Server]Request{}, reviewed: map[verdict.Object]bool{}}
 	for i, request := range slices.Concat(requests, others) {
-		switch surroundings.KindOf(request.Root) {
-		case surroundings.ServiceEntry:
-			n.entries = append(n.entries, surroundings.Object{Root: request.Root, Document: request.Document})
-		case surroundings.VirtualService:
-			n.routes = append(n.routes, routesOf(request))
-			if i < len(requests) {
-				n.led++
-			}
-		}
-		if scaler := p.scaler(ctx, request); scaler != nil {
-			n.Members = append(n.Members, scaler)
-			if i < len(requests) {
-				n.judged++
-			}
-			continue
-		}
-		if granting := p.Grants(ctx, request); granting != nil {
-			n.users = append(n.users, granting)
-		}
-		server, services, err := p.server(ctx, request)
-		if err != nil {
+		if err := n.add(ctx, request, i < len(requests)); err != nil {
 			return nil, err
 		}
-		if server == nil {
-			continue
-		}
-		if extent == Running {
-			server.AsItRuns()
-		}
-		n.servers, made = append(n.servers, server), append(made, services...)
-		member := &Member{End: server.End}
-		if surroundings.KindOf(request.Root) != surroundings.StrimziKafka { // which names nobody
-			member.client = links.NewClient(ctx, server.End, p.catalogue.Recognise(ctx, request.Root, request.Namespace, p.surroundings), p.surroundings)
-		}
-		n.Members = append(n.Members, member)
-		if i < len(requests) {
-			n.judged++
-		}
-		n.sources[server] = request
 	}
-	n.unite()
+	var made []surroundings.Object
+	for _, m := range n.managed {
+		made = append(made, n.addManaged(ctx, m)...)
+	}
+	n.addOperators(ctx)
 	n.employ()
 	n.around = p.surroundings
 	switch extent {
@@ -128,29 +110,66 @@ func (p *Pipeline) Network(ctx context.Context, requests, others []Request, exte
 	return n, nil
 }
 
-// unite gives a resource of an operator's the pods that run for it: the resource knows the
-// listeners better, and pods whether they have a proxy.
-func (n *Network) unite() {
-	for _, server := range n.servers {
-		if surroundings.KindOf(server.In.Root) != surroundings.StrimziKafka {
-			continue
-		}
-		selector := operators.Selector(server.Object.Name)
-		n.servers = slices.DeleteFunc(slices.Clone(n.servers), func(other *links.Server) bool {
-			runs := other != server && other.Object.Namespace == server.Object.Namespace && surroundings.HasLabels(other.Pod.At("metadata", "labels"), selector)
-			if runs {
-				object, in := server.Object, server.In
-				*server.End = *other.End
-				server.Object, server.In = object, in
-			}
-			return runs
-		})
+// add reads one object. judged says that it is under review.
+func (n *Network) add(ctx context.Context, request Request, judged bool) error {
+	p, object := n.pipeline, surroundings.Object{Root: request.Root, Document: request.Document}
+	if judged {
+		n.reviewed[nameIn(object, request.Namespace)] = true
 	}
+	switch surroundings.KindOf(request.Root) {
+	case surroundings.ServiceEntry:
+		n.entries = append(n.entries, object)
+	case surroundings.VirtualService:
+		if n.routes = append(n.routes, routesOf(request)); judged {
+			n.led++
+		}
+	}
+	if scaler := p.scaler(ctx, request); scaler != nil {
+		scaler.judged, n.Members = judged, append(n.Members, scaler)
+		return nil
+	}
+	if granting := p.Grants(ctx, request); granting != nil {
+		n.users = append(n.users, granting)
+	}
+	if m := strimzi.Describe(ctx, object, request.Namespace, p.surroundings); m != nil {
+		// A resource under review comes first, and replaces its copy in the context.
+		if !slices.ContainsFunc(n.managed, func(other *managed) bool { return sameObject(other.Object, m.Object) }) {
+			n.managed = append(n.managed, &managed{Model: m, request: request})
+		}
+		return nil
+	}
+	server, err := p.server(ctx, request)
+	if server == nil || err != nil {
+		return err
+	}
+	if n.extent == Running {
+		server.AsItRuns()
+	}
+	client := links.NewClient(ctx, server.End, p.catalogue.Recognise(ctx, request.Root, request.Namespace, p.surroundings), p.surroundings)
+	n.servers, n.sources[server] = append(n.servers, server), request
+	n.Members = append(n.Members, &Member{End: server.End, client: client, judged: judged})
+	return nil
+}
+
+// nameIn names an object with the namespace that it will be in.
+func nameIn(object surroundings.Object, namespace string) verdict.Object {
+	name := workload.Identify(object.Root)
+	name.Namespace = cmp.Or(name.Namespace, namespace)
+	return name
+}
+
+// sameObject ignores the API version.
+func sameObject(a, b verdict.Object) bool {
+	a.APIVersion = b.APIVersion
+	return a == b
 }
 
 // Connect follows a connection from a member to HOST:PORT, and says whom Kafka takes the client for.
 func (n *Network) Connect(ctx context.Context, from *Member, host string, port int) (*Connection, error) {
 	c := &Connection{Connection: n.follow(ctx, from, Address{Host: host, Port: port})}
+	if from.dutyTo(c.Connection) != nil {
+		c.Rule = from.kind.Rule()
+	}
 	return c, n.introduce(ctx, from, c)
 }
 
@@ -158,7 +177,9 @@ func (n *Network) follow(ctx context.Context, from *Member, to Address) *links.C
 	if beyond := links.Beyond(ctx, n.around, from.End, to.Host, to.Port, n.entries); beyond != nil {
 		return beyond
 	}
-	return links.Judge(ctx, n.around, from.End, to.Host, to.Port, n.servers)
+	c := links.Judge(ctx, n.around, from.End, to.Host, to.Port, n.servers)
+	n.advise(ctx, from, c)
+	return c
 }
 
 // introduce finds the principal of a client that comes through.
@@ -178,9 +199,10 @@ func (n *Network) introduce(ctx context.Context, from *Member, c *Connection) er
 	return nil
 }
 
-// Connections follows those from a member to all Services that its configuration names.
+// Connections follows those from a member to all Services that its configuration names, and those
+// that it makes for Strimzi resources.
 func (n *Network) Connections(ctx context.Context, from *Member) (all []*Connection, err error) {
-	for _, to := range n.dialled(ctx, from) {
+	for _, to := range n.targets(ctx, from) {
 		one, err := n.Connect(ctx, from, to.Host, to.Port)
 		if err != nil {
 			return nil, err
@@ -188,6 +210,20 @@ func (n *Network) Connections(ctx context.Context, from *Member) (all []*Connect
 		all = append(all, one)
 	}
 	return all, nil
+}
+
+// targets are the addresses of a member's connections. Strimzi's own are left out if both sides are only context.
+func (n *Network) targets(ctx context.Context, from *Member) []Address {
+	if from.absent {
+		return nil
+	}
+	all := n.dialled(ctx, from)
+	for i := range from.duties {
+		if d := &from.duties[i]; from.judged || n.reviewed[d.of.Object] {
+			all = append(all, d.Address)
+		}
+	}
+	return all
 }
 
 // dialled are the addresses of Services that the configuration of a member names, each Service and

@@ -17,7 +17,7 @@ import (
 func (n *Network) Unruled(ctx context.Context) (all []Beside) {
 	seen := map[*links.Server]bool{}
 	for _, member := range n.Members {
-		for _, to := range n.dialled(ctx, member) {
+		for _, to := range n.targets(ctx, member) {
 			one := n.follow(ctx, member, to)
 			if one.Unruled == nil || seen[one.Server] || !n.judges(one.Server.End) && !n.judges(member.End) {
 				continue
@@ -33,7 +33,7 @@ func (n *Network) Unruled(ctx context.Context) (all []Beside) {
 
 // judges reports whether a workload is one of those under review.
 func (n *Network) judges(end *links.End) bool {
-	return slices.ContainsFunc(n.Members[:n.judged], func(member *Member) bool { return member.End == end })
+	return n.reviewed[end.Object] || slices.ContainsFunc(n.Members, func(member *Member) bool { return member.judged && member.End == end })
 }
 
 // unruled returns the DestinationRules with which a connection comes through; nil where it does not,

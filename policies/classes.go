@@ -44,7 +44,8 @@ func observe(ctx context.Context, w *workload.Workload, around surroundings.Surr
 // subjectsOf finds what is to be judged of an object that runs no process. ok is false
 // for one of which there is nothing to judge.
 func subjectsOf(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings, missing []facts.Companion) (all []facts.Judged, ok bool) {
-	all = objects.Find(ctx, facts.HomeOf(surroundings.Object{Root: root}, namespace), around)
+	home := facts.HomeOf(surroundings.Object{Root: root}, namespace)
+	all = append(objects.Find(ctx, home, around), objects.MissingCompanions(home, missing)...)
 	all = append(all, pods.ObserveResource(ctx, root, namespace, around, missing...)...)
 	return all, len(all) > 0
 }

@@ -46,6 +46,9 @@ var (
 	Sidecar             = Kind{"networking.istio.io", "Sidecar"}
 	ServiceEntry        = Kind{"networking.istio.io", "ServiceEntry"}
 	StatefulSet         = Kind{"apps", "StatefulSet"}
+	StrimziBridge       = Kind{"kafka.strimzi.io", "KafkaBridge"}
+	StrimziConnect      = Kind{"kafka.strimzi.io", "KafkaConnect"}
+	StrimziMirrorMaker  = Kind{"kafka.strimzi.io", "KafkaMirrorMaker2"}
 	StrimziKafka        = Kind{"kafka.strimzi.io", "Kafka"}
 	StrimziNodePool     = Kind{"kafka.strimzi.io", "KafkaNodePool"}
 	StrimziUser         = Kind{"kafka.strimzi.io", "KafkaUser"}
@@ -54,7 +57,7 @@ var (
 
 	written = []Kind{
 		AuthorizationPolicy, Certificate, Deployment, Gateway, Job, KoperatorCluster, KoperatorUser, PravegaCluster, ServiceAccount, ServiceEntry, Sidecar, StatefulSet,
-		StrimziKafka, StrimziNodePool, SupertubesSelector, VirtualService, podRow.kind,
+		StrimziConnect, StrimziKafka, StrimziMirrorMaker, StrimziNodePool, SupertubesSelector, VirtualService, podRow.kind,
 	}
 )
 
@@ -228,7 +231,7 @@ func Relevant(text []byte) bool {
 		if len(text) > 0 && (text[0] == '&' || text[0] == '!' || text[0] == '*') {
 			return true // YAML's anchors, tags and aliases may say anything
 		}
-		word := text[:len(text)-len(bytes.TrimLeftFunc(text, isLetter))]
+		word := text[:len(text)-len(bytes.TrimLeftFunc(text, isAlphanumeric))]
 		name := string(bytes.TrimSuffix(word, []byte("List")))
 		if needed, few := hints[name]; few {
 			if slices.Contains(asked, name) {
@@ -247,4 +250,6 @@ func Relevant(text []byte) bool {
 	}
 }
 
-func isLetter(r rune) bool { return 'a' <= r && r <= 'z' || 'A' <= r && r <= 'Z' }
+func isAlphanumeric(r rune) bool {
+	return 'a' <= r && r <= 'z' || 'A' <= r && r <= 'Z' || '0' <= r && r <= '9'
+}

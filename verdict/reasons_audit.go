@@ -2,26 +2,27 @@ package verdict
 
 // The codes of the audit.
 const (
-	AuditLate           Code = "audit/after-istio"
-	AuditClientBlocked  Code = "audit/client-blocked"
-	AuditComesLater     Code = "audit/comes-later"
-	AuditNextPodDenied  Code = "audit/next-pod-denied"
-	AuditNodeDown       Code = "audit/node-down"
-	AuditNotInjected    Code = "audit/not-injected"
-	AuditNotInstalled   Code = "audit/not-installed"
-	AuditNotSeen        Code = "audit/not-seen"
-	AuditNotSent        Code = "audit/not-sent"
-	AuditNotTrusted     Code = "audit/not-trusted"
-	AuditPluginOutdated Code = "audit/plugin-outdated"
-	AuditPolicyDiffers  Code = "audit/policy-differs"
-	AuditSecretMissing  Code = "audit/secret-missing"
-	AuditSecretOutdated Code = "audit/secret-outdated"
-	AuditServerFails    Code = "audit/server-fails"
-	AuditSettingsUnread Code = "audit/settings-unread"
-	AuditSettingsWrong  Code = "audit/settings-wrong"
-	AuditTimeouts       Code = "audit/time-outs"
-	AuditWithoutRack    Code = "audit/without-rack"
-	AuditWithoutServers Code = "audit/without-servers"
+	AuditLate            Code = "audit/after-istio"
+	AuditClientBlocked   Code = "audit/client-blocked"
+	AuditComesLater      Code = "audit/comes-later"
+	AuditNextPodDenied   Code = "audit/next-pod-denied"
+	AuditNodeDown        Code = "audit/node-down"
+	AuditNotInjected     Code = "audit/not-injected"
+	AuditNotInstalled    Code = "audit/not-installed"
+	AuditNotSeen         Code = "audit/not-seen"
+	AuditNotSent         Code = "audit/not-sent"
+	AuditNotTrusted      Code = "audit/not-trusted"
+	AuditOperatorUnknown Code = "audit/operator-unknown"
+	AuditPluginOutdated  Code = "audit/plugin-outdated"
+	AuditPolicyDiffers   Code = "audit/policy-differs"
+	AuditSecretMissing   Code = "audit/secret-missing"
+	AuditSecretOutdated  Code = "audit/secret-outdated"
+	AuditServerFails     Code = "audit/server-fails"
+	AuditSettingsUnread  Code = "audit/settings-unread"
+	AuditSettingsWrong   Code = "audit/settings-wrong"
+	AuditTimeouts        Code = "audit/time-outs"
+	AuditWithoutRack     Code = "audit/without-rack"
+	AuditWithoutServers  Code = "audit/without-servers"
 )
 
 // auditReasons are sorted by code.
@@ -90,6 +91,13 @@ var auditReasons = []Reason{
 		Why: "Sluice's webhook has no caBundle. The API server then trusts only what every program on its machine trusts, does not accept Sluice's certificate, and admits " +
 			"pods without it.",
 		Do: "Look at the log of sluice serve: it says why it could not write caBundle. With cert-manager look at its cainjector.",
+	},
+	{
+		Code: AuditOperatorUnknown, Outcome: OutcomeProblem,
+		Title: "An operator or its resources could not be checked",
+		Why: "The audit did not find the Cluster Operator of a Strimzi cluster, or was not allowed to list an operator's resources. " +
+			"An operator that the mesh cuts off, or an error in such a resource, would go unnoticed.",
+		Do: "Check that the operator is running, and that STRIMZI_NAMESPACE is a literal value or a field of its pod. Run the audit with permission to list pods and the operator's resources in all namespaces.",
 	},
 	{
 		Code: AuditPluginOutdated, Outcome: OutcomeProblem,

@@ -25,6 +25,7 @@ const (
 	CompanionNotExposed      Code = "companions/not-exposed"
 	CompanionOffered         Code = "companions/offered-outside"
 	CompanionOperator        Code = "companions/operator"
+	CompanionWithheld        Code = "companions/operator-ports"
 	CompanionOutside         Code = "companions/outside-mesh"
 	CompanionOwnPolicy       Code = "companions/own-policy"
 	CompanionOwnRule         Code = "companions/own-rule"
@@ -197,8 +198,16 @@ var companionReasons = []Reason{
 	{
 		Code: CompanionOperator, Outcome: OutcomeCompanion,
 		Title: "An operator makes what belongs beside the pods",
-		Why:   "Operators write the Services, the PodDisruptionBudgets and the labels of their pods themselves, and anew after each change.",
-		Do:    "Ask for these objects in the operator's resource.",
+		Why:   "Operators create the Services, PodDisruptionBudgets and labels of their pods themselves, and revert changes to them.",
+		Do:    "Request these objects in the operator's resource. For Strimzi, which creates no Istio objects, run sluice companions on the Kafka resource and its KafkaNodePools.",
+	},
+	{
+		Code: CompanionWithheld, Outcome: OutcomeCompanion,
+		Title: "Strimzi's own ports are left open to its operators",
+		Why: "The Cluster Operator connects to Kafka nodes on ports 9090, 9091 and 8443, and to ZooKeeper on 2181. STRICT mTLS would cut it off unless it has a sidecar, " +
+			"and an AuthorizationPolicy has to name its service account. The same holds for the Entity Operator, Cruise Control and the exporter on 9091. " +
+			"These ports stay protected by Strimzi's own mutual TLS.",
+		Do: "Run the operator with a sidecar, pass its Deployment and its Namespace with --context, and generate the objects again in place of the earlier ones.",
 	},
 	{
 		Code: CompanionOutside, Outcome: OutcomeCompanion,

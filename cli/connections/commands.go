@@ -37,7 +37,8 @@ where the connection ends, and what mends it.
 FROM is a workload: NAME, KIND/NAME or NAMESPACE/NAME; or "outside", for a client outside of the
 cluster, who comes by an Istio Gateway and the tcp and tls routes of VirtualServices. HOST:PORT is
 what the client has in its configuration. Without them all connections are told that workloads name in variables, commands and
-ConfigMaps, broken ones first.
+ConfigMaps, broken ones first. These include the connections of Strimzi's nodes and operators, and
+a KafkaConnect, KafkaMirrorMaker2 or KafkaBridge counts as a workload.
 
 It asks the cluster, for which one may have to list pods, namespaces, Services and the mesh's
 policies; with -f manifests. These, with --context, count as all policies and DestinationRules that
@@ -45,7 +46,7 @@ there are, and have to have the namespaces with their labels. sluice context exp
 Of a cluster KEDA's scalers are followed where one may list them.
 
 To a host outside of the cluster it says whether the mesh lets the client out, and no more. Not
-followed are policies with the action CUSTOM, ambient mode, and VirtualServices for clients inside.
+followed are NetworkPolicies, policies with the action CUSTOM, ambient mode, and VirtualServices for clients inside.
 
 Exit code: 0 yes; 1 no; 2 it is not known, wrong usage, or input that could not be read.`,
 		Example: `  # Does this deployment reach the brokers?

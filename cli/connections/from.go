@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/verdict"
 )
 
 // find returns the workload that somebody names as NAME, KIND/NAME or NAMESPACE/NAME.
@@ -18,11 +19,13 @@ func find(members []*pipeline.Member, named, namespace string) (*pipeline.Member
 		first, name = "", named
 	}
 	kind := app.Kind(first)
+	meant := func(object verdict.Object) bool {
+		fits := strings.EqualFold(object.Kind, kind) && (namespace == "" || object.Namespace == namespace) || first == object.Namespace && first != ""
+		return object.Name == name && (fits || first == "" && (namespace == "" || object.Namespace == namespace))
+	}
 	var found []*pipeline.Member
 	for _, member := range members {
-		object := member.Named()
-		fits := strings.EqualFold(object.Kind, kind) && (namespace == "" || object.Namespace == namespace) || first == object.Namespace && first != ""
-		if object.Name == name && (fits || first == "" && (namespace == "" || object.Namespace == namespace)) {
+		if slices.ContainsFunc(member.Names(), meant) {
 			found = append(found, member)
 		}
 	}

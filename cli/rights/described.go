@@ -70,6 +70,19 @@ func (q *asking) login(all *granted, kind, name string) (string, error) {
 	case secret != "":
 		return q.kafkaUser(all, secret)
 	default:
-		return "", fmt.Errorf("%s does not say as whom it logs in: say it with --principal", found.object)
+		return q.unauthenticated(all.meeting, found)
 	}
+}
+
+// unauthenticated is the principal of a client without credentials, which depends on the listener.
+func (q *asking) unauthenticated(m *meeting, found *described) (string, error) {
+	at := *q
+	if first, _, _ := strings.Cut(found.Bootstrap(q.alias), ","); q.to.Host == "" && at.to.Set(strings.TrimSpace(first)) != nil {
+		return "", fmt.Errorf("%s has neither credentials nor bootstrap servers for this cluster: name its principal with --principal, or MirrorMaker's cluster with --alias", found.object)
+	}
+	principal, err := at.workload(m, found.object.Kind, found.object.Name)
+	if err != nil {
+		return "", fmt.Errorf("%s has no credentials, so the listener decides its principal; --principal overrides it: %w", found.object, err)
+	}
+	return principal, nil
 }

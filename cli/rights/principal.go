@@ -27,7 +27,8 @@ super.users have it. It depends on the listener: on one that takes the mesh's id
 its service account, on others the subject of its certificate, the user as whom it logs in, or
 User:ANONYMOUS.
 
-KIND/NAME is a workload of the cluster, as its newest pod runs, or pod/NAME. With files the brokers are those among the manifests and in --context, as they are once admitted: pods with their
+KIND/NAME is a workload of the cluster, as its newest pod runs, or pod/NAME. A KafkaConnect,
+KafkaMirrorMaker2 or KafkaBridge counts as a workload. With files the brokers are those among the manifests and in --context, as they are once admitted: pods with their
 Services, or a Kafka resource of Strimzi's. The listeners are those whose addresses a workload
 names, or the one of --to.
 

@@ -11,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
@@ -26,7 +27,7 @@ func (n named) String() string { return n.kind + "/" + n.name }
 func readNamed(text string) (n named, ok bool) {
 	kind, name, both := strings.Cut(text, "/")
 	n = named{app.Kind(kind), name}
-	return n, both && name != "" && !strings.Contains(name, "/") && (slices.Contains(workloadKinds, n.kind) || isDescribed(n.kind))
+	return n, both && name != "" && !strings.Contains(name, "/") && (slices.Contains(workloadKinds, n.kind) || clientKind(n.kind).Name != "")
 }
 
 // running reads a cluster in place of manifests: what writes ACLs, brokers as they run, and those of
@@ -68,6 +69,9 @@ func (m *meeting) running(ctx context.Context, a *app.App, looks *cluster.Lookin
 
 // meet takes the clients of that name as they run: a pod, or the newest one of a workload.
 func (m *meeting) meet(ctx context.Context, p *pipeline.Pipeline, there *audit.Cluster, running []pipeline.Request, wanted named) error {
+	if kind := clientKind(wanted.kind); kind.Name != "" {
+		return m.meetResources(ctx, p, there, running, kind, wanted.name)
+	}
 	if wanted.kind == "pod" {
 		all, err := there.ObjectsOf(ctx, surroundings.Kind{Name: "Pod"})
 		if err != nil {
@@ -93,6 +97,38 @@ func (m *meeting) meet(ctx context.Context, p *pipeline.Pipeline, there *audit.C
 		}
 	}
 	return nil
+}
+
+// clientKind returns the kind of Strimzi resource with that lowercase name whose pods are Kafka
+// clients, or the zero Kind.
+func clientKind(name string) surroundings.Kind {
+	for _, kind := range strimzi.Kinds {
+		if kind != surroundings.StrimziKafka && strings.EqualFold(kind.Name, name) {
+			return kind
+		}
+	}
+	return surroundings.Kind{}
+}
+
+// meetResources takes the clients that Strimzi runs for the resources of that kind and name.
+func (m *meeting) meetResources(ctx context.Context, p *pipeline.Pipeline, there *audit.Cluster, running []pipeline.Request, kind surroundings.Kind, name string) error {
+	resources, err := there.ObjectsOf(ctx, kind)
+	for _, resource := range resources {
+		client := p.Client(ctx, pipeline.Request{Root: resource.Root})
+		if client == nil || client.Object.Name != name {
+			continue
+		}
+		model := strimzi.Describe(ctx, resource, "", there)
+		for _, pod := range running {
+			if model.Adopt(surroundings.Object{Root: pod.Root}, pod.Root, workload.Identify(pod.Root).Namespace) != nil {
+				client.End = p.Client(ctx, pod).End
+				client.AsItRuns()
+				client.Object = model.Object
+			}
+		}
+		m.clients = append(m.clients, client)
+	}
+	return err
 }
 
 // only leaves the clients of one namespace. Each that is wanted has to be there.

@@ -1,6 +1,7 @@
 package objects
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/sluice-dev/sluice/facts"
@@ -21,6 +22,12 @@ var connectionTable = []facts.Row{
 	facts.Boolean("cut_off",
 		"whether it ends at what a DestinationRule, a PeerAuthentication or an AuthorizationPolicy says, or for want of a sidecar",
 		(*Connection).cutOff, (*Connection).place),
+	facts.Text("client_kind", []string{"client", string(NodeClient), string(OperatorClient)},
+		"node for a connection between Strimzi's Kafka or ZooKeeper pods, operator for one from its Cluster Operator or Entity Operator, and client for all others",
+		(*Connection).clientKind, (*Connection).place),
+	facts.Text("depends_on", dependencies,
+		"for one of Strimzi's own connections that a visible AuthorizationPolicy may block, what else decides: policies that are not visible, or the identity of an operator that is not visible; empty if the result is certain",
+		(*Connection).dependsOn, (*Connection).place),
 	facts.Boolean("lacks_rule",
 		"whether DestinationRules that sluice companions writes let it through: its servers have no sidecar, and a rule for all hosts makes clients send mTLS",
 		(*Connection).lacksRule, (*Connection).lacksRulePlace),
@@ -64,7 +71,42 @@ type Connection struct {
 	Others int
 	// Missing are the DestinationRules that let it through; nil where none do.
 	Missing *facts.Companion
+	Kind    ClientKind
+	// DependsOn is empty if the connection certainly fails. Doubt is then nil, too; otherwise it is the
+	// undecided step of a connection that has no failed one.
+	DependsOn Dependency
+	Doubt     *links.Hop
 }
+
+// ClientKind is the part that the client of a connection has in the server's own cluster.
+type ClientKind string
+
+// The kinds of client.
+const (
+	OtherClient    ClientKind = ""
+	NodeClient     ClientKind = "node"
+	OperatorClient ClientKind = "operator"
+)
+
+// Rule is the rule that reports a failed connection of such a client.
+func (k ClientKind) Rule() string {
+	return map[ClientKind]string{OtherClient: "mesh/client-cut-off", NodeClient: "mesh/nodes-cut-off", OperatorClient: "mesh/operator-cut-off"}[k]
+}
+
+// Dependency is something that is not visible, and decides whether a connection fails.
+type Dependency string
+
+// The dependencies.
+const (
+	OnPolicies Dependency = "policies"
+	OnOperator Dependency = "operator"
+)
+
+// dependencies are the values of the fact depends_on.
+var dependencies = []string{"", string(OnPolicies), string(OnOperator)}
+
+// Hop is the step that a finding is about.
+func (c *Connection) Hop() *links.Hop { return cmp.Or(Ending(c.Connection), c.Doubt, c.Guessed()) }
 
 // Ending is the step at which a connection ends; nil where none does.
 func Ending(c *links.Connection) *links.Hop {
@@ -88,8 +130,11 @@ func (c *Connection) Within() facts.Home { return c.Home }
 func (c *Connection) subject() any { return string(facts.Connection) }
 func (c *Connection) target() any  { return c.To }
 func (c *Connection) cutOff() any {
-	return Ending(c.Connection) != nil && !c.endsBy(verdict.LinkAdvertised) && !c.endsBy(verdict.LinkOneRoute)
+	return c.DependsOn == "" && Ending(c.Connection) != nil && !c.endsBy(verdict.LinkAdvertised) && !c.endsBy(verdict.LinkOneRoute)
 }
+
+func (c *Connection) clientKind() any { return cmp.Or(string(c.Kind), "client") }
+func (c *Connection) dependsOn() any  { return string(c.DependsOn) }
 
 func (c *Connection) endsBy(code verdict.Code) bool {
 	ending := Ending(c.Connection)
@@ -103,6 +148,13 @@ func (c *Connection) because() any {
 	because := c.Because
 	if ending := Ending(c.Connection); ending != nil && (ending.Code == verdict.LinkNoPort || ending.Code == verdict.LinkNotListening) {
 		because += ", which " + c.From.Object.Name + " dials"
+	}
+	if c.Kind != OtherClient {
+		verb := "cannot"
+		if c.DependsOn != "" {
+			verb = "may be unable to"
+		}
+		because = fmt.Sprintf("%s %s connect to %s: %s", c.From.Object.Name, verb, c.To, because)
 	}
 	switch c.Others {
 	case 0:
@@ -126,7 +178,7 @@ func (c *Connection) lacksRulePlace() facts.Place {
 
 // place is where somebody can change it.
 func (c *Connection) place() facts.Place {
-	ending := Ending(c.Connection)
+	ending := cmp.Or(Ending(c.Connection), c.Doubt)
 	if ending == nil || ending.In.Root == nil {
 		return facts.At(c.Root)
 	}

@@ -26,6 +26,7 @@ var Classes = []facts.Class{
 	{Subjects: []facts.Subject{facts.StrimziListener}, Meaning: "a listener of a Kafka resource of Strimzi", Table: strimziListenerTable},
 	{Subjects: []facts.Subject{facts.StrimziSuperUser}, Meaning: "an item of the superUsers of a Kafka resource of Strimzi", Table: strimziSuperUserTable},
 	{Subjects: []facts.Subject{facts.StrimziEntityOperator}, Meaning: "the Topic Operator or the User Operator of a Kafka resource of Strimzi", Table: entityOperatorTable},
+	{Subjects: []facts.Subject{facts.StrimziCompanion}, Meaning: "an Istio object that a Kafka resource of Strimzi lacks", Table: missingCompanionTable},
 	{Subjects: []facts.Subject{facts.Access}, Meaning: "a Role or RoleBinding, which may let somebody into the pods of its namespace", Table: accessTable},
 	{Subjects: []facts.Subject{facts.EnvoyPatch}, Meaning: "an item of an EnvoyFilter's configPatches that brings a filter for Kafka or ZooKeeper", Table: envoyPatchTable},
 }

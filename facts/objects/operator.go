@@ -2,16 +2,21 @@ package objects
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/strimzi"
+	"github.com/sluice-dev/sluice/internal/strimzinet"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -26,6 +31,21 @@ var operatorTable = []facts.Row{
 	facts.Text("strict_cluster", nil,
 		"the first cluster that it looks after, of those that documents describe, whose servers demand mTLS of it; empty when there is none",
 		(*operator).strictCluster, (*operator).inMeshPlace),
+	facts.Boolean("cut_off",
+		"whether there is such a cluster and the pod has no sidecar",
+		(*operator).cutOff, (*operator).inMeshPlace),
+	facts.Text("because", nil,
+		"why it is cut off; empty when it is not",
+		(*operator).because, (*operator).inMeshPlace),
+	facts.Text("mend", nil,
+		"the fix, with all ports that the operator needs; empty when it is not cut off",
+		(*operator).fix, (*operator).inMeshPlace),
+	facts.Text("client_kind", []string{string(OperatorClient)},
+		"always operator, as for an operator's connection",
+		(*operator).clientKind, (*operator).pod),
+	facts.Text("depends_on", dependencies,
+		"always empty: only certain results are reported for the pod",
+		(*operator).dependsOn, (*operator).pod),
 }
 
 // operator is the pod of an operator that connects to the servers of its clusters.
@@ -33,9 +53,8 @@ type operator struct {
 	facts.Home
 	*workload.Workload
 	membership mesh.Membership
-	// clusters are the resources that it looks after, as far as they are known.
-	clusters func() []facts.Home
-	demands  func(cluster facts.Home) bool
+	// strict returns the first resource that it manages whose pods require mTLS, and the ports that it needs there.
+	strict func() (cluster verdict.Object, ports []int)
 }
 
 // operatorKind is what is known of one operator, wherever it runs.
@@ -53,18 +72,11 @@ type operatorKind struct {
 	labels func(name string) map[string]string
 }
 
-// operatorKinds are the operators that connect to their servers by themselves.
-// Sources: KafkaRoller.java of strimzi/strimzi-kafka-operator; pkg/util/client/common.go of
+// operatorKinds are the operators other than Strimzi's that connect to their servers by themselves.
+// Sources: pkg/util/client/common.go of
 // banzaicloud/koperator; controllers/zookeepercluster_controller.go of
-// pravega/zookeeper-operator; the charts of all three.
+// pravega/zookeeper-operator; the charts of both.
 var operatorKinds = []operatorKind{
-	{
-		program: "cluster_operator_run.sh", watched: "STRIMZI_NAMESPACE", clusters: surroundings.StrimziKafka, servers: catalogue.Broker,
-		port: func(*document.Node) int { return 9091 },
-		labels: func(name string) map[string]string {
-			return map[string]string{strimziClusterLabel: name, "strimzi.io/kind": "Kafka", "strimzi.io/name": name + "-kafka"}
-		},
-	},
 	{
 		program: "manager", option: "--cert-manager-namespace", watched: "--namespaces", clusters: surroundings.KoperatorCluster, servers: catalogue.Broker,
 		port:   koperatorPort,
@@ -98,29 +110,69 @@ func pravegaPort(cluster *document.Node) int {
 }
 
 func operatorPods(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) []facts.Judged {
+	strict := strictSearch(ctx, in, around)
+	if strict == nil {
+		return nil
+	}
+	return []facts.Judged{&operator{Home: in, Workload: w, membership: w.InMesh(ctx, around), strict: sync.OnceValues(strict)}}
+}
+
+// RunsOperator reports whether the pods of an object run one of the operators that rules know.
+func RunsOperator(root *document.Node) bool {
+	return strictSearch(context.Background(), facts.HomeOf(surroundings.Object{Root: root}, ""), surroundings.None{}) != nil
+}
+
+// strictSearch returns the search for operator.strict, or nil for an object that runs no operator.
+func strictSearch(ctx context.Context, in facts.Home, around surroundings.Surroundings) func() (verdict.Object, []int) {
+	if found := strimzi.ReadOperator(in.Object, in.Name.Namespace); found != nil {
+		return func() (verdict.Object, []int) { return strictResource(ctx, found, around) }
+	}
 	for i := range operatorKinds {
 		kind := &operatorKinds[i]
 		for _, command := range workload.Commands(in.Root, kind.program) {
-			options := script.ReadOptions(command.Words[1:])
-			if kind.option != "" && options.First(kind.option) == nil {
-				continue
+			if options := script.ReadOptions(command.Words[1:]); kind.option == "" || options.First(kind.option) != nil {
+				return func() (verdict.Object, []int) {
+					return kind.strictCluster(ctx, kind.watchedBy(command.Container, options, in.Name.Namespace, around), around)
+				}
 			}
-			return []facts.Judged{&operator{
-				Home: in, Workload: w, membership: w.InMesh(ctx, around),
-				clusters: func() (all []facts.Home) {
-					for _, namespace := range kind.watchedBy(command.Container, options, w.Object.Namespace, around) {
-						objects, _ := around.Objects(ctx, kind.clusters, namespace)
-						for _, object := range objects {
-							all = append(all, facts.HomeOf(object, namespace))
-						}
-					}
-					return all
-				},
-				demands: func(cluster facts.Home) bool { return kind.isRefused(ctx, cluster, around) },
-			}}
 		}
 	}
 	return nil
+}
+
+// strictResource finds the first resource whose pods reject Strimzi's operator if it has no sidecar.
+func strictResource(ctx context.Context, operator *strimzi.Operator, around surroundings.Surroundings) (verdict.Object, []int) {
+	for _, kind := range strimzi.Kinds {
+		for _, namespace := range around.NamespacesWith(kind, "") {
+			resources, _ := around.Objects(ctx, kind, namespace)
+			for _, resource := range resources {
+				if !operator.Manages(resource.Root, namespace) {
+					continue
+				}
+				m := strimzi.Describe(ctx, resource, namespace, around)
+				var ports []int
+				for _, to := range m.StrictTargets(ctx, around) {
+					ports = append(ports, strimzi.OperatorPorts(to.Group.Component)...)
+				}
+				if ports != nil {
+					return m.Object, ports
+				}
+			}
+		}
+	}
+	return verdict.Object{}, nil
+}
+
+func (k *operatorKind) strictCluster(ctx context.Context, namespaces []string, around surroundings.Surroundings) (verdict.Object, []int) {
+	for _, namespace := range namespaces {
+		clusters, _ := around.Objects(ctx, k.clusters, namespace)
+		for _, object := range clusters {
+			if cluster := facts.HomeOf(object, namespace); k.isRefused(ctx, cluster, around) {
+				return cluster.Name, []int{k.port(cluster.Root)}
+			}
+		}
+	}
+	return verdict.Object{}, nil
 }
 
 // watchedBy lists the namespaces that an operator looks after. One that names none looks
@@ -149,35 +201,25 @@ func (k *operatorKind) watchedBy(container *document.Node, given script.Options,
 // mesh's mTLS of the operator.
 func (k *operatorKind) isRefused(ctx context.Context, cluster facts.Home, around surroundings.Surroundings) bool {
 	port := k.port(cluster.Root)
-	if port == 0 || mesh.OfNamespace(ctx, cluster.Name.Namespace, around) != mesh.Yes {
+	read := operators.ReadResource(cluster.Root)
+	if port == 0 || read == nil || mesh.OfNamespace(ctx, cluster.Name.Namespace, around) != mesh.Yes {
 		return false
 	}
-	resources := []surroundings.Object{cluster.Object}
-	if k.clusters == surroundings.StrimziKafka {
-		pools, _ := around.Objects(ctx, surroundings.StrimziNodePool, cluster.Name.Namespace)
-		resources = append(resources, pools...)
-	}
 	refused := false
-	for _, resource := range resources {
-		read := operators.ReadResource(resource.Root)
-		if read == nil {
+	for i := range read.Parts {
+		part := &read.Parts[i]
+		if part.Role != k.servers {
 			continue
 		}
-		for i := range read.Parts {
-			part := &read.Parts[i]
-			if part.Role != k.servers {
-				continue
-			}
-			labels := k.labelsOf(cluster.Name.Name, part)
-			if passesProxyBy(part.Node.At(part.Annotations...), port) || labels.Get(injectLabel).Text() == "false" {
-				return false
-			}
-			demanded, known := mesh.PeerMode(ctx, around, mesh.Inbound{Namespace: cluster.Name.Namespace, Labels: labels, Port: port})
-			if known != surroundings.Found || demanded.Mode != "STRICT" {
-				return false
-			}
-			refused = true
+		labels := k.labelsOf(cluster.Name.Name, part)
+		if passesProxyBy(part.Node.At(part.Annotations...), port) || labels.Get(injectLabel).Text() == "false" {
+			return false
 		}
+		demanded, known := mesh.PeerMode(ctx, around, mesh.Inbound{Namespace: cluster.Name.Namespace, Labels: labels, Port: port})
+		if known != surroundings.Found || demanded.Mode != "STRICT" {
+			return false
+		}
+		refused = true
 	}
 	return refused
 }
@@ -217,10 +259,27 @@ func (o *operator) inMesh() any      { return string(o.membership.Answer) }
 func (o *operator) inMeshPlace() facts.Place { return facts.At(o.membership.Node) }
 
 func (o *operator) strictCluster() any {
-	for _, cluster := range o.clusters() {
-		if o.demands(cluster) {
-			return cluster.Name.Namespace + "/" + cluster.Name.Name
-		}
+	if cluster, ports := o.strict(); ports != nil {
+		return cluster.Namespace + "/" + cluster.Name
 	}
 	return ""
+}
+
+func (o *operator) clientKind() any { return string(OperatorClient) }
+func (o *operator) dependsOn() any  { return "" }
+func (o *operator) cutOff() any     { return o.membership.Answer == mesh.No && o.strictCluster() != "" }
+
+func (o *operator) because() any {
+	if o.cutOff() == false {
+		return ""
+	}
+	return fmt.Sprintf("this operator has no istio-proxy, and the servers of %s accept only mTLS", o.strictCluster())
+}
+
+func (o *operator) fix() any {
+	if o.cutOff() == false {
+		return ""
+	}
+	_, ports := o.strict()
+	return fmt.Sprintf("restart the operator with a sidecar, or set portLevelMtls to PERMISSIVE for %s in a PeerAuthentication that selects those pods", strimzinet.PortList(ports))
 }

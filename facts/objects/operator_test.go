@@ -28,22 +28,26 @@ spec: {kafka: {template: {pod: {metadata: {annotations: {example.com/team: event
 ---
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaNodePool
-metadata: {name: brokers, namespace: streams}
-spec: {template: {pod: {metadata: {labels: {tier: data}}}}}
+metadata: {name: brokers, namespace: streams, labels: {strimzi.io/cluster: events}}
+spec: {roles: [broker, controller], template: {pod: {metadata: {labels: {tier: data}}}}}
 ---
 apiVersion: security.istio.io/v1
 kind: PeerAuthentication
 metadata: {name: default, namespace: streams}
 spec: {mtls: {mode: STRICT}}
 `
+		permissive = "spec: {mtls: {mode: STRICT}, selector: {matchLabels: {strimzi.io/name: events-kafka}}, portLevelMtls: {"
 	)
 	for _, test := range []struct{ name, old, new, want string }{
 		{"strict brokers", "", "", "streams/events"},
 		{"brokers that take plaintext", "STRICT", "PERMISSIVE", ""},
-		{"a port that takes plaintext", "spec: {mtls: {mode: STRICT}}", "spec: {mtls: {mode: STRICT}, selector: {matchLabels: {strimzi.io/name: events-kafka}}, portLevelMtls: {9091: {mode: PERMISSIVE}}}", ""},
+		{"one port that takes plaintext", "spec: {mtls: {mode: STRICT}}", permissive + "9091: {mode: PERMISSIVE}}}", "streams/events"},
+		{"all but the agent's port", "spec: {mtls: {mode: STRICT}}", permissive + "9090: {mode: PERMISSIVE}, 9091: {mode: PERMISSIVE}}}", "streams/events"},
+		{"all three ports", "spec: {mtls: {mode: STRICT}}", permissive + "8443: {mode: PERMISSIVE}, 9090: {mode: PERMISSIVE}, 9091: {mode: PERMISSIVE}}}", ""},
 		{"brokers outside of the mesh", ", labels: {istio-injection: enabled}", "", ""},
 		{"brokers that refuse a sidecar", "labels: {tier: data}", "labels: {sidecar.istio.io/inject: 'false'}", ""},
-		{"a port that is kept from the proxy", "example.com/team: events", `traffic.sidecar.istio.io/excludeInboundPorts: "9090,9091"`, ""},
+		{"ports that bypass the proxy", "labels: {tier: data}", `annotations: {traffic.sidecar.istio.io/excludeInboundPorts: "9090,9091,8443"}`, ""},
+		{"a bypass that the pool's template replaces", "example.com/team: events", `traffic.sidecar.istio.io/excludeInboundPorts: "9090,9091,8443"`, "streams/events"},
 	} {
 		changed := strings.Replace(around, test.old, test.new, 1)
 		facts := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, deployed).Root, "", factstest.Described(t, changed))[0])

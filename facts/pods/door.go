@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -154,19 +155,14 @@ var strimziKnowing = map[string]Knowing{"": KnownByNothing, "tls": KnownByCertif
 
 // strimziDoors are the listeners that a Kafka resource of Strimzi's describes.
 func strimziDoors(in facts.Home) (doors []Door) {
-	for _, listener := range in.Root.At("spec", "kafka", "listeners").Items() {
-		port, _ := listener.Get("port").Int()
-		name := listener.Get("name").Text()
+	for _, l := range strimzi.Listeners(in.Root) {
+		listener := l.Node
 		by, ok := strimziKnowing[listener.At("authentication", "type").Text()]
 		if !ok {
 			by = KnownUnseen
 		}
-		services := []string{"-kafka-bootstrap", "-kafka-brokers"}
-		if listener.Get("type").Text() != "internal" {
-			services = []string{"-kafka-" + name + "-bootstrap"}
-		}
 		door := Door{
-			Brokers: in.Name, Listener: name, By: by, Port: int(port), Cluster: ClusterName{in.Name.Namespace, in.Name.Name},
+			Brokers: in.Name, Listener: l.Name, By: by, Port: l.Port, Cluster: ClusterName{in.Name.Namespace, in.Name.Name},
 			SecretPrefix: in.Root.At("spec", "entityOperator", "userOperator", "secretPrefix").Text(),
 		}
 		config := in.Root.At("spec", "kafka", "config")
@@ -174,8 +170,8 @@ func strimziDoors(in facts.Home) (doors []Door) {
 			trusted := config.Get(identity.TrustDomainsProperty).Text()
 			door.provenBy(trusted, single(trusted), config.Get(identity.NameProperty).Text())
 		}
-		for _, service := range services {
-			door.Addresses = append(door.Addresses, Address{in.Name.Namespace, in.Name.Name + service, int(port)})
+		for _, service := range l.Services(in.Name.Name) {
+			door.Addresses = append(door.Addresses, Address{in.Name.Namespace, service, l.Port})
 		}
 		doors = append(doors, door)
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
@@ -64,16 +65,14 @@ func poolBeside(ctx context.Context, pool *document.Node, namespace string, arou
 		if surroundings.KindOf(pool) != surroundings.StrimziNodePool {
 			return ""
 		}
-		const label = "strimzi.io/cluster"
-		cluster := pool.At("metadata", "labels", label).Text()
+		cluster := strimzi.ClusterOf(pool)
 		kafka, _ := around.Object(ctx, surroundings.StrimziKafka, namespace, cluster)
 		variable := kafka.Root.At("spec", "kafka", "rack", "envVarName").Text()
 		if variable == "" || !runsBrokers(pool) || getsRack(pool, kafka.Root, variable) {
 			return ""
 		}
-		pools, _ := around.Objects(ctx, surroundings.StrimziNodePool, namespace)
-		for _, other := range pools {
-			if other.Root.At("metadata", "labels", label).Text() == cluster && runsBrokers(other.Root) && getsRack(other.Root, kafka.Root, variable) {
+		for _, other := range strimzi.Pools(ctx, around, namespace, cluster) {
+			if runsBrokers(other.Root) && getsRack(other.Root, kafka.Root, variable) {
 				return "KafkaNodePool " + workload.Identify(other.Root).Name
 			}
 		}
@@ -82,7 +81,7 @@ func poolBeside(ctx context.Context, pool *document.Node, namespace string, arou
 }
 
 func runsBrokers(pool *document.Node) bool {
-	return slices.ContainsFunc(pool.At("spec", "roles").Items(), func(role *document.Node) bool { return role.Text() == string(catalogue.Broker) })
+	return strimzi.HasRole(pool, string(catalogue.Broker))
 }
 
 // getsRack reports whether the brokers of a pool have a variable. A pool without a template has that of its

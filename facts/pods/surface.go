@@ -102,7 +102,25 @@ type ReachPort struct {
 
 // Look finds what others reach of the pods of a workload.
 func Look(ctx context.Context, w *workload.Workload, around surroundings.Surroundings) Surface {
+	return look(ctx, w, around).surface()
+}
+
+// LookAt is Look for a workload with one process whose ports the caller knows. Of each port it reads
+// Number, Listener and TLS.
+func LookAt(ctx context.Context, w *workload.Workload, around surroundings.Surroundings, ports []Port) Surface {
 	p := look(ctx, w, around)
+	serves := servesKafka
+	if p.processes[0].Role == catalogue.ZooKeeper {
+		serves = servesZooKeeper
+	}
+	for i := range ports {
+		port := &ports[i]
+		p.ends = append(p.ends, endpoint{process: p.processes[0], port: port.Number, serves: serves, listener: port.Listener, tls: port.TLS, certain: true})
+	}
+	return p.surface()
+}
+
+func (p *pod) surface() Surface {
 	s := Surface{Membership: p.membership}
 	p.at(0)
 	for i := range p.ends {

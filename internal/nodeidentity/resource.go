@@ -2,11 +2,10 @@ package nodeidentity
 
 import (
 	"context"
-	"slices"
 
-	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/operators"
@@ -57,27 +56,16 @@ func (c *Checker) addMissingSidecar(ctx context.Context, resource *workload.Work
 	return false
 }
 
-// brokerPods returns the pod templates of a resource's brokers. The template of a Strimzi node pool
-// replaces that of its Kafka resource.
+// brokerPods returns the pod templates of a resource's brokers.
 func (c *Checker) brokerPods(ctx context.Context, resource *workload.Workload) (templates []*document.Node) {
-	inherited := false
-	pools, _ := c.Around.Objects(ctx, surroundings.StrimziNodePool, resource.Object.Namespace)
-	for _, pool := range pools {
-		described := operators.ReadResource(pool.Root)
-		if described == nil || pool.Root.At("metadata", "labels", "strimzi.io/cluster").Text() != resource.Object.Name ||
-			!slices.ContainsFunc(described.Parts, func(part operators.Part) bool { return part.Role == catalogue.Broker }) {
-			continue
+	if m := strimzi.Describe(ctx, surroundings.Object{Root: resource.Root}, resource.Object.Namespace, c.Around); m != nil {
+		for _, g := range m.Brokers() {
+			templates = append(templates, g.Pod)
 		}
-		if pod := pool.Root.At("spec", "template", "pod"); pod != nil {
-			templates = append(templates, pod)
-		} else {
-			inherited = true
-		}
+		return templates
 	}
-	if inherited || len(templates) == 0 {
-		for _, made := range operators.Brokers(resource.Root, resource.Object.Namespace) {
-			templates = append(templates, made.Pod.Root)
-		}
+	for _, made := range operators.Brokers(resource.Root, resource.Object.Namespace) {
+		templates = append(templates, made.Pod.Root)
 	}
 	return templates
 }

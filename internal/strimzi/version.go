@@ -66,6 +66,8 @@ type Support struct {
 type Version struct {
 	// Engine is whether a listener can set ssl.engine.factory.class, which needs Strimzi 0.46.
 	Engine Support
+	// ControllerAPI is whether the Cluster Operator connects to controllers, as it does since 0.49.
+	ControllerAPI Support
 	// IgnorePattern is whether the User Operator reads STRIMZI_IGNORED_USERS_PATTERN, which needs 0.48.
 	IgnorePattern Support
 	// HostTemplate and PortTemplate are whether a listener has advertisedHostTemplate, which needs
@@ -94,6 +96,7 @@ func InferVersion(ctx context.Context, resource *document.Node, namespace string
 	all = append(all, fromSpec(resource)...)
 	version := Version{
 		Engine:        decide(resource, all, firstWithEngine),
+		ControllerAPI: decide(resource, all, firstWithV1),
 		IgnorePattern: decide(resource, append(all, userOperator...), firstWithPattern),
 		HostTemplate:  decide(resource, all, firstWithHostTemplate),
 		PortTemplate:  decide(resource, all, firstWithPortTemplate),

@@ -265,6 +265,8 @@ connection := {
 	"subject": "connection",
 	"target": "kafka:9092",
 	"cut_off": false,
+	"client_kind": "client",
+	"depends_on": "",
 	"lacks_rule": false,
 	"told_inside": false,
 	"one_route": false,
@@ -309,6 +311,18 @@ operator := {
 	"subject": "operator",
 	"in_mesh": "yes",
 	"strict_cluster": "",
+	"cut_off": false,
+	"because": "",
+	"mend": "",
+	"client_kind": "operator",
+	"depends_on": "",
+}
+
+strimzi_companion := {
+	"subject": "strimzi-companion",
+	"companion_kind": "DestinationRule",
+	"companion": "events-kafka-brokers",
+	"lacks_companion": false,
 }
 
 job := {

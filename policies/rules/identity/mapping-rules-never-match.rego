@@ -24,6 +24,7 @@ package sluice.identity
 #     sluice.dev/principal-builder: enforce. Or give a listener certificates with names: set
 #     ssl.client.auth=required, exclude its port from istio-proxy, and add a DestinationRule
 #     with tls.mode DISABLE for it, so that the proxies of clients leave it alone, too.
+#     On a running cluster, keep that port PERMISSIVE until all pods have restarted.
 #   versions: Kafka since 2.2.0.
 #   source: https://cwiki.apache.org/confluence/display/KAFKA/KIP-371%3A+Add+a+configuration+to+build+custom+SSL+principal+name
 findings contains {

@@ -28,6 +28,7 @@ package sluice.identity
 #     listeners the protocol SSL and ssl.client.auth=required, exclude their ports from
 #     istio-proxy, and add a DestinationRule with tls.mode DISABLE for them, so that the
 #     proxies of clients leave them alone, too.
+#     On a running cluster, keep these ports PERMISSIVE until all pods have restarted.
 #   versions: |
 #     All versions of Kafka. The last line is that of Kafka's own builder up to 2.8.
 #   source: https://cwiki.apache.org/confluence/display/KAFKA/KIP-880

@@ -31,4 +31,5 @@ findings contains {
 	"fix": {"fact": "lacks_rule", "set": false},
 } if {
 	input.cut_off == true
+	input.client_kind == "client"
 }

@@ -24,6 +24,7 @@ package sluice.mesh
 #   fix: |
 #     Add a DestinationRule with the host of the Service and trafficPolicy.tls.mode
 #     ISTIO_MUTUAL. `sluice companions` writes it, as does `sluice check --complete --fix`.
+#     For a Service that Strimzi creates, run `sluice companions` on the Kafka resource.
 #   versions: Seen with Istio 1.27 and later.
 #   source: https://istio.io/latest/docs/reference/config/networking/destination-rule/#ClientTLSSettings
 findings contains {

@@ -26,7 +26,8 @@ package sluice.mesh
 #     mesh, a PeerAuthentication for these pods alone does as well: `sluice companions` writes
 #     it, as does `sluice check --complete --fix`. For a port that clients outside of the mesh
 #     need, give the listener TLS of its own, and set portLevelMtls to PERMISSIVE for that
-#     port.
+#     port. Under Strimzi, give `sluice companions` the Kafka resource and the operator's
+#     Deployment: STRICT on ports 9090, 9091 and 8443 cuts off an operator without a sidecar.
 #   versions: All versions of Istio.
 #   source: https://istio.io/latest/docs/concepts/security/#peer-authentication
 findings contains {

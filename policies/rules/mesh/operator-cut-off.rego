@@ -3,12 +3,13 @@ package sluice.mesh
 # METADATA
 # title: An operator cannot reach its servers
 # description: |
-#   Operators connect to the brokers, or to the ZooKeeper, that they look after. One without
-#   istio-proxy has no certificate of the mesh, and servers with STRICT mTLS reset it.
+#   Operators connect to the brokers, controllers or ZooKeeper servers that they manage. STRICT
+#   mTLS rejects an operator without a sidecar, and an AuthorizationPolicy that was written for
+#   clients rejects one with a sidecar.
 # custom:
 #   rule: mesh/operator-cut-off
 #   severity: error
-#   subjects: [operator]
+#   subjects: [operator, connection]
 #   symptom: |
 #     [AdminClient clientId=adminclient-4] Connection to node -1 (events-main-0.events-kafka-brokers.streams.svc/10.244.0.9:9091) failed authentication due to: SSL handshake failed
 #     Reconciliation #7(timer) Kafka(streams/events): Will temporarily skip verifying pod events-main-0/0 is up-to-date due to ForceableProblem: Error getting broker config: org.apache.kafka.common.errors.SslAuthenticationException: SSL handshake failed, retrying after at least 250ms
@@ -20,27 +21,54 @@ package sluice.mesh
 #   signs:
 #     - 'Znode exists check failed for path ...: zk: could not connect to a server'
 #   cause: |
-#     Strimzi's operator asks each broker on port 9091 whether the others can spare it before
-#     it restarts it. Without an answer it restarts nothing, so that certificates run out and
-#     changes do not arrive. Koperator makes topics and users by the listener that brokers
-#     have for each other, and asks there before it restarts one. Pravega's operator writes
-#     the size of a cluster into ZooKeeper before it changes it. The proxy in front of a
-#     server does not take Kafka's own TLS for the mesh's.
+#     Strimzi's Cluster Operator connects to brokers on port 9091, to controllers on 9090 (since
+#     0.49), and to the agent of a node that is not ready on 8443. Without them it restarts no
+#     pod, so changes are not applied and certificates expire. It also calls the REST APIs of
+#     Connect and MirrorMaker 2 (8083) and of Cruise Control (9090). The Topic and User Operators
+#     use 9091. Koperator uses the inter-broker listener, and Pravega's operator uses ZooKeeper's
+#     client port. A sidecar does not accept Kafka's own TLS in place of the mesh's mTLS.
 #   fix: |
-#     Take the operator into the mesh. Or have the servers accept plaintext on this port, by
-#     portLevelMtls in a PeerAuthentication for them. Strimzi has mutual TLS of its own there,
-#     so that its ports can also bypass the proxies, in the Kafka resource:
-#     spec.kafka.template.pod.metadata.annotations with
-#     traffic.sidecar.istio.io/excludeInboundPorts: "9090,9091,8443". The brokers' Services
-#     then need a DestinationRule with tls.mode DISABLE for these ports: without one, the
-#     proxies of the other brokers put the mesh's mTLS around Kafka's.
+#     Either restart the operator with a sidecar, or set portLevelMtls to PERMISSIVE in a
+#     PeerAuthentication that selects the servers. For Strimzi that takes all three ports, 9090,
+#     9091 and 8443, which keep Strimzi's own mutual TLS. If an AuthorizationPolicy blocks the
+#     operator, allow its service account on the same ports. None of these restarts a server.
+#
+#     To have Strimzi's ports bypass the sidecars of a running cluster, keep this order, or the
+#     brokers get fenced. First make the three ports PERMISSIVE, and wait until the Kafka is Ready.
+#     Second, set tls.mode DISABLE for these ports in portLevelSettings of the DestinationRules
+#     for NAME-kafka-brokers and NAME-kafka-bootstrap. Third, add
+#     traffic.sidecar.istio.io/excludeInboundPorts: "9090,9091,8443" to the pod template of the
+#     Kafka resource and of each node pool that has its own. Remove the PERMISSIVE ports only
+#     after the operator has restarted all nodes.
 #   versions: All versions of Strimzi, Koperator and pravega's ZooKeeper operator.
 #   source: https://github.com/strimzi/strimzi-kafka-operator/issues/3096
 findings contains {
 	"rule": "mesh/operator-cut-off",
-	"fact": "in_mesh",
-	"message": sprintf("this operator has no istio-proxy, and the servers of %s accept only mTLS", [input.strict_cluster]),
+	"fact": "because",
+	"message": input.because,
+	"advice": input.mend,
 } if {
-	input.in_mesh == "no"
-	input.strict_cluster != ""
+	input.client_kind == "operator"
+	input.cut_off == true
+}
+
+findings contains {
+	"rule": "mesh/operator-cut-off",
+	"fact": "because",
+	"severity": "warning",
+	"message": sprintf("%s; if no other policy allows it, --complete makes this an error", [input.because]),
+	"advice": input.mend,
+} if {
+	input.depends_on == "policies"
+	input.client_kind == "operator"
+}
+
+findings contains {
+	"rule": "mesh/operator-cut-off",
+	"fact": "because",
+	"severity": "info",
+	"message": input.because,
+	"advice": "pass the Cluster Operator's Deployment and its Namespace with --context",
+} if {
+	input.depends_on == "operator"
 }

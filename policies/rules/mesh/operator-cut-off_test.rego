@@ -4,14 +4,26 @@ import data.sluice.clean
 import data.sluice.mesh
 
 test_operator_outside_of_the_mesh if {
-	some finding in mesh.findings with input as object.union(clean.operator, {"in_mesh": "no", "strict_cluster": "streams/events"})
-	contains(finding.message, "the servers of streams/events")
+	some finding in mesh.findings with input as object.union(clean.operator, {"cut_off": true, "because": "no istio-proxy", "mend": "restart it"})
+	finding.rule == "mesh/operator-cut-off"
+	finding.advice == "restart it"
 }
 
 test_operator_in_the_mesh if {
 	count(mesh.findings) == 0 with input as object.union(clean.operator, {"strict_cluster": "streams/events"})
 }
 
-test_operator_whose_brokers_take_anybody if {
-	count(mesh.findings) == 0 with input as object.union(clean.operator, {"in_mesh": "no"})
+test_operator_that_a_policy_denies if {
+	found := mesh.findings with input as object.union(clean.connection, {"client_kind": "operator", "cut_off": true})
+	{finding.rule | some finding in found} == {"mesh/operator-cut-off"}
+}
+
+test_operator_that_another_policy_may_allow if {
+	found := mesh.findings with input as object.union(clean.connection, {"client_kind": "operator", "depends_on": "policies"})
+	[finding.severity | some finding in found] == ["warning"]
+}
+
+test_operator_that_is_not_visible if {
+	found := mesh.findings with input as object.union(clean.connection, {"client_kind": "operator", "depends_on": "operator"})
+	[finding.severity | some finding in found] == ["info"]
 }

@@ -22,7 +22,8 @@ package sluice.mesh
 #     clients, by mutual TLS or SASL_SSL, is not found: to exclude it is right.
 #   fix: |
 #     Take the port out of the annotation. ZooKeeper may need quorumListenOnAllIPs=true where
-#     proxies deliver to localhost.
+#     proxies deliver to localhost. On a running cluster, keep the port PERMISSIVE until all pods
+#     have restarted, and only then remove a DestinationRule with tls.mode DISABLE for it.
 #   versions: All versions of Istio.
 #   source: https://istio.io/latest/docs/reference/config/annotations/
 findings contains {

@@ -23,7 +23,8 @@ package sluice.mesh
 #     does mutual TLS, let the port bypass the proxy
 #     (traffic.sidecar.istio.io/excludeInboundPorts) and add a DestinationRule with tls.mode
 #     DISABLE for it: without one, clients' proxies go on to use the mesh's mTLS, which then
-#     nobody takes off.
+#     nothing terminates. On a running cluster, first make the port PERMISSIVE, then apply the
+#     DestinationRule, and then restart the pods with the annotation.
 #   versions: All versions of Kafka and ZooKeeper.
 #   source: https://istio.io/latest/docs/ops/configuration/traffic-management/tls-configuration/
 findings contains {

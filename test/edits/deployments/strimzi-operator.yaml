@@ -54,6 +54,48 @@ spec:
     authorization:
       type: simple
 ---
+# For Kafka streams/events: a client whose proxy learns of the headless Service events-kafka-brokers
+# before its pods are there would go on in plaintext, and be reset. [companions/destination-rule]
+apiVersion: networking.istio.io/v1
+kind: DestinationRule
+metadata:
+  name: events-kafka-brokers
+  namespace: streams
+  labels:
+    app.kubernetes.io/managed-by: sluice
+spec:
+  host: events-kafka-brokers
+  trafficPolicy:
+    tls:
+      mode: ISTIO_MUTUAL
+---
+apiVersion: security.istio.io/v1
+kind: AuthorizationPolicy
+metadata:
+  name: events-kafka-clients
+  namespace: streams
+  labels:
+    app.kubernetes.io/managed-by: sluice
+spec:
+  selector:
+    matchLabels:
+      strimzi.io/cluster: events
+      strimzi.io/kind: Kafka
+      strimzi.io/name: events-kafka
+  action: DENY
+  rules:
+  - from:
+    - source:
+        notPrincipals:
+        - cluster.local/ns/operators/sa/strimzi-cluster-operator
+        - cluster.local/ns/streams/sa/events-kafka
+    to:
+    - operation:
+        ports:
+        - '8443'
+        - '9090'
+        - '9091'
+---
 apiVersion: security.istio.io/v1
 kind: PeerAuthentication
 metadata:

@@ -43,6 +43,51 @@ spec:
           - name: STRIMZI_IGNORED_USERS_PATTERN
             value: spiffe://.*
 ---
+# For Kafka streams/events: a client whose proxy learns of the headless Service events-kafka-brokers
+# before its pods are there would go on in plaintext, and be reset. [companions/destination-rule]
+apiVersion: networking.istio.io/v1
+kind: DestinationRule
+metadata:
+  name: events-kafka-brokers
+  namespace: streams
+  labels:
+    app.kubernetes.io/managed-by: sluice
+spec:
+  host: events-kafka-brokers
+  trafficPolicy:
+    tls:
+      mode: ISTIO_MUTUAL
+---
+# For Kafka streams/events: without it the proxy takes plaintext from anybody, and nobody knows who
+# that is. What connects without a sidecar, such as a Prometheus, needs a port in portLevelMtls.
+# Strimzi's operators may connect without mTLS on port 9090, 9091, 8443, where Strimzi checks their
+# certificates. The exceptions are for clients outside of the cluster, which reach TLS of the
+# server's own. [companions/peer-authentication]
+apiVersion: security.istio.io/v1
+kind: PeerAuthentication
+metadata:
+  name: events-kafka
+  namespace: streams
+  labels:
+    app.kubernetes.io/managed-by: sluice
+spec:
+  selector:
+    matchLabels:
+      strimzi.io/cluster: events
+      strimzi.io/kind: Kafka
+      strimzi.io/name: events-kafka
+  mtls:
+    mode: STRICT
+  portLevelMtls:
+    8443:
+      mode: PERMISSIVE
+    9090:
+      mode: PERMISSIVE
+    9091:
+      mode: PERMISSIVE
+    9094:
+      mode: PERMISSIVE
+---
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaUser
 metadata:

@@ -1,0 +1,128 @@
+package audit
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/strimzi"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/policies"
+	"github.com/sluice-dev/sluice/settings"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// Resource is an operator's workload, or a resource that an operator manages, with its findings.
+type Resource struct {
+	Object   verdict.Object    `json:"object"`
+	Findings []verdict.Finding `json:"findings"`
+}
+
+// operatedKinds are the resources that the rules about operators read.
+var operatedKinds = []surroundings.Kind{
+	surroundings.StrimziKafka, surroundings.StrimziNodePool, surroundings.StrimziConnect, surroundings.StrimziMirrorMaker,
+	surroundings.KoperatorCluster, surroundings.PravegaCluster,
+}
+
+// covers reports whether the audit looks at a namespace.
+func (c *Cluster) covers(namespace string) bool {
+	return len(c.names.Namespaces) == 0 || slices.Contains(c.names.Namespaces, namespace)
+}
+
+// operatorsElsewhere returns the pods of Strimzi's Cluster Operator in namespaces that the audit does
+// not look at. If they cannot be listed, the operator is reported as unknown.
+func (c *Cluster) operatorsElsewhere(ctx context.Context) (all []surroundings.Object) {
+	if len(c.names.Namespaces) == 0 {
+		return nil
+	}
+	_ = c.each(ctx, corev1.SchemeGroupVersion.WithKind("Pod"), metav1.NamespaceAll, marshalled(func(raw []byte) error {
+		root, err := document.ParseJSON(raw)
+		if err == nil && !gone(root) && !c.covers(workload.Identify(root).Namespace) {
+			all = append(all, surroundings.Object{Root: root})
+		}
+		return err
+	}), client.MatchingLabels(strimzi.OperatorLabels))
+	return all
+}
+
+// checkOperators runs the rules on the operators' pods and on Strimzi's Kafka resources.
+func (r *Report) checkOperators(ctx context.Context, c *Cluster, s settings.Settings, operators []surroundings.Object) error {
+	var resources []surroundings.Object
+	for _, kind := range operatedKinds {
+		found, err := c.ObjectsOf(ctx, kind)
+		if err != nil {
+			r.Problems = append(r.Problems, Problem{verdict.AuditOperatorUnknown, verdict.Info, err.Error()})
+		}
+		resources = append(resources, slices.DeleteFunc(found, func(one surroundings.Object) bool { return !c.covers(workload.Identify(one.Root).Namespace) })...)
+	}
+	review := pipeline.New(s, surroundings.With(surroundings.WithSettings(c, s.Mesh), slices.Concat(operators, resources)...))
+	for _, object := range slices.Concat(operators, resources) {
+		name, root := workload.Identify(object.Root), object.Root
+		switch surroundings.KindOf(root) {
+		case surroundings.StrimziKafka:
+		case surroundings.Kind{Name: "Pod"}:
+			name, root = workload.OwnerOf(root), asInjected(root)
+		default:
+			continue
+		}
+		if slices.ContainsFunc(r.Resources, func(known Resource) bool { return known.Object == name }) {
+			continue // another replica
+		}
+		result, err := review.Review(ctx, pipeline.Request{Root: root, SkipMutators: true})
+		if err != nil {
+			return err
+		}
+		findings := slices.DeleteFunc(result.Verdict.Findings, func(finding verdict.Finding) bool { return r.podsReport(name, finding.Rule) })
+		if len(findings) > 0 {
+			r.Resources = append(r.Resources, Resource{name, findings})
+		}
+	}
+	return nil
+}
+
+// asInjected marks a pod that runs without a sidecar, since rules would otherwise go by the labels of
+// its namespace, which may have been added after the pod was created.
+func asInjected(pod *document.Node) *document.Node {
+	if mesh.FindSidecar(pod).Container != nil {
+		return pod
+	}
+	pod = pod.Copy()
+	editor, metadata := document.NewEditor(pod), pod.Get("metadata")
+	if metadata.Get("labels") == nil {
+		editor.Set(metadata, "labels", document.NewMapping())
+	}
+	editor.Set(metadata.Get("labels"), mesh.InjectLabel, document.NewString("false"))
+	return pod
+}
+
+// podsReport reports whether a resource's finding is left to its pods: either they have it already, or
+// the rule is about processes, which the pods show as they run.
+func (r *Report) podsReport(resource verdict.Object, rule string) bool {
+	rules := policies.Rules()
+	at := slices.IndexFunc(rules, func(known policies.Rule) bool { return known.ID == rule })
+	if at >= 0 && !slices.ContainsFunc(rules[at].Subjects, func(subject facts.Subject) bool {
+		return subject == facts.Operator || strings.HasPrefix(string(subject), "strimzi-")
+	}) {
+		return true
+	}
+	return slices.ContainsFunc(r.Pods, func(pod Pod) bool {
+		return pod.Object.Namespace == resource.Namespace && pod.labels[strimzi.ClusterLabel] == resource.Name &&
+			slices.ContainsFunc(pod.Findings, func(finding verdict.Finding) bool { return finding.Rule == rule })
+	})
+}
+
+// hasFinding reports whether an operator or a resource already has a finding of a rule.
+func (r *Report) hasFinding(object verdict.Object, rule string) bool {
+	return slices.ContainsFunc(r.Resources, func(resource Resource) bool {
+		return resource.Object == object && slices.ContainsFunc(resource.Findings, func(finding verdict.Finding) bool { return finding.Rule == rule })
+	})
+}

@@ -1,0 +1,56 @@
+package objects
+
+import (
+	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// missingCompanionTable is the fact table of an Istio object that a Strimzi cluster lacks.
+var missingCompanionTable = []facts.Row{
+	facts.Text("subject", []string{string(facts.StrimziCompanion)},
+		"always the same",
+		(*missingCompanion).subject, (*missingCompanion).name),
+	facts.Text("companion_kind", []string{surroundings.PeerAuthentication.Name, surroundings.AuthorizationPolicy.Name, surroundings.DestinationRule.Name},
+		"the kind of the object",
+		(*missingCompanion).kind, (*missingCompanion).name),
+	facts.Text("companion", nil,
+		"its name, which is that of the pods or of the Service that it is for",
+		(*missingCompanion).objectName, (*missingCompanion).name),
+	facts.Boolean("lacks_companion",
+		"always true: the subject only exists with --complete, where sluice companions would write the object",
+		(*missingCompanion).lacks, (*missingCompanion).lackPlace),
+}
+
+// missingCompanion is an object that sluice companions would write for a Kafka resource.
+type missingCompanion struct {
+	facts.Home
+	companion *facts.Companion
+}
+
+// MissingCompanions returns the subjects for what a Strimzi Kafka resource lacks. Routes for external
+// clients are a fact of its brokers instead.
+func MissingCompanions(in facts.Home, missing []facts.Companion) (all []facts.Judged) {
+	for i := range missing {
+		if surroundings.KindOf(in.Root) == surroundings.StrimziKafka && missing[i].Reason != verdict.CompanionExposed {
+			all = append(all, &missingCompanion{in, &missing[i]})
+		}
+	}
+	return all
+}
+
+func (m *missingCompanion) Named() facts.Subject { return facts.StrimziCompanion }
+func (m *missingCompanion) Called() string       { return m.companion.Object.String() }
+func (m *missingCompanion) Within() facts.Home   { return m.Home }
+
+func (m *missingCompanion) subject() any      { return string(facts.StrimziCompanion) }
+func (m *missingCompanion) kind() any         { return m.companion.Object.Kind }
+func (m *missingCompanion) objectName() any   { return m.companion.Object.Name }
+func (m *missingCompanion) lacks() any        { return true }
+func (m *missingCompanion) name() facts.Place { return facts.Nearest(m.Root, "metadata", "name") }
+
+func (m *missingCompanion) lackPlace() facts.Place {
+	at := m.name()
+	at.Companion = m.companion
+	return at
+}

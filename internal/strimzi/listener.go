@@ -1,0 +1,210 @@
+package strimzi
+
+import (
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"net"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// Listener is an item of spec.kafka.listeners.
+//
+// Source: ListenersUtils.java of strimzi/strimzi-kafka-operator.
+type Listener struct {
+	Node       *document.Node
+	Name, Type string
+	Port       int
+}
+
+// maxListeners bounds the listeners of one resource.
+const maxListeners = 100
+
+// Listeners returns the listeners of a Kafka resource that have a port.
+func Listeners(kafka *document.Node) (all []Listener) {
+	for _, node := range kafka.At("spec", "kafka", "listeners").Items() {
+		if port, ok := node.Get("port").Int(); ok && len(all) < maxListeners {
+			all = append(all, Listener{node, node.Get("name").Text(), node.Get("type").Text(), int(port)})
+		}
+	}
+	return all
+}
+
+// Internal reports whether the listener shares the bootstrap and headless Services. Other types
+// have Services of their own.
+func (l Listener) Internal() bool { return l.Type == "internal" }
+
+// TLS reports whether clients speak TLS to the broker. A listener with mesh identity has tls: true
+// only so that Kafka loads the plugin.
+func (l Listener) TLS() bool { return l.Node.Get("tls").IsTrue() && !UsesMeshIdentity(l.Node) }
+
+// InCluster reports whether brokers advertise in-cluster names unless the listener overrides them.
+func (l Listener) InCluster() bool { return l.Internal() || l.Type == "cluster-ip" }
+
+// AdvertisedHosts returns the per-broker overrides and the template, as written.
+func (l Listener) AdvertisedHosts() (hosts []string) {
+	configuration := l.Node.Get("configuration")
+	for _, broker := range configuration.Get("brokers").Items() {
+		hosts = append(hosts, broker.Get("advertisedHost").Text())
+	}
+	hosts = append(hosts, configuration.Get("advertisedHostTemplate").Text())
+	return slices.DeleteFunc(hosts, func(host string) bool { return host == "" })
+}
+
+// Exposure says how the listener is offered outside the Kubernetes cluster, or returns "".
+func (l Listener) Exposure() string {
+	switch {
+	case !l.InCluster():
+		return fmt.Sprintf("listener %s of type %s", l.Name, l.Type)
+	case slices.ContainsFunc(l.AdvertisedHosts(), func(host string) bool { return !mesh.InCluster(host) }):
+		return "the advertised address of listener " + l.Name
+	default:
+		return ""
+	}
+}
+
+// legacyExternal is the listener that keeps the names from before listeners had names.
+func (l Listener) legacyExternal() bool { return l.Name == "external" && l.Port == 9094 }
+
+// portName is the name of the listener's port in containers and Services.
+func (l Listener) portName() string {
+	switch {
+	case l.Internal() && l.Name == "plain" && l.Port == 9092:
+		return "tcp-clients"
+	case l.Internal() && l.Name == "tls" && l.Port == 9093:
+		return "tcp-clientstls"
+	default:
+		return "tcp-" + l.Name
+	}
+}
+
+// Bootstrap returns the name of the Service that selects all brokers on this listener.
+func (l Listener) Bootstrap(cluster string) string {
+	if l.Internal() {
+		return cluster + bootstrapSuffix
+	}
+	return cluster + "-kafka-" + l.Name + "-bootstrap"
+}
+
+// Services returns the names of the Services through which a client can bootstrap on this listener.
+func (l Listener) Services(cluster string) []string {
+	if l.Internal() {
+		return []string{l.Bootstrap(cluster), cluster + headlessSuffix}
+	}
+	return []string{l.Bootstrap(cluster)}
+}
+
+// BrokerService returns the name of the Service for one broker of a listener that is not internal.
+func (l Listener) BrokerService(g *Group, id int64) string {
+	if l.legacyExternal() {
+		return g.PodName(id)
+	}
+	return fmt.Sprintf("%s-%s-%d", g.Workload.Name, l.Name, id)
+}
+
+// override returns a field of configuration.brokers for one broker, or nil.
+func (l Listener) override(id int64, field string) *document.Node {
+	for _, broker := range l.Node.At("configuration", "brokers").Items() {
+		if number, _ := broker.Get("broker").Int(); number == id && broker.Get(field) != nil {
+			return broker.Get(field)
+		}
+	}
+	return nil
+}
+
+// AdvertisedHost returns the host that the listener sets for one broker, or "" if it sets none.
+func (l Listener) AdvertisedHost(g *Group, id int64) string {
+	if host := l.override(id, "advertisedHost").Text(); host != "" {
+		return host
+	}
+	pod := g.PodName(id)
+	if len(g.IDs) == 0 {
+		pod = workload.HiddenPart
+	}
+	template := l.Node.At("configuration", "advertisedHostTemplate").Text()
+	return strings.NewReplacer("{nodeId}", strconv.FormatInt(id, 10), "{nodePodName}", pod).Replace(template)
+}
+
+// advertisedPort is unknown for a template that cannot be evaluated, and for a node port that
+// Kubernetes allocates.
+func (l Listener) advertisedPort(id int64) (port int64, known bool) {
+	if port, ok := l.override(id, "advertisedPort").Int(); ok {
+		return port, true
+	}
+	if template := l.Node.At("configuration", "advertisedPortTemplate"); template != nil {
+		return evaluate(strings.ReplaceAll(template.Value, "{nodeId}", strconv.FormatInt(id, 10)))
+	}
+	switch l.Type {
+	case "nodeport":
+		return l.override(id, "nodePort").Int()
+	case "ingress", "route", "tlsroute":
+		return 443, true
+	default:
+		return int64(l.Port), true
+	}
+}
+
+// Advertised returns the HOST:PORT that the group's first broker advertises on a listener, or "" if
+// the resource does not determine it.
+func (m *Model) Advertised(g *Group, l Listener) string {
+	var id int64
+	if len(g.IDs) > 0 {
+		id = g.IDs[0]
+	} else if brokers := l.Node.At("configuration", "brokers").Items(); len(brokers) > 0 {
+		id, _ = brokers[0].Get("broker").Int()
+	}
+	host := l.AdvertisedHost(g, id)
+	switch {
+	case host != "":
+	case len(g.IDs) == 0 || !l.InCluster():
+		return ""
+	case l.Internal():
+		host = g.PodName(id) + "." + m.host(m.Object.Name+headlessSuffix)
+	default:
+		host = m.host(l.BrokerService(g, id))
+	}
+	if port, known := l.advertisedPort(id); known {
+		return net.JoinHostPort(host, strconv.FormatInt(port, 10))
+	}
+	return net.JoinHostPort(host, workload.HiddenPart)
+}
+
+// maxPortTemplate bounds the length of an advertisedPortTemplate.
+const maxPortTemplate = 256
+
+// evaluate computes an advertisedPortTemplate: integers, +, -, * and parentheses.
+func evaluate(template string) (port int64, ok bool) {
+	if len(template) > maxPortTemplate {
+		return 0, false
+	}
+	expression, err := parser.ParseExpr(template)
+	if err != nil {
+		return 0, false
+	}
+	port, ok = compute(expression)
+	return port, ok && port > 0 && port < 1<<16
+}
+
+func compute(expression ast.Expr) (value int64, ok bool) {
+	switch e := expression.(type) {
+	case *ast.ParenExpr:
+		return compute(e.X)
+	case *ast.BasicLit:
+		value, err := strconv.ParseInt(e.Value, 10, 32)
+		return value, err == nil
+	case *ast.BinaryExpr:
+		x, left := compute(e.X)
+		y, right := compute(e.Y)
+		value, ok := map[token.Token]int64{token.ADD: x + y, token.SUB: x - y, token.MUL: x * y}[e.Op]
+		return value, ok && left && right
+	default:
+		return 0, false
+	}
+}

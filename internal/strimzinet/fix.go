@@ -1,0 +1,61 @@
+package strimzinet
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/sluice-dev/sluice/internal/strimzi"
+	"github.com/sluice-dev/sluice/links"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// Fix returns a fix for one of Strimzi's own connections that takes effect without restarting a
+// Kafka node, since the operator may be unable to restart one. ports are all that the client needs:
+// opening only the one that failed leaves the cluster broken. ending is the step that failed.
+func Fix(ctx context.Context, c *links.Connection, ending *links.Hop, ports []int, around surroundings.Surroundings) string {
+	list, selector := PortList(ports), strimzi.NameLabel+"="+c.Server.Pod.At("metadata", "labels", strimzi.NameLabel).Text()
+	policy := workload.Identify(ending.In.Root).Name
+	domain, _ := mesh.TrustDomain(ctx, mesh.FindSidecar(c.From.Pod), around)
+	who := "the principal " + domain + "/" + c.From.Account()
+	switch {
+	case c.From.Object.Namespace == "":
+		who = "its service account"
+	case c.From.Proxy.Answer == mesh.No:
+		who = "any source (it has no sidecar, and Strimzi checks its certificate)"
+	}
+	switch ending.Code {
+	case verdict.LinkNotAllowed:
+		return fmt.Sprintf("add a rule to AuthorizationPolicy %s that allows %s on %s", policy, who, list)
+	case verdict.LinkDenied:
+		return fmt.Sprintf("change AuthorizationPolicy %s so that it does not deny %s on %s", policy, who, list)
+	case verdict.LinkPlainToStrict:
+		permissive := fmt.Sprintf("set portLevelMtls to PERMISSIVE for %s in a PeerAuthentication that selects %s", list, selector)
+		if c.From.Proxy.Answer == mesh.No && c.From.Pod.At("metadata", "labels", strimzi.ClusterLabel) == nil {
+			return fmt.Sprintf("restart %s with a sidecar, or %s", c.From.Object.Name, permissive)
+		}
+		return permissive
+	case verdict.LinkBypassed, verdict.LinkTLSDisabled:
+		return fmt.Sprintf("set tls.mode DISABLE in portLevelSettings for %s, in the DestinationRules of both Services that select %s; "+
+			"if some pods do not bypass their sidecar yet, first make these ports PERMISSIVE", list, selector)
+	default:
+		return c.Fix
+	}
+}
+
+// PortList formats ports as in "ports 8443, 9090 and 9091".
+func PortList(ports []int) string {
+	var names []string
+	for _, port := range slices.Compact(slices.Sorted(slices.Values(ports))) {
+		names = append(names, strconv.Itoa(port))
+	}
+	if last := len(names) - 1; last > 0 {
+		return "ports " + strings.Join(names[:last], ", ") + " and " + names[last]
+	}
+	return "port " + strings.Join(names, "")
+}

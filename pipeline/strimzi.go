@@ -1,0 +1,244 @@
+package pipeline
+
+import (
+	"context"
+	"slices"
+
+	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/strimzi"
+	"github.com/sluice-dev/sluice/internal/strimzinet"
+	"github.com/sluice-dev/sluice/links"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// managed is a Strimzi resource in a network.
+type managed struct {
+	*strimzi.Model
+	request Request
+	// running is the model with the visible pods in place of predicted ones.
+	running *strimzi.Model
+	// operated is true if its Cluster Operator is a member of the network.
+	operated bool
+}
+
+// duty is one connection that a member makes for a Strimzi resource.
+type duty struct {
+	Address
+	of *managed
+	// ports are all ports of the target's component that the member needs.
+	ports []int
+}
+
+// addManaged adds the pods of a Strimzi resource, and returns the Services that it gets. Visible pods
+// show whether they have a sidecar, and the resource shows what they listen on and connect to.
+func (n *Network) addManaged(ctx context.Context, m *managed) (services []surroundings.Object) {
+	around := n.pipeline.surroundings
+	var adopted []*strimzi.Group
+	var members []*Member
+	for _, member := range n.Members {
+		if g := m.Adopt(member.In, member.Pod, member.Object.Namespace); g != nil && !member.superseded() {
+			adopted, members = append(adopted, g), append(members, member)
+			n.servers = slices.DeleteFunc(n.servers, func(server *links.Server) bool { return server.End == member.End })
+		}
+	}
+	m.running = m.WithRunning(adopted, n.extent == Running)
+	groups := slices.Clone(adopted)
+	for _, g := range m.running.Groups {
+		if slices.Contains(adopted, g) {
+			continue
+		}
+		end := strimzinet.End(ctx, m.Model, g, around)
+		member := &Member{End: end, client: links.NewAsking(ctx, end, "", around), judged: n.reviewed[m.Object], absent: n.extent == Running}
+		groups, members, n.Members = append(groups, g), append(members, member), append(n.Members, member)
+	}
+	for i, g := range groups {
+		n.enrol(ctx, m, g, members[i])
+	}
+	if at := slices.IndexFunc(groups, func(g *strimzi.Group) bool { return g.Broker || len(m.Nodes()) == 0 }); at >= 0 {
+		members[at].aliases = append(members[at].aliases, m.Object)
+	}
+	if n.extent == Running && len(adopted) > 0 {
+		return nil // the cluster shows its own
+	}
+	return missingServices(ctx, m.Model, around)
+}
+
+// missingServices returns the Services of a Strimzi resource that are not visible yet.
+func missingServices(ctx context.Context, m *strimzi.Model, around surroundings.Surroundings) []surroundings.Object {
+	return slices.DeleteFunc(append(m.Services(), m.BrokerServices()...), func(service surroundings.Object) bool {
+		_, known := around.Object(ctx, surroundings.Service, m.Object.Namespace, service.Root.At("metadata", "name").Text())
+		return known == surroundings.Found
+	})
+}
+
+// enrol gives a member the ports and connections of its group.
+func (n *Network) enrol(ctx context.Context, m *managed, g *strimzi.Group, member *Member) {
+	around := n.pipeline.surroundings
+	member.aliases = append(member.aliases, g.Workload)
+	if server := strimzinet.Server(ctx, m.running, g, member.End, around); server != nil {
+		n.servers, n.sources[server] = append(n.servers, server), m.request
+	}
+	if len(m.Nodes()) == 0 {
+		member.client = strimzinet.Client(ctx, m.Model, member.End, around)
+		return
+	}
+	// The addresses in a node's config are mostly those that it advertises, not those that it connects to.
+	member.client.Dials = nil
+	switch g.Component {
+	case strimzi.Node, strimzi.ZooKeeper:
+		member.kind = objects.NodeClient
+	case strimzi.EntityOperator:
+		member.kind = objects.OperatorClient
+	default:
+	}
+	targets := m.running.Targets(g)
+	member.assign(m, targets, func(component strimzi.Component) (ports []int) {
+		for _, to := range targets {
+			if to.Group.Component == component {
+				ports = append(ports, to.Port)
+			}
+		}
+		if component == strimzi.Node && g.Component == strimzi.Node { // all pools share a service account
+			return []int{strimzi.ControlPlanePort, strimzi.ReplicationPort}
+		}
+		return ports
+	})
+}
+
+// addOperators gives each Cluster Operator its connections to the clusters that it manages.
+func (n *Network) addOperators(ctx context.Context) {
+	for _, member := range n.Members {
+		operator := strimzi.ReadOperator(member.In, member.Object.Namespace)
+		if operator == nil || member.superseded() {
+			continue
+		}
+		member.kind = objects.OperatorClient
+		for _, m := range n.managed {
+			if operator.Manages(m.Resource.Root, m.Object.Namespace) {
+				m.operated = true
+				member.assign(m, m.running.OperatorTargets(ctx, n.pipeline.surroundings), strimzi.OperatorPorts)
+			}
+		}
+	}
+}
+
+// superseded is true for a ReplicaSet that an export still lists after a rollout.
+func (m *Member) superseded() bool {
+	replicas, set := m.In.Root.At("spec", "replicas").Int()
+	return m.Object.Kind == "ReplicaSet" && set && replicas == 0
+}
+
+func (m *Member) assign(of *managed, targets []strimzi.Target, ports func(strimzi.Component) []int) {
+	for _, to := range targets {
+		if to.Host != "" {
+			m.duties = append(m.duties, duty{Address{Host: to.Host, Port: to.Port}, of, ports(to.Group.Component)})
+		}
+	}
+}
+
+// dutyTo returns the member's duty for the server and port of a connection; nil if it has none.
+func (m *Member) dutyTo(c *links.Connection) *duty {
+	at := slices.IndexFunc(m.duties, func(d duty) bool { return c.Server != nil && d.of.Object == c.Server.Object && d.Port == c.Port })
+	if at < 0 {
+		return nil
+	}
+	return &m.duties[at]
+}
+
+// advise replaces the general fix for a connection that is one of Strimzi's own.
+func (n *Network) advise(ctx context.Context, from *Member, c *links.Connection) {
+	if d, ending := from.dutyTo(c), objects.Ending(c); d != nil && ending != nil {
+		c.Fix = strimzinet.Fix(ctx, c, ending, d.ports, n.around)
+	}
+}
+
+// Unoperated returns the Strimzi resources whose Cluster Operator is not among the members.
+func (n *Network) Unoperated() (all []verdict.Object) {
+	for _, m := range n.managed {
+		if !m.operated {
+			all = append(all, m.Object)
+		}
+	}
+	return all
+}
+
+// dutyEndings reports Strimzi's own connections that fail, or that a visible policy may block.
+func (n *Network) dutyEndings(ctx context.Context, all *endings) {
+	for _, member := range n.Members {
+		for i := range member.duties {
+			if found := n.dutyEnding(ctx, member, &member.duties[i]); found != nil {
+				n.report(ctx, all, member, &member.duties[i], found)
+			}
+		}
+	}
+	for _, m := range n.managed {
+		if m.operated {
+			continue
+		}
+		// The stand-in has a sidecar and any identity, so a policy that denies it denies every operator.
+		standIn := &Member{End: &links.End{Object: verdict.Object{Name: "the Cluster Operator"}, Proxy: mesh.Membership{Answer: mesh.Yes}}, kind: objects.OperatorClient}
+		standIn.assign(m, m.running.OperatorTargets(ctx, n.pipeline.surroundings), strimzi.OperatorPorts)
+		for i := range standIn.duties {
+			if found := n.standInEnding(ctx, standIn, &standIn.duties[i]); found != nil {
+				n.report(ctx, all, standIn, &standIn.duties[i], found)
+			}
+		}
+	}
+}
+
+func (n *Network) dutyEnding(ctx context.Context, from *Member, d *duty) *objects.Connection {
+	one := n.follow(ctx, from, d.Address)
+	switch hop := telling(from, one); {
+	case hop != nil && hop.Code == verdict.LinkPlainToStrict && from.judged && from.Sidecar() == mesh.No &&
+		strimzi.ReadOperator(from.In, "") != nil && len(d.of.StrictTargets(ctx, n.pipeline.surroundings)) > 0:
+		return nil // the rule finds it in the operator's own facts
+	case hop != nil:
+		return &objects.Connection{Connection: one}
+	case one.Answer != mesh.Unknown || n.extent != Part || from.kind == objects.OtherClient:
+		return nil
+	}
+	if one = n.followWhole(ctx, from, d.Address); objects.Ending(one) != nil && objects.Ending(one).Code == verdict.LinkNotAllowed {
+		return &objects.Connection{Connection: one, DependsOn: objects.OnPolicies}
+	}
+	return nil
+}
+
+func (n *Network) standInEnding(ctx context.Context, from *Member, d *duty) *objects.Connection {
+	one := n.followWhole(ctx, from, d.Address)
+	at := slices.IndexFunc(one.Hops, func(hop links.Hop) bool { return surroundings.KindOf(hop.In.Root) == surroundings.AuthorizationPolicy })
+	switch {
+	case at < 0 || one.Hops[at].Answer == mesh.Yes:
+		return nil
+	case one.Hops[at].Answer == mesh.Unknown:
+		one.Because = one.Hops[at].Message
+		return &objects.Connection{Connection: one, DependsOn: objects.OnOperator, Doubt: &one.Hops[at]}
+	case one.Hops[at].Code == verdict.LinkNotAllowed && n.extent == Part:
+		return &objects.Connection{Connection: one, DependsOn: objects.OnPolicies}
+	default:
+		return &objects.Connection{Connection: one}
+	}
+}
+
+// followWhole follows a connection as if there were no policies but the visible ones.
+func (n *Network) followWhole(ctx context.Context, from *Member, to Address) *links.Connection {
+	whole := *n
+	whole.around = surroundings.Whole(n.around, surroundings.Unknown)
+	return whole.follow(ctx, from, to)
+}
+
+// report attaches a finding to the first object under review that it concerns: the operator's own
+// workload, the Strimzi resource, a visible pod, or the policy that blocks the connection.
+func (n *Network) report(ctx context.Context, all *endings, from *Member, d *duty, found *objects.Connection) {
+	homes := []verdict.Object{d.of.Object, from.Object}
+	if strimzi.ReadOperator(from.In, "") != nil {
+		slices.Reverse(homes)
+	}
+	hop := found.Hop()
+	homes = append(homes, nameIn(hop.In, d.of.Object.Namespace))
+	if at := slices.IndexFunc(homes, func(home verdict.Object) bool { return n.reviewed[home] }); at >= 0 {
+		found.Name, found.Kind, found.Missing = homes[at], from.kind, n.lacking(ctx, from, d.Address, found.Connection)
+		all.add(found, hop)
+	}
+}

@@ -1,0 +1,45 @@
+package sluice.mesh
+
+# METADATA
+# title: The nodes of a Strimzi cluster cannot reach each other
+# description: |
+#   A mesh policy blocks the connections between a cluster's own pods: to the controllers on port
+#   9090, between brokers on 9091, or to ZooKeeper. Brokers are fenced and replication stops.
+# custom:
+#   rule: mesh/nodes-cut-off
+#   severity: error
+#   subjects: [connection]
+#   symptom: |
+#     "- - -" 0 - rbac_access_denied_matched_policy[none] - "-" 0 0 0 - "-" "-" "-" "-" "-" inbound|9090|| -
+#   cause: |
+#     Once any ALLOW policy selects a pod, Istio denies everything that no rule allows. A policy
+#     for clients on port 9092 therefore closes Strimzi's own ports. A DestinationRule that
+#     disagrees with the PeerAuthentication, or with the ports that bypass the sidecar, has the
+#     same effect. Open connections survive the change, so the outage can start minutes later.
+#   fix: |
+#     Allow the service account NAME-kafka on ports 9090 and 9091, NAME-entity-operator,
+#     NAME-cruise-control and NAME-kafka-exporter on 9091, and the Cluster Operator on 9090, 9091
+#     and 8443. If a DestinationRule with tls.mode DISABLE was applied before the pods bypass their
+#     sidecars, make these ports PERMISSIVE. Both take effect without a restart.
+#   versions: All versions of Strimzi and Istio.
+#   source: https://istio.io/latest/docs/reference/config/security/authorization-policy/
+findings contains {
+	"rule": "mesh/nodes-cut-off",
+	"fact": "because",
+	"message": input.because,
+	"advice": input.mend,
+} if {
+	input.client_kind == "node"
+	input.cut_off == true
+}
+
+findings contains {
+	"rule": "mesh/nodes-cut-off",
+	"fact": "because",
+	"severity": "warning",
+	"message": sprintf("%s; if no other policy allows it, --complete makes this an error", [input.because]),
+	"advice": input.mend,
+} if {
+	input.depends_on == "policies"
+	input.client_kind == "node"
+}
