@@ -172,6 +172,7 @@ probe:
   look: kubectl get pods -o yaml | grep rewriteAppHTTPProbers
   shows: "\"false\", and the pod is READY although nobody listens"
 no-strict:
+  title: Clients may connect without mTLS
   rules: [mesh/mtls-not-strict, mesh/strimzi-objects-missing]
   look: kubectl get peerauthentications -A
   shows: PERMISSIVE, DISABLE or nothing

@@ -139,10 +139,16 @@ func (c *Connection) conclude() {
 
 // RejectAtListener records that the broker rejects a connection which the mesh delivers.
 func (c *Connection) RejectAtListener(because, fix string) {
+	c.Overrule(because, fix, Hop{Answer: mesh.No, Code: verdict.LinkIdentityRejected, Message: "mesh identity rejects the client", In: c.Server.config(), Node: c.Server.config().Root})
+}
+
+// Overrule replaces the listener's hop with one that is no or unknown.
+func (c *Connection) Overrule(because, fix string, hop Hop) {
 	c.Hops, c.Next = c.Hops[:slices.Index(c.steps(), "listener")], nil
-	c.end(because, fix, Hop{Code: verdict.LinkIdentityRejected, Message: "mesh identity rejects the client", In: c.Server.config(), Node: c.Server.config().Root})
+	c.Because, c.Fix = because, fix
+	c.add(hop)
 	c.conclude()
-	c.Answer = mesh.No
+	c.Answer = hop.Answer
 }
 
 // add notes a hop, and reports whether the connection goes on behind it.

@@ -149,7 +149,7 @@ func (i resourceIdentity) take(ctx context.Context, review *Review, words dialec
 
 // pods returns, for each kind of pod that the operator makes, what says why a listener gets no identity there.
 func (i resourceIdentity) pods(ctx context.Context, review *Review) (missing []func(describedListener) *hindrance) {
-	for _, made := range operators.Brokers(i.part.root, review.Namespace) {
+	for _, made := range operators.BrokersIn(ctx, i.part.root, review.Namespace, review.Surroundings) {
 		pod := made.Pod.Root
 		w := &workload.Workload{Object: review.Workload.Object, Root: pod, Pod: pod, Sidecar: mesh.FindSidecar(pod)}
 		pods := NewReview(w, nil, review.Settings, review.Surroundings, review.Namespace)

@@ -1,11 +1,13 @@
 package operators
 
 import (
+	"context"
 	"slices"
 	"strconv"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -17,8 +19,13 @@ var KoperatorCluster = surroundings.Kind{Group: "kafka.banzaicloud.io", Name: "K
 // Brokers returns what an operator makes of a resource's brokers, one for each kind of pod; nil for a resource whose
 // listeners nobody knows to read.
 func Brokers(root *document.Node, namespace string) []*Made {
-	if made := Makes(root, namespace); made != nil {
-		return []*Made{made}
+	return BrokersIn(context.Background(), root, namespace, surroundings.None{})
+}
+
+// BrokersIn is Brokers with one entry for each of Strimzi's node pools that is visible.
+func BrokersIn(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings) []*Made {
+	if surroundings.KindOf(root) == surroundings.StrimziKafka {
+		return strimziBrokers(strimzi.Describe(ctx, surroundings.Object{Root: root}, namespace, around))
 	}
 	if surroundings.KindOf(root) != KoperatorCluster {
 		return nil

@@ -1,8 +1,6 @@
 package operators
 
 import (
-	"context"
-
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -22,15 +20,25 @@ type Made struct {
 // Makes returns what Strimzi creates for a Kafka resource whose node pools are not known; nil for any
 // other object.
 func Makes(root *document.Node, namespace string) *Made {
-	m := strimzi.Describe(context.Background(), surroundings.Object{Root: root}, namespace, surroundings.None{})
-	if m == nil || len(m.Listeners) == 0 {
+	if all := Brokers(root, namespace); surroundings.KindOf(root) == surroundings.StrimziKafka && len(all) > 0 {
+		return all[0]
+	}
+	return nil
+}
+
+// strimziBrokers returns nil for listeners in a form that Strimzi no longer reads.
+func strimziBrokers(m *strimzi.Model) (all []*Made) {
+	if len(m.Listeners) == 0 {
 		return nil
 	}
-	made := &Made{Services: m.Services(), Pod: surroundings.Object{Root: m.Brokers()[0].Pod}}
-	for _, listener := range m.Listeners {
-		made.Listeners = append(made.Listeners, listener.Node)
+	services, listeners := m.Services(), make([]*document.Node, len(m.Listeners))
+	for i, listener := range m.Listeners {
+		listeners[i] = listener.Node
 	}
-	return made
+	for _, g := range m.Brokers() {
+		all = append(all, &Made{Services: services, Pod: surroundings.Object{Root: g.Pod}, Listeners: listeners})
+	}
+	return all
 }
 
 // serviceOf is a Service, with a cluster IP where it is given.

@@ -18,7 +18,7 @@ var (
 	byPolicy = []verdict.Code{verdict.LinkDenied, verdict.LinkNotAllowed}
 	byTLS    = []verdict.Code{verdict.LinkNoSidecar, verdict.LinkPlainToStrict, verdict.LinkTLSDisabled, verdict.LinkBypassed}
 	// byAddress are those of clients inside.
-	byAddress = []verdict.Code{verdict.LinkOutside, verdict.LinkNoPort, verdict.LinkNotListening}
+	byAddress = []verdict.Code{verdict.LinkOutside, verdict.LinkNoPort, verdict.LinkNotListening, verdict.LinkReserved}
 )
 
 // Endings are the connections of a network that certainly end on their way, by their clients, and those at

@@ -178,7 +178,7 @@ func (n *Network) follow(ctx context.Context, from *Member, to Address) *links.C
 		return beyond
 	}
 	c := links.Judge(ctx, n.around, from.End, to.Host, to.Port, n.servers)
-	n.advise(ctx, from, c)
+	n.applyStrimzi(ctx, from, c)
 	return c
 }
 

@@ -8,7 +8,6 @@ import (
 	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/internal/strimzinet"
 	"github.com/sluice-dev/sluice/links"
-	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -147,10 +146,15 @@ func (m *Member) dutyTo(c *links.Connection) *duty {
 	return &m.duties[at]
 }
 
-// advise replaces the general fix for a connection that is one of Strimzi's own.
-func (n *Network) advise(ctx context.Context, from *Member, c *links.Connection) {
-	if d, ending := from.dutyTo(c), objects.Ending(c); d != nil && ending != nil {
+// applyStrimzi adds what links does not know: the fix for one of Strimzi's own connections, and that
+// other clients cannot use its ports.
+func (n *Network) applyStrimzi(ctx context.Context, from *Member, c *links.Connection) {
+	at := slices.IndexFunc(n.managed, func(m *managed) bool { return c.Server != nil && m.Object == c.Server.Object })
+	switch d, ending := from.dutyTo(c), objects.Ending(c); {
+	case d != nil && ending != nil:
 		c.Fix = strimzinet.Fix(ctx, c, ending, d.ports, n.around)
+	case at >= 0 && ending == nil && from.kind == objects.OtherClient && len(from.duties) == 0 && from.client != nil:
+		strimzinet.RejectForeign(n.managed[at].Model, from.client, c)
 	}
 }
 
@@ -162,83 +166,4 @@ func (n *Network) Unoperated() (all []verdict.Object) {
 		}
 	}
 	return all
-}
-
-// dutyEndings reports Strimzi's own connections that fail, or that a visible policy may block.
-func (n *Network) dutyEndings(ctx context.Context, all *endings) {
-	for _, member := range n.Members {
-		for i := range member.duties {
-			if found := n.dutyEnding(ctx, member, &member.duties[i]); found != nil {
-				n.report(ctx, all, member, &member.duties[i], found)
-			}
-		}
-	}
-	for _, m := range n.managed {
-		if m.operated {
-			continue
-		}
-		// The stand-in has a sidecar and any identity, so a policy that denies it denies every operator.
-		standIn := &Member{End: &links.End{Object: verdict.Object{Name: "the Cluster Operator"}, Proxy: mesh.Membership{Answer: mesh.Yes}}, kind: objects.OperatorClient}
-		standIn.assign(m, m.running.OperatorTargets(ctx, n.pipeline.surroundings), strimzi.OperatorPorts)
-		for i := range standIn.duties {
-			if found := n.standInEnding(ctx, standIn, &standIn.duties[i]); found != nil {
-				n.report(ctx, all, standIn, &standIn.duties[i], found)
-			}
-		}
-	}
-}
-
-func (n *Network) dutyEnding(ctx context.Context, from *Member, d *duty) *objects.Connection {
-	one := n.follow(ctx, from, d.Address)
-	switch hop := telling(from, one); {
-	case hop != nil && hop.Code == verdict.LinkPlainToStrict && from.judged && from.Sidecar() == mesh.No &&
-		strimzi.ReadOperator(from.In, "") != nil && len(d.of.StrictTargets(ctx, n.pipeline.surroundings)) > 0:
-		return nil // the rule finds it in the operator's own facts
-	case hop != nil:
-		return &objects.Connection{Connection: one}
-	case one.Answer != mesh.Unknown || n.extent != Part || from.kind == objects.OtherClient:
-		return nil
-	}
-	if one = n.followWhole(ctx, from, d.Address); objects.Ending(one) != nil && objects.Ending(one).Code == verdict.LinkNotAllowed {
-		return &objects.Connection{Connection: one, DependsOn: objects.OnPolicies}
-	}
-	return nil
-}
-
-func (n *Network) standInEnding(ctx context.Context, from *Member, d *duty) *objects.Connection {
-	one := n.followWhole(ctx, from, d.Address)
-	at := slices.IndexFunc(one.Hops, func(hop links.Hop) bool { return surroundings.KindOf(hop.In.Root) == surroundings.AuthorizationPolicy })
-	switch {
-	case at < 0 || one.Hops[at].Answer == mesh.Yes:
-		return nil
-	case one.Hops[at].Answer == mesh.Unknown:
-		one.Because = one.Hops[at].Message
-		return &objects.Connection{Connection: one, DependsOn: objects.OnOperator, Doubt: &one.Hops[at]}
-	case one.Hops[at].Code == verdict.LinkNotAllowed && n.extent == Part:
-		return &objects.Connection{Connection: one, DependsOn: objects.OnPolicies}
-	default:
-		return &objects.Connection{Connection: one}
-	}
-}
-
-// followWhole follows a connection as if there were no policies but the visible ones.
-func (n *Network) followWhole(ctx context.Context, from *Member, to Address) *links.Connection {
-	whole := *n
-	whole.around = surroundings.Whole(n.around, surroundings.Unknown)
-	return whole.follow(ctx, from, to)
-}
-
-// report attaches a finding to the first object under review that it concerns: the operator's own
-// workload, the Strimzi resource, a visible pod, or the policy that blocks the connection.
-func (n *Network) report(ctx context.Context, all *endings, from *Member, d *duty, found *objects.Connection) {
-	homes := []verdict.Object{d.of.Object, from.Object}
-	if strimzi.ReadOperator(from.In, "") != nil {
-		slices.Reverse(homes)
-	}
-	hop := found.Hop()
-	homes = append(homes, nameIn(hop.In, d.of.Object.Namespace))
-	if at := slices.IndexFunc(homes, func(home verdict.Object) bool { return n.reviewed[home] }); at >= 0 {
-		found.Name, found.Kind, found.Missing = homes[at], from.kind, n.lacking(ctx, from, d.Address, found.Connection)
-		all.add(found, hop)
-	}
 }

@@ -16,6 +16,7 @@ const (
 	LinkPlainToStrict    Code = "link/plaintext-to-strict"
 	LinkBypassed         Code = "link/port-bypassed"
 	LinkNoPort           Code = "link/port-not-offered"
+	LinkReserved         Code = "link/reserved-port"
 	LinkTLSDisabled      Code = "link/tls-disabled"
 	LinkAdvertised       Code = "link/useless-address"
 )
@@ -113,6 +114,13 @@ var linkReasons = []Reason{
 		Title: "The Service does not have that port",
 		Why:   "A Service with an address of its own takes connections on the ports that it lists, and drops all others. The client waits until its time is up.",
 		Do:    "Dial one of its ports, or add the port to the Service.",
+	},
+	{
+		Code: LinkReserved, Outcome: OutcomeLink,
+		Title: "Strimzi reserves the port for its own components",
+		Why: "Ports 9090, 9091 and 8443 of Kafka nodes, and ZooKeeper's ports, require a certificate from the cluster CA. " +
+			"Strimzi's NetworkPolicy also limits them to the cluster's own pods and its operator.",
+		Do: "Connect to a port from spec.kafka.listeners.",
 	},
 	{
 		Code: LinkTLSDisabled, Outcome: OutcomeLink,

@@ -56,11 +56,11 @@ func (r *Review) guesses(ctx context.Context) bool {
 		slices.ContainsFunc(r.around.NamespacesWith(surroundings.Service, ""), inMesh(mesh.No))
 }
 
-// hasEndings reports whether connections may end, or be guessed at: there are policies of the mesh, or addresses
-// at which nobody answers.
+// hasEndings reports whether connections may end, or be guessed at: there are policies of the mesh, a
+// Strimzi cluster, whose Services are not among the files, or addresses at which nobody answers.
 func (r *Review) hasEndings(ctx context.Context, seen addresses) bool {
 	return r.Has(surroundings.AuthorizationPolicy, surroundings.DestinationRule, surroundings.PeerAuthentication, surroundings.Sidecar, surroundings.VirtualService) ||
-		r.guesses(ctx) || seen.strays(r.around)
+		r.Has(surroundings.StrimziKafka) || r.guesses(ctx) || seen.strays(r.around)
 }
 
 // endings finds the connections that certainly end.

@@ -5,12 +5,10 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
-	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/script"
-	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -38,7 +36,8 @@ func (c *Checker) Resource(ctx context.Context, root *document.Node, namespace s
 
 // addMissingSidecar reports brokers of a resource that name the plugin and get no sidecar.
 func (c *Checker) addMissingSidecar(ctx context.Context, resource *workload.Workload, listener *document.Node, report *Report) (found bool) {
-	for _, pod := range c.brokerPods(ctx, resource) {
+	for _, made := range operators.BrokersIn(ctx, resource.Root, resource.Object.Namespace, c.Around) {
+		pod := made.Pod.Root
 		n := c.newNode(ctx, &workload.Workload{Object: resource.Object, Root: pod, Pod: pod, Sidecar: mesh.FindSidecar(pod)}, false)
 		if n.resolveSidecar(ctx, c.Around); !n.noSidecar {
 			continue
@@ -54,18 +53,4 @@ func (c *Checker) addMissingSidecar(ctx context.Context, resource *workload.Work
 		return true
 	}
 	return false
-}
-
-// brokerPods returns the pod templates of a resource's brokers.
-func (c *Checker) brokerPods(ctx context.Context, resource *workload.Workload) (templates []*document.Node) {
-	if m := strimzi.Describe(ctx, surroundings.Object{Root: resource.Root}, resource.Object.Namespace, c.Around); m != nil {
-		for _, g := range m.Brokers() {
-			templates = append(templates, g.Pod)
-		}
-		return templates
-	}
-	for _, made := range operators.Brokers(resource.Root, resource.Object.Namespace) {
-		templates = append(templates, made.Pod.Root)
-	}
-	return templates
 }

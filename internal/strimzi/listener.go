@@ -25,7 +25,7 @@ type Listener struct {
 }
 
 // maxListeners bounds the listeners of one resource.
-const maxListeners = 100
+const maxListeners = 64
 
 // Listeners returns the listeners of a Kafka resource that have a port.
 func Listeners(kafka *document.Node) (all []Listener) {

@@ -95,11 +95,11 @@ func Describe(ctx context.Context, resource surroundings.Object, namespace strin
 	}
 	m := &Model{Resource: resource, Object: workload.Identify(resource.Root)}
 	m.Object.Namespace = cmp.Or(m.Object.Namespace, namespace)
-	m.Listeners = Listeners(resource.Root)
 	for _, row := range components {
 		switch {
 		case row.resource != kind:
 		case row.component == Node:
+			m.Listeners = Listeners(resource.Root)
 			m.addNodes(ctx, around)
 		default:
 			m.addComponent(row)
@@ -188,6 +188,8 @@ func (m *Model) workload(kind, name string) verdict.Object {
 }
 
 func (m *Model) spec(path ...string) *document.Node { return m.Resource.Root.Get("spec").At(path...) }
+
+func (m *Model) usesZooKeeper() bool { return len(m.spec("zookeeper").Entries()) > 0 }
 
 func text(key, value string) *document.Node { return document.NewString(value).WithKey(key) }
 

@@ -11,7 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// maxNodes bounds the nodes of one pool, and maxPools the pools of one cluster.
+// maxNodes and maxPools bound what is modelled of one cluster. Further pools have no known node IDs.
 const maxNodes, maxPools = 1000, 100
 
 // Pools returns the visible KafkaNodePools of a cluster, sorted by name.
@@ -35,7 +35,7 @@ func HasRole(pool *document.Node, role string) bool {
 func (m *Model) addNodes(ctx context.Context, around surroundings.Surroundings) {
 	pools := Pools(ctx, around, m.Object.Namespace, m.Object.Name)
 	m.Settled = true
-	if replicas, set := m.spec("kafka", "replicas").Int(); set && len(pools) == 0 && m.spec("zookeeper") != nil {
+	if replicas, set := m.spec("kafka", "replicas").Int(); set && len(pools) == 0 && m.usesZooKeeper() {
 		m.addNodeGroup(&Group{Broker: true, IDs: sequence(replicas)}, m.Resource)
 		return
 	}
@@ -44,7 +44,7 @@ func (m *Model) addNodes(ctx context.Context, around surroundings.Surroundings) 
 	missing := &Group{
 		Assumed:    true,
 		Broker:     !slices.ContainsFunc(m.Groups, func(g *Group) bool { return g.Broker }),
-		Controller: m.spec("zookeeper") == nil && !slices.ContainsFunc(m.Groups, func(g *Group) bool { return g.Controller }),
+		Controller: !m.usesZooKeeper() && !slices.ContainsFunc(m.Groups, func(g *Group) bool { return g.Controller }),
 	}
 	if replicas, _ := m.spec("kafka", "replicas").Int(); len(pools) == 0 {
 		missing.IDs = sequence(replicas)
@@ -73,7 +73,7 @@ func (m *Model) addPools(pools []surroundings.Object) {
 		}
 		m.Settled = m.Settled && (len(pools) == 1 || int64(len(ids)) >= replicas)
 		wanted := idRange(pool.Root.At("metadata", "annotations", "strimzi.io/next-node-ids").Text())
-		for int64(len(ids)) < min(replicas, maxNodes) {
+		for int64(len(ids)) < replicas && len(taken) < maxNodes {
 			ids = append(ids, taken.next(wanted))
 		}
 		group := &Group{Pool: workload.Identify(pool.Root).Name, Broker: HasRole(pool.Root, "broker"), Controller: HasRole(pool.Root, "controller"), IDs: ids}

@@ -54,7 +54,7 @@ func (m *Model) Ports(g *Group) (all []Port) {
 		return nil
 	}
 	// With ZooKeeper, one of the brokers is the controller.
-	if g.Controller || m.spec("zookeeper") != nil {
+	if g.Controller || m.usesZooKeeper() {
 		all = append(all, Port{Name: "tcp-ctrlplane", Number: ControlPlanePort, Listener: "CONTROLPLANE", TLS: true})
 	}
 	if g.Broker {

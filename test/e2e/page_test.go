@@ -70,7 +70,7 @@ func writeProof(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := os.WriteFile(*proofFile, []byte(page.String()+identityPage()+routesPage()+notReproduced+operations), 0o644); err != nil {
+	if err := os.WriteFile(*proofFile, []byte(page.String()+identityPage()+routesPage()+strimziSection+notReproduced+operations), 0o644); err != nil {
 		return err
 	}
 	return between(filepath.Join(filepath.Dir(*proofFile), "..", "README.md"), "proof", table.String())
@@ -166,6 +166,21 @@ func identityPage() string {
 	page.WriteString(identityRest)
 	return page.String()
 }
+
+// strimziSection says which tests simulate the operator.
+const strimziSection = `
+## Strimzi
+
+Sluice supports Strimzi 0.45 to 1.2, and [mesh identity](identity-strimzi.md#supported-versions) from 0.48, or from 0.46 without a User Operator. The operator is in no
+package registry, so **no automated test runs it**. The test cluster has Kafka's released jars in stand-in images.
+
+| test | real | simulated |
+|---|---|---|
+| [TestStrimziAcceptsWhatInjectWrites](../test/servers/strimzi_test.go) | the CRDs and forbidden config prefixes of 0.45, 0.48 and 1.2, from Maven Central | no operator acts on the resources |
+| [TestStrimzisBrokersKnowServiceAccounts](../test/e2e/identity_strimzi_test.go) | Kubernetes, Istio and Kafka | the operator's pods and broker config |
+| [TestAuditChecksStrimzisOwnConnections](../test/apiserver/strimzi_test.go) | the API server | the operator's pods and Services; nothing runs |
+| the property tests of the migration in [mutators](../mutators), and of the Istio objects in [companions](../companions/strimzi_test.go) | nothing | the operator, Kafka's authorizer and Istio |
+`
 
 // notReproduced is what people report, or the documentation says, and no run of these
 // tests has shown.
