@@ -31,13 +31,13 @@ func meshVariant(pod *document.Node) string {
 	if workload.OwnerOf(pod).Kind != "StrimziPodSet" {
 		return ""
 	}
-	variant := string(mesh.FindSidecar(pod).Kind)
+	variant := []string{string(mesh.FindSidecar(pod).Kind)}
 	for _, annotation := range pod.At("metadata", "annotations").Entries() {
 		if strings.HasPrefix(annotation.Key, "traffic.sidecar.istio.io/") {
-			variant += " " + annotation.Key + "=" + annotation.Text()
+			variant = append(variant, annotation.Key+"="+annotation.Text())
 		}
 	}
-	return variant
+	return strings.Join(variant, " ")
 }
 
 // newestPods returns the newest pod of each workload and variant.

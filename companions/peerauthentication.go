@@ -22,22 +22,10 @@ type peerSpec struct {
 // peerAuthentication looks for a policy that demands mTLS of whoever connects to the
 // pods. Of those that select a pod Istio takes one, so that there is one at most.
 func (s *search) peerAuthentication(ctx context.Context) {
-	exceptions := map[int]mtls{}
-	var lax []pods.Port
-	var numbers []int
-	withheld := false
-	for _, port := range s.surface.Ports {
-		switch {
-		case slices.Contains(s.withheld, port.Number) && port.Peer != "strict":
-			withheld, exceptions[port.Number] = true, mtls{"PERMISSIVE"}
-			if port.Peer == "disable" {
-				exceptions[port.Number] = mtls{"DISABLE"}
-			}
-		case port.Outside != "" && port.Bypass == nil && port.TLSKnown && port.TLS:
-			exceptions[port.Number] = mtls{"PERMISSIVE"}
-		case port.Peer != "strict":
-			lax, numbers = append(lax, port), append(numbers, port.Number)
-		}
+	lax, exceptions, withheld := s.portModes()
+	numbers := make([]int, len(lax))
+	for i := range lax {
+		numbers[i] = lax[i].Number
 	}
 	if len(lax) == 0 && len(s.surface.Ports) > 0 && !withheld {
 		s.leave(verdict.CompanionAlready, s.workload.Root, "PeerAuthentications demand mTLS on all ports of Kafka and ZooKeeper")
@@ -111,6 +99,26 @@ func (s *search) peerAuthentication(ctx context.Context) {
 	s.write(surroundings.PeerAuthentication, verdict.CompanionPeerPolicy,
 		s.newManifest("security.istio.io/v1", "PeerAuthentication", s.workload.Object.Name,
 			peerSpec{labelSelector{surroundings.Labels(s.labels)}, mtls{"STRICT"}, exceptions}), "%s", why)
+}
+
+// portModes returns the ports that are not STRICT yet and should be, and the modes of those that must
+// not be. withheld is true if an operator's port is among the latter.
+func (s *search) portModes() (lax []pods.Port, exceptions map[int]mtls, withheld bool) {
+	exceptions = map[int]mtls{}
+	for _, port := range s.surface.Ports {
+		switch {
+		case slices.Contains(s.withheld, port.Number) && port.Peer != "strict":
+			withheld, exceptions[port.Number] = true, mtls{"PERMISSIVE"}
+			if port.Peer == "disable" {
+				exceptions[port.Number] = mtls{"DISABLE"}
+			}
+		case port.Outside != "" && port.Bypass == nil && port.TLSKnown && port.TLS:
+			exceptions[port.Number] = mtls{"PERMISSIVE"}
+		case port.Peer != "strict":
+			lax = append(lax, port)
+		}
+	}
+	return lax, exceptions, withheld
 }
 
 // leaveOffered says that a policy would cut off clients outside of the cluster.

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/sluice-dev/sluice/cli"
+	"github.com/sluice-dev/sluice/verdict"
 )
 
 // randomStrimzi returns a Strimzi cluster with its namespaces and a client, and its operator.
@@ -50,8 +51,9 @@ func connections(t *testing.T) map[string]string {
 	var out, failed bytes.Buffer
 	cli.Run(t.Context(), []string{"can-connect", "-o", "json", "-f", "."}, strings.NewReader(""), &out, &failed)
 	var all []struct {
-		From       struct{ Name string }
-		To, Answer string
+		From   verdict.Object `json:"from"`
+		To     string         `json:"to"`
+		Answer string         `json:"answer"`
 	}
 	if err := json.Unmarshal(out.Bytes(), &all); err != nil {
 		t.Fatalf("%v: %s", err, failed.String())

@@ -8,14 +8,11 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/operators"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
-
-// strimziClusterLabel names the Kafka resource of a node pool.
-const strimziClusterLabel = "strimzi.io/cluster"
 
 // resourceRack is Rack for an operator's resource. It writes the replica selector. The zone variable is
 // left to the webhook, because no field of a resource can refer to the pod's own labels.
@@ -59,11 +56,8 @@ func (r poolRack) Mutate(ctx context.Context, review *Review) {
 	if own != nil || surroundings.KindOf(r.part.root) != surroundings.StrimziKafka || r.part.Role != catalogue.Broker || len(r.part.Node.Get("rack").Entries()) == 0 {
 		return
 	}
-	pools, _ := review.Surroundings.Objects(ctx, surroundings.StrimziNodePool, review.Namespace)
-	if slices.ContainsFunc(pools, func(pool surroundings.Object) bool {
-		resource := operators.ReadResource(pool.Root)
-		return resource != nil && resource.Parts[0].Role == catalogue.Broker && workload.AsksForRack(pool.Root.At("spec", "template", "pod")) &&
-			pool.Root.At("metadata", "labels", strimziClusterLabel).Text() == review.Workload.Object.Name
+	if slices.ContainsFunc(strimzi.Pools(ctx, review.Surroundings, review.Namespace, review.Workload.Object.Name), func(pool surroundings.Object) bool {
+		return strimzi.HasRole(pool.Root, string(catalogue.Broker)) && workload.AsksForRack(pool.Root.At("spec", "template", "pod"))
 	}) {
 		review.mode(ctx, ModeAnnotation).run(ctx, review, replicaSelector(r))
 	}
@@ -82,7 +76,7 @@ func (r replicaSelector) Mutate(ctx context.Context, review *Review) {
 	case surroundings.StrimziKafka:
 		r.write(review)
 	case surroundings.StrimziNodePool:
-		cluster := p.root.At("metadata", "labels", strimziClusterLabel).Text()
+		cluster := strimzi.ClusterOf(p.root)
 		if _, known := review.Surroundings.Object(ctx, surroundings.StrimziKafka, review.Namespace, cluster); known != surroundings.Found {
 			review.skip(verdict.OperatorOwned, p.Node, fmt.Sprintf(
 				"consumers read from a replica in their zone only with %s in spec.kafka.config; pass the Kafka resource too, and inject writes it", setting))

@@ -104,10 +104,11 @@ func (c *runningStrimzi) inject(t *testing.T, before *document.Node, phase strin
 	s := described()
 	s.Identity.Ports = []int{9092, 9093}
 	changes, _ := Resource(t.Context(), operators.ReadResource(after), after, e, &s, c.around, "bus", "")
+	lines := make([]string, len(changes))
 	for i := range changes {
-		messages += changes[i].Message + "\n"
+		lines[i] = changes[i].Message
 	}
-	return after, messages
+	return after, strings.Join(lines, "\n")
 }
 
 func modelListeners(kafka *document.Node) []*document.Node {

@@ -161,7 +161,7 @@ func (s *strimziIdentity) superUsers(review *Review) {
 // annotatePool makes the pods of a node pool request the plugin if its cluster has, or gets, a
 // listener with mesh identity. If the cluster is not visible, only the version can rule that out.
 func (p *resourcePart) annotatePool(ctx context.Context, review *Review) {
-	found, known := review.Surroundings.Object(ctx, surroundings.StrimziKafka, review.Namespace, p.root.At("metadata", "labels", "strimzi.io/cluster").Text())
+	found, known := review.Surroundings.Object(ctx, surroundings.StrimziKafka, review.Namespace, strimzi.ClusterOf(p.root))
 	if known != surroundings.Found {
 		if why := engineUnsupported(strimzi.InferVersion(ctx, p.root, review.Namespace, review.Surroundings).Engine); why != nil {
 			review.skip(why.why, p.Node, "left the pool's pods without the plugin: its Kafka resource is not visible, and "+why.message)

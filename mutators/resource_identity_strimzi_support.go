@@ -93,7 +93,7 @@ func (s *strimziIdentity) keepACLs(review *Review) {
 		review.skipAt(found.why, found.near, found.message)
 		return
 	}
-	message := "the User Operator now leaves the ACLs of service accounts alone"
+	message := "the User Operator now leaves the ACLs of service accounts alone; if this cluster already runs, start with phase plaintext instead"
 	if s.now != phaseNone || s.version.Running {
 		message = "the User Operator will leave the ACLs of service accounts alone: apply the resource, and wait for the Entity Operator to restart before you write them"
 	}

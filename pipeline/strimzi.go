@@ -37,10 +37,16 @@ func (n *Network) addManaged(ctx context.Context, m *managed) (services []surrou
 	var adopted []*strimzi.Group
 	var members []*Member
 	for _, member := range n.Members {
-		if g := m.Adopt(member.In, member.Pod, member.Object.Namespace); g != nil && !member.superseded() {
-			adopted, members = append(adopted, g), append(members, member)
-			n.servers = slices.DeleteFunc(n.servers, func(server *links.Server) bool { return server.End == member.End })
+		g := m.Adopt(member.In, member.Pod, member.Object.Namespace)
+		if g == nil {
+			continue
 		}
+		n.servers = slices.DeleteFunc(n.servers, func(server *links.Server) bool { return server.End == member.End })
+		if member.superseded() {
+			member.client.Dials = nil
+			continue
+		}
+		adopted, members = append(adopted, g), append(members, member)
 	}
 	m.running = m.WithRunning(adopted, n.extent == Running)
 	groups := slices.Clone(adopted)

@@ -143,7 +143,10 @@ func (m *meeting) known(client *pipeline.Client, to app.Address) (all []known) {
 		}
 		came := pipeline.Arrive(client, way.door, m.users())
 		one := known{client.Object, way.to.String(), way.door.Listener, came.Principal, came.Refused, came.Because}
-		if !slices.Contains(all, one) { // brokers of several StatefulSets may be behind one Service
+		// Several StatefulSets may be behind one Service, and Strimzi's pods spell listener names their own way.
+		if !slices.ContainsFunc(all, func(other known) bool {
+			return other == one || other.To == one.To && one.Principal != "" && other.Principal == one.Principal
+		}) {
 			all = append(all, one)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
@@ -48,7 +49,7 @@ func Grants(ctx context.Context, root *document.Node, namespace string, around s
 	g := &Granting{Object: in.Name, At: root}
 	switch surroundings.KindOf(root) {
 	case surroundings.StrimziUser:
-		g.Cluster = pods.ClusterName{Namespace: in.Name.Namespace, Name: root.At("metadata", "labels", strimziClusterLabel).Text()}
+		g.Cluster = pods.ClusterName{Namespace: in.Name.Namespace, Name: strimzi.ClusterOf(root)}
 		g.Principal = strimziPrincipal(in)
 		g.add(strimziACLs(in), (*acl).bindings)
 	case surroundings.KoperatorUser:

@@ -6,12 +6,10 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )
-
-// strimziClusterLabel names the Kafka resource that another one belongs to.
-const strimziClusterLabel = "strimzi.io/cluster"
 
 func strimziUsers(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Judged {
 	one := &user{Home: in, kind: facts.StrimziUser, acls: strimziACLs(in), grants: facts.Nearest(in.Root, "spec", "authorization"), cluster: strimziCluster(ctx, in, around, "userOperator")}
@@ -26,7 +24,7 @@ func strimziTopics(ctx context.Context, in facts.Home, around surroundings.Surro
 // at the namespace of the Kafka resource alone, or at one other that it says. A Kafka
 // resource without them leaves it to operators that are deployed by themselves.
 func strimziCluster(ctx context.Context, in facts.Home, around surroundings.Surroundings, operator string) userCluster {
-	label := []string{"metadata", "labels", strimziClusterLabel}
+	label := []string{"metadata", "labels", strimzi.ClusterLabel}
 	cluster := userCluster{name: in.Root.At(label...).Text(), at: facts.Nearest(in.Root, label...), in: facts.Nearest(in.Root, "metadata", "namespace"), authorizes: mesh.Unknown}
 	cluster.far = farCluster(ctx, in, around, surroundings.StrimziKafka, in.Name.Namespace, cluster.name, func(kafka surroundings.Object) bool {
 		settings := kafka.Root.At("spec", "entityOperator", operator)

@@ -4,8 +4,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/document/documenttest"
 	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/settings"
 )
 
 const (
@@ -211,7 +213,25 @@ func TestAnOperatorsBrokerMigratesBackWithoutThePhaseAnnotation(t *testing.T) {
 		config := documenttest.Parse(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: config, namespace: data}, data: {server.config:
   "process.roles=broker\nlisteners=MESH://:9092\nlistener.security.protocol.map=MESH:PLAINTEXT\nauthorizer.class.name=a.B\nsuper.users=`+users+`"}}`)
 		request := pipeline.Request{Root: documenttest.Parse(t, strings.Replace(pod, "LABELS", "", 1)), SkipMutators: true, Creating: true}
-		expect(t, newCluster(t, nil, sibling, config).review(request).IdentityLoss, loss)
+		result := newCluster(t, nil, sibling, config).review(request)
+		expect(t, result.IdentityLoss, loss)
+		if strings.Contains(users, "trust.domains") {
+			expect(t, found(result, skipped), "")
+		}
+	}
+}
+
+// The webhook had assumeProxy, and the export is checked without settings.
+func TestAnExportOfPodsWithIdentityIsNotJudgedByOtherSettings(t *testing.T) {
+	untagged := edits{"proxyv2:1.31.0", "proxyv2:nightly", `"tag": "1.31.0"`, `"tag": "nightly"`}
+	pod := newCluster(t, untagged.and(edits{"identity: {", "identity: {assumeProxy: true, ", "OWNER", "uid: '7', OWNER"})).pod("log-0")
+	c := newCluster(t, untagged, pod)
+	c.settings = settings.Default()
+	for _, root := range []*document.Node{pod.Copy(), c.statefulSet("log")} {
+		result := c.review(pipeline.Request{Root: root})
+		if problem := result.IdentityLoss + found(result, skipped); strings.Contains(problem, "proxy-version") {
+			t.Errorf("%s: %s", result.Object, problem)
+		}
 	}
 }
 

@@ -127,6 +127,7 @@ func describeCauses(causes []mutators.Skip) string {
 func (r *Report) addSkips(n *node) {
 	switch {
 	case !n.wantsIdentity() && !n.rejectsAll:
+	case n.keepsTrustDomain() && n.migratesBack(): // a node pool still requests what its cluster has rolled back
 	case len(n.causes) > 0:
 		for _, cause := range n.causes {
 			r.addSkip(n.Workload, cause, n.rejectsAll || n.deniesAnonymousPeers() || len(n.ports) == 0 && !n.unread && !n.authenticatesItself())

@@ -8,6 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/script"
@@ -58,7 +59,7 @@ func (c *Checker) resolve(ctx context.Context, n *node, siblings []*workload.Wor
 		name := ListenerOn(n.process, port).Name
 		return name != "" && isPlaintext(n.process, name)
 	})
-	if n.request.Enforced && n.process != nil {
+	if n.request.Enforced && n.process != nil && !n.exported() {
 		c.tryMutator(ctx, n, siblings)
 	}
 	n.ports = slices.DeleteFunc(n.ports, func(port int) bool {
@@ -70,6 +71,12 @@ func (c *Checker) resolve(ctx context.Context, n *node, siblings []*workload.Wor
 		n.rejectsAll = n.rejectsAll || bypass != nil
 		return bypass != nil
 	})
+}
+
+// exported reports whether the node is a pod from a cluster, in a file, that the webhook has already
+// given mesh identity. The settings at hand need not be the ones that it used.
+func (n *node) exported() bool {
+	return !n.admitted && n.Pod == n.Root && n.Pod.At("metadata", "uid") != nil && n.Sidecar.Container != nil && len(n.ports) > 0
 }
 
 func (n *node) resolveSidecar(ctx context.Context, around surroundings.Surroundings) {
@@ -88,16 +95,18 @@ func (n *node) resolveSidecar(ctx context.Context, around surroundings.Surroundi
 
 // tryMutator asks principal-builder, so that its conditions are not repeated here.
 func (c *Checker) tryMutator(ctx context.Context, n *node, siblings []*workload.Workload) {
+	image, confirmed := c.proxyImage(ctx, n.Workload, siblings)
 	// Without settings, assume that every port has a filter, to find the obstacles that no setting would remove.
 	if n.unconfigured = c.Settings.Identity.Unconfigured() && c.Istio == ""; n.unconfigured {
 		assumed := *c.Settings
+		// A sibling that has identity with this proxy shows that the webhook accepts it.
+		assumed.Identity.AssumeProxy = assumed.Identity.AssumeProxy || len(siblings) > 0 && siblings[0].Sidecar.Container.Get("image").Text() == image
 		for _, listener := range listenersOf(n.process) {
 			assumed.Identity.Ports = append(assumed.Identity.Ports, listener.Port)
 		}
 		n.review.Settings = &assumed
 	}
 	n.review.Complete = c.Complete || c.servicesKnown(ctx, n)
-	image, confirmed := c.proxyImage(ctx, n.Workload, siblings)
 	if n.Sidecar.Container == nil || n.unconfigured {
 		n.review.Predict(image)
 	}
@@ -176,18 +185,25 @@ func (n *node) wantsIdentity() bool {
 
 // migratesBack reports whether the node is in phase plaintext. An operator's resource carries the
 // phase in one group of brokers only, so the others are recognised by what that phase writes into
-// the config: no identity listener, and ANONYMOUS may do everything. Strimzi gets no such super user;
-// there the trust domain stays in the config, which a manifest that inject never saw lacks.
+// the config: no identity listener, and ANONYMOUS may do everything.
 func (n *node) migratesBack() bool {
 	if n.request.Plaintext || n.request.Moving || n.request.Moved || n.process == nil || n.process.Owner == nil {
 		return n.request.Plaintext
 	}
 	listeners := listenersOf(n.process)
 	authorizer, _ := n.process.Property(identity.AuthorizerProperty)
-	_, trusts := n.process.Property(identity.TrustDomainsProperty)
-	rolledBack := trusts && n.Pod.At("metadata", "labels", "strimzi.io/cluster") != nil
-	return len(listeners) > 0 && (authorizer.Written() == "" || slices.Contains(n.superUsers(), anonymous) || rolledBack) &&
+	return len(listeners) > 0 && (authorizer.Written() == "" || slices.Contains(n.superUsers(), anonymous) || n.keepsTrustDomain()) &&
 		!slices.ContainsFunc(listeners, func(listener workload.Listener) bool { return usesPlugin(n.process, listener.Name) })
+}
+
+// keepsTrustDomain recognises a rollback under Strimzi, which gets no anonymous super user. The trust
+// domain stays in the config, and a resource that inject never converted has none.
+func (n *node) keepsTrustDomain() bool {
+	if n.process == nil || strimzi.ClusterOf(n.Pod) == "" {
+		return false
+	}
+	_, trusts := n.process.Property(identity.TrustDomainsProperty)
+	return trusts
 }
 
 // authenticatesItself reports whether every listener uses Kafka's own TLS or SASL, so that there is

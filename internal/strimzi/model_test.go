@@ -52,16 +52,16 @@ func TestServicesSelectTheirPodsOnStrimzisPorts(t *testing.T) {
 	m, _ := describe(t, "Kafka", `{kafka: {listeners: [{name: plain, port: 9092, type: internal}, {name: edge, port: 9095, type: cluster-ip}]}}`, twoPools)
 	var got []string
 	for _, service := range append(m.Services(), m.BrokerServices()...) {
-		line := service.Root.At("metadata", "name").Text()
+		line := []string{service.Root.At("metadata", "name").Text()}
 		for _, port := range service.Root.At("spec", "ports").Items() {
-			line += " " + port.Get("name").Text() + "=" + port.Get("port").Value
+			line = append(line, port.Get("name").Text()+"="+port.Get("port").Value)
 		}
 		for _, g := range m.Groups {
 			if surroundings.Serves(service, g.Pod.At("metadata", "labels")) {
-				line += " >" + g.Pool
+				line = append(line, ">"+g.Pool)
 			}
 		}
-		got = append(got, line)
+		got = append(got, strings.Join(line, " "))
 	}
 	want := []string{
 		"orders-kafka-bootstrap tcp-replication=9091 tcp-clients=9092 >hot",

@@ -84,4 +84,10 @@ func TestAuditChecksStrimzisOwnConnections(t *testing.T) {
 
 	applyText(t, fmt.Sprintf(`{apiVersion: security.istio.io/v1, kind: AuthorizationPolicy, metadata: {name: clients, namespace: %s}, spec: {rules: [{to: [{operation: {ports: ["9092"]}}]}]}}`, namespace))
 	expect("with a policy for clients", "mesh/nodes-cut-off x1", "mesh/operator-cut-off x1")
+
+	// Halfway through a roll, the newest pod bypasses its sidecar and an older one still does not.
+	_, controller, _ := strings.Cut(strimziCluster(namespace), "{apiVersion: v1, kind: Pod, metadata: {name: orders-vote-1,")
+	controller, _, _ = strings.Cut(controller, "\n---")
+	applyText(t, `{apiVersion: v1, kind: Pod, metadata: {name: orders-vote-2, annotations: {traffic.sidecar.istio.io/excludeInboundPorts: "9090"},`+controller)
+	asked(t, "can-connect strimzipodset/orders-data orders-kafka-brokers:9090", namespace, config, "orders-vote keeps port 9090 from its proxy", 1)
 }

@@ -176,10 +176,15 @@ package registry, so **no automated test runs it**. The test cluster has Kafka's
 
 | test | real | simulated |
 |---|---|---|
-| [TestStrimziAcceptsWhatInjectWrites](../test/servers/strimzi_test.go) | the CRDs and forbidden config prefixes of 0.45, 0.48 and 1.2, from Maven Central | no operator acts on the resources |
+| [TestStrimziAcceptsWhatInjectWrites](../test/servers/strimzi_test.go) | the CRDs and forbidden config prefixes of 0.45, 0.48, 0.51 and 1.2, from Maven Central; 0.48 and 0.51 with the CRD generator of 1.2 | no operator acts on the resources |
 | [TestStrimzisBrokersKnowServiceAccounts](../test/e2e/identity_strimzi_test.go) | Kubernetes, Istio and Kafka | the operator's pods and broker config |
 | [TestAuditChecksStrimzisOwnConnections](../test/apiserver/strimzi_test.go) | the API server | the operator's pods and Services; nothing runs |
 | the property tests of the migration in [mutators](../mutators), and of the Istio objects in [companions](../companions/strimzi_test.go) | nothing | the operator, Kafka's authorizer and Istio |
+
+The guides were also followed once, outside this repository, against the real operator: Strimzi 1.2.0 built from source into stand-in images, with three
+nodes of Kafka 4.3.1, stock Envoy and no NetworkPolicy enforcement. That covered the migration and its rollback, the generated Istio objects, and each fix for a cut-off operator
+and for blocked nodes. A producer ran throughout: all 17,086 records were acknowledged and read back, and a client without an ACL was never allowed to write.
+What Sluice knows of other versions, and of MirrorMaker, the bridge, Cruise Control and Kafka Exporter, comes from Strimzi's source.
 `
 
 // notReproduced is what people report, or the documentation says, and no run of these

@@ -16,14 +16,15 @@ package sluice.acl
 #     The mesh knows the client, but the broker does not. KafkaUsers are for clients with a
 #     certificate or a password.
 #   fix: |
-#     Give the listener an authentication. Within the mesh scram-sha-512 is enough, since
-#     istio-proxy encrypts. Or take the listener out.
+#     Add authentication to the listener: mesh identity, or scram-sha-512, which is enough inside
+#     the mesh because the sidecars encrypt. On a running cluster, write the clients' ACLs first.
+#     Or remove the listener. The finding is expected in phase plaintext of a migration.
 #   versions: All versions of Strimzi.
 #   source: https://strimzi.io/docs/operators/latest/configuring.html#type-GenericKafkaListener-reference
 findings contains {
 	"rule": "acl/listener-without-authentication",
 	"fact": "authenticates",
-	"message": sprintf("ACLs are on, but clients of listener %s do not log in: as User:ANONYMOUS they have no rights", [input.listener]),
+	"message": sprintf("ACLs are on, but clients of listener %s do not authenticate, so they all share the permissions of User:ANONYMOUS", [input.listener]),
 } if {
 	input.authenticates == false
 	input.cluster_authorizes == true

@@ -28,10 +28,10 @@ package sluice.mesh
 #     use 9091. Koperator uses the inter-broker listener, and Pravega's operator uses ZooKeeper's
 #     client port. A sidecar does not accept Kafka's own TLS in place of the mesh's mTLS.
 #   fix: |
-#     Either restart the operator with a sidecar, or set portLevelMtls to PERMISSIVE in a
-#     PeerAuthentication that selects the servers. For Strimzi that takes all three ports, 9090,
-#     9091 and 8443, which keep Strimzi's own mutual TLS. If an AuthorizationPolicy blocks the
-#     operator, allow its service account on the same ports. None of these restarts a server.
+#     If an AuthorizationPolicy blocks the operator, allow its service account. If STRICT mTLS
+#     does, restart the operator with a sidecar, or set portLevelMtls to PERMISSIVE in a
+#     PeerAuthentication that selects the servers. For Strimzi, open all three ports, 9090, 9091
+#     and 8443, which keep Strimzi's own mutual TLS. None of these fixes restarts a server.
 #
 #     To have Strimzi's ports bypass the sidecars of a running cluster, keep this order, or the
 #     brokers get fenced. First make the three ports PERMISSIVE, and wait until the Kafka is Ready.
