@@ -49,7 +49,7 @@ func (n *Network) dutyEnding(ctx context.Context, from *Member, d *duty) *object
 	case one.Answer != mesh.Unknown || n.extent != Part || from.kind == objects.OtherClient:
 		return nil
 	}
-	if one = n.followWhole(ctx, from, d.Address); objects.Ending(one) != nil && objects.Ending(one).Code == verdict.LinkNotAllowed {
+	if one = n.followWhole(ctx, from, d.Address); objects.Ending(one) != nil && telling(from, one) != nil {
 		return &objects.Connection{Connection: one, DependsOn: objects.OnPolicies}
 	}
 	return nil
@@ -91,14 +91,18 @@ func (n *Network) followWhole(ctx context.Context, from *Member, to Address) *li
 }
 
 // report attaches a finding to the first object under review that it concerns: the operator's own
-// workload, the Strimzi resource, a visible pod, or the policy that blocks the connection.
+// workload, the Strimzi resource, a pod or node pool at either end, or a policy that decides.
 func (n *Network) report(ctx context.Context, all *endings, from *Member, d *duty, found *objects.Connection) {
 	homes := []verdict.Object{d.of.Object, from.Object}
 	if strimzi.ReadOperator(from.In, "") != nil {
 		slices.Reverse(homes)
 	}
 	hop := found.Hop()
-	homes = append(homes, nameIn(hop.In, d.of.Object.Namespace))
+	server := mesh.Inbound{Namespace: d.of.Object.Namespace, Labels: found.Server.Pod.At("metadata", "labels"), Port: found.Port}
+	peer, _ := mesh.PeerMode(ctx, n.around, server)
+	for _, object := range []surroundings.Object{from.In, found.Server.In, hop.In, peer.Policy} {
+		homes = append(homes, nameIn(object, server.Namespace))
+	}
 	if at := slices.IndexFunc(homes, func(home verdict.Object) bool { return n.reviewed[home] }); at >= 0 {
 		found.Name, found.Kind, found.Missing = homes[at], from.kind, n.lacking(ctx, from, d.Address, found.Connection)
 		all.add(found, hop)

@@ -56,7 +56,7 @@ findings contains {
 	"rule": "mesh/operator-cut-off",
 	"fact": "because",
 	"severity": "warning",
-	"message": sprintf("%s; if no other policy allows it, --complete makes this an error", [input.because]),
+	"message": sprintf("%s; another policy or DestinationRule may allow it, and --complete rules that out", [input.because]),
 	"advice": input.mend,
 } if {
 	input.depends_on == "policies"
