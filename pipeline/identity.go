@@ -20,15 +20,17 @@ func (p *Pipeline) identityChecker(request *Request, around surroundings.Surroun
 // checkIdentity checks the mesh identity of a pod or pod template.
 func (p *Pipeline) checkIdentity(ctx context.Context, request *Request, w *workload.Workload, around surroundings.Surroundings) nodeidentity.Report {
 	checker := p.identityChecker(request, around)
-	if isAdmitted(request, w) {
+	// A pod in a file has been through admission only if it was exported from a cluster.
+	if w.Pod == w.Root && request.SkipMutators && (request.Document == nil || w.Root.At("metadata", "uid") != nil) {
 		return checker.Pod(ctx, w)
 	}
 	return checker.Template(ctx, w)
 }
 
-// widening has to see a workload before the mutators do.
+// widening has to see a workload before the mutators do. Admission validates a pod only after that, so
+// pods are left out in files too: identity/anonymous-super-user reports them in both places.
 func (p *Pipeline) widening(ctx context.Context, request *Request, w *workload.Workload, around surroundings.Surroundings) []facts.Judged {
-	if request.SkipRules || isAdmitted(request, w) {
+	if request.SkipRules || w.Pod == w.Root {
 		return nil
 	}
 	return p.identityChecker(request, around).Widening(ctx, w)
@@ -40,11 +42,6 @@ func (p *Pipeline) resourceWidening(ctx context.Context, request *Request, names
 		return nil
 	}
 	return p.identityChecker(request, p.surroundings).ResourceWidening(ctx, request.Root, namespace)
-}
-
-// isAdmitted reports whether a pod has passed admission. One in a file has only if it was exported from a cluster.
-func isAdmitted(request *Request, w *workload.Workload) bool {
-	return w.Pod == w.Root && request.SkipMutators && (request.Document == nil || w.Root.At("metadata", "uid") != nil)
 }
 
 // checkObjectIdentity checks an object in which no process is recognised.
