@@ -106,7 +106,7 @@ func (p *Pipeline) Network(ctx context.Context, requests, others []Request, exte
 	case Running:
 		n.around = surroundings.Whole(n.around, surroundings.Absent)
 	}
-	n.around = surroundings.With(n.around, made...)
+	n.around = surroundings.Replacing(n.around, made...)
 	return n, nil
 }
 
@@ -132,10 +132,7 @@ func (n *Network) add(ctx context.Context, request Request, judged bool) error {
 		n.users = append(n.users, granting)
 	}
 	if m := strimzi.Describe(ctx, object, request.Namespace, p.surroundings); m != nil {
-		// A resource under review comes first, and replaces its copy in the context.
-		if !slices.ContainsFunc(n.managed, func(other *managed) bool { return sameObject(other.Object, m.Object) }) {
-			n.managed = append(n.managed, &managed{Model: m, request: request})
-		}
+		n.addModel(m, request, judged)
 		return nil
 	}
 	server, err := p.server(ctx, request)
@@ -156,12 +153,6 @@ func nameIn(object surroundings.Object, namespace string) verdict.Object {
 	name := workload.Identify(object.Root)
 	name.Namespace = cmp.Or(name.Namespace, namespace)
 	return name
-}
-
-// sameObject ignores the API version.
-func sameObject(a, b verdict.Object) bool {
-	a.APIVersion = b.APIVersion
-	return a == b
 }
 
 // Connect follows a connection from a member to HOST:PORT, and says whom Kafka takes the client for.

@@ -20,6 +20,8 @@ type managed struct {
 	running *strimzi.Model
 	// operated is true if its Cluster Operator is a member of the network.
 	operated bool
+	// ambiguous is true if the files describe it with different listeners, as overlays can.
+	ambiguous bool
 }
 
 // duty is one connection that a member makes for a Strimzi resource.
@@ -28,6 +30,23 @@ type duty struct {
 	of *managed
 	// ports are all ports of the target's component that the member needs.
 	ports []int
+}
+
+// addModel adds a resource once. One under review comes first, and replaces its copy in the context.
+func (n *Network) addModel(m *strimzi.Model, request Request, judged bool) {
+	at := slices.IndexFunc(n.managed, func(other *managed) bool {
+		name := other.Object
+		name.APIVersion = m.Object.APIVersion
+		return name == m.Object
+	})
+	if at < 0 {
+		n.managed = append(n.managed, &managed{Model: m, request: request})
+		return
+	}
+	samePort := func(a, b strimzi.Listener) bool { return a.Name == b.Name && a.Type == b.Type && a.Port == b.Port }
+	if first := n.managed[at]; judged == n.reviewed[first.Object] && !slices.EqualFunc(first.Listeners, m.Listeners, samePort) {
+		first.ambiguous = true
+	}
 }
 
 // addManaged adds the pods of a Strimzi resource, and returns the Services that it gets. Visible pods
@@ -64,10 +83,15 @@ func (n *Network) addManaged(ctx context.Context, m *managed) (services []surrou
 	if at := slices.IndexFunc(groups, func(g *strimzi.Group) bool { return g.Broker || len(m.Nodes()) == 0 }); at >= 0 {
 		members[at].aliases = append(members[at].aliases, m.Object)
 	}
-	if n.extent == Running && len(adopted) > 0 {
-		return nil // the cluster shows its own
+	switch {
+	case m.ambiguous, n.extent == Running && len(adopted) > 0: // unknown, or the cluster shows its own
+		return nil
+	case n.extent != Running && n.reviewed[m.Object]:
+		// The operator will update the Services that the context still shows.
+		return slices.DeleteFunc(append(m.Services(), m.BrokerServices()...), func(service surroundings.Object) bool { return n.reviewed[nameIn(service, "")] })
+	default:
+		return missingServices(ctx, m.Model, around)
 	}
-	return missingServices(ctx, m.Model, around)
 }
 
 // missingServices returns the Services of a Strimzi resource that are not visible yet.

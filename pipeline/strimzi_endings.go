@@ -46,6 +46,8 @@ func (n *Network) dutyEnding(ctx context.Context, from *Member, d *duty) *object
 		return &objects.Connection{Connection: one}
 	case from.Sidecar() == mesh.Unknown && strimzi.ReadOperator(from.In, "") != nil:
 		return n.withoutSidecar(ctx, from, d)
+	case from.Sidecar() == mesh.Unknown && from.kind == objects.NodeClient:
+		return n.withSidecars(ctx, from, d)
 	case one.Answer != mesh.Unknown || n.extent != Part || from.kind == objects.OtherClient:
 		return nil
 	}
@@ -81,6 +83,28 @@ func (n *Network) withoutSidecar(ctx context.Context, from *Member, d *duty) *ob
 	}
 	one.Because = "the port requires mTLS, and it is unknown whether the operator has a sidecar"
 	return &objects.Connection{Connection: one, DependsOn: objects.OnOperator}
+}
+
+// withSidecars reports a policy that blocks nodes which may have sidecars.
+func (n *Network) withSidecars(ctx context.Context, from *Member, d *duty) *objects.Connection {
+	injected := func(end links.End) *links.End {
+		if end.Sidecar() == mesh.Unknown {
+			end.Proxy.Answer = mesh.Yes
+		}
+		return &end
+	}
+	assumed, client := *n, *from
+	assumed.servers, client.End = nil, injected(*from.End)
+	for _, server := range n.servers {
+		one := *server
+		one.End = injected(*server.End)
+		assumed.servers = append(assumed.servers, &one)
+	}
+	one := assumed.followWhole(ctx, &client, d.Address)
+	if ending := objects.Ending(one); ending == nil || !slices.Contains(byPolicy, ending.Code) {
+		return nil
+	}
+	return &objects.Connection{Connection: one, DependsOn: objects.OnSidecars}
 }
 
 // followWhole follows a connection as if there were no policies but the visible ones.

@@ -9,29 +9,48 @@ import (
 // With answers as around does, and knows more objects: those that somebody will make, such as an
 // operator.
 func With(around Surroundings, objects ...Object) Surroundings {
-	return &more{around, objects}
+	return &more{Surroundings: around, objects: objects}
+}
+
+// Replacing is With for objects that take the place of those with the same kind and name.
+func Replacing(around Surroundings, objects ...Object) Surroundings {
+	return &more{Surroundings: around, objects: objects, replaces: true}
 }
 
 type more struct {
 	Surroundings
-	objects []Object
+	objects  []Object
+	replaces bool
+}
+
+// own returns the added object of that kind and name, or the zero Object.
+func (m *more) own(kind Kind, namespace, name string) Object {
+	for _, object := range m.objects {
+		if metadata := object.Root.Get("metadata"); KindOf(object.Root) == kind && metadata.Get("namespace").Text() == namespace && metadata.Get("name").Text() == name {
+			return object
+		}
+	}
+	return Object{}
 }
 
 func (m *more) Object(ctx context.Context, kind Kind, namespace, name string) (Object, Knowledge) {
 	found, known := m.Surroundings.Object(ctx, kind, namespace, name)
-	if known == Found {
+	if known == Found && !m.replaces {
 		return found, known
 	}
-	for _, object := range m.objects {
-		if metadata := object.Root.Get("metadata"); KindOf(object.Root) == kind && metadata.Get("namespace").Text() == namespace && metadata.Get("name").Text() == name {
-			return object, Found
-		}
+	if own := m.own(kind, namespace, name); own.Root != nil {
+		return own, Found
 	}
 	return found, known
 }
 
 func (m *more) Objects(ctx context.Context, kind Kind, namespace string) ([]Object, bool) {
 	all, complete := m.Surroundings.Objects(ctx, kind, namespace)
+	if m.replaces {
+		all = slices.DeleteFunc(slices.Clone(all), func(old Object) bool {
+			return m.own(kind, namespace, old.Root.At("metadata", "name").Text()).Root != nil
+		})
+	}
 	for _, object := range m.objects {
 		if KindOf(object.Root) == kind && object.Root.At("metadata", "namespace").Text() == namespace {
 			all = append(slices.Clip(all), object)

@@ -26,7 +26,7 @@ var connectionTable = []facts.Row{
 		"node for a connection between Strimzi's Kafka or ZooKeeper pods, operator for one from its Cluster Operator or Entity Operator, and client for all others",
 		(*Connection).clientKind, (*Connection).place),
 	facts.Text("depends_on", dependencies,
-		"for one of Strimzi's own connections that a visible policy may block, what else decides: policies that are not visible, or the sidecar and identity of an operator that is not visible; empty if the result is certain",
+		"for one of Strimzi's own connections that a visible policy may block, what else decides: policies that are not visible, whether the nodes have sidecars, or the sidecar and identity of an operator that is not visible; empty if the result is certain",
 		(*Connection).dependsOn, (*Connection).place),
 	facts.Boolean("lacks_rule",
 		"whether DestinationRules that sluice companions writes let it through: its servers have no sidecar, and a rule for all hosts makes clients send mTLS",
@@ -100,10 +100,11 @@ type Dependency string
 const (
 	OnPolicies Dependency = "policies"
 	OnOperator Dependency = "operator"
+	OnSidecars Dependency = "sidecars"
 )
 
 // dependencies are the values of the fact depends_on.
-var dependencies = []string{"", string(OnPolicies), string(OnOperator)}
+var dependencies = []string{"", string(OnPolicies), string(OnOperator), string(OnSidecars)}
 
 // Hop is the step that a finding is about.
 func (c *Connection) Hop() *links.Hop { return cmp.Or(Ending(c.Connection), c.Doubt, c.Guessed()) }

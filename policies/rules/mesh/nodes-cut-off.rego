@@ -43,3 +43,13 @@ findings contains {
 	input.depends_on == "policies"
 	input.client_kind == "node"
 }
+
+findings contains {
+	"rule": "mesh/nodes-cut-off",
+	"fact": "because",
+	"severity": "warning",
+	"message": sprintf("%s; this applies if the nodes have sidecars, so pass their Namespace with --context", [input.because]),
+	"advice": input.mend,
+} if {
+	input.depends_on == "sidecars"
+}

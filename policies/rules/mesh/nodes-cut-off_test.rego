@@ -16,3 +16,8 @@ test_nodes_that_another_policy_may_allow if {
 test_nodes_that_connect if {
 	count(mesh.findings) == 0 with input as object.union(clean.connection, {"client_kind": "node"})
 }
+
+test_nodes_that_may_have_sidecars if {
+	found := mesh.findings with input as object.union(clean.connection, {"client_kind": "node", "depends_on": "sidecars"})
+	[finding.severity | some finding in found] == ["warning"]
+}
