@@ -64,6 +64,8 @@ linters:
         # The rooms of docs/architecture.md: a package knows those before it.
         alone:
           files: ["${config-path}/access/*.go", "${config-path}/certs/*.go", "${config-path}/document/*.go", "${config-path}/verdict/*.go", "!$test"]
+          list-mode: lax
+          allow: [github.com/sluice-dev/sluice/internal/kube]
           deny:
             - { pkg: github.com/sluice-dev/sluice, desc: this package knows no other one of ours }
         surroundings:

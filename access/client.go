@@ -24,7 +24,7 @@ var ErrNoTopic = errors.New("no setting names the topics that it reads and write
 // Needs are what a client has to be allowed, as Kafka's brokers ask for it. The configuration tells
 // whether it is a worker of Connect, MirrorMaker, Streams, or a producer or consumer of its
 // own. Topics that they need for themselves alone are taken to be there, unless they make them in any case.
-func (c *Client) Needs() ([]Need, error) {
+func (c *Client) Needs() ([]Requirement, error) {
 	if c.Setting("clusters") != "" {
 		return c.mirrors()
 	}
@@ -49,7 +49,7 @@ func (c *Client) Needs() ([]Need, error) {
 
 // streams are the needs of an application of Kafka Streams, which has topics for its state and for
 // what it sorts anew, and empties the latter.
-func (c *Client) streams(application string) []Need {
+func (c *Client) streams(application string) []Requirement {
 	own := application + "-"
 	needs := slices.Concat(needed(Read, called(Group, application)...), needed(Read|Write|Create|Delete, Pattern{Topic, own, true}))
 	if strings.HasPrefix(c.Setting("processing.guarantee"), "exactly_once") {
@@ -59,7 +59,7 @@ func (c *Client) streams(application string) []Need {
 }
 
 // works are the needs of a worker of Kafka Connect.
-func (c *Client) works() []Need {
+func (c *Client) works() []Requirement {
 	group := c.Setting("group.id")
 	topics := called(Topic, c.Setting("config.storage.topic"), c.Setting("offset.storage.topic"), c.Setting("status.storage.topic"))
 	needs := slices.Concat(needed(Read|Write, topics...), needed(Read, called(Group, group)...))

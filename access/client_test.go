@@ -76,22 +76,22 @@ func TestANeedOfManyNamesIsAboutEach(t *testing.T) {
 		allow("User:b", Read, Topic, "shop-secret").denied(),
 		allow("User:c", Read, Topic, "shop-open"),
 	}, Config{})
-	need := Need{Read, Pattern{Topic, "shop-", true}}
+	need := Requirement{Read, Pattern{Topic, "shop-", true}}
 	for principal, want := range map[string]string{"User:a": "true topics shop-*", "User:b": "false topic shop-secret", "User:c": "false "} {
-		decision, by := x.Answer(Who{Principal: principal}, need), ""
+		decision, by := x.Answer(Requester{Principal: principal}, need), ""
 		if decision.By != nil {
 			by = decision.By.Pattern.String()
 		}
 		if got := fmt.Sprint(decision.Allowed, " ", by); got != want {
 			t.Errorf("%s: got %s, want %s", principal, got, want)
 		}
-		add, remove := x.Remedy(Who{Principal: principal}, []Need{need})
+		add, remove := x.Remedy(Requester{Principal: principal}, []Requirement{need})
 		kept := slices.DeleteFunc(slices.Clone(x.Bindings()), func(b Binding) bool { return slices.Contains(remove, b) })
-		if !New(append(kept, add...), Config{}).May(Who{Principal: principal}, []Need{need}) {
+		if !New(append(kept, add...), Config{}).May(Requester{Principal: principal}, []Requirement{need}) {
 			t.Errorf("%s: to add %v and to remove %v is not enough", principal, add, remove)
 		}
 	}
-	if x.Answer(Who{Principal: "User:b"}, Need{Read, Pattern{Resource: Topic, Name: Anything}}).Allowed {
+	if x.Answer(Requester{Principal: "User:b"}, Requirement{Read, Pattern{Resource: Topic, Name: Anything}}).Allowed {
 		t.Error("one topic is denied, and all are allowed")
 	}
 }

@@ -14,15 +14,15 @@ type Change struct {
 	Principals []string
 	From       Addresses
 	// Rights are empty for those who are not concerned by what changes for everybody.
-	Rights []Right
+	Rights []Permission
 }
 
 // Addresses are those from which clients come: only some, all but some, or, with neither, all.
 type Addresses struct{ Only, But []string }
 
-// Right is what changes with resources. A Right with a longer name counts more than one with the
+// Permission is what changes with resources. A Right with a longer name counts more than one with the
 // beginning of it.
-type Right struct {
+type Permission struct {
 	On           Pattern
 	Gained, Lost Operations
 	// But are those of the pattern with which nothing changes.
@@ -93,11 +93,11 @@ func (c *comparison) between(was, is string) (changes []Change) {
 	hosts := slices.Concat(c.hosts[was], c.hosts[is], c.hosts[Everybody])
 	slices.Sort(hosts)
 	hosts = slices.Compact(hosts)
-	elsewhere := c.rights(Who{was, ""}, Who{is, ""}, patterns)
-	apart := map[string][]Right{}
+	elsewhere := c.rights(Requester{was, ""}, Requester{is, ""}, patterns)
+	apart := map[string][]Permission{}
 	var but []string
 	for _, host := range hosts {
-		if rights := c.rights(Who{was, host}, Who{is, host}, patterns); fmt.Sprint(rights) != fmt.Sprint(elsewhere) {
+		if rights := c.rights(Requester{was, host}, Requester{is, host}, patterns); fmt.Sprint(rights) != fmt.Sprint(elsewhere) {
 			apart[host], but = rights, append(but, host)
 		}
 	}
@@ -118,9 +118,9 @@ func (c *comparison) isAnybody(principal string) bool {
 	patterns := c.patternsOf(principal, Everybody)
 	for _, host := range slices.Concat([]string{""}, c.hosts[principal], c.hosts[Everybody]) {
 		for _, p := range patterns {
-			gained, lost := c.at(Who{Everybody, host}, Who{Everybody, host}, p)
-			own, ownLost := c.at(Who{principal, host}, Who{principal, host}, p)
-			if ownLost != lost || own&^gained != 0 || gained&^c.after.Rights(Who{principal, host}, p.Resource, p.example()) != 0 {
+			gained, lost := c.at(Requester{Everybody, host}, Requester{Everybody, host}, p)
+			own, ownLost := c.at(Requester{principal, host}, Requester{principal, host}, p)
+			if ownLost != lost || own&^gained != 0 || gained&^c.after.Rights(Requester{principal, host}, p.Resource, p.example()) != 0 {
 				return false
 			}
 		}
@@ -129,7 +129,7 @@ func (c *comparison) isAnybody(principal string) bool {
 }
 
 // at returns what changes with the resources of a pattern.
-func (c *comparison) at(was, is Who, p Pattern) (gained, lost Operations) {
+func (c *comparison) at(was, is Requester, p Pattern) (gained, lost Operations) {
 	before, after := c.before.Rights(was, p.Resource, p.example()), c.after.Rights(is, p.Resource, p.example())
 	return after &^ before, before &^ after
 }
@@ -160,7 +160,7 @@ type level struct {
 	item         int
 }
 
-func (c *comparison) rights(was, is Who, patterns []Pattern) (rights []Right) {
+func (c *comparison) rights(was, is Requester, patterns []Pattern) (rights []Permission) {
 	levels := []level{{item: -1}}
 	for _, p := range patterns {
 		for len(levels) > 1 && !levels[len(levels)-1].contains(p) {
@@ -176,7 +176,7 @@ func (c *comparison) rights(was, is Who, patterns []Pattern) (rights []Right) {
 			here.item = -1
 		default:
 			here.item = len(rights)
-			rights = append(rights, Right{On: p, Gained: here.gained, Lost: here.lost})
+			rights = append(rights, Permission{On: p, Gained: here.gained, Lost: here.lost})
 		}
 		levels = append(levels, here)
 	}

@@ -119,7 +119,7 @@ func TestAComparisonForetellsEveryName(t *testing.T) {
 		before, after := New(random(r), Config{AllowIfNone: r.IntN(4) == 0}), New(random(r), Config{AllowIfNone: r.IntN(4) == 0})
 		changes := Compare(before, after)
 		for range 50 {
-			who, name := Who{[]string{"User:a", "User:b"}[r.IntN(2)], []string{"10.0.0.1", "10.0.0.2"}[r.IntN(2)]}, randomName(r)
+			who, name := Requester{[]string{"User:a", "User:b"}[r.IntN(2)], []string{"10.0.0.1", "10.0.0.2"}[r.IntN(2)]}, randomName(r)
 			is, was := after.Rights(who, Topic, name), before.Rights(who, Topic, name)
 			gained, lost := foretold(changes, who.Principal, who.Host, name)
 			right := gained == is&^was && lost == was&^is

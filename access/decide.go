@@ -5,32 +5,32 @@ import (
 	"slices"
 )
 
-// Who is a client as a broker sees it. A host that no ACL names may be left empty.
-type Who struct{ Principal, Host string }
+// Requester is a client as a broker sees it. A host that no ACL names may be left empty.
+type Requester struct{ Principal, Host string }
 
-// Why says what decides.
-type Why string
+// DecisionReason says what decides.
+type DecisionReason string
 
 // What decides: the principal is a super user, an ACL, that no ACL says anything about him, or
 // that nobody has an ACL on the resource, so that the brokers' configuration does.
 const (
-	SuperUser Why = "super user"
-	ByACL     Why = "acl"
-	NotNamed  Why = "no acl"
-	NoneAtAll Why = "no acl of anybody"
+	SuperUser DecisionReason = "super user"
+	ByACL     DecisionReason = "acl"
+	NotNamed  DecisionReason = "no acl"
+	NoneAtAll DecisionReason = "no acl of anybody"
 )
 
 // Decision is whether somebody may do something, and why.
 type Decision struct {
 	Allowed bool
-	Why     Why
+	Why     DecisionReason
 	// By is the ACL that decides; nil if none does.
 	By *Binding
 }
 
 // Decide says whether somebody may do one operation with a resource, as Kafka's
 // StandardAuthorizer decides: any ACL that denies counts more than all that allow.
-func (x *Index) Decide(who Who, operation Operations, resource Resource, name string) Decision {
+func (x *Index) Decide(who Requester, operation Operations, resource Resource, name string) Decision {
 	if slices.Contains(x.config.SuperUsers, who.Principal) {
 		return Decision{Allowed: true, Why: SuperUser}
 	}
@@ -59,7 +59,7 @@ func (x *Index) Decide(who Who, operation Operations, resource Resource, name st
 }
 
 // Rights are all operations that somebody may do with a resource.
-func (x *Index) Rights(who Who, resource Resource, name string) Operations {
+func (x *Index) Rights(who Requester, resource Resource, name string) Operations {
 	if slices.Contains(x.config.SuperUsers, who.Principal) {
 		return resource.Operations()
 	}

@@ -26,23 +26,23 @@ func TestWhatDecides(t *testing.T) {
 	}
 	x := New(append(bindings, bindings...), Config{SuperUsers: []string{"User:root"}})
 	for _, test := range []struct {
-		who       Who
+		who       Requester
 		operation Operations
 		topic     string
 		want      string
 	}{
-		{Who{"User:alice", ""}, Read, "orders", "true acl topic orders"},
-		{Who{"User:alice", ""}, Describe, "orders", "true acl topic orders"},
-		{Who{"User:alice", ""}, Write, "orders", "false no acl"},
-		{Who{"User:alice", ""}, Write, "payments", "true acl topics pay*"},
-		{Who{"User:alice", ""}, Write, "pay.secret", "false acl topic pay.secret"},
-		{Who{"User:alice", ""}, DescribeConfigs, "public", "true acl topic public"},
-		{Who{"User:alice", ""}, Read, "public", "false acl topic public"},
-		{Who{"User:bob", "10.0.0.2"}, Write, "orders", "true acl all topics"},
-		{Who{"User:bob", "10.0.0.1"}, Write, "orders", "false acl topic orders"},
-		{Who{"User:bob", "10.0.0.1"}, Describe, "orders", "true acl all topics"},
-		{Who{"User:root", ""}, Delete, "pay.secret", "true super user"},
-		{Who{"User:carol", ""}, Read, "orders", "false no acl"},
+		{Requester{"User:alice", ""}, Read, "orders", "true acl topic orders"},
+		{Requester{"User:alice", ""}, Describe, "orders", "true acl topic orders"},
+		{Requester{"User:alice", ""}, Write, "orders", "false no acl"},
+		{Requester{"User:alice", ""}, Write, "payments", "true acl topics pay*"},
+		{Requester{"User:alice", ""}, Write, "pay.secret", "false acl topic pay.secret"},
+		{Requester{"User:alice", ""}, DescribeConfigs, "public", "true acl topic public"},
+		{Requester{"User:alice", ""}, Read, "public", "false acl topic public"},
+		{Requester{"User:bob", "10.0.0.2"}, Write, "orders", "true acl all topics"},
+		{Requester{"User:bob", "10.0.0.1"}, Write, "orders", "false acl topic orders"},
+		{Requester{"User:bob", "10.0.0.1"}, Describe, "orders", "true acl all topics"},
+		{Requester{"User:root", ""}, Delete, "pay.secret", "true super user"},
+		{Requester{"User:carol", ""}, Read, "orders", "false no acl"},
 	} {
 		decision := x.Decide(test.who, test.operation, Topic, test.topic)
 		got := fmt.Sprint(decision.Allowed, " ", decision.Why)
@@ -53,7 +53,7 @@ func TestWhatDecides(t *testing.T) {
 			t.Errorf("%v, %s of %s: got %s, want %s", test.who, test.operation, test.topic, got, test.want)
 		}
 	}
-	if got := x.Rights(Who{"User:alice", ""}, Topic, "payments"); got != Write|Describe {
+	if got := x.Rights(Requester{"User:alice", ""}, Topic, "payments"); got != Write|Describe {
 		t.Errorf("rights are %s", got)
 	}
 }
@@ -61,7 +61,7 @@ func TestWhatDecides(t *testing.T) {
 func TestWhereNobodyHasAnACLTheConfigurationDecides(t *testing.T) {
 	x := New([]Binding{allow("User:bob", Read, Topic, "orders")}, Config{AllowIfNone: true})
 	for topic, want := range map[string]Operations{"orders": 0, "payments": Topic.Operations()} {
-		if got := x.Rights(Who{"User:alice", ""}, Topic, topic); got != want {
+		if got := x.Rights(Requester{"User:alice", ""}, Topic, topic); got != want {
 			t.Errorf("with %s alice may %s, want %s", topic, got, want)
 		}
 	}
@@ -84,7 +84,7 @@ func BenchmarkIndex(b *testing.B) {
 		i := 0
 		for b.Loop() {
 			i = (i + 7919) % len(bindings)
-			x.Rights(Who{bindings[i].Principal, "127.0.0.6"}, Topic, bindings[i].Name)
+			x.Rights(Requester{bindings[i].Principal, "127.0.0.6"}, Topic, bindings[i].Name)
 		}
 	})
 }

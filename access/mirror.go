@@ -20,7 +20,7 @@ type mirroring struct {
 
 // mirrors are the needs of MirrorMaker 2 in one of its clusters. What it makes there it needs to
 // make, and what its configuration does not turn off it tries.
-func (c *Client) mirrors() (needs []Need, err error) {
+func (c *Client) mirrors() (needs []Requirement, err error) {
 	clusters := strings.FieldsFunc(c.Setting("clusters"), func(r rune) bool { return r == ',' || r == ' ' })
 	if !slices.Contains(clusters, c.Cluster) {
 		return nil, fmt.Errorf("MirrorMaker has other rights in each of its clusters: say which of %s is meant", strings.Join(clusters, ", "))
@@ -37,8 +37,8 @@ func (c *Client) mirrors() (needs []Need, err error) {
 			needs = append(needs, more...)
 		}
 	}
-	seen := map[Need]bool{}
-	return slices.DeleteFunc(needs, func(need Need) bool {
+	seen := map[Requirement]bool{}
+	return slices.DeleteFunc(needs, func(need Requirement) bool {
 		again := seen[need]
 		seen[need] = true
 		return again
@@ -57,7 +57,7 @@ func (m mirroring) beats() bool  { return m.is("emit.heartbeats.enabled", "true"
 // isShown says whether there are heartbeats in the cluster from which it copies, and which it copies, too.
 func (m mirroring) isShown() bool { return mirroring{m.Client, m.to, m.from}.beats() }
 
-func (m mirroring) needs() ([]Need, error) {
+func (m mirroring) needs() ([]Requirement, error) {
 	var topics, groups []Pattern
 	if m.copies() {
 		var unread, unknown error
@@ -73,7 +73,7 @@ func (m mirroring) needs() ([]Need, error) {
 	return m.atTarget(topics, groups)
 }
 
-func (m mirroring) atSource(topics, groups []Pattern) (needs []Need) {
+func (m mirroring) atSource(topics, groups []Pattern) (needs []Requirement) {
 	if !m.copies() {
 		return nil
 	}
@@ -93,7 +93,7 @@ func (m mirroring) atSource(topics, groups []Pattern) (needs []Need) {
 	return append(needs, needed(Describe, groups...)...)
 }
 
-func (m mirroring) atTarget(topics, groups []Pattern) (needs []Need, err error) {
+func (m mirroring) atTarget(topics, groups []Pattern) (needs []Requirement, err error) {
 	if !m.copies() && !m.beats() {
 		return nil, nil
 	}
@@ -133,7 +133,7 @@ func (m mirroring) atTarget(topics, groups []Pattern) (needs []Need, err error) 
 }
 
 // own are the needs of topics that MirrorMaker has for itself.
-func (m mirroring) own(names ...string) []Need {
+func (m mirroring) own(names ...string) []Requirement {
 	return needed(Read|Write|Create, called(Topic, names...)...)
 }
 

@@ -6,19 +6,19 @@ import (
 	"strings"
 )
 
-// Need is an operation that somebody wants to do with all that a pattern speaks of.
-type Need struct {
+// Requirement is an operation that somebody wants to do with all that a pattern speaks of.
+type Requirement struct {
 	Operation Operations
 	Pattern
 }
 
-func (n Need) String() string { return n.Operation.String() + " " + n.Pattern.String() }
+func (n Requirement) String() string { return n.Operation.String() + " " + n.Pattern.String() }
 
 // needed is one Need for each operation on each pattern.
-func needed(operations Operations, on ...Pattern) (needs []Need) {
+func needed(operations Operations, on ...Pattern) (needs []Requirement) {
 	for _, pattern := range on {
 		for operation := range operations.Each() {
-			needs = append(needs, Need{operation, pattern})
+			needs = append(needs, Requirement{operation, pattern})
 		}
 	}
 	return needs
@@ -48,7 +48,7 @@ func (x *Index) names(p Pattern) []string {
 
 // Answer says whether somebody may do what he needs. Of several names it is the answer about the
 // first with which he may not.
-func (x *Index) Answer(who Who, need Need) Decision {
+func (x *Index) Answer(who Requester, need Requirement) Decision {
 	var first Decision
 	for i, name := range x.names(need.Pattern) {
 		decision := x.Decide(who, need.Operation, need.Resource, name)
@@ -65,10 +65,10 @@ func (x *Index) Answer(who Who, need Need) Decision {
 // Somewhere are the operations that somebody may do with at least one resource of a pattern, from at
 // least one address.
 func (x *Index) Somewhere(principal string, p Pattern) (some Operations) {
-	need := Need{Pattern: p}
+	need := Requirement{Pattern: p}
 	for _, host := range append(x.hostsOn(need, principal), "") {
 		for _, name := range x.names(p) {
-			some |= x.Rights(Who{principal, host}, p.Resource, name)
+			some |= x.Rights(Requester{principal, host}, p.Resource, name)
 		}
 	}
 	return some
@@ -97,17 +97,17 @@ func (x *Index) Void(b Binding) (by *Binding, implied bool) {
 }
 
 // May reports whether somebody may do all of that.
-func (x *Index) May(who Who, needs []Need) bool {
-	return !slices.ContainsFunc(needs, func(need Need) bool { return !x.Answer(who, need).Allowed })
+func (x *Index) May(who Requester, needs []Requirement) bool {
+	return !slices.ContainsFunc(needs, func(need Requirement) bool { return !x.Answer(who, need).Allowed })
 }
 
 // Elsewhere is an address from which the answer is another one than from most; empty if there is
 // none.
-func (x *Index) Elsewhere(principal string, needs []Need) string {
-	usual := x.May(Who{Principal: principal}, needs)
+func (x *Index) Elsewhere(principal string, needs []Requirement) string {
+	usual := x.May(Requester{Principal: principal}, needs)
 	for _, need := range needs {
 		for _, host := range x.hostsOn(need, principal) {
-			if x.May(Who{principal, host}, needs) != usual {
+			if x.May(Requester{principal, host}, needs) != usual {
 				return host
 			}
 		}
@@ -117,7 +117,7 @@ func (x *Index) Elsewhere(principal string, needs []Need) string {
 
 // Remedy returns the ACLs that have to be added, and those that deny and have to go, so that
 // somebody may do what he needs.
-func (x *Index) Remedy(who Who, needs []Need) (add, remove []Binding) {
+func (x *Index) Remedy(who Requester, needs []Requirement) (add, remove []Binding) {
 	for _, need := range needs {
 		for {
 			decision := x.Answer(who, need)

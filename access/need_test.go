@@ -12,7 +12,7 @@ func TestARemedyIsEnoughAndNoMore(t *testing.T) {
 		allow("User:a", All, Group, "bill").denied().prefixed(),
 		allow(Everybody, Read, Group, "billing").denied(),
 	}, Config{})
-	who, needs := Who{Principal: "User:a"}, needed(Read, append(called(Topic, "orders"), called(Group, "billing")...)...)
+	who, needs := Requester{Principal: "User:a"}, needed(Read, append(called(Topic, "orders"), called(Group, "billing")...)...)
 	add, remove := x.Remedy(who, needs)
 	if got, want := fmt.Sprint(add, remove), "[User:a may Read group billing] [User:* may not Read group billing User:a may not All groups bill*]"; got != want {
 		t.Errorf("got %s, want %s", got, want)
@@ -47,7 +47,7 @@ func TestHoldersAreThoseWhomACLsName(t *testing.T) {
 		allow("User:c", Read, Topic, "payments"),
 	}, Config{SuperUsers: []string{"User:root"}})
 	var got []string
-	for _, h := range x.Holders(Need{Read, Pattern{Resource: Topic, Name: "orders"}}) {
+	for _, h := range x.Holders(Requirement{Read, Pattern{Resource: Topic, Name: "orders"}}) {
 		got = append(got, fmt.Sprint(h.Principal, " ", h.Allowed, " ", h.From))
 	}
 	if want := []string{"User:* true {[] []}", "User:b true {[] [10.0.0.1]}", "User:root true {[] []}", "User:a false {[] []}"}; !slices.Equal(got, want) {

@@ -17,10 +17,10 @@ func TestANewNameHasTheRightsOfTheOldOne(t *testing.T) {
 		}
 		for range 20 {
 			name, host := randomName(r), []string{"10.0.0.1", "10.0.0.2"}[r.IntN(2)]
-			if was, is := x.Rights(Who{"User:a", host}, Topic, name), after.Rights(Who{"User:new", host}, Topic, name); was != is {
+			if was, is := x.Rights(Requester{"User:a", host}, Topic, name), after.Rights(Requester{"User:new", host}, Topic, name); was != is {
 				t.Fatalf("with %s the new name may [%s], and the old one [%s]:\n%s", name, is, was, WriteList(x.Bindings()))
 			}
-			if was, is := x.Rights(Who{"User:b", host}, Topic, name), after.Rights(Who{"User:b", host}, Topic, name); was != is {
+			if was, is := x.Rights(Requester{"User:b", host}, Topic, name), after.Rights(Requester{"User:b", host}, Topic, name); was != is {
 				t.Fatalf("somebody else may [%s] with %s, and might [%s]", is, name, was)
 			}
 		}

@@ -2,16 +2,16 @@ package access
 
 import "slices"
 
-// Holder is somebody whom ACLs name, or a super user, and whether he may do something. Everybody
+// Grantee is somebody whom ACLs name, or a super user, and whether he may do something. Everybody
 // stands for those whom no ACL on the resource names.
-type Holder struct {
+type Grantee struct {
 	Principal string
 	From      Addresses
 	Decision
 }
 
 // Holders says of each of them whether he may do something, and from where, those who may first.
-func (x *Index) Holders(need Need) (holders []Holder) {
+func (x *Index) Holders(need Requirement) (holders []Grantee) {
 	principals := append(slices.Clone(x.config.SuperUsers), Everybody)
 	for found := range x.matching(need.Resource, need.example()) {
 		for i := range found {
@@ -19,7 +19,7 @@ func (x *Index) Holders(need Need) (holders []Holder) {
 		}
 	}
 	slices.Sort(principals)
-	var not []Holder
+	var not []Grantee
 	for _, principal := range slices.Compact(principals) {
 		if holder := x.holder(principal, need); holder.Allowed {
 			holders = append(holders, holder)
@@ -30,12 +30,12 @@ func (x *Index) Holders(need Need) (holders []Holder) {
 	return append(holders, not...)
 }
 
-func (x *Index) holder(principal string, need Need) Holder {
-	holder := Holder{Principal: principal, Decision: x.Answer(Who{Principal: principal}, need)}
+func (x *Index) holder(principal string, need Requirement) Grantee {
+	holder := Grantee{Principal: principal, Decision: x.Answer(Requester{Principal: principal}, need)}
 	var others []string
 	var there Decision
 	for _, host := range x.hostsOn(need, principal) {
-		if decision := x.Answer(Who{principal, host}, need); decision.Allowed != holder.Allowed {
+		if decision := x.Answer(Requester{principal, host}, need); decision.Allowed != holder.Allowed {
 			others, there = append(others, host), decision
 		}
 	}
@@ -49,7 +49,7 @@ func (x *Index) holder(principal string, need Need) Holder {
 }
 
 // hostsOn are the addresses that the ACLs on a resource name for a principal.
-func (x *Index) hostsOn(need Need, principal string) (hosts []string) {
+func (x *Index) hostsOn(need Requirement, principal string) (hosts []string) {
 	for _, name := range x.names(need.Pattern) {
 		for found := range x.matching(need.Resource, name) {
 			for i := range found {

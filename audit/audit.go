@@ -39,7 +39,7 @@ type Report struct {
 	// Resources are the operators' pods and Strimzi's Kafka resources that have findings of their own.
 	Resources []Resource `json:"resources,omitempty"`
 	// Zones says how brokers and voters lie in zones.
-	Zones []Spread `json:"zones"`
+	Zones []ZoneSpread `json:"zones"`
 	// Connections are those to Kafka and ZooKeeper, by their servers, broken ones first.
 	// ConnectionsUnread says why they are not known.
 	Connections       []Connection `json:"connections"`
@@ -96,7 +96,7 @@ type Problem struct {
 
 // Audit judges a cluster by the settings that Sluice has there.
 func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error) {
-	report := &Report{Cluster: c.Address, Time: time.Now().UTC().Truncate(time.Second), Meshes: c.meshes(), Namespaces: []Namespace{}, Pods: []Pod{}, Zones: []Spread{}, Connections: []Connection{}, Webhooks: []Webhook{}, Problems: []Problem{}}
+	report := &Report{Cluster: c.Address, Time: time.Now().UTC().Truncate(time.Second), Meshes: c.meshes(), Namespaces: []Namespace{}, Pods: []Pod{}, Zones: []ZoneSpread{}, Connections: []Connection{}, Webhooks: []Webhook{}, Problems: []Problem{}}
 	s = c.effective(s)
 	around := surroundings.WithSettings(c, s.Mesh)
 	review := pipeline.New(s, around)

@@ -16,8 +16,8 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Blocked is a Kafka workload whose pods would not come back after a restart, or would lose mesh identity.
-type Blocked struct {
+// BlockedWorkload is a Kafka workload whose pods would not come back after a restart, or would lose mesh identity.
+type BlockedWorkload struct {
 	Object verdict.Object `json:"object"`
 	// Code is audit/next-pod-denied, audit/not-sent or audit/secret-missing.
 	Code    verdict.Code `json:"code"`
@@ -30,16 +30,16 @@ type blockedSearch struct {
 	settings settings.Settings
 	around   surroundings.Surroundings
 	review   *pipeline.Pipeline
-	blocked  []Blocked
+	blocked  []BlockedWorkload
 	// templates are those of Kafka workloads, as they are written.
 	templates map[verdict.Object]*workload.Workload
 }
 
 // FindBlocked predicts the next pod of every Kafka workload under the given settings.
-func FindBlocked(ctx context.Context, c *Cluster, s settings.Settings) ([]Blocked, error) {
+func FindBlocked(ctx context.Context, c *Cluster, s settings.Settings) ([]BlockedWorkload, error) {
 	s = c.effective(s)
 	around, catalogue := surroundings.WithSettings(c, s.Mesh), workload.By(s.Catalogue())
-	search := &blockedSearch{c, s, around, pipeline.New(s, around), []Blocked{}, map[verdict.Object]*workload.Workload{}}
+	search := &blockedSearch{c, s, around, pipeline.New(s, around), []BlockedWorkload{}, map[verdict.Object]*workload.Workload{}}
 	err := c.eachTemplate(ctx, func(root *document.Node) error {
 		w := workload.Outline(root, "")
 		// A StatefulSet may be Kafka's although its new template is not recognised.
@@ -76,7 +76,7 @@ func (b *blockedSearch) checkPod(ctx context.Context, pod *document.Node) error 
 		return b.predict(ctx, owner, next.Root)
 	}
 	if why != "" && len(nodeidentity.Ports(next.Pod)) == 0 && !mutators.NewReview(next, nil, &b.settings, b.around, owner.Namespace).IdentityRequest(ctx).LossAllowed {
-		b.add(Blocked{owner, verdict.AuditNotSent, "its pods get mesh identity from the webhook, but " + why})
+		b.add(BlockedWorkload{owner, verdict.AuditNotSent, "its pods get mesh identity from the webhook, but " + why})
 	}
 	return nil
 }
@@ -85,15 +85,15 @@ func (b *blockedSearch) predict(ctx context.Context, owner verdict.Object, root 
 	result, err := b.review.Review(ctx, pipeline.Request{Root: root, Predict: true})
 	switch {
 	case result.IdentityLoss != "":
-		b.add(Blocked{owner, verdict.AuditNextPodDenied, result.IdentityLoss})
+		b.add(BlockedWorkload{owner, verdict.AuditNextPodDenied, result.IdentityLoss})
 	case mountsIdentitySecret(workload.Outline(root, "").Pod) && b.cluster.identitySecret(ctx, owner.Namespace).missing:
-		b.add(Blocked{owner, verdict.AuditSecretMissing, "namespace " + owner.Namespace + " has no Secret " + identity.SecretName})
+		b.add(BlockedWorkload{owner, verdict.AuditSecretMissing, "namespace " + owner.Namespace + " has no Secret " + identity.SecretName})
 	}
 	return err
 }
 
-func (b *blockedSearch) add(blocked Blocked) {
-	if !slices.ContainsFunc(b.blocked, func(each Blocked) bool { return each.Object == blocked.Object }) {
+func (b *blockedSearch) add(blocked BlockedWorkload) {
+	if !slices.ContainsFunc(b.blocked, func(each BlockedWorkload) bool { return each.Object == blocked.Object }) {
 		b.blocked = append(b.blocked, blocked)
 	}
 }

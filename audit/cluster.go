@@ -15,11 +15,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -75,7 +75,7 @@ type Names struct {
 
 // Read reads a cluster.
 func Read(ctx context.Context, config *rest.Config, names Names) (*Cluster, error) {
-	reader, err := newReader(config)
+	reader, err := kube.NewClient(config)
 	if err != nil {
 		return nil, err
 	}
@@ -106,21 +106,6 @@ func Read(ctx context.Context, config *rest.Config, names Names) (*Cluster, erro
 		return nil, err
 	}
 	return c, nil
-}
-
-// newReader asks a cluster for what an audit knows by its type.
-func newReader(config *rest.Config) (client.Client, error) {
-	scheme := runtime.NewScheme()
-	for _, add := range []func(*runtime.Scheme) error{corev1.AddToScheme, appsv1.AddToScheme, admissionregistrationv1.AddToScheme} {
-		if err := add(scheme); err != nil {
-			return nil, err
-		}
-	}
-	reader, err := client.New(config, client.Options{Scheme: scheme})
-	if err != nil {
-		return nil, fmt.Errorf("asking the cluster at %s: %w", config.Host, err)
-	}
-	return reader, nil
 }
 
 // readTimeout bounds how long the surroundings are read. What a person may not read

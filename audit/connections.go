@@ -99,18 +99,18 @@ func (r *Report) reportConnections() {
 	}
 }
 
-// Served is a server with those who speak to it.
-type Served struct {
+// ServerClients is a server with those who speak to it.
+type ServerClients struct {
 	Server verdict.Object
 	// Ending do not come through, or nobody knows whether they do; Through do.
 	Ending, Through []Connection
 }
 
 // Served are all servers that somebody speaks to.
-func (r *Report) Served() (all []Served) {
+func (r *Report) Served() (all []ServerClients) {
 	for _, one := range r.Connections {
 		if len(all) == 0 || all[len(all)-1].Server != one.Server {
-			all = append(all, Served{Server: one.Server})
+			all = append(all, ServerClients{Server: one.Server})
 		}
 		last := &all[len(all)-1]
 		if one.Answer == mesh.Yes {

@@ -20,9 +20,9 @@ var page string
 // methods.
 var pageTemplate = sync.OnceValues(func() (*template.Template, error) {
 	return template.New("page").Funcs(template.FuncMap{
-		"count": (*Place).Count, "date": (*Report).Date, "first": Said.First, "more": Said.More,
+		"count": (*Place).Count, "date": (*Report).Date, "first": GroupedMessage.First, "more": GroupedMessage.More,
 		"noZones": (*Report).NoZones, "rows": (*Report).Rows, "said": (*Issue).Said,
-		"sentence": (*Report).Sentence, "served": (*Report).Served, "spread": (*Spread).Sentence,
+		"sentence": (*Report).Sentence, "served": (*Report).Served, "spread": (*ZoneSpread).Sentence,
 		"urgent": (*Issue).Urgent, "zonesUnknown": (*Report).ZonesUnknown,
 		"identityRows": (*Report).identityRows, "spans": spans, "hostAndPort": hostAndPort,
 	}).Parse(page)
@@ -67,10 +67,10 @@ func hostAndPort(address string) []string {
 const shownPlaces = 8
 
 // First are the places that a page shows at once.
-func (s Said) First() []Place { return s.Places[:min(len(s.Places), shownPlaces)] }
+func (s GroupedMessage) First() []Place { return s.Places[:min(len(s.Places), shownPlaces)] }
 
 // More are the other ones.
-func (s Said) More() []Place { return s.Places[len(s.First()):] }
+func (s GroupedMessage) More() []Place { return s.Places[len(s.First()):] }
 
 // Urgent says whether somebody has to do something about an issue.
 func (i *Issue) Urgent() bool { return i.Severity.AtLeast(verdict.Warning) }

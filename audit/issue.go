@@ -76,19 +76,19 @@ func (i *Issue) Pods() int {
 	return count
 }
 
-// Said is a message with all the places that it is about.
-type Said struct {
+// GroupedMessage is a message with all the places that it is about.
+type GroupedMessage struct {
 	Message string
 	Places  []Place
 }
 
 // Said says each message of an issue once.
-func (i *Issue) Said() (all []Said) {
+func (i *Issue) Said() (all []GroupedMessage) {
 	for _, place := range i.Places {
-		at := slices.IndexFunc(all, func(said Said) bool { return said.Message == place.Message })
+		at := slices.IndexFunc(all, func(said GroupedMessage) bool { return said.Message == place.Message })
 		if at < 0 {
 			at = len(all)
-			all = append(all, Said{Message: place.Message})
+			all = append(all, GroupedMessage{Message: place.Message})
 		}
 		all[at].Places = append(all[at].Places, place)
 	}

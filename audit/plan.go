@@ -25,7 +25,7 @@ type Plan struct {
 	// Left is what somebody asked for, and no restart brings.
 	Left []verdict.Skip `json:"left"`
 	// Blocked are workloads that must not be restarted. They have no step.
-	Blocked []Blocked `json:"blocked"`
+	Blocked []BlockedWorkload `json:"blocked"`
 	// Unknown lists what could not be compared, and why.
 	Unknown []string `json:"unknown"`
 }

@@ -77,7 +77,7 @@ func (p *planner) addTemplate(ctx context.Context, root *document.Node) error {
 			return err
 		}
 	}
-	if len(t.step.Pods) > 0 && !slices.ContainsFunc(p.plan.Blocked, func(blocked Blocked) bool { return blocked.Object == w.Object }) {
+	if len(t.step.Pods) > 0 && !slices.ContainsFunc(p.plan.Blocked, func(blocked BlockedWorkload) bool { return blocked.Object == w.Object }) {
 		p.plan.Steps = append(p.plan.Steps, t.finish())
 	}
 	return nil

@@ -11,7 +11,7 @@ import (
 
 // Preflight is FindBlocked for an installation that has not been applied yet. webhook is its
 // MutatingWebhookConfiguration, or nil if it has none.
-func Preflight(ctx context.Context, c *Cluster, s settings.Settings, webhook *admissionregistrationv1.MutatingWebhookConfiguration) ([]Blocked, error) {
+func Preflight(ctx context.Context, c *Cluster, s settings.Settings, webhook *admissionregistrationv1.MutatingWebhookConfiguration) ([]BlockedWorkload, error) {
 	next := &Cluster{Cluster: c.Cluster, Address: c.Address, reader: c.reader, names: c.names, namespaces: c.namespaces}
 	if webhook == nil {
 		next.policy = &admissionregistrationv1.MutatingAdmissionPolicy{}

@@ -9,13 +9,15 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/sluice-dev/sluice/internal/kube"
 )
 
 // OldServers says whether servers from before an upgrade still answer, behind a
 // MutatingWebhookConfiguration: they go on with the settings that they have. It asks again for as
 // long as the person waits, says whether it did, and is empty when all are new.
 func OldServers(ctx context.Context, config *rest.Config, configuration string, wait time.Duration) (old string, waited bool, err error) {
-	reader, err := newReader(config)
+	reader, err := kube.NewClient(config)
 	if err != nil {
 		return "", waited, err
 	}

@@ -11,13 +11,14 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
 // FailingServers says why servers behind a MutatingWebhookConfiguration do not run, a line for
 // each reason: an image that nodes cannot pull, a program that ends.
 func FailingServers(ctx context.Context, config *rest.Config, configuration string) ([]string, error) {
-	reader, err := newReader(config)
+	reader, err := kube.NewClient(config)
 	if err != nil {
 		return nil, err
 	}

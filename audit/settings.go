@@ -12,6 +12,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/policies"
@@ -23,7 +24,7 @@ import (
 // or a policy without servers: those that are written, or the last right ones where these are wrong. ok is false where none
 // can be found.
 func ServersSettings(ctx context.Context, config *rest.Config, configuration string) (used settings.Settings, ok bool, err error) {
-	reader, err := newReader(config)
+	reader, err := kube.NewClient(config)
 	if err != nil {
 		return used, false, err
 	}
@@ -82,7 +83,7 @@ func serversOf(sends *admissionregistrationv1.MutatingWebhookConfiguration) (key
 // WrongSettings says what is wrong with the settings that are written for the servers behind a
 // MutatingWebhookConfiguration, a line for each mistake: the servers do not use them.
 func WrongSettings(ctx context.Context, config *rest.Config, configuration string) ([]string, error) {
-	reader, err := newReader(config)
+	reader, err := kube.NewClient(config)
 	if err != nil {
 		return nil, err
 	}

@@ -14,8 +14,8 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Spread says how the brokers, or the voters, of a cluster lie in zones.
-type Spread struct {
+// ZoneSpread says how the brokers, or the voters, of a cluster lie in zones.
+type ZoneSpread struct {
 	// Workloads made them, as in "StatefulSet streams/kafka".
 	Workloads []string `json:"workloads"`
 	// Serve is what they are: brokers, voters, or brokers and voters.
@@ -86,7 +86,7 @@ func (r *Report) spread() {
 		key := pod.home() + " " + pod.member.serve
 		if _, known := at[key]; !known {
 			at[key] = len(r.Zones)
-			r.Zones = append(r.Zones, Spread{Serve: pod.member.serve, Zones: []Zone{}, Zoneless: []string{}})
+			r.Zones = append(r.Zones, ZoneSpread{Serve: pod.member.serve, Zones: []Zone{}, Zoneless: []string{}})
 		}
 		r.Zones[at[key]].add(pod)
 	}
@@ -98,7 +98,7 @@ func (r *Report) spread() {
 	}
 }
 
-func (s *Spread) add(pod *Pod) {
+func (s *ZoneSpread) add(pod *Pod) {
 	if name := pod.workload(); !slices.Contains(s.Workloads, name) {
 		s.Workloads = append(s.Workloads, name)
 	}
@@ -115,7 +115,7 @@ func (s *Spread) add(pod *Pod) {
 }
 
 // Sentence says it for people: "3 in 2 zones (a: 2, b: 1), kafka-2 in none".
-func (s *Spread) Sentence() string {
+func (s *ZoneSpread) Sentence() string {
 	var each []string
 	count := 0
 	for _, zone := range s.Zones {
@@ -136,7 +136,7 @@ func (s *Spread) Sentence() string {
 
 // ZonesUnknown reports whether no pod at all says its zone, which is one thing to say, and no list.
 func (r *Report) ZonesUnknown() bool {
-	return len(r.Zones) > 0 && !slices.ContainsFunc(r.Zones, func(s Spread) bool { return len(s.Zones) > 0 })
+	return len(r.Zones) > 0 && !slices.ContainsFunc(r.Zones, func(s ZoneSpread) bool { return len(s.Zones) > 0 })
 }
 
 // NoZones is what to say then.

@@ -9,14 +9,14 @@ import (
 	"sync/atomic"
 	"time"
 
-	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/sluice-dev/sluice/internal/kube"
 )
 
 // The pauses after a failure, doubled from the shortest to the longest.
@@ -52,12 +52,8 @@ func New(config *rest.Config, options Options) (*Authority, error) {
 		config = rest.CopyConfig(config)
 		config.Wrap(a.server.wrap)
 	}
-	scheme := runtime.NewScheme()
-	if err := errors.Join(corev1.AddToScheme(scheme), admissionregistrationv1.AddToScheme(scheme)); err != nil {
-		return nil, err
-	}
 	var err error
-	if a.client, err = client.NewWithWatch(config, client.Options{Scheme: scheme}); err != nil {
+	if a.client, err = kube.NewClient(config); err != nil {
 		return nil, fmt.Errorf("preparing to keep the certificates: %w", err)
 	}
 	notYet := errors.New("no certificate has been made yet")

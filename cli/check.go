@@ -151,7 +151,7 @@ func (c *checking) run(ctx context.Context, arguments []string) (failed error) {
 	defer func() { failed = errors.Join(failed, said.close()) }()
 	outcome, sources := app.Tally{App: c.App, Hints: c.outputs.forPeople()}, sources{app: c.App}
 	outcome.Count(problems)
-	err = c.judge(ctx, review, inputs, func(result *app.Reviewed) error {
+	err = c.judge(ctx, review, inputs, func(result *app.ReviewedInput) error {
 		outcome.Take(result)
 		outcome.Failed = outcome.Failed || c.fails(result.Report)
 		result.Report.Line = sources.of(result)
@@ -168,7 +168,7 @@ func (c *checking) run(ctx context.Context, arguments []string) (failed error) {
 }
 
 // judge reviews the inputs, and hands what is to be reported of each to emit.
-func (c *checking) judge(ctx context.Context, review *app.Review, inputs []*app.Input, emit func(*app.Reviewed) error) error {
+func (c *checking) judge(ctx context.Context, review *app.Review, inputs []*app.Input, emit func(*app.ReviewedInput) error) error {
 	review.Request.Namespace = c.Namespace
 	review.Request.SkipMutators, review.Request.Istio = c.asWritten, c.istio
 	review.Request.Predict = c.istio != "" // the webhook's settings need not name its image
@@ -176,7 +176,7 @@ func (c *checking) judge(ctx context.Context, review *app.Review, inputs []*app.
 	for _, in := range inputs {
 		names[in.Name] = true
 	}
-	return review.Run(ctx, inputs, func(result *app.Reviewed) error {
+	return review.Run(ctx, inputs, func(result *app.ReviewedInput) error {
 		shared.sayOnce(result.Report)
 		known.leaveOut(result.Report)
 		confine(result, names)

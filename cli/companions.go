@@ -217,7 +217,7 @@ func (b *beside) unruled(ctx context.Context, r *app.Review, inputs []*app.Input
 }
 
 // add takes the companions of one workload, and says what is left.
-func (b *beside) add(found *pipeline.Beside) error {
+func (b *beside) add(found *pipeline.ObjectCompanions) error {
 	for i := range found.Left {
 		left := &found.Left[i]
 		if err := b.say("%s:%d:%d: %s: %s [%s]", left.File, left.Line, left.Column, left.Object, left.Message, left.Reason); err != nil {

@@ -23,7 +23,7 @@ type diff struct {
 	style report.Style
 }
 
-func (d *diff) write(result *app.Reviewed) error {
+func (d *diff) write(result *app.ReviewedInput) error {
 	if len(result.Spliced) == 0 {
 		return nil
 	}

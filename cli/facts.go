@@ -69,7 +69,7 @@ func printFacts(ctx context.Context, a *app.App, arguments []string, asWritten, 
 	outcome := app.Tally{App: a}
 	outcome.Count(problems)
 	list := app.Array{To: a.Stdout, Opening: "[", Closing: "]\n"}
-	err = review.Run(ctx, inputs, func(result *app.Reviewed) error {
+	err = review.Run(ctx, inputs, func(result *app.ReviewedInput) error {
 		outcome.Take(result)
 		for i := range result.Sheets {
 			if !asJSON {
@@ -107,7 +107,7 @@ func sheetOf(a *app.App, from *facts.Sheet) sheet {
 }
 
 // printSheet writes the facts of a subject for people, each with its place.
-func printSheet(a *app.App, from *app.Seen) error {
+func printSheet(a *app.App, from *app.SubjectFacts) error {
 	if _, err := fmt.Fprintf(a.Stdout, "%s, %s\n", from.Object, from.Subject); err != nil {
 		return err
 	}

@@ -66,7 +66,7 @@ func (c *checking) fixable(ctx context.Context, arguments []string) ([]*fixable,
 	}
 	var files []*fixable
 	created := map[verdict.Object]bool{}
-	err = c.judge(ctx, review, inputs, func(result *app.Reviewed) error {
+	err = c.judge(ctx, review, inputs, func(result *app.ReviewedInput) error {
 		for i := range result.Report.Objects {
 			for _, finding := range result.Report.Objects[i].Verdict.Findings {
 				if finding.Fix == nil || finding.Fix.Refused != "" {
@@ -169,7 +169,7 @@ func touches(edit document.Edit, others []document.Edit) bool {
 
 // confine refuses fixes in files that are not among the inputs, such as those that
 // --context names.
-func confine(result *app.Reviewed, inputs map[string]bool) {
+func confine(result *app.ReviewedInput, inputs map[string]bool) {
 	for i := range result.Report.Objects {
 		findings := result.Report.Objects[i].Verdict.Findings
 		for j := range findings {

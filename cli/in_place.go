@@ -13,7 +13,7 @@ import (
 // inPlace writes the changes into the files.
 type inPlace struct{}
 
-func (inPlace) write(result *app.Reviewed) error {
+func (inPlace) write(result *app.ReviewedInput) error {
 	if len(result.Spliced) == 0 {
 		return nil
 	}

@@ -99,7 +99,7 @@ func (in *injection) arguments(command *cobra.Command, arguments []string) error
 
 // sink writes what inject makes of the inputs.
 type sink interface {
-	write(*app.Reviewed) error
+	write(*app.ReviewedInput) error
 	// End is called once, after the last write.
 	End() error
 }
@@ -145,7 +145,7 @@ func (in *injection) run(ctx context.Context, arguments []string) error {
 	outcome := app.Tally{App: in.App, Hints: !in.quiet && in.report != "json"}
 	outcome.Count(problems)
 	to := in.sink(inputs)
-	err = review.Run(ctx, inputs, func(result *app.Reviewed) error {
+	err = review.Run(ctx, inputs, func(result *app.ReviewedInput) error {
 		outcome.Take(result)
 		err := to.write(result)
 		if err != nil && in.inPlace {

@@ -16,7 +16,7 @@ func newListOutput(to io.Writer) *listOutput {
 	return &listOutput{app.Array{To: to, Opening: `{"apiVersion":"v1","kind":"List","items":[`, Closing: "]}\n"}}
 }
 
-func (l *listOutput) write(result *app.Reviewed) error {
+func (l *listOutput) write(result *app.ReviewedInput) error {
 	for _, object := range result.Objects {
 		if err := l.items.Add(object.Root); err != nil {
 			return err
@@ -41,7 +41,7 @@ type patch struct {
 	Patch  []jsonpatch.Operation `json:"patch"`
 }
 
-func (p *patchOutput) write(result *app.Reviewed) error {
+func (p *patchOutput) write(result *app.ReviewedInput) error {
 	for _, object := range result.Objects {
 		if len(object.Operations) == 0 {
 			continue

@@ -17,7 +17,7 @@ type sources struct {
 }
 
 // of makes a file the one that is reported on.
-func (s *sources) of(result *app.Reviewed) func(verdict.Location) (string, int) {
+func (s *sources) of(result *app.ReviewedInput) func(verdict.Location) (string, int) {
 	s.own = cmp.Or(result.File, document.NewFile(result.Input.Name, nil))
 	return s.line
 }

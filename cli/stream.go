@@ -22,7 +22,7 @@ var (
 	separator     = []byte("---")
 )
 
-func (s *stream) write(result *app.Reviewed) error {
+func (s *stream) write(result *app.ReviewedInput) error {
 	content := result.Content()
 	if len(content) == 0 {
 		return nil

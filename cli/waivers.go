@@ -72,7 +72,7 @@ func listWaivers(ctx context.Context, a *app.App, arguments []string, asJSON boo
 	outcome.Count(problems)
 	var all []listed
 	used := map[waivers.Waiver]bool{}
-	if err := review.Run(ctx, inputs, func(result *app.Reviewed) error {
+	if err := review.Run(ctx, inputs, func(result *app.ReviewedInput) error {
 		outcome.Take(result)
 		for _, one := range result.Waivers {
 			// Those of the settings are looked at with every object.
@@ -88,7 +88,7 @@ func listWaivers(ctx context.Context, a *app.App, arguments []string, asJSON boo
 	}
 	for _, waiver := range review.Settings.Waivers {
 		if !used[waiver] {
-			idle := app.Waived{Waived: &pipeline.Waived{Waiver: waiver, BySettings: true}}
+			idle := app.AppliedWaiver{Waived: &pipeline.Waived{Waiver: waiver, BySettings: true}}
 			all = append(all, listing(a, idle, now))
 		}
 	}
@@ -101,7 +101,7 @@ func listWaivers(ctx context.Context, a *app.App, arguments []string, asJSON boo
 	return outcome.Exit()
 }
 
-func listing(a *app.App, one app.Waived, now time.Time) listed {
+func listing(a *app.App, one app.AppliedWaiver, now time.Time) listed {
 	l := listed{
 		Waiver: one.Waiver, State: one.State(now), Problem: one.Why, File: one.Location.File, Line: one.Location.Line,
 		Hides: append([]verdict.Finding{}, one.Hides...),

@@ -124,9 +124,9 @@ func (d *dialled) outside(port int) *links.Client {
 
 // leads reports whether a client names a port of the pods.
 func (s *search) leads(client *links.Client, number int) bool {
-	return slices.ContainsFunc(s.surface.Services, func(reach pods.Reach) bool {
+	return slices.ContainsFunc(s.surface.Services, func(reach pods.SelectingService) bool {
 		names := func(port int) bool { return client.Names(reach.Name.Namespace, reach.Name.Name, port) }
-		return slices.ContainsFunc(reach.Ports, func(port pods.ReachPort) bool {
+		return slices.ContainsFunc(reach.Ports, func(port pods.ServicePort) bool {
 			// Behind a headless Service the port is the pod's own.
 			return port.Target == number && (names(port.Number) || reach.Headless && names(number))
 		})

@@ -93,7 +93,7 @@ func (s *search) proven(ports []string) bool {
 		}
 		demanded = demanded && port.Peer == "strict"
 	}
-	leading := slices.DeleteFunc(slices.Clone(s.surface.Services), func(reach pods.Reach) bool { return len(reach.Ports) == 0 })
+	leading := slices.DeleteFunc(slices.Clone(s.surface.Services), func(reach pods.SelectingService) bool { return len(reach.Ports) == 0 })
 	// Where mTLS is demanded, who sends plaintext is refused already.
 	return !s.withoutMTLS("AuthorizationPolicy", leading) && (demanded || !s.inPlaintext("AuthorizationPolicy", leading))
 }

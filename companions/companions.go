@@ -28,8 +28,8 @@ type Companion struct {
 	manifest any
 }
 
-// Left is an object that is not written.
-type Left struct {
+// Omission is an object that is not written.
+type Omission struct {
 	Reason  verdict.Code
 	Message string
 	// Near is where that is decided, and In the object that it is written in; the zero
@@ -41,11 +41,11 @@ type Left struct {
 // Companions are what belongs beside one workload.
 type Companions struct {
 	Missing []Companion
-	Left    []Left
+	Left    []Omission
 }
 
-// Around is what lies around a workload.
-type Around interface {
+// Inputs is what lies around a workload.
+type Inputs interface {
 	surroundings.Surroundings
 	// Described reports whether there is an object of that kind and name at all, also one
 	// that is described in several ways, which is unknown to all other questions.
@@ -63,7 +63,7 @@ type Around interface {
 type search struct {
 	Companions
 	workload *workload.Workload
-	around   Around
+	around   Inputs
 	surface  pods.Surface
 	// plain says whether clients send plaintext where no DestinationRule decides, and plainBy
 	// by which policy.
@@ -79,7 +79,7 @@ type search struct {
 
 // Of finds the companions of a workload. Each kind of them is either missing or left, for
 // a reason.
-func Of(ctx context.Context, w *workload.Workload, around Around) Companions {
+func Of(ctx context.Context, w *workload.Workload, around Inputs) Companions {
 	s := &search{workload: w, around: around}
 	if !s.applicable() {
 		return s.Companions
@@ -178,7 +178,7 @@ func (s *search) leaveTo(reason verdict.Code, in surroundings.Object, near *docu
 	if near == nil {
 		near = in.Root
 	}
-	if left := (Left{Reason: reason, Message: fmt.Sprintf(format, arguments...), Near: near, In: in}); !slices.Contains(s.Left, left) {
+	if left := (Omission{Reason: reason, Message: fmt.Sprintf(format, arguments...), Near: near, In: in}); !slices.Contains(s.Left, left) {
 		s.Left = append(s.Left, left)
 	}
 }

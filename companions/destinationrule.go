@@ -21,7 +21,7 @@ type trafficPolicy struct {
 
 // destinationRule looks for what makes clients of a Service use mTLS: of a headless one, and of
 // any whose clients send plaintext to pods that refuse it.
-func (s *search) destinationRule(reach *pods.Reach) {
+func (s *search) destinationRule(reach *pods.SelectingService) {
 	name, called := reach.Name.Name, "Service "+reach.Name.Name
 	if reach.Headless {
 		called = "headless " + called
@@ -59,13 +59,13 @@ func (s *search) destinationRule(reach *pods.Reach) {
 
 // doesWithoutMTLS reports whether a DestinationRule makes clients of a Service do without the
 // mesh's mTLS, or may do so.
-func doesWithoutMTLS(reach *pods.Reach) bool {
+func doesWithoutMTLS(reach *pods.SelectingService) bool {
 	return reach.ClientTLS == "disable" || reach.ClientTLS == "other" || reach.ClientTLS == "unknown" && reach.Rule.Root != nil
 }
 
 // withoutMTLS looks for such a Service, and says that a policy which would cut its clients off
 // is not written.
-func (s *search) withoutMTLS(policy string, services []pods.Reach) bool {
+func (s *search) withoutMTLS(policy string, services []pods.SelectingService) bool {
 	for i := range services {
 		reach := &services[i]
 		if !doesWithoutMTLS(reach) {
@@ -84,8 +84,8 @@ func (s *search) withoutMTLS(policy string, services []pods.Reach) bool {
 // inPlaintext reports whether clients send plaintext to the pods, since not all Services have a
 // DestinationRule that says otherwise. It says that a policy which would cut them off is not
 // written.
-func (s *search) inPlaintext(policy string, services []pods.Reach) bool {
-	ruled := len(services) > 0 && !slices.ContainsFunc(services, func(reach pods.Reach) bool { return reach.ClientTLS != "istio-mutual" })
+func (s *search) inPlaintext(policy string, services []pods.SelectingService) bool {
+	ruled := len(services) > 0 && !slices.ContainsFunc(services, func(reach pods.SelectingService) bool { return reach.ClientTLS != "istio-mutual" })
 	if s.plain == surroundings.Absent || ruled {
 		return false
 	}

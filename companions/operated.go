@@ -15,13 +15,13 @@ import (
 
 // OfResource finds the companions of an operator's resource: the mesh policies of a Strimzi cluster,
 // and the routes for external clients where they are requested.
-func OfResource(ctx context.Context, resource *operators.Resource, object verdict.Object, around Around) Companions {
+func OfResource(ctx context.Context, resource *operators.Resource, object verdict.Object, around Inputs) Companions {
 	policies, routes := ofStrimzi(ctx, resource, object, around), routesOf(ctx, resource, object, around)
 	return Companions{append(policies.Missing, routes.Missing...), append(policies.Left, routes.Left...)}
 }
 
 // routesOf finds the objects that route clients outside the mesh to the brokers.
-func routesOf(ctx context.Context, resource *operators.Resource, object verdict.Object, around Around) Companions {
+func routesOf(ctx context.Context, resource *operators.Resource, object verdict.Object, around Inputs) Companions {
 	at := slices.IndexFunc(resource.Parts, func(part operators.Part) bool { return part.Role == catalogue.Broker && part.Owner() != nil })
 	if at < 0 || surroundings.KindOf(resource.Root) == surroundings.StrimziNodePool { // whose Kafka has the listeners
 		return Companions{}
@@ -58,7 +58,7 @@ func routesOf(ctx context.Context, resource *operators.Resource, object verdict.
 }
 
 // operated writes the way to the brokers behind a listener.
-func (s *search) operated(ctx context.Context, listener *operators.Exposed) {
+func (s *search) operated(ctx context.Context, listener *operators.ExternalListener) {
 	s.labels = listener.Selector(s.namespace())
 	s.workload.Pod = document.View(document.View(s.labels.WithKey("labels")).WithKey("metadata"))
 	brokers, service, settled := listener.Brokers(ctx, s.namespace(), s.around)

@@ -162,7 +162,7 @@ func (s *search) pods() (names []string) {
 }
 
 // led returns a way by which clients outside come, if there is one for each of the names.
-func (s *search) led(ctx context.Context, routes []tlsRoute) (way *links.Way) {
+func (s *search) led(ctx context.Context, routes []tlsRoute) (way *links.IngressPath) {
 	found, _ := s.around.Objects(ctx, surroundings.VirtualService, s.namespace())
 	all := make([]links.Routes, len(found))
 	for i, object := range found {

@@ -56,7 +56,7 @@ func (s *search) peerAuthentication(ctx context.Context) {
 				"no PeerAuthentication is written: what these pods send each other on port %d bypasses their proxies, and would be refused without mTLS", port.Number)
 			return
 		case port.Outside != "":
-			s.leaveOffered(port.Process.Container, pods.Offer{Number: port.Number, Outside: port.Outside})
+			s.leaveOffered(port.Process.Container, pods.ExternalPort{Number: port.Number, Outside: port.Outside})
 			return
 		case s.dialledInPlaintext(port):
 			s.leave(verdict.CompanionPortUnserved, port.Process.Container,
@@ -122,7 +122,7 @@ func (s *search) portModes() (lax []pods.Port, exceptions map[int]mtls, withheld
 }
 
 // leaveOffered says that a policy would cut off clients outside of the cluster.
-func (s *search) leaveOffered(container *document.Node, port pods.Offer) {
+func (s *search) leaveOffered(container *document.Node, port pods.ExternalPort) {
 	s.leave(verdict.CompanionOffered, container,
 		"no PeerAuthentication is written: %s offers port %d outside of the cluster, which has no TLS of its own as far as can be seen", port.Outside, port.Number)
 }

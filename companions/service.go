@@ -53,8 +53,8 @@ func (s *search) service(ctx context.Context) {
 
 // reachOf is how clients will reach the pods by a headless Service that is only written: they
 // may name it already, and a DestinationRule may be there for it.
-func (s *search) reachOf(ctx context.Context, name string, ports []servicePort) pods.Reach {
-	reach := pods.Reach{Name: verdict.Object{Namespace: s.namespace(), Name: name}, Headless: true, ClientTLS: "istio-mutual"}
+func (s *search) reachOf(ctx context.Context, name string, ports []servicePort) pods.SelectingService {
+	reach := pods.SelectingService{Name: verdict.Object{Namespace: s.namespace(), Name: name}, Headless: true, ClientTLS: "istio-mutual"}
 	for _, port := range ports {
 		tls, known := mesh.TLSOf(ctx, s.around, mesh.Outbound{
 			Namespace: s.namespace(), Labels: s.workload.Pod.At("metadata", "labels"),
@@ -71,7 +71,7 @@ func (s *search) reachOf(ctx context.Context, name string, ports []servicePort) 
 				reach.ClientTLS = mode
 			}
 		}
-		reach.Ports = append(reach.Ports, pods.ReachPort{Number: port.Port, Target: port.Port, Kind: "tcp"})
+		reach.Ports = append(reach.Ports, pods.ServicePort{Number: port.Port, Target: port.Port, Kind: "tcp"})
 	}
 	return reach
 }
@@ -86,8 +86,8 @@ func (s *search) dialledInPlaintext(port *pods.Port) bool {
 	if s.workload.Object.Kind != "StatefulSet" || !port.Certain || !port.Quorum && !port.Process.Role.ServesKafka() {
 		return false
 	}
-	return !slices.ContainsFunc(s.surface.Services, func(reach pods.Reach) bool {
-		return reach.Headless && slices.ContainsFunc(reach.Ports, func(one pods.ReachPort) bool { return one.Number == port.Number })
+	return !slices.ContainsFunc(s.surface.Services, func(reach pods.SelectingService) bool {
+		return reach.Headless && slices.ContainsFunc(reach.Ports, func(one pods.ServicePort) bool { return one.Number == port.Number })
 	})
 }
 
@@ -124,7 +124,7 @@ func (s *search) servicePorts() []servicePort {
 
 // protocols looks at what a Service says of its ports. One that is there is not written
 // again.
-func (s *search) protocols(reach *pods.Reach) {
+func (s *search) protocols(reach *pods.SelectingService) {
 	for _, port := range reach.Ports {
 		if port.Kind == "tcp" || port.Kind == "tls" {
 			continue

@@ -21,7 +21,7 @@ import (
 
 // ofStrimzi finds the Istio objects for a Kafka resource. Strimzi creates the Services and the
 // PodDisruptionBudget, but nothing for the mesh.
-func ofStrimzi(ctx context.Context, resource *operators.Resource, object verdict.Object, around Around) (all Companions) {
+func ofStrimzi(ctx context.Context, resource *operators.Resource, object verdict.Object, around Inputs) (all Companions) {
 	m := strimzi.Describe(ctx, surroundings.Object{Root: resource.Root}, object.Namespace, around)
 	if m == nil {
 		return all
@@ -44,16 +44,16 @@ type strimziSearch struct {
 	model     *strimzi.Model
 	component strimzi.Component
 	process   *workload.Process
-	around    Around
+	around    Inputs
 }
 
 // withClients adds Strimzi's own components to the clients.
 type withClients struct {
-	Around
+	Inputs
 	own []*links.Client
 }
 
-func (a withClients) Clients() []*links.Client { return slices.Concat(a.own, a.Around.Clients()) }
+func (a withClients) Clients() []*links.Client { return slices.Concat(a.own, a.Inputs.Clients()) }
 
 // companions selects all node pools with one set of objects, so that a pool that is added later is
 // covered. Pools can have different templates: an object is only written if it is right for each.
@@ -72,7 +72,7 @@ func (c *strimziSearch) companions(ctx context.Context) (all Companions) {
 			return !slices.ContainsFunc(s.Missing, func(other Companion) bool { return reflect.DeepEqual(one.manifest, other.manifest) })
 		})
 		for _, left := range s.Left {
-			if !slices.ContainsFunc(all.Left, func(known Left) bool { return known.Message == left.Message }) {
+			if !slices.ContainsFunc(all.Left, func(known Omission) bool { return known.Message == left.Message }) {
 				all.Left = append(all.Left, c.located(left, g))
 			}
 		}
@@ -187,7 +187,7 @@ func (c *strimziSearch) withoutMTLS(ctx context.Context, from *links.End, target
 }
 
 // located points a message at the manifests, where the model's own nodes are not written.
-func (c *strimziSearch) located(left Left, g *strimzi.Group) Left {
+func (c *strimziSearch) located(left Omission, g *strimzi.Group) Omission {
 	if left.In.Root != nil && left.In.Document == nil {
 		left.In, left.Near = surroundings.Object{}, nil
 	}

@@ -35,27 +35,27 @@ const (
 // fact.
 type Row struct {
 	Definition
-	Value func(Judged) any
-	place func(Judged) Place
+	Value func(Instance) any
+	place func(Instance) Place
 }
 
 // Text is a row about a text of subjects of the type S: one of these values, or any for nil.
-func Text[S Judged](name string, values []string, meaning string, value func(S) any, at func(S) Place) Row {
+func Text[S Instance](name string, values []string, meaning string, value func(S) any, at func(S) Place) Row {
 	return rowOf(Definition{name, KindText, values, meaning}, value, at)
 }
 
 // Boolean is a row about what is true or false.
-func Boolean[S Judged](name, meaning string, value func(S) any, at func(S) Place) Row {
+func Boolean[S Instance](name, meaning string, value func(S) any, at func(S) Place) Row {
 	return rowOf(Definition{name, KindBoolean, nil, meaning}, value, at)
 }
 
 // Number is a row about a number.
-func Number[S Judged](name, meaning string, value func(S) any, at func(S) Place) Row {
+func Number[S Instance](name, meaning string, value func(S) any, at func(S) Place) Row {
 	return rowOf(Definition{name, KindNumber, nil, meaning}, value, at)
 }
 
-func rowOf[S Judged](definition Definition, value func(S) any, at func(S) Place) Row {
-	return Row{definition, func(s Judged) any { return value(s.(S)) }, func(s Judged) Place { return at(s.(S)) }}
+func rowOf[S Instance](definition Definition, value func(S) any, at func(S) Place) Row {
+	return Row{definition, func(s Instance) any { return value(s.(S)) }, func(s Instance) Place { return at(s.(S)) }}
 }
 
 // Answers are the values of a fact that may not be known.
@@ -67,7 +67,7 @@ func IsOneOf(text string, words ...string) bool {
 }
 
 // At returns where a fact of a subject is written.
-func (r *Row) At(s Judged) Place {
+func (r *Row) At(s Instance) Place {
 	if p, ok := s.(interface{ InResource(at Place) Place }); ok {
 		return p.InResource(r.place(s))
 	}

@@ -34,7 +34,7 @@ type Sheet struct {
 }
 
 // SheetOf takes all facts of a subject of a class.
-func SheetOf(class *Class, s Judged) Sheet {
+func SheetOf(class *Class, s Instance) Sheet {
 	in := s.Within()
 	sheet := Sheet{s.Named(), in.Name, make([]Fact, 0, len(class.Table)), in.Root}
 	for _, row := range class.Table {
@@ -49,7 +49,7 @@ func SheetOf(class *Class, s Judged) Sheet {
 
 // IsDescribed reports whether a subject is a process of a pod of which only an operator's resource
 // tells.
-func IsDescribed(s Judged) bool {
+func IsDescribed(s Instance) bool {
 	described, ok := s.(interface{ IsDescribed() bool })
 	return ok && described.IsDescribed()
 }

@@ -65,8 +65,8 @@ const (
 	SupertubesACL Subject = "supertubes-acl"
 )
 
-// Judged is one thing to judge: what the facts of its class are taken from.
-type Judged interface {
+// Instance is one thing to judge: what the facts of its class are taken from.
+type Instance interface {
 	// Named is the name by which rules choose it.
 	Named() Subject
 	// Called is what a person calls it, as in "container kafka".

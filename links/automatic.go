@@ -32,7 +32,7 @@ func (e *End) takesMTLS() (answer mesh.Answer, node *document.Node) {
 // Behind a headless Service a proxy cannot tell pods apart, and uses mTLS towards all of them or none
 // (BestEffortInferServiceMTLSMode in pilot/pkg/model). Elsewhere it hears of each pod by itself
 // (mtlsChecker in pilot/pkg/xds/endpoints).
-func automatic(ctx context.Context, around surroundings.Surroundings, rule mesh.ClientTLS, from *End, to *Target, pod *End) Sending {
+func automatic(ctx context.Context, around surroundings.Surroundings, rule mesh.ClientTLS, from *End, to *Target, pod *End) OutboundDecision {
 	headless := from.dialsPods(to.Service.Service)
 	if headless || passesThrough(rule.Policy) {
 		if decided := together(to.Pods); decided.Wire != Mutual {
@@ -40,7 +40,7 @@ func automatic(ctx context.Context, around surroundings.Surroundings, rule mesh.
 		}
 	}
 	if headless || passesThrough(rule.Settings) {
-		return Sending{Wire: Mutual, Because: "all pods are dialled alike", In: rule.Rule, Node: rule.Settings.At("loadBalancer", "simple")}
+		return OutboundDecision{Wire: Mutual, Because: "all pods are dialled alike", In: rule.Rule, Node: rule.Settings.At("loadBalancer", "simple")}
 	}
 	if decided := together([]*End{pod}); decided.Wire != Mutual {
 		return decided
@@ -48,18 +48,18 @@ func automatic(ctx context.Context, around surroundings.Surroundings, rule mesh.
 	// A rule that leaves it open for the port still speaks for the pods.
 	if mode, node := mesh.TLSIn(rule.Policy); mode != "" {
 		if originating[mode] != Mutual {
-			return Sending{Wire: Plain, Because: fmt.Sprintf("DestinationRule %s: %s", nameOf(rule.Rule), mode), In: rule.Rule, Node: node}
+			return OutboundDecision{Wire: Plain, Because: fmt.Sprintf("DestinationRule %s: %s", nameOf(rule.Rule), mode), In: rule.Rule, Node: node}
 		}
-		return Sending{Wire: Mutual, Because: "both sides have a sidecar"}
+		return OutboundDecision{Wire: Mutual, Because: "both sides have a sidecar"}
 	}
 	peer, known := mesh.PeerMode(ctx, around, mesh.Inbound{Namespace: pod.Object.Namespace, Labels: pod.labels(), Port: to.Number})
 	switch {
 	case known == surroundings.Found && peer.Mode == "DISABLE":
-		return Sending{Wire: Plain, Because: fmt.Sprintf("clients go by PeerAuthentication %s: DISABLE", nameOf(peer.Policy)), In: peer.Policy, Node: peer.Node}
+		return OutboundDecision{Wire: Plain, Because: fmt.Sprintf("clients go by PeerAuthentication %s: DISABLE", nameOf(peer.Policy)), In: peer.Policy, Node: peer.Node}
 	case known == surroundings.Unknown && peer.Policy.Root != nil:
-		return Sending{Because: "several PeerAuthentications disagree, and the oldest counts", In: peer.Policy, Node: peer.Policy.Root}
+		return OutboundDecision{Because: "several PeerAuthentications disagree, and the oldest counts", In: peer.Policy, Node: peer.Policy.Root}
 	}
-	return Sending{Wire: Mutual, Because: "both sides have a sidecar"}
+	return OutboundDecision{Wire: Mutual, Because: "both sides have a sidecar"}
 }
 
 // passesThrough reports whether settings of a DestinationRule make proxies dial the address that the
@@ -69,7 +69,7 @@ func passesThrough(settings *document.Node) bool {
 }
 
 // together is how clients send to pods that count together.
-func together(pods []*End) Sending {
+func together(pods []*End) OutboundDecision {
 	of := func(wanted mesh.Answer) (*End, *document.Node) {
 		for _, pod := range pods {
 			if answer, node := pod.takesMTLS(); answer == wanted {
@@ -86,13 +86,13 @@ func together(pods []*End) Sending {
 		if len(pods) > 1 {
 			because += ", and all pods of the Service are dialled alike"
 		}
-		return Sending{Wire: Plain, Because: because, In: without.In, Node: node}
+		return OutboundDecision{Wire: Plain, Because: because, In: without.In, Node: node}
 	}
 	if unknown, node := of(mesh.Unknown); unknown != nil {
-		return Sending{Because: unknown.unclear(), In: unknown.In, Node: node}
+		return OutboundDecision{Because: unknown.unclear(), In: unknown.In, Node: node}
 	}
 	if len(pods) == 0 {
-		return Sending{Wire: Plain, Because: "there are no pods yet, and until there are clients send plaintext"}
+		return OutboundDecision{Wire: Plain, Because: "there are no pods yet, and until there are clients send plaintext"}
 	}
-	return Sending{Wire: Mutual, Because: "both sides have a sidecar"}
+	return OutboundDecision{Wire: Mutual, Because: "both sides have a sidecar"}
 }

@@ -17,8 +17,8 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Dialled is whom a command connects to.
-type Dialled struct {
+// Destination is whom a command connects to.
+type Destination struct {
 	Address
 	// Opens is true when the command only opens a connection, to see whether that works.
 	Opens bool
@@ -30,8 +30,8 @@ type Dialled struct {
 // their arguments.
 var dialPrograms = readersOfDials()
 
-func readersOfDials() map[string]func([]script.Word) Dialled {
-	readers := map[string]func([]script.Word) Dialled{
+func readersOfDials() map[string]func([]script.Word) Destination {
+	readers := map[string]func([]script.Word) Destination{
 		"nc": readNetcat, "ncat": readNetcat, "netcat": readNetcat, "wait-for-port": readWaitForPort,
 		"wait-for-it.sh": readWaitFor, "wait-for-it": readWaitFor, "wait-for.sh": readWaitFor, "wait-for": readWaitFor,
 		"dockerize": readDockerize, "curl": readDownload, "wget": readDownload,
@@ -50,10 +50,10 @@ var DialHints = []string{"nc -", "ncat", "netcat", "wait-for", "dockerize", "cur
 
 // ReadDialled reads whom a command connects to. ok is false where that is nobody, cannot
 // be seen, or is the pod itself, whose proxy then stands aside.
-func ReadDialled(words []script.Word) (to Dialled, ok bool) {
+func ReadDialled(words []script.Word) (to Destination, ok bool) {
 	read := dialPrograms[path.Base(words[0].Text)]
 	if read == nil {
-		return Dialled{}, false
+		return Destination{}, false
 	}
 	to = read(words[1:])
 	address, err := netip.ParseAddr(to.Host)
@@ -62,20 +62,20 @@ func ReadDialled(words []script.Word) (to Dialled, ok bool) {
 }
 
 // String writes whom as host:port.
-func (d Dialled) String() string { return net.JoinHostPort(d.Host, strconv.Itoa(d.Port)) }
+func (d Destination) String() string { return net.JoinHostPort(d.Host, strconv.Itoa(d.Port)) }
 
 // ReadAddress reads host:port.
-func ReadAddress(word script.Word, text string) (to Dialled, ok bool) {
+func ReadAddress(word script.Word, text string) (to Destination, ok bool) {
 	host, port, err := net.SplitHostPort(text)
 	number, wrong := strconv.Atoi(port)
-	return Dialled{Address: Address{host, number}, At: word.Place}, err == nil && wrong == nil
+	return Destination{Address: Address{host, number}, At: word.Place}, err == nil && wrong == nil
 }
 
 // netcatValued are the letters of netcat's options that take a value, in all its kinds.
 const netcatValued = "ceGIiMmOPpqsTVwXx"
 
 // readNetcat reads the options, a host and a port. With -z nothing is said.
-func readNetcat(words []script.Word) (to Dialled) {
+func readNetcat(words []script.Word) (to Destination) {
 	var operands []script.Word
 	for i := 0; i < len(words); i++ {
 		letters, isOption := strings.CutPrefix(words[i].Text, "-")
@@ -96,7 +96,7 @@ func readNetcat(words []script.Word) (to Dialled) {
 		to.Opens = to.Opens || strings.Contains(letters, "z")
 	}
 	if len(operands) < 2 {
-		return Dialled{}
+		return Destination{}
 	}
 	to.Host, to.At = operands[0].Text, operands[0].Place
 	to.Port, _ = strconv.Atoi(operands[1].Text)
@@ -104,28 +104,28 @@ func readNetcat(words []script.Word) (to Dialled) {
 }
 
 // readWaitForPort reads the program of Bitnami's images.
-func readWaitForPort(words []script.Word) Dialled {
+func readWaitForPort(words []script.Word) Destination {
 	host := script.ReadOptions(words).First("--host")
 	if host == nil || slices.ContainsFunc(words, func(word script.Word) bool { return strings.Contains(word.Text, "free") }) {
-		return Dialled{}
+		return Destination{}
 	}
 	port, _ := strconv.Atoi(words[len(words)-1].Text)
-	return Dialled{Address: Address{host.Text, port}, Opens: true, At: host.Place}
+	return Destination{Address: Address{host.Text, port}, Opens: true, At: host.Place}
 }
 
 // readWaitFor reads the scripts of that name, which are given host:port.
-func readWaitFor(words []script.Word) Dialled {
+func readWaitFor(words []script.Word) Destination {
 	for _, word := range words {
 		if to, ok := ReadAddress(word, word.Text); ok {
 			to.Opens = true
 			return to
 		}
 	}
-	return Dialled{}
+	return Destination{}
 }
 
 // readDockerize reads -wait tcp://host:port.
-func readDockerize(words []script.Word) Dialled {
+func readDockerize(words []script.Word) Destination {
 	for _, word := range words {
 		if _, address, isTCP := strings.Cut(word.Text, "tcp://"); isTCP {
 			to, _ := ReadAddress(word, address)
@@ -133,33 +133,33 @@ func readDockerize(words []script.Word) Dialled {
 			return to
 		}
 	}
-	return Dialled{}
+	return Destination{}
 }
 
 // readDownload reads the first URL.
-func readDownload(words []script.Word) Dialled {
+func readDownload(words []script.Word) Destination {
 	for _, word := range words {
 		if !strings.Contains(word.Text, "://") {
 			continue
 		}
 		address, err := url.Parse(word.Text)
 		if err != nil {
-			return Dialled{}
+			return Destination{}
 		}
 		port, err := strconv.Atoi(address.Port())
 		if err != nil {
 			port = map[string]int{"http": 80, "https": 443}[address.Scheme]
 		}
-		return Dialled{Address: Address{address.Hostname(), port}, At: word.Place}
+		return Destination{Address: Address{address.Hostname(), port}, At: word.Place}
 	}
-	return Dialled{}
+	return Destination{}
 }
 
 // ReadKafkaTool reads the first of the brokers that a tool of Kafka is given.
-func ReadKafkaTool(words []script.Word) Dialled {
+func ReadKafkaTool(words []script.Word) Destination {
 	servers := script.ReadOptions(words).First("--bootstrap-server")
 	if servers == nil {
-		return Dialled{}
+		return Destination{}
 	}
 	first, _, _ := strings.Cut(servers.Text, ",")
 	to, _ := ReadAddress(servers.Word, first)

@@ -22,7 +22,7 @@ type Server struct {
 	*End
 	// Ports are those on which it listens, as far as they are known; Complete says that they are
 	// all.
-	Ports    []Listening
+	Ports    []ListeningPort
 	Complete bool
 	// Config is the object that declares the listeners, if that is not In.
 	Config surroundings.Object
@@ -40,8 +40,8 @@ func (s *Server) config() surroundings.Object {
 	return s.In
 }
 
-// Listening is a port on which a process listens.
-type Listening struct {
+// ListeningPort is a port on which a process listens.
+type ListeningPort struct {
 	Number int
 	// Name is that of Kafka's listener, if it is one.
 	Name string
@@ -98,7 +98,7 @@ type Connection struct {
 	// known.
 	Next *Connection
 	// way is the one by which a client outside comes; nil for those inside.
-	way *Way
+	way *IngressPath
 	// sentOn says that it is such a next one, after which there is no other.
 	sentOn bool
 }
@@ -254,8 +254,8 @@ func (s *Server) SpeaksKafka(number int) bool {
 }
 
 // on returns the port with that number, or nil.
-func (s *Server) on(number int) *Listening {
-	i := slices.IndexFunc(s.Ports, func(port Listening) bool { return port.Number == number })
+func (s *Server) on(number int) *ListeningPort {
+	i := slices.IndexFunc(s.Ports, func(port ListeningPort) bool { return port.Number == number })
 	if i < 0 {
 		return nil
 	}

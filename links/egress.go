@@ -16,9 +16,9 @@ import (
 // false for all else.
 //
 // A Sidecar that is not seen counts as none, and VirtualServices, which can name more, are not read here.
-func leaves(ctx context.Context, around surroundings.Surroundings, from *End, to *Target) (leaving Sending, ok bool) {
+func leaves(ctx context.Context, around surroundings.Surroundings, from *End, to *Target) (leaving OutboundDecision, ok bool) {
 	sidecar, service := sidecarOf(ctx, around, from), to.Service.Service
-	leaving = Sending{Wire: Plain, Passed: true}
+	leaving = OutboundDecision{Wire: Plain, Passed: true}
 	switch {
 	case !imports(sidecar, from.Object.Namespace, to):
 		leaving.Because = fmt.Sprintf("Sidecar %s does not name %s.%s for port %d", nameOf(sidecar), to.Service.Name, to.Service.Namespace, to.Port)
@@ -27,7 +27,7 @@ func leaves(ctx context.Context, around surroundings.Surroundings, from *End, to
 		leaving.Because = fmt.Sprintf("Service %s does not have port %d", to.Service.Name, to.Port)
 		leaving.In, leaving.Node = service, service.Root.At("spec", "ports")
 	default:
-		return Sending{}, false
+		return OutboundDecision{}, false
 	}
 	if _, only := onlyKnown(ctx, around, from); only {
 		leaving.Wire, leaving.Blocked = Unseen, true

@@ -24,9 +24,9 @@ func (c *Connection) Routes() *document.Node {
 	return c.way.routes.Root
 }
 
-// Way is one by which somebody outside of the cluster comes to a Service: a server of a Gateway, and
+// IngressPath is one by which somebody outside of the cluster comes to a Service: a server of a Gateway, and
 // the route of a VirtualService that leads on from there.
-type Way struct {
+type IngressPath struct {
 	// Host is a name that clients dial, which may be a wildcard, and Port that of the gateway.
 	Host string
 	Port int
@@ -43,12 +43,12 @@ type Way struct {
 	names []string
 	// passed are those of other VirtualServices for the same server, which get nothing. unclear says that
 	// it may be this one that gets nothing.
-	passed  []*Way
+	passed  []*IngressPath
 	unclear bool
 }
 
 // Gateway is the one through which it leads.
-func (w *Way) Gateway() surroundings.Object { return w.gateway }
+func (w *IngressPath) Gateway() surroundings.Object { return w.gateway }
 
 // The modes of a server's TLS in which the gateway does not take it off.
 const (
@@ -60,17 +60,17 @@ const (
 // pilot/pkg/networking/core). A server that passes no TLS on has one route, that of the oldest
 // VirtualService. Where several want it and do not tell their age, there is none here, unless it is certain
 // that some of them are passed over.
-func WaysBy(ctx context.Context, around surroundings.Surroundings, all []Routes) (ways []*Way) {
+func WaysBy(ctx context.Context, around surroundings.Surroundings, all []Routes) (ways []*IngressPath) {
 	age := func(routes Routes) string { return routes.Root.At("metadata", "creationTimestamp").Text() }
 	all = slices.Clone(all)
 	slices.SortStableFunc(all, func(a, b Routes) int { return cmp.Compare(age(a), age(b)) })
-	claims := map[*document.Node][]*Way{}
+	claims := map[*document.Node][]*IngressPath{}
 	for _, routes := range all {
 		for _, name := range routes.Root.At("spec", "gateways").Items() {
 			namespace, name := gatewayNamed(name.Text(), routes.Namespace)
 			gateway, _ := around.Object(ctx, surroundings.Gateway, namespace, name)
 			for _, server := range gateway.Root.At("spec", "servers").Items() {
-				found := waysThrough(Way{gateway: gateway, called: namespace + "/" + name, server: server, routes: routes})
+				found := waysThrough(IngressPath{gateway: gateway, called: namespace + "/" + name, server: server, routes: routes})
 				if len(found) > 0 && found[0].tls() != passthrough {
 					claims[server] = append(claims[server], found[0])
 				}
@@ -78,18 +78,18 @@ func WaysBy(ctx context.Context, around surroundings.Surroundings, all []Routes)
 			}
 		}
 	}
-	return slices.DeleteFunc(ways, func(way *Way) bool {
+	return slices.DeleteFunc(ways, func(way *IngressPath) bool {
 		claim := claims[way.server]
 		if len(claim) < 2 {
 			return false
 		}
 		way.passed, way.unclear = claim[1:], age(all[0]) == ""
-		return claim[0] != way || way.unclear && !slices.ContainsFunc(way.passed, func(other *Way) bool { return way.misleads(ctx, around, other) })
+		return claim[0] != way || way.unclear && !slices.ContainsFunc(way.passed, func(other *IngressPath) bool { return way.misleads(ctx, around, other) })
 	})
 }
 
 // misleads reports whether clients who dial a name of another VirtualService come where this one leads.
-func (w *Way) misleads(ctx context.Context, around surroundings.Surroundings, other *Way) bool {
+func (w *IngressPath) misleads(ctx context.Context, around surroundings.Surroundings, other *IngressPath) bool {
 	host, port := w.Leads(ctx, around)
 	otherHost, otherPort := other.Leads(ctx, around)
 	return w.Host != other.Host && (host != otherHost || port != otherPort)
@@ -97,7 +97,7 @@ func (w *Way) misleads(ctx context.Context, around surroundings.Surroundings, ot
 
 // Hosts are the names that clients dial who come this way: the own one, and those of VirtualServices that
 // are passed over.
-func (w *Way) Hosts() []string {
+func (w *IngressPath) Hosts() []string {
 	all := []string{w.Host}
 	for _, other := range w.passed {
 		all = append(all, other.Host)
@@ -107,7 +107,7 @@ func (w *Way) Hosts() []string {
 
 // Instead returns the way that a client wants who dials a name, where the gateway passes it over and leads him
 // elsewhere; nil where it does not.
-func (w *Way) Instead(ctx context.Context, around surroundings.Surroundings, host string) *Way {
+func (w *IngressPath) Instead(ctx context.Context, around surroundings.Surroundings, host string) *IngressPath {
 	wanted, longest := w, w.owns(host)
 	for _, other := range w.passed {
 		if length := other.owns(host); length > longest {
@@ -115,7 +115,7 @@ func (w *Way) Instead(ctx context.Context, around surroundings.Surroundings, hos
 		}
 	}
 	if wanted == w && w.unclear {
-		wanted = w.passed[slices.IndexFunc(w.passed, func(other *Way) bool { return w.misleads(ctx, around, other) })]
+		wanted = w.passed[slices.IndexFunc(w.passed, func(other *IngressPath) bool { return w.misleads(ctx, around, other) })]
 	}
 	if wanted == w || !w.misleads(ctx, around, wanted) {
 		return nil
@@ -124,7 +124,7 @@ func (w *Way) Instead(ctx context.Context, around surroundings.Surroundings, hos
 }
 
 // owns is how long the name is by which the VirtualService of a way is for a host; 0 where it is not.
-func (w *Way) owns(host string) (longest int) {
+func (w *IngressPath) owns(host string) (longest int) {
 	for _, name := range w.hosts() {
 		if covers(name, host) {
 			longest = max(longest, len(name))
@@ -135,7 +135,7 @@ func (w *Way) owns(host string) (longest int) {
 
 // Choose returns the way that a client takes who dials an address, or nil. Of several names the longest
 // counts.
-func Choose(ways []*Way, host string, port int) (chosen *Way) {
+func Choose(ways []*IngressPath, host string, port int) (chosen *IngressPath) {
 	longest := -1
 	for _, way := range ways {
 		if way.Port != port {
@@ -170,7 +170,7 @@ func gatewayNamed(written, own string) (namespace, name string) {
 }
 
 // tls is the mode of the server's TLS; empty for one without.
-func (w *Way) tls() string {
+func (w *IngressPath) tls() string {
 	tls := w.server.Get("tls")
 	if tls == nil {
 		return ""
@@ -182,13 +182,13 @@ func (w *Way) tls() string {
 }
 
 // speaksHTTP reports whether a gateway reads what comes to the server as HTTP.
-func (w *Way) speaksHTTP() bool {
+func (w *IngressPath) speaksHTTP() bool {
 	protocol := strings.ToUpper(w.server.At("port", "protocol").Text())
 	return strings.HasPrefix(protocol, "HTTP") && (protocol != "HTTPS" || w.tls() != passthrough) || strings.HasPrefix(protocol, "GRPC")
 }
 
 // waysThrough are those through the server of a way by the routes of its VirtualService.
-func waysThrough(way Way) (ways []*Way) {
+func waysThrough(way IngressPath) (ways []*IngressPath) {
 	number, _ := way.server.At("port", "number").Int()
 	way.Port = int(number)
 	hosts := way.hosts()
@@ -228,7 +228,7 @@ func waysThrough(way Way) (ways []*Way) {
 }
 
 // hosts are the names of the server that its VirtualService is for, those without a wildcard first.
-func (w *Way) hosts() (names []string) {
+func (w *IngressPath) hosts() (names []string) {
 	for _, written := range textsOf(w.server.Get("hosts")) {
 		from, name, scoped := strings.Cut(written, "/")
 		if !scoped {
@@ -254,7 +254,7 @@ func (w *Way) hosts() (names []string) {
 }
 
 // fits reports whether a route's match is for the server.
-func (w *Way) fits(match *document.Node) bool {
+func (w *IngressPath) fits(match *document.Node) bool {
 	port, limited := match.Get("port").Int()
 	gateways := textsOf(match.Get("gateways"))
 	return (!limited || int(port) == w.Port) && (len(gateways) == 0 || slices.ContainsFunc(gateways, func(written string) bool {

@@ -27,7 +27,7 @@ func to(host string) string {
 	return "route: [{destination: {host: " + host + ", port: {number: 9092}}}]"
 }
 
-func (c *cluster) ways() []*links.Way {
+func (c *cluster) ways() []*links.IngressPath {
 	found, _ := c.around.Objects(c.t.Context(), surroundings.VirtualService, "events")
 	var all []links.Routes
 	for _, object := range found {
@@ -74,13 +74,13 @@ func TestVirtualServicesOpenWays(t *testing.T) {
 }
 
 func TestClientsOutsideAreToldWhatTheyCanReach(t *testing.T) {
-	ports := func(clients, outside string) []links.Listening {
-		return []links.Listening{{Number: 9092, Name: "CLIENTS", TLS: mesh.No, Advertised: clients}, {Number: 9095, Name: "OUTSIDE", TLS: mesh.Yes, Advertised: outside}}
+	ports := func(clients, outside string) []links.ListeningPort {
+		return []links.ListeningPort{{Number: 9092, Name: "CLIENTS", TLS: mesh.No, Advertised: clients}, {Number: 9095, Name: "OUTSIDE", TLS: mesh.Yes, Advertised: outside}}
 	}
 	inside, own := ports("kafka-0.brokers.events.svc.cluster.local:9092", ""), ports("kafka.events:9092", "kafka-0.example.org:9094")
 	for _, test := range []struct {
 		name, server, service string
-		ports                 []links.Listening
+		ports                 []links.ListeningPort
 		want                  mesh.Answer
 		code                  verdict.Code
 		// says is in the reason or the fix.
@@ -140,7 +140,7 @@ func TestAGatewayLeadsAllNamesToTheOldest(t *testing.T) {
 				tls = mesh.Yes
 			}
 			c := clusterOf(t, shop, gateway(test.server), test.first, test.second)
-			servers := []*links.Server{{End: c.ends["kafka"], Ports: []links.Listening{{Number: 9092, Name: "OUTSIDE", TLS: tls, Advertised: "kafka-0.example.org:9094"}}}}
+			servers := []*links.Server{{End: c.ends["kafka"], Ports: []links.ListeningPort{{Number: 9092, Name: "OUTSIDE", TLS: tls, Advertised: "kafka-0.example.org:9094"}}}}
 			got := links.Choose(c.ways(), test.host, 9094).Follow(t.Context(), c.around, test.host, c.all, servers)
 			ended := slices.ContainsFunc(got.Hops, func(hop links.Hop) bool { return hop.Code == verdict.LinkOneRoute && hop.Answer == mesh.No })
 			if ended != (test.fix != "") || !strings.HasPrefix(got.Fix, test.fix) {
@@ -160,7 +160,7 @@ spec: {template: {metadata: {labels: {istio: edge}}, spec: {serviceAccountName: 
 `
 	for account, want := range map[string]mesh.Answer{"edge": mesh.Yes, "orders": mesh.No} {
 		c := clusterOf(t, shop, pods, gateway(openServer), virtualService("kafka", "'*'", "tcp: [{"+to("kafka")+"}]"), allow("from: [{source: {principals: [cluster.local/ns/shop/sa/"+account+"]}}]"))
-		servers := []*links.Server{{End: c.ends["kafka"], Ports: []links.Listening{{Number: 9092, Name: "CLIENTS", TLS: mesh.No, Advertised: "kafka-0.example.org:9094"}}}}
+		servers := []*links.Server{{End: c.ends["kafka"], Ports: []links.ListeningPort{{Number: 9092, Name: "CLIENTS", TLS: mesh.No, Advertised: "kafka-0.example.org:9094"}}}}
 		if got := c.ways()[0].Follow(t.Context(), c.around, "kafka.example.org", c.all, servers); got.Answer != want {
 			t.Errorf("a policy for %s: got %s, %s", account, got.Answer, got.Because)
 		}

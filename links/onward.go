@@ -15,7 +15,7 @@ import (
 
 // address looks whether the client comes through to where it is sent on. What a variable stands for is taken
 // for a pod's name.
-func (c *Connection) address(ctx context.Context, around surroundings.Surroundings, listening *Listening, servers []*Server) {
+func (c *Connection) address(ctx context.Context, around surroundings.Surroundings, listening *ListeningPort, servers []*Server) {
 	host, number, err := net.SplitHostPort(listening.Advertised)
 	port, _ := strconv.Atoi(number)
 	switch {
@@ -65,6 +65,6 @@ func (c *Connection) goOn(ctx context.Context, around surroundings.Surroundings,
 }
 
 // told is the address that clients are told, for people: a part that no manifest says is left out.
-func (l *Listening) told() string {
+func (l *ListeningPort) told() string {
 	return strings.ReplaceAll(l.Advertised, workload.HiddenPart, "…")
 }

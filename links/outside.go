@@ -20,7 +20,7 @@ var Outside = verdict.Object{Kind: "client", Name: "outside"}
 
 // Follow goes a way to its end, as a client does that dials host. The pods of the gateway may be among
 // pods.
-func (w *Way) Follow(ctx context.Context, around surroundings.Surroundings, host string, pods []*End, servers []*Server) *Connection {
+func (w *IngressPath) Follow(ctx context.Context, around surroundings.Surroundings, host string, pods []*End, servers []*Server) *Connection {
 	c := &Connection{From: w.proxy(pods), To: net.JoinHostPort(host, strconv.Itoa(w.Port)), way: w}
 	c.add(Hop{Answer: mesh.Yes, Message: "Gateway " + nameOf(w.gateway) + " listens there", In: w.gateway, Node: w.server})
 	if name, port, ok := c.route(ctx, around); ok {
@@ -33,7 +33,7 @@ func (w *Way) Follow(ctx context.Context, around surroundings.Surroundings, host
 
 // Astray is a connection from outside for which no way is known.
 func Astray(host string, port int) *Connection {
-	c := &Connection{From: &End{Object: Outside}, To: net.JoinHostPort(host, strconv.Itoa(port)), way: &Way{}}
+	c := &Connection{From: &End{Object: Outside}, To: net.JoinHostPort(host, strconv.Itoa(port)), way: &IngressPath{}}
 	c.add(Hop{Answer: mesh.Unknown, Message: "no Gateway and VirtualService here lead from there to a Service by tcp or tls routes"})
 	c.conclude()
 	return c
@@ -41,7 +41,7 @@ func Astray(host string, port int) *Connection {
 
 // proxy is the gateway as a client of the Services behind it. Where its pods are not seen, nobody knows
 // its namespace and its service account.
-func (w *Way) proxy(pods []*End) *End {
+func (w *IngressPath) proxy(pods []*End) *End {
 	end := &End{Object: verdict.Object{Name: "the gateway"}, Proxy: mesh.Membership{Answer: mesh.Yes}, gateway: true}
 	selector := w.gateway.Root.At("spec", "selector")
 	if i := slices.IndexFunc(pods, func(pod *End) bool {
@@ -54,7 +54,7 @@ func (w *Way) proxy(pods []*End) *End {
 
 // Leads returns the Service to which the way leads, by its whole name, and the port of it. A name with a
 // dot is a whole one to Istio, other than to the cluster's DNS.
-func (w *Way) Leads(ctx context.Context, around surroundings.Surroundings) (host string, port int) {
+func (w *IngressPath) Leads(ctx context.Context, around surroundings.Surroundings) (host string, port int) {
 	host = w.to.Get("host").Text()
 	if !strings.Contains(host, ".") {
 		host += "." + w.routes.Namespace + ".svc.cluster.local"
@@ -88,7 +88,7 @@ func (c *Connection) route(ctx context.Context, around surroundings.Surroundings
 
 // unwrapped looks whether the listener gets the TLS that it wants: what the client has sent passes the
 // gateway, or ends there.
-func (c *Connection) unwrapped(sent Wire, listening *Listening) bool {
+func (c *Connection) unwrapped(sent Wire, listening *ListeningPort) bool {
 	mode, because, fix := c.way.tls(), "", ""
 	switch {
 	case mode == "" || sent == Originated || sent == Unseen:
@@ -123,7 +123,7 @@ func (c *Connection) alone(ctx context.Context, around surroundings.Surroundings
 }
 
 // told looks whether a client outside can reach what it is told.
-func (c *Connection) told(ctx context.Context, around surroundings.Surroundings, listening *Listening) {
+func (c *Connection) told(ctx context.Context, around surroundings.Surroundings, listening *ListeningPort) {
 	answer, useless := c.reaches(ctx, around, listening)
 	if answer != mesh.No {
 		c.add(Hop{Answer: answer, Message: cmp.Or(useless, listening.told())})
@@ -143,7 +143,7 @@ func (c *Connection) told(ctx context.Context, around surroundings.Surroundings,
 }
 
 // reaches reports whether a client outside can reach what a listener tells it, and why not.
-func (c *Connection) reaches(ctx context.Context, around surroundings.Surroundings, listening *Listening) (answer mesh.Answer, because string) {
+func (c *Connection) reaches(ctx context.Context, around surroundings.Surroundings, listening *ListeningPort) (answer mesh.Answer, because string) {
 	host, _, _ := net.SplitHostPort(listening.Advertised)
 	labels := strings.Split(host, ".")
 	_, known := mesh.ResolveHost(ctx, around, host, c.Server.Object.Namespace)

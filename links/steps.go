@@ -61,7 +61,7 @@ func Compare(a, b mesh.Answer) int {
 }
 
 // meet says what comes of both sides.
-func meet(sending Sending, taking Taking) Hop {
+func meet(sending OutboundDecision, taking InboundDecision) Hop {
 	hop := Hop{Answer: taking.Answer, Code: taking.Code, In: sending.In, Node: sending.Node}
 	switch {
 	case sending.Blocked:
@@ -85,7 +85,7 @@ func meet(sending Sending, taking Taking) Hop {
 }
 
 // clash says what does not go together.
-func (c *Connection) clash(sending Sending, taking Taking, server *Server) string {
+func (c *Connection) clash(sending OutboundDecision, taking InboundDecision, server *Server) string {
 	if sending.Blocked {
 		return c.From.called() + "'s proxy lets nothing out to what the mesh does not know"
 	}
@@ -104,7 +104,7 @@ func (c *Connection) clash(sending Sending, taking Taking, server *Server) strin
 }
 
 // mend says what lets the connection through without a decision of principle.
-func (c *Connection) mend(ctx context.Context, around surroundings.Surroundings, code verdict.Code, sending Sending, to *Target, server *Server) string {
+func (c *Connection) mend(ctx context.Context, around surroundings.Surroundings, code verdict.Code, sending OutboundDecision, to *Target, server *Server) string {
 	switch {
 	case sending.In.Root != nil && surroundings.KindOf(sending.In.Root) == surroundings.Sidecar:
 		return fmt.Sprintf("name %s/%s.%s.svc.cluster.local in egress.hosts of Sidecar %s", to.Service.Namespace, to.Service.Name, to.Service.Namespace, nameOf(sending.In))
@@ -189,7 +189,7 @@ func (c *Connection) admission(ctx context.Context, around surroundings.Surround
 }
 
 // listener finds the one that answers; nil when none is known.
-func (c *Connection) listener(to *Target, behind []*Server) *Listening {
+func (c *Connection) listener(to *Target, behind []*Server) *ListeningPort {
 	listening := behind[0].on(to.Number)
 	switch {
 	case listening != nil && listening.Missed:
@@ -203,7 +203,7 @@ func (c *Connection) listener(to *Target, behind []*Server) *Listening {
 	case behind[0].Complete && !mentions(behind[0].Pod, to.Number):
 		c.end(fmt.Sprintf("%s does not listen on port %d", behind[0].called(), to.Number),
 			fmt.Sprintf("correct targetPort of Service %s, or the listeners of %s", to.Service.Name, behind[0].called()), Hop{
-				Code: verdict.LinkNotListening, Message: "it listens on " + numbers(behind[0].Ports, func(port Listening) string { return strconv.Itoa(port.Number) }),
+				Code: verdict.LinkNotListening, Message: "it listens on " + numbers(behind[0].Ports, func(port ListeningPort) string { return strconv.Itoa(port.Number) }),
 				In: to.Service.Service, Node: to.offered,
 			})
 	default:

@@ -36,8 +36,8 @@ const (
 	Unseen Wire = ""
 )
 
-// Sending is how a client sends to a target, and what decides that.
-type Sending struct {
+// OutboundDecision is how a client sends to a target, and what decides that.
+type OutboundDecision struct {
 	Wire Wire
 	// Because is half a sentence, and Node in In is where it is written.
 	Because string
@@ -55,16 +55,16 @@ var originating = map[string]Wire{"ISTIO_MUTUAL": Mutual, "DISABLE": Plain, "SIM
 
 // Sends says how a client sends to one of the pods of a target. A DestinationRule decides, or else
 // Istio.
-func Sends(ctx context.Context, around surroundings.Surroundings, from *End, to *Target, pod *End) Sending {
+func Sends(ctx context.Context, around surroundings.Surroundings, from *End, to *Target, pod *End) OutboundDecision {
 	switch from.Proxy.Answer {
 	case mesh.No:
-		return Sending{Wire: Plain, Because: from.called() + " has no sidecar", In: from.In, Node: from.Proxy.Node, Passed: true}
+		return OutboundDecision{Wire: Plain, Because: from.called() + " has no sidecar", In: from.In, Node: from.Proxy.Node, Passed: true}
 	case mesh.Unknown:
-		return Sending{Because: from.unclear(), In: from.In, Node: from.Proxy.Node}
+		return OutboundDecision{Because: from.unclear(), In: from.In, Node: from.Proxy.Node}
 	case mesh.Yes:
 	}
 	if bypass := mesh.PeerBypass(from.Pod, to.Port); bypass != nil {
-		return Sending{Wire: Plain, Because: fmt.Sprintf("%s keeps port %d from its proxy", from.called(), to.Port), In: from.In, Node: bypass, Passed: true}
+		return OutboundDecision{Wire: Plain, Because: fmt.Sprintf("%s keeps port %d from its proxy", from.called(), to.Port), In: from.In, Node: bypass, Passed: true}
 	}
 	if leaving, ok := leaves(ctx, around, from, to); ok && !from.gateway {
 		return leaving
@@ -72,26 +72,26 @@ func Sends(ctx context.Context, around surroundings.Surroundings, from *End, to 
 	rule, known := mesh.TLSOf(ctx, around, mesh.Outbound{Namespace: from.Object.Namespace, Labels: from.labels(), Service: to.Service, Port: to.Port})
 	switch {
 	case known == surroundings.Found:
-		return Sending{Wire: originating[rule.Mode], Because: ruleSays(rule), In: rule.Rule, Node: rule.Node}
+		return OutboundDecision{Wire: originating[rule.Mode], Because: ruleSays(rule), In: rule.Rule, Node: rule.Node}
 	case known == surroundings.Unknown && rule.Rule.Root != nil:
-		return Sending{Because: "several DestinationRules disagree, and the oldest counts", In: rule.Rule, Node: rule.Rule.Root}
+		return OutboundDecision{Because: "several DestinationRules disagree, and the oldest counts", In: rule.Rule, Node: rule.Rule.Root}
 	case known == surroundings.Unknown:
-		return Sending{Because: "there may be a DestinationRule that is not seen"}
+		return OutboundDecision{Because: "there may be a DestinationRule that is not seen"}
 	}
 	by, known := mesh.PlainClients(ctx, around, to.Service.Namespace)
 	switch {
 	case known == surroundings.Found && by.Policy.Root != nil:
-		return Sending{Wire: Plain, Because: fmt.Sprintf("clients go by PeerAuthentication %s: DISABLE", nameOf(by.Policy)), In: by.Policy, Node: by.Node}
+		return OutboundDecision{Wire: Plain, Because: fmt.Sprintf("clients go by PeerAuthentication %s: DISABLE", nameOf(by.Policy)), In: by.Policy, Node: by.Node}
 	case known == surroundings.Found:
-		return Sending{Wire: Plain, Because: "the mesh has enableAutoMtls: false"}
+		return OutboundDecision{Wire: Plain, Because: "the mesh has enableAutoMtls: false"}
 	case known == surroundings.Unknown:
-		return Sending{Because: "several PeerAuthentications disagree, and the oldest counts", In: by.Policy, Node: by.Policy.Root}
+		return OutboundDecision{Because: "several PeerAuthentications disagree, and the oldest counts", In: by.Policy, Node: by.Policy.Root}
 	}
 	return automatic(ctx, around, rule, from, to, pod)
 }
 
-// Taking says whether a pod takes what comes to a port of it.
-type Taking struct {
+// InboundDecision says whether a pod takes what comes to a port of it.
+type InboundDecision struct {
 	Answer mesh.Answer
 	// Code says in which way it does not, and Because is half a sentence.
 	Code    verdict.Code
@@ -104,21 +104,21 @@ type Taking struct {
 
 // Takes says whether a pod takes what a client sends. tls says whether the application does TLS on
 // that port itself.
-func Takes(ctx context.Context, around surroundings.Surroundings, wire Wire, pod *End, port int, tls mesh.Answer) Taking {
+func Takes(ctx context.Context, around surroundings.Surroundings, wire Wire, pod *End, port int, tls mesh.Answer) InboundDecision {
 	if wire == Unseen {
-		return Taking{Answer: mesh.Unknown}
+		return InboundDecision{Answer: mesh.Unknown}
 	}
 	bypass := mesh.InboundBypass(pod.Pod, port)
 	switch {
 	case pod.Proxy.Answer == mesh.Unknown && bypass == nil:
-		return Taking{Answer: mesh.Unknown, Because: pod.unclear(), In: pod.In, Node: pod.Proxy.Node}
+		return InboundDecision{Answer: mesh.Unknown, Because: pod.unclear(), In: pod.In, Node: pod.Proxy.Node}
 	case pod.Proxy.Answer == mesh.No:
-		return toApplication(wire, tls, Taking{Code: verdict.LinkNoSidecar, Because: pod.called() + " has no sidecar", In: pod.In, Node: pod.Proxy.Node})
+		return toApplication(wire, tls, InboundDecision{Code: verdict.LinkNoSidecar, Because: pod.called() + " has no sidecar", In: pod.In, Node: pod.Proxy.Node})
 	case bypass != nil:
-		return toApplication(wire, tls, Taking{Code: verdict.LinkBypassed, Because: fmt.Sprintf("%s keeps port %d from its proxy", pod.called(), port), In: pod.In, Node: bypass})
+		return toApplication(wire, tls, InboundDecision{Code: verdict.LinkBypassed, Because: fmt.Sprintf("%s keeps port %d from its proxy", pod.called(), port), In: pod.In, Node: bypass})
 	}
 	peer, known := mesh.PeerMode(ctx, around, mesh.Inbound{Namespace: pod.Object.Namespace, Labels: pod.labels(), Port: port})
-	at := Taking{In: peer.Policy, Node: peer.Node, Proxied: true}
+	at := InboundDecision{In: peer.Policy, Node: peer.Node, Proxied: true}
 	if known == surroundings.Unknown {
 		if wire == Mutual {
 			at.Answer = mesh.Yes // which only DISABLE refuses
@@ -144,7 +144,7 @@ func Takes(ctx context.Context, around surroundings.Surroundings, wire Wire, pod
 }
 
 // toApplication is what becomes of a connection that reaches an application as it is.
-func toApplication(wire Wire, tls mesh.Answer, why Taking) Taking {
+func toApplication(wire Wire, tls mesh.Answer, why InboundDecision) InboundDecision {
 	switch {
 	case wire == Plain:
 		why.Answer, why.Code = mesh.Yes, ""

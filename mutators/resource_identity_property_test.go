@@ -142,7 +142,7 @@ func (c *runningStrimzi) decide(kafka *document.Node, principal string, operatio
 		return access.Decision{Allowed: true}
 	}
 	config := access.Config{SuperUsers: modelSuperUsers(kafka), AllowIfNone: kafka.At("spec", "kafka", "config", "allow.everyone.if.no.acl.found").IsTrue()}
-	return access.New(c.acls, config).Decide(access.Who{Principal: principal}, operation, access.Topic, topic)
+	return access.New(c.acls, config).Decide(access.Requester{Principal: principal}, operation, access.Topic, topic)
 }
 
 // gain returns a permission that a client gets from the step itself. During the roll, a broker of

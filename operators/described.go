@@ -13,10 +13,10 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Described is what an operator's resource says of pods that are alike: a pod with one
+// DescribedPod is what an operator's resource says of pods that are alike: a pod with one
 // process, in which there is nothing that the operator adds by itself. Its nodes are those
 // of the resource.
-type Described struct {
+type DescribedPod struct {
 	*workload.Workload
 	part    *document.Node
 	written map[*document.Node]*document.Node
@@ -24,7 +24,7 @@ type Described struct {
 
 // Written returns the node of the resource that a node of the pod is; for one that is not
 // written there, the part that describes the pod.
-func (d *Described) Written(node *document.Node) *document.Node {
+func (d *DescribedPod) Written(node *document.Node) *document.Node {
 	if original, ok := d.written[node]; ok {
 		return original
 	}
@@ -70,7 +70,7 @@ type podField struct {
 
 // Describe returns what the resource says of the pods of one of its parts; nil for a part
 // of which only the metadata of the pods is known. namespace is as for Recognise.
-func (r *Resource) Describe(ctx context.Context, p *Part, namespace string, around surroundings.Surroundings) *Described {
+func (r *Resource) Describe(ctx context.Context, p *Part, namespace string, around surroundings.Surroundings) *DescribedPod {
 	if p.said == nil {
 		return nil
 	}
@@ -98,7 +98,7 @@ func (r *Resource) Describe(ctx context.Context, p *Part, namespace string, arou
 		Distribution: row, Container: container, Reading: workload.NoContract,
 		Version: row.Version.Of(catalogue.ParseReference(container.Get("image").Text()).Tag),
 	}, pod, env, d.javaOptions(), settings)
-	return &Described{
+	return &DescribedPod{
 		Workload: &workload.Workload{Object: object, Root: r.Root, Pod: pod, Sidecar: mesh.FindSidecar(pod), Processes: []*workload.Process{process}},
 		part:     p.Node, written: d.written,
 	}

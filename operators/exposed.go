@@ -22,9 +22,9 @@ const maxNodes = 1000
 // confluentPort is that of the listener that Confluent for Kubernetes calls external.
 const confluentPort = 9092
 
-// Exposed is a listener of an operator's resource by which clients outside of the mesh reach each broker by a name of
+// ExternalListener is a listener of an operator's resource by which clients outside of the mesh reach each broker by a name of
 // its own.
-type Exposed struct {
+type ExternalListener struct {
 	// Node describes it.
 	Node *document.Node
 	Name string
@@ -39,12 +39,12 @@ type Exposed struct {
 //
 // Sources: GenericKafkaListenerConfiguration.java of strimzi/strimzi-kafka-operator, and
 // https://docs.confluent.io/operator/current/co-statichostbased.html.
-func FindExposed(root *document.Node, domain string) *Exposed {
+func FindExposed(root *document.Node, domain string) *ExternalListener {
 	switch surroundings.KindOf(root) {
 	case surroundings.StrimziKafka:
 		for _, l := range strimzi.Listeners(root) {
 			if slices.ContainsFunc(l.AdvertisedHosts(), func(name string) bool { return strings.HasSuffix(name, "."+domain) }) {
-				return &Exposed{l.Node, l.Name, l.Port, l.Node.Get("tls").IsTrue(), asks(l.Node), root}
+				return &ExternalListener{l.Node, l.Name, l.Port, l.Node.Get("tls").IsTrue(), asks(l.Node), root}
 			}
 		}
 	case ConfluentKafka:
@@ -52,7 +52,7 @@ func FindExposed(root *document.Node, domain string) *Exposed {
 		for _, listener := range append(slices.Clone(listeners.Get("custom").Items()), listeners.Get("external")) {
 			if routing(listener).Get("domain").Text() == domain {
 				port, _ := listener.Get("port").Int()
-				return &Exposed{listener, cmp.Or(listener.Get("name").Text(), "external"), cmp.Or(int(port), confluentPort), listener.At("tls", "enabled").IsTrue(), asks(listener), root}
+				return &ExternalListener{listener, cmp.Or(listener.Get("name").Text(), "external"), cmp.Or(int(port), confluentPort), listener.At("tls", "enabled").IsTrue(), asks(listener), root}
 			}
 		}
 	}
@@ -87,7 +87,7 @@ type Broker struct {
 
 // Brokers returns those behind the listener, and the Service that leads to any of them. settled is false where their
 // numbers are those of a new cluster.
-func (e *Exposed) Brokers(ctx context.Context, namespace string, around surroundings.Surroundings) (all []Broker, service string, settled bool) {
+func (e *ExternalListener) Brokers(ctx context.Context, namespace string, around surroundings.Surroundings) (all []Broker, service string, settled bool) {
 	name := workload.Identify(e.root).Name
 	if surroundings.KindOf(e.root) == ConfluentKafka {
 		replicas, _ := e.root.At("spec", "replicas").Int()
@@ -113,7 +113,7 @@ func (e *Exposed) Brokers(ctx context.Context, namespace string, around surround
 // Selector has the labels by which the operator's pods of brokers are found.
 //
 // Source: networking/external-access-static-host-based in confluentinc/confluent-kubernetes-examples.
-func (e *Exposed) Selector(namespace string) *document.Node {
+func (e *ExternalListener) Selector(namespace string) *document.Node {
 	name := workload.Identify(e.root).Name
 	if surroundings.KindOf(e.root) == ConfluentKafka {
 		return mapping("app", name, text("clusterId", namespace), text("type", "kafka"))

@@ -18,12 +18,12 @@ var KoperatorCluster = surroundings.Kind{Group: "kafka.banzaicloud.io", Name: "K
 
 // Brokers returns what an operator makes of a resource's brokers, one for each kind of pod; nil for a resource whose
 // listeners nobody knows to read.
-func Brokers(root *document.Node, namespace string) []*Made {
+func Brokers(root *document.Node, namespace string) []*GeneratedPods {
 	return BrokersIn(context.Background(), root, namespace, surroundings.None{})
 }
 
 // BrokersIn is Brokers with one entry for each of Strimzi's node pools that is visible.
-func BrokersIn(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings) []*Made {
+func BrokersIn(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings) []*GeneratedPods {
 	if surroundings.KindOf(root) == surroundings.StrimziKafka {
 		return strimziBrokers(strimzi.Describe(ctx, surroundings.Object{Root: root}, namespace, around))
 	}
@@ -39,7 +39,7 @@ func BrokersIn(ctx context.Context, root *document.Node, namespace string, aroun
 
 // Sources: allBrokerService.go, headlessService.go, service.go and pod.go in pkg/resources/kafka, and GetBrokerConfig
 // in api/v1beta1/kafkacluster_types.go, of adobe/koperator.
-func koperatorBrokers(object verdict.Object, spec *document.Node) (all []*Made) {
+func koperatorBrokers(object verdict.Object, spec *document.Node) (all []*GeneratedPods) {
 	var listeners, ports []*document.Node
 	for _, listener := range slices.Concat(spec.At("listenersConfig", "internalListeners").Items(), spec.At("listenersConfig", "externalListeners").Items()) {
 		if number := listener.Get("containerPort"); number != nil {
@@ -58,7 +58,7 @@ func koperatorBrokers(object verdict.Object, spec *document.Node) (all []*Made) 
 				serviceOf(object.Name+"-"+id, object.Namespace, "", selector(text("brokerId", id)), ports),
 			}
 		}
-		all = append(all, &Made{Services: services, Listeners: listeners, Pod: surroundings.Object{Root: document.View(
+		all = append(all, &GeneratedPods{Services: services, Listeners: listeners, Pod: surroundings.Object{Root: document.View(
 			text("apiVersion", "v1"), text("kind", "Pod"),
 			mapping("name", object.Name+"-"+id, text("namespace", object.Namespace),
 				selector(entriesOf("brokerLabels", own, group)...).WithKey("labels"),

@@ -7,8 +7,8 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// Made is what an operator makes of a resource, as far as others can connect to it.
-type Made struct {
+// GeneratedPods is what an operator makes of a resource, as far as others can connect to it.
+type GeneratedPods struct {
 	// Services are those by whose names the pods are dialled.
 	Services []surroundings.Object
 	// Pod stands for all pods of the brokers, with the labels by which the Services find them.
@@ -19,7 +19,7 @@ type Made struct {
 
 // Makes returns what Strimzi creates for a Kafka resource whose node pools are not known; nil for any
 // other object.
-func Makes(root *document.Node, namespace string) *Made {
+func Makes(root *document.Node, namespace string) *GeneratedPods {
 	if all := Brokers(root, namespace); surroundings.KindOf(root) == surroundings.StrimziKafka && len(all) > 0 {
 		return all[0]
 	}
@@ -27,7 +27,7 @@ func Makes(root *document.Node, namespace string) *Made {
 }
 
 // strimziBrokers returns nil for listeners in a form that Strimzi no longer reads.
-func strimziBrokers(m *strimzi.Model) (all []*Made) {
+func strimziBrokers(m *strimzi.Model) (all []*GeneratedPods) {
 	if len(m.Listeners) == 0 {
 		return nil
 	}
@@ -36,7 +36,7 @@ func strimziBrokers(m *strimzi.Model) (all []*Made) {
 		listeners[i] = listener.Node
 	}
 	for _, g := range m.Brokers() {
-		all = append(all, &Made{Services: services, Pod: surroundings.Object{Root: g.Pod}, Listeners: listeners})
+		all = append(all, &GeneratedPods{Services: services, Pod: surroundings.Object{Root: g.Pod}, Listeners: listeners})
 	}
 	return all
 }

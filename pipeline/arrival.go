@@ -16,7 +16,7 @@ import (
 // Doors finds the listeners of the brokers that an object runs or describes, and what these say of
 // rights, which is nil for other objects. Without SkipMutators it is as it will be once the pods have been admitted
 // into a mesh.
-func (p *Pipeline) Doors(ctx context.Context, request Request) ([]pods.Door, *pods.Authorization, error) {
+func (p *Pipeline) Doors(ctx context.Context, request Request) ([]pods.ClientListener, *pods.Authorization, error) {
 	if doors, says := pods.Described(request.Root, request.Namespace); says != nil {
 		return inTrustDomain(ctx, doors, mesh.Sidecar{}, p.surroundings), says, nil
 	}
@@ -39,7 +39,7 @@ func (p *Pipeline) Doors(ctx context.Context, request Request) ([]pods.Door, *po
 }
 
 // inTrustDomain makes listeners name clients by the mesh's trust domain, if that is known.
-func inTrustDomain(ctx context.Context, doors []pods.Door, proxy mesh.Sidecar, around surroundings.Surroundings) []pods.Door {
+func inTrustDomain(ctx context.Context, doors []pods.ClientListener, proxy mesh.Sidecar, around surroundings.Surroundings) []pods.ClientListener {
 	if domain, known := mesh.TrustDomain(ctx, proxy, around); known {
 		for i := range doors {
 			doors[i].SetTrustDomain(domain)
@@ -49,12 +49,12 @@ func inTrustDomain(ctx context.Context, doors []pods.Door, proxy mesh.Sidecar, a
 }
 
 // Grants reads the ACLs that an object writes; nil for one that writes none.
-func (p *Pipeline) Grants(ctx context.Context, request Request) *objects.Granting {
+func (p *Pipeline) Grants(ctx context.Context, request Request) *objects.ACLSource {
 	return objects.Grants(ctx, request.Root, request.Namespace, p.surroundings)
 }
 
-// Arrival is whom brokers take a client for.
-type Arrival struct {
+// ClientIdentity is whom brokers take a client for.
+type ClientIdentity struct {
 	// Principal is empty where that cannot be known, and where Refused says that they refuse the
 	// client.
 	Principal string
@@ -67,58 +67,58 @@ type Arrival struct {
 
 // Arrive says whom the brokers behind a door take a client for. users are the KafkaUsers that are
 // known.
-func Arrive(client *Client, door *pods.Door, users []*objects.Granting) Arrival {
+func Arrive(client *Client, door *pods.ClientListener, users []*objects.ACLSource) ClientIdentity {
 	switch door.By {
 	case pods.KnownByMesh:
 		return proven(client, door)
 	case pods.KnownByNothing:
-		return Arrival{Principal: "User:ANONYMOUS", Because: fmt.Sprintf("the listener %s asks nobody who he is", door.Listener)}
+		return ClientIdentity{Principal: "User:ANONYMOUS", Because: fmt.Sprintf("the listener %s asks nobody who he is", door.Listener)}
 	case pods.KnownByCertificate:
 		if user := secretOf(client, door, users); user != nil {
-			return Arrival{Principal: user.Principal, Because: "it has the certificate of " + user.Object.String()}
+			return ClientIdentity{Principal: user.Principal, Because: "it has the certificate of " + user.Object.String()}
 		}
-		return Arrival{Because: "its certificate decides, which the manifests do not show"}
+		return ClientIdentity{Because: "its certificate decides, which the manifests do not show"}
 	case pods.KnownByPassword:
 		if len(client.Logins) == 1 {
-			return Arrival{Principal: "User:" + client.Logins[0], Because: "it logs in by this name"}
+			return ClientIdentity{Principal: "User:" + client.Logins[0], Because: "it logs in by this name"}
 		}
 		if user := secretOf(client, door, users); user != nil {
-			return Arrival{Principal: user.Principal, Because: "it has the password of " + user.Object.String()}
+			return ClientIdentity{Principal: user.Principal, Because: "it has the password of " + user.Object.String()}
 		}
-		return Arrival{Because: "the name by which it logs in decides, which the manifests do not show"}
+		return ClientIdentity{Because: "the name by which it logs in decides, which the manifests do not show"}
 	default:
 		if door.NeedsSettings {
-			return Arrival{Because: "the brokers request mesh identity; pass the webhook's settings with --settings"}
+			return ClientIdentity{Because: "the brokers request mesh identity; pass the webhook's settings with --settings"}
 		}
-		return Arrival{Because: fmt.Sprintf("how the listener %s names its clients cannot be seen", door.Listener)}
+		return ClientIdentity{Because: fmt.Sprintf("how the listener %s names its clients cannot be seen", door.Listener)}
 	}
 }
 
 // proven is a client of whom the mesh says who it is.
-func proven(client *Client, door *pods.Door) Arrival {
+func proven(client *Client, door *pods.ClientListener) ClientIdentity {
 	_, account, _ := strings.Cut(client.Account(), "/sa/")
 	because := "the mesh proves its service account"
 	switch {
 	case client.Sidecar() == mesh.No:
-		return Arrival{Refused: true, Fix: "inject a sidecar into the client", Because: fmt.Sprintf("the listener %s takes the mesh's identity, and the client has no sidecar that proves one", door.Listener)}
+		return ClientIdentity{Refused: true, Fix: "inject a sidecar into the client", Because: fmt.Sprintf("the listener %s takes the mesh's identity, and the client has no sidecar that proves one", door.Listener)}
 	case door.UntrustedDomain != "":
-		return Arrival{
+		return ClientIdentity{
 			Refused: true, Fix: "add " + door.UntrustedDomain + " to " + identity.TrustDomainsProperty,
 			Because: fmt.Sprintf("the listener %s rejects the mesh's trust domain %s, which is not in %s", door.Listener, door.UntrustedDomain, identity.TrustDomainsProperty),
 		}
 	case client.Object.Namespace == "":
-		return Arrival{Because: "its service account decides, and its namespace is not known: name it with --namespace"}
+		return ClientIdentity{Because: "its service account decides, and its namespace is not known: name it with --namespace"}
 	case client.SharesAccount():
 		because += ", which it shares with all pods there that name none"
 	case client.Sidecar() == mesh.Unknown:
 		because += ", if it has a sidecar"
 	}
-	return Arrival{Principal: door.Account(client.Object.Namespace, account), Because: because}
+	return ClientIdentity{Principal: door.Account(client.Object.Namespace, account), Because: because}
 }
 
 // secretOf returns the one KafkaUser of Strimzi's whose Secret a client has, as the operator
 // writes it into the user's namespace.
-func secretOf(client *Client, door *pods.Door, users []*objects.Granting) (found *objects.Granting) {
+func secretOf(client *Client, door *pods.ClientListener, users []*objects.ACLSource) (found *objects.ACLSource) {
 	for _, user := range users {
 		certified := strings.HasPrefix(user.Principal, "User:CN=")
 		if user.Principal == "" || user.Cluster != door.Cluster || certified != (door.By == pods.KnownByCertificate) ||

@@ -18,12 +18,12 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Described reports whether there is an object of that kind and name, even if it is
+// ObjectLookup reports whether there is an object of that kind and name, even if it is
 // described in several ways, so that nothing else is known of it.
-type Described func(kind surroundings.Kind, namespace, name string) bool
+type ObjectLookup func(kind surroundings.Kind, namespace, name string) bool
 
-// Beside is what belongs beside an object.
-type Beside struct {
+// ObjectCompanions is what belongs beside an object.
+type ObjectCompanions struct {
 	// Object names the object.
 	Object verdict.Object
 	// Recognised is false when the object is none of Sluice's business; all else is
@@ -42,7 +42,7 @@ type Address = links.Address
 
 // Files is what documents tell beyond the surroundings.
 type Files struct {
-	Described Described
+	Described ObjectLookup
 	// Clients are the workloads among them, and AllClients says that there are no others.
 	Clients    []*Client
 	AllClients bool
@@ -79,8 +79,8 @@ func (p *Pipeline) Client(ctx context.Context, request Request) *Client {
 	return links.NewClient(ctx, end, p.catalogue.Recognise(ctx, request.Root, request.Namespace, p.surroundings), p.surroundings)
 }
 
-// Beside finds the companions of an object, as it is written.
-func (p *Pipeline) Beside(ctx context.Context, request Request, files *Files) Beside {
+// ObjectCompanions finds the companions of an object, as it is written.
+func (p *Pipeline) Beside(ctx context.Context, request Request, files *Files) ObjectCompanions {
 	w := p.catalogue.Recognise(ctx, request.Root, request.Namespace, p.surroundings)
 	if w == nil {
 		return p.besideResource(ctx, request, files)
@@ -89,11 +89,11 @@ func (p *Pipeline) Beside(ctx context.Context, request Request, files *Files) Be
 }
 
 // besideResource finds the companions of an operator's resource.
-func (p *Pipeline) besideResource(ctx context.Context, request Request, files *Files) Beside {
+func (p *Pipeline) besideResource(ctx context.Context, request Request, files *Files) ObjectCompanions {
 	object := workload.Identify(request.Root)
 	resource := operators.ReadResource(request.Root)
 	if resource == nil {
-		return Beside{Object: object}
+		return ObjectCompanions{Object: object}
 	}
 	object.Namespace = cmp.Or(object.Namespace, request.Namespace)
 	around := p.surroundings
@@ -106,8 +106,8 @@ func (p *Pipeline) besideResource(ctx context.Context, request Request, files *F
 }
 
 // besideOf says where what is left is written.
-func besideOf(object verdict.Object, found companions.Companions, in *document.Document) Beside {
-	beside := Beside{Object: object, Recognised: true, Missing: found.Missing}
+func besideOf(object verdict.Object, found companions.Companions, in *document.Document) ObjectCompanions {
+	beside := ObjectCompanions{Object: object, Recognised: true, Missing: found.Missing}
 	for _, left := range found.Left {
 		skip := verdict.Skip{
 			Reason: left.Reason, Message: left.Message, Object: object,

@@ -21,13 +21,13 @@ var (
 	byAddress = []verdict.Code{verdict.LinkOutside, verdict.LinkNoPort, verdict.LinkNotListening, verdict.LinkReserved}
 )
 
-// Endings are the connections of a network that certainly end on their way, by their clients, and those at
+// BlockedConnections are the connections of a network that certainly end on their way, by their clients, and those at
 // whose port a protocol is guessed. Those of the same place of a manifest are one, of the first client.
-type Endings map[verdict.Object][]*objects.Connection
+type BlockedConnections map[verdict.Object][]*objects.Connection
 
-// Endings follows all connections of those who are judged to Kafka and ZooKeeper.
-func (n *Network) Endings(ctx context.Context) Endings {
-	all := &endings{Endings{}, map[ending]*objects.Connection{}}
+// BlockedConnections follows all connections of those who are judged to Kafka and ZooKeeper.
+func (n *Network) Endings(ctx context.Context) BlockedConnections {
+	all := &endings{BlockedConnections{}, map[ending]*objects.Connection{}}
 	tell := func(member *Member, to Address, one *links.Connection) {
 		if hop := telling(member, one); hop != nil {
 			home := facts.Home{Object: surroundings.Object{Root: member.In.Root}, Name: member.Named()}
@@ -47,13 +47,13 @@ func (n *Network) Endings(ctx context.Context) Endings {
 		}
 	}
 	n.dutyEndings(ctx, all)
-	n.endOutside(ctx, all.Endings)
-	return all.Endings
+	n.endOutside(ctx, all.BlockedConnections)
+	return all.BlockedConnections
 }
 
 // endings collects Endings, and merges those that have the same cause and the same fix.
 type endings struct {
-	Endings
+	BlockedConnections
 	first map[ending]*objects.Connection
 }
 
@@ -81,7 +81,7 @@ func (e *endings) add(found *objects.Connection, hop *links.Hop) {
 		return
 	}
 	e.first[key] = found
-	e.Endings[found.Name] = append(e.Endings[found.Name], found)
+	e.BlockedConnections[found.Name] = append(e.BlockedConnections[found.Name], found)
 }
 
 // telling is the hop of a connection to Kafka or ZooKeeper of which a rule speaks: where it ends, or the port
@@ -104,7 +104,7 @@ func telling(from *Member, c *links.Connection) *links.Hop {
 }
 
 // of returns those of an object, as it is reviewed.
-func (e Endings) of(root *document.Node, name verdict.Object) (all []facts.Judged) {
+func (e BlockedConnections) of(root *document.Node, name verdict.Object) (all []facts.Instance) {
 	for _, one := range e[name] {
 		own := *one
 		own.Root = root

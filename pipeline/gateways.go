@@ -58,7 +58,7 @@ var byGateway = []verdict.Code{verdict.LinkAdvertised, verdict.LinkGatewayTLS, v
 
 // endOutside adds the connections from outside that certainly end: to the servers where these are under
 // review, and else to the VirtualServices.
-func (n *Network) endOutside(ctx context.Context, all Endings) {
+func (n *Network) endOutside(ctx context.Context, all BlockedConnections) {
 	type ending struct {
 		code verdict.Code
 		at   script.Place

@@ -29,7 +29,7 @@ func (p *Pipeline) checkIdentity(ctx context.Context, request *Request, w *workl
 
 // widening has to see a workload before the mutators do. Admission validates a pod only after that, so
 // pods are left out in files too: identity/anonymous-super-user reports them in both places.
-func (p *Pipeline) widening(ctx context.Context, request *Request, w *workload.Workload, around surroundings.Surroundings) []facts.Judged {
+func (p *Pipeline) widening(ctx context.Context, request *Request, w *workload.Workload, around surroundings.Surroundings) []facts.Instance {
 	if request.SkipRules || w.Pod == w.Root {
 		return nil
 	}
@@ -37,7 +37,7 @@ func (p *Pipeline) widening(ctx context.Context, request *Request, w *workload.W
 }
 
 // resourceWidening is widening for an operator's resource.
-func (p *Pipeline) resourceWidening(ctx context.Context, request *Request, namespace string) []facts.Judged {
+func (p *Pipeline) resourceWidening(ctx context.Context, request *Request, namespace string) []facts.Instance {
 	if request.SkipRules {
 		return nil
 	}

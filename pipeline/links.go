@@ -26,7 +26,7 @@ func (p *Pipeline) server(ctx context.Context, request Request) (server *links.S
 	}
 	surface := pods.Look(ctx, w, around)
 	for _, port := range surface.Ports {
-		listening := links.Listening{Number: port.Number, Name: port.Listener, TLS: mesh.Unknown, Advertised: port.Advertised, AdvertisedAt: port.AdvertisedAt, Missed: port.Missed}
+		listening := links.ListeningPort{Number: port.Number, Name: port.Listener, TLS: mesh.Unknown, Advertised: port.Advertised, AdvertisedAt: port.AdvertisedAt, Missed: port.Missed}
 		if port.TLSKnown {
 			listening.TLS = mesh.No
 			if port.TLS {

@@ -28,7 +28,7 @@ type Network struct {
 	servers  []*links.Server
 	// sources are the objects of the servers.
 	sources map[*links.Server]Request
-	users   []*objects.Granting
+	users   []*objects.ACLSource
 	// routes are the VirtualServices, of which the first, led of them, are under review.
 	routes []links.Routes
 	led    int
@@ -179,7 +179,7 @@ func (n *Network) introduce(ctx context.Context, from *Member, c *Connection) er
 		return nil
 	}
 	doors, _, err := n.pipeline.Doors(ctx, n.sources[c.Server])
-	at := slices.IndexFunc(doors, func(door pods.Door) bool { return door.Port == c.Port })
+	at := slices.IndexFunc(doors, func(door pods.ClientListener) bool { return door.Port == c.Port })
 	if at < 0 {
 		return err
 	}

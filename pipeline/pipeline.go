@@ -86,7 +86,7 @@ type Request struct {
 	Complete *Files
 	// Endings are the connections between the documents that certainly end, if somebody has looked
 	// for them.
-	Endings Endings
+	Endings BlockedConnections
 	// Creating says that a cluster is only creating the object: what belongs beside it may come
 	// next, so that it is not missing yet.
 	Creating bool

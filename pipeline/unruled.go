@@ -14,7 +14,7 @@ import (
 
 // Unruled returns the DestinationRules without which clients do not come through to servers outside
 // of the mesh, by the servers.
-func (n *Network) Unruled(ctx context.Context) (all []Beside) {
+func (n *Network) Unruled(ctx context.Context) (all []ObjectCompanions) {
 	seen := map[*links.Server]bool{}
 	for _, member := range n.Members {
 		for _, to := range n.targets(ctx, member) {
@@ -24,7 +24,7 @@ func (n *Network) Unruled(ctx context.Context) (all []Beside) {
 			}
 			if missing := n.unruled(ctx, member, to, one); missing != nil {
 				seen[one.Server] = true
-				all = append(all, Beside{Object: one.Server.Object, Recognised: true, Missing: missing})
+				all = append(all, ObjectCompanions{Object: one.Server.Object, Recognised: true, Missing: missing})
 			}
 		}
 	}

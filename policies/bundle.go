@@ -210,7 +210,7 @@ func (e *Engine) bundles() []*Bundle {
 }
 
 // judgeTeams applies the rules of the bundles in use.
-func (e *Engine) judgeTeams(ctx context.Context, s facts.Judged) (findings []Finding, err error) {
+func (e *Engine) judgeTeams(ctx context.Context, s facts.Instance) (findings []Finding, err error) {
 	var failed []error
 	for _, b := range e.bundles() {
 		if query := b.queries[s.Named()]; query != nil {

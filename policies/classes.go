@@ -37,13 +37,13 @@ func classOf(name facts.Subject) *facts.Class {
 }
 
 // observe finds what is to be judged of a workload: its processes first.
-func observe(ctx context.Context, w *workload.Workload, around surroundings.Surroundings, missing []facts.Companion) []facts.Judged {
+func observe(ctx context.Context, w *workload.Workload, around surroundings.Surroundings, missing []facts.Companion) []facts.Instance {
 	return append(pods.Observe(ctx, w, around, missing), objects.CommandsOf(ctx, w, around)...)
 }
 
 // subjectsOf finds what is to be judged of an object that runs no process. ok is false
 // for one of which there is nothing to judge.
-func subjectsOf(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings, missing []facts.Companion) (all []facts.Judged, ok bool) {
+func subjectsOf(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings, missing []facts.Companion) (all []facts.Instance, ok bool) {
 	home := facts.HomeOf(surroundings.Object{Root: root}, namespace)
 	all = append(objects.Find(ctx, home, around), objects.MissingCompanions(home, missing)...)
 	all = append(all, pods.ObserveResource(ctx, root, namespace, around, missing...)...)
@@ -52,7 +52,7 @@ func subjectsOf(ctx context.Context, root *document.Node, namespace string, arou
 
 // containerOf names the container that a finding is about: that of the subject, or the one
 // in which the fact is written.
-func containerOf(s facts.Judged, fact *document.Node) string {
+func containerOf(s facts.Instance, fact *document.Node) string {
 	if s, ok := s.(interface{ ContainerName() string }); ok {
 		return s.ContainerName()
 	}

@@ -101,11 +101,11 @@ func (e *Engine) JudgeObject(ctx context.Context, root *document.Node, namespace
 }
 
 // JudgeEach applies the rules to what somebody else has found.
-func (e *Engine) JudgeEach(ctx context.Context, subjects []facts.Judged) ([]Finding, error) {
+func (e *Engine) JudgeEach(ctx context.Context, subjects []facts.Instance) ([]Finding, error) {
 	return e.judgeAll(ctx, subjects)
 }
 
-func (e *Engine) judgeAll(ctx context.Context, subjects []facts.Judged) ([]Finding, error) {
+func (e *Engine) judgeAll(ctx context.Context, subjects []facts.Instance) ([]Finding, error) {
 	var findings []Finding
 	var failed []error
 	for _, s := range subjects {
@@ -152,7 +152,7 @@ func compareObjects(a, b verdict.Object) int {
 	return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 }
 
-func (e *Engine) judge(ctx context.Context, s facts.Judged) ([]Finding, error) {
+func (e *Engine) judge(ctx context.Context, s facts.Instance) ([]Finding, error) {
 	prepared, ok := e.queries[s.Named()]
 	if !ok {
 		return nil, fmt.Errorf("there are no rules for the role %q", s.Named())

@@ -14,7 +14,7 @@ import (
 
 // finding adds to what a rule says what Go knows: the severity of the rule, and the
 // place of the fact.
-func (q *query) finding(rule *Rule, s facts.Judged, said *ast.Term) (Finding, error) {
+func (q *query) finding(rule *Rule, s facts.Instance, said *ast.Term) (Finding, error) {
 	object, ok := said.Value.(ast.Object)
 	if !ok {
 		return Finding{}, fmt.Errorf("a finding is an object, not %v", said)
@@ -59,7 +59,7 @@ func (q *query) finding(rule *Rule, s facts.Judged, said *ast.Term) (Finding, er
 
 // PlaceOf returns where that is written of which a finding speaks: a fact, or a path in the
 // object, as in ["spec", "containers", 0, "image"].
-func (q *query) placeOf(s facts.Judged, fact string, path *ast.Term) (facts.Place, error) {
+func (q *query) placeOf(s facts.Instance, fact string, path *ast.Term) (facts.Place, error) {
 	if path == nil {
 		row, ok := q.class.Row(fact)
 		if !ok {

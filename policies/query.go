@@ -182,7 +182,7 @@ func factsOf(module *ast.Module) []string {
 
 // evaluate returns what the rules find of a subject. An error names each rule that could not
 // be applied; the findings of all others are returned with it.
-func (q *query) evaluate(ctx context.Context, s facts.Judged) (findings []Finding, err error) {
+func (q *query) evaluate(ctx context.Context, s facts.Instance) (findings []Finding, err error) {
 	seen := q.begin(s)
 	defer q.end(seen)
 	described := facts.IsDescribed(s)

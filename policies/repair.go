@@ -32,7 +32,7 @@ type Repair struct {
 }
 
 // repair reads the fix of a finding.
-func (q *query) repair(s facts.Judged, at facts.Place, said *ast.Term) (*Repair, error) {
+func (q *query) repair(s facts.Instance, at facts.Place, said *ast.Term) (*Repair, error) {
 	object, ok := said.Value.(ast.Object)
 	if !ok {
 		return nil, fmt.Errorf("a fix is an object, not %v", said)

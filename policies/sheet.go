@@ -24,9 +24,9 @@ func ObjectFacts(ctx context.Context, root *document.Node, namespace string, aro
 }
 
 // FactsOf returns what rules can know of what somebody else has found.
-func FactsOf(subjects []facts.Judged) []facts.Sheet { return sheets(subjects) }
+func FactsOf(subjects []facts.Instance) []facts.Sheet { return sheets(subjects) }
 
-func sheets(subjects []facts.Judged) []facts.Sheet {
+func sheets(subjects []facts.Instance) []facts.Sheet {
 	all := make([]facts.Sheet, len(subjects))
 	for i, s := range subjects {
 		all[i] = facts.SheetOf(classOf(s.Named()), s)

@@ -27,7 +27,7 @@ func termOf(value any) *ast.Term {
 // observed are the facts of one subject, each taken once, when it is first asked for.
 type observed struct {
 	query   *query
-	subject facts.Judged
+	subject facts.Instance
 	values  []any
 	// whole is the object that holds the subject, once a rule looks at it.
 	whole *ast.Term
@@ -35,7 +35,7 @@ type observed struct {
 
 // begin looks at a subject, with the list of values of one that was looked at before: it has room for all facts, and
 // most are never asked for.
-func (q *query) begin(s facts.Judged) *observed {
+func (q *query) begin(s facts.Instance) *observed {
 	seen, ok := q.spare.Get().(*observed)
 	if !ok {
 		seen = &observed{query: q, values: make([]any, len(q.facts))}

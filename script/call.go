@@ -121,6 +121,6 @@ func (s *script) generate(program string) {
 		return
 	}
 	for _, file := range s.reader.image.Made(program, s.at.environment) {
-		s.reader.write(Written{File: file, Content: Anything(s.source.Place), How: Generated})
+		s.reader.write(FileWrite{File: file, Content: Anything(s.source.Place), How: Generated})
 	}
 }

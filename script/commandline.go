@@ -30,24 +30,24 @@ type Call struct {
 	// Ran are the programs that ran before in the same script, or that run the call.
 	Ran []string
 	// Wrote is what the scripts wrote into files before.
-	Wrote []Written
+	Wrote []FileWrite
 }
 
-// Written is what a script leaves in a file.
-type Written struct {
+// FileWrite is what a script leaves in a file.
+type FileWrite struct {
 	File    string
 	Content Content
 	// From is the directory of which the file, a directory too, is a copy.
 	From string
-	How  Writing
+	How  WriteMode
 }
 
-// Writing is how a script comes to leave something in a file.
-type Writing uint8
+// WriteMode is how a script comes to leave something in a file.
+type WriteMode uint8
 
 const (
 	// Changed means: in some other way, or perhaps not at all.
-	Changed Writing = iota
+	Changed WriteMode = iota
 	// Made means that the script has certainly made the file anew.
 	Made
 	// Added means that the script has added to what was there.

@@ -15,7 +15,7 @@ type Disk struct {
 	Images Images
 	Pod    *document.Node
 	// See looks up ConfigMaps; nil sees none.
-	See *Sight
+	See *Resolver
 
 	// written are the files of empty directories, by the volume's name and the path.
 	written map[string]Content
@@ -23,8 +23,8 @@ type Disk struct {
 	ran int
 }
 
-// Mounted is a file of a container that lies on a volume.
-type Mounted struct {
+// MountedFile is a file of a container that lies on a volume.
+type MountedFile struct {
 	// Mount is the entry of volumeMounts, volume the volume of the pod. A volume that a
 	// StatefulSet claims for each pod is not there.
 	Mount, Volume *document.Node
@@ -42,9 +42,9 @@ func (d *Disk) Close() {
 
 // Locate returns the volume on which a file of a container lies: the mount that is
 // nearest to it. ok is false for a file of the image.
-func (d *Disk) Locate(container *document.Node, file string) (found Mounted, ok bool) {
+func (d *Disk) Locate(container *document.Node, file string) (found MountedFile, ok bool) {
 	if d == nil {
-		return Mounted{}, false
+		return MountedFile{}, false
 	}
 	longest := -1
 	for _, mount := range container.Get("volumeMounts").Items() {
@@ -54,10 +54,10 @@ func (d *Disk) Locate(container *document.Node, file string) (found Mounted, ok 
 			continue
 		}
 		longest = len(directory)
-		found = Mounted{Mount: mount, path: path.Join(mount.Get("subPath").Text(), rest), known: mount.Get("subPathExpr") == nil}
+		found = MountedFile{Mount: mount, path: path.Join(mount.Get("subPath").Text(), rest), known: mount.Get("subPathExpr") == nil}
 	}
 	if longest < 0 {
-		return Mounted{}, false
+		return MountedFile{}, false
 	}
 	found.path = strings.TrimPrefix(found.path, "/")
 	found.Volume = VolumeOf(d.Pod, found.Mount)
@@ -66,7 +66,7 @@ func (d *Disk) Locate(container *document.Node, file string) (found Mounted, ok 
 
 // String names the file as a person would: "zoo.cfg in ConfigMap zookeeper". It is
 // empty for one that lies on no ConfigMap or Secret, or on one of several.
-func (m Mounted) String() string {
+func (m MountedFile) String() string {
 	if !m.known {
 		return ""
 	}
@@ -138,7 +138,7 @@ func (d *Disk) read(container *document.Node, file string) Content {
 
 // TextAt returns the text of the ConfigMap that a file of a container is, and how it gets there. It
 // is absent where there is certainly no such file on the volume.
-func (d *Disk) TextAt(container *document.Node, file string) (text *ConfigText, mounted Mounted, known surroundings.Knowledge) {
+func (d *Disk) TextAt(container *document.Node, file string) (text *ConfigText, mounted MountedFile, known surroundings.Knowledge) {
 	mounted, ok := d.Locate(container, file)
 	if !ok {
 		return nil, mounted, surroundings.Unknown
@@ -149,7 +149,7 @@ func (d *Disk) TextAt(container *document.Node, file string) (text *ConfigText, 
 
 // text returns the text of a ConfigMap that a file is. It is absent when the volume
 // holds files of ConfigMaps alone, and none of that name.
-func (d *Disk) text(file Mounted) (*ConfigText, surroundings.Knowledge) {
+func (d *Disk) text(file MountedFile) (*ConfigText, surroundings.Knowledge) {
 	if !file.known {
 		return nil, surroundings.Unknown
 	}
@@ -221,7 +221,7 @@ func (d *Disk) Named(container *document.Node, name string) (file string, ok boo
 
 // readEmptyDir returns what the init containers before a container have left in a
 // file. Where none of them mounts the volume, there is none.
-func (d *Disk) readEmptyDir(container *document.Node, file Mounted) Content {
+func (d *Disk) readEmptyDir(container *document.Node, file MountedFile) Content {
 	inits := d.Pod.At("spec", "initContainers").Items()
 	before := len(inits)
 	if i := slices.Index(inits, container); i >= 0 {
@@ -259,4 +259,4 @@ func (d *Disk) run(inits []*document.Node) {
 	}
 }
 
-func (d *Disk) key(file Mounted) string { return file.Volume.Get("name").Text() + "/" + file.path }
+func (d *Disk) key(file MountedFile) string { return file.Volume.Get("name").Text() + "/" + file.path }

@@ -57,7 +57,7 @@ type unseen struct {
 }
 
 // ReadEnvironment reads the environment of a container.
-func ReadEnvironment(pod, container *document.Node, see *Sight) *Environment {
+func ReadEnvironment(pod, container *document.Node, see *Resolver) *Environment {
 	env := new(Environment)
 	env.links = !pod.At("spec", "enableServiceLinks").IsFalse()
 	entries := container.Get("env").Items()
@@ -90,7 +90,7 @@ func ReadEnvironment(pod, container *document.Node, see *Sight) *Environment {
 }
 
 // readFrom reads the variables that a source of envFrom brings.
-func (e *Environment) readFrom(source *document.Node, see *Sight) {
+func (e *Environment) readFrom(source *document.Node, see *Resolver) {
 	ref, prefix := source.Get("configMapRef"), source.Get("prefix").Text()
 	seen := see.ConfigMap(ref.Get("name").Text())
 	switch {

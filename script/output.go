@@ -97,7 +97,7 @@ func (s *script) hereDocument(document *syntax.Word) Content {
 }
 
 // write puts lines into a file, or behind those that it holds.
-func (s *script) write(file string, lines Content, how Writing) {
+func (s *script) write(file string, lines Content, how WriteMode) {
 	if strings.HasPrefix(file, "/dev/") {
 		return
 	}
@@ -112,7 +112,7 @@ func (s *script) write(file string, lines Content, how Writing) {
 			before, how = before.unsure(), Changed // it may stay as it is
 		}
 	}
-	s.reader.write(Written{File: file, Content: append(slices.Clip(before), lines...), How: how})
+	s.reader.write(FileWrite{File: file, Content: append(slices.Clip(before), lines...), How: how})
 }
 
 // change gives a file another content, or maybe does.
@@ -122,5 +122,5 @@ func (s *script) change(file string, change func(Content) Content) {
 	if s.at.doubts > 0 {
 		after = append(before.unsure(), after.unsure()...)
 	}
-	s.reader.write(Written{File: file, Content: after})
+	s.reader.write(FileWrite{File: file, Content: after})
 }

@@ -32,7 +32,7 @@ type Reader struct {
 
 	Calls []Call
 	// Wrote is what the scripts wrote into files so far, in their order.
-	Wrote []Written
+	Wrote []FileWrite
 	// Unreadable is true when there is a script that is no shell script.
 	Unreadable bool
 	// parsed are the long scripts that were read; see shared for others.
@@ -186,7 +186,7 @@ func (r *Reader) Read(file string) Content {
 }
 
 // write notes what a script leaves in a file.
-func (r *Reader) write(w Written) {
+func (r *Reader) write(w FileWrite) {
 	if r.lines += len(w.Content); r.lines > maxLines {
 		w.Content = Anything(Place{})
 	}

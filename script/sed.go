@@ -84,7 +84,7 @@ func (s *script) sedInPlace(file string, edits []edit, known bool) {
 		s.change(file, func(Content) Content { return Anything(s.source.Place) })
 		return
 	}
-	s.reader.write(Written{File: file, Content: edited(s.reader.Read(file), edits, s.at.doubts > 0)})
+	s.reader.write(FileWrite{File: file, Content: edited(s.reader.Read(file), edits, s.at.doubts > 0)})
 }
 
 // replaceInFile follows the function of Bitnami's images (libfile.sh): a file, what to

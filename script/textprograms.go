@@ -213,13 +213,13 @@ func (s *script) place(program string, operands []Word) {
 	})
 	for _, from := range names[:len(names)-1] {
 		if directory, all := strings.CutSuffix(from, "/*"); all {
-			s.reader.write(Written{File: to, From: directory})
+			s.reader.write(FileWrite{File: to, From: directory})
 			continue
 		}
 		from = strings.TrimSuffix(from, "/.")
 		if trees {
-			s.reader.write(Written{File: to, From: from})
-			s.reader.write(Written{File: path.Join(to, path.Base(from)), From: from})
+			s.reader.write(FileWrite{File: to, From: from})
+			s.reader.write(FileWrite{File: path.Join(to, path.Base(from)), From: from})
 			continue
 		}
 		lines := s.reader.Read(from)
@@ -298,7 +298,7 @@ func (s *script) edits(words []Word, args []*syntax.Word) {
 		return
 	}
 	for _, w := range words[1:] {
-		if slices.ContainsFunc(s.reader.Wrote, func(before Written) bool { return before.File == w.Text && before.From == "" }) {
+		if slices.ContainsFunc(s.reader.Wrote, func(before FileWrite) bool { return before.File == w.Text && before.From == "" }) {
 			s.change(w.Text, func(Content) Content { return Anything(w.Place) })
 		}
 	}

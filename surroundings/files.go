@@ -31,7 +31,7 @@ type Files struct {
 	// given is what is under review, known is the context.
 	given, known objects
 	// offers are those of the Services by their names.
-	offers map[string][]Offer
+	offers map[string][]ServicePorts
 	// recent are the ConfigMaps that were asked for a moment ago.
 	recent recentConfigMaps
 
@@ -54,7 +54,7 @@ func NewFiles(istiod, namespace string) *Files {
 		mesh:       meshWithout(istiod),
 		given:      objects{},
 		known:      objects{},
-		offers:     map[string][]Offer{},
+		offers:     map[string][]ServicePorts{},
 		sorted:     map[place][]Object{},
 	}
 }

@@ -15,19 +15,19 @@ func Headless(service Object) bool {
 	return service.Root.At("spec", "clusterIP").Text() == "None"
 }
 
-// Offer is what a document says of a Service, as far as its ports go. It is kept of each, so that whoever asks for
+// ServicePorts is what a document says of a Service, as far as its ports go. It is kept of each, so that whoever asks for
 // those of all namespaces needs no trees.
-type Offer struct {
+type ServicePorts struct {
 	Namespace string
 	Headless  bool
 	Ports     []int
 }
 
 // Offers returns those of the Services of a name. Two of one namespace may disagree.
-func (f *Files) Offers(name string) []Offer { return f.offers[name] }
+func (f *Files) Offers(name string) []ServicePorts { return f.offers[name] }
 
 func (f *Files) addOffer(name, namespace string, service Object) {
-	offer := Offer{Namespace: namespace, Headless: Headless(service)}
+	offer := ServicePorts{Namespace: namespace, Headless: Headless(service)}
 	for _, port := range service.Root.At("spec", "ports").Items() {
 		number, _ := port.Get("port").Int()
 		offer.Ports = append(offer.Ports, int(number))

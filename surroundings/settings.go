@@ -5,15 +5,15 @@ import (
 	"context"
 )
 
-// Decided is what a person has decided about the mesh.
-type Decided interface {
+// MeshOverrides is what a person has decided about the mesh.
+type MeshOverrides interface {
 	// Delivers returns where proxies deliver; ok is false where nobody has decided it.
 	Delivers() (delivery Delivery, ok bool)
 }
 
 // WithSettings answers as around does, except for what a person has settled in the
 // settings file.
-func WithSettings(around Surroundings, mesh Decided) Surroundings {
+func WithSettings(around Surroundings, mesh MeshOverrides) Surroundings {
 	if delivery, ok := mesh.Delivers(); ok {
 		return settled{around, delivery}
 	}

@@ -27,12 +27,12 @@ type TimeoutError struct {
 	// After is how long they were asked.
 	After time.Duration
 	// Silent are the groups without an answer.
-	Silent []Silence
+	Silent []UnansweredGroup
 }
 
-// Silence is a group without an answer, and what came of the last question to each of
+// UnansweredGroup is a group without an answer, and what came of the last question to each of
 // its targets.
-type Silence struct {
+type UnansweredGroup struct {
 	Group target.Group
 	Last  []string
 }
@@ -62,7 +62,7 @@ func For(ctx context.Context, groups []target.Group, timeout time.Duration, say 
 	start := time.Now()
 	limited, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	silent := make([]*Silence, len(groups))
+	silent := make([]*UnansweredGroup, len(groups))
 	var saying sync.Mutex
 	var running sync.WaitGroup
 	for i, group := range groups {
@@ -73,7 +73,7 @@ func For(ctx context.Context, groups []target.Group, timeout time.Duration, say 
 				say(line)
 			}}
 			if !a.ask(limited) {
-				silent[i] = &Silence{group, a.last}
+				silent[i] = &UnansweredGroup{group, a.last}
 			}
 		})
 	}

@@ -5,11 +5,9 @@ import (
 
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 
+	"github.com/sluice-dev/sluice/internal/guardpolicy"
 	"github.com/sluice-dev/sluice/mutators"
 )
-
-// unseenByGuard begins what the policy says of a pod.
-const unseenByGuard = "Sluice did not see the pod"
 
 // Guard is what a ValidatingAdmissionPolicy asks of a pod, without a server: whether
 // Sluice has seen it. It fits the same matchConstraints as the mutating configuration.
@@ -34,7 +32,7 @@ func NewGuard(expression string) Guard {
 				declines("object"),
 				"namespaceObject != null && " + declines("namespaceObject"),
 			}, " || "),
-			MessageExpression: "'" + unseenByGuard + " ' + (has(object.metadata.name) ? object.metadata.name : object.metadata.generateName) + " +
+			MessageExpression: "'" + guardpolicy.NotReviewedPrefix + " ' + (has(object.metadata.name) ? object.metadata.name : object.metadata.generateName) + " +
 				"', because it was away: it may not work in the mesh. Create it again when sluice serve is ready.'",
 		}},
 	}

@@ -4,6 +4,7 @@ import (
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/guardpolicy"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -14,7 +15,7 @@ import (
 const DefaultPrincipalBuilder = "@principal-builder@"
 
 // IdentityGuardName is the name of the policy with an IdentityGuard, and of its binding.
-const IdentityGuardName = "sluice-identity-required"
+const IdentityGuardName = guardpolicy.IdentityRequired
 
 // IdentityGuard is what a ValidatingAdmissionPolicy asks of a pod, without a server: whether a
 // broker or controller that is to take the mesh's identity got it, or was left without it for

@@ -8,10 +8,10 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/settings"
 )
 
@@ -35,11 +35,7 @@ type lastSettings struct {
 }
 
 func newLastSettings(config *rest.Config, key client.ObjectKey, log *slog.Logger) (*lastSettings, error) {
-	scheme := runtime.NewScheme()
-	if err := corev1.AddToScheme(scheme); err != nil {
-		return nil, err
-	}
-	c, err := client.New(config, client.Options{Scheme: scheme})
+	c, err := kube.NewClient(config)
 	if err != nil {
 		return nil, fmt.Errorf("preparing to keep the last settings: %w", err)
 	}
@@ -48,7 +44,7 @@ func newLastSettings(config *rest.Config, key client.ObjectKey, log *slog.Logger
 
 // Recall returns the text that is kept.
 func (l *lastSettings) Recall(ctx context.Context) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(ctx, reachTimeout)
+	ctx, cancel := context.WithTimeout(ctx, kube.RequestTimeout)
 	defer cancel()
 	kept := &corev1.ConfigMap{}
 	if err := l.client.Get(ctx, l.key, kept); err != nil {
@@ -102,7 +98,7 @@ func (l *lastSettings) Start(ctx context.Context) error {
 func (l *lastSettings) NeedLeaderElection() bool { return false }
 
 func (l *lastSettings) write(ctx context.Context, text []byte) error {
-	ctx, cancel := context.WithTimeout(ctx, reachTimeout)
+	ctx, cancel := context.WithTimeout(ctx, kube.RequestTimeout)
 	defer cancel()
 	kept := &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "v1", "kind": "ConfigMap",

@@ -9,6 +9,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
+
+	"github.com/sluice-dev/sluice/internal/kube"
 )
 
 // Events about the server itself: what needs a person who looks after it.
@@ -39,7 +41,7 @@ func warnOfSettings(ctx context.Context, m manager.Manager, options *Options, me
 		warnAtPod(m, options, reason, action, message)
 		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, reachTimeout)
+	ctx, cancel := context.WithTimeout(ctx, kube.RequestTimeout)
 	defer cancel()
 	written := &metav1.PartialObjectMetadata{}
 	written.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("ConfigMap"))

@@ -13,9 +13,6 @@ import (
 	"time"
 
 	"github.com/go-logr/logr"
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/rest"
 	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -27,6 +24,7 @@ import (
 
 	"github.com/sluice-dev/sluice/certs"
 	"github.com/sluice-dev/sluice/identity/keeper"
+	"github.com/sluice-dev/sluice/internal/kube"
 )
 
 // Options are what a server needs to know.
@@ -73,8 +71,8 @@ type Options struct {
 	Logger *slog.Logger
 }
 
-// reachTimeout bounds the first question to the API server.
-const reachTimeout = 10 * time.Second
+// Cluster selects a kubeconfig and one of its contexts.
+type Cluster = kube.Cluster
 
 // Run serves until the context ends, and then drains. An error says what kept the
 // server from starting or made it stop.
@@ -117,7 +115,7 @@ func Run(ctx context.Context, options *Options) error {
 		// needs HTTP/2 here, nor its ways to keep a server busy.
 		c.NextProtos = []string{"http/1.1"}
 	}}})
-	if err := reach(ctx, config); err != nil {
+	if err := kube.Ping(ctx, config); err != nil {
 		return err
 	}
 	if m, err = newManager(config, server, logger, options); err != nil {
@@ -177,35 +175,15 @@ func Run(ctx context.Context, options *Options) error {
 	return m.Start(serving)
 }
 
-// reach asks the API server which versions it has, which shows in one answer whether
-// the address, its certificate and our credentials are right.
-func reach(ctx context.Context, config *rest.Config) error {
-	asking, err := discovery.NewDiscoveryClientForConfig(config)
-	if err == nil {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, reachTimeout)
-		defer cancel()
-		err = asking.RESTClient().Get().AbsPath("/api").Do(ctx).Error()
-	}
-	if err != nil {
-		return fmt.Errorf("asking the cluster at %s: %w; see what --kubeconfig, or in a pod the service account, says", config.Host, err)
-	}
-	return nil
-}
-
 // newManager returns a manager with the servers and the cache, none of them started.
 func newManager(config *rest.Config, server ctrlwebhook.Server, logger logr.Logger, options *Options) (manager.Manager, error) {
-	scheme := runtime.NewScheme()
-	if err := corev1.AddToScheme(scheme); err != nil {
-		return nil, err
-	}
 	// To the metrics server an empty address is port 8080, and 0 is none.
 	metricsListen := options.MetricsListen
 	if metricsListen == "" {
 		metricsListen = "0"
 	}
 	return manager.New(config, manager.Options{
-		Scheme:                 scheme,
+		Scheme:                 kube.Scheme(),
 		Logger:                 logger,
 		WebhookServer:          server,
 		Metrics:                metricsserver.Options{BindAddress: metricsListen},

@@ -8,9 +8,9 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-// Lever is the one variable by which the image of a row turns a property on or off, in words
+// Toggle is the one variable by which the image of a row turns a property on or off, in words
 // that a policy can write and compare, and that can be taken back.
-type Lever struct {
+type Toggle struct {
 	// Row is the name of the row, as RowExpression tells it.
 	Row string
 	// Variable holds On or Off, or a list of which On is an item: then Separator parts the
@@ -23,8 +23,8 @@ type Lever struct {
 }
 
 // Levers are those of the rows of a product for a property that is true or false.
-func Levers(product catalogue.Product, property string) []Lever {
-	var all []Lever
+func Levers(product catalogue.Product, property string) []Toggle {
+	var all []Toggle
 	for _, d := range catalogue.BuiltIn().Distributions() {
 		if d.Product != product || !d.Declares() || d.Owner != nil {
 			continue
@@ -34,7 +34,7 @@ func Levers(product catalogue.Product, property string) []Lever {
 		if !ok {
 			continue
 		}
-		lever := Lever{Row: d.Name, Variable: at.variable.Name, On: "true", Off: "false"}
+		lever := Toggle{Row: d.Name, Variable: at.variable.Name, On: "true", Off: "false"}
 		switch {
 		case at.source.List != nil:
 			lever.On, lever.Off, lever.Separator = property+"=true", "", at.source.List.Separator
@@ -76,7 +76,7 @@ func (p *Process) deciding(property, but string) []string {
 // Expression returns a CEL expression over a container, called container, of the row: set, flipped
 // or appended, and what the variable has to hold for the property to be true. It is an empty list
 // where the property is, where nobody can tell, and where a person has written something else.
-func (l *Lever) Expression() string {
+func (l *Toggle) Expression() string {
 	asked := "!has(container.envFrom)"
 	if len(l.others) > 0 {
 		asked += fmt.Sprintf(" && !container.?env.orValue([]).exists(variable, variable.name in %s)", catalogue.Listed(l.others))

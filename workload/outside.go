@@ -40,8 +40,8 @@ type List struct {
 	Value, Entry string
 }
 
-// Hindrance is why there is no such listener: half a sentence, and where to look.
-type Hindrance struct {
+// ListenerProblem is why there is no such listener: half a sentence, and where to look.
+type ListenerProblem struct {
 	Why     verdict.Code
 	Near    script.Place
 	Because string
@@ -55,7 +55,7 @@ const (
 
 // Outside finds the listener by which clients outside reach each broker of a workload by its own name, or what
 // such a listener takes. Both are nil where no broker runs.
-func (w *Workload) Outside(to Exposure) (*OutsideListener, *Hindrance) {
+func (w *Workload) Outside(to Exposure) (*OutsideListener, *ListenerProblem) {
 	at := slices.IndexFunc(w.Processes, func(p *Process) bool { return p.Role == catalogue.Broker })
 	if at < 0 {
 		return nil, nil
@@ -65,7 +65,7 @@ func (w *Workload) Outside(to Exposure) (*OutsideListener, *Hindrance) {
 	case p.Owner != nil:
 		return nil, p.operated()
 	case w.Object.Kind != "StatefulSet" && w.Pod.At("metadata", "labels", PodNameLabel) == nil:
-		return nil, &Hindrance{verdict.ExposeNoName, script.At(w.Root), "only pods of a StatefulSet keep the name by which clients would find them again"}
+		return nil, &ListenerProblem{verdict.ExposeNoName, script.At(w.Root), "only pods of a StatefulSet keep the name by which clients would find them again"}
 	}
 	listener, found := p.outside(to)
 	if found != nil && found.Near.Node == nil {
@@ -76,13 +76,13 @@ func (w *Workload) Outside(to Exposure) (*OutsideListener, *Hindrance) {
 
 // operated is why the listener of an operator's broker stays as it is: nobody but the operator can add one, and it may
 // have done so.
-func (p *Process) operated() *Hindrance {
+func (p *Process) operated() *ListenerProblem {
 	for _, port := range p.Container.Get("ports").Items() {
 		if strings.HasSuffix(port.Get("name").Text(), strings.ToLower(outsideName)) {
-			return &Hindrance{verdict.ExposeAlready, script.At(port), fmt.Sprintf("%s has given container %s one already, on port %s", p.Owner.Operator, p.Name(), script.Scalar(port.Get("containerPort")))}
+			return &ListenerProblem{verdict.ExposeAlready, script.At(port), fmt.Sprintf("%s has given container %s one already, on port %s", p.Owner.Operator, p.Name(), script.Scalar(port.Get("containerPort")))}
 		}
 	}
-	return &Hindrance{verdict.ExposeOperator, script.At(p.Container), OperatorListens(p.Owner)}
+	return &ListenerProblem{verdict.ExposeOperator, script.At(p.Container), OperatorListens(p.Owner)}
 }
 
 // OperatorListens says where an operator takes the listeners of its brokers from.
@@ -95,7 +95,7 @@ const (
 	advertisedProperty = "advertised.listeners"
 )
 
-func (p *Process) outside(to Exposure) (*OutsideListener, *Hindrance) {
+func (p *Process) outside(to Exposure) (*OutsideListener, *ListenerProblem) {
 	setting, _ := p.Property(listenersProperty)
 	advertised, told := p.Property(advertisedProperty)
 	mapped, named := p.Property(protocolMapProperty)
@@ -106,7 +106,7 @@ func (p *Process) outside(to Exposure) (*OutsideListener, *Hindrance) {
 		known   bool
 	}{{listenersProperty, setting, setting.Known}, {advertisedProperty, advertised, seen || !told && p.Complete()}, {protocolMapProperty, mapped, mapped.Known || !named && p.Complete()}} {
 		if !each.known {
-			return nil, &Hindrance{verdict.ExposeUnknownValue, each.setting.Place, fmt.Sprintf("Sluice cannot see %s of container %s", each.name, p.Name())}
+			return nil, &ListenerProblem{verdict.ExposeUnknownValue, each.setting.Place, fmt.Sprintf("Sluice cannot see %s of container %s", each.name, p.Name())}
 		}
 	}
 	listeners := ReadListeners(setting.Value)
@@ -121,7 +121,7 @@ func (p *Process) outside(to Exposure) (*OutsideListener, *Hindrance) {
 		}
 	}
 	if slices.ContainsFunc(listeners, func(own Listener) bool { return own.Name == outsideName }) {
-		return nil, &Hindrance{verdict.ExposeNameTaken, cmp.Or(advertised.Place, setting.Place), fmt.Sprintf(
+		return nil, &ListenerProblem{verdict.ExposeNameTaken, cmp.Or(advertised.Place, setting.Place), fmt.Sprintf(
 			"container %s has a listener %s already, which advertises another name than %s", p.Name(), outsideName, to.Of("POD"))}
 	}
 	protocol, found := p.secured(listeners, &protocols)
@@ -207,20 +207,20 @@ func (p *Process) freePort(listeners []Listener) int {
 
 // secured chooses the protocol of the listener: one with TLS of the broker's own, since the gateway passes on what
 // clients send, and by which the broker learns who they are.
-func (p *Process) secured(listeners []Listener, protocols *Protocols) (string, *Hindrance) {
+func (p *Process) secured(listeners []Listener, protocols *Protocols) (string, *ListenerProblem) {
 	said := protocols.Of(outsideName)
 	asked, _ := p.ForListener(outsideName, "ssl.client.auth")
 	certificate, password := strings.EqualFold(asked.Value, "required"), p.asksPassword(listeners, protocols)
 	switch {
 	case said != "" && !IsTLS(said) || !p.hasKeyStore(listeners, protocols):
-		return "", &Hindrance{verdict.ExposeNoTLS, script.Place{}, fmt.Sprintf(
+		return "", &ListenerProblem{verdict.ExposeNoTLS, script.Place{}, fmt.Sprintf(
 			"container %s has no key store for it (ssl.keystore.location), and the gateway passes on the TLS of clients", p.Name())}
 	case said == "SASL_SSL", said == "" && password && !certificate:
 		return "SASL_SSL", nil
 	case certificate:
 		return "SSL", nil
 	default:
-		return "", &Hindrance{verdict.ExposeAsksNobody, asked.Place, fmt.Sprintf(
+		return "", &ListenerProblem{verdict.ExposeAsksNobody, asked.Place, fmt.Sprintf(
 			"container %s would ask nobody there who he is: it demands no certificate (ssl.client.auth: required), and no login", p.Name())}
 	}
 }

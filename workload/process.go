@@ -77,7 +77,7 @@ func (p *Process) assignArguments(operands []script.Word) {
 }
 
 // reading decides whether the environment is read.
-func (p *Process) reading() Reading {
+func (p *Process) reading() EnvironmentUse {
 	d := p.Distribution
 	configured := p.start.ReadsEnvironment || slices.ContainsFunc(p.call.Ran, func(program string) bool {
 		return slices.Contains(d.Configures, program)
@@ -127,7 +127,7 @@ func (p *Process) replaced(file string) bool {
 // generated reports whether a program of the image has made the configuration before, so
 // that the script can have added to it.
 func (p *Process) generated() bool {
-	return slices.ContainsFunc(p.call.Wrote, func(w script.Written) bool { return w.How == script.Generated })
+	return slices.ContainsFunc(p.call.Wrote, func(w script.FileWrite) bool { return w.How == script.Generated })
 }
 
 // readMounts looks for mounted configuration files.

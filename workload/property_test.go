@@ -221,7 +221,7 @@ func TestWhatASourcedFileSetsIsUnknown(t *testing.T) {
 func TestMountedFilesHideTheVariables(t *testing.T) {
 	for _, test := range []struct {
 		name, fields, volumes string
-		want                  workload.Reading
+		want                  workload.EnvironmentUse
 	}{
 		{"Bitnami Kafka, the file", bitnamiKafka + `, volumeMounts: [{name: c, mountPath: /opt/bitnami/kafka/config/server.properties, subPath: server.properties}]`, "", workload.Hidden},
 		{"Bitnami Kafka, the directory", bitnamiKafka + `, volumeMounts: [{name: c, mountPath: /opt/bitnami/kafka/config/}]`, "", workload.Hidden},

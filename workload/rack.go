@@ -44,7 +44,7 @@ func (p *Process) HasRack() mesh.Answer {
 
 // Speaks returns the first place in the command line of a container, or in a ConfigMap that the pod mounts,
 // that has a text in it.
-func Speaks(pod *document.Node, see *script.Sight, text string) (place script.Place, found bool) {
+func Speaks(pod *document.Node, see *script.Resolver, text string) (place script.Place, found bool) {
 	spec := pod.Get("spec")
 	for _, container := range slices.Concat(spec.Get("initContainers").Items(), spec.Get("containers").Items()) {
 		for _, word := range slices.Concat(container.Get("command").Items(), container.Get("args").Items()) {

@@ -14,7 +14,7 @@ type expectation struct {
 	controller   bool
 	kraft        bool
 	version      string
-	reading      workload.Reading
+	reading      workload.EnvironmentUse
 }
 
 func expect(t *testing.T, p *workload.Process, want expectation) {

@@ -60,7 +60,7 @@ func (w *Workload) LinkInUse(ctx context.Context, around surroundings.Surroundin
 // linkReader finds the variables of Services that a container does not set itself.
 type linkReader struct {
 	pod, container *document.Node
-	see            *script.Sight
+	see            *script.Resolver
 	// environment is read once something looks like one.
 	environment *script.Environment
 }

@@ -58,7 +58,7 @@ type Process struct {
 	// the tag does not tell.
 	Version string
 	// Reading says whether the process is configured by its environment variables.
-	Reading Reading
+	Reading EnvironmentUse
 	// Presumed is true when only the name of the image and the ports tell the process:
 	// nothing of how it is configured can be seen.
 	Presumed bool
@@ -82,21 +82,21 @@ type Process struct {
 	made      *madeOfVariables
 }
 
-// Reading says whether a process is configured by its environment variables.
-type Reading string
+// EnvironmentUse says whether a process is configured by its environment variables.
+type EnvironmentUse string
 
 // The readings.
 const (
 	// Read: the image's start script turns the variables into the configuration.
-	Read Reading = "read"
+	Read EnvironmentUse = "read"
 	// Hidden: a configuration file is mounted, and takes the place of the variables.
-	Hidden Reading = "hidden"
+	Hidden EnvironmentUse = "hidden"
 	// Bypassed: the command does not run what reads the variables.
-	Bypassed Reading = "bypassed"
+	Bypassed EnvironmentUse = "bypassed"
 	// Unclear: the command is a script that cannot be seen.
-	Unclear Reading = "unclear"
+	Unclear EnvironmentUse = "unclear"
 	// NoContract: no variables configure this distribution.
-	NoContract Reading = "no-contract"
+	NoContract EnvironmentUse = "no-contract"
 )
 
 // Setting is the effective value of one property.

@@ -64,7 +64,7 @@ func (r *Review) hasEndings(ctx context.Context, seen addresses) bool {
 }
 
 // endings finds the connections that certainly end.
-func (r *Review) endings(ctx context.Context, inputs []*Input) (pipeline.Endings, error) {
+func (r *Review) endings(ctx context.Context, inputs []*Input) (pipeline.BlockedConnections, error) {
 	extent := pipeline.Part
 	if r.app.complete {
 		extent = pipeline.Whole

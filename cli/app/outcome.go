@@ -33,7 +33,7 @@ type overlooked struct {
 }
 
 // Take counts what came of an input, and says what is odd about it.
-func (t *Tally) Take(result *Reviewed) {
+func (t *Tally) Take(result *ReviewedInput) {
 	for _, doubt := range result.doubts {
 		t.App.Warn(doubt)
 	}

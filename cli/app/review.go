@@ -24,7 +24,7 @@ type Review struct {
 	Pipeline *pipeline.Pipeline
 	Settings settings.Settings
 	// Described knows of which objects the files speak.
-	Described pipeline.Described
+	Described pipeline.ObjectLookup
 	around    *surroundings.Files
 	// Request is what all requests have in common.
 	Request pipeline.Request
@@ -36,8 +36,8 @@ type Review struct {
 	progress *bar
 }
 
-// Reviewed is what came of one input.
-type Reviewed struct {
+// ReviewedInput is what came of one input.
+type ReviewedInput struct {
 	Input *Input
 	// File is nil when it could not be read.
 	File *document.File
@@ -48,9 +48,9 @@ type Reviewed struct {
 	// Objects are the objects as they would be admitted.
 	Objects []object
 	// Waivers are those of all objects that were judged.
-	Waivers []Waived
+	Waivers []AppliedWaiver
 	// Sheets are what the rules read, if that was asked for.
-	Sheets []Seen
+	Sheets []SubjectFacts
 	Report report.File
 	// problems say what could not be read or judged, doubts what was read and is odd.
 	problems, doubts []error
@@ -63,14 +63,14 @@ type Reviewed struct {
 	seen int
 }
 
-// Waived is a waiver for an object.
-type Waived struct {
+// AppliedWaiver is a waiver for an object.
+type AppliedWaiver struct {
 	Object verdict.Object
 	*pipeline.Waived
 }
 
-// Seen are the facts of a subject, and the document in which it was looked at.
-type Seen struct {
+// SubjectFacts are the facts of a subject, and the document in which it was looked at.
+type SubjectFacts struct {
 	facts.Sheet
 	Document *document.Document
 }
@@ -89,7 +89,7 @@ type object struct {
 }
 
 // Content returns the whole file with the changes in it.
-func (r *Reviewed) Content() []byte {
+func (r *ReviewedInput) Content() []byte {
 	if r.File == nil {
 		return nil
 	}
@@ -107,20 +107,20 @@ func (r *Reviewed) Content() []byte {
 }
 
 // Run reviews all inputs and hands what came of each to emit, in their order.
-func (r *Review) Run(ctx context.Context, inputs []*Input, emit func(*Reviewed) error) error {
+func (r *Review) Run(ctx context.Context, inputs []*Input, emit func(*ReviewedInput) error) error {
 	progress, end := r.app.showProgress(inputs)
 	defer end()
 	r.progress = progress
 	return inOrder(ctx, inputs,
-		func(in *Input) *Reviewed { return r.review(ctx, in) },
-		func(result *Reviewed) error {
+		func(in *Input) *ReviewedInput { return r.review(ctx, in) },
+		func(result *ReviewedInput) error {
 			progress.file()
 			return emit(result)
 		})
 }
 
-func (r *Review) review(ctx context.Context, in *Input) *Reviewed {
-	result := &Reviewed{Input: in, Report: report.File{Name: in.Name}}
+func (r *Review) review(ctx context.Context, in *Input) *ReviewedInput {
+	result := &ReviewedInput{Input: in, Report: report.File{Name: in.Name}}
 	file, err := r.app.Read(ctx, in)
 	if err != nil {
 		result.unusable(err)
@@ -149,7 +149,7 @@ func (r *Review) review(ctx context.Context, in *Input) *Reviewed {
 }
 
 // unusable notes that a document, or the file, could not be read.
-func (r *Reviewed) unusable(err error) {
+func (r *ReviewedInput) unusable(err error) {
 	r.problems = append(r.problems, err)
 	r.Report.Unusable++
 }
@@ -168,7 +168,7 @@ func (r *Review) guarded(ctx context.Context, request pipeline.Request) (came pi
 }
 
 // document reviews the objects of one document and writes their changes into it.
-func (r *Review) document(ctx context.Context, doc *document.Document, result *Reviewed) {
+func (r *Review) document(ctx context.Context, doc *document.Document, result *ReviewedInput) {
 	first := len(result.Report.Objects)
 	patched := false
 	for root := range workload.Objects(doc.Root) {
@@ -190,11 +190,11 @@ func (r *Review) document(ctx context.Context, doc *document.Document, result *R
 			result.overlooked = append(result.overlooked, overlooked{came.Object, came.Overlooked})
 		}
 		for _, waiver := range came.Waivers {
-			result.Waivers = append(result.Waivers, Waived{came.Object, waiver})
+			result.Waivers = append(result.Waivers, AppliedWaiver{came.Object, waiver})
 		}
 		patched = patched || len(came.Operations) > 0
 		for _, sheet := range came.Sheets {
-			result.Sheets = append(result.Sheets, Seen{sheet, doc})
+			result.Sheets = append(result.Sheets, SubjectFacts{sheet, doc})
 		}
 		if r.Objects {
 			result.Objects = append(result.Objects, object{came.Object, root, came.Operations})

@@ -12,7 +12,7 @@ func TestAMistakeInSluiceEndsTheReviewOfOneDocument(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		result := &Reviewed{}
+		result := &ReviewedInput{}
 		(&Review{}).document(t.Context(), doc, result) // without a pipeline
 		if len(result.problems) != 1 || !errors.Is(result.problems[0], errOwnFault) || result.Report.Unusable != 1 {
 			t.Errorf("got %v, %d unusable", result.problems, result.Report.Unusable)

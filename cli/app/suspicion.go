@@ -55,7 +55,7 @@ func (a addresses) strays(around *surroundings.Files) bool {
 		host, number, _ := net.SplitHostPort(address)
 		port, _ := strconv.Atoi(number)
 		for _, meant := range mesh.Meanings(host, "") {
-			if slices.ContainsFunc(around.Offers(meant.Name), func(service surroundings.Offer) bool {
+			if slices.ContainsFunc(around.Offers(meant.Name), func(service surroundings.ServicePorts) bool {
 				return (meant.Namespace == "" || meant.Namespace == service.Namespace) && !service.Headless && !slices.Contains(service.Ports, port)
 			}) {
 				return true

@@ -13,7 +13,7 @@ import (
 )
 
 func auditCommand(a *app.App) *cobra.Command {
-	var l Looking
+	var l ConnectionFlags
 	var contexts []string
 	var output, failOn string
 	command := &cobra.Command{
@@ -72,7 +72,7 @@ As kubectl-sluice on $PATH the program is a plugin: kubectl sluice audit.`,
 }
 
 // auditAll looks at one cluster after the other. One that does not answer is left out, and said.
-func auditAll(ctx context.Context, a *app.App, l Looking, contexts []string) (reports []*audit.Report, failed error) {
+func auditAll(ctx context.Context, a *app.App, l ConnectionFlags, contexts []string) (reports []*audit.Report, failed error) {
 	if len(contexts) == 0 {
 		contexts = []string{""}
 	}

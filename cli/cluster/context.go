@@ -19,7 +19,7 @@ func contextCommand(a *app.App) *cobra.Command {
 }
 
 func contextExport(a *app.App) *cobra.Command {
-	var l Looking
+	var l ConnectionFlags
 	command := &cobra.Command{
 		Use:   "export",
 		Short: "Write what reviews of files have to know of a cluster",

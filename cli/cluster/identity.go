@@ -17,6 +17,7 @@ import (
 
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/rotation"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/webhook"
@@ -147,7 +148,7 @@ func checkRotation(ctx context.Context, cluster webhook.Cluster, namespace, reta
 		return fmt.Errorf(unchecked, err)
 	}
 	config.Timeout = rotationTimeout
-	reader, err := rotation.NewClient(config)
+	reader, err := kube.NewClient(config)
 	if err != nil {
 		return fmt.Errorf(unchecked, err)
 	}

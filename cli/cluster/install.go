@@ -16,6 +16,7 @@ import (
 
 	"github.com/sluice-dev/sluice/charts"
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/install"
 	"github.com/sluice-dev/sluice/webhook"
 )
 
@@ -149,7 +150,7 @@ func rendered(release charts.Release, given map[string]any) ([]byte, error) {
 }
 
 // lacked asks a cluster for the kinds without which the chart can do.
-func lacked(applying *webhook.Installer) (kinds []charts.Kind, err error) {
+func lacked(applying *install.Installer) (kinds []charts.Kind, err error) {
 	for kind := range charts.Optional {
 		known, err := applying.Knows(schema.FromAPIVersionAndKind(kind.APIVersion, kind.Name))
 		if err != nil {
@@ -171,7 +172,7 @@ func checkName(flag, name string) error {
 }
 
 // installer reaches a cluster to install or uninstall, and prints what becomes of each object.
-func installer(ctx context.Context, a *app.App, cluster webhook.Cluster) (*webhook.Installer, error) {
+func installer(ctx context.Context, a *app.App, cluster webhook.Cluster) (*install.Installer, error) {
 	rendered, err := charts.Kinds()
 	if err != nil {
 		return nil, err
@@ -180,7 +181,7 @@ func installer(ctx context.Context, a *app.App, cluster webhook.Cluster) (*webho
 	for i, kind := range rendered {
 		kinds[i] = schema.FromAPIVersionAndKind(kind.APIVersion, kind.Name)
 	}
-	return webhook.NewInstaller(ctx, cluster, kinds, func(what string) error {
+	return install.New(ctx, cluster, kinds, func(what string) error {
 		_, err := fmt.Fprintln(a.Stdout, what)
 		return err
 	})

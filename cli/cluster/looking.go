@@ -13,14 +13,14 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// Looking is how commands that look at a cluster reach it.
-type Looking struct {
+// ConnectionFlags is how commands that look at a cluster reach it.
+type ConnectionFlags struct {
 	Cluster webhook.Cluster
 	Names   audit.Names
 }
 
 // lookingFlags adds the flags of the commands that look at a cluster.
-func lookingFlags(a *app.App, command *cobra.Command, l *Looking) {
+func lookingFlags(a *app.App, command *cobra.Command, l *ConnectionFlags) {
 	a.SettingsFlag(command)
 	command.Flags().Lookup("settings").Usage = "settings `FILE`; without it those of Sluice's servers in the cluster"
 	flags := command.Flags()
@@ -29,13 +29,13 @@ func lookingFlags(a *app.App, command *cobra.Command, l *Looking) {
 }
 
 // podsFlag adds the flag of those that look at pods.
-func (l *Looking) podsFlag(command *cobra.Command) {
+func (l *ConnectionFlags) podsFlag(command *cobra.Command) {
 	command.Flags().StringSliceVarP(&l.Names.Namespaces, "namespace", "n", nil, "look at the pods of this `NAMESPACE` only; may be repeated")
 }
 
 // Look reads the settings, which are the servers' own unless a file is named, and then the
 // cluster, for which they name the mesh's root namespace.
-func (l *Looking) Look(ctx context.Context, a *app.App) (*audit.Cluster, settings.Settings, error) {
+func (l *ConnectionFlags) Look(ctx context.Context, a *app.App) (*audit.Cluster, settings.Settings, error) {
 	read, err := a.Settings()
 	if err != nil {
 		return nil, read, err

@@ -10,7 +10,7 @@ import (
 )
 
 func planCommand(a *app.App) *cobra.Command {
-	var l Looking
+	var l ConnectionFlags
 	var output string
 	command := &cobra.Command{
 		Use:   "plan",

@@ -69,7 +69,7 @@ func (u *upgrade) identityConflicts(ctx context.Context, before, after settings.
 	for _, each := range blocked {
 		switch {
 		case each.Code == verdict.AuditSecretMissing: // the webhook may be about to create it
-		case slices.ContainsFunc(already, func(old audit.Blocked) bool {
+		case slices.ContainsFunc(already, func(old audit.BlockedWorkload) bool {
 			return old.Object == each.Object && old.Code != verdict.AuditSecretMissing
 		}):
 			u.app.Warn(fmt.Errorf("do not restart %s until sluice plan allows it: %s", each.Object, each.Message))

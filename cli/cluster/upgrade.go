@@ -9,6 +9,7 @@ import (
 
 	"github.com/sluice-dev/sluice/charts"
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/install"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/webhook"
@@ -19,7 +20,7 @@ type upgrade struct {
 	app      *app.App
 	release  charts.Release
 	cluster  webhook.Cluster
-	applying *webhook.Installer
+	applying *install.Installer
 	// flags are the values of --set. fromFile reports that -f replaces the stored values.
 	flags    map[string]any
 	fromFile bool

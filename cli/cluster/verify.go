@@ -11,6 +11,7 @@ import (
 
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/install"
 	"github.com/sluice-dev/sluice/webhook"
 )
 
@@ -35,13 +36,13 @@ servers, its policy has to have changed the pod.`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: app.Running(func(ctx context.Context, _ []string) error {
 			begin := time.Now()
-			verified, err := webhook.Verify(ctx, cluster, namespace, wait)
+			verified, err := install.Verify(ctx, cluster, namespace, wait)
 			if err != nil {
 				return app.Exit(app.ExitFindings, errors.Join(err, failingServers(ctx, cluster, configuration)))
 			}
 			old, replaced := oldServers(ctx, cluster, configuration, wait-time.Since(begin))
 			if replaced { // what the first answer said may be of before
-				if verified, err = webhook.Verify(ctx, cluster, namespace, wait-time.Since(begin)); err != nil {
+				if verified, err = install.Verify(ctx, cluster, namespace, wait-time.Since(begin)); err != nil {
 					return app.Exit(app.ExitFindings, err)
 				}
 			}
@@ -64,7 +65,7 @@ servers, its policy has to have changed the pod.`,
 	return command
 }
 
-func showVerified(a *app.App, namespace string, verified *webhook.Verified) error {
+func showVerified(a *app.App, namespace string, verified *install.Verified) error {
 	said := "Sluice sees the pods of namespace " + namespace
 	if verified.ByPolicy != "" {
 		said = "Sluice has no servers here, and its policy changes the pods of namespace " + namespace

@@ -20,7 +20,7 @@ func Commands(a *app.App) []*cobra.Command { return []*cobra.Command{canConnectC
 type asking struct {
 	*app.App
 	files  []string
-	looks  cluster.Looking
+	looks  cluster.ConnectionFlags
 	output string
 }
 

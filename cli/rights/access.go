@@ -26,7 +26,7 @@ type rights struct {
 	openToAll  bool
 	// looks is how the cluster is reached, which answers where neither ACLs nor a broker are named; asks
 	// says that the command does that.
-	looks cluster.Looking
+	looks cluster.ConnectionFlags
 	asks  bool
 	// user is the KafkaUser who asks, whose cluster is meant.
 	user string
@@ -45,7 +45,7 @@ type granted struct {
 	// proxied says that all its brokers see clients come from their own proxies.
 	proxied bool
 	// objects are those that write ACLs of the cluster.
-	objects []*objects.Granting
+	objects []*objects.ACLSource
 	// undecided says why no ACL decides, and doubts what may allow more.
 	undecided error
 	doubts    []error

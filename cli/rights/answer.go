@@ -35,16 +35,16 @@ type reason struct {
 	Allowed bool   `json:"allowed"`
 	Reason  string `json:"reason"`
 	// need is the same for people.
-	need access.Need
+	need access.Requirement
 }
 
-func reasonFor(need access.Need, allowed bool, text string) reason {
+func reasonFor(need access.Requirement, allowed bool, text string) reason {
 	return reason{need.Operation.String(), patternOf(need.Pattern), allowed, text, need}
 }
 
 // answer decides for the address that is given, or from which brokers behind a proxy see everybody come.
-func (q *asking) answer(all *granted, principal string, needs []access.Need) (answered, error) {
-	index, who := all.index(), access.Who{Principal: principal, Host: q.host}
+func (q *asking) answer(all *granted, principal string, needs []access.Requirement) (answered, error) {
+	index, who := all.index(), access.Requester{Principal: principal, Host: q.host}
 	if other := index.Elsewhere(principal, needs); other != "" && q.host == "" {
 		if !all.proxied {
 			return answered{}, fmt.Errorf("the answer depends on where %s comes from, since from %s it is another one than from elsewhere: say the address with --host", principal, other)
@@ -130,14 +130,14 @@ func (q *asking) write(said answered) error {
 }
 
 // remedy says how somebody gets what he needs, in the form in which his ACLs are written.
-func (g *granted) remedy(index *access.Index, who access.Who, needs []access.Need) string {
+func (g *granted) remedy(index *access.Index, who access.Requester, needs []access.Requirement) string {
 	add, remove := index.Remedy(who, needs)
 	var steps, lines []string
 	for _, b := range remove {
-		steps, lines = g.step(steps, lines, b, "remove", "take away what denies it", func(o *objects.Granting) bool { return slices.Contains(o.ACLs, b) })
+		steps, lines = g.step(steps, lines, b, "remove", "take away what denies it", func(o *objects.ACLSource) bool { return slices.Contains(o.ACLs, b) })
 	}
 	for _, b := range access.Merge(add) {
-		steps, lines = g.step(steps, lines, b, "add", "add", func(o *objects.Granting) bool { return o.Principal == who.Principal })
+		steps, lines = g.step(steps, lines, b, "add", "add", func(o *objects.ACLSource) bool { return o.Principal == who.Principal })
 	}
 	var out strings.Builder
 	for i, step := range steps {
@@ -151,7 +151,7 @@ func (g *granted) remedy(index *access.Index, who access.Who, needs []access.Nee
 
 // step adds a line to a remedy, and where it belongs: into the KafkaUser of Strimzi's, which would
 // undo what anybody else changes, or into a shell.
-func (g *granted) step(steps, lines []string, b access.Binding, verb, does string, writes func(*objects.Granting) bool) (where, what []string) {
+func (g *granted) step(steps, lines []string, b access.Binding, verb, does string, writes func(*objects.ACLSource) bool) (where, what []string) {
 	if i := slices.IndexFunc(g.objects, writes); i >= 0 && strings.HasPrefix(g.objects[i].Object.APIVersion, "kafka.strimzi.io/") {
 		if rule, err := access.UserRule(b); err == nil {
 			return append(steps, fmt.Sprintf("in %s, %s", g.objects[i].Object, does)), append(lines, rule)

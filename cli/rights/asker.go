@@ -42,7 +42,7 @@ func (q *asking) whoAsks(all *granted) (string, error) {
 }
 
 func (q *asking) kafkaUser(all *granted, name string) (string, error) {
-	var found []*objects.Granting
+	var found []*objects.ACLSource
 	for _, object := range all.objects {
 		if object.Principal != "" && object.Object.Name == name && (q.Namespace == "" || object.Object.Namespace == q.Namespace) {
 			found = append(found, object)
@@ -102,7 +102,7 @@ func (q *asking) workload(m *meeting, kind, name string) (string, error) {
 // identity.
 func (q *asking) account(m *meeting, namespace, name string) (string, error) {
 	var principals []string
-	var other *pods.Door
+	var other *pods.ClientListener
 	for i := range m.doors {
 		door := &m.doors[i]
 		if q.to.Host != "" && !slices.ContainsFunc(m.waysTo(q.to.Host, q.to.Port, namespace), func(w way) bool { return w.door == door }) {

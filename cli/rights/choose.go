@@ -52,7 +52,7 @@ func (r *rights) choose(all *granted) error {
 			problems = append(problems, fmt.Errorf("%s: %w", grant.place(grant.At), grant.Unreadable))
 		}
 		all.bindings = append(all.bindings, grant.ACLs...)
-		all.objects = append(all.objects, grant.Granting)
+		all.objects = append(all.objects, grant.ACLSource)
 	}
 	all.proxied = slices.ContainsFunc(brokers, func(s *saying) bool { return s.Proxied }) && !slices.ContainsFunc(brokers, func(s *saying) bool { return !s.Proxied && !s.isResource() })
 	resource := slices.ContainsFunc(brokers, (*saying).isResource)

@@ -19,7 +19,7 @@ import (
 type meeting struct {
 	// clients are those of the inputs, and others those of their context.
 	clients, others []*pipeline.Client
-	doors           []pods.Door
+	doors           []pods.ClientListener
 	brokers         []*saying
 	grants          []granting
 	described       []described
@@ -45,7 +45,7 @@ func (o *origin) place(at *document.Node) string {
 // granting is an object that writes ACLs, and saying are brokers with what they say of rights.
 type (
 	granting struct {
-		*objects.Granting
+		*objects.ACLSource
 		origin
 	}
 	saying struct {
@@ -100,10 +100,10 @@ func (m *meeting) see(ctx context.Context, p *pipeline.Pipeline, object pipeline
 }
 
 // users are the KafkaUsers.
-func (m *meeting) users() (users []*objects.Granting) {
+func (m *meeting) users() (users []*objects.ACLSource) {
 	for _, grant := range m.grants {
 		if grant.Principal != "" {
-			users = append(users, grant.Granting)
+			users = append(users, grant.ACLSource)
 		}
 	}
 	return users
@@ -112,8 +112,8 @@ func (m *meeting) users() (users []*objects.Granting) {
 // forget leaves out the listeners of pods that an operator's resource describes better.
 func (m *meeting) forget() {
 	all := slices.Clone(m.doors)
-	m.doors = slices.DeleteFunc(m.doors, func(door pods.Door) bool {
-		return door.By == pods.KnownUnseen && slices.ContainsFunc(all, func(other pods.Door) bool {
+	m.doors = slices.DeleteFunc(m.doors, func(door pods.ClientListener) bool {
+		return door.By == pods.KnownUnseen && slices.ContainsFunc(all, func(other pods.ClientListener) bool {
 			return other.By != pods.KnownUnseen && slices.ContainsFunc(door.Addresses, func(at pods.Address) bool { return slices.Contains(other.Addresses, at) })
 		})
 	})
@@ -122,7 +122,7 @@ func (m *meeting) forget() {
 // way is an address by which a client comes to a listener.
 type way struct {
 	to   pods.Address
-	door *pods.Door
+	door *pods.ClientListener
 }
 
 // ways are those that a client names, one for each listener.

@@ -10,11 +10,13 @@ import (
 )
 
 // myself has a broker say what this client may do. It does not say as whom it knows the client.
-func (q *asking) myself(ctx context.Context, needs []access.Need) (answered, error) {
+func (q *asking) myself(ctx context.Context, needs []access.Requirement) (answered, error) {
 	if len(q.acls) > 0 || q.host != "" {
 		return answered{}, errors.New("say who asks, with either --principal or --as; a broker answers for this client by --bootstrap alone")
 	}
-	if slices.ContainsFunc(needs, func(need access.Need) bool { return need.Resource != access.Topic && need.Resource != access.Cluster }) {
+	if slices.ContainsFunc(needs, func(need access.Requirement) bool {
+		return need.Resource != access.Topic && need.Resource != access.Cluster
+	}) {
 		return answered{}, errors.New("a broker tells a client only its rights on topics and on the cluster: say who asks, with either --principal or --as")
 	}
 	said := answered{Answer: yes}

@@ -46,7 +46,7 @@ func (d *doing) client(configured func(name string) string) *access.Client {
 
 // wanted is what can-i is asked for: rights, or those of a workload, which only objects tell.
 type wanted struct {
-	needs []access.Need
+	needs []access.Requirement
 	named
 }
 
@@ -75,7 +75,7 @@ func (q *asking) want(arguments []string) (wanted, error) {
 		return q.wantsOf(arguments[1])
 	case !runs:
 		need, err := readNeed(arguments)
-		return wanted{needs: []access.Need{need}}, err
+		return wanted{needs: []access.Requirement{need}}, err
 	}
 	needs, err := q.needsBy(nothingSet)
 	return wanted{needs: needs}, err
@@ -102,7 +102,7 @@ func isThere(file string) bool {
 }
 
 // needsBy are those of a client with a configuration.
-func (q *asking) needsBy(configured func(name string) string) ([]access.Need, error) {
+func (q *asking) needsBy(configured func(name string) string) ([]access.Requirement, error) {
 	needs, err := q.client(configured).Needs()
 	if err != nil {
 		return nil, fmt.Errorf("%w; --consume, --produce, --group and --alias say what no setting does", err)
@@ -111,7 +111,7 @@ func (q *asking) needsBy(configured func(name string) string) ([]access.Need, er
 }
 
 // needsOf are what was asked for, or what a workload needs by the properties that can be seen of it.
-func (q *asking) needsOf(m *meeting, want wanted) ([]access.Need, error) {
+func (q *asking) needsOf(m *meeting, want wanted) ([]access.Requirement, error) {
 	switch {
 	case want.name == "":
 		return want.needs, nil
@@ -147,7 +147,7 @@ func (q *asking) needsOf(m *meeting, want wanted) ([]access.Need, error) {
 }
 
 // readNeed reads OPERATION RESOURCE NAME.
-func readNeed(arguments []string) (need access.Need, err error) {
+func readNeed(arguments []string) (need access.Requirement, err error) {
 	if len(arguments) < 2 {
 		return need, errors.New("name an operation, a resource and its name, as in: read topic orders")
 	}

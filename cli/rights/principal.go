@@ -17,7 +17,7 @@ import (
 
 func principalCommand(a *app.App) *cobra.Command {
 	var to app.Address
-	var looks cluster.Looking
+	var looks cluster.ConnectionFlags
 	var output string
 	command := &cobra.Command{
 		Use:   "principal FILE|DIRECTORY|-... | KIND/NAME...",
@@ -70,7 +70,7 @@ type known struct {
 }
 
 // meet reads files, or asks the cluster for workloads.
-func meet(ctx context.Context, a *app.App, looks *cluster.Looking, arguments []string) (m *meeting, problems []error, err error) {
+func meet(ctx context.Context, a *app.App, looks *cluster.ConnectionFlags, arguments []string) (m *meeting, problems []error, err error) {
 	m = &meeting{}
 	var wanted []named
 	for _, argument := range arguments {

@@ -32,7 +32,7 @@ func readNamed(text string) (n named, ok bool) {
 
 // running reads a cluster in place of manifests: what writes ACLs, brokers as they run, and those of
 // the workloads that somebody names.
-func (m *meeting) running(ctx context.Context, a *app.App, looks *cluster.Looking, wanted ...named) error {
+func (m *meeting) running(ctx context.Context, a *app.App, looks *cluster.ConnectionFlags, wanted ...named) error {
 	if len(a.ContextFiles) > 0 {
 		return errors.New("--context belongs to files, and the cluster is asked")
 	}

@@ -50,7 +50,7 @@ var enteringClusterRoles = []string{"admin", "cluster-admin", "edit"}
 // identityAnnotation asks for the mutator whose brokers believe what is in their pods.
 const identityAnnotation = "sluice.dev/principal-builder"
 
-func accesses(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Judged {
+func accesses(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
 	a := &entrance{Home: in, trusted: mesh.Unknown, at: facts.At(in.Root)}
 	if namespace, seen := around.Namespace(ctx, in.Name.Namespace); seen == surroundings.Found {
 		a.trusted = mesh.No
@@ -62,7 +62,7 @@ func accesses(ctx context.Context, in facts.Home, around surroundings.Surroundin
 		if name := ref.Get("name"); ref.Get("kind").Text() == "ClusterRole" && slices.Contains(enteringClusterRoles, name.Text()) {
 			a.way, a.at = "ClusterRole "+name.Text(), facts.At(name)
 		}
-		return []facts.Judged{a}
+		return []facts.Instance{a}
 	}
 	for _, rule := range in.Root.Get("rules").Items() {
 		if way, node := wayIn(rule); node != nil {
@@ -70,7 +70,7 @@ func accesses(ctx context.Context, in facts.Home, around surroundings.Surroundin
 			break
 		}
 	}
-	return []facts.Judged{a}
+	return []facts.Instance{a}
 }
 
 // wayIn finds the first way that a rule of a Role opens, and where it says so.

@@ -16,7 +16,7 @@ import (
 )
 
 // aclCommands are the ACLs that the commands of a pod add.
-func aclCommands(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Judged {
+func aclCommands(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
 	var all []*acl
 	for _, command := range workload.Commands(in.Root, catalogue.ACLTools...) {
 		options := script.ReadOptions(command.Words[1:])

@@ -16,9 +16,9 @@ import (
 const maxACLs = 512
 
 // finishACLs finds out what takes a look at all of them, or beyond.
-func finishACLs(ctx context.Context, all []*acl, around surroundings.Surroundings) []facts.Judged {
+func finishACLs(ctx context.Context, all []*acl, around surroundings.Surroundings) []facts.Instance {
 	all = all[:min(len(all), maxACLs)]
-	subjects := make([]facts.Judged, len(all))
+	subjects := make([]facts.Instance, len(all))
 	index := indexOf(all)
 	seen := map[access.Binding]bool{}
 	for i, a := range all {

@@ -21,9 +21,9 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Granting is an object that says who may do what in a cluster: the KafkaUser of an operator, or a pod
+// ACLSource is an object that says who may do what in a cluster: the KafkaUser of an operator, or a pod
 // with the command kafka-acls.
-type Granting struct {
+type ACLSource struct {
 	Object verdict.Object
 	// Cluster is that of the cluster's resource, and Principal whom a KafkaUser is about. Of the
 	// cluster that a pod speaks to only the namespace may be known.
@@ -44,9 +44,9 @@ const elsewhere = ": give what kafka-acls.sh --list prints instead"
 
 // Grants reads what an object grants; nil if that is not its business. around is asked for what other
 // objects say.
-func Grants(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings) *Granting {
+func Grants(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings) *ACLSource {
 	in := facts.HomeOf(surroundings.Object{Root: root}, namespace)
-	g := &Granting{Object: in.Name, At: root}
+	g := &ACLSource{Object: in.Name, At: root}
 	switch surroundings.KindOf(root) {
 	case surroundings.StrimziUser:
 		g.Cluster = pods.ClusterName{Namespace: in.Name.Namespace, Name: strimzi.ClusterOf(root)}
@@ -71,7 +71,7 @@ func koperatorClusterName(in facts.Home) pods.ClusterName {
 }
 
 // add takes ACLs up to the first that cannot be read.
-func (g *Granting) add(all []*acl, read func(*acl) ([]access.Binding, error)) {
+func (g *ACLSource) add(all []*acl, read func(*acl) ([]access.Binding, error)) {
 	for _, a := range all {
 		bindings, err := read(a)
 		if err != nil {
@@ -84,7 +84,7 @@ func (g *Granting) add(all []*acl, read func(*acl) ([]access.Binding, error)) {
 
 // addCommands takes the ACLs that the commands of a pod add. It reports whether there are such
 // commands.
-func (g *Granting) addCommands(ctx context.Context, in facts.Home, around surroundings.Surroundings) (found bool) {
+func (g *ACLSource) addCommands(ctx context.Context, in facts.Home, around surroundings.Surroundings) (found bool) {
 	for i, command := range workload.Commands(in.Root, catalogue.ACLTools...) {
 		options := script.ReadOptions(command.Words[1:])
 		if at := clusterAt(ctx, links.ReadKafkaTool(command.Words[1:]).Host, in.Name.Namespace, around); i == 0 {

@@ -44,7 +44,7 @@ func TestWhatObjectsGrant(t *testing.T) {
 	}
 }
 
-func grantsOf(g *objects.Granting) string {
+func grantsOf(g *objects.ACLSource) string {
 	if g.Unreadable != nil {
 		return "unreadable: " + g.Unreadable.Error()
 	}

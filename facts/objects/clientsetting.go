@@ -73,7 +73,7 @@ func namesVersions(text string) bool {
 
 // settingsOfPod finds those of the containers of a pod that run no server: a server's image may say so
 // which version it is.
-func settingsOfPod(w *workload.Workload, in facts.Home) (all []facts.Judged) {
+func settingsOfPod(w *workload.Workload, in facts.Home) (all []facts.Instance) {
 	for _, container := range w.Containers() {
 		if slices.ContainsFunc(w.Processes, func(p *workload.Process) bool { return p.Container == container && p.Role.Serves() }) {
 			continue
@@ -97,7 +97,7 @@ func settingsOfPod(w *workload.Workload, in facts.Home) (all []facts.Judged) {
 }
 
 // settingsOfConfigMap finds those of its texts, whoever reads them.
-func settingsOfConfigMap(_ context.Context, in facts.Home, _ surroundings.Surroundings) (all []facts.Judged) {
+func settingsOfConfigMap(_ context.Context, in facts.Home, _ surroundings.Surroundings) (all []facts.Instance) {
 	for _, entry := range in.Root.Get("data").Entries() {
 		text := entry.Text()
 		clientSettings(text, func(at []int, version string) {

@@ -30,7 +30,7 @@ type missingCompanion struct {
 
 // MissingCompanions returns the subjects for what a Strimzi Kafka resource lacks. Routes for external
 // clients are a fact of its brokers instead.
-func MissingCompanions(in facts.Home, missing []facts.Companion) (all []facts.Judged) {
+func MissingCompanions(in facts.Home, missing []facts.Companion) (all []facts.Instance) {
 	for i := range missing {
 		if surroundings.KindOf(in.Root) == surroundings.StrimziKafka && missing[i].Reason != verdict.CompanionExposed {
 			all = append(all, &missingCompanion{in, &missing[i]})

@@ -45,7 +45,7 @@ type dial struct {
 	*workload.Workload
 	container  *document.Node
 	program    string
-	to         links.Dialled
+	to         links.Destination
 	membership mesh.Membership
 	// demands says whether whom it connects to demands mTLS.
 	demands func() bool
@@ -53,7 +53,7 @@ type dial struct {
 
 // dials finds the commands of a pod that connect to others. In one that runs neither Kafka
 // nor ZooKeeper they count when they look for these.
-func dials(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) (all []facts.Judged) {
+func dials(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) (all []facts.Instance) {
 	if !slices.ContainsFunc(w.Containers(), func(container *document.Node) bool {
 		return workload.Mentions(container, links.DialHints...) || runsNetcat(container)
 	}) {
@@ -81,7 +81,7 @@ func runsNetcat(container *document.Node) bool {
 
 // isOfKafka tells the names and ports by which Kafka and ZooKeeper are known. What else runs in
 // a namespace called kafka has that in its name, too.
-func isOfKafka(to links.Dialled) bool {
+func isOfKafka(to links.Destination) bool {
 	host := strings.ToLower(to.Host)
 	if meanings := mesh.Meanings(host, ""); meanings != nil {
 		meant := meanings[len(meanings)-1]

@@ -55,7 +55,7 @@ type entityOperator struct {
 	risk     aclRisk
 }
 
-func (k *kafkaResource) entityOperators(ctx context.Context, around surroundings.Surroundings) (all []facts.Judged) {
+func (k *kafkaResource) entityOperators(ctx context.Context, around surroundings.Surroundings) (all []facts.Instance) {
 	accounts, ignored := k.serviceAccounts(ctx, around), strimzi.ReadIgnoredUsers(ctx, k.Root, k.Name.Namespace, around)
 	for _, name := range []string{"topicOperator", "userOperator"} {
 		operator := &entityOperator{Home: k.Home, node: k.Root.At("spec", "entityOperator", name), identity: cmp.Or(accounts...), ignored: ignored}

@@ -36,8 +36,8 @@ type envoyPatch struct {
 	patch *document.Node
 }
 
-func envoyPatches(_ context.Context, in facts.Home, _ surroundings.Surroundings) []facts.Judged {
-	var all []facts.Judged
+func envoyPatches(_ context.Context, in facts.Home, _ surroundings.Surroundings) []facts.Instance {
+	var all []facts.Instance
 	for _, patch := range in.Root.At("spec", "configPatches").Items() {
 		if name := filterOf(patch); strings.Contains(name, "kafka") || strings.Contains(name, "zookeeper") {
 			all = append(all, &envoyPatch{in, patch})

@@ -36,7 +36,7 @@ var supertubesACL = surroundings.Kind{Group: "kafka.banzaicloud.io", Name: "Kafk
 
 // judged are the kinds of objects that are judged by themselves, without a process,
 // and how the subjects of one are found.
-var judged = map[surroundings.Kind]func(context.Context, facts.Home, surroundings.Surroundings) []facts.Judged{
+var judged = map[surroundings.Kind]func(context.Context, facts.Home, surroundings.Surroundings) []facts.Instance{
 	operators.StrimziMirrorMaker: strimziMirrors,
 	surroundings.EnvoyFilter:     envoyPatches,
 	surroundings.StrimziKafka:    strimziKafka,
@@ -61,7 +61,7 @@ var judged = map[surroundings.Kind]func(context.Context, facts.Home, surrounding
 }
 
 // Find finds what is to be judged of an object that runs no process.
-func Find(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Judged {
+func Find(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
 	if of, ok := judged[surroundings.KindOf(in.Root)]; ok {
 		return of(ctx, in, around)
 	}

@@ -38,11 +38,11 @@ type job struct {
 }
 
 // jobs is the pod of a Job, if it has to do with Kafka.
-func jobs(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) []facts.Judged {
+func jobs(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) []facts.Instance {
 	if !isOfJob(w) || len(w.Processes) == 0 && !isAboutKafka(w) && len(dials(ctx, w, in, around)) == 0 {
 		return nil
 	}
-	return []facts.Judged{&job{in, w, w.InMesh(ctx, around)}}
+	return []facts.Instance{&job{in, w, w.InMesh(ctx, around)}}
 }
 
 // isAboutKafka reports whether a pod runs tools of Kafka, or belongs to an operator or a chart of Kafka

@@ -13,16 +13,16 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-func koperatorUsers(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Judged {
+func koperatorUsers(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
 	one := &user{
 		Home: in, kind: facts.KoperatorUser, acls: koperatorACLs(ctx, in, around), grants: facts.Nearest(in.Root, "spec", "topicGrants"),
 		cluster: koperatorCluster(ctx, in, around),
 	}
-	return append([]facts.Judged{one}, finishACLs(ctx, one.acls, around)...)
+	return append([]facts.Instance{one}, finishACLs(ctx, one.acls, around)...)
 }
 
-func koperatorTopics(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Judged {
-	return []facts.Judged{&user{Home: in, kind: facts.KoperatorTopic, grants: facts.Nearest(in.Root, "spec"), cluster: koperatorCluster(ctx, in, around)}}
+func koperatorTopics(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
+	return []facts.Instance{&user{Home: in, kind: facts.KoperatorTopic, grants: facts.Nearest(in.Root, "spec"), cluster: koperatorCluster(ctx, in, around)}}
 }
 
 // referencedNamespace is where Koperator looks for the cluster of an object: in the namespace

@@ -50,7 +50,7 @@ type mirror struct {
 }
 
 // mirrors finds what the MirrorMakers of a pod copy.
-func mirrors(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) (all []facts.Judged) {
+func mirrors(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) (all []facts.Instance) {
 	for _, process := range w.Processes {
 		clusters, _ := process.Property("clusters")
 		if process.Role != catalogue.MirrorMaker || !clusters.Known {
@@ -70,7 +70,7 @@ func mirrors(ctx context.Context, w *workload.Workload, in facts.Home, around su
 }
 
 // strimziMirrors finds the same in a KafkaMirrorMaker2 of Strimzi's.
-func strimziMirrors(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Judged {
+func strimziMirrors(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
 	spec := in.Root.Get("spec")
 	clusters := append(spec.Get("clusters").Items(), spec.Get("target"))
 	for _, one := range spec.Get("mirrors").Items() {
@@ -94,7 +94,7 @@ const maxClusters = 32
 
 func mirrorsBetween(
 	ctx context.Context, in facts.Home, around surroundings.Surroundings, clusters []string, settings func(string) string, address func(string) (string, script.Place),
-) (all []facts.Judged) {
+) (all []facts.Instance) {
 	clusters = clusters[:min(len(clusters), maxClusters)]
 	for _, from := range clusters {
 		for _, to := range clusters {

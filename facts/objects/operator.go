@@ -109,12 +109,12 @@ func pravegaPort(cluster *document.Node) int {
 	return 2181
 }
 
-func operatorPods(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) []facts.Judged {
+func operatorPods(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) []facts.Instance {
 	strict := strictSearch(ctx, in, around)
 	if strict == nil {
 		return nil
 	}
-	return []facts.Judged{&operator{Home: in, Workload: w, membership: w.InMesh(ctx, around), strict: sync.OnceValues(strict)}}
+	return []facts.Instance{&operator{Home: in, Workload: w, membership: w.InMesh(ctx, around), strict: sync.OnceValues(strict)}}
 }
 
 // RunsOperator reports whether the pods of an object run one of the operators that rules know.

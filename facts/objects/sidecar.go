@@ -48,7 +48,7 @@ type sidecar struct {
 const kroxylicious = "kroxylicious-proxy"
 
 // sidecars finds those of a pod that runs Kafka, and Kroxylicious in any pod.
-func sidecars(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) (all []facts.Judged) {
+func sidecars(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) (all []facts.Instance) {
 	for _, container := range w.Pod.At("spec", "initContainers").Items() {
 		name := container.Get("name").Text()
 		if container.Get("restartPolicy").Text() != "Always" || name == mesh.SidecarName || len(w.Processes) == 0 && name != kroxylicious {

@@ -54,7 +54,7 @@ func tellsServer(name string) bool {
 		strings.HasSuffix("."+strings.ToLower(strings.ReplaceAll(name, "_", ".")), property)
 }
 
-func streamsOf(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) (all []facts.Judged) {
+func streamsOf(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) (all []facts.Instance) {
 	for _, container := range w.Containers() {
 		for _, variable := range container.Get("env").Items() {
 			if !tellsServer(variable.Get("name").Text()) {

@@ -95,7 +95,7 @@ type strimziSuperUser struct {
 }
 
 // strimziKafka finds what there is to judge of a Kafka resource.
-func strimziKafka(ctx context.Context, in facts.Home, around surroundings.Surroundings) (all []facts.Judged) {
+func strimziKafka(ctx context.Context, in facts.Home, around surroundings.Surroundings) (all []facts.Instance) {
 	kafka, cluster := in.Root.At("spec", "kafka"), readKafkaResource(ctx, in, around)
 	for _, node := range kafka.Get("listeners").Items() {
 		all = append(all, &strimziListener{cluster, node})

@@ -11,13 +11,13 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-func strimziUsers(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Judged {
+func strimziUsers(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
 	one := &user{Home: in, kind: facts.StrimziUser, acls: strimziACLs(in), grants: facts.Nearest(in.Root, "spec", "authorization"), cluster: strimziCluster(ctx, in, around, "userOperator")}
-	return append([]facts.Judged{one}, finishACLs(ctx, one.acls, around)...)
+	return append([]facts.Instance{one}, finishACLs(ctx, one.acls, around)...)
 }
 
-func strimziTopics(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Judged {
-	return []facts.Judged{&user{Home: in, kind: facts.StrimziTopic, grants: facts.Nearest(in.Root, "spec"), cluster: strimziCluster(ctx, in, around, "topicOperator")}}
+func strimziTopics(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
+	return []facts.Instance{&user{Home: in, kind: facts.StrimziTopic, grants: facts.Nearest(in.Root, "spec"), cluster: strimziCluster(ctx, in, around, "topicOperator")}}
 }
 
 // strimziCluster finds the Kafka resource of a KafkaUser or KafkaTopic. Their operators look

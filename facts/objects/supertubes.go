@@ -11,7 +11,7 @@ import (
 
 // supertubesACLs is a KafkaACL of Supertubes, or of Calisti, which came after it: who has a
 // role on what KafkaResourceSelectors select.
-func supertubesACLs(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Judged {
+func supertubesACLs(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
 	one := &user{Home: in, kind: facts.SupertubesACL, grants: facts.Nearest(in.Root, "spec", "roles"), cluster: koperatorCluster(ctx, in, around)}
 	spec := in.Root.Get("spec")
 	for _, role := range spec.Get("roles").Items() {
@@ -25,7 +25,7 @@ func supertubesACLs(ctx context.Context, in facts.Home, around surroundings.Surr
 			one.acls = append(one.acls, grant)
 		}
 	}
-	return append([]facts.Judged{one}, finishACLs(ctx, one.acls, around)...)
+	return append([]facts.Instance{one}, finishACLs(ctx, one.acls, around)...)
 }
 
 // roleOperation takes the roles of producers and consumers at their names. What another one

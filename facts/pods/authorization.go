@@ -135,7 +135,7 @@ func strimziAuthorization(in facts.Home) *Authorization {
 
 // Described are the listeners and the authorization that a Kafka resource of Strimzi's describes; nil
 // for any other object.
-func Described(root *document.Node, namespace string) ([]Door, *Authorization) {
+func Described(root *document.Node, namespace string) ([]ClientListener, *Authorization) {
 	if surroundings.KindOf(root) != surroundings.StrimziKafka {
 		return nil, nil
 	}

@@ -47,7 +47,7 @@ type certificate struct {
 }
 
 // certificates finds those of cert-manager's that the processes of a pod have.
-func (p *pod) certificates(ctx context.Context, all []facts.Judged, around surroundings.Surroundings) []facts.Judged {
+func (p *pod) certificates(ctx context.Context, all []facts.Instance, around surroundings.Surroundings) []facts.Instance {
 	volumes := p.secretVolumes()
 	if len(volumes) == 0 {
 		return all

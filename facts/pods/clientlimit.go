@@ -52,7 +52,7 @@ type clientLimit struct {
 const maxClientLimits = 512
 
 // clientLimits finds the lines of the files that the processes read.
-func (p *pod) clientLimits(ctx context.Context, all []facts.Judged, around surroundings.Surroundings) []facts.Judged {
+func (p *pod) clientLimits(ctx context.Context, all []facts.Instance, around surroundings.Surroundings) []facts.Instance {
 	for _, one := range p.processes {
 		if one.limits == nil || one.limits.text == nil || one.limitsFile() == "unused" {
 			continue

@@ -162,7 +162,7 @@ func (p *pod) outside(number int) (way string, at facts.Place) {
 
 // offers are the ports that are offered outside of the cluster, other than those on which
 // Kafka or ZooKeeper is seen to listen.
-func (p *pod) offers() []Offer {
+func (p *pod) offers() []ExternalPort {
 	var numbers []int
 	for _, container := range p.Pod.At("spec", "containers").Items() {
 		for _, port := range container.Get("ports").Items() {
@@ -176,14 +176,14 @@ func (p *pod) offers() []Offer {
 		}
 	}
 	slices.Sort(numbers)
-	var all []Offer
+	var all []ExternalPort
 	for _, number := range slices.Compact(numbers) {
 		_, passes := p.passes(number)
 		if at := p.at(number); number == 0 || !passes || at != nil && at.serves != servesHTTP {
 			continue
 		}
 		if way, _ := p.outside(number); way != "" {
-			all = append(all, Offer{number, way})
+			all = append(all, ExternalPort{number, way})
 		}
 	}
 	return all

@@ -52,7 +52,7 @@ const maxCredentials = 64
 
 // credentials finds them in a pod: in the variables and command lines of all its
 // containers, and in what the configuration of its processes says.
-func (p *pod) credentials(all []facts.Judged) []facts.Judged {
+func (p *pod) credentials(all []facts.Instance) []facts.Instance {
 	found := finder{pod: p, seen: map[script.Place]bool{}}
 	for _, one := range p.Processes {
 		found.container = one.Container

@@ -16,24 +16,24 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Knowing is by what brokers know who a client is.
-type Knowing string
+// AuthMethod is by what brokers know who a client is.
+type AuthMethod string
 
 // The ways of knowing.
 const (
-	KnownByMesh        Knowing = "mesh"
-	KnownByCertificate Knowing = "certificate"
-	KnownByPassword    Knowing = "password"
-	KnownByNothing     Knowing = "nothing"
-	KnownUnseen        Knowing = "unknown"
+	KnownByMesh        AuthMethod = "mesh"
+	KnownByCertificate AuthMethod = "certificate"
+	KnownByPassword    AuthMethod = "password"
+	KnownByNothing     AuthMethod = "nothing"
+	KnownUnseen        AuthMethod = "unknown"
 )
 
-// Door is a listener of brokers that clients dial.
-type Door struct {
+// ClientListener is a listener of brokers that clients dial.
+type ClientListener struct {
 	// Brokers are the pods behind it, or the resource that describes them.
 	Brokers  verdict.Object
 	Listener string
-	By       Knowing
+	By       AuthMethod
 	// Addresses are the ports of Services that lead there, and Port is that of the pods.
 	Addresses []Address
 	Port      int
@@ -61,12 +61,12 @@ func (a Address) String() string {
 }
 
 // Account is the principal of a service account, where the mesh says who it is.
-func (d *Door) Account(namespace, name string) string {
+func (d *ClientListener) Account(namespace, name string) string {
 	return "User:" + identity.ID{TrustDomain: d.trustDomain, Namespace: namespace, Account: name}.Name(d.form)
 }
 
 // Doors finds the listeners of the brokers that a workload runs, and what these say of rights.
-func Doors(ctx context.Context, w *workload.Workload, around surroundings.Surroundings) (doors []Door, says *Authorization) {
+func Doors(ctx context.Context, w *workload.Workload, around surroundings.Surroundings) (doors []ClientListener, says *Authorization) {
 	p := look(ctx, w, around)
 	for _, one := range p.processes {
 		if one.Role == catalogue.Broker {
@@ -79,7 +79,7 @@ func Doors(ctx context.Context, w *workload.Workload, around surroundings.Surrou
 		if port.Listener == "" || port.Quorum || i < 0 || p.processes[i].Role != catalogue.Broker {
 			continue
 		}
-		door := Door{Brokers: w.Object, Listener: port.Listener, Port: port.Number}
+		door := ClientListener{Brokers: w.Object, Listener: port.Listener, Port: port.Number}
 		p.processes[i].names(&door)
 		for _, reach := range surface.Services {
 			for _, leading := range reach.Ports {
@@ -98,7 +98,7 @@ func Doors(ctx context.Context, w *workload.Workload, around surroundings.Surrou
 }
 
 // names says how a broker names those who come to a listener.
-func (p *process) names(door *Door) {
+func (p *process) names(door *ClientListener) {
 	builder := p.builderOf(door.Listener)
 	switch {
 	case p.takesHeader(door.Listener) && strings.HasSuffix(builder, ".MeshPrincipalBuilder"):
@@ -106,7 +106,7 @@ func (p *process) names(door *Door) {
 	case builder != "" || p.patched():
 		door.By = KnownUnseen
 	default:
-		door.By = Knowing(p.knownBy(door.Listener))
+		door.By = AuthMethod(p.knownBy(door.Listener))
 		if door.By == KnownByCertificate && p.mappingRules() == true {
 			door.By = KnownUnseen
 		}
@@ -114,7 +114,7 @@ func (p *process) names(door *Door) {
 }
 
 // provenBy says that the mesh names who comes: with one trust domain that is known, in a form that is.
-func (d *Door) provenBy(trusted, trustDomain, form string) {
+func (d *ClientListener) provenBy(trusted, trustDomain, form string) {
 	d.By, d.trusted, d.trustDomain, d.form = KnownByMesh, trusted, trustDomain, form
 	if trustDomain == "" || form == string(mesh.Unknown) {
 		d.By = KnownUnseen
@@ -123,7 +123,7 @@ func (d *Door) provenBy(trusted, trustDomain, form string) {
 
 // SetTrustDomain replaces the trust domain that the broker config suggests with the mesh's own, which
 // is the one in the clients' certificates. It only affects listeners with mesh identity.
-func (d *Door) SetTrustDomain(domain string) {
+func (d *ClientListener) SetTrustDomain(domain string) {
 	switch {
 	case d.trusted == "":
 	case d.trusted == string(mesh.Unknown) || identity.Trusts(d.trusted, domain):
@@ -151,17 +151,17 @@ func single(domains string) string {
 }
 
 // strimziKnowing says by what the types of authentication of Strimzi's know a client.
-var strimziKnowing = map[string]Knowing{"": KnownByNothing, "tls": KnownByCertificate, "scram-sha-512": KnownByPassword}
+var strimziKnowing = map[string]AuthMethod{"": KnownByNothing, "tls": KnownByCertificate, "scram-sha-512": KnownByPassword}
 
 // strimziDoors are the listeners that a Kafka resource of Strimzi's describes.
-func strimziDoors(in facts.Home) (doors []Door) {
+func strimziDoors(in facts.Home) (doors []ClientListener) {
 	for _, l := range strimzi.Listeners(in.Root) {
 		listener := l.Node
 		by, ok := strimziKnowing[listener.At("authentication", "type").Text()]
 		if !ok {
 			by = KnownUnseen
 		}
-		door := Door{
+		door := ClientListener{
 			Brokers: in.Name, Listener: l.Name, By: by, Port: l.Port, Cluster: ClusterName{in.Name.Namespace, in.Name.Name},
 			SecretPrefix: in.Root.At("spec", "entityOperator", "userOperator", "secretPrefix").Text(),
 		}

@@ -120,7 +120,7 @@ func (p *process) plugInPlace() facts.Place {
 // limits is the file with the limits of clients that a process is told of.
 type limits struct {
 	text    *script.ConfigText
-	mounted script.Mounted
+	mounted script.MountedFile
 	known   surroundings.Knowledge
 	// awaited says that the pod runs without the ConfigMap, and takes it once it is there.
 	awaited bool

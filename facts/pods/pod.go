@@ -48,7 +48,7 @@ type pod struct {
 	// companions are missing beside the workload.
 	companions []facts.Companion
 	// described is what an operator's resource says of the pod; nil for a pod or template.
-	described *operators.Described
+	described *operators.DescribedPod
 }
 
 // process is one process of a pod.
@@ -87,10 +87,10 @@ func (p *pod) Within() facts.Home {
 
 // Observe finds what is to be judged of a pod with a process and of what surrounds it: its
 // processes first.
-func Observe(ctx context.Context, w *workload.Workload, around surroundings.Surroundings, missing []facts.Companion) []facts.Judged {
+func Observe(ctx context.Context, w *workload.Workload, around surroundings.Surroundings, missing []facts.Companion) []facts.Instance {
 	p := look(ctx, w, around)
 	p.companions = missing
-	var all []facts.Judged
+	var all []facts.Instance
 	for _, one := range p.processes {
 		all = append(all, one)
 	}

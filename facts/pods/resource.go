@@ -28,7 +28,7 @@ var resourceFacts = []string{
 
 // ObserveResource finds the processes that an operator's resource describes, and what they
 // are given. missing is what lacks beside the pods.
-func ObserveResource(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings, missing ...facts.Companion) (all []facts.Judged) {
+func ObserveResource(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings, missing ...facts.Companion) (all []facts.Instance) {
 	resource := operators.ReadResource(root)
 	if resource == nil {
 		return nil
@@ -42,7 +42,7 @@ func ObserveResource(ctx context.Context, root *document.Node, namespace string,
 		p.poolBeside = poolBeside(ctx, root, described.Object.Namespace, around)
 		p.limitRanges, _ = around.Objects(ctx, surroundings.LimitRange, described.Object.Namespace)
 		p.processes = []*process{{pod: p, Process: described.Processes[0]}}
-		all = append(all, p.credentials([]facts.Judged{p.processes[0]})...)
+		all = append(all, p.credentials([]facts.Instance{p.processes[0]})...)
 	}
 	return all
 }

@@ -271,7 +271,7 @@ func (p *pod) findServices(ctx context.Context, around surroundings.Surroundings
 }
 
 // addServices adds the Services of a pod, each followed by its ports.
-func (p *pod) addServices(all []facts.Judged) []facts.Judged {
+func (p *pod) addServices(all []facts.Instance) []facts.Instance {
 	for _, object := range p.services {
 		one := &service{p, facts.HomeOf(object, p.Object.Namespace)}
 		all = append(all, one)

@@ -20,20 +20,20 @@ type Surface struct {
 	// Ports are those on which Kafka or ZooKeeper listens, each once, by their numbers.
 	Ports []Port
 	// Services are those that select the pods.
-	Services []Reach
+	Services []SelectingService
 	// Probed are the ports on which the kubelet, which has no certificate, asks the pods
 	// through their proxies.
 	Probed []int
 	// Offered are ports beside Ports that clients outside of the cluster reach through the
 	// proxies: of an exporter, or of a server whose ports cannot be seen.
-	Offered []Offer
+	Offered []ExternalPort
 	// Peer is what PeerAuthentications demand on a port of which they say nothing else, as in
 	// Port.
 	Peer string
 }
 
-// Offer is a port of the pods, and by which means it is offered outside of the cluster.
-type Offer struct {
+// ExternalPort is a port of the pods, and by which means it is offered outside of the cluster.
+type ExternalPort struct {
 	Number  int
 	Outside string
 }
@@ -72,8 +72,8 @@ type Port struct {
 	Missed       bool
 }
 
-// Reach is a Service that leads to the pods.
-type Reach struct {
+// SelectingService is a Service that leads to the pods.
+type SelectingService struct {
 	surroundings.Object
 	Name     verdict.Object
 	Headless bool
@@ -88,11 +88,11 @@ type Reach struct {
 	// mTLS; 0 when there is none.
 	Closed int
 	// Ports are those that lead to Kafka or ZooKeeper.
-	Ports []ReachPort
+	Ports []ServicePort
 }
 
-// ReachPort is a port of a Service that leads to Kafka or ZooKeeper.
-type ReachPort struct {
+// ServicePort is a port of a Service that leads to Kafka or ZooKeeper.
+type ServicePort struct {
 	Node           *document.Node
 	Number, Target int
 	// Word is what should say the protocol, and Kind what Istio makes of it: tcp, tls,
@@ -174,8 +174,8 @@ func (p *process) forNodes(listener string) bool {
 		})
 }
 
-func (s *service) reach() Reach {
-	reach := Reach{Object: s.Object, Name: s.Name, Headless: surroundings.Headless(s.Object), ClientTLS: s.clientTLS().(string), Refused: s.refusedPort() != nil, Closed: s.closedPort()}
+func (s *service) reach() SelectingService {
+	reach := SelectingService{Object: s.Object, Name: s.Name, Headless: surroundings.Headless(s.Object), ClientTLS: s.clientTLS().(string), Refused: s.refusedPort() != nil, Closed: s.closedPort()}
 	for _, port := range s.ports() {
 		if mode, tls := s.clientMode(s, port); mode != "istio-mutual" && tls.Rule.Root != nil {
 			reach.Rule = tls.Rule
@@ -184,7 +184,7 @@ func (s *service) reach() Reach {
 	for _, port := range s.serverPorts() {
 		one := &servicePort{s, port}
 		number, _ := port.Get("port").Int()
-		reach.Ports = append(reach.Ports, ReachPort{port, int(number), s.target(port), one.protocolWord().(string), one.protocolKind().(string)})
+		reach.Ports = append(reach.Ports, ServicePort{port, int(number), s.target(port), one.protocolWord().(string), one.protocolKind().(string)})
 	}
 	return reach
 }

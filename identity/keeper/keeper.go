@@ -18,14 +18,13 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	eventsv1 "k8s.io/api/events/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/identity"
-	"github.com/sluice-dev/sluice/internal/rotation"
+	"github.com/sluice-dev/sluice/internal/kube"
 )
 
 // RotateAnnotation asks for a new value, whatever it says. It is taken away with the
@@ -56,10 +55,7 @@ type Keeper struct {
 
 // New returns a Keeper that has not asked the cluster anything yet.
 func New(config *rest.Config, namespaces []string, logger *slog.Logger) (*Keeper, error) {
-	asking, err := rotation.NewClient(config)
-	if err == nil {
-		err = eventsv1.AddToScheme(asking.Scheme())
-	}
+	asking, err := kube.NewClient(config)
 	if err != nil {
 		return nil, fmt.Errorf("preparing to keep the Secrets %s: %w", identity.SecretName, err)
 	}

@@ -30,7 +30,7 @@ type Checker struct {
 // Report is the result of a check.
 type Report struct {
 	// Problems are the input of the rules.
-	Problems []facts.Judged
+	Problems []facts.Instance
 	// Loss explains why admission denies the node's pods. It is empty if it admits them.
 	Loss string
 	// Deny is true if the checked object itself has to be denied: a pod with a Loss, or a template

@@ -17,7 +17,7 @@ import (
 
 // Widening reports a migration phase that is going to make ANONYMOUS a super user of a node. Call
 // it before the mutators run: afterwards the entry looks like one that the user wrote.
-func (c *Checker) Widening(ctx context.Context, w *workload.Workload) []facts.Judged {
+func (c *Checker) Widening(ctx context.Context, w *workload.Workload) []facts.Instance {
 	if process := KafkaProcess(w); process == nil || process.Owner != nil {
 		return nil
 	}
@@ -40,7 +40,7 @@ func (c *Checker) Widening(ctx context.Context, w *workload.Workload) []facts.Ju
 }
 
 // ResourceWidening is Widening for an operator's resource. Only Koperator's has such phases.
-func (c *Checker) ResourceWidening(ctx context.Context, root *document.Node, namespace string) []facts.Judged {
+func (c *Checker) ResourceWidening(ctx context.Context, root *document.Node, namespace string) []facts.Instance {
 	if surroundings.KindOf(root) != surroundings.KoperatorCluster {
 		return nil
 	}
@@ -54,7 +54,7 @@ func (c *Checker) ResourceWidening(ctx context.Context, root *document.Node, nam
 	return widening(w, script.At(root.At("spec", "readOnlyConfig")), status.Widening)
 }
 
-func widening(w *workload.Workload, at script.Place, detail string) []facts.Judged {
+func widening(w *workload.Workload, at script.Place, detail string) []facts.Instance {
 	var report Report
 	if detail != "" {
 		report.add(w, at, objects.IdentityProblem{Kind: objects.IdentityWidened, Impact: objects.ImpactPossible, Detail: detail})

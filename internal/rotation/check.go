@@ -6,8 +6,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -17,15 +15,6 @@ const (
 	// maxNames is how many pods a message names.
 	maxNames = 5
 )
-
-// NewClient returns an uncached client for Secrets and pods.
-func NewClient(config *rest.Config) (client.Client, error) {
-	scheme := runtime.NewScheme()
-	if err := corev1.AddToScheme(scheme); err != nil {
-		return nil, err
-	}
-	return client.New(config, client.Options{Scheme: scheme})
-}
 
 // Check returns nil if every proxy in the namespace holds the current value, so that the
 // previous one can be dropped. Otherwise the error names the pods, or the failed lookup.

@@ -44,7 +44,7 @@ func Server(ctx context.Context, m *strimzi.Model, g *strimzi.Group, pods *links
 	}
 	server := &links.Server{End: &end, Complete: true, Config: m.Resource, HasPod: func(name string) bool { return m.HasPod(g, name) }}
 	for _, port := range ports {
-		listening := links.Listening{Number: port.Number, Name: port.Listener, TLS: mesh.No}
+		listening := links.ListeningPort{Number: port.Number, Name: port.Listener, TLS: mesh.No}
 		if port.TLS {
 			listening.TLS = mesh.Yes
 		}

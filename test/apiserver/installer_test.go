@@ -17,13 +17,14 @@ import (
 
 	"github.com/sluice-dev/sluice/certs"
 	"github.com/sluice-dev/sluice/charts"
+	"github.com/sluice-dev/sluice/internal/install"
 	"github.com/sluice-dev/sluice/webhook"
 )
 
 // installing is a person with sluice install, and an installation of the test's own.
 type installing struct {
 	namespace string
-	installer *webhook.Installer
+	installer *install.Installer
 	// said is what the last command printed.
 	said []string
 }
@@ -39,7 +40,7 @@ func newInstalling(t *testing.T) *installing {
 		kinds = append(kinds, schema.FromAPIVersionAndKind(kind.APIVersion, kind.Name))
 	}
 	i := &installing{namespace: newNamespace(t, nil, nil)}
-	i.installer, err = webhook.NewInstaller(t.Context(), webhook.Cluster{Kubeconfig: adminConfig(t)}, kinds, func(what string) error {
+	i.installer, err = install.New(t.Context(), webhook.Cluster{Kubeconfig: adminConfig(t)}, kinds, func(what string) error {
 		i.said = append(i.said, what)
 		return nil
 	})
@@ -88,13 +89,13 @@ func TestInstallAppliesWhatItPrintsAndVerifyAsksForAnAnswer(t *testing.T) {
 		t.Errorf("%d of %d: %q", len(person.said), want, person.said)
 	}
 	cluster := webhook.Cluster{Kubeconfig: adminConfig(t)}
-	if _, err := webhook.Verify(t.Context(), cluster, "default", 0); err == nil || !strings.Contains(err.Error(), "Sluice did not see it") {
+	if _, err := install.Verify(t.Context(), cluster, "default", 0); err == nil || !strings.Contains(err.Error(), "Sluice did not see it") {
 		t.Errorf("nobody can have answered: %v", err)
 	}
 
 	i := installChart(t, map[string]any{})
 	i.start(t)
-	verified, err := webhook.Verify(t.Context(), cluster, i.namespaceOf(t, nil), patience)
+	verified, err := install.Verify(t.Context(), cluster, i.namespaceOf(t, nil), patience)
 	if err != nil || !strings.Contains(verified.Summary, "quorum-listen/") {
 		t.Errorf("%+v, %v", verified, err)
 	}

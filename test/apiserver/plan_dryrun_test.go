@@ -136,7 +136,7 @@ func (f *fixture) compareWithDryRun(t *testing.T, like string, templates []corev
 	for _, template := range templates {
 		g.forget()
 		err := plane.client.Create(t.Context(), podFrom(template, namespace, template.Name+"-next"), client.DryRunAll)
-		if blocked := slices.ContainsFunc(plan.Blocked, func(b audit.Blocked) bool { return b.Object.Name == template.Name }); blocked != (err != nil && strings.Contains(err.Error(), "would-be-lost")) {
+		if blocked := slices.ContainsFunc(plan.Blocked, func(b audit.BlockedWorkload) bool { return b.Object.Name == template.Name }); blocked != (err != nil && strings.Contains(err.Error(), "would-be-lost")) {
 			t.Errorf("%s: blocked in the plan: %t, dry run: %v", template.Name, blocked, err)
 		} else if blocked {
 			continue

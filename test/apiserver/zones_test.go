@@ -51,7 +51,7 @@ func TestABrokerThatIsBoundToANodeHasItsZone(t *testing.T) {
 	})
 
 	said, _ := audited(t, "aa-"+i.namespace, namespace)
-	if !slices.ContainsFunc(said.Zones, func(one audit.Spread) bool {
+	if !slices.ContainsFunc(said.Zones, func(one audit.ZoneSpread) bool {
 		return one.Serve == "brokers" && slices.ContainsFunc(one.Zones, func(zone audit.Zone) bool { return zone.Name == "zone-a" && slices.Contains(zone.Pods, name) })
 	}) {
 		t.Errorf("the audit does not tell the zone of %s: %+v", name, said.Zones)

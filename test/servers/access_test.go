@@ -143,7 +143,7 @@ func (g *generator) cluster() {
 				name = near.Name + pick(g, []string{"", "", "a", ".b"})
 			}
 		}
-		who := access.Who{Principal: pick(g, append(principals[:4:4], "User:nobody")), Host: pick(g, []string{"10.0.0.1", "127.0.0.6", "10.0.0.2"})}
+		who := access.Requester{Principal: pick(g, append(principals[:4:4], "User:nobody")), Host: pick(g, []string{"10.0.0.1", "127.0.0.6", "10.0.0.2"})}
 		operation := g.operation(resource.Operations())
 		text := fmt.Sprintf("Q\t%s\t%s\t%s\t%s\t%s\n", who.Principal, who.Host, operation, resource, name)
 		answer := index.Decide(who, operation, resource, name).Allowed

@@ -119,7 +119,7 @@ func TestABrokerSaysWhatItsACLsSay(t *testing.T) {
 			if set, err := broker.Set(t.Context(), address, superUsers, open); err != nil || !slices.Equal(set, []string{superUsers}) {
 				t.Errorf("it sets %q, %v", set, err)
 			}
-			who := access.Who{Principal: "User:ANONYMOUS", Host: "127.0.0.1"}
+			who := access.Requester{Principal: "User:ANONYMOUS", Host: "127.0.0.1"}
 			for topic, resource := range map[string]access.Resource{"orders": access.Topic, "payments": access.Topic, "payroll": access.Topic, "audit": access.Topic, "": access.Cluster} {
 				name := topic
 				if topic == "" {

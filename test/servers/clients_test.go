@@ -64,7 +64,7 @@ func settings(text string) func(string) string {
 	return func(name string) string { return found[name].Value }
 }
 
-func (c *tried) needs(t *testing.T) []access.Need {
+func (c *tried) needs(t *testing.T) []access.Requirement {
 	t.Helper()
 	c.Setting = settings(c.properties)
 	needs, err := c.Needs()

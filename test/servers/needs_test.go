@@ -15,7 +15,7 @@ var decided = regexp.MustCompile(`Principal = (\S+) is (Allowed|Denied) operatio
 
 type decision struct {
 	allowed bool
-	need    access.Need
+	need    access.Requirement
 }
 
 // decisions are what a node has decided about each principal, each of them once.
@@ -32,13 +32,13 @@ func (g *guarded) decisions(t *testing.T) map[string][]decision {
 		if unknown != nil || other != nil {
 			t.Fatal(line[0])
 		}
-		all[line[1]] = append(all[line[1]], decision{line[2] == "Allowed", access.Need{Operation: operation, Pattern: access.Pattern{Resource: resource, Name: line[5]}}})
+		all[line[1]] = append(all[line[1]], decision{line[2] == "Allowed", access.Requirement{Operation: operation, Pattern: access.Pattern{Resource: resource, Name: line[5]}}})
 	}
 	return all
 }
 
 // bindings allow what a client needs.
-func bindings(user string, needs []access.Need) (all []access.Binding) {
+func bindings(user string, needs []access.Requirement) (all []access.Binding) {
 	for _, need := range needs {
 		all = append(all, access.Binding{Pattern: need.Pattern, Principal: "User:" + user, Host: "*", Operation: need.Operation})
 	}
@@ -47,7 +47,7 @@ func bindings(user string, needs []access.Need) (all []access.Binding) {
 
 // asks waits until each of these rights was needed: until something was allowed that would not have
 // been without it. Nothing else may have been refused.
-func (g *guarded) asks(t *testing.T, c *tried, needs []access.Need) {
+func (g *guarded) asks(t *testing.T, c *tried, needs []access.Requirement) {
 	t.Helper()
 	granted := bindings(c.user, needs)
 	eventually(t, "the broker to be asked for all", func() error {
@@ -56,7 +56,7 @@ func (g *guarded) asks(t *testing.T, c *tried, needs []access.Need) {
 		for i, right := range granted {
 			others := access.New(slices.Delete(slices.Clone(granted), i, i+1), access.Config{})
 			if !slices.ContainsFunc(seen, func(d decision) bool {
-				return d.allowed && !others.Answer(access.Who{Principal: right.Principal}, d.need).Allowed
+				return d.allowed && !others.Answer(access.Requester{Principal: right.Principal}, d.need).Allowed
 			}) {
 				idle = append(idle, right)
 			}
@@ -79,7 +79,7 @@ func TestWhatClientsNeedIsEnoughAndAskedFor(t *testing.T) {
 			all := kinds(t, "")
 			var users []string
 			var granted []access.Binding
-			needs := make([][]access.Need, len(all))
+			needs := make([][]access.Requirement, len(all))
 			for i := range all {
 				needs[i] = all[i].needs(t)
 				users, granted = append(users, all[i].user), append(granted, bindings(all[i].user, needs[i])...)

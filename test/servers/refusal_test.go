@@ -14,26 +14,26 @@ import (
 // A lacking client has all rights that it needs but one.
 type lacking struct {
 	tried
-	lacks access.Need
+	lacks access.Requirement
 }
 
 // allBut are the rights of a client without one of them. What that one implies stays, so that the
 // client gets as far as to ask for it.
-func allBut(user string, needs []access.Need, i int) []access.Binding {
+func allBut(user string, needs []access.Requirement, i int) []access.Binding {
 	left := slices.Delete(slices.Clone(needs), i, i+1)
 	if lost := needs[i]; lost.Operation&(access.Read|access.Write|access.Delete|access.Alter) != 0 {
-		left = append(left, access.Need{Operation: access.Describe, Pattern: lost.Pattern})
+		left = append(left, access.Requirement{Operation: access.Describe, Pattern: lost.Pattern})
 	}
 	// Whoever may write into no topic at all is no producer to Kafka, and is refused before he names one.
-	left = append(left, access.Need{Operation: access.Write, Pattern: access.Pattern{Resource: access.Topic, Name: "elsewhere"}})
+	left = append(left, access.Requirement{Operation: access.Write, Pattern: access.Pattern{Resource: access.Topic, Name: "elsewhere"}})
 	return bindings(user, left)
 }
 
 // refused says whether a broker has refused a client just what it lacks.
 func (c *lacking) refused(seen []decision) bool {
-	right := access.New(bindings(c.user, []access.Need{c.lacks}), access.Config{})
+	right := access.New(bindings(c.user, []access.Requirement{c.lacks}), access.Config{})
 	return slices.ContainsFunc(seen, func(d decision) bool {
-		return !d.allowed && d.need.Operation == c.lacks.Operation && right.Answer(access.Who{Principal: "User:" + c.user}, d.need).Allowed
+		return !d.allowed && d.need.Operation == c.lacks.Operation && right.Answer(access.Requester{Principal: "User:" + c.user}, d.need).Allowed
 	})
 }
 

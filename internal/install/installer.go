@@ -1,4 +1,6 @@
-package webhook
+// Package install applies, removes and verifies an installation of Sluice, for the commands
+// install, uninstall and verify.
+package install
 
 import (
 	"context"
@@ -15,6 +17,9 @@ import (
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
+
+	"github.com/sluice-dev/sluice/internal/guardpolicy"
+	"github.com/sluice-dev/sluice/internal/kube"
 )
 
 // installer is the field manager of what an Installer applies. caBundle, which the servers
@@ -31,21 +36,21 @@ type Installer struct {
 	say    func(what string) error
 }
 
-// NewInstaller reaches the cluster. kinds are those that an installation may have objects
+// New reaches the cluster. kinds are those that an installation may have objects
 // of, in the order in which they are installed; say is told of each object what became
 // of it.
-func NewInstaller(ctx context.Context, cluster Cluster, kinds []schema.GroupVersionKind, say func(what string) error) (*Installer, error) {
+func New(ctx context.Context, cluster kube.Cluster, kinds []schema.GroupVersionKind, say func(what string) error) (*Installer, error) {
 	config, err := cluster.Config()
 	if err != nil {
 		return nil, err
 	}
-	if err := reach(ctx, config); err != nil {
+	if err := kube.Ping(ctx, config); err != nil {
 		return nil, err
 	}
 	config.QPS = -1 // the API server has its own ways to be fair
-	c, err := client.New(config, client.Options{})
+	c, err := kube.NewClient(config)
 	if err != nil {
-		return nil, fmt.Errorf("asking the cluster at %s: %w", config.Host, err)
+		return nil, err
 	}
 	return &Installer{c, kinds, say}, nil
 }
@@ -143,7 +148,7 @@ func (i *Installer) remove(ctx context.Context, installation string, but map[str
 // kept reports whether brokers may rely on an object. The policy that refuses those without their
 // identity is of no use once none takes one.
 func (i *Installer) kept(ctx context.Context, object *metav1.PartialObjectMetadata) (bool, error) {
-	if object.Annotations["helm.sh/resource-policy"] != "keep" || object.Name != IdentityGuardName {
+	if object.Annotations["helm.sh/resource-policy"] != "keep" || object.Name != guardpolicy.IdentityRequired {
 		return object.Annotations["helm.sh/resource-policy"] == "keep", nil
 	}
 	relying, err := i.Relying(ctx, "", 0)

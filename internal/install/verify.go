@@ -1,4 +1,4 @@
-package webhook
+package install
 
 import (
 	"context"
@@ -11,10 +11,10 @@ import (
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/sluice-dev/sluice/internal/guardpolicy"
+	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/mutators"
 )
 
@@ -39,23 +39,19 @@ var errUnchanged = errors.New("the API server was asked for a ZooKeeper pod, and
 
 // Verify creates a ZooKeeper pod in a dry run, and says what Sluice did with it. As
 // long as nobody sees the pod it is tried again, for so long as the person waits.
-func Verify(ctx context.Context, cluster Cluster, namespace string, wait time.Duration) (Verified, error) {
+func Verify(ctx context.Context, cluster kube.Cluster, namespace string, wait time.Duration) (Verified, error) {
 	config, err := cluster.Config()
 	if err != nil {
 		return Verified{}, err
 	}
 	heard := &heardWarnings{}
 	config.WarningHandler = heard
-	if err := reach(ctx, config); err != nil {
+	if err := kube.Ping(ctx, config); err != nil {
 		return Verified{}, err
 	}
-	scheme := runtime.NewScheme()
-	if err := errors.Join(corev1.AddToScheme(scheme), admissionregistrationv1.AddToScheme(scheme)); err != nil {
-		return Verified{}, err
-	}
-	c, err := client.New(rest.CopyConfig(config), client.Options{Scheme: scheme})
+	c, err := kube.NewClient(config)
 	if err != nil {
-		return Verified{}, fmt.Errorf("asking the cluster at %s: %w", config.Host, err)
+		return Verified{}, err
 	}
 	// Who may create pods need not be allowed to see webhooks: then there may be some.
 	var webhooks admissionregistrationv1.MutatingWebhookConfigurationList
@@ -81,7 +77,7 @@ func Verify(ctx context.Context, cluster Cluster, namespace string, wait time.Du
 func verifyOnce(ctx context.Context, c client.Client, namespace string, heard *heardWarnings) (Verified, error) {
 	pod := verifyingPod(namespace)
 	if err := c.Create(ctx, pod, client.DryRunAll); err != nil {
-		if strings.Contains(err.Error(), unseenByGuard) {
+		if strings.Contains(err.Error(), guardpolicy.NotReviewedPrefix) {
 			return Verified{}, errUnseen
 		}
 		return Verified{}, fmt.Errorf("creating a pod in namespace %s, in a dry run: %w", namespace, err)

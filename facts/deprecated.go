@@ -1,0 +1,6 @@
+package facts
+
+// Judged is an alias of [Instance].
+//
+// Deprecated: Use [Instance].
+type Judged = Instance

@@ -1,0 +1,6 @@
+package objects
+
+// Granting is an alias of [ACLSource].
+//
+// Deprecated: Use [ACLSource].
+type Granting = ACLSource
