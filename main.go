@@ -1,5 +1,5 @@
-// Sluice makes Kafka and ZooKeeper pods work in an Istio mesh: as a command over
-// manifests, and as an admission webhook.
+// Sluice makes Kafka and ZooKeeper pods work in an Istio mesh: as a CLI for manifests and
+// clusters, and as an admission webhook.
 package main
 
 import (
@@ -7,16 +7,21 @@ import (
 	"os"
 	"os/signal"
 	"runtime"
+	"runtime/debug"
 	"syscall"
 
 	"github.com/sluice-dev/sluice/cli"
-	_ "github.com/sluice-dev/sluice/garbage" // collects late
 )
 
 func main() {
-	runtime.MemProfileRate = 0 // nobody asks for a profile, and samples take their time
+	runtime.MemProfileRate = 0 // Sluice serves no heap profile, so sampling is wasted work.
+	// Most commands are short and allocate a lot, so trade some memory for CPU time, unless the
+	// environment tunes the collector itself, as the chart does.
+	if os.Getenv("GOGC") == "" && os.Getenv("GOMEMLIMIT") == "" {
+		debug.SetGCPercent(200)
+	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	// A second signal ends the program at once.
+	// Restore default handling after the first signal, so that a second one exits immediately.
 	context.AfterFunc(ctx, stop)
 	os.Exit(cli.Run(ctx, os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
 }

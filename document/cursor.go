@@ -15,8 +15,6 @@ type cursor struct {
 	// lineStart is the offset of the line, offset that of the column.
 	lineStart, offset int
 	line, column      int
-	// first is the number of the first line.
-	first int
 	// narrow says that each character is one byte.
 	narrow bool
 	// oldBreaks is true if the document may hold line breaks of YAML 1.1 other than
@@ -29,17 +27,14 @@ func newCursor(data []byte, base int) cursor {
 	narrow := isASCII(text)
 	oldBreaks := bytes.IndexByte(text, '\r') >= 0 && bytes.Count(text, []byte("\r")) != bytes.Count(text, []byte("\r\n")) ||
 		!narrow && slices.ContainsFunc([]string{"\u0085", "\u2028", "\u2029"}, func(c string) bool { return bytes.Contains(text, []byte(c)) })
-	return cursor{data: data, base: base, lineStart: base, offset: base, line: 1, column: 1, first: 1, narrow: narrow, oldBreaks: oldBreaks}
+	return cursor{data: data, base: base, lineStart: base, offset: base, line: 1, column: 1, narrow: narrow, oldBreaks: oldBreaks}
 }
-
-// countFrom gives the first line another number, before any place was looked for.
-func (c *cursor) countFrom(line int) { c.first, c.line = line, line }
 
 // find returns the offset of a place, at most the end of data. Places that lie behind
 // the last one in the document cost the least.
 func (c *cursor) find(line, column int) int {
 	if line < c.line {
-		c.lineStart, c.offset, c.line, c.column = c.base, c.base, c.first, 1
+		c.lineStart, c.offset, c.line, c.column = c.base, c.base, 1, 1
 	}
 	for c.line < line {
 		if !c.nextLine() {

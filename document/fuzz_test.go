@@ -21,7 +21,6 @@ func FuzzRead(f *testing.F) {
 	f.Add([]byte("0:\n'0': 7\n"))
 	f.Add([]byte("a: 1\rb: |\r  x"))
 	f.Fuzz(func(t *testing.T, data []byte) {
-		compareStreamed(t, data)
 		file := NewFile("fuzz.yaml", data)
 		for doc, err := range Read(file) {
 			if err != nil {

@@ -20,15 +20,8 @@ func (r *yamlReader) noteDoubts(text []byte) {
 		}
 	}
 	for line := 0; line < len(text); line = lineEnd(text, line) + 1 {
-		switch text[line] {
-		case '.':
-			if bytes.HasPrefix(text[line:], []byte("...")) {
-				r.doubt(r.base + line)
-			}
-		case '%':
-			r.marked = true
-		case '-':
-			r.marked = r.marked || bytes.HasPrefix(text[line:], []byte(separator))
+		if bytes.HasPrefix(text[line:], []byte("...")) {
+			r.doubt(r.base + line)
 		}
 	}
 	for offset := 0; offset+1 < len(text); offset++ {

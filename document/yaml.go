@@ -66,7 +66,7 @@ func readYAMLValue(file *File, start, end int, repeated *[]error) (*Node, error)
 	}
 	r.slab = slabOf(countValues(document))
 	root, err := r.value(document, nil, 0)
-	if err == nil && loader != nil {
+	if err == nil {
 		err = r.checkEnd(loader)
 	}
 	if err != nil {
@@ -86,14 +86,9 @@ func ended(text []byte) []byte {
 	return append(bytes.Clone(text), '\n')
 }
 
-// load returns what is in a document, and nil for an empty one. Something may follow it if there is a loader.
+// load parses the first document in text and returns its root, or nil if it is empty. The
+// loader is positioned after that document.
 func (r *yamlReader) load(text []byte) (*yaml.Node, *yaml.Loader, error) {
-	if r.doubtful < 0 && !r.marked && !r.place.oldBreaks && len(text) <= streamed {
-		if document := loadNext(text); document != nil {
-			r.place.countFrom(document.Line + 1)
-			return document.Content[0], nil, nil
-		}
-	}
 	loader, err := yaml.NewLoader(bytes.NewReader(readable(ended(text))), limits)
 	if err != nil {
 		return nil, nil, err

@@ -22,8 +22,6 @@ type yamlReader struct {
 	anchors map[*yaml.Node]*Node
 	// doubtful is the first place that kubectl may read differently, -1 for none.
 	doubtful int
-	// marked says that there may be directives or other documents in the text.
-	marked bool
 	// repeated takes keys that stand twice, of which kubectl takes the last. nil makes them
 	// errors.
 	repeated *[]error

@@ -59,7 +59,7 @@ func TestRunSaysWhatIsMissing(t *testing.T) {
 		{"no kubeconfig there", func(o *Options) { o.Cluster.Kubeconfig = filepath.Join(directory, "no.config") }, []string{"kubeconfig", "no.config"}},
 		{"no cluster known", func(o *Options) { o.Cluster.Kubeconfig = "" }, []string{"no cluster is known", "--kubeconfig"}},
 		{"a kubeconfig that is none", func(o *Options) { o.Cluster.Kubeconfig = garbage }, []string{"kubeconfig"}},
-		{"no API server there", func(*Options) {}, []string{"asking the cluster", closed, "--kubeconfig"}},
+		{"no API server there", func(*Options) {}, []string{"connecting to the cluster", closed, "--kubeconfig"}},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			options := good
