@@ -1,5 +1,7 @@
 package audit
 
+import "io"
+
 // Said is an alias of [GroupedMessage].
 //
 // Deprecated: Use [GroupedMessage].
@@ -14,3 +16,8 @@ type Served = ServerClients
 //
 // Deprecated: Use [ZoneSpread].
 type Spread = ZoneSpread
+
+// WriteHTML writes the report as a self-contained HTML page.
+//
+// Deprecated: Use the function [WriteHTML].
+func (r *Report) WriteHTML(w io.Writer) error { return WriteHTML(w, r) }

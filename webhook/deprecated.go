@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/rest"
 
 	"github.com/sluice-dev/sluice/internal/install"
 )
@@ -38,4 +39,12 @@ func NewInstaller(ctx context.Context, cluster Cluster, kinds []schema.GroupVers
 // Deprecated: Run sluice verify, or call cli.Run.
 func Verify(ctx context.Context, cluster Cluster, namespace string, wait time.Duration) (Verified, error) {
 	return install.Verify(ctx, cluster, namespace, wait)
+}
+
+// ClientConfig loads a kubeconfig file. An empty path means $KUBECONFIG, ~/.kube/config or the
+// in-cluster config.
+//
+// Deprecated: Use the Config method of [Cluster].
+func ClientConfig(kubeconfig string) (*rest.Config, error) {
+	return Cluster{Kubeconfig: kubeconfig}.Config()
 }
