@@ -9,17 +9,17 @@
   <version>${revision}</version>
   <packaging>jar</packaging>
   <name>Sluice's principal builder for Kafka</name>
-  <description>Lets a stock Kafka broker know its clients by the identity that an Istio mesh has proved.</description>
+  <description>Authenticates the clients of a stock Kafka broker by their Istio mesh identity.</description>
 
   <properties>
     <revision>dev</revision>
-    <!-- Equal sources give an equal jar, whenever it is built. -->
+    <!-- A fixed timestamp makes the jar reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Kafka 3.9 brokers still run on Java 8; 4.0 is the first that needs 17. -->
     <maven.compiler.release>8</maven.compiler.release>
     <maven.compiler.testRelease>17</maven.compiler.testRelease>
-    <!-- The jar is compiled against the oldest supported release, and tested with that and with the profiles'. -->
+    <!-- The jar is compiled against the oldest supported release, and also tested with the releases in the profiles. -->
     <kafka.version>3.9.2</kafka.version>
     <junit.version>5.14.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
@@ -36,7 +36,7 @@
       <version>${kafka.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- Kafka's own authorizer, which ours extends. Brokers and controllers have it. -->
+    <!-- StandardAuthorizer, which CountingAuthorizer extends. Brokers and controllers provide it. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-metadata</artifactId>
@@ -56,21 +56,21 @@
       <version>${jqwik.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- A second writer of headers, that we did not write. -->
+    <!-- An independent PROXY header encoder. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-haproxy</artifactId>
       <version>${netty.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- What makes metrics of Kafka's own. It comes before the next one, which brings its own copy of Prometheus' classes. -->
+    <!-- Strimzi's metrics reporter. It must precede the JMX exporter, which bundles its own Prometheus classes. -->
     <dependency>
       <groupId>io.strimzi</groupId>
       <artifactId>server-metrics-reporter</artifactId>
       <version>${strimzi-reporter.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- What makes metrics of our MBeans, too. -->
+    <!-- The JMX exporter, which also reads the plugin's MBeans. -->
     <dependency>
       <groupId>io.prometheus.jmx</groupId>
       <artifactId>jmx_prometheus_javaagent</artifactId>
@@ -173,7 +173,7 @@
             <include>**/*Test.java</include>
             <include>**/*Properties.java</include>
           </includes>
-          <!-- The tests' certificate authority is the JDK's own. -->
+          <!-- TestCa calls the JDK's keytool. -->
           <argLine>--add-exports java.base/sun.security.tools.keytool=ALL-UNNAMED</argLine>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -187,12 +187,12 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.4.2</version>
         <configuration>
-          <!-- A jar of another revision has the same classes, and would be taken for this one. -->
+          <!-- Otherwise Maven reuses the jar of another revision that has the same classes. -->
           <forceCreation>true</forceCreation>
           <archive>
             <addMavenDescriptor>false</addMavenDescriptor>
             <manifest>
-              <!-- Which Maven built it is not part of what it is. -->
+              <!-- Omit the Maven version, for reproducibility. -->
               <addDefaultEntries>false</addDefaultEntries>
             </manifest>
             <manifestEntries>

@@ -2,7 +2,7 @@ package dev.sluice.kafka;
 
 import java.util.Set;
 
-/** Decides whether a proven id is let in, and under which name. */
+/** Checks a verified SPIFFE ID against the configured trust domains and maps it to a principal. */
 final class Admission {
     private final Set<String> trustDomains;
     private final PrincipalName principalName;
@@ -13,9 +13,9 @@ final class Admission {
     }
 
     /**
-     * Returns the principal of a client.
+     * Returns the principal for a SPIFFE ID.
      *
-     * @param source the client's address, for the message
+     * @param source the client's address, used in error messages
      */
     MeshPrincipal admit(String text, String source) throws Refusal {
         SpiffeId id;

@@ -9,11 +9,11 @@ import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
 
 /**
- * Counts what an authorizer was asked, and answered. Kafka also asks what a client might do, or may see of a list;
- * it marks what belongs into an audit log, and only that is counted.
+ * Counts an authorizer's decisions. Kafka also calls the authorizer to filter lists and to report
+ * authorized operations. Only the actions that Kafka marks for audit logging are counted.
  */
 final class AnswerCounts {
-    /** Characters of the longest name that a topic can have. */
+    /** Kafka's maximum length of a topic name. */
     private static final int LONGEST_NAME = 249;
 
     private final Observer observer = new Observer();
@@ -40,7 +40,10 @@ final class AnswerCounts {
         return action.resourceReferenceCount() == 0 && action.resourcePattern().name().equals("hardcode");
     }
 
-    /** A producer is asked so whether it may write to any topic at all, before it says to which. */
+    /**
+     * Counts the check whether a producer may write to any topic, which precedes its first produce
+     * request.
+     */
     void answeredForAny(AuthorizableRequestContext context, ResourceType type, AuthorizationResult answer) {
         if (answer == AuthorizationResult.DENIED) {
             observer.observe((clients, counts) -> count(clients, counts, context, type, "any", answer));
@@ -52,7 +55,7 @@ final class AnswerCounts {
         ApiKeys request = ApiKeys.forId(context.requestType());
         short version = (short) context.requestVersion();
         if (answer == AuthorizationResult.ALLOWED && type != ResourceType.TOPIC && !request.isVersionDeprecated(version)) {
-            return; // heartbeats and the like
+            return; // heartbeats and similar requests
         }
         counts.add(clients.of(context.principal()),
             new CountedRequest(request, version, type, name.length() > LONGEST_NAME ? ClientCounts.OTHER : name, answer),

@@ -3,26 +3,26 @@ package dev.sluice.kafka;
 import java.nio.ByteBuffer;
 
 /**
- * How large Kafka makes the three buffers of a connection: what it reads from the socket, what it writes to
- * it, and the application's side of the reading.
+ * Sizes the three buffers that Kafka keeps per connection: network read, network write and
+ * application read.
  *
- * <p>Kafka asks for the sizes again when an engine says that a buffer is too small. So all three begin small,
- * which is enough for a client that asks now and then, and only those grow through which much data goes:
- * with buffers of 8 KiB a consumer costs a third more CPU than with 32 KiB, which is what Kafka reads from
- * a file at once.
+ * <p>Kafka requests the sizes again whenever the engine reports a buffer overflow. All three
+ * therefore start small, which suits mostly idle clients, and grow only under load. With 8 KiB
+ * buffers a consumer costs a third more CPU than with 32 KiB, the amount that Kafka reads from a
+ * log segment at once.
  *
- * <p>Kafka has one question for the sizes of the reading and of the writing buffer. It asks it within the
- * same call in which the engine refused a buffer, so the answer is that for the buffer just refused.
+ * <p>Kafka uses one method for the sizes of both network buffers. It calls it right after the
+ * overflow, so the method returns the size for the buffer that just overflowed.
  */
 final class Buffers {
-    /** Bytes of a new buffer behind the proxy; more than the longest header, which has to fit into it. */
+    /** Initial buffer size behind the sidecar. It must hold the longest header. */
     static final int FIRST = 8 * 1024;
 
     private final int largest;
     private int reading;
     private boolean growWriting;
 
-    /** Buffers that begin with so many bytes and grow up to that many. */
+    /** Creates buffers that start at {@code first} bytes and grow to at most {@code largest}. */
     Buffers(int first, int largest) {
         this.reading = first;
         this.largest = largest;
@@ -32,30 +32,33 @@ final class Buffers {
         return growWriting ? largest : reading;
     }
 
-    /** Never less than what is read from the socket at once, so that all of it has room. */
+    /** Returns the application buffer size, which is always large enough for one network read. */
     int application() {
         return reading;
     }
 
-    /** Lets the buffers for reading grow if the one from the socket is full: there is probably more to come. */
+    /** Grows the read buffers if the last network read filled its buffer. */
     void sawRead(ByteBuffer fromSocket) {
         if (fromSocket.limit() == fromSocket.capacity() && fromSocket.capacity() >= reading) {
             reading = largest;
         }
     }
 
-    /** Whether the application's buffer has yet to grow to hold what was read. */
+    /** Returns whether the application buffer must grow to hold the bytes that were read. */
     boolean tooSmallToRead(ByteBuffer source, ByteBuffer application) {
         return source.remaining() > application.remaining() && application.capacity() < reading;
     }
 
-    /** Whether the buffer to the socket has yet to grow to hold what is to be written; if so, the next answer is for it. */
+    /**
+     * Returns whether the network write buffer must grow. If so, {@link #packet} returns its new
+     * size.
+     */
     boolean tooSmallToWrite(int bytes, ByteBuffer toSocket) {
         growWriting = bytes > toSocket.remaining() && toSocket.capacity() < largest;
         return growWriting;
     }
 
-    /** How many bytes there are to write. */
+    /** Returns the number of bytes left to write. */
     static int remaining(ByteBuffer[] sources, int offset, int length) {
         long bytes = 0;
         for (int i = offset; i < offset + length; i++) {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** The SPIFFE id in a certificate: its one URI among the subject's alternative names (X509-SVID, section 2). */
+/** Extracts the SPIFFE ID from a certificate: its only URI SAN (X509-SVID, section 2). */
 final class CertificateIdentity {
     private static final int URI = 6; // X509Certificate.getSubjectAlternativeNames
 
@@ -16,13 +16,13 @@ final class CertificateIdentity {
     /**
      * Returns the principal of a peer.
      *
-     * @param chain the peer's certificates, its own first, already found to be good
+     * @param chain the peer's verified certificate chain, leaf first
      */
     static MeshPrincipal admit(Certificate[] chain, Admission admission, String source) throws Refusal {
         return admission.admit(uri((X509Certificate) chain[0], source), source);
     }
 
-    /** Returns the text of the one URI in a certificate. */
+    /** Returns the certificate's only URI SAN. */
     static String uri(X509Certificate certificate, String source) throws Refusal {
         List<String> uris = new ArrayList<>();
         try {
@@ -35,7 +35,7 @@ final class CertificateIdentity {
                 }
             }
         } catch (CertificateParsingException e) {
-            throw Refusal.proven(Reason.MALFORMED_ID, "the certificate's alternative names cannot be read", source);
+            throw Refusal.proven(Reason.MALFORMED_ID, "cannot parse the certificate's subject alternative names", source);
         }
         if (uris.isEmpty()) {
             throw Refusal.proven(Reason.NO_ID, "", source);

@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Who a principal is, in metrics and limits: a service account of a namespace, or just a name. Its parts are
- * written as Kafka writes users in its own metrics, so that they fit into the name of any MBean.
+ * A principal as it appears in metrics and limits: a namespace and service account, or a plain
+ * name. Values are escaped as in Kafka's own quota metrics, so they are valid in an MBean name.
  */
 final class Client {
     static final String NAMESPACE = "client-namespace";
@@ -21,9 +21,9 @@ final class Client {
     private final Map<String, String> tagsOfNamespace;
 
     /**
-     * @param namespace empty if the principal tells none
-     * @param account the principal's whole name in that case
-     * @param user the principal's whole name: accounts of two trust domains may have the rest in common
+     * @param namespace empty if the principal is not a service account
+     * @param account the full principal name if it is not a service account
+     * @param user the full principal name, which distinguishes equal accounts in two trust domains
      */
     Client(String namespace, String account, String user) {
         this.namespace = namespace;
@@ -33,7 +33,7 @@ final class Client {
         this.tagsOfNamespace = tags(namespace, "", "", "");
     }
 
-    /** A service account as limits name it, as in payments/checkout. */
+    /** Returns a service account as the limits file writes it, such as payments/checkout. */
     static String account(String namespace, String account) {
         return namespace + "/" + account;
     }
@@ -50,29 +50,30 @@ final class Client {
         return user;
     }
 
-    /** The tags of a quota that is this client's own. */
+    /** Returns the metric tags of this client's own quota. */
     Map<String, String> tags() {
         return tags;
     }
 
-    /** The tags of a quota that is only for what this client does under a client id. */
+    /** Returns the metric tags of this client's quota for one client ID. */
     Map<String, String> tags(String clientId) {
         return tags(tags.get(NAMESPACE), tags.get(ACCOUNT), user, clientId);
     }
 
-    /** The tags of a quota that the client's namespace shares. */
+    /** Returns the metric tags of the quota shared by the client's namespace. */
     Map<String, String> tagsOfNamespace() {
         return tagsOfNamespace;
     }
 
-    /** The tags of a quota that all who use a client id share. */
+    /** Returns the metric tags of the quota shared by all users of a client ID. */
     static Map<String, String> tagsOfClientId(String clientId) {
         return tags("", "", "", clientId);
     }
 
     /**
-     * Those that do not apply are empty. All four are always there, in this order: Kafka tells quotas from each other
-     * by these values alone, joined by colons, and only the last can have colons itself.
+     * Always returns all four tags in this order, with "" for those that do not apply. Kafka
+     * identifies a quota by the tag values joined with colons, and only the last value can contain
+     * a colon.
      */
     private static Map<String, String> tags(String namespace, String account, String user, String clientId) {
         Map<String, String> tags = new LinkedHashMap<>();
@@ -83,7 +84,7 @@ final class Client {
         return Collections.unmodifiableMap(tags);
     }
 
-    /** The client as properties in the name of an MBean, as Kafka writes these tags. */
+    /** Formats the tags as MBean name properties, as Kafka does. */
     @Override
     public String toString() {
         StringBuilder properties = new StringBuilder();

@@ -8,16 +8,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts what clients do, each in an MBean of its own. There is a bound on these, since clients choose the names
- * that they ask for: one client gets a tenth of them at most, and all details together three quarters. What is
- * left out is counted as {@link #OTHER}, by client for as long as there is room.
+ * Per-client counters, each exposed as an MBean. Clients choose the resource names, so the number
+ * of counters is bounded: one client gets at most a tenth of them, and detailed counters at most
+ * three quarters in total. The overflow is counted as {@link #OTHER}, per client while counters
+ * remain.
  */
 final class ClientCounts {
     static final String OTHER = "other";
 
     private static final Logger log = LoggerFactory.getLogger(ClientCounts.class);
     private static final Client OTHERS = new Client("", OTHER, "");
-    private static final int OF_OTHERS = 4; // requests allowed and denied, reads from elsewhere and from nobody knows where
+    private static final int OF_OTHERS = 4; // allowed and denied requests, and reads from another or an unknown zone
 
     private final MBeanServer server;
     private final int most;
@@ -33,10 +34,11 @@ final class ClientCounts {
     }
 
     /**
-     * Counts one of what a client did.
+     * Increments one of a client's counters.
      *
-     * @param what has equals, and properties of the MBean's name as its text, as in {@code type=requests,request=FETCH}
-     * @param rest what to count if there is no room for that; there are only a few of these
+     * @param what the counter's key; its toString returns MBean name properties, such as {@code
+     * type=requests,request=FETCH}
+     * @param rest the key to use when no counter is left for {@code what}; one of a small fixed set
      */
     void add(Client client, Object what, Object rest) {
         LongAdder count = find(client, what);
@@ -71,7 +73,7 @@ final class ClientCounts {
         leftOut.increment();
         if (!full) {
             full = true;
-            log.warn("Clients do more than is counted in detail, the rest is counted as {}: raise {}, which is {}", OTHER,
+            log.warn("Reached the maximum number of client counters; further requests are counted as {}. Raise {}, currently {}", OTHER,
                 ClientsConfig.SERIES, most);
         }
     }

@@ -6,16 +6,17 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLEngineResult.Status;
 
 /**
- * The side that connects. Mostly it has nothing to say, because the proxies speak for both ends; to itself a
- * node says who it is by the header that no proxy will write.
+ * The engine for a node's outbound connections. Normally it sends no header, because the sidecars
+ * authenticate both ends. A connection to the node itself bypasses the sidecar, so the engine
+ * writes the header.
  */
 final class ClientEngine extends PassThroughEngine {
-    private byte[] header; // what is yet to be written, or null
+    private byte[] header; // null once written, or if none is needed
 
     /**
-     * An engine that first writes the header, if there is one.
+     * Creates an engine that writes the header before any data.
      *
-     * @param header null if the proxies speak
+     * @param header null if the connection goes through the sidecars
      */
     ClientEngine(String peerHost, int peerPort, int bufferBytes, byte[] header) {
         super(peerHost, peerPort, false, bufferBytes);
@@ -28,8 +29,9 @@ final class ClientEngine extends PassThroughEngine {
     }
 
     /**
-     * Ends the handshake without a byte. It has to end here, and not with the header: Kafka's buffer for
-     * reading has no room until it was unwrapped once. It also costs no further poll.
+     * Completes the handshake without consuming input. It must complete here and not in
+     * handshakeWrap, because Kafka allocates its read buffer only on the first unwrap. This also
+     * saves a poll.
      */
     @Override
     SSLEngineResult handshakeUnwrap(ByteBuffer source) {

@@ -6,9 +6,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
-/** Tells whom a principal stands for. Kafka asks several times a request, so the answers are kept. */
+/**
+ * Maps principals to clients. Kafka looks one up several times per request, so results are cached.
+ */
 final class Clients {
-    /** Names come from authentication, so there are few; this is for those who make up new ones for ever. */
+    /** Bounds the cache in case clients can authenticate under unlimited new names. */
     private static final int KEPT = 10_000;
 
     private final Pattern ofAccounts;
@@ -18,7 +20,7 @@ final class Clients {
         this.ofAccounts = ofAccounts;
     }
 
-    /** Reads from the properties of a node how principals are named. */
+    /** Reads the principal name template from the broker config. */
     static Clients read(Map<String, ?> properties) {
         Object template = properties.get(IdentityConfig.PRINCIPAL_NAME);
         return new Clients(PrincipalName.parse(template == null ? "{id}" : template.toString(), 1).ofAccounts());

@@ -6,7 +6,7 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
 
-/** The properties of what counts and limits clients, read and checked. They are properties of the node. */
+/** The validated broker properties for client metrics and limits. */
 final class ClientsConfig {
     static final String PREFIX = "sluice.clients.";
     static final String SERIES = PREFIX + "series";
@@ -14,10 +14,10 @@ final class ClientsConfig {
 
     private static final ConfigDef DEFINITION = new ConfigDef()
         .define(SERIES, Type.INT, 5000, ConfigDef.Range.between(100, 1_000_000), Importance.LOW,
-            "How many counters of clients a node has at most. One client has a tenth of them at most; what has no room is"
-                + " counted as other.")
+            "The maximum number of client counters per node. One client gets at most a tenth of them. The overflow is "
+                + "counted as other.")
         .define(LIMITS, Type.STRING, "", Importance.HIGH,
-            "The file with the limits of namespaces and service accounts. It is read again when it changes.");
+            "The file with the limits for namespaces and service accounts. It is reloaded when it changes.");
 
     private final int series;
     private final String limits;
@@ -28,15 +28,15 @@ final class ClientsConfig {
     }
 
     /**
-     * Reads the properties of a node.
+     * Parses the broker config.
      *
-     * @throws ConfigException with the name of the property and what to write instead
+     * @throws ConfigException if a property is unknown or invalid
      */
     static ClientsConfig read(Map<String, ?> properties) {
         return new ClientsConfig(OwnProperties.parse(DEFINITION, PREFIX, properties));
     }
 
-    /** What can be configured, for the documentation. */
+    /** Returns the property definitions, from which the documentation is generated. */
     static ConfigDef definition() {
         return DEFINITION;
     }
@@ -45,7 +45,7 @@ final class ClientsConfig {
         return series;
     }
 
-    /** The file with the limits, or an empty text. */
+    /** Returns the path of the limits file, or "" if there is none. */
     String limits() {
         return limits;
     }

@@ -6,10 +6,10 @@ import java.util.concurrent.atomic.LongAdder;
 import javax.management.MBeanServer;
 
 /**
- * Counters of connections, as MBeans with the attribute Count: {@code
- * dev.sluice.kafka:type=mesh-identity,outcome=accepted}, and one for each {@link Reason}, {@code
- * dev.sluice.kafka:type=mesh-identity,outcome=refused,reason=wrong-secret}. All are there from the start, so that
- * an alert can tell none from unknown.
+ * Connection counters, exposed as MBeans with the attribute Count: {@code
+ * dev.sluice.kafka:type=mesh-identity,outcome=accepted}, and one per {@link Reason}, such as {@code
+ * dev.sluice.kafka:type=mesh-identity,outcome=refused,reason=wrong-secret}. All are registered at
+ * startup, so that an alert can distinguish zero from missing data.
  */
 final class ConnectionCounts {
     private static final String NAME = "type=mesh-identity,outcome=";
@@ -32,7 +32,7 @@ final class ConnectionCounts {
         refused.get(reason).increment();
     }
 
-    /** Registers the MBeans, once. */
+    /** Registers the MBeans. Later calls do nothing. */
     synchronized void publish(MBeanServer server) {
         if (published) {
             return;

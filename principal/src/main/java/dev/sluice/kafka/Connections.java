@@ -2,9 +2,9 @@ package dev.sluice.kafka;
 
 import java.lang.management.ManagementFactory;
 
-/** Counts connections and logs refusals, for all listeners of this JVM. */
-final class Connections implements Witness {
-    static final Connections OF_THIS_JVM = new Connections(new ConnectionCounts(), RefusalLog.toLogger());
+/** Counts connections and logs rejections for all listeners in this JVM. */
+final class Connections implements ConnectionListener {
+    static final Connections INSTANCE = new Connections(new ConnectionCounts(), RefusalLog.toLogger());
 
     private final ConnectionCounts counts;
     private final RefusalLog refusals;
@@ -14,7 +14,7 @@ final class Connections implements Witness {
         this.refusals = refusals;
     }
 
-    /** Makes the counts visible in JMX, once. */
+    /** Registers the counters in JMX. Later calls do nothing. */
     void publish() {
         counts.publish(ManagementFactory.getPlatformMBeanServer());
     }

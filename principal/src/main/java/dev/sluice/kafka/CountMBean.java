@@ -1,7 +1,7 @@
 package dev.sluice.kafka;
 
-/** What JMX shows of a counter. Public because JMX demands it. */
+/** The JMX interface of a counter. JMX requires it to be public. */
 public interface CountMBean {
-    /** How many there were since the JVM started. */
+    /** Returns the count since the JVM started. */
     long getCount();
 }

@@ -5,7 +5,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
 
-/** What requests have in common that are counted together: their kind and version, what they ask for, and the answer. */
+/** The key of a request counter: API, version, resource and authorization result. */
 final class CountedRequest {
     private final ApiKeys request;
     private final short version;
@@ -21,7 +21,7 @@ final class CountedRequest {
         this.answer = answer;
     }
 
-    /** What to count if there is no room for the rest. */
+    /** Returns the key to use when no detailed counter is left. */
     static String other(AuthorizationResult answer) {
         return answer == AuthorizationResult.ALLOWED
             ? "type=requests,answer=allowed,request=" + ClientCounts.OTHER
@@ -43,7 +43,7 @@ final class CountedRequest {
         return ((name.hashCode() * 31 + request.id) * 31 + version) * 31 + answer.ordinal();
     }
 
-    /** As properties in the name of an MBean. */
+    /** Formats the key as MBean name properties. */
     @Override
     public String toString() {
         return "type=requests,answer=" + answer.name().toLowerCase(Locale.ROOT) + ",request=" + request.name + ",version=" + version

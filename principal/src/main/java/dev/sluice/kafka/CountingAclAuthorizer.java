@@ -19,76 +19,76 @@ import org.apache.kafka.server.authorizer.Authorizer;
 import org.apache.kafka.server.authorizer.AuthorizerServerInfo;
 
 /**
- * What {@link CountingAuthorizer} is, for brokers with ZooKeeper. Their authorizer is written in Scala and gone in
- * Kafka 4, so it is only known by its name.
+ * The equivalent of {@link CountingAuthorizer} for ZooKeeper mode. It loads AclAuthorizer by
+ * reflection, because that class is written in Scala and was removed in Kafka 4.
  */
 public final class CountingAclAuthorizer implements Authorizer {
-    private static final String KAFKAS_OWN = "kafka.security.authorizer.AclAuthorizer";
+    private static final String ACL_AUTHORIZER = "kafka.security.authorizer.AclAuthorizer";
 
     private final AnswerCounts counts = new AnswerCounts();
-    private final Authorizer own;
+    private final Authorizer delegate;
 
     /**
-     * Made by Kafka.
+     * Called by Kafka.
      *
-     * @throws ConfigException if this Kafka has no authorizer for ZooKeeper
+     * @throws ConfigException if this Kafka version has no AclAuthorizer
      */
     public CountingAclAuthorizer() {
         try {
-            own = (Authorizer) Class.forName(KAFKAS_OWN).getDeclaredConstructor().newInstance();
+            delegate = (Authorizer) Class.forName(ACL_AUTHORIZER).getDeclaredConstructor().newInstance();
         } catch (ReflectiveOperationException e) {
-            throw new ConfigException("authorizer.class.name", getClass().getName(), "this Kafka has no " + KAFKAS_OWN + "; name "
+            throw new ConfigException("authorizer.class.name", getClass().getName(), "this Kafka has no " + ACL_AUTHORIZER + "; use "
                 + CountingAuthorizer.class.getName());
         }
     }
 
     @Override
     public void configure(Map<String, ?> properties) {
-        own.configure(properties);
+        delegate.configure(properties);
         counts.configure(properties);
     }
 
     @Override
     public List<AuthorizationResult> authorize(AuthorizableRequestContext context, List<Action> actions) {
-        List<AuthorizationResult> answers = own.authorize(context, actions);
+        List<AuthorizationResult> answers = delegate.authorize(context, actions);
         counts.answered(context, actions, answers);
         return answers;
     }
 
     @Override
     public AuthorizationResult authorizeByResourceType(AuthorizableRequestContext context, AclOperation operation, ResourceType type) {
-        AuthorizationResult answer = own.authorizeByResourceType(context, operation, type);
+        AuthorizationResult answer = delegate.authorizeByResourceType(context, operation, type);
         counts.answeredForAny(context, type, answer);
         return answer;
     }
 
     @Override
     public Map<Endpoint, ? extends CompletionStage<Void>> start(AuthorizerServerInfo server) {
-        return own.start(server);
+        return delegate.start(server);
     }
 
     @Override
     public List<? extends CompletionStage<AclCreateResult>> createAcls(AuthorizableRequestContext context, List<AclBinding> acls) {
-        return own.createAcls(context, acls);
+        return delegate.createAcls(context, acls);
     }
 
     @Override
     public List<? extends CompletionStage<AclDeleteResult>> deleteAcls(AuthorizableRequestContext context, List<AclBindingFilter> filters) {
-        return own.deleteAcls(context, filters);
+        return delegate.deleteAcls(context, filters);
     }
 
     @Override
     public Iterable<AclBinding> acls(AclBindingFilter filter) {
-        return own.acls(filter);
+        return delegate.acls(filter);
     }
 
     @Override
     public int aclCount() {
-        return own.aclCount();
+        return delegate.aclCount();
     }
 
     @Override
     public void close() throws IOException {
-        own.close();
+        delegate.close();
     }
 }

@@ -10,13 +10,13 @@ import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
 
 /**
- * Kafka's own authorizer, which also counts who asks for what, and what the answer was. For KRaft; {@link
- * CountingAclAuthorizer} is for ZooKeeper.
+ * Kafka's StandardAuthorizer, extended to count requests by client and result. Use {@link
+ * CountingAclAuthorizer} in ZooKeeper mode.
  */
 public final class CountingAuthorizer extends StandardAuthorizer {
     private final AnswerCounts counts = new AnswerCounts();
 
-    /** Made by Kafka. */
+    /** Called by Kafka. */
     public CountingAuthorizer() {}
 
     @Override

@@ -9,8 +9,8 @@ import org.apache.kafka.common.replica.RackAwareReplicaSelector;
 import org.apache.kafka.common.replica.ReplicaView;
 
 /**
- * Kafka's own selector, which sends consumers to a replica in their zone. It also counts who is served by a leader
- * in another zone, and who does not say in which one he is.
+ * Kafka's RackAwareReplicaSelector, extended to count fetches that are served from another zone and
+ * fetches whose zone is unknown.
  */
 public final class CountingReplicaSelector extends RackAwareReplicaSelector {
     private static final String ELSEWHERE = "type=reads,zone=another";
@@ -18,7 +18,7 @@ public final class CountingReplicaSelector extends RackAwareReplicaSelector {
 
     private final Observer observer = new Observer();
 
-    /** Made by Kafka. */
+    /** Called by Kafka. */
     public CountingReplicaSelector() {}
 
     @Override

@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** As much of DER as it takes to put a private key into the envelope of PKCS#8 (RFC 5208, section 5). */
+/** The minimal DER support needed to wrap a private key as PKCS#8 (RFC 5208, section 5). */
 final class Der {
     private static final int INTEGER = 0x02;
     private static final int OCTET_STRING = 0x04;
@@ -30,7 +30,7 @@ final class Der {
         return envelope(RSA, key);
     }
 
-    /** The curve stands in the key, among its parameters. */
+    /** Wraps a SEC 1 key. The curve is taken from the key's parameters. */
     static byte[] pkcs8OfCurve(byte[] key) throws IOException {
         Der body = new Der(new Der(key).value(SEQUENCE));
         body.value(INTEGER);
@@ -58,7 +58,7 @@ final class Der {
         } else if (value.length < 0x100) {
             out.write(0x81);
             out.write(value.length);
-        } else { // keys are read from files of less than 64 KiB
+        } else { // key files are smaller than 64 KiB
             out.write(0x82);
             out.write(value.length >>> 8);
             out.write(value.length);
@@ -66,10 +66,10 @@ final class Der {
         out.write(value, 0, value.length);
     }
 
-    /** Returns the value of the element that comes next, and moves behind it. */
+    /** Returns the value of the next element and advances past it. */
     private byte[] value(int tag) throws IOException {
         if (next() != tag) {
-            throw new IOException("the private key is not what its PEM type says");
+            throw new IOException("the private key does not match its PEM type");
         }
         int length = next();
         if (length > 0x80 && length <= 0x82) {
@@ -79,10 +79,10 @@ final class Der {
                 length = length << 8 | next();
             }
         } else if (length >= 0x80) {
-            throw new IOException("the private key has a length that is none");
+            throw new IOException("the private key has an invalid DER length");
         }
         if (length > bytes.length - at) {
-            throw new IOException("the private key is cut off");
+            throw new IOException("the private key is truncated");
         }
         at += length;
         return Arrays.copyOfRange(bytes, at - length, at);
@@ -90,7 +90,7 @@ final class Der {
 
     private int next() throws IOException {
         if (at >= bytes.length) {
-            throw new IOException("the private key is cut off");
+            throw new IOException("the private key is truncated");
         }
         return bytes[at++] & 0xFF;
     }

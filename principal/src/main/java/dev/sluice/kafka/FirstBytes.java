@@ -2,7 +2,7 @@ package dev.sluice.kafka;
 
 import java.nio.ByteBuffer;
 
-/** Guesses what speaks on a connection without a header, for the person who reads the log. */
+/** Guesses the protocol of a connection that has no header, for the log message. */
 final class FirstBytes {
     private static final int SHOWN = 16;
 
@@ -23,7 +23,7 @@ final class FirstBytes {
         if (first == 0x16) {
             return "TLS";
         }
-        if (first == 0x00) { // a request's length, below 16 MiB
+        if (first == 0x00) { // the size prefix of a request below 16 MiB
             return "a Kafka client";
         }
         if (bytes.remaining() >= 5 && first == 'P' && bytes.get(at + 1) == 'R' && bytes.get(at + 2) == 'O'
@@ -33,6 +33,6 @@ final class FirstBytes {
         if (first >= 'A' && first <= 'Z') {
             return "HTTP or other text";
         }
-        return "nothing known";
+        return "an unknown protocol";
     }
 }

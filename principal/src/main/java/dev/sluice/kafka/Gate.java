@@ -2,7 +2,10 @@ package dev.sluice.kafka;
 
 import java.nio.charset.StandardCharsets;
 
-/** Decides whom a header lets in. The secret comes first: without it nothing else in the header counts. */
+/**
+ * Authenticates a PROXY header. The secret is checked first, because nothing else in the header can
+ * be trusted without it.
+ */
 final class Gate {
     private final Secrets secrets;
     private final Admission admission;
@@ -22,15 +25,15 @@ final class Gate {
         if (header.id() == null || isNone(header.id())) {
             throw Refusal.proven(Reason.NO_ID, "", header.source());
         }
-        // Every byte stays one character: what is not ASCII is no SPIFFE id.
+        // ISO 8859-1 maps each byte to one character, so non-ASCII input fails SPIFFE ID parsing.
         String text = new String(header.id(), StandardCharsets.ISO_8859_1);
-        if (text.indexOf(',') >= 0) { // how Envoy joins them; no id contains one
+        if (text.indexOf(',') >= 0) { // Envoy joins multiple SANs with commas
             throw Refusal.proven(Reason.SEVERAL_IDS, Quoted.of(text), header.source());
         }
         return admission.admit(text, header.source());
     }
 
-    /** Envoy writes a hyphen for a value that it does not have. */
+    /** Envoy writes a hyphen for a missing value. */
     private static boolean isNone(byte[] value) {
         return value.length == 0 || value.length == 1 && value[0] == '-';
     }

@@ -1,6 +1,6 @@
 package dev.sluice.kafka;
 
-/** What a PROXY v2 header says. Nothing of it is proven until {@link Gate} has looked at the secret. */
+/** A parsed PROXY v2 header. It is untrusted until {@link Gate} has verified the secret. */
 final class Header {
     private final int length;
     private final String source;
@@ -14,22 +14,22 @@ final class Header {
         this.secret = secret;
     }
 
-    /** Bytes that the header has on the wire. */
+    /** Returns the header's size on the wire. */
     int length() {
         return length;
     }
 
-    /** Address and port of the client, as in 10.0.0.7:41312 or [2001:db8::7]:41312. */
+    /** Returns the client's address and port, such as 10.0.0.7:41312 or [2001:db8::7]:41312. */
     String source() {
         return source;
     }
 
-    /** The TLV 0xE0, or null if there is none. */
+    /** Returns TLV 0xE0, or null if it is absent. */
     byte[] id() {
         return id;
     }
 
-    /** The TLV 0xE1, or null if there is none. */
+    /** Returns TLV 0xE1, or null if it is absent. */
     byte[] secret() {
         return secret;
     }

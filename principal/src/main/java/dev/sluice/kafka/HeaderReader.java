@@ -6,17 +6,17 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Reads a PROXY v2 header from the beginning of a connection.
+ * Parses the PROXY v2 header at the start of a connection.
  *
- * <p>It keeps nothing between calls: a header that comes in pieces is looked at anew with each piece, and
- * refused at the first byte that no accepted header has there, or at a length that none has.
+ * <p>The parser is stateless. A fragmented header is parsed again with each fragment, and is
+ * rejected as soon as a byte or a length rules out a valid header.
  */
 final class HeaderReader {
     private HeaderReader() {}
 
     /**
-     * Returns the header at the buffer's position, or null if it is not complete. It never moves the
-     * position, and looks at no byte behind the header.
+     * Returns the header at the buffer's position, or null if it is incomplete. It does not move
+     * the position or read past the header.
      */
     static Header read(ByteBuffer bytes) throws Refusal {
         int start = bytes.position();
@@ -39,7 +39,7 @@ final class HeaderReader {
             throw Refusal.of(Reason.TOO_LONG, length + " bytes");
         }
         if (announced < addresses) {
-            throw Refusal.of(Reason.MALFORMED, announced + " bytes have no room for the addresses");
+            throw Refusal.of(Reason.MALFORMED, announced + " bytes are too few for the addresses");
         }
         if (available < length) {
             return null;
@@ -82,13 +82,13 @@ final class HeaderReader {
         at += 2 * addressLength + 4;
         while (at < end) {
             if (end - at < ProxyV2.TLV_LENGTH) {
-                throw Refusal.claimed(Reason.MALFORMED, "a TLV begins less than three bytes before the end", source);
+                throw Refusal.claimed(Reason.MALFORMED, "a TLV is truncated", source);
             }
             byte type = bytes.get(at);
             int size = bytes.getShort(at + 1) & 0xFFFF;
             at += ProxyV2.TLV_LENGTH;
             if (size > end - at) {
-                throw Refusal.claimed(Reason.MALFORMED, String.format("TLV 0x%02x reaches past the end", type), source);
+                throw Refusal.claimed(Reason.MALFORMED, String.format("TLV 0x%02x extends past the end of the header", type), source);
             }
             if (type == ProxyV2.ID) {
                 id = once(id, copy(bytes, at, size), source);
@@ -100,10 +100,13 @@ final class HeaderReader {
         return new Header(length, source, id, secret);
     }
 
-    /** Two filters for one port, as one of the mesh and one of the namespace, have the proxy write each TLV twice. */
+    /**
+     * Accepts a repeated TLV only with the same value. Envoy writes each TLV twice if both a
+     * mesh-wide and a namespace EnvoyFilter match the port.
+     */
     private static byte[] once(byte[] before, byte[] value, String source) throws Refusal {
         if (before != null && !Arrays.equals(before, value)) {
-            throw Refusal.claimed(Reason.MALFORMED, "it has two different ids or secrets", source);
+            throw Refusal.claimed(Reason.MALFORMED, "it has two different IDs or secrets", source);
         }
         return value;
     }
@@ -122,7 +125,7 @@ final class HeaderReader {
             String host = InetAddress.getByAddress(address).getHostAddress();
             return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
         } catch (UnknownHostException e) {
-            throw new IllegalArgumentException(e); // of 4 or 16 bytes, so it cannot be
+            throw new IllegalArgumentException(e); // unreachable: the address has 4 or 16 bytes
         }
     }
 }

@@ -4,13 +4,14 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Writes the header of a node that talks to itself. What a pod sends to its own address does not pass the
- * proxy, so the node says by itself who it is, with the secret that only it and its proxy know.
+ * Builds the header for a node's connection to itself. Traffic to the pod's own address bypasses
+ * the sidecar, so the node states its own identity, with the secret that it shares with the
+ * sidecar.
  */
 final class HeaderWriter {
     private HeaderWriter() {}
 
-    /** Returns the header of a connection whose addresses do not matter: they are all zero. */
+    /** Returns a header with all-zero addresses. */
     static byte[] write(SpiffeId self, byte[] secret) {
         byte[] id = self.toString().getBytes(StandardCharsets.US_ASCII);
         ByteArrayOutputStream out = new ByteArrayOutputStream();

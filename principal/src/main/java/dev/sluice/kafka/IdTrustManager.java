@@ -8,20 +8,21 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts a peer whose certificate comes from the mesh's roots and has the right SPIFFE id: any that is let
- * in, of a client; one out of a list, of a server. Mesh certificates have no host names to verify.
+ * Trusts a peer whose certificate chains to the mesh's roots and has an acceptable SPIFFE ID: any
+ * admitted ID for a client, and one from a configured list for a server. Mesh certificates have no
+ * hostnames to verify.
  */
 final class IdTrustManager extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager roots;
     private final Admission admission;
     private final Set<SpiffeId> servers;
-    private final Witness witness;
+    private final ConnectionListener listener;
 
-    IdTrustManager(X509ExtendedTrustManager roots, Admission admission, Set<SpiffeId> servers, Witness witness) {
+    IdTrustManager(X509ExtendedTrustManager roots, Admission admission, Set<SpiffeId> servers, ConnectionListener listener) {
         this.roots = roots;
         this.admission = admission;
         this.servers = servers;
-        this.witness = witness;
+        this.listener = listener;
     }
 
     @Override
@@ -30,7 +31,7 @@ final class IdTrustManager extends X509ExtendedTrustManager {
         try {
             CertificateIdentity.admit(chain, admission, engine.getPeerHost());
         } catch (Refusal e) {
-            witness.refused(e, engine.getPeerHost());
+            listener.refused(e, engine.getPeerHost());
             throw new CertificateException(e.getMessage(), e);
         }
     }
@@ -52,22 +53,22 @@ final class IdTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket) throws CertificateException {
-        throw new CertificateException("Kafka uses engines only");
+        throw new CertificateException("only SSLEngine connections are supported");
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket) throws CertificateException {
-        throw new CertificateException("Kafka uses engines only");
+        throw new CertificateException("only SSLEngine connections are supported");
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        throw new CertificateException("Kafka uses engines only");
+        throw new CertificateException("only SSLEngine connections are supported");
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        throw new CertificateException("Kafka uses engines only");
+        throw new CertificateException("only SSLEngine connections are supported");
     }
 
     @Override

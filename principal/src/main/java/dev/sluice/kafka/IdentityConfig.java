@@ -11,10 +11,10 @@ import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
- * The properties of the plug-in, read and checked.
+ * The validated broker properties for mesh identity.
  *
- * <p>They are properties of the node, not of a listener: Kafka hands a plug-in only those properties of a
- * listener that it knows itself.
+ * <p>They apply to the whole node, because Kafka passes a listener-prefixed property to plugins
+ * only if Kafka itself defines it.
  */
 final class IdentityConfig {
     static final String PREFIX = "sluice.identity.";
@@ -27,32 +27,30 @@ final class IdentityConfig {
 
     private static final ConfigDef DEFINITION = new ConfigDef()
         .define(TRUST_DOMAINS, Type.LIST, Importance.HIGH,
-            "The trust domains whose clients are let in, as in cluster.local. There is no default: it is the mesh's"
-                + " trustDomain.")
+            "The trust domains whose clients are accepted, such as cluster.local. Use the mesh's trustDomain.")
         .define(SECRET_DIRECTORY, Type.STRING, "/etc/sluice/identity", Importance.HIGH,
-            "The directory into which the Secret is mounted that this pod's proxy has, too: its files current and"
-                + " previous. They are read again when they change.")
+            "The directory in which the Secret that the sidecar also uses is mounted. Its files current and previous are "
+                + "reloaded when they change.")
         .define(SELF, Type.STRING, "", Importance.HIGH,
-            "This node's own SPIFFE id, as in spiffe://cluster.local/ns/kafka/sa/kafka. A node that connects to its own"
-                + " address does not pass the proxy, and says by itself who it is. Without it such connections are"
-                + " refused, among them that of a combined KRaft node to itself.")
+            "This node's SPIFFE ID, such as spiffe://cluster.local/ns/kafka/sa/kafka. A connection to the node's own "
+                + "address bypasses the sidecar, so the node sends this ID itself. Without it such connections are rejected, "
+                + "including that of a combined KRaft node to its own controller.")
         .define(PRINCIPAL_NAME, Type.STRING, "{id}", Importance.MEDIUM,
-            "The name that a client gets in ACLs, quotas and super.users, after User:. Placeholders are {id},"
-                + " {trust-domain}, {namespace} and {service-account}. Two clients never get one name: what could, such"
-                + " as {service-account}, is refused, and so is {namespace}/{service-account} with several trust domains.")
+            "The template for the principal name in ACLs, quotas and super.users, without User:. Placeholders are {id}, "
+                + "{trust-domain}, {namespace} and {service-account}. A template that could give two clients the same name is "
+                + "rejected, such as {service-account}, or {namespace}/{service-account} with several trust domains.")
         .define(HEADER_TIMEOUT, Type.INT, 10_000, ConfigDef.Range.between(100, 300_000), Importance.LOW,
-            "Milliseconds after which a connection whose header is still incomplete is refused, at its next byte. One"
-                + " that sends nothing at all is closed by connections.max.idle.ms.")
+            "The time after which a connection with an incomplete header is rejected, when its next byte arrives. A "
+                + "connection that sends nothing is closed by connections.max.idle.ms.")
         .define(BUFFER_BYTES, Type.INT, 32 * 1024, ConfigDef.Range.between(Buffers.FIRST, 1024 * 1024), Importance.LOW,
-            "Bytes to which each of the three buffers of a connection may grow once it moves much data. They begin with "
-                + Buffers.FIRST + ", and those of " + IstioTlsSslEngineFactory.class.getSimpleName() + " with one TLS record.")
+            "The size to which each of a connection's three buffers can grow under load. They start at " + Buffers.FIRST
+                + " bytes, or at one TLS record with " + IstioTlsSslEngineFactory.class.getSimpleName() + ".")
         .define(TlsFiles.DIRECTORY, Type.STRING, "/etc/sluice/tls", Importance.MEDIUM,
-            "Only for " + IstioTlsSslEngineFactory.class.getSimpleName() + ": the directory into which the proxy writes"
-                + " its certificates (OUTPUT_CERTS), with cert-chain.pem, key.pem and root-cert.pem. They are read again"
-                + " when they change.")
+            "For " + IstioTlsSslEngineFactory.class.getSimpleName() + " only: the directory in which the sidecar writes"
+                + " cert-chain.pem, key.pem and root-cert.pem (OUTPUT_CERTS). They are reloaded when they change.")
         .define(TlsFiles.SERVER_IDS, Type.LIST, "", Importance.MEDIUM,
-            "Only for " + IstioTlsSslEngineFactory.class.getSimpleName() + ": the SPIFFE ids that a server may have to"
-                + " which this node connects, besides its own.");
+            "For " + IstioTlsSslEngineFactory.class.getSimpleName() + " only: the SPIFFE IDs that this node accepts from"
+                + " servers, in addition to its own.");
 
     private final Set<String> trustDomains;
     private final String secretDirectory;
@@ -75,15 +73,15 @@ final class IdentityConfig {
     }
 
     /**
-     * Reads the properties of a node.
+     * Parses the broker config.
      *
-     * @throws ConfigException with the name of the property and what to write instead
+     * @throws ConfigException if a property is unknown, missing or invalid
      */
     static IdentityConfig read(Map<String, ?> properties) {
         return new IdentityConfig(OwnProperties.parse(DEFINITION, PREFIX, properties));
     }
 
-    /** What can be configured, for the documentation. */
+    /** Returns the property definitions, from which the documentation is generated. */
     static ConfigDef definition() {
         return DEFINITION;
     }
@@ -93,13 +91,12 @@ final class IdentityConfig {
         Set<String> trustDomains = new LinkedHashSet<>();
         for (Object item : list) {
             if (!SpiffeId.isTrustDomain((String) item)) {
-                throw new ConfigException(TRUST_DOMAINS, list, "a trust domain is made of a-z, 0-9, dot, hyphen and"
-                    + " underscore, without spiffe:// before it");
+                throw new ConfigException(TRUST_DOMAINS, list, "a trust domain may contain only a-z, 0-9, dots, hyphens and underscores, and has no spiffe:// prefix");
             }
             trustDomains.add((String) item);
         }
         if (trustDomains.isEmpty()) {
-            throw new ConfigException(TRUST_DOMAINS, list, "name at least one, as in cluster.local");
+            throw new ConfigException(TRUST_DOMAINS, list, "set at least one trust domain, such as cluster.local");
         }
         return Collections.unmodifiableSet(trustDomains);
     }
@@ -125,7 +122,7 @@ final class IdentityConfig {
             throw new ConfigException(property, text, e.getMessage());
         }
         if (!trustDomains.contains(id.trustDomain())) {
-            throw new ConfigException(property, text, "its trust domain is not among " + TRUST_DOMAINS);
+            throw new ConfigException(property, text, "its trust domain is not in " + TRUST_DOMAINS);
         }
         return id;
     }
@@ -147,7 +144,7 @@ final class IdentityConfig {
         return secretDirectory;
     }
 
-    /** This node's own id, or null if it is not configured. */
+    /** Returns this node's ID, or null if it is not configured. */
     SpiffeId self() {
         return self;
     }
@@ -168,7 +165,7 @@ final class IdentityConfig {
         return tlsDirectory;
     }
 
-    /** The ids that servers may have, besides this node's own. */
+    /** Returns the accepted server IDs other than this node's own. */
     Set<SpiffeId> serverIds() {
         return serverIds;
     }

@@ -16,10 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a Kafka listener terminate the mesh's TLS itself, with the certificates that the proxy's agent writes
- * into a volume: for ports that bypass the proxy, at which clients get the same principals as at the others.
+ * Terminates Istio mTLS in the broker, with the certificates that the sidecar's agent writes to a
+ * volume. It is for ports that bypass the sidecar. Clients get the same principals as on the other
+ * listeners.
  *
- * <p>The files are looked at anew at most once a second, when a connection begins.
+ * <p>The files are checked for changes when a connection is opened, at most once per second.
  */
 public final class IstioTlsSslEngineFactory implements SslEngineFactory {
     private static final Logger log = LoggerFactory.getLogger(IstioTlsSslEngineFactory.class);
@@ -30,15 +31,15 @@ public final class IstioTlsSslEngineFactory implements SslEngineFactory {
     private TlsFiles files;
     private TlsContext context;
     private long lookedAt;
-    private String failure; // the last one that was logged, or null
+    private String failure; // the last logged error, or null
 
-    /** Made by Kafka, which then calls {@link #configure}. */
+    /** Called by Kafka, which then calls {@link #configure}. */
     public IstioTlsSslEngineFactory() {}
 
     /**
-     * Reads the configuration and the files.
+     * Parses the broker config and loads the certificates.
      *
-     * @throws ConfigException if a property is wrong or the files cannot be used
+     * @throws ConfigException if a property is invalid or the files cannot be loaded
      */
     @Override
     public void configure(Map<String, ?> properties) {
@@ -50,11 +51,11 @@ public final class IstioTlsSslEngineFactory implements SslEngineFactory {
             throw new ConfigException(TlsFiles.DIRECTORY, config.tlsDirectory(), e.toString());
         }
         lookedAt = System.nanoTime();
-        Connections.OF_THIS_JVM.publish();
+        Connections.INSTANCE.publish();
     }
 
     private void load(TlsFiles read) throws IOException, GeneralSecurityException {
-        context = TlsContext.of(read, config, Connections.OF_THIS_JVM);
+        context = TlsContext.of(read, config, Connections.INSTANCE);
         files = read;
     }
 
@@ -72,10 +73,11 @@ public final class IstioTlsSslEngineFactory implements SslEngineFactory {
             }
             failure = null;
         } catch (IOException | GeneralSecurityException e) {
-            // Perhaps the agent is writing. The ones read before are good until they expire.
+            // The agent may be in the middle of a rotation. The loaded certificates are valid until
+            // they expire.
             if (!e.toString().equals(failure)) {
                 failure = e.toString();
-                log.warn("Cannot use the certificates in {}, those read before stay in use: {}", directory, failure);
+                log.warn("Cannot use the certificates in {}; keeping the previous ones: {}", directory, failure);
             }
         }
         return context;
@@ -86,7 +88,10 @@ public final class IstioTlsSslEngineFactory implements SslEngineFactory {
         return engine(peerHost, peerPort, false);
     }
 
-    /** The server is known by its SPIFFE id, whatever the endpoint identification says: it has no host name. */
+    /**
+     * Ignores endpointIdentification: the server has no hostname in its certificate, and is
+     * verified by its SPIFFE ID.
+     */
     @Override
     public SSLEngine createClientSslEngine(String peerHost, int peerPort, String endpointIdentification) {
         return engine(peerHost, peerPort, true);
@@ -96,7 +101,7 @@ public final class IstioTlsSslEngineFactory implements SslEngineFactory {
         return new RecordsEngine(context().engine(peerHost, peerPort, client), config.bufferBytes());
     }
 
-    /** Nothing can be reconfigured: the files are read again by themselves. */
+    /** Always returns false, because the files are reloaded automatically. */
     @Override
     public boolean shouldBeRebuilt(Map<String, Object> nextConfigs) {
         return false;
@@ -119,6 +124,6 @@ public final class IstioTlsSslEngineFactory implements SslEngineFactory {
 
     @Override
     public void close() {
-        // It holds nothing open.
+        // No resources to release.
     }
 }

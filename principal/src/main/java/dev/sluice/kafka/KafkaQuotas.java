@@ -6,11 +6,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.server.quota.ClientQuotaEntity;
 
-/** Quotas of one type that are set in Kafka itself, with kafka-configs.sh. Each method returns null if there is none. */
+/**
+ * The quotas of one type that were set with kafka-configs.sh. Each lookup returns null if no quota
+ * is set.
+ */
 final class KafkaQuotas {
     private static final Object DEFAULT = new Object();
 
-    private final Map<List<Object>, Double> quotas = new ConcurrentHashMap<>(); // by user and client id
+    private final Map<List<Object>, Double> quotas = new ConcurrentHashMap<>(); // keyed by user and client ID
 
     void set(ClientQuotaEntity entity, double value) {
         quotas.put(key(entity), value);
@@ -48,7 +51,7 @@ final class KafkaQuotas {
         return get(user, null);
     }
 
-    /** A quota of one user's client id, or of each of his. */
+    /** Returns the user's quota for this client ID, or for the default client ID. */
     Double ofUser(String user, String clientId) {
         return ofClientId(user, clientId);
     }
@@ -57,12 +60,12 @@ final class KafkaQuotas {
         return get(DEFAULT, null);
     }
 
-    /** A quota that each user has for this client id, or for each. */
+    /** Returns the default user's quota for this client ID, or for the default client ID. */
     Double ofAnyUser(String clientId) {
         return ofClientId(DEFAULT, clientId);
     }
 
-    /** A quota that all who use a client id share. */
+    /** Returns the quota shared by all users of a client ID. */
     Double ofClientId(String clientId) {
         return ofClientId(null, clientId);
     }

@@ -14,15 +14,16 @@ import java.util.stream.Collectors;
 import org.apache.kafka.server.quota.ClientQuotaType;
 
 /**
- * Limits of namespaces and service accounts, as a file says them: {@code payments.producer_byte_rate = 10485760} is
- * shared by all accounts of a namespace, {@code payments/checkout.producer_byte_rate = 1048576} is for one account.
+ * The parsed limits file. {@code payments.producer_byte_rate = 10485760} is shared by all service
+ * accounts in a namespace, and {@code payments/checkout.producer_byte_rate = 1048576} applies to
+ * one account.
  */
 final class Limits {
     static final Limits NONE = new Limits();
 
     private static final Pattern LINE = Pattern.compile("(" + SpiffeId.NAMESPACE + "(?:/" + SpiffeId.SERVICE_ACCOUNT + ")?)\\.(\\w+)\\s*=\\s*(\\S+)");
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,15}(\\.[0-9]{1,6})?");
-    /** Kafka's own names of quotas. */
+    /** Kafka's quota names. */
     private static final Map<String, ClientQuotaType> NAMES = names();
 
     private final Map<ClientQuotaType, Map<String, Double>> limits = new EnumMap<>(ClientQuotaType.class);
@@ -43,7 +44,7 @@ final class Limits {
         return names;
     }
 
-    /** Reads what is right in a text; {@link #mistakes} has the rest. */
+    /** Parses the valid lines. {@link #mistakes} describes the invalid ones. */
     static Limits parse(String text) {
         Limits read = new Limits();
         String[] lines = text.split("\r?\n", -1);
@@ -87,7 +88,9 @@ final class Limits {
             .filter(limit -> limit.getValue() < rate).map(Map.Entry::getKey).sorted().collect(Collectors.toList());
     }
 
-    /** Returns the limit of a client, such as payments or payments/checkout, or null. */
+    /**
+     * Returns the limit for a namespace or account, such as payments or payments/checkout, or null.
+     */
     Double of(ClientQuotaType type, String client) {
         return limits.get(type).get(client);
     }

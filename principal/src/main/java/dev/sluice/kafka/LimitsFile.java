@@ -15,17 +15,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The limits in a file, which is read again at most once a second, when somebody asks. A file with a mistake changes
- * nothing. At the start there is nothing to keep, so what is right in it counts: a node that does not start would
- * cost more than a limit that is missing. An absent file means no limits, because its ConfigMap is optional.
+ * Reloads the limits file on access, at most once per second. An invalid file leaves the previous
+ * limits in place. At startup there are none, so its valid lines apply: a node that fails to start
+ * is worse than a missing limit. An absent file means no limits, because its ConfigMap is optional.
  */
 final class LimitsFile {
     private static final Logger log = LoggerFactory.getLogger(LimitsFile.class);
     private static final long READ_AFTER = TimeUnit.SECONDS.toNanos(1);
-    private static final int LARGEST = 1 << 20; // a ConfigMap holds no more
+    private static final int LARGEST = 1 << 20; // the maximum size of a ConfigMap
     private static final int ITEMS_SHOWN = 10;
     private static final String ABSENT = "\0absent";
-    /** In the file as it was read last; a node that is broker and controller reads it twice. */
+    /**
+     * The number of errors in the last file read. It is static because a combined node has two
+     * readers.
+     */
     private static final AtomicLong MISTAKES = new AtomicLong();
 
     static {
@@ -36,7 +39,7 @@ final class LimitsFile {
     private final long minimumConsumerRate;
     private final LongSupplier clock;
     private final AtomicLong readAt;
-    private volatile String text; // or why there is none
+    private volatile String text; // the file's content, or the read error
     private volatile Limits limits;
 
     LimitsFile(Path file, long minimumConsumerRate, LongSupplier nanoClock) {
@@ -62,7 +65,7 @@ final class LimitsFile {
         List<String> mistakes;
         try {
             if (Files.size(file) > LARGEST) {
-                throw new IOException("it is larger than " + LARGEST + " bytes");
+                throw new IOException("the file is larger than " + LARGEST + " bytes");
             }
             now = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
             if (now.equals(text)) {
@@ -77,7 +80,7 @@ final class LimitsFile {
                 return;
             }
             now = e.toString();
-            mistakes = Collections.singletonList("it cannot be read: " + e);
+            mistakes = Collections.singletonList("cannot read the file: " + e);
         }
         if (now.equals(text)) {
             return;
@@ -85,10 +88,10 @@ final class LimitsFile {
         text = now;
         MISTAKES.set(mistakes.size());
         if (mistakes.isEmpty()) {
-            log.info("Read the limits of clients from {}", file);
+            log.info("Loaded client limits from {}", file);
         } else {
-            log.error("The limits of clients in {} have mistakes, and {}: {}", file,
-                limits == null ? "only the lines without one count" : "stay as they were",
+            log.error("The client limits in {} are invalid, so {}: {}", file,
+                limits == null ? "only the valid lines apply" : "the previous limits stay in effect",
                 firstOf(mistakes));
         }
         if (mistakes.isEmpty() || limits == null) {

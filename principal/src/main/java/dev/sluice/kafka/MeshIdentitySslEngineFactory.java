@@ -13,15 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a Kafka listener know its clients by the identity that the mesh has proved.
+ * Authenticates the clients of a Kafka listener by their mesh identity.
  *
- * <p>The proxy in the pod does the TLS, and writes the client's SPIFFE id in front of the connection, in a
- * PROXY protocol header. To Kafka this is a listener with the security protocol SSL, whose handshake is that
- * header. Name the class in {@code listener.name.LISTENER.ssl.engine.factory.class}; {@link
- * MeshPrincipalBuilder} belongs to it. The properties are those that begin with {@code sluice.identity.}.
+ * <p>The sidecar terminates mTLS and prepends a PROXY protocol header with the client's SPIFFE ID.
+ * Kafka sees an SSL listener whose handshake is that header. Set this class as {@code
+ * listener.name.LISTENER.ssl.engine.factory.class}, together with {@link MeshPrincipalBuilder}. Its
+ * properties start with {@code sluice.identity.}.
  *
- * <p>A header counts only with the secret that this pod's proxy and broker share. Where it comes from does
- * not: whatever reaches the port, by whichever way, is refused without it.
+ * <p>A header is accepted only with the secret that the sidecar and the broker share. The source
+ * address is never trusted.
  */
 public final class MeshIdentitySslEngineFactory implements SslEngineFactory {
     private static final Logger log = LoggerFactory.getLogger(MeshIdentitySslEngineFactory.class);
@@ -30,14 +30,14 @@ public final class MeshIdentitySslEngineFactory implements SslEngineFactory {
     private Secrets secrets;
     private Gate gate;
 
-    /** Made by Kafka, which then calls {@link #configure}. */
+    /** Called by Kafka, which then calls {@link #configure}. */
     public MeshIdentitySslEngineFactory() {}
 
     /**
-     * Reads the configuration and the secret.
+     * Parses the broker config and loads the secret.
      *
-     * @throws ConfigException if a property is wrong or there is no secret: a node that could let nobody in
-     *     does not start
+     * @throws ConfigException if a property is invalid or the secret is missing, so that a node
+     * that would reject every client does not start
      */
     @Override
     public void configure(Map<String, ?> properties) {
@@ -48,21 +48,24 @@ public final class MeshIdentitySslEngineFactory implements SslEngineFactory {
             throw new ConfigException(IdentityConfig.SECRET_DIRECTORY, config.secretDirectory(), e.getMessage());
         }
         gate = new Gate(secrets, new Admission(config));
-        Connections.OF_THIS_JVM.publish();
+        Connections.INSTANCE.publish();
     }
 
-    /** Kafka tries an engine against another at its start, and then, as never else, the host is empty. */
+    /**
+     * Detects Kafka's startup check, which runs a client engine against a server engine. Only then
+     * is the host empty.
+     */
     private static boolean isTrial(String peerHost) {
         return peerHost == null || peerHost.isEmpty();
     }
 
     @Override
     public SSLEngine createServerSslEngine(String peerHost, int peerPort) {
-        Witness witness = isTrial(peerHost) ? Witness.NONE : Connections.OF_THIS_JVM;
-        return new ServerEngine(peerHost, peerPort, config, gate, witness, System::nanoTime);
+        ConnectionListener listener = isTrial(peerHost) ? ConnectionListener.NONE : Connections.INSTANCE;
+        return new ServerEngine(peerHost, peerPort, config, gate, listener, System::nanoTime);
     }
 
-    /** The endpoint identification is the proxy's business, which verifies the server's SPIFFE id. */
+    /** Ignores endpointIdentification: the sidecar verifies the server's SPIFFE ID. */
     @Override
     public SSLEngine createClientSslEngine(String peerHost, int peerPort, String endpointIdentification) {
         return new ClientEngine(peerHost, peerPort, config.bufferBytes(), header(peerHost));
@@ -77,14 +80,14 @@ public final class MeshIdentitySslEngineFactory implements SslEngineFactory {
             return null;
         }
         if (config.self() == null) {
-            log.warn("This node connects to itself, as {}, which does not pass the proxy. Its own listener will refuse"
-                + " that: set {}", peerHost, IdentityConfig.SELF);
+            log.warn("This node connects to itself, as {}, which bypasses the sidecar. Its listener will reject the connection "
+                + "unless {} is set", peerHost, IdentityConfig.SELF);
             return null;
         }
         return HeaderWriter.write(config.self(), secrets.current());
     }
 
-    /** Nothing can be reconfigured: the secret's files are read again by themselves. */
+    /** Always returns false, because the secret is reloaded automatically. */
     @Override
     public boolean shouldBeRebuilt(Map<String, Object> nextConfigs) {
         return false;
@@ -107,6 +110,6 @@ public final class MeshIdentitySslEngineFactory implements SslEngineFactory {
 
     @Override
     public void close() {
-        // It holds nothing open.
+        // No resources to release.
     }
 }

@@ -3,7 +3,10 @@ package dev.sluice.kafka;
 import java.security.Principal;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
-/** Who is at the other end of a connection. Immutable, and made once a connection: Kafka asks for it with each request. */
+/**
+ * The authenticated peer of a connection. It is immutable and created once per connection, because
+ * Kafka requests it for every request.
+ */
 final class MeshPrincipal implements Principal {
     private final SpiffeId id;
     private final KafkaPrincipal kafkaPrincipal;
@@ -23,12 +26,12 @@ final class MeshPrincipal implements Principal {
         return kafkaPrincipal;
     }
 
-    /** Address and port of the client, as its proxy's peer saw them. */
+    /** Returns the client's address and port as the broker's sidecar saw them. */
     String source() {
         return source;
     }
 
-    /** The name of the Kafka principal, which is also what Kafka's own principal builder takes. */
+    /** Returns the Kafka principal name, which Kafka's default principal builder also uses. */
     @Override
     public String getName() {
         return kafkaPrincipal.getName();

@@ -12,22 +12,22 @@ import org.apache.kafka.common.security.auth.SslAuthenticationContext;
 import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
 
 /**
- * Gives Kafka the principal that the mesh has proved, on listeners with {@link
- * MeshIdentitySslEngineFactory} or {@link IstioTlsSslEngineFactory}. On any other listener it refuses rather
- * than call a client ANONYMOUS, so name it for those listeners only: {@code
+ * Builds the Kafka principal from the mesh identity, on listeners that use {@link
+ * MeshIdentitySslEngineFactory} or {@link IstioTlsSslEngineFactory}. On any other listener it fails
+ * instead of returning ANONYMOUS, so set it per listener: {@code
  * listener.name.LISTENER.principal.builder.class}.
  *
- * <p>A broker sends the principal of a client to the controller, which has to read it whichever builder its
- * own listener has. So it is written as Kafka's own builder does.
+ * <p>Brokers forward a client's principal to the controller, whose listener may use another
+ * builder. Principals are therefore serialized in Kafka's default format.
  *
- * <p>Kafka makes one builder for each connection, and asks it with each request: nothing here is costly.
+ * <p>Kafka creates one builder per connection and calls it for every request, so it must be cheap.
  */
 public final class MeshPrincipalBuilder implements KafkaPrincipalBuilder, KafkaPrincipalSerde {
     private static final KafkaPrincipalSerde SERDE = defaultSerde();
 
-    private KafkaPrincipal ofCertificate; // of the one connection that this builder is for
+    private KafkaPrincipal ofCertificate; // cached: a builder serves one connection
 
-    /** Made by Kafka. */
+    /** Called by Kafka. */
     public MeshPrincipalBuilder() {}
 
     /** Uses reflection to avoid linking to the constructor's parameter types, which are internal and which serialization does not use. */
@@ -43,13 +43,14 @@ public final class MeshPrincipalBuilder implements KafkaPrincipalBuilder, KafkaP
     /**
      * Returns the client's principal.
      *
-     * @throws IllegalStateException if the mesh has not proved one, upon which Kafka closes the connection
+     * @throws IllegalStateException if the client has no mesh identity; Kafka then closes the
+     * connection
      */
     @Override
     public KafkaPrincipal build(AuthenticationContext context) {
         if (!(context instanceof SslAuthenticationContext)) {
-            throw new IllegalStateException("Listener " + context.listenerName() + " has the security protocol "
-                + context.securityProtocol() + ", which does not carry the mesh's identity. Use SSL with "
+            throw new IllegalStateException("Listener " + context.listenerName() + " uses the security protocol "
+                + context.securityProtocol() + ", which cannot carry mesh identity. Use SSL with "
                 + MeshIdentitySslEngineFactory.class.getName() + ", or another principal builder for this listener.");
         }
         SSLSession session = ((SslAuthenticationContext) context).session();
@@ -60,8 +61,8 @@ public final class MeshPrincipalBuilder implements KafkaPrincipalBuilder, KafkaP
             }
             return ofCertificate(session, context);
         } catch (SSLPeerUnverifiedException e) {
-            throw new IllegalStateException("Listener " + context.listenerName() + " has no proof of who the client is:"
-                + " it needs the ssl.engine.factory.class " + MeshIdentitySslEngineFactory.class.getName() + " or "
+            throw new IllegalStateException("Listener " + context.listenerName() + " did not authenticate the client:"
+                + " set its ssl.engine.factory.class to " + MeshIdentitySslEngineFactory.class.getName() + " or "
                 + IstioTlsSslEngineFactory.class.getName(), e);
         }
     }
@@ -79,10 +80,10 @@ public final class MeshPrincipalBuilder implements KafkaPrincipalBuilder, KafkaP
         try {
             ofCertificate = CertificateIdentity.admit(session.getPeerCertificates(), admission, source).kafkaPrincipal();
         } catch (Refusal e) {
-            Connections.OF_THIS_JVM.refused(e, source);
+            Connections.INSTANCE.refused(e, source);
             throw new IllegalStateException(e.getMessage(), e);
         }
-        Connections.OF_THIS_JVM.accepted();
+        Connections.INSTANCE.accepted();
         return ofCertificate;
     }
 

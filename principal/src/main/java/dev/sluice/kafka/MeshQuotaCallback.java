@@ -12,21 +12,22 @@ import org.apache.kafka.server.quota.ClientQuotaEntity;
 import org.apache.kafka.server.quota.ClientQuotaType;
 
 /**
- * Limits namespaces and service accounts by a file, beside the quotas that are set in Kafka. Kafka measures whom it
- * may have to limit, so with this class it has metrics of every client, whether there are limits or not.
+ * Applies limits from a file to namespaces and service accounts, in addition to the quotas set in
+ * Kafka. Kafka measures every client once a quota callback is installed, so this class also enables
+ * per-client rate metrics, with or without limits.
  *
- * <p>What a client does counts against one quota only, the most specific: that of a user's client id, of the user or
- * service account, of the namespace, and then Kafka's defaults and quotas of client ids, in Kafka's order. If a
- * service account has one in Kafka and one in the file, the stricter counts.
+ * <p>A request counts against one quota, the most specific: user and client ID, then user or
+ * service account, then namespace, then Kafka's defaults and client ID quotas in Kafka's order. If
+ * a service account has both a Kafka quota and a limit in the file, the stricter applies.
  */
 public final class MeshQuotaCallback implements ClientQuotaCallback {
     private final Map<ClientQuotaType, KafkaQuotas> ofKafka = new EnumMap<>(ClientQuotaType.class);
-    /** What Kafka has adapted its metrics to, by type. */
+    /** The limits that Kafka last applied to its metrics, per quota type. */
     private final AtomicReferenceArray<Limits> applied = new AtomicReferenceArray<>(ClientQuotaType.values().length);
     private Clients clients;
     private Supplier<Limits> limits;
 
-    /** Made by Kafka. */
+    /** Called by Kafka. */
     public MeshQuotaCallback() {
         for (ClientQuotaType type : ClientQuotaType.values()) {
             ofKafka.put(type, new KafkaQuotas());
@@ -63,7 +64,7 @@ public final class MeshQuotaCallback implements ClientQuotaCallback {
         return client.tags();
     }
 
-    /** Returns the limit of what has these tags, or null if it has none. */
+    /** Returns the limit for these metric tags, or null if there is none. */
     @Override
     public Double quotaLimit(ClientQuotaType type, Map<String, String> tags) {
         KafkaQuotas kafka = ofKafka.get(type);
@@ -71,7 +72,7 @@ public final class MeshQuotaCallback implements ClientQuotaCallback {
         String user = tags.get(Client.USER);
         String clientId = tags.get(Client.CLIENT_ID);
         if (namespace == null || user == null || clientId == null) {
-            return null; // not ours
+            return null; // tags from another callback
         }
         if (user.isEmpty()) {
             return clientId.isEmpty() ? limits.get().of(type, namespace) : kafka.ofClientId(clientId);
@@ -98,7 +99,7 @@ public final class MeshQuotaCallback implements ClientQuotaCallback {
         ofKafka.get(type).remove(entity);
     }
 
-    /** Whether the file has changed since Kafka asked last; it knows of its own quotas. */
+    /** Returns whether the limits file changed since the last call. Kafka tracks its own quotas. */
     @Override
     public boolean quotaResetRequired(ClientQuotaType type) {
         Limits now = limits.get();

@@ -9,10 +9,11 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSessionContext;
 
 /**
- * The session of a connection that the proxy has secured. Used by one network thread, as an SSLEngine is.
+ * The SSLSession of a connection that the sidecar secures. Like an SSLEngine, it is used by one
+ * network thread.
  *
- * <p>The protocol must not be TLSv1.3, or Kafka waits for messages after the handshake. Cipher and protocol
- * become tags of Kafka's metrics.
+ * <p>The protocol must not be TLSv1.3, or Kafka waits for post-handshake messages. The cipher and
+ * protocol appear as tags in Kafka's metrics.
  */
 final class MeshSession implements SSLSession {
     static final String PROTOCOL = "PROXYv2";
@@ -38,10 +39,10 @@ final class MeshSession implements SSLSession {
     }
 
     /**
-     * Returns the client, a {@link MeshPrincipal}, on a server.
+     * Returns the client's {@link MeshPrincipal} on the server side.
      *
-     * @throws SSLPeerUnverifiedException on a client only, where Kafka uses it for a log line. On a server
-     *     Kafka would make ANONYMOUS of this exception, so there it is an IllegalStateException.
+     * @throws SSLPeerUnverifiedException on the client side only, where Kafka just logs it. On the
+     * server side Kafka would treat it as ANONYMOUS, so an IllegalStateException is thrown instead.
      */
     @Override
     public Principal getPeerPrincipal() throws SSLPeerUnverifiedException {
@@ -49,7 +50,7 @@ final class MeshSession implements SSLSession {
             return peer;
         }
         if (server) {
-            throw new IllegalStateException("the proxy has not said yet who the client is");
+            throw new IllegalStateException("the PROXY header has not been received yet");
         }
         throw new SSLPeerUnverifiedException("the proxy verifies the server");
     }
@@ -70,7 +71,7 @@ final class MeshSession implements SSLSession {
     }
 
     @Override
-    @SuppressWarnings({"deprecation", "removal"}) // Java 8 has no default for it
+    @SuppressWarnings({"deprecation", "removal"}) // Java 8 has no default implementation
     public javax.security.cert.X509Certificate[] getPeerCertificateChain() throws SSLPeerUnverifiedException {
         throw new SSLPeerUnverifiedException("the proxy has the certificates");
     }
@@ -125,7 +126,7 @@ final class MeshSession implements SSLSession {
         return createdAt;
     }
 
-    /** There is nothing to resume. */
+    /** Does nothing: these sessions are never resumed. */
     @Override
     public void invalidate() {}
 

@@ -6,13 +6,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts for plug-ins that stand in for Kafka's own. Whatever happens here, Kafka gets the answer that it would
- * get without: after a first failure nothing is counted any more, nor on a version of Kafka that was not tested.
+ * Runs the counting code of the classes that replace Kafka's own, without affecting their results.
+ * Counting stops after the first failure, and never starts on an untested Kafka version.
  */
 final class Observer {
     private static final Logger log = LoggerFactory.getLogger(Observer.class);
 
-    /** A node that is broker and controller has an authorizer for each, and one set of MBeans. */
+    /** Shared, because a combined node has two authorizers and one set of MBeans. */
     private static ClientCounts ofThisJvm;
 
     private volatile Clients clients;
@@ -29,7 +29,7 @@ final class Observer {
     void configure(Map<String, ?> properties, String version) {
         ClientsConfig config = ClientsConfig.read(properties);
         if (!KafkaVersion.isTested(version)) {
-            log.warn("Clients are not counted: this plug-in was not tested with Kafka {}, and leaves all to Kafka's own classes", version);
+            log.warn("Clients are not counted: this plugin was not tested with Kafka {}. Kafka's own classes still apply", version);
             return;
         }
         clients = Clients.read(properties);
@@ -50,9 +50,9 @@ final class Observer {
         }
         try {
             counting.count(clients, into);
-        } catch (Throwable e) { // an Error, too: a class may be missing
+        } catch (Throwable e) { // includes Errors, such as a missing class
             counts = null;
-            log.error("Clients are not counted any more; Kafka works on as it does without that", e);
+            log.error("Clients are not counted any more because counting failed; Kafka is otherwise unaffected", e);
         }
     }
 }

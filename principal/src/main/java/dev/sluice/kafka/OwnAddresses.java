@@ -8,23 +8,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells whether a connection goes to this machine itself, and so past the proxy: Istio's rules let a pod that
- * dials its own address go straight to itself.
+ * Detects connections to this pod's own address, which Istio's iptables rules do not redirect to
+ * the sidecar.
  *
- * <p>Kafka says only the name that it dialled. It has resolved it just before, so the JVM's cache answers.
+ * <p>Kafka passes only the hostname. It has just resolved that name, so the lookup hits the JVM's
+ * DNS cache.
  */
 final class OwnAddresses {
     private static final Logger log = LoggerFactory.getLogger(OwnAddresses.class);
 
     private OwnAddresses() {}
 
-    /** Whether all addresses of the host are this machine's own. */
+    /** Returns whether every address of the host is local. */
     static boolean include(String host) {
         InetAddress[] addresses;
         try {
             addresses = InetAddress.getAllByName(host);
         } catch (UnknownHostException e) {
-            return false; // Kafka will say that it cannot connect
+            return false; // Kafka reports the connection failure
         }
         int own = 0;
         for (InetAddress address : addresses) {
@@ -33,8 +34,8 @@ final class OwnAddresses {
             }
         }
         if (own > 0 && own < addresses.length) {
-            log.warn("{} is the name of this node and of others. Where Kafka picks this node itself, the connection is"
-                + " refused and Kafka tries another. Name the nodes one by one.", host);
+            log.warn("{} resolves to both this node and other nodes. If Kafka picks this node's address, the connection is rejected "
+                + "and Kafka retries with another. List the nodes individually.", host);
         }
         return own == addresses.length;
     }

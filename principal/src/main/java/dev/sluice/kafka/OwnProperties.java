@@ -5,14 +5,14 @@ import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
-/** The plug-in's own properties among those of a node. */
+/** Selects and validates the plugin's properties in a broker config. */
 final class OwnProperties {
     private OwnProperties() {}
 
     /**
-     * Reads the properties that begin with a prefix.
+     * Parses the properties that start with a prefix.
      *
-     * @throws ConfigException if one is wrong, or there is none of that name: Kafka does not look at them
+     * @throws ConfigException if one is invalid or unknown; Kafka itself does not check them
      */
     static Map<String, Object> parse(ConfigDef definition, String prefix, Map<String, ?> properties) {
         Map<String, Object> ours = new HashMap<>();
@@ -22,7 +22,7 @@ final class OwnProperties {
                 continue;
             }
             if (!definition.names().contains(name)) {
-                throw new ConfigException("There is no property " + name + "; there are " + definition.configKeys().keySet());
+                throw new ConfigException("Unknown property " + name + "; valid properties are " + definition.configKeys().keySet());
             }
             ours.put(name, property.getValue());
         }

@@ -10,21 +10,19 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 
 /**
- * An engine that passes bytes on as they are, once its handshake is over. What the handshake is, its
- * subclasses say.
+ * An SSLEngine that copies bytes unchanged after the handshake. Subclasses define the handshake.
  *
- * <p>It is made for the loops in Kafka's SslTransportLayer, which is why every answer is one of few:
+ * <p>Its results are tailored to the loops in Kafka's SslTransportLayer:
  *
  * <ul>
- *   <li>FINISHED stands in one result only, the last of the handshake; Kafka looks for it there.
- *   <li>During the handshake a lack of bytes is BUFFER_UNDERFLOW. OK with NEED_UNWRAP would make Kafka unwrap
- *       the same bytes for ever.
- *   <li>Afterwards BUFFER_OVERFLOW is said only of a buffer that will grow when Kafka asks for its size anew;
- *       of a full one of full size Kafka would make an exception. See {@link Buffers}.
- *   <li>Copying a part of the bytes is fine: Kafka goes by the counts.
+ *   <li>FINISHED appears only in the last result of the handshake, where Kafka checks for it.
+ *   <li>Missing handshake bytes are BUFFER_UNDERFLOW. OK with NEED_UNWRAP would make Kafka loop forever.
+ *   <li>After the handshake, BUFFER_OVERFLOW is returned only for a buffer that will grow. Kafka throws if a
+ *       buffer of the full size overflows. See {@link Buffers}.
+ *   <li>A partial copy is fine, because Kafka uses the byte counts.
  * </ul>
  *
- * <p>Used by one thread at a time, as every SSLEngine.
+ * <p>Like every SSLEngine, it is not thread-safe.
  */
 abstract class PassThroughEngine extends SSLEngine {
     private final MeshSession session;
@@ -39,10 +37,12 @@ abstract class PassThroughEngine extends SSLEngine {
         this.session = new MeshSession(peerHost, peerPort, server, buffers);
     }
 
-    /** What the handshake waits for. */
+    /** Returns the next step of the handshake. */
     abstract HandshakeStatus waitingFor();
 
-    /** Takes the peer's part of the handshake from the bytes; says {@link #finish} when it is over. */
+    /**
+     * Consumes the peer's part of the handshake, and returns {@link #finish} when it is complete.
+     */
     abstract SSLEngineResult handshakeUnwrap(ByteBuffer source) throws SSLException;
 
     /** Writes this side's part of the handshake. */
@@ -52,7 +52,7 @@ abstract class PassThroughEngine extends SSLEngine {
         return session;
     }
 
-    /** Ends the handshake. */
+    /** Completes the handshake. */
     final SSLEngineResult finish(int consumed, int produced) {
         open = true;
         return new SSLEngineResult(Status.OK, HandshakeStatus.FINISHED, consumed, produced);
@@ -60,7 +60,7 @@ abstract class PassThroughEngine extends SSLEngine {
 
     @Override
     public final void beginHandshake() {
-        // It begins with the first byte.
+        // The handshake starts with the first byte.
     }
 
     @Override
@@ -126,7 +126,7 @@ abstract class PassThroughEngine extends SSLEngine {
         return new SSLEngineResult(status, getHandshakeStatus(), consumed, produced);
     }
 
-    /** There is no closing message on the wire: the end of the stream is the end. */
+    /** Sends no close_notify: the connection ends with the stream. */
     @Override
     public final void closeInbound() {
         inboundDone = true;
@@ -177,7 +177,10 @@ abstract class PassThroughEngine extends SSLEngine {
         return getSupportedProtocols();
     }
 
-    /** The proxy decides on ciphers, protocols and whether a client needs a certificate; here nothing can be set. */
+    /**
+     * Does nothing, like the other setters: the sidecar controls ciphers, protocols and client
+     * authentication.
+     */
     @Override
     public final void setEnabledCipherSuites(String[] suites) {}
 

@@ -13,8 +13,8 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Reads what Istio's agent writes: certificates, and a private key as PKCS#8, as PKCS#1 (RSA) or as SEC 1
- * (elliptic curves). Java reads the first only, so the other two are put into its envelope.
+ * Parses the PEM files that Istio's agent writes: certificates, and a private key in PKCS#8, PKCS#1
+ * (RSA) or SEC 1 (EC) format. Java reads only PKCS#8, so the other two are wrapped in it.
  */
 final class Pem {
     private static final String BEGIN = "-----BEGIN ";
@@ -33,7 +33,7 @@ final class Pem {
         }
     }
 
-    /** Returns the certificates in a file, at least one. */
+    /** Returns the certificates in a file, or throws if there is none. */
     static List<X509Certificate> certificates(String text) throws IOException, GeneralSecurityException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         List<X509Certificate> certificates = new ArrayList<>();
@@ -43,12 +43,12 @@ final class Pem {
             }
         }
         if (certificates.isEmpty()) {
-            throw new IOException("there is no certificate in it");
+            throw new IOException("the file contains no certificate");
         }
         return certificates;
     }
 
-    /** Returns the one private key in a file. */
+    /** Returns the private key in a file. */
     static PrivateKey privateKey(String text) throws IOException, GeneralSecurityException {
         for (Block block : blocks(text)) {
             switch (block.type) {
@@ -58,10 +58,10 @@ final class Pem {
                     return pkcs8(Der.pkcs8OfRsa(block.der));
                 case "EC PRIVATE KEY":
                     return pkcs8(Der.pkcs8OfCurve(block.der));
-                default: // EC PARAMETERS, which openssl puts before a key
+                default: // such as EC PARAMETERS, which openssl writes before the key
             }
         }
-        throw new IOException("there is no private key in it");
+        throw new IOException("the file contains no private key");
     }
 
     private static PrivateKey pkcs8(byte[] der) throws GeneralSecurityException {
@@ -84,7 +84,7 @@ final class Pem {
             String type = text.substring(at + BEGIN.length(), typeEnd);
             int end = text.indexOf(END + type + DASHES, typeEnd);
             if (end < 0) {
-                throw new IOException("a PEM block has no end");
+                throw new IOException("a PEM block has no END line");
             }
             try {
                 blocks.add(new Block(type, Base64.getMimeDecoder().decode(text.substring(typeEnd + DASHES.length(), end))));

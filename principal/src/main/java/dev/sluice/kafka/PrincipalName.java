@@ -8,20 +8,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Makes the name of a Kafka principal from an id, by a template such as {id} or {namespace}/{service-account}.
+ * Maps a SPIFFE ID to a Kafka principal name, using a template such as {id} or
+ * {namespace}/{service-account}.
  *
- * <p>Two ids never get one name. A template has to name every part in which two accepted ids can differ,
- * and between two parts a character that none of them can contain.
+ * <p>Two IDs never map to the same name. A template must include every part in which accepted IDs
+ * can differ, and separate parts with a character that no part can contain.
  */
 final class PrincipalName {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}]*)\\}");
     private static final Pattern SEPARATES = Pattern.compile(".*[^a-zA-Z0-9._-].*", Pattern.DOTALL);
     private static final int LONGEST_TEMPLATE = 256;
-    /** The groups of {@link #ofAccounts}. */
+    /** The group names in {@link #ofAccounts}. */
     static final String NAMESPACE = "namespace";
     static final String ACCOUNT = "account";
 
-    private final List<Object> pieces; // a String as it is, or a Part
+    private final List<Object> pieces; // each is a literal String or a Part
     private final boolean ofWorkload;
 
     private enum Part {
@@ -39,8 +40,8 @@ final class PrincipalName {
                     return part;
                 }
             }
-            throw new IllegalArgumentException("{" + placeholder + "} is unknown; there are {id}, {trust-domain}, {namespace}"
-                + " and {service-account}");
+            throw new IllegalArgumentException("{" + placeholder + "} is not a placeholder; use {id}, {trust-domain},"
+                + " {namespace} or {service-account}");
         }
     }
 
@@ -50,14 +51,16 @@ final class PrincipalName {
     }
 
     /**
-     * Reads a template.
+     * Parses a template.
      *
-     * @param trustDomains how many trust domains are accepted; names without them are unambiguous only with one
-     * @throws IllegalArgumentException if it could give two ids one name, or cannot be read
+     * @param trustDomains the number of accepted trust domains; with several, the template must
+     * include the trust domain
+     * @throws IllegalArgumentException if the template is malformed or could give two IDs the same
+     * name
      */
     static PrincipalName parse(String template, int trustDomains) {
         if (template.length() > LONGEST_TEMPLATE) {
-            throw new IllegalArgumentException("it is longer than " + LONGEST_TEMPLATE + " characters");
+            throw new IllegalArgumentException("the template is longer than " + LONGEST_TEMPLATE + " characters");
         }
         List<Object> pieces = new ArrayList<>();
         Set<Part> parts = EnumSet.noneOf(Part.class);
@@ -66,8 +69,8 @@ final class PrincipalName {
         while (matcher.find()) {
             String between = literal(template.substring(from, matcher.start()));
             if (!parts.isEmpty() && !SEPARATES.matcher(between).matches()) {
-                throw new IllegalArgumentException("nothing separates " + matcher.group() + " from the part before it:"
-                    + " put a character between them that no name contains, such as /");
+                throw new IllegalArgumentException("nothing separates " + matcher.group() + " from the previous placeholder:"
+                    + " add a character that names cannot contain, such as /");
             }
             pieces.add(between);
             Part part = Part.of(matcher.group(1));
@@ -84,16 +87,15 @@ final class PrincipalName {
     private static void checkUnambiguous(Set<Part> parts, int trustDomains) {
         if (parts.contains(Part.ID)) {
             if (parts.size() > 1) {
-                throw new IllegalArgumentException("{id} says all there is: use it without other placeholders");
+                throw new IllegalArgumentException("{id} cannot be combined with other placeholders");
             }
             return;
         }
         if (!parts.contains(Part.NAMESPACE) || !parts.contains(Part.SERVICE_ACCOUNT)) {
-            throw new IllegalArgumentException("it gives several clients one name: use {id}, or both {namespace} and"
-                + " {service-account}");
+            throw new IllegalArgumentException("several clients would get the same name: use {id}, or both {namespace} and {service-account}");
         }
         if (trustDomains > 1 && !parts.contains(Part.TRUST_DOMAIN)) {
-            throw new IllegalArgumentException("it gives clients of several trust domains one name: add {trust-domain}");
+            throw new IllegalArgumentException("clients from several trust domains would get the same name: add {trust-domain}");
         }
     }
 
@@ -101,19 +103,20 @@ final class PrincipalName {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c <= ' ' || c > '~' || c == '{' || c == '}' || c == ',' || c == ';') {
-                throw new IllegalArgumentException("only printable ASCII without space, comma, semicolon and single braces"
-                    + " may stand around placeholders");
+                throw new IllegalArgumentException("text around placeholders must be printable ASCII without spaces, commas, semicolons or braces");
             }
         }
         return text;
     }
 
-    /** Whether only ids of Istio's form have a name. */
+    /** Returns whether the template requires an ID in Istio's format. */
     boolean ofWorkload() {
         return ofWorkload;
     }
 
-    /** Returns the name of an id, which must be of Istio's form if {@link #ofWorkload}. */
+    /**
+     * Returns the principal name. The ID must be in Istio's format if {@link #ofWorkload} is true.
+     */
     String of(SpiffeId id) {
         StringBuilder name = new StringBuilder();
         for (Object piece : pieces) {
@@ -122,7 +125,10 @@ final class PrincipalName {
         return name.toString();
     }
 
-    /** Returns what matches the names of service accounts, with the groups {@link #NAMESPACE} and {@link #ACCOUNT}. */
+    /**
+     * Returns a pattern for the principal names of service accounts, with the groups {@link
+     * #NAMESPACE} and {@link #ACCOUNT}.
+     */
     Pattern ofAccounts() {
         String namespace = "(?<" + NAMESPACE + ">" + SpiffeId.NAMESPACE + ")";
         String account = "(?<" + ACCOUNT + ">" + SpiffeId.SERVICE_ACCOUNT + ")";
@@ -134,7 +140,7 @@ final class PrincipalName {
                 pattern.append(SpiffeId.TRUST_DOMAIN);
             } else if (piece == Part.NAMESPACE) {
                 pattern.append(namespace);
-                namespace = "\\k<" + NAMESPACE + ">"; // a template may name a part twice
+                namespace = "\\k<" + NAMESPACE + ">"; // a placeholder may occur twice
             } else if (piece == Part.SERVICE_ACCOUNT) {
                 pattern.append(account);
                 account = "\\k<" + ACCOUNT + ">";

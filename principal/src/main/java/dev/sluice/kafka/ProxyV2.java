@@ -1,15 +1,15 @@
 package dev.sluice.kafka;
 
 /**
- * The numbers of a PROXY protocol header, version 2 (haproxy's proxy-protocol.txt, section 2.2), and
- * those on which Sluice and the proxy have agreed.
+ * Constants of PROXY protocol version 2 (HAProxy's proxy-protocol.txt, section 2.2), and the TLV
+ * types that Sluice's EnvoyFilter writes.
  */
 final class ProxyV2 {
-    /** Bytes before the addresses: signature, version and command, family, length. */
+    /** The size of the fixed part: signature, version and command, family, and length. */
     static final int FIXED_LENGTH = 16;
     /**
-     * The longest header that is taken, in bytes. A SPIFFE id has at most {@link SpiffeId#LONGEST}, the
-     * secret at most {@link Secrets#LONGEST}; the rest is for whatever else a proxy adds.
+     * The maximum header size in bytes. It holds a SPIFFE ID of {@link SpiffeId#LONGEST} and a
+     * secret of {@link Secrets#LONGEST} bytes, and leaves space for other TLVs.
      */
     static final int LONGEST = 4096;
 
@@ -22,15 +22,15 @@ final class ProxyV2 {
     static final byte TCP4 = 0x11;
     static final byte TCP6 = 0x21;
 
-    /** Bytes of both addresses and both ports. */
+    /** The size of both addresses and both ports. */
     static final int TCP4_LENGTH = 2 * 4 + 2 * 2;
     static final int TCP6_LENGTH = 2 * 16 + 2 * 2;
 
-    /** Bytes before the value of a TLV: its type and length. */
+    /** The size of a TLV's type and length fields. */
     static final int TLV_LENGTH = 3;
-    /** The TLV with the client's SPIFFE id. 0xE0 to 0xEF are for applications. */
+    /** The TLV with the client's SPIFFE ID. Types 0xE0 to 0xEF are reserved for applications. */
     static final byte ID = (byte) 0xE0;
-    /** The TLV with the secret that only this pod's proxy and broker know. */
+    /** The TLV with the secret that the sidecar and the broker share. */
     static final byte SECRET = (byte) 0xE1;
 
     private static final byte[] SIGNATURE = {

@@ -1,6 +1,6 @@
 package dev.sluice.kafka;
 
-/** Text from outside, for logs: in quotes, short, and without anything that a terminal or a log reader obeys. */
+/** Quotes untrusted text for logs: truncated, and with control characters escaped. */
 final class Quoted {
     private static final int SHOWN = 256;
 

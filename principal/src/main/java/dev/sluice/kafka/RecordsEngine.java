@@ -9,23 +9,26 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 
 /**
- * The JDK's TLS with several records a call. Kafka moves what an engine has written or left in one system call, and
- * the JDK does one record of 16 KiB at a time.
+ * Wraps the JDK's SSLEngine to process several TLS records per call. Kafka makes one system call
+ * per engine call, and the JDK handles only one 16 KiB record at a time.
  *
- * <p>Its buffers begin with one record and grow with what goes through them, see {@link Buffers}.
+ * <p>Buffers start at one record and grow under load; see {@link Buffers}.
  */
 final class RecordsEngine extends SSLEngine {
     private static final int RECORD = 16 * 1024;
 
-    private final SSLEngine one;
+    private final SSLEngine delegate;
     private final Buffers buffers;
     private RecordsSession session;
 
-    /** Has buffers for as many records as hold that many bytes. */
-    RecordsEngine(SSLEngine one, int bufferBytes) {
-        super(one.getPeerHost(), one.getPeerPort());
-        this.one = one;
-        int packet = one.getSession().getPacketBufferSize();
+    /**
+     * Creates an engine whose buffers can grow to the number of records that hold {@code
+     * bufferBytes}.
+     */
+    RecordsEngine(SSLEngine delegate, int bufferBytes) {
+        super(delegate.getPeerHost(), delegate.getPeerPort());
+        this.delegate = delegate;
+        int packet = delegate.getSession().getPacketBufferSize();
         this.buffers = new Buffers(packet, packet * Math.max(1, (bufferBytes + RECORD - 1) / RECORD));
     }
 
@@ -33,7 +36,10 @@ final class RecordsEngine extends SSLEngine {
         SSLEngineResult take() throws SSLException;
     }
 
-    /** A record that has no room, or is not there as a whole, is left for the next call. */
+    /**
+     * Repeats a step while it succeeds. A record that is incomplete or does not fit is left for the
+     * next call.
+     */
     private static SSLEngineResult several(Step step, ByteBuffer source) throws SSLException {
         SSLEngineResult last = step.take();
         int consumed = last.bytesConsumed();
@@ -51,7 +57,7 @@ final class RecordsEngine extends SSLEngine {
     }
 
     private boolean open() {
-        return one.getHandshakeStatus() == HandshakeStatus.NOT_HANDSHAKING;
+        return delegate.getHandshakeStatus() == HandshakeStatus.NOT_HANDSHAKING;
     }
 
     private static SSLEngineResult overflow() {
@@ -63,7 +69,7 @@ final class RecordsEngine extends SSLEngine {
         if (open() && !isOutboundDone() && buffers.tooSmallToWrite(Buffers.remaining(sources, offset, length), target)) {
             return overflow();
         }
-        return several(() -> one.wrap(sources, offset, length, target), sources[offset]);
+        return several(() -> delegate.wrap(sources, offset, length, target), sources[offset]);
     }
 
     @Override
@@ -74,13 +80,13 @@ final class RecordsEngine extends SSLEngine {
                 return overflow();
             }
         }
-        return several(() -> one.unwrap(source, targets, offset, length), source);
+        return several(() -> delegate.unwrap(source, targets, offset, length), source);
     }
 
-    /** The JDK's engine has another session once its handshake is over. */
+    /** Wraps the JDK engine's current session, which is replaced when the handshake completes. */
     @Override
     public SSLSession getSession() {
-        SSLSession now = one.getSession();
+        SSLSession now = delegate.getSession();
         if (session == null || session.of() != now) {
             session = new RecordsSession(now, buffers);
         }
@@ -89,106 +95,106 @@ final class RecordsEngine extends SSLEngine {
 
     @Override
     public Runnable getDelegatedTask() {
-        return one.getDelegatedTask();
+        return delegate.getDelegatedTask();
     }
 
     @Override
     public void closeInbound() throws SSLException {
-        one.closeInbound();
+        delegate.closeInbound();
     }
 
     @Override
     public boolean isInboundDone() {
-        return one.isInboundDone();
+        return delegate.isInboundDone();
     }
 
     @Override
     public void closeOutbound() {
-        one.closeOutbound();
+        delegate.closeOutbound();
     }
 
     @Override
     public boolean isOutboundDone() {
-        return one.isOutboundDone();
+        return delegate.isOutboundDone();
     }
 
     @Override
     public void beginHandshake() throws SSLException {
-        one.beginHandshake();
+        delegate.beginHandshake();
     }
 
     @Override
     public HandshakeStatus getHandshakeStatus() {
-        return one.getHandshakeStatus();
+        return delegate.getHandshakeStatus();
     }
 
     @Override
     public String[] getSupportedCipherSuites() {
-        return one.getSupportedCipherSuites();
+        return delegate.getSupportedCipherSuites();
     }
 
     @Override
     public String[] getEnabledCipherSuites() {
-        return one.getEnabledCipherSuites();
+        return delegate.getEnabledCipherSuites();
     }
 
     @Override
     public void setEnabledCipherSuites(String[] suites) {
-        one.setEnabledCipherSuites(suites);
+        delegate.setEnabledCipherSuites(suites);
     }
 
     @Override
     public String[] getSupportedProtocols() {
-        return one.getSupportedProtocols();
+        return delegate.getSupportedProtocols();
     }
 
     @Override
     public String[] getEnabledProtocols() {
-        return one.getEnabledProtocols();
+        return delegate.getEnabledProtocols();
     }
 
     @Override
     public void setEnabledProtocols(String[] protocols) {
-        one.setEnabledProtocols(protocols);
+        delegate.setEnabledProtocols(protocols);
     }
 
     @Override
     public void setUseClientMode(boolean mode) {
-        one.setUseClientMode(mode);
+        delegate.setUseClientMode(mode);
     }
 
     @Override
     public boolean getUseClientMode() {
-        return one.getUseClientMode();
+        return delegate.getUseClientMode();
     }
 
     @Override
     public void setNeedClientAuth(boolean need) {
-        one.setNeedClientAuth(need);
+        delegate.setNeedClientAuth(need);
     }
 
     @Override
     public boolean getNeedClientAuth() {
-        return one.getNeedClientAuth();
+        return delegate.getNeedClientAuth();
     }
 
     @Override
     public void setWantClientAuth(boolean want) {
-        one.setWantClientAuth(want);
+        delegate.setWantClientAuth(want);
     }
 
     @Override
     public boolean getWantClientAuth() {
-        return one.getWantClientAuth();
+        return delegate.getWantClientAuth();
     }
 
     @Override
     public void setEnableSessionCreation(boolean flag) {
-        one.setEnableSessionCreation(flag);
+        delegate.setEnableSessionCreation(flag);
     }
 
     @Override
     public boolean getEnableSessionCreation() {
-        return one.getEnableSessionCreation();
+        return delegate.getEnableSessionCreation();
     }
 }

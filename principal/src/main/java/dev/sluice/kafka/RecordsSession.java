@@ -6,125 +6,125 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSessionContext;
 
-/** A session of the JDK's, by which Kafka makes buffers for several records. */
+/** Wraps a JDK session so that Kafka allocates buffers for several records. */
 final class RecordsSession implements SSLSession {
-    private final SSLSession one;
+    private final SSLSession delegate;
     private final Buffers buffers;
 
-    RecordsSession(SSLSession one, Buffers buffers) {
-        this.one = one;
+    RecordsSession(SSLSession delegate, Buffers buffers) {
+        this.delegate = delegate;
         this.buffers = buffers;
     }
 
-    /** The JDK's. */
+    /** Returns the wrapped session. */
     SSLSession of() {
-        return one;
+        return delegate;
     }
 
-    /** A peer may send larger records than usual. */
+    /** Returns at least the JDK's size, which grows if the peer sends oversized records. */
     @Override
     public int getPacketBufferSize() {
-        return Math.max(buffers.packet(), one.getPacketBufferSize());
+        return Math.max(buffers.packet(), delegate.getPacketBufferSize());
     }
 
     @Override
     public int getApplicationBufferSize() {
-        return Math.max(buffers.application(), one.getApplicationBufferSize());
+        return Math.max(buffers.application(), delegate.getApplicationBufferSize());
     }
 
     @Override
     public Principal getPeerPrincipal() throws SSLPeerUnverifiedException {
-        return one.getPeerPrincipal();
+        return delegate.getPeerPrincipal();
     }
 
     @Override
     public Principal getLocalPrincipal() {
-        return one.getLocalPrincipal();
+        return delegate.getLocalPrincipal();
     }
 
     @Override
     public Certificate[] getPeerCertificates() throws SSLPeerUnverifiedException {
-        return one.getPeerCertificates();
+        return delegate.getPeerCertificates();
     }
 
     @Override
     public Certificate[] getLocalCertificates() {
-        return one.getLocalCertificates();
+        return delegate.getLocalCertificates();
     }
 
     @Override
-    @SuppressWarnings({"deprecation", "removal"}) // Java 8 has no default for it
+    @SuppressWarnings({"deprecation", "removal"}) // Java 8 has no default implementation
     public javax.security.cert.X509Certificate[] getPeerCertificateChain() throws SSLPeerUnverifiedException {
-        return one.getPeerCertificateChain();
+        return delegate.getPeerCertificateChain();
     }
 
     @Override
     public String getProtocol() {
-        return one.getProtocol();
+        return delegate.getProtocol();
     }
 
     @Override
     public String getCipherSuite() {
-        return one.getCipherSuite();
+        return delegate.getCipherSuite();
     }
 
     @Override
     public String getPeerHost() {
-        return one.getPeerHost();
+        return delegate.getPeerHost();
     }
 
     @Override
     public int getPeerPort() {
-        return one.getPeerPort();
+        return delegate.getPeerPort();
     }
 
     @Override
     public byte[] getId() {
-        return one.getId();
+        return delegate.getId();
     }
 
     @Override
     public SSLSessionContext getSessionContext() {
-        return one.getSessionContext();
+        return delegate.getSessionContext();
     }
 
     @Override
     public long getCreationTime() {
-        return one.getCreationTime();
+        return delegate.getCreationTime();
     }
 
     @Override
     public long getLastAccessedTime() {
-        return one.getLastAccessedTime();
+        return delegate.getLastAccessedTime();
     }
 
     @Override
     public void invalidate() {
-        one.invalidate();
+        delegate.invalidate();
     }
 
     @Override
     public boolean isValid() {
-        return one.isValid();
+        return delegate.isValid();
     }
 
     @Override
     public void putValue(String name, Object value) {
-        one.putValue(name, value);
+        delegate.putValue(name, value);
     }
 
     @Override
     public Object getValue(String name) {
-        return one.getValue(name);
+        return delegate.getValue(name);
     }
 
     @Override
     public void removeValue(String name) {
-        one.removeValue(name);
+        delegate.removeValue(name);
     }
 
     @Override
     public String[] getValueNames() {
-        return one.getValueNames();
+        return delegate.getValueNames();
     }
 }

@@ -3,8 +3,8 @@ package dev.sluice.kafka;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * A connection that is not let in. An SSLHandshakeException, because Kafka takes just that and three of
- * its siblings for a failed authentication; it would retry after a plain SSLException.
+ * A rejected connection. It extends SSLHandshakeException because Kafka treats that, and three
+ * related types, as an authentication failure. Kafka would retry after a plain SSLException.
  */
 final class Refusal extends SSLHandshakeException {
     private static final long serialVersionUID = 1L;
@@ -20,17 +20,20 @@ final class Refusal extends SSLHandshakeException {
         this.proven = proven;
     }
 
-    /** A refusal before the header's addresses were read. */
+    /** Returns a rejection that occurred before the header's addresses were parsed. */
     static Refusal of(Reason reason, String detail) {
         return new Refusal(reason, detail, null, false);
     }
 
-    /** A refusal of a header that anybody may have written: the source is what it says. */
+    /** Returns a rejection of an unauthenticated header, whose source address may be forged. */
     static Refusal claimed(Reason reason, String detail, String source) {
         return new Refusal(reason, detail, source, false);
     }
 
-    /** A refusal of a header whose secret was right: the source is the one that the proxy saw. */
+    /**
+     * Returns a rejection of a header with a valid secret, whose source address comes from the
+     * sidecar.
+     */
     static Refusal proven(Reason reason, String detail, String source) {
         return new Refusal(reason, detail, source, true);
     }
@@ -39,17 +42,17 @@ final class Refusal extends SSLHandshakeException {
         return reason;
     }
 
-    /** The client's address and port in the header, or null if it was not read that far. */
+    /** Returns the client's address and port from the header, or null if they were not parsed. */
     String source() {
         return source;
     }
 
-    /** Whether this pod's own proxy wrote {@link #source}. */
+    /** Returns whether {@link #source} comes from this pod's sidecar. */
     boolean proven() {
         return proven;
     }
 
-    /** Stack traces would show where bytes were read, which nobody asks, and cost more than the refusal. */
+    /** Omits the stack trace, which is not useful here and costs more than the rejection itself. */
     @Override
     public synchronized Throwable fillInStackTrace() {
         return this;

@@ -9,13 +9,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says why connections were refused, once a burst: clients try again for ever, and whoever is refused gets to
- * write into our log.
+ * Logs rejected connections with rate limiting, because clients retry forever and could flood the
+ * log.
  *
- * <p>A burst is what has one reason and one origin within a minute. The next line of the same burst says how
- * many were left out. The origin is the client's address only if our proxy wrote it; what anybody may have
- * written is shown, but no origin, for with forged addresses a client could fill the log. For the same
- * reason there is an upper bound of lines a minute.
+ * <p>Rejections with the same reason and origin are logged once per minute, with the number of
+ * suppressed repeats. The origin is the client's address only if the sidecar supplied it. An
+ * unauthenticated address is printed but not used as the origin, because forged addresses would
+ * defeat the limit. The total number of lines per minute is also bounded.
  */
 final class RefusalLog {
     static final int LINES_PER_INTERVAL = 60;
@@ -78,8 +78,8 @@ final class RefusalLog {
     private boolean mayWrite(long now) {
         if (now - intervalBegan >= INTERVAL) {
             if (suppressed > 0) {
-                lines.accept("Refused " + suppressed + " more connections, too many to say why; the metrics"
-                    + " dev.sluice.kafka:type=mesh-identity have the reasons");
+                lines.accept("Refused " + suppressed + " more connections without logging each; see the metrics"
+                    + " dev.sluice.kafka:type=mesh-identity for the reasons");
             }
             intervalBegan = now;
             linesInInterval = 0;
@@ -93,7 +93,7 @@ final class RefusalLog {
             return peerHost;
         }
         String source = refusal.source();
-        return source.substring(0, source.lastIndexOf(':')); // without the port, which each try changes
+        return source.substring(0, source.lastIndexOf(':')); // drop the port, which changes with every retry
     }
 
     private static String describe(Refusal refusal, String peerHost) {
@@ -102,10 +102,13 @@ final class RefusalLog {
         }
         return refusal.proven()
             ? refusal.source() + " (by the proxy at " + peerHost + ")"
-            : peerHost + " (which says that it speaks for " + refusal.source() + ")";
+            : peerHost + " (which claims to forward for " + refusal.source() + ")";
     }
 
-    /** Whether nobody speaks for the client, as where the broker terminates TLS: then its address has no port. */
+    /**
+     * Returns whether the client connected without a proxy, as when the broker terminates TLS. Its
+     * address then has no port.
+     */
     private static boolean direct(Refusal refusal, String peerHost) {
         return refusal.source() == null || refusal.source().equals(peerHost);
     }

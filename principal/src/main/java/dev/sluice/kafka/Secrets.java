@@ -16,22 +16,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The secrets that a header may carry: those in the files {@code current} and, if it is there, {@code
- * previous} of a directory into which a Kubernetes Secret is mounted.
+ * The secrets that a header may carry: the files {@code current} and, optionally, {@code previous}
+ * of a mounted Kubernetes Secret.
  *
- * <p>The files are read again, at most once a second, when a header asks; and at most ten times a second
- * when it has an unknown secret, for a proxy that started after a rotation may know the new one before the
- * broker has looked. A secret that is in neither file any more is refused within that second.
+ * <p>The files are reloaded on access, at most once per second. An unknown secret triggers a reload
+ * up to ten times per second, because a sidecar that started after a rotation may have the new
+ * value first. A secret that was removed from both files is rejected within a second.
  */
 final class Secrets {
-    /** Bytes of a secret. Below the lower bound it could be guessed; the upper one bounds what is read. */
+    /** Bounds of a secret's length in bytes. A shorter one could be guessed. */
     static final int SHORTEST = 32;
     static final int LONGEST = 256;
 
     private static final Logger log = LoggerFactory.getLogger(Secrets.class);
     private static final long READ_AFTER = TimeUnit.SECONDS.toNanos(1);
     private static final long READ_AFTER_UNKNOWN = TimeUnit.MILLISECONDS.toNanos(100);
-    /** What an environment variable and Envoy's format string carry unchanged. */
+    /** Characters that pass unchanged through an environment variable and Envoy's format string. */
     private static final Pattern WELL_FORMED = Pattern.compile("[A-Za-z0-9+/=_.~-]{" + SHORTEST + "," + LONGEST + "}");
 
     private final Path directory;
@@ -41,9 +41,10 @@ final class Secrets {
     private volatile boolean failing;
 
     /**
-     * Reads the directory.
+     * Loads the secrets from a directory.
      *
-     * @throws IOException if it has no file current, or a file holds no secret; the message has no secret
+     * @throws IOException if the file current is missing or a file is invalid; the message never
+     * contains a secret
      */
     Secrets(Path directory, LongSupplier nanoClock) throws IOException {
         this.directory = directory;
@@ -52,7 +53,7 @@ final class Secrets {
         this.readAt = new AtomicLong(nanoClock.getAsLong());
     }
 
-    /** Whether a header may carry this. It takes as long for a wrong secret as for another wrong one. */
+    /** Returns whether the secret is valid. The comparison takes constant time. */
     boolean accept(byte[] presented) {
         refresh(READ_AFTER);
         if (pair.accepts(presented)) {
@@ -61,7 +62,7 @@ final class Secrets {
         return refresh(READ_AFTER_UNKNOWN) && pair.accepts(presented);
     }
 
-    /** The secret for headers of our own. */
+    /** Returns the secret for headers that this node writes. */
     byte[] current() {
         refresh(READ_AFTER);
         return pair.current.clone();
@@ -71,16 +72,16 @@ final class Secrets {
         long last = readAt.get();
         long now = clock.getAsLong();
         if (now - last < after || !readAt.compareAndSet(last, now)) {
-            return false; // another thread may be reading
+            return false; // too soon, or another thread is reloading
         }
         try {
             pair = read(directory);
             failing = false;
         } catch (IOException e) {
-            // The files have gone or are broken: what was true a second ago is the best that is known, and
-            // no client can bring this about.
+            // The files are missing or invalid. Keep the last known secrets; a client cannot cause
+            // this state.
             if (!failing) {
-                log.error("Cannot read the secrets again, those read before stay in force: {}", e.getMessage());
+                log.error("Cannot read the secrets again; keeping the previous values: {}", e.getMessage());
             }
             failing = true;
             return false;
@@ -92,7 +93,7 @@ final class Secrets {
         Path version = version(directory);
         byte[] current = readFile(version.resolve("current"));
         byte[] previous = readFile(version.resolve("previous"));
-        if (!version.equals(version(directory))) { // the version that was read may have been half gone
+        if (!version.equals(version(directory))) { // the kubelet may have deleted that version while it was being read
             version = version(directory);
             current = readFile(version.resolve("current"));
             previous = readFile(version.resolve("previous"));
@@ -105,21 +106,21 @@ final class Secrets {
     }
 
     /**
-     * Where both files are of one version of the Secret. The kubelet changes all files of a volume at once, by
-     * one link, but makes and removes their own links before and after that: through these a secret that was
-     * rotated for the first time would be seen without its previous value.
+     * Returns a directory in which both files belong to one version of the Secret. The kubelet
+     * swaps the ..data link atomically, but adds and removes the per-file links separately. Reading
+     * through those could miss the previous value after the first rotation.
      */
     private static Path version(Path directory) throws IOException {
         try {
             return directory.resolve("..data").toRealPath();
         } catch (NoSuchFileException e) {
-            return directory; // no volume of Kubernetes
+            return directory; // not a Kubernetes volume
         }
     }
 
-    /** Returns null if there is no such file, or nothing in it. */
+    /** Returns null if the file is missing or empty. */
     private static byte[] readFile(Path file) throws IOException {
-        byte[] bytes = new byte[LONGEST + 3]; // a line end, and one to see that there is more
+        byte[] bytes = new byte[LONGEST + 3]; // space for CRLF, and one byte to detect a longer file
         int length = 0;
         try (InputStream in = Files.newInputStream(file)) {
             int n;
@@ -136,22 +137,22 @@ final class Secrets {
             return null;
         }
         if (!WELL_FORMED.matcher(new String(bytes, 0, length, StandardCharsets.ISO_8859_1)).matches()) {
-            throw new IOException(file + " holds no secret: it must have " + SHORTEST + " to " + LONGEST
-                + " characters out of A-Z, a-z, 0-9 and +/=_.~-");
+            throw new IOException(file + " is not a valid secret: it must have " + SHORTEST + " to " + LONGEST
+                + " characters from A-Z, a-z, 0-9 and +/=_.~-");
         }
         return Arrays.copyOf(bytes, length);
     }
 
     private static final class Pair {
         private final byte[] current;
-        private final byte[] previous; // the current one again if there is none
+        private final byte[] previous; // same as current if there is none
 
         Pair(byte[] current, byte[] previous) {
             this.current = current;
             this.previous = previous == null ? current : previous;
         }
 
-        /** Compares with both whatever the first says. */
+        /** Always compares with both values, to keep the time constant. */
         boolean accepts(byte[] presented) {
             return MessageDigest.isEqual(current, presented) | MessageDigest.isEqual(previous, presented);
         }

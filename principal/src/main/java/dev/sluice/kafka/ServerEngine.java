@@ -9,24 +9,25 @@ import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLException;
 
 /**
- * The broker's side: its handshake is the header that the proxy writes. There is no way around it.
+ * The engine for inbound connections. Its handshake is the sidecar's PROXY header, which is
+ * mandatory.
  *
- * <p>The engine is asked only when bytes arrive. So the time limit ends a connection at the first byte after
- * it; one that stays silent has no buffers yet and is closed by connections.max.idle.ms, as with Kafka's
- * own TLS.
+ * <p>Kafka calls the engine only when bytes arrive, so the header timeout closes a connection at
+ * its next byte. A silent connection holds no buffers and is closed by connections.max.idle.ms, as
+ * with Kafka's own TLS.
  */
 final class ServerEngine extends PassThroughEngine {
     private final Gate gate;
-    private final Witness witness;
+    private final ConnectionListener listener;
     private final LongSupplier clock;
     private final long limitNanos;
     private final long createdAt;
     private Refusal refusal;
 
-    ServerEngine(String peerHost, int peerPort, IdentityConfig config, Gate gate, Witness witness, LongSupplier nanoClock) {
+    ServerEngine(String peerHost, int peerPort, IdentityConfig config, Gate gate, ConnectionListener listener, LongSupplier nanoClock) {
         super(peerHost, peerPort, true, config.bufferBytes());
         this.gate = gate;
-        this.witness = witness;
+        this.listener = listener;
         this.clock = nanoClock;
         this.limitNanos = TimeUnit.MILLISECONDS.toNanos(config.headerTimeoutMillis());
         this.createdAt = nanoClock.getAsLong();
@@ -50,11 +51,11 @@ final class ServerEngine extends PassThroughEngine {
             }
             session().authenticated(gate.admit(header));
             source.position(source.position() + header.length());
-            witness.accepted();
+            listener.accepted();
             return finish(header.length(), 0);
         } catch (Refusal e) {
             refusal = e;
-            witness.refused(e, getPeerHost());
+            listener.refused(e, getPeerHost());
             throw e;
         }
     }
@@ -67,7 +68,7 @@ final class ServerEngine extends PassThroughEngine {
 
     @Override
     SSLEngineResult handshakeWrap(ByteBuffer target) throws SSLException {
-        throw new SSLException("nothing may be written before the proxy has said who the client is");
+        throw new SSLException("cannot write before the PROXY header has been received");
     }
 
     @Override

@@ -4,25 +4,26 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A SPIFFE id with a path, as in spiffe://cluster.local/ns/payments/sa/checkout.
+ * A SPIFFE ID with a path, such as spiffe://cluster.local/ns/payments/sa/checkout.
  *
- * <p>Only what the SPIFFE-ID standard allows (sections 2.1 to 2.3): a lower-case trust domain, segments of
- * letters, digits, dots, hyphens and underscores, no empty segment, neither . nor .., no query, no port. So two ids are equal just when their texts are, and no id can hold what
- * separates names in a list, an ACL or a log.
+ * <p>Parsing follows the SPIFFE-ID standard (sections 2.1 to 2.3): a lower-case trust domain, path
+ * segments of letters, digits, dots, hyphens and underscores, no empty, . or .. segment, no query
+ * and no port. IDs are therefore equal exactly if their strings are, and cannot contain a separator
+ * of lists, ACLs or logs.
  */
 final class SpiffeId {
-    /** Bytes of the longest id that a conforming implementation must take (section 2.3). */
+    /** The maximum length in bytes that an implementation must support (section 2.3). */
     static final int LONGEST = 2048;
 
     static final String SCHEME = "spiffe://";
-    /** As expressions: a trust domain, and what Kubernetes allows in a namespace and in a service account. */
+    /** Patterns for a trust domain, a Kubernetes namespace and a service account. */
     static final String TRUST_DOMAIN = "[a-z0-9._-]{1,255}";
     static final String NAMESPACE = "[a-z0-9-]{1,63}";
     static final String SERVICE_ACCOUNT = "[a-z0-9.-]{1,253}";
 
     private static final Pattern IS_TRUST_DOMAIN = Pattern.compile(TRUST_DOMAIN);
     private static final Pattern SEGMENT = Pattern.compile("[a-zA-Z0-9._-]+");
-    /** Istio's own ids. */
+    /** The path format that Istio uses. */
     private static final Pattern WORKLOAD = Pattern.compile("/ns/(" + NAMESPACE + ")/sa/(" + SERVICE_ACCOUNT + ")");
 
     private final String text;
@@ -40,30 +41,31 @@ final class SpiffeId {
     }
 
     /**
-     * Returns the id with that text.
+     * Parses a SPIFFE ID.
      *
-     * @throws IllegalArgumentException if it is none; the message says what is wrong, not with what
+     * @throws IllegalArgumentException if the text is invalid; the message does not include the
+     * text
      */
     static SpiffeId parse(String text) {
         if (text.length() > LONGEST) {
             throw new IllegalArgumentException("longer than " + LONGEST + " bytes");
         }
         if (!text.startsWith(SCHEME)) {
-            throw new IllegalArgumentException("it does not begin with " + SCHEME);
+            throw new IllegalArgumentException("it does not start with " + SCHEME);
         }
         int slash = text.indexOf('/', SCHEME.length());
         if (slash < 0) {
-            throw new IllegalArgumentException("it has no path, so it names a trust domain and no workload");
+            throw new IllegalArgumentException("it has no path, so it identifies a trust domain and not a workload");
         }
         String trustDomain = text.substring(SCHEME.length(), slash);
         if (!isTrustDomain(trustDomain)) {
-            throw new IllegalArgumentException("its trust domain is not made of a-z, 0-9, dot, hyphen and underscore");
+            throw new IllegalArgumentException("its trust domain may contain only a-z, 0-9, dots, hyphens and underscores");
         }
         String path = text.substring(slash);
         for (String segment : path.substring(1).split("/", -1)) {
             if (!SEGMENT.matcher(segment).matches() || segment.equals(".") || segment.equals("..")) {
                 throw new IllegalArgumentException(
-                    "a segment of its path is not made of letters, digits, dots, hyphens and underscores");
+                    "its path segments may contain only letters, digits, dots, hyphens and underscores");
             }
         }
         return new SpiffeId(text, trustDomain, path);
@@ -77,12 +79,12 @@ final class SpiffeId {
         return trustDomain;
     }
 
-    /** The Kubernetes namespace, or null if the id is not of Istio's form. */
+    /** Returns the Kubernetes namespace, or null if the ID is not in Istio's format. */
     String namespace() {
         return namespace;
     }
 
-    /** The Kubernetes service account, or null if the id is not of Istio's form. */
+    /** Returns the Kubernetes service account, or null if the ID is not in Istio's format. */
     String serviceAccount() {
         return serviceAccount;
     }

@@ -23,12 +23,18 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** TLS with the certificates of one moment. A rotation makes a new one; connections keep theirs. */
+/**
+ * An SSLContext for one set of certificates. A rotation creates a new one, and open connections
+ * keep the old.
+ */
 final class TlsContext {
-    private static final List<String> PROTOCOLS = Arrays.asList("TLSv1.3", "TLSv1.2"); // as Istio's proxies among themselves
-    private static final char[] NO_PASSWORD = new char[0]; // the key store never leaves the heap
+    private static final List<String> PROTOCOLS = Arrays.asList("TLSv1.3", "TLSv1.2"); // the versions that Istio's proxies use
+    private static final char[] NO_PASSWORD = new char[0]; // the keystore exists only in memory
 
-    /** Who may come in by the sessions of our contexts, so that those of others are not taken for ours. */
+    /**
+     * Maps this plugin's session contexts to their Admission, so that sessions from other engines
+     * are not trusted.
+     */
     private static final Map<SSLSessionContext, Admission> ADMISSIONS =
         Collections.synchronizedMap(new WeakHashMap<SSLSessionContext, Admission>());
 
@@ -39,13 +45,13 @@ final class TlsContext {
     }
 
     /**
-     * Makes TLS of the agent's files.
+     * Creates a context from the agent's files.
      *
-     * @throws IOException if a file cannot be read as what it should be
-     * @throws GeneralSecurityException if key and certificate do not belong together, as they may not while
-     *     the agent writes one after the other
+     * @throws IOException if a file cannot be parsed
+     * @throws GeneralSecurityException if the key does not match the certificate, which can happen
+     * while the agent rewrites them
      */
-    static TlsContext of(TlsFiles files, IdentityConfig config, Witness witness) throws IOException, GeneralSecurityException {
+    static TlsContext of(TlsFiles files, IdentityConfig config, ConnectionListener listener) throws IOException, GeneralSecurityException {
         List<X509Certificate> chain = Pem.certificates(files.chain());
         PrivateKey key = Pem.privateKey(files.key());
         checkPair(key, chain.get(0));
@@ -57,14 +63,14 @@ final class TlsContext {
         own.setKeyEntry("own", key, NO_PASSWORD, chain.toArray(new X509Certificate[0]));
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(own, NO_PASSWORD);
-        TrustManager trust = new IdTrustManager(roots(files), admission, servers, witness);
+        TrustManager trust = new IdTrustManager(roots(files), admission, servers, listener);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys.getKeyManagers(), new TrustManager[] {trust}, null);
         ADMISSIONS.put(context.getServerSessionContext(), admission);
         return new TlsContext(context);
     }
 
-    /** Returns who may come in by a session, or null if it is not one of ours. */
+    /** Returns the Admission for a session, or null if this plugin did not create the session. */
     static Admission admissionOf(SSLSession session) {
         SSLSessionContext context = session.getSessionContext();
         return context == null ? null : ADMISSIONS.get(context);
@@ -79,7 +85,7 @@ final class TlsContext {
         signature.initVerify(certificate.getPublicKey());
         signature.update(text);
         if (!signature.verify(signed)) {
-            throw new GeneralSecurityException("the private key does not belong to the certificate");
+            throw new GeneralSecurityException("the private key does not match the certificate");
         }
     }
 

@@ -7,12 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** The texts of the three files that the proxy's agent writes (OUTPUT_CERTS), as they were at one time. */
+/** A snapshot of the three files that the sidecar's agent writes (OUTPUT_CERTS). */
 final class TlsFiles {
     static final String DIRECTORY = IdentityConfig.PREFIX + "tls.directory";
     static final String SERVER_IDS = IdentityConfig.PREFIX + "tls.server.ids";
 
-    private static final int LONGEST = 64 * 1024 - 1024; // bytes of a file; less than DER's two octets of length
+    private static final int LONGEST = 64 * 1024 - 1024; // maximum file size, within a two-byte DER length
 
     private final String chain;
     private final String key;

@@ -41,7 +41,7 @@ class AnswerCountsTest {
     }
 
     @Test
-    void countsWhatIsAskedForAndNotWhatIsOnlyLookedAt() throws Exception {
+    void countsOnlyAuditedActions() throws Exception {
         answer(ApiKeys.METADATA.id, ResourceType.TOPIC, "orders", true, AuthorizationResult.ALLOWED);
         answer(ApiKeys.METADATA.id, ResourceType.TOPIC, "of-a-list", false, AuthorizationResult.DENIED);
         assertEquals(1, series(""));
@@ -49,7 +49,7 @@ class AnswerCountsTest {
     }
 
     @Test
-    void ofOtherResourcesOnlyRefusalsAreWorthASeries() throws Exception {
+    void countsOnlyDenialsForNonTopicResources() throws Exception {
         answer(ApiKeys.HEARTBEAT.id, ResourceType.GROUP, "readers", true, AuthorizationResult.ALLOWED);
         answer(ApiKeys.HEARTBEAT.id, ResourceType.GROUP, "theirs, \"mine\"\n", true, AuthorizationResult.DENIED);
         counts.answeredForAny(new Context(user, ApiKeys.INIT_PRODUCER_ID.id), ResourceType.TOPIC, AuthorizationResult.DENIED);
@@ -59,7 +59,7 @@ class AnswerCountsTest {
     }
 
     @Test
-    void aNameThatNoTopicCanHaveIsNotKept() throws Exception {
+    void countsOverlongResourceNamesAsOther() throws Exception {
         answer(ApiKeys.METADATA.id, ResourceType.TOPIC, "x".repeat(250), true, AuthorizationResult.DENIED);
         answer(ApiKeys.METADATA.id, ResourceType.TOPIC, "y".repeat(30000), true, AuthorizationResult.DENIED);
         assertEquals(1, series(""));
@@ -67,7 +67,7 @@ class AnswerCountsTest {
     }
 
     @Test
-    void aRequestThatNobodyKnowsDoesNoHarm() throws Exception {
+    void toleratesUnknownApiKeys() throws Exception {
         answer(9999, ResourceType.TOPIC, "orders", true, AuthorizationResult.ALLOWED);
         assertEquals(0, series(""));
     }

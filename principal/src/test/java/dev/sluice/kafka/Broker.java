@@ -18,8 +18,8 @@ import kafka.tools.StorageTool;
 import org.apache.kafka.common.utils.Time;
 
 /**
- * A real broker and controller in one, in this JVM, whose listeners have the mesh's identity. More properties
- * replace what it has, but for listeners, which they add.
+ * A real combined broker and controller in this JVM, whose listeners use mesh identity. Extra
+ * properties override the defaults, except for listeners, which are added.
  */
 final class Broker implements AutoCloseable {
     static final String SELF = "spiffe://cluster.local/ns/kafka/sa/kafka";
@@ -77,7 +77,10 @@ final class Broker implements AutoCloseable {
         }
     }
 
-    /** At random, and below those that the system gives to clients: nobody takes it before its server does. */
+    /**
+     * Returns a random port below the ephemeral range, so that no client takes it before the server
+     * binds it.
+     */
     static int freePort() {
         while (true) {
             try (ServerSocket free = new ServerSocket(ThreadLocalRandom.current().nextInt(20000, 32768))) {
@@ -85,12 +88,14 @@ final class Broker implements AutoCloseable {
                     return free.getLocalPort();
                 }
             } catch (IOException taken) {
-                // another one, then
+                // in use; try another
             }
         }
     }
 
-    /** Properties of a client that reaches the broker through proxies which have proved this id. */
+    /**
+     * Returns the config of a client that connects as if through sidecars that verified this ID.
+     */
     Map<String, Object> client(String id) {
         return client(id, Bytes.SECRET);
     }

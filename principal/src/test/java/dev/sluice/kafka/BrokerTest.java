@@ -39,7 +39,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A stock broker with the plug-in. That it starts at all shows that it may register with itself. */
+/**
+ * A stock broker with the plugin. Its startup alone shows that it can register with its own
+ * controller.
+ */
 class BrokerTest {
     private static final String ALICE = "spiffe://cluster.local/ns/apps/sa/alice";
     private static final String BOB = "spiffe://cluster.local/ns/apps/sa/bob";
@@ -61,7 +64,7 @@ class BrokerTest {
         waitForAcls();
     }
 
-    /** The controller has written them, and the broker reads them a moment later, all at once. */
+    /** Waits until the broker has loaded the ACLs that the controller wrote. */
     private static void waitForAcls() throws Exception {
         try (Admin admin = Admin.create(broker.client(ALICE))) {
             for (int tries = 600; ; tries--) {
@@ -91,7 +94,7 @@ class BrokerTest {
     }
 
     @Test
-    void aclsKnowTheServiceAccount() throws Exception {
+    void aclsApplyToServiceAccounts() throws Exception {
         send(ALICE, "one");
         assertTrue(read(ALICE).contains("one"));
         assertThrowsAs(TopicAuthorizationException.class, () -> send(BOB, "two"));
@@ -115,9 +118,12 @@ class BrokerTest {
         }
     }
 
-    /** The broker forwards this to the controller, which has to decide on the client and not on the broker. */
+    /**
+     * The broker forwards this request, and the controller must authorize the client, not the
+     * broker.
+     */
     @Test
-    void theControllerKnowsTheClientToo() {
+    void controllerAuthorizesForwardedPrincipal() {
         try (Admin admin = Admin.create(broker.client(ALICE))) {
             KafkaFuture<Void> created = admin.createTopics(List.of(new NewTopic("mine", 1, (short) 1))).all();
             assertThrowsAs(AuthorizationException.class, () -> created.get(30, TimeUnit.SECONDS));
@@ -131,9 +137,9 @@ class BrokerTest {
         assertTrue(read(ALICE).contains(large));
     }
 
-    /** A client that reaches the port past the proxy, or through one that writes no header. */
+    /** A client that bypasses the sidecar, or whose sidecar writes no header. */
     @Test
-    void refusesAClientWithoutAHeader() throws Exception {
+    void rejectsAClientWithoutAHeader() throws Exception {
         long before = refused("no-header");
         Map<String, Object> properties = broker.client(ALICE);
         properties.put("security.protocol", "PLAINTEXT");
@@ -142,7 +148,7 @@ class BrokerTest {
     }
 
     @Test
-    void refusesAnotherSecretAndAClientWithoutAnId() throws Exception {
+    void rejectsAnotherSecretAndAClientWithoutAnId() throws Exception {
         long before = refused("wrong-secret");
         assertCannotConnect(broker.client(Broker.SELF, Bytes.OTHER_SECRET));
         assertTrue(refused("wrong-secret") > before);
@@ -162,7 +168,7 @@ class BrokerTest {
         }
         send(ALICE, "with the previous secret");
         Files.delete(broker.secrets.resolve("previous"));
-        Thread.sleep(1100); // the bound within which a secret is forgotten
+        Thread.sleep(1100); // a removed secret is rejected within a second
         assertCannotConnect(broker.client(Broker.SELF));
 
         replace("current", Bytes.SECRET);

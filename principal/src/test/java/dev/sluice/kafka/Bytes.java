@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Builds headers byte by byte, so that tests can write what no encoder would. */
+/** Builds headers byte by byte, including ones that no encoder would write. */
 final class Bytes {
     static final String ID = "spiffe://cluster.local/ns/payments/sa/checkout";
     static final String SECRET = "0123456789abcdef0123456789abcdef";
@@ -16,7 +16,7 @@ final class Bytes {
         return new byte[] {0x0D, 0x0A, 0x0D, 0x0A, 0, 0x0D, 0x0A, 'Q', 'U', 'I', 'T', 0x0A};
     }
 
-    /** A header of TCP over IPv4 from 10.0.0.7:41312 to 10.0.0.8:9092, with these TLVs. */
+    /** Returns a TCP over IPv4 header from 10.0.0.7:41312 to 10.0.0.8:9092, with these TLVs. */
     static byte[] tcp4(byte[]... tlvs) {
         return header(0x21, 0x11, join(new byte[] {10, 0, 0, 7, 10, 0, 0, 8, (byte) 0xA1, 0x60, 0x23, (byte) 0x84}, join(tlvs)));
     }

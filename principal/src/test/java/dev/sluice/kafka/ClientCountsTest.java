@@ -33,7 +33,7 @@ class ClientCountsTest {
     }
 
     @Test
-    void oneClientCannotTakeTheRoomOfOthers() throws Exception {
+    void oneClientCannotUseAllCounters() throws Exception {
         ask("curious", 0, 1000);
         ask("checkout", 0, 5);
         assertEquals(1000, sum("type=requests,client-account=curious"));
@@ -55,7 +55,7 @@ class ClientCountsTest {
     }
 
     @Test
-    void countsOnWhatHadRoom() throws Exception {
+    void existingCountersKeepCountingWhenFull() throws Exception {
         ask("early", 0, 3);
         ask("curious", 0, 1000);
         ask("early", 0, 3);

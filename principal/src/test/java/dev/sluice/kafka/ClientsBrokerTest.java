@@ -44,7 +44,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A stock broker that counts and limits clients, seen through Prometheus' JMX exporter. */
+/** A stock broker that counts and limits clients, observed through the Prometheus JMX exporter. */
 class ClientsBrokerTest {
     private static final Path SERIES = Path.of("src", "test", "resources", "series-clients.txt");
     private static final Map<String, String> QUOTA_WINDOW = Map.of("quota.window.num", "3", "quota.window.size.seconds", "1");
@@ -122,38 +122,38 @@ class ClientsBrokerTest {
         }
     }
 
-    private static double heldBack(String... labels) throws Exception {
+    private static double throttleTime(String... labels) throws Exception {
         return Exporter.sum("kafka_server_produce_throttle_time", labels);
     }
 
     @Test
-    void holdsOneAccountToItsLimitAndNotTheOther() throws Exception {
-        eventually(() -> heldBack("client_account=\"greedy\"") > 0);
+    void throttlesOnlyTheLimitedAccount() throws Exception {
+        eventually(() -> throttleTime("client_account=\"greedy\"") > 0);
         eventually(() -> Exporter.sum("kafka_server_produce_byte_rate", "client_account=\"checkout\"") > 10000);
-        assertEquals(0, heldBack("client_account=\"checkout\""));
+        assertEquals(0, throttleTime("client_account=\"checkout\""));
     }
 
     @Test
-    void aChangedFileCountsWithoutARestart() throws Exception {
+    void reloadsLimitsWithoutARestart() throws Exception {
         traffic.write(id("late", "one"), "orders");
         traffic.write(id("late", "two"), "orders");
         eventually(() -> Exporter.sum("kafka_server_produce_byte_rate", "client_namespace=\"late\"") > 20000);
-        assertEquals(0, heldBack("client_namespace=\"late\""));
+        assertEquals(0, throttleTime("client_namespace=\"late\""));
         Files.write(limits, List.of("late.producer_byte_rate = 10000"), StandardOpenOption.APPEND);
-        eventually(() -> heldBack("client_namespace=\"late\"") > 0);
-        assertEquals(0, heldBack("client_namespace=\"late\"", "client_account="), "the namespace shares its limit");
+        eventually(() -> throttleTime("client_namespace=\"late\"") > 0);
+        assertEquals(0, throttleTime("client_namespace=\"late\"", "client_account="), "the namespace shares its limit");
     }
 
     @Test
-    void aQuotaOfKafkaCountsToo() throws Exception {
+    void kafkaQuotasStillApply() throws Exception {
         traffic.write(id("kafkas", "own"), "orders");
         eventually(() -> Exporter.sum("kafka_server_produce_byte_rate", "client_account=\"own\"") > 10000);
-        assertEquals(0, heldBack("client_account=\"own\""));
+        assertEquals(0, throttleTime("client_account=\"own\""));
         try (Admin admin = Admin.create(broker.client(Broker.SELF))) {
             admin.alterClientQuotas(List.of(new ClientQuotaAlteration(new ClientQuotaEntity(Map.of("user", id("kafkas", "own"))),
                 List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 10000.0))))).all().get(60, TimeUnit.SECONDS);
         }
-        eventually(() -> heldBack("client_account=\"own\"") > 0);
+        eventually(() -> throttleTime("client_account=\"own\"") > 0);
     }
 
     @Test
@@ -180,16 +180,16 @@ class ClientsBrokerTest {
     }
 
     @Test
-    void namesWhoIsRefused() throws Exception {
+    void countsDenialsByAccount() throws Exception {
         eventually(() -> Exporter.sum("sluice_client_requests_total", "answer=\"denied\"", "client_namespace=\"shop\"",
             "client_account=\"curious\"", "resource_name=\"salaries\"") > 0);
         assertEquals(0, Exporter.sum("sluice_client_requests_total", "answer=\"denied\"", "client_account=\"checkout\""));
     }
 
-    /** These series are what the chart's dashboard and alerts are tested with, in test/prometheus. */
+    /** test/prometheus tests the chart's dashboard and alerts with these series. */
     @Test
     void eachSeriesOfTheDashboardHasData() throws Exception {
-        boolean old = ApiKeys.LIST_OFFSETS.isVersionDeprecated((short) 0); // Kafka 4 has dropped all that were
+        boolean old = ApiKeys.LIST_OFFSETS.isVersionDeprecated((short) 0); // Kafka 4 removed all deprecated versions
         if (old) {
             Traffic.askAsOldClientsDo(broker.port, Bytes.tcp4(Bytes.id(id("shop", "museum")), Bytes.secret(Bytes.SECRET)), "orders");
         }
@@ -209,7 +209,10 @@ class ClientsBrokerTest {
         eventually(() -> withData(Exporter.read(strimzisReporter)).containsAll(ofKafka));
     }
 
-    /** The series of clients that are not zero, with any version for that of a request, and those that are so when all is well. */
+    /**
+     * Returns the non-zero client series, ignoring request versions, and the series that are zero
+     * on a healthy broker.
+     */
     private static Set<String> withData(String text) {
         Pattern ours = Pattern.compile("(kafka_network_requestmetrics_deprecated|(sluice_client|kafka_server_).*client_namespace=\"(shop|billing)\").*");
         return text.lines()

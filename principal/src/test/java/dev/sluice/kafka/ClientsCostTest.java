@@ -13,8 +13,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Measures what counting and limiting clients costs a broker, and writes it into docs/identity-cost.md. Both cost so much
- * a request, so each record is a request of its own: the worst case.
+ * Measures the broker CPU cost of client metrics and limits, for docs/identity-cost.md. The cost is
+ * per request, so each record is sent in its own request, which is the worst case.
  */
 @EnabledIfSystemProperty(named = "sluice.cost", matches = "\\d+")
 class ClientsCostTest {
@@ -42,7 +42,7 @@ class ClientsCostTest {
             for (int round = -1; round < ROUNDS; round++) { // the first warms up the JVM
                 for (Map.Entry<String, Broker> broker : brokers.entrySet()) {
                     Map<String, Object> client = broker.getValue().client(Broker.SELF);
-                    client.put("max.partition.fetch.bytes", 1); // a record is the least that a broker gives
+                    client.put("max.partition.fetch.bytes", 1); // the broker always returns at least one record
                     Cost.recreateTopic(client);
                     double produce = Cost.nanosOf(() -> Cost.produce(client, REQUESTS, 0)) / 1e3 / REQUESTS;
                     double consume = Cost.nanosOf(() -> Cost.consume(client, REQUESTS)) / 1e3 / REQUESTS;
@@ -62,9 +62,9 @@ class ClientsCostTest {
 
     private static String table(Iterable<String> names, Map<String, List<Double>> produced, Map<String, List<Double>> consumed) {
         StringBuilder table = new StringBuilder(String.format(Locale.ROOT, "## Counting and limiting clients\n\n"
-            + "The same for what [counts and limits clients](clients.md), in microseconds a request, where each record of %d bytes is a request\n"
-            + "of its own; batches cost as much as one record. Medians of %d interleaved rounds of %d requests; Kafka %s.\n\n"
-            + "| broker with | produce | to Kafka's own | consume | to Kafka's own |\n|---|---|---|---|---|\n",
+            + "Broker CPU time for [client metrics and quotas](clients.md), in microseconds per request. Each request has one record of %d bytes;\n"
+            + "a batch costs the same as one record. Medians of %d interleaved rounds of %d requests; Kafka %s.\n\n"
+            + "| broker with | produce | ratio | consume | ratio |\n|---|---|---|---|---|\n",
             Cost.BYTES, ROUNDS, REQUESTS, System.getProperty("sluice.test.kafka")));
         for (String name : names) {
             table.append(String.format(Locale.ROOT, "| %s | %.1f | %s | %.1f | %s |\n", name,

@@ -21,7 +21,7 @@ class ClientsTest {
         "{namespace}:{namespace}/{service-account}, payments:payments/checkout, payments/checkout",
         "{namespace}:{namespace}/{service-account}, payments:orders/checkout, /payments%3Aorders%2Fcheckout",
     })
-    void tellsAccountsFromOtherNames(String template, String name, String account) {
+    void distinguishesServiceAccountsFromOtherPrincipals(String template, String name, String account) {
         Clients clients = Clients.read(Map.of(IdentityConfig.PRINCIPAL_NAME, template));
         assertEquals(account, clients.of(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, name)).account());
     }

@@ -11,7 +11,10 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** A program that opens connections, asks once on each, says so, and holds them until its input ends. PORT COUNT BYTES [tls] */
+/**
+ * Opens connections, sends one request on each, prints a line, and holds them until stdin closes.
+ * Arguments: PORT COUNT BYTES [tls]
+ */
 final class ConnectionHolder {
     private ConnectionHolder() {}
 

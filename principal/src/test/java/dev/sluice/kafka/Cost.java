@@ -21,11 +21,11 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Work for a broker in this JVM, and what it costs. Only the CPU time of the broker's own threads counts, so that
- * clients in the same JVM and other programs are left out.
+ * Runs load against a broker in this JVM and measures its cost. Only the CPU time of the broker's
+ * threads is counted, which excludes the clients.
  */
 final class Cost {
-    /** Bytes of a record. */
+    /** The record size in bytes. */
     static final int BYTES = 1024;
 
     private static final TopicPartition RECORDS = new TopicPartition("cost", 0);
@@ -65,7 +65,7 @@ final class Cost {
         }
     }
 
-    /** @param batch bytes of a batch; with 0 each record is a request of its own */
+    /** @param batch the batch size in bytes; 0 sends each record in its own request */
     static void produce(Map<String, Object> client, int records, int batch) {
         Map<String, Object> properties = new HashMap<>(client);
         properties.putAll(Map.of("acks", "1", "enable.idempotence", "false", "batch.size", batch, "linger.ms", "5"));
@@ -91,7 +91,7 @@ final class Cost {
         }
     }
 
-    /** The median of the rounds' ratios, with the least and the greatest. */
+    /** Formats the median, minimum and maximum of the per-round ratios. */
     static String ratios(List<Double> own, List<Double> base) {
         List<Double> ratios = new ArrayList<>();
         for (int i = 0; i < own.size(); i++) {

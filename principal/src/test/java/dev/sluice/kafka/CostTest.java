@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Measures what each kind of listener costs a broker, and writes it into docs/identity-cost.md. */
+/** Measures the broker CPU cost of each kind of listener, for docs/identity-cost.md. */
 @EnabledIfSystemProperty(named = "sluice.cost", matches = "\\d+")
 class CostTest {
     private static final int ROUNDS = Integer.getInteger("sluice.cost", 1);
@@ -26,9 +26,9 @@ class CostTest {
     private static final int CONNECTIONS = 1000;
     private static final double GIGABYTES = (double) RECORDS * Cost.BYTES / 1e9;
     private static final String PLAINTEXT = "plaintext";
-    private static final String IDENTITY = "the mesh's identity";
-    private static final String WIDE = IDENTITY + ", buffers of 128 KiB";
-    private static final String TLS = "Kafka's own TLS 1.3";
+    private static final String IDENTITY = "mesh identity";
+    private static final String WIDE = IDENTITY + ", 128 KiB buffers";
+    private static final String TLS = "Kafka TLS 1.3";
 
     @TempDir
     static Path directory;
@@ -82,9 +82,9 @@ class CostTest {
         }
     }
 
-    /** Clients are in a JVM of their own, so that this heap is the broker's. */
+    /** The clients run in another JVM, so that the measured heap is the broker's. */
     private static long heapOfAConnection(int port, String name) throws Exception {
-        byte[] question = {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 1, (byte) 0xFF, (byte) 0xFF}; // ApiVersions, from nobody
+        byte[] question = {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 1, (byte) 0xFF, (byte) 0xFF}; // ApiVersions without a client ID
         byte[] first = name.startsWith(IDENTITY) ? Bytes.join(Bytes.good(), question) : question;
         List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
             Path.of(ConnectionHolder.class.getProtectionDomain().getCodeSource().getLocation().toURI()).toString(),
@@ -116,11 +116,11 @@ class CostTest {
     private static String table(Iterable<String> names, Map<String, List<Double>> produced, Map<String, List<Double>> consumed,
             Map<String, Long> heap) {
         StringBuilder page = new StringBuilder(String.format(Locale.ROOT,
-            "The CPU time of the broker's own threads, in seconds for each gigabyte, with clients on the same machine and no proxies:\n"
-            + "those cost the same whether the broker knows its clients or not. Medians of %d interleaved rounds of %d records of %d bytes, acks=1; Kafka %s.\n"
-            + "The ratios are those of the rounds, with the least and the greatest. The heap is what a connection holds\n"
-            + "that has asked once and is idle, over %d of them. Compare within the table only: another machine has other figures.\n\n"
-            + "| listener | produce | to plaintext | consume | to plaintext | KiB a connection |\n|---|---|---|---|---|---|\n",
+            "CPU time of the broker's threads in seconds per GB, with clients on the same machine. There are no sidecars, whose cost\n"
+                + "does not depend on mesh identity. Medians of %d interleaved rounds of %d records of %d bytes, acks=1; Kafka %s.\n"
+                + "Ratios are computed per round, with the minimum and maximum in parentheses. Heap is per idle connection after one request,\n"
+                + "averaged over %d connections. Compare figures only within a table: they depend on the machine.\n\n"
+                + "| listener | produce | ratio | consume | ratio | heap per connection, KiB |\n|---|---|---|---|---|---|\n",
             ROUNDS, RECORDS, Cost.BYTES, System.getProperty("sluice.test.kafka"), CONNECTIONS));
         for (String name : names) {
             page.append(String.format(Locale.ROOT, "| %s | %.2f | %s | %.2f | %s | %.1f |\n", name,

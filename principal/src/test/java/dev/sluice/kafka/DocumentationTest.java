@@ -4,12 +4,15 @@ import java.io.IOException;
 import org.apache.kafka.common.config.ConfigDef;
 import org.junit.jupiter.api.Test;
 
-/** The tables in docs/identity.md and docs/clients.md are what the code says. Run with -Dsluice.update=true, the test writes them. */
+/**
+ * Checks that the tables in docs/plugin.md match the code. With -Dsluice.update=true it rewrites
+ * them.
+ */
 class DocumentationTest {
     @Test
     void propertiesAreDocumented() throws IOException {
-        new Page("identity.md").check("properties", table(IdentityConfig.definition()));
-        new Page("clients.md").check("properties", table(ClientsConfig.definition()));
+        new Page("plugin.md").check("identity-properties", table(IdentityConfig.definition()));
+        new Page("plugin.md").check("clients-properties", table(ClientsConfig.definition()));
     }
 
     private static String table(ConfigDef definition) {
@@ -25,10 +28,10 @@ class DocumentationTest {
 
     @Test
     void reasonsAreDocumented() throws IOException {
-        StringBuilder rows = new StringBuilder("| reason | the connection was refused because |\n|---|---|\n");
+        StringBuilder rows = new StringBuilder("| reason | cause |\n|---|---|\n");
         for (Reason reason : Reason.values()) {
             rows.append("| `").append(reason.code()).append("` | ").append(reason.sentence()).append(" |\n");
         }
-        new Page("identity.md").check("reasons", rows.toString());
+        new Page("plugin.md").check("reasons", rows.toString());
     }
 }

@@ -32,7 +32,7 @@ class EngineTest {
     private final List<Refusal> refused = new ArrayList<>();
     private int accepted;
 
-    private final Witness witness = new Witness() {
+    private final ConnectionListener listener = new ConnectionListener() {
         @Override
         public void accepted() {
             accepted++;
@@ -47,11 +47,11 @@ class EngineTest {
 
     private ServerEngine server() {
         IdentityConfig config = IdentityConfig.read(TestGate.properties());
-        return new ServerEngine("127.0.0.6", 40000, config, TestGate.gate(), witness, clock::get);
+        return new ServerEngine("127.0.0.6", 40000, config, TestGate.gate(), listener, clock::get);
     }
 
     @Test
-    void takesAHeaderInTwoPiecesSplitAtEachByte() throws SSLException {
+    void acceptsAHeaderInTwoPiecesSplitAtEachByte() throws SSLException {
         byte[] bytes = Bytes.join(new SecondEncoder().client(Bytes.ID, Bytes.SECRET).encode(), DATA);
         int header = bytes.length - DATA.length;
         for (int cut = 0; cut < bytes.length; cut++) {
@@ -82,7 +82,7 @@ class EngineTest {
 
     @ParameterizedTest
     @MethodSource("malformed")
-    void refusesOnceAndForGood(Malformed.Case bad) {
+    void rejectionIsPermanent(Malformed.Case bad) {
         ServerEngine engine = server();
         ByteBuffer application = ByteBuffer.allocate(8192);
         SSLHandshakeException first = assertThrows(SSLHandshakeException.class,
@@ -99,7 +99,7 @@ class EngineTest {
     }
 
     @Test
-    void refusesAHeaderThatDrips() throws SSLException {
+    void rejectsASlowHeader() throws SSLException {
         ServerEngine engine = server();
         ByteBuffer application = ByteBuffer.allocate(8192);
         engine.unwrap(ByteBuffer.wrap(Bytes.head(Bytes.good(), 20)), application);
@@ -111,16 +111,18 @@ class EngineTest {
     }
 
     @Test
-    void takesAWholeHeaderFromABrokerThatWasBusy() throws SSLException {
+    void acceptsACompleteHeaderAfterTheTimeout() throws SSLException {
         ServerEngine engine = server();
         clock.addAndGet(TimeUnit.MINUTES.toNanos(5));
         assertEquals(HandshakeStatus.FINISHED,
             engine.unwrap(ByteBuffer.wrap(Bytes.good()), ByteBuffer.allocate(8192)).getHandshakeStatus());
     }
 
-    /** What SslTransportLayer would turn into ANONYMOUS, or into a wait for messages that never come. */
+    /**
+     * Covers the results that SslTransportLayer would turn into ANONYMOUS or into an endless wait.
+     */
     @Test
-    void neverSaysWhatKafkaMistakes() throws SSLException {
+    void neverReturnsResultsThatKafkaMisreads() throws SSLException {
         ServerEngine engine = server();
         assertThrows(IllegalStateException.class, () -> engine.getSession().getPeerPrincipal());
         engine.unwrap(ByteBuffer.wrap(Bytes.good()), ByteBuffer.allocate(8192));
@@ -140,7 +142,7 @@ class EngineTest {
         assertEquals(Status.CLOSED, engine.unwrap(ByteBuffer.wrap(DATA), ByteBuffer.allocate(8192)).getStatus());
     }
 
-    /** Kafka closes a channel also before its handshake, and wants to hear CLOSED. */
+    /** Kafka can close a channel before its handshake, and expects CLOSED. */
     @Test
     void closesBeforeTheHeader() throws SSLException {
         ServerEngine engine = server();
@@ -149,7 +151,7 @@ class EngineTest {
     }
 
     @Test
-    void aClientHasNothingToSay() throws SSLException {
+    void clientSendsNoHeader() throws SSLException {
         ClientEngine engine = new ClientEngine("b1.kafka", 9092, 32768, null);
         assertEquals(HandshakeStatus.NEED_UNWRAP, engine.getHandshakeStatus());
         assertResult(Status.OK, HandshakeStatus.FINISHED, 0, 0, engine.unwrap(ByteBuffer.allocate(0), ByteBuffer.allocate(8192)));
@@ -158,7 +160,7 @@ class EngineTest {
     }
 
     @Test
-    void aClientOfItsOwnNodeSaysWhoItIs() throws SSLException {
+    void clientSendsAHeaderToItsOwnNode() throws SSLException {
         byte[] header = HeaderWriter.write(SpiffeId.parse("spiffe://cluster.local/ns/kafka/sa/kafka"), Bytes.text(Bytes.SECRET));
         ClientEngine client = new ClientEngine("127.0.0.1", 9092, 32768, header);
         assertEquals(HandshakeStatus.NEED_WRAP, client.getHandshakeStatus());
@@ -179,14 +181,14 @@ class EngineTest {
         assertEquals(8192, engine.getSession().getPacketBufferSize());
         assertEquals(8192, engine.getSession().getApplicationBufferSize());
 
-        // A chunk of a file does not fit: the next answer is for the buffer to the socket, and only for that.
+        // A file chunk does not fit, so only the network write buffer grows.
         ByteBuffer chunk = ByteBuffer.allocateDirect(32768);
         assertResult(Status.BUFFER_OVERFLOW, HandshakeStatus.NOT_HANDSHAKING, 0, 0, engine.wrap(chunk, ByteBuffer.allocate(8192)));
         assertEquals(32768, engine.getSession().getPacketBufferSize());
         assertResult(Status.OK, HandshakeStatus.NOT_HANDSHAKING, 32768, 32768, engine.wrap(chunk, ByteBuffer.allocate(32768)));
         assertEquals(8192, engine.getSession().getPacketBufferSize());
 
-        // A full buffer from the socket: both sides of the reading may grow.
+        // A full network read lets both read buffers grow.
         ByteBuffer full = ByteBuffer.allocate(8192);
         assertEquals(8192, engine.unwrap(full, ByteBuffer.allocate(8192)).bytesConsumed());
         assertEquals(32768, engine.getSession().getPacketBufferSize());
@@ -218,7 +220,7 @@ class EngineTest {
     void theLargestBufferIsConfigured() throws SSLException {
         Map<String, Object> properties = TestGate.properties();
         properties.put("sluice.identity.buffer.bytes", "65536");
-        ServerEngine engine = new ServerEngine("127.0.0.6", 1, IdentityConfig.read(properties), TestGate.gate(), witness, clock::get);
+        ServerEngine engine = new ServerEngine("127.0.0.6", 1, IdentityConfig.read(properties), TestGate.gate(), listener, clock::get);
         engine.unwrap(ByteBuffer.wrap(Bytes.good()), ByteBuffer.allocate(8192));
         engine.unwrap(ByteBuffer.allocate(8192), ByteBuffer.allocate(8192));
         assertEquals(65536, engine.getSession().getPacketBufferSize());

@@ -10,13 +10,16 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
 
-/** Prometheus' own JMX exporter with our rules, once in a JVM, as it would run beside a broker, with its own classes. */
+/**
+ * The Prometheus JMX exporter with Sluice's rules, started once per JVM with its own class loader,
+ * as in a broker.
+ */
 final class Exporter {
     private static URI page;
 
     private Exporter() {}
 
-    /** What Prometheus reads. */
+    /** Returns the scrape output. */
     static synchronized String text() throws Exception {
         if (page == null) {
             int port = Broker.freePort();
@@ -32,13 +35,16 @@ final class Exporter {
         return HttpClient.newHttpClient().send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofString()).body();
     }
 
-    /** Sums a metric over the series that have these labels, as in {@code client_account="checkout"}; NaN counts as nothing. */
+    /**
+     * Sums a metric over the series with these labels, such as {@code client_account="checkout"}.
+     * NaN is ignored.
+     */
     static double sum(String metric, String... labels) throws Exception {
         return text().lines().filter(line -> line.startsWith(metric + "{") && List.of(labels).stream().allMatch(line::contains))
             .mapToDouble(Exporter::value).filter(value -> !Double.isNaN(value)).sum();
     }
 
-    /** The value at the end of a line. */
+    /** Parses the value at the end of a line. */
     static double value(String line) {
         return Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1));
     }

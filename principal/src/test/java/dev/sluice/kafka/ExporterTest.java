@@ -9,14 +9,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What Prometheus' own JMX exporter makes of the counts with our rules. The dashboard is tested with the same series. */
+/**
+ * Checks the series that the JMX exporter produces with Sluice's rules. The dashboard tests use the
+ * same series.
+ */
 class ExporterTest {
     private static final Path SERIES = Path.of("src", "test", "resources", "series.txt");
 
     @Test
     void showsAcceptedAndRefusedConnectionsByReason() throws Exception {
-        Connections.OF_THIS_JVM.publish();
-        Connections.OF_THIS_JVM.accepted();
+        Connections.INSTANCE.publish();
+        Connections.INSTANCE.accepted();
         String text = Exporter.text();
         List<String> lines = text.lines().filter(line -> line.startsWith("sluice_identity_")).sorted().collect(Collectors.toList());
         String series = lines.stream().map(line -> line.substring(0, line.lastIndexOf(' ')) + "\n").collect(Collectors.joining());

@@ -19,7 +19,7 @@ class GateTest {
 
     @ParameterizedTest
     @MethodSource("malformed")
-    void refuses(Malformed.Case bad) {
+    void rejects(Malformed.Case bad) {
         Refusal refusal = assertThrows(Refusal.class, () -> admit(TestGate.gate(), bad.bytes()));
         assertEquals(bad.reason(), refusal.reason(), refusal.getMessage());
         assertFalse(refusal.getMessage().chars().anyMatch(c -> c < ' ' || c > '~'), "unfit for a log: " + refusal.getMessage());
@@ -33,21 +33,21 @@ class GateTest {
     }
 
     @Test
-    void letsInWhomTheProxyNames() throws Refusal {
+    void acceptsTheIdInTheHeader() throws Refusal {
         MeshPrincipal principal = admit(TestGate.gate(), Bytes.good());
         assertEquals("User:" + Bytes.ID, principal.kafkaPrincipal().toString());
         assertEquals("10.0.0.7:41312", principal.source());
     }
 
     @Test
-    void takesTheLongestId() throws Refusal {
+    void acceptsTheLongestId() throws Refusal {
         String longest = "spiffe://cluster.local/" + "a".repeat(2025);
         assertEquals(2048, longest.length());
         assertEquals(longest, admit(TestGate.gate(), Bytes.tcp4(Bytes.id(longest), Bytes.secret(Bytes.SECRET))).getName());
     }
 
     @Test
-    void provesTheSourceOnlyWithTheSecret() {
+    void trustsTheSourceAddressOnlyWithTheSecret() {
         Refusal forged = assertThrows(Refusal.class,
             () -> admit(TestGate.gate(), Bytes.tcp4(Bytes.id(Bytes.ID), Bytes.secret(Bytes.OTHER_SECRET))));
         assertFalse(forged.proven());
@@ -71,7 +71,7 @@ class GateTest {
     }
 
     @Test
-    void takesEachTrustDomainThatIsNamed() throws Refusal {
+    void acceptsEachTrustDomainThatIsNamed() throws Refusal {
         Map<String, Object> properties = TestGate.properties();
         properties.put("sluice.identity.trust.domains", "cluster.local, east.example");
         Gate gate = TestGate.gate(IdentityConfig.read(properties));

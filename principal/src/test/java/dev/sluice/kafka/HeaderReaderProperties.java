@@ -13,13 +13,13 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
 class HeaderReaderProperties {
-    /** Any bytes are a header, too few, or refused; the buffer stays as it was. */
+    /** Any input is parsed, incomplete or rejected, and the buffer is unchanged. */
     @Property
     void anyBytesGiveAnAnswer(@ForAll @Size(max = 600) byte[] bytes) {
         ask(bytes);
     }
 
-    /** Random bytes seldom get past the signature, so these begin with it. */
+    /** Random bytes rarely match the signature, so these inputs start with it. */
     @Property
     void anyBytesBehindTheSignatureGiveAnAnswer(@ForAll @Size(max = 600) byte[] bytes) {
         ask(Bytes.join(Bytes.signature(), bytes));
@@ -31,16 +31,17 @@ class HeaderReaderProperties {
         ask(Bytes.tcp4(tlvs));
     }
 
-    /** A broken header never lets in anybody but the one who is in it. */
+    /** A corrupted header never authenticates another identity. */
     @Property
-    void oneWrongByteLetsNobodyElseIn(@ForAll @IntRange(max = 200) int at, @ForAll byte value) throws Exception {
+    void corruptedHeaderAuthenticatesNoOtherId(@ForAll @IntRange(max = 200) int at, @ForAll byte value) throws Exception {
         byte[] good = Bytes.good();
         byte[] bytes = Bytes.with(good, at % good.length, value);
         try {
             Header header = HeaderReader.read(ByteBuffer.wrap(bytes));
             if (header != null) {
                 String name = TestGate.gate().admit(header).getName();
-                // Within the id a changed byte is another id, which only the proxy could have written.
+                // A changed byte within the ID is a different valid ID, which only the sidecar
+                // could have written.
                 assertTrue(name.equals(Bytes.ID) || !Arrays.equals(header.id(), Bytes.text(Bytes.ID)));
                 assertArrayEquals(Bytes.text(Bytes.SECRET), header.secret());
             }
@@ -49,7 +50,7 @@ class HeaderReaderProperties {
         }
     }
 
-    /** A header in pieces is the same header. */
+    /** A fragmented header gives the same result as a whole one. */
     @Property
     void prefixesAreIncompleteOrRefusedAsTheWhole(@ForAll @Size(max = 300) byte[] tlvs, @ForAll @IntRange(max = 400) int cut) {
         byte[] whole = Bytes.tcp4(tlvs);

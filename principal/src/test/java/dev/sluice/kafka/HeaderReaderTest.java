@@ -27,7 +27,7 @@ class HeaderReaderTest {
     }
 
     @Test
-    void takesTheTlvsInAnyOrderAndWithOthersBetween() throws Refusal {
+    void acceptsTheTlvsInAnyOrderAndWithOthersBetween() throws Refusal {
         byte[] bytes = new SecondEncoder().tlv(0x01, Bytes.text("h2")).tlv(0xE1, Bytes.text(Bytes.SECRET))
             .tlv(0x04, new byte[300]).tlv(0xE0, Bytes.text(Bytes.ID)).tlv(0xEA, new byte[0]).encode();
         Header header = HeaderReader.read(ByteBuffer.wrap(bytes));
@@ -36,7 +36,7 @@ class HeaderReaderTest {
     }
 
     @Test
-    void takesWhatTwoFiltersForOnePortWrite() throws Refusal {
+    void acceptsWhatTwoFiltersForOnePortWrite() throws Refusal {
         byte[] bytes = new SecondEncoder().client(Bytes.ID, Bytes.SECRET).client(Bytes.ID, Bytes.SECRET).encode();
         Header header = HeaderReader.read(ByteBuffer.wrap(bytes));
         assertArrayEquals(Bytes.text(Bytes.ID), header.id());
@@ -44,7 +44,7 @@ class HeaderReaderTest {
     }
 
     @Test
-    void saysWhichTlvsAreMissing() throws Refusal {
+    void returnsNullForMissingTlvs() throws Refusal {
         Header header = HeaderReader.read(ByteBuffer.wrap(new SecondEncoder().encode()));
         assertNull(header.id());
         assertNull(header.secret());
@@ -62,7 +62,7 @@ class HeaderReaderTest {
     }
 
     @Test
-    void looksAtNothingBehindTheHeader() throws Refusal {
+    void doesNotReadPastTheHeader() throws Refusal {
         byte[] bytes = new SecondEncoder().client(Bytes.ID, Bytes.SECRET).encode();
         ByteBuffer more = ByteBuffer.wrap(Bytes.join(bytes, bytes));
         assertEquals(bytes.length, HeaderReader.read(more).length());
@@ -80,7 +80,7 @@ class HeaderReaderTest {
     }
 
     @Test
-    void takesTheLongestHeader() throws Refusal {
+    void acceptsTheLongestHeader() throws Refusal {
         byte[] known = new SecondEncoder().client(Bytes.ID, Bytes.SECRET).encode();
         byte[] bytes = new SecondEncoder().client(Bytes.ID, Bytes.SECRET)
             .tlv(0x04, new byte[ProxyV2.LONGEST - known.length - ProxyV2.TLV_LENGTH]).encode();
@@ -89,19 +89,19 @@ class HeaderReaderTest {
     }
 
     @Test
-    void refusesALengthBeforeTheBytesHaveCome() {
+    void rejectsALengthBeforeTheBytesHaveCome() {
         byte[] head = Bytes.head(Bytes.header(0x21, 0x11, 65535, new byte[0]), ProxyV2.FIXED_LENGTH);
         Refusal refusal = assertThrows(Refusal.class, () -> HeaderReader.read(ByteBuffer.wrap(head)));
         assertEquals(Reason.TOO_LONG, refusal.reason());
     }
 
     @Test
-    void saysWhatTheBytesLookLike() {
+    void guessesTheProtocolWithoutAHeader() {
         assertLooksLike("TLS", new byte[] {0x16, 3, 1});
         assertLooksLike("a Kafka client", new byte[] {0, 0, 0, 1});
         assertLooksLike("PROXY protocol version 1", Bytes.text("PROXY TCP4"));
         assertLooksLike("HTTP", Bytes.text("GET /"));
-        assertLooksLike("nothing known", new byte[] {(byte) 0xFF});
+        assertLooksLike("an unknown protocol", new byte[] {(byte) 0xFF});
     }
 
     private static void assertLooksLike(String what, byte[] bytes) {
@@ -110,11 +110,11 @@ class HeaderReaderTest {
     }
 
     @Test
-    void ourOwnWriterWritesTheSameAsTheOther() {
+    void headerWriterMatchesNetty() {
         SpiffeId self = SpiffeId.parse(Bytes.ID);
         byte[] ours = HeaderWriter.write(self, Bytes.text(Bytes.SECRET));
         byte[] theirs = new SecondEncoder().from("0.0.0.0", 0).client(Bytes.ID, Bytes.SECRET).encode();
-        // They differ in the destination, 10.0.0.8:9092, which nobody reads.
+        // They differ only in the destination, 10.0.0.8:9092, which is not read.
         for (int at = 20; at < 28; at++) {
             theirs[at] = 0;
         }

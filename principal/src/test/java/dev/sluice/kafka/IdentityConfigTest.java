@@ -26,19 +26,19 @@ class IdentityConfigTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "trust.domains | '' | at least one",
-        "trust.domains | spiffe://cluster.local | without spiffe://",
+        "trust.domains | spiffe://cluster.local | no spiffe:// prefix",
         "trust.domains | Cluster.local | a-z",
-        "self | kafka | does not begin with spiffe://",
-        "self | spiffe://other/ns/kafka/sa/kafka | not among",
-        "principal.name | {service-account} | several clients one name",
+        "self | kafka | does not start with spiffe://",
+        "self | spiffe://other/ns/kafka/sa/kafka | is not in",
+        "principal.name | {service-account} | several clients would get the same name",
         "header.timeout.ms | 0 | at least 100",
         "header.timeout.ms | soon | Not a number",
         "buffer.bytes | 4096 | at least 8192",
         "buffer.bytes | 2000000 | no more than 1048576",
-        "tls.server.ids | kafka | does not begin with spiffe://",
-        "trust.domain | cluster.local | There is no property sluice.identity.trust.domain;",
+        "tls.server.ids | kafka | does not start with spiffe://",
+        "trust.domain | cluster.local | Unknown property sluice.identity.trust.domain;",
     })
-    void refusesWithTheNameAndTheReason(String name, String value, String message) {
+    void rejectsWithTheNameAndTheReason(String name, String value, String message) {
         Map<String, Object> properties = new HashMap<>(Map.of("sluice.identity.trust.domains", "cluster.local"));
         properties.put("sluice.identity." + name, value);
         ConfigException e = assertThrows(ConfigException.class, () -> IdentityConfig.read(properties));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** TLS that the broker terminates itself, in Kafka's own loop at both ends. */
+/** Tests TLS termination in the broker, with Kafka's network layer at both ends. */
 class IstioTlsTest {
     private static final String BROKER = "spiffe://cluster.local/ns/kafka/sa/kafka";
     private static final byte[] REQUEST = Bytes.text("a request");
@@ -63,10 +63,11 @@ class IstioTlsTest {
     }
 
     @Test
-    void refusesAnotherTrustDomainSeveralIdsNoneAndOtherRoots() throws Exception {
+    void rejectsAnotherTrustDomainSeveralIdsNoneAndOtherRoots() throws Exception {
         TestCa other = new TestCa(Files.createDirectory(root.resolve("other")));
         try (KafkaLoop server = server(broker)) {
-            // Such a client would not start with our factory, so Kafka's own has to do.
+            // Sluice's factory would reject this client's own certificate at startup, so use
+            // Kafka's.
             assertRefused(server, ca.issue("RSA", "spiffe://evil.example/ns/a/sa/b"), "foreign-trust-domain");
             assertRefused(server, ca.issue("RSA", Bytes.ID, BROKER), "several-ids");
             assertRefused(server, ca.issue("RSA"), "no-id");
@@ -77,7 +78,7 @@ class IstioTlsTest {
     private static void assertRefused(KafkaLoop server, Path files, String reason) throws Exception {
         Map<String, Object> properties = new HashMap<>();
         properties.put("ssl.engine.factory.class", org.apache.kafka.common.security.ssl.DefaultSslEngineFactory.class);
-        properties.put("ssl.protocol", "TLSv1.2"); // the client hears of the refusal during its handshake
+        properties.put("ssl.protocol", "TLSv1.2"); // with TLS 1.2 the client sees the rejection during the handshake
         properties.put("ssl.cipher.suites", List.of());
         properties.put("ssl.enabled.protocols", List.of("TLSv1.2"));
         properties.put("ssl.keystore.type", "PEM");
@@ -95,7 +96,7 @@ class IstioTlsTest {
         }
     }
 
-    /** What the server knows, and the client does not. */
+    /** Checks the server's view, which the client cannot see. */
     private static String causes(Throwable seen) {
         StringBuilder text = new StringBuilder();
         for (Throwable cause = seen; cause != null; cause = cause.getCause()) {
@@ -116,7 +117,7 @@ class IstioTlsTest {
     }
 
     @Test
-    void refusesPlaintext() throws IOException {
+    void rejectsPlaintext() throws IOException {
         try (KafkaLoop server = server(broker); KafkaLoop.Raw client = server.accept()) {
             client.write(Bytes.join(Bytes.good(), KafkaLoop.framed(REQUEST)));
             assertEquals(ChannelState.State.AUTHENTICATION_FAILED, server.closed(client.id).state());
@@ -131,15 +132,15 @@ class IstioTlsTest {
             connect(server, properties(alice, BROKER));
             TestCa next = new TestCa(Files.createDirectory(root.resolve("next")));
             TestCa.replace(files, next.issue("EC", BROKER));
-            Thread.sleep(1100); // the bound within which it looks
+            Thread.sleep(1100); // the files are checked once per second
             assertEquals("User:" + Bytes.ID, connect(server, properties(next.issue("RSA", Bytes.ID), BROKER)));
             assertThrows(IOException.class, () -> connect(server, properties(alice, BROKER)), "the old root");
         }
     }
 
-    /** The agent writes one file after the other. */
+    /** The agent rewrites the files one at a time. */
     @Test
-    void keepsTheOldOnesWhileTheFilesDoNotFit() throws Exception {
+    void keepsCertificatesWhileTheFilesMismatch() throws Exception {
         Path files = Files.createDirectory(root.resolve("half"));
         TestCa.replace(files, broker);
         try (KafkaLoop server = server(files)) {
@@ -168,9 +169,9 @@ class IstioTlsTest {
         }
     }
 
-    /** More than the buffers hold, which grow for it. */
+    /** Sends more than the initial buffers hold. */
     @Test
-    void movesMuchInBothDirections() throws IOException {
+    void transfersLargePayloadsBothWays() throws IOException {
         try (KafkaLoop server = server(broker); KafkaLoop client = KafkaLoop.client(properties(alice, BROKER))) {
             String id = open(server, client);
             for (int bytes : new int[] {1, 16 * 1024, 100_000, 5_000_000, 1}) {
@@ -191,10 +192,10 @@ class IstioTlsTest {
                 return Bytes.remaining(receive.payload());
             }
         }
-        throw new IOException("nothing came");
+        throw new IOException("timed out waiting for data");
     }
 
-    /** Opens a connection, which the client calls s, and returns the server's name for it. */
+    /** Opens a connection with the client-side ID s, and returns its server-side ID. */
     private static String open(KafkaLoop server, KafkaLoop client) throws IOException {
         client.selector.connect("s", new InetSocketAddress("localhost", server.port()), -1, -1);
         String id = server.register();
@@ -207,7 +208,7 @@ class IstioTlsTest {
         return id;
     }
 
-    /** Sends a request through a new connection, and returns whom the server sees. */
+    /** Sends a request on a new connection and returns the principal that the server sees. */
     private static String connect(KafkaLoop server, Map<String, Object> properties) throws IOException {
         try (KafkaLoop client = KafkaLoop.client(properties)) {
             String id = open(server, client);

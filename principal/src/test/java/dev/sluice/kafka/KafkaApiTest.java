@@ -51,7 +51,7 @@ class KafkaApiTest {
         StringBuilder rows = new StringBuilder("| Kafka class | used by | if it is missing |\n|---|---|---|\n");
         nonPublicUses().forEach((name, users) -> rows.append("| `" + name + "` | `" + String.join("`, `", users) + "` | "
             + (COUNTING_ONLY.contains(name) ? "counting turns off" : "that plugin class cannot be used") + " |\n"));
-        new Page("clients.md").check("non-public-classes", rows.toString());
+        new Page("plugin.md").check("non-public-classes", rows.toString());
     }
 
     private static Map<String, Set<String>> nonPublicUses() throws Exception {

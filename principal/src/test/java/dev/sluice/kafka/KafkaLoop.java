@@ -22,8 +22,8 @@ import org.apache.kafka.common.network.SslChannelBuilder;
 import org.apache.kafka.common.utils.Time;
 
 /**
- * One end of connections as Kafka runs it: its own Selector, SslChannelBuilder, SslFactory and
- * SslTransportLayer, with our engine in them.
+ * One end of a connection in Kafka's network layer (Selector, SslChannelBuilder, SslFactory and
+ * SslTransportLayer), using Sluice's engine.
  */
 final class KafkaLoop implements AutoCloseable {
     private static final int LONGEST_REQUEST = 100 * 1024 * 1024; // a broker's socket.request.max.bytes
@@ -57,7 +57,7 @@ final class KafkaLoop implements AutoCloseable {
         return new KafkaLoop(builder("CLIENT", properties), null);
     }
 
-    /** The constructor differs between the releases: 3.9 wants a LogContext, too. */
+    /** Uses reflection because the constructor in Kafka 3.9 also takes a LogContext. */
     private static ChannelBuilder builder(String mode, Map<String, ?> properties) {
         Map<String, Object> configs = new HashMap<>(properties);
         configs.putIfAbsent("ssl.engine.factory.class", MeshIdentitySslEngineFactory.class);
@@ -71,7 +71,7 @@ final class KafkaLoop implements AutoCloseable {
                 } else if (type == ListenerName.class) {
                     arguments.add(mode.equals("SERVER") ? new ListenerName("MESH") : null);
                 } else if (type == boolean.class) {
-                    arguments.add(mode.equals("SERVER")); // as the listener between brokers, which Kafka validates
+                    arguments.add(mode.equals("SERVER")); // as the inter-broker listener, which Kafka validates
                 } else {
                     arguments.add(type.getConstructor().newInstance());
                 }
@@ -88,14 +88,14 @@ final class KafkaLoop implements AutoCloseable {
         return listener.socket().getLocalPort();
     }
 
-    /** A client's end that writes bytes as it likes; the other end is in this loop, under the returned id. */
+    /** Connects a raw socket to this loop. */
     Raw accept() throws IOException {
         SocketChannel client = SocketChannel.open(listener.getLocalAddress());
         client.socket().setTcpNoDelay(true);
         return new Raw(register(), client);
     }
 
-    /** Takes the connection that waits at the listener into the loop. */
+    /** Accepts the pending connection into the loop. */
     String register() throws IOException {
         SocketChannel channel = listener.accept();
         channel.configureBlocking(false);
@@ -105,7 +105,7 @@ final class KafkaLoop implements AutoCloseable {
         return id;
     }
 
-    /** Polls once, and waits for something to do. */
+    /** Polls once, blocking until there is work. */
     void poll() throws IOException {
         selector.poll(100);
     }
@@ -122,10 +122,10 @@ final class KafkaLoop implements AutoCloseable {
                 throw new IOException("disconnected: " + selector.disconnected().get(id));
             }
         }
-        throw new IOException("nothing came");
+        throw new IOException("timed out waiting for data");
     }
 
-    /** Polls until the connection is closed, and returns Kafka's state of it. */
+    /** Polls until the connection is closed, and returns its ChannelState. */
     ChannelState closed(String id) throws IOException {
         for (int i = 0; i < 100; i++) {
             poll();
@@ -151,7 +151,7 @@ final class KafkaLoop implements AutoCloseable {
         }
     }
 
-    /** A request as it is on the wire: its length, and itself. */
+    /** Returns a request with its size prefix. */
     static byte[] framed(byte[] payload) {
         return ByteBuffer.allocate(4 + payload.length).putInt(payload.length).put(payload).array();
     }

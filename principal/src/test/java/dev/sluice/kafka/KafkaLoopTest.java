@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The engine in the loop for which it is made: Kafka's own. */
+/** Tests the engine inside Kafka's network layer. */
 class KafkaLoopTest {
     private static final byte[] HEADER = new SecondEncoder().client(Bytes.ID, Bytes.SECRET).encode();
     private static final byte[] REQUEST = Bytes.text("a request");
@@ -50,7 +50,7 @@ class KafkaLoopTest {
     }
 
     @Test
-    void takesHeaderAndRequestSplitAtEachByte() throws IOException {
+    void acceptsHeaderAndRequestSplitAtEachByte() throws IOException {
         byte[] bytes = Bytes.join(HEADER, KafkaLoop.framed(REQUEST));
         for (int cut = 1; cut < bytes.length; cut++) {
             try (KafkaLoop.Raw client = server.accept()) {
@@ -65,7 +65,7 @@ class KafkaLoopTest {
     }
 
     @Test
-    void takesHeaderAndRequestByteByByte() throws IOException {
+    void acceptsHeaderAndRequestByteByByte() throws IOException {
         byte[] bytes = Bytes.join(HEADER, KafkaLoop.framed(REQUEST));
         try (KafkaLoop.Raw client = server.accept()) {
             for (int at = 0; at < bytes.length - 1; at++) {
@@ -77,9 +77,11 @@ class KafkaLoopTest {
         }
     }
 
-    /** Nothing more comes after the one segment, so nothing but the rest in the buffer can wake the selector. */
+    /**
+     * No more data arrives after this segment, so the selector must wake up for the buffered rest.
+     */
     @Test
-    void takesHeaderAndSeveralRequestsInOneSegment() throws IOException {
+    void acceptsHeaderAndSeveralRequestsInOneSegment() throws IOException {
         byte[] second = Bytes.text("another one");
         try (KafkaLoop.Raw client = server.accept()) {
             client.write(Bytes.join(HEADER, KafkaLoop.framed(REQUEST), KafkaLoop.framed(second)));
@@ -89,7 +91,7 @@ class KafkaLoopTest {
     }
 
     @Test
-    void takesTheLongestHeaderInPieces() throws IOException {
+    void acceptsTheLongestHeaderInPieces() throws IOException {
         byte[] longest = new SecondEncoder().client(Bytes.ID, Bytes.SECRET)
             .tlv(0x04, new byte[ProxyV2.LONGEST - HEADER.length - ProxyV2.TLV_LENGTH]).encode();
         byte[] bytes = Bytes.join(longest, KafkaLoop.framed(REQUEST));
@@ -107,10 +109,10 @@ class KafkaLoopTest {
         return Malformed.cases();
     }
 
-    /** Kafka must see a failed authentication: it neither retries nor waits then, and counts it. */
+    /** Kafka must see an authentication failure, which it counts and does not retry. */
     @ParameterizedTest
     @MethodSource("malformed")
-    void refuses(Malformed.Case bad) throws IOException {
+    void rejects(Malformed.Case bad) throws IOException {
         try (KafkaLoop.Raw client = server.accept()) {
             client.write(Bytes.join(bad.bytes(), KafkaLoop.framed(REQUEST)));
             ChannelState state = server.closed(client.id);
@@ -125,7 +127,7 @@ class KafkaLoopTest {
 
     @ParameterizedTest
     @MethodSource("malformed")
-    void refusesByteByByte(Malformed.Case bad) throws IOException {
+    void rejectsByteByByte(Malformed.Case bad) throws IOException {
         try (KafkaLoop.Raw client = server.accept()) {
             for (byte each : Bytes.head(bad.bytes(), Math.min(bad.bytes().length, 300))) {
                 try {
@@ -144,19 +146,19 @@ class KafkaLoopTest {
     }
 
     @Test
-    void aClientsOwnHeaderBehindTheProxysIsPayload() throws IOException {
+    void secondHeaderIsTreatedAsPayload() throws IOException {
         byte[] forged = new SecondEncoder().client("spiffe://cluster.local/ns/kafka/sa/kafka", Bytes.SECRET).encode();
         try (KafkaLoop.Raw client = server.accept()) {
             client.write(Bytes.join(HEADER, KafkaLoop.framed(REQUEST), forged));
             assertEquals("User:" + Bytes.ID, assertRequest(client.id, REQUEST));
-            // Its first four bytes are the length of a request that is too long.
+            // Kafka reads its first four bytes as the size of an oversized request.
             assertEquals(ChannelState.State.READY, server.closed(client.id).state());
             assertTrue(server.selector.completedReceives().isEmpty());
         }
     }
 
     @Test
-    void anEndDuringTheHeaderIsNoAuthentication() throws IOException {
+    void disconnectDuringTheHeaderDoesNotAuthenticate() throws IOException {
         for (int length : new int[] {0, 1, 16, HEADER.length - 1}) {
             KafkaLoop.Raw client = server.accept();
             client.write(HEADER, 0, length);
@@ -166,7 +168,7 @@ class KafkaLoopTest {
     }
 
     @Test
-    void movesMuchDataBothWays() throws IOException {
+    void transfersLargePayloadsBothWays() throws IOException {
         byte[] much = new byte[3_000_000];
         new Random(1).nextBytes(much);
         try (KafkaLoop.Raw client = server.accept()) {
@@ -183,7 +185,7 @@ class KafkaLoopTest {
         }
     }
 
-    /** As a broker sends records to consumers. */
+    /** Sends a file the way a broker sends records to consumers. */
     @Test
     void sendsFiles(@TempDir Path directory) throws IOException {
         byte[] much = new byte[3_000_000];
@@ -260,7 +262,7 @@ class KafkaLoopTest {
         }
     }
 
-    /** Between two proxies a broker's own connections have to look like anybody's. */
+    /** A broker's connections to other nodes go through the sidecars, and must have no header. */
     @Test
     void aClientOfAnotherNodeAddsNothing() {
         MeshIdentitySslEngineFactory factory = new MeshIdentitySslEngineFactory();
@@ -279,7 +281,7 @@ class KafkaLoopTest {
     }
 
     @Test
-    void needsNoPrincipalBuilderOfOurs() throws IOException {
+    void worksWithTheDefaultPrincipalBuilder() throws IOException {
         Map<String, Object> properties = TestGate.properties();
         properties.put("principal.builder.class", org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder.class);
         try (KafkaLoop other = KafkaLoop.server(properties); KafkaLoop.Raw client = other.accept()) {

@@ -36,7 +36,7 @@ class LimitsFileTest {
     }
 
     @Test
-    void isReadAgainAndAMistakeChangesNothing() throws Exception {
+    void reloadsAndIgnoresAnInvalidFile() throws Exception {
         LimitsFile file = new LimitsFile(write(RIGHT), 0, clock::get);
         assertEquals(5.0, shop(file));
         write("shop.producer_byte_rate = 6\nshop.nonsense = 1\nnonsense");
@@ -60,7 +60,7 @@ class LimitsFileTest {
     }
 
     @Test
-    void aNodeStartsWithWhatIsRight() throws Exception {
+    void appliesValidLinesAtStartup() throws Exception {
         LimitsFile file = new LimitsFile(write("nonsense\n" + RIGHT), 0, clock::get);
         assertEquals(5.0, shop(file));
         assertEquals(1, mistakes());

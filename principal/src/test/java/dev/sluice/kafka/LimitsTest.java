@@ -23,10 +23,10 @@ class LimitsTest {
         assertNull(limits.of(ClientQuotaType.PRODUCE, "payments/checkout"));
     }
 
-    /** The test of identity/limits.go has the same lines. */
+    /** The Go parser in identity/limits.go is tested with the same file. */
     @ParameterizedTest
     @CsvFileSource(resources = "/limits-mistakes.txt", delimiter = '|', quoteCharacter = '\0')
-    void saysWhatIsWrongAndTakesTheRest(String line, String mistake) {
+    void reportsInvalidLinesAndKeepsValidOnes(String line, String mistake) {
         Limits limits = Limits.parse("good.producer_byte_rate = 5\n" + line);
         assertEquals(1, limits.mistakes().size());
         assertTrue(limits.mistakes().get(0).startsWith("line 2: ") && limits.mistakes().get(0).contains(mistake), limits.mistakes()::toString);

@@ -14,7 +14,10 @@ import static dev.sluice.kafka.Bytes.with;
 
 import java.util.stream.Stream;
 
-/** What has to be refused, and why; tried at the reader and the gate, at the engine, and in Kafka's own loop. */
+/**
+ * Headers that must be rejected, with the reason. They are run against the parser, the gate, the
+ * engine and Kafka's network layer.
+ */
 final class Malformed {
     private Malformed() {}
 
@@ -36,7 +39,7 @@ final class Malformed {
             new Case("a signature that ends otherwise", with(good(), 11, '\r'), Reason.NO_HEADER),
             new Case("a signature that begins otherwise", with(good(), 0, 0), Reason.NO_HEADER),
             new Case("a byte before the header", join(new byte[1], good()), Reason.NO_HEADER),
-            // A header about something else.
+            // Unsupported versions, commands and families.
             new Case("LOCAL", with(good(), 12, 0x20), Reason.LOCAL),
             new Case("version 1", with(good(), 12, 0x11), Reason.MALFORMED),
             new Case("version 3", with(good(), 12, 0x31), Reason.MALFORMED),

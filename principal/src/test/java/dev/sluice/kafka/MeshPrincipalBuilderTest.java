@@ -29,28 +29,28 @@ class MeshPrincipalBuilderTest {
     }
 
     @Test
-    void refusesPlaintext() {
+    void rejectsPlaintext() {
         IllegalStateException e = assertThrows(IllegalStateException.class,
             () -> builder.build(new PlaintextAuthenticationContext(InetAddress.getLoopbackAddress(), "PLAIN")));
-        assertTrue(e.getMessage().contains("Listener PLAIN has the security protocol PLAINTEXT"), e.getMessage());
+        assertTrue(e.getMessage().contains("Listener PLAIN uses the security protocol PLAINTEXT"), e.getMessage());
     }
 
     @Test
-    void refusesTlsThatIsNotOurs() throws Exception {
+    void rejectsTlsThatIsNotOurs() throws Exception {
         SSLEngine other = SSLContext.getDefault().createSSLEngine();
         IllegalStateException e = assertThrows(IllegalStateException.class, () -> builder.build(ssl(other.getSession())));
-        assertTrue(e.getMessage().contains("has no proof of who the client is"), e.getMessage());
+        assertTrue(e.getMessage().contains("did not authenticate the client"), e.getMessage());
     }
 
     @Test
-    void refusesBeforeTheHandshakeIsOver() {
+    void rejectsBeforeTheHandshakeIsOver() {
         SSLEngine engine = server();
         assertThrows(IllegalStateException.class, () -> builder.build(ssl(engine.getSession())));
     }
 
-    /** What brokers send to controllers, and back, with whichever builder at the other end. */
+    /** Principals forwarded between brokers and controllers must be readable by either builder. */
     @Test
-    void speaksWithKafkasOwnBuilder() {
+    void serializesLikeTheDefaultBuilder() {
         DefaultKafkaPrincipalBuilder other = new DefaultKafkaPrincipalBuilder(null, null);
         KafkaPrincipal principal = new KafkaPrincipal("User", Bytes.ID, true);
         assertEquals(principal, other.deserialize(builder.serialize(principal)));
@@ -61,7 +61,7 @@ class MeshPrincipalBuilderTest {
 
     private static SSLEngine server() {
         IdentityConfig config = IdentityConfig.read(TestGate.properties());
-        return new ServerEngine("127.0.0.6", 1, config, TestGate.gate(config), Witness.NONE, System::nanoTime);
+        return new ServerEngine("127.0.0.6", 1, config, TestGate.gate(config), ConnectionListener.NONE, System::nanoTime);
     }
 
     private static SSLEngine open() throws Exception {

@@ -82,7 +82,7 @@ class MeshQuotaCallbackTest {
     }
 
     @Test
-    void whoHasNoLimitHasMetricsOfHisOwn() {
+    void unlimitedClientHasItsOwnMetrics() {
         assertNull(limit(FREE, "a"));
         assertEquals(tags(FREE, "a"), tags(FREE, "b"));
         assertNotEquals(tags(FREE, "a"), tags("alice", "a"));
@@ -90,7 +90,7 @@ class MeshQuotaCallbackTest {
     }
 
     @Test
-    void ofTwoLimitsOfOneAccountTheStricterCounts() {
+    void stricterOfTwoLimitsApplies() {
         callback.updateQuota(TYPE, entity(ConfigEntityType.USER, LIMITED), 600);
         assertEquals(500.0, limit(LIMITED, "a"));
         callback.updateQuota(TYPE, entity(ConfigEntityType.USER, LIMITED), 400);
@@ -99,9 +99,9 @@ class MeshQuotaCallbackTest {
         assertEquals(500.0, limit(LIMITED, "a"));
     }
 
-    /** From the weakest to the strongest: each takes the place of the one before. */
+    /** Sets quotas from least to most specific; each overrides the previous one. */
     @Test
-    void theMostSpecificQuotaCounts() {
+    void mostSpecificQuotaApplies() {
         callback.updateQuota(TYPE, entity(ConfigEntityType.DEFAULT_CLIENT_ID, ""), 1);
         assertEquals(1.0, limit(FREE, "a"));
         assertEquals(tags(FREE, "a"), tags("alice", "a"), "all who use a client id share its quota");
@@ -127,7 +127,7 @@ class MeshQuotaCallbackTest {
     }
 
     @Test
-    void saysOnceForEachTypeThatTheFileIsNew() {
+    void requestsOneQuotaResetPerTypeAfterAChange() {
         assertTrue(callback.quotaResetRequired(TYPE));
         assertFalse(callback.quotaResetRequired(TYPE));
         assertTrue(callback.quotaResetRequired(ClientQuotaType.FETCH));

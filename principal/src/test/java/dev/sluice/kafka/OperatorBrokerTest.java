@@ -25,8 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A broker as operators configure it: nodes, and the operator's own clients, speak TLS on listeners that know nothing
- * of the mesh. One more listener takes the identity. It is given a key store like all the others, which nobody reads.
+ * A broker configured as operators do it: nodes and the operator's clients use TLS listeners
+ * without the plugin, and one more listener uses mesh identity. That listener also gets a keystore,
+ * which is unused.
  */
 class OperatorBrokerTest {
     private static final String ALICE = "spiffe://cluster.local/ns/apps/sa/alice";

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class OwnAddressesTest {
     @Test
-    void knowsThisMachine() throws Exception {
+    void includesLocalAddresses() throws Exception {
         assertTrue(OwnAddresses.include("127.0.0.1"));
         assertTrue(OwnAddresses.include("::1"));
         assertTrue(OwnAddresses.include("0.0.0.0"));
@@ -22,7 +22,7 @@ class OwnAddressesTest {
     }
 
     @Test
-    void knowsThatOthersAreOthers() {
+    void excludesRemoteAddresses() {
         assertFalse(OwnAddresses.include("192.0.2.1")); // TEST-NET-1, RFC 5737
         assertFalse(OwnAddresses.include("2001:db8::1"));
         assertFalse(OwnAddresses.include("no-such-host.invalid"));

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A page of the documentation with parts that the code says. */
+/** A documentation page with generated sections. */
 final class Page {
     private static final String END = "<!-- end -->\n";
 
@@ -16,7 +16,10 @@ final class Page {
         file = Path.of("..", "docs", name);
     }
 
-    /** Expects that a part is as it should be. With -Dsluice.update=true it writes it. */
+    /**
+     * Asserts that a section is up to date. With -Dsluice.update=true it rewrites the section
+     * first.
+     */
     void check(String part, String text) throws IOException {
         if (Boolean.getBoolean("sluice.update")) {
             write(part, text);
@@ -26,7 +29,7 @@ final class Page {
         assertEquals(text, page.substring(from, page.indexOf(END, from)));
     }
 
-    /** Writes a part, at the end of the page if it is new. */
+    /** Writes a section, appending it if the page does not have it. */
     void write(String part, String text) throws IOException {
         String page = Files.readString(file);
         int from = page.indexOf(begin(part));

@@ -34,7 +34,7 @@ class PrincipalNameTest {
         "{namespace}.sa.{service-account}", "{nonsense}", "{}", "{ID}", "{id", "id}", "{{id}}", "{namespace}/ {service-account}",
         "{id},x", "{id};User:admin", "{id}\n", "{id}é",
     })
-    void refusesWhatCouldBeAmbiguousOrCannotBeRead(String template) {
+    void rejectsWhatCouldBeAmbiguousOrCannotBeRead(String template) {
         assertThrows(IllegalArgumentException.class, () -> PrincipalName.parse(template, 1));
     }
 

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Measures what a broker that terminates the mesh's TLS saves by several records a call, and writes it into docs/identity-cost.md. */
+/**
+ * Measures what several TLS records per call save a broker that terminates mTLS, for
+ * docs/identity-cost.md.
+ */
 @EnabledIfSystemProperty(named = "sluice.cost", matches = "\\d+")
 class RecordsCostTest {
     private static final int ROUNDS = Integer.getInteger("sluice.cost", 1);
@@ -46,7 +49,7 @@ class RecordsCostTest {
             clients.put("four, at both ends", client(files, four, SizedFactory.FourRecords.class));
             Map<String, List<Double>> produced = new HashMap<>();
             Map<String, List<Double>> consumed = new HashMap<>();
-            for (int round = -ROUNDS; round < ROUNDS; round++) { // the JDK's TLS becomes faster for several rounds
+            for (int round = -ROUNDS; round < ROUNDS; round++) { // the JDK's TLS needs several rounds to warm up
                 for (Map.Entry<String, Map<String, Object>> client : clients.entrySet()) {
                     Cost.recreateTopic(broker.client(Broker.SELF));
                     double produce = Cost.nanosOf(() -> Cost.produce(client.getValue(), RECORDS, 256 * 1024)) / 1e9 / GIGABYTES;
@@ -69,9 +72,9 @@ class RecordsCostTest {
 
     private static String table(Iterable<String> names, Map<String, List<Double>> produced, Map<String, List<Double>> consumed) {
         StringBuilder table = new StringBuilder(String.format(Locale.ROOT, "## TLS in the broker\n\n"
-            + "On a port that bypasses the proxy the broker encrypts, with two TLS records of 16 KiB a call: as much as Kafka reads of a file at once.\n"
-            + "This is its CPU time in seconds for each gigabyte: medians of %d interleaved rounds, after as many to warm up, with batches of 256 KiB; Kafka %s.\n\n"
-            + "| records a call | produce | to one | consume | to one |\n|---|---|---|---|---|\n",
+            + "On a port that bypasses the sidecar, the broker encrypts two 16 KiB TLS records per call, the amount that Kafka reads from a file at once.\n"
+            + "Broker CPU time in seconds per GB: medians of %d interleaved rounds after as many warm-up rounds, with 256 KiB batches; Kafka %s.\n\n"
+            + "| records per call | produce | ratio | consume | ratio |\n|---|---|---|---|---|\n",
             ROUNDS, System.getProperty("sluice.test.kafka")));
         for (String name : names) {
             table.append(String.format(Locale.ROOT, "| %s | %.2f | %s | %.2f | %s |\n", name,

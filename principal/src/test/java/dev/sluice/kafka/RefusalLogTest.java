@@ -15,14 +15,14 @@ class RefusalLogTest {
     private final RefusalLog log = new RefusalLog(lines::add, clock::get);
 
     @Test
-    void saysReasonAndAddress() {
+    void logsReasonAndAddress() {
         log.refused(Refusal.proven(Reason.FOREIGN_TRUST_DOMAIN, "spiffe://x/y", "10.0.0.7:41312"), "127.0.0.6");
         assertEquals(List.of("Refused a connection from 10.0.0.7:41312 (by the proxy at 127.0.0.6): foreign-trust-domain:"
             + " the client's trust domain is not among sluice.identity.trust.domains (spiffe://x/y)"), lines);
     }
 
     @Test
-    void knowsAClientThatNoProxySpeaksFor() {
+    void logsADirectClient() {
         for (String host : new String[] {"10.0.0.7", "2001:db8:0:0:0:0:0:7", "2001:db8:0:0:0:0:0:8"}) {
             log.refused(Refusal.proven(Reason.NO_ID, "", host), host);
             assertTrue(lines.get(lines.size() - 1).startsWith("Refused a connection from " + host + ": no-id: "), lines::toString);
@@ -31,14 +31,14 @@ class RefusalLogTest {
     }
 
     @Test
-    void doesNotTakeAForgedAddressForTrue() {
+    void marksAnUnauthenticatedAddress() {
         log.refused(Refusal.claimed(Reason.WRONG_SECRET, "", "10.0.0.7:41312"), "10.1.1.1");
-        assertTrue(lines.get(0).startsWith("Refused a connection from 10.1.1.1 (which says that it speaks for 10.0.0.7:41312): "
+        assertTrue(lines.get(0).startsWith("Refused a connection from 10.1.1.1 (which claims to forward for 10.0.0.7:41312): "
             + "wrong-secret: "), lines.get(0));
     }
 
     @Test
-    void writesOnceABurst() {
+    void logsOncePerBurst() {
         for (int port = 1; port <= 100; port++) {
             log.refused(Refusal.proven(Reason.NO_ID, "", "10.0.0.7:" + port), "127.0.0.6");
         }

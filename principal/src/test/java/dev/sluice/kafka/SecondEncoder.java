@@ -12,7 +12,7 @@ import io.netty.handler.codec.haproxy.HAProxyTLV;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Netty's encoder of PROXY headers: somebody else's reading of the same standard. */
+/** Wraps Netty's PROXY header encoder, as an independent implementation of the standard. */
 final class SecondEncoder {
     private final List<HAProxyTLV> tlvs = new ArrayList<>();
     private HAProxyProxiedProtocol protocol = HAProxyProxiedProtocol.TCP4;
@@ -31,7 +31,7 @@ final class SecondEncoder {
         return this;
     }
 
-    /** What Sluice's filter makes Envoy write. */
+    /** Returns the header that Envoy writes with Sluice's EnvoyFilter. */
     SecondEncoder client(String id, String secret) {
         return tlv(0xE0, Bytes.text(id)).tlv(0xE1, Bytes.text(secret));
     }

@@ -26,7 +26,7 @@ class SecretsTest {
     private final AtomicLong clock = new AtomicLong(-5);
 
     @Test
-    void takesTheCurrentAndThePrevious() throws IOException {
+    void acceptsTheCurrentAndThePrevious() throws IOException {
         write("current", SECOND + "\n");
         write("previous", FIRST + "\r\n");
         Secrets secrets = new Secrets(directory, clock::get);
@@ -55,7 +55,7 @@ class SecretsTest {
         write("previous", FIRST);
         write("current", SECOND);
         assertTrue(accepts(secrets, FIRST));
-        pass(100); // a proxy that started a moment ago has the new one
+        pass(100); // a sidecar that just started has the new secret
         assertTrue(accepts(secrets, SECOND));
         assertTrue(accepts(secrets, FIRST));
         pass(1000);
@@ -67,7 +67,7 @@ class SecretsTest {
         assertTrue(accepts(secrets, SECOND));
     }
 
-    /** The kubelet changes the link of the volume first, and then makes one for a file that is new. */
+    /** The kubelet swaps the ..data link first, and only then links a new file. */
     @Test
     void seesThePreviousBeforeItHasALinkOfItsOwn() throws IOException {
         Path data = directory.resolve("..data");
@@ -99,7 +99,7 @@ class SecretsTest {
     }
 
     @Test
-    void guessersCannotMakeItReadOften() throws IOException {
+    void wrongSecretsCannotForceFrequentReloads() throws IOException {
         write("current", FIRST);
         Secrets secrets = new Secrets(directory, clock::get);
         write("current", SECOND);
@@ -110,7 +110,7 @@ class SecretsTest {
     }
 
     @Test
-    void whatWasReadStaysInForceIfTheFilesBreak() throws IOException {
+    void keepsSecretsIfTheFilesBreak() throws IOException {
         write("current", FIRST);
         Secrets secrets = new Secrets(directory, clock::get);
         Files.delete(directory.resolve("current"));
@@ -136,7 +136,7 @@ class SecretsTest {
     @ParameterizedTest
     @ValueSource(strings = {"short", "1111111111111111111111111111111", "spaces 111111111111111111111111111111111",
         "lines\n111111111111111111111111111111111111", "commas,11111111111111111111111111111111111", "percent%1111111111111111111111111111111"})
-    void refusesWhatIsNoSecretWithoutSayingIt(String text) throws IOException {
+    void rejectsAnInvalidSecretWithoutLoggingIt(String text) throws IOException {
         write("current", text);
         IOException e = assertThrows(IOException.class, () -> new Secrets(directory, clock::get));
         assertFalse(e.getMessage().contains(text), e.getMessage());

@@ -8,7 +8,10 @@ import java.util.Set;
 import javax.net.ssl.SSLEngine;
 import org.apache.kafka.common.security.auth.SslEngineFactory;
 
-/** A factory with buffers of a size of its own: all listeners of a broker have the same property for it. */
+/**
+ * A factory with a fixed buffer size, because the size property applies to all listeners of a
+ * broker.
+ */
 class SizedFactory implements SslEngineFactory {
     private final SslEngineFactory factory;
     private final int bytes;
@@ -18,21 +21,21 @@ class SizedFactory implements SslEngineFactory {
         this.bytes = bytes;
     }
 
-    /** The mesh's TLS with one record a call. */
+    /** Istio mTLS with one record per call. */
     public static final class OneRecord extends SizedFactory {
         public OneRecord() {
             super(new IstioTlsSslEngineFactory(), 16 * 1024);
         }
     }
 
-    /** The mesh's TLS with four records a call. */
+    /** Istio mTLS with four records per call. */
     public static final class FourRecords extends SizedFactory {
         public FourRecords() {
             super(new IstioTlsSslEngineFactory(), 64 * 1024);
         }
     }
 
-    /** The mesh's identity with four times the buffers. */
+    /** Mesh identity with four times the default buffer size. */
     public static final class WideIdentity extends SizedFactory {
         public WideIdentity() {
             super(new MeshIdentitySslEngineFactory(), 128 * 1024);

@@ -22,7 +22,7 @@ class SpiffeIdTest {
         "spiffe://td/a", "spiffe://td_1.x-y/ns/a/sa", "spiffe://td/ns/a/sa/b/c", "spiffe://td/ns/A/sa/b", "spiffe://td/...",
         "spiffe://td/ns/x/y/sa/b", "spiffe://td/prefix/ns/a/sa/b",
     })
-    void takesOtherIdsWithoutAServiceAccount(String text) {
+    void acceptsOtherIdsWithoutAServiceAccount(String text) {
         SpiffeId id = SpiffeId.parse(text);
         assertEquals(text, id.toString());
         assertNull(id.namespace());
@@ -36,7 +36,7 @@ class SpiffeIdTest {
         "spiffe://td:1/a", "spiffe://user@td/a", "spiffe://td/a?b", "spiffe://td/a#b", "spiffe://td/a%2f", "spiffe://td/a b",
         "spiffe://td/a\n", "spiffe://td/a,b", "spiffe://td/ä", "http://td/a", " spiffe://td/a",
     })
-    void refuses(String text) {
+    void rejects(String text) {
         assertThrows(IllegalArgumentException.class, () -> SpiffeId.parse(text));
     }
 

@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 
-/** A mesh's certificate authority, by the JDK's keytool; it writes files as Istio's agent does. */
+/** A mesh CA built on the JDK's keytool. It writes files in the format of Istio's agent. */
 final class TestCa {
     private static final String PASSWORD = "changeit";
 
@@ -59,7 +59,7 @@ final class TestCa {
         return out;
     }
 
-    /** Puts the files of one workload where another's are. */
+    /** Replaces the files in a directory with those of another workload. */
     static void replace(Path directory, Path by) throws IOException {
         for (String name : new String[] {"cert-chain.pem", "key.pem", "root-cert.pem"}) {
             Files.write(directory.resolve(name), Files.readAllBytes(by.resolve(name)));
@@ -71,7 +71,7 @@ final class TestCa {
             + "\n-----END " + type + "-----\n";
     }
 
-    /** What stands in the envelope of PKCS#8 of an RSA key of 2048 bits. */
+    /** Unwraps a 2048-bit RSA key from PKCS#8. */
     static byte[] pkcs1(byte[] pkcs8) {
         return Arrays.copyOfRange(pkcs8, 26, pkcs8.length);
     }
@@ -89,7 +89,7 @@ final class TestCa {
         return Bytes.join(new byte[] {0x30, 49, 2, 1, 1, 4, 32}, s, curve);
     }
 
-    /** In this JVM, for a dozen new ones take minutes on a busy machine. */
+    /** Runs keytool in this JVM, because starting a dozen JVMs takes minutes on a busy machine. */
     private static void keytool(String... arguments) throws GeneralSecurityException {
         List<String> all = new ArrayList<>(Arrays.asList(arguments));
         all.addAll(List.of("-storetype", "PKCS12", "-storepass", PASSWORD));

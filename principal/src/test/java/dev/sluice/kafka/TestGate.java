@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A gate as a broker has it, for the trust domain cluster.local and the secret of {@link Bytes}. */
+/** A broker's Gate for the trust domain cluster.local and the secret in {@link Bytes}. */
 final class TestGate {
     private static final Path DIRECTORY = directory();
 

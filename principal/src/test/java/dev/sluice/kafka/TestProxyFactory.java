@@ -7,8 +7,8 @@ import javax.net.ssl.SSLEngine;
 import org.apache.kafka.common.security.auth.SslEngineFactory;
 
 /**
- * Stands in for the proxies between a client and a broker: it writes the header that the broker's proxy
- * would, by Netty's encoder.
+ * Stands in for the sidecars between a client and a broker: it writes their header with Netty's
+ * encoder.
  */
 public final class TestProxyFactory implements SslEngineFactory {
     static final String ID = "test.proxy.id";

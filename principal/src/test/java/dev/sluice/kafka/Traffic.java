@@ -16,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Clients that write and read steadily, each in a thread of its own, until they are closed. */
+/** Producers and consumers that run in their own threads until closed. */
 final class Traffic implements AutoCloseable {
     private static final byte[] VALUE = new byte[5000];
 
@@ -36,14 +36,14 @@ final class Traffic implements AutoCloseable {
             try {
                 work.run();
             } catch (Exception e) {
-                // the end, by an interrupt
+                // interrupted by close
             }
         });
         thread.start();
         threads.add(thread);
     }
 
-    /** Writes some 100 kB a second, or what it may. */
+    /** Produces about 100 kB per second, or as much as the quota allows. */
     void write(String id, String topic) {
         Map<String, Object> properties = broker.client(id);
         properties.put("enable.idempotence", "false");
@@ -54,17 +54,17 @@ final class Traffic implements AutoCloseable {
                     try {
                         producer.send(new ProducerRecord<>(topic, VALUE)).get();
                     } catch (ExecutionException refused) {
-                        // goes on trying, as clients do
+                        // retry, as real clients do
                     }
                     Thread.sleep(50);
                 }
             } finally {
-                producer.close(Duration.ZERO); // without what a limit holds back
+                producer.close(Duration.ZERO); // drop throttled records
             }
         });
     }
 
-    /** Reads from a zone, or from nobody knows where if that is empty. */
+    /** Consumes with a client.rack, or without one if the zone is empty. */
     void read(String id, String topic, String zone) {
         Map<String, Object> properties = broker.client(id);
         properties.put("client.rack", zone);
@@ -78,7 +78,7 @@ final class Traffic implements AutoCloseable {
         });
     }
 
-    /** Asks for offsets as clients did before Kafka 0.10.1, and returns when the broker has answered. */
+    /** Sends ListOffsets v0, as clients before Kafka 0.10.1 do, and waits for the response. */
     static void askAsOldClientsDo(int port, byte[] header, String topic) throws IOException {
         try (Socket socket = new Socket("localhost", port)) {
             DataOutputStream out = new DataOutputStream(socket.getOutputStream());

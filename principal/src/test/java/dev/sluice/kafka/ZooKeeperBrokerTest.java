@@ -32,7 +32,10 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A stock broker with ZooKeeper, which is only known by name, since Kafka 4 has neither. */
+/**
+ * A stock broker in ZooKeeper mode. Its classes are loaded by reflection, because Kafka 4 does not
+ * have them.
+ */
 class ZooKeeperBrokerTest {
     @TempDir
     static Path directory;
@@ -81,9 +84,9 @@ class ZooKeeperBrokerTest {
 
     @Test
     @DisabledIfSystemProperty(named = "sluice.test.kafka", matches = "3\\..*")
-    void saysWhichAuthorizerKafka4Has() {
+    void namesTheReplacementOnKafka4() {
         ConfigException e = assertThrows(ConfigException.class, CountingAclAuthorizer::new);
         assertEquals("Invalid value dev.sluice.kafka.CountingAclAuthorizer for configuration authorizer.class.name: this Kafka has no"
-            + " kafka.security.authorizer.AclAuthorizer; name dev.sluice.kafka.CountingAuthorizer", e.getMessage());
+            + " kafka.security.authorizer.AclAuthorizer; use dev.sluice.kafka.CountingAuthorizer", e.getMessage());
     }
 }
