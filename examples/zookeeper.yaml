@@ -1,5 +1,5 @@
-# Three ZooKeeper servers, as Bitnami's chart writes them: the older clusters of this
-# namespace still need them.
+# Three ZooKeeper servers, configured the way Bitnami's chart does it,
+# for Kafka clusters that have not migrated to KRaft.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

@@ -13,7 +13,7 @@ import (
 
 // addCommands writes one page for each command.
 func (p pages) addCommands() error {
-	// It is the default of a flag, and the pages are the same everywhere.
+	// POD_NAMESPACE is the default of a flag, and the pages must not depend on the environment.
 	if err := os.Unsetenv("POD_NAMESPACE"); err != nil {
 		return err
 	}
@@ -24,7 +24,7 @@ func (p pages) addCommand(command *cobra.Command) error {
 	if !command.IsAvailableCommand() && command.HasParent() {
 		return nil
 	}
-	// The footer has a date, which would make every page stale tomorrow.
+	// The footer contains the current date.
 	command.DisableAutoGenTag = true
 	var text bytes.Buffer
 	text.WriteString(notice)
@@ -40,6 +40,5 @@ func (p pages) addCommand(command *cobra.Command) error {
 	return nil
 }
 
-// fileOf turns a command's path, with spaces or with cobra's underscores, into the
-// name of its page.
+// fileOf returns the file name for a command path that is separated by spaces or underscores.
 func fileOf(page string) string { return strings.NewReplacer(" ", "-", "_", "-").Replace(page) }

@@ -5,16 +5,16 @@ import (
 	"github.com/sluice-dev/sluice/report"
 )
 
-// addDistributions writes what the catalogue recognises.
+// addDistributions writes the page that lists the catalogue.
 func (p pages) addDistributions() {
 	page := newPage("Distributions")
-	page.paragraph("What Sluice recognises; `sluice catalogue` lists it, too. Each distribution is a row of data in\n" +
-		"[catalogue/distributions](../catalogue/distributions/README.md), which also says how to add one. A pod is recognised by\n" +
-		"the image and the command line of a container together: an image alone may run a client.")
+	page.paragraph("Sluice recognizes these images, charts and operators; `sluice catalogue` prints the same list. Each is an entry in\n" +
+		"[catalogue/distributions](../catalogue/distributions/README.md), which explains how to add one. Recognition uses both\n" +
+		"the image and the command line, because a server's image can also run a client.")
 	for _, d := range catalogue.BuiltIn().Distributions() {
 		page.heading(2, d.Title)
 		page.separate()
-		page.item("Row: [%s](../catalogue/distributions/%s.yaml), for %s. See <%s>.", d.Name, d.Name, d.Product, d.Reference)
+		page.item("Entry: [%s](../catalogue/distributions/%s.yaml), for %s. See <%s>.", d.Name, d.Name, d.Product, d.Reference)
 		for _, sentence := range report.DescribeDistribution(d) {
 			page.item("%s.", sentence)
 		}

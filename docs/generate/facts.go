@@ -7,14 +7,14 @@ import (
 	"github.com/sluice-dev/sluice/policies"
 )
 
-// addFacts writes the table of all facts that a rule may ask for.
+// addFacts writes the page that lists the facts available to rules.
 func (p pages) addFacts() {
 	page := newPage("Facts")
-	page.paragraph("A rule sees one subject as `input`: an object with exactly the fields of the subject's table below. Every field\n" +
-		"is always there; what is absent is `\"\"`, `false` or `0`. A rule begins with an equality such as `input.hold == false`,\n" +
-		"because rules that cannot find anything are then never evaluated.")
-	page.paragraph("An operator's resource, such as Strimzi's Kafka, tells the facts marked with † of the pods that will be made of it. Rules that\n" +
-		"ask for nothing else judge the resource, too; the others wait for the pods.")
+	page.paragraph("A rule receives one subject as `input`: an object with exactly the fields in that subject's table. Every field\n" +
+		"is always present; a missing value is `\"\"`, `false` or `0`. Start a rule with an equality such as `input.hold == false`,\n" +
+		"so that Sluice can skip it for subjects that cannot match.")
+	page.paragraph("Facts marked with † are also available for an operator's resource, such as a Strimzi Kafka. Rules that use only\n" +
+		"these facts check the resource too; the others run only on its pods.")
 	for _, class := range policies.Classes() {
 		page.heading(2, codes(class.Subjects))
 		page.paragraph("The subject is " + class.Meaning + ".")

@@ -1,12 +1,14 @@
-// Command generate writes the pages of docs/ that the code already says: reasons,
-// rules, facts, distributions and commands. Run it by make generate; its test fails
-// while a page is stale.
+// Command generate writes the reference pages in docs/: reason codes, rules, facts, distributions,
+// chart values, commands and the RBAC table. Run it with make generate. Its test fails if a page is
+// out of date.
 package main
 
 import (
+	"bytes"
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 )
 
 func main() {
@@ -20,13 +22,14 @@ func main() {
 	}
 }
 
-// pages are the contents of files by their slash-separated path below docs/.
+// pages maps slash-separated paths relative to docs/ to their content.
 type pages map[string][]byte
 
-// ownedDirectories hold generated pages only.
+// ownedDirectories contain only generated pages.
 var ownedDirectories = []string{"cli", "reasons", "rules"}
 
-func all() (pages, error) {
+// all returns the generated pages. It reads the partly generated ones from directory.
+func all(directory string) (pages, error) {
 	p := pages{}
 	p.addReasons()
 	p.addRules()
@@ -35,12 +38,35 @@ func all() (pages, error) {
 	if err := p.addValues(); err != nil {
 		return nil, err
 	}
+	rbac, err := rbacTable()
+	if err != nil {
+		return nil, err
+	}
+	if err := p.addSection(directory, "threat-model.md", "rbac", rbac); err != nil {
+		return nil, err
+	}
 	return p, p.addCommands()
 }
 
-// write brings directory up to date: pages of what no longer exists are removed.
+// addSection adds a hand-written page, with the section between its markers replaced by content.
+func (p pages) addSection(directory, name, section string, content []byte) error {
+	page, err := os.ReadFile(filepath.Join(directory, name))
+	if err != nil {
+		return err
+	}
+	start, end := []byte("<!-- generated: "+section+" -->\n"), []byte("<!-- end -->\n")
+	before, rest, _ := bytes.Cut(page, start)
+	_, after, found := bytes.Cut(rest, end)
+	if !found {
+		return fmt.Errorf("%s has no section between %q and %q", name, start, end)
+	}
+	p[name] = slices.Concat(before, start, content, end, after)
+	return nil
+}
+
+// write updates the generated pages in directory, and removes obsolete ones.
 func write(directory string) error {
-	generated, err := all()
+	generated, err := all(directory)
 	if err != nil {
 		return err
 	}

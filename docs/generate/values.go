@@ -11,7 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/charts"
 )
 
-// describes begins the comment of a value.
+// describes is the prefix of a comment that documents a value.
 const describes = "# -- "
 
 // addValues writes the table of the chart's values from the comments of values.yaml.
@@ -25,12 +25,11 @@ func (p pages) addValues() error {
 		return err
 	}
 	var page strings.Builder
-	page.WriteString(`# Values of the chart
+	page.WriteString(notice + `# Helm values
 
-Values of [charts/sluice](../charts/sluice), for ` + "`helm install --values`, and for `sluice install`" + `. What is not in this table
-is refused.
+These values configure [the chart](../charts/sluice), with Helm or with ` + "`sluice install`" + `. Unknown values are rejected.
 
-| value | default | what it is |
+| value | default | description |
 |---|---|---|
 `)
 	if err := valueRows(&page, "", root.Content[0]); err != nil {
@@ -40,8 +39,7 @@ is refused.
 	return nil
 }
 
-// valueRows writes a row for each value with a comment, and demands one of each that
-// has no values below it.
+// valueRows writes a row for each documented value. It fails if a leaf value is undocumented.
 func valueRows(page *strings.Builder, prefix string, mapping *yaml.Node) error {
 	for i := 0; i+1 < len(mapping.Content); i += 2 {
 		key, value := mapping.Content[i], mapping.Content[i+1]
@@ -64,7 +62,7 @@ func valueRows(page *strings.Builder, prefix string, mapping *yaml.Node) error {
 	return nil
 }
 
-// valueText is a default in one line.
+// valueText formats a default value on one line.
 func valueText(value *yaml.Node) string {
 	switch {
 	case value.Kind == yaml.ScalarNode && value.Value == "":

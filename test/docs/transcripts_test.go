@@ -62,8 +62,8 @@ func TestTranscriptsShowRealOutput(t *testing.T) {
 
 // shell runs commands in a directory that has examples/ and bin/sluice, and no kubeconfig.
 type shell struct {
-	dir      string
-	exitCode int
+	dir, workDir string
+	exitCode     int
 }
 
 func newShell(t *testing.T) *shell {
@@ -77,7 +77,7 @@ func newShell(t *testing.T) *shell {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &shell{dir: dir}
+	return &shell{dir: dir, workDir: dir}
 }
 
 // replay returns a console block with the current output of its commands.
@@ -85,9 +85,14 @@ func (s *shell) replay(t *testing.T, block string) string {
 	t.Helper()
 	var steps []string
 	for _, match := range command.FindAllStringSubmatch(block, -1) {
+		if dir, ok := strings.CutPrefix(match[1], "cd "); ok {
+			s.workDir = filepath.Join(s.workDir, dir)
+			steps = append(steps, match[0])
+			continue
+		}
 		// The subshell sets $? to the exit code of the previous command.
 		run := exec.CommandContext(t.Context(), "sh", "-c", fmt.Sprintf("(exit %d); %s", s.exitCode, match[1]))
-		run.Dir = s.dir
+		run.Dir = s.workDir
 		run.Env = []string{"PATH=" + filepath.Join(s.dir, "bin") + ":" + os.Getenv("PATH"), "HOME=" + s.dir}
 		output, err := run.CombinedOutput()
 		if s.exitCode = run.ProcessState.ExitCode(); s.exitCode < 0 || s.exitCode > 1 {
