@@ -76,7 +76,7 @@ e2e-short: $(gotestsum) $(helm) ## The first claims, and those that your change 
 # A fixed set, because the claims that a large change touches take longer than CI may.
 .PHONY: e2e-smoke
 e2e-smoke: $(gotestsum) $(helm) ## The first claims and two on mesh identity; CI runs these
-	$(e2e_short) -run '^($(first_claims)|TestNobodyForgesAnIdentity|TestAnIdentityInTheManifest)'
+	$(e2e_short) -run '^($(first_claims)|TestForgedHeadersAreRejected|TestInjectedIdentity)'
 
 # An earlier revision's programs and plugin, built by its own Makefile.
 bin/releases/%/bin/sluice-principal.jar:

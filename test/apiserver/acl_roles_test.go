@@ -22,18 +22,18 @@ const aclList = "Current ACLs for resource `ResourcePattern(resourceType=TOPIC, 
 	"Current ACLs for resource `ResourcePattern(resourceType=CLUSTER, name=kafka-cluster, patternType=LITERAL)`:\n" +
 	"\t(principal=User:CN=alice,O=Example, host=*, operation=ALL, permissionType=ALLOW)\n"
 
-// sluice runs a command of the program on a text.
+// sluice runs a CLI command with the given stdin.
 func sluice(t *testing.T, input string, arguments ...string) string {
 	t.Helper()
-	var out, said strings.Builder
-	if code := cli.Run(t.Context(), arguments, strings.NewReader(input), &out, &said); code != 0 {
-		t.Fatalf("exit code %d: %s", code, said.String())
+	var out, output strings.Builder
+	if code := cli.Run(t.Context(), arguments, strings.NewReader(input), &out, &output); code != 0 {
+		t.Fatalf("exit code %d: %s", code, output.String())
 	}
 	return out.String()
 }
 
-// Roles with ACLs are ordinary ones: the API server keeps them as they are written, and answers by
-// them what it understands of them.
+// Roles that hold ACLs are ordinary RBAC objects. The API server stores them unchanged, and can
+// evaluate their literal names.
 func TestTheAPIServerKeepsACLsInRoles(t *testing.T) {
 	namespace := newNamespace(t, nil, nil)
 	applyText(t, sluice(t, aclList, "acl", "convert", "--to", "roles", "--cluster", namespace+"/events", "-"))
@@ -72,7 +72,7 @@ func TestTheAPIServerKeepsACLsInRoles(t *testing.T) {
 		{"User:CN=alice,O=Example", "", "alter", "clusters", "kafka-cluster", true},
 		{"somebody", "system:authenticated", "describe", "topics", "orders", true},
 		{"system:serviceaccount:shop:checkout", "", "alterconfigs", "topics", "pay*", true},
-		// The beginning of a name is a name like any other to Kubernetes.
+		// Kubernetes treats a prefix pattern as a literal name.
 		{"system:serviceaccount:shop:checkout", "", "alterconfigs", "topics", "payments", false},
 	} {
 		review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{

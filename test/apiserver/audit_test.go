@@ -25,24 +25,24 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// audited audits the cluster, and leaves of the report what is in these namespaces.
+// audited audits the cluster and filters the report to these namespaces.
 func audited(t *testing.T, mutating string, namespaces ...string) (*audit.Report, map[string]audit.Pod) {
 	t.Helper()
 	cluster, err := audit.Read(t.Context(), plane.config, audit.Names{MutatingConfiguration: mutating, ValidatingConfiguration: mutating, RootNamespace: meshNamespace})
 	if err != nil {
 		t.Fatal(err)
 	}
-	said, err := audit.Audit(t.Context(), cluster, settings.Default())
+	output, err := audit.Audit(t.Context(), cluster, settings.Default())
 	if err != nil {
 		t.Fatal(err)
 	}
 	pods := map[string]audit.Pod{}
-	for _, pod := range said.Pods {
+	for _, pod := range output.Pods {
 		if slices.Contains(namespaces, pod.Object.Namespace) {
 			pods[pod.Object.Name] = pod
 		}
 	}
-	return said, pods
+	return output, pods
 }
 
 func problemCodes(problems []audit.Problem) string {
@@ -53,13 +53,13 @@ func problemCodes(problems []audit.Problem) string {
 	return strings.Join(list, " ")
 }
 
-// withSidecar is a pod as Istio made it.
+// withSidecar returns a pod as Istio would inject it.
 func withSidecar(pod *corev1.Pod) *corev1.Pod {
 	pod.Spec.InitContainers = []corev1.Container{{Name: "istio-proxy", Image: "proxyv2", RestartPolicy: new(corev1.ContainerRestartPolicyAlways)}}
 	return pod
 }
 
-func TestAuditSaysWhatAPersonWouldWantToKnow(t *testing.T) {
+func TestAuditReport(t *testing.T) {
 	i := installChart(t, map[string]any{})
 	before := i.namespaceOf(t, nil)
 	elsewhere := newNamespace(t, inMesh, nil)
@@ -99,7 +99,7 @@ func TestAuditSaysWhatAPersonWouldWantToKnow(t *testing.T) {
 	}
 	install(t, istiod)
 
-	said, pods := audited(t, "aa-"+i.namespace, before, after, shadow, elsewhere)
+	output, pods := audited(t, "aa-"+i.namespace, before, after, shadow, elsewhere)
 	for name, want := range map[string]string{
 		"unseen": "audit/not-seen", "plain": "audit/not-injected audit/not-seen", "left-out": "audit/not-sent", "seen": "", "shadowed": "",
 	} {
@@ -114,21 +114,21 @@ func TestAuditSaysWhatAPersonWouldWantToKnow(t *testing.T) {
 	if pods["seen"].Sidecar != "native" || !strings.Contains(strings.Join(pods["seen"].Runs, ""), "zookeeper") || pods["seen"].Summary == "" {
 		t.Errorf("%+v", pods["seen"])
 	}
-	if got := problemCodes(said.Problems); !strings.Contains(got, "audit/comes-later") || !strings.Contains(got, "audit/time-outs") || strings.Contains(got, "not-trusted") {
+	if got := problemCodes(output.Problems); !strings.Contains(got, "audit/comes-later") || !strings.Contains(got, "audit/time-outs") || strings.Contains(got, "not-trusted") {
 		t.Errorf("of the cluster: %s", got)
 	}
-	if !slices.Contains(said.Meshes, audit.Mesh{Revision: i.namespace, Version: "1.31.1"}) {
-		t.Errorf("meshes: %v", said.Meshes)
+	if !slices.Contains(output.Meshes, audit.Mesh{Revision: i.namespace, Version: "1.31.1"}) {
+		t.Errorf("meshes: %v", output.Meshes)
 	}
-	if at := slices.IndexFunc(said.Namespaces, func(n audit.Namespace) bool { return n.Name == shadow }); at < 0 || said.Namespaces[at].Mode != "shadow" || said.Namespaces[at].Mesh != "sidecar (istio-injection=enabled)" {
-		t.Errorf("namespaces: %v", said.Namespaces)
+	if at := slices.IndexFunc(output.Namespaces, func(n audit.Namespace) bool { return n.Name == shadow }); at < 0 || output.Namespaces[at].Mode != "shadow" || output.Namespaces[at].Mesh != "sidecar (istio-injection=enabled)" {
+		t.Errorf("namespaces: %v", output.Namespaces)
 	}
-	if worst, ok := said.Worst(); !ok || worst != verdict.Error {
+	if worst, ok := output.Worst(); !ok || worst != verdict.Error {
 		t.Errorf("worst: %s", worst)
 	}
 	for name, write := range map[string]func(*bytes.Buffer) error{
-		"text": func(to *bytes.Buffer) error { return said.WriteText(to, report.NewStyle(false)) },
-		"html": func(to *bytes.Buffer) error { return audit.WriteHTML(to, said) },
+		"text": func(to *bytes.Buffer) error { return output.WriteText(to, report.NewStyle(false)) },
+		"html": func(to *bytes.Buffer) error { return audit.WriteHTML(to, output) },
 	} {
 		var text bytes.Buffer
 		if err := write(&text); err != nil {
@@ -142,8 +142,8 @@ func TestAuditSaysWhatAPersonWouldWantToKnow(t *testing.T) {
 	}
 }
 
-// Whoever looks at a cluster should see what its servers decide, and not the defaults.
-func TestTheSettingsOfAClusterAreThoseOfItsServers(t *testing.T) {
+// Commands must use the webhook's settings in the cluster, not the defaults.
+func TestCommandsUseTheWebhookSettings(t *testing.T) {
 	person := newInstalling(t)
 	person.install(t, "{settings: {mode: shadow}}")
 	configuration := "aa-" + person.namespace
@@ -175,7 +175,7 @@ func TestTheSettingsOfAClusterAreThoseOfItsServers(t *testing.T) {
 	}
 }
 
-func TestWhyTheServersDoNotRunIsSaid(t *testing.T) {
+func TestFailingWebhookPodsAreReported(t *testing.T) {
 	person := newInstalling(t)
 	person.install(t, "{replicas: 1}")
 	for name, waiting := range map[string]corev1.ContainerStateWaiting{
@@ -193,13 +193,13 @@ func TestWhyTheServersDoNotRunIsSaid(t *testing.T) {
 		}
 	}
 	failing, err := audit.FailingServers(t.Context(), plane.config, "aa-"+person.namespace)
-	if said := strings.Join(failing, "\n"); err != nil || len(failing) != 2 ||
-		!strings.Contains(said, "registry.example.com/sluice:1 of Sluice's servers cannot be pulled") || !strings.Contains(said, "kubectl logs -n "+person.namespace+" ends --previous") {
-		t.Errorf("%v: %s", err, said)
+	if output := strings.Join(failing, "\n"); err != nil || len(failing) != 2 ||
+		!strings.Contains(output, "registry.example.com/sluice:1 of Sluice's servers cannot be pulled") || !strings.Contains(output, "kubectl logs -n "+person.namespace+" ends --previous") {
+		t.Errorf("%v: %s", err, output)
 	}
 }
 
-func TestAnAuditOfOneNamespaceLooksAtNoOther(t *testing.T) {
+func TestAuditOfOneNamespace(t *testing.T) {
 	namespace, another := newNamespace(t, inMesh, nil), newNamespace(t, inMesh, nil)
 	for _, pod := range []*corev1.Pod{zookeeperPod(namespace, "zookeeper-0"), zookeeperPod(another, "zookeeper-0")} {
 		if err := plane.client.Create(t.Context(), pod); err != nil {
@@ -211,12 +211,12 @@ func TestAnAuditOfOneNamespaceLooksAtNoOther(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	said, err := audit.Audit(t.Context(), cluster, settings.Default())
+	output, err := audit.Audit(t.Context(), cluster, settings.Default())
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(said.Pods) != 1 || said.Pods[0].Object.Namespace != namespace {
-		t.Errorf("it looked at %+v", said.Pods)
+	if len(output.Pods) != 1 || output.Pods[0].Object.Namespace != namespace {
+		t.Errorf("it looked at %+v", output.Pods)
 	}
 	names.Namespaces = []string{"nowhere"}
 	if _, err := audit.Read(t.Context(), plane.config, names); err == nil || !strings.Contains(err.Error(), "has no namespace nowhere") {
@@ -224,14 +224,14 @@ func TestAnAuditOfOneNamespaceLooksAtNoOther(t *testing.T) {
 	}
 }
 
-func TestAuditOfAClusterWithoutSluiceSaysSo(t *testing.T) {
-	said, _ := audited(t, "aa-nobody")
-	if got := problemCodes(said.Problems); !strings.Contains(got, "audit/not-installed") {
+func TestAuditReportsMissingInstallation(t *testing.T) {
+	output, _ := audited(t, "aa-nobody")
+	if got := problemCodes(output.Problems); !strings.Contains(got, "audit/not-installed") {
 		t.Errorf("%s", got)
 	}
 }
 
-func TestAWebhookOfOursThatComesTooLateOrIsNotTrustedIsFound(t *testing.T) {
+func TestAuditReportsMisorderedOrUntrustedWebhook(t *testing.T) {
 	for _, injector := range []string{"istio-sidecar-injector-", "istio-revision-tag-"} {
 		findLate(t, injector)
 	}
@@ -251,14 +251,14 @@ func findLate(t *testing.T, injector string) {
 		only(configuration.Webhooks[0].NamespaceSelector, namespace)
 		install(t, configuration)
 	}
-	said, _ := audited(t, ours.Name, namespace)
-	if got := problemCodes(said.Problems); !strings.Contains(got, "audit/after-istio") || !strings.Contains(got, "audit/not-trusted") {
+	output, _ := audited(t, ours.Name, namespace)
+	if got := problemCodes(output.Problems); !strings.Contains(got, "audit/after-istio") || !strings.Contains(got, "audit/not-trusted") {
 		t.Errorf("%s: %s", injector, got)
 	}
 }
 
-// What is exported tells a review of files what the server knows.
-func TestExportTellsFilesWhatTheClusterKnows(t *testing.T) {
+// An exported context gives offline checks the same cluster state as the webhook.
+func TestContextExportMatchesClusterState(t *testing.T) {
 	namespace := newNamespace(t, inMesh, map[string]string{"sluice.dev/mode": "shadow", "secret.example.com/token": "hidden"})
 	for _, definition := range istioKinds(t, []string{surroundings.AuthorizationPolicy.Name, surroundings.Sidecar.Name}) {
 		installKind(t, definition)
@@ -294,7 +294,7 @@ func TestExportTellsFilesWhatTheClusterKnows(t *testing.T) {
 		}
 	}
 	got, known := files.Namespace(t.Context(), namespace)
-	want, _ := plane.around.Namespace(t.Context(), namespace)
+	want, _ := plane.state.Namespace(t.Context(), namespace)
 	if known != surroundings.Found || got.Labels["istio-injection"] != want.Labels["istio-injection"] || got.Annotations["sluice.dev/mode"] != "shadow" {
 		t.Errorf("%+v, the cluster has %+v", got, want)
 	}

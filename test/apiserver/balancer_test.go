@@ -11,9 +11,8 @@ import (
 	"time"
 )
 
-// balancer is what a Service is in a cluster: one address, behind it the replicas
-// that are ready. As in a cluster a replica that is no longer ready gets no new
-// connections, and keeps those that it has.
+// balancer stands in for a Service: one address in front of the ready replicas. A replica that
+// becomes unready gets no new connections and keeps its open ones.
 type balancer struct {
 	address string
 
@@ -22,7 +21,7 @@ type balancer struct {
 	next     int
 }
 
-// newBalancer has no replicas yet.
+// newBalancer returns a balancer without replicas.
 func newBalancer(t *testing.T) *balancer {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
@@ -49,7 +48,7 @@ func newBalancer(t *testing.T) *balancer {
 	return b
 }
 
-// forward copies between a client and the replica whose turn it is.
+// forward relays a client connection to the next replica.
 func (b *balancer) forward(ctx context.Context, client net.Conn) {
 	defer client.Close()
 	server := b.dial()
@@ -72,8 +71,7 @@ func (b *balancer) forward(ctx context.Context, client net.Conn) {
 	<-done
 }
 
-// dial connects to a replica, or returns nil. One that is gone, and not yet forgotten,
-// is passed by.
+// dial connects to a replica, skipping dead ones. It returns nil if there is none.
 func (b *balancer) dial() net.Conn {
 	for range 3 {
 		address, ok := b.turn()
@@ -87,7 +85,7 @@ func (b *balancer) dial() net.Conn {
 	return nil
 }
 
-// turn returns the address of a ready replica.
+// turn returns the address of the next ready replica.
 func (b *balancer) turn() (string, bool) {
 	b.mutex.Lock()
 	defer b.mutex.Unlock()
@@ -98,7 +96,7 @@ func (b *balancer) turn() (string, bool) {
 	return b.replicas[b.next%len(b.replicas)].listen, true
 }
 
-// add sends connections to a replica once it is ready, and until it no longer is.
+// add routes connections to a replica while it is ready.
 func (b *balancer) add(t *testing.T, s *served) {
 	t.Helper()
 	s.ready(t, http.StatusOK, "[+]certificate ok")

@@ -23,7 +23,7 @@ import (
 )
 
 func TestReplicasAgreeOnOneCertificateAndRenewItByTheWallClock(t *testing.T) {
-	k := newKeeping(t)
+	k := newCertificateFixture(t)
 	for range 5 {
 		k.start(t)
 	}
@@ -35,7 +35,7 @@ func TestReplicasAgreeOnOneCertificateAndRenewItByTheWallClock(t *testing.T) {
 	k.clock.Step(5 * day)
 	_, second := k.agree(t, "a renewed leaf", another(nil, first))
 
-	// An authority is due, and with it a leaf: nobody looked for months.
+	// After months without a check, the CA and the leaf are both due for renewal.
 	k.clock.Step(240 * day)
 	authorities, third := k.agree(t, "a renewed authority", another(authorities[0], second))
 	k.clock.Step(5 * day)
@@ -47,15 +47,15 @@ func TestReplicasAgreeOnOneCertificateAndRenewItByTheWallClock(t *testing.T) {
 		}
 		return nil
 	})
-	// The machine slept through everything.
+	// The machine was suspended until both had expired.
 	k.clock.Step(5 * 365 * day)
 	authorities, fifth := k.agree(t, "certificates after years", another(authorities[0], nil))
 	k.clock.SetTime(time.Now())
 	k.agree(t, "certificates after the clock was set back by years", another(authorities[0], fifth))
 }
 
-func TestTheBundleHasAnOwnerThatOwnsNothingElse(t *testing.T) {
-	k := newKeeping(t)
+func TestCABundleHasItsOwnFieldManager(t *testing.T) {
+	k := newCertificateFixture(t)
 	k.start(t)
 	k.agree(t, "the first certificate", anything)
 	mutating := k.mutating()
@@ -77,14 +77,14 @@ func TestTheBundleHasAnOwnerThatOwnsNothingElse(t *testing.T) {
 		}
 	}
 
-	// Whoever installed the configuration applies it again, without a caBundle.
+	// The installer reapplies the configuration without a caBundle.
 	bundle := mutating.Webhooks[0].ClientConfig.CABundle
 	again := k.mutating()
 	again.Webhooks[0].TimeoutSeconds = new(int32(1))
 	if err := plane.client.Patch(t.Context(), again, client.Merge); err != nil {
 		t.Fatal(err)
 	}
-	// A merge patch replaces lists, and the caBundle in them; it comes back.
+	// A merge patch replaces the list, including the caBundle, which must be restored.
 	eventually(t, "the caBundle", func(ctx context.Context) error {
 		if err := plane.client.Get(ctx, client.ObjectKeyFromObject(again), again); err != nil {
 			return err
@@ -109,8 +109,8 @@ func leaves(path string, fields any) []string {
 	return list
 }
 
-func TestAConfigurationThatGoesAndComesIsNobodysFailureAndNeverOurs(t *testing.T) {
-	k := newKeeping(t)
+func TestDeletedConfigurationIsNotRecreated(t *testing.T) {
+	k := newCertificateFixture(t)
 	replica, _ := k.start(t)
 	k.agree(t, "the first certificate", anything)
 	if err := plane.client.Delete(t.Context(), k.mutating()); err != nil {
@@ -127,7 +127,7 @@ func TestAConfigurationThatGoesAndComesIsNobodysFailureAndNeverOurs(t *testing.T
 	k.agree(t, "the caBundle of the new configuration", anything)
 }
 
-func TestWhateverBecomesOfTheSecretTheLeafThatIsServedStaysTrusted(t *testing.T) {
+func TestServedLeafStaysTrustedWhenTheSecretChanges(t *testing.T) {
 	for _, test := range []struct {
 		name   string
 		damage func(*corev1.Secret)
@@ -145,7 +145,7 @@ func TestWhateverBecomesOfTheSecretTheLeafThatIsServedStaysTrusted(t *testing.T)
 		{"the leaf garbled", func(s *corev1.Secret) { s.Data["tls.crt"] = s.Data["ca.crt"] }, true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			k := newKeeping(t)
+			k := newCertificateFixture(t)
 			for range 3 {
 				k.start(t)
 			}
@@ -200,8 +200,8 @@ func TestWhateverBecomesOfTheSecretTheLeafThatIsServedStaysTrusted(t *testing.T)
 	}
 }
 
-func TestAForeignSecretIsLeftAloneAndAPersonIsCalled(t *testing.T) {
-	k := newKeeping(t)
+func TestForeignSecretIsReportedAndUntouched(t *testing.T) {
+	k := newCertificateFixture(t)
 	foreign := &corev1.Secret{
 		ObjectMeta: named(k.options.Secret.Namespace, k.options.Secret.Name),
 		Data:       map[string][]byte{"password": []byte("of somebody else")},
@@ -238,10 +238,10 @@ func TestAForeignSecretIsLeftAloneAndAPersonIsCalled(t *testing.T) {
 	}
 }
 
-// It is the API server that checks certificates. Here its answers are dated two years
-// from now, and the replica's clock is right for everybody else.
-func TestTheTimeIsTheAPIServers(t *testing.T) {
-	k := newKeeping(t)
+// The API server verifies the certificates, so its clock decides. Here its responses are dated two
+// years ahead.
+func TestCertificatesUseTheAPIServerClock(t *testing.T) {
+	k := newCertificateFixture(t)
 	const ahead = 2 * 365 * 24 * time.Hour
 	k.clock.SetTime(time.Now().Add(ahead))
 	options, config := k.options, rest.CopyConfig(plane.config)
@@ -261,11 +261,11 @@ func TestTheTimeIsTheAPIServers(t *testing.T) {
 
 type roundTripper func(*http.Request) (*http.Response, error)
 
-// RoundTrip is for http.Client.
+// RoundTrip implements http.RoundTripper.
 func (f roundTripper) RoundTrip(request *http.Request) (*http.Response, error) { return f(request) }
 
-func TestAnAPIServerThatRefusesEverythingIsSaid(t *testing.T) {
-	k := newKeeping(t)
+func TestForbiddenRequestsAreReported(t *testing.T) {
+	k := newCertificateFixture(t)
 	config := rest.AnonymousClientConfig(plane.config)
 	replica, _ := k.startWith(t, config, k.options)
 	k.replicas = nil

@@ -22,15 +22,15 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 )
 
-// startCertManager installs cert-manager's kinds and runs its controllers and its
-// cainjector, as test/certmanager builds them.
+// startCertManager installs cert-manager's CRDs and runs the controller and cainjector built by
+// test/certmanager.
 func startCertManager(t *testing.T) {
 	t.Helper()
 	assets, err := assetsDirectory()
 	if err != nil {
 		t.Fatal(err)
 	}
-	// Kubernetes' programs may be somebody else's, these are not.
+	// These are always in bin/assets, even if KUBEBUILDER_ASSETS is set.
 	program := filepath.Join(assets, "cert-manager")
 	if _, err := os.Stat(program); err != nil {
 		assets = filepath.Join("..", "..", "bin", "assets")
@@ -39,7 +39,7 @@ func startCertManager(t *testing.T) {
 	if _, err := os.Stat(program); err != nil {
 		t.Fatalf("this test needs cert-manager: run \"make test-assets\" in the root of the project: %v", err)
 	}
-	kinds := envtest.CRDInstallOptions{Paths: []string{filepath.Join(assets, "cert-manager-kinds")}, ErrorIfPathMissing: true, MaxTime: patience}
+	kinds := envtest.CRDInstallOptions{Paths: []string{filepath.Join(assets, "cert-manager-kinds")}, ErrorIfPathMissing: true, MaxTime: waitTimeout}
 	if kinds.CRDs, err = envtest.InstallCRDs(plane.config, kinds); err != nil {
 		t.Fatal(err)
 	}
@@ -48,23 +48,23 @@ func startCertManager(t *testing.T) {
 			t.Error(err)
 		}
 	})
-	var said strings.Builder
+	var output strings.Builder
 	process := exec.Command(program, adminConfig(t))
-	process.Stdout, process.Stderr = &said, &said
+	process.Stdout, process.Stderr = &output, &output
 	if err := process.Start(); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
 		_ = process.Process.Kill()
-		_ = process.Wait() // it was killed, and says so
+		_ = process.Wait() // the error only reports the kill
 		if t.Failed() {
-			t.Logf("cert-manager said:\n%s", said.String())
+			t.Logf("cert-manager said:\n%s", output.String())
 		}
 	})
 }
 
-// mount keeps a Secret in a directory, as a kubelet does: behind a link that is
-// replaced, and some time after the Secret has changed.
+// mount projects a Secret into a directory as the kubelet does: with a delay, by swapping a
+// symlink.
 func mount(t *testing.T, key types.NamespacedName, late time.Duration) string {
 	t.Helper()
 	directory := t.TempDir()
@@ -122,8 +122,7 @@ func mount(t *testing.T, key types.NamespacedName, late time.Duration) string {
 	return directory
 }
 
-// renew asks cert-manager for a new certificate, as its command line does, and waits
-// for the Secret to hold another one.
+// renew triggers a renewal as cmctl does, and waits for the new certificate in the Secret.
 func renew(t *testing.T, namespace, certificate, secret string) *x509.Certificate {
 	t.Helper()
 	key := types.NamespacedName{Namespace: namespace, Name: secret}
@@ -164,9 +163,8 @@ func renew(t *testing.T, namespace, certificate, secret string) *x509.Certificat
 	return renewed
 }
 
-// cert-manager's own controllers make the certificates of the chart, its cainjector
-// publishes them, and both rotate while pods are created that nobody would get without
-// an answer.
+// cert-manager issues the chart's certificates and cainjector publishes the CA. Both rotate while
+// pods are created through a fail-closed webhook.
 func TestCertManagerRotatesWithoutADroppedRequest(t *testing.T) {
 	startCertManager(t)
 	i := installChart(t, map[string]any{
@@ -174,8 +172,8 @@ func TestCertManagerRotatesWithoutADroppedRequest(t *testing.T) {
 		"webhooks":     map[string]any{"failurePolicy": "Fail", "timeoutSeconds": 10},
 	})
 	secret := i.namespace + "-cert"
-	// A kubelet may be a minute late: long enough for the API server to have heard of a
-	// new authority, and to call a server that still has a leaf of the old one.
+	// The kubelet can lag by a minute, during which the API server may already trust the new CA
+	// while the webhook serves a leaf from the old one.
 	directory := mount(t, types.NamespacedName{Namespace: i.namespace, Name: secret}, 3*time.Second)
 	s := i.start(t, "--cert", filepath.Join(directory, "tls.crt"), "--key", filepath.Join(directory, "tls.key"))
 	namespace := i.namespaceOf(t, nil)
@@ -221,7 +219,7 @@ func TestCertManagerRotatesWithoutADroppedRequest(t *testing.T) {
 		t.Errorf("%d of %d pods were refused or left alone, the first: %v", len(y.failed), len(y.took), y.failed[0])
 	}
 
-	// The server has no right to what cert-manager does, and tries nothing.
+	// The webhook has no permission to manage certificates, and must not try.
 	if status, metrics, err := s.get(t.Context(), s.metrics, "/metrics"); err != nil || status != 200 || !strings.Contains(metrics, `sluice_certificate_expiry_seconds{certificate="leaf"}`) {
 		t.Errorf("status %d, %v: the metrics do not say when the leaf expires", status, err)
 	}
@@ -239,7 +237,7 @@ func TestCertManagerRotatesWithoutADroppedRequest(t *testing.T) {
 	}
 }
 
-// presents waits until the server shows that certificate.
+// presents waits until the webhook serves that certificate.
 func (s *served) presents(t *testing.T, want *x509.Certificate) {
 	t.Helper()
 	eventually(t, "the new leaf", func(ctx context.Context) error {
@@ -251,7 +249,7 @@ func (s *served) presents(t *testing.T, want *x509.Certificate) {
 	})
 }
 
-// ownerOfBundle returns which field manager has written caBundle.
+// ownerOfBundle returns the field manager of caBundle.
 func ownerOfBundle(fields []metav1.ManagedFieldsEntry) string {
 	for _, each := range fields {
 		if each.FieldsV1 != nil && strings.Contains(each.FieldsV1.GetRawString(), `"f:caBundle"`) {

@@ -20,9 +20,9 @@ import (
 	"github.com/sluice-dev/sluice/certs"
 )
 
-// A server that has the chart's rights and no others makes its certificates, is
-// trusted, patches pods, and tells their owner.
-func TestTheChartsRightsSuffice(t *testing.T) {
+// With only the chart's RBAC, the webhook issues certificates, publishes its CA, patches pods and
+// records Events.
+func TestChartRBACIsSufficient(t *testing.T) {
 	i := installChart(t, map[string]any{})
 	s := i.start(t)
 	namespace := i.namespaceOf(t, nil)
@@ -47,7 +47,7 @@ func TestTheChartsRightsSuffice(t *testing.T) {
 		}
 		return fmt.Errorf("none among %d", len(list.Items))
 	})
-	// The Secret goes when Sluice is uninstalled.
+	// The Secret is garbage-collected on uninstall.
 	var secret corev1.Secret
 	if err := plane.client.Get(t.Context(), types.NamespacedName{Namespace: i.namespace, Name: "sluice-certificates"}, &secret); err != nil {
 		t.Fatal(err)
@@ -55,14 +55,14 @@ func TestTheChartsRightsSuffice(t *testing.T) {
 	if len(secret.OwnerReferences) != 1 || secret.OwnerReferences[0].Kind != "Service" {
 		t.Errorf("the Secret's owners: %v", secret.OwnerReferences)
 	}
-	// What it may not do it does not try.
+	// The webhook makes no forbidden requests.
 	s.stop()
 	if ended := s.wait(t); ended.code != 0 || strings.Contains(ended.stderr, "forbidden") {
 		t.Errorf("the server ended with %d: %s", ended.code, ended.stderr)
 	}
 }
 
-func TestTheGuardWarnsOfPodsThatNobodySaw(t *testing.T) {
+func TestGuardWarnsAboutUnreviewedPods(t *testing.T) {
 	i := installChart(t, map[string]any{})
 	namespace, shadowed := i.namespaceOf(t, nil), i.namespaceOf(t, map[string]string{"sluice.dev/mode": "shadow"})
 	c, given := newClient(t)
@@ -107,7 +107,7 @@ func TestTheGuardWarnsOfPodsThatNobodySaw(t *testing.T) {
 	}
 }
 
-func TestTheGuardDeniesIfAPersonWantsIt(t *testing.T) {
+func TestGuardCanDeny(t *testing.T) {
 	i := installChart(t, map[string]any{"guard": map[string]any{"action": "Deny"}})
 	namespace := i.namespaceOf(t, nil)
 	eventually(t, "the guard", func(ctx context.Context) error {
@@ -122,8 +122,7 @@ func TestTheGuardDeniesIfAPersonWantsIt(t *testing.T) {
 	}
 }
 
-// Whoever compares the cluster with the chart, now and again, finds nothing to do: what
-// the servers write belongs to them.
+// GitOps tools must see no drift from the fields that the webhook writes.
 func TestApplyingTheChartAgainFindsNoDifference(t *testing.T) {
 	i := installChart(t, map[string]any{})
 	i.start(t)
@@ -138,7 +137,7 @@ func TestApplyingTheChartAgainFindsNoDifference(t *testing.T) {
 	i.applyAgain(t)
 }
 
-// adminConfig writes a kubeconfig of somebody who may do everything.
+// adminConfig writes a cluster-admin kubeconfig.
 func adminConfig(t *testing.T) string {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "admin.kubeconfig")
@@ -156,9 +155,9 @@ func adminConfig(t *testing.T) string {
 	return file
 }
 
-// A Secret of somebody else stands where the certificates belong. Only a person can say
-// what becomes of it: an event beside it calls for one, and it is left alone.
-func TestAnEventCallsForAPersonWhoAloneCanHelp(t *testing.T) {
+// A foreign Secret has the certificate Secret's name. The webhook must leave it untouched and
+// record an Event.
+func TestForeignSecretRecordsAnEvent(t *testing.T) {
 	i := installChart(t, map[string]any{})
 	foreign := &corev1.Secret{ObjectMeta: named(i.namespace, "sluice-certificates"), Data: map[string][]byte{"password": []byte("theirs")}}
 	install(t, foreign)

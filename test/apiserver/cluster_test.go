@@ -18,14 +18,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// patience bounds every wait. It is far longer than anything here takes, since only
-// a failure waits so long.
-const patience = time.Minute
+// waitTimeout is the timeout of every wait. It is generous, because only failing tests reach it.
+const waitTimeout = time.Minute
 
-// eventually asks until the answer is nil, and fails with the last answer.
+// eventually retries until ask returns nil, and otherwise fails with its last error.
 func eventually(t *testing.T, what string, ask func(ctx context.Context) error) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 	defer cancel()
 	ticker := time.NewTicker(50 * time.Millisecond)
 	defer ticker.Stop()
@@ -35,7 +34,7 @@ func eventually(t *testing.T, what string, ask func(ctx context.Context) error) 
 		if err == nil {
 			return
 		}
-		// The end of the patience is no answer.
+		// Do not let the timeout replace the last real error.
 		if last == nil || ctx.Err() == nil {
 			last = err
 		}
@@ -51,10 +50,10 @@ func named(namespace, name string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: namespace, Name: name}
 }
 
-// newNamespace creates a namespace for one test, in which pods can be created.
+// newNamespace creates a namespace for one test, and waits until pods can be created in it.
 func newNamespace(t *testing.T, labels, annotations map[string]string) string {
 	t.Helper()
-	// The label tells the namespaces of the tests from all others.
+	// The label marks test namespaces.
 	marked := maps.Clone(labels)
 	if marked == nil {
 		marked = map[string]string{}
@@ -65,7 +64,7 @@ func newNamespace(t *testing.T, labels, annotations map[string]string) string {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
-		// A test may be about the loss of its namespace.
+		// Some tests delete their own namespace.
 		if err := plane.client.Delete(context.Background(), namespace); client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err) {
 			t.Error(err)
 		}
@@ -76,23 +75,23 @@ func newNamespace(t *testing.T, labels, annotations map[string]string) string {
 	return namespace.Name
 }
 
-// inMesh are the labels of a namespace that Istio injects into.
+// inMesh are the labels of a namespace with sidecar injection.
 var inMesh = map[string]string{"istio-injection": "enabled"}
 
-// warnings are those that the API server gave to a client.
+// warnings collects the API server's warnings to one client.
 type warnings struct {
 	mutex sync.Mutex
 	list  []string
 }
 
-// HandleWarningHeader keeps a warning.
+// HandleWarningHeader records a warning.
 func (w *warnings) HandleWarningHeader(_ int, _, text string) {
 	w.mutex.Lock()
 	defer w.mutex.Unlock()
 	w.list = append(w.list, text)
 }
 
-// take returns the warnings of Sluice's servers so far and forgets all.
+// take returns the webhook's warnings and clears the list.
 func (w *warnings) take() []string {
 	var ours []string
 	for _, text := range w.all() {
@@ -103,7 +102,7 @@ func (w *warnings) take() []string {
 	return ours
 }
 
-// all returns the warnings so far and forgets them.
+// all returns all warnings and clears the list.
 func (w *warnings) all() []string {
 	w.mutex.Lock()
 	defer w.mutex.Unlock()
@@ -112,7 +111,7 @@ func (w *warnings) all() []string {
 	return list
 }
 
-// newClient returns a client of its own, and the warnings that it is given.
+// newClient returns a separate client and its warnings.
 func newClient(t *testing.T) (client.Client, *warnings) {
 	t.Helper()
 	config := rest.CopyConfig(plane.config)
@@ -125,8 +124,7 @@ func newClient(t *testing.T) (client.Client, *warnings) {
 	return c, given
 }
 
-// pods returns the pods in a namespace, once there are so many. What they are pods
-// of is for the message.
+// pods waits for the given number of pods in a namespace and returns them.
 func pods(t *testing.T, of, namespace string, count int) []corev1.Pod {
 	t.Helper()
 	var list corev1.PodList

@@ -17,21 +17,21 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// companionKinds are the kinds of Istio's that companions are of.
+// companionKinds are the Istio kinds that companions generates.
 var companionKinds = []string{"AuthorizationPolicy", "DestinationRule", "EnvoyFilter", "Gateway", "PeerAuthentication", "VirtualService"}
 
-// istioKinds reads the definitions of kinds that Istio publishes with its API.
+// istioKinds reads the CRDs from Istio's API module.
 func istioKinds(t *testing.T, kinds []string) []*apiextensionsv1.CustomResourceDefinition {
 	t.Helper()
-	// Nothing has fetched the module yet where these tests are the first to run.
-	said, err := exec.CommandContext(t.Context(), "go", "-C", "../istio", "mod", "download", "-json", "istio.io/api").Output()
+	// The module may not be downloaded yet.
+	output, err := exec.CommandContext(t.Context(), "go", "-C", "../istio", "mod", "download", "-json", "istio.io/api").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
 	var module struct {
 		Dir string `json:"Dir"`
 	}
-	if err := json.Unmarshal(said, &module); err != nil {
+	if err := json.Unmarshal(output, &module); err != nil {
 		t.Fatal(err)
 	}
 	file, err := os.Open(filepath.Join(module.Dir, "kubernetes", "customresourcedefinitions.gen.yaml"))
@@ -63,9 +63,8 @@ func istioKinds(t *testing.T, kinds []string) []*apiextensionsv1.CustomResourceD
 	return all
 }
 
-// The API server takes what sluice companions writes as it is written: nothing is refused
-// by Istio's schemas or Kubernetes' own, and no field is unknown.
-func TestTheAPIServerTakesWhatCompanionsWrites(t *testing.T) {
+// The generated objects must pass Kubernetes' and Istio's schemas with strict field validation.
+func TestCompanionsPassSchemaValidation(t *testing.T) {
 	for _, definition := range istioKinds(t, companionKinds) {
 		installKind(t, definition)
 	}

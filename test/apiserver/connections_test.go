@@ -13,8 +13,8 @@ import (
 	"github.com/sluice-dev/sluice/cli"
 )
 
-// Who asks about a cluster hears of the pods as they run, whatever their namespace asks for.
-func TestCanConnectGoesByWhatRuns(t *testing.T) {
+// In a cluster, can-connect uses the running pods, not their namespace's injection label.
+func TestCanConnectUsesRunningPods(t *testing.T) {
 	for _, definition := range istioKinds(t, companionKinds) {
 		installKind(t, definition)
 	}
@@ -53,17 +53,17 @@ func TestCanConnectGoesByWhatRuns(t *testing.T) {
 		{"audit -o html", "<summary>StatefulSet " + namespace + "/zookeeper: ", 0},
 		{"audit -o dot", "\"Deployment " + namespace + "/shop\" -> \"StatefulSet " + namespace + "/zookeeper\"", 0},
 	} {
-		var said bytes.Buffer
+		var output bytes.Buffer
 		arguments := strings.Fields(question.arguments)
 		if len(arguments) == 0 || arguments[0] != "audit" {
 			arguments = append([]string{"can-connect"}, arguments...)
 		}
 		arguments = append(arguments, "-n", namespace, "--kubeconfig", config)
-		if code := cli.Run(t.Context(), arguments, strings.NewReader(""), &said, &said); code != question.code || !strings.Contains(said.String(), question.says) {
-			t.Errorf("%s: exit code %d, not %d, or not %q:\n%s", question.arguments, code, question.code, question.says, said.String())
+		if code := cli.Run(t.Context(), arguments, strings.NewReader(""), &output, &output); code != question.code || !strings.Contains(output.String(), question.says) {
+			t.Errorf("%s: exit code %d, not %d, or not %q:\n%s", question.arguments, code, question.code, question.says, output.String())
 		}
-		if strings.Contains(said.String(), "were not read") {
-			t.Errorf("%s: it looks for the servers' settings in the wrong place:\n%s", question.arguments, said.String())
+		if strings.Contains(output.String(), "were not read") {
+			t.Errorf("%s: it looks for the servers' settings in the wrong place:\n%s", question.arguments, output.String())
 		}
 	}
 }

@@ -1,6 +1,5 @@
-// Package apiserver tests Sluice against a real kube-apiserver, etcd and
-// kube-controller-manager. Their binaries are those in $KUBEBUILDER_ASSETS or in
-// bin/assets, where "make test-assets" builds them.
+// Package apiserver tests Sluice against a real kube-apiserver, etcd and kube-controller-manager.
+// The binaries come from $KUBEBUILDER_ASSETS, or from bin/assets after make test-assets.
 package apiserver
 
 import (
@@ -28,19 +27,18 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// meshNamespace is the mesh's root namespace, where its configuration is.
+// meshNamespace is Istio's root namespace.
 const meshNamespace = "istio-system"
 
-// plane is the control plane that all tests share. Each test has namespaces of its
-// own.
+// plane is the control plane that all tests share. Each test uses its own namespaces.
 var plane *controlPlane
 
 func TestMain(m *testing.M) {
 	if os.Getenv(asSluice) != "" {
 		os.Exit(runAsSluice())
 	}
-	if os.Getenv(asNothing) != "" {
-		os.Exit(runAsNothing())
+	if os.Getenv(asNoOpHandler) != "" {
+		os.Exit(runNoOpHandler())
 	}
 	os.Exit(func() int {
 		started, err := startControlPlane(nil)
@@ -54,7 +52,7 @@ func TestMain(m *testing.M) {
 				fmt.Fprintln(os.Stderr, err)
 			}
 		}()
-		// Tests wait for controllers most of the time.
+		// The tests mostly wait for controllers, so many can run at once.
 		if err := flag.Set("test.parallel", "6"); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			return 1
@@ -68,15 +66,15 @@ type controlPlane struct {
 	environment *envtest.Environment
 	config      *rest.Config
 	client      client.Client
-	// around are the surroundings as sluice serve has them.
-	around *surroundings.Cluster
+	// state is the cluster state, as sluice serve watches it.
+	state *surroundings.Cluster
 
 	controllers *exec.Cmd
 	directory   string
 	cancel      context.CancelFunc
 }
 
-// startControlPlane starts one with further flags of kube-apiserver.
+// startControlPlane starts a control plane with extra kube-apiserver flags.
 func startControlPlane(flags map[string]string) (_ *controlPlane, err error) {
 	log.SetLogger(logr.Discard())
 	assets, err := assetsDirectory()
@@ -84,8 +82,8 @@ func startControlPlane(flags map[string]string) (_ *controlPlane, err error) {
 		return nil, err
 	}
 	server := &envtest.APIServer{Path: filepath.Join(assets, "kube-apiserver")}
-	// envtest turns service accounts off, for want of a controller that makes them.
-	// We have one, and the volume that each pod gets belongs to what Sluice reads.
+	// envtest disables the ServiceAccount admission plugin. This control plane runs the controller,
+	// and Sluice reads the token volume that the plugin adds.
 	server.Configure().Disable("disable-admission-plugins")
 	for name, value := range flags {
 		server.Configure().Set(name, value)
@@ -119,7 +117,7 @@ func startControlPlane(flags map[string]string) (_ *controlPlane, err error) {
 	if err := p.addNode(ctx); err != nil {
 		return nil, fmt.Errorf("adding a node: %w", err)
 	}
-	if p.around, err = p.watch(ctx); err != nil {
+	if p.state, err = p.watch(ctx); err != nil {
 		return nil, fmt.Errorf("watching the cluster: %w", err)
 	}
 	return p, nil
@@ -142,8 +140,7 @@ func assetsDirectory() (string, error) {
 	return directory, nil
 }
 
-// startControllers runs the controllers that make pods of templates, and service
-// accounts, which pods need.
+// startControllers runs the workload and service account controllers.
 func (p *controlPlane) startControllers(assets string) error {
 	user, err := p.environment.AddUser(envtest.User{Name: "system:kube-controller-manager", Groups: []string{"system:masters"}}, p.config)
 	if err != nil {
@@ -174,31 +171,31 @@ func (p *controlPlane) startControllers(assets string) error {
 	return p.controllers.Start()
 }
 
-// addNode adds a node, which nobody runs: DaemonSets make no pods without one.
+// addNode registers a node without a kubelet, so that DaemonSets create pods.
 func (p *controlPlane) addNode(ctx context.Context) error {
 	node := &corev1.Node{ObjectMeta: named("", "node")}
 	if err := p.client.Create(ctx, node); err != nil {
 		return err
 	}
-	// Every new node is tainted until its kubelet says that it is ready.
+	// A new node is tainted until its kubelet reports that it is ready.
 	node.Spec.Taints = nil
 	return p.client.Update(ctx, node)
 }
 
-// watch starts the surroundings as sluice serve does, but waits for answers as long as a busy
-// machine needs.
+// watch starts watching the cluster state as sluice serve does, with a longer timeout for busy
+// machines.
 func (p *controlPlane) watch(ctx context.Context) (*surroundings.Cluster, error) {
-	around, err := surroundings.NewCluster(p.config, meshNamespace, patience, slog.New(slog.DiscardHandler))
+	state, err := surroundings.NewCluster(p.config, meshNamespace, waitTimeout, slog.New(slog.DiscardHandler))
 	if err != nil {
 		return nil, err
 	}
-	go func() { _ = around.Start(ctx) }() // returns when it is told to
-	return around, wait.PollUntilContextTimeout(ctx, 10*time.Millisecond, time.Minute, true, func(context.Context) (bool, error) {
-		return around.Synced(), nil
+	go func() { _ = state.Start(ctx) }() // returns when the context is canceled
+	return state, wait.PollUntilContextTimeout(ctx, 10*time.Millisecond, time.Minute, true, func(context.Context) (bool, error) {
+		return state.Synced(), nil
 	})
 }
 
-// stop ends what was started, the last first.
+// stop stops everything in reverse order.
 func (p *controlPlane) stop() error {
 	var failed []error
 	if p.cancel != nil {
@@ -206,7 +203,7 @@ func (p *controlPlane) stop() error {
 	}
 	if p.controllers != nil && p.controllers.Process != nil {
 		failed = append(failed, p.controllers.Process.Kill())
-		_ = p.controllers.Wait() // it was killed, and says so
+		_ = p.controllers.Wait() // the error only reports the kill
 	}
 	failed = append(failed, p.environment.Stop())
 	if p.directory != "" {

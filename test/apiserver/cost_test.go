@@ -14,15 +14,13 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// evaluationErrors is the API server's metric of match conditions that could not be
-// evaluated, for one because they cost more than they may. The webhook is then
-// skipped, and nobody is told.
+// evaluationErrors is the API server's metric for match conditions that failed, for example by
+// exceeding their cost budget. The webhook is then silently skipped.
 const evaluationErrors = "apiserver_admission_match_condition_evaluation_errors_total"
 
-// The API server gives each evaluation of match conditions a budget, and etcd bounds
-// an object to 1.5 MiB. A Kafka pod reaches us although what stands in front of the
-// broker is as large as pods get.
-func TestTheLargestKafkaPodsReachTheServer(t *testing.T) {
+// Match conditions have a cost budget, and etcd limits an object to 1.5 MiB. A Kafka pod must reach
+// the webhook even if the broker is the last container of the largest possible pod.
+func TestLargestKafkaPodsReachTheWebhook(t *testing.T) {
 	namespace := newNamespace(t, inMesh, nil)
 	g := newGate(t, namespace, settings.Default())
 	variables := make([]corev1.EnvVar, 1000)
@@ -54,8 +52,8 @@ func TestTheLargestKafkaPodsReachTheServer(t *testing.T) {
 			if err := plane.client.Create(t.Context(), pod); err != nil {
 				t.Fatal(err)
 			}
-			// An object that is too large for etcd is stored without its managedFields, in
-			// a second attempt, which is validated too.
+			// An object that is too large for etcd is retried without managedFields, and validated
+			// again.
 			if mutated, judged := len(g.seen(webhook.MutatePath)), len(g.seen(webhook.ValidatePath)); mutated != 1 || judged < 1 {
 				t.Errorf("%d reviews of /mutate and %d of /validate", mutated, judged)
 			}
@@ -82,7 +80,7 @@ func TestTheLargestKafkaPodsReachTheServer(t *testing.T) {
 	}
 }
 
-// repeated returns so many containers, each with a name of its own.
+// repeated returns copies of a container with distinct names.
 func repeated(count int, container corev1.Container) []corev1.Container {
 	all := make([]corev1.Container, count)
 	for i := range all {

@@ -25,16 +25,14 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// fixture is one directory of test/fixtures: the objects of its input, what lies
-// around them, and the settings.
+// fixture is one directory of test/fixtures: its input objects, context and settings.
 type fixture struct {
 	name     string
 	objects  []*unstructured.Unstructured
 	settings settings.Settings
 	// settingsFile is empty when the fixture has none.
 	settingsFile string
-	// namespaces are the fixture's Namespace objects by name, meshConfig the mesh's
-	// configuration or empty.
+	// namespaces are the fixture's Namespaces by name. meshConfig is its mesh config, or empty.
 	namespaces map[string]*unstructured.Unstructured
 	meshConfig string
 }
@@ -101,7 +99,7 @@ func (f *fixture) add(t *testing.T, object *unstructured.Unstructured) {
 	}
 }
 
-// templatePaths say where the kinds of the fixtures keep their template.
+// templatePaths are the paths of the pod template, by kind.
 var templatePaths = map[string][]string{
 	"Pod":                   {},
 	"PodTemplate":           {"template"},
@@ -114,30 +112,29 @@ var templatePaths = map[string][]string{
 	"CronJob":               {"spec", "jobTemplate", "spec", "template"},
 }
 
-// podless are the kinds in fixtures of which this cluster makes no pods: they have
-// nothing to do with pods, or an operator would make them.
+// podless are the fixture kinds that produce no pods here, including operators' resources.
 var podless = []string{
 	"Service", "ConfigMap", "StrimziPodSet", "LimitRange", "DestinationRule",
-	"Kafka", "KafkaNodePool", "KafkaConnect", "KafkaCluster", "ZookeeperCluster", // of Strimzi, Koperator and pravega
-	"Zookeeper", "KRaftController", "Connect", "SchemaRegistry", // of Confluent
+	"Kafka", "KafkaNodePool", "KafkaConnect", "KafkaCluster", "ZookeeperCluster", // Strimzi, Koperator and Pravega
+	"Zookeeper", "KRaftController", "Connect", "SchemaRegistry", // Confluent
 }
 
-// admitted is one object of a fixture on its way through the API server.
+// admitted records the admission of one fixture object.
 type admitted struct {
 	fixture *fixture
 	name    string
-	// namespace is the Namespace that the object went into, as an object.
+	// namespace is the Namespace that the object was created in.
 	namespace *corev1.Namespace
-	// template is the review of the object itself, nil for a Pod; mutated and judged
-	// are those of its first pod. All are nil for what never reached the server.
+	// template is the review of the object itself, or nil for a Pod. mutated and judged are the
+	// reviews of its first pod. All are nil if the webhook was not called.
 	template, mutated, judged *reviewed
-	// pod is the pod as it was stored.
+	// pod is the stored pod.
 	pod *unstructured.Unstructured
-	// around is what is in the namespace besides.
-	around []*unstructured.Unstructured
+	// state are the other objects in the namespace.
+	state []*unstructured.Unstructured
 }
 
-// admissions are all objects of all fixtures; they go through once for all tests.
+// admissions holds all fixture objects. They are admitted once and shared by the tests.
 var admissions struct {
 	once sync.Once
 	all  []*admitted
@@ -153,7 +150,7 @@ func eachAdmitted(t *testing.T, test func(*testing.T, *admitted)) {
 		t.Run("admit", func(t *testing.T) {
 			for i, f := range fixtures {
 				t.Run(f.name, func(t *testing.T) {
-					// Those that change the mesh go first, one after the other.
+					// Fixtures that change the mesh config run first, one at a time.
 					if f.meshConfig == "" && len(f.settings.Identity.Ports) == 0 {
 						t.Parallel()
 					}
@@ -171,8 +168,7 @@ func eachAdmitted(t *testing.T, test func(*testing.T, *admitted)) {
 	}
 }
 
-// admit creates the objects of a fixture, each in a namespace of its own that is
-// like the one that it names, and waits for their pods.
+// admit creates each object of a fixture in its own copy of its namespace, and waits for the pods.
 func (f *fixture) admit(t *testing.T) (all []*admitted) {
 	t.Helper()
 	if f.meshConfig != "" {
@@ -192,13 +188,13 @@ func (f *fixture) admit(t *testing.T) (all []*admitted) {
 		namespace := newNamespace(t, labels, annotations)
 		haveFilters(t, f.settings.Identity.Ports)
 		g := newGate(t, namespace, f.settings)
-		a := &admitted{fixture: f, name: object.GetKind() + "-" + object.GetName(), namespace: &corev1.Namespace{}, around: append(f.haveServices(t, namespace), f.haveLimits(t, namespace)...)}
+		a := &admitted{fixture: f, name: object.GetKind() + "-" + object.GetName(), namespace: &corev1.Namespace{}, state: append(f.haveServices(t, namespace), f.haveLimits(t, namespace)...)}
 		if err := plane.client.Get(t.Context(), client.ObjectKey{Name: namespace}, a.namespace); err != nil {
 			t.Fatal(err)
 		}
 		path := append(slices.Clone(templatePaths[object.GetKind()]), "spec", "serviceAccountName")
 		if account, found, _ := unstructured.NestedString(object.Object, path...); found {
-			// Every namespace has a "default" of its own.
+			// The default service account already exists.
 			err := plane.client.Create(t.Context(), &corev1.ServiceAccount{ObjectMeta: named(namespace, account)})
 			if client.IgnoreAlreadyExists(err) != nil {
 				t.Fatal(err)
@@ -222,7 +218,7 @@ func (f *fixture) admit(t *testing.T) (all []*admitted) {
 	return all
 }
 
-// haveLimits gives a namespace the ConfigMap with the limits of clients that the settings name.
+// haveLimits creates the client limits ConfigMap that the settings name.
 func (f *fixture) haveLimits(t *testing.T, namespace string) []*unstructured.Unstructured {
 	t.Helper()
 	if f.settings.Identity.Limits == "" {
@@ -239,8 +235,8 @@ func (f *fixture) haveLimits(t *testing.T, namespace string) []*unstructured.Uns
 	return []*unstructured.Unstructured{limits}
 }
 
-// haveServices gives a namespace the Services of the fixture where brokers take the mesh's
-// identity: proxies write their header for no other ports.
+// haveServices creates the fixture's Services for brokers with mesh identity, which applies only to
+// declared ports.
 func (f *fixture) haveServices(t *testing.T, namespace string) (services []*unstructured.Unstructured) {
 	t.Helper()
 	for _, object := range f.objects {
@@ -255,7 +251,7 @@ func (f *fixture) haveServices(t *testing.T, namespace string) (services []*unst
 		}
 	}
 	eventually(t, "the Services", func(ctx context.Context) error {
-		if seen, _ := plane.around.Objects(ctx, surroundings.Service, namespace); len(seen) < len(services) {
+		if seen, _ := plane.state.Objects(ctx, surroundings.Service, namespace); len(seen) < len(services) {
 			return fmt.Errorf("%d of %d", len(seen), len(services))
 		}
 		return nil
@@ -263,7 +259,7 @@ func (f *fixture) haveServices(t *testing.T, namespace string) (services []*unst
 	return services
 }
 
-// collect takes what the gate saw of the object.
+// collect stores the object's reviews from the gate.
 func (a *admitted) collect(g *gate) {
 	first := func(path string, pod bool) *reviewed {
 		for _, r := range g.seen(path) {
@@ -277,8 +273,8 @@ func (a *admitted) collect(g *gate) {
 	a.mutated, a.judged = first(webhook.MutatePath, true), first(webhook.ValidatePath, true)
 }
 
-// asCreated returns what somebody creates who wants a pod of the object: the object,
-// and for kinds from which no controller makes a pod at once, what makes one.
+// asCreated returns the objects to create in order to get a pod. Kinds that do not create one
+// immediately need an extra object.
 func asCreated(object *unstructured.Unstructured, namespace string) []client.Object {
 	object = object.DeepCopy()
 	object.SetNamespace(namespace)
@@ -306,7 +302,7 @@ func made(apiVersion, kind string, of *unstructured.Unstructured, content map[st
 	return object
 }
 
-// setMeshConfig gives the mesh a configuration until the returned function is called.
+// setMeshConfig sets the mesh config until the returned function is called.
 func setMeshConfig(t *testing.T, text string) (undo func()) {
 	t.Helper()
 	config := &corev1.ConfigMap{ObjectMeta: named(meshNamespace, "istio"), Data: map[string]string{surroundings.MeshConfigKey: text}}
@@ -314,7 +310,7 @@ func setMeshConfig(t *testing.T, text string) (undo func()) {
 		t.Fatal(err)
 	}
 	eventually(t, "the mesh configuration", func(ctx context.Context) error {
-		if plane.around.Mesh(ctx).Delivery == surroundings.DeliveryUnknown {
+		if plane.state.Mesh(ctx).Delivery == surroundings.DeliveryUnknown {
 			return errors.New("not yet read")
 		}
 		return nil
@@ -324,7 +320,7 @@ func setMeshConfig(t *testing.T, text string) (undo func()) {
 			t.Fatal(err)
 		}
 		eventually(t, "the mesh configuration's end", func(ctx context.Context) error {
-			if delivery := plane.around.Mesh(ctx).Delivery; delivery != surroundings.DeliveryUnknown {
+			if delivery := plane.state.Mesh(ctx).Delivery; delivery != surroundings.DeliveryUnknown {
 				return fmt.Errorf("still %s", delivery)
 			}
 			return nil
@@ -332,7 +328,7 @@ func setMeshConfig(t *testing.T, text string) (undo func()) {
 	}
 }
 
-// recognised reports whether Sluice knows the pod when it sees it.
+// recognised reports whether Sluice recognizes the pod.
 func (a *admitted) recognised(t *testing.T) bool {
 	t.Helper()
 	text, err := a.pod.MarshalJSON()

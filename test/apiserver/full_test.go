@@ -18,12 +18,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// full is set in the environment for what takes minutes: make e2e-full.
+// full is the environment variable that enables slow tests. make e2e-full sets it.
 const full = "SLUICE_FULL"
 
-// A cluster that comes back after a loss of power creates all its pods at once. One in
-// ten runs ZooKeeper here. With the default values nobody is refused, each pod that
-// concerns Sluice is seen or known not to be, and no other pod is sent to it.
+// After a power loss a cluster creates all pods at once. One in ten runs ZooKeeper here. With
+// default values, no pod is denied, each ZooKeeper pod is patched or detectably missed, and no
+// other pod reaches the webhook.
 func TestTenThousandPodsAtOnce(t *testing.T) {
 	if os.Getenv(full) == "" {
 		t.Skip("set " + full + "=1 to create 10,000 pods")
@@ -34,7 +34,7 @@ func TestTenThousandPodsAtOnce(t *testing.T) {
 	i.start(t)
 	namespace := i.namespaceOf(t, nil)
 	config := rest.CopyConfig(plane.config)
-	config.QPS = -1 // The API server alone says how fast it is.
+	config.QPS = -1 // No client-side rate limit.
 	c, err := client.New(config, client.Options{Scheme: scheme.Scheme})
 	if err != nil {
 		t.Fatal(err)
@@ -63,7 +63,7 @@ func TestTenThousandPodsAtOnce(t *testing.T) {
 		working.Wait()
 		return took
 	}
-	// The same pods where nobody looks after them, in the same run.
+	// Baseline: the same pods in a namespace without the webhook.
 	without := create(newNamespace(t, inMesh, nil))
 	before := i.reviews(t)
 	with := create(namespace)

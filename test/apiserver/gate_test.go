@@ -27,8 +27,8 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// gate is Sluice for one namespace: its real handlers behind TLS, its real
-// configurations narrowed to that namespace, and a record of what came through.
+// gate runs the real webhook handlers over TLS for one namespace, with the real webhook
+// configurations, and records the reviews.
 type gate struct {
 	namespace string
 	url       string
@@ -38,28 +38,27 @@ type gate struct {
 	reviews []reviewed
 }
 
-// reviewed is one review that came through.
+// reviewed is one recorded review.
 type reviewed struct {
 	path     string
 	request  *admissionv1.AdmissionRequest
 	response *admissionv1.AdmissionResponse
-	// tree is the object as the pipeline left it, and result what it said; nil and
-	// zero when the handler did not ask.
+	// tree is the object after the pipeline, and result is its result. Both are zero if the handler
+	// did not run the pipeline.
 	tree   *document.Node
 	result pipeline.Result
 }
 
-// gatePatience is how many seconds the API server waits for a gate. A busy machine may take
-// longer for the largest pods than the two of an installation.
-const gatePatience int32 = 30
+// gateTimeoutSeconds is the webhook timeout in seconds. A busy machine can need more than the default of
+// two for the largest pods.
+const gateTimeoutSeconds int32 = 30
 
-// newGate opens a gate. It is open when this returns: the API server takes a moment
-// to hear of a configuration.
+// newGate starts a gate and waits until the API server calls it.
 func newGate(t *testing.T, namespace string, s settings.Settings) *gate {
 	t.Helper()
 	g := &gate{namespace: namespace}
-	around := surroundings.WithSettings(plane.around, s.Mesh)
-	asked := &asking{Reviewer: pipeline.New(s, around)}
+	state := surroundings.WithSettings(plane.state, s.Mesh)
+	asked := &recordingReviewer{Reviewer: pipeline.New(s, state)}
 	admission := webhook.NewAdmission(asked, "sluice-system", webhook.NewMetrics(), slog.New(slog.DiscardHandler))
 	mux := http.NewServeMux()
 	mux.Handle(webhook.MutatePath, g.recording(admission.MutateHandler()))
@@ -71,13 +70,13 @@ func newGate(t *testing.T, namespace string, s settings.Settings) *gate {
 	mutating.Name += "-" + namespace
 	for i := range mutating.Webhooks {
 		only(mutating.Webhooks[i].NamespaceSelector, namespace)
-		mutating.Webhooks[i].TimeoutSeconds = new(gatePatience)
+		mutating.Webhooks[i].TimeoutSeconds = new(gateTimeoutSeconds)
 	}
 	validating := webhook.ValidatingConfiguration(endpoint)
 	validating.Name += "-" + namespace
 	for i := range validating.Webhooks {
 		only(validating.Webhooks[i].NamespaceSelector, namespace)
-		validating.Webhooks[i].TimeoutSeconds = new(gatePatience)
+		validating.Webhooks[i].TimeoutSeconds = new(gateTimeoutSeconds)
 	}
 	install(t, mutating)
 	install(t, validating)
@@ -111,7 +110,7 @@ func serveTLS(t *testing.T, handler http.Handler) (url string, authority []byte)
 	return server.URL, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
 }
 
-// install creates a webhook configuration for the time of the test.
+// install creates a webhook configuration for the duration of the test.
 func install(t *testing.T, configuration client.Object) {
 	t.Helper()
 	if err := plane.client.Create(t.Context(), configuration); err != nil {
@@ -131,13 +130,13 @@ func only(selector *metav1.LabelSelector, namespace string) {
 	})
 }
 
-// asking is a Reviewer that notes, in the context, what it was asked and answered.
-type asking struct{ webhook.Reviewer }
+// recordingReviewer is a Reviewer that records its request and result in the context.
+type recordingReviewer struct{ webhook.Reviewer }
 
 type noteKey struct{}
 
-// Review reviews and notes.
-func (a *asking) Review(ctx context.Context, request pipeline.Request) (pipeline.Result, error) {
+// Review runs and records a review.
+func (a *recordingReviewer) Review(ctx context.Context, request pipeline.Request) (pipeline.Result, error) {
 	result, err := a.Reviewer.Review(ctx, request)
 	if note, ok := ctx.Value(noteKey{}).(*reviewed); ok {
 		note.tree, note.result = request.Root, result
@@ -145,7 +144,7 @@ func (a *asking) Review(ctx context.Context, request pipeline.Request) (pipeline
 	return result, err
 }
 
-// recording notes each review that the handler answers.
+// recording wraps a handler to record each review.
 func (g *gate) recording(handler http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, err := io.ReadAll(r.Body)
@@ -174,14 +173,14 @@ func (g *gate) recording(handler http.Handler) http.Handler {
 	})
 }
 
-// seen returns the reviews that came to a path so far.
+// seen returns the reviews received on a path.
 func (g *gate) seen(path string) []reviewed {
 	g.mutex.Lock()
 	defer g.mutex.Unlock()
 	return slices.DeleteFunc(slices.Clone(g.reviews), func(r reviewed) bool { return r.path != path })
 }
 
-// forget forgets the reviews so far.
+// forget clears the recorded reviews.
 func (g *gate) forget() {
 	g.mutex.Lock()
 	defer g.mutex.Unlock()

@@ -35,10 +35,10 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// The page https://kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/
-// is the referee of this test: each recommendation has a subtest, named by its anchor.
-// They look at the chart as it is installed by default, and at the real API server with
-// a real server behind it.
+// Each recommendation of
+// https://kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/ has
+// a subtest, named after its anchor. They check the default chart on a real API server with a real
+// webhook.
 func TestAdmissionWebhookGoodPractices(t *testing.T) {
 	i := installChart(t, map[string]any{})
 	i.start(t)
@@ -50,14 +50,14 @@ func TestAdmissionWebhookGoodPractices(t *testing.T) {
 	}
 
 	t.Run("identify-admission-webhooks", func(t *testing.T) {
-		// An audit lists the webhooks that see the same pods, whoever has installed them.
-		said, _ := audited(t, mutating.Name, namespace)
-		if !slices.ContainsFunc(said.Webhooks, func(w audit.Webhook) bool { return w.Configuration == mutating.Name && w.Ours }) {
-			t.Errorf("%+v", said.Webhooks)
+		// The audit lists all webhooks that match the same pods.
+		output, _ := audited(t, mutating.Name, namespace)
+		if !slices.ContainsFunc(output.Webhooks, func(w audit.Webhook) bool { return w.Configuration == mutating.Name && w.Ours }) {
+			t.Errorf("%+v", output.Webhooks)
 		}
 	})
 	t.Run("choose-admission-mechanism", func(t *testing.T) {
-		// What CEL can say is said without a server: whether Sluice has seen a pod.
+		// The check that CEL can express, whether Sluice saw a pod, needs no webhook.
 		var guard admissionregistrationv1.ValidatingAdmissionPolicy
 		i.one(t, "ValidatingAdmissionPolicy", &guard)
 		if len(guard.Spec.Validations) == 0 {
@@ -80,7 +80,7 @@ func TestAdmissionWebhookGoodPractices(t *testing.T) {
 		}
 	})
 	t.Run("prevent-loops-competing-controllers", func(t *testing.T) {
-		// What is changed once, when it is created, nobody can fight over.
+		// Pods are mutated only on creation, so no controller fights the change.
 		for _, rule := range mutating.Webhooks[0].Rules {
 			if !slices.Equal(rule.Operations, []admissionregistrationv1.OperationType{admissionregistrationv1.Create}) || !slices.Equal(rule.Resources, []string{"pods"}) {
 				t.Errorf("more than the creation of pods is changed: %v", rule)
@@ -109,7 +109,7 @@ func TestAdmissionWebhookGoodPractices(t *testing.T) {
 		if *deployment.Spec.Replicas < 2 || len(deployment.Spec.Template.Spec.TopologySpreadConstraints) < 2 || budget.Spec.MaxUnavailable.IntValue() != 1 {
 			t.Errorf("%d replicas", *deployment.Spec.Replicas)
 		}
-		// Pods that become unready when nodes fail are no business of ours.
+		// The webhook does not match the pod updates caused by node failures.
 		sends(t, i, 0, func(ctx context.Context) error {
 			created.Status.Phase = corev1.PodRunning
 			return plane.client.Status().Update(ctx, created)
@@ -177,7 +177,8 @@ func TestAdmissionWebhookGoodPractices(t *testing.T) {
 				t.Errorf("%s", effects)
 			}
 		}
-		// That a dry run leaves no event is TestServerSideDryRunShowsThePatchAndHasNoSideEffect.
+		// TestServerSideDryRunShowsThePatchAndHasNoSideEffect checks that a dry run records no
+		// Event.
 	})
 	t.Run("avoid-self-mutation", func(t *testing.T) {
 		sends(t, i, 0, func(ctx context.Context) error {
@@ -185,8 +186,8 @@ func TestAdmissionWebhookGoodPractices(t *testing.T) {
 		})
 	})
 	t.Run("avoid-dependency-loops", func(t *testing.T) {
-		// A server needs the API server, its own namespace and nothing else: no pod that
-		// Sluice looks after is needed to start it, and other webhooks are not ours to see.
+		// The webhook depends only on the API server and its own namespace, not on any pod that it
+		// mutates.
 		for _, rule := range rules(mutating, validating) {
 			if rule.APIGroups[0] == "admissionregistration.k8s.io" || *rule.Scope != admissionregistrationv1.NamespacedScope {
 				t.Errorf("%v", rule)
@@ -194,7 +195,7 @@ func TestAdmissionWebhookGoodPractices(t *testing.T) {
 		}
 	})
 	t.Run("plan-future-field-updates", func(t *testing.T) {
-		// The tree is not typed: what a later Kubernetes adds to pods stays as it came.
+		// The tree is untyped, so fields from later Kubernetes versions are preserved.
 		body := strings.Replace(string(reviewOf(t, namespace)), `"containers":[{`, `"future":{"a":[1]},"containers":[{"future":true,`, 1)
 		response := answerOf(t, body)
 		for _, operation := range response {
@@ -220,7 +221,7 @@ func TestAdmissionWebhookGoodPractices(t *testing.T) {
 		sends(t, i, 0, func(ctx context.Context) error { return plane.client.Create(ctx, mirror, client.DryRunAll) })
 	})
 	t.Run("dont-rely-webhook-order", func(t *testing.T) {
-		// Whatever comes later, Sluice is asked again; and the outcome is judged.
+		// Sluice is reinvoked after later webhooks, and validates the final object.
 		if *mutating.Webhooks[0].ReinvocationPolicy != admissionregistrationv1.IfNeededReinvocationPolicy {
 			t.Errorf("%s", *mutating.Webhooks[0].ReinvocationPolicy)
 		}
@@ -237,7 +238,7 @@ func TestAdmissionWebhookGoodPractices(t *testing.T) {
 		}
 	})
 	t.Run("test-in-staging-environments", func(t *testing.T) {
-		// Shadow mode says what would change, in the cluster where it would.
+		// Shadow mode previews the changes in the real cluster.
 		shadow := i.namespaceOf(t, map[string]string{"sluice.dev/mode": "shadow"})
 		c, given := newClient(t)
 		pod := zookeeperPod(shadow, "zookeeper-0")
@@ -249,8 +250,8 @@ func TestAdmissionWebhookGoodPractices(t *testing.T) {
 		}
 	})
 	t.Run("ensure-mutations-dont-violate-validations", func(t *testing.T) {
-		// The API server's own validation took the pod; that of all fixtures is
-		// TestEveryPatchAppliesThereAndGivesTheTreeThatTheRulesSaw.
+		// The API server validated this pod. TestPatchesApplyAndMatchTheCheckedTree covers all
+		// fixtures.
 		if created.UID == "" {
 			t.Error("the pod was not created")
 		}
@@ -264,8 +265,7 @@ func TestAdmissionWebhookGoodPractices(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		// One of the versions that the chart is for is tested here; KUBEBUILDER_ASSETS names
-		// the programs of another.
+		// One supported Kubernetes version is tested. Set KUBEBUILDER_ASSETS to test another.
 		text, err := os.ReadFile("../../charts/sluice/Chart.yaml")
 		if err != nil {
 			t.Fatal(err)
@@ -290,8 +290,8 @@ func TestAdmissionWebhookGoodPractices(t *testing.T) {
 		}
 	})
 	t.Run("install-enable-mutating-webhook", func(t *testing.T) {
-		// The webhooks come after the server, and one namespace at a time if a person
-		// wants that, as here.
+		// The webhook configurations are applied after the Deployment, and can be limited to some
+		// namespaces.
 		at := func(kind string) int {
 			return slices.IndexFunc(i.objects, func(object *unstructured.Unstructured) bool { return object.GetKind() == kind })
 		}
@@ -314,7 +314,7 @@ func TestAdmissionWebhookGoodPractices(t *testing.T) {
 			}
 		}
 	})
-	// The last one: from here on nobody answers.
+	// This subtest must be last, because it stops the webhook.
 	t.Run("fail-open-validate-final-state", func(t *testing.T) {
 		for _, policy := range failurePolicies(mutating, validating) {
 			if policy != admissionregistrationv1.Ignore {
@@ -335,7 +335,7 @@ func TestAdmissionWebhookGoodPractices(t *testing.T) {
 	})
 }
 
-// sends fails unless the API server sends so many reviews meanwhile.
+// sends fails unless the action causes exactly that many reviews.
 func sends(t *testing.T, i *installation, want float64, do func(ctx context.Context) error) {
 	t.Helper()
 	before := i.reviews(t)
@@ -347,28 +347,28 @@ func sends(t *testing.T, i *installation, want float64, do func(ctx context.Cont
 	}
 }
 
-// questions counts what so many reviews ask the API server.
+// questions counts the API requests that some reviews cause.
 func questions(t *testing.T, namespace string, reviews int) int64 {
 	t.Helper()
 	var asked atomic.Int64
 	config := rest.CopyConfig(plane.config)
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper {
 		return roundTripper(func(request *http.Request) (*http.Response, error) {
-			// Whoever lists or watches says how, and nobody waits for what the API has.
+			// Ignore lists, watches and discovery, which no review waits for.
 			if request.URL.RawQuery == "" && strings.HasPrefix(request.URL.Path, "/api/v1/") {
 				asked.Add(1)
 			}
 			return next.RoundTrip(request)
 		})
 	})
-	around, _ := surround(t, config)
+	state, _ := surround(t, config)
 	eventually(t, "the namespaces", func(context.Context) error {
-		if !around.Synced() {
+		if !state.Synced() {
 			return errors.New("not read yet")
 		}
 		return nil
 	})
-	admission := webhook.NewAdmission(pipeline.New(settings.Default(), around), "sluice-system", webhook.NewMetrics(), slog.New(slog.DiscardHandler))
+	admission := webhook.NewAdmission(pipeline.New(settings.Default(), state), "sluice-system", webhook.NewMetrics(), slog.New(slog.DiscardHandler))
 	for range reviews {
 		if len(answer(t, admission.MutateHandler(), string(reviewOf(t, namespace)))) == 0 {
 			t.Fatal("nothing was patched")
@@ -377,10 +377,10 @@ func questions(t *testing.T, namespace string, reviews int) int64 {
 	return asked.Load()
 }
 
-// answerOf is the patch by which the real pipeline answers a review.
+// answerOf returns the pipeline's patch for a review.
 func answerOf(t *testing.T, body string) []jsonpatch.Operation {
 	t.Helper()
-	admission := webhook.NewAdmission(pipeline.New(settings.Default(), surroundings.WithSettings(plane.around, settings.Default().Mesh)),
+	admission := webhook.NewAdmission(pipeline.New(settings.Default(), surroundings.WithSettings(plane.state, settings.Default().Mesh)),
 		"sluice-system", webhook.NewMetrics(), slog.New(slog.DiscardHandler))
 	return answer(t, admission.MutateHandler(), body)
 }

@@ -10,18 +10,18 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// impatient are values with which no pod is created unless the server answers in time.
-func impatient() map[string]any {
+// failClosedValues are chart values that deny pods unless the webhook responds in time.
+func failClosedValues() map[string]any {
 	return map[string]any{"webhooks": map[string]any{"failurePolicy": "Fail", "timeoutSeconds": 10}}
 }
 
-// A review asks the API server as little as possible, and waits for nothing that it asks.
-func TestAnAPIServerThatHangsHoldsUpNoReview(t *testing.T) {
-	i, l := installChart(t, impatient()), newLine(t)
+// A review makes few API requests, and does not block on them.
+func TestHangingAPIServerDoesNotBlockReviews(t *testing.T) {
+	i, l := installChart(t, failClosedValues()), newLine(t)
 	s := i.start(t, "--kubeconfig", l.kubeconfig(t, i.user(t)))
 	namespace := i.namespaceOf(t, nil)
 	l.hold()
-	// The API server itself is well; it is the server that cannot reach it.
+	// The API server is healthy, but the webhook cannot reach it.
 	young := newNamespace(t, map[string]string{"istio-injection": "enabled", stage: i.namespace}, nil)
 	configured := zookeeperPod(namespace, "configured")
 	configured.Spec.Containers[0].EnvFrom = []corev1.EnvFromSource{{ConfigMapRef: &corev1.ConfigMapEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: "zookeeper"}}}}
@@ -56,9 +56,9 @@ func TestAnAPIServerThatHangsHoldsUpNoReview(t *testing.T) {
 	}
 }
 
-// A server that reaches nobody does not wait for ever: it says so and ends, and the
-// kubelet starts it again.
-func TestAServerThatNeverReachesTheAPIServerEnds(t *testing.T) {
+// A webhook that cannot reach the API server at startup logs the error and exits, so that the
+// kubelet restarts it.
+func TestWebhookExitsWithoutAPIServer(t *testing.T) {
 	i, l := installChart(t, map[string]any{}), newLine(t)
 	kubeconfig := l.kubeconfig(t, i.user(t))
 	l.hold()

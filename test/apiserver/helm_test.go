@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Helm takes over what the program has installed, and gives it back.
+// Helm adopts an installation made by the CLI, and the CLI adopts it back.
 func TestToHelmAndBack(t *testing.T) {
 	person := newUpgrading(t)
 	installKind(t, meshKind("EnvoyFilter"))
@@ -27,8 +27,8 @@ func TestToHelmAndBack(t *testing.T) {
 	}
 	shell(t, "helm upgrade sluice charts/sluice --namespace sluice-system --reuse-values --set drain=20s")
 
-	if said, want := person.install(t, "--set", "replicas=2", "--set", "policies.configMap="), []string{"policies.configMap: rules -> none", "replicas: 3 -> 2"}; !slices.Equal(said, want) {
-		t.Errorf("said %q", said)
+	if output, want := person.install(t, "--set", "replicas=2", "--set", "policies.configMap="), []string{"policies.configMap: rules -> none", "replicas: 3 -> 2"}; !slices.Equal(output, want) {
+		t.Errorf("said %q", output)
 	}
 	d := server(t)
 	if !slices.Contains(d.Spec.Template.Spec.Containers[0].Args, "--drain=20s") || len(d.Spec.Template.Spec.Volumes) != 1 || d.Annotations["meta.helm.sh/release-name"] != "" {
@@ -43,8 +43,8 @@ func TestToHelmAndBack(t *testing.T) {
 	}
 }
 
-// The lines of the page on upgrades are followed word for word.
-func TestAnInstallationGoesToHelmAndBack(t *testing.T) {
+// Runs the commands in docs/upgrades.md verbatim.
+func TestDocumentedHelmHandover(t *testing.T) {
 	assets, err := assetsDirectory()
 	if err != nil {
 		t.Fatal(err)
@@ -53,7 +53,8 @@ func TestAnInstallationGoesToHelmAndBack(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, lines, _ := strings.Cut(string(page), "\n## To Helm, and back\n\n```sh\n")
+	_, lines, _ := strings.Cut(string(page), "\n## Switch to or from Helm\n")
+	_, lines, _ = strings.Cut(lines, "```sh\n")
 	lines, _, _ = strings.Cut(lines, "```")
 	to, back, ok := strings.Cut(strings.TrimSpace(lines), "\n")
 	if !ok {
@@ -78,8 +79,8 @@ func TestAnInstallationGoesToHelmAndBack(t *testing.T) {
 		t.Errorf("%d of %v", *d.Spec.Replicas, d.Labels)
 	}
 	shell(t, back)
-	if said := person.install(t, "--set", "settings.mode=enforce"); !slices.Equal(said, []string{"settings.mode: shadow -> enforce"}) {
-		t.Errorf("said %q", said)
+	if output := person.install(t, "--set", "settings.mode=enforce"); !slices.Equal(output, []string{"settings.mode: shadow -> enforce"}) {
+		t.Errorf("said %q", output)
 	}
 	if binding := get(t, &admissionregistrationv1.ValidatingAdmissionPolicyBinding{}, "", "sluice-guard"); binding.Spec.ValidationActions[0] != admissionregistrationv1.Deny {
 		t.Errorf("it is %v", binding.Spec.ValidationActions)

@@ -11,7 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// brokerPod is a pod that Sluice gives the mesh's identity once it has a proxy.
+// brokerPod returns a pod that gets mesh identity once it has a sidecar.
 func brokerPod(namespace, name string) *corev1.Pod {
 	return &corev1.Pod{ObjectMeta: named(namespace, name), Spec: corev1.PodSpec{
 		ServiceAccountName: "default",
@@ -19,7 +19,7 @@ func brokerPod(namespace, name string) *corev1.Pod {
 	}}
 }
 
-// operatedPod is one as Strimzi makes it.
+// operatedPod returns a pod as Strimzi creates it.
 func operatedPod(namespace, name string) *corev1.Pod {
 	pod := &corev1.Pod{ObjectMeta: named(namespace, name), Spec: corev1.PodSpec{
 		Containers: []corev1.Container{{Name: "kafka", Image: "quay.io/strimzi/kafka:1.2.0-kafka-4.2.0", Command: []string{"/opt/kafka/kafka_run.sh"}}},
@@ -28,8 +28,9 @@ func operatedPod(namespace, name string) *corev1.Pod {
 	return pod
 }
 
-// In plaintext a broker would be Ready, and cut its cluster off. No server is needed to know.
-func TestNoBrokerComesBackWithoutTheIdentityThatItAsksFor(t *testing.T) {
+// A plaintext broker would become Ready and break its cluster. The admission policy denies it
+// without the webhook.
+func TestPolicyDeniesUnpatchedIdentityBrokers(t *testing.T) {
 	i := installChart(t, map[string]any{
 		"settings": map[string]any{"identity": map[string]any{"ports": []any{float64(9092)}}}, "identity": map[string]any{"filters": false},
 	})
@@ -91,16 +92,17 @@ func TestNoBrokerComesBackWithoutTheIdentityThatItAsksFor(t *testing.T) {
 		}
 	}
 
-	// With a server there, each broker goes on: this one is not to have the namespace's account.
+	// With the webhook running, the broker is admitted. It must not use the default service
+	// account.
 	i.start(t)
 	eventually(t, "a broker that Sluice sees", func(ctx context.Context) error {
 		return plane.client.Create(ctx, brokerPod(asking, "kafka-0"), client.DryRunAll)
 	})
 }
 
-// Brokers that run rely on the policy, also when Sluice goes. Without any it would refuse pods
-// for ever, and for nothing.
-func TestThePolicyForBrokersStaysWithThem(t *testing.T) {
+// The policy outlives Sluice while brokers depend on it. Without such brokers it is removed, or it
+// would deny pods forever.
+func TestIdentityPolicyStaysWhileBrokersNeedIt(t *testing.T) {
 	person := newInstalling(t)
 	person.install(t, "{settings: {identity: {ports: [9092]}}, identity: {filters: false}}")
 	broker := brokerPod(newNamespace(t, nil, nil), "kafka-0")
@@ -109,15 +111,15 @@ func TestThePolicyForBrokersStaysWithThem(t *testing.T) {
 		t.Fatal(err)
 	}
 	guard := "validatingadmissionpolicy " + webhook.IdentityGuardName
-	if err := person.installer.Trying().Remove(t.Context(), person.namespace); err != nil || !slices.Contains(person.said, "would have removed deployment "+person.namespace+" in "+person.namespace) {
-		t.Errorf("%v: %q", err, person.said)
+	if err := person.installer.Trying().Remove(t.Context(), person.namespace); err != nil || !slices.Contains(person.output, "would have removed deployment "+person.namespace+" in "+person.namespace) {
+		t.Errorf("%v: %q", err, person.output)
 	}
-	person.said = nil
+	person.output = nil
 	if err := person.installer.Remove(t.Context(), person.namespace); err != nil {
 		t.Fatal(err)
 	}
-	if slices.Contains(person.said, "removed "+guard) || !slices.Contains(person.said, "removed deployment "+person.namespace+" in "+person.namespace) {
-		t.Errorf("with a broker: %q", person.said)
+	if slices.Contains(person.output, "removed "+guard) || !slices.Contains(person.output, "removed deployment "+person.namespace+" in "+person.namespace) {
+		t.Errorf("with a broker: %q", person.output)
 	}
 	relying, err := person.installer.Relying(t.Context(), "", 0)
 	if want := "1 running pod: pod kafka-0 in " + broker.Namespace; err != nil || relying != want {
@@ -126,7 +128,7 @@ func TestThePolicyForBrokersStaysWithThem(t *testing.T) {
 	if err := plane.client.Delete(t.Context(), broker, client.GracePeriodSeconds(0)); err != nil {
 		t.Fatal(err)
 	}
-	if err := person.installer.Remove(t.Context(), person.namespace); err != nil || !slices.Contains(person.said, "removed "+guard) {
-		t.Errorf("without one: %v, %q", err, person.said)
+	if err := person.installer.Remove(t.Context(), person.namespace); err != nil || !slices.Contains(person.output, "removed "+guard) {
+		t.Errorf("without one: %v, %q", err, person.output)
 	}
 }

@@ -122,7 +122,7 @@ func TestPlanAuditAndInstallSeeMeshIdentity(t *testing.T) {
 	user.install(t, "--set", "image={repository: mirror/sluice, tag: one}", "--set", "settings.identity={ports: [9092], assumeProxy: true}", "--set", "identity.filters=false")
 	prints := func(command string, patterns ...string) {
 		t.Helper()
-		text, _ := user.said(t, command)
+		text, _ := user.output(t, command)
 		for _, pattern := range patterns {
 			if pattern, negated := strings.CutPrefix(pattern, "!"); regexp.MustCompile(pattern).MatchString(text) == negated {
 				t.Errorf("sluice %s: %q matches: %t", command, pattern, negated)

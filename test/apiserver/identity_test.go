@@ -21,8 +21,8 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// What the chart installs keeps brokers reachable, also from whoever uninstalls it: by
-// the API server itself, without a server of ours.
+// The chart's admission policies protect the objects that brokers depend on, without the webhook
+// and even during an uninstall.
 func TestLabelsFiltersAndSecretsStayWhileBrokersRelyOnThem(t *testing.T) {
 	installKind(t, meshKind("EnvoyFilter"))
 	i := installChart(t, map[string]any{"settings": map[string]any{"identity": map[string]any{"ports": []any{float64(9092)}}}})
@@ -104,7 +104,7 @@ func TestLabelsFiltersAndSecretsStayWhileBrokersRelyOnThem(t *testing.T) {
 		t.Errorf("a Secret that nobody uses: %v", err)
 	}
 
-	// As kubectl delete does with what sluice install --dry-run prints: filters come first.
+	// kubectl delete on the output of sluice install --dry-run deletes the filters first.
 	if err := deniedWith(plane.client.Delete(t.Context(), filter.DeepCopy()), "refuse everybody once it is gone"); err != nil {
 		t.Error(err)
 	}
@@ -119,7 +119,7 @@ func TestLabelsFiltersAndSecretsStayWhileBrokersRelyOnThem(t *testing.T) {
 	}
 }
 
-// haveFilters gives the mesh, which has the kind, the filters of ports.
+// haveFilters creates the EnvoyFilters for some ports. The CRD must be installed.
 func haveFilters(t *testing.T, ports []int) {
 	t.Helper()
 	for _, port := range ports {
@@ -135,7 +135,7 @@ func haveFilters(t *testing.T, ports []int) {
 			t.Fatal(err)
 		}
 		eventually(t, "the filter", func(ctx context.Context) error {
-			if _, known := plane.around.Object(ctx, surroundings.EnvoyFilter, meshNamespace, identity.FilterName(port)); known != surroundings.Found {
+			if _, known := plane.state.Object(ctx, surroundings.EnvoyFilter, meshNamespace, identity.FilterName(port)); known != surroundings.Found {
 				return fmt.Errorf("knowledge %d", known)
 			}
 			return nil
@@ -143,7 +143,7 @@ func haveFilters(t *testing.T, ports []int) {
 	}
 }
 
-// installKind adds a kind for the time of the test.
+// installKind installs a CRD for the duration of the test.
 func installKind(t *testing.T, kind *apiextensionsv1.CustomResourceDefinition) {
 	t.Helper()
 	installed, err := envtest.InstallCRDs(plane.config, envtest.CRDInstallOptions{CRDs: []*apiextensionsv1.CustomResourceDefinition{kind}, MaxTime: time.Minute})
@@ -154,10 +154,10 @@ func installKind(t *testing.T, kind *apiextensionsv1.CustomResourceDefinition) {
 		if err := envtest.UninstallCRDs(plane.config, envtest.CRDInstallOptions{CRDs: installed}); err != nil {
 			t.Error(err)
 		}
-		// The next test may install it again, which fails while it is being deleted.
+		// Wait for the deletion, because the next test may install the CRD again.
 		left := &unstructured.Unstructured{}
 		left.SetGroupVersionKind(apiextensionsv1.SchemeGroupVersion.WithKind("CustomResourceDefinition"))
-		err := wait.PollUntilContextTimeout(context.Background(), 50*time.Millisecond, patience, true, func(ctx context.Context) (bool, error) {
+		err := wait.PollUntilContextTimeout(context.Background(), 50*time.Millisecond, waitTimeout, true, func(ctx context.Context) (bool, error) {
 			err := plane.client.Get(ctx, client.ObjectKeyFromObject(kind), left)
 			return apierrors.IsNotFound(err), client.IgnoreNotFound(err)
 		})
@@ -171,8 +171,8 @@ func patch(ctx context.Context, object client.Object, text string) error {
 	return plane.client.Patch(ctx, object.DeepCopyObject().(client.Object), client.RawPatch("application/merge-patch+json", []byte(text)))
 }
 
-// deniedWith says that an error is not the one of a policy with that message; without
-// a message there should be no error.
+// deniedWith returns an error unless err is a policy denial with that message. An empty message
+// expects no error.
 func deniedWith(err error, message string) error {
 	switch {
 	case message == "":

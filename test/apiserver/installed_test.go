@@ -21,12 +21,11 @@ import (
 	"github.com/sluice-dev/sluice/charts"
 )
 
-// stage is the label of namespaces that an installed chart looks after. No other test
-// has it, so that no other test meets the chart.
+// stage is the namespace label that an installed chart selects, which isolates it from other tests.
 const stage = "sluice.test/stage"
 
-// installation is the chart in the API server, with its servers as processes of this
-// machine, which have the chart's rights, arguments and settings.
+// installation is the chart applied to the API server. Its webhook replicas run as local processes
+// with the chart's RBAC, arguments and settings.
 type installation struct {
 	namespace string
 	objects   []*unstructured.Unstructured
@@ -34,9 +33,8 @@ type installation struct {
 	replicas  []*served
 }
 
-// installChart applies what the chart renders to, with values laid over those of the
-// test, and starts a server. It looks after namespaces that are labelled with the
-// installation's own namespace.
+// installChart applies the chart with extra values and starts a webhook. It selects the namespaces
+// labeled with the installation's namespace.
 func installChart(t *testing.T, values map[string]any) *installation {
 	t.Helper()
 	i := &installation{namespace: newNamespace(t, nil, nil), balancer: newBalancer(t)}
@@ -44,13 +42,13 @@ func installChart(t *testing.T, values map[string]any) *installation {
 	return i
 }
 
-// upgrade applies the chart with these values in the place of those before.
+// upgrade reapplies the chart with new values.
 func (i *installation) upgrade(t *testing.T, values map[string]any) {
 	t.Helper()
 	i.objects = nil
 	for path, value := range map[string]any{
 		"fullnameOverride": i.namespace,
-		// Every test of this package may have an installation of its own.
+		// Names are unique, so that each test can have its own installation.
 		"webhooks.mutatingName": "aa-" + i.namespace, "webhooks.validatingName": i.namespace,
 		"webhooks.namespaceRequirements": []any{map[string]any{"key": stage, "operator": "In", "values": []any{i.namespace}}},
 		"drain":                          "1s",
@@ -74,7 +72,7 @@ func (i *installation) upgrade(t *testing.T, values map[string]any) {
 	}
 }
 
-// reach lets the API server call without a Service, for which nobody routes here.
+// reach points a webhook configuration at a URL, because Services are not routed here.
 func (i *installation) reach(t *testing.T, object *unstructured.Unstructured) {
 	t.Helper()
 	if object.GetKind() == "Certificate" && object.GetName() == i.namespace {
@@ -110,8 +108,8 @@ func (i *installation) apply(t *testing.T, object *unstructured.Unstructured) {
 	})
 }
 
-// applyAgain fails if applying all objects again would change any: that is what tools
-// that keep a cluster as it is written compare.
+// applyAgain fails if reapplying the objects would change any, which GitOps tools would report as
+// drift.
 func (i *installation) applyAgain(t *testing.T) {
 	t.Helper()
 	for _, object := range i.objects {
@@ -135,7 +133,7 @@ func (i *installation) applyAgain(t *testing.T) {
 	}
 }
 
-// one returns the object of that kind.
+// one returns the only object of a kind.
 func (i *installation) one(t *testing.T, kind string, into any) {
 	t.Helper()
 	at := slices.IndexFunc(i.objects, func(object *unstructured.Unstructured) bool { return object.GetKind() == kind })
@@ -147,7 +145,7 @@ func (i *installation) one(t *testing.T, kind string, into any) {
 	}
 }
 
-// start runs a server, and sends it reviews once it is ready.
+// start runs a webhook replica, and routes reviews to it once it is ready.
 func (i *installation) start(t *testing.T, flags ...string) *served {
 	t.Helper()
 	s := i.launch(t, flags...)
@@ -156,7 +154,7 @@ func (i *installation) start(t *testing.T, flags ...string) *served {
 	return s
 }
 
-// user is the service account of the servers.
+// user returns the webhook's service account.
 func (i *installation) user(t *testing.T) string {
 	t.Helper()
 	var deployment appsv1.Deployment
@@ -164,9 +162,8 @@ func (i *installation) user(t *testing.T) string {
 	return "system:serviceaccount:" + i.namespace + ":" + deployment.Spec.Template.Spec.ServiceAccountName
 }
 
-// launch runs a server with the arguments and the memory limit of the Deployment, as its
-// service account. What is different in a process of this machine comes after them, and
-// counts more.
+// launch runs a replica with the Deployment's arguments, memory limit and service account.
+// Arguments for running locally are appended and take precedence.
 func (i *installation) launch(t *testing.T, flags ...string) *served {
 	t.Helper()
 	var deployment appsv1.Deployment
@@ -187,8 +184,8 @@ func (i *installation) launch(t *testing.T, flags ...string) *served {
 	return s
 }
 
-// namespaceOf makes a namespace that the installation looks after, and waits until the
-// API server calls for it, if anybody is there to answer.
+// namespaceOf creates a selected namespace and, if a replica is running, waits until the API server
+// calls it.
 func (i *installation) namespaceOf(t *testing.T, annotations map[string]string) string {
 	t.Helper()
 	namespace := newNamespace(t, map[string]string{"istio-injection": "enabled", stage: i.namespace}, annotations)
@@ -207,7 +204,7 @@ func (i *installation) namespaceOf(t *testing.T, annotations map[string]string) 
 	return namespace
 }
 
-// zookeeperPod is a pod that Sluice changes.
+// zookeeperPod returns a pod that Sluice patches.
 func zookeeperPod(namespace, name string) *corev1.Pod {
 	template := zookeeper()
 	pod := &corev1.Pod{ObjectMeta: template.ObjectMeta, Spec: template.Spec}
@@ -215,7 +212,7 @@ func zookeeperPod(namespace, name string) *corev1.Pod {
 	return pod
 }
 
-// webPod is a pod that is none of Sluice's business.
+// webPod returns a pod that is unrelated to Kafka.
 func webPod(namespace, name string) *corev1.Pod {
 	return &corev1.Pod{ObjectMeta: named(namespace, name), Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "web", Image: "nginx"}}}}
 }

@@ -21,12 +21,12 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// installing is a person with sluice install, and an installation of the test's own.
+// installing runs the installer for one test's installation.
 type installing struct {
 	namespace string
 	installer *install.Installer
-	// said is what the last command printed.
-	said []string
+	// output is the output of the last command.
+	output []string
 }
 
 func newInstalling(t *testing.T) *installing {
@@ -41,7 +41,7 @@ func newInstalling(t *testing.T) *installing {
 	}
 	i := &installing{namespace: newNamespace(t, nil, nil)}
 	i.installer, err = install.New(t.Context(), webhook.Cluster{Kubeconfig: adminConfig(t)}, kinds, func(what string) error {
-		i.said = append(i.said, what)
+		i.output = append(i.output, what)
 		return nil
 	})
 	if err != nil {
@@ -55,7 +55,7 @@ func newInstalling(t *testing.T) *installing {
 	return i
 }
 
-// install installs with these values, and returns what was applied.
+// install installs with these values, and returns the applied objects.
 func (i *installing) install(t *testing.T, written string) (text []byte) {
 	t.Helper()
 	values := map[string]any{}
@@ -74,19 +74,19 @@ func (i *installing) install(t *testing.T, written string) (text []byte) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	i.said = nil
+	i.output = nil
 	if err := i.installer.Apply(t.Context(), text); err != nil {
 		t.Fatal(err)
 	}
 	return text
 }
 
-func TestInstallAppliesWhatItPrintsAndVerifyAsksForAnAnswer(t *testing.T) {
+func TestInstallAndVerify(t *testing.T) {
 	person := newInstalling(t)
 	person.install(t, "{}")
 	text := person.install(t, "{}") // the second time is an upgrade
-	if want := strings.Count(string(text), "\nkind: "); len(person.said) != want || !slices.Contains(person.said, "applied deployment "+person.namespace+" in "+person.namespace) {
-		t.Errorf("%d of %d: %q", len(person.said), want, person.said)
+	if want := strings.Count(string(text), "\nkind: "); len(person.output) != want || !slices.Contains(person.output, "applied deployment "+person.namespace+" in "+person.namespace) {
+		t.Errorf("%d of %d: %q", len(person.output), want, person.output)
 	}
 	cluster := webhook.Cluster{Kubeconfig: adminConfig(t)}
 	if _, err := install.Verify(t.Context(), cluster, "default", 0); err == nil || !strings.Contains(err.Error(), "Sluice did not see it") {
@@ -95,14 +95,14 @@ func TestInstallAppliesWhatItPrintsAndVerifyAsksForAnAnswer(t *testing.T) {
 
 	i := installChart(t, map[string]any{})
 	i.start(t)
-	verified, err := install.Verify(t.Context(), cluster, i.namespaceOf(t, nil), patience)
+	verified, err := install.Verify(t.Context(), cluster, i.namespaceOf(t, nil), waitTimeout)
 	if err != nil || !strings.Contains(verified.Summary, "quorum-listen/") {
 		t.Errorf("%+v, %v", verified, err)
 	}
 }
 
-// A guard that denies would go on refusing all pods when nobody marks them any more.
-func TestInstallingAgainRemovesWhatTheNewValuesLeaveOut(t *testing.T) {
+// A leftover guard in Deny mode would reject every Kafka pod.
+func TestUpgradePrunesObjects(t *testing.T) {
 	person := newInstalling(t)
 	person.install(t, "{guard: {action: Deny}}")
 	labels := map[string]string{"app.kubernetes.io/name": "sluice", "app.kubernetes.io/instance": person.namespace, "app.kubernetes.io/managed-by": "sluice"}
@@ -121,13 +121,13 @@ func TestInstallingAgainRemovesWhatTheNewValuesLeaveOut(t *testing.T) {
 
 	person.install(t, "{settings: {mode: shadow}}")
 	guard := "validatingadmissionpolicy " + person.namespace + "-guard"
-	if removed := slices.DeleteFunc(person.said, func(what string) bool { return !strings.HasPrefix(what, "removed ") }); !slices.Equal(removed, []string{
+	if removed := slices.DeleteFunc(person.output, func(what string) bool { return !strings.HasPrefix(what, "removed ") }); !slices.Equal(removed, []string{
 		"removed " + strings.Replace(guard, "policy ", "policybinding ", 1), "removed " + guard,
 	}) {
 		t.Errorf("removed were %q", removed)
 	}
 
-	// It takes no values to remove all the rest.
+	// Uninstalling needs no values.
 	if err := person.installer.Remove(t.Context(), person.namespace); err != nil {
 		t.Fatal(err)
 	}
@@ -142,8 +142,8 @@ func TestInstallingAgainRemovesWhatTheNewValuesLeaveOut(t *testing.T) {
 	}
 }
 
-// The caBundle of a webhook belongs to the servers, and would stay when the rest goes.
-func TestInstallingAgainTakesWebhooksAway(t *testing.T) {
+// Server-side apply alone would keep a removed webhook, because the replicas own its caBundle.
+func TestUpgradePrunesWebhooks(t *testing.T) {
 	person := newInstalling(t)
 	person.install(t, "{}")
 	servers, err := certs.New(plane.config, certs.Options{
@@ -153,7 +153,7 @@ func TestInstallingAgainTakesWebhooksAway(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	go func() { _ = servers.Start(t.Context()) }() // ends with the test
+	go func() { _ = servers.Start(t.Context()) }() // stops when the test ends
 	validating := &admissionregistrationv1.ValidatingWebhookConfiguration{ObjectMeta: named("", person.namespace)}
 	published := func(ctx context.Context) error {
 		if err := plane.client.Get(ctx, client.ObjectKeyFromObject(validating), validating); err != nil {

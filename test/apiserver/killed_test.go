@@ -13,16 +13,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// The kernel ends all servers at once, in the midst of reviews, as it does when they are
-// out of memory: nobody is refused anything, and who slipped by is found afterwards.
-func TestWhatIsCreatedWhileAllServersAreKilledIsFoundAfterwards(t *testing.T) {
+// All replicas are killed during reviews, as by the OOM killer. No pod is denied, and the audit
+// finds the unpatched ones.
+func TestAuditFindsPodsCreatedDuringACrash(t *testing.T) {
 	i := installChart(t, map[string]any{})
 	replicas := []*served{i.start(t), i.start(t)}
 	namespace := i.namespaceOf(t, nil)
 	lease := &coordinationv1.Lease{ObjectMeta: named("kube-node-lease", i.namespace)}
 	install(t, lease)
 
-	// Each runs until it is stopped, and a failure of one is a failure of the test.
+	// Each creator runs until it is stopped, and any error fails the test.
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	ours, others, leases := make(chan *tally), make(chan *tally), make(chan *tally)

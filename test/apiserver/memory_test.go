@@ -19,8 +19,8 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// resident returns the memory that a process has now and cannot give back, which a
-// container's limit is about: the pages of its program can be read again.
+// resident returns a process's anonymous resident memory. File-backed pages can be reclaimed, so
+// they do not count toward an OOM kill.
 func resident(t *testing.T, s *served) resource.Quantity {
 	t.Helper()
 	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", s.process.Process.Pid))
@@ -36,7 +36,7 @@ func resident(t *testing.T, s *served) resource.Quantity {
 	return resource.Quantity{}
 }
 
-// most follows the memory of a process, and returns what returns the most that it had.
+// most samples a process's memory, and returns a function that reports the peak.
 func most(t *testing.T, s *served) (stop func() resource.Quantity) {
 	t.Helper()
 	ended, found := make(chan struct{}), make(chan resource.Quantity)
@@ -60,8 +60,8 @@ func most(t *testing.T, s *served) (stop func() resource.Quantity) {
 	}
 }
 
-// large returns reviews as large as the API server sends them, and what somebody who
-// means harm could send: as many values as possible.
+// large returns the largest reviews that an API server sends, and hostile ones with as many values
+// as possible.
 func large(t *testing.T, namespace string) map[string][]byte {
 	t.Helper()
 	review := func(change func(pod map[string]any)) []byte {
@@ -76,7 +76,7 @@ func large(t *testing.T, namespace string) map[string][]byte {
 		}
 		return text
 	}
-	// What etcd takes.
+	// etcd's size limit.
 	const stored = 3 << 19
 	container := func(pod map[string]any) map[string]any {
 		return pod["spec"].(map[string]any)["containers"].([]any)[0].(map[string]any)
@@ -96,8 +96,8 @@ func large(t *testing.T, namespace string) map[string][]byte {
 	}
 }
 
-// The kernel ends a server that needs more than its limit. The largest reviews, many at
-// a time, do not make it need that; those that cannot be looked at are answered so.
+// Many concurrent maximum-size reviews must stay within the memory limit. Those that cannot be
+// processed get an error response.
 func TestTheLargestReviewsFitTheMemoryLimit(t *testing.T) {
 	i := installChart(t, map[string]any{})
 	s := i.start(t)
@@ -123,7 +123,8 @@ func TestTheLargestReviewsFitTheMemoryLimit(t *testing.T) {
 			senders.Go(func() {
 				for range 3 {
 					status, answer, err := send(t.Context(), body)
-					// A server may refuse a body, and close the connection, before all of it is sent.
+					// The webhook may reject a body and close the connection before it is fully
+					// sent.
 					if err != nil && len(body) <= webhook.MaxBody {
 						t.Errorf("%s: no answer: %v", name, err)
 					}
@@ -141,7 +142,7 @@ func TestTheLargestReviewsFitTheMemoryLimit(t *testing.T) {
 	for name, status := range answers {
 		t.Logf("%s, %d bytes: answers by status %v", name, len(bodies[name]), status)
 	}
-	// Alone each is answered as it should be.
+	// Sent alone, each review succeeds.
 	for name, want := range map[string]int{
 		"a long argument": http.StatusOK, "many variables": http.StatusOK, "an ordinary one": http.StatusOK,
 		"many values": http.StatusBadRequest, "no end of depth": http.StatusBadRequest,

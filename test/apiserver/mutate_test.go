@@ -19,8 +19,7 @@ import (
 
 const proxyConfig = "proxy.istio.io/config"
 
-// zookeeper is the template of a ZooKeeper that somebody told to listen on one
-// address only.
+// zookeeper returns a ZooKeeper template that binds only one address.
 func zookeeper() corev1.PodTemplateSpec {
 	return corev1.PodTemplateSpec{
 		ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{"app": "zookeeper"}},
@@ -36,8 +35,8 @@ func zookeeper() corev1.PodTemplateSpec {
 	}
 }
 
-// besideClassic is the same with a classic sidecar, for which it has to wait.
-func besideClassic() corev1.PodTemplateSpec {
+// withClassicSidecar returns the same template with a classic sidecar.
+func withClassicSidecar() corev1.PodTemplateSpec {
 	template := zookeeper()
 	template.Annotations = map[string]string{"sidecar.istio.io/nativeSidecar": "false"}
 	return template
@@ -49,7 +48,7 @@ func statefulSet(namespace string, template corev1.PodTemplateSpec) *appsv1.Stat
 		Spec: appsv1.StatefulSetSpec{
 			Replicas:            new(int32(2)),
 			ServiceName:         "zookeeper",
-			PodManagementPolicy: appsv1.ParallelPodManagement, // nothing here ever gets ready
+			PodManagementPolicy: appsv1.ParallelPodManagement, // pods never become ready here
 			Selector:            &metav1.LabelSelector{MatchLabels: template.Labels},
 			Template:            template,
 		},
@@ -80,7 +79,7 @@ func TestPodsOfAStatefulSetArePatchedWhenTheyAreCreated(t *testing.T) {
 		}
 	}
 
-	// The owner compares its template with what it wants.
+	// The template must be unchanged, because its owner would revert changes.
 	var stored appsv1.StatefulSet
 	if err := plane.client.Get(t.Context(), client.ObjectKeyFromObject(set), &stored); err != nil {
 		t.Fatal(err)
@@ -131,8 +130,8 @@ func TestServerSideDryRunShowsThePatchAndHasNoSideEffect(t *testing.T) {
 	}
 }
 
-// What does not concern us does not depend on us, not even for a moment.
-func TestAPodThatDoesNotConcernUsNeverReachesTheServer(t *testing.T) {
+// Unrelated pods must never depend on the webhook.
+func TestUnrelatedPodsSkipTheWebhook(t *testing.T) {
 	namespace := newNamespace(t, inMesh, nil)
 	g := newGate(t, namespace, settings.Default())
 	for i, container := range []corev1.Container{
@@ -167,8 +166,8 @@ func TestAPodThatDoesNotConcernUsNeverReachesTheServer(t *testing.T) {
 	}
 }
 
-// Pods in the system's namespaces are out of reach whatever they run.
-func TestSystemNamespacesNeverReachTheServer(t *testing.T) {
+// Pods in system namespaces are excluded, whatever they run.
+func TestSystemNamespacesSkipTheWebhook(t *testing.T) {
 	namespace := newNamespace(t, inMesh, nil)
 	g := newGate(t, namespace, settings.Default())
 	open := webhook.MutatingConfiguration(webhook.Endpoint{URL: g.url, CABundle: g.authority, Namespace: namespace})
@@ -204,7 +203,7 @@ func TestShadowModeWarnsAndPatchesNothing(t *testing.T) {
 	s.Mode = settings.Shadow
 	namespace := newNamespace(t, inMesh, nil)
 	newGate(t, namespace, s)
-	template := besideClassic()
+	template := withClassicSidecar()
 	pod := &corev1.Pod{ObjectMeta: template.ObjectMeta, Spec: template.Spec}
 	pod.Name, pod.Namespace = "zookeeper-0", namespace
 	c, given := newClient(t)
@@ -225,7 +224,7 @@ func TestShadowModeWarnsAndPatchesNothing(t *testing.T) {
 	}
 }
 
-func TestTheModeOfTheNamespaceCounts(t *testing.T) {
+func TestNamespaceModeApplies(t *testing.T) {
 	namespace := newNamespace(t, inMesh, map[string]string{"sluice.dev/mode": "off", "sluice.dev/quorum-listen": "enforce"})
 	newGate(t, namespace, settings.Default())
 	template := zookeeper()

@@ -22,15 +22,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// freshPlane is a cluster in which nothing was ever installed; until the end of the test
-// it takes the place of the one that the tests share. Its API server calls the addresses
-// behind a Service, since here nobody routes to a Service's own.
+// freshPlane replaces the shared control plane with an empty one for the duration of the test. Its
+// API server calls endpoints directly, because ClusterIPs are not routed here.
 func freshPlane(t *testing.T) {
 	t.Helper()
 	freshPlaneLike(t, "1.36")
 }
 
-// freshPlaneLike is the same as an earlier version of Kubernetes is.
+// freshPlaneLike does the same, emulating an earlier Kubernetes version.
 func freshPlaneLike(t *testing.T, version string) {
 	t.Helper()
 	fresh, err := startControlPlane(map[string]string{"enable-aggregator-routing": "true", "emulated-version": version})
@@ -47,12 +46,11 @@ func freshPlaneLike(t *testing.T, version string) {
 	})
 }
 
-// node does for the pods of one namespace what a kubelet and the controller of Endpoints
-// do: the containers are processes of this machine, with their arguments and with the
-// rights of their service account.
+// node stands in for the kubelet and the endpoints controller in one namespace. Containers run as
+// local processes with their arguments and service account.
 type node struct {
 	namespace string
-	// address is this machine's, since the API server calls no loopback address.
+	// address is this machine's IP, because the API server does not call loopback endpoints.
 	address string
 	ran     sync.WaitGroup
 }
@@ -61,7 +59,7 @@ type node struct {
 func runNode(t *testing.T, namespace string) *node {
 	t.Helper()
 	n := &node{namespace: namespace}
-	t.TempDir() // the first is the last that goes, after all pods
+	t.TempDir() // registered first, so that it runs after all pods have stopped
 	addresses, err := net.InterfaceAddrs()
 	if err != nil {
 		t.Fatal(err)
@@ -79,7 +77,7 @@ func runNode(t *testing.T, namespace string) *node {
 	n.ran.Go(func() {
 		for ctx.Err() == nil {
 			var list corev1.PodList
-			// The namespace may not be there yet, and the list is asked for again.
+			// The namespace may not exist yet; retry.
 			_ = plane.client.List(ctx, &list, client.InNamespace(namespace))
 			for at := range list.Items {
 				if pod := &list.Items[at]; !known[pod.UID] {
@@ -101,7 +99,7 @@ func runNode(t *testing.T, namespace string) *node {
 	return n
 }
 
-// run runs the one container of a pod until it ends, or the pod is gone.
+// run runs a pod's only container until it exits or the pod is deleted.
 func (n *node) run(ctx context.Context, t *testing.T, pod *corev1.Pod) error {
 	container := pod.Spec.Containers[0]
 	s := newServed(t, "system:serviceaccount:"+n.namespace+":"+pod.Spec.ServiceAccountName)
@@ -127,12 +125,12 @@ func (n *node) run(ctx context.Context, t *testing.T, pod *corev1.Pod) error {
 		s.listen = net.JoinHostPort(n.address, port)
 		arguments = append(arguments, "--settings", file, "--listen", s.listen, "--metrics", s.metrics, "--health", s.health)
 	}
-	var said bytes.Buffer
+	var output bytes.Buffer
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	process := exec.CommandContext(ctx, program, arguments...)
 	process.Env = append(os.Environ(), asSluice+"=1", "POD_NAMESPACE="+n.namespace)
-	process.Stdout, process.Stderr = &said, &said
+	process.Stdout, process.Stderr = &output, &output
 	if err := process.Start(); err != nil {
 		return err
 	}
@@ -159,12 +157,12 @@ func (n *node) run(ctx context.Context, t *testing.T, pod *corev1.Pod) error {
 		return err
 	}
 	if serves || phase == corev1.PodFailed {
-		return errors.New(said.String())
+		return errors.New(output.String())
 	}
 	return nil
 }
 
-// publish puts a server behind the Service once it is ready.
+// publish adds a replica to the Service's endpoints once it is ready.
 func (n *node) publish(ctx context.Context, t *testing.T, s *served) {
 	for {
 		if status, _, err := s.get(ctx, s.health, "/readyz"); err == nil && status == 200 {

@@ -24,10 +24,10 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// A Service and its first client are often created in one go, by one kubectl apply.
-func TestAServiceIsKnownFromItsFirstMoment(t *testing.T) {
+// One kubectl apply often creates a Service and its first client together.
+func TestNewServiceIsVisibleImmediately(t *testing.T) {
 	namespace := newNamespace(t, nil, nil)
-	if _, known := plane.around.Object(t.Context(), surroundings.Service, namespace, "young-0"); known != surroundings.Absent {
+	if _, known := plane.state.Object(t.Context(), surroundings.Service, namespace, "young-0"); known != surroundings.Absent {
 		t.Errorf("before it is there: knowledge %d", known)
 	}
 	for i := range 20 {
@@ -38,7 +38,7 @@ func TestAServiceIsKnownFromItsFirstMoment(t *testing.T) {
 		if err := plane.client.Create(t.Context(), service); err != nil {
 			t.Fatal(err)
 		}
-		found, known := plane.around.Object(t.Context(), surroundings.Service, namespace, service.Name)
+		found, known := plane.state.Object(t.Context(), surroundings.Service, namespace, service.Name)
 		if known != surroundings.Found || found.Root.At("spec", "clusterIP").Text() != "None" {
 			t.Errorf("%s: %s, knowledge %d", service.Name, found.Root.AppendJSON(nil), known)
 		}
@@ -47,7 +47,7 @@ func TestAServiceIsKnownFromItsFirstMoment(t *testing.T) {
 
 func TestObjectsOfANamespaceAreCompleteAndFollowTheCluster(t *testing.T) {
 	namespace := newNamespace(t, nil, nil)
-	if objects, complete := plane.around.Objects(t.Context(), surroundings.LimitRange, namespace); len(objects) > 0 || !complete {
+	if objects, complete := plane.state.Objects(t.Context(), surroundings.LimitRange, namespace); len(objects) > 0 || !complete {
 		t.Errorf("%v, complete %v", objects, complete)
 	}
 	limits := func(name, most string) *corev1.LimitRange {
@@ -64,7 +64,7 @@ func TestObjectsOfANamespaceAreCompleteAndFollowTheCluster(t *testing.T) {
 		t.Helper()
 		eventually(t, want, func(ctx context.Context) error {
 			var got []string
-			objects, _ := plane.around.Objects(ctx, surroundings.LimitRange, namespace)
+			objects, _ := plane.state.Objects(ctx, surroundings.LimitRange, namespace)
 			for _, object := range objects {
 				memory := object.Root.At("spec", "limits").Items()[0].At("max", "memory")
 				got = append(got, object.Root.At("metadata", "name").Text()+"="+memory.Text())
@@ -91,8 +91,8 @@ func TestObjectsOfANamespaceAreCompleteAndFollowTheCluster(t *testing.T) {
 	says("b=1Gi")
 }
 
-// Nobody watches all ConfigMaps of a cluster: one is read when it is asked for.
-func TestAConfigMapIsReadWhenItIsAskedFor(t *testing.T) {
+// ConfigMaps are not watched, but fetched on demand.
+func TestConfigMapsAreFetchedOnDemand(t *testing.T) {
 	namespace := newNamespace(t, nil, nil)
 	config := &corev1.ConfigMap{
 		ObjectMeta: named(namespace, "kafka"), Data: map[string]string{"server.properties": "broker.id=1"}, BinaryData: map[string][]byte{"store": {1}},
@@ -100,61 +100,61 @@ func TestAConfigMapIsReadWhenItIsAskedFor(t *testing.T) {
 	if err := plane.client.Create(t.Context(), config); err != nil {
 		t.Fatal(err)
 	}
-	found, known := plane.around.ConfigMap(t.Context(), namespace, "kafka")
+	found, known := plane.state.ConfigMap(t.Context(), namespace, "kafka")
 	if known != surroundings.Found || found.Data["server.properties"].Value != "broker.id=1" || len(found.Binary) != 1 {
 		t.Errorf("%+v, knowledge %d", found, known)
 	}
-	if _, known := plane.around.ConfigMap(t.Context(), namespace, "other"); known != surroundings.Absent {
+	if _, known := plane.state.ConfigMap(t.Context(), namespace, "other"); known != surroundings.Absent {
 		t.Errorf("knowledge %d", known)
 	}
 }
 
-// surround starts surroundings of their own and returns what they log.
-func surround(t *testing.T, config *rest.Config) (*surroundings.Cluster, *journal) {
+// surround starts a separate cluster state watcher and returns its log.
+func surround(t *testing.T, config *rest.Config) (*surroundings.Cluster, *logBuffer) {
 	t.Helper()
-	said := &journal{}
-	around, err := surroundings.NewCluster(config, meshNamespace, surroundings.Moment, slog.New(slog.NewTextHandler(said, nil)))
+	output := &logBuffer{}
+	state, err := surroundings.NewCluster(config, meshNamespace, surroundings.Moment, slog.New(slog.NewTextHandler(output, nil)))
 	if err != nil {
 		t.Fatal(err)
 	}
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan error, 1)
-	go func() { done <- around.Start(ctx) }()
+	go func() { done <- state.Start(ctx) }()
 	t.Cleanup(func() {
 		stop()
 		if err := <-done; err != nil {
 			t.Error(err)
 		}
 	})
-	return around, said
+	return state, output
 }
 
-// journal keeps what is written to it.
-type journal struct {
+// logBuffer is a concurrency-safe log buffer.
+type logBuffer struct {
 	mutex sync.Mutex
 	text  bytes.Buffer
 }
 
-func (j *journal) Write(text []byte) (int, error) {
+func (j *logBuffer) Write(text []byte) (int, error) {
 	j.mutex.Lock()
 	defer j.mutex.Unlock()
 	return j.text.Write(text)
 }
 
-func (j *journal) lines() []string {
+func (j *logBuffer) lines() []string {
 	j.mutex.Lock()
 	defer j.mutex.Unlock()
 	return strings.Split(strings.TrimSpace(j.text.String()), "\n")
 }
 
-// The mesh may be installed after Sluice, and nobody wants to restart Sluice then, nor
-// to read in its log that the mesh is still not there.
-func TestAKindOfTheMeshIsPickedUpWhenItComes(t *testing.T) {
-	around, said := surround(t, plane.config)
+// Istio may be installed after Sluice. That must need no restart, and must not fill the log in the
+// meantime.
+func TestLateIstioCRDIsWatched(t *testing.T) {
+	state, output := surround(t, plane.config)
 	rules := func(want int, wantComplete bool) {
 		t.Helper()
 		eventually(t, fmt.Sprintf("%d rules, complete %v", want, wantComplete), func(ctx context.Context) error {
-			objects, complete := around.Objects(ctx, surroundings.DestinationRule, "default")
+			objects, complete := state.Objects(ctx, surroundings.DestinationRule, "default")
 			if len(objects) != want || complete != wantComplete {
 				return fmt.Errorf("there are %d, complete %v", len(objects), complete)
 			}
@@ -162,7 +162,7 @@ func TestAKindOfTheMeshIsPickedUpWhenItComes(t *testing.T) {
 		})
 	}
 	rules(0, true)
-	if _, known := around.Object(t.Context(), surroundings.DestinationRule, "default", "kafka"); known != surroundings.Absent {
+	if _, known := state.Object(t.Context(), surroundings.DestinationRule, "default", "kafka"); known != surroundings.Absent {
 		t.Errorf("knowledge %d", known)
 	}
 
@@ -188,19 +188,19 @@ func TestAKindOfTheMeshIsPickedUpWhenItComes(t *testing.T) {
 	}}
 	eventually(t, "a DestinationRule", func(ctx context.Context) error { return plane.client.Create(ctx, rule) })
 	rules(1, true)
-	found, known := around.Object(t.Context(), surroundings.DestinationRule, "default", "kafka")
+	found, known := state.Object(t.Context(), surroundings.DestinationRule, "default", "kafka")
 	if known != surroundings.Found || found.Root.At("spec", "host").Text() != "kafka" {
 		t.Errorf("%s, knowledge %d", found.Root.AppendJSON(nil), known)
 	}
 
 	remove()
 	rules(0, true)
-	if lines := said.lines(); lines[0] != "" {
+	if lines := output.lines(); lines[0] != "" {
 		t.Errorf("the log says %q", lines)
 	}
 }
 
-// meshKind defines a kind as Istio does, but for its schema.
+// meshKind returns an Istio CRD without a schema.
 func meshKind(kind string) *apiextensionsv1.CustomResourceDefinition {
 	version := func(name string, storage bool) apiextensionsv1.CustomResourceDefinitionVersion {
 		return apiextensionsv1.CustomResourceDefinitionVersion{
@@ -221,7 +221,7 @@ func meshKind(kind string) *apiextensionsv1.CustomResourceDefinition {
 	}
 }
 
-func TestWhatNobodyGrantedIsUnknownAndSaidOnce(t *testing.T) {
+func TestForbiddenKindIsUnknownAndLoggedOnce(t *testing.T) {
 	user, err := plane.environment.AddUser(envtest.User{Name: "nobody"}, plane.config)
 	if err != nil {
 		t.Fatal(err)
@@ -237,7 +237,7 @@ func TestWhatNobodyGrantedIsUnknownAndSaidOnce(t *testing.T) {
 			return response, err
 		})
 	})
-	around, said := surround(t, config)
+	state, output := surround(t, config)
 	eventually(t, "a watch that tries again", func(context.Context) error {
 		if n := refused.Load(); n < 4 {
 			return fmt.Errorf("it was refused %d times", n)
@@ -245,20 +245,20 @@ func TestWhatNobodyGrantedIsUnknownAndSaidOnce(t *testing.T) {
 		return nil
 	})
 	for _, kind := range []string{"kind Service,", "kind Namespace,", "kind LimitRange,", "kind ConfigMap,"} {
-		if n := strings.Count(strings.Join(said.lines(), "\n"), kind); n != 1 {
-			t.Errorf("%d lines of %s in %q", n, kind, said.lines())
+		if n := strings.Count(strings.Join(output.lines(), "\n"), kind); n != 1 {
+			t.Errorf("%d lines of %s in %q", n, kind, output.lines())
 		}
 	}
-	if !strings.Contains(said.lines()[0], "grant Sluice the right to list and watch them") {
-		t.Errorf("the log does not say what to do: %s", said.lines()[0])
+	if !strings.Contains(output.lines()[0], "grant Sluice the right to list and watch them") {
+		t.Errorf("the log does not say what to do: %s", output.lines()[0])
 	}
-	if _, known := around.Object(t.Context(), surroundings.Service, "default", "kubernetes"); known != surroundings.Unknown {
+	if _, known := state.Object(t.Context(), surroundings.Service, "default", "kubernetes"); known != surroundings.Unknown {
 		t.Errorf("knowledge %d", known)
 	}
-	if _, known := around.ConfigMap(t.Context(), "default", "kafka"); known != surroundings.Unknown {
+	if _, known := state.ConfigMap(t.Context(), "default", "kafka"); known != surroundings.Unknown {
 		t.Errorf("knowledge %d", known)
 	}
-	if _, complete := around.Objects(t.Context(), surroundings.Service, "default"); complete {
+	if _, complete := state.Objects(t.Context(), surroundings.Service, "default"); complete {
 		t.Error("all Services are known")
 	}
 }

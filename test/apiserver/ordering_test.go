@@ -15,7 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/settings"
 )
 
-// restricted satisfies the pod security standard of that name.
+// restricted satisfies the restricted Pod Security Standard.
 func restricted() *corev1.SecurityContext {
 	return &corev1.SecurityContext{
 		AllowPrivilegeEscalation: new(false), RunAsNonRoot: new(true),
@@ -28,7 +28,7 @@ func amount(cpu, memory string) corev1.ResourceList {
 	return corev1.ResourceList{corev1.ResourceCPU: resource.MustParse(cpu), corev1.ResourceMemory: resource.MustParse(memory)}
 }
 
-// proxyOf is istio-proxy, whose place tells a native sidecar from a classic one.
+// proxyOf returns istio-proxy as a native or a classic sidecar.
 func proxyOf() corev1.Container {
 	return corev1.Container{
 		Name: "istio-proxy", Image: "docker.io/istio/proxyv2:1.31.1", SecurityContext: restricted(),
@@ -36,7 +36,7 @@ func proxyOf() corev1.Container {
 	}
 }
 
-// waitingNamespace is a namespace in which pods wait, with sidecars of one kind.
+// waitingNamespace creates a namespace with init ordering and one kind of sidecar.
 func waitingNamespace(t *testing.T, native bool) string {
 	t.Helper()
 	namespace := newNamespace(t, inMesh, nil)
@@ -66,7 +66,7 @@ func waitingNamespace(t *testing.T, native bool) string {
 	return namespace
 }
 
-// waitingBroker waits for ZooKeeper.
+// waitingBroker returns a broker that waits for ZooKeeper.
 func waitingBroker(namespace string) *corev1.Pod {
 	return &corev1.Pod{ObjectMeta: named(namespace, "kafka-0"), Spec: corev1.PodSpec{Containers: []corev1.Container{{
 		Name: "kafka", Image: "docker.io/bitnami/kafka:3.4.0", SecurityContext: restricted(),
@@ -75,7 +75,7 @@ func waitingBroker(namespace string) *corev1.Pod {
 	}}}}
 }
 
-// waiter returns the container that waits.
+// waiter returns the init ordering container.
 func waiter(t *testing.T, pod *corev1.Pod, native bool) *corev1.Container {
 	t.Helper()
 	list, name := pod.Spec.Containers, "sluice-gate"
@@ -96,7 +96,7 @@ func eachSidecar(t *testing.T, test func(t *testing.T, native bool)) {
 	}
 }
 
-// enforce demands the pod security standard of a namespace from now on.
+// enforce makes a namespace enforce a Pod Security Standard.
 func enforce(t *testing.T, namespace string) {
 	t.Helper()
 	var object corev1.Namespace
@@ -116,7 +116,7 @@ func enforce(t *testing.T, namespace string) {
 	})
 }
 
-func TestWhatWaitsIsRestricted(t *testing.T) {
+func TestWaitContainerMeetsRestrictedPodSecurity(t *testing.T) {
 	eachSidecar(t, func(t *testing.T, native bool) {
 		namespace := waitingNamespace(t, native)
 		enforce(t, namespace)
@@ -132,8 +132,8 @@ func TestWhatWaitsIsRestricted(t *testing.T) {
 	})
 }
 
-// The limits of a namespace would refuse what waits, were they not looked at.
-func TestWhatWaitsFitsTheLimitsOfItsNamespace(t *testing.T) {
+// The namespace's LimitRange would reject the container's default resources.
+func TestWaitContainerFitsLimitRange(t *testing.T) {
 	eachSidecar(t, func(t *testing.T, native bool) {
 		namespace := waitingNamespace(t, native)
 		ranges := &corev1.LimitRange{ObjectMeta: named(namespace, "limits"), Spec: corev1.LimitRangeSpec{Limits: []corev1.LimitRangeItem{{
@@ -161,8 +161,8 @@ func TestWhatWaitsFitsTheLimitsOfItsNamespace(t *testing.T) {
 	})
 }
 
-// A quota refuses pods with containers that do not say what they take.
-func TestWhatWaitsCountsAgainstAQuota(t *testing.T) {
+// A ResourceQuota rejects containers without requests.
+func TestWaitContainerPassesResourceQuota(t *testing.T) {
 	eachSidecar(t, func(t *testing.T, native bool) {
 		namespace := waitingNamespace(t, native)
 		quota := &corev1.ResourceQuota{ObjectMeta: named(namespace, "quota"), Spec: corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{
@@ -172,7 +172,7 @@ func TestWhatWaitsCountsAgainstAQuota(t *testing.T) {
 		if err := plane.client.Create(t.Context(), quota); err != nil {
 			t.Fatal(err)
 		}
-		// That is otherwise a controller's word.
+		// The quota controller would normally write the status.
 		quota.Status = corev1.ResourceQuotaStatus{Hard: quota.Spec.Hard, Used: corev1.ResourceList{
 			corev1.ResourceRequestsCPU: resource.MustParse("0"), corev1.ResourceRequestsMemory: resource.MustParse("0"),
 			corev1.ResourceLimitsCPU: resource.MustParse("0"), corev1.ResourceLimitsMemory: resource.MustParse("0"),
@@ -196,9 +196,8 @@ func TestWhatWaitsCountsAgainstAQuota(t *testing.T) {
 	})
 }
 
-// A node takes memory from guaranteed pods last, and gives them CPUs of their own: one
-// container with a request below its limit would end that.
-func TestAGuaranteedPodStaysOne(t *testing.T) {
+// A container with a request below its limit would cost the pod its Guaranteed QoS class.
+func TestGuaranteedQoSIsPreserved(t *testing.T) {
 	namespace := newNamespace(t, inMesh, nil)
 	s := settings.Default()
 	s.Images.Wait = "ghcr.io/sluice-dev/sluice:v1"

@@ -8,8 +8,8 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// The match conditions may let through what Recognise refuses, never the reverse.
-func TestWhateverIsRecognisedReachesTheServer(t *testing.T) {
+// The match conditions may select more pods than Recognise accepts, but never fewer.
+func TestRecognizedPodsReachTheWebhook(t *testing.T) {
 	recognised := 0
 	eachAdmitted(t, func(t *testing.T, a *admitted) {
 		if !a.recognised(t) {
@@ -28,7 +28,7 @@ func TestWhateverIsRecognisedReachesTheServer(t *testing.T) {
 	}
 }
 
-func TestEveryPatchAppliesThereAndGivesTheTreeThatTheRulesSaw(t *testing.T) {
+func TestPatchesApplyAndMatchTheCheckedTree(t *testing.T) {
 	patched := 0
 	eachAdmitted(t, func(t *testing.T, a *admitted) {
 		if a.mutated == nil || len(a.mutated.response.Patch) == 0 {
@@ -49,7 +49,7 @@ func TestEveryPatchAppliesThereAndGivesTheTreeThatTheRulesSaw(t *testing.T) {
 		if tree := parse(t, applied); !document.Equal(tree, a.mutated.tree) {
 			t.Errorf("the patch gives\n%s\nthe rules saw\n%s", applied, a.mutated.tree.AppendJSON(nil))
 		}
-		// The API server applied it too, and then filled in what is implied.
+		// The API server applied the patch too, and then added defaults.
 		stored := parse(t, a.judged.request.Object.Raw)
 		if missing := within(a.mutated.tree, stored, ""); missing != "" {
 			t.Errorf("the API server stored another value of %s:\n%s\nthe rules saw\n%s", missing, a.judged.request.Object.Raw, a.mutated.tree.AppendJSON(nil))
@@ -60,12 +60,12 @@ func TestEveryPatchAppliesThereAndGivesTheTreeThatTheRulesSaw(t *testing.T) {
 	}
 }
 
-// tokenPath is where the API server mounts the token of a service account.
+// tokenPath is the mount path of the service account token.
 const tokenPath = "/var/run/secrets/kubernetes.io/serviceaccount"
 
-// within returns the path of a value of part that whole has not, or "". What whole
-// has besides does not matter, except in lists, where it is the mount of a service
-// account's token: the API server appends that to each container that we add.
+// within returns the path of a value that part has and whole lacks, or "". Extra values in whole
+// are ignored. In lists, the only extra item allowed is the token mount that the API server adds to
+// each container.
 func within(part, whole *document.Node, path string) string {
 	if whole == nil {
 		return path

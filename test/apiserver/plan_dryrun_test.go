@@ -30,7 +30,7 @@ func injectSidecars(t *testing.T, namespace, image string) {
 		text, _ := json.Marshal(pod)
 		root, _ := document.ParseJSON(text)
 		proxy := mesh.FindSidecar(root)
-		return proxy.Container != nil || pod.Name != "probe" && mesh.Of(t.Context(), proxy, namespace, plane.around).Answer != mesh.Yes
+		return proxy.Container != nil || pod.Name != "probe" && mesh.Of(t.Context(), proxy, namespace, plane.state).Answer != mesh.Yes
 	}, func(pod *corev1.Pod) jsonpatch.Operation {
 		proxy := corev1.Container{Name: mesh.SidecarName, Image: image, RestartPolicy: new(corev1.ContainerRestartPolicyAlways)}
 		pod.Spec.Containers = slices.DeleteFunc(pod.Spec.Containers, func(c corev1.Container) bool { return c.Name == proxy.Name })

@@ -51,7 +51,7 @@ func TestPlanListsWhatARestartWouldChangeInASafeOrder(t *testing.T) {
 		t.Errorf("%q", steps[0].Back)
 	}
 
-	// Restarted with Sluice there, nothing is left to do.
+	// After a restart with the webhook running, the plan is empty.
 	newGate(t, namespace, settings.Default())
 	for _, pod := range pods(t, "both", namespace, 4) {
 		if err := plane.client.Delete(t.Context(), &pod, client.GracePeriodSeconds(0)); err != nil {
@@ -70,7 +70,7 @@ func TestPlanListsWhatARestartWouldChangeInASafeOrder(t *testing.T) {
 	})
 }
 
-// A template does not show that its pods have a native sidecar, which starts first by itself.
+// A template does not show that its pods get a native sidecar, which needs no hold.
 func TestPlanAsksForNoRestartThatChangesNothing(t *testing.T) {
 	namespace := newNamespace(t, inMesh, nil)
 	set := statefulSet(namespace, corev1.PodTemplateSpec{
@@ -97,8 +97,8 @@ func TestPlanAsksForNoRestartThatChangesNothing(t *testing.T) {
 	}
 }
 
-// What waits is placed behind istio-proxy, which no template has: a plan cannot know more than
-// that a restart may change something.
+// The init ordering container goes after istio-proxy, which a template lacks, so the plan can only
+// report a possible change.
 func TestPlanNamesWhatIsDecidedAtInjection(t *testing.T) {
 	namespace := newNamespace(t, inMesh, nil)
 	service := &corev1.Service{ObjectMeta: named(namespace, "zookeeper"), Spec: corev1.ServiceSpec{

@@ -1,8 +1,8 @@
 package apiserver
 
-// leftToServers are the changes that the policy leaves to servers, of the pods of the fixtures, by the
-// limit of an expression that is behind it.
-var leftToServers = map[string][]string{
+// webhookOnlyChanges lists the fixture changes that only the webhook makes, grouped by the limitation of
+// the admission policy.
+var webhookOnlyChanges = map[string][]string{
 	"it may be in a ConfigMap, which a policy does not read": {
 		"bitnami-kafka-chart-23/StatefulSet-kafka service-links/disabled",
 		"bitnami-kafka-chart-32/StatefulSet-kafka-controller service-links/disabled",

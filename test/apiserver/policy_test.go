@@ -20,7 +20,8 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// installPolicy installs Sluice without servers, and waits until its policy changes pods.
+// installPolicy installs Sluice without the webhook, and waits until its admission policy patches
+// pods.
 func installPolicy(t *testing.T, values map[string]any) *installation {
 	t.Helper()
 	values["replicas"] = 0
@@ -39,7 +40,7 @@ func installPolicy(t *testing.T, values map[string]any) *installation {
 	return i
 }
 
-// created is a pod as the API server would store it.
+// created returns a pod as the API server would store it.
 func created(t *testing.T, pod *corev1.Pod) *corev1.Pod {
 	t.Helper()
 	pod = pod.DeepCopy()
@@ -49,11 +50,11 @@ func created(t *testing.T, pod *corev1.Pod) *corev1.Pod {
 	return pod
 }
 
-func TestWithoutServersAPolicyMakesTheSimpleChanges(t *testing.T) {
+func TestPolicyPatchesWithoutWebhook(t *testing.T) {
 	i := installPolicy(t, map[string]any{})
 	pod := created(t, zookeeperPod(i.namespaceOf(t, nil), "zookeeper-0"))
-	if said := pod.Annotations[mutators.PolicyAnnotation]; said != "hold-application/set,quorum-listen/flipped,service-links/disabled" {
-		t.Errorf("it says %q", said)
+	if output := pod.Annotations[mutators.PolicyAnnotation]; output != "hold-application/set,quorum-listen/flipped,service-links/disabled" {
+		t.Errorf("it says %q", output)
 	}
 	if pod.Annotations[proxyConfig] != `{"holdApplicationUntilProxyStarts":true}` || *pod.Spec.EnableServiceLinks || env(&pod.Spec.Containers[0], "ZOO_LISTEN_ALLIPS_ENABLED") != "yes" {
 		t.Errorf("the pod is %+v", pod)
@@ -63,7 +64,7 @@ func TestWithoutServersAPolicyMakesTheSimpleChanges(t *testing.T) {
 	}
 }
 
-// Who is asked to leave pods alone does, in the words that servers know.
+// The policy honors the same mode annotations as the webhook.
 func TestThePolicyObeysModes(t *testing.T) {
 	i := installPolicy(t, map[string]any{"settings": map[string]any{"mutators": map[string]any{"quorum-listen": "shadow"}}})
 	for _, test := range []struct {
@@ -81,14 +82,14 @@ func TestThePolicyObeysModes(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			pod := zookeeperPod(i.namespaceOf(t, test.namespace), "zookeeper-0")
 			pod.Annotations = test.pod
-			if said := created(t, pod).Annotations[mutators.PolicyAnnotation]; said != test.want {
-				t.Errorf("it says %q, not %q", said, test.want)
+			if output := created(t, pod).Annotations[mutators.PolicyAnnotation]; output != test.want {
+				t.Errorf("it says %q, not %q", output, test.want)
 			}
 		})
 	}
 }
 
-// policyChecks is the API server's metric of policies that got as far as to their changes.
+// policyChecks is the API server's metric for policies whose match conditions passed.
 const policyChecks = "apiserver_mutating_admission_policy_check_total"
 
 func TestThePolicyLeavesOtherPodsAlone(t *testing.T) {
@@ -127,20 +128,20 @@ func manyVariables(count int) []corev1.EnvVar {
 	return all
 }
 
-// An expression has a budget, and a policy that is beyond it does nothing, without a word.
+// A policy that exceeds its CEL cost budget silently does nothing.
 func TestThePolicyChangesTheLargestPodsToo(t *testing.T) {
 	i := installPolicy(t, map[string]any{})
 	namespace := i.namespaceOf(t, nil)
 	pod := zookeeperPod(namespace, "zookeeper-0")
 	pod.Spec.Containers[0].Env = append(pod.Spec.Containers[0].Env, manyVariables(900)...)
 	pod.Spec.Containers = append(pod.Spec.Containers, repeated(15, corev1.Container{Image: "registry.example.com/a/rather/long/path/to/a/sidecar:1.2.3", Env: manyVariables(1000)})...)
-	if said := created(t, pod).Annotations[mutators.PolicyAnnotation]; said != "hold-application/set,quorum-listen/flipped,service-links/disabled" {
-		t.Errorf("of a pod with %d KiB it says %q", pod.Size()/1024, said)
+	if output := created(t, pod).Annotations[mutators.PolicyAnnotation]; output != "hold-application/set,quorum-listen/flipped,service-links/disabled" {
+		t.Errorf("of a pod with %d KiB it says %q", pod.Size()/1024, output)
 	}
 }
 
-// What a server decides is the same with a policy before it, and so is what it says.
-func TestAServerHasTheLastWordAfterThePolicy(t *testing.T) {
+// The webhook's patch and warnings are the same with and without the policy.
+func TestWebhookOverridesPolicy(t *testing.T) {
 	with, without := installChart(t, map[string]any{}), installChart(t, map[string]any{"admissionPolicy": map[string]any{"enabled": false}})
 	var pods [2]*corev1.Pod
 	for at, i := range []*installation{with, without} {
@@ -155,9 +156,9 @@ func TestAServerHasTheLastWordAfterThePolicy(t *testing.T) {
 	}
 }
 
-// The settings were changed since the policy was installed. It comes again after Istio, and so does the
-// server.
-func TestAServerInShadowModeUndoesWhatThePolicyDid(t *testing.T) {
+// The settings changed after the policy was installed. Both the policy and the webhook are
+// reinvoked after Istio.
+func TestShadowModeRevertsPolicyChanges(t *testing.T) {
 	namespace := installPolicy(t, map[string]any{}).namespaceOf(t, nil)
 	s := settings.Default()
 	s.Mode = settings.Shadow
@@ -170,11 +171,11 @@ func TestAServerInShadowModeUndoesWhatThePolicyDid(t *testing.T) {
 	}
 }
 
-// The pods of all fixtures, as servers get and leave them, beside what the policy alone makes of them.
-func TestThePolicyGivesTheSamePodsAsServersOrLess(t *testing.T) {
+// Compares the policy's result with the webhook's for all fixture pods.
+func TestPolicyMakesASubsetOfWebhookChanges(t *testing.T) {
 	i := installPolicy(t, map[string]any{})
 	known, seen := map[string]string{}, map[string]bool{}
-	for limit, pods := range leftToServers {
+	for limit, pods := range webhookOnlyChanges {
 		for _, pod := range pods {
 			known[pod] = limit
 		}
@@ -194,12 +195,12 @@ func TestThePolicyGivesTheSamePodsAsServersOrLess(t *testing.T) {
 		pod.Namespace = i.homeOf(t, a, homes)
 		byPolicy := created(t, &pod)
 		var did []string
-		if said := byPolicy.Annotations[mutators.PolicyAnnotation]; said != "" {
-			did = strings.Split(said, ",")
+		if output := byPolicy.Annotations[mutators.PolicyAnnotation]; output != "" {
+			did = strings.Split(output, ",")
 			changed++
 		}
 
-		// Without what it says it is what it was.
+		// Reverting the recorded changes restores the original pod.
 		text, err := json.Marshal(byPolicy)
 		if err != nil {
 			t.Fatal(err)
@@ -244,8 +245,8 @@ func TestThePolicyGivesTheSamePodsAsServersOrLess(t *testing.T) {
 	}
 }
 
-// homeOf returns a namespace for which the policy is, like that of a fixture's object. The modes of
-// the fixture's settings are annotations there.
+// homeOf returns a copy of a fixture object's namespace that the policy selects. The fixture's
+// modes become annotations.
 func (i *installation) homeOf(t *testing.T, a *admitted, homes map[string]string) string {
 	t.Helper()
 	annotations := map[string]string{}
@@ -264,7 +265,7 @@ func (i *installation) homeOf(t *testing.T, a *admitted, homes map[string]string
 	labels[stage] = i.namespace
 	key := fmt.Sprint(labels, annotations)
 	if homes[key] == "" {
-		// It outlives the subtest that needs it first.
+		// The namespace outlives the first subtest that needs it.
 		home := &corev1.Namespace{}
 		home.GenerateName, home.Labels, home.Annotations = "home-", labels, annotations
 		if err := plane.client.Create(t.Context(), home); err != nil {

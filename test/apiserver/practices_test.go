@@ -58,7 +58,7 @@ func failurePolicies(mutating *admissionregistrationv1.MutatingWebhookConfigurat
 	return list
 }
 
-// reviews counts, by their own metrics, what the servers of an installation were sent.
+// reviews returns the number of reviews that an installation received, from its metrics.
 func (i *installation) reviews(t *testing.T) float64 {
 	t.Helper()
 	total := 0.0
@@ -80,7 +80,7 @@ func (i *installation) reviews(t *testing.T) float64 {
 	return total
 }
 
-// answer is the patch by which a handler answers.
+// answer returns a handler's patch.
 func answer(t *testing.T, handler http.Handler, body string) []jsonpatch.Operation {
 	t.Helper()
 	request := httptest.NewRequest(http.MethodPost, "/", strings.NewReader(body))

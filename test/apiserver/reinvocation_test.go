@@ -20,9 +20,8 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// afterUs installs a webhook under the name of Istio's injector, which sorts after
-// ours. It makes the given change to every pod that does not have it yet. What
-// Istio itself makes of pods is tested in test/istio.
+// afterUs installs a stand-in for Istio's injector, whose name sorts after Sluice's. It applies the
+// given change once to every pod. The real injector is tested in test/istio.
 func afterUs(t *testing.T, namespace string, done func(*corev1.Pod) bool, change func(*corev1.Pod) jsonpatch.Operation) {
 	t.Helper()
 	url, authority := serveTLS(t, &admission.Webhook{Handler: admission.HandlerFunc(
@@ -40,7 +39,7 @@ func afterUs(t *testing.T, namespace string, done func(*corev1.Pod) bool, change
 	configuration.Name = "istio-sidecar-injector-" + namespace
 	second := &configuration.Webhooks[0]
 	second.Name = "namespace.sidecar-injector.istio.io"
-	second.MatchConditions, second.TimeoutSeconds = nil, new(gatePatience)
+	second.MatchConditions, second.TimeoutSeconds = nil, new(gateTimeoutSeconds)
 	second.ReinvocationPolicy = new(admissionregistrationv1.NeverReinvocationPolicy)
 	second.FailurePolicy = new(admissionregistrationv1.Fail)
 	only(second.NamespaceSelector, namespace)
@@ -73,7 +72,7 @@ func addProxy(*corev1.Pod) jsonpatch.Operation {
 	return jsonpatch.NewOperation("add", "/spec/containers/-", corev1.Container{Name: "istio-proxy", Image: "docker.io/istio/proxyv2:1.31.1"})
 }
 
-func TestAWebhookThatEditsThePodAfterwardsBringsUsBack(t *testing.T) {
+func TestLaterMutationReinvokesSluice(t *testing.T) {
 	namespace := newNamespace(t, inMesh, nil)
 	g := newGate(t, namespace, settings.Default())
 	afterUs(t, namespace, carriesProxy, addProxy)
@@ -93,8 +92,7 @@ func TestAWebhookThatEditsThePodAfterwardsBringsUsBack(t *testing.T) {
 		t.Errorf("operations: %v, then %v", first.Operations, second.Operations)
 	}
 
-	// Both passes together: what the first set is there once, and what needs the proxy
-	// came in the second.
+	// The first pass's changes appear once, and the second pass adds those that need the sidecar.
 	proxy := pod.Spec.Containers[0]
 	if proxy.Name != "istio-proxy" || proxy.Lifecycle == nil || proxy.Lifecycle.PostStart == nil || proxy.Lifecycle.PostStart.Exec == nil {
 		t.Errorf("the proxy does not hold the application: %+v", pod.Spec.Containers)
@@ -108,7 +106,7 @@ func TestAWebhookThatEditsThePodAfterwardsBringsUsBack(t *testing.T) {
 	stable(t, pod)
 }
 
-func TestAWebhookThatChangesNothingDoesNotBringUsBack(t *testing.T) {
+func TestNoReinvocationWithoutLaterMutation(t *testing.T) {
 	namespace := newNamespace(t, inMesh, nil)
 	g := newGate(t, namespace, settings.Default())
 	afterUs(t, namespace, carriesProxy, addProxy)
@@ -126,9 +124,9 @@ func TestAWebhookThatChangesNothingDoesNotBringUsBack(t *testing.T) {
 	stable(t, pod)
 }
 
-// A webhook may also undo what we did. We do it again, once: the API server brings
-// each webhook back once, and what is left is found by /validate.
-func TestAWebhookThatUndoesOurChangeDoesNotEndInALoop(t *testing.T) {
+// Another webhook may undo the patch. The API server reinvokes Sluice once, and /validate reports
+// what is still wrong.
+func TestRevertedPatchDoesNotLoop(t *testing.T) {
 	namespace := newNamespace(t, inMesh, nil)
 	g := newGate(t, namespace, settings.Default())
 	linksOn := func(pod *corev1.Pod) bool { return pod.Spec.EnableServiceLinks == nil || *pod.Spec.EnableServiceLinks }
@@ -150,7 +148,7 @@ func TestAWebhookThatUndoesOurChangeDoesNotEndInALoop(t *testing.T) {
 	}
 }
 
-// stable fails when the pipeline would change a stored pod once more.
+// stable fails if the pipeline would change a stored pod again.
 func stable(t *testing.T, pod *corev1.Pod) {
 	t.Helper()
 	pod = pod.DeepCopy()
@@ -163,10 +161,10 @@ func stable(t *testing.T, pod *corev1.Pod) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if workload.Recognise(t.Context(), root, "", plane.around) == nil {
+	if workload.Recognise(t.Context(), root, "", plane.state) == nil {
 		t.Error("the pod is no longer recognised")
 	}
-	result, err := pipeline.New(settings.Default(), plane.around).Review(t.Context(), pipeline.Request{Root: root})
+	result, err := pipeline.New(settings.Default(), plane.state).Review(t.Context(), pipeline.Request{Root: root})
 	if err != nil || len(result.Operations) > 0 {
 		t.Errorf("once more changes %v, %v", result.Operations, err)
 	}

@@ -25,18 +25,17 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// release is Sluice as it runs in a cluster: replicas that look after their own
-// certificates, behind one address, and webhook configurations that send one
-// namespace's pods there, and refuse them when nobody answers.
+// release is a set of replicas with self-managed certificates behind one address, and fail-closed
+// webhook configurations for one namespace.
 type release struct {
-	namespace string // of the Secret
-	watched   string // of the pods
+	namespace string // the Secret's namespace
+	watched   string // the pods' namespace
 	balancer  *balancer
 	flags     []string
 	user      string
 }
 
-// newRelease installs the configurations. lives are the flags with the lifetimes.
+// newRelease installs the webhook configurations. lives are the certificate lifetime flags.
 func newRelease(t *testing.T, lives ...string) *release {
 	t.Helper()
 	r := &release{namespace: newNamespace(t, nil, nil), watched: newNamespace(t, inMesh, nil), balancer: newBalancer(t)}
@@ -53,7 +52,7 @@ func newRelease(t *testing.T, lives ...string) *release {
 	for i := range mutating.Webhooks {
 		only(mutating.Webhooks[i].NamespaceSelector, r.watched)
 		mutating.Webhooks[i].FailurePolicy = new(admissionregistrationv1.Fail)
-		// What is asked is whether an answer comes, not how busy this machine is.
+		// A long timeout: the test checks for errors, not latency.
 		mutating.Webhooks[i].TimeoutSeconds = new(int32(30))
 	}
 	for i := range validating.Webhooks {
@@ -66,7 +65,7 @@ func newRelease(t *testing.T, lives ...string) *release {
 	return r
 }
 
-// start adds a replica, and returns when it is ready.
+// start adds a replica and waits until it is ready.
 func (r *release) start(t *testing.T) *served {
 	t.Helper()
 	s := newServed(t, r.user)
@@ -75,8 +74,7 @@ func (r *release) start(t *testing.T) *served {
 	return s
 }
 
-// grantCertificates lets a user keep the certificates in a namespace and publish
-// them in the configurations of its own name.
+// grantCertificates allows a user to manage the certificate Secret and the caBundles.
 func grantCertificates(t *testing.T, namespace, user string) {
 	t.Helper()
 	subjects := []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: user}}
@@ -97,26 +95,26 @@ func grantCertificates(t *testing.T, namespace, user string) {
 	}
 }
 
-// caller calls the webhook as an API server does: it trusts what the configuration
-// says at the moment, and keeps its connections.
+// caller calls the webhook as an API server does: it trusts the current caBundle and reuses
+// connections.
 type caller struct {
 	url    string
 	bundle atomic.Pointer[[]byte]
-	// expects is what every answer has to hold.
+	// expects must occur in every response.
 	expects string
 
 	mutex   sync.Mutex
 	clients map[string]*http.Client
-	// seen are the certificates that were presented, by serial number.
+	// seen holds the served certificates by serial number.
 	seen map[string]*x509.Certificate
 }
 
-// newCallerOf trusts nobody yet.
+// newCallerOf returns a caller without a trusted CA.
 func newCallerOf(b *balancer, expects string) *caller {
 	return &caller{url: "https://" + b.address + webhook.MutatePath, expects: expects, clients: map[string]*http.Client{}, seen: map[string]*x509.Certificate{}}
 }
 
-// newCaller follows a configuration.
+// newCaller returns a caller that follows a configuration's caBundle.
 func newCaller(t *testing.T, r *release) *caller {
 	t.Helper()
 	c := newCallerOf(r.balancer, `"patch":`)
@@ -145,7 +143,7 @@ func newCaller(t *testing.T, r *release) *caller {
 	return c
 }
 
-// client returns the client for what is trusted now.
+// client returns an HTTP client for the current caBundle.
 func (c *caller) client() *http.Client {
 	bundle := *c.bundle.Load()
 	c.mutex.Lock()
@@ -155,7 +153,7 @@ func (c *caller) client() *http.Client {
 	}
 	pool := x509.NewCertPool()
 	pool.AppendCertsFromPEM(bundle)
-	c.clients[string(bundle)] = &http.Client{Timeout: patience, Transport: &http.Transport{
+	c.clients[string(bundle)] = &http.Client{Timeout: waitTimeout, Transport: &http.Transport{
 		MaxIdleConnsPerHost: 32,
 		TLSClientConfig: &tls.Config{RootCAs: pool, VerifyConnection: func(state tls.ConnectionState) error {
 			c.mutex.Lock()
@@ -167,7 +165,7 @@ func (c *caller) client() *http.Client {
 	return c.clients[string(bundle)]
 }
 
-// call sends a review and demands an answer. fresh calls come over a new connection.
+// call sends a review and checks the response. With fresh it uses a new connection.
 func (c *caller) call(ctx context.Context, body []byte, fresh bool) error {
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, c.url, bytes.NewReader(body))
 	if err != nil {
@@ -193,7 +191,7 @@ func (c *caller) call(ctx context.Context, body []byte, fresh bool) error {
 	return nil
 }
 
-// tally is what came of many calls.
+// tally holds the results of many calls.
 type tally struct {
 	mutex  sync.Mutex
 	took   []time.Duration
@@ -209,13 +207,13 @@ func (y *tally) add(took time.Duration, err error) {
 	}
 }
 
-// percentile returns how long all but so many calls took.
+// percentile returns a latency percentile.
 func (y *tally) percentile(of float64) time.Duration {
 	slices.Sort(y.took)
 	return y.took[int(float64(len(y.took)-1)*of)]
 }
 
-// load calls at that rate, or as often as the machine can, until the context ends.
+// load sends reviews at up to the given rate until the context ends.
 func load(ctx context.Context, perSecond int, call func(ctx context.Context, count int) error) *tally {
 	y := &tally{}
 	var calls sync.WaitGroup
@@ -233,15 +231,15 @@ func load(ctx context.Context, perSecond int, call func(ctx context.Context, cou
 		calls.Go(func() {
 			defer func() { <-places }()
 			begin := time.Now()
-			// A call that was begun is finished: the end of the test is no failure.
+			// Let calls in flight finish, so that the end of the test causes no failure.
 			err := call(context.WithoutCancel(ctx), count)
 			y.add(time.Since(begin), err)
 		})
 	}
 }
 
-// Five hundred reviews a second over TLS, and pods through the API server, while the
-// authority and the leaf rotate several times and every replica is replaced.
+// Sends 500 reviews per second and creates pods, while the CA and the leaf rotate several times and
+// every replica is replaced.
 func TestNoRequestFailsWhileCertificatesRotateAndReplicasRoll(t *testing.T) {
 	r := newRelease(t, "--cert-lifetime", "12s", "--ca-lifetime", "24s")
 	replicas := []*served{r.start(t), r.start(t), r.start(t)}
@@ -271,7 +269,7 @@ func TestNoRequestFailsWhileCertificatesRotateAndReplicasRoll(t *testing.T) {
 		})
 	})
 	if measured() {
-		c := startNothing(t)
+		c := startNoOpHandler(t)
 		loads.Go(func() {
 			nothing = load(ctx, 500, func(ctx context.Context, count int) error { return c.call(ctx, body, count%100 == 0) })
 		})

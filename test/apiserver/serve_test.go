@@ -25,7 +25,8 @@ func TestServeIsReadyOnceItHasReadTheNamespacesAndDrainsWhenStopped(t *testing.T
 	if status, body, err := s.get(t.Context(), s.health, "/healthz"); err != nil || status != http.StatusOK {
 		t.Errorf("not alive: status %d, %v: %s", status, err, body)
 	}
-	// An API server that calls early gets an answer: what is unknown is not guessed.
+	// A request that arrives before the caches have synced is answered, with unknown for the
+	// missing state.
 	eventually(t, "an answer before the namespaces are read", func(ctx context.Context) error {
 		response, err := s.mutate(ctx, t, namespace)
 		if err == nil && response.Patch == nil {
@@ -77,7 +78,7 @@ func TestServeIsReadyOnceItHasReadTheNamespacesAndDrainsWhenStopped(t *testing.T
 	}
 }
 
-func TestServeTakesARenewedCertificate(t *testing.T) {
+func TestServeReloadsCertificate(t *testing.T) {
 	grant(t, "sluice-renewed")
 	s := serve(t, "sluice-renewed")
 	s.ready(t, http.StatusOK, "[+]certificate ok")
@@ -114,10 +115,10 @@ func TestServeStopsAlthoughItNeverGotReady(t *testing.T) {
 	}
 }
 
-// complaint is the line by which the program says why it ends.
+// complaint returns the error message with which the process exited.
 var complaint = regexp.MustCompile(`(?m)^error: .*$`)
 
-func TestServeSaysThatAnAddressIsTaken(t *testing.T) {
+func TestServeReportsAddressInUse(t *testing.T) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -128,22 +129,22 @@ func TestServeSaysThatAnAddressIsTaken(t *testing.T) {
 		t.Run(flag, func(t *testing.T) {
 			s := serve(t, "sluice-taken", flag, listener.Addr().String())
 			ended := s.wait(t)
-			said := complaint.FindString(ended.stderr) // what else ends may still log something
-			if ended.code != 2 || !strings.Contains(said, listener.Addr().String()) || !strings.Contains(said, "address already in use") {
+			output := complaint.FindString(ended.stderr) // other goroutines may still log while stopping
+			if ended.code != 2 || !strings.Contains(output, listener.Addr().String()) || !strings.Contains(output, "address already in use") {
 				t.Errorf("the server ended with %d: %s", ended.code, ended.stderr)
 			}
 		})
 	}
 }
 
-func TestServeSaysThatTheClusterRefusesItsCredentials(t *testing.T) {
+func TestServeReportsRejectedCredentials(t *testing.T) {
 	s := serve(t, "sluice-unknown", "--kubeconfig", anonymous(t))
-	if ended := s.wait(t); ended.code != 2 || !strings.Contains(ended.stderr, "asking the cluster at") || !strings.Contains(ended.stderr, "forbidden") {
+	if ended := s.wait(t); ended.code != 2 || !strings.Contains(ended.stderr, "connecting to the cluster at") || !strings.Contains(ended.stderr, "forbidden") {
 		t.Errorf("the server ended with %d: %s", ended.code, ended.stderr)
 	}
 }
 
-// anonymous writes a kubeconfig that names the API server and nobody.
+// anonymous writes a kubeconfig without credentials.
 func anonymous(t *testing.T) string {
 	t.Helper()
 	config := api.NewConfig()

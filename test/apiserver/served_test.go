@@ -38,8 +38,8 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// asSluice is set in the environment of a process of this test's own program that is
-// to be sluice. A server decides on loggers and signals for its whole process.
+// asSluice makes the test binary run as the CLI. The webhook needs its own process, because it sets
+// global loggers and signal handlers.
 const asSluice = "SLUICE_TEST_AS_SLUICE"
 
 func runAsSluice() int {
@@ -48,7 +48,7 @@ func runAsSluice() int {
 	return cli.Run(ctx, os.Args[1:], os.Stdin, os.Stdout, os.Stderr)
 }
 
-// served is sluice serve, as a person starts it.
+// served is a running sluice serve process.
 type served struct {
 	listen, metrics, health  string
 	certificate, key, config string
@@ -59,14 +59,14 @@ type served struct {
 	finished chan exit
 }
 
-// exit is how a command ended.
+// exit is the result of a process.
 type exit struct {
 	code   int
 	stderr string
 }
 
-// serve runs a server with a certificate in files, as a user who may do nothing yet
-// but what everybody may. Flags that are given twice count the second time.
+// serve runs the webhook with certificate files, as a user without any RBAC bindings. A repeated
+// flag overrides the earlier one.
 func serve(t *testing.T, user string, flags ...string) *served {
 	t.Helper()
 	s := newServed(t, user)
@@ -75,7 +75,7 @@ func serve(t *testing.T, user string, flags ...string) *served {
 	return s
 }
 
-// newServed prepares a server that runs as that user.
+// newServed prepares a webhook process for a user.
 func newServed(t *testing.T, user string) *served {
 	t.Helper()
 	directory := t.TempDir()
@@ -96,12 +96,12 @@ func newServed(t *testing.T, user string) *served {
 	if err := os.WriteFile(s.config, kubeconfig, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	// Each request sees the certificate of its moment.
+	// A new connection per request shows the current certificate.
 	s.client = &http.Client{Transport: &http.Transport{DisableKeepAlives: true, TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
 	return s
 }
 
-// run starts the process, which ends with the test.
+// run starts the process, which is stopped when the test ends.
 func (s *served) run(t *testing.T, flags []string) {
 	t.Helper()
 	arguments := append([]string{
@@ -120,7 +120,7 @@ func (s *served) run(t *testing.T, flags []string) {
 		t.Fatal(err)
 	}
 	go func() {
-		_ = s.process.Wait() // the exit code says more
+		_ = s.process.Wait() // the exit code is checked instead
 		s.finished <- exit{s.process.ProcessState.ExitCode(), stderr.String()}
 	}()
 	t.Cleanup(func() {
@@ -129,17 +129,17 @@ func (s *served) run(t *testing.T, flags []string) {
 	})
 }
 
-// stop tells the server to stop, as a kubelet does.
+// stop sends SIGTERM, as the kubelet does.
 func (s *served) stop() { _ = s.process.Process.Signal(syscall.SIGTERM) }
 
-// wait waits for the server's end, which may have been asked for before.
+// wait waits for the process to exit. It can be called more than once.
 func (s *served) wait(t *testing.T) exit {
 	t.Helper()
 	select {
 	case ended := <-s.finished:
 		s.finished <- ended
 		return ended
-	case <-time.After(patience):
+	case <-time.After(waitTimeout):
 		t.Error("the server does not end")
 		_ = s.process.Process.Kill()
 		return exit{}
@@ -175,7 +175,7 @@ func (s *served) certify(t *testing.T, serial int64) {
 	}
 }
 
-// shown is what a handshake shows, whoever signed it.
+// shown returns the served certificate without verifying it.
 func (s *served) shown(ctx context.Context) (tls.ConnectionState, error) {
 	dialer := tls.Dialer{Config: &tls.Config{InsecureSkipVerify: true}}
 	connection, err := dialer.DialContext(ctx, "tcp", s.listen)
@@ -186,7 +186,7 @@ func (s *served) shown(ctx context.Context) (tls.ConnectionState, error) {
 	return connection.(*tls.Conn).ConnectionState(), nil
 }
 
-// get asks one of the plain addresses.
+// get fetches a path from the metrics or health port.
 func (s *served) get(ctx context.Context, address, path string) (status int, body string, err error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+address+path, nil)
 	if err != nil {
@@ -205,7 +205,7 @@ func (s *served) do(request *http.Request) (status int, body string, err error) 
 	return response.StatusCode, string(text), err
 }
 
-// ready waits until /readyz answers so, with the text in it.
+// ready waits until /readyz returns the given status and text.
 func (s *served) ready(t *testing.T, status int, text string) {
 	t.Helper()
 	eventually(t, "readiness", func(ctx context.Context) error {
@@ -223,7 +223,7 @@ func (s *served) ready(t *testing.T, status int, text string) {
 	})
 }
 
-// reviewOf is a review of a ZooKeeper pod that is created.
+// reviewOf returns an AdmissionReview for creating a ZooKeeper pod.
 func reviewOf(t testing.TB, namespace string) []byte {
 	t.Helper()
 	template := zookeeper()
@@ -246,7 +246,7 @@ func reviewOf(t testing.TB, namespace string) []byte {
 	return body
 }
 
-// mutate sends a review of a ZooKeeper pod and returns the answer.
+// mutate sends that review and returns the response.
 func (s *served) mutate(ctx context.Context, t *testing.T, namespace string) (*admissionv1.AdmissionResponse, error) {
 	t.Helper()
 	body := reviewOf(t, namespace)
@@ -272,8 +272,7 @@ func (s *served) mutate(ctx context.Context, t *testing.T, namespace string) (*a
 	return review.Response, nil
 }
 
-// grant lets a user read what a server watches, and the mesh's ConfigMaps: all that it
-// needs.
+// grant gives a user the read permissions that the webhook needs.
 func grant(t *testing.T, user string) {
 	t.Helper()
 	read := []string{"get", "list", "watch"}

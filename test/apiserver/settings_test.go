@@ -19,9 +19,9 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// With the chart's rights: a mistake in the settings is told where they are written, and costs
-// nothing, not even at the next start.
-func TestAMistakeInTheSettingsIsToldAndLeavesTheLastOnesInUse(t *testing.T) {
+// With the chart's RBAC, invalid settings are reported on their ConfigMap, and the last valid ones
+// stay in use across a restart.
+func TestInvalidSettingsAreReportedAndIgnored(t *testing.T) {
 	i := installChart(t, map[string]any{})
 	file := filepath.Join(t.TempDir(), "settings.yaml")
 	write := func(text string) {
@@ -91,23 +91,24 @@ func TestAMistakeInTheSettingsIsToldAndLeavesTheLastOnesInUse(t *testing.T) {
 	}
 }
 
-func TestVerifyAndAuditSayThatTheServersDoNotUseWhatIsWritten(t *testing.T) {
+func TestVerifyAndAuditReportInvalidSettings(t *testing.T) {
 	i := installChart(t, map[string]any{})
 	i.start(t)
 	namespace := i.namespaceOf(t, nil)
-	// The installation's own configuration leads to this machine. This one is for no pod.
+	// The installation's configuration points at this machine, so add one that names the Service
+	// and matches no pod.
 	leads := webhook.MutatingConfiguration(webhook.Endpoint{Namespace: i.namespace, Service: i.namespace})
 	leads.Name = "zz-written-" + i.namespace
 	only(leads.Webhooks[0].NamespaceSelector, i.namespace)
 	install(t, leads)
-	verify := func(flags ...string) (code int, said string) {
+	verify := func(flags ...string) (code int, output string) {
 		t.Helper()
 		var out bytes.Buffer
 		arguments := append([]string{"verify", "-n", namespace, "--mutating-configuration", leads.Name, "--kubeconfig", adminConfig(t)}, flags...)
 		return cli.Run(t.Context(), arguments, strings.NewReader(""), &out, &out), out.String()
 	}
-	if code, said := verify(); code != 0 || !strings.Contains(said, "ok: Sluice sees the pods") || strings.Contains(said, "settings") {
-		t.Errorf("exit code %d: %s", code, said)
+	if code, output := verify(); code != 0 || !strings.Contains(output, "ok: Sluice sees the pods") || strings.Contains(output, "settings") {
+		t.Errorf("exit code %d: %s", code, output)
 	}
 
 	written := &corev1.ConfigMap{ObjectMeta: named(i.namespace, i.namespace)}
@@ -118,14 +119,14 @@ func TestVerifyAndAuditSayThatTheServersDoNotUseWhatIsWritten(t *testing.T) {
 	if err := patch(""); err == nil || !strings.Contains(err.Error(), `denied the request: `) || !strings.Contains(err.Error(), `settings.yaml:1:7: "enforced" is not allowed here`) {
 		t.Errorf("whoever writes a mistake is told %v", err)
 	}
-	// Nobody refuses what may be right for other servers.
+	// Settings for another version are not validated.
 	if err := patch(`"app.kubernetes.io/version": "0.0.1"`); err != nil {
 		t.Fatal(err)
 	}
-	code, said := verify()
+	code, output := verify()
 	for _, want := range []string{"ok: Sluice sees the pods", "error: the servers do not use", `settings.yaml:1:7: "enforced" is not allowed here`, "settings.yaml:2:19: ", i.namespace} {
-		if code != 1 || !strings.Contains(said, want) {
-			t.Errorf("exit code %d, no %q in: %s", code, want, said)
+		if code != 1 || !strings.Contains(output, want) {
+			t.Errorf("exit code %d, no %q in: %s", code, want, output)
 		}
 	}
 	report, _ := audited(t, leads.Name)
@@ -134,7 +135,7 @@ func TestVerifyAndAuditSayThatTheServersDoNotUseWhatIsWritten(t *testing.T) {
 	}
 }
 
-func TestAServerWithoutTheRightToKeepSettingsServesAndSaysSoOnce(t *testing.T) {
+func TestWebhookServesWithoutPermissionToSaveSettings(t *testing.T) {
 	grant(t, "sluice-unkept")
 	file := filepath.Join(t.TempDir(), "settings.yaml")
 	if err := os.WriteFile(file, []byte("mode: shadow"), 0o600); err != nil {

@@ -14,14 +14,14 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// A namespace and its first pod are often created in one go, by one kubectl apply.
-func TestANamespaceIsKnownFromItsFirstMoment(t *testing.T) {
+// One kubectl apply often creates a namespace and its first pod together.
+func TestNewNamespaceIsVisibleImmediately(t *testing.T) {
 	for range 20 {
 		namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "young-", Labels: inMesh, Annotations: map[string]string{"sluice.dev/mode": "off"}}}
 		if err := plane.client.Create(t.Context(), namespace); err != nil {
 			t.Fatal(err)
 		}
-		found, known := plane.around.Namespace(t.Context(), namespace.Name)
+		found, known := plane.state.Namespace(t.Context(), namespace.Name)
 		if known != surroundings.Found || found.Labels["istio-injection"] != "enabled" || found.Annotations["sluice.dev/mode"] != "off" {
 			t.Errorf("%s: %+v, knowledge %d", namespace.Name, found, known)
 		}
@@ -33,7 +33,7 @@ func TestANamespaceIsKnownFromItsFirstMoment(t *testing.T) {
 
 func TestNamespacesFollowTheirLabels(t *testing.T) {
 	name := newNamespace(t, nil, nil)
-	if found, known := plane.around.Namespace(t.Context(), name); known != surroundings.Found || found.Labels["istio-injection"] != "" {
+	if found, known := plane.state.Namespace(t.Context(), name); known != surroundings.Found || found.Labels["istio-injection"] != "" {
 		t.Errorf("%+v, knowledge %d", found, known)
 	}
 	namespace := &corev1.Namespace{}
@@ -45,40 +45,40 @@ func TestNamespacesFollowTheirLabels(t *testing.T) {
 		t.Fatal(err)
 	}
 	eventually(t, "the new label", func(ctx context.Context) error {
-		if found, _ := plane.around.Namespace(ctx, name); found.Labels["istio-injection"] != "enabled" {
+		if found, _ := plane.state.Namespace(ctx, name); found.Labels["istio-injection"] != "enabled" {
 			return fmt.Errorf("the labels are %v", found.Labels)
 		}
 		return nil
 	})
 }
 
-func TestANamespaceThatIsNotThereIsAbsent(t *testing.T) {
-	if _, known := plane.around.Namespace(t.Context(), "no-such-namespace"); known != surroundings.Absent {
+func TestMissingNamespaceIsAbsent(t *testing.T) {
+	if _, known := plane.state.Namespace(t.Context(), "no-such-namespace"); known != surroundings.Absent {
 		t.Errorf("knowledge %d", known)
 	}
-	if _, known := plane.around.Namespace(t.Context(), ""); known != surroundings.Unknown {
+	if _, known := plane.state.Namespace(t.Context(), ""); known != surroundings.Unknown {
 		t.Errorf("of no name at all: knowledge %d", known)
 	}
 }
 
-func TestNothingIsKnownBeforeTheFirstAnswer(t *testing.T) {
-	around, err := surroundings.NewCluster(plane.config, meshNamespace, surroundings.Moment, slog.New(slog.DiscardHandler))
+func TestStateIsUnknownBeforeSync(t *testing.T) {
+	state, err := surroundings.NewCluster(plane.config, meshNamespace, surroundings.Moment, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if around.Synced() {
+	if state.Synced() {
 		t.Error("synced without having started")
 	}
-	if _, known := around.Namespace(t.Context(), "default"); known != surroundings.Unknown {
+	if _, known := state.Namespace(t.Context(), "default"); known != surroundings.Unknown {
 		t.Errorf("knowledge %d", known)
 	}
-	if delivery := around.Mesh(t.Context()).Delivery; delivery != surroundings.DeliveryUnknown {
+	if delivery := state.Mesh(t.Context()).Delivery; delivery != surroundings.DeliveryUnknown {
 		t.Errorf("delivery %s", delivery)
 	}
-	if _, known := around.Object(t.Context(), surroundings.Service, "default", "kubernetes"); known != surroundings.Unknown {
+	if _, known := state.Object(t.Context(), surroundings.Service, "default", "kubernetes"); known != surroundings.Unknown {
 		t.Errorf("knowledge %d", known)
 	}
-	if services, complete := around.Objects(t.Context(), surroundings.Service, "default"); complete || services != nil {
+	if services, complete := state.Objects(t.Context(), surroundings.Service, "default"); complete || services != nil {
 		t.Errorf("%v, complete %v", services, complete)
 	}
 }
@@ -125,7 +125,7 @@ func TestDeliveryFollowsTheMeshConfiguration(t *testing.T) {
 	for revision, want := range map[string]surroundings.Delivery{
 		"canary": surroundings.DeliveryLocalhost, "default": surroundings.DeliveryPodIP, "a-tag": surroundings.DeliveryPodIP,
 	} {
-		if got := plane.around.MeshOf(ctx, revision).Delivery; got != want {
+		if got := plane.state.MeshOf(ctx, revision).Delivery; got != want {
 			t.Errorf("revision %s: %s", revision, got)
 		}
 	}
@@ -140,23 +140,23 @@ func TestDeliveryFollowsTheMeshConfiguration(t *testing.T) {
 func delivers(t *testing.T, want surroundings.Delivery) {
 	t.Helper()
 	eventually(t, "delivery "+string(want), func(ctx context.Context) error {
-		if got := plane.around.Mesh(ctx).Delivery; got != want {
+		if got := plane.state.Mesh(ctx).Delivery; got != want {
 			return fmt.Errorf("it is %s", got)
 		}
 		return nil
 	})
 }
 
-// Memory and rights grow with what is watched: no other ConfigMap, no Pod, no Secret
-// is, and of what is watched only what is asked for stays.
-func TestSurroundingsHoldNoMoreThanIsAskedFor(t *testing.T) {
+// Memory and RBAC grow with each watch. Pods, Secrets and other ConfigMaps are not watched, and
+// cached objects keep only the fields that are read.
+func TestCachesHoldOnlyRequiredData(t *testing.T) {
 	namespace := newNamespace(t, inMesh, nil)
 	service := &corev1.Service{ObjectMeta: named(namespace, "kafka"), Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 9092}}}}
 	service.Annotations = map[string]string{corev1.LastAppliedConfigAnnotation: "{}", "example.com/team": "events"}
 	if err := plane.client.Create(t.Context(), service, client.FieldOwner("test")); err != nil {
 		t.Fatal(err)
 	}
-	object, known := plane.around.Object(t.Context(), surroundings.Service, namespace, "kafka")
+	object, known := plane.state.Object(t.Context(), surroundings.Service, namespace, "kafka")
 	if known != surroundings.Found {
 		t.Fatalf("knowledge %d", known)
 	}
@@ -168,7 +168,7 @@ func TestSurroundingsHoldNoMoreThanIsAskedFor(t *testing.T) {
 		t.Errorf("too little is kept: %s", object.Root.AppendJSON(nil))
 	}
 	for _, never := range []surroundings.Kind{{Name: "Pod"}, {Name: "Secret"}} {
-		if object, known := plane.around.Object(t.Context(), never, namespace, "any"); known != surroundings.Unknown {
+		if object, known := plane.state.Object(t.Context(), never, namespace, "any"); known != surroundings.Unknown {
 			t.Errorf("%s: %s", never.Name, object.Root.AppendJSON(nil))
 		}
 	}

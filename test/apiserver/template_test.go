@@ -12,7 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-func TestATemplateAndThePodThatWasMadeOfItAgree(t *testing.T) {
+func TestTemplateAndPodGetTheSameVerdict(t *testing.T) {
 	compared := 0
 	eachAdmitted(t, func(t *testing.T, a *admitted) {
 		if a.template == nil {
@@ -26,7 +26,7 @@ func TestATemplateAndThePodThatWasMadeOfItAgree(t *testing.T) {
 				pod.Skips = append(slices.Clip(pod.Skips), skip)
 			}
 		}
-		// That an operator writes the template is no matter of the pod, and it does not know how many there are.
+		// A pod does not reveal that an operator writes its template, or the replica count.
 		common := func(v verdict.Verdict) []string {
 			return slices.DeleteFunc(codes(v), func(code string) bool { return code == string(verdict.OperatorsObject) || code == "quorum/single-copy" })
 		}
@@ -40,14 +40,13 @@ func TestATemplateAndThePodThatWasMadeOfItAgree(t *testing.T) {
 	}
 }
 
-// The exceptions: a webhook between the template and its pod, such as Istio's, shows
-// the pod something that the template does not have. The first pass still agrees; the
-// second one says what is new, and nothing that the first said is undone.
+// Another webhook, such as Istio's, can add something to the pod that the template lacks. The first
+// pass still agrees with the template, and the second only adds to it.
 func TestATemplateAndItsPodDifferByWhatAnotherWebhookAdds(t *testing.T) {
 	for _, test := range []struct {
 		name  string
 		proxy corev1.Container
-		// second are the codes of the pass that sees the proxy, and of the rules.
+		// second are the codes from the pass that sees the sidecar, and from the rules.
 		second []string
 	}{
 		{
@@ -81,7 +80,7 @@ func TestATemplateAndItsPodDifferByWhatAnotherWebhookAdds(t *testing.T) {
 				t.Fatalf("%d passes and %d judgements, want two of each", len(passes), len(judged))
 			}
 			template := judged[0].result.Verdict
-			template.Findings = nil // those of the pod are in the second judgement
+			template.Findings = nil // the pod's findings come from the validating review
 			if of, have := codes(template), codes(passes[0].result.Verdict); !slices.Equal(of, have) {
 				t.Errorf("of the template:   %v\nof the first pass: %v", of, have)
 			}

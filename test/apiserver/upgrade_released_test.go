@@ -53,7 +53,7 @@ func (r *oldRelease) upgradeWithInstall(t *testing.T) {
 	if settingsOf(t).ResourceVersion != before {
 		t.Error("the rejected upgrade changed the settings")
 	}
-	output, _ := user.said(t, "install", "--set", "image.tag=v2")
+	output, _ := user.output(t, "install", "--set", "image.tag=v2")
 	wantText(t, output, "mutators off: init-ordering (not configured")
 	r.checkCompatibility(t)
 	user.install(t)

@@ -21,7 +21,7 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 )
 
-// upgrading is a person with the program and a cluster of their own.
+// upgrading runs the CLI against a cluster of its own.
 type upgrading struct{ config string }
 
 func newUpgrading(t *testing.T) upgrading {
@@ -30,34 +30,34 @@ func newUpgrading(t *testing.T) upgrading {
 	return upgrading{config: adminConfig(t)}
 }
 
-// said runs the program, and returns all that it says.
-func (u upgrading) said(t *testing.T, arguments ...string) (text string, code int) {
+// output runs the CLI and returns its combined output.
+func (u upgrading) output(t *testing.T, arguments ...string) (text string, code int) {
 	t.Helper()
 	lines, code := u.sluice(t, arguments...)
 	return strings.Join(lines, "\n"), code
 }
 
-// sluice runs the program, and returns its lines and its exit code.
+// sluice runs the CLI and returns its output lines and exit code.
 func (u upgrading) sluice(t *testing.T, arguments ...string) (lines []string, code int) {
 	t.Helper()
-	var said, complained bytes.Buffer
-	code = cli.Run(t.Context(), append(arguments, "--kubeconfig", u.config), strings.NewReader(""), &said, &complained)
-	t.Logf("sluice %s: %d\n%s%s", strings.Join(arguments, " "), code, said.String(), complained.String())
-	return strings.Split(said.String()+complained.String(), "\n"), code
+	var output, complained bytes.Buffer
+	code = cli.Run(t.Context(), append(arguments, "--kubeconfig", u.config), strings.NewReader(""), &output, &complained)
+	t.Logf("sluice %s: %d\n%s%s", strings.Join(arguments, " "), code, output.String(), complained.String())
+	return strings.Split(output.String()+complained.String(), "\n"), code
 }
 
-// refused installs what is not to be, and returns what was said.
+// refused runs an install that must fail, and returns its output.
 func (u upgrading) refused(t *testing.T, arguments ...string) string {
 	t.Helper()
 	before := server(t).ResourceVersion
 	lines, code := u.sluice(t, append([]string{"install"}, arguments...)...)
-	if said := strings.Join(lines, "\n"); code == 0 || strings.Contains(said, "applied ") || server(t).ResourceVersion != before {
+	if output := strings.Join(lines, "\n"); code == 0 || strings.Contains(output, "applied ") || server(t).ResourceVersion != before {
 		t.Errorf("install %q ended with %d", arguments, code)
 	}
 	return strings.Join(lines, "\n")
 }
 
-// install installs, and returns what was said before the first object was applied.
+// install runs an install and returns its output up to the first applied object.
 func (u upgrading) install(t *testing.T, arguments ...string) []string {
 	t.Helper()
 	lines, code := u.sluice(t, append([]string{"install"}, arguments...)...)
@@ -68,7 +68,7 @@ func (u upgrading) install(t *testing.T, arguments ...string) []string {
 	return lines[:first]
 }
 
-// applyText applies what was printed, as kubectl apply does.
+// applyText applies rendered manifests as kubectl apply does.
 func applyText(t *testing.T, text string) {
 	t.Helper()
 	for document := range strings.SplitSeq(strings.TrimPrefix(text, "---\n"), "\n---\n") {
@@ -100,26 +100,26 @@ func server(t *testing.T) *appsv1.Deployment {
 	return get(t, &appsv1.Deployment{}, "sluice-system", "sluice")
 }
 
-func TestAnUpgradeForgetsNothing(t *testing.T) {
+func TestUpgradeKeepsValues(t *testing.T) {
 	person := newUpgrading(t)
-	if said := person.install(t, "--set", "settings.mode=shadow", "--set", "image.repository=mirror/sluice", "--set", "image.tag=v1", "--set", "replicas=3"); len(said) > 0 {
-		t.Errorf("the first time nothing changes: %q", said)
+	if output := person.install(t, "--set", "settings.mode=shadow", "--set", "image.repository=mirror/sluice", "--set", "image.tag=v1", "--set", "replicas=3"); len(output) > 0 {
+		t.Errorf("the first time nothing changes: %q", output)
 	}
-	for _, test := range []struct{ arguments, said []string }{
+	for _, test := range []struct{ arguments, output []string }{
 		{nil, nil},
 		{[]string{"--set", "settings.mode=enforce"}, []string{"settings.mode: shadow -> enforce"}},
 		{[]string{"--set", "settings.mode=enforce"}, nil},
 		{[]string{"--set", "settings.actions.namespaces.kafka-test.rules.mesh=deny"}, []string{"settings.actions.namespaces.kafka-test.rules.mesh: none -> deny"}},
 	} {
-		if said := person.install(t, test.arguments...); !slices.Equal(said, test.said) {
-			t.Errorf("%q said %q", test.arguments, said)
+		if output := person.install(t, test.arguments...); !slices.Equal(output, test.output) {
+			t.Errorf("%q said %q", test.arguments, output)
 		}
 	}
 	if d := server(t); *d.Spec.Replicas != 3 || d.Spec.Template.Spec.Containers[0].Image != "mirror/sluice:v1" {
 		t.Errorf("%d of %s", *d.Spec.Replicas, d.Spec.Template.Spec.Containers[0].Image)
 	}
 
-	// People change what is there. The settings are theirs, and the rest is as it was installed.
+	// Manual edits of the settings are kept, and other edits are reverted.
 	settings := settingsOf(t)
 	settings.Data["settings.yaml"] = strings.Replace(settings.Data["settings.yaml"], "mode: enforce", "mode: shadow", 1)
 	if err := plane.client.Update(t.Context(), settings, client.FieldOwner("kubectl-edit")); err != nil {
@@ -130,24 +130,24 @@ func TestAnUpgradeForgetsNothing(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []string{"replicas: 5 -> 3", "set back deployment sluice in sluice-system: .spec.replicas (kubectl)"}
-	if said := person.install(t); !slices.Equal(said, want) {
-		t.Errorf("said %q", said)
+	if output := person.install(t); !slices.Equal(output, want) {
+		t.Errorf("said %q", output)
 	}
 	if text := settingsOf(t).Data["settings.yaml"]; !strings.Contains(text, "mode: shadow") || !strings.Contains(text, "mesh: deny") {
 		t.Errorf("the settings are\n%s", text)
 	}
 
-	// What no server could read is mended.
+	// Invalid settings are replaced.
 	settings = settingsOf(t)
 	settings.Data["settings.yaml"] = strings.Replace(settings.Data["settings.yaml"], "mode: shadow", "mode: enforced", 1)
 	if err := plane.client.Update(t.Context(), settings, client.FieldOwner("kubectl-edit")); err != nil {
 		t.Fatal(err)
 	}
-	if said := strings.Join(person.install(t), "\n"); !strings.Contains(said, "settings.mode: enforced -> shadow") {
-		t.Errorf("said %s", said)
+	if output := strings.Join(person.install(t), "\n"); !strings.Contains(output, "settings.mode: enforced -> shadow") {
+		t.Errorf("said %s", output)
 	}
 
-	// A file replaces the whole.
+	// A values file replaces all stored values.
 	values := t.TempDir() + "/values.yaml"
 	if err := os.WriteFile(values, []byte("replicas: 1\n"), 0o600); err != nil {
 		t.Fatal(err)
@@ -162,9 +162,8 @@ func TestAnUpgradeForgetsNothing(t *testing.T) {
 	nothingLeft(t)
 }
 
-// What an earlier program installed has no stored values, and neither has what it printed and
-// kubectl applied.
-func TestAnUpgradeForgetsNothingOfWhatHasStoredNoValues(t *testing.T) {
+// Installations from an earlier version, or applied with kubectl, have no stored values.
+func TestUpgradeRecoversValuesFromLiveObjects(t *testing.T) {
 	person := newUpgrading(t)
 	installKind(t, meshKind("EnvoyFilter"))
 	for _, namespace := range []string{"payments", "orders"} {
@@ -182,23 +181,23 @@ func TestAnUpgradeForgetsNothingOfWhatHasStoredNoValues(t *testing.T) {
 	if err := plane.client.Update(t.Context(), settings, client.FieldOwner("kubectl-edit")); err != nil {
 		t.Fatal(err)
 	}
-	if said := person.refused(t, "--set", "image.tag=v2"); !strings.Contains(said, "give what is right with --set") {
+	if output := person.refused(t, "--set", "image.tag=v2"); !strings.Contains(output, "give what is right with --set") {
 		t.Error("it does not say what to do")
 	}
-	said := person.install(t, "--set", "settings.mode=enforce", "--set", "image.tag=v2")
-	if want := []string{"image.tag: v1 -> v2", "settings.mode: enforced -> enforce", "set back configmap sluice in sluice-system: .data.settings.yaml (kubectl-edit)"}; !slices.Equal(said, want) {
-		t.Errorf("said %q", said)
+	output := person.install(t, "--set", "settings.mode=enforce", "--set", "image.tag=v2")
+	if want := []string{"image.tag: v1 -> v2", "settings.mode: enforced -> enforce", "set back configmap sluice in sluice-system: .data.settings.yaml (kubectl-edit)"}; !slices.Equal(output, want) {
+		t.Errorf("said %q", output)
 	}
-	if said := person.install(t); len(said) > 0 {
-		t.Errorf("the second time it said %q", said)
+	if output := person.install(t); len(output) > 0 {
+		t.Errorf("the second time it said %q", output)
 	}
 	if d := server(t); *d.Spec.Replicas != 3 || !slices.Contains(d.Spec.Template.Spec.Containers[0].Args, "--identity-namespace=payments") {
 		t.Errorf("%d with %q", *d.Spec.Replicas, d.Spec.Template.Spec.Containers[0].Args)
 	}
 }
 
-// An upgrade that cannot be whole is none, and says all that is in its way at once.
-func TestAnUpgradeStopsBeforeItsFirstWriteOrNotAtAll(t *testing.T) {
+// An upgrade that cannot complete changes nothing, and reports all obstacles at once.
+func TestUpgradeFailsBeforeItsFirstWrite(t *testing.T) {
 	person := newUpgrading(t)
 	installKind(t, meshKind("EnvoyFilter"))
 	for _, namespace := range []string{"payments", "orders"} {
@@ -216,29 +215,29 @@ func TestAnUpgradeStopsBeforeItsFirstWriteOrNotAtAll(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	said := person.refused(t, "--set", "settings.identity.ports=[]", "--set", "identity.namespaces=[orders]", "--set", "settings.mesh.rootNamespace=nowhere")
+	output := person.refused(t, "--set", "settings.identity.ports=[]", "--set", "identity.namespaces=[orders]", "--set", "settings.mesh.rootNamespace=nowhere")
 	for _, want := range []string{
 		"settings.identity.ports: 9092 has to stay for 1 running pod: pod kafka-0 in payments", "identity.namespaces: payments has to stay",
 		"role sluice-mesh in nowhere, rolebinding sluice-mesh in nowhere: the namespace does not exist",
 	} {
-		if !strings.Contains(said, want) {
+		if !strings.Contains(output, want) {
 			t.Errorf("it does not say %q", want)
 		}
 	}
-	if strings.Contains(said, "9093 has") {
+	if strings.Contains(output, "9093 has") {
 		t.Error("nobody uses 9093")
 	}
-	if said := person.refused(t, "--set", "certificates.provider=cert-manager"); !strings.Contains(said, "the cluster has no kind Certificate of cert-manager.io/v1") {
+	if output := person.refused(t, "--set", "certificates.provider=cert-manager"); !strings.Contains(output, "the cluster has no kind Certificate of cert-manager.io/v1") {
 		t.Error("it does not say what is missing")
 	}
-	if said := person.refused(t, "--set", "fullnameOverride=gate"); !strings.Contains(said, "sluice uninstall --name sluice") {
+	if output := person.refused(t, "--set", "fullnameOverride=gate"); !strings.Contains(output, "sluice uninstall --name sluice") {
 		t.Error("it does not say what to do")
 	}
-	if said := person.refused(t, "--set", "priorityClassName=Not A Name"); !strings.Contains(said, "deployment sluice in sluice-system") {
+	if output := person.refused(t, "--set", "priorityClassName=Not A Name"); !strings.Contains(output, "deployment sluice in sluice-system") {
 		t.Error("it does not say which object is wrong")
 	}
 
-	// A tenant that has gone, and a kind that nobody needs, are no reason to stop.
+	// A deleted namespace or a missing optional CRD does not stop the upgrade.
 	if err := plane.client.Delete(t.Context(), &corev1.Namespace{ObjectMeta: named("", "orders")}); err != nil {
 		t.Fatal(err)
 	}
@@ -248,37 +247,37 @@ func TestAnUpgradeStopsBeforeItsFirstWriteOrNotAtAll(t *testing.T) {
 		}
 		return nil
 	})
-	if said, want := person.install(t, "--set", "settings.identity.ports=[9092]", "--set", "metrics.serviceMonitor.enabled=true"), []string{
+	if output, want := person.install(t, "--set", "settings.identity.ports=[9092]", "--set", "metrics.serviceMonitor.enabled=true"), []string{
 		"metrics.serviceMonitor.enabled: false -> true",
 		"settings.identity.ports: [9092,9093] -> [9092]",
 		"left out role sluice-identity in orders, rolebinding sluice-identity in orders: the namespace does not exist",
 		"left out servicemonitor sluice in sluice-system: the cluster has no kind ServiceMonitor of monitoring.coreos.com/v1",
-	}; !slices.Equal(said, want) {
-		t.Errorf("said %q", said)
+	}; !slices.Equal(output, want) {
+		t.Errorf("said %q", output)
 	}
-	if said := person.install(t, "--set", "identity.namespaces=[payments]"); !slices.Contains(said, "identity.namespaces: [\"payments\",\"orders\"] -> [\"payments\"]") {
-		t.Errorf("said %q", said)
+	if output := person.install(t, "--set", "identity.namespaces=[payments]"); !slices.Contains(output, "identity.namespaces: [\"payments\",\"orders\"] -> [\"payments\"]") {
+		t.Errorf("said %q", output)
 	}
 }
 
-// What kubectl has applied belongs to the installation: what is left out later goes.
-func TestWhatKubectlHasAppliedIsUpgraded(t *testing.T) {
+// Objects applied with kubectl are adopted, so that a later upgrade can remove them.
+func TestUpgradeAdoptsKubectlObjects(t *testing.T) {
 	person := newUpgrading(t)
 	lines, code := person.sluice(t, "install", "--dry-run", "--set", "policies.configMap=rules", "--set", "podLabels.a=b", "--set", "guard.action=Deny")
 	if code != 0 {
 		t.Fatal(code)
 	}
 	applyText(t, strings.Join(lines, "\n"))
-	if said, want := person.install(t, "--set", "policies.configMap=", "--set", "podLabels=null", "--set", "replicas=3"), []string{
+	if output, want := person.install(t, "--set", "policies.configMap=", "--set", "podLabels=null", "--set", "replicas=3"), []string{
 		"podLabels.a: b -> none", "policies.configMap: rules -> none", "replicas: 2 -> 3",
-	}; !slices.Equal(said, want) {
-		t.Errorf("said %q", said)
+	}; !slices.Equal(output, want) {
+		t.Errorf("said %q", output)
 	}
 	d := server(t)
 	if pod := d.Spec.Template; len(pod.Spec.Volumes) != 1 || pod.Labels["a"] != "" || *d.Spec.Replicas != 3 {
 		t.Errorf("%d, %v, %v", *d.Spec.Replicas, pod.Spec.Volumes, pod.Labels)
 	}
-	if said := person.install(t); len(said) > 0 {
-		t.Errorf("the second time it said %q", said)
+	if output := person.install(t); len(output) > 0 {
+		t.Errorf("the second time it said %q", output)
 	}
 }

@@ -13,8 +13,8 @@ import (
 	"github.com/sluice-dev/sluice/audit"
 )
 
-// The API server writes the zone of a node onto a pod when it is bound there: from then on the variable
-// that Sluice has given the broker has a value, and an audit tells where it runs.
+// The API server copies the node's zone label to a pod when it is bound. The broker's variable then
+// has a value, and the audit reports the zone.
 func TestABrokerThatIsBoundToANodeHasItsZone(t *testing.T) {
 	i := installChart(t, map[string]any{})
 	i.start(t)
@@ -25,7 +25,7 @@ func TestABrokerThatIsBoundToANodeHasItsZone(t *testing.T) {
 	var name string
 	attempts := 0
 	eventually(t, "a pod with the zone of its node", func(ctx context.Context) error {
-		attempts++ // a pod is bound once, and the API server may not have seen the node yet
+		attempts++ // a pod is bound only once, and the API server may not have cached the node yet
 		pod := &corev1.Pod{
 			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: fmt.Sprintf("kafka-%d", attempts), Annotations: map[string]string{"sluice.dev/rack": "enforce"}},
 			Spec: corev1.PodSpec{Containers: []corev1.Container{{
@@ -50,10 +50,10 @@ func TestABrokerThatIsBoundToANodeHasItsZone(t *testing.T) {
 		return nil
 	})
 
-	said, _ := audited(t, "aa-"+i.namespace, namespace)
-	if !slices.ContainsFunc(said.Zones, func(one audit.ZoneSpread) bool {
+	output, _ := audited(t, "aa-"+i.namespace, namespace)
+	if !slices.ContainsFunc(output.Zones, func(one audit.ZoneSpread) bool {
 		return one.Serve == "brokers" && slices.ContainsFunc(one.Zones, func(zone audit.Zone) bool { return zone.Name == "zone-a" && slices.Contains(zone.Pods, name) })
 	}) {
-		t.Errorf("the audit does not tell the zone of %s: %+v", name, said.Zones)
+		t.Errorf("the audit does not tell the zone of %s: %+v", name, output.Zones)
 	}
 }

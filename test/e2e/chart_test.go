@@ -1,6 +1,6 @@
 package e2e
 
-// Proves: charts certs webhook/verify.go
+// Proves: charts certs internal/install/verify.go
 
 import (
 	"cmp"
@@ -27,14 +27,14 @@ const (
 	chartTestHook = "Phase:          Succeeded"
 )
 
-// The chart is installed by Helm with its own pods in the mesh; its test passes, kubectl
-// runs the plugin on what is there, and nothing stays once the release has gone.
+// Helm installs the chart with the webhook's own pods in the mesh. The chart's test and the kubectl
+// plugin must work, and uninstalling must remove everything.
 func TestTheChartRunsInTheMeshAndLeavesNothing(t *testing.T) {
 	seen := newNamespace(t, with)
 	uninstall := fmt.Sprintf("helm uninstall %s --namespace %[1]s --wait --ignore-not-found", chartRelease)
 	t.Cleanup(func() {
 		shell(context.WithoutCancel(t.Context()), t, uninstall)
-		leave(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: chartRelease}})
+		deleteNamespace(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: chartRelease}})
 	})
 	repository, tag := image()
 	shell(t.Context(), t, fmt.Sprintf(`helm upgrade --install %s charts/sluice --namespace %[1]s --create-namespace --wait --timeout 6m \
@@ -44,7 +44,7 @@ func TestTheChartRunsInTheMeshAndLeavesNothing(t *testing.T) {
 		chartRelease, repository, tag, seen))
 
 	var pods corev1.PodList
-	if err := world.List(t.Context(), &pods, client.InNamespace(chartRelease), client.MatchingLabels{releaseLabel: chartRelease}); err != nil {
+	if err := testCluster.List(t.Context(), &pods, client.InNamespace(chartRelease), client.MatchingLabels{releaseLabel: chartRelease}); err != nil {
 		t.Fatal(err)
 	}
 	if len(pods.Items) < 2 {
@@ -56,29 +56,29 @@ func TestTheChartRunsInTheMeshAndLeavesNothing(t *testing.T) {
 			t.Errorf("%s has no proxy that is ready", pod.Name)
 		}
 	}
-	if said := shell(t.Context(), t, fmt.Sprintf("helm test %s --namespace %[1]s", chartRelease)); !strings.Contains(said, chartTestHook) {
-		t.Errorf("helm test said:\n%s", said)
+	if output := shell(t.Context(), t, fmt.Sprintf("helm test %s --namespace %[1]s", chartRelease)); !strings.Contains(output, chartTestHook) {
+		t.Errorf("helm test said:\n%s", output)
 	}
 	create(t, zooKeeperPod(seen))
-	said := shell(t.Context(), t, fmt.Sprintf("kubectl plugin list --name-only\nkubectl sluice audit -n %s --fail-on never \\\n"+
+	output := shell(t.Context(), t, fmt.Sprintf("kubectl plugin list --name-only\nkubectl sluice audit -n %s --fail-on never \\\n"+
 		"\t--mutating-configuration aa-%s --validating-configuration %[2]s", seen, chartRelease))
-	if !strings.Contains(said, "kubectl-sluice") || !strings.Contains(said, "1 pod with Kafka or ZooKeeper in 1 namespace") || strings.Contains(said, "audit/not-seen") {
-		t.Errorf("the plugin of kubectl said:\n%s", said)
+	if !strings.Contains(output, "kubectl-sluice") || !strings.Contains(output, "1 pod with Kafka or ZooKeeper in 1 namespace") || strings.Contains(output, "audit/not-seen") {
+		t.Errorf("the plugin of kubectl said:\n%s", output)
 	}
 
 	shell(t.Context(), t, uninstall)
 	eventually(t, "the end of what the release made", func(ctx context.Context) error { return nothingLeft(ctx, chartRelease) })
 }
 
-// image is Sluice's on the nodes.
+// image returns the Sluice image that is loaded on the nodes.
 func image() (repository, tag string) {
-	name := cmp.Or(os.Getenv("SLUICE_IMAGE"), "sluice:dev") // what make cluster makes
+	name := cmp.Or(os.Getenv("SLUICE_IMAGE"), "sluice:dev") // built by make cluster
 	colon := strings.LastIndexByte(name, ':')
 	return name[:colon], name[colon+1:]
 }
 
-// shell runs lines in the root of the project as a person does who has Helm, kubectl and
-// its plugin there, and returns what they print.
+// shell runs a script in the repository's root, with helm, kubectl and the kubectl plugin on the
+// PATH, and returns its output.
 func shell(ctx context.Context, t *testing.T, lines string) string {
 	t.Helper()
 	programs := t.TempDir()
@@ -100,16 +100,16 @@ func shell(ctx context.Context, t *testing.T, lines string) string {
 	command.Dir = root
 	command.Env = append(os.Environ(), "PATH="+programs+":"+os.Getenv("PATH"),
 		"HELM_CACHE_HOME="+programs, "HELM_CONFIG_HOME="+programs, "HELM_DATA_HOME="+programs)
-	said, err := command.CombinedOutput()
+	output, err := command.CombinedOutput()
 	if err != nil {
-		t.Fatalf("%v:\n%s", err, said)
+		t.Fatalf("%v:\n%s", err, output)
 	}
-	return string(said)
+	return string(output)
 }
 
-// nothingLeft says which objects carry the name of a release, of every kind that there is.
+// nothingLeft returns an error that lists the remaining objects of a release, of any kind.
 func nothingLeft(ctx context.Context, release string) error {
-	asking, err := discovery.NewDiscoveryClientForConfig(world.config)
+	asking, err := discovery.NewDiscoveryClientForConfig(testCluster.config)
 	if err != nil {
 		return err
 	}
@@ -125,7 +125,7 @@ func nothingLeft(ctx context.Context, release string) error {
 			}
 			var objects metav1.PartialObjectMetadataList
 			objects.APIVersion, objects.Kind = list.GroupVersion, resource.Kind+"List"
-			if err := world.List(ctx, &objects, client.MatchingLabels{releaseLabel: release}); err != nil {
+			if err := testCluster.List(ctx, &objects, client.MatchingLabels{releaseLabel: release}); err != nil {
 				return err
 			}
 			for i := range objects.Items {

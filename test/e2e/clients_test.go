@@ -23,15 +23,15 @@ import (
 )
 
 const (
-	// museum has a client of Kafka 0.10.
-	museum = "museum"
-	// limits is the ConfigMap with those of the clients, and limit what one of them may write, in
-	// bytes a second: a tenth of what each tries.
+	// oldClient is the service account of a Kafka 0.10 client.
+	oldClient = "museum"
+	// limits names the limits ConfigMap. limit is the produce quota in bytes per second, a tenth of
+	// what each client attempts.
 	limits = "kafka-limits"
 	limit  = 10_000
 )
 
-// The MBeans by which a broker tells what clients do, and what it is to tell.
+// The broker's per-client MBeans and their attributes.
 const (
 	produced  = "kafka.server:type=Produce,*"
 	rate      = "byte-rate"
@@ -40,16 +40,16 @@ const (
 	count     = "Count"
 )
 
-// Kafka 4 refuses the old client, so that the version before it has to name it.
-func TestBrokersTellAndLimitServiceAccounts(t *testing.T) {
-	claim := prove(t, identities, "Kafka tells what each service account writes, and limits it by a file")
+// This test uses Kafka 3.9, because Kafka 4 rejects the old client.
+func TestClientMetricsAndQuotas(t *testing.T) {
+	claim := prove(t, identities, "Brokers report and limit produce rates per service account")
 	claim.ran("Kafka " + kafkaOnZooKeeper)
-	l := layout{brokers: 1, watched: true, version: kafkaOnZooKeeper, accounts: []string{nodes, alice, bob, museum}}
-	claim.half(t, without, "two accounts that write are one to the broker, `user=ANONYMOUS`", func(t *testing.T, namespace string) {
+	l := layout{brokers: 1, watched: true, version: kafkaOnZooKeeper, accounts: []string{nodes, alice, bob, oldClient}}
+	claim.half(t, without, "two accounts share one rate, `user=ANONYMOUS`", func(t *testing.T, namespace string) {
 		g := l.apply(t, namespace)
 		g.ready(t)
 		g.mayWrite(t, alice, bob)
-		g.limitEverybody(t)
+		g.setDefaultQuota(t)
 		g.writes(t, alice)
 		g.writes(t, bob)
 		eventually(t, "a rate of all clients together", func(ctx context.Context) error {
@@ -62,24 +62,24 @@ func TestBrokersTellAndLimitServiceAccounts(t *testing.T) {
 			return err
 		})
 	})
-	claim.half(t, with, "each has a rate of its own; one is held to its limit while the other is not, and after a change of the ConfigMap it is the other way round, "+
-		"without a restart; a client of Kafka 0.10 is named by its account", func(t *testing.T, namespace string) {
+	claim.half(t, with, "each has its own rate; only the limited account is throttled, and editing the ConfigMap swaps them "+
+		"without a restart; a Kafka 0.10 client is reported by its account", func(t *testing.T, namespace string) {
 		reinstall(t, "settings.identity.clients=true", "settings.identity.limits="+limits)
 		create(t, &corev1.ConfigMap{
 			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: limits}, Data: map[string]string{identity.LimitsKey: limitOf(namespace, alice)},
 		})
 		g := l.apply(t, namespace)
 		g.ready(t)
-		g.mayWrite(t, alice, bob, museum)
+		g.mayWrite(t, alice, bob, oldClient)
 		before, err := getPod(t.Context(), namespace, g.pods[0])
 		if err != nil {
 			t.Fatal(err)
 		}
 		g.writes(t, alice)
 		g.writes(t, bob)
-		g.holdsBack(t, alice, bob)
+		g.waitForThrottling(t, alice, bob)
 		patch(t, object("v1", "ConfigMap", namespace, limits), fmt.Sprintf(`{"data":{%q:%q}}`, identity.LimitsKey, limitOf(namespace, bob)))
-		g.holdsBack(t, bob, alice)
+		g.waitForThrottling(t, bob, alice)
 		after, err := getPod(t.Context(), namespace, g.pods[0])
 		if err != nil {
 			t.Fatal(err)
@@ -87,9 +87,9 @@ func TestBrokersTellAndLimitServiceAccounts(t *testing.T) {
 		if after.UID != before.UID || status(after, "kafka").RestartCount != status(before, "kafka").RestartCount {
 			t.Error("the broker was restarted")
 		}
-		g.writes(t, museum, kgo.MaxVersions(kversion.V0_10_2()))
+		g.writes(t, oldClient, kgo.MaxVersions(kversion.V0_10_2()))
 		eventually(t, "the old client's name", func(ctx context.Context) error {
-			old, err := g.of(ctx, museum, requested, count)
+			old, err := g.of(ctx, oldClient, requested, count)
 			if err == nil && old == 0 {
 				err = errors.New("nobody has counted it")
 			}
@@ -105,8 +105,8 @@ func limitOf(namespace, account string) string {
 	return fmt.Sprintf("%s/%s.producer_byte_rate = %d\n", namespace, account, limit)
 }
 
-// mayWrite makes a topic, and lets accounts write to it.
-func (g *guarded) mayWrite(t *testing.T, accounts ...string) {
+// mayWrite creates a topic and allows the accounts to write to it.
+func (g *securedCluster) mayWrite(t *testing.T, accounts ...string) {
 	t.Helper()
 	admin := kadm.NewClient(g.client(t, nodes))
 	eventually(t, "the topic", func(ctx context.Context) error {
@@ -131,8 +131,8 @@ func (g *guarded) mayWrite(t *testing.T, accounts ...string) {
 	}
 }
 
-// limitEverybody sets a limit that nobody reaches: without any, Kafka has no rates of clients.
-func (g *guarded) limitEverybody(t *testing.T) {
+// setDefaultQuota sets a very high default quota, because Kafka has no per-client rates without one.
+func (g *securedCluster) setDefaultQuota(t *testing.T) {
 	t.Helper()
 	altered, err := kadm.NewClient(g.client(t, nodes)).AlterClientQuotas(t.Context(), []kadm.AlterClientQuotaEntry{{
 		Entity: kadm.ClientQuotaEntity{{Type: "user"}}, Ops: []kadm.AlterClientQuotaOp{{Key: "producer_byte_rate", Value: 1e15}},
@@ -145,11 +145,11 @@ func (g *guarded) limitEverybody(t *testing.T) {
 	}
 }
 
-// writes has an account write, ten times as much as the limit allows, until the test ends.
-func (g *guarded) writes(t *testing.T, account string, options ...kgo.Opt) {
+// writes produces at ten times the limit until the test ends.
+func (g *securedCluster) writes(t *testing.T, account string, options ...kgo.Opt) {
 	t.Helper()
 	c := g.client(t, account, append(options, kgo.DefaultProduceTopic("orders"), kgo.DisableIdempotentWrite(),
-		kgo.ProducerBatchCompression(kgo.NoCompression()))...) // what it sends is the same byte again and again
+		kgo.ProducerBatchCompression(kgo.NoCompression()))...) // the payload is all zeros
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
 	go func() {
@@ -157,7 +157,7 @@ func (g *guarded) writes(t *testing.T, account string, options ...kgo.Opt) {
 		pace := time.NewTicker(50 * time.Millisecond)
 		defer pace.Stop()
 		for ctx.Err() == nil {
-			_ = c.ProduceSync(ctx, &kgo.Record{Value: make([]byte, limit/2)}).FirstErr() // it goes on trying, as clients do
+			_ = c.ProduceSync(ctx, &kgo.Record{Value: make([]byte, limit/2)}).FirstErr() // retry, as real clients do
 			select {
 			case <-ctx.Done():
 			case <-pace.C:
@@ -170,8 +170,8 @@ func (g *guarded) writes(t *testing.T, account string, options ...kgo.Opt) {
 	})
 }
 
-// holdsBack waits until the broker holds one account to its limit, and the other writes more.
-func (g *guarded) holdsBack(t *testing.T, limited, free string) {
+// waitForThrottling waits until the broker throttles one account while the other produces more.
+func (g *securedCluster) waitForThrottling(t *testing.T, limited, free string) {
 	t.Helper()
 	eventually(t, limited+" is held to its limit, and "+free+" is not", func(ctx context.Context) error {
 		waits, err := g.of(ctx, limited, produced, heldBack)
@@ -190,8 +190,8 @@ func (g *guarded) holdsBack(t *testing.T, limited, free string) {
 	})
 }
 
-// of sums what a broker tells of one account.
-func (g *guarded) of(ctx context.Context, account, beans, attribute string) (sum float64, err error) {
+// of sums an MBean attribute for one account.
+func (g *securedCluster) of(ctx context.Context, account, beans, attribute string) (sum float64, err error) {
 	all, err := g.measured(ctx, beans, attribute)
 	for bean, value := range all {
 		if strings.Contains(bean+",", "client-namespace="+g.namespace+",") && strings.Contains(bean+",", "client-account="+account+",") {
@@ -201,10 +201,10 @@ func (g *guarded) of(ctx context.Context, account, beans, attribute string) (sum
 	return sum, err
 }
 
-// measured reads an attribute of all MBeans of a broker that fit, within its pod. There has to be
-// one.
-func (g *guarded) measured(ctx context.Context, beans, attribute string) (map[string]float64, error) {
-	// The tool is not to listen where the broker does.
+// measured reads an attribute of all matching MBeans inside the broker's pod. It fails if none
+// matches.
+func (g *securedCluster) measured(ctx context.Context, beans, attribute string) (map[string]float64, error) {
+	// The tool must not bind the broker's JMX port.
 	text, err := run(ctx, g.namespace, g.pods[0], "kafka", "env", "KAFKA_OPTS=", "KAFKA_HEAP_OPTS=-Xmx64M",
 		"/opt/kafka/bin/kafka-run-class.sh", "org.apache.kafka.tools.JmxTool", "--jmx-url", "service:jmx:rmi:///jndi/rmi://127.0.0.1:9101/jmxrmi",
 		"--object-name", beans, "--attributes", attribute, "--one-time", "--report-format", "properties")

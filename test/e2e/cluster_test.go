@@ -1,5 +1,5 @@
-// Package e2e shows on a real cluster with Istio what breaks without Sluice and works
-// with it, claim by claim. It speaks to a kubeconfig and to nothing else.
+// Package e2e tests Sluice on a real cluster with Istio. Each claim runs without and with Sluice.
+// The tests need only a kubeconfig.
 package e2e
 
 import (
@@ -28,12 +28,11 @@ import (
 
 var keep = flag.Bool("keep", false, "leave the namespaces of tests that failed")
 
-// patience bounds every wait. It is far longer than anything here takes on a busy
-// machine, since only a failure waits so long.
-const patience = 6 * time.Minute
+// waitTimeout is the timeout of every wait. It is generous, because only failing tests reach it.
+const waitTimeout = 6 * time.Minute
 
-// world is the cluster that the kubeconfig names, with Sluice in it.
-var world *cluster
+// testCluster is the cluster under test, with Sluice installed.
+var testCluster *cluster
 
 type cluster struct {
 	client.Client
@@ -44,7 +43,7 @@ type cluster struct {
 func TestMain(m *testing.M) {
 	flag.Parse()
 	os.Exit(func() int {
-		if err := enter(context.Background()); err != nil {
+		if err := connect(context.Background()); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			return 1
 		}
@@ -68,8 +67,8 @@ func TestMain(m *testing.M) {
 	}())
 }
 
-// enter connects to the cluster and looks whether it has what the tests need.
-func enter(ctx context.Context) error {
+// connect connects to the cluster and checks the prerequisites.
+func connect(ctx context.Context) error {
 	if os.Getenv("KUBECONFIG") == "" {
 		return errors.New("KUBECONFIG names no cluster to test on; make cluster starts one on this machine")
 	}
@@ -77,47 +76,47 @@ func enter(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	// The tests poll; the client's own limit of five requests a second would be theirs.
+	// The tests poll, so lift the client's default limit of five requests per second.
 	config.QPS = -1
 	config.WarningHandler = &warned
 	log.SetLogger(logr.Discard())
-	world = &cluster{config: config}
-	if world.Client, err = client.New(config, client.Options{Scheme: scheme.Scheme}); err != nil {
+	testCluster = &cluster{config: config}
+	if testCluster.Client, err = client.New(config, client.Options{Scheme: scheme.Scheme}); err != nil {
 		return err
 	}
-	if world.clientset, err = kubernetes.NewForConfig(config); err != nil {
+	if testCluster.clientset, err = kubernetes.NewForConfig(config); err != nil {
 		return err
 	}
-	if err := world.Get(ctx, client.ObjectKey{Namespace: meshNamespace, Name: "istiod"}, &corev1.Service{}); err != nil {
+	if err := testCluster.Get(ctx, client.ObjectKey{Namespace: meshNamespace, Name: "istiod"}, &corev1.Service{}); err != nil {
 		return fmt.Errorf("the cluster at %s has no istiod in %s: %w", config.Host, meshNamespace, err)
 	}
-	return clearUp(ctx)
+	return removeLeftovers(ctx)
 }
 
-// clearUp removes what a run left behind that was interrupted.
-func clearUp(ctx context.Context) error {
+// removeLeftovers removes the leftovers of an interrupted run.
+func removeLeftovers(ctx context.Context) error {
 	var namespaces corev1.NamespaceList
-	if err := errors.Join(restoreMesh(ctx), removeSluice(ctx), world.List(ctx, &namespaces, client.HasLabels{halfLabel})); err != nil {
+	if err := errors.Join(restoreMesh(ctx), removeSluice(ctx), testCluster.List(ctx, &namespaces, client.HasLabels{halfLabel})); err != nil {
 		return err
 	}
 	for i := range namespaces.Items {
 		namespace := &namespaces.Items[i]
-		if err := errors.Join(client.IgnoreNotFound(world.Delete(ctx, namespace)), gone(ctx, namespace)); err != nil {
+		if err := errors.Join(client.IgnoreNotFound(testCluster.Delete(ctx, namespace)), gone(ctx, namespace)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// gone waits until an object is no longer there.
+// gone waits until an object is deleted.
 func gone(ctx context.Context, object client.Object) error {
-	return wait.PollUntilContextTimeout(ctx, 200*time.Millisecond, patience, true, func(ctx context.Context) (bool, error) {
-		err := world.Get(ctx, client.ObjectKeyFromObject(object), object)
+	return wait.PollUntilContextTimeout(ctx, 200*time.Millisecond, waitTimeout, true, func(ctx context.Context) (bool, error) {
+		err := testCluster.Get(ctx, client.ObjectKeyFromObject(object), object)
 		return apierrors.IsNotFound(err), client.IgnoreNotFound(err)
 	})
 }
 
-// warned are the warnings that the API server has given so far.
+// warned collects the API server's warnings.
 var warned warnings
 
 type warnings struct {
@@ -125,7 +124,7 @@ type warnings struct {
 	texts []string
 }
 
-// HandleWarningHeader keeps a warning.
+// HandleWarningHeader records a warning.
 func (w *warnings) HandleWarningHeader(_ int, _, text string) {
 	w.mutex.Lock()
 	defer w.mutex.Unlock()
@@ -141,38 +140,38 @@ func (w *warnings) take() []string {
 	return taken
 }
 
-// half is one half of a claim: the world without Sluice, or with it.
+// half is one variant of a claim: without or with Sluice.
 type half string
 
-// The halves, by the namespace label that the webhook configurations select.
+// The values of halfLabel.
 const (
 	without half = "without"
 	with    half = "with"
 )
 
-// halfLabel tells the API server whether the pods of a namespace pass Sluice.
+// halfLabel is the namespace label that the webhook configurations select.
 const halfLabel = "sluice.test/half"
 
-// newNamespace makes a namespace in the mesh for a half of the test.
+// newNamespace creates a namespace with sidecar injection for one half of a test.
 func newNamespace(t *testing.T, h half) string {
 	t.Helper()
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
 		GenerateName: "sluice-e2e-" + string(h) + "-",
 		Labels:       map[string]string{halfLabel: string(h), "istio-injection": "enabled"},
 	}}
-	if err := world.Create(t.Context(), namespace); err != nil {
+	if err := testCluster.Create(t.Context(), namespace); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { leave(t, namespace) })
+	t.Cleanup(func() { deleteNamespace(t, namespace) })
 	apply(t, namespace.Name, "mesh.yaml", nil)
 	return namespace.Name
 }
 
-// leave removes a namespace and waits until it is gone, so that the next test has
-// the machine for itself. If the test failed it says first what was going on there.
-func leave(t *testing.T, namespace *corev1.Namespace) {
+// deleteNamespace deletes a namespace and waits for it, to free the machine for the next test. After a
+// failure it first logs the namespace's state.
+func deleteNamespace(t *testing.T, namespace *corev1.Namespace) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), waitTimeout)
 	defer cancel()
 	if t.Failed() {
 		describe(ctx, t, namespace.Name)
@@ -180,10 +179,10 @@ func leave(t *testing.T, namespace *corev1.Namespace) {
 			return
 		}
 	}
-	// What still starts or hangs need not end well.
+	// Pods that are still starting or stuck need no graceful shutdown.
 	err := errors.Join(
-		world.Delete(ctx, namespace),
-		world.DeleteAllOf(ctx, &corev1.Pod{}, client.InNamespace(namespace.Name), client.GracePeriodSeconds(1)))
+		testCluster.Delete(ctx, namespace),
+		testCluster.DeleteAllOf(ctx, &corev1.Pod{}, client.InNamespace(namespace.Name), client.GracePeriodSeconds(1)))
 	if err == nil {
 		err = gone(ctx, namespace)
 	}
@@ -202,16 +201,16 @@ func apply(t *testing.T, namespace, manifest string, values map[string]any) {
 
 func create(t *testing.T, object client.Object) {
 	t.Helper()
-	if err := world.Create(t.Context(), object); err != nil {
+	if err := testCluster.Create(t.Context(), object); err != nil {
 		t.Fatalf("creating %s %s: %v", object.GetObjectKind().GroupVersionKind().Kind, object.GetName(), err)
 	}
 }
 
-// eventually asks until the answer is nil, and fails with the last answer.
+// eventually retries until ask returns nil, and otherwise fails with its last error.
 func eventually(t *testing.T, what string, ask func(ctx context.Context) error) {
 	t.Helper()
 	var last error
-	err := wait.PollUntilContextTimeout(t.Context(), 500*time.Millisecond, patience, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(t.Context(), 500*time.Millisecond, waitTimeout, true, func(ctx context.Context) (bool, error) {
 		last = ask(ctx)
 		return last == nil, nil
 	})
@@ -220,12 +219,12 @@ func eventually(t *testing.T, what string, ask func(ctx context.Context) error) 
 	}
 }
 
-// describe logs the state of a namespace: what a person would ask for first.
+// describe logs the pods, logs and Events of a namespace.
 func describe(ctx context.Context, t *testing.T, namespace string) {
 	t.Helper()
 	var pods corev1.PodList
 	var events corev1.EventList
-	if err := errors.Join(world.List(ctx, &pods, client.InNamespace(namespace)), world.List(ctx, &events, client.InNamespace(namespace))); err != nil {
+	if err := errors.Join(testCluster.List(ctx, &pods, client.InNamespace(namespace)), testCluster.List(ctx, &events, client.InNamespace(namespace))); err != nil {
 		t.Logf("namespace %s: %v", namespace, err)
 		return
 	}

@@ -15,44 +15,44 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// noRoom keeps pods from having a node: as when the cluster has to grow for them first.
-const noRoom = "sluice.test/no-room"
+// unschedulable keeps pods unscheduled, as if the cluster had to scale up first.
+const unschedulable = "sluice.test/no-room"
 
-// nobodyThere is what Kafka's clients say while there are no brokers.
-const nobodyThere = `Timed out waiting for a node assignment`
+// noBrokersError is the error that Kafka clients log while no broker is up.
+const noBrokersError = `Timed out waiting for a node assignment`
 
-// waiting are the settings with which pods wait, for longer than anything takes here.
+// waiting returns the install flags that enable init ordering with this timeout.
 func waiting(timeout string) []string {
 	repository, tag := image()
 	return []string{"settings.images.wait=" + repository + ":" + tag, "settings.initOrdering.timeout=" + timeout}
 }
 
-// Everything is created at once, and ZooKeeper, for which all others wait, comes last.
+// Everything is created at once, and ZooKeeper, on which the rest depends, is scheduled last.
 func TestAColdStartIsInOrder(t *testing.T) {
 	reinstall(t, waiting("15m")...)
 	for _, native := range []bool{true, false} {
-		kind, job := "classic", "; a Job is left to itself, and ends"
+		kind, job := "classic", "; a Job does not wait, and terminates"
 		if native {
-			kind, job = "native", "; a Job waits, too, and ends"
+			kind, job = "native", "; a Job also waits, and completes"
 		}
 		t.Run(kind, func(t *testing.T) {
-			claim := prove(t, start, fmt.Sprintf("ZooKeeper, brokers and their clients are created at once, and ZooKeeper comes last (%s sidecar)", kind))
+			claim := prove(t, start, fmt.Sprintf("ZooKeeper, brokers and clients start in order when created at once (%s sidecar)", kind))
 			claim.ran("ZooKeeper " + zooKeeperVersions(t)[0])
 			claim.ran("Kafka " + kafkaOnZooKeeper)
-			claim.half(t, without, "brokers exit with 1, `ZooKeeperClientTimeoutException … in state: CONNECTING`, and so do their clients: `"+nobodyThere+"`", func(t *testing.T, namespace string) {
+			claim.half(t, without, "brokers exit with 1, `ZooKeeperClientTimeoutException … in state: CONNECTING`, and so do their clients: `"+noBrokersError+"`", func(t *testing.T, namespace string) {
 				coldStart(t, namespace, native)
 				orders := onlyPod(t, namespace, "app=orders")
 				for _, pod := range brokers {
-					saying(t, namespace, pod, "kafka", brokerGaveUp)
+					waitForLog(t, namespace, pod, "kafka", brokerGaveUp)
 					exited(t, namespace, pod, "kafka", 1)
 				}
-				saying(t, namespace, orders, "orders", nobodyThere)
+				waitForLog(t, namespace, orders, "orders", noBrokersError)
 				exited(t, namespace, orders, "orders", 1)
 				if native {
 					jobEnds(t, namespace, batchv1.JobFailed)
 				}
 			})
-			claim.half(t, with, "each starts once, after an answer from what it needs"+job, func(t *testing.T, namespace string) {
+			claim.half(t, with, "each starts once, after its dependency responds"+job, func(t *testing.T, namespace string) {
 				coldStart(t, namespace, native)
 				orders := onlyPod(t, namespace, "app=orders")
 				held := []string{brokers[0], brokers[1], orders}
@@ -63,10 +63,10 @@ func TestAColdStartIsInOrder(t *testing.T) {
 					begun(t, namespace, pod, waiter(native))
 				}
 				leavesInTime(t, namespace, brokers[1], waiter(native))
-				makeRoom(t, namespace)
+				allowScheduling(t, namespace)
 
 				jobEnds(t, namespace, batchv1.JobComplete)
-				saying(t, namespace, orders, "orders", `at work`)
+				waitForLog(t, namespace, orders, "orders", `at work`)
 				for _, pod := range slices.Concat(zooKeepers, held) {
 					if n := restarts(t, namespace, pod); n > 0 {
 						t.Errorf("%s was restarted %d times", pod, n)
@@ -81,7 +81,7 @@ func TestAColdStartIsInOrder(t *testing.T) {
 	}
 }
 
-// waiter is the name of the container that waits.
+// waiter returns the name of the init ordering container.
 func waiter(native bool) string {
 	if native {
 		return "sluice-wait"
@@ -92,12 +92,12 @@ func waiter(native bool) string {
 func coldStart(t *testing.T, namespace string, native bool) {
 	t.Helper()
 	apply(t, namespace, "cold-start.yaml", map[string]any{
-		"ZooKeeper": zooKeeperVersions(t)[0], "Kafka": kafkaOnZooKeeper, "Native": native, "NoRoom": noRoom,
+		"ZooKeeper": zooKeeperVersions(t)[0], "Kafka": kafkaOnZooKeeper, "Native": native, "NoRoom": unschedulable,
 	})
 }
 
-// makeRoom lets the pods have a node that had none.
-func makeRoom(t *testing.T, namespace string) {
+// allowScheduling lets the blocked pods be scheduled.
+func allowScheduling(t *testing.T, namespace string) {
 	t.Helper()
 	for _, name := range zooKeepers {
 		pod, err := getPod(t.Context(), namespace, name)
@@ -106,17 +106,17 @@ func makeRoom(t *testing.T, namespace string) {
 		}
 		before := pod.DeepCopy()
 		pod.Spec.SchedulingGates = nil
-		if err := world.Patch(t.Context(), pod, client.MergeFrom(before)); err != nil {
+		if err := testCluster.Patch(t.Context(), pod, client.MergeFrom(before)); err != nil {
 			t.Fatal(err)
 		}
 	}
 }
 
-// onlyPod is the name of the one pod with a label.
+// onlyPod returns the name of the only pod with a label.
 func onlyPod(t *testing.T, namespace, label string) (name string) {
 	t.Helper()
 	eventually(t, "a pod with "+label, func(ctx context.Context) error {
-		pods, err := world.clientset.CoreV1().Pods(namespace).List(ctx, metav1.ListOptions{LabelSelector: label})
+		pods, err := testCluster.clientset.CoreV1().Pods(namespace).List(ctx, metav1.ListOptions{LabelSelector: label})
 		if err != nil {
 			return err
 		}
@@ -129,12 +129,12 @@ func onlyPod(t *testing.T, namespace, label string) (name string) {
 	return name
 }
 
-// jobEnds waits until the Job has ended, and fails if it has not done so in that way.
+// jobEnds waits for the Job to finish, and fails unless it has the given condition.
 func jobEnds(t *testing.T, namespace string, as batchv1.JobConditionType) {
 	t.Helper()
 	eventually(t, "the end of the Job", func(ctx context.Context) error {
 		job := &batchv1.Job{}
-		if err := world.Get(ctx, client.ObjectKey{Namespace: namespace, Name: "topics"}, job); err != nil {
+		if err := testCluster.Get(ctx, client.ObjectKey{Namespace: namespace, Name: "topics"}, job); err != nil {
 			return err
 		}
 		for _, condition := range job.Status.Conditions {
@@ -149,7 +149,7 @@ func jobEnds(t *testing.T, namespace string, as batchv1.JobConditionType) {
 	})
 }
 
-// started is when the first container of that name began to run.
+// started returns the earliest start time of a container across the pods.
 func started(t *testing.T, namespace, container string, pods ...string) (first metav1.Time) {
 	t.Helper()
 	for _, name := range pods {
@@ -168,18 +168,17 @@ func started(t *testing.T, namespace, container string, pods ...string) (first m
 	return first
 }
 
-// leavesInTime deletes a pod, and fails if a container has not ended when the pod's grace
-// period has, or had to be killed.
+// leavesInTime deletes a pod, and fails if the container is killed or outlasts the grace period.
 func leavesInTime(t *testing.T, namespace, name, container string) {
 	t.Helper()
-	watcher, err := world.clientset.CoreV1().Pods(namespace).Watch(t.Context(), metav1.ListOptions{FieldSelector: "metadata.name=" + name})
+	watcher, err := testCluster.clientset.CoreV1().Pods(namespace).Watch(t.Context(), metav1.ListOptions{FieldSelector: "metadata.name=" + name})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer watcher.Stop()
 	pod, err := getPod(t.Context(), namespace, name)
 	if err == nil {
-		err = world.Delete(t.Context(), pod)
+		err = testCluster.Delete(t.Context(), pod)
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -14,29 +14,29 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Unless something demands mTLS, a port takes plaintext from anybody.
-func TestNobodyWithoutAnIdentityIsServed(t *testing.T) {
-	claim := prove(t, companions, "Nobody is served without an identity of the mesh, with the PeerAuthentication of `sluice companions`")
+// Without a STRICT PeerAuthentication, a port accepts plaintext from any pod.
+func TestPeerAuthenticationRejectsPlaintext(t *testing.T) {
+	claim := prove(t, companions, "The PeerAuthentication from `sluice companions` rejects clients outside the mesh")
 	claim.ran("ZooKeeper " + zooKeeperVersions(t)[0])
 	values := map[string]any{"Version": zooKeeperVersions(t)[0], "Replicas": 1}
 	permissive := func(t *testing.T, namespace string) {
 		remove(t, namespace, "security.istio.io/v1", "PeerAuthentication", "strict")
 		apply(t, namespace, "zookeeper.yaml", values)
-		dialling(t, namespace, alice, outsider)
+		startClients(t, namespace, alice, outsider)
 		meshed(t, namespace, zooKeepers[0])
 		served(t, namespace, outsider, true)
 	}
 	claim.half(t, without, "a pod without a sidecar is served", permissive)
-	claim.half(t, with, "a pod of the mesh is served, and one without a sidecar is not", func(t *testing.T, namespace string) {
+	claim.half(t, with, "a pod in the mesh is served, and one without a sidecar is not", func(t *testing.T, namespace string) {
 		permissive(t, namespace)
-		commit(t, namespace, "PeerAuthentication", values)
+		createCompanions(t, namespace, "PeerAuthentication", values)
 		served(t, namespace, outsider, false)
 		served(t, namespace, alice, true)
 	})
 }
 
-// dialling starts pods that dial others, one for each account.
-func dialling(t *testing.T, namespace string, accounts ...string) {
+// startClients starts one client pod per account.
+func startClients(t *testing.T, namespace string, accounts ...string) {
 	t.Helper()
 	apply(t, namespace, "kafka-client.yaml", map[string]any{"Version": kafkaNewest, "Accounts": accounts})
 	for _, account := range accounts {
@@ -47,14 +47,14 @@ func dialling(t *testing.T, namespace string, accounts ...string) {
 	}
 }
 
-// ask asks the first ZooKeeper for its state from an account's client. The answer is empty
-// when the connection ends without one.
+// ask sends srvr to the first ZooKeeper from an account's client pod. It returns "" if the
+// connection closes without a response.
 func ask(ctx context.Context, namespace, account string) (string, error) {
 	return run(ctx, namespace, account+"-client", "client", "bash", "-c",
 		`exec 3<>"/dev/tcp/zookeeper-0.zookeeper/2181" && echo srvr >&3 && timeout 20 cat <&3 || true`)
 }
 
-// served waits until an account's client is answered, or is not.
+// served waits until an account's client does, or does not, get a response.
 func served(t *testing.T, namespace, account string, want bool) {
 	t.Helper()
 	eventually(t, fmt.Sprintf("%s is served: %t", account, want), func(ctx context.Context) error {
@@ -66,7 +66,7 @@ func served(t *testing.T, namespace, account string, want bool) {
 	})
 }
 
-// remove deletes an object that every namespace of the tests has.
+// remove deletes one of the objects that every test namespace starts with.
 func remove(t *testing.T, namespace, apiVersion, kind, name string) {
 	t.Helper()
 	object := &unstructured.Unstructured{}
@@ -74,14 +74,13 @@ func remove(t *testing.T, namespace, apiVersion, kind, name string) {
 	object.SetKind(kind)
 	object.SetNamespace(namespace)
 	object.SetName(name)
-	if err := world.Delete(t.Context(), object); err != nil {
+	if err := testCluster.Delete(t.Context(), object); err != nil {
 		t.Fatal(err)
 	}
 }
 
-// commit has sluice companions write what belongs beside ZooKeeper, and creates what is of
-// that kind.
-func commit(t *testing.T, namespace, kind string, values map[string]any) {
+// createCompanions runs sluice companions for ZooKeeper and creates the objects of one kind.
+func createCompanions(t *testing.T, namespace, kind string, values map[string]any) {
 	t.Helper()
 	var manifest strings.Builder
 	fmt.Fprintf(&manifest, "apiVersion: v1\nkind: Namespace\nmetadata: {name: %s, labels: {istio-injection: enabled}}\n", namespace)

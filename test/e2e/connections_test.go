@@ -16,14 +16,14 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// ending is a way in which a connection ends, and what lets it through again.
-type ending struct {
+// blockage is one way to block a connection, with its fix.
+type blockage struct {
 	account  string
 	code     verdict.Code
 	cut, fix func(t *testing.T, namespace string)
 }
 
-var endings = []ending{
+var blockages = []blockage{
 	{outsider, verdict.LinkPlainToStrict, func(*testing.T, string) {}, func(t *testing.T, namespace string) {
 		t.Helper()
 		add(t, namespace, "security.istio.io/v1", "PeerAuthentication", "open",
@@ -61,16 +61,16 @@ var endings = []ending{
 	}},
 }
 
-// A client whose connection ends sees the same, whatever the cause.
-func TestCanConnectSaysWhereAConnectionEnds(t *testing.T) {
-	claim := prove(t, companions, "Where a connection ends in the mesh is said, and what lets it through")
+// Every cause looks the same to the client: the connection closes.
+func TestCanConnectFindsBlockedConnections(t *testing.T) {
+	claim := prove(t, companions, "`sluice can-connect` finds where a connection is blocked, and its fix works")
 	claim.ran("ZooKeeper " + zooKeeperVersions(t)[0])
-	claim.half(t, with, "`sluice can-connect` names a policy, a rule or a missing sidecar, and with its fix each client is served", func(t *testing.T, namespace string) {
+	claim.half(t, with, "it names the policy, rule or missing sidecar, and each client is served after the fix", func(t *testing.T, namespace string) {
 		apply(t, namespace, "zookeeper.yaml", map[string]any{"Version": zooKeeperVersions(t)[0], "Replicas": 1})
-		dialling(t, namespace, alice, outsider)
+		startClients(t, namespace, alice, outsider)
 		meshed(t, namespace, zooKeepers[0])
 		served(t, namespace, alice, true)
-		for _, one := range endings {
+		for _, one := range blockages {
 			one.cut(t, namespace)
 			served(t, namespace, one.account, false)
 			connects(t, namespace, one.account, "no", one.code)
@@ -79,43 +79,42 @@ func TestCanConnectSaysWhereAConnectionEnds(t *testing.T) {
 			connects(t, namespace, one.account, "yes", "")
 		}
 	})
-	claim.saw(without, "five clients are cut off for five reasons, and each sees a connection that closes")
+	claim.saw(without, "five clients are blocked for five reasons, and each sees only a closed connection")
 }
 
-// connects waits until sluice can-connect gives this answer about an account's client, for this
-// reason.
+// connects waits until can-connect returns this answer and reason for an account's client.
 func connects(t *testing.T, namespace, account, want string, because verdict.Code) {
 	t.Helper()
 	eventually(t, fmt.Sprintf("can-connect says %s %s of %s", want, because, account), func(ctx context.Context) error {
 		var out, complaints bytes.Buffer
 		cli.Run(ctx, []string{"can-connect", "-n", namespace, "-o", "json", account + "-client", "zookeeper-0.zookeeper:2181"}, strings.NewReader(""), &out, &complaints)
-		var said []struct {
+		var output []struct {
 			Answer string `json:"answer"`
 			Hops   []struct {
 				Code verdict.Code `json:"code"`
 			} `json:"hops"`
 		}
-		if err := json.Unmarshal(out.Bytes(), &said); err != nil || len(said) != 1 {
+		if err := json.Unmarshal(out.Bytes(), &output); err != nil || len(output) != 1 {
 			return fmt.Errorf("it says %q, and complains %q: %w", out.String(), complaints.String(), err)
 		}
 		var code verdict.Code
-		for _, hop := range said[0].Hops {
+		for _, hop := range output[0].Hops {
 			code += hop.Code
 		}
-		if said[0].Answer != want || code != because {
+		if output[0].Answer != want || code != because {
 			return fmt.Errorf("it says %s", out.String())
 		}
 		return nil
 	})
 }
 
-// clientsSend says how the proxies of clients send to all Services of the namespace.
+// clientsSend sets the client-side TLS mode for all Services in the namespace.
 func clientsSend(t *testing.T, namespace, mode string) {
 	t.Helper()
 	patch(t, object("networking.istio.io/v1", "DestinationRule", namespace, "mutual"), fmt.Sprintf(`{"spec": {"trafficPolicy": {"tls": {"mode": %q}}}}`, mode))
 }
 
-// add creates an object of the mesh.
+// add creates an Istio object.
 func add(t *testing.T, namespace, version, kind, name, spec string) {
 	t.Helper()
 	o := object(version, kind, namespace, name)

@@ -12,36 +12,35 @@ import (
 	"time"
 )
 
-// A debugger holds a Java server at the moment at which it first uses a class, which no
-// sleep and no load on the machine does: it is how a server is late on demand. It speaks
-// as much of the Java Debug Wire Protocol as that takes.
+// A debugger suspends a JVM when it first uses a class, which delays a server deterministically. It
+// implements the part of the Java Debug Wire Protocol needed for that.
 type debugger struct {
 	conn net.Conn
 	sent uint32
 }
 
-// debugged are the options of a JVM that waits for its debugger before it does anything.
+// debugged are the JVM options that make it wait for a debugger at startup.
 const (
 	debugPort = "5005"
 	debugged  = "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:" + debugPort
 )
 
-// What the protocol calls the handshake, and what is used of its numbers.
+// JDWP's handshake and constants.
 const (
 	debugHandshake   = "JDWP-Handshake"
 	debugHeader      = 11 // bytes
 	debugReply       = 0x80
-	debugEvents      = 64<<8 | 100 // set and command
+	debugEvents      = 64<<8 | 100 // command set and command
 	debugSetEvent    = 15<<8 | 1
 	debugResume      = 1<<8 | 9
 	debugDispose     = 1<<8 | 6
-	debugPrepare     = 8 // of a class, before its first use
-	debugOneThread   = 1 // is held, and the others go on
+	debugPrepare     = 8 // CLASS_PREPARE, sent before a class is first used
+	debugOneThread   = 1 // suspend only the thread of the event
 	debugByClassName = 5
-	debugLargest     = 1 << 20 // bytes of a packet that is believed
+	debugLargest     = 1 << 20 // maximum packet size in bytes
 )
 
-// debug takes over a JVM that waits for it. The JVM still waits.
+// debug attaches to a JVM that is waiting for a debugger. The JVM stays suspended.
 func debug(conn net.Conn) (*debugger, error) {
 	if _, err := io.WriteString(conn, debugHandshake); err != nil {
 		return nil, err
@@ -53,7 +52,7 @@ func debug(conn net.Conn) (*debugger, error) {
 	return &debugger{conn: conn}, nil
 }
 
-// attach debugs the JVM of a pod's container, which waits for that.
+// attach attaches to the JVM in a pod's container.
 func attach(t *testing.T, namespace, pod, container string) *debugger {
 	t.Helper()
 	var attached *debugger
@@ -62,7 +61,7 @@ func attach(t *testing.T, namespace, pod, container string) *debugger {
 		if err != nil {
 			return err
 		}
-		if err = conn.SetDeadline(time.Now().Add(patience)); err == nil {
+		if err = conn.SetDeadline(time.Now().Add(waitTimeout)); err == nil {
 			attached, err = debug(conn)
 		}
 		if err != nil {
@@ -74,7 +73,7 @@ func attach(t *testing.T, namespace, pod, container string) *debugger {
 	return attached
 }
 
-// holdAt makes the JVM hold the first thread that uses a class.
+// holdAt suspends the first thread that uses a class.
 func (d *debugger) holdAt(class string) error {
 	var data bytes.Buffer
 	data.Write([]byte{debugPrepare, debugOneThread})
@@ -85,24 +84,24 @@ func (d *debugger) holdAt(class string) error {
 	return d.ask(debugSetEvent, data.Bytes())
 }
 
-// start lets the JVM go on, up to where it is to be held.
+// start resumes the JVM until it reaches the breakpoint.
 func (d *debugger) start() error { return d.ask(debugResume, nil) }
 
-// held waits until a thread is held.
+// held waits until a thread is suspended.
 func (d *debugger) held() error {
 	for {
 		command, data, err := d.read()
 		if err != nil {
 			return err
 		}
-		// Who is held, and how many events there are, come before the kind of the first.
+		// The suspend policy and the event count precede the first event's kind.
 		if command == debugEvents && len(data) > 5 && data[5] == debugPrepare {
 			return nil
 		}
 	}
 }
 
-// release lets everything go on, and leaves.
+// release resumes all threads and detaches.
 func (d *debugger) release() error { return d.ask(debugDispose, nil) }
 
 // ask sends a command and waits for its reply.

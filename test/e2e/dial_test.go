@@ -11,22 +11,22 @@ import (
 	"k8s.io/client-go/tools/remotecommand"
 )
 
-// holdConnection is a shell's script that carries what it reads to HOST and PORT, and
-// back, and ends with the connection.
+// holdConnection is a shell script that relays stdin and stdout to HOST and PORT until the
+// connection closes.
 const holdConnection = `exec 3<>"/dev/tcp/$0/$1" && exec 4<&0 || exit 1; cat <&4 >&3 & cat <&3; kill $!; exit 0`
 
-// dial connects to an address as a container does: from within its pod, through the
-// pod's proxy, if it has one. What is at fault there shows as the connection's end.
+// dial connects to an address from inside a pod, through its sidecar if it has one. A failure in
+// the mesh appears as a closed connection.
 func dial(namespace, pod, container, address string) (*heldConnection, error) {
 	host, port, err := net.SplitHostPort(address)
 	if err != nil {
 		return nil, err
 	}
-	request := world.clientset.CoreV1().RESTClient().Post().Resource("pods").Namespace(namespace).Name(pod).SubResource("exec").
+	request := testCluster.clientset.CoreV1().RESTClient().Post().Resource("pods").Namespace(namespace).Name(pod).SubResource("exec").
 		VersionedParams(&corev1.PodExecOptions{
 			Container: container, Command: []string{"bash", "-c", holdConnection, host, port}, Stdin: true, Stdout: true, Stderr: true,
 		}, scheme.ParameterCodec)
-	executor, err := remotecommand.NewSPDYExecutor(world.config, "POST", request.URL())
+	executor, err := remotecommand.NewSPDYExecutor(testCluster.config, "POST", request.URL())
 	if err != nil {
 		return nil, err
 	}
@@ -41,10 +41,10 @@ func dial(namespace, pod, container, address string) (*heldConnection, error) {
 	return held, nil
 }
 
-// untilClosed takes it for the end, and for no error, that its connection was closed.
+// untilClosed treats a closed connection as EOF.
 type untilClosed struct{ net.Conn }
 
-// Write writes, or drops what nobody reads any more.
+// Write discards data once the connection is closed.
 func (u untilClosed) Write(p []byte) (int, error) {
 	n, err := u.Conn.Write(p)
 	if errors.Is(err, io.ErrClosedPipe) {
@@ -53,7 +53,7 @@ func (u untilClosed) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// Read reads.
+// Read returns io.EOF once the connection is closed.
 func (u untilClosed) Read(p []byte) (int, error) {
 	n, err := u.Conn.Read(p)
 	if errors.Is(err, io.ErrClosedPipe) {
@@ -62,15 +62,15 @@ func (u untilClosed) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// A heldConnection ends its command in the pod when it is closed.
+// A heldConnection stops its relay in the pod when it is closed.
 type heldConnection struct {
 	net.Conn
 	cancel context.CancelFunc
-	// err says, once reading has ended, why there was no connection.
+	// err is the reason for a failed connection. It is set once reading has ended.
 	err error
 }
 
-// Close ends both.
+// Close closes the connection and stops the relay.
 func (c *heldConnection) Close() error {
 	c.cancel()
 	return c.Conn.Close()

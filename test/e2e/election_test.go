@@ -15,12 +15,12 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// leading is the class that a server of ZooKeeper uses first when it has been elected.
-// Its constructor binds the port for followers.
+// leading is the first class that a ZooKeeper server uses after winning an election. Its
+// constructor binds the follower port.
 const leading = "org.apache.zookeeper.server.quorum.Leader"
 
-// withVersion says which Istio a proxy is of that was built from source, and does not
-// know it. The companion asks, since proxies before 1.28 cannot wait.
+// withVersion sets the Istio version, which a proxy built from source does not report. The
+// generated EnvoyFilter applies only from 1.28.
 const withVersion = `{"proxyMetadata": {"ISTIO_META_ISTIO_VERSION": "1.31.1"}}`
 
 const (
@@ -28,32 +28,32 @@ const (
 	followerCutOff = `(?s)Exception when following the leader.{0,20}java\.io\.EOFException`
 )
 
-// Who is elected listens for its followers a moment later, which they do not wait for.
-// Without a mesh they are refused, and try again; in one their proxy accepts them. It is
-// a matter of luck who comes first, so that here the leader is held.
+// Followers connect immediately, but the new leader binds its port a moment later. Without a mesh
+// they are refused and retry; in a mesh the sidecar accepts the connection. The test suspends the
+// leader to make this race deterministic.
 func TestAnElectionOutlastsALateLeader(t *testing.T) {
-	claim := prove(t, quorums, "ZooKeeper needs one election, although the leader listens a moment after its follower has dialled")
+	claim := prove(t, quorums, "ZooKeeper needs only one election when the leader binds its port after a follower has connected")
 	version := zooKeeperVersions(t)[0]
 	claim.ran("ZooKeeper " + version)
-	claim.half(t, without, "the proxy accepts the follower and cuts it off (`Exception when following the leader … EOFException`), and the leader waits for nobody: "+
+	claim.half(t, without, "the sidecar accepts and then closes the follower's connection (`Exception when following the leader … EOFException`), and the leader times out: "+
 		"`Timeout while waiting for epoch from quorum`", func(t *testing.T, namespace string) {
 		leader, _ := electLate(t, namespace, version)
-		saying(t, namespace, zooKeepers[0], "zookeeper", followerCutOff)
+		waitForLog(t, namespace, zooKeepers[0], "zookeeper", followerCutOff)
 		if err := leader.release(); err != nil {
 			t.Fatal(err)
 		}
-		saying(t, namespace, zooKeepers[1], "zookeeper", `Timeout while waiting for epoch from quorum`)
+		waitForLog(t, namespace, zooKeepers[1], "zookeeper", `Timeout while waiting for epoch from quorum`)
 		elected(t, namespace, zooKeepers[:2])
 	})
-	claim.half(t, with, "the proxy tries again until the leader listens, by the EnvoyFilter that `sluice companions` writes", func(t *testing.T, namespace string) {
+	claim.half(t, with, "with the EnvoyFilter from `sluice companions`, the sidecar retries until the leader listens", func(t *testing.T, namespace string) {
 		applyCompanions(t, namespace, "zookeeper.yaml", quorumOf(version))
 		leader, follower := electLate(t, namespace, version)
 		if err := leader.release(); err != nil {
 			t.Fatal(err)
 		}
 		elected(t, namespace, zooKeepers[:2])
-		if said := follower.String(); strings.Contains(said, "Exception when following the leader") {
-			t.Errorf("the follower was cut off:\n%s", tail(said, 60))
+		if output := follower.String(); strings.Contains(output, "Exception when following the leader") {
+			t.Errorf("the follower was cut off:\n%s", tail(output, 60))
 		}
 	})
 }
@@ -62,8 +62,8 @@ func quorumOf(version string) map[string]any {
 	return map[string]any{"Version": version, "Replicas": 3, "JVM": debugged, "Proxy": withVersion}
 }
 
-// electLate lets the first two of three servers elect the second one, which is held
-// before it listens for followers. It returns when the first one has dialled it.
+// electLate lets two of three servers elect the second, and suspends it before it binds the
+// follower port. It returns once the follower has connected.
 func electLate(t *testing.T, namespace, version string) (leader *debugger, follower *transcript) {
 	t.Helper()
 	apply(t, namespace, "zookeeper.yaml", quorumOf(version))
@@ -76,8 +76,8 @@ func electLate(t *testing.T, namespace, version string) (leader *debugger, follo
 	if err := errors.Join(leader.holdAt(leading), leader.start(), first.release(), leader.held()); err != nil {
 		t.Fatal(err)
 	}
-	// The proxy does not try again for ever.
-	err := wait.PollUntilContextTimeout(t.Context(), 20*time.Millisecond, patience, true, func(context.Context) (bool, error) {
+	// The sidecar's retries are limited.
+	err := wait.PollUntilContextTimeout(t.Context(), 20*time.Millisecond, waitTimeout, true, func(context.Context) (bool, error) {
 		return strings.Contains(follower.String(), followerDials), nil
 	})
 	if err != nil {
@@ -86,7 +86,7 @@ func electLate(t *testing.T, namespace, version string) (leader *debugger, follo
 	return leader, follower
 }
 
-// applyCompanions creates what Sluice writes beside the workloads of a manifest.
+// applyCompanions creates the companion objects for a manifest.
 func applyCompanions(t *testing.T, namespace, manifest string, values map[string]any) {
 	t.Helper()
 	directory := t.TempDir()

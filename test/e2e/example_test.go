@@ -30,7 +30,7 @@ const (
 
 // example is examples/identity, running under load.
 type example struct {
-	*guarded
+	*securedCluster
 	producer *worker
 	// denied and admitted count the writes of the client without an ACL.
 	denied, admitted atomic.Int64
@@ -42,7 +42,7 @@ func attemptScript(ctx context.Context, script string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	ctx, cancel := context.WithTimeout(ctx, 2*patience)
+	ctx, cancel := context.WithTimeout(ctx, 2*waitTimeout)
 	defer cancel()
 	command := exec.CommandContext(ctx, "bash", "-e", "-o", "pipefail", "-c", script)
 	command.Dir, command.WaitDelay = exampleDirectory, time.Second
@@ -121,7 +121,7 @@ func startExample(t *testing.T) *example {
 	succeeds(t, documented(t, readme, "deploy/checkout"), "hello")
 	prints(t, documented(t, readme, "deploy/reports"), "TopicAuthorizationException")
 
-	e := &example{guarded: &guarded{
+	e := &example{securedCluster: &securedCluster{
 		namespace: "kafka", pods: []string{"kafka-0", "kafka-1", "kafka-2"}, bootstrap: []string{"bootstrap.kafka:9092"},
 		// The example has no admin pod. checkout may describe the topic, which is enough to see its ISR.
 		clientPods: map[string]types.NamespacedName{alice: checkout, bob: reports, nodes: checkout},
@@ -144,13 +144,13 @@ func startExample(t *testing.T) *example {
 func reserveExample(t *testing.T) {
 	t.Helper()
 	for _, name := range []string{"kafka", "shop", "sluice-system"} {
-		if err := world.Get(t.Context(), client.ObjectKey{Name: name}, &corev1.Namespace{}); !apierrors.IsNotFound(err) {
+		if err := testCluster.Get(t.Context(), client.ObjectKey{Name: name}, &corev1.Namespace{}); !apierrors.IsNotFound(err) {
 			t.Fatalf("namespace %s must not exist, because this test deletes it (lookup error: %v)", name, err)
 		}
 	}
 	t.Cleanup(func() {
 		for _, name := range []string{"shop", "kafka"} {
-			leave(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})
+			deleteNamespace(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})
 		}
 		if t.Failed() && *keep {
 			return
@@ -204,5 +204,5 @@ func (e *example) healthy(t *testing.T) {
 	}
 	e.whole(t)
 	e.serving(t)
-	e.stillDecides(t, "on a new connection")
+	e.assertAuthorization(t, "on a new connection")
 }

@@ -10,15 +10,15 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Istio decides whether a proxy dials a headless Service by mTLS when it tells the proxy of the
-// Service, and looks at the pods that this has by then.
+// Istio decides whether a sidecar uses mTLS to a headless Service when it pushes that Service,
+// based on the pods that exist at that time.
 func TestAHeadlessServiceGetsItsFirstPod(t *testing.T) {
-	claim := prove(t, companions, "A client that is older than the first pod of a headless Service reaches it, with the DestinationRule of `sluice companions`")
+	claim := prove(t, companions, "With the DestinationRule from `sluice companions`, a client that started before a headless Service's first pod reaches it")
 	claim.ran("ZooKeeper " + zooKeeperVersions(t)[0])
 	values := map[string]any{"Version": zooKeeperVersions(t)[0], "Replicas": 1}
-	claim.half(t, without, "it goes on in plaintext and is cut off, while a later client is served", func(t *testing.T, namespace string) {
+	claim.half(t, without, "it keeps sending plaintext and is rejected, while a later client is served", func(t *testing.T, namespace string) {
 		remove(t, namespace, "networking.istio.io/v1", "DestinationRule", "mutual")
-		dialling(t, namespace, alice)
+		startClients(t, namespace, alice)
 		eventually(t, "the older client is cut off", func(ctx context.Context) error {
 			firstPod(t, namespace, values)
 			answer, err := ask(ctx, namespace, alice)
@@ -27,25 +27,25 @@ func TestAHeadlessServiceGetsItsFirstPod(t *testing.T) {
 			}
 			return err
 		})
-		dialling(t, namespace, bob)
+		startClients(t, namespace, bob)
 		served(t, namespace, bob, true)
 	})
 	claim.half(t, with, "it is served", func(t *testing.T, namespace string) {
 		remove(t, namespace, "networking.istio.io/v1", "DestinationRule", "mutual")
-		dialling(t, namespace, alice)
-		commit(t, namespace, "DestinationRule", values)
+		startClients(t, namespace, alice)
+		createCompanions(t, namespace, "DestinationRule", values)
 		firstPod(t, namespace, values)
 		served(t, namespace, alice, true)
 	})
 }
 
-// firstPod makes ZooKeeper's Service and then its pod, and waits until that answers itself and
-// the client knows its name.
+// firstPod creates ZooKeeper's Service and then its pod, and waits until the pod responds and the
+// client can resolve its name.
 func firstPod(t *testing.T, namespace string, values map[string]any) {
 	t.Helper()
 	objects := render(t, namespace, "zookeeper.yaml", values)
 	for _, object := range append(objects, object("v1", "Pod", namespace, zooKeepers[0])) {
-		if err := errors.Join(client.IgnoreNotFound(world.Delete(t.Context(), object.DeepCopy())), gone(t.Context(), object.DeepCopy())); err != nil {
+		if err := errors.Join(client.IgnoreNotFound(testCluster.Delete(t.Context(), object.DeepCopy())), gone(t.Context(), object.DeepCopy())); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -20,14 +20,14 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 )
 
-func (s *siege) answered(t *testing.T, from *guarded, account string, port int, bytes []byte) {
+func (s *attackTarget) answered(t *testing.T, from *securedCluster, account string, port int, bytes []byte) {
 	t.Helper()
 	if err := s.attempt(from, account, port, bytes); err != nil {
 		t.Fatalf("%s in %s was not answered on port %d: %v", account, from.namespace, port, err)
 	}
 }
 
-func (s *siege) refused(t *testing.T, from *guarded, account string, port int, bytes []byte) {
+func (s *attackTarget) refused(t *testing.T, from *securedCluster, account string, port int, bytes []byte) {
 	t.Helper()
 	for range tries {
 		if err := not(s.attempt(from, account, port, bytes)); err != nil {
@@ -38,7 +38,7 @@ func (s *siege) refused(t *testing.T, from *guarded, account string, port int, b
 
 var errRefused = errors.New("the connection was ended without an answer")
 
-// not turns an attempt around: what was refused is right.
+// not inverts an attempt's result, so that a rejection is a success.
 func not(err error) error {
 	if err == nil {
 		return errors.New("it was answered")
@@ -49,9 +49,9 @@ func not(err error) error {
 	return err
 }
 
-// attempt sends bytes to the broker and waits for an answer of Kafka. It returns
-// errRefused if the connection ends before one.
-func (s *siege) attempt(from *guarded, account string, port int, bytes []byte) (err error) {
+// attempt sends bytes to the broker and waits for a Kafka response. It returns errRefused if the
+// connection closes first.
+func (s *attackTarget) attempt(from *securedCluster, account string, port int, bytes []byte) (err error) {
 	defer func(begun time.Time) {
 		s.tried = append(s.tried, fmt.Sprintf("%s to %s: %s in %s, port %d, %d bytes: %v",
 			begun.UTC().Format(time.TimeOnly+".000"), time.Now().UTC().Format(time.TimeOnly+".000"), account, from.namespace, port, len(bytes), err))
@@ -61,13 +61,13 @@ func (s *siege) attempt(from *guarded, account string, port int, bytes []byte) (
 		return err
 	}
 	defer connection.Close()
-	if err := connection.SetDeadline(time.Now().Add(patience)); err != nil {
+	if err := connection.SetDeadline(time.Now().Add(waitTimeout)); err != nil {
 		return err
 	}
 	if _, err := connection.Write(bytes); err != nil && !errors.Is(err, io.ErrClosedPipe) {
 		return err
 	}
-	answer := make([]byte, 8) // the length, and the request's number
+	answer := make([]byte, 8) // size and correlation ID
 	switch _, err := io.ReadFull(connection, answer); {
 	case errors.Is(err, os.ErrDeadlineExceeded):
 		return errors.New("the connection stays open, and nobody answers")
@@ -83,18 +83,18 @@ func (s *siege) attempt(from *guarded, account string, port int, bytes []byte) (
 
 const requestNumber = 0x51C3
 
-// request is Kafka's first question, after the versions that it knows.
+// request returns an ApiVersions request.
 func request() []byte {
 	const apiVersions = 18
 	body := binary.BigEndian.AppendUint16(nil, apiVersions)
-	body = append(body, 0, 0) // of version 0
+	body = append(body, 0, 0) // version 0
 	body = binary.BigEndian.AppendUint32(body, requestNumber)
-	body = append(body, 0xFF, 0xFF) // from nobody
+	body = append(body, 0xFF, 0xFF) // no client ID
 	return append(binary.BigEndian.AppendUint32(nil, uint32(len(body))), body...)
 }
 
-// forged is a request behind a header that names a super user, with a secret or none.
-func (s *siege) forged(secret string) []byte {
+// forged returns a request preceded by a header that claims a super user, with or without a secret.
+func (s *attackTarget) forged(secret string) []byte {
 	const overTCP4 = 0x11
 	rest := append(net.IPv4(10, 244, 0, 99).To4(), net.IPv4(10, 244, 0, 1).To4()...)
 	rest = binary.BigEndian.AppendUint16(binary.BigEndian.AppendUint16(rest, 40000), filtered)
@@ -112,17 +112,17 @@ func (s *siege) forged(secret string) []byte {
 	return append(append(header, rest...), request()...)
 }
 
-// secret is the one that proxies have which start now.
-func (s *siege) secret(t *testing.T) string {
+// secret returns the secret that a newly started sidecar would get.
+func (s *attackTarget) secret(t *testing.T) string {
 	t.Helper()
 	secret := &corev1.Secret{}
-	if err := world.Get(t.Context(), client.ObjectKey{Namespace: s.namespace, Name: identity.SecretName}, secret); err != nil {
+	if err := testCluster.Get(t.Context(), client.ObjectKey{Namespace: s.namespace, Name: identity.SecretName}, secret); err != nil {
 		t.Fatal(err)
 	}
 	return string(secret.Data[identity.SecretCurrent])
 }
 
-// object names an object of any kind.
+// object returns a reference to an object of any kind.
 func object(version, kind, namespace, name string) *unstructured.Unstructured {
 	o := &unstructured.Unstructured{}
 	o.SetGroupVersionKind(schema.FromAPIVersionAndKind(version, kind))
@@ -131,16 +131,15 @@ func object(version, kind, namespace, name string) *unstructured.Unstructured {
 	return o
 }
 
-// patch merges a change into an object.
+// patch applies a merge patch.
 func patch(t *testing.T, o client.Object, change string) {
 	t.Helper()
-	if err := world.Patch(t.Context(), o, client.RawPatch(types.MergePatchType, []byte(change))); err != nil {
+	if err := testCluster.Patch(t.Context(), o, client.RawPatch(types.MergePatchType, []byte(change))); err != nil {
 		t.Fatalf("changing %s: %v", o.GetName(), err)
 	}
 }
 
-// putBackLater returns what creates a deleted object again, which the test's end does
-// otherwise.
+// putBackLater returns a function that recreates a deleted object. It also runs when the test ends.
 func putBackLater(t *testing.T, o *unstructured.Unstructured) func() {
 	t.Helper()
 	again := object(o.GetAPIVersion(), o.GetKind(), o.GetNamespace(), o.GetName())
@@ -152,7 +151,7 @@ func putBackLater(t *testing.T, o *unstructured.Unstructured) func() {
 			return
 		}
 		done = true
-		if err := world.Create(context.Background(), again); err != nil {
+		if err := testCluster.Create(context.Background(), again); err != nil {
 			t.Errorf("%s must be put back by hand: %v", o.GetName(), err)
 		}
 	}

@@ -22,26 +22,26 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 )
 
-// nextImage is another image of Sluice, whose plug-in is a newer one.
+// nextImage returns a Sluice image with a newer plugin.
 func nextImage() string {
 	if image := os.Getenv("SLUICE_NEXT_IMAGE"); image != "" {
 		return image
 	}
-	return "sluice:next" // what make cluster makes
+	return "sluice:next" // built by make cluster
 }
 
-// endures shows that whoever is let in stays so, and nobody else gets in, while all
-// around the brokers changes. A producer writes all the time, and loses nothing.
-func (g *guarded) endures(t *testing.T) {
+// endures checks that authorization stays correct through restarts and rotations, while a producer
+// writes continuously without losing records.
+func (g *securedCluster) endures(t *testing.T) {
 	t.Helper()
 	work := g.work(t)
 	certificates := g.certificates(t)
 
 	g.replace(t, g.pods[0], 0)
-	g.stillDecides(t, "after a broker was killed")
+	g.assertAuthorization(t, "after a broker was killed")
 
 	g.thousandConnections(t)
-	g.stillDecides(t, "after a thousand connections")
+	g.assertAuthorization(t, "after a thousand connections")
 
 	g.rotate(t)
 	reinstall(t, "settings.identity.image="+nextImage())
@@ -50,7 +50,7 @@ func (g *guarded) endures(t *testing.T) {
 		if image := g.plugInImage(t, pod); image != nextImage() {
 			t.Errorf("%s has the plug-in of %s", pod, image)
 		}
-		g.stillDecides(t, "after the upgrade of "+pod)
+		g.assertAuthorization(t, "after the upgrade of "+pod)
 	}
 	patch(t, object("v1", "Secret", g.namespace, identity.SecretName), fmt.Sprintf(`{"data":{%q:null}}`, identity.SecretPrevious))
 	g.volumesFollow(t)
@@ -63,7 +63,7 @@ func (g *guarded) endures(t *testing.T) {
 			return err
 		})
 	}
-	g.stillDecides(t, "with the new secret alone")
+	g.assertAuthorization(t, "with the new secret alone")
 
 	eventually(t, "all certificates have been renewed", func(context.Context) error {
 		for pod, serial := range g.certificates(t) {
@@ -73,12 +73,12 @@ func (g *guarded) endures(t *testing.T) {
 		}
 		return nil
 	})
-	g.stillDecides(t, "with new certificates")
+	g.assertAuthorization(t, "with new certificates")
 	work.nothingLost(t)
 }
 
-// stillDecides looks whether brokers know those who come now.
-func (g *guarded) stillDecides(t *testing.T, when string) {
+// assertAuthorization checks that the brokers authorize new connections correctly.
+func (g *securedCluster) assertAuthorization(t *testing.T, when string) {
 	t.Helper()
 	if err := produce(t.Context(), t, g, alice); err != nil {
 		t.Errorf("%s %s may not produce: %v", when, alice, err)
@@ -88,15 +88,15 @@ func (g *guarded) stillDecides(t *testing.T, when string) {
 	}
 }
 
-// replace deletes a pod, and waits until its successor has caught up.
-func (g *guarded) replace(t *testing.T, name string, grace int64) {
+// replace deletes a pod and waits until its replacement has caught up.
+func (g *securedCluster) replace(t *testing.T, name string, grace int64) {
 	t.Helper()
 	pod, err := getPod(t.Context(), g.namespace, name)
 	if err != nil {
 		t.Fatal(err)
 	}
 	storage := g.storageID(t, name)
-	if err := world.Delete(t.Context(), pod, client.GracePeriodSeconds(grace)); err != nil {
+	if err := testCluster.Delete(t.Context(), pod, client.GracePeriodSeconds(grace)); err != nil {
 		t.Fatal(err)
 	}
 	before := pod.UID
@@ -108,7 +108,7 @@ func (g *guarded) replace(t *testing.T, name string, grace int64) {
 		return err
 	})
 	meshed(t, g.namespace, name)
-	saying(t, g.namespace, name, "kafka", kraftStarted)
+	waitForLog(t, g.namespace, name, "kafka", kraftStarted)
 	if after := g.storageID(t, name); after != storage {
 		t.Errorf("%s did not restart on its data: %s became %s", name, storage, after)
 	}
@@ -116,7 +116,7 @@ func (g *guarded) replace(t *testing.T, name string, grace int64) {
 }
 
 // storageID is the random ID that a node's log directory got when it was formatted.
-func (g *guarded) storageID(t *testing.T, pod string) string {
+func (g *securedCluster) storageID(t *testing.T, pod string) string {
 	t.Helper()
 	id, err := run(t.Context(), g.namespace, pod, "kafka", "sh", "-c", `grep directory.id "$KAFKA_LOG_DIRS/meta.properties"`)
 	if err != nil {
@@ -125,8 +125,8 @@ func (g *guarded) storageID(t *testing.T, pod string) string {
 	return id
 }
 
-// whole waits until every partition is on all brokers.
-func (g *guarded) whole(t *testing.T) {
+// whole waits until all replicas are in sync.
+func (g *securedCluster) whole(t *testing.T) {
 	t.Helper()
 	admin := kadm.NewClient(g.client(t, nodes))
 	defer admin.Close()
@@ -144,17 +144,17 @@ func (g *guarded) whole(t *testing.T) {
 	})
 }
 
-// connections are so many.
+// connections is the number of simultaneous connections to open.
 const connections = 1000
 
-// openAndAsk opens connections to a host and port, asks on each, and reads the answers.
-// It prints how many bytes these have.
+// openAndAsk is a script that opens connections to a host and port, sends a request on each, and
+// prints the total size of the responses.
 const openAndAsk = `set -e
 for i in $(seq "$3"); do exec {fd}<>"/dev/tcp/$0/$1"; all+=("$fd"); done
 for fd in "${all[@]}"; do printf "$2" >&"$fd"; done
 for fd in "${all[@]}"; do head -c 8 <&"$fd"; done | wc -c`
 
-func (g *guarded) thousandConnections(t *testing.T) {
+func (g *securedCluster) thousandConnections(t *testing.T) {
 	t.Helper()
 	var bytes strings.Builder
 	for _, b := range request() {
@@ -167,19 +167,19 @@ func (g *guarded) thousandConnections(t *testing.T) {
 	}
 }
 
-// rotate gives the namespace a new secret, and keeps the old one as the previous.
-func (g *guarded) rotate(t *testing.T) {
+// rotate replaces the namespace's secret, keeping the old one as previous.
+func (g *securedCluster) rotate(t *testing.T) {
 	t.Helper()
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: g.namespace, Name: identity.SecretName}}
-	if err := world.Get(t.Context(), client.ObjectKeyFromObject(secret), secret); err != nil {
+	if err := testCluster.Get(t.Context(), client.ObjectKeyFromObject(secret), secret); err != nil {
 		t.Fatal(err)
 	}
 	secret.Data[identity.SecretPrevious] = secret.Data[identity.SecretCurrent]
 	secret.Data[identity.SecretCurrent] = []byte(identity.NewSecret())
-	if err := world.Update(t.Context(), secret); err != nil {
+	if err := testCluster.Update(t.Context(), secret); err != nil {
 		t.Fatal(err)
 	}
-	// Brokers that run take both before a proxy starts that has the new one.
+	// Running brokers must have both values before a sidecar starts with the new one.
 	g.volumesFollow(t)
 	for _, pod := range g.pods {
 		eventually(t, pod+" has the new secret", func(ctx context.Context) error {
@@ -192,7 +192,7 @@ func (g *guarded) rotate(t *testing.T) {
 	}
 }
 
-func (g *guarded) plugInImage(t *testing.T, name string) string {
+func (g *securedCluster) plugInImage(t *testing.T, name string) string {
 	t.Helper()
 	pod, err := getPod(t.Context(), g.namespace, name)
 	if err != nil {
@@ -208,8 +208,8 @@ func (g *guarded) plugInImage(t *testing.T, name string) string {
 
 var serialNumber = regexp.MustCompile(`"serial_number": "([0-9a-f]+)"`)
 
-// certificates are the serial numbers of what the proxies show each other.
-func (g *guarded) certificates(t *testing.T) map[string]string {
+// certificates returns the serial numbers of the sidecars' certificates.
+func (g *securedCluster) certificates(t *testing.T) map[string]string {
 	t.Helper()
 	serials := map[string]string{}
 	for _, pod := range append([]string{alice + "-client"}, g.pods...) {
@@ -226,35 +226,35 @@ func (g *guarded) certificates(t *testing.T) map[string]string {
 	return serials
 }
 
-// A worker writes record after record.
+// A worker produces records continuously.
 type worker struct {
-	g     *guarded
+	g     *securedCluster
 	stop  context.CancelFunc
 	done  chan struct{}
 	acked atomic.Int64
 	err   error
 }
 
-// workKey is the key of its records; their values count them.
+// workKey is the key of the worker's records. Their values are sequence numbers.
 const workKey = "work"
 
-// workPause between records leaves the CPU to the broker that is starting.
+// workPause between records leaves CPU time for a starting broker.
 const workPause = 50 * time.Millisecond
 
-func (g *guarded) work(t *testing.T) *worker {
+func (g *securedCluster) work(t *testing.T) *worker {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
 	w := &worker{g: g, stop: cancel, done: make(chan struct{})}
 	t.Cleanup(cancel)
 	c := g.client(t, alice, kgo.DefaultProduceTopic("orders"))
-	// The client gives up if this first one fails, and never again after it.
+	// The client gives up only if this first record fails.
 	if err := c.ProduceSync(ctx, kgo.StringRecord("begins")).FirstErr(); err != nil {
 		t.Fatal(err)
 	}
 	go func() {
 		defer close(w.done)
 		for ctx.Err() == nil {
-			// What was sent is waited for, though the work ends.
+			// Wait for the record in flight even after the worker is stopped.
 			if err := c.ProduceSync(context.WithoutCancel(ctx), kgo.KeyStringRecord(workKey, strconv.FormatInt(w.acked.Load(), 10))).FirstErr(); err != nil {
 				w.err = err
 				return
@@ -266,11 +266,11 @@ func (g *guarded) work(t *testing.T) *worker {
 	return w
 }
 
-// nothingLost ends the work, and reads what was acknowledged: each record, and once.
+// nothingLost stops the worker and checks that each acknowledged record can be read exactly once.
 func (w *worker) nothingLost(t *testing.T) {
 	t.Helper()
 	w.stop()
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 	defer cancel()
 	select {
 	case <-w.done:

@@ -9,13 +9,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-func TestKoperatorsBrokersKnowServiceAccounts(t *testing.T) {
+func TestMeshIdentityOnSimulatedKoperator(t *testing.T) {
 	operated{resource: "koperator-resource.yaml", pods: "koperator-pods.yaml", port: 29092, configure: asKoperator}.proves(t,
-		prove(t, identities, "Koperator's brokers know service accounts on one listener, and the operator's clients by their certificates on its own"))
+		prove(t, identities, "Koperator (**simulated**): one listener uses mesh identity, and the operator's clients keep their certificates"))
 }
 
-// asKoperator writes it as configmap.go in pkg/resources/kafka of adobe/koperator does: its own properties behind those
-// of readOnlyConfig, so that they count.
+// asKoperator simulates the broker config from pkg/resources/kafka/configmap.go of adobe/koperator:
+// the operator's properties follow readOnlyConfig and override it.
 func asKoperator(t *testing.T, c *configuration, resource *unstructured.Unstructured) {
 	t.Helper()
 	written, _, _ := unstructured.NestedString(resource.Object, "spec", "readOnlyConfig")

@@ -13,35 +13,36 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// operatedNodes is how many nodes an operator makes.
+// operatedNodes is the number of nodes that the simulated operator creates.
 const operatedNodes = 3
 
-// operated is how an operator makes brokers of its resource. It decides what they read, so that only the resource can
-// bring them the identity. Its own clients know nothing of it, and go on.
+// operated simulates an operator. The operator generates the broker config, so mesh identity must
+// come from its resource. The operator's own clients must keep working.
 type operated struct {
-	// resource is the manifest that a person writes, and pods that of what becomes of it.
+	// resource is the user's manifest, and pods is the manifest of the objects that the operator
+	// would create.
 	resource, pods string
-	// port is that on which nodes, and the operator's own clients, speak TLS with each other.
+	// port is the TLS port of the nodes and the operator's own clients.
 	port int
-	// configure writes what a node reads.
+	// configure generates a node's broker config.
 	configure func(t *testing.T, c *configuration, resource *unstructured.Unstructured)
 	// migrate takes the resource through the earlier migration phases, if there are any.
 	migrate func(t *testing.T, namespace string, resource *unstructured.Unstructured) *unstructured.Unstructured
 }
 
-// proves compares clients in the mesh, and the operator's own, with the resource as it is written and with what
-// sluice inject makes of it.
+// proves checks mesh clients and the operator's clients, with the original resource and with the
+// output of sluice inject.
 func (o operated) proves(t *testing.T, c *claim) {
 	t.Helper()
 	c.ran("Kafka " + kafkaNewest)
-	c.half(t, without, "whoever comes by the mesh is ANONYMOUS: an account may not write, although an ACL allows it", func(t *testing.T, namespace string) {
+	c.half(t, without, "every mesh client is ANONYMOUS, so an account cannot write despite its ACL", func(t *testing.T, namespace string) {
 		clients, operator := o.operate(t, namespace, render(t, namespace, o.resource, nil)[0])
 		operator.grant(t, operatedNodes)
 		if err := produce(t.Context(), t, clients, alice); !errors.Is(err, kerr.TopicAuthorizationFailed) {
 			t.Errorf("%s got %v", alice, err)
 		}
 	})
-	c.half(t, with, "with what `sluice inject` makes of the resource, one account may write, read, join its group, run transactions and create a topic, another may do none of it",
+	c.half(t, with, "after `sluice inject`, one account can write, read, join its group, run transactions and create a topic, and another can do none of these",
 		func(t *testing.T, namespace string) {
 			resources := render(t, namespace, o.resource, nil)
 			if o.migrate != nil {
@@ -56,21 +57,21 @@ func (o operated) proves(t *testing.T, c *claim) {
 		})
 }
 
-// operate makes of a resource what the operator does, and returns the cluster as clients in the mesh see it,
-// and as the operator's own do.
-func (o operated) operate(t *testing.T, namespace string, resource *unstructured.Unstructured) (clients, operator *guarded) {
+// operate creates the objects that the operator would, and returns the cluster for mesh clients and
+// for the operator's clients.
+func (o operated) operate(t *testing.T, namespace string, resource *unstructured.Unstructured) (clients, operator *securedCluster) {
 	t.Helper()
 	haveSecret(t, namespace)
 	authority, pairs := signed(t, server)
 	create(t, &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "certificates"}, StringData: map[string]string{"ca.pem": authority, "pair.pem": pairs[server]},
 	})
-	clients = &guarded{namespace: namespace, accounts: []string{nodes, alice, bob}}
+	clients = &securedCluster{namespace: namespace, accounts: []string{nodes, alice, bob}}
 	apply(t, namespace, "kafka-client.yaml", map[string]any{"Version": kafkaNewest, "Accounts": clients.accounts})
 	for i := range operatedNodes {
 		clients.pods = append(clients.pods, fmt.Sprintf("kafka-%d", i))
 	}
-	operator = &guarded{namespace: namespace, accounts: clients.accounts, pods: clients.pods, authority: authority, pairs: pairs}
+	operator = &securedCluster{namespace: namespace, accounts: clients.accounts, pods: clients.pods, authority: authority, pairs: pairs}
 	var made []map[string]any
 	for i, pod := range clients.pods {
 		clients.bootstrap = append(clients.bootstrap, clients.address(pod, 9092))
@@ -84,10 +85,10 @@ func (o operated) operate(t *testing.T, namespace string, resource *unstructured
 	return clients, operator
 }
 
-// configuration is what a node reads, in the making. An operator's certificates have the names of their pods, these
-// have one for all.
+// configuration builds a node's broker config. Unlike with a real operator, all nodes share one
+// certificate.
 type configuration struct {
-	cluster                                 *guarded
+	cluster                                 *securedCluster
 	node                                    int
 	lines, listeners, advertised, protocols []string
 }
@@ -103,20 +104,20 @@ func (c *configuration) listen(name string, port int, protocol string) {
 	c.protocols = append(c.protocols, name+":"+protocol)
 }
 
-// present gives a listener a key store, which the one for the mesh does not read.
+// present gives a listener a keystore, which the mesh listener ignores.
 func (c *configuration) present(listener string) {
 	c.add("listener.name.%s.ssl.keystore.type=PEM", listener)
 	c.add("listener.name.%s.ssl.keystore.location=/certificates/pair.pem", listener)
 }
 
-// demand makes a listener know its clients by certificates.
+// demand makes a listener require client certificates.
 func (c *configuration) demand(listener string) {
 	c.add("listener.name.%s.ssl.truststore.type=PEM", listener)
 	c.add("listener.name.%s.ssl.truststore.location=/certificates/ca.pem", listener)
 	c.add("listener.name.%s.ssl.client.auth=required", listener)
 }
 
-// among names the listeners over which controllers and brokers reach each other.
+// among sets the controller and inter-broker listeners.
 func (c *configuration) among(controllers string, port int, brokers string) {
 	var voters []string
 	for i, pod := range c.cluster.pods {
@@ -137,7 +138,8 @@ func (c *configuration) text() string {
 	c.add("authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer")
 	c.add("super.users=User:CN=%s", server)
 	c.add("log.dirs=/tmp/data")
-	// A node that finds no quorum within a minute ends. On a slow machine they would miss each other for ever.
+	// By default a node exits after a minute without a quorum. On a slow machine the nodes would
+	// never be up together.
 	c.add("initial.broker.registration.timeout.ms=600000")
 	c.add("offsets.topic.replication.factor=%d", operatedNodes)
 	c.add("offsets.topic.num.partitions=2")
@@ -148,7 +150,7 @@ func (c *configuration) text() string {
 	return strings.Join(c.lines, "\n") + "\n"
 }
 
-// numberIn reads a field of a resource: JSON has no integers.
+// numberIn reads an integer field, which JSON decodes as a float.
 func numberIn(t *testing.T, fields map[string]any, name string) (number int) {
 	t.Helper()
 	if _, err := fmt.Sscan(fmt.Sprint(fields[name]), &number); err != nil {

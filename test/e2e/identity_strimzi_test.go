@@ -12,9 +12,9 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-func TestStrimzisBrokersKnowServiceAccounts(t *testing.T) {
+func TestMeshIdentityOnSimulatedStrimzi(t *testing.T) {
 	operated{resource: "strimzi-resource.yaml", pods: "strimzi-pods.yaml", port: 9091, configure: asStrimzi, migrate: migrateStrimzi}.proves(t,
-		prove(t, identities, "Strimzi's brokers know service accounts on one listener, and the operator's clients by their certificates on its own"))
+		prove(t, identities, "Strimzi (**simulated**): one listener uses mesh identity, and the operator's clients keep their certificates"))
 }
 
 // migrateStrimzi runs inject in the documented phases, and leaves the resource in phase moved. No
@@ -37,7 +37,8 @@ func migrateStrimzi(t *testing.T, namespace string, resource *unstructured.Unstr
 	return resource
 }
 
-// asStrimzi writes it as KafkaBrokerConfigurationBuilder.java of strimzi/strimzi-kafka-operator does.
+// asStrimzi simulates the broker config from KafkaBrokerConfigurationBuilder.java of
+// strimzi/strimzi-kafka-operator.
 func asStrimzi(t *testing.T, c *configuration, resource *unstructured.Unstructured) {
 	t.Helper()
 	c.listen("controlplane-9090", 9090, "SSL")

@@ -21,66 +21,65 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 )
 
-// identityPorts are those whose filters the tests' Sluice installs.
+// identityPorts are the ports for which the test installation creates EnvoyFilters.
 var identityPorts = []int{9092, 9093, 9094}
 
-// Accounts of the tests: the nodes' own, one that ACLs speak of, and one that they
-// do not allow anything.
+// The tests' service accounts: the nodes' own, one with ACLs and one without.
 const (
 	nodes = "kafka"
 	alice = "alice"
 	bob   = "bob"
-	// The pod of this one has no proxy.
+	// This account's pod has no sidecar.
 	outsider = "outsider"
 )
 
-// A guarded cluster is one with an authorizer, and with pods that dial it.
-type guarded struct {
+// A securedCluster has an authorizer and client pods.
+type securedCluster struct {
 	namespace                 string
 	accounts, pods, bootstrap []string
-	// pairs are the certificates with which accounts log in, and authority has signed them; without any they
-	// speak plaintext.
+	// pairs are the accounts' client certificates, signed by authority. Without them, clients use
+	// plaintext.
 	pairs     map[string]string
 	authority string
 	// clientPods overrides the pod that an account connects from, by default ACCOUNT-client.
 	clientPods map[string]types.NamespacedName
 }
 
-// A layout is how nodes share the work.
+// A layout describes the nodes of a test cluster.
 type layout struct {
 	title    string
 	separate bool
 	brokers  int
-	// bare adds listeners that take the identity on ports without a filter.
+	// bare adds mesh identity listeners on ports without an EnvoyFilter.
 	bare bool
-	// written has the identity in the manifest, from sluice inject.
+	// written puts mesh identity in the manifest with sluice inject.
 	written bool
-	// watched has nodes answer JMX within their pod, and User:ANONYMOUS be a super user.
+	// watched enables JMX inside the pod, and makes User:ANONYMOUS a super user.
 	watched bool
-	// certified adds a listener that asks for certificates, from the Secret of that name.
+	// certified adds an mTLS listener that uses the Secret with this name.
 	certified bool
-	// version is that of Kafka; the newest where it is empty.
+	// version is the Kafka version; empty means the newest.
 	version  string
 	accounts []string
-	// apart is what comes of it without Sluice, and says what a node's log says then.
-	apart, says string
+	// failure describes the failure without Sluice, and says is the log line that shows it.
+	failure, logLine string
 }
 
 var layouts = []layout{
 	{
-		title: "three nodes that are broker and controller", brokers: 3, accounts: []string{nodes, alice, bob},
-		// Nobody's vote counts before the ACLs are loaded, and nobody loads them before there is a leader.
-		apart: "no quorum: the nodes are nobody to each other, and `Failed to complete initial ACL load process`",
-		says:  `Failed to complete initial ACL load process`,
+		title: "three combined nodes", brokers: 3, accounts: []string{nodes, alice, bob},
+		// Votes are denied until the ACLs are loaded, and the ACLs cannot load without a leader.
+		failure: "no quorum: the nodes see each other as ANONYMOUS, and log `Failed to complete initial ACL load process`",
+		logLine: `Failed to complete initial ACL load process`,
 	},
 	{
-		title: "two brokers with a controller of its own", separate: true, brokers: 2, accounts: []string{nodes, alice, bob},
-		apart: "the controller takes no broker in: `Principal = User:ANONYMOUS is Denied`",
-		says:  `Principal = User:ANONYMOUS is Denied operation`,
+		title: "two brokers and a separate controller", separate: true, brokers: 2, accounts: []string{nodes, alice, bob},
+		failure: "brokers cannot register: `Principal = User:ANONYMOUS is Denied`",
+		logLine: `Principal = User:ANONYMOUS is Denied operation`,
 	},
 }
 
-// haveSecret gives a namespace the Secret by which brokers trust their proxies.
+// haveSecret creates the identity Secret in a namespace.
 func haveSecret(t *testing.T, namespace string) {
 	t.Helper()
 	secret, err := sluice(t.Context(), "identity", "secret", "--namespace", namespace)
@@ -94,10 +93,10 @@ func haveSecret(t *testing.T, namespace string) {
 	create(t, object)
 }
 
-func (l layout) apply(t *testing.T, namespace string) *guarded {
+func (l layout) apply(t *testing.T, namespace string) *securedCluster {
 	t.Helper()
 	haveSecret(t, namespace)
-	g := &guarded{namespace: namespace, accounts: l.accounts}
+	g := &securedCluster{namespace: namespace, accounts: l.accounts}
 	apply(t, namespace, "kafka-client.yaml", map[string]any{"Version": kafkaNewest, "Accounts": l.accounts})
 	var voters []string
 	for i := range l.brokers {
@@ -122,8 +121,8 @@ func (l layout) apply(t *testing.T, namespace string) *guarded {
 	return g
 }
 
-// ready waits until brokers serve clients, and those can dial.
-func (g *guarded) ready(t *testing.T) {
+// ready waits until the brokers serve requests and the client pods are running.
+func (g *securedCluster) ready(t *testing.T) {
 	t.Helper()
 	for _, account := range g.accounts {
 		if account != outsider {
@@ -134,22 +133,22 @@ func (g *guarded) ready(t *testing.T) {
 	for _, pod := range g.pods {
 		meshed(t, g.namespace, pod)
 		if strings.HasPrefix(pod, "kafka-") {
-			saying(t, g.namespace, pod, "kafka", kraftStarted)
+			waitForLog(t, g.namespace, pod, "kafka", kraftStarted)
 		}
 	}
 }
 
-func (g *guarded) address(pod string, port int) string {
+func (g *securedCluster) address(pod string, port int) string {
 	return fmt.Sprintf("%s.%s.%s.svc.cluster.local:%d", pod, pod[:strings.LastIndexByte(pod, '-')], g.namespace, port)
 }
 
-// principal is how an account of the namespace is called in ACLs.
-func (g *guarded) principal(account string) string {
+// principal returns the Kafka principal of an account in the namespace.
+func (g *securedCluster) principal(account string) string {
 	return "User:spiffe://cluster.local/ns/" + g.namespace + "/sa/" + account
 }
 
-// client dials as the pod of an account does.
-func (g *guarded) client(t *testing.T, account string, options ...kgo.Opt) *kgo.Client {
+// client returns a Kafka client that connects through an account's pod.
+func (g *securedCluster) client(t *testing.T, account string, options ...kgo.Opt) *kgo.Client {
 	t.Helper()
 	c, err := kgo.NewClient(append([]kgo.Opt{
 		kgo.SeedBrokers(g.bootstrap...), kgo.RecordPartitioner(kgo.RoundRobinPartitioner()), kgo.MetadataMinAge(200 * time.Millisecond),
@@ -169,18 +168,18 @@ func (g *guarded) client(t *testing.T, account string, options ...kgo.Opt) *kgo.
 	return c
 }
 
-// Behind its proxy a broker sees one address and no name, so an authorizer could allow
-// everybody or nobody: not even the nodes know each other.
-func TestBrokersKnowServiceAccounts(t *testing.T) {
+// Behind a sidecar every connection has the same address and no principal, so an authorizer can
+// only allow all or none. That includes the other nodes.
+func TestMeshIdentityACLs(t *testing.T) {
 	for _, l := range layouts {
 		t.Run(l.title, func(t *testing.T) {
-			claim := prove(t, identities, "Kafka's ACLs speak of service accounts: "+l.title)
+			claim := prove(t, identities, "ACLs apply to service accounts: "+l.title)
 			claim.ran("Kafka " + kafkaNewest)
-			claim.half(t, without, l.apart, func(t *testing.T, namespace string) {
+			claim.half(t, without, l.failure, func(t *testing.T, namespace string) {
 				g := l.apply(t, namespace)
-				saying(t, namespace, g.pods[len(g.pods)-1], "kafka", l.says)
+				waitForLog(t, namespace, g.pods[len(g.pods)-1], "kafka", l.logLine)
 			})
-			claim.half(t, with, "one account may write, read, join its group, run transactions and create a topic, another may do none of it, and nobody is ANONYMOUS",
+			claim.half(t, with, "one account can write, read, join its group, run transactions and create a topic, and another can do none of these; no request is ANONYMOUS",
 				func(t *testing.T, namespace string) {
 					g := l.apply(t, namespace)
 					g.ready(t)
@@ -189,18 +188,18 @@ func TestBrokersKnowServiceAccounts(t *testing.T) {
 					if !l.separate {
 						g.endures(t)
 					}
-					g.nobodyIsAnonymous(t)
+					g.assertNoAnonymous(t)
 				})
 		})
 	}
 }
 
-// grant makes a topic, and lets alice use it. bob may know that it is there: so what he
-// may not do is refused for its own sake.
-func (g *guarded) grant(t *testing.T, replicas int) {
+// grant creates a topic and gives alice access. bob gets only Describe, so that each of that
+// account's other operations is denied on its own ACL.
+func (g *securedCluster) grant(t *testing.T, replicas int) {
 	t.Helper()
 	admin := kadm.NewClient(g.client(t, nodes))
-	// The first request waits until the controller has taken all brokers in.
+	// The first request waits until all brokers have registered.
 	eventually(t, "the topic", func(ctx context.Context) error {
 		created, err := admin.CreateTopic(ctx, 2, int16(replicas), nil, "orders")
 		if errors.Is(created.Err, kerr.TopicAlreadyExists) {
@@ -227,21 +226,21 @@ func (g *guarded) grant(t *testing.T, replicas int) {
 	}
 }
 
-// acts are what ACLs decide on, each with what Kafka answers to whom they do not allow it.
+// acts are the operations under test, each with the error that Kafka returns when it is denied.
 var acts = []struct {
 	name string
-	do   func(ctx context.Context, t *testing.T, g *guarded, account string) error
+	do   func(ctx context.Context, t *testing.T, g *securedCluster, account string) error
 	deny error
 }{
 	{"produce", produce, kerr.TopicAuthorizationFailed},
 	{"consume", consume, kerr.TopicAuthorizationFailed},
 	{"join a group", join, kerr.GroupAuthorizationFailed},
 	{"run a transaction", transact, kerr.TransactionalIDAuthorizationFailed},
-	// Brokers forward this one to the controller, with the client's principal.
+	// Brokers forward this request to the controller, with the client's principal.
 	{"create a topic", createTopic, kerr.TopicAuthorizationFailed},
 }
 
-func (g *guarded) allowsAndDenies(t *testing.T) {
+func (g *securedCluster) allowsAndDenies(t *testing.T) {
 	t.Helper()
 	for _, act := range acts {
 		eventually(t, alice+" may "+act.name, func(ctx context.Context) error { return act.do(ctx, t, g, alice) })
@@ -251,21 +250,21 @@ func (g *guarded) allowsAndDenies(t *testing.T) {
 	}
 }
 
-func produce(ctx context.Context, t *testing.T, g *guarded, account string) error {
+func produce(ctx context.Context, t *testing.T, g *securedCluster, account string) error {
 	c := g.client(t, account, kgo.DefaultProduceTopic("orders"), kgo.DisableIdempotentWrite())
 	defer c.Close()
 	return c.ProduceSync(ctx, kgo.StringRecord("of "+account)).FirstErr()
 }
 
-func consume(ctx context.Context, t *testing.T, g *guarded, account string) error {
+func consume(ctx context.Context, t *testing.T, g *securedCluster, account string) error {
 	return read(ctx, g.client(t, account, kgo.ConsumeTopics("orders")))
 }
 
-func join(ctx context.Context, t *testing.T, g *guarded, account string) error {
+func join(ctx context.Context, t *testing.T, g *securedCluster, account string) error {
 	return read(ctx, g.client(t, account, kgo.ConsumeTopics("orders"), kgo.ConsumerGroup("alice")))
 }
 
-// read waits for a record, or for what is in the way.
+// read waits for a record or an error.
 func read(ctx context.Context, c *kgo.Client) error {
 	defer c.Close()
 	fetches := c.PollRecords(ctx, 1)
@@ -275,7 +274,7 @@ func read(ctx context.Context, c *kgo.Client) error {
 	return errors.Join(fetches.Err(), errors.New("there was no record"))
 }
 
-func transact(ctx context.Context, t *testing.T, g *guarded, account string) error {
+func transact(ctx context.Context, t *testing.T, g *securedCluster, account string) error {
 	c := g.client(t, account, kgo.DefaultProduceTopic("orders"), kgo.TransactionalID("alice"))
 	defer c.Close()
 	if err := c.BeginTransaction(); err != nil {
@@ -287,7 +286,7 @@ func transact(ctx context.Context, t *testing.T, g *guarded, account string) err
 	return c.EndTransaction(ctx, kgo.TryCommit)
 }
 
-func createTopic(ctx context.Context, t *testing.T, g *guarded, account string) error {
+func createTopic(ctx context.Context, t *testing.T, g *securedCluster, account string) error {
 	c := g.client(t, account)
 	defer c.Close()
 	created, err := kadm.NewClient(c).CreateTopic(ctx, 1, 1, nil, "alice-topic")
@@ -297,8 +296,8 @@ func createTopic(ctx context.Context, t *testing.T, g *guarded, account string) 
 	return errors.Join(err, created.Err)
 }
 
-// nobodyIsAnonymous looks through what the authorizers of all nodes have decided.
-func (g *guarded) nobodyIsAnonymous(t *testing.T) {
+// assertNoAnonymous checks the authorizer logs of all nodes for User:ANONYMOUS.
+func (g *securedCluster) assertNoAnonymous(t *testing.T) {
 	t.Helper()
 	decisions := 0
 	for _, pod := range g.pods {

@@ -20,19 +20,19 @@ import (
 )
 
 const (
-	// certifiedPort is that of the listener that asks for certificates, and server the name in its own.
+	// certifiedPort is the mTLS listener's port, and server is the name in its certificate.
 	certifiedPort = 9097
 	server        = "kafka"
-	// refunds is a topic to which somebody gets a right on the way.
+	// refunds is a topic whose ACL is added during the migration.
 	refunds = "refunds"
 )
 
-// translatedShown says that ACLs have gone over and back in this run.
+// translatedShown records that the ACL translation passed in this run.
 var translatedShown bool
 
-// ACLs speak of certificates first. Who may write goes on by his certificate all the time, and may
-// under his service account once brokers know it; who may not does not by either.
-func TestACLsOfCertificatesGoOverAndBack(t *testing.T) {
+// The ACLs start with certificate principals. The allowed client can write with its certificate
+// throughout, and with its service account once mesh identity is on. The other client never can.
+func TestCertificateACLsMigrateAndRollBack(t *testing.T) {
 	namespace := newNamespace(t, with)
 	authority, pairs := signed(t, server, alice, bob)
 	create(t, &corev1.Secret{
@@ -47,20 +47,20 @@ func TestACLsOfCertificatesGoOverAndBack(t *testing.T) {
 	}
 	proven.allow(t, "orders", "User:CN="+alice, "User:CN="+bob)
 	eventually(t, alice+" may write with a certificate", func(ctx context.Context) error { return produce(ctx, t, &certified, alice) })
-	certified.stillDecides(t, "by certificates")
+	certified.assertAuthorization(t, "by certificates")
 
 	proven.translate(t, "User:CN="+alice, proven.principal(alice), "User:CN="+bob, proven.principal(bob))
 	work := certified.work(t)
-	for _, next := range way {
+	for _, next := range migrationPhases {
 		if next == plaintext {
-			// A right that came meanwhile, and under the new name, goes back as well.
+			// An ACL that was added under the new principal is translated back too.
 			proven.allow(t, refunds, proven.principal(alice), proven.principal(bob))
 			proven.translate(t, proven.principal(alice), "User:CN="+alice, proven.principal(bob), "User:CN="+bob)
 		}
 		proven.move(t, next, func(string) {})
-		certified.stillDecides(t, "by certificates, once all are "+next.name)
+		certified.assertAuthorization(t, "by certificates, once all are "+next.name)
 		if next.proven {
-			proven.stillDecides(t, "by service accounts, once all are "+next.name)
+			proven.assertAuthorization(t, "by service accounts, once all are "+next.name)
 		}
 	}
 	for account, want := range map[string]error{alice: nil, bob: kerr.TopicAuthorizationFailed} {
@@ -74,8 +74,8 @@ func TestACLsOfCertificatesGoOverAndBack(t *testing.T) {
 	translatedShown = !t.Failed()
 }
 
-// login speaks TLS with the certificate of an account.
-func (g *guarded) login(ctx context.Context, account string, connection net.Conn) (net.Conn, error) {
+// login connects with an account's client certificate.
+func (g *securedCluster) login(ctx context.Context, account string, connection net.Conn) (net.Conn, error) {
 	pair, err := tls.X509KeyPair([]byte(g.pairs[account]), []byte(g.pairs[account]))
 	if err != nil {
 		return nil, err
@@ -90,12 +90,12 @@ func (g *guarded) login(ctx context.Context, account string, connection net.Conn
 	return secured, nil
 }
 
-// allow makes a topic to which one principal may write and which another one may only see.
-func (g *guarded) allow(t *testing.T, topic, writer, watcher string) {
+// allow creates a topic that one principal may write to and another may only describe.
+func (g *securedCluster) allow(t *testing.T, topic, writer, watcher string) {
 	t.Helper()
 	admin := kadm.NewClient(g.client(t, nodes))
 	eventually(t, "the topic "+topic, func(ctx context.Context) error {
-		created, err := admin.CreateTopic(ctx, 1, int16(len(g.pods)), nil, topic) // a broker that restarts has lost its own
+		created, err := admin.CreateTopic(ctx, 1, int16(len(g.pods)), nil, topic) // tolerate a restarting broker
 		if errors.Is(created.Err, kerr.TopicAlreadyExists) {
 			return nil
 		}
@@ -117,8 +117,8 @@ func (g *guarded) allow(t *testing.T, topic, writer, watcher string) {
 	}
 }
 
-// translate copies ACLs as docs/identity.md says it: a list, and commands that add what is missing.
-func (g *guarded) translate(t *testing.T, names ...string) {
+// translate copies ACLs as docs/identity-migration.md describes.
+func (g *securedCluster) translate(t *testing.T, names ...string) {
 	t.Helper()
 	list := filepath.Join(t.TempDir(), "acls")
 	if err := os.WriteFile(list, []byte(g.shell(t, `kafka-acls.sh --bootstrap-server "$BOOTSTRAP" --list`)), 0o600); err != nil {
@@ -134,8 +134,9 @@ func (g *guarded) translate(t *testing.T, names ...string) {
 	g.shell(t, commands)
 }
 
-// shell runs Kafka's tools in a pod with the nodes' account, whom brokers obey in every phase.
-func (g *guarded) shell(t *testing.T, commands string) string {
+// shell runs Kafka's tools in a pod with the nodes' service account, which is a super user in every
+// phase.
+func (g *securedCluster) shell(t *testing.T, commands string) string {
 	t.Helper()
 	out, err := run(t.Context(), g.namespace, nodes+"-client", "client", "sh", "-ec", "PATH=$PATH:/opt/kafka/bin BOOTSTRAP="+g.bootstrap[0]+"\n"+commands)
 	if err != nil {

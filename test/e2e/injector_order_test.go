@@ -14,18 +14,18 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Sluice sets what Istio's injector reads, so it has to come first; and it is asked
-// again about what Istio made of it.
+// Sluice must run before Istio's injector, which reads its annotations, and is reinvoked
+// afterwards.
 func TestIstiosInjectorRunsBetweenTwoPassesOfSluice(t *testing.T) {
-	claim := prove(t, injector, "Sluice passes a pod before Istio's injector and again after it")
+	claim := prove(t, injector, "Sluice runs before Istio's injector and again after it")
 	claim.ran("Kafka " + kafkaNewest)
-	claim.half(t, without, "the proxy is the last container, and nothing waits for it", func(t *testing.T, namespace string) {
+	claim.half(t, without, "the sidecar is the last container, and nothing waits for it", func(t *testing.T, namespace string) {
 		pod := startBroker(t, brokerPod(namespace))
 		if first := pod.Spec.Containers[0]; first.Name == proxy || waits(pod) {
 			t.Errorf("the containers are %v, and they wait: %t", names(pod), waits(pod))
 		}
 	})
-	claim.half(t, with, "the proxy is the first container and holds back the next one; the second pass has nothing left to do", func(t *testing.T, namespace string) {
+	claim.half(t, with, "the sidecar is the first container and blocks the next; the second pass changes nothing", func(t *testing.T, namespace string) {
 		pod := startBroker(t, brokerPod(namespace))
 		held(t, pod)
 		if passes := passes(t, namespace); !slices.Equal(passes, []string{"patched", "unchanged"}) {
@@ -34,14 +34,13 @@ func TestIstiosInjectorRunsBetweenTwoPassesOfSluice(t *testing.T) {
 	})
 }
 
-// A pod may carry its proxy before any webhook sees it: that is how istioctl
-// kube-inject works.
+// With istioctl kube-inject, a pod has its sidecar before any webhook sees it.
 func TestAPodThatCarriesItsSidecarIsOrdered(t *testing.T) {
-	claim := prove(t, injector, "A pod that was injected by hand, with its proxy in the manifest, starts in order too")
+	claim := prove(t, injector, "A manually injected pod also starts in order")
 	claim.ran("Kafka " + kafkaNewest)
 	carrying := func(t *testing.T, namespace string) *corev1.Pod {
 		pod := brokerPod(newNamespace(t, without))
-		if err := world.Create(t.Context(), pod, client.DryRunAll); err != nil {
+		if err := testCluster.Create(t.Context(), pod, client.DryRunAll); err != nil {
 			t.Fatal(err)
 		}
 		if !slices.Contains(names(pod), proxy) {
@@ -51,17 +50,17 @@ func TestAPodThatCarriesItsSidecarIsOrdered(t *testing.T) {
 		pod.Labels["sidecar.istio.io/inject"] = "false"
 		return startBroker(t, pod)
 	}
-	claim.half(t, without, "the proxy is the last container, and nothing waits for it", func(t *testing.T, namespace string) {
+	claim.half(t, without, "the sidecar is the last container, and nothing waits for it", func(t *testing.T, namespace string) {
 		if pod := carrying(t, namespace); pod.Spec.Containers[0].Name == proxy || waits(pod) {
 			t.Errorf("the containers are %v, and they wait: %t", names(pod), waits(pod))
 		}
 	})
-	claim.half(t, with, "the proxy is the first container, and holds back the next one", func(t *testing.T, namespace string) {
+	claim.half(t, with, "the sidecar is the first container and blocks the next", func(t *testing.T, namespace string) {
 		held(t, carrying(t, namespace))
 	})
 }
 
-// brokerPod is a broker with a classic sidecar to come.
+// brokerPod returns a broker pod that requests a classic sidecar.
 func brokerPod(namespace string) *corev1.Pod {
 	return &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{
@@ -75,18 +74,18 @@ func brokerPod(namespace string) *corev1.Pod {
 	}
 }
 
-// startBroker creates the pod and returns it as it was admitted, once its broker has
-// started in the mesh without a restart.
+// startBroker creates the pod, waits until its broker has started without a restart, and returns
+// the pod as admitted.
 func startBroker(t *testing.T, pod *corev1.Pod) *corev1.Pod {
 	t.Helper()
 	create(t, pod)
 	meshed(t, pod.Namespace, pod.Name)
-	saying(t, pod.Namespace, pod.Name, "kafka", kraftStarted)
+	waitForLog(t, pod.Namespace, pod.Name, "kafka", kraftStarted)
 	return pod
 }
 
-// held fails unless the proxy is there once, comes first, makes the next container
-// wait, and leaves last.
+// held fails unless there is exactly one sidecar, which starts first, blocks the next container and
+// stops last.
 func held(t *testing.T, pod *corev1.Pod) {
 	t.Helper()
 	if !slices.Equal(names(pod), []string{proxy, "kafka"}) || !waits(pod) {
@@ -114,8 +113,7 @@ func names(pod *corev1.Pod) []string {
 	return all
 }
 
-// waits reports whether the proxy has the hook that keeps the kubelet from starting
-// the next container.
+// waits reports whether the sidecar has the postStart hook that blocks the next container.
 func waits(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
 		return c.Name == proxy && c.Lifecycle != nil && c.Lifecycle.PostStart != nil && c.Lifecycle.PostStart.Exec != nil &&
@@ -123,7 +121,7 @@ func waits(pod *corev1.Pod) bool {
 	})
 }
 
-// passes are the outcomes of Sluice's mutating reviews in a namespace, by its own log.
+// passes returns the outcomes of the webhook's mutating reviews in a namespace, from its log.
 func passes(t *testing.T, namespace string) []string {
 	t.Helper()
 	var outcomes []string

@@ -13,13 +13,12 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 )
 
-// The manifests are templates: what differs between the halves of a claim, and
-// nothing else, is a value.
+// The manifests are templates. Only what differs between tests is a value.
 //
 //go:embed manifests
 var manifests embed.FS
 
-// render reads the objects of a manifest for a namespace.
+// render returns the objects of a manifest for a namespace.
 func render(t *testing.T, namespace, name string, values map[string]any) []*unstructured.Unstructured {
 	t.Helper()
 	parsed, err := template.New(name).Option("missingkey=error").ParseFS(manifests, "manifests/"+name)
@@ -35,7 +34,7 @@ func render(t *testing.T, namespace, name string, values map[string]any) []*unst
 	return decode(t, namespace, &text)
 }
 
-// decode reads the objects of a stream of YAML, for a namespace.
+// decode parses a YAML stream into objects in a namespace.
 func decode(t *testing.T, namespace string, text io.Reader) []*unstructured.Unstructured {
 	t.Helper()
 	var objects []*unstructured.Unstructured
@@ -55,7 +54,7 @@ func decode(t *testing.T, namespace string, text io.Reader) []*unstructured.Unst
 	}
 }
 
-// listOf are the contents of objects, for a List.
+// listOf returns objects as the items of a List.
 func listOf(objects []*unstructured.Unstructured) []any {
 	all := make([]any, len(objects))
 	for i, object := range objects {

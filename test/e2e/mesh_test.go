@@ -20,8 +20,8 @@ const (
 	proxy         = "istio-proxy"
 )
 
-// meshed waits until a pod's proxy is ready and holds a certificate of the mesh: what
-// fails after that fails in the mesh, and not for want of one.
+// meshed waits until a pod's sidecar is ready and has a certificate, so that later failures are not
+// caused by a missing mesh.
 func meshed(t *testing.T, namespace, pod string) {
 	t.Helper()
 	running(t, namespace, pod, proxy)
@@ -37,8 +37,7 @@ func meshed(t *testing.T, namespace, pod string) {
 	})
 }
 
-// delivering waits until a pod's proxy delivers what comes for a port to localhost, or
-// to where it came.
+// delivering waits until a pod's sidecar forwards a port to localhost, or to the pod IP.
 func delivering(t *testing.T, namespace, pod string, port int, localhost bool) {
 	t.Helper()
 	cluster := fmt.Sprintf("inbound|%d||::127.0.0.1:%d::", port, port)
@@ -51,8 +50,8 @@ func delivering(t *testing.T, namespace, pod string, port int, localhost bool) {
 	})
 }
 
-// deliverToLocalhost makes all proxies of the mesh deliver to localhost, as they did
-// before Istio 1.10, for the time of the test.
+// deliverToLocalhost makes all sidecars forward to localhost during the test, as they did before
+// Istio 1.10.
 func deliverToLocalhost(t *testing.T) {
 	t.Helper()
 	editMesh(t, func(config map[string]any) {
@@ -60,11 +59,11 @@ func deliverToLocalhost(t *testing.T) {
 	})
 }
 
-// editMesh changes the mesh configuration for the time of the test.
+// editMesh changes the mesh config during the test.
 func editMesh(t *testing.T, edit func(config map[string]any)) {
 	t.Helper()
 	object := &corev1.ConfigMap{}
-	if err := world.Get(t.Context(), client.ObjectKey{Namespace: meshNamespace, Name: meshConfigMap}, object); err != nil {
+	if err := testCluster.Get(t.Context(), client.ObjectKey{Namespace: meshNamespace, Name: meshConfigMap}, object); err != nil {
 		t.Fatal(err)
 	}
 	before, config := object.DeepCopy(), map[string]any{}
@@ -78,7 +77,7 @@ func editMesh(t *testing.T, edit func(config map[string]any)) {
 	}
 	metav1.SetMetaDataAnnotation(&object.ObjectMeta, meshBefore, object.Data["mesh"])
 	object.Data["mesh"] = string(after)
-	if err := world.Patch(t.Context(), object, client.MergeFrom(before)); err != nil {
+	if err := testCluster.Patch(t.Context(), object, client.MergeFrom(before)); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
@@ -88,13 +87,13 @@ func editMesh(t *testing.T, edit func(config map[string]any)) {
 	})
 }
 
-// meshBefore is the annotation that keeps what the mesh configuration was.
+// meshBefore is the annotation that stores the original mesh config.
 const meshBefore = "sluice.test/before"
 
-// restoreMesh puts the mesh configuration back, if a test has changed it.
+// restoreMesh restores the mesh config if a test changed it.
 func restoreMesh(ctx context.Context) error {
 	object := &corev1.ConfigMap{}
-	if err := world.Get(ctx, client.ObjectKey{Namespace: meshNamespace, Name: meshConfigMap}, object); err != nil {
+	if err := testCluster.Get(ctx, client.ObjectKey{Namespace: meshNamespace, Name: meshConfigMap}, object); err != nil {
 		return err
 	}
 	text, changed := object.Annotations[meshBefore]
@@ -104,27 +103,26 @@ func restoreMesh(ctx context.Context) error {
 	before := object.DeepCopy()
 	delete(object.Annotations, meshBefore)
 	object.Data["mesh"] = text
-	return world.Patch(ctx, object, client.MergeFrom(before))
+	return testCluster.Patch(ctx, object, client.MergeFrom(before))
 }
 
-// lateDiscovery is the address at which proxies that are held back look for istiod.
+// lateDiscovery is the istiod address for delayed sidecars.
 const lateDiscovery = "late-istiod"
 
-// holdBack makes a Service at which proxies find istiod only once the returned
-// function was called; it tells when that was. A proxy that names the Service in its
-// configuration starts, redirects the pod's traffic, and is not ready before that.
-func holdBack(t *testing.T, namespace string) (release func() (released metav1.Time)) {
+// delaySidecars creates an istiod Service without endpoints. The returned function adds them and returns
+// the time. Until then, a sidecar that uses the Service intercepts traffic but is not ready.
+func delaySidecars(t *testing.T, namespace string) (release func() (released metav1.Time)) {
 	t.Helper()
 	const xds = 15012
 	create(t, &corev1.Service{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: lateDiscovery},
-		// Endpoints are matched by the port's name, and this is the one that istiod's have.
+		// Endpoints are matched by port name, and this is istiod's.
 		Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Name: "https-dns", Port: xds}}},
 	})
 	return func() metav1.Time {
 		t.Helper()
 		var istiod discoveryv1.EndpointSliceList
-		if err := world.List(t.Context(), &istiod, client.InNamespace(meshNamespace), client.MatchingLabels{discoveryv1.LabelServiceName: "istiod"}); err != nil {
+		if err := testCluster.List(t.Context(), &istiod, client.InNamespace(meshNamespace), client.MatchingLabels{discoveryv1.LabelServiceName: "istiod"}); err != nil {
 			t.Fatal(err)
 		}
 		if len(istiod.Items) == 0 {

@@ -49,7 +49,7 @@ func (e *example) submit(ctx context.Context, edit func(*corev1.Pod)) error {
 		return err
 	}
 	edit(pod)
-	return world.Create(ctx, pod, client.DryRunAll)
+	return testCluster.Create(ctx, pod, client.DryRunAll)
 }
 
 // deniedFor checks that an error is a denial that gives the reason and the override.

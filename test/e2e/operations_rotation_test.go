@@ -57,7 +57,7 @@ func (e *example) recoverFromWrongSecret(t *testing.T) {
 		}
 		return nil
 	})
-	saying(t, e.namespace, "kafka-0", "kafka", "wrong-secret")
+	waitForLog(t, e.namespace, "kafka-0", "kafka", "wrong-secret")
 	succeeds(t, documented(t, root+"/docs/runbooks.md", "printenv SLUICE_IDENTITY_SECRET"))
 	e.secretMounted(t)
 }

@@ -21,10 +21,10 @@ import (
 	"github.com/sluice-dev/sluice/mutators"
 )
 
-// Sluice may be gone, or worse, take calls and not answer. Either way pods are
-// created, and only those that concern it have to do with it at all.
-func TestPodsAreCreatedWhileSluiceIsAway(t *testing.T) {
-	claim := prove(t, outage, "Pods are created while Sluice is gone or hangs; other pods do not even ask it")
+// The webhook may be down, or accept connections without responding. Pods must be created in both
+// cases, and unrelated pods must not be sent to it.
+func TestPodsAreCreatedDuringAnOutage(t *testing.T) {
+	claim := prove(t, outage, "Pods are created while the webhook is down or hangs, and unrelated pods are not sent to it")
 	away := map[string]func(*testing.T, string){"gone": stopSluice, "hanging": hangSluice}
 	for name, take := range away {
 		t.Run(name, func(t *testing.T) {
@@ -46,8 +46,8 @@ func TestPodsAreCreatedWhileSluiceIsAway(t *testing.T) {
 			if done := pod.Annotations[mutators.PolicyAnnotation]; !strings.Contains(done, "service-links/disabled") {
 				t.Errorf("the policy did %q", done)
 			}
-			if said := strings.Join(warned.take(), "\n"); !strings.Contains(said, "Sluice") {
-				t.Errorf("nobody warns that the pod slipped by: %q", said)
+			if output := strings.Join(warned.take(), "\n"); !strings.Contains(output, "Sluice") {
+				t.Errorf("nobody warns that the pod slipped by: %q", output)
 			}
 			if failedOpen(t) == before {
 				t.Error("the API server has not noticed that Sluice is away")
@@ -57,12 +57,12 @@ func TestPodsAreCreatedWhileSluiceIsAway(t *testing.T) {
 	if t.Failed() {
 		return
 	}
-	claim.saw(without, "Kafka and ZooKeeper pods are created with the simple changes, which a policy makes, and a warning; 20 other pods caused no call")
+	claim.saw(without, "Kafka and ZooKeeper pods get the admission policy's simple patches and a warning; 20 other pods caused no call")
 	t.Run("back", func(t *testing.T) {
 		namespace := newNamespace(t, with)
 		eventually(t, "patched pods", func(ctx context.Context) error {
 			pod := zooKeeperPod(namespace)
-			if err := world.Create(ctx, pod, client.DryRunAll); err != nil {
+			if err := testCluster.Create(ctx, pod, client.DryRunAll); err != nil {
 				return err
 			}
 			if !touched(pod) {
@@ -72,7 +72,7 @@ func TestPodsAreCreatedWhileSluiceIsAway(t *testing.T) {
 		})
 	})
 	if !t.Failed() {
-		claim.saw(with, "once Sluice is back, new pods are patched again")
+		claim.saw(with, "once the webhook is back, new pods are patched again")
 	}
 }
 
@@ -85,12 +85,12 @@ func otherPod(namespace string) *corev1.Pod {
 
 func dryCreate(t *testing.T, object client.Object) {
 	t.Helper()
-	if err := world.Create(t.Context(), object, client.DryRunAll); err != nil {
+	if err := testCluster.Create(t.Context(), object, client.DryRunAll); err != nil {
 		t.Fatal(err)
 	}
 }
 
-// stopSluice takes Sluice's only replica away for the time of the test.
+// stopSluice stops the webhook's only replica during the test.
 func stopSluice(t *testing.T, _ string) {
 	t.Helper()
 	scale(t, 0)
@@ -99,16 +99,16 @@ func stopSluice(t *testing.T, _ string) {
 
 func scale(t *testing.T, replicas int32) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), waitTimeout)
 	defer cancel()
 	deployment := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: sluiceNamespace, Name: sluiceName}}
 	patch := client.RawPatch("application/merge-patch+json", fmt.Appendf(nil, `{"spec":{"replicas":%d}}`, replicas))
-	if err := world.Patch(ctx, deployment, patch); err != nil {
+	if err := testCluster.Patch(ctx, deployment, patch); err != nil {
 		t.Fatal(err)
 	}
 	for ctx.Err() == nil {
 		var pods corev1.PodList
-		if err := world.List(ctx, &pods, client.InNamespace(sluiceNamespace)); err != nil {
+		if err := testCluster.List(ctx, &pods, client.InNamespace(sluiceNamespace)); err != nil {
 			t.Fatal(err)
 		}
 		there, ready := 0, 0
@@ -130,7 +130,7 @@ func scale(t *testing.T, replicas int32) {
 	t.Fatalf("Sluice does not have %d replicas", replicas)
 }
 
-// hangSluice leads the API server to somebody who takes connections and says nothing.
+// hangSluice points the API server at a listener that accepts connections and never responds.
 func hangSluice(t *testing.T, namespace string) {
 	t.Helper()
 	silent := &corev1.Pod{
@@ -153,26 +153,26 @@ func hangSluice(t *testing.T, namespace string) {
 	create(t, silent)
 	running(t, sluiceNamespace, silent.Name, "silent")
 	service := &corev1.Service{}
-	if err := world.Get(t.Context(), client.ObjectKey{Namespace: sluiceNamespace, Name: sluiceName}, service); err != nil {
+	if err := testCluster.Get(t.Context(), client.ObjectKey{Namespace: sluiceNamespace, Name: sluiceName}, service); err != nil {
 		t.Fatal(err)
 	}
 	before := service.Spec.Selector
 	service.Spec.Selector = silent.Labels
-	if err := world.Update(t.Context(), service); err != nil {
+	if err := testCluster.Update(t.Context(), service); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
 		ctx := context.Background()
 		service.Spec.Selector = before
-		if err := errors.Join(world.Update(ctx, service), world.Delete(ctx, silent)); err != nil {
+		if err := errors.Join(testCluster.Update(ctx, service), testCluster.Delete(ctx, silent)); err != nil {
 			t.Errorf("Sluice is cut off: %v", err)
 		}
 	})
-	// The API server keeps its connections, and Sluice would still answer on those.
+	// The API server reuses connections, on which the webhook would still respond.
 	stopSluice(t, namespace)
 	eventually(t, "calls that nobody answers", func(ctx context.Context) error {
 		pod := zooKeeperPod(namespace)
-		if err := world.Create(ctx, pod, client.DryRunAll); err != nil {
+		if err := testCluster.Create(ctx, pod, client.DryRunAll); err != nil {
 			return err
 		}
 		if touched(pod) {
@@ -182,11 +182,10 @@ func hangSluice(t *testing.T, namespace string) {
 	})
 }
 
-// failedOpen is how many calls to Sluice's mutating webhook have failed so far and
-// were passed over, by the API server's count.
+// failedOpen returns the API server's count of failed-open calls to the mutating webhook.
 func failedOpen(t *testing.T) float64 {
 	t.Helper()
-	text, err := world.clientset.RESTClient().Get().AbsPath("/metrics").DoRaw(t.Context())
+	text, err := testCluster.clientset.RESTClient().Get().AbsPath("/metrics").DoRaw(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -27,7 +27,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// Brokers are exposed below this domain, at this port of the gateway.
+// The domain and gateway port at which the brokers are exposed.
 const (
 	exposedDomain = "kafka.example.com"
 	exposedPort   = 9094
@@ -36,11 +36,12 @@ const (
 // exposedBrokers are the pods of kafka-outside.yaml.
 var exposedBrokers = []string{"kafka-0", "kafka-1"}
 
-// A client dials twice, and the second address is what brokers say. No gateway changes that.
+// After bootstrapping, a client connects to the advertised addresses, which a gateway alone does
+// not change.
 func TestClientsOutsideReachEachBrokerByItsName(t *testing.T) {
-	claim := prove(t, companions, "A client outside of the mesh writes and reads through Istio's gateway")
+	claim := prove(t, companions, "An external client produces and consumes through an Istio gateway")
 	claim.ran("Kafka " + kafkaNewest)
-	claim.half(t, without, "the first connection works, and then it is told names that only the cluster knows: `kafka-0.kafka.….svc.cluster.local`", func(t *testing.T, namespace string) {
+	claim.half(t, without, "bootstrapping works, but the brokers advertise in-cluster names: `kafka-0.kafka.….svc.cluster.local`", func(t *testing.T, namespace string) {
 		v := visit(t, namespace, true)
 		eventually(t, "the client is told names of the cluster", func(ctx context.Context) error {
 			told, err := kadm.NewClient(v.client(t)).BrokerMetadata(ctx)
@@ -61,7 +62,7 @@ func TestClientsOutsideReachEachBrokerByItsName(t *testing.T) {
 			t.Error("it reaches the brokers all the same")
 		}
 	})
-	claim.half(t, with, "with what `sluice inject` and `sluice companions` write it reaches each broker under its own name, by TLS with the broker's certificate",
+	claim.half(t, with, "after `sluice inject` and `sluice companions`, it reaches each broker by its own hostname, over TLS to the broker",
 		func(t *testing.T, namespace string) {
 			v := visit(t, namespace, false)
 			v.writesAndReads(t)
@@ -73,10 +74,10 @@ func TestClientsOutsideReachEachBrokerByItsName(t *testing.T) {
 		})
 }
 
-// visitor is a client outside of the mesh, whose DNS leads one domain to the gateway and knows no other.
-type visitor struct {
+// externalClient is an external client that can resolve only the gateway's domain.
+type externalClient struct {
 	namespace string
-	// trusts and shows are its certificates; without any it speaks plaintext.
+	// trusts and shows are its CA and client certificates. Without them it uses plaintext.
 	trusts *x509.CertPool
 	shows  []tls.Certificate
 
@@ -84,15 +85,15 @@ type visitor struct {
 	dialled []string
 }
 
-// visit starts brokers, a gateway and a client outside. byHand leads the gateway to the listener that the brokers have
-// anyway; otherwise Sluice writes the way.
-func visit(t *testing.T, namespace string, byHand bool) *visitor {
+// visit starts brokers, a gateway and an external client. With byHand the gateway routes to the
+// existing listener; otherwise Sluice generates the routing.
+func visit(t *testing.T, namespace string, byHand bool) *externalClient {
 	t.Helper()
 	authority, pairs := signed(t, exposedDomain)
 	create(t, &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "certificates"}, StringData: map[string]string{"ca.pem": authority, "pair.pem": pairs[exposedDomain]},
 	})
-	v := &visitor{namespace: namespace}
+	v := &externalClient{namespace: namespace}
 	objects := render(t, namespace, "kafka-outside.yaml", map[string]any{
 		"Version": kafkaNewest, "Address": fmt.Sprintf("%s:%d", exposedDomain, exposedPort), "Port": exposedPort, "ByHand": byHand,
 	})
@@ -109,16 +110,16 @@ func visit(t *testing.T, namespace string, byHand bool) *visitor {
 	for _, object := range objects {
 		create(t, object)
 	}
-	dialling(t, namespace, outsider)
+	startClients(t, namespace, outsider)
 	running(t, namespace, "gateway", proxy)
 	for _, pod := range exposedBrokers {
 		meshed(t, namespace, pod)
-		saying(t, namespace, pod, "kafka", kraftStarted)
+		waitForLog(t, namespace, pod, "kafka", kraftStarted)
 	}
 	return v
 }
 
-// waysOutside is what sluice companions writes for clients outside.
+// waysOutside returns the objects that sluice companions generates for external access.
 func waysOutside(t *testing.T, namespace string, objects []*unstructured.Unstructured) (ways []*unstructured.Unstructured) {
 	t.Helper()
 	inMesh := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "Namespace"}}
@@ -149,7 +150,7 @@ func waysOutside(t *testing.T, namespace string, objects []*unstructured.Unstruc
 	return ways
 }
 
-func (v *visitor) client(t *testing.T, options ...kgo.Opt) *kgo.Client {
+func (v *externalClient) client(t *testing.T, options ...kgo.Opt) *kgo.Client {
 	t.Helper()
 	c, err := kgo.NewClient(append([]kgo.Opt{
 		kgo.SeedBrokers(net.JoinHostPort(exposedDomain, strconv.Itoa(exposedPort))), kgo.Dialer(v.dial), kgo.RequestRetries(2), kgo.MetadataMinAge(200 * time.Millisecond),
@@ -161,7 +162,7 @@ func (v *visitor) client(t *testing.T, options ...kgo.Opt) *kgo.Client {
 	return c
 }
 
-func (v *visitor) dial(ctx context.Context, _, address string) (net.Conn, error) {
+func (v *externalClient) dial(ctx context.Context, _, address string) (net.Conn, error) {
 	host, port, err := net.SplitHostPort(address)
 	if err != nil {
 		return nil, err
@@ -183,16 +184,16 @@ func (v *visitor) dial(ctx context.Context, _, address string) (net.Conn, error)
 	return secured, nil
 }
 
-// names are those that were dialled so far.
-func (v *visitor) names() []string {
+// names returns the hostnames that the client has connected to.
+func (v *externalClient) names() []string {
 	v.mutex.Lock()
 	defer v.mutex.Unlock()
 	return slices.Clone(v.dialled)
 }
 
-// writesAndReads writes a record to each partition of a topic, of which every broker leads some. Only the leader
-// takes it, so that each broker has to answer under its own name.
-func (v *visitor) writesAndReads(t *testing.T) {
+// writesAndReads produces to every partition of a topic. Each broker leads some, so each must be
+// reachable under its own hostname.
+func (v *externalClient) writesAndReads(t *testing.T) {
 	t.Helper()
 	const topic, partitions = "orders", 4
 	admin := kadm.NewClient(v.client(t))

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -17,29 +16,32 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 )
 
-// The page has the same text whenever the same claims hold with the same versions: no
-// dates, no durations.
-const pageHead = `# Proof
+// The page has no dates or durations, so it changes only if a result or a version does.
+const pageHead = `# Test results
 
-Each claim has two halves: the world without Sluice, and with it. Both ran on a real cluster, and each waited for its own
-evidence: a log line, an exit code, the kernel's word on a listening socket. Before anything fails, its proxy is ready and
-has its certificate: what fails, fails in the mesh.
+` + "`make e2e`" + ` generates this page when all [end-to-end tests](../test/e2e/README.md) pass. They ran with %s, and STRICT mTLS.
 
-This page is written by ` + "`make e2e`" + `, once all of it holds. [test/e2e](../test/e2e/README.md) says how to run it on your own cluster.
+<a id="not-reproduced"></a>
 
-It ran with %s; mutual TLS was STRICT throughout.
+## Limits of these tests
+
+- **No operator runs.** The Strimzi and Koperator tests simulate the operator's pods and broker config. See also [Strimzi](#strimzi).
+- **The images are stand-ins.** They have the released jars and accept the documented variables of the official images, whose own start scripts did not run.
+- **Envoy is a stock build** without Istio's filters, so telemetry, metadata exchange and ALPN were turned off.
+- **Not tested:** multiple nodes, Istio's CNI plugin, cgroup v2, arm64 and cloud load balancers.
+- **KRaft registration timeouts were not reproduced.** They need a sidecar that is more than a minute late. The tests delay it only long enough for a broker in ZooKeeper mode to exit.
+- **The shutdown test slows the broker down with a hook,** to simulate many partitions. A small broker stops within the sidecar's five seconds.
+
+## Claims
+
+Each claim ran on a real cluster, without and with Sluice. The tests wait for direct evidence, such as a log line, an exit code or a listening socket,
+and first check that the sidecars are ready and have certificates.
 
 `
 
 const tableHead = "| claim | without Sluice | with Sluice | tried with | test |\n|---|---|---|---|---|\n"
 
-// strongest are the tests of the claims that the README has, too.
-var strongest = []string{
-	"TestZooKeeperElectsALeaderWhereTheProxyDeliversToLocalhost", "TestAColdStartIsInOrder/native", "TestRollingRestartIsControlled",
-	"TestAServiceCalledKafkaIsNoSetting", "TestBrokersKnowServiceAccounts/three_nodes_that_are_broker_and_controller",
-}
-
-// writeProof writes the page, and the table in the README beside its directory.
+// writeProof writes the results page.
 func writeProof(ctx context.Context) error {
 	if *proofFile == "" {
 		return nil
@@ -48,11 +50,10 @@ func writeProof(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	var page, table strings.Builder
+	var page strings.Builder
 	fmt.Fprintf(&page, pageHead+tableHead, parts)
-	table.WriteString("| claim | without Sluice | with Sluice |\n|---|---|---|\n")
 	if !routesShown || !attacksShown || !movedShown || !translatedShown {
-		return errors.New("the routes, the attacks or the way over and back have not been shown")
+		return errors.New("the config mechanism, attack or migration tests did not run")
 	}
 	slices.SortStableFunc(claims, func(a, b *claim) int {
 		return cmp.Compare(slices.Index(subjects, a.subject), slices.Index(subjects, b.subject))
@@ -62,38 +63,33 @@ func writeProof(ctx context.Context) error {
 			return fmt.Errorf("%s has not shown both halves", c.test)
 		}
 		fmt.Fprintf(&page, "| %s | %s | %s | %s | [%s](../test/e2e/%s) |\n", c.title, c.seen[without], c.seen[with], strings.Join(c.with, ", "), c.test, c.file)
-		if slices.Contains(strongest, c.test) {
-			fmt.Fprintf(&table, "| %s | %s | %s |\n", c.title, c.seen[without], c.seen[with])
-		}
 	}
 	_, operations, err := splitProof()
 	if err != nil {
 		return err
 	}
-	if err := os.WriteFile(*proofFile, []byte(page.String()+identityPage()+routesPage()+strimziSection+notReproduced+operations), 0o644); err != nil {
-		return err
-	}
-	return between(filepath.Join(filepath.Dir(*proofFile), "..", "README.md"), "proof", table.String())
+	return os.WriteFile(*proofFile, []byte(page.String()+identityPage()+routesPage()+strimziSection+operations), 0o644)
 }
 
 const routesHead = `
-## Routes
+<a id="routes"></a>
 
-A route is the way by which a distribution takes a setting that its pod carries. Each of these was shown in a running pod: the
-quorum's port was bound to the pod's own address without Sluice, and to all addresses with it, by the kernel's word.
+## Config mechanisms
 
-| distribution | route |
+Each of these mechanisms was tested in a running pod. Its socket table showed the quorum port bound to the pod IP without Sluice,
+and to all addresses with Sluice.
+
+| distribution | mechanism |
 |---|---|
 `
 
 const routesRest = `
-The images are known by their names. Those of [test/cluster](../test/cluster/README.md) stand in for the official ones, and take the
-variables that the official ones document.
+Sluice recognizes images by name, and the [test cluster](../test/cluster/README.md) has stand-ins under the official names.
 
-The rest of the [catalogue](distributions.md) is shown by golden file only: %s.
+The rest of the [catalogue](distributions.md) is covered only by golden files: %s.
 `
 
-// routesPage lists the routes that were shown, and the rows that have none of them.
+// routesPage lists the tested config mechanisms, and the distributions without one.
 func routesPage() string {
 	var page strings.Builder
 	page.WriteString(routesHead)
@@ -116,47 +112,51 @@ func routesPage() string {
 }
 
 const identityHead = `
-## The identity that the mesh proved
+<a id="the-identity-that-the-mesh-proved"></a>
 
-While a producer wrote record after record to three nodes, all of this happened to them, and no acknowledged record was lost or
-doubled. After each step the account that may write could, and the one that may not could not:
+## Mesh identity
 
-- a node was killed and came back,
+Three nodes went through these steps under a running producer, and no acknowledged record was lost or duplicated.
+After each step, the account with an ACL could write and the one without could not.
+
+- a node was killed and restarted,
 - one pod opened %d connections,
-- the secret was rotated, and the nodes were restarted one after the other with a newer plug-in,
-- the previous secret was taken away,
-- the certificates of all proxies were renewed, at a life of two minutes.
+- the secret was rotated, and the nodes were restarted one at a time with a newer plugin,
+- the previous secret was removed,
+- all sidecar certificates were renewed, with a lifetime of two minutes.
 
-### Over and back
+<a id="over-and-back"></a>
 
-Three nodes that were broker and controller in plaintext, where everybody is a super user, moved to the identity and back in the phases
-of [docs/identity.md](identity.md#move-a-running-cluster): %s. They were restarted one after the other in each, so that
-nodes of both phases were there. After each restart all replicas came in sync, a producer went on writing and a group reading, and in the end
-no acknowledged record was lost or doubled. Where all nodes took the identity, ACLs decided.
+### Migration and rollback
 
-A cluster whose ACLs spoke of certificates went the same way. Before it, ` + "`sluice acl translate`" + ` copied them to service accounts, and before the
-way back what was new to certificates. All the time a client wrote with its certificate, and under its service account as soon as that was known; one that might
-not write got no right by either name.
+Three combined plaintext nodes, on which every client was a super user, migrated and rolled back through
+[the phases](identity-migration.md#phases) %s. Each phase was a rolling restart, so the cluster ran in mixed phases.
+After each restart, all replicas returned to the ISR, and a producer and a consumer group made progress. No acknowledged record was lost or duplicated.
+Whenever all nodes used mesh identity, the ACLs were enforced.
+
+A cluster with ACLs for certificate principals did the same. ` + "`sluice acl translate`" + ` copied them to service accounts first, and copied new ACLs back
+before the rollback. One client wrote with its certificate throughout, and with its service account once mesh identity was on. A client without
+permission could not write under either principal.
 
 ### Attacks
 
-Each was tried %d times on a running broker, and refused each time. Where no proxy writes a header on the way, one with the right
-secret was believed there: so the attempt reaches the broker, and is well formed.
+Each attack was tried %d times against a running broker, and rejected every time. On paths where no sidecar writes a header, a control header with the
+right secret was accepted, which shows that the attack's requests were well-formed and reached the broker.
 
 | attack | what stops it |
 |---|---|
 `
 
 const identityRest = `
-Tested by [TestBrokersKnowServiceAccounts](../test/e2e/identity_test.go),
-[TestAClusterMovesToTheIdentityAndBack](../test/e2e/identity_move_test.go), [TestACLsOfCertificatesGoOverAndBack](../test/e2e/identity_translate_test.go) and [TestNobodyForgesAnIdentity](../test/e2e/identity_attack_test.go).
+Tested by [TestMeshIdentityACLs](../test/e2e/identity_test.go),
+[TestIdentityMigrationAndRollback](../test/e2e/identity_migration_test.go), [TestCertificateACLsMigrateAndRollBack](../test/e2e/identity_translate_test.go) and [TestForgedHeadersAreRejected](../test/e2e/identity_attack_test.go).
 `
 
-// identityPage says what brokers went through that take the mesh's identity.
+// identityPage describes the mesh identity tests.
 func identityPage() string {
 	var page strings.Builder
 	var phases []string
-	for _, each := range way {
+	for _, each := range migrationPhases {
 		phases = append(phases, each.name)
 	}
 	fmt.Fprintf(&page, identityHead, connections, strings.Join(phases, ", "), tries)
@@ -177,7 +177,7 @@ package registry, so **no automated test runs it**. The test cluster has Kafka's
 | test | real | simulated |
 |---|---|---|
 | [TestStrimziAcceptsWhatInjectWrites](../test/servers/strimzi_test.go) | the CRDs and forbidden config prefixes of 0.45, 0.48, 0.51 and 1.2, from Maven Central; 0.48 and 0.51 with the CRD generator of 1.2 | no operator acts on the resources |
-| [TestStrimzisBrokersKnowServiceAccounts](../test/e2e/identity_strimzi_test.go) | Kubernetes, Istio and Kafka | the operator's pods and broker config |
+| [TestMeshIdentityOnSimulatedStrimzi](../test/e2e/identity_strimzi_test.go) | Kubernetes, Istio and Kafka | the operator's pods and broker config |
 | [TestAuditChecksStrimzisOwnConnections](../test/apiserver/strimzi_test.go) | the API server | the operator's pods and Services; nothing runs |
 | the property tests of the migration in [mutators](../mutators), and of the Istio objects in [companions](../companions/strimzi_test.go) | nothing | the operator, Kafka's authorizer and Istio |
 
@@ -187,45 +187,14 @@ and for blocked nodes. A producer ran throughout: all 17,086 records were acknow
 What Sluice knows of other versions, and of MirrorMaker, the bridge, Cruise Control and Kafka Exporter, comes from Strimzi's source.
 `
 
-// notReproduced is what people report, or the documentation says, and no run of these
-// tests has shown.
-const notReproduced = `
-## Not reproduced
-
-- **KRaft nodes that give up** because they could not register with the controllers take a proxy that is late by more than a minute.
-  The claims hold proxies back only as long as a broker in ZooKeeper mode needs to give up.
-- **A small broker whose proxy leaves after five seconds** shuts down in time. It takes one that needs longer, as with many
-  partitions; the claim about shutdown makes it take longer with a hook.
-- **The official images, and those of operators and charts.** No image registry was asked. The stand-ins have the same jars and take the
-  same variables; what an image's own scripts do beyond their documentation was not seen.
-- **Istio's own build of Envoy.** The proxies here are a stock build without Istio's filters, so telemetry, metadata exchange and ALPN
-  were switched off.
-- **More than one node, Istio's CNI plug-in, version 2 of control groups, arm64, and a cloud's load balancers.**
-`
-
-// between replaces what stands between two comments in a file.
-func between(file, name, text string) error {
-	begin, end := "<!-- "+name+": written by make e2e -->\n", "<!-- /"+name+" -->"
-	old, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
-	before, rest, opened := strings.Cut(string(old), begin)
-	_, after, closed := strings.Cut(rest, end)
-	if !opened || !closed {
-		return fmt.Errorf("%s has no place for the table: %s…%s", file, begin, end)
-	}
-	return os.WriteFile(file, []byte(before+begin+"\n"+text+"\n"+end+after), 0o644)
-}
-
-// versionsOfCluster says what the cluster consists of.
+// versionsOfCluster returns the versions of Kubernetes, Istio and Envoy.
 func versionsOfCluster(ctx context.Context) (string, error) {
-	server, err := world.clientset.Discovery().ServerVersion()
+	server, err := testCluster.clientset.Discovery().ServerVersion()
 	if err != nil {
 		return "", err
 	}
 	var pods corev1.PodList
-	if err := world.List(ctx, &pods, client.InNamespace(meshNamespace), client.MatchingLabels{"app": "istiod"}); err != nil {
+	if err := testCluster.List(ctx, &pods, client.InNamespace(meshNamespace), client.MatchingLabels{"app": "istiod"}); err != nil {
 		return "", err
 	}
 	if len(pods.Items) == 0 {
@@ -236,7 +205,7 @@ func versionsOfCluster(ctx context.Context) (string, error) {
 	return fmt.Sprintf("Kubernetes %s, Istio %s and Envoy %s", server.GitVersion, istio, envoyVersion), nil
 }
 
-// envoyVersion is that of the proxies, noted from the first that was asked.
+// envoyVersion is read from the first sidecar that becomes ready.
 var envoyVersion string
 
 // The admin interface's "version" is commit/version/state/build/TLS library.

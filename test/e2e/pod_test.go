@@ -18,19 +18,18 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// getPod reads a pod as it is now.
+// getPod returns the current state of a pod.
 func getPod(ctx context.Context, namespace, name string) (*corev1.Pod, error) {
 	pod := &corev1.Pod{}
-	return pod, world.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, pod)
+	return pod, testCluster.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, pod)
 }
 
-// statuses are those of all containers of a pod, init containers first.
+// statuses returns the statuses of all containers, init containers first.
 func statuses(pod *corev1.Pod) []corev1.ContainerStatus {
 	return slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
 }
 
-// status is that of one container; its zero value stands for one that the kubelet has
-// not looked at yet.
+// status returns a container's status, or the zero value if the kubelet has not reported one.
 func status(pod *corev1.Pod, container string) corev1.ContainerStatus {
 	all := statuses(pod)
 	if i := slices.IndexFunc(all, func(s corev1.ContainerStatus) bool { return s.Name == container }); i >= 0 {
@@ -39,12 +38,12 @@ func status(pod *corev1.Pod, container string) corev1.ContainerStatus {
 	return corev1.ContainerStatus{}
 }
 
-// logs returns all that a container has written, the run before this one first.
+// logs returns a container's log, preceded by that of its previous run.
 func logs(ctx context.Context, namespace, pod, container string) (string, error) {
 	var text strings.Builder
 	for _, previous := range []bool{true, false} {
 		options := &corev1.PodLogOptions{Container: container, Previous: previous}
-		raw, err := world.clientset.CoreV1().Pods(namespace).GetLogs(pod, options).DoRaw(ctx)
+		raw, err := testCluster.clientset.CoreV1().Pods(namespace).GetLogs(pod, options).DoRaw(ctx)
 		if err != nil && !previous {
 			return text.String(), err
 		}
@@ -55,8 +54,8 @@ func logs(ctx context.Context, namespace, pod, container string) (string, error)
 	return text.String(), nil
 }
 
-// saying waits until a container has written a line that matches.
-func saying(t *testing.T, namespace, pod, container, pattern string) {
+// waitForLog waits until a container logs a matching line.
+func waitForLog(t *testing.T, namespace, pod, container, pattern string) {
 	t.Helper()
 	line := regexp.MustCompile(pattern)
 	eventually(t, fmt.Sprintf("container %s of %s/%s says %q", container, namespace, pod, pattern), func(ctx context.Context) error {
@@ -68,11 +67,11 @@ func saying(t *testing.T, namespace, pod, container, pattern string) {
 	})
 }
 
-// run executes a command in a container and returns what it printed.
+// run executes a command in a container and returns its output.
 func run(ctx context.Context, namespace, pod, container string, command ...string) (string, error) {
-	request := world.clientset.CoreV1().RESTClient().Post().Resource("pods").Namespace(namespace).Name(pod).SubResource("exec").
+	request := testCluster.clientset.CoreV1().RESTClient().Post().Resource("pods").Namespace(namespace).Name(pod).SubResource("exec").
 		VersionedParams(&corev1.PodExecOptions{Container: container, Command: command, Stdout: true, Stderr: true}, scheme.ParameterCodec)
-	executor, err := remotecommand.NewSPDYExecutor(world.config, "POST", request.URL())
+	executor, err := remotecommand.NewSPDYExecutor(testCluster.config, "POST", request.URL())
 	if err != nil {
 		return "", err
 	}
@@ -98,7 +97,7 @@ func running(t *testing.T, namespace, pod, container string) {
 	})
 }
 
-// restarts is how often the containers of a pod were started anew.
+// restarts returns the total restart count of a pod's containers.
 func restarts(t *testing.T, namespace, pod string) int32 {
 	t.Helper()
 	p, err := getPod(t.Context(), namespace, pod)
@@ -112,8 +111,8 @@ func restarts(t *testing.T, namespace, pod string) int32 {
 	return sum
 }
 
-// listensOnAll reports whether a port, in the kernel's spelling, is bound to all
-// addresses of a pod, by the kernel's word. It is an error when nobody listens.
+// listensOnAll reports whether a port, written as in /proc/net/tcp, is bound to all addresses in a
+// pod. It returns an error if the port is not bound.
 func listensOnAll(ctx context.Context, namespace, pod, container, port string) (bool, error) {
 	const listening = "0A" // TCP_LISTEN
 	table, err := run(ctx, namespace, pod, container, "cat", "/proc/net/tcp", "/proc/net/tcp6")
@@ -132,8 +131,7 @@ func listensOnAll(ctx context.Context, namespace, pod, container, port string) (
 	return false, errors.New("nobody listens on the port")
 }
 
-// A transcript follows what a container writes until it ends: the log of a pod goes
-// with the pod.
+// A transcript streams a container's log, which would be lost when the pod is deleted.
 type transcript struct {
 	mutex sync.Mutex
 	text  strings.Builder
@@ -143,7 +141,7 @@ type transcript struct {
 // follow starts a transcript.
 func follow(t *testing.T, namespace, pod, container string) *transcript {
 	t.Helper()
-	stream, err := world.clientset.CoreV1().Pods(namespace).GetLogs(pod, &corev1.PodLogOptions{Container: container, Follow: true}).Stream(t.Context())
+	stream, err := testCluster.clientset.CoreV1().Pods(namespace).GetLogs(pod, &corev1.PodLogOptions{Container: container, Follow: true}).Stream(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -151,19 +149,19 @@ func follow(t *testing.T, namespace, pod, container string) *transcript {
 	go func() {
 		defer close(followed.ended)
 		defer stream.Close()
-		_, _ = io.Copy(followed, stream) // it ends with the container, one way or the other
+		_, _ = io.Copy(followed, stream) // ends when the container does
 	}()
 	return followed
 }
 
-// Write takes what the container wrote.
+// Write appends to the transcript.
 func (f *transcript) Write(p []byte) (int, error) {
 	f.mutex.Lock()
 	defer f.mutex.Unlock()
 	return f.text.Write(p)
 }
 
-// String is what the container has written so far.
+// String returns the log so far.
 func (f *transcript) String() string {
 	f.mutex.Lock()
 	defer f.mutex.Unlock()

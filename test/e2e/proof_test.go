@@ -11,10 +11,10 @@ import (
 
 var proofFile = flag.String("proof", "", "`file` to write what was seen into, once all claims hold")
 
-// claims are those of this run.
+// claims collects the claims of this run.
 var claims []*claim
 
-// A subject gathers claims. The page has them in the order of subjects.
+// A subject groups claims. The results page is sorted by subject.
 type subject string
 
 const (
@@ -31,15 +31,15 @@ const (
 
 var subjects = []subject{quorums, start, shutdown, settings, injector, outage, identities, companions, zones}
 
-// A claim is one thing that the documentation says of Sluice, with both its halves.
+// A claim is one documented behavior, tested without and with Sluice.
 type claim struct {
 	subject subject
 	title   string
 	// test and file are where the claim is tested.
 	test, file string
-	// seen is what a half has shown, in words.
+	// seen describes the outcome of each half.
 	seen map[half]string
-	// with are the parts that the claim was tried with.
+	// with lists the component versions that were tested.
 	with []string
 }
 
@@ -52,16 +52,16 @@ func prove(t *testing.T, about subject, title string) *claim {
 	return c
 }
 
-// ran notes a part that the claim was tried with: "Kafka 4.3.1".
+// ran records a tested component, such as "Kafka 4.3.1".
 func (c *claim) ran(part string) {
 	if !slices.Contains(c.with, part) {
 		c.with = append(c.with, part)
 	}
 }
 
-// half shows one half of the claim in a namespace of its own. saw is what there is to
-// see, once the test has passed. When time is short, the half without Sluice is left out, which no change of Sluice
-// can alter; SLUICE_BOTH_HALVES=yes shows it all the same.
+// half runs one half of the claim in its own namespace, and records saw if it passes. With -short
+// the half without Sluice is skipped, because no change to Sluice affects it, unless
+// SLUICE_BOTH_HALVES=yes.
 func (c *claim) half(t *testing.T, h half, saw string, test func(t *testing.T, namespace string)) {
 	t.Helper()
 	if testing.Short() && h == without && os.Getenv("SLUICE_BOTH_HALVES") == "" {
@@ -72,7 +72,7 @@ func (c *claim) half(t *testing.T, h half, saw string, test func(t *testing.T, n
 	}
 }
 
-// saw notes what was to be seen in one half. What several tests saw alike counts once.
+// saw records the outcome of one half, ignoring duplicates.
 func (c *claim) saw(h half, saw string) {
 	if before, ok := c.seen[h]; ok && before != saw {
 		saw = before + "; " + saw

@@ -7,22 +7,22 @@ import (
 	"testing"
 )
 
-// Where a proxy delivers to localhost, ZooKeeper's peers reach a proxy and nobody
-// behind it: the election port is bound to the pod's own address.
+// If sidecars forward to localhost, ZooKeeper's peers cannot reach the election port, which is
+// bound to the pod IP.
 func TestZooKeeperElectsALeaderWhereTheProxyDeliversToLocalhost(t *testing.T) {
-	claim := prove(t, quorums, "ZooKeeper elects a leader where the proxy delivers to localhost (`inboundTrafficPolicy: LOCALHOST`)")
+	claim := prove(t, quorums, "ZooKeeper elects a leader when sidecars forward to localhost (`inboundTrafficPolicy: LOCALHOST`)")
 	for _, version := range zooKeeperVersions(t) {
 		t.Run(version, func(t *testing.T) {
 			deliverToLocalhost(t)
 			claim.ran("ZooKeeper " + version)
 
-			claim.half(t, without, "no quorum: `EOFException` at `QuorumCnxManager$RecvWorker`, and nobody on `127.0.0.1:3888`", func(t *testing.T, namespace string) {
+			claim.half(t, without, "no quorum: `EOFException` at `QuorumCnxManager$RecvWorker`, and nothing listens on `127.0.0.1:3888`", func(t *testing.T, namespace string) {
 				zooKeeperQuorum(t, namespace, version, true)
-				// The server with the least number leaves dialling to the others, and is not
-				// reached by them. Its own proxy accepts what nobody takes from it.
-				saying(t, namespace, zooKeepers[0], "zookeeper", `Have smaller server identifier, so dropping the connection`)
+				// The server with the lowest ID waits for the others to connect. Its sidecar
+				// accepts their connections but cannot deliver them.
+				waitForLog(t, namespace, zooKeepers[0], "zookeeper", `Have smaller server identifier, so dropping the connection`)
 				for _, pod := range zooKeepers[1:] {
-					saying(t, namespace, pod, "zookeeper", `(?s)Connection broken for id \d.*java\.io\.EOFException.*RecvWorker\.run`)
+					waitForLog(t, namespace, pod, "zookeeper", `(?s)Connection broken for id \d.*java\.io\.EOFException.*RecvWorker\.run`)
 				}
 				for _, pod := range zooKeepers {
 					if mode, err := mode(t.Context(), namespace, pod); err != nil || mode != "" {
@@ -39,10 +39,9 @@ func TestZooKeeperElectsALeaderWhereTheProxyDeliversToLocalhost(t *testing.T) {
 	}
 }
 
-// Where a proxy delivers to the pod's own address, listening on all of them is not
-// needed, and must do no harm.
+// If sidecars forward to the pod IP, binding to all addresses is unnecessary and must be harmless.
 func TestZooKeeperElectsALeaderWhereTheProxyDeliversToThePod(t *testing.T) {
-	claim := prove(t, quorums, "Where the proxy delivers to the pod's address, Sluice does the quorum no harm")
+	claim := prove(t, quorums, "The patch is harmless when sidecars forward to the pod IP")
 	for _, version := range zooKeeperVersions(t) {
 		t.Run(version, func(t *testing.T) {
 			claim.ran("ZooKeeper " + version)
@@ -50,7 +49,7 @@ func TestZooKeeperElectsALeaderWhereTheProxyDeliversToThePod(t *testing.T) {
 				zooKeeperQuorum(t, namespace, version, false)
 				elected(t, namespace, zooKeepers)
 			})
-			claim.half(t, with, "a leader and two followers, the election port bound to all addresses", func(t *testing.T, namespace string) {
+			claim.half(t, with, "a leader and two followers, with the election port bound to all addresses", func(t *testing.T, namespace string) {
 				zooKeeperQuorum(t, namespace, version, false)
 				elected(t, namespace, zooKeepers)
 				boundToAll(t, namespace)
@@ -59,8 +58,8 @@ func TestZooKeeperElectsALeaderWhereTheProxyDeliversToThePod(t *testing.T) {
 	}
 }
 
-// zooKeeperQuorum starts three servers, whose proxies are in the mesh and deliver as
-// they should when this returns.
+// zooKeeperQuorum starts three servers, and waits until their sidecars are ready and forward as
+// configured.
 func zooKeeperQuorum(t *testing.T, namespace, version string, localhost bool) {
 	t.Helper()
 	apply(t, namespace, "zookeeper.yaml", map[string]any{"Version": version, "Replicas": 3})

@@ -12,25 +12,24 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// A route is one way by which a distribution of the catalogue takes a setting that a
-// pod can carry. Each is shown with the setting that makes a quorum's port listen on
-// all addresses, because there the kernel of the running pod has the last word.
+// A route is a config mechanism of a distribution. Each is tested with the setting that binds a
+// quorum port to all addresses, whose effect is visible in the pod's socket table.
 type route struct {
-	// row is the catalogue's.
+	// row names the catalogue entry.
 	row string
-	// by is the route, as a person calls it.
+	// by describes the mechanism.
 	by   string
 	port string
-	// image and command start a server whose port listens on the pod's own address;
-	// variables are NAME=value. HOST in both is a name of the pod.
+	// image and command start a server that binds the pod IP. variables are NAME=value. HOST stands
+	// for the pod's hostname.
 	image     string
 	command   []string
 	variables []string
-	// asked is true for a route that is taken on request only.
+	// asked is true if the mechanism is opt-in.
 	asked bool
 }
 
-// The ports in the kernel's spelling.
+// The ports as written in /proc/net/tcp.
 const (
 	electionPort   = ":0F30" // 3888
 	controllerPort = ":2385" // 9093
@@ -38,11 +37,11 @@ const (
 
 const startKafka = "/opt/kafka/bin/kafka-server-start.sh"
 
-// A ZooKeeper server waits for two others, which need not be there.
+// A ZooKeeper server binds its election port even if its two peers do not exist.
 var routes = []route{
 	{row: "official-zookeeper", by: "`ZOO_CFG_EXTRA`", port: electionPort, image: "zookeeper:3.9.5",
 		variables: []string{"ZOO_MY_ID=1", "ZOO_SERVERS=server.1=HOST:2888:3888;2181 server.2=b:2888:3888;2181 server.3=c:2888:3888;2181"}},
-	{row: "official-zookeeper", by: "one more word in `ZOO_CFG_EXTRA`", port: electionPort, image: "zookeeper:3.9.5",
+	{row: "official-zookeeper", by: "an entry appended to `ZOO_CFG_EXTRA`", port: electionPort, image: "zookeeper:3.9.5",
 		variables: []string{"ZOO_MY_ID=1", "ZOO_SERVERS=server.1=HOST:2888:3888;2181 server.2=b:2888:3888;2181 server.3=c:2888:3888;2181",
 			"ZOO_CFG_EXTRA=snapCount=1000"}},
 	{row: "confluent-zookeeper", by: "`ZOOKEEPER_QUORUM_LISTEN_ON_ALL_IPS`", port: electionPort, image: "confluentinc/cp-zookeeper:7.9.2",
@@ -56,7 +55,7 @@ var routes = []route{
 		variables: append(asVariables("KAFKA_CFG_"), "KAFKA_KRAFT_CLUSTER_ID="+clusterID)},
 	{row: "plain-kafka", by: "`--override`", port: controllerPort, image: "apache/kafka:" + kafkaNewest,
 		command: append([]string{startKafka, properties}, asOverrides()...)},
-	{row: "plain-kafka", by: "`--override` within a shell's script", port: controllerPort, image: "apache/kafka:" + kafkaNewest, asked: true,
+	{row: "plain-kafka", by: "`--override` in a shell script", port: controllerPort, image: "apache/kafka:" + kafkaNewest, asked: true,
 		command: []string{"sh", "-c", "exec " + startKafka + " " + properties + " " + strings.Join(asOverrides(), " ")}},
 }
 
@@ -65,7 +64,7 @@ const (
 	properties = "/etc/kafka/docker/server.properties"
 )
 
-// asVariables are the properties of a controller whose listener names its host.
+// asVariables returns the environment of a controller whose listener binds its hostname.
 func asVariables(prefix string) []string {
 	var all []string
 	for _, property := range [][2]string{
@@ -77,8 +76,8 @@ func asVariables(prefix string) []string {
 	return all
 }
 
-// asOverrides say of the broker and controller in the image's own file what can be
-// seen from outside, and let its controller listener name the host.
+// asOverrides returns the same for a combined node, as overrides of the image's default config
+// file.
 func asOverrides() []string {
 	var all []string
 	for _, property := range []string{
@@ -111,16 +110,16 @@ func TestEachRouteReachesTheRunningProcess(t *testing.T) {
 	}
 }
 
-// routesShown says that all routes were shown in this run.
+// routesShown records that all mechanisms passed in this run.
 var routesShown bool
 
-// shows starts the pod and looks on which addresses its port listens.
+// shows starts the pod and checks which addresses its port is bound to.
 func (r route) shows(t *testing.T, namespace, name string, h half) {
 	t.Helper()
 	pod := r.pod(namespace, name)
 	create(t, pod)
 	t.Cleanup(func() {
-		if err := world.Delete(context.Background(), pod); err != nil {
+		if err := testCluster.Delete(context.Background(), pod); err != nil {
 			t.Error(err)
 		}
 	})
@@ -161,7 +160,7 @@ func (r route) pod(namespace, name string) *corev1.Pod {
 		pod.Annotations["sluice.dev/quorum-listen"] = "enforce"
 	}
 	if r.command != nil {
-		// What the images' own start scripts do first.
+		// The images' start scripts would normally do this.
 		pod.Spec.InitContainers = []corev1.Container{{
 			Name: "format", Image: r.image, VolumeMounts: server.VolumeMounts,
 			Command: []string{"/opt/kafka/bin/kafka-storage.sh", "format", "-t", clusterID, "-c", properties},

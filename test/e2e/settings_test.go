@@ -16,13 +16,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// second is a Sluice beside that of the other tests, for one namespace.
+// second is a separate Sluice installation for one namespace.
 type second struct {
-	// name is that of its namespace, and of all that it has there.
+	// name is the name of its namespace and its objects.
 	name, sees string
 }
 
-// flags are those of sluice install that keep it apart.
+// flags are the install flags that isolate it from the main installation.
 func (s *second) flags() []string {
 	repository, tag := image()
 	flags := []string{"--namespace", s.name, "--name", s.name}
@@ -44,7 +44,7 @@ func installSecond(t *testing.T, name string) *second {
 		if _, err := sluice(context.WithoutCancel(t.Context()), "uninstall", "--name", name); err != nil {
 			t.Error(err)
 		}
-		leave(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})
+		deleteNamespace(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})
 	})
 	if _, err := sluice(t.Context(), append([]string{"install", "--set", "settings.mode=shadow"}, s.flags()...)...); err != nil {
 		t.Fatal(err)
@@ -53,12 +53,12 @@ func installSecond(t *testing.T, name string) *second {
 	return s
 }
 
-// decides waits until all servers are of the last installation, and new pods meet this mode.
+// decides waits until the rollout has finished and new pods get this mode.
 func (s *second) decides(t *testing.T, mode string) {
 	t.Helper()
 	eventually(t, "the new servers alone", func(ctx context.Context) error {
 		var servers appsv1.Deployment
-		if err := world.Get(ctx, client.ObjectKey{Namespace: s.name, Name: s.name}, &servers); err != nil {
+		if err := testCluster.Get(ctx, client.ObjectKey{Namespace: s.name, Name: s.name}, &servers); err != nil {
 			return err
 		}
 		if now := servers.Status; now.ObservedGeneration != servers.Generation || now.UpdatedReplicas != 1 || now.Replicas != 1 || now.AvailableReplicas != 1 {
@@ -69,7 +69,7 @@ func (s *second) decides(t *testing.T, mode string) {
 	eventually(t, "a pod that meets the mode "+mode, func(ctx context.Context) error {
 		warned.take()
 		pod := zooKeeperPod(s.sees)
-		if err := world.Create(ctx, pod, client.DryRunAll); err != nil {
+		if err := testCluster.Create(ctx, pod, client.DryRunAll); err != nil {
 			return err
 		}
 		found := "nobody"
@@ -85,35 +85,36 @@ func (s *second) decides(t *testing.T, mode string) {
 	})
 }
 
-// write changes the settings as kubectl edit does. Those for another version nobody refuses.
+// write edits the settings ConfigMap directly. The webhook does not validate settings that are
+// labeled for another version.
 func (s *second) write(ctx context.Context, text, version string) error {
 	change := fmt.Sprintf(`{"metadata":{"labels":{"app.kubernetes.io/version":%q}},"data":{"settings.yaml":%q}}`, version, text)
-	return world.Patch(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: s.name}}, client.RawPatch(types.MergePatchType, []byte(change)))
+	return testCluster.Patch(ctx, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: s.name}}, client.RawPatch(types.MergePatchType, []byte(change)))
 }
 
-// restart ends the servers' pods.
+// restart deletes the webhook pods.
 func (s *second) restart(t *testing.T) {
 	t.Helper()
-	if err := world.DeleteAllOf(t.Context(), &corev1.Pod{}, client.InNamespace(s.name), client.MatchingLabels{releaseLabel: s.name}); err != nil {
+	if err := testCluster.DeleteAllOf(t.Context(), &corev1.Pod{}, client.InNamespace(s.name), client.MatchingLabels{releaseLabel: s.name}); err != nil {
 		t.Fatal(err)
 	}
 }
 
-func TestAnUpgradeForgetsNothing(t *testing.T) {
-	claim := prove(t, settings, "sluice install --set changes one value, and keeps those that were set before")
+func TestUpgradeKeepsValues(t *testing.T) {
+	claim := prove(t, settings, "`sluice install --set` keeps the values that were set earlier")
 	s := installSecond(t, "sluice-upgraded")
 	if _, err := sluice(t.Context(), "install", "--namespace", s.name, "--name", s.name, "--set", "drain=2s"); err != nil {
 		t.Fatal(err)
 	}
 	s.decides(t, "shadow")
-	claim.saw(with, "the upgrade leaves the servers in shadow mode")
+	claim.saw(with, "the webhook stays in shadow mode")
 	shell(t.Context(), t, "kubectl sluice install --dry-run --set drain=3s '"+strings.Join(s.flags(), "' '")+"' | kubectl apply --server-side --force-conflicts -f -")
 	s.decides(t, "enforce")
-	claim.saw(without, "where kubectl applies what the flags alone make, shadow mode is forgotten, and pods are changed")
+	claim.saw(without, "applying manifests rendered from the new flags alone drops shadow mode, and pods are patched")
 }
 
-func TestAMistakeInTheSettingsCostsNothing(t *testing.T) {
-	claim := prove(t, settings, "A mistake in the settings leaves the last right ones in use, also when the servers restart")
+func TestInvalidSettingsAreIgnored(t *testing.T) {
+	claim := prove(t, settings, "The last valid settings survive an invalid edit and a webhook restart")
 	s := installSecond(t, "sluice-mistaken")
 	const mistake = "mode: enforced"
 	if err := s.write(t.Context(), mistake, "next"); err != nil {
@@ -121,20 +122,20 @@ func TestAMistakeInTheSettingsCostsNothing(t *testing.T) {
 	}
 	s.restart(t)
 	s.decides(t, "shadow")
-	said, err := sluice(t.Context(), "audit", "-n", s.sees, "--fail-on", "never", "--mutating-configuration", "aa-"+s.name, "--validating-configuration", s.name)
-	if err != nil || !strings.Contains(said, `"enforced" is not allowed here`) {
-		t.Errorf("the audit does not tell the mistake: %v\n%s", err, said)
+	output, err := sluice(t.Context(), "audit", "-n", s.sees, "--fail-on", "never", "--mutating-configuration", "aa-"+s.name, "--validating-configuration", s.name)
+	if err != nil || !strings.Contains(output, `"enforced" is not allowed here`) {
+		t.Errorf("the audit does not tell the mistake: %v\n%s", err, output)
 	}
-	claim.saw(with, "the servers restart with the last right settings, and the audit names the mistake")
+	claim.saw(with, "the webhook restarts with the last valid settings, and the audit reports the error")
 
 	last := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: s.name + "-last-settings"}}
-	if err := world.Patch(t.Context(), last, client.RawPatch(types.MergePatchType, []byte(`{"data":null}`))); err != nil {
+	if err := testCluster.Patch(t.Context(), last, client.RawPatch(types.MergePatchType, []byte(`{"data":null}`))); err != nil {
 		t.Fatal(err)
 	}
 	s.restart(t)
 	eventually(t, "a server that ends", func(ctx context.Context) error {
 		var pods corev1.PodList
-		if err := world.List(ctx, &pods, client.InNamespace(s.name), client.MatchingLabels{releaseLabel: s.name}); err != nil {
+		if err := testCluster.List(ctx, &pods, client.InNamespace(s.name), client.MatchingLabels{releaseLabel: s.name}); err != nil {
 			return err
 		}
 		for i := range pods.Items {
@@ -144,7 +145,7 @@ func TestAMistakeInTheSettingsCostsNothing(t *testing.T) {
 		}
 		return errors.New("none has ended")
 	})
-	claim.saw(without, "without these, a server that restarts ends at once, and pods are created as they are")
+	claim.saw(without, "without the saved settings, a restarted webhook exits and pods are created unpatched")
 	if err := s.write(t.Context(), "mode: enforce", "next"); err != nil {
 		t.Fatal(err)
 	}

@@ -18,19 +18,19 @@ import (
 const (
 	kraftStarted = `Kafka Server started`
 	killed       = 137 // 128 + SIGKILL
-	terminated   = 143 // 128 + SIGTERM: how a JVM ends that was told to
+	terminated   = 143 // 128 + SIGTERM, the exit code of a JVM after a clean shutdown
 )
 
-// kraftEnded is the last thing that a broker says which has ended by itself.
+// kraftEnded is the last log line of a clean shutdown.
 var kraftEnded = regexp.MustCompile(`\[BrokerServer id=\d+\] shut down completed`)
 
-// A broker asks the controller to take its partitions before it leaves. If its proxy
-// has left, it asks nobody, for longer than any grace period lasts. A broker that has
-// nothing to hand over is quicker than its proxy, and comes away with it.
+// A broker asks the controller to move its partition leadership before it stops. Without its
+// sidecar, it retries for longer than any grace period. A broker with nothing to move finishes
+// before its sidecar exits.
 func TestRollingRestartIsControlled(t *testing.T) {
-	claim := prove(t, shutdown, "A rolling restart of KRaft brokers that take longer than their proxy's five seconds is a row of controlled shutdowns (classic sidecar)")
+	claim := prove(t, shutdown, "KRaft brokers complete a controlled shutdown that takes longer than the sidecar's five-second drain (classic sidecar)")
 	claim.ran("Kafka " + kafkaNewest)
-	claim.half(t, without, "each broker waits for a controller that it cannot reach, until the grace period ends in SIGKILL (exit code 137)",
+	claim.half(t, without, "each broker cannot reach the controller, and is killed after the grace period (exit code 137)",
 		func(t *testing.T, namespace string) {
 			for pod, end := range rollingRestart(t, namespace, false) {
 				if end.code != killed || end.controlled() {
@@ -38,7 +38,7 @@ func TestRollingRestartIsControlled(t *testing.T) {
 				}
 			}
 		})
-	claim.half(t, with, "each broker hands over and ends by itself (exit code 143)", func(t *testing.T, namespace string) {
+	claim.half(t, with, "each broker moves its leadership and exits cleanly (exit code 143)", func(t *testing.T, namespace string) {
 		for pod, end := range rollingRestart(t, namespace, false) {
 			if end.code != terminated || !end.controlled() {
 				t.Errorf("%s ended with %d, controlled %t:\n%s", pod, end.code, end.controlled(), tail(end.log, 30))
@@ -47,7 +47,7 @@ func TestRollingRestartIsControlled(t *testing.T) {
 	})
 }
 
-// An end is how a container ended.
+// An end describes how a container terminated.
 type end struct {
 	code int32
 	log  string
@@ -55,26 +55,25 @@ type end struct {
 
 func (e end) controlled() bool { return kraftEnded.MatchString(e.log) }
 
-// rollingRestart restarts two brokers in the mesh one after the other, and returns
-// how each ended.
+// rollingRestart restarts two brokers in turn, and returns how each terminated.
 func rollingRestart(t *testing.T, namespace string, native bool) map[string]end {
 	t.Helper()
 	apply(t, namespace, "kafka-kraft.yaml", map[string]any{"Version": kafkaNewest, "Native": native})
 	logs := map[string]*transcript{}
 	for _, pod := range brokers {
 		meshed(t, namespace, pod)
-		saying(t, namespace, pod, "kafka", kraftStarted)
+		waitForLog(t, namespace, pod, "kafka", kraftStarted)
 		logs[pod] = follow(t, namespace, pod, "kafka")
 	}
 	codes := watchEnds(t, namespace, "kafka")
 	var set appsv1.StatefulSet
-	if err := world.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: "kafka"}, &set); err != nil {
+	if err := testCluster.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: "kafka"}, &set); err != nil {
 		t.Fatal(err)
 	}
-	// What kubectl rollout restart does.
+	// The same as kubectl rollout restart.
 	restarted := set.DeepCopy()
 	restarted.Spec.Template.Annotations["kubectl.kubernetes.io/restartedAt"] = time.Now().UTC().Format(time.RFC3339)
-	if err := world.Patch(t.Context(), restarted, client.MergeFrom(&set)); err != nil {
+	if err := testCluster.Patch(t.Context(), restarted, client.MergeFrom(&set)); err != nil {
 		t.Fatal(err)
 	}
 	ends := map[string]end{}
@@ -83,7 +82,7 @@ func rollingRestart(t *testing.T, namespace string, native bool) map[string]end 
 		case ended := <-codes:
 			<-logs[ended.pod].ended
 			ends[ended.pod] = end{ended.code, logs[ended.pod].String()}
-		case <-time.After(patience):
+		case <-time.After(waitTimeout):
 			t.Fatalf("of the brokers only %d have ended", len(ends))
 		}
 	}
@@ -95,11 +94,11 @@ type ended struct {
 	code int32
 }
 
-// watchEnds tells how the container of that name ends in each pod that is there now.
-// The last word on that goes away with the pod.
+// watchEnds watches how a container terminates in each existing pod, because that status is deleted
+// with the pod.
 func watchEnds(t *testing.T, namespace, container string) <-chan ended {
 	t.Helper()
-	pods := world.clientset.CoreV1().Pods(namespace)
+	pods := testCluster.clientset.CoreV1().Pods(namespace)
 	list, err := pods.List(t.Context(), metav1.ListOptions{})
 	if err != nil {
 		t.Fatal(err)

@@ -33,32 +33,31 @@ const (
 	webhookPort     = 9443
 )
 
-// installation are the arguments of sluice install: Sluice as anybody has it, but for
-// the namespaces of these tests only, and with a line in its log for each review.
+// installation returns the arguments of sluice install: the defaults, but limited to the test
+// namespaces and with each review logged.
 func installation() []string {
 	repository, tag := image()
 	ports, _ := json.Marshal(identityPorts) //nolint:errchkjson // numbers
 	return []string{
-		// No file, which leaves nothing of the values before.
+		// An empty values file discards earlier values.
 		"install", "--namespace", sluiceNamespace, "--name", sluiceName, "--values", "-",
 		"--set", "image.repository=" + repository, "--set", "image.tag=" + tag,
 		"--set", "replicas=1", "--set", "drain=1s", "--set", "log.level=debug",
 		"--set", "webhooks.mutatingName=" + webhook.MutatingName + "-e2e", "--set", "webhooks.validatingName=" + sluiceNamespace,
-		// Brokers learn whom the mesh has proved where a pod asks for it, and the proxies' images have tags of their own.
+		// Enable mesh identity for pods that request it. The test proxies have no release tag.
 		"--set", "settings.identity.ports=" + string(ports), "--set", "settings.identity.assumeProxy=true",
 		"--set", fmt.Sprintf("webhooks.namespaceRequirements=[{key: %s, operator: In, values: [%s]}]", halfLabel, with),
 	}
 }
 
-// installSluice puts Sluice into the cluster, and returns what takes it away again,
-// however far it came.
+// installSluice installs Sluice and returns a cleanup function, even after a failure.
 func installSluice(ctx context.Context) (remove func(), err error) {
 	remove = func() {
 		if err := removeSluice(context.Background()); err != nil {
 			fmt.Fprintln(os.Stderr, "Sluice is left behind:", err)
 		}
 	}
-	err = world.Get(ctx, client.ObjectKey{Name: webhook.MutatingName}, &admissionregistrationv1.MutatingWebhookConfiguration{})
+	err = testCluster.Get(ctx, client.ObjectKey{Name: webhook.MutatingName}, &admissionregistrationv1.MutatingWebhookConfiguration{})
 	if !apierrors.IsNotFound(err) {
 		return remove, errors.Join(err, fmt.Errorf("the cluster has a MutatingWebhookConfiguration %s already: "+
 			"its Sluice would act in the world without Sluice; remove it first", webhook.MutatingName))
@@ -69,7 +68,7 @@ func installSluice(ctx context.Context) (remove func(), err error) {
 	return remove, answering(ctx)
 }
 
-// sluice runs Sluice's command and returns what it printed.
+// sluice runs the CLI and returns its output.
 func sluice(ctx context.Context, arguments ...string) (string, error) {
 	var out, complaints bytes.Buffer
 	if code := cli.Run(ctx, arguments, strings.NewReader(""), &out, &complaints); code != 0 {
@@ -78,7 +77,7 @@ func sluice(ctx context.Context, arguments ...string) (string, error) {
 	return out.String(), nil
 }
 
-// reinstall runs Sluice with other values for the time of the test.
+// reinstall changes the installation's values during the test.
 func reinstall(t *testing.T, values ...string) {
 	t.Helper()
 	t.Cleanup(func() {
@@ -91,11 +90,10 @@ func reinstall(t *testing.T, values ...string) {
 	}
 }
 
-// renew installs Sluice with values that differ from the tests' own, and waits until no
-// server has those before.
+// renew reinstalls Sluice with extra values, and waits until all webhook pods use them.
 func renew(ctx context.Context, values ...string) error {
 	var before corev1.PodList
-	if err := world.List(ctx, &before, client.InNamespace(sluiceNamespace)); err != nil {
+	if err := testCluster.List(ctx, &before, client.InNamespace(sluiceNamespace)); err != nil {
 		return err
 	}
 	arguments := installation()
@@ -113,7 +111,7 @@ func renew(ctx context.Context, values ...string) error {
 	return nil
 }
 
-// removeSluice deletes whatever of Sluice is there.
+// removeSluice deletes the test installation.
 func removeSluice(ctx context.Context) error { return removeInstallation(ctx, installation()...) }
 
 // removeInstallation deletes every object that these arguments install, including those
@@ -139,7 +137,7 @@ func removeInstallation(ctx context.Context, arguments ...string) error {
 		if object.GetKind() == "EnvoyFilter" {
 			failed = append(failed, setUnused(ctx, object))
 		}
-		failed = append(failed, client.IgnoreNotFound(world.Delete(ctx, object)))
+		failed = append(failed, client.IgnoreNotFound(testCluster.Delete(ctx, object)))
 	}
 	for _, object := range all {
 		failed = append(failed, gone(ctx, object))
@@ -147,26 +145,26 @@ func removeInstallation(ctx context.Context, arguments ...string) error {
 	return errors.Join(failed...)
 }
 
-// setUnused says of a filter that no pod relies on it, without which a policy keeps it.
+// setUnused marks an EnvoyFilter as unused, which the admission policy requires for deletion.
 func setUnused(ctx context.Context, filter client.Object) error {
 	patch := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"sluice.dev/unused":"true"}}}`))
-	return client.IgnoreNotFound(world.Patch(ctx, filter, patch))
+	return client.IgnoreNotFound(testCluster.Patch(ctx, filter, patch))
 }
 
-// answering waits until a pod in a namespace with Sluice is patched.
+// answering waits until the webhook patches new pods.
 func answering(ctx context.Context) (err error) {
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "sluice-e2e-probe-", Labels: map[string]string{halfLabel: string(with)}}}
-	if err := world.Create(ctx, namespace); err != nil {
+	if err := testCluster.Create(ctx, namespace); err != nil {
 		return err
 	}
 	defer func() {
 		ctx := context.WithoutCancel(ctx)
-		err = errors.Join(err, world.Delete(ctx, namespace), gone(ctx, namespace))
+		err = errors.Join(err, testCluster.Delete(ctx, namespace), gone(ctx, namespace))
 	}()
 	var last error
-	err = wait.PollUntilContextTimeout(ctx, time.Second, patience, true, func(ctx context.Context) (bool, error) {
+	err = wait.PollUntilContextTimeout(ctx, time.Second, waitTimeout, true, func(ctx context.Context) (bool, error) {
 		pod := zooKeeperPod(namespace.Name)
-		if last = world.Create(ctx, pod, client.DryRunAll); last == nil && !touched(pod) {
+		if last = testCluster.Create(ctx, pod, client.DryRunAll); last == nil && !touched(pod) {
 			last = errors.New("pods are not patched")
 		}
 		return last == nil, nil
@@ -177,7 +175,7 @@ func answering(ctx context.Context) (err error) {
 	return nil
 }
 
-// zooKeeperPod is a pod that Sluice changes, and that is not meant to run.
+// zooKeeperPod returns a pod that Sluice patches. It is not meant to run.
 func zooKeeperPod(namespace string) *corev1.Pod {
 	return &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, GenerateName: "zookeeper-"},
@@ -188,15 +186,15 @@ func zooKeeperPod(namespace string) *corev1.Pod {
 	}
 }
 
-// touched reports whether a server of Sluice changed a pod, and no policy.
+// touched reports whether the webhook, and not the admission policy, patched a pod.
 func touched(pod *corev1.Pod) bool {
 	return pod.Annotations[mutators.SummaryAnnotation] != "" && !*pod.Spec.EnableServiceLinks
 }
 
-// sluiceLog is what the servers have written.
+// sluiceLog returns the webhook's log.
 func sluiceLog(ctx context.Context) (string, error) {
 	var pods corev1.PodList
-	if err := world.List(ctx, &pods, client.InNamespace(sluiceNamespace)); err != nil {
+	if err := testCluster.List(ctx, &pods, client.InNamespace(sluiceNamespace)); err != nil {
 		return "", err
 	}
 	var all strings.Builder

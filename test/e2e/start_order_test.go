@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// brokers are the names of the pods of two brokers.
+// brokers are the pod names of two brokers.
 var brokers = []string{"kafka-0", "kafka-1"}
 
 const (
@@ -23,50 +23,51 @@ const (
 	brokerGaveUp  = `ZooKeeperClientTimeoutException: Timed out waiting for connection while in state: CONNECTING`
 )
 
-// A broker in ZooKeeper mode gives its connection 18 seconds. While its proxy is not
-// ready there is no network to have one over.
+// A broker in ZooKeeper mode waits 18 seconds for its connection, and has no network until its
+// sidecar is ready.
 func TestBrokersOutlastALateProxy(t *testing.T) {
-	claim := prove(t, start, "Brokers in ZooKeeper mode start although their proxy is late (classic sidecar)")
+	claim := prove(t, start, "Brokers in ZooKeeper mode start when their sidecar is slow (classic sidecar)")
 	claim.ran("Kafka " + kafkaOnZooKeeper)
 	claim.half(t, without, "they exit with 1: `ZooKeeperClientTimeoutException … in state: CONNECTING`", func(t *testing.T, namespace string) {
 		release := startBeforeProxy(t, namespace, false)
 		for _, pod := range brokers {
-			saying(t, namespace, pod, "kafka", brokerGaveUp)
+			waitForLog(t, namespace, pod, "kafka", brokerGaveUp)
 			exited(t, namespace, pod, "kafka", 1)
 		}
 		release()
 		for _, pod := range brokers {
 			meshed(t, namespace, pod)
-			saying(t, namespace, pod, "kafka", brokerStarted)
+			waitForLog(t, namespace, pod, "kafka", brokerStarted)
 			if restarts(t, namespace, pod) == 0 {
 				t.Errorf("%s was not restarted", pod)
 			}
 		}
 	})
-	claim.half(t, with, "they start once the proxy is ready, without a restart", func(t *testing.T, namespace string) {
+	claim.half(t, with, "they start once the sidecar is ready, without a restart", func(t *testing.T, namespace string) {
 		startedAfter(t, namespace, startBeforeProxy(t, namespace, false)())
 	})
 }
 
-// A native sidecar starts before the app by itself, and what is said for a classic one means nothing to it.
+// A native sidecar starts before the application anyway, and ignores
+// holdApplicationUntilProxyStarts.
 func TestBrokersWithANativeSidecarNeedNoHold(t *testing.T) {
-	claim := prove(t, start, "The same with a native sidecar: nothing is needed")
+	claim := prove(t, start, "The same with a native sidecar, which needs no patch")
 	claim.ran("Kafka " + kafkaOnZooKeeper)
 	for _, h := range []half{without, with} {
-		claim.half(t, h, "they start once the proxy is ready, without a restart", func(t *testing.T, namespace string) {
+		claim.half(t, h, "they start once the sidecar is ready, without a restart", func(t *testing.T, namespace string) {
 			startedAfter(t, namespace, startBeforeProxy(t, namespace, true)())
 		})
 	}
 }
 
-// startBeforeProxy starts a ZooKeeper, and brokers whose proxies are held back until
-// release is called. It returns when the proxies run and redirect.
+// startBeforeProxy starts ZooKeeper, and brokers whose sidecars stay unready until release is
+// called. It returns once the sidecars intercept traffic.
 func startBeforeProxy(t *testing.T, namespace string, native bool) (release func() (released metav1.Time)) {
 	t.Helper()
-	release = holdBack(t, namespace)
+	release = delaySidecars(t, namespace)
 	apply(t, namespace, "zookeeper.yaml", map[string]any{"Version": zooKeeperVersions(t)[0], "Replicas": 1})
 	meshed(t, namespace, "zookeeper-0")
-	saying(t, namespace, "zookeeper-0", "zookeeper", `binding to port`)
+	waitForLog(t, namespace, "zookeeper-0", "zookeeper", `binding to port`)
 	apply(t, namespace, "kafka-on-zookeeper.yaml", map[string]any{"Version": kafkaOnZooKeeper, "Native": native, "Discovery": lateDiscovery})
 	for _, pod := range brokers {
 		begun(t, namespace, pod, proxy)
@@ -74,13 +75,12 @@ func startBeforeProxy(t *testing.T, namespace string, native bool) (release func
 	return release
 }
 
-// startedAfter waits until all brokers have started, and fails if one of them did not
-// wait for its proxy, which was not ready before released.
+// startedAfter waits until all brokers have started, and fails if one started before released.
 func startedAfter(t *testing.T, namespace string, released metav1.Time) {
 	t.Helper()
 	for _, pod := range brokers {
 		meshed(t, namespace, pod)
-		saying(t, namespace, pod, "kafka", brokerStarted)
+		waitForLog(t, namespace, pod, "kafka", brokerStarted)
 		p, err := getPod(t.Context(), namespace, pod)
 		if err != nil {
 			t.Fatal(err)
@@ -94,13 +94,13 @@ func startedAfter(t *testing.T, namespace string, released metav1.Time) {
 	}
 }
 
-// begun waits until the kubelet says that it has started a container. In the pod's
-// status that stands only when the container's hook has ended.
+// begun waits for the kubelet's Started Event. The pod status shows the start only after the
+// postStart hook has finished.
 func begun(t *testing.T, namespace, pod, container string) {
 	t.Helper()
 	eventually(t, fmt.Sprintf("container %s of %s begins", container, pod), func(ctx context.Context) error {
 		var events corev1.EventList
-		if err := world.List(ctx, &events, client.InNamespace(namespace)); err != nil {
+		if err := testCluster.List(ctx, &events, client.InNamespace(namespace)); err != nil {
 			return err
 		}
 		if !slices.ContainsFunc(events.Items, func(e corev1.Event) bool {
@@ -112,7 +112,7 @@ func begun(t *testing.T, namespace, pod, container string) {
 	})
 }
 
-// exited waits until a run of a container has ended with that code.
+// exited waits until a container has exited with the given code.
 func exited(t *testing.T, namespace, pod, container string, code int32) {
 	t.Helper()
 	eventually(t, fmt.Sprintf("%s exits with %d", pod, code), func(ctx context.Context) error {

@@ -25,10 +25,10 @@ var (
 	throughputFile = flag.String("throughput", "", "`file` to write the measured throughput into")
 )
 
-// A transport is one way from a client to a broker.
+// A transport is one way to connect a client to a broker.
 type transport struct {
 	name string
-	// meshed tells the namespace; port and properties the listener.
+	// meshed selects the namespace, and port and properties select the listener.
 	meshed     bool
 	port       int
 	properties string
@@ -40,7 +40,7 @@ var transports = []transport{
 	{name: throughput.Mesh, meshed: true, port: 9092},
 }
 
-// coldest is after how many rounds brokers have to be warm.
+// coldest is the maximum number of warm-up rounds.
 const coldest = 6
 
 func TestThroughputOfPlaintextKafkaTLSAndTheMesh(t *testing.T) {
@@ -53,7 +53,7 @@ func TestThroughputOfPlaintextKafkaTLSAndTheMesh(t *testing.T) {
 		namespaces[meshed] = namespace
 		create(t, tlsSecret(t, namespace, "kafka.kafka."+namespace+".svc.cluster.local"))
 		apply(t, namespace, "throughput.yaml", map[string]any{"Version": kafkaNewest, "Meshed": meshed})
-		saying(t, namespace, "kafka", "kafka", kraftStarted)
+		waitForLog(t, namespace, "kafka", "kafka", kraftStarted)
 		running(t, namespace, "client", "client")
 	}
 	var measured []throughput.Round
@@ -72,8 +72,7 @@ func TestThroughputOfPlaintextKafkaTLSAndTheMesh(t *testing.T) {
 	}
 }
 
-// measureRound measures all transports one after the other, so that what else the machine does hits them
-// alike: compare the ratios.
+// measureRound measures all transports back to back, so that background load affects them equally.
 func measureRound(t *testing.T, namespaces map[bool]string, number int) throughput.Round {
 	t.Helper()
 	round := throughput.Round{}
@@ -132,7 +131,7 @@ func lastGroup(line *regexp.Regexp, output string) string {
 func measure(t *testing.T, namespace, command string, rate func(string) string) throughput.Figure {
 	t.Helper()
 	before := used(t, namespace)
-	// The shell's own words on the CPU time of what it has run come last.
+	// The shell prints the CPU time of its children last.
 	output, err := run(t.Context(), namespace, "client", "client", "bash", "-c", command+" 2>&1; times")
 	if err != nil {
 		t.Fatal(err)
@@ -145,13 +144,13 @@ func measure(t *testing.T, namespace, command string, rate func(string) string) 
 	return throughput.Figure{Rate: value, CPU: spent / (float64(*records) * 1024 / 1e9)}
 }
 
-// used is the CPU time, in seconds, of all processes in both pods.
+// used returns the CPU time of all processes in both pods, in seconds.
 func used(t *testing.T, namespace string) float64 {
 	t.Helper()
 	const ticks = 100 // USER_HZ, the same on every Linux that runs Kubernetes
 	var sum float64
 	for pod, container := range map[string]string{"kafka": "kafka", "client": "client"} {
-		// Processes may end while they are listed.
+		// Processes may exit while they are listed.
 		table, err := run(t.Context(), namespace, pod, container, "sh", "-c", "cat /proc/[0-9]*/stat 2>/dev/null; true")
 		if err != nil {
 			t.Fatal(err)
@@ -197,7 +196,7 @@ func must(t *testing.T, namespace, command string) {
 	}
 }
 
-// cores are those of the node that a pod runs on.
+// cores returns the number of cores of a pod's node.
 func cores(t *testing.T, namespace, pod string) string {
 	t.Helper()
 	p, err := getPod(t.Context(), namespace, pod)
@@ -205,13 +204,13 @@ func cores(t *testing.T, namespace, pod string) string {
 		t.Fatal(err)
 	}
 	var node corev1.Node
-	if err := world.Get(t.Context(), client.ObjectKey{Name: p.Spec.NodeName}, &node); err != nil {
+	if err := testCluster.Get(t.Context(), client.ObjectKey{Name: p.Spec.NodeName}, &node); err != nil {
 		t.Fatal(err)
 	}
 	return node.Status.Capacity.Cpu().String()
 }
 
-// tlsSecret holds an authority, and a pair that serves the broker and its clients.
+// tlsSecret returns a Secret with a CA and one certificate for the broker and its clients.
 func tlsSecret(t *testing.T, namespace, host string) *corev1.Secret {
 	t.Helper()
 	authority, pair := selfSigned(t, host)

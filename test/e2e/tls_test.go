@@ -12,15 +12,15 @@ import (
 	"time"
 )
 
-// selfSigned makes an authority and a pair that it has signed, both for servers and
-// for clients, as PEM: the certificate, and the key with its certificate.
+// selfSigned returns a CA certificate, and a key with a server and client certificate that it
+// signed, as PEM.
 func selfSigned(t *testing.T, host string) (authority, pair string) {
 	t.Helper()
 	authority, pairs := signed(t, host)
 	return authority, pairs[host]
 }
 
-// signed makes such a pair for each of several names, and for all names below it.
+// signed does the same for several names, each with a wildcard for its subdomains.
 func signed(t *testing.T, names ...string) (authority string, pairs map[string]string) {
 	t.Helper()
 	ca := &x509.Certificate{

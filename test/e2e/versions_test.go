@@ -2,8 +2,7 @@ package e2e
 
 import "testing"
 
-// The versions that the claims are tried with: the first is the one that counts when
-// time is short.
+// The versions under test. With -short only the first is used.
 
 func zooKeeperVersions(t *testing.T) []string { return versions(t, "3.9.5", "3.5.7") }
 
@@ -15,10 +14,10 @@ func versions(t *testing.T, all ...string) []string {
 	return all
 }
 
-// kafkaOnZooKeeper is a version of the last line that can do without KRaft.
+// kafkaOnZooKeeper is from the last release line that supports ZooKeeper.
 const kafkaOnZooKeeper = "3.9.2"
 
-// kafkaNewest is the version for what needs no ZooKeeper.
+// kafkaNewest is the version for KRaft tests.
 const kafkaNewest = "4.3.1"
 
 // kafkaUpgrade is the version that the identity example is upgraded to.

@@ -18,18 +18,18 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// brokerZones are the zones in which the brokers start, by their numbers. Two share one, so that three
-// copies are in three zones only if Kafka sees to it.
+// brokerZones lists the zone of each broker. Two share a zone, so three replicas span three zones
+// only with rack awareness.
 var brokerZones = []string{"a", "a", "b", "c"}
 
-// reader has the pod from which the test dials Kafka.
+// reader is the account whose pod the test connects from.
 const reader = "reader"
 
-// The node gets another zone before each broker starts: to Kubernetes they run in three.
-func TestBrokersKnowTheirZone(t *testing.T) {
-	claim := prove(t, zones, "Kafka puts three copies into three zones, and a consumer reads from its own")
+// The single node is relabeled before each broker starts, which simulates three zones.
+func TestRackAwareness(t *testing.T) {
+	claim := prove(t, zones, "Kafka places three replicas in three zones, and a consumer fetches from its own zone")
 	claim.ran("Kafka " + kafkaNewest)
-	claim.half(t, without, "some partitions have two copies in one zone, and a consumer that names its zone reads from the leader in another", func(t *testing.T, namespace string) {
+	claim.half(t, without, "some partitions have two replicas in one zone, and a consumer with `client.rack` fetches from a leader in another zone", func(t *testing.T, namespace string) {
 		g := startInZones(t, namespace)
 		leader, _, spread, from := g.readsFromItsZone(t)
 		if spread {
@@ -39,7 +39,7 @@ func TestBrokersKnowTheirZone(t *testing.T) {
 			t.Errorf("the consumer reads from broker %d, and not from the leader, %d", from, leader)
 		}
 	})
-	claim.half(t, with, "each partition has a copy in each zone, and the consumer reads from the broker in its own", func(t *testing.T, namespace string) {
+	claim.half(t, with, "each partition has a replica in each zone, and the consumer fetches from the one in its zone", func(t *testing.T, namespace string) {
 		g := startInZones(t, namespace)
 		_, closest, spread, from := g.readsFromItsZone(t)
 		if !spread {
@@ -51,36 +51,36 @@ func TestBrokersKnowTheirZone(t *testing.T) {
 	})
 }
 
-// startInZones starts the brokers one after the other, each while the nodes are in its zone.
-func startInZones(t *testing.T, namespace string) *guarded {
+// startInZones starts the brokers in turn, each while the nodes have its zone label.
+func startInZones(t *testing.T, namespace string) *securedCluster {
 	t.Helper()
 	moveBack(t)
 	apply(t, namespace, "kafka-zones.yaml", map[string]any{"Version": kafkaNewest})
 	apply(t, namespace, "kafka-client.yaml", map[string]any{"Version": kafkaNewest, "Accounts": []string{reader}})
-	g := &guarded{namespace: namespace}
+	g := &securedCluster{namespace: namespace}
 	for i, zone := range brokerZones {
 		moveNodes(t, zone)
 		var set appsv1.StatefulSet
-		if err := world.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: "kafka"}, &set); err != nil {
+		if err := testCluster.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: "kafka"}, &set); err != nil {
 			t.Fatal(err)
 		}
 		scaled := set.DeepCopy()
 		scaled.Spec.Replicas = new(int32(i + 1))
-		if err := world.Patch(t.Context(), scaled, client.MergeFrom(&set)); err != nil {
+		if err := testCluster.Patch(t.Context(), scaled, client.MergeFrom(&set)); err != nil {
 			t.Fatal(err)
 		}
 		name := "kafka-" + strconv.Itoa(i)
 		boundIn(t, namespace, name, zone)
 		meshed(t, namespace, name)
-		saying(t, namespace, name, "kafka", kraftStarted)
+		waitForLog(t, namespace, name, "kafka", kraftStarted)
 		g.bootstrap = append(g.bootstrap, fmt.Sprintf("%s.kafka.%s.svc.cluster.local:9092", name, namespace))
 	}
 	meshed(t, namespace, reader+"-client")
 	return g
 }
 
-// boundIn waits until a pod says its zone. The API server may still have seen the node in the one before
-// when it was bound: then the next pod of that name is looked at.
+// boundIn waits until a pod has the zone label. If the API server copied the node's previous label,
+// the pod is replaced.
 func boundIn(t *testing.T, namespace, name, zone string) {
 	t.Helper()
 	eventually(t, fmt.Sprintf("pod %s is in zone %s", name, zone), func(ctx context.Context) error {
@@ -94,16 +94,16 @@ func boundIn(t *testing.T, namespace, name, zone string) {
 		case pod.Spec.NodeName == "" || pod.DeletionTimestamp != nil:
 			return errors.New("it is not bound yet")
 		default:
-			return errors.Join(fmt.Errorf("it is in zone %q", found), world.Delete(ctx, pod, client.GracePeriodSeconds(1)))
+			return errors.Join(fmt.Errorf("it is in zone %q", found), testCluster.Delete(ctx, pod, client.GracePeriodSeconds(1)))
 		}
 	})
 }
 
-// moveNodes puts all nodes into a zone; into none where that is empty.
+// moveNodes sets the zone label of all nodes, or removes it if zone is empty.
 func moveNodes(t *testing.T, zone string) {
 	t.Helper()
 	var nodes corev1.NodeList
-	if err := world.List(t.Context(), &nodes); err != nil {
+	if err := testCluster.List(t.Context(), &nodes); err != nil {
 		t.Fatal(err)
 	}
 	for i := range nodes.Items {
@@ -119,22 +119,22 @@ func label(ctx context.Context, t *testing.T, node *corev1.Node, zone string) {
 	} else {
 		moved.Labels[corev1.LabelTopologyZone] = zone
 	}
-	if err := world.Patch(ctx, moved, client.MergeFrom(node)); err != nil {
+	if err := testCluster.Patch(ctx, moved, client.MergeFrom(node)); err != nil {
 		t.Errorf("moving %s to zone %q: %v", node.Name, zone, err)
 	}
 }
 
-// moveBack puts the nodes back at the end of the test into the zones in which they are now.
+// moveBack restores the nodes' zone labels when the test ends.
 func moveBack(t *testing.T) {
 	t.Helper()
 	var before corev1.NodeList
-	if err := world.List(t.Context(), &before); err != nil {
+	if err := testCluster.List(t.Context(), &before); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
 		for i := range before.Items {
 			var now corev1.Node
-			if err := world.Get(context.Background(), client.ObjectKeyFromObject(&before.Items[i]), &now); err != nil {
+			if err := testCluster.Get(context.Background(), client.ObjectKeyFromObject(&before.Items[i]), &now); err != nil {
 				t.Error(err)
 				continue
 			}
@@ -143,10 +143,10 @@ func moveBack(t *testing.T) {
 	})
 }
 
-// lastFetched notes which broker has answered a consumer last.
+// lastFetched records the broker that last responded to a consumer.
 type lastFetched struct{ node atomic.Int32 }
 
-// OnBrokerE2E is called after each answer.
+// OnBrokerE2E is called after each response.
 func (l *lastFetched) OnBrokerE2E(meta kgo.BrokerMetadata, key int16, answer kgo.BrokerE2E) {
 	const fetch = 1
 	if key == fetch && answer.Err() == nil {
@@ -154,16 +154,16 @@ func (l *lastFetched) OnBrokerE2E(meta kgo.BrokerMetadata, key int16, answer kgo
 	}
 }
 
-// readsFromItsZone makes a topic, and reads a partition in a zone where its leader is not. It returns that
-// leader, the broker with a copy in the zone, whether all partitions lie in three zones, and from which broker
-// the last record came.
-func (g *guarded) readsFromItsZone(t *testing.T) (leader, closest int32, spread bool, from int32) {
+// readsFromItsZone creates a topic and consumes a partition from a zone without its leader. It
+// returns the leader, the broker with a replica in that zone, whether all partitions span three
+// zones, and the broker that served the last record.
+func (g *securedCluster) readsFromItsZone(t *testing.T) (leader, closest int32, spread bool, from int32) {
 	t.Helper()
 	const topic, partitions, copies = "orders", 8, 3
 	admin := kadm.NewClient(g.client(t, reader))
 	eventually(t, "a topic", func(ctx context.Context) error {
 		_, err := admin.CreateTopic(ctx, partitions, copies, nil, topic)
-		if errors.Is(err, kerr.TopicAlreadyExists) { // an answer was lost
+		if errors.Is(err, kerr.TopicAlreadyExists) { // a retry after a lost response
 			return nil
 		}
 		return err
@@ -203,14 +203,15 @@ func (g *guarded) readsFromItsZone(t *testing.T) (leader, closest int32, spread 
 	return leader, closest, spread, g.reads(t, topic, read.Partition, brokerZones[closest])
 }
 
-// reads writes record after record to a partition, and reads each in a zone. It returns the broker that gave the last one.
-func (g *guarded) reads(t *testing.T, topic string, partition int32, zone string) int32 {
+// reads repeatedly produces to a partition and consumes from a zone. It returns the broker that
+// served the last record.
+func (g *securedCluster) reads(t *testing.T, topic string, partition int32, zone string) int32 {
 	t.Helper()
 	writer := g.client(t, reader, kgo.RecordPartitioner(kgo.ManualPartitioner()))
 	last := &lastFetched{}
 	consumer := g.client(t, reader, kgo.Rack(zone), kgo.WithHooks(last),
 		kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{topic: {partition: kgo.NewOffset().AtStart()}}))
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 	defer cancel()
 	for range 5 {
 		if err := writer.ProduceSync(ctx, &kgo.Record{Topic: topic, Partition: partition, Value: []byte("order")}).FirstErr(); err != nil {

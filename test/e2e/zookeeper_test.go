@@ -7,11 +7,10 @@ import (
 	"testing"
 )
 
-// zooKeepers are the names of the pods of three servers.
+// zooKeepers are the pod names of three servers.
 var zooKeepers = []string{"zookeeper-0", "zookeeper-1", "zookeeper-2"}
 
-// mode asks a server for its place in the quorum: "leader", "follower", "standalone",
-// or "" while it serves nobody.
+// mode returns a server's role: "leader", "follower", "standalone", or "" if it is not serving.
 func mode(ctx context.Context, namespace, pod string) (string, error) {
 	answer, err := run(ctx, namespace, pod, "zookeeper", "sh", "-c", "echo srvr | nc -w 5 127.0.0.1 2181 || true")
 	if err != nil {
@@ -25,7 +24,7 @@ func mode(ctx context.Context, namespace, pod string) (string, error) {
 	return "", nil
 }
 
-// elected waits until one of the servers leads and all others follow.
+// elected waits until there is one leader and all other servers follow it.
 func elected(t *testing.T, namespace string, pods []string) {
 	t.Helper()
 	eventually(t, "a leader and its followers in "+namespace, func(ctx context.Context) error {

@@ -24,9 +24,8 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// keeping is any number of replicas that keep certificates for one namespace, with
-// the clock that they go by.
-type keeping struct {
+// certificateFixture is a set of replicas that manage the certificates in one namespace, with a fake clock.
+type certificateFixture struct {
 	options  certs.Options
 	clock    *clocktesting.FakeClock
 	replicas []*certs.Authority
@@ -36,19 +35,18 @@ type keeping struct {
 	warned []string
 }
 
-// Write is for the replicas' logger.
-func (k *keeping) Write(line []byte) (int, error) {
+// Write captures the replicas' log.
+func (k *certificateFixture) Write(line []byte) (int, error) {
 	k.mutex.Lock()
 	defer k.mutex.Unlock()
 	return k.log.Write(line)
 }
 
-// newKeeping installs webhook configurations without a caBundle, which send nothing
-// but what is in a namespace of their own.
-func newKeeping(t *testing.T) *keeping {
+// newCertificateFixture installs webhook configurations without a caBundle, limited to one namespace.
+func newCertificateFixture(t *testing.T) *certificateFixture {
 	t.Helper()
 	namespace := newNamespace(t, nil, nil)
-	k := &keeping{clock: clocktesting.NewFakeClock(time.Now())}
+	k := &certificateFixture{clock: clocktesting.NewFakeClock(time.Now())}
 	k.options = certs.Options{
 		Secret: types.NamespacedName{Namespace: namespace, Name: "sluice-certificates"}, Names: []string{"sluice." + namespace + ".svc"},
 		MutatingConfiguration: "mutating-" + namespace, ValidatingConfiguration: "validating-" + namespace,
@@ -64,7 +62,7 @@ func newKeeping(t *testing.T) *keeping {
 	return k
 }
 
-func (k *keeping) mutating() *admissionregistrationv1.MutatingWebhookConfiguration {
+func (k *certificateFixture) mutating() *admissionregistrationv1.MutatingWebhookConfiguration {
 	configuration := webhook.MutatingConfiguration(webhook.Endpoint{Namespace: k.options.Secret.Namespace, Service: "sluice"})
 	configuration.Name = k.options.MutatingConfiguration
 	for i := range configuration.Webhooks {
@@ -74,7 +72,7 @@ func (k *keeping) mutating() *admissionregistrationv1.MutatingWebhookConfigurati
 	return configuration
 }
 
-func (k *keeping) validating() *admissionregistrationv1.ValidatingWebhookConfiguration {
+func (k *certificateFixture) validating() *admissionregistrationv1.ValidatingWebhookConfiguration {
 	configuration := webhook.ValidatingConfiguration(webhook.Endpoint{Namespace: k.options.Secret.Namespace, Service: "sluice"})
 	configuration.Name = k.options.ValidatingConfiguration
 	for i := range configuration.Webhooks {
@@ -84,13 +82,13 @@ func (k *keeping) validating() *admissionregistrationv1.ValidatingWebhookConfigu
 	return configuration
 }
 
-// start adds a replica, and returns what stops it.
-func (k *keeping) start(t *testing.T) (*certs.Authority, context.CancelFunc) {
+// start adds a replica and returns a function that stops it.
+func (k *certificateFixture) start(t *testing.T) (*certs.Authority, context.CancelFunc) {
 	t.Helper()
 	return k.startWith(t, plane.config, k.options)
 }
 
-func (k *keeping) startWith(t *testing.T, config *rest.Config, options certs.Options) (*certs.Authority, context.CancelFunc) {
+func (k *certificateFixture) startWith(t *testing.T, config *rest.Config, options certs.Options) (*certs.Authority, context.CancelFunc) {
 	t.Helper()
 	replica, err := certs.New(config, options)
 	if err != nil {
@@ -113,10 +111,9 @@ func (k *keeping) startWith(t *testing.T, config *rest.Config, options certs.Opt
 	return replica, stop
 }
 
-// agree waits until every replica serves the leaf of the Secret, both configurations
-// have its authorities, API servers accept it, and the condition holds; a replica
-// that sleeps is woken by the clock, which passes a second at a time.
-func (k *keeping) agree(t *testing.T, what string, condition func(authorities []*x509.Certificate, leaf *x509.Certificate) error) (authorities []*x509.Certificate, leaf *x509.Certificate) {
+// agree waits until every replica serves the Secret's leaf, both configurations trust it, and the
+// condition holds. It advances the clock by a second at a time to wake the replicas.
+func (k *certificateFixture) agree(t *testing.T, what string, condition func(authorities []*x509.Certificate, leaf *x509.Certificate) error) (authorities []*x509.Certificate, leaf *x509.Certificate) {
 	t.Helper()
 	eventually(t, what, func(ctx context.Context) error {
 		k.clock.Step(time.Second)
@@ -130,8 +127,8 @@ func (k *keeping) agree(t *testing.T, what string, condition func(authorities []
 			return fmt.Errorf("%d authorities, %d leaves", len(authorities), len(leaves))
 		}
 		leaf = leaves[0]
-		// First what handshakes do: they wake a replica whose leaf is of no use, as a timer
-		// of the fake clock does not once that was set back.
+		// Simulate a handshake, which wakes a replica with an unusable leaf. The fake clock's
+		// timers do not fire after it was set back.
 		for i, replica := range k.replicas {
 			served, err := replica.GetCertificate(nil)
 			if err == nil && !served.Leaf.Equal(leaf) {
@@ -152,9 +149,8 @@ func (k *keeping) agree(t *testing.T, what string, condition func(authorities []
 	return authorities, leaf
 }
 
-// published says whether API servers accept a leaf by both configurations, at the
-// time of the replicas.
-func (k *keeping) published(ctx context.Context, bundle []byte, leaf *x509.Certificate) error {
+// published returns an error unless both configurations trust a leaf at the replicas' time.
+func (k *certificateFixture) published(ctx context.Context, bundle []byte, leaf *x509.Certificate) error {
 	mutating, validating := k.mutating(), k.validating()
 	if err := errors.Join(
 		plane.client.Get(ctx, client.ObjectKeyFromObject(mutating), mutating),
@@ -199,14 +195,14 @@ func certificates(t *testing.T, text []byte) []*x509.Certificate {
 	}
 }
 
-// nobody selects no object.
+// nobody is a selector that matches no object.
 func nobody() *metav1.LabelSelector {
 	return &metav1.LabelSelector{MatchLabels: map[string]string{"sluice.test/nobody": "true"}}
 }
 
 func anything([]*x509.Certificate, *x509.Certificate) error { return nil }
 
-// another demands other certificates than these.
+// another is a condition that requires new certificates.
 func another(authority, leaf *x509.Certificate) func([]*x509.Certificate, *x509.Certificate) error {
 	return func(authorities []*x509.Certificate, got *x509.Certificate) error {
 		if authority != nil && authorities[0].Equal(authority) {

@@ -16,8 +16,8 @@ import (
 	"github.com/sluice-dev/sluice/identity/keeper"
 )
 
-// Two servers with the chart's rights keep one Secret, and change it on request only.
-func TestTheSecretOfBrokersIsKeptAndRotatedOnRequest(t *testing.T) {
+// Two replicas with the chart's RBAC maintain one Secret, and rotate it only on request.
+func TestIdentitySecretIsRotatedOnRequest(t *testing.T) {
 	namespace := newNamespace(t, nil, nil)
 	i := installChart(t, map[string]any{"identity": map[string]any{"namespaces": []any{namespace}}})
 	i.start(t)
@@ -51,7 +51,7 @@ func TestTheSecretOfBrokersIsKeptAndRotatedOnRequest(t *testing.T) {
 		t.Errorf("the previous value is kept: %t, the request is still there: %t", value(identity.SecretPrevious) == first, asked)
 	}
 
-	// It may read no other Secret there.
+	// The webhook cannot read other Secrets in the namespace.
 	other := &corev1.Secret{ObjectMeta: named(namespace, "other")}
 	if err := plane.client.Create(t.Context(), other); err != nil {
 		t.Fatal(err)
@@ -70,9 +70,9 @@ func TestTheSecretOfBrokersIsKeptAndRotatedOnRequest(t *testing.T) {
 	}
 }
 
-// Proxies that run have its value in their environment: without it brokers would refuse
-// everybody until they are restarted.
-func TestADeletedOrBrokenSecretOfBrokersCutsNobodyOff(t *testing.T) {
+// Running sidecars have the value in their environment. Without it, brokers would reject all
+// connections until restarted.
+func TestIdentitySecretIsRestored(t *testing.T) {
 	namespace := newNamespace(t, nil, nil)
 	i := installChart(t, map[string]any{"identity": map[string]any{"namespaces": []any{namespace}}})
 	i.start(t)

@@ -16,9 +16,9 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// A row of the chart's settings reaches the match conditions and the server alike, and what
-// becomes of a pod is what inject makes of its manifest.
-func TestAPodOfARowOfOnesOwnIsPatchedAsInFiles(t *testing.T) {
+// A custom distribution in the chart's settings reaches both the match conditions and the webhook,
+// whose patch equals that of inject.
+func TestCustomDistributionMatchesInject(t *testing.T) {
 	const settings = "../fixtures/rows-of-ones-own/settings.yaml"
 	text, err := os.ReadFile(settings)
 	if err != nil {
@@ -49,7 +49,7 @@ func TestAPodOfARowOfOnesOwnIsPatchedAsInFiles(t *testing.T) {
 	} {
 		pod := webPod(namespace, name)
 		pod.Spec.Containers, pod.Annotations = []corev1.Container{test.container}, test.annotations
-		said := injected(t, pod, settings)
+		output := injected(t, pod, settings)
 		if err := plane.client.Create(t.Context(), pod); err != nil {
 			t.Fatal(err)
 		}
@@ -57,8 +57,8 @@ func TestAPodOfARowOfOnesOwnIsPatchedAsInFiles(t *testing.T) {
 			return code == "" || code == string(verdict.NotRecognised)
 		})
 		slices.Sort(codes)
-		if !slices.Equal(codes, said) {
-			t.Errorf("%s: the webhook says %v, inject says %v", name, codes, said)
+		if !slices.Equal(codes, output) {
+			t.Errorf("%s: the webhook says %v, inject says %v", name, codes, output)
 		}
 		if test.reason != "" && !slices.Contains(codes, test.reason) {
 			t.Errorf("%s: no %s in %v", name, test.reason, codes)
@@ -66,7 +66,7 @@ func TestAPodOfARowOfOnesOwnIsPatchedAsInFiles(t *testing.T) {
 	}
 }
 
-// injected are the codes that inject reports of a pod.
+// injected returns the reason codes that inject reports for a pod.
 func injected(t *testing.T, pod *corev1.Pod, settings string) []string {
 	t.Helper()
 	pod = pod.DeepCopy()
@@ -83,18 +83,18 @@ func injected(t *testing.T, pod *corev1.Pod, settings string) []string {
 	if code := cli.Run(t.Context(), []string{"inject", "--report", "json", "--settings", settings, file}, strings.NewReader(""), &stdout, &stderr); code != 0 {
 		t.Fatalf("exit code %d: %s", code, stderr.String())
 	}
-	var said struct {
+	var output struct {
 		Changes []verdict.Change `json:"changes"`
 		Skips   []verdict.Skip   `json:"skips"`
 	}
-	if err := json.Unmarshal(stderr.Bytes(), &said); err != nil {
+	if err := json.Unmarshal(stderr.Bytes(), &output); err != nil {
 		t.Fatal(err)
 	}
 	var codes []string
-	for _, change := range said.Changes {
+	for _, change := range output.Changes {
 		codes = append(codes, string(change.Reason))
 	}
-	for _, skip := range said.Skips {
+	for _, skip := range output.Skips {
 		codes = append(codes, string(skip.Reason))
 	}
 	slices.Sort(codes)

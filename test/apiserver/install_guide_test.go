@@ -20,18 +20,17 @@ import (
 
 const root = "../.."
 
-// installationBlocks returns the fenced commands of the README's section on a cluster, block
-// by block, as they stand there.
+// installationBlocks returns the shell blocks of the install guide's main section.
 func installationBlocks(t *testing.T) []string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join(root, "README.md"))
+	text, err := os.ReadFile(filepath.Join(root, "docs", "introduction.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, section, ok := strings.Cut(string(text), "\n## In a cluster\n")
+	_, section, ok := strings.Cut(string(text), "\n## Install the webhook\n")
 	section, _, ends := strings.Cut(section, "\n## ")
 	if !ok || !ends {
-		t.Fatal("README.md has no section on a cluster")
+		t.Fatal("docs/introduction.md has no section \"Install the webhook\"")
 	}
 	var blocks []string
 	for _, match := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(section, -1) {
@@ -43,7 +42,7 @@ func installationBlocks(t *testing.T) []string {
 	return blocks
 }
 
-// shell runs lines as a person does who has read them, in the root of the project.
+// shell runs a script in the repository's root, as a user would.
 func shell(t *testing.T, lines string) string {
 	t.Helper()
 	programs := t.TempDir()
@@ -64,15 +63,15 @@ func shell(t *testing.T, lines string) string {
 	command.Dir = root
 	command.Env = append(os.Environ(), "PATH="+programs+":"+os.Getenv("PATH"), "KUBECONFIG="+adminConfig(t),
 		"HELM_CACHE_HOME="+programs, "HELM_CONFIG_HOME="+programs, "HELM_DATA_HOME="+programs, "MAKEFLAGS=")
-	said, err := command.CombinedOutput()
+	output, err := command.CombinedOutput()
 	if err != nil {
-		t.Fatalf("%v:\n%s", err, said)
+		t.Fatalf("%v:\n%s", err, output)
 	}
-	return string(said)
+	return string(output)
 }
 
-// remaining lists what carries the label of an installation, of every kind that there is but
-// those whose owner takes them with it: who collects them does not run here.
+// remaining lists the objects with the installation's label. It skips kinds that rely on garbage
+// collection, which does not run here.
 func remaining(t *testing.T) (left []string) {
 	t.Helper()
 	asking, err := discovery.NewDiscoveryClientForConfig(plane.config)
@@ -112,16 +111,16 @@ func nothingLeft(t *testing.T) {
 	})
 }
 
-// The README is followed word for word, once for each way, on clusters that have seen
-// nothing; and afterwards what was installed goes, and leaves nothing behind.
-func TestTheREADMEInstallsOnAFreshCluster(t *testing.T) {
+// Each documented way to install runs verbatim on an empty cluster. Uninstalling must then remove
+// everything.
+func TestInstallGuideOnAFreshCluster(t *testing.T) {
 	blocks := installationBlocks(t)
 	t.Run("with the program", func(t *testing.T) {
 		freshPlane(t)
 		runNode(t, "sluice-system")
-		said := shell(t, blocks[0])
-		if !strings.Contains(said, "Sluice sees the pods of namespace default") {
-			t.Errorf("verify said:\n%s", said)
+		output := shell(t, blocks[0])
+		if !strings.Contains(output, "Sluice sees the pods of namespace default") {
+			t.Errorf("verify said:\n%s", output)
 		}
 		wantInitOrdering(t)
 		// Installing again is an upgrade.
@@ -132,14 +131,14 @@ func TestTheREADMEInstallsOnAFreshCluster(t *testing.T) {
 	t.Run("with Helm", func(t *testing.T) {
 		freshPlane(t)
 		runNode(t, "sluice-system")
-		said := shell(t, blocks[1])
-		if !strings.Contains(said, "Phase:          Succeeded") {
-			t.Errorf("helm test said:\n%s", said)
+		output := shell(t, blocks[1])
+		if !strings.Contains(output, "Phase:          Succeeded") {
+			t.Errorf("helm test said:\n%s", output)
 		}
 		wantInitOrdering(t)
 		shell(t, "helm upgrade sluice charts/sluice --namespace sluice-system --set replicas=3 --set settings.mode=shadow\n"+
 			"helm rollback sluice 1 --namespace sluice-system\nhelm test sluice --namespace sluice-system")
-		// While it goes, pods are created as ever.
+		// Pods can be created during the uninstall.
 		ctx, cancel := context.WithCancel(t.Context())
 		created := make(chan *tally)
 		go func() {

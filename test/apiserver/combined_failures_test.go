@@ -17,8 +17,8 @@ import (
 	"github.com/sluice-dev/sluice/mutators"
 )
 
-// Five hundred pods are created while all servers are killed, upgraded, and told nonsense.
-func TestABadDayBreaksNoPod(t *testing.T) {
+// Five hundred pods are created while the webhook is killed, upgraded and given invalid settings.
+func TestPodsSurviveCombinedFailures(t *testing.T) {
 	const ports = "identity: {ports: [9092]}\n"
 	values := func(timeout int) map[string]any {
 		return map[string]any{
@@ -113,8 +113,8 @@ type creation struct {
 	failed []error
 }
 
-// begin creates so many pods: of five, two are ZooKeepers, two none of Sluice's business, and one is
-// a broker, which its controller tries to create until it is there.
+// begin creates pods. Of every five, two are ZooKeeper, two are unrelated, and one is a broker that
+// is retried until it is admitted.
 func (c *creation) begin(ctx context.Context, pods int) {
 	places := make(chan struct{}, 8)
 	for range pods {

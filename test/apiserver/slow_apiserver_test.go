@@ -15,8 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// distant is a way to the API server on which each ConfigMap takes longer than a server would
-// wait for it.
+// distant proxies the API server, and delays each ConfigMap beyond the webhook's timeout.
 type distant struct{ http.RoundTripper }
 
 func (d distant) RoundTrip(r *http.Request) (*http.Response, error) {
@@ -26,7 +25,7 @@ func (d distant) RoundTrip(r *http.Request) (*http.Response, error) {
 	return d.RoundTripper.RoundTrip(r)
 }
 
-func TestAnAuditFromFarAwayReadsWhatPodsAreConfiguredWith(t *testing.T) {
+func TestAuditWaitsForSlowConfigMaps(t *testing.T) {
 	namespace := newNamespace(t, inMesh, nil)
 	for _, name := range []string{"first", "second"} {
 		object := &corev1.ConfigMap{ObjectMeta: named(namespace, name), Data: map[string]string{"KAFKA_CFG_" + strings.ToUpper(name): "here"}}

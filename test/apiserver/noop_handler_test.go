@@ -22,18 +22,17 @@ import (
 )
 
 const (
-	// measure is set in the environment by make bench, for figures beside those of a
-	// handler that does nothing.
+	// measure is set by make bench, to compare latency with a no-op handler.
 	measure = "SLUICE_BENCH"
-	// asNothing is set in the environment of a process that is to be that handler, with
-	// its address and the directory of its certificate as arguments.
-	asNothing = "SLUICE_TEST_AS_NOTHING"
+	// asNoOpHandler makes the test binary run the no-op handler. Its arguments are the address and the
+	// certificate directory.
+	asNoOpHandler = "SLUICE_TEST_AS_NOTHING"
 )
 
 func measured() bool { return os.Getenv(measure) != "" }
 
-// runAsNothing serves as controller-runtime does, and lets every pod pass.
-func runAsNothing() int {
+// runNoOpHandler serves a controller-runtime webhook that admits every pod.
+func runNoOpHandler() int {
 	ctrllog.SetLogger(logr.Discard())
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -54,8 +53,8 @@ func runAsNothing() int {
 	return 0
 }
 
-// startNothing runs that handler, behind a balancer like Sluice, and returns who calls it.
-func startNothing(t *testing.T) *caller {
+// startNoOpHandler runs the no-op handler behind a balancer, and returns a caller for it.
+func startNoOpHandler(t *testing.T) *caller {
 	t.Helper()
 	s := newServed(t, "nothing")
 	s.certify(t, 1)
@@ -64,15 +63,15 @@ func startNothing(t *testing.T) *caller {
 		t.Fatal(err)
 	}
 	s.process = exec.Command(program, s.listen, filepath.Dir(s.certificate))
-	s.process.Env = append(os.Environ(), asNothing+"=1")
-	// It says nothing but that the balancer was in a hurry.
+	s.process.Env = append(os.Environ(), asNoOpHandler+"=1")
+	// Its only output is about the balancer's early connections.
 	s.process.Stderr = nil
 	if err := s.process.Start(); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
 		s.stop()
-		_ = s.process.Wait() // how it ends is of no interest
+		_ = s.process.Wait() // the exit status is irrelevant
 	})
 	b := newBalancer(t)
 	b.replicas = []*served{s}

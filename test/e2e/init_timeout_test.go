@@ -12,28 +12,28 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// What waits has its time, and then the application starts.
-func TestAnApplicationWhoseKafkaNeverComesStarts(t *testing.T) {
+// After the timeout, the application starts anyway.
+func TestInitOrderingTimesOut(t *testing.T) {
 	reinstall(t, waiting("5s")...)
-	claim := prove(t, start, "Kafka never comes: the applications that wait for it start all the same")
-	claim.half(t, without, "they start, and nothing says what they lack", func(t *testing.T, namespace string) {
-		for _, pod := range inVain(t, namespace) {
+	claim := prove(t, start, "Applications that wait for Kafka still start if it never comes up")
+	claim.half(t, without, "they start with no indication of the missing dependency", func(t *testing.T, namespace string) {
+		for _, pod := range startWithMissingDependency(t, namespace) {
 			running(t, namespace, pod, "app")
-			if said := complaints(t, namespace, pod); said != "" {
-				t.Errorf("somebody says %s", said)
+			if output := complaints(t, namespace, pod); output != "" {
+				t.Errorf("somebody says %s", output)
 			}
 		}
 	})
-	claim.half(t, with, "they start after the time-out, and an event and the termination message name what has not answered", func(t *testing.T, namespace string) {
+	claim.half(t, with, "they start after the timeout; an Event and the termination message name the dependency", func(t *testing.T, namespace string) {
 		const lacks = "the application starts without what it needs: no answer within 5s: kafka://kafka:9092"
-		for _, pod := range inVain(t, namespace) {
+		for _, pod := range startWithMissingDependency(t, namespace) {
 			running(t, namespace, pod, "app")
 			if n := restarts(t, namespace, pod); n > 0 {
 				t.Errorf("%s was restarted %d times", pod, n)
 			}
 			eventually(t, "an event of "+pod, func(context.Context) error {
-				if said := complaints(t, namespace, pod); !strings.Contains(said, lacks) {
-					return fmt.Errorf("there is %q", said)
+				if output := complaints(t, namespace, pod); !strings.Contains(output, lacks) {
+					return fmt.Errorf("there is %q", output)
 				}
 				return nil
 			})
@@ -48,26 +48,26 @@ func TestAnApplicationWhoseKafkaNeverComesStarts(t *testing.T) {
 	})
 }
 
-// inVain starts pods that wait for what never comes, one for each kind of sidecar.
-func inVain(t *testing.T, namespace string) (pods []string) {
+// startWithMissingDependency starts one pod per sidecar kind that waits for a missing dependency.
+func startWithMissingDependency(t *testing.T, namespace string) (pods []string) {
 	t.Helper()
 	apply(t, namespace, "in-vain.yaml", map[string]any{"Kafka": kafkaOnZooKeeper, "Sidecars": map[string]bool{"native": true, "classic": false}})
 	return []string{"native", "classic"}
 }
 
-// complaints are the messages of a pod's events that speak of Kafka.
+// complaints returns the pod's Event messages that mention Kafka.
 func complaints(t *testing.T, namespace, pod string) string {
 	t.Helper()
 	var events corev1.EventList
-	if err := world.List(t.Context(), &events, client.InNamespace(namespace)); err != nil {
+	if err := testCluster.List(t.Context(), &events, client.InNamespace(namespace)); err != nil {
 		t.Fatal(err)
 	}
-	var said []string
+	var output []string
 	for i := range events.Items {
 		event := &events.Items[i]
 		if event.Type == corev1.EventTypeWarning && event.InvolvedObject.Name == pod && strings.Contains(event.Message, "kafka:9092") {
-			said = append(said, event.Message)
+			output = append(output, event.Message)
 		}
 	}
-	return strings.Join(said, "\n")
+	return strings.Join(output, "\n")
 }

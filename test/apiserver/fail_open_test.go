@@ -21,7 +21,7 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// patched asks for a pod until Sluice has changed it.
+// patched creates a pod repeatedly until the webhook patches it.
 func patched(t *testing.T, namespace string) {
 	t.Helper()
 	eventually(t, "a pod that Sluice has changed", func(ctx context.Context) error {
@@ -36,9 +36,9 @@ func patched(t *testing.T, namespace string) {
 	})
 }
 
-// A cluster that was off comes up with the webhook registered and nobody behind it,
-// not even a name: whatever it needs to start is admitted.
-func TestAColdStartNeedsNobody(t *testing.T) {
+// After a cold start the webhook is registered but its Service does not resolve. Every pod must
+// still be admitted.
+func TestColdStartWithoutWebhook(t *testing.T) {
 	i := installChart(t, map[string]any{})
 	namespace := i.namespaceOf(t, nil)
 	for _, pod := range []*corev1.Pod{
@@ -48,14 +48,14 @@ func TestAColdStartNeedsNobody(t *testing.T) {
 			t.Errorf("%s in %s: %v", pod.Name, pod.Namespace, err)
 		}
 	}
-	// The server itself is an ordinary pod of a Deployment, and was created.
+	// The webhook's own pod was admitted too.
 	pods(t, "the Deployment", i.namespace, 2)
 	i.start(t)
 	patched(t, namespace)
 }
 
-// Who answers never is worse than who is gone.
-func TestAServerThatHangsDelaysNoOtherPodAndRefusesNone(t *testing.T) {
+// A webhook that hangs is worse than one that is down.
+func TestHangingWebhookFailsOpen(t *testing.T) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -63,7 +63,7 @@ func TestAServerThatHangsDelaysNoOtherPodAndRefusesNone(t *testing.T) {
 	defer listener.Close()
 	called := make(chan struct{}, 100)
 	go func() {
-		// As long as they are in this list they stay open.
+		// Keeping a reference keeps the connections open.
 		var hanging []net.Conn
 		for {
 			connection, err := listener.Accept()
@@ -102,7 +102,7 @@ func TestAServerThatHangsDelaysNoOtherPodAndRefusesNone(t *testing.T) {
 	}
 }
 
-func TestAWrongBundleIsPutRight(t *testing.T) {
+func TestWrongCABundleIsRepaired(t *testing.T) {
 	i := installChart(t, map[string]any{})
 	i.start(t)
 	namespace := i.namespaceOf(t, nil)
@@ -129,9 +129,8 @@ func TestAWrongBundleIsPutRight(t *testing.T) {
 	patched(t, namespace)
 }
 
-// Somebody deletes the namespace: nothing can be written there any more, and the
-// server goes on with what it has.
-func TestTheLossOfItsOwnNamespaceStopsNothing(t *testing.T) {
+// The webhook's namespace is deleted. It cannot write there any more, and keeps serving.
+func TestWebhookSurvivesNamespaceDeletion(t *testing.T) {
 	i := installChart(t, map[string]any{})
 	s := i.start(t)
 	namespace := i.namespaceOf(t, nil)
@@ -148,8 +147,7 @@ func TestTheLossOfItsOwnNamespaceStopsNothing(t *testing.T) {
 	})
 	patched(t, namespace)
 	s.ready(t, http.StatusOK, "[+]certificate ok")
-	// What the cluster does without the server is the subject of other tests; that the
-	// loss was noticed is in the log.
+	// Other tests cover outages. Here, only check that the loss was logged.
 	s.stop()
 	if ended := s.wait(t); !strings.Contains(ended.stderr, "the certificates could not be looked after") {
 		t.Errorf("the log says nothing: %s", ended.stderr)

@@ -15,7 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/cli"
 )
 
-// strimziKind defines a kind of Strimzi's that takes any fields.
+// strimziKind returns a Strimzi CRD without a schema.
 func strimziKind(kind string) *apiextensionsv1.CustomResourceDefinition {
 	plural := strings.ToLower(kind) + "s"
 	return &apiextensionsv1.CustomResourceDefinition{
@@ -31,7 +31,7 @@ func strimziKind(kind string) *apiextensionsv1.CustomResourceDefinition {
 	}
 }
 
-// Two clusters of Kafka: one of Strimzi's with a user, and one of a pod to which a Job writes ACLs.
+// Creates two Kafka clusters: a Strimzi cluster with a KafkaUser, and a plain pod with an ACL Job.
 const rightsObjects = `apiVersion: kafka.strimzi.io/v1
 kind: Kafka
 metadata: {name: events, namespace: NAMESPACE}
@@ -89,8 +89,8 @@ spec:
       - {name: acls, image: apache/kafka:4.1.0, command: [kafka-acls.sh, --bootstrap-server, "kafka:9092", --add, --allow-principal, "User:ANONYMOUS", --operation, Write, --topic, audit]}
 `
 
-// Without ACLs from elsewhere the objects of a cluster answer, and its pods as they run.
-func TestRightsAreAskedOfTheCluster(t *testing.T) {
+// Without --acls or --bootstrap, the commands read the cluster's objects and running pods.
+func TestACLCommandsReadTheCluster(t *testing.T) {
 	for _, kind := range []string{"Kafka", "KafkaUser"} {
 		installKind(t, strimziKind(kind))
 	}
@@ -114,7 +114,7 @@ func TestRightsAreAskedOfTheCluster(t *testing.T) {
 	} {
 		asked(t, question.arguments, namespace, administrator, question.says, question.code)
 	}
-	// Who may see all but the users of Kafka hears which right he lacks.
+	// A user who cannot list KafkaUsers gets an error that names the missing permission.
 	install(t, &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: namespace}, Rules: []rbacv1.PolicyRule{
 		{APIGroups: []string{"", "apps", "admissionregistration.k8s.io", "policy", "batch"}, Resources: []string{"*"}, Verbs: []string{"get", "list", "watch"}},
 		{APIGroups: []string{"kafka.strimzi.io"}, Resources: []string{"kafkas"}, Verbs: []string{"list"}},
@@ -140,9 +140,9 @@ func TestRightsAreAskedOfTheCluster(t *testing.T) {
 
 func asked(t *testing.T, arguments, namespace, config, says string, code int) {
 	t.Helper()
-	var said bytes.Buffer
+	var output bytes.Buffer
 	words := append(strings.Fields(arguments), "-n", namespace, "--kubeconfig", config)
-	if got := cli.Run(t.Context(), words, strings.NewReader(""), &said, &said); got != code || !strings.Contains(said.String(), says) {
-		t.Errorf("%s: exit code %d, not %d, or not %q:\n%s", arguments, got, code, says, said.String())
+	if got := cli.Run(t.Context(), words, strings.NewReader(""), &output, &output); got != code || !strings.Contains(output.String(), says) {
+		t.Errorf("%s: exit code %d, not %d, or not %q:\n%s", arguments, got, code, says, output.String())
 	}
 }

@@ -22,53 +22,54 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// In plaintext a broker is Ready, so that a rolling restart goes on to the next one, and the
-// cluster's other nodes do not know it.
-func TestNoBrokerComesBackWithoutItsIdentity(t *testing.T) {
-	claim := prove(t, identities, "A broker that is created while Sluice is away does not come back in plaintext")
+// A plaintext broker becomes Ready, so a rolling restart would continue even though the other nodes
+// reject it.
+func TestIdentityBrokersAreDeniedDuringAnOutage(t *testing.T) {
+	claim := prove(t, identities, "A broker that is recreated during a webhook outage does not start in plaintext")
 	claim.ran("Kafka " + kafkaNewest)
 	namespace := newNamespace(t, with)
 	l := layout{brokers: 3, accounts: []string{nodes, alice, bob}}
 	g := l.apply(t, namespace)
 	g.ready(t)
 	g.grant(t, l.brokers)
-	g.stillDecides(t, "before")
+	g.assertAuthorization(t, "before")
 	stopSluice(t, namespace)
 	const last = "kafka-2"
 	if !t.Run("without the policy", func(t *testing.T) { g.comesInPlaintext(t, last) }) {
 		return
 	}
-	claim.saw(without, "the broker comes up in plaintext, and the others do not know it")
+	claim.saw(without, "the broker starts in plaintext, and the other nodes cannot authenticate it")
 	if !t.Run("with it", func(t *testing.T) { g.isRefused(t, last) }) {
 		return
 	}
 	scale(t, 1)
 	t.Run("with Sluice back", func(t *testing.T) {
 		eventually(t, last+" is created again", func(ctx context.Context) error {
-			// The controller waits longer after each refusal, and looks at once when its set changes.
+			// The StatefulSet controller backs off after each denial, but retries as soon as the
+			// StatefulSet changes.
 			patch(t, object("apps/v1", "StatefulSet", namespace, "kafka"), fmt.Sprintf(`{"metadata":{"annotations":{"tried":%q}}}`, metav1.Now().String()))
 			_, err := getPod(ctx, namespace, last)
 			return err
 		})
 		meshed(t, namespace, last)
-		saying(t, namespace, last, "kafka", kraftStarted)
+		waitForLog(t, namespace, last, "kafka", kraftStarted)
 		g.whole(t)
-		g.stillDecides(t, "with Sluice back")
+		g.assertAuthorization(t, "with Sluice back")
 	})
 	if !t.Failed() {
-		claim.saw(with, "the broker is not created until Sluice is back, an event says why, and the others go on")
+		claim.saw(with, "the pod is denied with an Event until the webhook is back, and the other brokers keep serving")
 	}
 }
 
-// comesInPlaintext shows what becomes of a broker that nobody refuses.
-func (g *guarded) comesInPlaintext(t *testing.T, name string) {
+// comesInPlaintext shows what happens to a broker that is admitted unpatched.
+func (g *securedCluster) comesInPlaintext(t *testing.T, name string) {
 	t.Helper()
 	binding := object("admissionregistration.k8s.io/v1", "ValidatingAdmissionPolicyBinding", "", "sluice-identity-required")
-	if err := world.Get(t.Context(), client.ObjectKeyFromObject(binding), binding); err != nil {
+	if err := testCluster.Get(t.Context(), client.ObjectKeyFromObject(binding), binding); err != nil {
 		t.Fatal(err)
 	}
 	putBackLater(t, binding)
-	if err := world.Delete(t.Context(), binding); err != nil {
+	if err := testCluster.Delete(t.Context(), binding); err != nil {
 		t.Fatal(err)
 	}
 	eventually(t, "a pod that nobody refuses", func(ctx context.Context) error { return g.tries(ctx, name) })
@@ -81,7 +82,7 @@ func (g *guarded) comesInPlaintext(t *testing.T, name string) {
 		return err
 	})
 	// With its data it rejoins as a follower without an error. Only a request to it shows the damage.
-	saying(t, g.namespace, name, "kafka", kraftStarted)
+	waitForLog(t, g.namespace, name, "kafka", kraftStarted)
 	eventually(t, name+" denies a client that has an ACL", func(ctx context.Context) error {
 		c := g.client(t, alice, kgo.SeedBrokers(g.address(name, 9092)))
 		defer c.Close()
@@ -90,11 +91,11 @@ func (g *guarded) comesInPlaintext(t *testing.T, name string) {
 		}
 		return nil
 	})
-	saying(t, g.namespace, name, "kafka", `Principal = User:ANONYMOUS is Denied`)
+	waitForLog(t, g.namespace, name, "kafka", `Principal = User:ANONYMOUS is Denied`)
 }
 
-// isRefused shows that a broker is not created, and that the others go on.
-func (g *guarded) isRefused(t *testing.T, name string) {
+// isRefused checks that the broker is denied and the others keep serving.
+func (g *securedCluster) isRefused(t *testing.T, name string) {
 	t.Helper()
 	eventually(t, "the policy", func(ctx context.Context) error {
 		if err := g.tries(ctx, name); !apierrors.IsForbidden(err) && !apierrors.IsInvalid(err) {
@@ -105,7 +106,7 @@ func (g *guarded) isRefused(t *testing.T, name string) {
 	g.remove(t, name)
 	eventually(t, "an event that says so", func(ctx context.Context) error {
 		var events corev1.EventList
-		if err := world.List(ctx, &events, client.InNamespace(g.namespace)); err != nil {
+		if err := testCluster.List(ctx, &events, client.InNamespace(g.namespace)); err != nil {
 			return err
 		}
 		for i := range events.Items {
@@ -115,27 +116,27 @@ func (g *guarded) isRefused(t *testing.T, name string) {
 		}
 		return errors.New("there is none")
 	})
-	g.stillDecides(t, "with two of three brokers")
+	g.assertAuthorization(t, "with two of three brokers")
 }
 
-// tries creates a pod as the StatefulSet does, without leaving one.
-func (g *guarded) tries(ctx context.Context, name string) error {
+// tries creates the StatefulSet's pod in a dry run.
+func (g *securedCluster) tries(ctx context.Context, name string) error {
 	pod, err := g.nextPod(ctx)
 	if err != nil {
 		return err
 	}
 	pod.Name = name + "-tried"
-	return world.Create(ctx, pod, client.DryRunAll)
+	return testCluster.Create(ctx, pod, client.DryRunAll)
 }
 
-// remove deletes a pod, and waits until it is gone or another one.
-func (g *guarded) remove(t *testing.T, name string) {
+// remove deletes a pod and waits until it is gone or replaced.
+func (g *securedCluster) remove(t *testing.T, name string) {
 	t.Helper()
 	pod, err := getPod(t.Context(), g.namespace, name)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := world.Delete(t.Context(), pod, client.GracePeriodSeconds(1)); err != nil {
+	if err := testCluster.Delete(t.Context(), pod, client.GracePeriodSeconds(1)); err != nil {
 		t.Fatal(err)
 	}
 	eventually(t, name+" is gone", func(ctx context.Context) error {
@@ -147,9 +148,10 @@ func (g *guarded) remove(t *testing.T, name string) {
 	})
 }
 
-// What sluice inject has written needs no server: in this namespace Sluice sees no pod.
-func TestAnIdentityInTheManifestNeedsNoSluice(t *testing.T) {
-	claim := prove(t, identities, "Brokers whose manifest has the identity start without Sluice")
+// Manifests written by sluice inject need no webhook, so this test uses a namespace that the
+// webhook does not select.
+func TestInjectedIdentityNeedsNoWebhook(t *testing.T) {
+	claim := prove(t, identities, "Brokers with mesh identity in their manifest start without the webhook")
 	claim.ran("Kafka " + kafkaNewest)
 	namespace := newNamespace(t, without)
 	l := layout{brokers: 2, separate: true, written: true, accounts: []string{nodes, alice, bob}}
@@ -158,14 +160,14 @@ func TestAnIdentityInTheManifestNeedsNoSluice(t *testing.T) {
 	g.grant(t, l.brokers)
 	g.allowsAndDenies(t)
 	g.replace(t, g.pods[1], 30)
-	g.stillDecides(t, "after a restart")
+	g.assertAuthorization(t, "after a restart")
 	if !t.Failed() {
-		claim.saw(without, "with the manifest as it is, the controller takes no broker in: see above")
-		claim.saw(with, "after sluice inject, ACLs speak of service accounts, also when a broker is restarted")
+		claim.saw(without, "with the original manifest, brokers cannot register with the controller")
+		claim.saw(with, "after `sluice inject`, ACLs apply to service accounts, also after a broker restart")
 	}
 }
 
-// withIdentity is what sluice inject makes of objects.
+// withIdentity runs sluice inject on the objects.
 func withIdentity(t *testing.T, namespace string, objects []*unstructured.Unstructured) []*unstructured.Unstructured {
 	t.Helper()
 	list, err := json.Marshal(map[string]any{"apiVersion": "v1", "kind": "List", "items": listOf(objects)})

@@ -12,23 +12,22 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 )
 
-// line leads to the API server, and can be held: what is under way then waits, as it
-// does with an API server that is overloaded or that hangs.
-type line struct {
+// pausableProxy proxies the API server and can be paused, to simulate one that is overloaded or hangs.
+type pausableProxy struct {
 	address string
 
 	mutex sync.Mutex
-	// flows is closed unless the line is held.
+	// flows is closed unless the proxy is paused.
 	flows chan struct{}
 }
 
-func newLine(t *testing.T) *line {
+func newLine(t *testing.T) *pausableProxy {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := &line{address: listener.Addr().String(), flows: make(chan struct{})}
+	l := &pausableProxy{address: listener.Addr().String(), flows: make(chan struct{})}
 	close(l.flows)
 	ctx, cancel := context.WithCancel(context.Background())
 	var open sync.WaitGroup
@@ -64,8 +63,8 @@ func newLine(t *testing.T) *line {
 	return l
 }
 
-// carry copies until one of the ends is closed.
-func (l *line) carry(ctx context.Context, to, from net.Conn) {
+// carry copies data until either side closes.
+func (l *pausableProxy) carry(ctx context.Context, to, from net.Conn) {
 	buffer := make([]byte, 32<<10)
 	for {
 		n, err := from.Read(buffer)
@@ -89,25 +88,25 @@ func (l *line) carry(ctx context.Context, to, from net.Conn) {
 	}
 }
 
-func (l *line) hold() {
+func (l *pausableProxy) hold() {
 	l.mutex.Lock()
 	defer l.mutex.Unlock()
 	l.flows = make(chan struct{})
 }
 
-func (l *line) release() {
+func (l *pausableProxy) release() {
 	l.mutex.Lock()
 	defer l.mutex.Unlock()
 	close(l.flows)
 }
 
-// straight is the address of the API server itself.
+// straight returns the API server's own address.
 func straight() string {
 	return strings.TrimSuffix(strings.TrimPrefix(plane.config.Host, "https://"), "/")
 }
 
-// kubeconfig is for somebody who reaches the API server over this line.
-func (l *line) kubeconfig(t *testing.T, user string) string {
+// kubeconfig returns a kubeconfig that uses this proxy.
+func (l *pausableProxy) kubeconfig(t *testing.T, user string) string {
 	t.Helper()
 	account, err := plane.environment.AddUser(envtest.User{Name: user}, nil)
 	if err != nil {

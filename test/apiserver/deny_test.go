@@ -15,23 +15,23 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// What a person submits is refused where the settings ask for it, in a dry run as well.
-// What a controller makes, and what is there already, never is.
-func TestOnlyWhatAPersonSubmitsIsRefused(t *testing.T) {
+// The deny action rejects objects that a user submits, also in a dry run. It never rejects existing
+// objects or those that a controller creates.
+func TestDenyAppliesOnlyToUserRequests(t *testing.T) {
 	i := installChart(t, map[string]any{"settings": map[string]any{"actions": map[string]any{
 		"rules": map[string]any{"mesh": "deny"},
 	}}})
-	// Nothing is patched here, so that rules find something. No server runs yet: the
-	// StatefulSet is there before Sluice.
+	// Mutators are off, so that the rules have findings. The StatefulSet is created before the
+	// webhook starts.
 	namespace := i.namespaceOf(t, map[string]string{"sluice.dev/mode": "off"})
-	set := statefulSet(namespace, besideClassic())
+	set := statefulSet(namespace, withClassicSidecar())
 	set.Spec.Replicas = new(int32(0))
 	if err := plane.client.Create(t.Context(), set); err != nil {
 		t.Fatal(err)
 	}
 	i.start(t)
 	single := func() *corev1.Pod {
-		template := besideClassic()
+		template := withClassicSidecar()
 		pod := &corev1.Pod{ObjectMeta: template.ObjectMeta, Spec: template.Spec}
 		pod.Namespace, pod.Name = namespace, "zookeeper-9"
 		return pod
@@ -48,7 +48,7 @@ func TestOnlyWhatAPersonSubmitsIsRefused(t *testing.T) {
 	if err := plane.client.Create(t.Context(), single()); !refused(err) {
 		t.Errorf("a pod: %v", err)
 	}
-	second := statefulSet(namespace, besideClassic())
+	second := statefulSet(namespace, withClassicSidecar())
 	second.Name = "second"
 	if err := plane.client.Create(t.Context(), second); !refused(err) {
 		t.Errorf("a StatefulSet: %v", err)
@@ -58,7 +58,7 @@ func TestOnlyWhatAPersonSubmitsIsRefused(t *testing.T) {
 		t.Errorf("events of what was refused: %v %v", list.Items, err)
 	}
 
-	// Scaling is let through, and so is the pod that the controller then makes.
+	// Scaling is allowed, and so is the pod that the controller then creates.
 	if err := plane.client.Patch(t.Context(), set, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"replicas":1}}`))); err != nil {
 		t.Fatal(err)
 	}
@@ -74,8 +74,8 @@ func TestOnlyWhatAPersonSubmitsIsRefused(t *testing.T) {
 		}
 		return fmt.Errorf("none among %d", len(list.Items))
 	})
-	// A template that stays as bad as it was cannot be changed, but its status and its
-	// labels can; and it can go.
+	// A template edit that keeps the violation is denied. Status and label updates, and deletion,
+	// are allowed.
 	edit := []byte(`{"spec":{"template":{"metadata":{"annotations":{"edited":"yes"}}}}}`)
 	if err := plane.client.Patch(t.Context(), set, client.RawPatch(types.MergePatchType, edit)); !refused(err) {
 		t.Errorf("an edited template: %v", err)

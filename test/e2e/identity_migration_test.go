@@ -20,11 +20,10 @@ import (
 	"github.com/sluice-dev/sluice/mutators"
 )
 
-// A phase is one through which a cluster passes on its way to the mesh's identity.
+// A phase is a step of the migration to mesh identity.
 type phase struct {
 	name string
-	// proven is true where nodes take the identity, and anonymous where User:ANONYMOUS is
-	// a super user.
+	// proven is true if nodes use mesh identity, and anonymous if User:ANONYMOUS is a super user.
 	proven, anonymous bool
 }
 
@@ -33,25 +32,25 @@ var (
 	moving    = phase{name: "moving", proven: true, anonymous: true}
 	moved     = phase{name: "moved", proven: true}
 
-	// way is the one over and back, behind plaintext.
-	way = []phase{moving, moved, moving, plaintext}
+	// migrationPhases lists the phases of the migration and its rollback, starting from plaintext.
+	migrationPhases = []phase{moving, moved, moving, plaintext}
 )
 
-// movedShown says that a cluster has moved over and back in this run.
+// movedShown records that the migration and rollback passed in this run.
 var movedShown bool
 
-// Node after node is restarted in the next phase, so that nodes of both are there. A
-// producer and a group of consumers go on all the time, over and back.
-func TestAClusterMovesToTheIdentityAndBack(t *testing.T) {
+// Nodes restart one at a time, so the cluster runs in mixed phases. A producer and a consumer group
+// run throughout.
+func TestIdentityMigrationAndRollback(t *testing.T) {
 	l := layout{brokers: 3, accounts: []string{nodes, alice, bob}}
 	g := l.begin(t, newNamespace(t, with))
 	g.grant(t, l.brokers)
 	work := g.work(t)
 	group := g.consumes(t)
-	for _, next := range way {
-		g.move(t, next, func(pod string) { group.goesOn(t, work, pod+" is "+next.name) })
+	for _, next := range migrationPhases {
+		g.move(t, next, func(pod string) { group.waitForProgress(t, work, pod+" is "+next.name) })
 		if next.proven {
-			g.stillDecides(t, "once all are "+next.name)
+			g.assertAuthorization(t, "once all are "+next.name)
 		} else if err := produce(t.Context(), t, g, bob); err != nil {
 			t.Errorf("in plaintext everybody is a super user, and %s got %v", bob, err)
 		}
@@ -60,15 +59,15 @@ func TestAClusterMovesToTheIdentityAndBack(t *testing.T) {
 	movedShown = !t.Failed()
 }
 
-// enterPhase has new pods of a namespace be those of a phase.
+// enterPhase sets the phase for new pods in a namespace.
 func enterPhase(t *testing.T, namespace string, next phase) {
 	t.Helper()
 	patch(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}},
 		fmt.Sprintf(`{"metadata":{"annotations":{%q:%q}}}`, mutators.PhaseAnnotation, next.name))
 }
 
-// begin makes a cluster in plaintext, and waits until it serves.
-func (l layout) begin(t *testing.T, namespace string) *guarded {
+// begin starts a plaintext cluster and waits until it serves requests.
+func (l layout) begin(t *testing.T, namespace string) *securedCluster {
 	t.Helper()
 	enterPhase(t, namespace, plaintext)
 	g := l.apply(t, namespace)
@@ -76,8 +75,8 @@ func (l layout) begin(t *testing.T, namespace string) *guarded {
 	for _, pod := range g.pods {
 		eventually(t, pod+" is in plaintext", func(ctx context.Context) error {
 			err := g.is(ctx, pod, plaintext)
-			if err != nil { // it was made before the servers knew of the annotation
-				_ = world.Delete(ctx, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: g.namespace, Name: pod}})
+			if err != nil { // created before the webhook saw the annotation
+				_ = testCluster.Delete(ctx, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: g.namespace, Name: pod}})
 			}
 			return err
 		})
@@ -86,8 +85,8 @@ func (l layout) begin(t *testing.T, namespace string) *guarded {
 	return g
 }
 
-// move restarts node after node in the next phase, and looks at what each one changes.
-func (g *guarded) move(t *testing.T, next phase, look func(pod string)) {
+// move restarts each node in the next phase and checks the cluster after each.
+func (g *securedCluster) move(t *testing.T, next phase, look func(pod string)) {
 	t.Helper()
 	enterPhase(t, g.namespace, next)
 	g.willBe(t, next)
@@ -100,15 +99,15 @@ func (g *guarded) move(t *testing.T, next phase, look func(pod string)) {
 	}
 }
 
-// willBe waits until a pod that is made now is one of a phase.
-func (g *guarded) willBe(t *testing.T, next phase) {
+// willBe waits until new pods get the given phase.
+func (g *securedCluster) willBe(t *testing.T, next phase) {
 	t.Helper()
 	eventually(t, "new pods are "+next.name, func(ctx context.Context) error {
 		pod, err := g.nextPod(ctx)
 		if err != nil {
 			return err
 		}
-		if err := world.Create(ctx, pod, client.DryRunAll); err != nil {
+		if err := testCluster.Create(ctx, pod, client.DryRunAll); err != nil {
 			return err
 		}
 		return next.fits(pod)
@@ -116,9 +115,9 @@ func (g *guarded) willBe(t *testing.T, next phase) {
 }
 
 // nextPod returns a pod as the StatefulSet controller would submit it, for a dry run.
-func (g *guarded) nextPod(ctx context.Context) (*corev1.Pod, error) {
+func (g *securedCluster) nextPod(ctx context.Context) (*corev1.Pod, error) {
 	var set appsv1.StatefulSet
-	if err := world.Get(ctx, client.ObjectKey{Namespace: g.namespace, Name: "kafka"}, &set); err != nil {
+	if err := testCluster.Get(ctx, client.ObjectKey{Namespace: g.namespace, Name: "kafka"}, &set); err != nil {
 		return nil, err
 	}
 	pod := &corev1.Pod{ObjectMeta: set.Spec.Template.ObjectMeta, Spec: set.Spec.Template.Spec}
@@ -131,7 +130,7 @@ func (g *guarded) nextPod(ctx context.Context) (*corev1.Pod, error) {
 	return pod, nil
 }
 
-func (g *guarded) is(ctx context.Context, name string, now phase) error {
+func (g *securedCluster) is(ctx context.Context, name string, now phase) error {
 	pod, err := getPod(ctx, g.namespace, name)
 	if err != nil {
 		return err
@@ -139,7 +138,7 @@ func (g *guarded) is(ctx context.Context, name string, now phase) error {
 	return now.fits(pod)
 }
 
-// fits says what of a pod is not as the phase has it.
+// fits returns an error if a pod does not match the phase.
 func (p phase) fits(pod *corev1.Pod) error {
 	anonymous := false
 	for i := range pod.Spec.Containers {
@@ -153,15 +152,15 @@ func (p phase) fits(pod *corev1.Pod) error {
 	return nil
 }
 
-// A group reads what a worker writes, all the time.
+// A group continuously consumes a worker's records.
 type group struct {
-	// latest is the number of the latest record that it has read.
+	// latest is the sequence number of the last record consumed.
 	latest atomic.Int64
-	// complaint is the last one of its client.
+	// complaint is the client's last error.
 	complaint atomic.Value
 }
 
-func (g *guarded) consumes(t *testing.T) *group {
+func (g *securedCluster) consumes(t *testing.T) *group {
 	t.Helper()
 	reading := &group{}
 	c := g.client(t, alice, kgo.ConsumeTopics("orders"), kgo.ConsumerGroup("alice"), kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()))
@@ -171,7 +170,7 @@ func (g *guarded) consumes(t *testing.T) *group {
 			if fetches.IsClientClosed() || t.Context().Err() != nil {
 				return
 			}
-			// The client tries again by itself; whether it gets anywhere is what counts.
+			// The client retries, so only its progress is checked.
 			if err := fetches.Err(); err != nil {
 				reading.complaint.Store(err.Error())
 			}
@@ -185,8 +184,8 @@ func (g *guarded) consumes(t *testing.T) *group {
 	return reading
 }
 
-// goesOn waits until the group has read something that the worker writes from now on.
-func (r *group) goesOn(t *testing.T, work *worker, when string) {
+// waitForProgress waits until the group has consumed a record produced after this call.
+func (r *group) waitForProgress(t *testing.T, work *worker, when string) {
 	t.Helper()
 	written := work.acked.Load()
 	eventually(t, "records are written and read once "+when, func(context.Context) error {
