@@ -1,11 +1,10 @@
-# Strict where a linter finds bugs or keeps the shape of the project, silent where
-# it only has a taste. CONTRIBUTING.md says how to run it.
+# Enables the linters that find bugs or enforce the architecture. Run them with make lint.
 version: "2"
 
 linters:
   default: standard # errcheck, govet, ineffassign, staticcheck, unused
   enable:
-    # Errors and contexts that get lost.
+    # Lost errors and contexts.
     - bodyclose
     - containedctx
     - durationcheck
@@ -15,7 +14,7 @@ linters:
     - nilerr
     - nilnesserr
     - noctx
-    # Values that are not what they seem.
+    # Suspicious values.
     - asasalint
     - bidichk
     - copyloopvar
@@ -28,14 +27,14 @@ linters:
     - recvcheck
     - unparam
     - wastedassign
-    # The language and library of today.
+    # Modern Go.
     - intrange
     - mirror
     - modernize
     - perfsprint
     - usestdlibvars
     - usetesting
-    # What a reader stumbles over.
+    # Readability.
     - dupword
     - gochecknoinits
     - gocognit
@@ -48,88 +47,88 @@ linters:
     - revive
     - unconvert
     - tparallel
-    # The shape.
+    # Architecture.
     - depguard
 
   settings:
     depguard:
       rules:
-        # Either makes the program a sixth larger: it may call any method by its name, so that none
-        # can be left out.
+        # The standard packages can call any method by name, so the linker keeps all methods and
+        # the binary grows by a sixth.
         templates:
           files: ["$all", "!${config-path}/test/**/*.go", "!$test"]
           deny:
             - { pkg: html/template, desc: use github.com/DataDog/datadog-agent/pkg/template/html }
             - { pkg: text/template, desc: use github.com/DataDog/datadog-agent/pkg/template/text }
-        # The rooms of docs/architecture.md: a package knows those before it.
-        alone:
+        # The layers of docs/architecture.md.
+        leaves:
           files: ["${config-path}/access/*.go", "${config-path}/certs/*.go", "${config-path}/document/*.go", "${config-path}/verdict/*.go", "!$test"]
           list-mode: lax
           allow: [github.com/sluice-dev/sluice/internal/kube]
           deny:
-            - { pkg: github.com/sluice-dev/sluice, desc: this package knows no other one of ours }
+            - { pkg: github.com/sluice-dev/sluice, desc: this package must not import other Sluice packages }
         surroundings:
           files: ["${config-path}/surroundings/**/*.go", "!$test"]
           deny:
-            - { pkg: github.com/sluice-dev/sluice/catalogue, desc: what lies around an object knows nothing of what runs in it }
-            - { pkg: github.com/sluice-dev/sluice/mesh, desc: what lies around an object knows nothing of what runs in it }
-            - { pkg: github.com/sluice-dev/sluice/script, desc: what lies around an object knows nothing of what runs in it }
-            - { pkg: github.com/sluice-dev/sluice/workload, desc: what lies around an object knows nothing of what runs in it }
-            - { pkg: github.com/sluice-dev/sluice/operators, desc: what lies around an object knows nothing of what runs in it }
+            - { pkg: github.com/sluice-dev/sluice/catalogue, desc: cluster state must not depend on workload models }
+            - { pkg: github.com/sluice-dev/sluice/mesh, desc: cluster state must not depend on workload models }
+            - { pkg: github.com/sluice-dev/sluice/script, desc: cluster state must not depend on workload models }
+            - { pkg: github.com/sluice-dev/sluice/workload, desc: cluster state must not depend on workload models }
+            - { pkg: github.com/sluice-dev/sluice/operators, desc: cluster state must not depend on workload models }
         catalogue:
           files: ["${config-path}/catalogue/*.go", "!$test"]
           deny:
-            - { pkg: github.com/sluice-dev/sluice/mesh, desc: the catalogue knows rows, and no pod }
-            - { pkg: github.com/sluice-dev/sluice/script, desc: the catalogue knows rows, and no pod }
-            - { pkg: github.com/sluice-dev/sluice/surroundings, desc: the catalogue knows rows, and no pod }
-            - { pkg: github.com/sluice-dev/sluice/workload, desc: the catalogue knows rows, and no pod }
-            - { pkg: github.com/sluice-dev/sluice/operators, desc: the catalogue knows rows, and no pod }
+            - { pkg: github.com/sluice-dev/sluice/mesh, desc: the catalogue is data and must not depend on pod models }
+            - { pkg: github.com/sluice-dev/sluice/script, desc: the catalogue is data and must not depend on pod models }
+            - { pkg: github.com/sluice-dev/sluice/surroundings, desc: the catalogue is data and must not depend on pod models }
+            - { pkg: github.com/sluice-dev/sluice/workload, desc: the catalogue is data and must not depend on pod models }
+            - { pkg: github.com/sluice-dev/sluice/operators, desc: the catalogue is data and must not depend on pod models }
         script:
           files: ["${config-path}/script/*.go", "!$test"]
           deny:
-            - { pkg: github.com/sluice-dev/sluice/catalogue, desc: a script knows shells and files; what an image does it asks an interface }
-            - { pkg: github.com/sluice-dev/sluice/mesh, desc: a script knows shells and files; what an image does it asks an interface }
-            - { pkg: github.com/sluice-dev/sluice/workload, desc: a script knows shells and files; what an image does it asks an interface }
-            - { pkg: github.com/sluice-dev/sluice/operators, desc: a script knows shells and files; what an image does it asks an interface }
+            - { pkg: github.com/sluice-dev/sluice/catalogue, desc: script analysis gets image behavior through an interface }
+            - { pkg: github.com/sluice-dev/sluice/mesh, desc: script analysis gets image behavior through an interface }
+            - { pkg: github.com/sluice-dev/sluice/workload, desc: script analysis gets image behavior through an interface }
+            - { pkg: github.com/sluice-dev/sluice/operators, desc: script analysis gets image behavior through an interface }
         mesh:
           files: ["${config-path}/mesh/*.go", "!$test"]
           deny:
-            - { pkg: github.com/sluice-dev/sluice/script, desc: what the mesh does to a pod depends on no process in it }
-            - { pkg: github.com/sluice-dev/sluice/workload, desc: what the mesh does to a pod depends on no process in it }
-            - { pkg: github.com/sluice-dev/sluice/operators, desc: what the mesh does to a pod depends on no process in it }
+            - { pkg: github.com/sluice-dev/sluice/script, desc: mesh behavior must not depend on the processes in a pod }
+            - { pkg: github.com/sluice-dev/sluice/workload, desc: mesh behavior must not depend on the processes in a pod }
+            - { pkg: github.com/sluice-dev/sluice/operators, desc: mesh behavior must not depend on the processes in a pod }
         workload:
           files: ["${config-path}/workload/*.go", "!$test"]
           deny:
-            - { pkg: github.com/sluice-dev/sluice/operators, desc: an operator's resource describes a workload, and not the other way round }
-        judgement:
+            - { pkg: github.com/sluice-dev/sluice/operators, desc: operators imports workload }
+        models:
           files: ["${config-path}/{catalogue,mesh,operators,script,surroundings,workload}/**/*.go", "!$test"]
           deny:
-            - { pkg: github.com/sluice-dev/sluice/facts, desc: what is there comes before what is thought of it }
-            - { pkg: github.com/sluice-dev/sluice/policies, desc: what is there comes before what is thought of it }
-            - { pkg: github.com/sluice-dev/sluice/companions, desc: what is there comes before what is thought of it }
-            - { pkg: github.com/sluice-dev/sluice/mutators, desc: what is there comes before what is thought of it }
-            - { pkg: github.com/sluice-dev/sluice/settings, desc: what is there comes before what is thought of it }
+            - { pkg: github.com/sluice-dev/sluice/facts, desc: models must not depend on the engine }
+            - { pkg: github.com/sluice-dev/sluice/policies, desc: models must not depend on the engine }
+            - { pkg: github.com/sluice-dev/sluice/companions, desc: models must not depend on the engine }
+            - { pkg: github.com/sluice-dev/sluice/mutators, desc: models must not depend on the engine }
+            - { pkg: github.com/sluice-dev/sluice/settings, desc: models must not depend on the engine }
         links:
           files: ["${config-path}/links/*.go", "!$test"]
           deny:
-            - { pkg: github.com/sluice-dev/sluice/facts, desc: whether two pods can connect depends on no rule }
-            - { pkg: github.com/sluice-dev/sluice/policies, desc: whether two pods can connect depends on no rule }
-            - { pkg: github.com/sluice-dev/sluice/companions, desc: whether two pods can connect depends on no rule }
-            - { pkg: github.com/sluice-dev/sluice/mutators, desc: whether two pods can connect depends on no rule }
+            - { pkg: github.com/sluice-dev/sluice/facts, desc: the connection model must not depend on the engine }
+            - { pkg: github.com/sluice-dev/sluice/policies, desc: the connection model must not depend on the engine }
+            - { pkg: github.com/sluice-dev/sluice/companions, desc: the connection model must not depend on the engine }
+            - { pkg: github.com/sluice-dev/sluice/mutators, desc: the connection model must not depend on the engine }
         facts:
           files: ["${config-path}/facts/**/*.go", "!$test"]
           deny:
-            - { pkg: github.com/sluice-dev/sluice/policies, desc: rules read facts, and facts know no rule }
-            - { pkg: github.com/sluice-dev/sluice/companions, desc: rules read facts, and facts know no rule }
-            - { pkg: github.com/sluice-dev/sluice/mutators, desc: rules read facts, and facts know no rule }
-        doors:
+            - { pkg: github.com/sluice-dev/sluice/policies, desc: facts must not depend on their consumers }
+            - { pkg: github.com/sluice-dev/sluice/companions, desc: facts must not depend on their consumers }
+            - { pkg: github.com/sluice-dev/sluice/mutators, desc: facts must not depend on their consumers }
+        engine:
           files: ["${config-path}/{catalogue,companions,document,facts,links,mesh,mutators,operators,pipeline,policies,script,settings,surroundings,verdict,workload}/**/*.go", "!$test"]
           deny:
-            - { pkg: github.com/sluice-dev/sluice/cli, desc: nobody imports a door }
-            - { pkg: github.com/sluice-dev/sluice/webhook, desc: nobody imports a door }
-            - { pkg: github.com/sluice-dev/sluice/audit, desc: nobody imports a door }
-            - { pkg: github.com/sluice-dev/sluice/report, desc: only the command line writes reports }
-            - { pkg: github.com/sluice-dev/sluice/pipeline, desc: only the doors know the pipeline }
+            - { pkg: github.com/sluice-dev/sluice/cli, desc: the engine must not import an entry point }
+            - { pkg: github.com/sluice-dev/sluice/webhook, desc: the engine must not import an entry point }
+            - { pkg: github.com/sluice-dev/sluice/audit, desc: the engine must not import an entry point }
+            - { pkg: github.com/sluice-dev/sluice/report, desc: only entry points write reports }
+            - { pkg: github.com/sluice-dev/sluice/pipeline, desc: only entry points call the pipeline }
         libraries:
           files: ["!$test"]
           deny:
@@ -139,7 +138,7 @@ linters:
             - { pkg: k8s.io/client-go/kubernetes, desc: "typed clients cost 15 MB and start-up time; decode into our own tree" }
     errcheck:
       exclude-functions:
-        # Cannot fail, or keep the error until they are flushed.
+        # These cannot fail, or return their error on Flush.
         - fmt.Fprint(*strings.Builder)
         - fmt.Fprintf(*strings.Builder)
         - fmt.Fprintln(*strings.Builder)
@@ -161,20 +160,20 @@ linters:
           sizeThreshold: 512
     gosec:
       excludes:
-        - G104 # errcheck says it better
-        - G115 # cannot see bounds that were checked before
-        # Reading and writing files that the user names is what the commands are for;
-        # benchmarks and tests start the programs they are given.
+        - G104 # covered by errcheck
+        - G115 # does not see earlier bounds checks
+        # The commands read and write files that the user names, and tests run the programs that
+        # they are given.
         - G204
         - G304
         - G703
-        # Manifests, reports and pages are no secrets.
+        # Manifests, reports and pages are not secret.
         - G301
         - G306
     govet:
       enable-all: true
       disable:
-        - fieldalignment # order is for readers
+        - fieldalignment # fields are ordered for readability
         - shadow # err in an inner scope is idiomatic
     revive:
       rules:

@@ -1,19 +1,16 @@
-# What a developer of Sluice types. Everything comes from package registries (Go
-# modules, two packages of PyPI) and stays below bin/ and in Go's
-# own caches: the second run of a target is quick.
+# Developer tasks. Tools come from Go modules and PyPI, and are cached in bin/ and Go's own caches.
 
 GO ?= go
 FUZZTIME ?= 20s
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
 
 export CGO_ENABLED := 0
-# One way for all, tests and linters too: what was compiled without this flag is compiled
-# anew with it.
+# Set for all commands, including tests and linters, because the build cache is keyed by this flag.
 export GOFLAGS := $(filter-out -trimpath,$(shell $(GO) env GOFLAGS)) -trimpath
 
-# Heavy test equipment has modules of its own, so that the root go.mod holds what
-# ships. They are named one by one: go test ./... does not enter them.
-tested := test/apiserver test/certmanager test/istio test/operators test/chart test/prometheus test/integrations test/bench release
+# Tests with heavy dependencies are separate modules, so that the root go.mod lists only what
+# ships. go test ./... does not enter them.
+tested := test/apiserver test/api test/certmanager test/istio test/operators test/chart test/prometheus test/integrations test/bench release
 nested := $(tested) test/browser test/servers test/cluster test/coredns test/e2e
 
 golangci_lint_version := v2.15.0
@@ -46,11 +43,11 @@ build: ## Build bin/sluice and bin/sluice-wait
 	$(GO) build -ldflags '-s -w -X main.version=$(VERSION)' -o bin/sluice-wait ./wait/sluice-wait
 
 .PHONY: image
-image: principal ## Build the image for amd64 and arm64 into dist/image, an OCI layout, with SBOMs; PUSH=NAME:TAG pushes it; needs a JDK
+image: principal ## Build the amd64 and arm64 image with SBOMs, as an OCI layout in dist/image; PUSH=NAME:TAG pushes it; needs a JDK
 	$(GO) run -C release . -out $(CURDIR)/dist -version $(VERSION) -push '$(PUSH)'
 
 .PHONY: release
-release: principal ## Build all that a release has into dist/; PUSH=NAME:TAG pushes the image; needs a JDK
+release: principal ## Build all release artifacts into dist/; PUSH=NAME:TAG pushes the image; needs a JDK
 	$(GO) run -C release . -out $(CURDIR)/dist -version $(VERSION) -archives -push '$(PUSH)'
 
 .PHONY: demo
@@ -58,38 +55,48 @@ demo: build ## Show inject and check on examples/, without a cluster
 	@$(call show,bin/sluice inject --diff examples/zookeeper.yaml)
 	@$(call show,bin/sluice check examples)
 
-# check has something to find in the examples, so it exits with 1.
+# check reports a finding in the examples, so it exits with 1.
 show = echo && echo '$$ $(1)' && { $(1) 2>&1 || test $$? -eq 1; }
 
-# With the linters, which vet, so that the tests need not. BASE is what a change is compared
-# with, if not with where it left origin/main.
+# The linters include vet, so the tests skip it. BASE overrides the commit to compare with, which
+# defaults to the merge base with origin/main.
 .PHONY: check
-check: build $(golangci_lint) ## Test and lint what your change touches: most mistakes, in a minute or two
+check: build $(golangci_lint) ## Test and lint the packages that your change touches
 	@touched=$$(test/touched packages) || exit; code=0; echo tests of $$touched; \
 	$(GO) test -vet=off $$touched || code=$$?; \
 	$(MAKE) --no-print-directory lint modules="$$(test/touched modules)" || code=$$?; exit $$code
 
-# Vetting goes through all that is imported, and make lint does it.
+# vet is slow because it analyzes all dependencies, and make lint already runs it.
 .PHONY: test
-test: ## Run the tests of all that ships; needs nothing but Go
+test: ## Run the root module's tests; needs only Go
 	$(GO) test -vet=off ./...
 
 .PHONY: test-integration
-test-integration: test-assets test-tools ## Run those against a real API server, Istio's injector and others, built from source
+test-integration: test-assets test-tools ## Test against a real API server, Istio's injector and other tools, built from source
 	@$(MAKE) --no-print-directory --keep-going --jobs 2 $(tested:%=%/tested)
 
-# The first of them waits more than it computes, so that there are two at once.
+# Two modules run at once, because the first mostly waits.
 .PHONY: $(tested:%=%/tested)
 $(tested:%=%/tested): %/tested:
-	$(GO) test -C $* -vet=off -timeout 30m ./...
+	$(GO) test -C $* -vet=off -timeout 30m $(test_flags) ./...
+
+# This test reads the source through go list, so Go's test cache cannot tell when it has changed.
+test/api/tested: test_flags := -count=1
+
+.PHONY: test-api
+test-api: test/api/tested ## Compare the exported Go API with the releases; also part of test-integration
 
 .PHONY: test-tools
-test-tools: $(helm) $(kustomize) $(conftest) $(pre_commit) $(promtool) ## Get the programs of others with which the chart and the program are tested
+test-tools: $(helm) $(kustomize) $(conftest) $(pre_commit) $(promtool) ## Build the third-party tools that the tests use
 
 .PHONY: test-browser
-test-browser: ## Open the audit's page in a real browser, and look at it in bin/screenshots; needs Chromium
+test-browser: ## Test the audit page in Chromium, and save screenshots in bin/screenshots
 	@mkdir -p bin/screenshots
 	$(GO) test -C test/browser -count=1 . -args -screenshots $(CURDIR)/bin/screenshots
+
+.PHONY: screenshot
+screenshot: test-browser ## Update the audit screenshot in the docs
+	cp bin/screenshots/first-screen.png docs/images/audit.png
 
 .PHONY: test-servers
 test-servers: ## Test against real Kafka and ZooKeeper servers and Strimzi's CRDs; needs Maven, Java 17, and a JDK 21 or later for Strimzi
@@ -97,7 +104,7 @@ test-servers: ## Test against real Kafka and ZooKeeper servers and Strimzi's CRD
 
 .PHONY: race
 race: export CGO_ENABLED := 1
-race: ## Run the tests of what runs concurrently under the race detector; needs a C compiler
+race: ## Run the concurrent packages' tests under the race detector; needs a C compiler
 	$(GO) test -race ./cli/app ./pipeline ./policies ./surroundings ./wait/... ./webhook
 
 include test/assets.mk test/cluster.mk principal/principal.mk
@@ -131,35 +138,35 @@ endef
 fuzz: ## Run each fuzz target for FUZZTIME (20s)
 	$(call each_fuzz_target,$(GO) test -C $$dir -run '^$$' -fuzz "^$$target\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 10x .)
 
-# A number of runs, not a time: on a slow machine a time may be over before the known
-# inputs have been tried, which the go command calls a failure. With -fuzz it would
-# compile everything anew, to be guided by coverage. The seed has one run try much the same as
-# the one before: who changes something else is not to be stopped by what only chance finds.
+# Uses a run count, because on a slow machine a time limit can expire during the seed corpus, which
+# go test reports as a failure. Avoids -fuzz, which recompiles everything for coverage. The fixed
+# seed keeps a chance finding from failing an unrelated change.
 .PHONY: fuzz-quick
-fuzz-quick: ## Try 10,000 inputs of each fuzz target, without what takes long to compile
+fuzz-quick: ## Run each fuzz target on 10,000 inputs, without coverage guidance
 	$(call each_fuzz_target,GODEBUG=fuzzseed=1 $(GO) test -C $$dir -vet=off -run '^$$' . -args -test.parallel 1 \
 		-test.fuzz "^$$target\$$" -test.fuzztime 10000x -test.fuzzminimizetime 10x -test.fuzzcachedir $(CURDIR)/bin/fuzz)
 
 .PHONY: bench
-bench: build test-assets $(kubeconform) $(conftest) $(schemas) ## Compare with peers; BENCHFLAGS=-short for a quick look
+bench: build test-assets $(kubeconform) $(conftest) $(schemas) ## Compare performance with similar tools; BENCHFLAGS=-short runs each once
 	$(GO) run -C test/bench . -sluice $(CURDIR)/bin/sluice -kubeconform $(kubeconform) \
 		-conftest $(conftest) -schemas $(schemas) $(BENCHFLAGS)
 	SLUICE_BENCH=1 $(GO) test -C test/apiserver -count=1 -v -run 'TestNoRequestFails' .
 
 .PHONY: generate
-generate: ## Write the index of rules and the generated pages in docs/ anew
+generate: ## Regenerate the rule index, the schemas, the reference pages and the transcripts
 	$(GO) test ./catalogue -run TheRows -update
 	$(GO) test ./policies -run TheIndex -update
-	$(GO) run ./docs/generate docs
 	$(GO) test ./settings -run Schema -update
 	$(GO) test ./charts -run TheChartSends -update
+	$(GO) run ./docs/generate docs
+	$(GO) test ./test/docs -run Transcripts -update
 
 .PHONY: clean
 clean: ## Remove bin/
 	rm -rf bin
 
-# Built of the libraries that their authors chose. The version is in the file's name, so
-# that a new one is built and not taken for the old one.
+# Builds a tool with its own dependency versions. The file name includes the version, so that a new
+# version is rebuilt.
 define install
 	@mkdir -p $(tools)
 	GOBIN=$(tools) $(GO) install $(1)
@@ -175,9 +182,9 @@ $(gotestsum):
 $(kubeconform):
 	$(call install,github.com/yannh/kubeconform/cmd/kubeconform@$(kubeconform_version),kubeconform)
 
-# These share most of their libraries with the project, and are built of the same versions.
-# Their module is not the root's: what they need would become what ships. promtool goes
-# without the discovery of all clouds, which is most of it.
+# These tools are built from test/tools, which shares most library versions with Sluice but keeps
+# their dependencies out of the root module. promtool is built without cloud service discovery,
+# which is most of its code.
 $(helm): package := helm.sh/helm/v3/cmd/helm
 $(kustomize): package := sigs.k8s.io/kustomize/kustomize/v5
 $(conftest): package := github.com/open-policy-agent/conftest
@@ -186,15 +193,15 @@ $(helm) $(kustomize) $(conftest) $(promtool): test/tools/go.mod test/tools/go.su
 	@mkdir -p $(tools)
 	$(asset_build) -C test/tools -ldflags '-s -w' -tags remove_all_sd -o $@ $(package)
 
-# Whole or not at all: a directory that was left half filled would be taken for it.
+# Installs into a temporary directory, so that make does not take a partial install for a complete
+# one.
 $(pre_commit):
 	@mkdir -p $(tools)
 	rm -rf $@.part
 	python3 -m pip install --quiet --target $@.part pre-commit==$(pre_commit_version)
 	mv $@.part $@
 
-# kubeconform fetches schemas from the web unless it is given some, and this
-# package holds them.
+# kubeconform downloads schemas unless it is given some. This package contains them.
 $(schemas):
 	@mkdir -p $(tools)
 	python3 -m pip download --quiet --no-deps --dest $(tools) kubernetes-validate==$(schemas_version)

@@ -1,25 +1,25 @@
-# README.md, "In a pull request", has an example.
+# See docs/files.md for an example.
 name: Sluice
-description: Judge Kafka and ZooKeeper manifests as they would run in an Istio mesh
+description: Check Kafka and ZooKeeper manifests for misconfigurations in an Istio mesh
 branding: {icon: filter, color: blue}
 inputs:
   files:
-    description: Files and directories to judge, one a line
+    description: Files and directories to check, one per line
     required: true
   context:
-    description: Files with what lies around them, such as namespaces and Istio's ConfigMap, one a line
+    description: Files with cluster state, such as Namespaces and Istio's ConfigMap, one per line
     default: ""
   complete:
-    description: Whether files and context show all there is, true or false; what sluice companions would write is then found missing
+    description: Whether the files and context are complete (true or false); if so, missing companion objects are reported
     default: "false"
   settings:
     description: Settings file
     default: ""
   fail-on:
-    description: Least severity that fails the job, error, warning, info or never
+    description: Lowest severity that fails the job (error, warning, info or never)
     default: error
   sarif:
-    description: File to write for code scanning; none without it
+    description: SARIF file to write for code scanning, if any
     default: ""
 runs:
   using: composite
@@ -46,5 +46,5 @@ runs:
         if [ -n "$SARIF" ]; then flags+=(-o "sarif=$SARIF"); fi
         files=()
         while IFS= read -r line; do if [ -n "$line" ]; then files+=("$line"); fi; done <<<"$FILES"
-        while IFS= read -r line; do if [ -n "$line" ]; then flags+=(--context "$line"); fi; done <<<"$CONTEXT"
+        while IFS= read -r line; do if [ -n "$line" ]; then flags+=(--context-file "$line"); fi; done <<<"$CONTEXT"
         "$RUNNER_TEMP/sluice" check "${flags[@]}" -- "${files[@]}"

@@ -2,7 +2,7 @@ module github.com/sluice-dev/sluice
 
 go 1.26.0
 
-// Tools that make fetches bring Go files of their own.
+// Tools installed below bin/ contain Go files.
 ignore ./bin
 
 require (

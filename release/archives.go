@@ -11,12 +11,12 @@ import (
 	"strings"
 )
 
-// systems are those for which people get the program.
+// systems are the platforms for which the CLI is released.
 var systems = []struct{ system, architecture string }{
 	{"linux", "amd64"}, {"linux", "arm64"}, {"darwin", "amd64"}, {"darwin", "arm64"}, {"windows", "amd64"},
 }
 
-// pack writes the chart and an archive for each system, and the sums of all of them.
+// pack writes the chart, one archive per platform, and their checksums.
 func (r *release) pack(ctx context.Context) error {
 	chart, err := r.packChart()
 	if err != nil {
@@ -41,8 +41,8 @@ func (r *release) pack(ctx context.Context) error {
 	return os.WriteFile(filepath.Join(r.out, "SHA256SUMS"), []byte(sums.String()), 0o644)
 }
 
-// packFor writes the archive for a system, and returns its file. The program is in it
-// twice: kubectl finds a plugin by its name, kubectl-sluice.
+// packFor writes the archive for one platform and returns its path. It contains the binary twice,
+// because kubectl finds a plugin by the name kubectl-sluice.
 func (r *release) packFor(ctx context.Context, system, architecture string) (string, error) {
 	suffix := ""
 	if system == "windows" {
@@ -64,13 +64,13 @@ func (r *release) packFor(ctx context.Context, system, architecture string) (str
 	return archive, os.Remove(program)
 }
 
-// entry is a file of an archive.
+// entry is one file in an archive.
 type entry struct {
 	source, name string
 	mode         int64
 }
 
-// archive packs entries, in their order, as of the revision's time.
+// archive packs the entries in order, with the revision's timestamp.
 func (r *release) archive(file string, entries []entry) error {
 	out, err := os.Create(file)
 	if err != nil {

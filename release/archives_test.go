@@ -22,7 +22,7 @@ import (
 func archived(t *testing.T) []byte {
 	t.Helper()
 	r := release{root: "..", out: t.TempDir(), about: image.About{Version: "v1.2.3", Created: time.Unix(1_700_000_000, 0)}}
-	// The command runs elsewhere.
+	// The command runs in another directory.
 	root, err := filepath.Abs(r.root)
 	if err != nil {
 		t.Fatal(err)
@@ -39,7 +39,7 @@ func archived(t *testing.T) []byte {
 	return content
 }
 
-// unpack writes what is in an archive into a directory, and returns the names.
+// unpack extracts an archive into a directory and returns the file names.
 func unpack(t *testing.T, archive []byte) (directory string, names []string) {
 	t.Helper()
 	directory = t.TempDir()
@@ -66,7 +66,7 @@ func unpack(t *testing.T, archive []byte) (directory string, names []string) {
 	}
 }
 
-func TestAnArchiveIsTheSameTwiceAndHoldsAPluginOfKubectl(t *testing.T) {
+func TestArchiveIsReproducibleAndHasKubectlPlugin(t *testing.T) {
 	archive := archived(t)
 	if !bytes.Equal(archive, archived(t)) {
 		t.Error("the same revision gives other bytes")
@@ -75,7 +75,7 @@ func TestAnArchiveIsTheSameTwiceAndHoldsAPluginOfKubectl(t *testing.T) {
 	if want := []string{"sluice", "kubectl-sluice", "LICENSE", "README.md"}; runtime.GOOS != "windows" && !slices.Equal(names, want) {
 		t.Errorf("in it are %q", names)
 	}
-	// kubectl runs what it finds by that name, with the arguments that follow it.
+	// kubectl runs the binary with that name and passes it the remaining arguments.
 	said, err := exec.CommandContext(t.Context(), filepath.Join(directory, "kubectl-sluice"), "version").CombinedOutput()
 	if err != nil || !strings.Contains(string(said), "v1.2.3") {
 		t.Errorf("kubectl sluice version: %v\n%s", err, said)

@@ -10,14 +10,13 @@ import (
 	"github.com/sluice-dev/sluice/release/image"
 )
 
-// programs are what the image holds: the package below the root of the project, and
-// where the program is.
+// programs lists the image's binaries: each one's package and its path in the image.
 var programs = []struct{ name, source, path string }{
 	{"sluice", ".", "/sluice"},
 	{"sluice-wait", "./wait/sluice-wait", "/sluice-wait"},
 }
 
-// build builds a program without anything of this machine in it.
+// build compiles a binary reproducibly, without local paths or a build ID.
 func build(ctx context.Context, root, source, version, system, architecture, out string) error {
 	command := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false",
 		"-ldflags", "-s -w -buildid= -X github.com/sluice-dev/sluice/cli.version="+version+" -X main.version="+version, "-o", out, source)
@@ -30,7 +29,7 @@ func build(ctx context.Context, root, source, version, system, architecture, out
 	return nil
 }
 
-// buildAll builds the programs of the image for an architecture.
+// buildAll compiles the image's binaries for one architecture.
 func buildAll(ctx context.Context, root, directory, version, architecture string) ([]image.Program, error) {
 	var built []image.Program
 	for _, program := range programs {

@@ -16,8 +16,8 @@ var (
 	strange      = regexp.MustCompile(`[^0-9A-Za-z]+`)
 )
 
-// packChart writes the archive of the Helm chart, which installs the image of this version, and
-// returns its file. It is what helm package writes, and the same for the same revision.
+// packChart writes the Helm chart archive, with this version as its default image tag, and returns
+// its path. It is a reproducible equivalent of helm package.
 func (r *release) packChart() (string, error) {
 	source := filepath.Join(r.root, "charts", "sluice")
 	about, err := os.ReadFile(filepath.Join(source, "Chart.yaml"))
@@ -26,7 +26,7 @@ func (r *release) packChart() (string, error) {
 	}
 	version := strings.TrimPrefix(r.about.Version, "v")
 	if !semantic.MatchString(version) {
-		// Helm takes no other version, and what is built in between has none of its own.
+		// Helm requires a semantic version, which builds between releases do not have.
 		version = string(chartVersion.FindSubmatch(about)[1]) + "-dev-" + strange.ReplaceAllString(version, "-")
 	}
 	about = chartVersion.ReplaceAll(about, []byte("version: "+version))
@@ -35,7 +35,7 @@ func (r *release) packChart() (string, error) {
 	if err := os.WriteFile(fitting, about, 0o644); err != nil {
 		return "", err
 	}
-	defer func() { _ = os.Remove(fitting) }() // it is in the archive
+	defer func() { _ = os.Remove(fitting) }() // already in the archive
 	entries := []entry{{fitting, "sluice/Chart.yaml", 0o644}}
 	err = filepath.WalkDir(source, func(file string, found fs.DirEntry, err error) error {
 		if err != nil || found.IsDir() || found.Name() == "Chart.yaml" {

@@ -12,7 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/release/image"
 )
 
-// Whoever installs the chart of a release gets its image, without a word in the values.
+// A released chart must install the matching image without any values.
 func TestTheChartOfAReleaseInstallsItsImage(t *testing.T) {
 	helm := os.Getenv("HELM")
 	if helm == "" {

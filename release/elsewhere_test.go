@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// broker is a manifest of somebody who has nothing of this project but the program.
+// broker is a manifest that depends on nothing in this repository.
 const broker = `apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: kafka, namespace: streams}
@@ -22,7 +22,7 @@ spec:
         - {name: kafka, image: apache/kafka:4.1.0}
 `
 
-// works does the main job with a program, outside of the project.
+// works checks that a binary works outside the repository.
 func works(t *testing.T, program, version string) {
 	t.Helper()
 	directory := t.TempDir()
@@ -51,7 +51,7 @@ func TestTheProgramOfAnArchiveNeedsNothingElse(t *testing.T) {
 	works(t, filepath.Join(directory, "sluice"), "v1.2.3")
 }
 
-// go install fetches a released version from its repository, which here is a copy of this one.
+// go install fetches a tagged version, here from a copy of this repository.
 func TestGoInstallGivesAWorkingProgram(t *testing.T) {
 	home := t.TempDir()
 	repository, programs := filepath.Join(home, "sluice.git"), filepath.Join(home, "bin")
@@ -74,7 +74,8 @@ func TestGoInstallGivesAWorkingProgram(t *testing.T) {
 	run(nil, "git", "-C", repository, "tag", "--force", "v0.99.0")
 	run([]string{
 		"GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=url.file://" + repository + ".insteadOf", "GIT_CONFIG_VALUE_0=https://github.com/sluice-dev/sluice",
-		// A cache of its own keeps the version that this test made up, and has all others from this machine.
+		// A separate module cache keeps the fake version out of the real one, which serves as its
+		// proxy.
 		"GOPRIVATE=github.com/sluice-dev/sluice", "GOSUMDB=off", "GOMODCACHE=" + filepath.Join(home, "modules"),
 		"GOPROXY=file://" + filepath.Join(run(nil, "go", "env", "GOMODCACHE"), "cache", "download") + "," + run(nil, "go", "env", "GOPROXY"),
 		"GOFLAGS=-modcacherw -trimpath", "CGO_ENABLED=0", "GOWORK=off", "GOBIN=" + programs,

@@ -1,6 +1,6 @@
-// Command release builds what Sluice ships: an image for several architectures as an
-// OCI layout, with an SBOM for each, and archives of the program for people. Building
-// the same revision again, on any machine, gives the same bytes.
+// Command release builds Sluice's release artifacts: a multi-architecture image as an OCI layout,
+// an SBOM per architecture, and CLI archives. The same revision gives the same bytes on any
+// machine.
 package main
 
 import (
@@ -31,9 +31,9 @@ func main() {
 	flag.StringVar(&r.root, "root", "..", "the project")
 	flag.StringVar(&r.out, "out", "../dist", "where to write")
 	flag.StringVar(&r.about.Version, "version", "", "the version")
-	flag.StringVar(&r.plugIn, "plug-in", "../bin/sluice-principal.jar", "the jar of the Kafka plug-in, which make principal builds")
-	architectures := flag.String("architectures", "amd64,arm64", "for which to build the image, separated by commas")
-	flag.BoolVar(&r.archives, "archives", false, "build archives of the program for other systems too")
+	flag.StringVar(&r.plugIn, "plug-in", "../bin/sluice-principal.jar", "path to the Kafka plugin's jar, built by make principal")
+	architectures := flag.String("architectures", "amd64,arm64", "comma-separated architectures of the image")
+	flag.BoolVar(&r.archives, "archives", false, "also build the CLI archives for all platforms")
 	flag.StringVar(&r.push, "push", "", "push the image under this name, as in ghcr.io/sluice-dev/sluice:v1.0.0")
 	flag.Parse()
 	r.architectures = strings.Split(*architectures, ",")
@@ -46,7 +46,7 @@ func main() {
 	}
 }
 
-// release is one run.
+// release holds the options of one run.
 type release struct {
 	root, out, push, plugIn string
 	about                   image.About
@@ -56,10 +56,10 @@ type release struct {
 
 func (r *release) run(ctx context.Context) error {
 	if r.about.Version == "" {
-		return errors.New("name the version with -version")
+		return errors.New("-version is required")
 	}
 	if _, err := os.Stat(r.plugIn); err != nil {
-		return fmt.Errorf("the image holds the Kafka plug-in, and make principal has not built it: %w", err)
+		return fmt.Errorf("the Kafka plugin is missing; run make principal: %w", err)
 	}
 	if err := r.revise(ctx); err != nil {
 		return err
@@ -89,14 +89,13 @@ func (r *release) run(ctx context.Context) error {
 	return r.publish(ctx, index, sboms)
 }
 
-// revise asks git what is built, and when it was written. SOURCE_DATE_EPOCH replaces
-// the time, as everywhere.
+// revise reads the revision and its commit time from git. SOURCE_DATE_EPOCH overrides the time.
 func (r *release) revise(ctx context.Context) error {
 	command := exec.CommandContext(ctx, "git", "log", "-1", "--format=%H %ct")
 	command.Dir = r.root
 	text, err := command.Output()
 	if err != nil {
-		return fmt.Errorf("asking git for the revision: %w", err)
+		return fmt.Errorf("reading the git revision: %w", err)
 	}
 	revision, seconds, _ := strings.Cut(strings.TrimSpace(string(text)), " ")
 	if given := os.Getenv("SOURCE_DATE_EPOCH"); given != "" {
@@ -104,13 +103,13 @@ func (r *release) revise(ctx context.Context) error {
 	}
 	created, err := strconv.ParseInt(seconds, 10, 64)
 	if err != nil {
-		return fmt.Errorf("the time of the revision: %w", err)
+		return fmt.Errorf("parsing the revision's time: %w", err)
 	}
 	r.about.Revision, r.about.Created = revision, time.Unix(created, 0)
 	return nil
 }
 
-// images builds the image of each architecture and its SBOM, which refers to it.
+// images builds the image and the SBOM for each architecture.
 func (r *release) images(ctx context.Context) (images, sboms []v1.Image, err error) {
 	directory, err := os.MkdirTemp("", "sluice-release-")
 	if err != nil {
@@ -161,7 +160,7 @@ func (r *release) write(index v1.ImageIndex) error {
 	return os.WriteFile(filepath.Join(r.out, "image.digest"), []byte(digest.String()+"\n"), 0o644)
 }
 
-// publish pushes the image, and the SBOMs beside it.
+// publish pushes the image and its SBOMs.
 func (r *release) publish(ctx context.Context, index v1.ImageIndex, sboms []v1.Image) error {
 	reference, err := name.ParseReference(r.push)
 	if err != nil {

@@ -1,12 +1,10 @@
-# A real API server, its controllers, etcd and kubectl for the tests, built from their
-# modules because a module proxy is all a build may assume to reach.
-# Include from the Makefile at the root; KUBEBUILDER_ASSETS is where
-# controller-runtime's envtest looks for them. One set by the caller wins:
-# then they are not built.
+# Builds kube-apiserver, kube-controller-manager, etcd and kubectl from their Go modules, so that
+# the tests need only a module proxy. Included by the root Makefile. envtest finds the binaries
+# through KUBEBUILDER_ASSETS; if the caller sets it, they are not built.
 
 GO ?= go
 
-# Lazy, so that only a build asks for it: the versions are go.mod's alone.
+# Evaluated lazily, only for a build. go.mod is the only source of the versions.
 kubernetes_version = $(shell $(GO) list -C test/kubernetes -m -f '{{.Version}}' k8s.io/kubernetes)
 kubernetes_numbers = $(subst ., ,$(patsubst v%,%,$(kubernetes_version)))
 kubernetes_ldflags = -s -w \
@@ -19,8 +17,7 @@ assets := $(addprefix bin/assets/,etcd kube-apiserver kube-controller-manager ku
 
 .PHONY: test-assets
 
-# Our own directory does not count as the caller's: a make started by this one
-# inherits it.
+# A sub-make inherits the default directory, which must not count as set by the caller.
 ifeq ($(filter-out $(CURDIR)/bin/assets,$(KUBEBUILDER_ASSETS)),)
 export KUBEBUILDER_ASSETS := $(CURDIR)/bin/assets
 test-assets: $(assets) bin/assets/cert-manager
@@ -28,8 +25,8 @@ else
 test-assets: bin/assets/cert-manager
 endif
 
-# One command for all: they share nearly all of their packages. Without a
-# version API discovery would call the server v0.0.0.
+# Built with one command, because they share most packages. Without the version, API discovery
+# would report v0.0.0.
 bin/assets/kube-apiserver bin/assets/kube-controller-manager bin/assets/kubectl &: test/kubernetes/go.mod test/kubernetes/go.sum
 	@mkdir -p bin/assets
 	$(asset_build) -C test/kubernetes -ldflags '$(kubernetes_ldflags)' -o $(CURDIR)/bin/assets/ \
@@ -39,7 +36,7 @@ bin/assets/etcd: test/etcd/go.mod test/etcd/go.sum
 	@mkdir -p bin/assets
 	$(asset_build) -C test/etcd -ldflags '-s -w' -o $(CURDIR)/$@ go.etcd.io/etcd/server/v3
 
-# With the kinds that it is about, which are part of its module.
+# Also copies cert-manager's CRDs from its module.
 bin/assets/cert-manager: test/certmanager/go.mod test/certmanager/go.sum $(filter-out %_test.go,$(wildcard test/certmanager/*.go))
 	@mkdir -p bin/assets/cert-manager-kinds
 	$(GO) -C test/certmanager mod download github.com/cert-manager/cert-manager

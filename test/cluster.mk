@@ -1,10 +1,9 @@
-# A real one-node Kubernetes with real Istio; see test/cluster/README.md.
-# Include from the Makefile at the root, after assets.mk.
+# A single-node Kubernetes cluster with Istio; see test/cluster/README.md. Included by the root
+# Makefile, after assets.mk.
 
 cluster_command = GOWORK=off CGO_ENABLED=0 $(GO) run -C test/cluster . -assets $(CURDIR)/bin/assets
 
-# What the node and its images are made of. "tool" is every program that the
-# module's go.mod names as one.
+# The binaries of the node and its images. "tool" builds every tool that the module's go.mod lists.
 node_programs := $(addprefix bin/assets/,kube-scheduler kubelet kube-proxy kubeadm)
 istio_programs := $(addprefix bin/assets/,pilot-discovery pilot-agent istioctl)
 cluster_assets := $(assets) $(node_programs) $(istio_programs) bin/assets/coredns bin/assets/envoy_bootstrap.json bin/assets/pause
@@ -32,11 +31,11 @@ bin/assets/pause: test/cluster/pause/main.go
 	@mkdir -p bin/assets
 	$(asset_build) -C test/cluster -ldflags '-s -w' -o $(CURDIR)/$@ ./pause
 
-# What Sluice's image holds. The one called next has another version of the plug-in for Kafka.
+# The contents of Sluice's image. The image tagged next has another plugin version.
 cluster_image = $(addprefix $(CURDIR)/,bin/sluice bin/sluice-wait $(principal_jar))
 
 .PHONY: cluster
-cluster: build cluster-assets ## Run a Kubernetes with Istio on this machine, with Sluice's image in it (root)
+cluster: build cluster-assets ## Start a local Kubernetes cluster with Istio and Sluice's image; needs root
 	@$(cluster_command) up
 	@$(MAKE) --no-print-directory principal VERSION=next
 	@$(cluster_command) load sluice:next $(cluster_image)
@@ -44,24 +43,24 @@ cluster: build cluster-assets ## Run a Kubernetes with Istio on this machine, wi
 	@$(cluster_command) load sluice:dev $(cluster_image)
 
 .PHONY: cluster-down
-cluster-down: ## Stop it without a trace
+cluster-down: ## Stop the cluster and clean up
 	@$(cluster_command) down
 
 .PHONY: cluster-status
-cluster-status: ## List the programs of the cluster
+cluster-status: ## List the cluster's processes
 	@$(cluster_command) status
 
-# Of the cluster that KUBECONFIG names, or of make cluster's.
+# Uses the cluster in KUBECONFIG, or else that of make cluster.
 export KUBECONFIG ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/sluice/cluster/kubeconfig
-# kubectl is make cluster's, or the one that you have.
+# Uses the kubectl from make cluster, or else the one on the PATH.
 e2e_test = HELM=$(helm) KUBECTL=$(wildcard $(CURDIR)/bin/assets/kubectl) $(GO) test -C test/e2e -count=1 -timeout 90m -v
 
 .PHONY: e2e
-e2e: build $(helm) ## Show on a cluster with Istio what breaks without Sluice and works with it; write docs/proof.md
+e2e: build $(helm) ## Run all end-to-end tests, without and with Sluice; update docs/proof.md
 	$(e2e_test) . -args -proof $(CURDIR)/docs/proof.md
 
-# What happens without Sluice is shown where a change touches these tests or their cluster: nothing else alters it.
-# A claim that fails is tried once more, alone: the machine may have been busy. Twice is a failure.
+# The halves without Sluice run only if the change touches these tests or their cluster. A failed
+# test is retried once, alone, in case the machine was busy.
 first_claims := TestZooKeeperElects|TestBrokersOutlast|TestBrokersWithANative|TestRollingRestart
 
 e2e_short = cd test/e2e && HELM=$(helm) KUBECTL=$(wildcard $(CURDIR)/bin/assets/kubectl) \
@@ -69,13 +68,13 @@ e2e_short = cd test/e2e && HELM=$(helm) KUBECTL=$(wildcard $(CURDIR)/bin/assets/
 	-vet=off -count=1 -timeout 80m -short
 
 .PHONY: e2e-short
-e2e-short: $(gotestsum) $(helm) ## The first claims, and those that your change touches, with Sluice and one version of each part
+e2e-short: $(gotestsum) $(helm) ## Run the basic end-to-end tests and those that your change touches
 	touched=$$(test/touched claims) && both=$$(test/touched mesh) && export SLUICE_BOTH_HALVES=$$both && \
 		$(e2e_short) -run "^($(first_claims)$$(printf '|%s$$' $$touched))"
 
 # A fixed set, because the claims that a large change touches take longer than CI may.
 .PHONY: e2e-smoke
-e2e-smoke: $(gotestsum) $(helm) ## The first claims and two on mesh identity; CI runs these
+e2e-smoke: $(gotestsum) $(helm) ## Run the end-to-end tests that CI runs
 	$(e2e_short) -run '^($(first_claims)|TestForgedHeadersAreRejected|TestInjectedIdentity)'
 
 # An earlier revision's programs and plugin, built by its own Makefile.
@@ -100,5 +99,5 @@ e2e-perf: ## Compare the throughput of plaintext, Kafka's TLS and Istio's mutual
 	$(e2e_test) -run TestThroughput . -args -rounds 5 -throughput $(CURDIR)/docs/throughput.md
 
 .PHONY: e2e-full
-e2e-full: e2e e2e-perf test-assets ## All of it, with what is slow or statistical
+e2e-full: e2e e2e-perf test-assets ## Run all end-to-end, performance and load tests
 	SLUICE_FULL=1 $(GO) test -C test/apiserver -count=1 -timeout 30m -v -run TestTenThousandPodsAtOnce .

@@ -1,6 +1,5 @@
-# A tag vX.Y.Z becomes a release: the image with its SBOMs, the chart, and archives of
-# the program. Everything is built by make, so that anybody can build it again and
-# compare the digests.
+# Releases a tag vX.Y.Z: the image with its SBOMs, the chart, and the CLI archives. Everything is
+# built with make, so that anyone can reproduce the digests.
 name: release
 on:
   push:
@@ -23,7 +22,7 @@ jobs:
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
-      - uses: actions/setup-java@v4 # for the Kafka plug-in, which is part of the image
+      - uses: actions/setup-java@v4 # for the Kafka plugin in the image
         with:
           distribution: temurin
           java-version: 17

@@ -1,5 +1,5 @@
-// Package image is the recipe of the images that Sluice ships: static programs, files
-// beside them, and a user that owns nothing. Equal programs and files give equal bytes.
+// Package image builds Sluice's container images from static binaries and files. The images run as
+// a non-root user, and the same inputs give the same bytes.
 package image
 
 import (
@@ -15,28 +15,28 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
 
-// user is nobody in particular: neither a user of any host, nor root.
+// user is a non-root ID that no host is likely to use.
 const user = "65532:65532"
 
-// Program is a static program of an image.
+// Program is a static binary in an image.
 type Program struct {
-	// Source is the file.
+	// Source is the local file.
 	Source string
-	// Path is where it is in the image; the first one's is what the image runs.
+	// Path is its path in the image. The first program is the entrypoint.
 	Path string
 }
 
 // About describes an image.
 type About struct {
-	// Architecture is Go's name for it, as in arm64. The system is linux.
+	// Architecture is a GOARCH value, such as arm64. The OS is always linux.
 	Architecture string
-	// Version and Revision say what the programs were built from.
+	// Version and Revision identify the source.
 	Version, Revision string
-	// Created is when that was written, so that building again changes nothing.
+	// Created is the revision's time, which keeps the build reproducible.
 	Created time.Time
 }
 
-// labels are those of the Open Container Initiative.
+// labels returns the standard OCI labels.
 func (a About) labels() map[string]string {
 	return map[string]string{
 		"org.opencontainers.image.title":    "sluice",
@@ -47,7 +47,7 @@ func (a About) labels() map[string]string {
 	}
 }
 
-// New returns the image of programs, and of files beside them.
+// New returns an image with the given programs and files.
 func New(about About, programs []Program, beside ...File) (v1.Image, error) {
 	layer, err := newLayer(programs, beside)
 	if err != nil {
@@ -67,7 +67,7 @@ func New(about About, programs []Program, beside ...File) (v1.Image, error) {
 	}
 	return mutate.Append(image, mutate.Addendum{
 		Layer:   layer,
-		History: v1.History{Created: v1.Time{Time: about.Created.UTC()}, CreatedBy: "sluice release", Comment: "static programs, and what they hand out"},
+		History: v1.History{Created: v1.Time{Time: about.Created.UTC()}, CreatedBy: "static binaries and the Kafka plugin", Comment: "static programs, and what they hand out"},
 	})
 }
 
@@ -86,7 +86,7 @@ func newLayer(programs []Program, beside []File) (v1.Layer, error) {
 	}, tarball.WithMediaType(types.OCILayer))
 }
 
-// Index gathers the images of several architectures under one name.
+// Index returns a multi-architecture index of the images.
 func Index(images ...v1.Image) (v1.ImageIndex, error) {
 	index := mutate.IndexMediaType(empty.Index, types.OCIImageIndex)
 	for _, image := range images {

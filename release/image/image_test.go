@@ -18,7 +18,7 @@ import (
 
 var about = About{Architecture: "arm64", Version: "v1.2.3", Revision: "abc", Created: time.Unix(1_700_000_000, 0)}
 
-// program builds a program of this module, in a directory of its own.
+// program builds a test binary in a temporary directory.
 func program(t *testing.T, architecture string) Program {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "program")
@@ -30,7 +30,7 @@ func program(t *testing.T, architecture string) Program {
 	return Program{Source: file, Path: "/hello"}
 }
 
-// besides is a file that is no program.
+// besides returns a file that is not a program.
 func besides(t *testing.T) File {
 	t.Helper()
 	jar := filepath.Join(t.TempDir(), "any.jar")
@@ -40,7 +40,7 @@ func besides(t *testing.T) File {
 	return PlugIn(jar)
 }
 
-func TestTheSameProgramGivesTheSameBytes(t *testing.T) {
+func TestImageIsReproducible(t *testing.T) {
 	var digests []string
 	for range 2 {
 		arm, intel := about, about
@@ -62,14 +62,14 @@ func TestTheSameProgramGivesTheSameBytes(t *testing.T) {
 			t.Fatal(err)
 		}
 		digests = append(digests, digest.String())
-		time.Sleep(1100 * time.Millisecond) // times in full seconds would differ
+		time.Sleep(1100 * time.Millisecond) // so that timestamps in seconds would differ
 	}
 	if digests[0] != digests[1] {
 		t.Errorf("%v", digests)
 	}
 }
 
-func TestTheImageHoldsTheProgramAndThePlugInAndNobodyOwnsThem(t *testing.T) {
+func TestImageContentsAndOwnership(t *testing.T) {
 	made, err := New(about, []Program{program(t, "arm64")}, besides(t))
 	if err != nil {
 		t.Fatal(err)
@@ -146,7 +146,7 @@ func TestTheSBOMNamesWhatTheProgramWasBuiltFrom(t *testing.T) {
 	}
 }
 
-func TestAProgramThatIsMissingIsSaid(t *testing.T) {
+func TestMissingProgramIsAnError(t *testing.T) {
 	missing := Program{Source: "testdata/missing", Path: "/missing"}
 	if _, err := New(about, []Program{missing}); err == nil || !strings.Contains(err.Error(), "testdata/missing") {
 		t.Errorf("%v", err)

@@ -15,20 +15,19 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
 
-// File is an entry of a layer: a copy of the file Source, or Content, or, with
-// neither, a directory.
+// File is an entry in a layer: a copy of Source, the bytes in Content, or a directory if both are
+// empty.
 type File struct {
-	// Path is absolute, in the image.
+	// Path is the absolute path in the image.
 	Path    string
 	Source  string
 	Content []byte
 	Mode    int64
-	// Owner is both user and group.
+	// Owner is both the UID and the GID.
 	Owner int
 }
 
-// WriteLayer writes files as a tar. Entries have no times: the same files in the same
-// order give the same bytes.
+// WriteLayer writes the files as a tar archive without timestamps, so the output is reproducible.
 func WriteLayer(to io.Writer, files ...File) error {
 	w := tar.NewWriter(to)
 	for _, f := range files {
@@ -57,7 +56,7 @@ func (f File) write(w *tar.Writer) error {
 	if err != nil {
 		return err
 	}
-	defer func() { _ = in.Close() }() // it was only read
+	defer func() { _ = in.Close() }() // read-only
 	info, err := in.Stat()
 	if err != nil {
 		return err
@@ -79,8 +78,8 @@ func WriteFile(path string, files ...File) error {
 	return errors.Join(WriteLayer(out, files...), out.Close())
 }
 
-// Stack is an image for amd64 of layers, tar files, under a configuration. It is for
-// images that stay on the machine: layers are not compressed.
+// Stack builds an amd64 image from uncompressed tar files and a config. It is for images that are
+// never pushed.
 func Stack(config v1.Config, layers ...string) (v1.Image, error) {
 	image, err := mutate.ConfigFile(empty.Image, &v1.ConfigFile{Architecture: "amd64", OS: "linux", Config: config})
 	if err != nil {
@@ -98,13 +97,13 @@ func Stack(config v1.Config, layers ...string) (v1.Image, error) {
 	return image, nil
 }
 
-// openLayer reads a tar once, for its digest.
+// openLayer reads a tar file once to compute its digest.
 func openLayer(path string) (*uncompressed, error) {
 	in, err := os.Open(path)
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = in.Close() }() // it was only read
+	defer func() { _ = in.Close() }() // read-only
 	sum := sha256.New()
 	size, err := io.Copy(sum, in)
 	if err != nil {
@@ -113,8 +112,7 @@ func openLayer(path string) (*uncompressed, error) {
 	return &uncompressed{path, v1.Hash{Algorithm: "sha256", Hex: hex.EncodeToString(sum.Sum(nil))}, size}, nil
 }
 
-// uncompressed is a layer that is a tar: what never leaves a machine would only cost
-// the time to pack and unpack it.
+// uncompressed is a plain tar layer. Compressing a local image would only cost time.
 type uncompressed struct {
 	path string
 	hash v1.Hash

@@ -19,9 +19,8 @@ import (
 // sbomType is the media type of a CycloneDX document.
 const sbomType types.MediaType = "application/vnd.cyclonedx+json"
 
-// SBOM lists, as CycloneDX, the modules that programs were built from: what the Go
-// toolchain wrote into the programs themselves, and not what a go.mod may have meant. Of
-// the files beside them it has the sums.
+// SBOM returns a CycloneDX document with the modules recorded in the binaries' build info, which is
+// more accurate than go.mod, and the checksums of the other files.
 func SBOM(about About, programs []Program, beside ...File) ([]byte, error) {
 	var components []cyclonedx.Component
 	seen := map[string]bool{}
@@ -74,8 +73,8 @@ func SBOM(about About, programs []Program, beside ...File) ([]byte, error) {
 	return text.Bytes(), err
 }
 
-// Attach returns an artifact that holds the SBOM of an image, and refers to it, so
-// that registries list it among the image's referrers.
+// Attach returns an artifact with the SBOM whose subject is the image, so that registries list it
+// as a referrer.
 func Attach(image v1.Image, sbom []byte) (v1.Image, error) {
 	digest, err := image.Digest()
 	if err != nil {

@@ -115,11 +115,11 @@ func TestACLCommandsReadTheCluster(t *testing.T) {
 		asked(t, question.arguments, namespace, administrator, question.says, question.code)
 	}
 	// A user who cannot list KafkaUsers gets an error that names the missing permission.
-	install(t, &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: namespace}, Rules: []rbacv1.PolicyRule{
+	createForTest(t, &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: namespace}, Rules: []rbacv1.PolicyRule{
 		{APIGroups: []string{"", "apps", "admissionregistration.k8s.io", "policy", "batch"}, Resources: []string{"*"}, Verbs: []string{"get", "list", "watch"}},
 		{APIGroups: []string{"kafka.strimzi.io"}, Resources: []string{"kafkas"}, Verbs: []string{"list"}},
 	}})
-	install(t, &rbacv1.ClusterRoleBinding{
+	createForTest(t, &rbacv1.ClusterRoleBinding{
 		ObjectMeta: metav1.ObjectMeta{Name: namespace}, Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: namespace}},
 		RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: namespace},
 	})

@@ -86,7 +86,7 @@ func TestAuditReport(t *testing.T) {
 	second := *later.Webhooks[0].DeepCopy()
 	second.Name = "more.example.com"
 	later.Webhooks = append(later.Webhooks, second)
-	install(t, later)
+	createForTest(t, later)
 	istiod := &appsv1.Deployment{
 		ObjectMeta: metav1.ObjectMeta{Namespace: meshNamespace, Name: "istiod-" + i.namespace, Labels: map[string]string{"app": "istiod", "istio.io/rev": i.namespace}},
 		Spec: appsv1.DeploymentSpec{
@@ -97,7 +97,7 @@ func TestAuditReport(t *testing.T) {
 			},
 		},
 	}
-	install(t, istiod)
+	createForTest(t, istiod)
 
 	output, pods := audited(t, "aa-"+i.namespace, before, after, shadow, elsewhere)
 	for name, want := range map[string]string{
@@ -249,7 +249,7 @@ func findLate(t *testing.T, injector string) {
 	istio.Name = injector + namespace
 	for _, configuration := range []*admissionregistrationv1.MutatingWebhookConfiguration{ours, istio} {
 		only(configuration.Webhooks[0].NamespaceSelector, namespace)
-		install(t, configuration)
+		createForTest(t, configuration)
 	}
 	output, _ := audited(t, ours.Name, namespace)
 	if got := problemCodes(output.Problems); !strings.Contains(got, "audit/after-istio") || !strings.Contains(got, "audit/not-trusted") {

@@ -57,8 +57,8 @@ func newCertificateFixture(t *testing.T) *certificateFixture {
 			k.warned = append(k.warned, reason+": "+message)
 		},
 	}
-	install(t, k.mutating())
-	install(t, k.validating())
+	createForTest(t, k.mutating())
+	createForTest(t, k.validating())
 	return k
 }
 

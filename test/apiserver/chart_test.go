@@ -160,7 +160,7 @@ func adminConfig(t *testing.T) string {
 func TestForeignSecretRecordsAnEvent(t *testing.T) {
 	i := installChart(t, map[string]any{})
 	foreign := &corev1.Secret{ObjectMeta: named(i.namespace, "sluice-certificates"), Data: map[string][]byte{"password": []byte("theirs")}}
-	install(t, foreign)
+	createForTest(t, foreign)
 	s := i.launch(t)
 	s.ready(t, http.StatusInternalServerError, "[-]certificate failed")
 	eventually(t, "the event", func(ctx context.Context) error {

@@ -30,7 +30,7 @@ func TestCanConnectUsesRunningPods(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	install(t, &corev1.Service{ObjectMeta: named(namespace, "zookeeper"), Spec: corev1.ServiceSpec{
+	createForTest(t, &corev1.Service{ObjectMeta: named(namespace, "zookeeper"), Spec: corev1.ServiceSpec{
 		Selector: server.Labels, Ports: []corev1.ServicePort{{Name: "tcp-client", Port: 2181}},
 	}})
 	strict := &unstructured.Unstructured{Object: map[string]any{

@@ -81,7 +81,7 @@ func TestHangingWebhookFailsOpen(t *testing.T) {
 	configuration := webhook.MutatingConfiguration(webhook.Endpoint{URL: "https://" + listener.Addr().String()})
 	configuration.Name += "-" + namespace
 	only(configuration.Webhooks[0].NamespaceSelector, namespace)
-	install(t, configuration)
+	createForTest(t, configuration)
 	eventually(t, "a call", func(ctx context.Context) error {
 		if err := plane.client.Create(ctx, zookeeperPod(namespace, "zookeeper-0"), client.DryRunAll); err != nil {
 			t.Fatalf("refused: %v", err)

@@ -78,8 +78,8 @@ func newGate(t *testing.T, namespace string, s settings.Settings) *gate {
 		only(validating.Webhooks[i].NamespaceSelector, namespace)
 		validating.Webhooks[i].TimeoutSeconds = new(gateTimeoutSeconds)
 	}
-	install(t, mutating)
-	install(t, validating)
+	createForTest(t, mutating)
+	createForTest(t, validating)
 	eventually(t, "the webhook configurations", func(ctx context.Context) error {
 		probe := &corev1.Pod{
 			ObjectMeta: named(namespace, "probe"),
@@ -110,8 +110,8 @@ func serveTLS(t *testing.T, handler http.Handler) (url string, authority []byte)
 	return server.URL, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
 }
 
-// install creates a webhook configuration for the duration of the test.
-func install(t *testing.T, configuration client.Object) {
+// createForTest creates an object, and deletes it when the test ends.
+func createForTest(t *testing.T, configuration client.Object) {
 	t.Helper()
 	if err := plane.client.Create(t.Context(), configuration); err != nil {
 		t.Fatal(err)

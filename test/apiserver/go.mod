@@ -1,4 +1,4 @@
-// Tests against a real API server: see controlplane_test.go for what it takes.
+// Tests against a real API server; see controlplane_test.go for the prerequisites.
 module github.com/sluice-dev/sluice/test/apiserver
 
 go 1.26.0

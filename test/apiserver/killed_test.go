@@ -20,7 +20,7 @@ func TestAuditFindsPodsCreatedDuringACrash(t *testing.T) {
 	replicas := []*served{i.start(t), i.start(t)}
 	namespace := i.namespaceOf(t, nil)
 	lease := &coordinationv1.Lease{ObjectMeta: named("kube-node-lease", i.namespace)}
-	install(t, lease)
+	createForTest(t, lease)
 
 	// Each creator runs until it is stopped, and any error fails the test.
 	ctx, cancel := context.WithCancel(t.Context())

@@ -172,7 +172,7 @@ func TestSystemNamespacesSkipTheWebhook(t *testing.T) {
 	g := newGate(t, namespace, settings.Default())
 	open := webhook.MutatingConfiguration(webhook.Endpoint{URL: g.url, CABundle: g.authority, Namespace: namespace})
 	open.Name += "-open"
-	install(t, open)
+	createForTest(t, open)
 	template := zookeeper()
 	create := func(ctx context.Context, where string) error {
 		pod := &corev1.Pod{ObjectMeta: template.ObjectMeta, Spec: *template.Spec.DeepCopy()}

@@ -43,7 +43,7 @@ func afterUs(t *testing.T, namespace string, done func(*corev1.Pod) bool, change
 	second.ReinvocationPolicy = new(admissionregistrationv1.NeverReinvocationPolicy)
 	second.FailurePolicy = new(admissionregistrationv1.Fail)
 	only(second.NamespaceSelector, namespace)
-	install(t, configuration)
+	createForTest(t, configuration)
 	eventually(t, "the second webhook", func(ctx context.Context) error {
 		probe := &corev1.Pod{
 			ObjectMeta: named(namespace, "probe"),

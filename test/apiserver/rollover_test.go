@@ -60,8 +60,8 @@ func newRelease(t *testing.T, lives ...string) *release {
 		validating.Webhooks[i].FailurePolicy = new(admissionregistrationv1.Fail)
 		validating.Webhooks[i].TimeoutSeconds = new(int32(30))
 	}
-	install(t, mutating)
-	install(t, validating)
+	createForTest(t, mutating)
+	createForTest(t, validating)
 	return r
 }
 
@@ -91,7 +91,7 @@ func grantCertificates(t *testing.T, namespace, user string) {
 		}}},
 		&rbacv1.ClusterRoleBinding{ObjectMeta: named("", user+"-publish"), Subjects: subjects, RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: user + "-publish"}},
 	} {
-		install(t, object)
+		createForTest(t, object)
 	}
 }
 

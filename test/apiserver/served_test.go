@@ -287,6 +287,6 @@ func grant(t *testing.T, user string) {
 		&rbacv1.Role{ObjectMeta: named(meshNamespace, user), Rules: []rbacv1.PolicyRule{{APIGroups: []string{""}, Resources: []string{"configmaps"}, ResourceNames: []string{"istio"}, Verbs: read}}},
 		&rbacv1.RoleBinding{ObjectMeta: named(meshNamespace, user), Subjects: subjects, RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: user}},
 	} {
-		install(t, object)
+		createForTest(t, object)
 	}
 }

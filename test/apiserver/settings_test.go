@@ -100,7 +100,7 @@ func TestVerifyAndAuditReportInvalidSettings(t *testing.T) {
 	leads := webhook.MutatingConfiguration(webhook.Endpoint{Namespace: i.namespace, Service: i.namespace})
 	leads.Name = "zz-written-" + i.namespace
 	only(leads.Webhooks[0].NamespaceSelector, i.namespace)
-	install(t, leads)
+	createForTest(t, leads)
 	verify := func(flags ...string) (code int, output string) {
 		t.Helper()
 		var out bytes.Buffer

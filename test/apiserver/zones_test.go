@@ -20,7 +20,7 @@ func TestABrokerThatIsBoundToANodeHasItsZone(t *testing.T) {
 	i.start(t)
 	namespace := i.namespaceOf(t, nil)
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node-" + namespace, Labels: map[string]string{corev1.LabelTopologyZone: "zone-a"}}}
-	install(t, node)
+	createForTest(t, node)
 
 	var name string
 	attempts := 0

@@ -23,9 +23,9 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// The names of these benchmarks are the rows of the table, see table.go.
+// table.go refers to these benchmarks by name.
 
-// BenchmarkDecodeEncode is the floor: the review read into a tree and written back.
+// BenchmarkDecodeEncode is the baseline: parsing a review and serializing it again.
 func BenchmarkDecodeEncode(b *testing.B) {
 	body := reviewBody(b)
 	var out []byte
@@ -39,12 +39,12 @@ func BenchmarkDecodeEncode(b *testing.B) {
 	}
 }
 
-// BenchmarkInject is recognition and all mutators, on a tree that is there already.
+// BenchmarkInject measures recognition and all mutators on a parsed tree.
 func BenchmarkInject(b *testing.B) {
 	body := reviewBody(b)
 	p := pipeline.New(settings.Default(), surroundings.None{})
-	// A mutated tree cannot be used again, and starting the timer costs more than a
-	// run does: many trees are read at a time.
+	// A mutated tree cannot be reused, and restarting the timer costs more than one run, so trees
+	// are parsed in batches.
 	pods := make([]*document.Node, 256)
 	b.ReportAllocs()
 	for i := 0; b.Loop(); i++ {
@@ -63,7 +63,7 @@ func BenchmarkInject(b *testing.B) {
 	}
 }
 
-// BenchmarkRules is the judgement of a recognised pod by all rules.
+// BenchmarkRules measures all rules on a recognized pod.
 func BenchmarkRules(b *testing.B) {
 	w := workload.Recognise(b.Context(), podOf(b, reviewBody(b)), "", surroundings.None{})
 	if w == nil {
@@ -84,7 +84,7 @@ func BenchmarkMutateHandler(b *testing.B) { benchmarkHandler(b, sluice().MutateH
 // BenchmarkValidateHandler is the webhook's /validate, where the rules run.
 func BenchmarkValidateHandler(b *testing.B) { benchmarkHandler(b, sluice().ValidateHandler()) }
 
-// BenchmarkControllerRuntime is controller-runtime's way to let a pod pass.
+// BenchmarkControllerRuntime measures a no-op controller-runtime handler.
 func BenchmarkControllerRuntime(b *testing.B) {
 	log.SetLogger(logr.Discard())
 	benchmarkHandler(b, &admission.Webhook{
@@ -100,8 +100,7 @@ func sluice() *webhook.Admission {
 	return webhook.NewAdmission(p, "sluice", webhook.NewMetrics(), quiet)
 }
 
-// benchmarkHandler sends the review through a handler, without the network and with
-// as little as possible of what a server does around it.
+// benchmarkHandler calls a handler directly, without a network or an HTTP server.
 func benchmarkHandler(b *testing.B, handler http.Handler) {
 	body := reviewBody(b)
 	header := http.Header{"Content-Type": {"application/json"}}
@@ -123,7 +122,7 @@ func benchmarkHandler(b *testing.B, handler http.Handler) {
 	}
 }
 
-// answer is a response writer that is used again.
+// answer is a reusable response writer.
 type answer struct {
 	header http.Header
 	body   bytes.Buffer
@@ -149,7 +148,7 @@ func podOf(tb testing.TB, body []byte) *document.Node {
 	if err != nil {
 		tb.Fatal(err)
 	}
-	// The pod is the root of its own tree, as it is in a file.
+	// Make the pod a root, as it would be in a file.
 	pod, err := document.ParseJSON(review.At("request", "object").AppendJSON(nil))
 	if err != nil {
 		tb.Fatal(err)

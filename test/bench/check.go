@@ -11,8 +11,7 @@ import (
 	"time"
 )
 
-// programs are the files that the comparison needs; schemas is the wheel of
-// kubernetes-validate.
+// programs are the paths of the compared tools. schemas is the kubernetes-validate wheel.
 type programs struct {
 	sluice, kubeconform, conftest, schemas string
 }
@@ -21,11 +20,11 @@ type programs struct {
 type check struct {
 	name    string
 	command []string
-	// proof must stand in the output: a program that read nothing is quick.
+	// proof must occur in the output, to show that the tool read the input.
 	proof string
 }
 
-// repositories are the directories with manifests: of Kafka alone, the first of these files, and an ordinary one.
+// repositories are the manifest directories: Kafka only, a subset of that, and a mixed repository.
 type repositories struct{ kafka, few, ordinary string }
 
 func checks(p programs, of repositories, facts, schemas string) []check {
@@ -45,8 +44,8 @@ func checks(p programs, of repositories, facts, schemas string) []check {
 	}
 }
 
-// measureChecks runs the programs in turns, so that a busy spell of the machine
-// meets all of them, and returns the medians by the name of the check.
+// measureChecks interleaves the tools' runs, so that background load affects all equally, and
+// returns the medians by check name.
 func measureChecks(ctx context.Context, p programs, e effort) (map[string]usage, error) {
 	directory, err := os.MkdirTemp("", "sluice-bench-")
 	if err != nil {
@@ -94,7 +93,7 @@ func measureChecks(ctx context.Context, p programs, e effort) (map[string]usage,
 	return medians, nil
 }
 
-// writeFacts writes what Sluice's rules read, so that conftest can run them over the same.
+// writeFacts writes the rules' input, so that conftest can evaluate the same facts.
 func writeFacts(ctx context.Context, sluice, manifests, file string) error {
 	facts, err := exec.CommandContext(ctx, sluice, "facts", "-o", "json", manifests).Output()
 	if err != nil {
@@ -121,7 +120,7 @@ func (c check) run(ctx context.Context) (usage, error) {
 	return used, c.prove(out.Name(), messages.Bytes())
 }
 
-// prove looks for the proof at the end of what the program printed.
+// prove checks the tool's output for the proof.
 func (c check) prove(stdout string, stderr []byte) error {
 	out, err := os.ReadFile(stdout)
 	if err != nil {
@@ -130,5 +129,5 @@ func (c check) prove(stdout string, stderr []byte) error {
 	if bytes.Contains(out, []byte(c.proof)) || bytes.Contains(stderr, []byte(c.proof)) {
 		return nil
 	}
-	return fmt.Errorf("the output does not say %q, so what was measured is something else:\n%.2000s%.2000s", c.proof, out, stderr)
+	return fmt.Errorf("the output lacks %q, so the measurement is invalid:\n%.2000s%.2000s", c.proof, out, stderr)
 }

@@ -1,5 +1,4 @@
-// The benchmarks, and the programs that Sluice is measured beside. A module of its
-// own, so that Sluice depends on no peer of it.
+// Benchmarks. A separate module keeps their dependencies out of Sluice.
 module github.com/sluice-dev/sluice/test/bench
 
 go 1.26.0

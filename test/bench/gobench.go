@@ -14,16 +14,16 @@ import (
 	"golang.org/x/tools/benchmark/parse"
 )
 
-// cost is the median of a benchmark's runs, each per operation.
+// cost is the median per-operation cost of a benchmark.
 type cost struct {
 	nanoseconds, bytes, allocations float64
 }
 
-// costs are by the name of the benchmark.
+// costs are keyed by benchmark name.
 type costs map[string]cost
 
-// modules hold benchmarks. Istio's injector is in a module of its own, since it
-// brings half of Istio along. Both benchmarks read the same review.
+// modules contain the benchmarks. Istio's injector has its own module because of its dependencies.
+// Both use the same review.
 var modules = []string{"../bench", "../istio"}
 
 func measureAdmission(ctx context.Context, e effort) (costs, error) {

@@ -1,5 +1,5 @@
-// Command bench prints how long Sluice takes beside its peers, all measured in one
-// run on one machine: only numbers of the same table may be compared.
+// Command bench compares Sluice's performance with similar tools, in one run on one machine.
+// Compare figures only within one table.
 package main
 
 import (
@@ -30,10 +30,10 @@ func main() {
 
 func run(ctx context.Context) error {
 	var programs programs
-	flag.StringVar(&programs.sluice, "sluice", "", "the `file` of sluice")
-	flag.StringVar(&programs.kubeconform, "kubeconform", "", "the `file` of kubeconform")
-	flag.StringVar(&programs.conftest, "conftest", "", "the `file` of conftest")
-	flag.StringVar(&programs.schemas, "schemas", "", "the `file` with the JSON schemas of Kubernetes, the wheel of kubernetes-validate")
+	flag.StringVar(&programs.sluice, "sluice", "", "path to the sluice `binary`")
+	flag.StringVar(&programs.kubeconform, "kubeconform", "", "path to the kubeconform `binary`")
+	flag.StringVar(&programs.conftest, "conftest", "", "path to the conftest `binary`")
+	flag.StringVar(&programs.schemas, "schemas", "", "path to the kubernetes-validate `wheel`, which has Kubernetes' JSON schemas")
 	short := flag.Bool("short", false, "measure only once: quicker, but less exact")
 	flag.Parse()
 	if programs.sluice == "" || programs.kubeconform == "" || programs.conftest == "" || programs.schemas == "" {
@@ -59,12 +59,12 @@ func run(ctx context.Context) error {
 	return printTable(os.Stdout, pods, used, program.Size())
 }
 
-// effort says how often things are measured.
+// effort sets the number of repetitions.
 type effort struct {
 	// benchtime and count are the flags of go test.
 	benchtime string
 	count     int
-	// runs is how often each program runs; an odd number has a median.
+	// runs is the number of runs per tool. It is odd, so that the median is a measured value.
 	runs int
 }
 

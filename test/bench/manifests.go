@@ -10,26 +10,26 @@ import (
 	"text/template"
 )
 
-// A repository of manifests as large companies have them.
+// The size of a large company's manifest repository.
 const (
 	manifestFiles   = 1000
 	objectsPerFile  = 4
 	manifestObjects = manifestFiles * objectsPerFile
-	// fewFiles show how much memory the others take.
+	// fewFiles is the size of a subset, to show how memory scales.
 	fewFiles = manifestFiles / 4
 )
 
 //go:embed manifests/*.yaml
 var manifestFS embed.FS
 
-// The templates, in turn one for each file: of a repository of Kafka alone, and of one where a tenth is Kafka's.
+// The templates, used in turn: for a Kafka-only repository, and for one that is a tenth Kafka.
 var (
 	kafkaAlone = []string{"confluent.yaml", "official.yaml"}
 	ordinary   = slices.Concat(kafkaAlone[:1], others, kafkaAlone[1:], others)
 	others     = slices.Repeat([]string{"web.yaml"}, 9)
 )
 
-// cluster is what differs between two Kafka clusters of one company.
+// cluster holds the values that differ between Kafka clusters.
 type cluster struct {
 	Namespace                   string
 	Replicas, Storage           int
@@ -47,14 +47,14 @@ func clusterOf(i int) cluster {
 		ZooKeeper:  []string{"3.8.4", "3.9.3", "3.9.4"}[i%3],
 		Confluent:  []string{"7.7.1", "7.8.0", "7.9.2"}[i%3],
 	}
-	// One in ten has a fault that no mutator mends.
+	// One in ten has a problem that no mutator fixes.
 	if i%10 == 0 {
 		c.SuperUsers = "User:ANONYMOUS;User:admin"
 	}
 	return c
 }
 
-// writeManifests writes the first so many files of a repository into directory, the same ones in every run.
+// writeManifests deterministically writes the first count files of a repository to directory.
 func writeManifests(directory string, charts []string, files int) error {
 	templates, err := template.ParseFS(manifestFS, "manifests/*.yaml")
 	if err != nil {

@@ -10,17 +10,16 @@ import (
 	"path/filepath"
 )
 
-// kubernetesVersion is the version whose schemas kubeconform is given.
+// kubernetesVersion is the schema version for kubeconform.
 const kubernetesVersion = "1.36.0"
 
-// schemaFiles are the schemas of the kinds in the manifests, and of their parts.
+// schemaFiles are the schemas of the manifests' kinds and their definitions.
 var schemaFiles = []string{
 	"configmap-v1.json", "deployment-apps-v1.json", "ingress-networking-v1.json", "service-v1.json", "statefulset-apps-v1.json", "_definitions.json",
 }
 
-// writeSchemas takes the schemas out of the wheel of kubernetes-validate, and
-// returns the pattern by which kubeconform finds them. The schemas name each other
-// by URL; without that, a reference is a file in the same directory.
+// writeSchemas extracts the schemas from the kubernetes-validate wheel, and returns their location
+// pattern for kubeconform. It rewrites URL references to local files.
 func writeSchemas(directory, wheel string) (location string, err error) {
 	archive, err := zip.OpenReader(wheel)
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// The names of the benchmarks that the goals are about.
+// The benchmarks that the goals refer to.
 const (
 	mutateHandler     = "BenchmarkMutateHandler"
 	validateHandler   = "BenchmarkValidateHandler"
@@ -16,14 +16,14 @@ const (
 	istioInjector     = "BenchmarkInjector"
 )
 
-// admissionRows are the rows of the table, by the name of the benchmark.
+// admissionRows maps benchmark names to table rows.
 var admissionRows = []struct{ benchmark, title string }{
-	{"BenchmarkDecodeEncode", "floor: the review decoded and encoded"},
-	{"BenchmarkInject", "injection alone: recognise and mutate"},
+	{"BenchmarkDecodeEncode", "baseline: decode and encode the review"},
+	{"BenchmarkInject", "recognize and mutate only"},
 	{"BenchmarkRules", "rules alone"},
 	{mutateHandler, "sluice /mutate, bytes in, bytes out"},
 	{validateHandler, "sluice /validate, bytes in, bytes out"},
-	{controllerRuntime, "controller-runtime, a handler that does nothing"},
+	{controllerRuntime, "controller-runtime, no-op handler"},
 	{istioInjector, "Istio's injector"},
 }
 
@@ -38,17 +38,17 @@ const (
 	ordinaryKubeconform = "kubeconform of an ordinary repository"
 )
 
-// checkRows are the rows of the table, each with the run of kubeconform that it is compared with.
+// checkRows are the table rows, each with the kubeconform run to compare with.
 var checkRows = []struct{ check, title, kubeconform string }{
 	{sluiceCheck, "sluice check: mutators and rules", kubeconformCheck},
 	{fewChecked, "the same, of the first quarter of the files", kubeconformCheck},
 	{kubeconformCheck, "kubeconform: schemas", kubeconformCheck},
 	{conftestCheck, "conftest: the same rules, over the same facts", kubeconformCheck},
-	{ordinaryCheck, "sluice check, where one file in ten is Kafka's", ordinaryKubeconform},
+	{ordinaryCheck, "sluice check, one file in ten is Kafka", ordinaryKubeconform},
 	{ordinaryKubeconform, "kubeconform of the same files", ordinaryKubeconform},
 }
 
-// printTable writes everything as one table, and the goals below it. size is that of the program, in bytes.
+// printTable writes the results and the goals. size is the binary's size in bytes.
 func printTable(to io.Writer, a costs, c map[string]usage, size int64) error {
 	table := tabwriter.NewWriter(to, 0, 0, 2, ' ', tabwriter.AlignRight)
 	line := func(title string, cells ...string) {
@@ -71,7 +71,7 @@ func printTable(to io.Writer, a costs, c map[string]usage, size int64) error {
 	conftest := c[conftestCheck]
 	for _, row := range checkRows {
 		used, ofConftest := c[row.check], ""
-		if row.kubeconform == kubeconformCheck { // conftest has the facts of these files only
+		if row.kubeconform == kubeconformCheck { // conftest only has the facts of these files
 			ofConftest = fmt.Sprintf("%.2f", ratio(used.CPU, conftest.CPU))
 		}
 		line(row.title,
@@ -87,8 +87,8 @@ func printTable(to io.Writer, a costs, c map[string]usage, size int64) error {
 // titleWidth is the width of the first column, in characters.
 const titleWidth = 54
 
-// printGoals writes what was aimed at. A goal that is missed is no error: another
-// machine has other ratios.
+// printGoals writes the performance goals. Missing one is not an error, because the ratios depend
+// on the machine.
 func printGoals(to io.Writer, a costs, c map[string]usage, size int64) error {
 	mutate, validate, noop, istio := a[mutateHandler], a[validateHandler], a[controllerRuntime], a[istioInjector]
 	sluice, kubeconform, conftest := c[sluiceCheck], c[kubeconformCheck], c[conftestCheck]
@@ -96,16 +96,16 @@ func printGoals(to io.Writer, a costs, c map[string]usage, size int64) error {
 		text      string
 		got, most float64
 	}{
-		{"/mutate is no dearer than the handler that does nothing", mutate.nanoseconds / noop.nanoseconds, 1},
-		{"/validate is at most half as dear again", validate.nanoseconds / noop.nanoseconds, 1.5},
+		{"/mutate is no slower than a no-op handler", mutate.nanoseconds / noop.nanoseconds, 1},
+		{"/validate is at most 1.5 times as slow", validate.nanoseconds / noop.nanoseconds, 1.5},
 		{"/mutate takes at most a tenth of the time of Istio's injector", mutate.nanoseconds / istio.nanoseconds, 0.1},
 		{"/mutate makes at most a tenth of the allocations of Istio's injector", mutate.allocations / istio.allocations, 0.1},
 		{"check takes half the CPU of kubeconform", ratio(sluice.CPU, kubeconform.CPU), 0.5},
-		{"the same, where one file in ten is Kafka's", ratio(c[ordinaryCheck].CPU, c[ordinaryKubeconform].CPU), 0.5},
+		{"the same when one file in ten is Kafka", ratio(c[ordinaryCheck].CPU, c[ordinaryKubeconform].CPU), 0.5},
 		{"check takes a tenth of the CPU of conftest with the same rules and facts", ratio(sluice.CPU, conftest.CPU), 0.1},
 		{"check takes no more memory than kubeconform", float64(sluice.Memory) / float64(kubeconform.Memory), 1},
 		{"check takes at most a tenth more memory for all files than for a quarter of them", float64(sluice.Memory) / float64(c[fewChecked].Memory), 1.1},
-		{"the program has 45 MB", float64(size) / 1e6, 45},
+		{"the binary is at most 45 MB", float64(size) / 1e6, 45},
 	} {
 		answer := "met   "
 		if goal.got > goal.most {

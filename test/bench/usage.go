@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-// usage is what one run of a program took.
+// usage is the resource usage of one run.
 type usage struct {
 	CPU  time.Duration `json:"cpu"`
 	Wall time.Duration `json:"wall"`
@@ -21,11 +21,11 @@ type usage struct {
 	Memory int64 `json:"memory"`
 }
 
-// measuring is the first argument of this program where it runs another one and measures it. The peak of a process
-// begins with that of the one that starts it, and this program has grown large when it compares others.
+// measuring is the first argument when this binary acts as a launcher. A child's peak RSS starts at
+// its parent's, and the main process has grown large by then.
 const measuring = "measure"
 
-// measure runs a command, and returns what it took. An error may be that of its exit code.
+// measure runs a command and returns its resource usage. The error may be an exec.ExitError.
 func measure(ctx context.Context, command []string, stdout, stderr io.Writer) (used usage, err error) {
 	self, err := os.Executable()
 	if err != nil {
@@ -38,18 +38,18 @@ func measure(ctx context.Context, command []string, stdout, stderr io.Writer) (u
 	defer func() { _ = read.Close() }()
 	helper := exec.CommandContext(ctx, self, append([]string{measuring}, command...)...)
 	helper.Stdout, helper.Stderr, helper.ExtraFiles = stdout, stderr, []*os.File{write}
-	helper.Cancel = func() error { return helper.Process.Signal(os.Interrupt) } // it ends the command
+	helper.Cancel = func() error { return helper.Process.Signal(os.Interrupt) } // kills the command
 	ended := helper.Run()
 	if err := write.Close(); err != nil {
 		return used, err
 	}
 	if err := json.NewDecoder(read).Decode(&used); err != nil {
-		return used, errors.Join(ended, fmt.Errorf("what %s took is not known: %w", command[0], err))
+		return used, errors.Join(ended, fmt.Errorf("reading the resource usage of %s: %w", command[0], err))
 	}
 	return used, ended
 }
 
-// measured is the other half of measure. It returns the exit code of the command.
+// measured is the launcher side of measure. It returns the command's exit code.
 func measured(ctx context.Context, command []string) (code int, err error) {
 	report := os.NewFile(3, "usage")                                // the first of ExtraFiles
 	program := exec.CommandContext(ctx, command[0], command[1:]...) //nolint:gosec // to run what it is given is all that it is for

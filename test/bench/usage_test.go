@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// TestMain lets the test's own program be the other half of measure.
+// TestMain lets the test binary act as the launcher.
 func TestMain(m *testing.M) {
 	if len(os.Args) > 2 && os.Args[1] == measuring {
 		code, err := measured(context.Background(), os.Args[2:])
@@ -22,7 +22,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-func TestTheMemoryOfAProgramIsItsOwn(t *testing.T) {
+func TestPeakMemoryExcludesTheParent(t *testing.T) {
 	const large = 256 << 20
 	memory := make([]byte, large)
 	for i := 0; i < large; i += 4096 {

@@ -1,4 +1,4 @@
-// The audit's page in a real browser: see page_test.go for what it takes.
+// Browser tests of the audit page; see page_test.go for the prerequisites.
 module github.com/sluice-dev/sluice/test/browser
 
 go 1.26.0

@@ -1,5 +1,4 @@
-// Package browser opens what Sluice writes for browsers in a real one: Chromium, which is
-// $CHROMIUM or a program of that name.
+// Package browser tests the audit's HTML report in Chromium, found through $CHROMIUM or the PATH.
 package browser
 
 import (
@@ -42,16 +41,16 @@ func chromium(t *testing.T) string {
 	return ""
 }
 
-// opened is the page in a browser, and what the browser said of it.
+// opened is a loaded page with the browser's observations.
 type opened struct {
 	ctx context.Context //nolint:containedctx // chromedp keeps the tab in it.
 
 	mutex sync.Mutex
-	// requests are the addresses that were asked for; complaints what the console has.
+	// requests are the fetched URLs, and complaints are the console messages.
 	requests, complaints []string
 }
 
-// open opens the page of reports.
+// open renders reports and loads the page.
 func open(t *testing.T, reports ...*audit.Report) *opened {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "audit.html")
@@ -66,7 +65,7 @@ func open(t *testing.T, reports ...*audit.Report) *opened {
 		t.Fatal(err)
 	}
 	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(chromium(t)),
-		// What it opens is our own, and in containers its sandbox cannot be had.
+		// The page is trusted, and the sandbox is unavailable in containers.
 		chromedp.NoSandbox)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	t.Cleanup(cancel)
@@ -128,7 +127,7 @@ func (o *opened) picture(t *testing.T, name string) {
 	}
 }
 
-func TestThePageNeedsNothingElseAndRunsNothing(t *testing.T) {
+func TestPageIsSelfContainedAndEscaped(t *testing.T) {
 	o := open(t, sample())
 	if title := ask[string](t, o, "document.title"); title != "Sluice audit of https://127.0.0.1:6443" {
 		t.Errorf("the title is %q", title)
@@ -149,7 +148,7 @@ func TestThePageNeedsNothingElseAndRunsNothing(t *testing.T) {
 	}
 }
 
-func TestWhatNeedsAPersonIsOpenAndTheRestOneClickAway(t *testing.T) {
+func TestUrgentSectionsAreExpanded(t *testing.T) {
 	o := open(t, sample())
 	const harmless = "[...document.querySelectorAll('details')].find(d => d.innerText.includes('mesh/host-port'))"
 	if got := ask[int](t, o, "document.querySelectorAll('.issue[open]').length"); got != 5 {
@@ -164,8 +163,8 @@ func TestWhatNeedsAPersonIsOpenAndTheRestOneClickAway(t *testing.T) {
 	}
 }
 
-// Of a hundred workloads the first screen shows what to mend.
-func TestTheFirstScreenOfALargeClusterSaysWhatToMend(t *testing.T) {
+// With a hundred workloads, the first screen must still show what to fix.
+func TestFirstScreenShowsWhatToFix(t *testing.T) {
 	o := open(t, fleet())
 	o.do(t, chromedp.EmulateViewport(1280, 900))
 	o.picture(t, "fleet")
@@ -208,7 +207,7 @@ func TestThePageFitsItsScreenAndCanBeRead(t *testing.T) {
 	}
 }
 
-// contrast is WCAG's, of the first element of a class and the page behind it.
+// contrast returns the WCAG contrast between the first element of a class and the page background.
 const contrast = `(() => {
   const numbers = color => color.match(/[\d.]+/g).map(Number);
   const probe = document.body.appendChild(document.createElement('div'));

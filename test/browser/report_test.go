@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// hostile is what a person could call an object, or a message could quote.
+// hostile is markup that could occur in an object's name or a message.
 const hostile = `<script>document.title = "taken"</script><img src="http://127.0.0.1:9/x" onerror="document.title='taken'">`
 
 // sample is an audit with everything that a page can show.
@@ -63,7 +63,7 @@ func brokers(namespace string) verdict.Object {
 	return verdict.Object{APIVersion: "apps/v1", Kind: "StatefulSet", Namespace: namespace, Name: "kafka"}
 }
 
-// fleet is the report on a hundred workloads, a tenth of which have something to mend.
+// fleet returns a report on a hundred workloads, a tenth of which have findings.
 func fleet() *audit.Report {
 	one := sample()
 	report := &audit.Report{Cluster: one.Cluster, Time: one.Time, Meshes: one.Meshes, Webhooks: one.Webhooks}

@@ -12,8 +12,8 @@ import (
 	"github.com/sluice-dev/sluice/charts"
 )
 
-// decode returns the chart's objects of cert-manager. A field that cert-manager does
-// not know fails the test: the API server would drop it and say nothing.
+// decode returns the chart's cert-manager objects. An unknown field fails the test, because the API
+// server would silently drop it.
 func decode(t *testing.T, values map[string]any) (issuers []cmapi.Issuer, certificates map[string]cmapi.Certificate) {
 	t.Helper()
 	text, err := charts.Render(charts.Release{Name: "sluice", Namespace: "sluice-system", Service: "Helm"}, values)
@@ -49,7 +49,7 @@ func decode(t *testing.T, values map[string]any) (issuers []cmapi.Issuer, certif
 	return issuers, certificates
 }
 
-func TestTheChartsCertificatesAreCertManagers(t *testing.T) {
+func TestChartObjectsMatchCertManagerTypes(t *testing.T) {
 	issuers, certificates := decode(t, map[string]any{"certificates": map[string]any{"provider": "cert-manager"}})
 	if len(issuers) != 2 || len(certificates) != 2 {
 		t.Fatalf("%d issuers, %d certificates", len(issuers), len(certificates))
@@ -58,8 +58,8 @@ func TestTheChartsCertificatesAreCertManagers(t *testing.T) {
 	if !authority.Spec.IsCA || authority.Spec.IssuerRef.Name != issuers[0].Name || issuers[0].Spec.SelfSigned == nil {
 		t.Errorf("the authority is %+v", authority.Spec)
 	}
-	// cert-manager publishes a new authority at once, and leaves of the old one are still
-	// served then: only with the same key they stay trusted.
+	// cert-manager publishes a new CA immediately, while old leaves are still served. They stay
+	// trusted only if the key is reused.
 	if authority.Spec.PrivateKey.RotationPolicy != cmapi.RotationPolicyNever {
 		t.Errorf("the authority's key is replaced: %+v", authority.Spec.PrivateKey)
 	}
@@ -72,7 +72,7 @@ func TestTheChartsCertificatesAreCertManagers(t *testing.T) {
 	}
 }
 
-func TestAnIssuerOfOnesOwnReplacesTheChartsAuthority(t *testing.T) {
+func TestCustomIssuerReplacesTheChartCA(t *testing.T) {
 	issuers, certificates := decode(t, map[string]any{"certificates": map[string]any{
 		"provider":    "cert-manager",
 		"certManager": map[string]any{"issuerRef": map[string]any{"name": "ours", "kind": "ClusterIssuer"}, "lifetime": "48h"},

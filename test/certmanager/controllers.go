@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/cert-manager/cert-manager/pkg/controller"
-	// Each registers itself with the controllers.
+	// Importing a controller registers it.
 	_ "github.com/cert-manager/cert-manager/pkg/controller/certificaterequests/approver"
 	_ "github.com/cert-manager/cert-manager/pkg/controller/certificaterequests/ca"
 	_ "github.com/cert-manager/cert-manager/pkg/controller/certificaterequests/selfsigned"
@@ -22,11 +22,11 @@ import (
 	_ "github.com/cert-manager/cert-manager/pkg/issuer/selfsigned"
 )
 
-// runControllers runs what makes Secrets of Certificates.
+// runControllers runs the controllers that issue Certificates.
 func runControllers(ctx context.Context, kubeconfig string) error {
 	factory, err := controller.NewContextFactory(ctx, controller.ContextOptions{
 		Kubeconfig: kubeconfig,
-		// Not used where the API server shares its time out fairly, which it does.
+		// Ignored when the API server has priority and fairness enabled.
 		KubernetesAPIQPS: 20, KubernetesAPIBurst: 50,
 		CertificateOptions: controller.CertificateOptions{
 			CertificateRequestMinimumBackoffDuration: time.Second,

@@ -1,5 +1,5 @@
-// cert-manager's own controllers, for the tests against a real API server. They have a
-// module of their own, so that theirs and Kubernetes' versions do not meet.
+// cert-manager's own controllers, for the tests against a real API server. A separate
+// module keeps their library versions apart from Kubernetes'.
 module github.com/sluice-dev/sluice/test/certmanager
 
 go 1.26.0

@@ -16,14 +16,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
 )
 
-// runInjector runs what writes caBundle.
+// runInjector runs cainjector, which writes caBundle.
 func runInjector(ctx context.Context, kubeconfig string) error {
 	log.SetLogger(logr.Discard())
 	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
 	if err != nil {
 		return err
 	}
-	// Its first part is the name of cainjector's field manager.
+	// The user agent's first part becomes the field manager.
 	config.UserAgent = "cert-manager-cainjector/test"
 	known := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{admissionregistrationv1.AddToScheme, corev1.AddToScheme, cmapi.AddToScheme} {

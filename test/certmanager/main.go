@@ -1,6 +1,5 @@
-// Command certmanager runs the controllers of cert-manager, and its cainjector, that
-// look after a Certificate of an Issuer with an authority in the cluster. cert-manager's
-// own programs are no packages that can be built from its module; its controllers are.
+// Command certmanager runs the cert-manager controllers needed for an in-cluster CA Issuer, and
+// cainjector. cert-manager's own binaries cannot be built from its Go module.
 package main
 
 import (
@@ -13,7 +12,7 @@ import (
 )
 
 func main() {
-	// Its libraries have taken the flags.
+	// Its libraries register flags, so arguments are positional.
 	if len(os.Args) != 2 {
 		fmt.Fprintln(os.Stderr, "usage: certmanager KUBECONFIG")
 		os.Exit(2)
@@ -24,7 +23,7 @@ func main() {
 	}
 }
 
-// run returns when it is told to, or when one of the two fails.
+// run returns when the context is canceled or either component fails.
 func run(kubeconfig string) error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()

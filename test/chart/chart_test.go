@@ -1,5 +1,4 @@
-// Package chart tests the Helm chart with Helm itself. It is $HELM or the one in
-// bin/tools, where make builds it.
+// Package chart tests the Helm chart with Helm, from $HELM or bin/tools.
 package chart
 
 import (
@@ -19,14 +18,14 @@ import (
 
 const directory = "../../charts/sluice"
 
-// kubernetes is a version that the chart is for, and policy a kind that it has. Helm asks no cluster
-// here.
+// kubernetes is a supported version and policy is one of its APIs, because Helm has no cluster to
+// query here.
 const (
 	kubernetes = "1.36.0"
 	policy     = "admissionregistration.k8s.io/v1/MutatingAdmissionPolicy"
 )
 
-// helm runs Helm without any state of its own, and without a cluster.
+// helm runs Helm with empty state and no cluster.
 func helm(t *testing.T, stdin string, arguments ...string) (stdout, stderr string, err error) {
 	t.Helper()
 	program := os.Getenv("HELM")
@@ -46,8 +45,7 @@ func helm(t *testing.T, stdin string, arguments ...string) (stdout, stderr strin
 	return out.String(), failed.String(), err
 }
 
-// template renders as a person does. Helm's own tests are left out where sluice install
-// leaves them out too.
+// template runs helm template, without the chart's tests, which sluice install also omits.
 func template(t *testing.T, values string, arguments ...string) string {
 	t.Helper()
 	stdout, stderr, err := helm(t, values, append([]string{"template", "sluice", directory, "--namespace", "sluice-system", "--kube-version", kubernetes, "--api-versions", policy, "--values", "-"}, arguments...)...)
@@ -57,7 +55,7 @@ func template(t *testing.T, values string, arguments ...string) string {
 	return stdout
 }
 
-// variants are values that together reach every line of the templates.
+// variants are sets of values that together cover every line of the templates.
 var variants = map[string]string{
 	"defaults":       "{}",
 	"cert-manager":   "{certificates: {provider: cert-manager}}",
@@ -87,10 +85,10 @@ func TestHelmLintsTheChart(t *testing.T) {
 	}
 }
 
-// The program that has the chart in it prints what Helm does, byte by byte.
+// sluice install --dry-run must print the same bytes as helm template.
 func TestInstallPrintsWhatHelmDoes(t *testing.T) {
 	all := maps.Clone(variants)
-	all["without servers"] = "{replicas: 0}" // Helm lints without knowing what a cluster has
+	all["without servers"] = "{replicas: 0}" // helm lint does not know the cluster's APIs
 	for name, values := range all {
 		t.Run(name, func(t *testing.T) {
 			var given map[string]any
@@ -123,7 +121,7 @@ func TestHelmRendersTheSameBytesTwice(t *testing.T) {
 	}
 }
 
-func TestHelmRefusesValuesThatAreNone(t *testing.T) {
+func TestHelmRejectsInvalidValues(t *testing.T) {
 	for _, values := range []string{"{replica: 2}", "{webhooks: {timeoutSeconds: 60}}", "{settings: {mode: maybe}}", `{settings: {distributions: [{name: r, title: R, product: kafka, images: [{repository: 'a") || ("'}], starts: [{program: x}], serviceLinks: ignored}]}}`} {
 		stdout, stderr, err := helm(t, values, "template", "sluice", directory, "--kube-version", kubernetes, "--values", "-")
 		if _, failed := errors.AsType[*exec.ExitError](err); !failed || !strings.Contains(stderr, "don't meet the specifications of the schema") {
@@ -132,8 +130,8 @@ func TestHelmRefusesValuesThatAreNone(t *testing.T) {
 	}
 }
 
-// A schema cannot add up, and cannot compare names: the templates do.
-func TestHelmRefusesRowsThatAreTooManyTogether(t *testing.T) {
+// A schema cannot check totals or duplicate names, so the templates do.
+func TestHelmRejectsTooManyDistributions(t *testing.T) {
 	row := func(name string, images int) string {
 		return "{name: " + name + ", title: R, product: kafka, images: [" + strings.Repeat("{repository: team/ours}, ", images) + "], starts: [{program: x}], serviceLinks: ignored}"
 	}

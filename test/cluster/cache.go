@@ -9,9 +9,8 @@ import (
 	"strings"
 )
 
-// cached returns the path of name as made from inputs, and makes it when there is
-// none: build writes a file or a directory to the path it is given. What older
-// inputs made is removed.
+// cached returns the path of an artifact for the given inputs. On a miss, build creates it at the
+// path it is given, and versions for other inputs are removed.
 func (c *Cluster) cached(name string, inputs []string, build func(path string) error) (string, error) {
 	sum := sha256.Sum256([]byte(strings.Join(inputs, "\x00")))
 	path := filepath.Join(c.cache, name+"@"+hex.EncodeToString(sum[:6]))

@@ -14,16 +14,16 @@ import (
 	"time"
 )
 
-// A Cluster is one node's worth of Kubernetes in a state directory.
+// A Cluster is a single-node Kubernetes cluster with its state in one directory.
 type Cluster struct {
-	state  string // everything of it
-	cache  string // what is made here, kept between clusters
+	state  string // all state
+	cache  string // built artifacts, kept between clusters
 	logs   string // kept until the next cluster starts
-	assets string // what the Makefile builds
+	assets string // binaries built by the Makefile
 }
 
-// A part is started when all before it are ready, and stopped in the other order.
-// Each of the three can be repeated.
+// A part is a cluster component. Parts start in order, each once the previous one is ready, and
+// stop in reverse. All three methods are idempotent.
 type part interface {
 	Name() string
 	Start(context.Context) error
@@ -54,8 +54,8 @@ func newCluster(state, assets string) (*Cluster, error) {
 	return c, nil
 }
 
-// Up starts what does not run. When a new cluster fails it is stopped again; the
-// logs stay.
+// Up starts the components that are not running. If a new cluster fails to start, it is stopped,
+// and its logs are kept.
 func (c *Cluster) Up(ctx context.Context) error {
 	if err := c.permitted(); err != nil {
 		return err
@@ -131,12 +131,12 @@ func (c *Cluster) clear(ctx context.Context) error {
 		}
 	}
 	if failed != nil {
-		return failed // the records of what still runs stay
+		return failed // keep the records of processes that are still running
 	}
 	return errors.Join(removeFile(c.kubeconfig()), os.RemoveAll(c.runPath()))
 }
 
-// Status prints a line for each program; an error says that not all of them run.
+// Status prints one line per program, and returns an error unless all are running.
 func (c *Cluster) Status() error {
 	var missing error
 	for _, name := range []string{"node", "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "containerd", "kubelet", "kube-proxy"} {
@@ -159,20 +159,20 @@ func (c *Cluster) lock() (func(), error) {
 		return nil, err
 	}
 	if err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
-		return nil, errors.Join(fmt.Errorf("another command is at work in %s", c.state), f.Close())
+		return nil, errors.Join(fmt.Errorf("another command is using %s", c.state), f.Close())
 	}
 	return func() { _ = f.Close() }, nil
 }
 
 func say(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args...) }
 
-// runPath is below the directory that lives as long as the cluster.
+// runPath returns a path in the directory that is deleted with the cluster.
 func (c *Cluster) runPath(names ...string) string {
 	return filepath.Join(append([]string{c.state, "run"}, names...)...)
 }
 
-// write leaves a file alone that says the same already: kube-proxy ends when its
-// configuration is touched.
+// write skips a file whose content is unchanged, because kube-proxy exits when its config is
+// modified.
 func (c *Cluster) write(name, text string) error {
 	if old, err := os.ReadFile(c.runPath(name)); err == nil && string(old) == text {
 		return nil
@@ -194,7 +194,7 @@ func (c *Cluster) kubectl(ctx context.Context, input string, args ...string) err
 	return nil
 }
 
-// healthy waits for a program's own health check: each takes the admin's certificate.
+// healthy waits for a program's health endpoint, using the admin certificate.
 func (c *Cluster) healthy(ctx context.Context, name, check string) error {
 	address, err := url.Parse(check)
 	if err != nil {

@@ -15,10 +15,10 @@ type containerd struct{ *Cluster }
 
 func (d containerd) Name() string { return "containerd" }
 
-// containerdSocket is outside of what the node hides, so that ctr works as it is.
+// containerdSocket is visible outside the node's mount namespace, so that ctr works from the host.
 func (c *Cluster) containerdSocket() string { return c.runPath("containerd.sock") }
 
-// store holds the unpacked images, which is why it outlives the cluster.
+// store holds the unpacked images, so it is kept between clusters.
 func (c *Cluster) store() string { return filepath.Join(c.state, "containerd") }
 
 func (d containerd) Start(context.Context) error {
@@ -28,15 +28,15 @@ func (d containerd) Start(context.Context) error {
 	return d.spawn(d.Name(), "containerd", "--config", d.runPath("containerd.toml"))
 }
 
-// Ready starts over when the store remembers containers of a cluster that ended
-// without Stop: the kubelet would look after them.
+// Ready resets the store if it has containers from a cluster that was not stopped cleanly, which
+// the kubelet would try to manage.
 func (d containerd) Ready(ctx context.Context) error {
 	conn, err := grpc.NewClient("unix://"+d.containerdSocket(), grpc.WithTransportCredentials(insecure.NewCredentials()))
 	if err != nil {
 		return err
 	}
 	defer func() { _ = conn.Close() }()
-	// Its other services answer before this one, without which the kubelet ends.
+	// The CRI service starts last, and the kubelet exits without it.
 	err = d.poll(ctx, d.Name(), func(ctx context.Context) error {
 		_, err := cri.NewRuntimeServiceClient(conn).Version(ctx, &cri.VersionRequest{})
 		return err
@@ -54,7 +54,7 @@ func (d containerd) Ready(ctx context.Context) error {
 	return d.Ready(ctx)
 }
 
-// Stop ends all pods at once and has the store forget their containers.
+// Stop kills all pods and deletes their containers.
 func (d containerd) Stop(ctx context.Context) error {
 	if !d.running(d.Name()) {
 		return d.stop(d.Name())
@@ -68,7 +68,7 @@ func (d containerd) Stop(ctx context.Context) error {
 			if left == "" {
 				continue
 			}
-			// Containerd clears away what ended at the same time: ask again.
+			// containerd is deleting exited containers concurrently, so retry.
 			if err := run(ctx, "ctr", d.ctr(append(kind, strings.Fields(left)...)...)...); err != nil {
 				return err
 			}

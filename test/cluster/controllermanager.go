@@ -9,7 +9,7 @@ func controllerManager(c *Cluster) part {
 	), "https://" + nodeIP + ":10257/healthz"}
 }
 
-// controllerArgs are those that the scheduler takes, too.
+// controllerArgs are shared with the scheduler.
 func (c *Cluster) controllerArgs(identity string) []string {
 	kubeconfig := c.runPath(identity + ".conf")
 	return []string{

@@ -9,6 +9,6 @@ func etcd(c *Cluster) part {
 		"--listen-peer-urls=http://127.0.0.1:2380",
 		"--cert-file=" + c.cert("apiserver"), "--key-file=" + c.key("apiserver"),
 		"--trusted-ca-file=" + c.cert("ca"), "--client-cert-auth",
-		"--unsafe-no-fsync", // it need not outlive the machine
+		"--unsafe-no-fsync", // the data need not survive a reboot
 	}, etcdURL + "/health"}
 }

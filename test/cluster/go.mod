@@ -1,5 +1,5 @@
-// A one-node Kubernetes with Istio for the end-to-end tests: test equipment,
-// so that what it needs stays out of what ships.
+// A one-node Kubernetes with Istio for the end-to-end tests: a separate module,
+// to keep its dependencies out of Sluice.
 module github.com/sluice-dev/sluice/test/cluster
 
 go 1.26.0

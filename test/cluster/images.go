@@ -30,7 +30,7 @@ type images struct{ inert }
 
 func (i images) Name() string { return "images" }
 
-// A recipe is an image before it is made.
+// A recipe describes an image to build.
 type recipe struct {
 	tag    string
 	based  bool // on Debian with a JRE
@@ -38,8 +38,8 @@ type recipe struct {
 	config v1.Config
 }
 
-// recipes lists all images. Kafka's and ZooKeeper's have the names of the official
-// ones, which they stand in for: a manifest then works on any cluster.
+// recipes lists all images. The Kafka and ZooKeeper stand-ins use the official names, so that
+// manifests work on any cluster.
 func (i images) recipes(ctx context.Context) ([]recipe, error) {
 	envoy, err := i.envoy(ctx)
 	if err != nil {
@@ -69,7 +69,7 @@ func (i images) recipes(ctx context.Context) ([]recipe, error) {
 	return append(list, servers...), err
 }
 
-// layers makes the tars of a recipe. Their names say what is in them.
+// layers builds a recipe's tar files, named after their content.
 func (i images) layers(ctx context.Context, r recipe) ([]string, error) {
 	var paths []string
 	if r.based {
@@ -91,7 +91,7 @@ func (i images) layers(ctx context.Context, r recipe) ([]string, error) {
 	return append(paths, path), err
 }
 
-// Start gives containerd those images that it does not have as they are now.
+// Start imports the images that are missing or outdated in containerd.
 func (i images) Start(ctx context.Context) error {
 	record := filepath.Join(i.store(), "sluice-images.json")
 	have := map[string]string{}
@@ -133,7 +133,7 @@ func (i images) Start(ctx context.Context) error {
 	return os.WriteFile(record, text, 0o644)
 }
 
-// load streams images into containerd; layers that several share go once.
+// load streams images into containerd, sending shared layers once.
 func (c *Cluster) load(ctx context.Context, images map[string]v1.Image) error {
 	tagged := map[name.Tag]v1.Image{}
 	for tag, img := range images {
@@ -153,8 +153,8 @@ func (c *Cluster) load(ctx context.Context, images map[string]v1.Image) error {
 	return nil
 }
 
-// Load puts static programs, and the jar of the Kafka plug-in, into the running cluster
-// as an image, by the recipe of the release's.
+// Load builds an image from binaries and the plugin's jar, as a release does, and imports it into
+// the running cluster.
 func (c *Cluster) Load(ctx context.Context, tag string, files ...string) error {
 	if !c.running("containerd") {
 		return fmt.Errorf("no cluster runs in %s: start it with make cluster", c.state)

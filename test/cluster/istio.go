@@ -7,7 +7,7 @@ type istio struct{ inert }
 func (i istio) Name() string { return "istio" }
 
 func (i istio) Start(ctx context.Context) error {
-	// Applying again would fight with istiod over the fields that it has set since.
+	// Reapplying would conflict with the fields that istiod has set since.
 	if err := i.kubectl(ctx, "", "get", "--namespace=istio-system", "deployment/istiod"); err == nil {
 		return nil
 	}
@@ -24,8 +24,8 @@ func (i istio) Start(ctx context.Context) error {
 	return i.apply(ctx, manifest)
 }
 
-// Ready waits for the injector, too: until istiod has given its webhook a CA, the API
-// server refuses pods in namespaces with injection.
+// Ready also waits for the injector. Until istiod has set its webhook's caBundle, the API server
+// rejects pods in injected namespaces.
 func (i istio) Ready(ctx context.Context) error {
 	if err := i.kubectl(ctx, "", "--namespace=istio-system", "rollout", "status", "deployment/istiod"); err != nil {
 		return err

@@ -12,13 +12,13 @@ import (
 	"github.com/sluice-dev/sluice/release/image"
 )
 
-// The user that the official images of both run as.
+// The user of both official images.
 const appUser = 1000
 
 const binaries = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
-// servers are what has a Java server in it: the official images, and those of others,
-// which stand on the same files, with their own start scripts beside the official one.
+// servers returns the Kafka and ZooKeeper images: the official stand-ins, and vendor variants that
+// add their own start scripts.
 func (c *Cluster) servers(ctx context.Context) ([]recipe, error) {
 	var list []recipe
 	kafka := v1.Config{Cmd: []string{"/etc/kafka/docker/run"}, User: "1000:1000", Env: []string{"PATH=/opt/kafka/bin:" + binaries}}
@@ -52,8 +52,7 @@ func (c *Cluster) servers(ctx context.Context) ([]recipe, error) {
 	return list, nil
 }
 
-// scripts are the files of a product's directory below files/, and the tools that
-// people and tests call in a broker's container.
+// scripts returns a product's files from files/, plus wrappers for its command-line tools.
 func (c *Cluster) scripts(release javaRelease) ([]image.File, error) {
 	var list []image.File
 	root := "files/" + release.product
@@ -80,7 +79,7 @@ func (c *Cluster) scripts(release javaRelease) ([]image.File, error) {
 	return list, err
 }
 
-// jars fetches a release with all that it depends on, to be put into target.
+// jars fetches a release and its dependencies, as files in target.
 func (c *Cluster) jars(ctx context.Context, release javaRelease, target string) ([]image.File, error) {
 	var exclusions, dependencies strings.Builder
 	for _, artifact := range release.exclude {
@@ -114,7 +113,7 @@ func (c *Cluster) jars(ctx context.Context, release javaRelease, target string) 
 	return list, err
 }
 
-// coordinates writes group:artifact:version as Maven's XML has it.
+// coordinates formats group:artifact:version as Maven XML.
 func coordinates(artifact string) string {
 	var xml strings.Builder
 	for i, part := range strings.Split(artifact, ":") {

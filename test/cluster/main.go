@@ -32,8 +32,8 @@ func main() {
 }
 
 func command(ctx context.Context) error {
-	caches, _ := os.UserCacheDir() // without a home directory -state must be given
-	state := flag.String("state", filepath.Join(caches, "sluice", "cluster"), "`directory` of all that the cluster writes")
+	caches, _ := os.UserCacheDir() // -state is required if there is no home directory
+	state := flag.String("state", filepath.Join(caches, "sluice", "cluster"), "`directory` for the cluster's state")
 	assets := flag.String("assets", "../../bin/assets", "`directory` of the programs that make cluster-assets builds")
 	flag.Usage = func() {
 		_, _ = fmt.Fprint(flag.CommandLine.Output(), usage)

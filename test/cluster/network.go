@@ -6,9 +6,8 @@ import (
 	"strconv"
 )
 
-// The node has no route but these: to its pods, to the services (kube-proxy
-// rewrites them before they leave), and to the machine by one pair of interfaces.
-// Nothing that runs in the cluster reaches another machine.
+// The node has routes only to its pods, to Services (rewritten by kube-proxy), and to the host over
+// a veth pair. Nothing in the cluster can reach another machine.
 const (
 	nodeName     = "sluice"
 	hostLink     = "sluice0"
@@ -46,7 +45,7 @@ func (n network) Start(ctx context.Context) error {
 	if err := n.configure("cni/10-sluice.conflist"); err != nil {
 		return err
 	}
-	// The bridge's own plug-in would make it with the first pod only.
+	// The CNI plugin would create the bridge only for the first pod.
 	return n.inside(ctx, "sh", "-ec", `
 		ip link set lo up
 		ip address add `+nodeIP+linkBits+` dev node0

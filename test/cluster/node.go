@@ -12,14 +12,14 @@ import (
 	"time"
 )
 
-// A node is a process that does nothing in mount, network and PID namespaces of its
-// own, which all other parts enter. When it ends, the kernel takes every process,
-// mount, interface and packet filter rule of the cluster away with it.
+// A node is an idle process that holds the mount, network and PID namespaces in which all other
+// parts run. When it exits, the kernel removes the cluster's processes, mounts, interfaces and
+// iptables rules.
 type node struct{ inert }
 
 func (n node) Name() string { return "node" }
 
-// Kernel settings that the kubelet changes and that belong to the whole machine.
+// Machine-wide sysctls that the kubelet changes.
 var tunables = []string{
 	"vm/overcommit_memory", "vm/panic_on_oom", "kernel/panic", "kernel/panic_on_oops", "kernel/keys/root_maxkeys", "kernel/keys/root_maxbytes",
 }
@@ -29,10 +29,10 @@ func (n node) Start(ctx context.Context) error {
 		return nil
 	}
 	if _, err := os.Stat("/sys/class/net/" + hostLink); err == nil {
-		return fmt.Errorf("there is an interface %s already: another cluster runs, with a state directory other than %s", hostLink, n.state)
+		return fmt.Errorf("interface %s already exists: another cluster is running, with a state directory other than %s", hostLink, n.state)
 	}
 	if err := removeControlGroups(); err != nil {
-		return fmt.Errorf("containers of somebody else run in the control group %s: %w", controlGroup, err)
+		return fmt.Errorf("other containers are running in cgroup %s: %w", controlGroup, err)
 	}
 	if err := copyTunables(inKernel, n.kept); err != nil {
 		return err
@@ -45,8 +45,8 @@ func (n node) Start(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	// What the parts leave behind in the places that are nobody's to choose goes to
-	// memory. Volumes with mount propagation need a tree that is shared, with nobody.
+	// Put hard-coded state directories on tmpfs. Mount propagation needs a shared tree, which stays
+	// private to this namespace.
 	return n.inside(ctx, "sh", "-ec", `
 		mount -t proc sluice /proc
 		for dir in /run /var/lib /var/log; do mount -t tmpfs -o mode=0755 sluice $dir; done
@@ -66,8 +66,8 @@ func (n node) Stop(ctx context.Context) error {
 	return n.gone(ctx)
 }
 
-// gone waits for what the kernel clears away in its own time: the interface goes
-// with the network namespace, and a control group can go once it is empty.
+// gone waits for the kernel's asynchronous cleanup: the interface disappears with the network
+// namespace, and a cgroup can be removed once it is empty.
 func (n node) gone(ctx context.Context) error {
 	for {
 		_, err := os.Stat("/sys/class/net/" + hostLink)
@@ -87,10 +87,10 @@ func (n node) gone(ctx context.Context) error {
 	}
 }
 
-// Containerd makes all containers' control groups below this one.
+// containerd creates all container cgroups below this one.
 const controlGroup = "k8s.io"
 
-// removeControlGroups fails when there are processes in them.
+// removeControlGroups fails if they still contain processes.
 func removeControlGroups() error {
 	for _, pattern := range []string{"*/" + controlGroup + "/*", "*/" + controlGroup, controlGroup + "/*", controlGroup} {
 		paths, err := filepath.Glob("/sys/fs/cgroup/" + pattern)
@@ -109,7 +109,7 @@ func removeControlGroups() error {
 	return nil
 }
 
-// copyTunables copies those kernel settings that are there.
+// copyTunables copies the sysctls that exist.
 func copyTunables(from, to func(name string) string) error {
 	for _, name := range tunables {
 		value, err := os.ReadFile(from(name))
@@ -129,10 +129,10 @@ func (n node) kept(name string) string {
 	return n.runPath("sysctl." + strings.ReplaceAll(name, "/", "."))
 }
 
-// permitted says, before anything is changed, why there can be no node.
+// permitted checks the prerequisites before anything is changed.
 func (c *Cluster) permitted() error {
 	if os.Geteuid() != 0 {
-		return errors.New("a node needs root: it makes namespaces, mounts and interfaces")
+		return errors.New("the cluster needs root, to create namespaces, mounts and interfaces")
 	}
 	for _, dir := range []string{"/run/", "/var/lib/", "/var/log/"} {
 		if strings.HasPrefix(c.state+"/", dir) {
@@ -142,7 +142,7 @@ func (c *Cluster) permitted() error {
 	return nil
 }
 
-// capable tries, in namespaces that vanish at once, what a node consists of.
+// capable tries the required operations in temporary namespaces.
 func (c *Cluster) capable(ctx context.Context) error {
 	err := run(ctx, "unshare", "--mount", "--net", "--pid", "--fork", "sh", "-ec", `
 		mount -t tmpfs sluice /mnt
@@ -150,7 +150,7 @@ func (c *Cluster) capable(ctx context.Context) error {
 		mount -t overlay -o lowerdir=/mnt/lower,upperdir=/mnt/upper,workdir=/mnt/work sluice /mnt/merged
 		ip link add cni0 type bridge`)
 	if err != nil {
-		return fmt.Errorf("this machine does not let root make namespaces, mounts or bridges (a container without privileges?): %w", err)
+		return fmt.Errorf("root cannot create namespaces, mounts or bridges here (an unprivileged container?): %w", err)
 	}
 	return nil
 }

@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 )
 
-// pki has kubeadm make the certificates, and a kubeconfig for everybody who talks to
-// the API server. All of it lives as long as the cluster.
+// pki uses kubeadm to generate the certificates and each component's kubeconfig. They are deleted
+// with the cluster.
 func (c *Cluster) pki(ctx context.Context) error {
 	if _, err := os.Stat(c.kubeconfig()); err == nil {
 		return nil
@@ -29,12 +29,12 @@ func (c *Cluster) pki(ctx context.Context) error {
 	if err := c.write("kube-proxy.conf", proxy); err != nil {
 		return err
 	}
-	// It comes last: it says that all the others are there.
+	// Written last, so that its presence implies all the others.
 	return os.Rename(c.runPath("super-admin.conf"), c.kubeconfig())
 }
 
 func (c *Cluster) cert(name string) string { return c.runPath("pki", name+".crt") }
 func (c *Cluster) key(name string) string  { return c.runPath("pki", name+".key") }
 
-// kubeconfig is the one that people use, so it has a short path.
+// kubeconfig returns the admin kubeconfig, which has a short path for users.
 func (c *Cluster) kubeconfig() string { return filepath.Join(c.state, "kubeconfig") }

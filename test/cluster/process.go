@@ -14,8 +14,8 @@ import (
 	"time"
 )
 
-// spawn starts a program inside the node, in a session of its own so that it
-// outlives us, with its output in logs/name.log. One that runs already is kept.
+// spawn starts a program in the node, unless it is already running. It gets its own session, so
+// that it outlives this command, and logs to logs/NAME.log.
 func (c *Cluster) spawn(name string, argv ...string) error {
 	if c.running(name) {
 		return nil
@@ -29,20 +29,20 @@ func (c *Cluster) launch(name string, argv []string, attr *syscall.SysProcAttr) 
 		return err
 	}
 	defer func() { _ = log.Close() }()
-	cmd := exec.CommandContext(context.Background(), argv[0], argv[1:]...) // no command of ours ends it but down
+	cmd := exec.CommandContext(context.Background(), argv[0], argv[1:]...) // only down stops it
 	cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = log, log, attr
 	if err := cmd.Start(); err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
 	started, err := startTime(cmd.Process.Pid)
 	if err != nil {
-		return fmt.Errorf("%s ended at once; its log is %s", name, c.logFile(name))
+		return fmt.Errorf("%s exited immediately; see %s", name, c.logFile(name))
 	}
-	go func() { _ = cmd.Wait() }() // or it would stay a zombie, which looks alive
+	go func() { _ = cmd.Wait() }() // reap it, or the zombie would look alive
 	return os.WriteFile(c.pidFile(name), []byte(fmt.Sprintf("%d %s\n", cmd.Process.Pid, started)), 0o644)
 }
 
-// enter is how to start a program in the node's namespaces.
+// enter returns the arguments that run a program in the node's namespaces.
 func (c *Cluster) enter() []string {
 	pid, _ := c.pid("node")
 	return []string{"--target", strconv.Itoa(pid), "--mount", "--net", "--pid", "--"}
@@ -53,7 +53,7 @@ func (c *Cluster) inside(ctx context.Context, argv ...string) error {
 	return run(ctx, "nsenter", append(c.enter(), argv...)...)
 }
 
-// run runs a program and puts what it said into the error.
+// run runs a program and includes its output in any error.
 func run(ctx context.Context, name string, args ...string) error {
 	out, err := exec.CommandContext(ctx, name, args...).CombinedOutput()
 	if err != nil {
@@ -62,7 +62,7 @@ func run(ctx context.Context, name string, args ...string) error {
 	return nil
 }
 
-// output is what a program printed, without the line's end.
+// output returns a program's output without the trailing newline.
 func output(ctx context.Context, name string, args ...string) (string, error) {
 	cmd := exec.CommandContext(ctx, name, args...)
 	cmd.Stderr = os.Stderr
@@ -78,8 +78,8 @@ func (c *Cluster) running(name string) bool {
 	return ok
 }
 
-// pid is the recorded process, if that still runs: a number alone may belong to
-// somebody else by now, so the start time must agree.
+// pid returns the recorded process if it is still running. PIDs are reused, so the start time must
+// match too.
 func (c *Cluster) pid(name string) (int, bool) {
 	record, err := os.ReadFile(c.pidFile(name))
 	if err != nil {
@@ -105,7 +105,7 @@ func startTime(pid int) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	// The second field, the program's name in brackets, may hold anything.
+	// The second field, the command name in parentheses, can contain any character.
 	fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))
 	if fields[0] == "Z" || fields[0] == "X" {
 		return "", errZombie
@@ -113,8 +113,8 @@ func startTime(pid int) (string, error) {
 	return fields[19], nil
 }
 
-// stop ends what spawn started. The signal goes to the whole session's group:
-// nsenter waits outside the PID namespace for the program inside it.
+// stop signals the whole process group of a spawned program, because nsenter waits outside the PID
+// namespace.
 func (c *Cluster) stop(name string) error {
 	pid, ok := c.pid(name)
 	if !ok {
@@ -128,7 +128,7 @@ func (c *Cluster) stop(name string) error {
 			}
 		}
 	}
-	return fmt.Errorf("%s: process %d does not end", name, pid)
+	return fmt.Errorf("%s: process %d did not exit", name, pid)
 }
 
 func (c *Cluster) pidFile(name string) string { return c.runPath(name + ".pid") }
@@ -141,8 +141,7 @@ func removeFile(path string) error {
 	return nil
 }
 
-// poll asks until there is no error, the program called name has ended, or time
-// is up.
+// poll retries until there is no error, the named program exits, or the timeout expires.
 func (c *Cluster) poll(ctx context.Context, name string, ask func(context.Context) error) error {
 	for {
 		err := ask(ctx)

@@ -2,13 +2,13 @@ package main
 
 import "context"
 
-// A program is a part that is one process in the node.
+// A program is a part that consists of one process in the node.
 type program struct {
 	*Cluster
 	name   string
-	config string // the file of files/ that it reads, if there is one
+	config string // its config template in files/, if any
 	args   []string
-	health string // the URL of its own health check
+	health string // the URL of its health endpoint
 }
 
 func (p program) Name() string { return p.name }
@@ -26,7 +26,7 @@ func (p program) Ready(ctx context.Context) error { return p.healthy(ctx, p.name
 
 func (p program) Stop(context.Context) error { return p.stop(p.name) }
 
-// An inert part is ready when it has been started, and goes with the node.
+// An inert part is ready once started, and needs no stopping.
 type inert struct{ *Cluster }
 
 func (inert) Ready(context.Context) error { return nil }

@@ -12,7 +12,7 @@ import (
 //go:embed files
 var files embed.FS
 
-// render returns a file of files/ with the cluster's own names and addresses in it.
+// render executes a template from files/ with the cluster's names and addresses.
 func (c *Cluster) render(name string) (string, error) {
 	parsed, err := template.New(path.Base(name)).Option("missingkey=error").ParseFS(files, "files/"+name)
 	if err != nil {
@@ -36,7 +36,7 @@ func (c *Cluster) render(name string) (string, error) {
 	return text.String(), err
 }
 
-// configure writes a file of files/ to where the programs find it.
+// configure renders a template into the run directory.
 func (c *Cluster) configure(name string) error {
 	text, err := c.render(name)
 	if err != nil {

@@ -1,5 +1,5 @@
-// CoreDNS with the plugins that the cluster's configuration names. The others are most
-// of what there is to compile, among them clients of every cloud.
+// CoreDNS with only the plugins that the test cluster uses. The others, with their cloud SDKs,
+// would dominate the build time.
 package main
 
 import (

@@ -51,7 +51,7 @@ func TestInitOrderingTimesOut(t *testing.T) {
 // startWithMissingDependency starts one pod per sidecar kind that waits for a missing dependency.
 func startWithMissingDependency(t *testing.T, namespace string) (pods []string) {
 	t.Helper()
-	apply(t, namespace, "in-vain.yaml", map[string]any{"Kafka": kafkaOnZooKeeper, "Sidecars": map[string]bool{"native": true, "classic": false}})
+	apply(t, namespace, "init-timeout.yaml", map[string]any{"Kafka": kafkaOnZooKeeper, "Sidecars": map[string]bool{"native": true, "classic": false}})
 	return []string{"native", "classic"}
 }
 

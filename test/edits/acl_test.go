@@ -2,7 +2,7 @@ package edits
 
 const lastACL = "      - resource:\n          type: cluster\n        operations: [IdempotentWrite]\n"
 
-// aclOf is an entry of the ACLs of a KafkaUser.
+// aclOf returns an ACL entry of a KafkaUser.
 func aclOf(resource, name, more string) string {
 	text := "      - resource:\n          type: " + resource + "\n"
 	if name != "" {

@@ -1,6 +1,6 @@
-// Package edits changes one thing of a correct deployment at a time, and demands that
-// exactly one rule finds it, where it was changed. The deployments are in deployments/;
-// the edits are in a table for each group of rules.
+// Package edits makes one change at a time to a correct deployment, and checks that exactly one
+// rule reports it, on the changed line. The deployments are in deployments/, and each rule group
+// has a table of edits.
 package edits
 
 import (
@@ -18,25 +18,24 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// edit is one change of a deployment that a rule has to find.
+// edit is one change that a rule must report.
 type edit struct {
-	// rule is the rule that finds it, and nothing else does.
+	// rule is the only rule that may report it.
 	rule string
 	// deployment is the file in deployments/, without its extension.
 	deployment string
-	// old is a text that the file has once, new is what takes its place.
+	// old occurs once in the file, and is replaced with new.
 	old, new string
-	// at is a text that the edited file has once, in the line of the finding. Empty stands
-	// for the first line that was changed.
+	// at occurs once in the edited file, on the finding's line. Empty means the first changed line.
 	at string
-	// fixed takes the place of old where check --fix makes something else of new than old.
+	// fixed is the result of check --fix, if that differs from old.
 	fixed string
-	// without is the kind and name of an object that is taken out, in the place of old. The
-	// files are said to be complete then.
+	// without is the kind and name of an object to remove instead. The check then runs with
+	// --complete.
 	without string
 }
 
-// flags are those of the commands that look at the edited deployment.
+// flags are extra CLI flags for the edited deployment.
 func (e *edit) flags() []string {
 	if e.without != "" {
 		return []string{"--as-written", "--complete"}
@@ -44,7 +43,7 @@ func (e *edit) flags() []string {
 	return []string{"--as-written"}
 }
 
-// edits are all edits, by the group of their rules.
+// edits maps rule groups to their edits.
 var edits = slices.Concat(aclEdits, identityEdits, meshEdits, quorumEdits, resourceEdits, securityEdits, versionEdits)
 
 // deployments lists the deployments.
@@ -57,7 +56,7 @@ func deployments(t *testing.T) []string {
 	return files
 }
 
-// check judges a manifest and returns the findings.
+// check runs sluice check on a manifest and returns the findings.
 func check(t *testing.T, manifest []byte, flags ...string) []verdict.Finding {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "manifest.yaml")
@@ -78,7 +77,7 @@ func check(t *testing.T, manifest []byte, flags ...string) []verdict.Finding {
 	return said.Findings
 }
 
-func TestCorrectDeploymentsRaiseNoAlarm(t *testing.T) {
+func TestCorrectDeploymentsHaveNoFindings(t *testing.T) {
 	for _, file := range deployments(t) {
 		manifest, err := os.ReadFile(file)
 		if err != nil {
@@ -94,7 +93,7 @@ func TestCorrectDeploymentsRaiseNoAlarm(t *testing.T) {
 	}
 }
 
-func TestOneEditMakesOneRuleSpeak(t *testing.T) {
+func TestEachEditTriggersOneRule(t *testing.T) {
 	for _, e := range edits {
 		t.Run(e.rule+" "+e.deployment, func(t *testing.T) {
 			manifest, err := os.ReadFile(filepath.Join("deployments", e.deployment+".yaml"))
@@ -117,8 +116,8 @@ func TestOneEditMakesOneRuleSpeak(t *testing.T) {
 	}
 }
 
-// TestFixesRestoreTheDeployment runs check --fix over each edited deployment. Where there is
-// no fix, or not for this edit, the file stays as it is.
+// TestFixesRestoreTheDeployment runs check --fix on each edited deployment. A file without an
+// applicable fix must stay unchanged.
 func TestFixesRestoreTheDeployment(t *testing.T) {
 	restored := map[string]bool{}
 	for _, e := range edits {
@@ -171,7 +170,7 @@ func difference(wanted, got string) string {
 	return fmt.Sprintf("%d lines, want %d\n", len(b), len(a))
 }
 
-// apply makes the edit. line is where the rule has to find it.
+// apply makes the edit, and returns the line on which the finding is expected.
 func (e *edit) apply(t *testing.T, manifest string) (edited string, line int) {
 	t.Helper()
 	if e.without != "" {
@@ -195,8 +194,7 @@ func (e *edit) apply(t *testing.T, manifest string) (edited string, line int) {
 	return edited, strings.Count(above, "\n") + 1
 }
 
-// documentOf returns the document of an object, with the line in front that parts it from the
-// one before.
+// documentOf returns an object's document, including the separator before it.
 func documentOf(t *testing.T, manifest, object string) string {
 	t.Helper()
 	kind, name, _ := strings.Cut(object, " ")
@@ -209,7 +207,7 @@ func documentOf(t *testing.T, manifest, object string) string {
 	return ""
 }
 
-// where says what was found where.
+// where formats findings with their locations.
 func where(findings []verdict.Finding) string {
 	var all []string
 	for _, finding := range findings {

@@ -1,6 +1,6 @@
 package edits
 
-// dirs is the variable before which others are put in.
+// dirs is the variable before which edits insert new ones.
 const dirs = "            - name: KAFKA_LOG_DIRS\n"
 
 // variable is an entry of a container's env, as the deployments write it.

@@ -1,6 +1,6 @@
 package edits
 
-// serversOfGateway are the names of the first server of a Gateway, and the servers behind it.
+// serversOfGateway is the text of a Gateway from its first server's hosts to the last server.
 const serversOfGateway = `      hosts: [kafka.example.org]
     - port:
         number: 9094

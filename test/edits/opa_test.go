@@ -14,8 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// TestOPAFindsTheSame runs the rules as they stand in the repository over what sluice facts
-// prints, in OPA alone.
+// TestOPAFindsTheSame evaluates the rule files in plain OPA, on the output of sluice facts.
 func TestOPAFindsTheSame(t *testing.T) {
 	prepared, err := rego.New(rego.Query("data.main.findings"), rego.Load([]string{"../../policies/rules"}, nil)).PrepareForEval(t.Context())
 	if err != nil {

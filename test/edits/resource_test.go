@@ -1,7 +1,7 @@
 package edits
 
-// resourceEdits are of operators' resources, which rules of several groups judge by what
-// they say of their pods.
+// resourceEdits change the pod settings in operators' resources, which rules of several groups
+// check.
 var resourceEdits = []edit{
 	{rule: "quorum/even-number-of-voters", deployment: "strimzi-pools", old: "replicas: 3\n  roles: [controller]", new: "replicas: 4\n  roles: [controller]"},
 	{rule: "quorum/data-on-empty-dir", deployment: "strimzi-pools", old: "type: persistent-claim\n        size: 20Gi\n        kraftMetadata", new: "type: ephemeral\n        kraftMetadata"},

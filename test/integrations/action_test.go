@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// action is what a runner of GitHub's reads of action.yml.
+// action is the parsed action.yml.
 type action struct {
 	Inputs map[string]struct {
 		Default string `json:"default"`
@@ -22,8 +22,8 @@ type action struct {
 	} `json:"runs"`
 }
 
-// act runs the steps that are scripts, as a runner does: with the inputs in place of the
-// expressions, in bash that stops at the first failure. No runner runs here.
+// act runs the action's script steps as GitHub's runner would: with the inputs substituted, in bash
+// -e.
 func act(t *testing.T, directory string, inputs map[string]string) (said, summary string, err error) {
 	t.Helper()
 	content, err := os.ReadFile(filepath.Join(root, "action.yml"))
@@ -78,14 +78,14 @@ func TestTheActionMarksTheLinesOfAPullRequest(t *testing.T) {
 	}
 }
 
-func TestTheActionPassesWhatIsInOrder(t *testing.T) {
+func TestActionPassesValidManifests(t *testing.T) {
 	directory := written(t, map[string]string{"zookeeper.yaml": example(t, "zookeeper.yaml"), "namespace.yaml": example(t, "namespace.yaml")})
 	if said, _, err := act(t, directory, map[string]string{"files": "zookeeper.yaml", "context": "namespace.yaml"}); err != nil {
 		t.Errorf("%v: %s", err, said)
 	}
 }
 
-func TestTheActionMissesWhatIsInNoFile(t *testing.T) {
+func TestActionReportsMissingCompanions(t *testing.T) {
 	directory := written(t, map[string]string{"zookeeper.yaml": example(t, "zookeeper.yaml"), "namespace.yaml": example(t, "namespace.yaml")})
 	said, _, err := act(t, directory, map[string]string{"files": "zookeeper.yaml", "context": "namespace.yaml", "complete": "true"})
 	if err != nil {

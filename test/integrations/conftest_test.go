@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// conftest takes each subject of the facts for a file of its own, as OPA does not.
+// Unlike OPA, conftest evaluates each element of the input array separately.
 func TestConftestFindsWhatCheckFinds(t *testing.T) {
 	directory := written(t, map[string]string{
 		"kafka.yaml": example(t, "kafka.yaml"), "namespace.yaml": example(t, "namespace.yaml"), "zookeeper.yaml": example(t, "zookeeper.yaml"),

@@ -1,5 +1,5 @@
-// Package integrations runs Sluice in the tools of others, as docs/files.md shows it: those
-// that render manifests, and those that look at a pull request.
+// Package integrations runs Sluice in the third-party tools that docs/files.md describes: manifest
+// renderers and pull request checks.
 package integrations
 
 import (
@@ -11,11 +11,10 @@ import (
 	"testing"
 )
 
-// root is the project.
+// root is the repository's root.
 const root = "../.."
 
-// tool returns a program that make built for the tests: the one in the environment
-// variable, or the one in bin/tools.
+// tool returns the path of a third-party tool, from an environment variable or bin/tools.
 func tool(t *testing.T, variable, name string) string {
 	t.Helper()
 	if given := os.Getenv(variable); given != "" {
@@ -37,11 +36,10 @@ func absolute(t *testing.T, path string) string {
 	return found
 }
 
-// buildFlags are those of make build, which has compiled everything already: without them
-// the program would be compiled anew for each directory in which it is built.
+// buildFlags match those of make build, so that the build cache is reused.
 const buildFlags = "GOFLAGS=-trimpath -buildvcs=false"
 
-// sluice builds the program into a directory of the test.
+// sluice builds the CLI into a temporary directory.
 func sluice(t *testing.T) string {
 	t.Helper()
 	program := filepath.Join(t.TempDir(), "sluice")
@@ -53,7 +51,7 @@ func sluice(t *testing.T) string {
 	return program
 }
 
-// written writes files into a directory of the test.
+// written writes files to a temporary directory.
 func written(t *testing.T, files map[string]string) string {
 	t.Helper()
 	directory := t.TempDir()
@@ -69,7 +67,7 @@ func written(t *testing.T, files map[string]string) string {
 	return directory
 }
 
-// example is one of the project's examples.
+// example returns a file from examples/.
 func example(t *testing.T, name string) string {
 	t.Helper()
 	content, err := os.ReadFile(filepath.Join(root, "examples", name))
@@ -90,7 +88,7 @@ func in(directory string, env []string, program string, arguments ...string) (st
 	return out.String(), failed.String(), err
 }
 
-// contains demands each of the lines or words.
+// contains fails unless the text contains every expected string.
 func contains(t *testing.T, text string, wanted ...string) {
 	t.Helper()
 	for _, want := range wanted {

@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// preCommit runs pre-commit in a repository with the examples, with the hooks as they
-// stand in the project. It builds Sluice itself, as it does for everybody.
+// preCommit runs pre-commit with the repository's hooks, in a repository with the examples.
+// pre-commit builds Sluice itself, as it does for users.
 func preCommit(t *testing.T, hook string) (directory, said string, err error) {
 	t.Helper()
 	directory = written(t, map[string]string{"manifests/kafka.yaml": example(t, "kafka.yaml"), "manifests/zookeeper.yaml": example(t, "zookeeper.yaml")})

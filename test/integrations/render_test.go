@@ -2,7 +2,7 @@ package integrations
 
 import "testing"
 
-// changed is what inject writes into the example of ZooKeeper.
+// changed is the text that inject adds to the ZooKeeper example.
 var changed = []string{"enableServiceLinks: false", `proxy.istio.io/config: '{"holdApplicationUntilProxyStarts":true}'`}
 
 func TestHelmRendersThroughInject(t *testing.T) {
@@ -20,7 +20,7 @@ func TestHelmRendersThroughInject(t *testing.T) {
 	contains(t, stdout, append(changed, "# the chart's default")...)
 }
 
-// A KRM function takes a ResourceList on standard input and gives it back.
+// A KRM function reads a ResourceList from stdin and writes it to stdout.
 func TestKustomizeBuildsThroughInject(t *testing.T) {
 	directory := written(t, map[string]string{
 		"kustomization.yaml": "resources: [zookeeper.yaml]\ntransformers: [sluice.yaml]\n",

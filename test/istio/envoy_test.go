@@ -20,13 +20,13 @@ import (
 	"github.com/sluice-dev/sluice/links"
 )
 
-// wire is how a connection comes: the protocols are those of its TLS.
+// wire describes a connection's transport and its ALPN protocols.
 type wire struct {
 	links.Wire
 	protocols []string
 }
 
-// sends reads how a cluster dials an endpoint with that metadata.
+// sends returns the transport that a cluster uses for an endpoint with that metadata.
 func sends(t *testing.T, c *cluster.Cluster, endpoint *core.Metadata) wire {
 	t.Helper()
 	socket := c.GetTransportSocket()
@@ -50,7 +50,7 @@ func sends(t *testing.T, c *cluster.Cluster, endpoint *core.Metadata) wire {
 	return wire{links.Originated, protocols}
 }
 
-// leavingBy returns the cluster to which a client's proxy gives what no other listener takes.
+// leavingBy returns the cluster for outbound traffic that matches no listener.
 func leavingBy(t *testing.T, outbound *listener.Listener) string {
 	t.Helper()
 	for _, chain := range append(outbound.GetFilterChains(), outbound.GetDefaultFilterChain()) {
@@ -68,7 +68,7 @@ func leavingBy(t *testing.T, outbound *listener.Listener) string {
 	return ""
 }
 
-// within reports whether metadata has all that is wanted.
+// within reports whether metadata contains all wanted fields.
 func within(wanted, metadata *structpb.Struct) bool {
 	for key, value := range wanted.GetFields() {
 		if !proto.Equal(value, metadata.GetFields()[key]) {
@@ -78,8 +78,8 @@ func within(wanted, metadata *structpb.Struct) bool {
 	return true
 }
 
-// chainFor finds the filter chain for a connection in the order of Envoy: what fits a criterion
-// exactly leaves out what has none. It is nil where there is none.
+// chainFor selects a filter chain as Envoy does: an exact match on a criterion excludes chains
+// without that criterion. It returns nil if none matches.
 func chainFor(t *testing.T, l *listener.Listener, port int, as wire) *listener.FilterChain {
 	t.Helper()
 	transport, protocols := "raw_buffer", []string(nil)
@@ -122,7 +122,7 @@ func narrow(chains []*listener.FilterChain, match func(*listener.FilterChainMatc
 	return others
 }
 
-// inspectsTLS reports whether a listener looks for TLS on a port.
+// inspectsTLS reports whether a listener runs the TLS inspector on a port.
 func inspectsTLS(t *testing.T, l *listener.Listener, port int) bool {
 	t.Helper()
 	for _, filter := range l.GetListenerFilters() {
@@ -147,8 +147,8 @@ func covers(t *testing.T, predicate *listener.ListenerFilterChainMatchPredicate,
 	return false
 }
 
-// takes reports whether a connection comes through a chain to an application that does no TLS. Who
-// has not the mesh's certificates cannot prove who it is.
+// takes reports whether a chain delivers a connection to a plaintext application. Only Istio mTLS
+// carries an identity.
 func takes(chain *listener.FilterChain, as wire) bool {
 	if chain.GetTransportSocket() != nil {
 		return as.Wire == links.Mutual
@@ -156,13 +156,13 @@ func takes(chain *listener.FilterChain, as wire) bool {
 	return chain != nil && as.Wire == links.Plain
 }
 
-// client is what RBAC filters look at. It has no identity without the mesh's mTLS.
+// client is the input of RBAC filters. It has a principal only with Istio mTLS.
 type client struct {
 	identity string
 	port     int
 }
 
-// admits reports whether all RBAC filters of a chain let a client in.
+// admits reports whether all RBAC filters of a chain allow a client.
 func admits(t *testing.T, chain *listener.FilterChain, who client) bool {
 	t.Helper()
 	for _, filter := range chain.GetFilters() {

@@ -20,9 +20,9 @@ import (
 	"github.com/sluice-dev/sluice/surroundings/surroundingstest"
 )
 
-// Clients that dial a broker by its name come to another one where the gateway takes off TLS: Istio gives a
-// server the route of the first VirtualService, and a client's name decides nothing any more.
-func TestIstioLeadsAllNamesOfATerminatedServerToOneBroker(t *testing.T) {
+// If the gateway terminates TLS, Istio gives each server the route of the first VirtualService and
+// ignores SNI, so clients reach the wrong broker.
+func TestTLSTerminationRoutesAllHostsToOneBroker(t *testing.T) {
 	for _, scope := range log.Scopes() {
 		scope.SetOutputLevel(log.NoneLevel)
 	}
@@ -53,9 +53,8 @@ var behindGateways = []string{
 	"apiVersion: v1\nkind: Service\nmetadata: {name: kafka, namespace: orders}\nspec: {clusterIP: 10.96.0.2, ports: [{name: tcp-kafka, port: 9092}, {name: tcp-other, port: 9093}]}\n",
 }
 
-// Where a connection from outside goes is what Envoy would do with the configuration that istiod writes
-// for the gateway.
-func TestWaysAreWhatIstioMakesOfThem(t *testing.T) {
+// The modeled route of an external connection must match the gateway config that istiod generates.
+func TestGatewayRoutesMatchIstio(t *testing.T) {
 	for _, scope := range log.Scopes() {
 		scope.SetOutputLevel(log.NoneLevel)
 	}
@@ -134,7 +133,7 @@ func randomGateway(r *rand.Rand) []string {
 	return objects
 }
 
-// listenersOf are those that istiod writes for the gateway, by their ports.
+// listenersOf returns the gateway's generated listeners by port.
 func listenersOf(t *testing.T, objects []string) map[int]*listener.Listener {
 	t.Helper()
 	configs, _, err := crd.ParseInputs(strings.Join(objects, "\n---\n"))
@@ -157,8 +156,8 @@ func listenersOf(t *testing.T, objects []string) map[int]*listener.Listener {
 	return all
 }
 
-// leads returns the cluster to which a listener gives a connection for a host: the most exact name
-// counts, and one without names takes the rest.
+// leads returns the cluster for an SNI host: the most specific match wins, and a chain without
+// names is the default.
 func leads(t *testing.T, l *listener.Listener, host string) string {
 	t.Helper()
 	cluster, longest := "", -1

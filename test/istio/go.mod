@@ -183,7 +183,7 @@ require (
 
 replace github.com/sluice-dev/sluice => ../..
 
-// Releases of what the commit's own go.mod names by commits before them.
+// Tagged releases of modules that Istio's go.mod pins to earlier commits.
 replace (
 	github.com/envoyproxy/go-control-plane/contrib => github.com/envoyproxy/go-control-plane/contrib v1.36.1-0.20260729145720-a2d8c7492908
 	github.com/envoyproxy/go-control-plane/envoy => github.com/envoyproxy/go-control-plane/envoy v1.40.0

@@ -15,7 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// filtering is a cluster of which nobody can see the filters.
+// filtering is a cluster state whose EnvoyFilters are not visible.
 type filtering struct{ injecting }
 
 func (f filtering) Object(ctx context.Context, kind surroundings.Kind, namespace, name string) (surroundings.Object, surroundings.Knowledge) {
@@ -25,8 +25,8 @@ func (f filtering) Object(ctx context.Context, kind surroundings.Kind, namespace
 	return f.injecting.Object(ctx, kind, namespace, name)
 }
 
-// A broker whose manifest has the whole identity gets no other pod with the webhook than
-// without it, and Istio's injector gives its proxy the secret.
+// A manifest with mesh identity injected gives the same pod with and without the webhook, and
+// Istio's injector keeps the sidecar's secret variable.
 func TestAnIdentityInFilesNeedsNoWebhook(t *testing.T) {
 	const manifest = `{"apiVersion":"v1","kind":"Pod","metadata":{"name":"kafka-0","namespace":"kafka"},"spec":{"serviceAccountName":"kafka","containers":[
 		{"name":"kafka","image":"apache/kafka:4.1.0","env":[{"name":"KAFKA_LISTENERS","value":"PLAINTEXT://:9092"},{"name":"KAFKA_PROCESS_ROLES","value":"broker"}]}]}}`

@@ -1,7 +1,5 @@
-// Package istio runs Istio's sidecar injector inside a test, so that what
-// Sluice meets after Istio's webhook is what istiod really writes: the webhook,
-// the injection template and the default values are those of the Istio module
-// that go.mod names.
+// Package istio runs Istio's real sidecar injector and config generator in tests. The webhook, the
+// injection template and the default values come from the Istio module in go.mod.
 package istio
 
 import (
@@ -32,24 +30,22 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// Options are the settings of the mesh. The zero value is Istio as it installs
-// itself on nodes that are too old for native sidecars.
+// Options configure the mesh. The zero value is a default installation with classic sidecars.
 type Options struct {
-	// Native runs the proxy as an init container that restarts, which is
-	// Istio's own choice once every kubelet supports it.
+	// Native injects a native sidecar, which Istio does by default once all kubelets support it.
 	Native bool
 	// Hold sets holdApplicationUntilProxyStarts for the whole mesh.
 	Hold bool
 }
 
-// Injector is istiod's injection webhook. As an [http.Handler] it is istiod's
-// own, which answers an AdmissionReview posted to /inject.
+// Injector is istiod's injection webhook. As an [http.Handler] it serves AdmissionReviews on
+// /inject.
 type Injector struct {
 	http.Handler
 }
 
-// New renders Istio's charts with the options and starts the webhook on the
-// result, as istiod does on the two ConfigMaps of an installation.
+// New renders Istio's charts with the options, and starts the webhook on the resulting ConfigMaps,
+// as istiod does.
 func New(options Options) (*Injector, error) {
 	// The webhook logs every request, which would drown a benchmark.
 	for _, scope := range log.Scopes() {
@@ -72,8 +68,8 @@ func New(options Options) (*Injector, error) {
 		return nil, err
 	}
 
-	// Istio chooses the kind of sidecar by the nodes. Its switch for all of
-	// them is global to the process, where tests need both kinds.
+	// Istio selects the sidecar kind from the nodes' versions. Its override is process-wide, and
+	// the tests need both kinds.
 	kubelet := "v1.32.0"
 	if options.Native {
 		kubelet = "v1.36.3"
@@ -82,7 +78,7 @@ func New(options Options) (*Injector, error) {
 		ObjectMeta: metav1.ObjectMeta{Name: "node"},
 		Status:     corev1.NodeStatus{NodeInfo: corev1.NodeSystemInfo{KubeletVersion: kubelet}},
 	})
-	// The node never changes: once read there is nothing left to watch.
+	// The node never changes, so stop watching after the first sync.
 	stop := make(chan struct{})
 	defer close(stop)
 	clusters.Add(constants.DefaultClusterName, client, stop)
@@ -90,9 +86,8 @@ func New(options Options) (*Injector, error) {
 	return &Injector{mux}, nil
 }
 
-// Inject sends a pod, alone or in an AdmissionReview of an API server, through
-// the webhook. It returns the pod with Istio's JSON patch applied, and the
-// patch, which is nil where Istio leaves the pod alone.
+// Inject sends a pod or an AdmissionReview through the webhook. It returns the patched pod and the
+// JSON patch, which is nil if Istio did not inject.
 func (i *Injector) Inject(ctx context.Context, pod []byte) (patched, patch []byte, err error) {
 	review, err := reviewOf(pod)
 	if err != nil {
@@ -135,8 +130,8 @@ func reviewOf(object []byte) (*admissionv1.AdmissionReview, error) {
 		return nil, err
 	}
 	pod.Namespace = cmp.Or(pod.Namespace, metav1.NamespaceDefault)
-	// Istio's patch adds to objects, such as a container's resources, that a
-	// pod of the API server has even when they are empty.
+	// Istio's patch adds to objects, such as a container's resources, that the API server always
+	// serializes.
 	raw, err := json.Marshal(pod)
 	if err != nil {
 		return nil, err
@@ -152,16 +147,15 @@ func reviewOf(object []byte) (*admissionv1.AdmissionReview, error) {
 	return review, nil
 }
 
-// installation is what istiod reads of an installation of Istio: the mesh, the
-// injection templates and the values they are rendered with. It is the
-// webhook's watcher, of a configuration that never changes.
+// installation holds the mesh config, injection templates and values of an Istio installation. It
+// implements the webhook's config watcher, and never changes.
 type installation struct {
 	mesh   *meshconfig.MeshConfig
 	config inject.Config
 	values string
 }
 
-// install renders the charts that the Istio module embeds, for istiod alone.
+// install renders the istiod charts embedded in the Istio module.
 func install(options Options) (*installation, error) {
 	set := []string{"profile=minimal"}
 	if options.Hold {
@@ -193,7 +187,7 @@ func install(options Options) (*installation, error) {
 	return i, nil
 }
 
-// Get is the watcher's only method with work to do.
+// Get returns the injection config and values.
 func (i *installation) Get() (*inject.Config, string, error)        { return &i.config, i.values, nil }
 func (*installation) SetHandler(func(*inject.Config, string) error) {}
 func (*installation) Run(<-chan struct{})                           {}

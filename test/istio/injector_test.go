@@ -101,8 +101,8 @@ func TestInjectRefuses(t *testing.T) {
 	}
 }
 
-// BenchmarkInjector is Istio's part of the admission of one pod, without the
-// network: the review that the benchmarks of Sluice read too.
+// BenchmarkInjector measures Istio's injection of the same review that Sluice's benchmarks use,
+// without the network.
 func BenchmarkInjector(b *testing.B) {
 	body, err := os.ReadFile("../bench/testdata/review.json")
 	if err != nil {

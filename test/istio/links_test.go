@@ -24,7 +24,7 @@ import (
 	"github.com/sluice-dev/sluice/surroundings/surroundingstest"
 )
 
-// enough connections come from meshes that together have every feature.
+// enough is the number of connections at which the random meshes cover every feature.
 const enough = 2000
 
 var (
@@ -32,9 +32,9 @@ var (
 	firstMesh   = flag.Uint64("mesh", 1, "the `seed` of the first of the random meshes")
 )
 
-// What links says of connections in random meshes is what Envoy would do with the configuration that
-// istiod writes for both sides.
-func TestLinksAreWhatIstioMakesOfThem(t *testing.T) {
+// For random meshes, package links must agree with the Envoy config that istiod generates for both
+// ends.
+func TestConnectionsMatchIstio(t *testing.T) {
 	for _, scope := range log.Scopes() {
 		scope.SetOutputLevel(log.NoneLevel)
 	}
@@ -59,7 +59,7 @@ func TestLinksAreWhatIstioMakesOfThem(t *testing.T) {
 	}
 }
 
-// comparison is a mesh as both sides see it.
+// comparison is one mesh, as both Sluice and Istio model it.
 type comparison struct {
 	*randomMesh
 	t                 *testing.T
@@ -70,12 +70,12 @@ type comparison struct {
 	compared, refused int
 }
 
-// proxy is what istiod writes for the sidecar of a pod.
+// proxy is the generated config of a pod's sidecar.
 type proxy struct {
 	*model.Proxy
 	clusters map[string]*cluster.Cluster
 	inbound  *listener.Listener
-	// leaving is the cluster for what the mesh does not know.
+	// leaving is the cluster for unknown destinations.
 	leaving string
 }
 
@@ -90,7 +90,7 @@ func compare(t *testing.T, m *randomMesh) *comparison {
 		t.Fatal(err)
 	}
 	for i := range objects {
-		objects[i].Domain = "cluster.local" // without which short names mean nothing
+		objects[i].Domain = "cluster.local" // needed to resolve short names
 	}
 	c := &comparison{randomMesh: m, t: t, ends: map[string]*links.End{}, proxies: map[string]*proxy{}}
 	c.istiod = xds.NewFakeDiscoveryServer(t, xds.FakeOptions{
@@ -159,7 +159,7 @@ func (c *comparison) connect(from randomPod, service randomService, port randomP
 	c.compared++
 	number := port.target
 	if service.headless {
-		number = port.number // the client dials the pod itself
+		number = port.number // the client connects directly to the pod
 	}
 	called := fmt.Sprintf("%s to %s.%s:%d at %s:%d", from.name, service.name, service.namespace, port.number, to.name, number)
 
@@ -202,7 +202,7 @@ func (c *comparison) connect(from randomPod, service randomService, port randomP
 	c.refused++
 }
 
-// sends reads how the client's proxy dials a pod, or how its application does without one.
+// sends returns the transport from the client's sidecar, or from its application if it has none.
 func (c *comparison) sends(from randomPod, service randomService, port randomPort, to randomPod) wire {
 	p := c.proxies[from.name]
 	if p == nil {

@@ -34,7 +34,7 @@ func (injecting) Mesh(context.Context) surroundings.Mesh {
 
 func (w injecting) MeshOf(ctx context.Context, _ string) surroundings.Mesh { return w.Mesh(ctx) }
 
-// Object answers with a Service that has an address, whatever it is called.
+// Object returns a Service with a ClusterIP for any name.
 func (injecting) Object(_ context.Context, kind surroundings.Kind, _, _ string) (surroundings.Object, surroundings.Knowledge) {
 	if kind != surroundings.Service {
 		return surroundings.Object{}, surroundings.Absent
@@ -42,14 +42,14 @@ func (injecting) Object(_ context.Context, kind surroundings.Kind, _, _ string) 
 	return surroundings.Object{Root: document.NewMapping()}, surroundings.Found
 }
 
-// ours are settings with which every mutator has something to do.
+// ours are settings that activate every mutator.
 func ours() settings.Settings {
 	s := settings.Default()
 	s.Images.Wait = "ghcr.io/sluice-dev/sluice:v1"
 	return s
 }
 
-// sluice is our pass over a pod: the pod as it leaves, and what was said.
+// sluice runs Sluice's pipeline on a pod, and returns the patched pod and the verdict.
 func sluice(t *testing.T, pod []byte) ([]byte, pipeline.Result) {
 	t.Helper()
 	root, err := document.ParseJSON(pod)
@@ -75,8 +75,8 @@ func inIstio(t *testing.T, i *Injector, pod []byte) []byte {
 	return patched
 }
 
-// orders are the ways in which the two webhooks can meet a pod. Ours sorts first and
-// is brought back after Istio's; where somebody installed it otherwise it is second.
+// orders are the possible orders of the two webhooks. By default Sluice runs first and is
+// reinvoked; under another name it can run second.
 var orders = []struct {
 	name string
 	pass func(t *testing.T, i *Injector, pod []byte) []byte
@@ -129,7 +129,7 @@ func eachOrder(t *testing.T, test func(t *testing.T, options Options, pass func(
 	}
 }
 
-// servers are a broker and a quorum that need all that Sluice does.
+// servers are a broker and a ZooKeeper pod that need every patch.
 var servers = map[string]string{
 	"kafka": `{"apiVersion":"v1","kind":"Pod","metadata":{"name":"kafka-0","namespace":"kafka"},"spec":{"containers":[
 		{"name":"metrics","image":"registry.example.com/jmx-exporter:1"},{"name":"kafka","image":"apache/kafka:4.1.0"}]}}`,
@@ -165,7 +165,7 @@ func TestInEveryOrderTheHoldIsEffectiveExactlyOnce(t *testing.T) {
 	})
 }
 
-// A pod keeps what its owner wrote, in whichever order the webhooks came.
+// The owner's configuration survives either order.
 func TestInEveryOrderTheApplicationIsStillRecognised(t *testing.T) {
 	eachOrder(t, func(t *testing.T, _ Options, pass func(*testing.T, []byte) []byte) {
 		for name, manifest := range servers {
@@ -179,7 +179,7 @@ func TestInEveryOrderTheApplicationIsStillRecognised(t *testing.T) {
 	})
 }
 
-func TestInEveryOrderOnceMoreChangesNothing(t *testing.T) {
+func TestInEveryOrderThePatchIsIdempotent(t *testing.T) {
 	pods := fixtures(t)
 	delete(pods, malformed)
 	for name, manifest := range servers {
@@ -201,11 +201,11 @@ func TestInEveryOrderOnceMoreChangesNothing(t *testing.T) {
 	})
 }
 
-// malformed is the fixture with an annotation that nobody can read.
+// malformed is the fixture with an unparsable annotation.
 const malformed = "proxy-settings-malformed/kafka"
 
-// The one fixture that does not come through: Istio refuses it, with and without us,
-// so that to repair it quietly is not for Sluice to do.
+// Istio rejects this fixture with or without Sluice, so Sluice reports the annotation instead of
+// repairing it.
 func TestIstioRefusesTheAnnotationThatSluiceReports(t *testing.T) {
 	pod, ok := fixtures(t)[malformed]
 	if !ok {
@@ -223,8 +223,7 @@ func TestIstioRefusesTheAnnotationThatSluiceReports(t *testing.T) {
 	}
 }
 
-// fixtures are pods of the templates in all fixtures of the project that Sluice
-// recognises.
+// fixtures returns a pod for each recognized template in test/fixtures.
 func fixtures(t *testing.T) map[string][]byte {
 	t.Helper()
 	files, err := filepath.Glob("../fixtures/*/input.yaml")

@@ -7,8 +7,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// A broker that waits for its ZooKeeper, in a pod with everything that could get into
-// the way: a container in front, an init container of its own.
+// A broker that waits for ZooKeeper, in a pod with another container before it and its own init
+// container.
 const waiting = `{"apiVersion":"v1","kind":"Pod","metadata":{"name":"kafka-0","namespace":"kafka"},"spec":{
 	"initContainers":[{"name":"prepare","image":"busybox"}],
 	"containers":[
@@ -19,13 +19,13 @@ const waiting = `{"apiVersion":"v1","kind":"Pod","metadata":{"name":"kafka-0","n
 const waitingJob = `{"apiVersion":"v1","kind":"Pod","metadata":{"name":"kafka-test","namespace":"kafka"},"spec":{"restartPolicy":"Never",
 	"containers":[{"name":"kafka","image":"bitnami/kafka:3.4.0","env":[{"name":"KAFKA_CFG_ZOOKEEPER_CONNECT","value":"zookeeper:2181"}]}]}}`
 
-func TestInEveryOrderWhatWaitsIsBehindTheProxyAndInFrontOfAllElse(t *testing.T) {
+func TestWaitContainerDirectlyFollowsTheSidecar(t *testing.T) {
 	eachOrder(t, func(t *testing.T, options Options, pass func(*testing.T, []byte) []byte) {
 		pod := podOf(t, pass(t, []byte(waiting)))
 		containers, inits := []string{"metrics", "kafka"}, []string{"istio-init", "istio-proxy", "sluice-wait", "prepare"}
 		if !options.Native {
-			// Istio's redirection begins with the last init container: those before it are
-			// not in the mesh, so that a wait among them would ask without it.
+			// Traffic interception starts with the last init container. A wait before it would
+			// bypass the mesh.
 			containers, inits = []string{"istio-proxy", "sluice-gate", "metrics", "kafka"}, []string{"prepare", "istio-init"}
 			gate := pod.Spec.Containers[1]
 			if hook := gate.Lifecycle.PostStart.Exec.Command; !slices.Equal(hook, []string{"/sluice-wait", "hook", "--timeout=3m0s"}) {

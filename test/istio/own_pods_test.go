@@ -14,7 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/charts"
 )
 
-// ownPod is the pod of the servers, as the chart has it.
+// ownPod returns the webhook's pod from the chart.
 func ownPod(t *testing.T, sidecar bool) []byte {
 	t.Helper()
 	text, err := charts.Render(charts.Release{Name: "sluice", Namespace: "sluice-system", Service: "Helm"}, map[string]any{"istio": map[string]any{"sidecar": sidecar}})
@@ -38,9 +38,9 @@ func ownPod(t *testing.T, sidecar bool) []byte {
 	return nil
 }
 
-// Istio's injector leaves the servers alone, or gives them a proxy that the API server
-// and Prometheus need not pass, and that is there before the server asks the API server.
-func TestTheServersStayOutOfTheMeshOrWorkInIt(t *testing.T) {
+// The webhook either gets no sidecar, or one that starts first and that the API server and
+// Prometheus bypass.
+func TestWebhookPodWithAndWithoutSidecar(t *testing.T) {
 	for _, options := range []Options{{}, {Native: true}} {
 		t.Run(options.String(), func(t *testing.T) {
 			i := injector(t, options)
@@ -64,14 +64,14 @@ func TestTheServersStayOutOfTheMeshOrWorkInIt(t *testing.T) {
 			if !options.Native && !waits(all[proxy]) {
 				t.Error("the server does not wait for its proxy")
 			}
-			// What istio-init is told with -d goes past the proxy.
+			// Ports in istio-init's -d flag bypass the sidecar.
 			flag := slices.Index(all[rules].Args, "-d")
 			if flag < 0 {
 				t.Fatalf("istio-init: %v", all[rules].Args)
 			}
 			past := strings.Split(all[rules].Args[flag+1], ",")
 			for _, port := range all[server].Ports {
-				// The kubelet's probes are the proxy's to answer, which asks the server.
+				// The sidecar's agent forwards the kubelet's probes.
 				if name := port.Name; name != "health" && !slices.Contains(past, map[string]string{"webhook": "9443", "metrics": "8080"}[name]) {
 					t.Errorf("the port %s goes through the proxy: %v", name, past)
 				}

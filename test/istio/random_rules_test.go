@@ -126,7 +126,7 @@ func (m *randomMesh) rule() string {
 	return "{" + strings.Join(parts, ", ") + "}"
 }
 
-// fields writes one or two fields, some of them as the opposite.
+// fields writes one or two fields, sometimes negated.
 func (m *randomMesh) fields(field func() (name, value string)) string {
 	var all []string
 	for range 1 + m.IntN(2) {
@@ -232,7 +232,7 @@ func (m *randomMesh) addSidecar() {
 	if policy {
 		spec = append(spec, "outboundTrafficPolicy: {"+one(m, "", "mode: ALLOW_ANY", "mode: REGISTRY_ONLY")+"}")
 	}
-	if !policy || m.IntN(3) > 0 { // one that says nothing is refused
+	if !policy || m.IntN(3) > 0 { // Istio rejects an empty one
 		egress := []string{"{hosts: [" + m.hosts() + "]}"}
 		if m.some(25, "Sidecar: port") {
 			egress = append([]string{"{port: {number: 9092, protocol: TCP, name: kafka}, hosts: [" + m.hosts() + "]}"}, egress...)

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// features are what random meshes have to be made of, each at least once in a run.
+// features must each occur in at least one random mesh per run.
 var features = []string{
 	"a headless Service", "a port that it does not have", "a targetPort", "a port without a protocol in its name",
 	"a pod without a sidecar", "a pod with tlsMode disabled", "a pod of the root namespace",
@@ -23,7 +23,7 @@ var features = []string{
 	"sent as plaintext", "sent as TLS", "sent as the mesh's mTLS", "not sent", "refused by a proxy", "refused by a policy with an identity", "refused by a policy without one",
 }
 
-// randomPod is a pod, and randomService a Service that leads to those with its label app.
+// randomPod is a pod, and randomService is a Service that selects pods by their app label.
 type (
 	randomPod struct {
 		namespace, name, account, ip string
@@ -38,7 +38,7 @@ type (
 	}
 )
 
-// randomMesh is a small mesh that its seed decides.
+// randomMesh is a small mesh generated from a seed.
 type randomMesh struct {
 	*rand.Rand
 	had map[string]int
@@ -48,11 +48,11 @@ type randomMesh struct {
 	aliases                   []string
 	pods                      []randomPod
 	services                  []randomService
-	// kubernetes are the manifests of Services and pods, and istio those of the mesh.
+	// kubernetes has the Service and pod manifests, and istio the Istio resources.
 	kubernetes, istio []string
 }
 
-// newMesh makes a mesh, and counts its features in had.
+// newMesh generates a mesh, and counts its features in had.
 func newMesh(seed uint64, had map[string]int) *randomMesh {
 	m := &randomMesh{Rand: rand.New(rand.NewPCG(seed, 0)), had: had, namespaces: []string{"events", "orders", "audit"}[:2+seed%2]}
 	m.configure()
@@ -77,7 +77,7 @@ func newMesh(seed uint64, had map[string]int) *randomMesh {
 	return m
 }
 
-// String is the mesh as a person wants to read it.
+// String returns the mesh's manifests.
 func (m *randomMesh) String() string {
 	var text strings.Builder
 	for _, pod := range m.pods {
@@ -90,7 +90,7 @@ func (m *randomMesh) String() string {
 	return text.String()
 }
 
-// some is true in so many of a hundred cases, in which the mesh has the feature.
+// some returns true with the given percent probability, and then counts the feature.
 func (m *randomMesh) some(percent int, feature string) bool {
 	if m.IntN(100) >= percent {
 		return false
@@ -101,7 +101,7 @@ func (m *randomMesh) some(percent int, feature string) bool {
 
 func one[T any](m *randomMesh, of ...T) T { return of[m.IntN(len(of))] }
 
-// object writes the beginning of a manifest, and its spec in one line.
+// object formats a manifest, with its spec in flow style.
 func object(version, kind, namespace, name, metadata string, spec ...string) string {
 	return fmt.Sprintf("apiVersion: %s\nkind: %s\nmetadata: {name: %s, namespace: %s%s}\nspec: {%s}\n", version, kind, name, namespace, metadata, strings.Join(spec, ", "))
 }
@@ -162,7 +162,7 @@ func flow(labels map[string]string) string {
 	return "{" + strings.Join(all, ", ") + "}"
 }
 
-// behind are the pods to which a Service leads.
+// behind returns the pods that a Service selects.
 func (m *randomMesh) behind(service randomService) (pods []randomPod) {
 	for _, pod := range m.pods {
 		if pod.namespace == service.namespace && pod.labels["app"] == service.app {
@@ -173,7 +173,7 @@ func (m *randomMesh) behind(service randomService) (pods []randomPod) {
 }
 
 func (m *randomMesh) addService(i int) {
-	like := one(m, m.pods...) // so that there is a pod behind it
+	like := one(m, m.pods...) // so that it selects a pod
 	service := randomService{namespace: like.namespace, name: fmt.Sprintf("service-%d", i), app: like.labels["app"]}
 	address := fmt.Sprintf("10.96.0.%d", i+1)
 	if m.some(40, "a headless Service") {
@@ -200,7 +200,7 @@ func (m *randomMesh) addService(i int) {
 		m.endpoints(service, slice))
 }
 
-// endpoints writes what Kubernetes' controller does.
+// endpoints writes the endpoints that Kubernetes would create.
 func (m *randomMesh) endpoints(service randomService, ports string) string {
 	var all []string
 	for _, pod := range m.behind(service) {
@@ -210,14 +210,13 @@ func (m *randomMesh) endpoints(service randomService, ports string) string {
 		service.name, service.namespace, service.name, strings.Join(all, ", "), ports)
 }
 
-// add adds an object of the mesh. It was created on one of a few days, so that some are as old as
-// others.
+// add adds an Istio resource. Creation dates come from a small set, so that ties occur.
 func (m *randomMesh) add(version, kind, namespace, annotations string, spec ...string) {
 	metadata := fmt.Sprintf(", creationTimestamp: '2026-01-0%dT00:00:00Z'%s", 1+m.IntN(4), annotations)
 	m.istio = append(m.istio, object(version, kind, namespace, fmt.Sprintf("%s-%d", strings.ToLower(kind[:4]), len(m.istio)), metadata, spec...))
 }
 
-// place is a namespace, most likely one in which something listens, and now and then the root.
+// place picks a namespace: usually one with a server, and sometimes the root namespace.
 func (m *randomMesh) place() string {
 	places := append(slices.Clone(m.namespaces), m.root)
 	for _, service := range m.services {

@@ -1,5 +1,4 @@
-// What compares pods for operators. A module of its own, since it needs libraries of
-// theirs.
+// Tests with the operators' own pod comparisons. A separate module, because it needs their libraries.
 module github.com/sluice-dev/sluice/test/operators
 
 go 1.26.0

@@ -15,9 +15,8 @@ import (
 	"github.com/sluice-dev/sluice/mesh"
 )
 
-// differs computes what Koperator would have to change in a pod: handleRollingUpgrade in
-// pkg/resources/kafka/kafka.go of banzaicloud/koperator and adobe/koperator replaces the
-// pod unless this is empty.
+// differs returns Koperator's diff for a pod. handleRollingUpgrade in pkg/resources/kafka/kafka.go
+// of banzaicloud/koperator and adobe/koperator replaces the pod unless it is empty.
 func differs(t *testing.T, current, desired *corev1.Pod) string {
 	t.Helper()
 	desired = desired.DeepCopy()
@@ -38,7 +37,7 @@ func differs(t *testing.T, current, desired *corev1.Pod) string {
 	return string(result.Patch)
 }
 
-// applied is a pod as Koperator creates it, with what it wants kept in an annotation.
+// applied returns a pod as Koperator creates it, with its last-applied annotation.
 func applied(t *testing.T, desired *corev1.Pod) *corev1.Pod {
 	t.Helper()
 	pod := desired.DeepCopy()
@@ -64,7 +63,7 @@ func TestKoperatorSeesNoDifferenceInWhatSluiceChanges(t *testing.T) {
 	}
 }
 
-// A container that waits is put in front of the operator's own.
+// The wait container is inserted before the operator's containers.
 func TestKoperatorSeesNoDifferenceInABrokerThatWaits(t *testing.T) {
 	desired := podsOf(t, "koperator")[0]
 	current := created(t, applied(t, desired), true)
@@ -76,7 +75,7 @@ func TestKoperatorSeesNoDifferenceInABrokerThatWaits(t *testing.T) {
 	}
 }
 
-// The class path is compared, so the plug-in comes by a directory that is on it.
+// Koperator compares CLASSPATH, so the plugin goes into a directory that is already on it.
 func TestKoperatorSeesNoDifferenceInBrokersWithTheIdentity(t *testing.T) {
 	desired := podsOf(t, "identity-koperator")[0]
 	desired.Spec.InitContainers = desired.Spec.InitContainers[1:] // the first one is Istio's
@@ -102,8 +101,8 @@ func TestWithoutSluiceKoperatorSeesNoDifferenceEither(t *testing.T) {
 	}
 }
 
-// Each field that the catalogue says is compared, in a pod that has it.
-func TestKoperatorSeesADifferenceInEachFieldOfTheRow(t *testing.T) {
+// Changes each field that the catalogue lists as compared.
+func TestKoperatorComparesEachListedField(t *testing.T) {
 	desired := podsOf(t, "koperator")[1]
 	desired.Spec.Affinity = &corev1.Affinity{PodAntiAffinity: &corev1.PodAntiAffinity{}}
 	desired.Spec.Hostname, desired.Spec.Subdomain = "events-1", "events-headless"
@@ -153,7 +152,7 @@ func TestKoperatorSeesADifferenceInEachFieldOfTheRow(t *testing.T) {
 	}
 }
 
-// kafka is the broker's container, behind Istio's.
+// kafka returns the broker's container, which follows istio-proxy.
 func kafka(p *corev1.Pod) *corev1.Container {
 	return &p.Spec.Containers[slices.IndexFunc(p.Spec.Containers, func(c corev1.Container) bool { return c.Name == "kafka" })]
 }
@@ -167,7 +166,7 @@ func TestSluiceLeavesAnAnnotationOfKoperatorsAlone(t *testing.T) {
 	if got := created(t, applied(t, desired), false).Annotations[config]; got != desired.Annotations[config] {
 		t.Errorf("the annotation was %s and is %s", desired.Annotations[config], got)
 	}
-	// A pod in which the operator has set none gets one.
+	// The annotation is added if the operator did not set it.
 	without := podsOf(t, "koperator")[0]
 	var said map[string]any
 	if err := json.Unmarshal([]byte(created(t, applied(t, without), false).Annotations[config]), &said); err != nil || said["holdApplicationUntilProxyStarts"] != true {

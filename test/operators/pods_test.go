@@ -1,6 +1,6 @@
-// Package operators proves that what Sluice changes in a pod is no difference to the
-// operator that made the pod: by the operator's own comparison where that is a Go
-// library, and by its rule, restated with its source, where it is not.
+// Package operators checks that operators do not treat Sluice's patches as drift. It uses the
+// operator's own comparison if that is a Go library, and otherwise a reimplementation that cites
+// its source.
 package operators
 
 import (
@@ -20,8 +20,7 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// podsOf returns the pods in the inputs of the fixtures that fit a pattern, each as its
-// operator wants it.
+// podsOf returns the pods of the matching fixtures, as their operator defines them.
 func podsOf(t *testing.T, fixtures string) []*corev1.Pod {
 	t.Helper()
 	files, err := filepath.Glob("../fixtures/" + fixtures + "/input.yaml")
@@ -50,7 +49,7 @@ func podsOf(t *testing.T, fixtures string) []*corev1.Pod {
 	return pods
 }
 
-// admitted is a pod as Sluice's webhook changes it.
+// admitted returns a pod after Sluice's webhook.
 func admitted(t *testing.T, pod *corev1.Pod) *corev1.Pod {
 	t.Helper()
 	data, err := json.Marshal(pod)
@@ -78,14 +77,14 @@ func admitted(t *testing.T, pod *corev1.Pod) *corev1.Pod {
 	return changed
 }
 
-// withIdentity has what operators write for brokers with a listener that takes the mesh's identity.
+// withIdentity matches the fixtures of operator-managed brokers with mesh identity.
 var withIdentity = []string{"../fixtures/identity-strimzi/input.yaml", "../fixtures/identity-koperator/input.yaml"}
 
-// withRacks has what Strimzi writes for brokers whose rack is in a variable.
+// withRacks matches the fixtures of Strimzi brokers that read their rack from a variable.
 const withRacks = "../fixtures/rack-strimzi/input.yaml"
 
-// beside is what the pods of the fixtures have beside them: the configuration of a broker,
-// and the ZooKeeper that it names, for which it therefore waits.
+// beside returns the cluster state for the fixture pods: a broker config, and the ZooKeeper that it
+// makes the broker wait for.
 func beside(t *testing.T) surroundings.Surroundings {
 	t.Helper()
 	const objects = `
@@ -119,8 +118,8 @@ spec: {selector: {app: zookeeper}, ports: [{port: 2181}]}
 	return files
 }
 
-// received is a pod as the API server hands it to webhooks: with its defaults, and with
-// what its own admission plugins add.
+// received returns a pod as webhooks receive it, after defaulting and the built-in admission
+// plugins.
 func received(pod *corev1.Pod) *corev1.Pod {
 	pod = pod.DeepCopy()
 	if pod.Name == "" {
@@ -162,7 +161,7 @@ func received(pod *corev1.Pod) *corev1.Pod {
 	return pod
 }
 
-// injected is a pod with Istio's proxy in it, as its webhook puts it there after ours.
+// injected returns a pod with istio-proxy, as Istio's webhook adds it after Sluice's.
 func injected(pod *corev1.Pod, native bool) *corev1.Pod {
 	pod = pod.DeepCopy()
 	proxy := corev1.Container{Name: "istio-proxy", Image: "docker.io/istio/proxyv2:1.31.0", Args: []string{"proxy", "sidecar"}}
@@ -182,7 +181,7 @@ func injected(pod *corev1.Pod, native bool) *corev1.Pod {
 	return pod
 }
 
-// running is a pod as the operator finds it: stored, scheduled and started.
+// running returns a pod as the operator sees it: stored, scheduled and started.
 func running(pod *corev1.Pod) *corev1.Pod {
 	pod = pod.DeepCopy()
 	pod.UID, pod.ResourceVersion = types.UID("2d9f4a5e"), "4711"
@@ -191,8 +190,7 @@ func running(pod *corev1.Pod) *corev1.Pod {
 	return pod
 }
 
-// created is what becomes of a pod that an operator creates, with Sluice before Istio and
-// asked again after it.
+// created runs a new pod through Sluice, Istio, and Sluice again.
 func created(t *testing.T, pod *corev1.Pod, native bool) *corev1.Pod {
 	t.Helper()
 	return running(admitted(t, injected(admitted(t, received(pod)), native)))

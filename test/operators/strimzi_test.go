@@ -14,10 +14,9 @@ import (
 // strimzi/strimzi-kafka-operator).
 var revisions = []string{"strimzi.io/revision", "strimzi.io/resource-revision"}
 
-// rolls restates what makes Strimzi act on a pod that it has not changed itself: the
-// reasons of ReconcilerUtils.reasonsToRestartPod and of StrimziPodSetController, which
-// look at annotations of strimzi.io, at the labels of the pod set's selector, and for
-// resizing in place at the resources of the containers that both pods have
+// rolls reimplements Strimzi's reasons to act on a pod, from ReconcilerUtils.reasonsToRestartPod
+// and StrimziPodSetController: strimzi.io annotations, the pod set's selector labels, and, for
+// in-place resizing, the resources of shared containers
 // (InPlacePodResizingUtils.patchPodResources).
 func rolls(current, desired *corev1.Pod) []string {
 	var reasons []string
@@ -63,12 +62,12 @@ func TestStrimziSeesNoReasonToRestartWhatSluiceChanges(t *testing.T) {
 	}
 }
 
-// A broker gets the plug-in, the Secret, and labels that are none of the operator's. What it reads stays as
-// the operator has written it: that is compared, too, with what the broker says of itself
+// A broker gets the plugin, the Secret and labels that the operator ignores. Its broker config must
+// stay unchanged, because Strimzi compares it with the running broker's
 // (KafkaConfigurationDiff.java).
 func TestStrimziSeesNoReasonToRestartBrokersWithTheIdentity(t *testing.T) {
 	desired := podsOf(t, "identity-strimzi")[0]
-	desired.Spec.InitContainers = nil // Istio's
+	desired.Spec.InitContainers = nil // istio-proxy
 	for _, native := range []bool{false, true} {
 		current := created(t, desired, native)
 		if reasons := rolls(current, desired); len(reasons) > 0 {
@@ -84,7 +83,7 @@ func TestStrimziSeesNoReasonToRestartBrokersWithTheIdentity(t *testing.T) {
 	}
 }
 
-// Strimzi leaves the variable that a Kafka resource names for the rack to somebody else.
+// Strimzi names the rack variable but does not set it.
 func TestStrimziSeesNoReasonToRestartBrokersWithTheirZone(t *testing.T) {
 	given := 0
 	for _, desired := range podsOf(t, "rack-strimzi") {
@@ -121,8 +120,7 @@ func TestTheRestatedRuleSeesAReason(t *testing.T) {
 	}
 }
 
-// The commands of both operators' pods stay what they are, whatever a mutator would like
-// to say on the command line.
+// Sluice never changes the command of an operator's pod.
 func TestCommandsOfOperatorsStay(t *testing.T) {
 	for _, fixtures := range []string{"strimzi*", "koperator*", "event-streams", "pravega-zookeeper"} {
 		for _, desired := range podsOf(t, fixtures) {

@@ -1,4 +1,4 @@
-// Package port finds ports for servers that a test starts, and for those that it does not.
+// Package port finds free ports for tests.
 package port
 
 import (
@@ -9,15 +9,14 @@ import (
 	"testing"
 )
 
-// Systems give ports from 32768 on to whoever connects.
+// Ephemeral ports start at 32768.
 const first, end = 20000, 32768
 
-// given are the ports that tests of this process have.
+// given holds the ports that this process has already returned.
 var given sync.Map
 
-// Free returns different ports of this machine on which nobody listens. Nobody else takes one
-// before the test does: the system gives them to no client, and other tests choose at random
-// as well.
+// Free returns distinct unused local ports. They are random and below the ephemeral range, so
+// neither a client nor another test is likely to take one first.
 func Free(t testing.TB, count int) []int {
 	t.Helper()
 	free := make([]int, 0, count)
@@ -39,5 +38,5 @@ func Free(t testing.TB, count int) []int {
 	return nil
 }
 
-// Local is the address of a port of this machine.
+// Local returns the loopback address for a port.
 func Local(port int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(port)) }

@@ -17,7 +17,7 @@ import (
 	"github.com/sluice-dev/sluice/charts"
 )
 
-// promtool runs Prometheus' own tool.
+// promtool runs promtool.
 func promtool(t *testing.T, stdin string, arguments ...string) {
 	t.Helper()
 	program := os.Getenv("PROMTOOL")
@@ -34,7 +34,7 @@ func promtool(t *testing.T, stdin string, arguments ...string) {
 	}
 }
 
-// ruleFile writes what a PrometheusRule of the chart gives to Prometheus.
+// ruleFile writes the rules of the chart's PrometheusRule to a file.
 func ruleFile(t *testing.T) (file string, rules []rule) {
 	t.Helper()
 	text, err := charts.Render(charts.Release{Name: "sluice", Namespace: "sluice-system", Service: "sluice"},
@@ -107,7 +107,7 @@ func TestAlertsFireWhenTheyShouldAndOnlyThen(t *testing.T) {
 	}
 }
 
-func TestEachAlertLeadsToWhatToDo(t *testing.T) {
+func TestEachAlertLinksToARunbook(t *testing.T) {
 	_, rules := ruleFile(t)
 	for _, rule := range rules {
 		page, title, _ := strings.Cut(strings.TrimPrefix(rule.Annotations["runbook_url"], "https://github.com/sluice-dev/sluice/blob/main/"), "#")
@@ -118,8 +118,8 @@ func TestEachAlertLeadsToWhatToDo(t *testing.T) {
 	}
 }
 
-// beside writes the cases and the rules into one directory. Of the annotations only the
-// summary is a template; the others need no case.
+// beside writes the test cases and the rules to one directory. Only the summary annotation is a
+// template, so the others need no case.
 func beside(t *testing.T, rules []rule, cases []byte) string {
 	t.Helper()
 	directory := t.TempDir()
@@ -139,8 +139,8 @@ func beside(t *testing.T, rules []rule, cases []byte) string {
 	return filepath.Join(directory, "cases.yaml")
 }
 
-// covered are the alerts of which a case expects something, and nothing. Each series of
-// a case has to be one that there can be.
+// covered returns the alerts that a case expects to fire, and those that a case expects not to.
+// Every input series must be one that can exist.
 func covered(t *testing.T, text []byte, all []labels.Labels) (fires, silent []string) {
 	t.Helper()
 	var file struct {
@@ -172,8 +172,8 @@ func covered(t *testing.T, text []byte, all []labels.Labels) (fires, silent []st
 	return fires, silent
 }
 
-// exists fails unless there is a series with that name and these labels. Their values
-// are checked where a server has them from its start.
+// exists fails unless a series has this name and these labels. Label values are checked if they are
+// known at startup.
 func exists(t *testing.T, metric string, all []labels.Labels) {
 	t.Helper()
 	wanted := parse(t, metric)
@@ -189,7 +189,7 @@ func exists(t *testing.T, metric string, all []labels.Labels) {
 	}
 }
 
-func TestPromtoolLikesTheMetrics(t *testing.T) {
+func TestMetricsPassPromtool(t *testing.T) {
 	registry := client.NewPedanticRegistry()
 	for _, collector := range counted(t) {
 		registry.MustRegister(collector)

@@ -19,7 +19,7 @@ import (
 
 var promQL = parser.NewParser(parser.Options{})
 
-// A panel over a metric or a label that nobody has stays empty, and nobody notices.
+// A panel that queries a missing metric or label is silently empty.
 func TestEachPanelShowsSomething(t *testing.T) {
 	all := series(t)
 	var load strings.Builder

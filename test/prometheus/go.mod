@@ -1,5 +1,5 @@
-// The chart's alerts and dashboards, in Prometheus' own hands. A module of its own,
-// since Prometheus needs far more than what ships.
+// The chart's alerts and dashboards, tested with Prometheus. A separate module,
+// because Prometheus has many dependencies.
 module github.com/sluice-dev/sluice/test/prometheus
 
 go 1.26.0

@@ -1,5 +1,5 @@
-// Package prometheus tests the chart's alerts and dashboards with Prometheus' own
-// parser, engine and promtool: $PROMTOOL or the one in bin/tools, where make builds it.
+// Package prometheus tests the chart's alerts and dashboards with Prometheus' parser, engine and
+// promtool, from $PROMTOOL or bin/tools.
 package prometheus
 
 import (
@@ -22,18 +22,17 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// failedOpen is the API server's own metric (k8s.io/apiserver/pkg/admission/metrics), for
-// us and for others.
+// failedOpen is the API server's metric (k8s.io/apiserver/pkg/admission/metrics), for Sluice's
+// webhook and another.
 var failedOpen = []string{
 	`apiserver_admission_webhook_fail_open_count{name="pods.sluice.dev",type="admit"}`,
 	`apiserver_admission_webhook_fail_open_count{name="sidecar-injector.istio.io",type="admit"}`,
 }
 
-// ofBrokers have the series that Prometheus' JMX exporter makes of the plug-in's counts and
-// of Kafka's own, as tests of the plug-in have seen them.
+// ofBrokers are the files with the JMX exporter's series, as recorded by the plugin's tests.
 const ofBrokers = "../../principal/src/test/resources/series*.txt"
 
-// counted are the collectors of a server.
+// counted returns the webhook's collectors.
 func counted(t *testing.T) []client.Collector {
 	t.Helper()
 	authority, err := certs.New(&rest.Config{Host: "http://127.0.0.1:1"}, certs.Options{
@@ -45,9 +44,8 @@ func counted(t *testing.T) []client.Collector {
 	return []client.Collector{webhook.NewMetrics(), authority.Collector()}
 }
 
-// series are all that Prometheus can read from a server, and what it needs of the API
-// server and of brokers. What a server has from its start comes with the values of its labels; of
-// what it learns later only the names of the labels are known.
+// series returns all series of the webhook, and the relevant ones of the API server and brokers.
+// Series that exist at startup have real label values; the others have only real label names.
 func series(t *testing.T) []labels.Labels {
 	t.Helper()
 	var all []labels.Labels
@@ -110,7 +108,7 @@ func read(family *dto.MetricFamily, metric *dto.Metric) []labels.Labels {
 	return append(buckets, b.Set("le", "+Inf").Labels())
 }
 
-// descriptions are a series for each metric, with made-up values of its labels.
+// descriptions returns one series per metric, with placeholder label values.
 func descriptions(t *testing.T) []labels.Labels {
 	t.Helper()
 	described := make(chan *client.Desc, 100)
@@ -145,7 +143,7 @@ func parse(t *testing.T, metric string) labels.Labels {
 	return parsed
 }
 
-// matching says whether one of the series fits a selector.
+// matching reports whether any series matches a selector.
 func matching(all []labels.Labels, matchers []*labels.Matcher) bool {
 	return slices.ContainsFunc(all, func(each labels.Labels) bool {
 		return !slices.ContainsFunc(matchers, func(m *labels.Matcher) bool { return !m.Matches(each.Get(m.Name)) })

@@ -18,13 +18,13 @@ var (
 	seed      = flag.Uint64("seed", 1, "the seed of these")
 )
 
-// perCluster is how many questions are asked about each random cluster.
+// perCluster is the number of queries per random ACL set.
 const perCluster = 250
 
-// authorizers are the releases whose StandardAuthorizer decides.
+// authorizers are the Kafka releases whose StandardAuthorizer is the reference.
 var authorizers = KafkaReleases
 
-func TestDecisionsAreThoseOfKafkasAuthorizer(t *testing.T) {
+func TestDecisionsMatchStandardAuthorizer(t *testing.T) {
 	for _, r := range authorizers {
 		t.Run(r.Version, func(t *testing.T) {
 			g := &generator{Rand: rand.New(rand.NewPCG(*seed, 0)), major: r.Version[:1]}
@@ -48,7 +48,7 @@ func TestDecisionsAreThoseOfKafkasAuthorizer(t *testing.T) {
 	}
 }
 
-// kafkaDecides returns the answers of Kafka's own class.
+// kafkaDecides returns StandardAuthorizer's decisions.
 func kafkaDecides(t *testing.T, r Release, questions *bytes.Buffer) (answers []bool) {
 	t.Helper()
 	jars, err := r.jars(t.Context())
@@ -68,8 +68,8 @@ func kafkaDecides(t *testing.T, r Release, questions *bytes.Buffer) (answers []b
 	return answers
 }
 
-// generator makes random clusters, and questions about them. Principals are few and names short, so
-// that much speaks of the same.
+// generator creates random ACL sets and queries. It uses few principals and short names, so that
+// ACLs often overlap.
 type generator struct {
 	*rand.Rand
 	major   string
@@ -78,7 +78,7 @@ type generator struct {
 	answers []bool
 }
 
-// question is a line for Kafka's class, and those of the cluster that it is about.
+// question is one query, with the lines of its ACL set.
 type question struct{ cluster, text string }
 
 var (
@@ -89,7 +89,7 @@ var (
 
 func pick[T any](g *generator, from []T) T { return from[g.IntN(len(from))] }
 
-// name keeps to what topics may be called.
+// name returns a valid topic name.
 func (g *generator) name() string {
 	name := make([]byte, 1+g.IntN(4))
 	for i := range name {
@@ -100,7 +100,7 @@ func (g *generator) name() string {
 
 func (g *generator) operation(from access.Operations) access.Operations {
 	if g.major == "3" {
-		from &^= access.TwoPhaseCommit // it came with 4.0
+		from &^= access.TwoPhaseCommit // added in Kafka 4.0
 	}
 	return pick(g, slices.Collect(from.Each()))
 }
@@ -114,7 +114,7 @@ func (g *generator) binding() access.Binding {
 	return b
 }
 
-// columns are the line by which the programs in testdata know an ACL.
+// columns formats an ACL for the programs in testdata.
 func columns(b access.Binding) string {
 	return fmt.Sprintf("%s\t%s\t%s\t%s\t%s\t%s\t%s\n", b.Resource, b.Name, map[bool]string{true: "PREFIXED", false: "LITERAL"}[b.Prefixed],
 		b.Principal, b.Host, b.Operation, map[bool]string{true: "Deny", false: "Allow"}[b.Deny])

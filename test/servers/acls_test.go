@@ -15,7 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/wait/target"
 )
 
-// authorizing runs a node that goes by ACLs, and whose super user is whoever does not log in.
+// authorizing runs a node with an authorizer, on which User:ANONYMOUS is a super user.
 func authorizing(t *testing.T, r Release) int {
 	t.Helper()
 	free, directory := port.Free(t, 2), t.TempDir()
@@ -38,13 +38,13 @@ log.dirs=%[3]s
 	return free[0]
 }
 
-// format prepares the directories that the configuration of a broker names.
+// format formats a broker's storage directories.
 func format(t *testing.T, r Release, file string) {
 	t.Helper()
 	run(t, r, "kafka.tools.StorageTool", "format", "--cluster-id", "5L6g3nShT-eMCtK--X86sw", "--config", file)
 }
 
-// run runs a program of a release to its end, and returns what it prints.
+// run runs a class of a release to completion and returns its output.
 func run(t *testing.T, r Release, arguments ...string) string {
 	t.Helper()
 	jars, err := r.jars(t.Context())
@@ -64,8 +64,8 @@ func run(t *testing.T, r Release, arguments ...string) string {
 // aclCommand is the class behind kafka-acls.sh, by the major version.
 var aclCommand = map[string]string{"3": "kafka.admin.AclCommand", "4": "org.apache.kafka.tools.AclCommand"}
 
-// calls has a shell run commands, and returns with which words it calls kafka-acls.sh: a line for
-// each call, with tabs between them.
+// calls runs commands in a shell, and returns the arguments of each kafka-acls.sh call as a
+// tab-separated line.
 func calls(t *testing.T, commands, broker string) string {
 	t.Helper()
 	programs := t.TempDir()
@@ -81,7 +81,8 @@ func calls(t *testing.T, commands, broker string) string {
 	return string(out)
 }
 
-// What is written as commands is what kafka-acls.sh takes, and what it lists is read as the same.
+// The generated commands must work with kafka-acls.sh, and its list must parse back to the same
+// ACLs.
 func TestCommandsGiveABrokerTheACLs(t *testing.T) {
 	want := access.New([]access.Binding{
 		{Pattern: access.Pattern{Resource: access.Topic, Name: "orders"}, Principal: "User:CN=shop,O=Example & Co", Host: "*", Operation: access.Read},

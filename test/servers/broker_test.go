@@ -13,18 +13,17 @@ import (
 	"github.com/sluice-dev/sluice/wait/target"
 )
 
-// A guarded node goes by ACLs. Its other nodes, administrators and some clients log in, and other
-// clients need not.
+// A guarded node has an authorizer, a SASL listener and an unauthenticated listener.
 type guarded struct {
 	release Release
 	process *Process
-	// clients is the port where nobody logs in, and administrators the other one.
+	// clients is the unauthenticated port, and administrators is the SASL port.
 	clients, administrators int
 	directory               string
 }
 
-// anonymously runs a guarded node, which knows these users besides its administrator. Its authorizer logs
-// what it denies at the level info, and at debug all that it decides.
+// anonymously runs a guarded node with these users and an administrator. Its authorizer logs
+// denials at INFO and all decisions at DEBUG.
 func anonymously(t *testing.T, r Release, level string, users ...string) *guarded {
 	t.Helper()
 	free := port.Free(t, 3)
@@ -72,7 +71,7 @@ logger.authorizer.level=`+level+"\n")
 
 const plainLogin = "org.apache.kafka.common.security.plain.PlainLoginModule required"
 
-// login is the configuration with which a user logs in.
+// login returns a user's SASL client config.
 func login(user string) string {
 	return fmt.Sprintf("security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config=%s username=%q password=\"a\";\n", plainLogin, user)
 }
@@ -87,8 +86,8 @@ func grants(t *testing.T, all []access.Binding) string {
 	return "grant " + write(t, t.TempDir(), "acls", "%s", lines.String())
 }
 
-// What a broker says of a client's own rights is what follows from its ACLs, which it lists too.
-func TestABrokerSaysWhatItsACLsSay(t *testing.T) {
+// The permissions that a broker reports to a client must follow from the ACLs that it lists.
+func TestAuthorizedOperationsMatchTheACLs(t *testing.T) {
 	const superUsers, open = "super.users", "allow.everyone.if.no.acl.found"
 	acl := func(resource access.Resource, name string, prefixed bool, operation access.Operations, deny bool) access.Binding {
 		return access.Binding{Pattern: access.Pattern{Resource: resource, Name: name, Prefixed: prefixed}, Principal: "User:ANONYMOUS", Host: "*", Operation: operation, Deny: deny}

@@ -12,7 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/wait/target"
 )
 
-// patience bounds what a server takes to do what it does by itself, on a busy machine.
+// patience is the timeout for a server on a busy machine.
 const patience = 3 * time.Minute
 
 func check(t *testing.T, protocol target.Protocol, port int) (string, error) {
@@ -34,8 +34,8 @@ func answers(t *testing.T, protocol target.Protocol, port int) {
 	})
 }
 
-// refuses waits until a server listens, and then wants no answer that counts. why is
-// what the check is to say; empty for anything.
+// refuses waits until a server listens, and then expects the check to fail with why, or with any
+// error if why is empty.
 func refuses(t *testing.T, protocol target.Protocol, port int, why string) {
 	t.Helper()
 	eventually(t, string(protocol)+" to be refused", func() error {

@@ -18,23 +18,25 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// A tried client runs with the rights that access says it needs, and no others.
+// A tried client runs with exactly the permissions that package access says it needs.
 type tried struct {
 	access.Client
 	user string
-	// properties are its configuration, but for how it logs in.
+	// properties is its config, without authentication.
 	properties string
-	// arguments start it, with the file of its configuration behind the first one.
+	// arguments is its command line. The config file is inserted after the first argument.
 	arguments []string
-	// into is the topic in which something arrives once it works, if it does not say so itself.
+	// into is the topic that receives a record once the client works, if it does not report that
+	// itself.
 	into string
-	// rest is the port where a worker of Connect is told what to do.
+	// rest is a Connect worker's REST port.
 	rest int
-	// without does without what brokers refuse it.
+	// without is true if the client tolerates denials.
 	without access.Operations
 }
 
-// kinds are a client of each kind. A mark behind all that it calls its own sets it apart from others beside it.
+// kinds returns one client of each kind. A suffix on its topics and groups keeps concurrent clients
+// apart.
 func kinds(t *testing.T, mark string) []tried {
 	t.Helper()
 	const streams = "commit.interval.ms=200\nrepartition.purge.interval.ms=500\nstatestore.cache.max.bytes=0\n"
@@ -58,7 +60,7 @@ func kinds(t *testing.T, mark string) []tried {
 	}
 }
 
-// settings reads properties as the commands do.
+// settings parses properties as the CLI does.
 func settings(text string) func(string) string {
 	found := workload.ReadSettings(script.ContentOf(&script.ConfigText{Text: document.Text{Value: text}}, nil))
 	return func(name string) string { return found[name].Value }
@@ -74,7 +76,7 @@ func (c *tried) needs(t *testing.T) []access.Requirement {
 	return needs
 }
 
-// words tell clientsProgram to run a client, whose files are in a directory.
+// words returns the arguments with which clientsProgram runs a client from a directory.
 func (c *tried) words(t *testing.T, directory string, g *guarded) []string {
 	t.Helper()
 	write(t, directory, "log4j.properties", "%s", logging)
@@ -82,7 +84,7 @@ func (c *tried) words(t *testing.T, directory string, g *guarded) []string {
 	return append([]string{c.arguments[0], configuration}, c.arguments[1:]...)
 }
 
-// clientsProgram does what clients do.
+// clientsProgram runs the Java test clients.
 const clientsProgram = "testdata/Clients.java"
 
 func worked(t *testing.T, p *Process) {
@@ -101,7 +103,7 @@ func (g *guarded) arrives(t *testing.T, topic string) {
 	g.does(t, "consume "+topic+" reader")
 }
 
-// does has the administrator do one thing after the other: what clientsProgram knows, and with what.
+// does runs clientsProgram steps in order, as the administrator.
 func (g *guarded) does(t *testing.T, steps ...string) {
 	t.Helper()
 	directory := t.TempDir()
@@ -114,15 +116,16 @@ func (g *guarded) does(t *testing.T, steps ...string) {
 	run(t, clientsOf(g.release.Version), clientsProgram, "in-turn", write(t, directory, "steps", "%s", lines.String()))
 }
 
-// topics are those of these clients.
+// topics returns the topics that these clients use.
 var topics = []string{"orders", "totals", "sums", "copies"}
 
-// connectTopics are those of a worker of Connect.
+// connectTopics returns a Connect worker's internal topics.
 func connectTopics(worker string) []string {
 	return []string{"connect-configs-" + worker, "connect-offsets-" + worker, "connect-status-" + worker}
 }
 
-// connectWorker is a worker's configuration, which names the login three times more for its connectors.
+// connectWorker returns a worker config, which repeats the credentials for its connectors' three
+// client types.
 func connectWorker(user string, rest int) string {
 	var text strings.Builder
 	topics := connectTopics(user)
@@ -146,7 +149,7 @@ listeners=http://127.0.0.1:%d
 	return text.String()
 }
 
-// under puts something before the name of each property.
+// under prefixes each property name.
 func under(prefix, properties string) string {
 	var text strings.Builder
 	for line := range strings.Lines(properties) {
@@ -155,7 +158,7 @@ func under(prefix, properties string) string {
 	return text.String()
 }
 
-// connect tells a worker to write the lines of a file into the topic copies, and these into another file.
+// connect configures a worker to copy a file to the topic copies, and from there to another file.
 func (c *tried) connect(t *testing.T, in, out string) error {
 	t.Helper()
 	for name, configuration := range map[string]string{
@@ -179,7 +182,7 @@ func (c *tried) connect(t *testing.T, in, out string) error {
 	return nil
 }
 
-// copies waits until a worker has copied a file by way of a topic.
+// copies waits until a worker has copied a file through a topic.
 func (c *tried) copies(t *testing.T) {
 	t.Helper()
 	const line = "a line\n"

@@ -1,6 +1,5 @@
-// Package servers runs real Kafka and ZooKeeper servers on this machine, from their
-// jars, for tests of what speaks their protocols. It needs Java 17 and Maven. The test
-// against Strimzi's API jars needs JDK 21 or later.
+// Package servers runs real Kafka and ZooKeeper servers locally from their jars, for protocol
+// tests. It needs Java 17 and Maven, and JDK 21 or later for the test against Strimzi's API jars.
 package servers
 
 import (
@@ -13,23 +12,23 @@ import (
 	"strings"
 )
 
-// plugin copies jars.
+// plugin is the Maven goal that copies dependencies.
 const plugin = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1"
 
-// Release is a version of a server: what Maven is asked for. Each artifact is named
-// exactly, since ranges in their own descriptions would mix versions.
+// Release lists the Maven artifacts of a server version. Each is pinned, because version ranges in
+// their POMs would mix releases.
 type Release struct {
 	Name, Version string
 	// Artifacts are group:artifact:version.
 	Artifacts []string
-	// Exclude are group:artifact, kept out of what the artifacts depend on.
+	// Exclude lists group:artifact pairs to omit from the dependencies.
 	Exclude []string
 }
 
 var logback = []string{"ch.qos.logback:logback-classic", "ch.qos.logback:logback-core"}
 
-// KafkaReleases are the last one with ZooKeeper and one that has dropped it, and with
-// it the old versions of most requests.
+// KafkaReleases are the last release with ZooKeeper, and one that removed it along with most old
+// request versions.
 var KafkaReleases = []Release{
 	{"kafka", "3.9.2", []string{
 		"org.apache.kafka:kafka_2.13:3.9.2", "org.apache.kafka:kafka-tools:3.9.2", "org.slf4j:slf4j-reload4j:1.7.36",
@@ -39,8 +38,8 @@ var KafkaReleases = []Release{
 	}, nil},
 }
 
-// clientsOf are Kafka's clients that are programs of their own. The store of Streams that keeps its
-// state on a disk is large, and not needed.
+// clientsOf returns the artifacts of Connect, MirrorMaker and Streams, without the large and unused
+// RocksDB store.
 func clientsOf(version string) Release {
 	artifacts := []string{"org.slf4j:slf4j-reload4j:1.7.36"}
 	for _, name := range []string{"connect-file", "connect-mirror", "kafka-streams"} {
@@ -49,8 +48,8 @@ func clientsOf(version string) Release {
 	return Release{"kafka-clients", version, artifacts, []string{"org.rocksdb:rocksdbjni"}}
 }
 
-// ZooKeeperReleases are the oldest one that still runs somewhere, the first with TLS
-// and a list of allowed commands, and today's.
+// ZooKeeperReleases are the oldest release still in use, the first with TLS and a command
+// allowlist, and the current one.
 var ZooKeeperReleases = []Release{
 	{"zookeeper", "3.4.14", []string{"org.apache.zookeeper:zookeeper:3.4.14"}, nil},
 	{"zookeeper", "3.5.7", []string{"org.apache.zookeeper:zookeeper:3.5.7", "io.netty:netty-all:4.1.45.Final"}, nil},
@@ -72,8 +71,7 @@ func (r Release) jars(ctx context.Context) (string, error) {
 	if have, err := os.ReadFile(pom); err == nil && string(have) == text {
 		return directory, nil
 	}
-	// The description is written last, so that what was fetched in part is not taken for
-	// the whole.
+	// The POM is written last, so that a partial download is not treated as complete.
 	if err := errors.Join(os.RemoveAll(directory), os.MkdirAll(directory, 0o755)); err != nil {
 		return "", err
 	}

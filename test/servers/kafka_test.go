@@ -11,13 +11,13 @@ import (
 	"github.com/sluice-dev/sluice/wait/target"
 )
 
-// cluster is where the ports of a Kafka of one node are.
+// cluster holds the ports of a single-node Kafka cluster.
 type cluster struct {
 	plain, sasl, tls, controller int
 	process                      *Process
 }
 
-// startKafka runs a node that is broker and controller, with a listener of each kind.
+// startKafka runs a combined node with one listener per security protocol.
 func startKafka(t *testing.T, r Release) cluster {
 	t.Helper()
 	free := port.Free(t, 4)
@@ -49,7 +49,8 @@ offsets.topic.replication.factor=1
 	return c
 }
 
-// A broker says what it serves before it asks who one is, and with TLS it says who it is.
+// A broker answers ApiVersions before SASL authentication, and sends a ServerHello on a TLS
+// listener.
 func TestKafkaAnswersOnEachOfItsListeners(t *testing.T) {
 	for _, r := range KafkaReleases {
 		t.Run(r.Version, func(t *testing.T) {
@@ -69,7 +70,7 @@ func TestKafkaAnswersOnEachOfItsListeners(t *testing.T) {
 // The password of the stores.
 const password = "sluice-test"
 
-// stores makes a store with a key and its certificate, and one that trusts it.
+// stores creates a keystore and a matching truststore.
 func stores(t *testing.T, directory string) (key, trust string) {
 	t.Helper()
 	key, trust = filepath.Join(directory, "key.p12"), filepath.Join(directory, "trust.p12")

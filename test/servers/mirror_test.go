@@ -7,7 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 )
 
-// mirror is the configuration of a MirrorMaker from one cluster to another, but for where they are.
+// mirror is a one-way MirrorMaker config, without the bootstrap addresses.
 func mirror(from, to string) string {
 	return fmt.Sprintf(`clusters=%[1]s,%[2]s
 %[1]s->%[2]s.enabled=true

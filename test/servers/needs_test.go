@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 )
 
-// decided is a line of the authorizer's log.
+// decided matches a line of the authorizer's log.
 var decided = regexp.MustCompile(`Principal = (\S+) is (Allowed|Denied) operation = (\w+) from host = \S+ on resource = (\w+):\w+:(\S+) for request`)
 
 type decision struct {
@@ -18,7 +18,7 @@ type decision struct {
 	need    access.Requirement
 }
 
-// decisions are what a node has decided about each principal, each of them once.
+// decisions returns a node's distinct authorization decisions by principal.
 func (g *guarded) decisions(t *testing.T) map[string][]decision {
 	t.Helper()
 	seen, all := map[string]bool{}, map[string][]decision{}
@@ -37,7 +37,7 @@ func (g *guarded) decisions(t *testing.T) map[string][]decision {
 	return all
 }
 
-// bindings allow what a client needs.
+// bindings returns ACLs that grant what a client needs.
 func bindings(user string, needs []access.Requirement) (all []access.Binding) {
 	for _, need := range needs {
 		all = append(all, access.Binding{Pattern: need.Pattern, Principal: "User:" + user, Host: "*", Operation: need.Operation})
@@ -45,8 +45,8 @@ func bindings(user string, needs []access.Requirement) (all []access.Binding) {
 	return all
 }
 
-// asks waits until each of these rights was needed: until something was allowed that would not have
-// been without it. Nothing else may have been refused.
+// asks waits until each permission has been used for a request that would otherwise be denied. No
+// other request may have been denied.
 func (g *guarded) asks(t *testing.T, c *tried, needs []access.Requirement) {
 	t.Helper()
 	granted := bindings(c.user, needs)
@@ -73,7 +73,7 @@ func (g *guarded) asks(t *testing.T, c *tried, needs []access.Requirement) {
 	}
 }
 
-func TestWhatClientsNeedIsEnoughAndAskedFor(t *testing.T) {
+func TestRequiredPermissionsAreSufficientAndUsed(t *testing.T) {
 	for _, r := range KafkaReleases {
 		t.Run(r.Version, func(t *testing.T) {
 			all := kinds(t, "")

@@ -29,7 +29,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// exposedManifest is a broker whose certificate and trust store are one file.
+// exposedManifest is a broker whose keystore and truststore are one file.
 const exposedManifest = `
 apiVersion: apps/v1
 kind: StatefulSet
@@ -55,9 +55,9 @@ spec:
             - {name: KAFKA_LISTENER_NAME_OUTSIDE_SSL_CLIENT_AUTH, value: required}
 `
 
-// A broker starts with what sluice inject writes for clients outside, asks them for a certificate, and tells them its name
-// at the gateway.
-func TestABrokerTakesTheListenerForClientsOutside(t *testing.T) {
+// With the listener that sluice inject adds, a broker starts, requires a client certificate, and
+// advertises its gateway hostname.
+func TestBrokerStartsWithTheExternalListener(t *testing.T) {
 	for _, r := range KafkaReleases {
 		t.Run(r.Version, func(t *testing.T) {
 			directory, free := t.TempDir(), port.Free(t, 3)
@@ -84,7 +84,7 @@ func TestABrokerTakesTheListenerForClientsOutside(t *testing.T) {
 			connection, err := tls.Dial("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(free[2])), config)
 			if err == nil {
 				defer connection.Close()
-				_, err = connection.Read(make([]byte, 1)) // with TLS 1.3 the refusal comes after the handshake
+				_, err = connection.Read(make([]byte, 1)) // with TLS 1.3 the rejection follows the handshake
 			}
 			if err == nil || !strings.Contains(err.Error(), "certificate") {
 				t.Errorf("without a certificate: %v", err)
@@ -93,7 +93,7 @@ func TestABrokerTakesTheListenerForClientsOutside(t *testing.T) {
 	}
 }
 
-// exposed are the properties of the broker in a manifest, as sluice inject leaves it, in a pod called kafka-0.
+// exposed returns the broker config of the pod kafka-0 after sluice inject.
 func exposed(t *testing.T, manifest string, replacements ...string) string {
 	t.Helper()
 	var properties strings.Builder
@@ -111,7 +111,7 @@ func exposed(t *testing.T, manifest string, replacements ...string) string {
 	return strings.NewReplacer(replacements...).Replace(properties.String())
 }
 
-// brokersTold waits for a broker and returns the address that it tells clients of a listener.
+// brokersTold waits for a broker and returns the address that a listener advertises.
 func brokersTold(t *testing.T, port int, config *tls.Config) string {
 	t.Helper()
 	deadline := time.Now().Add(2 * time.Minute)
@@ -151,11 +151,11 @@ func askBrokers(port int, config *tls.Config) (*kmsg.MetadataResponse, error) {
 	}
 	response := kmsg.NewPtrMetadataResponse()
 	response.SetVersion(7)
-	err = response.ReadFrom(answer[4:]) // behind the number of the request
+	err = response.ReadFrom(answer[4:]) // after the correlation ID
 	return response, err
 }
 
-// selfSigned makes a key with a certificate for both ends, and the certificate alone.
+// selfSigned returns a key with a client and server certificate, and the certificate alone.
 func selfSigned(t *testing.T) (pair, certificate string) {
 	t.Helper()
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)

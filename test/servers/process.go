@@ -8,13 +8,13 @@ import (
 	"testing"
 )
 
-// Process is a server that runs.
+// Process is a running server.
 type Process struct {
 	command *exec.Cmd
 	log     string
 }
 
-// start runs a class of a release, until the test ends or Stop.
+// start runs a class of a release until the test ends or Stop is called.
 func start(t *testing.T, r Release, directory string, arguments ...string) *Process {
 	t.Helper()
 	jars, err := r.jars(t.Context())
@@ -50,7 +50,7 @@ func (p *Process) Stop() {
 	}
 }
 
-// write writes a file of a server's directory.
+// write writes a file in a server's directory.
 func write(t *testing.T, directory, name, format string, arguments ...any) string {
 	t.Helper()
 	path := filepath.Join(directory, name)

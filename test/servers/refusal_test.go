@@ -11,25 +11,25 @@ import (
 	"github.com/sluice-dev/sluice/access"
 )
 
-// A lacking client has all rights that it needs but one.
+// A lacking client has all required permissions but one.
 type lacking struct {
 	tried
 	lacks access.Requirement
 }
 
-// allBut are the rights of a client without one of them. What that one implies stays, so that the
-// client gets as far as to ask for it.
+// allBut returns a client's permissions without one. Those that it implies are kept, so that the
+// client gets far enough to need it.
 func allBut(user string, needs []access.Requirement, i int) []access.Binding {
 	left := slices.Delete(slices.Clone(needs), i, i+1)
 	if lost := needs[i]; lost.Operation&(access.Read|access.Write|access.Delete|access.Alter) != 0 {
 		left = append(left, access.Requirement{Operation: access.Describe, Pattern: lost.Pattern})
 	}
-	// Whoever may write into no topic at all is no producer to Kafka, and is refused before he names one.
+	// Kafka rejects a producer that may write to no topic at all before it names one.
 	left = append(left, access.Requirement{Operation: access.Write, Pattern: access.Pattern{Resource: access.Topic, Name: "elsewhere"}})
 	return bindings(user, left)
 }
 
-// refused says whether a broker has refused a client just what it lacks.
+// refused reports whether the broker denied a client exactly the missing permission.
 func (c *lacking) refused(seen []decision) bool {
 	right := access.New(bindings(c.user, []access.Requirement{c.lacks}), access.Config{})
 	return slices.ContainsFunc(seen, func(d decision) bool {
@@ -37,7 +37,8 @@ func (c *lacking) refused(seen []decision) bool {
 	})
 }
 
-// mirrorAt is a MirrorMaker that is tried in one of its clusters. Both are the same one, by two names.
+// mirrorAt returns a MirrorMaker to test in one of its two clusters, which are aliases of the same
+// cluster.
 func mirrorAt(cluster, mark string) tried {
 	from, to := "A"+cluster+mark, "B"+cluster+mark
 	other := map[string]string{"A": to, "B": from}[cluster]
@@ -47,7 +48,7 @@ func mirrorAt(cluster, mark string) tried {
 	}
 }
 
-// lack returns a client for each right that one of this kind needs, with what it may do.
+// lack returns one client per required permission, each without that permission.
 func lack(t *testing.T, kind func(mark string) tried) (all []lacking, granted []access.Binding) {
 	t.Helper()
 	whole := kind("")
@@ -59,7 +60,7 @@ func lack(t *testing.T, kind func(mark string) tried) (all []lacking, granted []
 	return all, granted
 }
 
-func TestClientsAreRefusedEachRightThatTheyLack(t *testing.T) {
+func TestEachMissingPermissionIsDenied(t *testing.T) {
 	var clients, mirrors []lacking
 	var granted []access.Binding
 	for i := range kinds(t, "") {
@@ -81,7 +82,7 @@ func TestClientsAreRefusedEachRightThatTheyLack(t *testing.T) {
 	g := anonymously(t, KafkaReleases[len(KafkaReleases)-1], "info", users...)
 	g.does(t, "make "+strings.Join(made, " "), grants(t, granted), "produce orders", "consume orders readers")
 
-	// MirrorMaker asks for these once there are more partitions and groups, for which it begins anew.
+	// MirrorMaker needs these only when new partitions and groups appear.
 	late := func(c lacking) bool {
 		return c.lacks.Operation == access.Alter && c.lacks.Resource == access.Topic || c.lacks.Operation == access.Read && strings.HasSuffix(c.lacks.Name, ".checkpoints.internal")
 	}
@@ -121,7 +122,7 @@ func (g *guarded) together(t *testing.T, all []lacking) *Process {
 	return start(t, clientsOf(g.release.Version), directory, "-Xmx2g", clientsProgram, "together", write(t, directory, "clients", "%s", lines.String()))
 }
 
-// refuses waits until each client has been refused what it lacks.
+// refuses waits until each client has been denied its missing permission.
 func (g *guarded) refuses(t *testing.T, all []lacking) {
 	t.Helper()
 	eventually(t, "each client to be refused", func() error {

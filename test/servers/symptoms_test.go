@@ -12,7 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/wait/target"
 )
 
-// rules returns what a log leads to, by lines that no healthy server writes.
+// rules returns the rules that a log matches, ignoring lines that healthy servers also write.
 func rules(t *testing.T, log string) []string {
 	t.Helper()
 	var led []string
@@ -57,7 +57,7 @@ func TestTheLogOfAHealthyServerHasNoSymptom(t *testing.T) {
 	}
 }
 
-func TestABrokerThatIsSetUpWronglySaysTheSymptom(t *testing.T) {
+func TestMisconfiguredBrokerLogsTheSymptom(t *testing.T) {
 	const withZooKeeper = "zookeeper.connect=127.0.0.1:%[2]d\nlisteners=PLAINTEXT://127.0.0.1:%[1]d\n"
 	const kraft = "process.roles=broker,controller\nnode.id=1\ncontroller.quorum.voters=1@127.0.0.1:%[2]d\n" +
 		"controller.listener.names=CONTROLLER\nlisteners=PLAINTEXT://127.0.0.1:%[1]d,CONTROLLER://127.0.0.1:%[2]d\n"
@@ -81,7 +81,7 @@ func TestABrokerThatIsSetUpWronglySaysTheSymptom(t *testing.T) {
 	}
 }
 
-// shows waits until a server's log leads to a rule.
+// shows waits until a server's log matches a rule.
 func shows(t *testing.T, server *Process, rule string) {
 	t.Helper()
 	eventually(t, "the symptom of "+rule, func() error {
@@ -92,7 +92,7 @@ func shows(t *testing.T, server *Process, rule string) {
 	})
 }
 
-func TestAZooKeeperThatAllowsTooMuchSaysTheSymptom(t *testing.T) {
+func TestPermissiveZooKeeperLogsTheSymptom(t *testing.T) {
 	for _, test := range []struct{ rule, property string }{
 		{"security/zookeeper-skips-acls", "-Dzookeeper.skipACL=yes"},
 		{"security/zookeeper-four-letter-words", "-Dzookeeper.4lw.commands.whitelist=*"},
@@ -102,7 +102,7 @@ func TestAZooKeeperThatAllowsTooMuchSaysTheSymptom(t *testing.T) {
 			e.jvm = []string{test.property}
 			server := e.start(t, 0)
 			answers(t, target.ZooKeeper, e.client[0])
-			// Only when it is first asked does ZooKeeper say which words it allows.
+			// ZooKeeper logs its command allowlist only when it receives the first command.
 			connection, err := new(net.Dialer).DialContext(t.Context(), "tcp", fmt.Sprintf("127.0.0.1:%d", e.client[0]))
 			if err != nil {
 				t.Fatal(err)

@@ -10,12 +10,12 @@ import (
 	"github.com/sluice-dev/sluice/wait/target"
 )
 
-// ensemble is a ZooKeeper of several servers on the loopback.
+// ensemble is a multi-server ZooKeeper on loopback.
 type ensemble struct {
 	release Release
-	// client are the ports for clients, one a server.
+	// client has each server's client port.
 	client []int
-	// more is more of each server's configuration; %d is an index of extra.
+	// more is extra config for each server; %d is replaced by a port from extra.
 	servers string
 	more    func(t *testing.T, directory string, server int) string
 	jvm     []string
@@ -41,7 +41,7 @@ func (e *ensemble) start(t *testing.T, server int) *Process {
 	if e.more != nil {
 		more = e.more(t, directory, server)
 	}
-	// A quorum takes its time on a busy machine; who waits for it shall not give up.
+	// A quorum forms slowly on a busy machine, so use long limits.
 	file := write(t, directory, "zoo.cfg", "tickTime=2000\ninitLimit=30\nsyncLimit=15\ndataDir=%s\nclientPort=%d\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n%s%s",
 		directory, e.client[server], e.servers, more)
 	write(t, directory, "myid", "%d", server+1)
@@ -69,7 +69,7 @@ func TestZooKeeperAnswersOnlyWithItsQuorum(t *testing.T) {
 	eachZooKeeper(t, func(t *testing.T, r Release) {
 		e := newEnsemble(t, r, 3)
 		e.start(t, 0)
-		// It listens, and tells everybody that it serves nobody.
+		// It listens, but reports that it is not serving requests.
 		refuses(t, target.ZooKeeper, e.client[0], "closes the connection without an answer")
 		second := e.start(t, 1)
 		answers(t, target.ZooKeeper, e.client[0])
@@ -79,9 +79,8 @@ func TestZooKeeperAnswersOnlyWithItsQuorum(t *testing.T) {
 	})
 }
 
-// A server that is cut off from its quorum may still let people read. What starts then
-// could do no more than that.
-func TestAZooKeeperThatOnlyLetsReadDoesNotCount(t *testing.T) {
+// A server without a quorum may serve read-only sessions, which are not enough for a broker.
+func TestReadOnlyZooKeeperIsNotReady(t *testing.T) {
 	e := newEnsemble(t, ZooKeeperReleases[2], 3)
 	e.jvm = []string{"-Dreadonlymode.enabled=true"}
 	server := e.start(t, 0)
@@ -113,7 +112,7 @@ func TestZooKeeperWithTLSSendsItsServerHello(t *testing.T) {
 	}
 }
 
-// The four-letter words that no longer matter to the check may be forbidden.
+// The check must work even if all four-letter commands are disabled.
 func TestZooKeeperNeedsNoFourLetterWord(t *testing.T) {
 	e := newEnsemble(t, ZooKeeperReleases[2], 1)
 	e.more = func(*testing.T, string, int) string { return "4lw.commands.whitelist=ruok\n" }
@@ -121,7 +120,7 @@ func TestZooKeeperNeedsNoFourLetterWord(t *testing.T) {
 	answers(t, target.ZooKeeper, e.client[0])
 }
 
-// A session that was asked for only to see whether it is granted does not stay.
+// The check must close the session that it opens.
 func TestTheSessionIsClosed(t *testing.T) {
 	e := newEnsemble(t, ZooKeeperReleases[2], 1)
 	server := e.start(t, 0)

@@ -1,4 +1,5 @@
-// Package throughput says what measured rounds tell of the ways between a client and a broker.
+// Package throughput summarizes throughput measurements of the transports between a client and a
+// broker.
 package throughput
 
 import (
@@ -13,20 +14,20 @@ const (
 	Mesh      = "Istio's mutual TLS"
 )
 
-// The sizes of batches in KiB: Kafka's default, and one for those who send much.
+// Batch sizes in KiB: Kafka's default, and a typical size for high-volume producers.
 const (
 	Small = 16
 	Large = 256
 )
 
-// Series is what each round measures once.
+// Series identifies one measurement in a round.
 type Series struct {
 	Transport string
 	Batch     int
 	Consuming bool
 }
 
-// Figure is what one measurement gave.
+// Figure is the result of one measurement.
 type Figure struct {
 	// Rate is in MB/s.
 	Rate float64
@@ -37,11 +38,12 @@ type Figure struct {
 // Round has a figure for each series.
 type Round map[Series]Figure
 
-// rise is how much faster than ever before something is that still warms up.
+// rise is the improvement over all earlier rounds that indicates warm-up.
 const rise = 1.1
 
-// Cold returns how many rounds are left out: a JVM compiles what it runs often, its own TLS above all, and
-// is faster with each round until it has. The first in which nothing rose is warm; if there is none yet, all are cold.
+// Cold returns the number of warm-up rounds to discard. The JVM gets faster as it compiles hot
+// code, especially TLS. The first round without an improvement is warm; if there is none, all are
+// cold.
 func Cold(rounds []Round) int {
 	for i := 1; i < len(rounds); i++ {
 		if !rises(rounds[:i], rounds[i]) {
@@ -64,7 +66,7 @@ func rises(before []Round, now Round) bool {
 	return false
 }
 
-// spread is the median of some values, with the least and the greatest.
+// spread is the median, minimum and maximum of some values.
 type spread struct{ least, median, greatest float64 }
 
 func spreadOf(rounds []Round, value func(Round) float64) spread {
@@ -77,7 +79,7 @@ func spreadOf(rounds []Round, value func(Round) float64) spread {
 	return spread{values[0], (values[last/2] + values[(last+1)/2]) / 2, values[last]}
 }
 
-// ratios compares the rates of two series round by round, since what else a machine does hits both alike.
+// ratios compares two series round by round, because background load affects both equally.
 func ratios(rounds []Round, own, base Series) spread {
 	return spreadOf(rounds, func(r Round) float64 { return r[own].Rate / r[base].Rate })
 }
@@ -86,7 +88,7 @@ func (s spread) String() string {
 	return fmt.Sprintf("%.2f (%.2f to %.2f)", s.median, s.least, s.greatest)
 }
 
-// words say how much more moves, where all rounds agree that it is more, or that it is less.
+// words describes the ratio. It reports a difference only if all rounds agree on its direction.
 func (s spread) words() string {
 	if s.least <= 1 && s.greatest >= 1 {
 		return "the same"

@@ -1,5 +1,5 @@
-// The programs of others with which the chart and the program are tested, built of the
-// same libraries as everything else, so that few are compiled twice.
+// Third-party tools for the tests. They use the root module's library versions,
+// so that few packages are compiled twice.
 module github.com/sluice-dev/sluice/test/tools
 
 go 1.26.8

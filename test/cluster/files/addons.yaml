@@ -1,5 +1,4 @@
-# What kubeadm adds to a cluster: the API server's rights where it is the kubelet's
-# client, and CoreDNS.
+# The add-ons that kubeadm would install: the API server's RBAC for the kubelet API, and CoreDNS.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: {name: sluice-test:kubelet-client}
@@ -29,7 +28,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata: {name: coredns, namespace: kube-system}
 data:
-  # Nobody to forward to: other names do not exist.
+  # There is no upstream resolver, so other names do not exist.
   Corefile: |
     .:53 {
       errors

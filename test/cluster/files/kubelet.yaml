@@ -8,7 +8,7 @@ authorization: {mode: Webhook}
 tlsCertFile: {{.Run}}/pki/apiserver.crt
 tlsPrivateKeyFile: {{.Run}}/pki/apiserver.key
 containerRuntimeEndpoint: unix://{{.Socket}}
-# The node's control groups are off because half of them are not ours to delegate.
+# Node-level cgroups are disabled, because some controllers cannot be delegated here.
 cgroupDriver: cgroupfs
 cgroupsPerQOS: false
 enforceNodeAllocatable: []
@@ -17,11 +17,11 @@ failSwapOn: false
 localStorageCapacityIsolation: false
 clusterDNS: ["{{.DNSServiceIP}}"]
 clusterDomain: cluster.local
-# A pod with dnsPolicy Default has nobody to ask.
+# A pod with dnsPolicy Default has no resolver.
 resolvConf: /dev/null
 volumePluginDir: {{.Run}}/kubelet/plugins
 podLogsDir: {{.Logs}}/pods
-# Images that no registry holds must never be collected as garbage.
+# The images are in no registry, so they must never be garbage-collected.
 imageGCHighThresholdPercent: 100
 evictionHard: {memory.available: 100Mi, nodefs.available: 1%, imagefs.available: 1%, nodefs.inodesFree: 1%}
 syncFrequency: 10s

@@ -1,5 +1,5 @@
 // Istio's programs for the cluster. A module of its own: ../../istio requires Sluice,
-// and whatever Sluice takes anew would have all of Istio built again.
+// so every dependency update there would rebuild all of Istio.
 module github.com/sluice-dev/sluice/test/cluster/istio
 
 go 1.26.0
@@ -202,7 +202,7 @@ require (
 	sigs.k8s.io/yaml v1.6.0 // indirect
 )
 
-// Releases of what the commit's own go.mod names by commits before them.
+// Tagged releases of modules that Istio's go.mod pins to earlier commits.
 replace (
 	github.com/envoyproxy/go-control-plane/contrib => github.com/envoyproxy/go-control-plane/contrib v1.36.1-0.20260729145720-a2d8c7492908
 	github.com/envoyproxy/go-control-plane/envoy => github.com/envoyproxy/go-control-plane/envoy v1.40.0

@@ -1,6 +1,5 @@
-// Command pause does nothing until it is told to stop, and reaps the orphans
-// that the kernel hands to the first process of a PID namespace. It is the
-// container that holds a pod's namespaces, and the process that holds the node's.
+// Command pause waits for a signal and reaps orphaned processes. It holds the namespaces of each
+// pod, and those of the node.
 package main
 
 import (

@@ -1,6 +1,5 @@
-# All at once: ZooKeeper, brokers that need it, and whoever needs the brokers. No node has
-# room for ZooKeeper yet, so that it comes when the test lets it. The account of all may get
-# pods, by which a gate sees that its own is being deleted.
+# ZooKeeper, brokers and clients, created at once. ZooKeeper stays unscheduled until the test
+# allows it. The service account may get pods, so that a gate container notices its pod's deletion.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: pods}
@@ -121,7 +120,7 @@ spec:
             - {name: tcp-kafka, containerPort: 9092}
           resources: {requests: {cpu: 50m, memory: 256Mi}}
 ---
-# An application that needs Kafka when it starts, as many do.
+# An application that needs Kafka at startup.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: orders}
@@ -148,7 +147,7 @@ spec:
               exec tail -f /dev/null
           resources: {requests: {cpu: 10m, memory: 64Mi}}
 ---
-# Once, and then never again. Beside a classic proxy it tries by itself, and ends the proxy.
+# A Job that runs once. With a classic sidecar it retries by itself, and then stops the sidecar.
 apiVersion: batch/v1
 kind: Job
 metadata: {name: topics}

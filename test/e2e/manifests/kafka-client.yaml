@@ -1,4 +1,4 @@
-# Who dials Kafka: a pod for each service account. The outsider has no proxy.
+# One client pod per service account. The outsider has no sidecar.
 {{- range .Accounts }}
 apiVersion: v1
 kind: ServiceAccount

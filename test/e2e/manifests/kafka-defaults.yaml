@@ -1,5 +1,4 @@
-# A broker as the official image's page starts it: without a single variable, behind a
-# Service with the name that suggests itself.
+# A broker from the official image without any variables, behind a Service named kafka.
 apiVersion: v1
 kind: Service
 metadata: {name: kafka}

@@ -1,5 +1,5 @@
-# Kafka with an authorizer, and who dials it: each with a service account of its own.
-# Nobody is a super user, so that without an identity nobody may do anything.
+# Kafka with an authorizer and no super user, so that every request without mesh identity is
+# denied.
 {{- if .Separate }}
 apiVersion: v1
 kind: Service
@@ -26,7 +26,7 @@ spec:
       labels: {app: controller}
       annotations:
         sluice.dev/principal-builder: enforce
-        # Certificates are renewed at half of their life.
+        # Certificates are renewed after half their lifetime.
         proxy.istio.io/config: '{"proxyMetadata": {"SECRET_TTL": "2m"}}'
     spec:
       serviceAccountName: kafka
@@ -89,7 +89,7 @@ spec:
       labels: {app: kafka}
       annotations:
         sluice.dev/principal-builder: enforce
-        # Certificates are renewed at half of their life.
+        # Certificates are renewed after half their lifetime.
         proxy.istio.io/config: '{"proxyMetadata": {"SECRET_TTL": "2m"}}'
     spec:
       serviceAccountName: kafka
@@ -122,7 +122,7 @@ spec:
             - {name: KAFKA_LISTENER_NAME_CERTIFIED_SSL_TRUSTSTORE_LOCATION, value: /certificates/ca.pem}
             {{- end }}
             {{- if .Bare }}
-            # Listeners on ports without a filter, as if somebody had set them up by hand and forgotten it.
+            # Manually configured listeners on ports without an EnvoyFilter.
             - {name: KAFKA_LISTENER_NAME_FORGOTTEN_SSL_ENGINE_FACTORY_CLASS, value: dev.sluice.kafka.MeshIdentitySslEngineFactory}
             - {name: KAFKA_LISTENER_NAME_FORGOTTEN_PRINCIPAL_BUILDER_CLASS, value: dev.sluice.kafka.MeshPrincipalBuilder}
             - {name: KAFKA_LISTENER_NAME_UNDECLARED_SSL_ENGINE_FACTORY_CLASS, value: dev.sluice.kafka.MeshIdentitySslEngineFactory}
@@ -132,7 +132,7 @@ spec:
             - {name: KAFKA_AUTHORIZER_CLASS_NAME, value: org.apache.kafka.metadata.authorizer.StandardAuthorizer}
             - {name: KAFKA_LOG4J_LOGGERS, value: kafka.authorizer.logger=DEBUG}
             {{- if .Watched }}
-            # Without Sluice everybody is ANONYMOUS, and the cluster works all the same.
+            # Lets the cluster work without Sluice, when every client is ANONYMOUS.
             - {name: KAFKA_SUPER_USERS, value: "User:ANONYMOUS"}
             - {name: KAFKA_QUOTA_WINDOW_NUM, value: "3"}
             - name: KAFKA_OPTS

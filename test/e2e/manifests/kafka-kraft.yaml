@@ -1,4 +1,4 @@
-# A controller and two brokers from the official image, as nodes of their own.
+# A separate controller and two brokers from the official image.
 apiVersion: v1
 kind: Service
 metadata: {name: controller}
@@ -91,8 +91,8 @@ spec:
             - {name: KAFKA_CONTROLLER_LISTENER_NAMES, value: CONTROLLER}
             - {name: KAFKA_LISTENERS, value: "PLAINTEXT://:9092"}
             - {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "100@controller-0.controller.{{.Namespace}}.svc.cluster.local:9093"}
-          # Time for clients to hear that this broker leaves. It makes the shutdown longer
-          # than the five seconds that a proxy stays, as many partitions would.
+          # Gives clients time to move away. It makes the shutdown longer than the sidecar's
+          # five-second drain, as many partitions would.
           lifecycle: {preStop: {exec: {command: [sleep, "10"]}}}
           ports:
             - {name: tcp-kafka, containerPort: 9092}

@@ -1,5 +1,5 @@
-# Brokers that need a ZooKeeper, from a mounted server.properties. Their proxies are
-# held back: they find istiod when the test lets them.
+# Brokers in ZooKeeper mode, with a mounted server.properties. Their sidecars cannot reach istiod
+# until the test allows it.
 apiVersion: v1
 kind: Service
 metadata: {name: kafka}

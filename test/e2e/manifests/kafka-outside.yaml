@@ -1,4 +1,5 @@
-# Two brokers with a certificate, and the mesh's gateway, which a Gateway of this namespace finds by its label.
+# Two brokers with a certificate, and an ingress gateway that a Gateway in this namespace selects
+# by label.
 apiVersion: v1
 kind: Service
 metadata: {name: kafka}
@@ -82,7 +83,7 @@ spec:
     - {name: istio-proxy, image: auto, imagePullPolicy: IfNotPresent} # which "auto" would have pulled
 {{- if .ByHand }}
 ---
-# What suggests itself: the gateway leads to the listener that is there.
+# The naive setup: the gateway routes to the existing listener.
 apiVersion: v1
 kind: Service
 metadata: {name: clients}

@@ -1,4 +1,4 @@
-# A controller, and brokers that are started one at a time: nobody tells them their zone but the annotation.
+# A controller, and brokers that start one at a time. Only the annotation sets their rack.
 apiVersion: v1
 kind: Service
 metadata: {name: controller}

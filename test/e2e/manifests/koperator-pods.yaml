@@ -1,5 +1,5 @@
-# What Koperator makes of it: a ConfigMap for each node, and bare pods, whose class path is a directory that init
-# containers fill.
+# Simulated Koperator output: a ConfigMap per node, and bare pods whose classpath is a directory
+# filled by init containers.
 apiVersion: v1
 kind: Service
 metadata: {name: kafka}

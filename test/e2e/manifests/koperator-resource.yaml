@@ -1,4 +1,4 @@
-# What a person writes for Koperator: a listener for the mesh beside those of the nodes.
+# A KafkaCluster with a mesh listener in addition to the nodes' listeners.
 apiVersion: kafka.banzaicloud.io/v1beta1
 kind: KafkaCluster
 metadata: {name: kafka}

@@ -1,5 +1,5 @@
-# What every namespace of the tests has: mutual TLS for all, and nobody dials in
-# plaintext, whichever endpoints his proxy knew when it started.
+# Applied to every test namespace: STRICT mTLS, and a DestinationRule so that clients use mTLS
+# whichever endpoints their sidecar knew at startup.
 apiVersion: security.istio.io/v1
 kind: PeerAuthentication
 metadata: {name: strict}

@@ -1,5 +1,5 @@
-# What Strimzi's operator makes of it: a ConfigMap for each node, and pods with its labels, whose script has the
-# contract of its own one. It reads that file alone, and leaves the class path to the environment.
+# Simulated Strimzi output: a ConfigMap per node, and pods with Strimzi's labels. Like Strimzi's
+# start script, this one reads only that file and takes the classpath from the environment.
 apiVersion: v1
 kind: Service
 metadata: {name: kafka}
@@ -12,7 +12,7 @@ spec:
     - {name: tcp-replication, port: 9091}
     - {name: tcp-mesh, port: 9092}
 ---
-# In a Secret, so that Sluice can read it as little as one in an image.
+# In a Secret, so that Sluice cannot read it, like a script in an image.
 apiVersion: v1
 kind: Secret
 metadata: {name: scripts}

@@ -1,4 +1,4 @@
-# What a person writes for Strimzi: a listener for the mesh, an authorizer and a User Operator.
+# A Kafka resource with a mesh listener, an authorizer and a User Operator.
 apiVersion: kafka.strimzi.io/v1
 kind: Kafka
 metadata: {name: kafka}

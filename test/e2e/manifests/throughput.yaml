@@ -1,5 +1,5 @@
-# One broker and a pod to run Kafka's own measuring tools in. All processes of a pod
-# see each other, so that their CPU time can be summed up, the proxy's with it.
+# One broker, and a pod for Kafka's performance tools. Each pod shares its process namespace, so
+# that the test can sum the CPU time including the sidecar's.
 apiVersion: v1
 kind: Service
 metadata: {name: kafka}

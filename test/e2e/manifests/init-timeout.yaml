@@ -1,5 +1,5 @@
-# Two applications that wait for a Kafka that nobody starts. Their account may create
-# events, by which the one that waits in an init container says so.
+# Two applications that wait for a Kafka cluster that never starts. Their service account may
+# create Events, which the init container uses to report the timeout.
 apiVersion: v1
 kind: Service
 metadata: {name: kafka}
