@@ -2,36 +2,35 @@ package verdict
 
 import "slices"
 
-// Action says what becomes of a finding at admission.
+// Action is how a finding is handled at admission.
 type Action string
 
-// The actions, from the least to the strictest.
+// The actions, from least to most strict.
 const (
-	// ActionOff drops the finding, with a skip in its place.
+	// ActionOff drops the finding and records a skip instead.
 	ActionOff Action = "off"
-	// ActionAudit records it, in reports, metrics and the audit log, and tells nobody.
+	// ActionAudit records the finding in reports, metrics and the audit log, without a warning.
 	ActionAudit Action = "audit"
-	// ActionWarn tells whoever submits the object.
+	// ActionWarn returns a warning to the client that submitted the object.
 	ActionWarn Action = "warn"
-	// ActionDeny refuses the object.
+	// ActionDeny rejects the object.
 	ActionDeny Action = "deny"
 )
 
-// Actions lists all actions, the strictest first.
+// Actions returns all actions, strictest first.
 func Actions() []Action { return []Action{ActionDeny, ActionWarn, ActionAudit, ActionOff} }
 
-// AtMost returns the action, or the limit if the action is stricter.
+// AtMost returns the less strict of a and limit.
 func (a Action) AtMost(limit Action) Action {
 	all := Actions()
 	return all[max(slices.Index(all, a), slices.Index(all, limit))]
 }
 
-// AtLeast reports whether a is as strict as threshold.
+// AtLeast reports whether a is at least as strict as threshold.
 func (a Action) AtLeast(threshold Action) bool { return a.AtMost(threshold) == threshold }
 
-// Counts reports whether somebody who asks for findings of at least that severity is to
-// heed this one: it would be refused, or it is that urgent and its rule is not merely
-// recorded.
+// Counts reports whether the finding meets a severity threshold: either it is denied, or its
+// severity is at least least and its rule is not configured as audit-only.
 func (f *Finding) Counts(least Severity) bool {
 	return f.Action == ActionDeny || f.Asked != ActionAudit && f.Severity.AtLeast(least)
 }

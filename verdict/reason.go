@@ -6,47 +6,47 @@ import (
 	"strings"
 )
 
-// Code is the stable name of a reason: subject/kebab-name. A code is never given
-// another meaning; one that is no longer used moves to the retired list.
+// Code is the stable identifier of a reason, in the form subject/kebab-name. Codes are never
+// reused; an obsolete code moves to the retired list.
 type Code string
 
-// Subject is the part before the slash: the mutator, or what else speaks.
+// Subject returns the part before the slash: the mutator or component that reports the code.
 func (c Code) Subject() string {
 	subject, _, _ := strings.Cut(string(c), "/")
 	return subject
 }
 
-// Outcome says which kind of statement a reason belongs to.
+// Outcome is the kind of result that a reason explains.
 type Outcome string
 
 // The outcomes.
 const (
 	OutcomeChange Outcome = "change"
 	OutcomeSkip   Outcome = "skip"
-	// OutcomeProblem is of a cluster as a whole, and found by an audit of it.
+	// OutcomeProblem is a cluster-level problem found by an audit.
 	OutcomeProblem Outcome = "problem"
-	// OutcomeCompanion is of an object that belongs beside a workload: written, or left out.
+	// OutcomeCompanion is a companion object that was generated or omitted.
 	OutcomeCompanion Outcome = "companion"
-	// OutcomeLink is of a connection between two workloads that ends somewhere.
+	// OutcomeLink is a blocked connection between two workloads.
 	OutcomeLink Outcome = "link"
 )
 
-// Reason is the page of a code, for people.
+// Reason is the documentation of a reason code.
 type Reason struct {
 	Code    Code
 	Outcome Outcome
-	// Title is one line without a full stop.
+	// Title is a single line without a trailing period.
 	Title string
-	// Why says what goes wrong in a mesh, or why nothing was done.
+	// Why explains the underlying problem, or why nothing was changed.
 	Why string
-	// Do says what the reader can do about it.
+	// Do describes what the user can do about it.
 	Do string
 }
 
-// table is all pages, sorted by code.
+// table holds all reasons, sorted by code.
 var table = slices.SortedFunc(slices.Values(slices.Concat(reasons, auditReasons, companionReasons, exposeReasons, identityReasons, linkReasons, orderReasons, rackReasons, ruleReasons)), func(a, b Reason) int { return cmp.Compare(a.Code, b.Code) })
 
-// Lookup finds the page of a code.
+// Lookup returns the reason for a code and whether it exists.
 func Lookup(code Code) (Reason, bool) {
 	i := slices.IndexFunc(table, func(r Reason) bool { return r.Code == code })
 	if i < 0 {
@@ -55,11 +55,11 @@ func Lookup(code Code) (Reason, bool) {
 	return table[i], true
 }
 
-// Reasons lists all pages, sorted by code.
+// Reasons returns a copy of all reasons, sorted by code.
 func Reasons() []Reason { return slices.Clone(table) }
 
-// Settled reports whether a skip with this code means that nothing was left to do,
-// so that a reader in a hurry can pass it by.
+// Settled reports whether a skip with this code means that there was nothing to do. Reports
+// collapse such skips into one line.
 func (c Code) Settled() bool {
 	switch c {
 	case ExposeAlready, HoldAlready, HoldNative, ListenAlready, LinksAlready, LinksHarmless, OrderAlready, OrderNotAsked,
@@ -70,12 +70,12 @@ func (c Code) Settled() bool {
 	}
 }
 
-// AwaitsProxy reports whether a skip with this code means that there is something to decide
-// once Istio has put its proxy into the pod.
+// AwaitsProxy reports whether a skip with this code defers a decision until Istio has injected the
+// sidecar.
 func (c Code) AwaitsProxy() bool { return c == OrderNoProxy || c == PrincipalNoProxy }
 
-// Unmet reports whether a skip with this code means that brokers do not take the mesh's
-// identity, or have no rack, although somebody asked for it.
+// Unmet reports whether a skip with this code means that mesh identity or rack awareness was
+// requested but not applied.
 func (c Code) Unmet() bool {
 	switch c {
 	case PrincipalAccount, PrincipalExcludedPort, PrincipalNoFilter, PrincipalNoMTLS, PrincipalNoRoute, PrincipalNoService,
@@ -88,8 +88,8 @@ func (c Code) Unmet() bool {
 	}
 }
 
-// Disagrees reports whether a skip with this code means that somebody asked for something
-// that did not come about, so that they have to be told.
+// Disagrees reports whether a skip with this code means that a waiver was not honored, which must
+// be reported to the user.
 func (c Code) Disagrees() bool {
 	return c == WaiverExpired || c == WaiverMalformed || c == WaiverRefused
 }

@@ -1,6 +1,6 @@
 package verdict
 
-// The codes, by the mutator that uses them; "sluice" stands for all of them.
+// Reason codes, grouped by mutator. Codes with the subject "sluice" apply to all mutators.
 const (
 	HoldAlready          Code = "hold-application/already"
 	HoldDeclined         Code = "hold-application/declined"
@@ -46,311 +46,320 @@ const (
 	TemplateInherited    Code = "sluice/template-inherited"
 )
 
-// What several pages say in the same words.
+// Text shared by several reasons.
 const (
-	whyHold = "Istio redirects a pod's traffic before any of its containers runs. What starts before the proxy finds no network: " +
-		"a broker in ZooKeeper mode exits after 18 seconds (ZooKeeperClientTimeoutException), a KRaft broker after 60, " +
-		"and ZooKeeper doubles its election time-out up to a minute."
-	whyListen = "ZooKeeper binds its quorum and election ports to the address that its own server entry resolves to, the pod IP. " +
-		"Where the proxy delivers to localhost (Istio before 1.10, inboundTrafficPolicy LOCALHOST, a Sidecar with a localhost endpoint) nobody " +
-		"listens there: peers see EOFException, not \"connection refused\", and no quorum forms. Elsewhere the setting changes nothing that matters."
-	whyShutdown = "A proxy that gets SIGTERM together with its broker leaves after five seconds, which is enough for a broker that has little " +
-		"to hand over and no preStop hook. Any other KRaft broker then waits for the " +
-		"controller's leave over a connection that is gone, up to five minutes, until the grace period ends in SIGKILL: the next start is an unclean one. " +
-		"A Connect worker or MirrorMaker cannot commit what its tasks did last, and does it again."
-	whyLinks = "The kubelet makes environment variables of each Service in the namespace. A Service called \"kafka\" becomes " +
-		"KAFKA_PORT=tcp://…, which Kafka images take for a setting: some refuse to start, some write port=tcp://… into server.properties."
-	doMalformed = "Correct the annotation proxy.istio.io/config: it must be a YAML or JSON mapping, and Istio would refuse it as well. Then run Sluice again."
+	whyHold = "Istio redirects a pod's traffic before its containers start, so an application that starts before the sidecar " +
+		"has no network. A ZooKeeper-mode broker exits after 18 seconds (ZooKeeperClientTimeoutException), a KRaft " +
+		"broker exits after 60, and ZooKeeper doubles its election timeout up to a minute."
+	whyListen = "ZooKeeper binds its quorum and election ports to the address of its own server entry, which is the pod IP. If " +
+		"the sidecar forwards to localhost (Istio before 1.10, inboundTrafficPolicy LOCALHOST, or a Sidecar resource " +
+		"with a localhost endpoint), peers get EOFException instead of \"connection refused\" and no quorum forms. In " +
+		"other meshes the setting is harmless."
+	whyShutdown = "A sidecar that receives SIGTERM along with its broker exits after five seconds, which is only enough for a " +
+		"lightly loaded broker without a preStop hook. Any other KRaft broker waits up to five minutes for the " +
+		"controller to approve its shutdown, is killed when the grace period ends, and starts uncleanly. A Connect " +
+		"worker or MirrorMaker cannot commit its last offsets and processes those records again."
+	whyLinks = "The kubelet sets environment variables for each Service in the namespace. A Service named \"kafka\" produces " +
+		"KAFKA_PORT=tcp://…, which Kafka images treat as config: some fail to start, and others write port=tcp://… to " +
+		"server.properties."
+	doMalformed = "Fix the annotation proxy.istio.io/config and run Sluice again. It must be a YAML or JSON mapping; Istio would reject it too."
 )
 
-// reasons are sorted by code, as are those of each other file. Together they are the one table
-// of reason codes, from which docs/reasons/ is generated.
+// reasons is sorted by code, like the lists in the other files. docs/reasons/ is generated from all
+// of them.
 var reasons = []Reason{
 	{
 		Code: HoldAlready, Outcome: OutcomeSkip,
-		Title: "The application already waits for the proxy",
-		Why:   "The annotation proxy.istio.io/config of the pod says holdApplicationUntilProxyStarts: true. There is nothing to add.",
-		Do:    "Nothing.",
+		Title: "The application already waits for the sidecar",
+		Why:   "The pod's proxy.istio.io/config annotation already sets holdApplicationUntilProxyStarts: true.",
+		Do:    "No action is needed.",
 	},
 	{
 		Code: HoldDeclined, Outcome: OutcomeSkip,
-		Title: "Somebody decided against waiting for the proxy",
-		Why: "The pod's annotation says holdApplicationUntilProxyStarts: false, or its istio-proxy has a postStart hook of its own. " +
-			"Neither comes about by default, so Sluice takes it for a decision. " + whyHold,
-		Do: "Remove the key, or the hook, to let Sluice set its own. To keep the decision and silence the rule, set the annotation sluice.dev/hold-application: \"off\".",
+		Title: "The pod opts out of waiting for the sidecar",
+		Why: "The pod's annotation sets holdApplicationUntilProxyStarts: false, or its istio-proxy has a custom postStart " +
+			"hook. Neither is a default, so Sluice treats it as intentional. " + whyHold,
+		Do: "Remove the key or the hook to let Sluice set its own. To keep it and silence the rule, set the annotation sluice.dev/hold-application: \"off\".",
 	},
 	{
 		Code: HoldMalformed, Outcome: OutcomeSkip,
-		Title: "The proxy configuration could not be read",
-		Why:   "The annotation proxy.istio.io/config is there but cannot be parsed, so nothing can be merged into it without losing what it was meant to say.",
+		Title: "The proxy config annotation is malformed",
+		Why:   "The annotation proxy.istio.io/config cannot be parsed, so Sluice cannot merge into it without losing its content.",
 		Do:    doMalformed,
 	},
 	{
 		Code: HoldMerged, Outcome: OutcomeChange,
-		Title: "Merged the wait for the proxy into the pod's proxy configuration",
-		Why:   whyHold + " The annotation was there with other keys; they stay as they are.",
-		Do:    "Nothing. To decline, set the annotation sluice.dev/hold-application: \"off\" on the pod or its namespace.",
+		Title: "Merged holdApplicationUntilProxyStarts into the pod's proxy config",
+		Why:   whyHold + " The annotation's existing keys are preserved.",
+		Do:    "No action is needed. To opt out, set the annotation sluice.dev/hold-application: \"off\" on the pod or its namespace.",
 	},
 	{
 		Code: HoldNative, Outcome: OutcomeSkip,
-		Title: "A native sidecar needs no hold",
-		Why: "The proxy is, or will be, an init container with restartPolicy Always. The kubelet starts it before the application " +
-			"and waits for its startup probe, so holdApplicationUntilProxyStarts has no effect.",
-		Do: "Nothing.",
+		Title: "A native sidecar already starts first",
+		Why: "The sidecar is, or will be, an init container with restartPolicy Always. The kubelet waits for its startup " +
+			"probe before starting the application, so holdApplicationUntilProxyStarts has no effect.",
+		Do: "No action is needed.",
 	},
 	{
 		Code: HoldReordered, Outcome: OutcomeChange,
-		Title: "Moved istio-proxy to the front",
-		Why: whyHold + " The pod already carried its proxy, so the annotation comes too late: the order of the containers is what the kubelet goes by. " +
-			"It starts them one after the other.",
-		Do: "Let Istio's webhook run after Sluice's; then Istio orders the containers itself.",
+		Title: "Made istio-proxy the first container",
+		Why: whyHold + " The sidecar was already injected, so it is too late for the annotation. The kubelet starts containers in the " +
+			"order in which they are listed.",
+		Do: "Run Sluice's webhook before Istio's, so that Istio orders the containers itself.",
 	},
 	{
 		Code: HoldSet, Outcome: OutcomeChange,
-		Title: "The application now waits for the proxy",
-		Why: whyHold + " With the annotation proxy.istio.io/config: {\"holdApplicationUntilProxyStarts\": true} Istio puts its proxy first and " +
-			"lets the next container start when the proxy is ready. A native sidecar ignores it. The proxy has a minute: one that is not ready by then " +
-			"is killed and started anew (FailedPostStartHook), and the kubelet no longer holds the application back.",
-		Do: "Nothing. To decline, set the annotation sluice.dev/hold-application: \"off\" on the pod or its namespace.",
+		Title: "The application now waits for the sidecar",
+		Why: whyHold + " With the annotation proxy.istio.io/config: {\"holdApplicationUntilProxyStarts\": true}, Istio puts the " +
+			"sidecar first and blocks the next container until the sidecar is ready. Native sidecars ignore the setting. A " +
+			"sidecar that is not ready within a minute is restarted (FailedPostStartHook), and the kubelet then starts the " +
+			"application anyway.",
+		Do: "No action is needed. To opt out, set the annotation sluice.dev/hold-application: \"off\" on the pod or its namespace.",
 	},
 	{
 		Code: HoldWaits, Outcome: OutcomeChange,
-		Title: "Let istio-proxy hold back the application",
-		Why: whyHold + " The pod already carried its proxy, without the postStart hook \"pilot-agent wait\". " +
-			"The kubelet starts the next container only when that hook has ended.",
-		Do: "Let Istio's webhook run after Sluice's; then Istio adds the hook itself.",
+		Title: "Added a postStart hook that waits for istio-proxy",
+		Why: whyHold + " The sidecar was already injected, without the postStart hook \"pilot-agent wait\". The kubelet only starts " +
+			"the next container after that hook returns.",
+		Do: "Run Sluice's webhook before Istio's, so that Istio adds the hook itself.",
 	},
 	{
 		Code: ListenAdvertised, Outcome: OutcomeSkip,
-		Title: "Rebinding would change what the controller advertises",
-		Why: "The controller's listener names a host. Without static voters (controller.quorum.voters alone), and without an entry of its own in advertised.listeners, " +
-			"that host is also the address that other nodes are told to dial: in a dynamic quorum each voter says its own. Taking it away would send them elsewhere. " +
-			"Kafka 3.9 to 4.2 does so with static voters, too: a leader whose listener has no host tells the others the name of its pod, which only a " +
-			"StatefulSet's pods can resolve among themselves.",
-		Do: "Add the controller's listener to advertised.listeners with the address that it has now, then let the listener have no host: CONTROLLER://:9093.",
+		Title: "Rebinding would change the controller's advertised address",
+		Why: "The controller listener specifies a host. Unless the quorum is static (only controller.quorum.voters) or the " +
+			"listener has an entry in advertised.listeners, that host is also advertised to the other nodes, so removing it " +
+			"would change the address that they connect to. Kafka 3.9 to 4.2 does this with static voters too: a leader " +
+			"whose listener has no host advertises its pod name, which only pods of the same StatefulSet can resolve.",
+		Do: "Add the controller listener to advertised.listeners with its current address. Then remove the host from listeners, as in CONTROLLER://:9093.",
 	},
 	{
 		Code: ListenAlready, Outcome: OutcomeSkip,
 		Title: "The quorum already listens on all addresses",
-		Why:   "The property is set, or the controller's listener names no host. There is nothing to add.",
-		Do:    "Nothing.",
+		Why:   "quorumListenOnAllIPs is already set, or the controller listener has no host.",
+		Do:    "No action is needed.",
 	},
 	{
 		Code: ListenAppended, Outcome: OutcomeChange,
-		Title: "Appended the quorum's address to settings that were there",
-		Why: whyListen + " The variable, command line or script held something else; that stays as it is. " +
-			"In a script, a line is added to the file that it writes at each start.",
-		Do: "Nothing. To decline, set the annotation sluice.dev/quorum-listen: \"off\" on the pod or its namespace.",
+		Title: "Appended the quorum listen setting to existing config",
+		Why: whyListen + " The existing content of the variable, command line or script is preserved. In a script, a line is added to " +
+			"the config file that it writes at startup.",
+		Do: "No action is needed. To opt out, set the annotation sluice.dev/quorum-listen: \"off\" on the pod or its namespace.",
 	},
 	{
 		Code: ListenFlipped, Outcome: OutcomeChange,
 		Title: "Changed a setting so that the quorum listens on all addresses",
-		Why:   whyListen + " Charts write the default out (ZOO_LISTEN_ALLIPS_ENABLED=no), so a written \"no\" is no decision.",
-		Do:    "Nothing. To decline, set the annotation sluice.dev/quorum-listen: \"off\" on the pod or its namespace.",
+		Why:   whyListen + " Charts often set the default explicitly (ZOO_LISTEN_ALLIPS_ENABLED=no), so Sluice does not treat \"no\" as intentional.",
+		Do:    "No action is needed. To opt out, set the annotation sluice.dev/quorum-listen: \"off\" on the pod or its namespace.",
 	},
 	{
 		Code: ListenForeignCommand, Outcome: OutcomeSkip,
-		Title: "The container's command does not read the image's variables",
-		Why: "The image knows a variable for the setting, but only its own start script reads it, and the container runs another command. " +
-			"Setting the variable would change nothing and claim otherwise. " + whyListen,
-		Do: "Add quorumListenOnAllIPs=true to the configuration that the command writes or reads, or let it end in the image's start script.",
+		Title: "The container's command ignores the image's environment variables",
+		Why: "The image has a variable for this setting, but only its start script reads it, and the container runs a " +
+			"different command. Setting the variable would have no effect. " + whyListen,
+		Do: "Add quorumListenOnAllIPs=true to the config that the command writes or reads, or have the command run the image's start script.",
 	},
 	{
 		Code: ListenMountedConfig, Outcome: OutcomeSkip,
-		Title: "A mounted configuration file takes the place of the variables",
-		Why: "The image ignores its variables when a configuration file is mounted, and a pod cannot carry a change of that file. " +
+		Title: "A mounted config file overrides the environment variables",
+		Why: "The image ignores its variables when a config file is mounted, and patching the pod cannot change that file. " +
 			whyListen,
-		Do: "Change the file where it is written: the ConfigMap, or the chart's values. For ZooKeeper the line is quorumListenOnAllIPs=true.",
+		Do: "Edit the file at its source, in the ConfigMap or the chart's values. For ZooKeeper, add quorumListenOnAllIPs=true.",
 	},
 	{
 		Code: ListenNoRoute, Outcome: OutcomeSkip,
-		Title: "The pod offers no way to set the property",
-		Why: "ZooKeeper reads quorumListenOnAllIPs from its configuration file alone: there is no variable, no argument and no system property. " +
-			"What only a file can say, a change of the pod cannot. " + whyListen,
-		Do: "Add the line to the file that the command line names. The message says which one it is where that can be seen.",
+		Title: "The property cannot be set from the pod spec",
+		Why: "ZooKeeper only reads quorumListenOnAllIPs from its config file. There is no variable, argument or system " +
+			"property for it, so patching the pod cannot set it. " + whyListen,
+		Do: "Add the property to the config file named on the command line. The message includes the file if it is known.",
 	},
 	{
 		Code: ListenRebound, Outcome: OutcomeChange,
-		Title: "The controller's listener lost its host",
-		Why: "A KRaft controller that binds one address cannot be reached where the proxy delivers to another. " +
-			"Without a host the listener binds all addresses; what other nodes dial comes from the voters or from advertised.listeners and stays what it was.",
-		Do: "Nothing. To decline, set the annotation sluice.dev/quorum-listen: \"off\" on the pod or its namespace.",
+		Title: "Removed the host from the controller listener",
+		Why: "A KRaft controller that binds one address is unreachable if the sidecar forwards to another. Without a host, " +
+			"the listener binds all addresses. The address that other nodes use comes from the voters or " +
+			"advertised.listeners and does not change.",
+		Do: "No action is needed. To opt out, set the annotation sluice.dev/quorum-listen: \"off\" on the pod or its namespace.",
 	},
 	{
 		Code: ListenScript, Outcome: OutcomeSkip,
-		Title: "The script that starts the server was left as it is",
-		Why: whyListen + " Here the script in the container's command is the only place that could say it. Sluice rewrites such a script only where the mesh is " +
-			"known to deliver to localhost, or on request: elsewhere the change would gain nothing.",
-		Do: "Nothing, where the mesh delivers to the pod's IP, as Istio does since 1.10. To have the script rewritten all the same, set the annotation " +
-			"sluice.dev/quorum-listen: \"enforce\" on the pod or its namespace, or mutators: {quorum-listen: enforce} in the settings.",
+		Title: "The start script was not modified",
+		Why: whyListen + " Here the property can only be set in the script in the container's command. Sluice only rewrites such a " +
+			"script on request, or if the mesh is known to forward to localhost, because otherwise the change has no " +
+			"benefit.",
+		Do: "No action is needed if the mesh forwards to the pod IP, the default since Istio 1.10. To rewrite the script " +
+			"anyway, set the annotation sluice.dev/quorum-listen: \"enforce\" on the pod or its namespace, or mutators: " +
+			"{quorum-listen: enforce} in the settings.",
 	},
 	{
 		Code: ListenSet, Outcome: OutcomeChange,
 		Title: "The quorum now listens on all addresses",
 		Why:   whyListen,
-		Do:    "Nothing. To decline, set the annotation sluice.dev/quorum-listen: \"off\" on the pod or its namespace.",
+		Do:    "No action is needed. To opt out, set the annotation sluice.dev/quorum-listen: \"off\" on the pod or its namespace.",
 	},
 	{
 		Code: ListenUnknownValue, Outcome: OutcomeSkip,
-		Title: "The value comes from where Sluice cannot look",
-		Why: "The setting is taken from a Secret, a ConfigMap or a file that is not part of what Sluice sees. What is unknown is never guessed. " +
+		Title: "The setting's value is unknown",
+		Why: "The value comes from a Secret, ConfigMap or file that Sluice cannot read, so it is left unchanged. " +
 			whyListen,
-		Do: "Look at the value where it is written: quorumListenOnAllIPs must be true, a controller's listener must have no host.",
+		Do: "Check the value at its source: quorumListenOnAllIPs must be true, and a controller listener must have no host.",
 	},
 	{
 		Code: LinksAlready, Outcome: OutcomeSkip,
-		Title: "Service links are already off",
-		Why:   "The pod says enableServiceLinks: false. There is nothing to add.",
-		Do:    "Nothing.",
+		Title: "Service links are already disabled",
+		Why:   "The pod already sets enableServiceLinks: false.",
+		Do:    "No action is needed.",
 	},
 	{
 		Code: LinksDisabled, Outcome: OutcomeChange,
-		Title: "Turned service links off",
-		Why: whyLinks + " The API server fills in enableServiceLinks: true before a webhook sees the pod, so a true that a person wrote cannot be told " +
-			"from one that nobody did.",
-		Do: "Nothing. If a container of the pod relies on such variables, set the annotation sluice.dev/service-links: \"off\".",
+		Title: "Disabled service links",
+		Why: whyLinks + " The API server defaults enableServiceLinks to true before webhooks run, so an explicit true is " +
+			"indistinguishable from the default.",
+		Do: "No action is needed. If a container relies on these variables, set the annotation sluice.dev/service-links: \"off\".",
 	},
 	{
 		Code: LinksHarmless, Outcome: OutcomeSkip,
-		Title: "Service links do no harm here",
-		Why: "The pod runs neither a broker nor ZooKeeper, and its image makes no settings of such variables. An application may look for " +
-			"those that the kubelet makes of Services, so they stay.",
-		Do: "Nothing.",
+		Title: "Service links are harmless in this pod",
+		Why: "The pod runs neither a broker nor ZooKeeper, and its image does not build config from these variables. The " +
+			"application may rely on them, so they stay enabled.",
+		Do: "No action is needed.",
 	},
 	{
 		Code: LinksInUse, Outcome: OutcomeSkip,
-		Title: "The pod uses a variable that only service links set",
-		Why: "A value, a command or a mounted script of the pod names a variable such as ZOOKEEPER_SERVICE_HOST, and nothing in the pod sets it. " +
-			"Without service links a broker would look for a server called $(ZOOKEEPER_SERVICE_HOST).",
-		Do: "Write the Service's name in place of the variable: zookeeper:2181. Sluice then turns the links off, which images may take for settings.",
+		Title: "The pod uses a service link variable",
+		Why: "A value, command or mounted script refers to a variable such as ZOOKEEPER_SERVICE_HOST that the pod does not " +
+			"define. Without service links, a broker would try to connect to the literal host $(ZOOKEEPER_SERVICE_HOST).",
+		Do: "Replace the variable with the Service name, such as zookeeper:2181. Sluice then disables service links, which images can mistake for config.",
 	},
 	{
 		Code: LinksUnseen, Outcome: OutcomeSkip,
-		Title: "It cannot be seen whether the image needs service links",
-		Why: "Nothing but the name of the image and its ports tells that the container runs Kafka or ZooKeeper. A start script in such an image may " +
-			"look for its ZooKeeper by a variable such as ZOOKEEPER_SERVICE_HOST, which only service links set.",
-		Do: "If the image looks for no such variables, set enableServiceLinks: false in the pod's spec: a Service called kafka then cannot become a setting.",
+		Title: "The image may depend on service links",
+		Why: "The container was only recognized as Kafka or ZooKeeper by its image name and ports. Its start script may " +
+			"locate ZooKeeper through a variable such as ZOOKEEPER_SERVICE_HOST, which only service links set.",
+		Do: "If the image does not use such variables, set enableServiceLinks: false in the pod spec, so that a Service named kafka cannot be mistaken for config.",
 	},
 	{
 		Code: ShutdownAlready, Outcome: OutcomeSkip,
-		Title: "The proxy already waits for the last connection",
-		Why:   "The annotation proxy.istio.io/config of the pod sets EXIT_ON_ZERO_ACTIVE_CONNECTIONS to true. There is nothing to add.",
-		Do:    "Nothing.",
+		Title: "The sidecar already waits for connections to close",
+		Why:   "The pod's proxy.istio.io/config annotation already sets EXIT_ON_ZERO_ACTIVE_CONNECTIONS to true.",
+		Do:    "No action is needed.",
 	},
 	{
 		Code: ShutdownDeclined, Outcome: OutcomeSkip,
-		Title: "Somebody decided when the proxy leaves",
-		Why: "EXIT_ON_ZERO_ACTIVE_CONNECTIONS is set to something else than true, in the annotation or on istio-proxy itself. That does not come about by default, " +
-			"so Sluice takes it for a decision. " + whyShutdown,
-		Do: "Remove the key to let Sluice set it. To keep the decision, set the annotation sluice.dev/shutdown-order: \"off\".",
+		Title: "The pod configures its own sidecar shutdown",
+		Why: "EXIT_ON_ZERO_ACTIVE_CONNECTIONS has a value other than true, in the annotation or on the istio-proxy " +
+			"container. That is not a default, so Sluice treats it as intentional. " + whyShutdown,
+		Do: "Remove the key to let Sluice set it. To keep it, set the annotation sluice.dev/shutdown-order: \"off\".",
 	},
 	{
 		Code: ShutdownMalformed, Outcome: OutcomeSkip,
-		Title: "The proxy configuration could not be read",
-		Why:   "The annotation proxy.istio.io/config is there but cannot be parsed, so nothing can be merged into it without losing what it was meant to say.",
+		Title: "The proxy config annotation is malformed",
+		Why:   "The annotation proxy.istio.io/config cannot be parsed, so Sluice cannot merge into it without losing its content.",
 		Do:    doMalformed,
 	},
 	{
 		Code: ShutdownMerged, Outcome: OutcomeChange,
-		Title: "Merged the proxy's late exit into the pod's proxy configuration",
-		Why:   whyShutdown + " The annotation was there with other keys; they stay as they are.",
-		Do:    "Nothing. To decline, set the annotation sluice.dev/shutdown-order: \"off\" on the pod or its namespace.",
+		Title: "Merged EXIT_ON_ZERO_ACTIVE_CONNECTIONS into the pod's proxy config",
+		Why:   whyShutdown + " The annotation's existing keys are preserved.",
+		Do:    "No action is needed. To opt out, set the annotation sluice.dev/shutdown-order: \"off\" on the pod or its namespace.",
 	},
 	{
 		Code: ShutdownNative, Outcome: OutcomeSkip,
-		Title: "A native sidecar outlives the application by itself",
-		Why: "The proxy is, or will be, an init container with restartPolicy Always. The kubelet stops it after the application's " +
-			"containers have ended.",
-		Do: "Nothing.",
+		Title: "A native sidecar already exits last",
+		Why: "The sidecar is, or will be, an init container with restartPolicy Always. The kubelet stops it after the " +
+			"application containers have exited.",
+		Do: "No action is needed.",
 	},
 	{
 		Code: ShutdownProxyEnv, Outcome: OutcomeChange,
-		Title: "Told the istio-proxy that is there to leave last",
-		Why:   whyShutdown + " The pod already carried its proxy, so the annotation comes too late: the proxy's agent reads the variable EXIT_ON_ZERO_ACTIVE_CONNECTIONS.",
-		Do:    "Let Istio's webhook run after Sluice's; then Istio sets the variable itself.",
+		Title: "Configured the injected istio-proxy to exit last",
+		Why:   whyShutdown + " The sidecar was already injected, so it is too late for the annotation. Sluice sets the variable EXIT_ON_ZERO_ACTIVE_CONNECTIONS on the container instead.",
+		Do:    "Run Sluice's webhook before Istio's, so that Istio sets the variable itself.",
 	},
 	{
 		Code: ShutdownSet, Outcome: OutcomeChange,
-		Title: "The proxy now leaves last",
-		Why: whyShutdown + " With EXIT_ON_ZERO_ACTIVE_CONNECTIONS the proxy stays until the last connection is closed, " +
-			"at most as long as the grace period lasts.",
-		Do: "Nothing. To decline, set the annotation sluice.dev/shutdown-order: \"off\" on the pod or its namespace.",
+		Title: "The sidecar now exits last",
+		Why: whyShutdown + " With EXIT_ON_ZERO_ACTIVE_CONNECTIONS, the sidecar runs until the last connection closes or the grace period " +
+			"ends.",
+		Do: "No action is needed. To opt out, set the annotation sluice.dev/shutdown-order: \"off\" on the pod or its namespace.",
 	},
 	{
 		Code: ModeInvalid, Outcome: OutcomeSkip,
-		Title: "An annotation names a mode that does not exist",
-		Why: "The value of a sluice.dev annotation is none of enforce, shadow and off. Whoever wrote it wanted something else than the default, " +
-			"so nothing is changed. An off without quotes is the boolean false in YAML, which no annotation can be.",
-		Do: "Write \"enforce\", \"shadow\" or \"off\", in quotes.",
+		Title: "An annotation has an invalid mode",
+		Why: "The value of a sluice.dev annotation is not enforce, shadow or off. It was presumably meant to override the " +
+			"default, so Sluice changes nothing. In YAML, an unquoted off is the boolean false, which is not a valid " +
+			"annotation value.",
+		Do: "Use \"enforce\", \"shadow\" or \"off\", with the quotes.",
 	},
 	{
 		Code: NotInMesh, Outcome: OutcomeSkip,
-		Title: "The pod stays outside the mesh",
-		Why:   "The pod or its namespace keeps Istio from injecting its proxy, so there is nothing to order, to hold or to listen for.",
-		Do: "Nothing, if the pod is meant to stay outside. The message says what keeps it there. " +
-			"Where the label of the namespace is set elsewhere than in the files, give the Namespace with it by --context: rules about the mesh run then.",
+		Title: "The pod is not in the mesh",
+		Why:   "Sidecar injection is disabled for the pod or its namespace, so the mesh-related changes do not apply.",
+		Do: "No action is needed if this is intended. The message shows why the pod gets no sidecar. If the namespace's " +
+			"injection label is set outside these manifests, pass the Namespace with --context to enable the mesh rules.",
 	},
 	{
 		Code: NotRecognised, Outcome: OutcomeSkip,
 		Title: "The pod runs neither Kafka nor ZooKeeper",
-		Why: "Something in the pod, such as the name of an image, speaks of Kafka or ZooKeeper, so that the API server sent it to the webhook. " +
-			"No container of it runs a server that Sluice knows: an exporter, a user interface, a client. Nothing was changed but the annotation sluice.dev/summary, " +
-			"which says that the pod was looked at.",
-		Do: "Nothing, if that is right. If it is a server, its distribution is one that Sluice does not know yet: annotate the pod with sluice.dev/role, as in sluice.dev/role: broker, and a client with sluice.dev/role: client.",
+		Why: "The API server sent the pod to the webhook because something in it, such as an image name, mentions Kafka or " +
+			"ZooKeeper. None of its containers runs a server that Sluice recognizes; it may be an exporter, a UI or a " +
+			"client. The only change is the annotation sluice.dev/summary, which records that the pod was checked.",
+		Do: "No action is needed if that is correct. If the pod runs a distribution that Sluice does not support yet, set its role with an annotation, such as sluice.dev/role: broker, or sluice.dev/role: client for a client.",
 	},
 	{
 		Code: NotSpliced, Outcome: OutcomeSkip,
-		Title: "The change could not be written into the file",
-		Why: "Sluice puts its changes between the bytes of the file and reads the result again. Where that does not give the patched object, " +
-			"as for a value that several places share through a YAML alias, the document is left as it was.",
-		Do: "Write the value out where the message points, or make the change by hand. In the cluster the pod is patched all the same.",
+		Title: "The change could not be written to the file",
+		Why: "Sluice edits the file in place and parses the result to verify it. If the result does not match the patched " +
+			"object, for example because a YAML alias shares the value, the document is left unchanged.",
+		Do: "Inline the value at the location in the message, or make the change manually. The webhook still patches the pod in the cluster.",
 	},
 	{
 		Code: ModeOff, Outcome: OutcomeSkip,
-		Title: "The mutator is off",
-		Why:   "An annotation of the pod, an annotation of its namespace, or the settings turn the mutator off.",
-		Do:    "Nothing, if that is meant. The message says who asked for it.",
+		Title: "The mutator is disabled",
+		Why:   "The mutator is turned off by a pod annotation, a namespace annotation or the settings.",
+		Do:    "No action is needed if this is intended. The message shows where it was disabled.",
 	},
 	{
 		Code: OperatorOwned, Outcome: OutcomeSkip,
-		Title: "The field belongs to an operator",
-		Why: "An operator makes this pod out of a resource of its own. It compares fields of the pod with what it wants, and restarts the pod when they differ: " +
-			"a change here would be a restart over and over. What the server reads, it writes itself, into a ConfigMap.",
-		Do: "Change the operator's resource: the message says which field of it. Sluice sees the result when the operator makes the pod anew.",
+		Title: "An operator manages this field",
+		Why: "An operator creates this pod from a custom resource. It restarts the pod whenever these fields differ from the " +
+			"desired state, so patching them would cause a restart loop. The operator also generates the server config, in " +
+			"a ConfigMap.",
+		Do: "Set the field named in the message in the operator's resource. Sluice sees the result when the operator recreates the pod.",
 	},
 	{
 		Code: OperatorsObject, Outcome: OutcomeSkip,
-		Title: "An operator writes this object",
-		Why: "The object comes out of an operator's resource, and the operator writes it anew whatever is changed in it. " +
-			"Nobody compares the annotations of its pods: in a cluster, Sluice's webhook changes those when they are created. What it would change is computed and judged.",
-		Do: "Nothing, where the webhook runs. Otherwise put the settings into the operator's resource.",
+		Title: "An operator manages this object",
+		Why: "The operator generates this object from a custom resource and reverts changes to it. It does not compare the " +
+			"annotations of the pods, so the webhook can patch those when the pods are created. Sluice still computes and " +
+			"checks the changes that it would make.",
+		Do: "No action is needed if the webhook is installed. Otherwise add the settings to the operator's resource.",
 	},
 	{
 		Code: ResourceCannotSay, Outcome: OutcomeSkip,
-		Title: "The operator's resource has no field for it",
-		Why: "An operator makes pods out of this resource. What waits for other servers is a container more in the pod, and the resource cannot ask for one. " +
-			"In a cluster Sluice's webhook puts it into the pods when they are created, and the operator does not mind.",
-		Do: "Nothing, where the webhook runs.",
+		Title: "The operator's resource has no field for this change",
+		Why: "Waiting for other servers requires an extra container, which this custom resource cannot specify. In a " +
+			"cluster, the webhook adds the container when the pods are created, and the operator does not revert it.",
+		Do: "No action is needed if the webhook is installed.",
 	},
 	{
 		Code: RoleContradicted, Outcome: OutcomeSkip,
-		Title: "The pod runs something else than its annotation says",
-		Why: "The annotation sluice.dev/role is for images and commands that say nothing. Here they say something else than the annotation, " +
-			"and what can be seen counts more than what was written down once.",
-		Do: "Correct the annotation, or remove it.",
+		Title: "The role annotation contradicts the pod",
+		Why: "The annotation sluice.dev/role is meant for unrecognized images and commands. Here the image or command " +
+			"indicates a different role, which takes precedence.",
+		Do: "Fix or remove the annotation.",
 	},
 	{
 		Code: RoleInvalid, Outcome: OutcomeSkip,
-		Title: "The pod's annotation does not say what it runs",
-		Why: "The annotation sluice.dev/role holds no role that Sluice knows, or it is not clear of which container it speaks. " +
-			"The pod is treated as if the annotation were not there.",
-		Do: "Correct it as the message says, for instance sluice.dev/role: broker and, in a pod with several containers, sluice.dev/container: app.",
+		Title: "The role annotation is invalid",
+		Why: "The annotation sluice.dev/role names an unknown role, or it is unclear which container it applies to. The " +
+			"annotation is ignored.",
+		Do: "Fix it as described in the message. For example, set sluice.dev/role: broker and, if the pod has several containers, sluice.dev/container: app.",
 	},
 	{
 		Code: TemplateInherited, Outcome: OutcomeSkip,
-		Title: "The pods have the template of another resource",
-		Why: "A KafkaNodePool without a template has that of its Kafka resource. As soon as it has one of its own, that takes the place of the whole other one: " +
-			"an annotation here would take away everything that is written there.",
-		Do: "Nothing: what is written into spec.kafka.template of the Kafka resource counts for this pool as well.",
+		Title: "The pods inherit their template from another resource",
+		Why: "A KafkaNodePool without a template uses the template of its Kafka resource. A template in the pool replaces " +
+			"that one entirely, so adding an annotation here would discard everything that is set there.",
+		Do: "No action is needed. Changes to spec.kafka.template in the Kafka resource also apply to this pool.",
 	},
 }

@@ -1,6 +1,6 @@
 package verdict
 
-// The codes of the audit.
+// Reason codes reported by the audit.
 const (
 	AuditLate            Code = "audit/after-istio"
 	AuditClientBlocked   Code = "audit/client-blocked"
@@ -29,10 +29,10 @@ const (
 var auditReasons = []Reason{
 	{
 		Code: AuditLate, Outcome: OutcomeProblem,
-		Title: "Sluice's webhook comes after Istio's",
-		Why: "The API server calls mutating webhooks in the order of the names of their configurations. Istio reads annotations that Sluice sets, " +
-			"and has read them already when Sluice comes second.",
-		Do: "Name the MutatingWebhookConfiguration so that it sorts before Istio's: aa-sluice is the default.",
+		Title: "Sluice's webhook runs after Istio's",
+		Why: "The API server calls mutating webhooks in order of their configuration names. If Istio's runs first, it " +
+			"injects the sidecar before Sluice has set the annotations that configure it.",
+		Do: "Rename the MutatingWebhookConfiguration so that it sorts before Istio's. The default name is aa-sluice.",
 	},
 	{
 		Code: AuditClientBlocked, Outcome: OutcomeProblem,
@@ -42,10 +42,10 @@ var auditReasons = []Reason{
 	},
 	{
 		Code: AuditComesLater, Outcome: OutcomeProblem,
-		Title: "Another webhook may change pods after Sluice",
-		Why: "A mutating webhook that comes later can undo what Sluice did. Sluice is asked again after each change, unless its reinvocation policy is Never, " +
-			"but the last word belongs to whoever comes last.",
-		Do: "Nothing, if the pods have what they need: the findings of this audit are those of the pods that run. Otherwise exclude these pods from that webhook.",
+		Title: "Another webhook may modify pods after Sluice",
+		Why: "A later mutating webhook can undo Sluice's changes. Sluice is reinvoked after such changes unless its " +
+			"reinvocationPolicy is Never, but the last webhook to run still wins.",
+		Do: "The audit checks the running pods, so no action is needed if it reports no findings for them. Otherwise exclude these pods from the other webhook.",
 	},
 	{
 		Code: AuditNextPodDenied, Outcome: OutcomeProblem,
@@ -61,36 +61,37 @@ var auditReasons = []Reason{
 	},
 	{
 		Code: AuditNotInjected, Outcome: OutcomeProblem,
-		Title: "The pod should have a sidecar and has none",
-		Why: "The labels of the namespace or of the pod ask for Istio's sidecar, and the pod that runs has no container istio-proxy: it was created " +
-			"while Istio's webhook was away, or before the label was set. It speaks plaintext, and a mesh with STRICT mTLS does not hear it.",
-		Do: "Create the pod again: sluice plan says in which order. If it was meant to stay outside, label it sidecar.istio.io/inject: \"false\".",
+		Title: "The pod is missing its sidecar",
+		Why: "The labels of the pod or its namespace enable injection, but the running pod has no istio-proxy container. It " +
+			"was created while Istio's webhook was unavailable, or before the label was set. It sends plaintext, which " +
+			"STRICT mTLS rejects.",
+		Do: "Recreate the pod; sluice plan shows the restart order. If the pod should stay outside the mesh, label it sidecar.istio.io/inject: \"false\".",
 	},
 	{
 		Code: AuditNotInstalled, Outcome: OutcomeProblem,
 		Title: "Sluice's webhook is not installed",
-		Why:   "There is no MutatingWebhookConfiguration that sends pods to Sluice, so that no pod is changed when it is created.",
-		Do:    "Install it: sluice install, or helm install. Until then findings tell what pods lack.",
+		Why:   "No MutatingWebhookConfiguration sends pods to Sluice, so new pods are not patched.",
+		Do:    "Install it with sluice install or helm install. Until then, the findings show what the pods are missing.",
 	},
 	{
 		Code: AuditNotSeen, Outcome: OutcomeProblem,
-		Title: "The pod was created without Sluice",
-		Why: "Sluice leaves the annotation sluice.dev/summary on each pod that it may change, and this one has none: it was created before Sluice was installed, or " +
-			"while it was away.",
-		Do: "Create the pod again: sluice plan says whether that would change it, and in which order.",
+		Title: "The pod was admitted without Sluice",
+		Why: "Sluice adds the annotation sluice.dev/summary to every pod that it may patch, and this pod does not have it. " +
+			"It was created before Sluice was installed or while the webhook was unavailable.",
+		Do: "Recreate the pod. sluice plan shows whether that would change it, and the restart order.",
 	},
 	{
 		Code: AuditNotSent, Outcome: OutcomeProblem,
-		Title: "The webhook configuration leaves the pod out",
-		Why:   "The namespaceSelector or objectSelector of Sluice's webhook does not match, so that the API server does not send such pods to Sluice.",
-		Do:    "Nothing, if that is meant, as while Sluice is introduced step by step. Otherwise correct webhooks.excludedNamespaces or webhooks.namespaceRequirements.",
+		Title: "The webhook configuration excludes the pod",
+		Why:   "The pod does not match the webhook's namespaceSelector or objectSelector, so the API server does not send it to Sluice.",
+		Do:    "No action is needed if this is intended, such as during a gradual rollout. Otherwise fix webhooks.excludedNamespaces or webhooks.namespaceRequirements.",
 	},
 	{
 		Code: AuditNotTrusted, Outcome: OutcomeProblem,
-		Title: "The webhook configuration has no authority",
-		Why: "Sluice's webhook has no caBundle. The API server then trusts only what every program on its machine trusts, does not accept Sluice's certificate, and admits " +
-			"pods without it.",
-		Do: "Look at the log of sluice serve: it says why it could not write caBundle. With cert-manager look at its cainjector.",
+		Title: "The webhook configuration has no CA bundle",
+		Why: "Without caBundle, the API server only trusts the system roots. It rejects the webhook's certificate and admits " +
+			"pods unpatched.",
+		Do: "Check the log of sluice serve for why it could not write caBundle. With cert-manager, check the cainjector.",
 	},
 	{
 		Code: AuditOperatorUnknown, Outcome: OutcomeProblem,
@@ -107,10 +108,11 @@ var auditReasons = []Reason{
 	},
 	{
 		Code: AuditPolicyDiffers, Outcome: OutcomeProblem,
-		Title: "The policy does not go by the settings",
-		Why: "The MutatingAdmissionPolicy that needs no server has the modes of the settings when Sluice was installed, and the settings were changed since. A server that " +
-			"answers takes back what the policy should not have done; while none does, the old modes count.",
-		Do: "sluice install takes over what was changed.",
+		Title: "The admission policy is out of sync with the settings",
+		Why: "The MutatingAdmissionPolicy uses the mutator modes from the time of installation, and the settings have " +
+			"changed since. The webhook reverts changes that the policy should not have made, but the old modes apply while " +
+			"the webhook is unavailable.",
+		Do: "Run sluice install to update the policy.",
 	},
 	{
 		Code: AuditSecretMissing, Outcome: OutcomeProblem,
@@ -126,42 +128,45 @@ var auditReasons = []Reason{
 	},
 	{
 		Code: AuditServerFails, Outcome: OutcomeProblem,
-		Title: "A server of Sluice does not run",
-		Why:   "Its image cannot be pulled, or the program ends. Without any server pods are created as if there were no Sluice.",
-		Do:    "The message names the image or the pod. An image that is not there is given with sluice install --set image.repository and image.tag; why a program ended is in kubectl logs --previous.",
+		Title: "A webhook pod is not running",
+		Why:   "Its image cannot be pulled, or the container keeps exiting. If no webhook pod is running, pods are admitted unpatched.",
+		Do:    "The message names the image or the pod. Change the image with sluice install --set image.repository and image.tag. For a crash, check kubectl logs --previous.",
 	},
 	{
 		Code: AuditSettingsUnread, Outcome: OutcomeProblem,
-		Title: "The settings of the servers were not looked at",
-		Why:   "They are in a ConfigMap beside the servers, which you may not read, or which could not be read.",
-		Do:    "Nothing, if somebody else looks after Sluice. Otherwise take the right to get ConfigMaps in its namespace.",
+		Title: "The webhook's settings were not checked",
+		Why:   "The settings are in a ConfigMap in Sluice's namespace. You do not have permission to read it, or the read failed.",
+		Do:    "No action is needed if another team operates Sluice. Otherwise run the audit with permission to get ConfigMaps in that namespace.",
 	},
 	{
 		Code: AuditSettingsWrong, Outcome: OutcomeProblem,
-		Title: "The servers do not use the settings that are written",
-		Why: "There is a mistake in them. The servers go on with the last settings that were right, also when they start again, and whatever was decided since has no " +
-			"effect. Servers that have never had others do not start.",
-		Do: "Correct the ConfigMap with sluice install or helm upgrade and right values, or with kubectl edit: the servers read it again within a minute or two.",
+		Title: "The webhook's settings are invalid",
+		Why: "The webhook keeps using the last valid settings, even across restarts, so later changes have no effect. If it " +
+			"has never had valid settings, it fails to start.",
+		Do: "Fix the ConfigMap by running sluice install or helm upgrade with valid values, or with kubectl edit. The webhook reloads it within a minute or two.",
 	},
 	{
 		Code: AuditTimeouts, Outcome: OutcomeProblem,
-		Title: "The time-outs of all webhooks exceed the time of a request",
-		Why: "The API server calls mutating webhooks one after the other and gives the whole request 34 seconds. When several servers are gone at the same time, their time-outs add up, " +
-			"and the pod is refused although every single webhook is to be ignored.",
-		Do: "Shorten timeoutSeconds of the webhooks in the list. Sluice's own is 2 seconds.",
+		Title: "The combined webhook timeouts exceed the request deadline",
+		Why: "The API server calls mutating webhooks sequentially and allows 34 seconds for the whole request. If several " +
+			"webhooks are unavailable, their timeouts add up and the pod is rejected, even if each has failurePolicy " +
+			"Ignore.",
+		Do: "Reduce timeoutSeconds of the listed webhooks. Sluice's timeout is 2 seconds.",
 	},
 	{
 		Code: AuditWithoutRack, Outcome: OutcomeProblem,
-		Title: "Only some brokers of the cluster have a rack",
-		Why: "Kafka takes the brokers without a rack for a rack of their own, and puts most of the new partitions on few. With ZooKeeper no topic can be created. " +
-			"It is so while brokers get their racks one after the other, and stays so where one was created while Sluice was away.",
-		Do: "Let the rollout end. If this broker is left over, delete its pod: Sluice gives the next one its zone. sluice inject writes that into the manifest, so that no broker depends on Sluice for it.",
+		Title: "Only some brokers in the cluster have a rack",
+		Why: "Kafka treats all brokers without a rack as one rack, which concentrates new partitions on a few brokers. In " +
+			"ZooKeeper mode, topic creation fails. This is temporary during a rollout, but persists if a broker pod was " +
+			"created while the webhook was unavailable.",
+		Do: "Wait for the rollout to finish. If this broker still has no rack, delete its pod so that the webhook patches the replacement. To avoid depending on the webhook, write the change to the manifest with sluice inject.",
 	},
 	{
 		Code: AuditWithoutServers, Outcome: OutcomeProblem,
-		Title: "Sluice is installed without servers",
-		Why: "replicas is 0, so that a MutatingAdmissionPolicy makes the simple changes alone: applications wait for their proxy, service links are off, ZooKeeper's quorum " +
-			"listens on all addresses. Nobody judges pods, makes them wait for each other or gives them the mesh's identity.",
-		Do: "Nothing, if that is enough. sluice install --set replicas=2 brings servers.",
+		Title: "Sluice is installed without the webhook",
+		Why: "replicas is 0, so only the MutatingAdmissionPolicy is active. It makes applications wait for their sidecar, " +
+			"disables service links and binds the ZooKeeper quorum to all addresses. Rule checks, startup ordering and mesh " +
+			"identity are not available.",
+		Do: "No action is needed if that is sufficient. To run the webhook, use sluice install --set replicas=2.",
 	},
 }

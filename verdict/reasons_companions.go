@@ -1,6 +1,6 @@
 package verdict
 
-// The codes of the companions of a workload.
+// Reason codes for companion objects.
 const (
 	CompanionAlready         Code = "companions/already"
 	CompanionAuthorization   Code = "companions/authorization-policy"
@@ -41,163 +41,181 @@ const (
 var companionReasons = []Reason{
 	{
 		Code: CompanionAlready, Outcome: OutcomeCompanion,
-		Title: "The object is there already",
-		Why:   "What the workload needs beside it is among the files or in the context. There is nothing to write.",
-		Do:    "Nothing.",
+		Title: "The object already exists",
+		Why:   "The companion object is already in the manifests or the context.",
+		Do:    "No action is needed.",
 	},
 	{
 		Code: CompanionAuthorization, Outcome: OutcomeCompanion,
-		Title: "Wrote an AuthorizationPolicy for the quorum of ZooKeeper",
-		Why: "Unless quorum TLS or SASL is on, ZooKeeper takes whoever dials the ports for followers and elections for a member, who can then write everything. The policy denies these ports to all " +
-			"but the service account of the members, also to those without mTLS. It denies nothing on other ports, since a policy that allows would have to name every client.",
-		Do: "Commit it beside the workload. Members that are added outside of it need the same service account.",
+		Title: "Generated an AuthorizationPolicy for the ZooKeeper quorum",
+		Why: "Without quorum TLS or SASL, ZooKeeper accepts any peer on its follower and election ports as a member with " +
+			"full write access. The policy denies these ports to everything except the members' service account, including " +
+			"clients without mTLS. It uses DENY and leaves other ports alone, because an ALLOW policy would have to list " +
+			"every client.",
+		Do: "Commit it with the workload. Members that run outside this workload must use the same service account.",
 	},
 	{
 		Code: CompanionBypass, Outcome: OutcomeCompanion,
-		Title: "A port of the Service does not pass the proxy",
-		Why: "An annotation of the pod keeps the port from the proxy, or a PeerAuthentication turns mTLS off on one for other things than Kafka and ZooKeeper, so that nobody answers mTLS there. " +
-			"A DestinationRule that makes clients of the Service use the mesh's mTLS would cut them off from that port. " +
-			"Where pods send to each other past their proxies, a policy that demands mTLS would part them.",
-		Do: "Take the port out of the annotation that the message points at, such as traffic.sidecar.istio.io/excludeInboundPorts, and run sluice companions again, or write a DestinationRule with portLevelSettings.",
+		Title: "A Service port bypasses the sidecar",
+		Why: "The port does not accept mTLS, because a pod annotation excludes it from the sidecar or a PeerAuthentication " +
+			"disables mTLS on a port that is not Kafka's or ZooKeeper's. A DestinationRule that enables mTLS for the " +
+			"Service would cut clients off from that port. Likewise, if the pods bypass their sidecars to reach each other, " +
+			"requiring mTLS would disconnect them.",
+		Do: "Remove the port from the annotation in the message, such as traffic.sidecar.istio.io/excludeInboundPorts, and run sluice companions again. Alternatively, write a DestinationRule with portLevelSettings.",
 	},
 	{
 		Code: CompanionClientOutside, Outcome: OutcomeCompanion,
 		Title: "A client has no sidecar",
-		Why: "A policy knows clients by the service account that their sidecar proves, and only a sidecar does the mTLS that a PeerAuthentication demands. A client without one would be " +
-			"cut off from the port. So no AuthorizationPolicy is written for that port, and no PeerAuthentication for the pods.",
-		Do: "Take the client into the mesh, and run sluice companions again.",
+		Why: "A client needs a sidecar to use mTLS and present its service account identity. The policies would cut this " +
+			"client off, so Sluice generates no AuthorizationPolicy for the port and no PeerAuthentication for the pods.",
+		Do: "Add the client to the mesh and run sluice companions again.",
 	},
 	{
 		Code: CompanionClients, Outcome: OutcomeCompanion,
-		Title: "Wrote an AuthorizationPolicy for clients and nodes",
-		Why: "Whoever is in the mesh can dial brokers, their controllers and ZooKeeper, unless a policy says who may. This one denies each port to all but the nodes of the cluster and those whose manifests name its " +
-			"address: in a variable, a command line or a ConfigMap. A client that is not among the files would be cut off. So the policy has the annotation istio.io/dry-run: Istio tries it, and denies nobody.",
-		Do: "Commit it. Istio's page \"Dry Run\" says how to see whom it would deny: add their service accounts, or give their files, too. " +
-			"Then take the annotation away. With --all-clients the policy is written without it.",
+		Title: "Generated an AuthorizationPolicy for clients and nodes",
+		Why: "Without a policy, any workload in the mesh can connect to brokers, controllers and ZooKeeper. This policy " +
+			"restricts each port to the cluster's nodes and to workloads that reference its address in a variable, a " +
+			"command line or a ConfigMap. Clients that are not in the manifests would be denied, so the policy has the " +
+			"annotation istio.io/dry-run, and Istio evaluates it without enforcing it.",
+		Do: "Commit it, and follow Istio's \"Dry Run\" task to see which clients would be denied. Add their service " +
+			"accounts, or include their manifests. Then remove the annotation. With --all-clients, the policy is generated " +
+			"without it.",
 	},
 	{
 		Code: CompanionPlaintext, Outcome: OutcomeCompanion,
 		Title: "Clients send plaintext in this namespace or mesh",
-		Why: "The proxies of clients choose mTLS by the PeerAuthentication of the Service's namespace, or else of the mesh, and never by one that selects pods. Where that says DISABLE, or the mesh has " +
-			"enableAutoMtls: false, they send plaintext. A policy that demands mTLS of these pods alone, or the identity that it proves, would cut off clients and brokers from each other, and is not written.",
-		Do: "Set the policy of the namespace or mesh to PERMISSIVE, or enableAutoMtls to true, and run sluice companions again. " +
-			"Where clients are to stay in plaintext elsewhere, first give each Service of the pods, headless or not, a DestinationRule with ISTIO_MUTUAL.",
+		Why: "Client sidecars choose mTLS based on the namespace-wide or mesh-wide PeerAuthentication, and ignore policies " +
+			"with a selector. They send plaintext if that policy is DISABLE or the mesh has enableAutoMtls: false. A policy " +
+			"that requires mTLS or an identity for only these pods would cut off clients and brokers, so it is not " +
+			"generated.",
+		Do: "Set the namespace-wide or mesh-wide policy to PERMISSIVE, or enableAutoMtls to true, and run sluice companions " +
+			"again. To keep plaintext elsewhere, first add a DestinationRule with ISTIO_MUTUAL for each Service of these " +
+			"pods, including headless ones.",
 	},
 	{
 		Code: CompanionClientsUnknown, Outcome: OutcomeCompanion,
-		Title: "Nobody is known who dials the port",
-		Why: "Who may dial a port is taken from the workloads that name its address in a variable, a command line or a ConfigMap. None of the files has one. A policy without clients would " +
-			"stop all of them.",
-		Do: "Give the files of the clients as well, as manifests or with --context: kubectl get -o yaml deployment,statefulset,job,cronjob -A writes them.",
+		Title: "No clients were found for the port",
+		Why: "Sluice finds clients by looking for the port's address in the variables, command lines and ConfigMaps of " +
+			"workloads. No workload in the manifests references it, and a policy without clients would block all of them.",
+		Do: "Pass the clients as manifests or with --context. To export them, run kubectl get -o yaml deployment,statefulset,job,cronjob -A.",
 	},
 	{
 		Code: CompanionControlled, Outcome: OutcomeCompanion,
-		Title: "A controller made the pod",
-		Why:   "The labels of such a pod are its controller's, and may change with each revision. Companions are written for the object from which the controller makes pods.",
+		Title: "The pod is managed by a controller",
+		Why:   "The controller sets the pod's labels and may change them with each revision. Companion objects are generated for the owning workload instead.",
 		Do:    "Run sluice companions on the StatefulSet or Deployment.",
 	},
 	{
 		Code: CompanionAccount, Outcome: OutcomeCompanion,
-		Title: "The pods have no service account of their own",
-		Why:   "A policy can only tell members and clients from others by their service account. The account default is that of every pod of the namespace that names none.",
-		Do:    "Give the pods a service account of their own, serviceAccountName, and run sluice companions again.",
+		Title: "The pods have no dedicated service account",
+		Why:   "Policies distinguish members and clients by service account. The default account is shared by every pod in the namespace that does not set one.",
+		Do:    "Set serviceAccountName to a dedicated service account and run sluice companions again.",
 	},
 	{
 		Code: CompanionDestinationRule, Outcome: OutcomeCompanion,
-		Title: "Wrote a DestinationRule for a Service",
-		Why: "Istio decides for each Service whether clients use mTLS by looking at its pods. A headless Service without endpoints has none to look at. A client " +
-			"whose proxy learns of it then goes on in plaintext when pods come, and pods that demand mTLS reset it until the client's pod is made anew. " +
-			"The rule mesh/headless-without-destination-rule finds this. Where the namespace or the mesh has clients send plaintext, pods that demand mTLS all the same reset those of every " +
-			"Service, headless or not, which the rule mesh/clients-without-mtls finds.",
-		Do: "Commit it beside the Service.",
+		Title: "Generated a DestinationRule for a Service",
+		Why: "Istio decides whether clients use mTLS from a Service's endpoints. A sidecar that discovers a headless Service " +
+			"while it has no endpoints keeps sending plaintext after pods appear, and STRICT pods reset its connections " +
+			"until the client pod is recreated (see mesh/headless-without-destination-rule). If the namespace or mesh makes " +
+			"clients send plaintext, STRICT pods reset connections through any Service, headless or not (see " +
+			"mesh/clients-without-mtls).",
+		Do: "Commit it with the Service.",
 	},
 	{
 		Code: CompanionPlainServer, Outcome: OutcomeCompanion,
-		Title: "Wrote a DestinationRule for servers without a sidecar",
-		Why: "A DestinationRule for all hosts, such as *.local, has the proxies of clients send the mesh's mTLS to Kafka, too. Its pods have no sidecar that could read it, and close the " +
-			"connection. A rule for one Service counts more than the one for all: with tls.mode DISABLE clients send what their application does. The rule mesh/client-cut-off finds this.",
-		Do: "Commit it beside the Kafka resource or the Service.",
+		Title: "Generated a DestinationRule for servers without a sidecar",
+		Why: "A wildcard DestinationRule, such as one for *.local, makes client sidecars use mTLS for Kafka too. The Kafka " +
+			"pods have no sidecar to terminate it and close the connection (see mesh/client-cut-off). A DestinationRule for " +
+			"one Service takes precedence over the wildcard, and tls.mode DISABLE passes the application's traffic through " +
+			"unchanged.",
+		Do: "Commit it with the Kafka resource or the Service.",
 	},
 	{
 		Code: CompanionBudget, Outcome: OutcomeCompanion,
-		Title: "Wrote a PodDisruptionBudget",
-		Why: "Whoever drains nodes evicts all pods of a node, and of several nodes at once, unless a budget says how many may be missing. A quorum that loses more " +
-			"than half of its members, or brokers that lose more replicas than min.insync.replicas allows, stop.",
-		Do: "Commit it beside the workload.",
+		Title: "Generated a PodDisruptionBudget",
+		Why: "Without a budget, a drain evicts all pods on a node, and several nodes can be drained at once. A quorum stops " +
+			"if it loses its majority, and writes fail if fewer than min.insync.replicas replicas remain.",
+		Do: "Commit it with the workload.",
 	},
 	{
 		Code: CompanionElectionRetry, Outcome: OutcomeCompanion,
-		Title: "Wrote an EnvoyFilter that keeps elections of ZooKeeper short",
-		Why: "A follower may dial the leader before it listens on the port for followers, 2888. Without a mesh it is refused, and tries again each second. In a mesh its connection is accepted " +
-			"by the proxy and then ended (EOFException in \"Exception when following the leader\"): it votes anew, while the leader waits for it out of initLimit times tickTime. " +
-			"Elections then take 23 to 49 seconds instead of five, now and then. The filter makes the leader's proxy try again for some seconds before it gives up. Proxies of Istio before 1.28 " +
-			"cannot wait between attempts, and are left as they are.",
-		Do: "Commit it beside the workload.",
+		Title: "Generated an EnvoyFilter that speeds up ZooKeeper elections",
+		Why: "A follower can connect to the new leader before it listens on the follower port, 2888. Without a mesh, the " +
+			"connection is refused and retried every second. In a mesh, the sidecar accepts and then closes it " +
+			"(EOFException in \"Exception when following the leader\"), so the follower starts a new election while the " +
+			"leader waits for initLimit x tickTime. Some elections then take 23 to 49 seconds instead of five. The filter " +
+			"makes the leader's sidecar retry for a few seconds. It does not apply to proxies before Istio 1.28, which " +
+			"cannot back off between attempts.",
+		Do: "Commit it with the workload.",
 	},
 	{
 		Code: CompanionExposed, Outcome: OutcomeCompanion,
-		Title: "Wrote what leads clients outside of the mesh to the brokers",
-		Why: "A client of Kafka speaks with each broker itself, so that each needs a name that leads to it alone. A Gateway takes in whoever dials a name below the domain of the annotation sluice.dev/expose, " +
-			"or of --expose, and passes his TLS on. A VirtualService and a Service for each broker lead him there, and an AuthorizationPolicy keeps everybody but the gateway from that listener.",
-		Do: "Commit it beside the workload, let DNS lead the domain and all names below it to the gateway, and give the brokers' certificate these names.",
+		Title: "Generated the objects that route external clients to the brokers",
+		Why: "Kafka clients connect to each broker directly, so every broker needs its own hostname. A Gateway accepts " +
+			"hostnames under the domain from the annotation sluice.dev/expose or --expose, with TLS passthrough. A " +
+			"VirtualService and one Service per broker route the connections, and an AuthorizationPolicy restricts the " +
+			"listener to the gateway.",
+		Do: "Commit them with the workload, point the DNS records for the domain and its subdomains at the gateway, and add these hostnames to the brokers' certificate.",
 	},
 	{
 		Code: CompanionMembers, Outcome: OutcomeCompanion,
-		Title: "The members of the quorum are not all known",
-		Why:   "A policy for the ports of the quorum would cut off each member that it does not name. It is written only where the configuration names as many members as there are replicas, all of them pods of the StatefulSet.",
-		Do:    "Write the AuthorizationPolicy yourself, with the service accounts of all members.",
+		Title: "Not all quorum members are known",
+		Why:   "A policy for the quorum ports would cut off any member that it omits. It is only generated if the config lists as many members as there are replicas, and all of them are pods of the StatefulSet.",
+		Do:    "Write the AuthorizationPolicy manually, with the service accounts of all members.",
 	},
 	{
 		Code: CompanionMeshUnknown, Outcome: OutcomeCompanion,
-		Title: "Whether the pods have a sidecar is not known",
-		Why: "The namespace of the pods, or its labels, are in none of the files. Objects that demand mTLS would cut off pods without a sidecar, so none are written. Nor can a policy " +
-			"name service accounts of a namespace without a name. " +
-			"A PodDisruptionBudget needs no mesh, and is.",
-		Do: "Give the Namespace with --context, and the name with --namespace where the manifests name none.",
+		Title: "It is unknown whether the pods have a sidecar",
+		Why: "The pods' Namespace or its labels are not in the manifests. Objects that require mTLS would cut off pods " +
+			"without a sidecar, so they are not generated. A policy also needs the namespace name to refer to service " +
+			"accounts. The PodDisruptionBudget does not depend on the mesh and is still generated.",
+		Do: "Pass the Namespace with --context. If the manifests set no namespace, also pass --namespace.",
 	},
 	{
 		Code: CompanionNameTaken, Outcome: OutcomeCompanion,
-		Title: "The name of the object is taken",
-		Why: "The files have an object of the kind and name that would be written, but it is for something else, or they have it in several ways. " +
-			"Another one of the name would replace it.",
-		Do: "Correct that object, or give only the files of one cluster. The page of the code that is named in the message says what is needed.",
+		Title: "The object's name is already in use",
+		Why: "The manifests contain an object of the same kind and name that serves another purpose, or several conflicting " +
+			"versions of it. Applying the generated object would replace it.",
+		Do: "Fix the existing object, or pass only the manifests for one cluster. The reason code in the message describes what the object needs.",
 	},
 	{
 		Code: CompanionNoBudget, Outcome: OutcomeCompanion,
-		Title: "A budget would protect nothing",
-		Why: "A PodDisruptionBudget that lets one pod be missing does nothing for a workload of a single pod, and one with maxUnavailable only works where a controller " +
-			"with replicas makes the pods. Where each server is a workload of its own, only a budget over all of them would help.",
-		Do: "Run more than one replica. For servers in workloads of their own, write a budget whose selector fits all of them.",
+		Title: "A PodDisruptionBudget would have no effect",
+		Why: "A budget that allows one unavailable pod does not protect a single-pod workload, and maxUnavailable only works " +
+			"for pods of a controller with replicas. If each server is a separate workload, one budget has to cover all of " +
+			"them.",
+		Do: "Run more than one replica. For servers in separate workloads, write a budget whose selector matches all of them.",
 	},
 	{
 		Code: CompanionNoSelector, Outcome: OutcomeCompanion,
-		Title: "There is nothing to select the pods by",
-		Why:   "Companions select pods by the matchLabels of the workload or, for a pod, by its labels, and are named after it. This one has no such labels, or no name.",
-		Do:    "Name the workload, and give the pods labels of their own.",
+		Title: "The workload has no name or selector labels",
+		Why:   "Companion objects are named after the workload and select its pods by its matchLabels or, for a bare pod, its labels. The name or the labels are missing.",
+		Do:    "Set a name, and give the pods unique labels.",
 	},
 	{
 		Code: CompanionNoServer, Outcome: OutcomeCompanion,
-		Title: "No server runs in the pod",
-		Why:   "Companions are written for brokers, controllers and ZooKeeper. What depends on them needs none.",
-		Do:    "Nothing.",
+		Title: "The pod does not run a server",
+		Why:   "Companion objects are only generated for brokers, controllers and ZooKeeper. Their clients do not need any.",
+		Do:    "No action is needed.",
 	},
 	{
 		Code: CompanionNotExposed, Outcome: OutcomeCompanion,
-		Title: "Clients outside of the mesh do not reach the brokers yet",
-		Why: "The annotation sluice.dev/expose, or --expose, asks for a way from outside to each broker. It needs a listener with TLS by which brokers know who comes, and which advertises their names at the " +
-			"gateway. The message says what is missing, and whether the rest was written.",
-		Do: "Do what the message says. The annotation in the pod template makes sluice inject and the webhook add the listener. Then run sluice companions again.",
+		Title: "The brokers are not reachable from outside the mesh yet",
+		Why: "The annotation sluice.dev/expose or the flag --expose requests external access to each broker. That requires a " +
+			"TLS listener that authenticates clients and advertises the brokers' gateway hostnames. The message shows what " +
+			"is missing and whether the other objects were generated.",
+		Do: "Follow the message. With the annotation on the pod template, sluice inject and the webhook add the listener. Then run sluice companions again.",
 	},
 	{
 		Code: CompanionOffered, Outcome: OutcomeCompanion,
-		Title: "A port in plaintext is offered outside of the cluster",
-		Why: "A host port, or a Service of type NodePort or LoadBalancer, leads clients from outside of the mesh to a port on which the process does no TLS, as far as can be seen. " +
-			"STRICT mTLS would refuse them, so that no PeerAuthentication is written.",
-		Do: "Give the listener TLS of its own, or stop offering it, and run sluice companions again. With TLS the port gets an exception.",
+		Title: "A plaintext port is exposed outside the cluster",
+		Why: "A hostPort, or a NodePort or LoadBalancer Service, exposes a port that does not appear to use TLS. STRICT mTLS " +
+			"would reject its external clients, so no PeerAuthentication is generated.",
+		Do: "Enable TLS on the listener or stop exposing it, and run sluice companions again. A TLS port is exempted from STRICT mTLS.",
 	},
 	{
 		Code: CompanionOperator, Outcome: OutcomeCompanion,
-		Title: "An operator makes what belongs beside the pods",
+		Title: "An operator manages the companion objects",
 		Why:   "Operators create the Services, PodDisruptionBudgets and labels of their pods themselves, and revert changes to them.",
 		Do:    "Request these objects in the operator's resource. For Strimzi, which creates no Istio objects, run sluice companions on the Kafka resource and its KafkaNodePools.",
 	},
@@ -211,64 +229,69 @@ var companionReasons = []Reason{
 	},
 	{
 		Code: CompanionOutside, Outcome: OutcomeCompanion,
-		Title: "The pods stay outside of the mesh",
-		Why:   "The pods get no sidecar, which the message explains. What the mesh would need is not written: clients could not reach the pods by mTLS.",
-		Do:    "Nothing, if the pods are meant to stay outside.",
+		Title: "The pods are not in the mesh",
+		Why:   "The pods get no sidecar, for the reason given in the message. Clients could not reach them over mTLS, so no mesh objects are generated.",
+		Do:    "No action is needed if this is intended.",
 	},
 	{
 		Code: CompanionOwnPolicy, Outcome: OutcomeCompanion,
-		Title: "A PeerAuthentication for these pods decides otherwise",
-		Why: "A PeerAuthentication that selects the pods takes connections without mTLS, or mTLS is off on a port. Of several policies that select a pod Istio takes the oldest, " +
-			"so that another one would change nothing.",
+		Title: "An existing PeerAuthentication does not require mTLS",
+		Why: "A PeerAuthentication that selects these pods accepts plaintext, or disables mTLS on a port. Istio uses the " +
+			"oldest policy that selects a pod, so a new one would have no effect.",
 		Do: "Set mtls.mode to STRICT in that policy.",
 	},
 	{
 		Code: CompanionOwnRule, Outcome: OutcomeCompanion,
-		Title: "A DestinationRule for the Service decides otherwise",
-		Why: "A DestinationRule governs connections to the Service, and does not make them use the mesh's mTLS on every port. Somebody has decided that, and a second rule " +
-			"for the host would not reliably count. Policies that demand mTLS, or the identity that it proves, would cut off who dials the Service, and are not written.",
+		Title: "An existing DestinationRule does not enable mTLS",
+		Why: "A DestinationRule for the Service does not use mesh mTLS on every port. Sluice treats that as intentional, and " +
+			"a second rule for the same host would not reliably apply. Policies that require mTLS or an identity would cut " +
+			"off the Service's clients, so they are not generated.",
 		Do: "Set trafficPolicy.tls.mode to ISTIO_MUTUAL in that rule.",
 	},
 	{
 		Code: CompanionPeerPolicy, Outcome: OutcomeCompanion,
-		Title: "Wrote a PeerAuthentication that demands mTLS",
-		Why: "Unless a policy demands mTLS, the proxy takes plaintext from anybody in the network, and nobody knows who that is. What connects without a sidecar, such as a Prometheus " +
-			"that reads metrics from the pod, is refused then. A port that clients outside of the cluster reach by TLS of its own has an exception in portLevelMtls, and so has one on which the kubelet " +
-			"probes the pod, where Istio does not rewrite probes.",
-		Do: "See who connects without a sidecar before you commit it: connection_security_policy is none in Istio's metrics. Give what has to stay a port in portLevelMtls.",
+		Title: "Generated a PeerAuthentication that requires mTLS",
+		Why: "Without such a policy, the sidecar accepts unauthenticated plaintext from anywhere on the network. With it, " +
+			"clients without a sidecar are rejected, such as a Prometheus that scrapes the pod. portLevelMtls exempts ports " +
+			"that external clients reach over the application's own TLS, and probe ports if Istio does not rewrite probes.",
+		Do: "Before you commit it, check for clients without a sidecar: they have connection_security_policy=none in Istio's metrics. Add any ports that they still need to portLevelMtls.",
 	},
 	{
 		Code: CompanionPortUnserved, Outcome: OutcomeCompanion,
-		Title: "No headless Service has a port on which pods are dialled by their names",
-		Why: "A proxy knows the pods behind a headless Service by the ports of the Service. To any other port of such a pod it sends plaintext, as to something outside of the mesh. " +
-			"A policy that demands mTLS there, or an identity, would cut off the members of the quorum and clients of brokers.",
-		Do: "List the port in the headless Service, with a name that begins with tcp-, and run sluice companions again.",
+		Title: "No headless Service lists a port that is reached by pod DNS name",
+		Why: "Sidecars only use mTLS for the ports that a headless Service lists, and send plaintext to the pods' other " +
+			"ports. A policy that requires mTLS or an identity on such a port would cut off quorum members and broker " +
+			"clients.",
+		Do: "Add the port to the headless Service with a name that starts with tcp-, and run sluice companions again.",
 	},
 	{
 		Code: CompanionPortsUnknown, Outcome: OutcomeCompanion,
-		Title: "The ports of the Service are not known",
-		Why:   "The StatefulSet names a Service that is in none of the files. Neither the configuration of the server nor the ports of its container can be seen, so none is written.",
-		Do:    "Give the file of the Service, or declare the ports of the container.",
+		Title: "The Service's ports are unknown",
+		Why:   "The StatefulSet's Service is not in the manifests. Sluice cannot generate it, because neither the server config nor the container's ports are known.",
+		Do:    "Include the Service's manifest, or declare the container's ports.",
 	},
 	{
 		Code: CompanionRootNamespace, Outcome: OutcomeCompanion,
-		Title: "The pods are in the root namespace of the mesh",
-		Why: "What lies in the root namespace is for the whole mesh. Istio ignores a PeerAuthentication there that selects pods, and an AuthorizationPolicy or EnvoyFilter that does is for pods with these labels in all " +
-			"namespaces: other clusters of Kafka would be denied to their own nodes.",
-		Do: "Run Kafka and ZooKeeper in a namespace of their own.",
+		Title: "The pods are in Istio's root namespace",
+		Why: "Objects in the root namespace apply to the whole mesh. Istio ignores a PeerAuthentication with a selector " +
+			"there, and applies an AuthorizationPolicy or EnvoyFilter to matching pods in all namespaces, which could block " +
+			"the nodes of other Kafka clusters.",
+		Do: "Run Kafka and ZooKeeper in a dedicated namespace.",
 	},
 	{
 		Code: CompanionService, Outcome: OutcomeCompanion,
-		Title: "Wrote the headless Service that a StatefulSet names",
-		Why: "The pods of a StatefulSet have names only below the Service that serviceName names, and it is in none of the files. Its ports begin with tcp-, " +
-			"so that no proxy has to guess, and pods have their names before they are ready, since members of a quorum need each other for that.",
-		Do: "Commit it beside the StatefulSet. If the Service is somewhere else, give its file, too, and do not commit this one.",
+		Title: "Generated the StatefulSet's headless Service",
+		Why: "StatefulSet pods only get DNS names through the Service in serviceName, which is not in the manifests. The " +
+			"generated Service prefixes its port names with tcp- to avoid protocol detection, and publishes unready pods so " +
+			"that quorum members can find each other.",
+		Do: "Commit it with the StatefulSet. If the Service is defined elsewhere, include that manifest and discard this one.",
 	},
 	{
 		Code: CompanionWrongProtocol, Outcome: OutcomeCompanion,
-		Title: "A Service does not say tcp of a port",
-		Why: "Istio takes the protocol of a port from appProtocol or from the name of the port, and guesses where these say none. The Service is among the files, " +
-			"and is not written a second time. The rules mesh/service-port-without-protocol and mesh/service-port-wrong-protocol find this.",
-		Do: "Begin the name of the port with tcp-, or set appProtocol: tcp.",
+		Title: "A Service port is not declared as TCP",
+		Why: "Istio reads a port's protocol from appProtocol or the port name, and otherwise auto-detects it. The Service is " +
+			"already in the manifests, so it is not generated again. See the rules mesh/service-port-without-protocol and " +
+			"mesh/service-port-wrong-protocol.",
+		Do: "Prefix the port name with tcp-, or set appProtocol: tcp.",
 	},
 }

@@ -1,6 +1,6 @@
 package verdict
 
-// The codes of the mutator principal-builder.
+// Reason codes of the principal-builder mutator.
 const (
 	PrincipalACLsFirst           Code = "principal-builder/acls-first"
 	PrincipalACLsKept            Code = "principal-builder/acls-kept"
@@ -35,8 +35,9 @@ const (
 	PrincipalUserOperatorVersion Code = "principal-builder/user-operator-version"
 )
 
-const whyPrincipal = "Behind its proxy a broker sees every client as User:ANONYMOUS, from 127.0.0.6, although the proxies have proved to each other " +
-	"who they are. The plug-in takes that from the header which the broker's own proxy writes in front of each connection, so that ACLs name service accounts."
+const whyPrincipal = "Behind a sidecar, a broker sees every client as User:ANONYMOUS from 127.0.0.6, even though the sidecars have " +
+	"authenticated each other. The plugin reads the client's identity from a header that the broker's sidecar sends " +
+	"at the start of each connection, so ACLs can refer to service accounts."
 
 // identityReasons are sorted by code.
 var identityReasons = []Reason{
@@ -50,8 +51,8 @@ var identityReasons = []Reason{
 	},
 	{
 		Code: PrincipalACLsKept, Outcome: OutcomeChange,
-		Title: "The User Operator leaves the ACLs of service accounts alone",
-		Why:   "Strimzi's User Operator deletes the ACLs of everybody who has no KafkaUser, and none can have the name of a service account. STRIMZI_IGNORED_USERS_PATTERN says whom it leaves alone, since Strimzi 0.48.",
+		Title: "The User Operator now ignores the ACLs of service accounts",
+		Why:   "Strimzi's User Operator deletes the ACLs of users without a KafkaUser, and a KafkaUser cannot be named after a SPIFFE ID. Since Strimzi 0.48, it skips users that match STRIMZI_IGNORED_USERS_PATTERN.",
 		Do:    "Apply the resource. On a running cluster, wait until the Entity Operator has restarted before you write ACLs for service accounts.",
 	},
 	{
@@ -63,147 +64,151 @@ var identityReasons = []Reason{
 	},
 	{
 		Code: PrincipalAlready, Outcome: OutcomeSkip,
-		Title: "The broker already takes the mesh's identity",
-		Why:   "Its listeners, its plug-in, its labels and its proxy are as they should be.",
-		Do:    "Nothing.",
+		Title: "The broker already uses mesh identity",
+		Why:   "Its listeners, plugin, labels and sidecar are already configured.",
+		Do:    "No action is needed.",
 	},
 	{
 		Code: PrincipalAnonymous, Outcome: OutcomeChange,
-		Title: "User:ANONYMOUS is a super user, or no longer, as the phase wants it",
-		Why: "To a broker in plaintext everybody is User:ANONYMOUS, the other nodes too. So it is a super user while a cluster moves to the mesh's identity, or back, and is none once all nodes have moved. " +
-			"The annotation sluice.dev/identity-phase sets the phase. With an authorizer, adding it widens access: every client of a listener without authentication may do everything. " +
-			"Sluice never adds it to a Strimzi resource, whose nodes authenticate with certificates.",
+		Title: "Added or removed the super user User:ANONYMOUS for the migration phase",
+		Why: "A plaintext listener treats all clients as User:ANONYMOUS, including the other nodes. It must therefore be a " +
+			"super user while a cluster migrates to or from mesh identity, and is removed once all nodes have migrated. The " +
+			"annotation sluice.dev/identity-phase sets the phase. With an authorizer, adding it widens access: every " +
+			"client of a listener without authentication has full access. Sluice never adds it to a Strimzi resource, whose " +
+			"nodes authenticate with certificates.",
 		Do: "Before you apply a step that widens access, close or authenticate the listeners that the message marks as external or as staying open. " +
 			"Continue with the next phase when all nodes have restarted: docs/identity.md.",
 	},
 	{
 		Code: PrincipalAnonymousStays, Outcome: OutcomeSkip,
 		Title: "User:ANONYMOUS stays a super user",
-		Why:   "The phase is moved, but a listener without authentication remains. Its clients are User:ANONYMOUS and may do everything. Sluice cannot tell whether they depend on that, or whether a migration phase added the entry.",
+		Why:   "The phase is moved, but a listener without authentication remains. Its clients are User:ANONYMOUS and have full access. Sluice cannot determine whether they depend on that, or whether a migration phase added the entry.",
 		Do:    "Give the listener mesh identity (add its port to identity.ports) or another authentication, or write ACLs for User:ANONYMOUS. Then remove User:ANONYMOUS from super.users; with Strimzi, ANONYMOUS from spec.kafka.authorization.superUsers.",
 	},
 	{
 		Code: PrincipalBack, Outcome: OutcomeChange,
-		Title: "The listener of the resource is in plaintext again",
-		Why:   "The annotation sluice.dev/identity-phase says plaintext, and the listener had what sluice inject writes for the mesh's identity.",
+		Title: "Reverted the resource's listener to plaintext",
+		Why:   "The annotation sluice.dev/identity-phase is plaintext, and the listener had the mesh identity config that sluice inject writes.",
 		Do:    "Apply the resource. The operator restarts the brokers one at a time, and the listener's clients become User:ANONYMOUS. With Strimzi they have only that user's permissions, so write its ACLs first: docs/identity-strimzi.md.",
 	},
 	{
 		Code: PrincipalClients, Outcome: OutcomeChange,
-		Title: "The broker counts or limits its clients by service account",
-		Why:   "The settings ask for it, by identity.clients and identity.limits. Classes of the plug-in stand in for Kafka's own, and answer as those do.",
-		Do:    "Nothing. docs/clients.md says what there is to see.",
+		Title: "Enabled client metrics or limits per service account",
+		Why:   "The settings identity.clients and identity.limits enable this. Plugin classes replace Kafka's built-in ones and return the same results.",
+		Do:    "No action is needed. See docs/clients.md for the available metrics.",
 	},
 	{
 		Code: PrincipalClientsLeft, Outcome: OutcomeSkip,
-		Title: "The broker does not count or limit its clients, or not all that they do",
-		Why:   "Its configuration names a class that is none of Kafka's own, which stays. Or it cannot be seen or set, or the image's tag does not tell a version of Kafka with which the plug-in was tested.",
-		Do:    "Where the class may go, take it out of the configuration. Else set the properties yourself, as docs/clients.md shows: the jar is on the class path.",
+		Title: "Client metrics or limits are not fully enabled",
+		Why:   "The broker config names a custom class, which Sluice does not replace; the config cannot be read or changed; or the image tag does not identify a Kafka version that the plugin was tested with.",
+		Do:    "Remove the custom class from the config if you do not need it. Otherwise set the properties manually as shown in docs/clients.md. The jar is already on the classpath.",
 	},
 	{
 		Code: PrincipalAccount, Outcome: OutcomeSkip,
-		Title: "The broker has the service account of everybody",
-		Why:   "A broker is a super user by its own id. With the account default, or none, that is the id of every other pod of the namespace, too.",
-		Do:    "Give the brokers a service account that nothing else uses, and name it in serviceAccountName.",
+		Title: "The broker uses the default service account",
+		Why:   "A broker's own identity is a super user. With the default service account, every pod in the namespace that sets no account would share that identity.",
+		Do:    "Create a dedicated service account for the brokers and set it in serviceAccountName.",
 	},
 	{
 		Code: PrincipalExcludedPort, Outcome: OutcomeSkip,
-		Title: "The port does not pass the proxy",
-		Why: "Annotations of the pod, or defaults of the mesh, keep connections to the port from the proxy. What comes in that way has no header. What the node sends to the same port of the others that way " +
-			"proves nothing about it. A broker that takes the identity there would refuse everybody, or the other nodes.",
-		Do: "Take the port out of traffic.sidecar.istio.io/excludeInboundPorts or excludeOutboundPorts. Where only some addresses are redirected, name it in includeOutboundPorts, and leave out of excludeOutboundIPRanges where pods are.",
+		Title: "The port bypasses the sidecar",
+		Why: "Pod annotations or mesh defaults exclude the port from the sidecar. Excluded inbound connections have no " +
+			"identity header, and excluded outbound connections to other nodes carry no identity. With mesh identity on " +
+			"this port, the broker would reject all clients or the other nodes.",
+		Do: "Remove the port from traffic.sidecar.istio.io/excludeInboundPorts or excludeOutboundPorts. If only some IP ranges are redirected, add the port to includeOutboundPorts and remove the pod ranges from excludeOutboundIPRanges.",
 	},
 	{
 		Code: PrincipalLabel, Outcome: OutcomeChange,
-		Title: "The proxy says who connects to the port",
-		Why:   "The label selects the EnvoyFilter of the port, which makes the pod's own proxy write the header. There is one label and one filter a port, so that no filter ever changes under running brokers.",
-		Do:    "Nothing. sluice identity filter prints the filter, and sluice identity policy protects the label.",
+		Title: "Enabled the identity header for the port",
+		Why:   "The label selects the port's EnvoyFilter, which makes the pod's sidecar send the header. Each port has its own label and filter, so filters never change while brokers are running.",
+		Do:    "No action is needed. sluice identity filter prints the filter, and sluice identity policy protects the label.",
 	},
 	{
 		Code: PrincipalListener, Outcome: OutcomeChange,
-		Title: "The listener takes the mesh's identity",
+		Title: "The listener now uses mesh identity",
 		Why:   whyPrincipal,
-		Do:    "Write ACLs for User:spiffe://TRUST-DOMAIN/ns/NAMESPACE/sa/SERVICE-ACCOUNT. A running cluster moves in phases: docs/identity.md.",
+		Do:    "Write ACLs for User:spiffe://TRUST-DOMAIN/ns/NAMESPACE/sa/SERVICE-ACCOUNT. Migrate a running cluster in phases; see docs/identity.md.",
 	},
 	{
 		Code: PrincipalNoFilter, Outcome: OutcomeSkip,
 		Title: "The listener was left in plaintext",
-		Why:   "A listener takes the identity only where the proxy is known to write the header: without it the broker would refuse everybody. The settings name the ports in identity.ports, and in a cluster the filter has to be there as well, with the selector that Sluice gives it, in the mesh's root namespace or the pod's own.",
-		Do:    "Apply sluice identity filter --port PORT, and then name the port in identity.ports. A listener with TLS or SASL of its own stays as it is.",
+		Why:   "Sluice only enables mesh identity if the sidecar is known to send the header, because the broker would otherwise reject every connection. The port must be listed in identity.ports. In a cluster, its EnvoyFilter must also exist in Istio's root namespace or the pod's namespace, with the selector that Sluice generates.",
+		Do:    "Apply the output of sluice identity filter --port PORT, and then add the port to identity.ports. Listeners with their own TLS or SASL are never changed.",
 	},
 	{
 		Code: PrincipalNoMTLS, Outcome: OutcomeSkip,
-		Title: "Nobody proves who he is on the port",
-		Why:   "A PeerAuthentication turns the mesh's mTLS off there, or a DestinationRule makes proxies dial it without. The proxy then has no id of the client to write into its header, and the broker would refuse everybody. PERMISSIVE is as good as STRICT.",
-		Do:    "Take the mode DISABLE away. For clients without a proxy, PERMISSIVE lets them in as far as the broker, which refuses them: give them a listener of their own.",
+		Title: "mTLS is disabled on the port",
+		Why:   "A PeerAuthentication disables mTLS on the port, or a DestinationRule makes clients connect without it. The sidecar then has no client identity for the header, and the broker would reject every connection. Both PERMISSIVE and STRICT work.",
+		Do:    "Remove the DISABLE mode. With PERMISSIVE, clients without a sidecar reach the broker but are rejected there, so give them a separate listener.",
 	},
 	{
 		Code: PrincipalNoPhase, Outcome: OutcomeSkip,
-		Title: "There is no such phase",
-		Why:   "The annotation sluice.dev/identity-phase has a value that nobody knows, and counts as if it were not there.",
-		Do:    "Write plaintext, moving or moved.",
+		Title: "The migration phase is invalid",
+		Why:   "The annotation sluice.dev/identity-phase has an unknown value and is ignored.",
+		Do:    "Use plaintext, moving or moved.",
 	},
 	{
 		Code: PrincipalNoProxy, Outcome: OutcomeSkip,
-		Title: "There is no proxy in the pod yet",
-		Why:   "Whether the proxy can say who connects is known once it is there. In the cluster that is the second time that the webhook sees the pod, after Istio's.",
-		Do: "Nothing, if the webhook sees the pod when it is created. Where it will not, sluice inject --istio-version writes the identity into the manifest, so that the broker starts without Sluice, too. " +
-			"A pod that has this reason although istio-proxy is in it was not seen a second time: create it again.",
+		Title: "The sidecar has not been injected yet",
+		Why:   "Sluice needs the injected sidecar to determine whether it can send the identity header. In a cluster, this happens when the webhook is reinvoked after Istio's.",
+		Do: "No action is needed if the webhook handles the pod at creation. Otherwise use sluice inject --istio-version to " +
+			"write mesh identity to the manifest, which also lets the broker start without the webhook. If a pod has this " +
+			"reason although it contains istio-proxy, the webhook was not reinvoked; recreate the pod.",
 	},
 	{
 		Code: PrincipalNoRoute, Outcome: OutcomeSkip,
-		Title: "The broker cannot be given the plug-in",
-		Why:   "The distribution offers no way to set what the plug-in needs, its start script stops at a listener with the protocol SSL that has no key store, or the settings do not name an image. A broker with a part of it would not start.",
-		Do: "Set the properties in the broker's own configuration, as docs/identity.md shows, and the labels with it. Where an operator writes that configuration, the message says which field of its resource does it, or is in the way: " +
-			"docs/identity.md.",
+		Title: "The plugin cannot be configured for this broker",
+		Why:   "The distribution has no way to set the plugin's properties, its start script fails on an SSL listener without a keystore, or the settings specify no plugin image. A partial config would prevent the broker from starting.",
+		Do: "Set the properties in the broker config and add the labels, as shown in docs/identity.md. If an operator " +
+			"generates the config, the message names the field of its resource to set or remove.",
 	},
 	{
 		Code: PrincipalNoService, Outcome: OutcomeSkip,
-		Title: "No Service has the port",
-		Why:   "The proxy has a listener of its own only for ports of Services that select the pod. What comes to another port passes it without a header, so the broker would refuse everybody there. DNS needs no port, so headless Services often lack that of the controllers.",
-		Do:    "Add the port to the headless Service of the pods, with the prefix tcp- in its name, and restart the pods.",
+		Title: "No Service lists the port",
+		Why:   "The sidecar only has a dedicated listener for ports of Services that select the pod. Connections to other ports pass through without the header, so the broker would reject them all. Headless Services often omit the controller port, because DNS works without it.",
+		Do:    "Add the port to the pods' headless Service with a name that starts with tcp-, and restart the pods.",
 	},
 	{
 		Code: PrincipalOutside, Outcome: OutcomeSkip,
-		Title: "The listener is for clients from outside of the mesh",
-		Why:   "Whoever comes by a load balancer, a node port, an ingress or a route has no proxy that proves who he is. With the mesh's identity the broker would refuse him.",
-		Do:    "Give these clients TLS and an authentication of their own, and those in the mesh a listener of the type internal.",
+		Title: "The listener serves external clients",
+		Why:   "Clients that connect through a load balancer, node port, ingress or route have no sidecar to authenticate them. With mesh identity, the broker would reject them.",
+		Do:    "Use TLS and another authentication method for these clients, and add a listener of type internal for clients in the mesh.",
 	},
 	{
 		Code: PrincipalPlaintext, Outcome: OutcomeSkip,
-		Title: "The phase keeps the listeners in plaintext",
-		Why:   "The annotation sluice.dev/identity-phase says plaintext: the cluster is on its way back from the mesh's identity, or has not set out.",
-		Do:    "Nothing. To turn principal-builder off afterwards, write into super.users yourself what the brokers need without it.",
+		Title: "The migration phase keeps the listeners in plaintext",
+		Why:   "The annotation sluice.dev/identity-phase is plaintext: the cluster has not started migrating to mesh identity, or is being rolled back.",
+		Do:    "No action is needed. Before you disable principal-builder, add the entries that the brokers need to super.users yourself.",
 	},
 	{
 		Code: PrincipalPlugIn, Outcome: OutcomeChange,
-		Title: "The broker has the plug-in on its class path",
-		Why:   "The broker's image stays as it is: the jar comes from Sluice's own image, by an init container or as an image volume. The secret by which the broker believes its proxy is mounted beside it.",
-		Do:    "Nothing. The Secret sluice-identity has to be in the namespace, or the pod waits for it: sluice identity secret.",
+		Title: "Added the plugin to the broker's classpath",
+		Why:   "The broker image is unchanged. The jar comes from Sluice's image, through an init container or an image volume. The shared secret that authenticates the sidecar is mounted alongside it.",
+		Do:    "Make sure that the Secret sluice-identity exists in the namespace, or the pod will not start. Create it with sluice identity secret.",
 	},
 	{
 		Code: PrincipalProbe, Outcome: OutcomeSkip,
-		Title: "A tool within the container would be refused",
-		Why:   "What a container asks of its own broker passes no proxy and has no header. A probe that does so would never succeed again.",
-		Do:    "Probe by tcpSocket, or give the tool a --command-config as docs/identity.md shows.",
+		Title: "The broker would reject a probe",
+		Why:   "Connections from a container to its own broker bypass the sidecar and have no identity header. A probe that connects this way would always fail.",
+		Do:    "Use a tcpSocket probe, or pass --command-config to the tool as shown in docs/identity.md.",
 	},
 	{
 		Code: PrincipalProxySecret, Outcome: OutcomeChange,
-		Title: "The proxy has the secret by which the broker believes it",
-		Why:   "A client could write a header, too, through a proxy that writes none. The secret is what it does not know.",
-		Do:    "Nothing. Restart the brokers after each rotation: a proxy keeps the value with which its pod started.",
+		Title: "Gave the sidecar the shared secret for the identity header",
+		Why:   "A client could forge the header if it connected through a sidecar that does not send one. The secret lets the broker reject such headers.",
+		Do:    "No action is needed now. Restart the brokers after each rotation, because a sidecar keeps the value that it started with.",
 	},
 	{
 		Code: PrincipalProxyVersion, Outcome: OutcomeSkip,
-		Title: "The proxy may be too old",
-		Why:   "Before Envoy 1.37, in Istio 1.29, a proxy connects to the broker before it knows the client, and refuses the filter.",
-		Do:    "Update the mesh. Where the images have other tags, say identity.assumeProxy: true in the settings. For the resource of an operator, name the version to sluice inject by --istio-version.",
+		Title: "The sidecar may be too old",
+		Why:   "Before Envoy 1.37 (Istio 1.29), the sidecar connects to the broker before it has authenticated the client, and it rejects the filter.",
+		Do:    "Upgrade Istio. If your proxy images use custom tags, set identity.assumeProxy: true in the settings. For an operator's resource, pass the version to sluice inject with --istio-version.",
 	},
 	{
 		Code: PrincipalRedirection, Outcome: OutcomeSkip,
-		Title: "Connections do not reach the proxy in the usual way",
-		Why:   "With hostNetwork, and with the interception mode NONE, there is no redirection at all. With TPROXY the header has not been tried. What runs as user or group 1337, the proxy's own, sends past the proxy.",
-		Do:    "Run the brokers in the pod network, as a user of their own, with Istio's default interception mode, REDIRECT. The mode is that of the annotation sidecar.istio.io/interceptionMode, or the default of the mesh.",
+		Title: "The pod's traffic interception is not supported",
+		Why:   "With hostNetwork or interception mode NONE, traffic is not redirected to the sidecar. TPROXY has not been tested with the identity header. A process that runs as UID or GID 1337 bypasses the sidecar.",
+		Do:    "Run the brokers in the pod network, with a UID and GID other than 1337 and Istio's default interception mode, REDIRECT. The mode comes from the annotation sidecar.istio.io/interceptionMode or the mesh default.",
 	},
 	{
 		Code: PrincipalStrimziUnknown, Outcome: OutcomeSkip,
@@ -228,9 +233,9 @@ var identityReasons = []Reason{
 	},
 	{
 		Code: PrincipalUnknownValue, Outcome: OutcomeSkip,
-		Title: "A property cannot be seen, or not be decided",
-		Why:   "Which listeners there are, and who the super users are, has to be known to be changed.",
-		Do:    "Say it in the open: in a variable with a value, or on the command line. Brokers that have no inter.broker.listener.name need one.",
+		Title: "A required property is unknown or ambiguous",
+		Why:   "Sluice needs the current listeners and super users in order to change them.",
+		Do:    "Set the property as a literal value, in a variable or on the command line. Also set inter.broker.listener.name if it is missing.",
 	},
 	{
 		Code: PrincipalUserOperatorVersion, Outcome: OutcomeSkip,

@@ -1,6 +1,6 @@
 package verdict
 
-// The codes of connections that end somewhere.
+// Reason codes for blocked connections.
 const (
 	LinkDenied           Code = "link/denied"
 	LinkGatewayTLS       Code = "link/gateway-tls"
@@ -26,23 +26,25 @@ var linkReasons = []Reason{
 	{
 		Code: LinkDenied, Outcome: OutcomeLink,
 		Title: "An AuthorizationPolicy denies the connection",
-		Why: "A policy with the action DENY fits the client, and counts before all that allow. On a port that speaks no HTTP, Istio leaves out the conditions for HTTP, such as paths " +
-			"and methods, so that a rule which has nothing else denies everybody. The client sees a connection that is closed at once.",
-		Do: "Give the rule ports of HTTP servers (to.operation.ports), or take the client out of it.",
+		Why: "A DENY policy matches the client, and DENY takes precedence over ALLOW. On TCP ports, Istio ignores HTTP " +
+			"conditions such as paths and methods, so a rule with only those conditions denies every connection. The " +
+			"client's connection is closed immediately.",
+		Do: "Limit the rule to HTTP ports with to.operation.ports, or remove the client from it.",
 	},
 	{
 		Code: LinkGatewayTLS, Outcome: OutcomeLink,
-		Title: "The listener gets other TLS than it wants from the gateway",
-		Why: "A gateway that terminates TLS sends the brokers what was inside, and a listener with TLS of its own waits for a handshake. One that passes TLS on sends the handshake to a " +
-			"listener that takes it for a request. The client sees a connection that is closed during the handshake.",
-		Do: "Let one of them do TLS: tls.mode PASSTHROUGH and a tls route for a listener with TLS, SIMPLE or MUTUAL and a tcp route for one in plaintext.",
+		Title: "The gateway's TLS mode does not match the listener",
+		Why: "Either the gateway terminates TLS and sends plaintext to a TLS listener, or it passes TLS through to a " +
+			"plaintext listener, which parses the handshake as a request. The client's connection is closed during the " +
+			"handshake.",
+		Do: "Terminate TLS in exactly one place. For a TLS listener, use tls.mode PASSTHROUGH and a tls route. For a plaintext listener, use SIMPLE or MUTUAL and a tcp route.",
 	},
 	{
 		Code: LinkHTTP, Outcome: OutcomeLink,
-		Title: "Istio takes the port for HTTP",
-		Why: "The name of the Service's port, or its appProtocol, says HTTP. The proxy then reads what Kafka and ZooKeeper send as HTTP, answers with an error, and the client " +
-			"sees a response that makes no sense.",
-		Do: "Name the port with the prefix tcp-, or set appProtocol: tcp.",
+		Title: "Istio treats the port as HTTP",
+		Why: "The Service port's name or appProtocol declares HTTP. The proxy parses Kafka or ZooKeeper traffic as HTTP and " +
+			"returns an error that the client cannot decode.",
+		Do: "Prefix the port name with tcp-, or set appProtocol: tcp.",
 	},
 	{
 		Code: LinkIdentityRejected, Outcome: OutcomeLink,
@@ -52,68 +54,71 @@ var linkReasons = []Reason{
 	},
 	{
 		Code: LinkOutOfReach, Outcome: OutcomeLink,
-		Title: "The listener is bound to an address where the proxy does not deliver",
-		Why:   "Since Istio 1.10 the proxy delivers to the pod's address, before that to localhost. Who listens on the other one gets nothing, and the client's connection is closed at once.",
-		Do:    "Leave out the host in listeners, as in CLIENTS://:9092, and write into advertised.listeners the name that clients dial.",
+		Title: "The listener is bound to an address that the sidecar does not forward to",
+		Why:   "The sidecar forwards to the pod IP since Istio 1.10, and to localhost before that. A listener on the other address receives nothing, and the client's connection is closed immediately.",
+		Do:    "Omit the host in listeners, as in CLIENTS://:9092, and put the hostname for clients in advertised.listeners.",
 	},
 	{
 		Code: LinkNoService, Outcome: OutcomeLink,
-		Title: "No Service has that name",
-		Why:   "Seen from the client's namespace the name means no Service. The client sees \"no resolvable bootstrap urls\" or an unknown host.",
-		Do:    "Write SERVICE.NAMESPACE, or give the manifest of the Service, too.",
+		Title: "The hostname matches no Service",
+		Why:   "From the client's namespace, the hostname does not resolve to a Service. The client reports \"no resolvable bootstrap urls\" or an unknown host.",
+		Do:    "Use SERVICE.NAMESPACE, or include the Service's manifest.",
 	},
 	{
 		Code: LinkNoSidecar, Outcome: OutcomeLink,
-		Title: "The client's proxy adds TLS that nobody takes off",
-		Why: "A DestinationRule makes the client's proxy send TLS, often one for all hosts of the mesh, and the pods have no sidecar that would take it. The server gets bytes that it does " +
-			"not understand, and closes; clients say \"disconnected\" or \"terminated during authentication\".",
-		Do: "Write a DestinationRule with tls.mode DISABLE for the Services of these pods, or give the pods a sidecar.",
+		Title: "The client's sidecar sends TLS to pods without a sidecar",
+		Why: "A DestinationRule, often a mesh-wide wildcard, makes the client's sidecar use TLS, but the server pods have no " +
+			"sidecar to terminate it. The server closes the connection, and clients report \"disconnected\" or " +
+			"\"terminated during authentication\".",
+		Do: "Add a DestinationRule with tls.mode DISABLE for these pods' Services, or inject sidecars into the pods.",
 	},
 	{
 		Code: LinkNotAllowed, Outcome: OutcomeLink,
-		Title: "No AuthorizationPolicy lets the client in",
-		Why: "As soon as there is one policy with the action ALLOW for a pod, only those get in whom one of them names. Brokers themselves have to be among them. Whoever comes without the " +
-			"mesh's mTLS has no identity, and is nobody whom a policy could name.",
+		Title: "No AuthorizationPolicy allows the client",
+		Why: "Once any ALLOW policy selects a pod, only connections that match a rule are accepted. That includes " +
+			"connections between brokers. A client without mesh mTLS has no identity for a rule to match.",
 		Do: "Add the client's service account to from.source.principals, or its namespace to namespaces.",
 	},
 	{
 		Code: LinkNotListening, Outcome: OutcomeLink,
-		Title: "No process listens on that port of the pods",
-		Why:   "The Service leads to a port on which, by their configuration, the pods do not listen. The client sees \"connection refused\", or a connection that its proxy closes.",
-		Do:    "Correct targetPort of the Service, or the listeners.",
+		Title: "The pods do not listen on the target port",
+		Why:   "According to their config, the pods do not listen on the Service's targetPort. The client gets \"connection refused\", or its sidecar closes the connection.",
+		Do:    "Fix the Service's targetPort or the listeners.",
 	},
 	{
 		Code: LinkOneRoute, Outcome: OutcomeLink,
-		Title: "The gateway leads all names to one Service",
-		Why: "A server of a Gateway that takes off the client's TLS, or gets none, does not look at the name that was dialled: Istio gives it the tcp route of the oldest VirtualService whose hosts fit, " +
-			"and passes the others over. With a wildcard and a VirtualService for each broker, every name leads to one broker, and clients see \"not leader\" or time out.",
-		Do: "Give each broker a server of its own in the Gateway, with one name in hosts. Where the brokers do TLS, one server with tls.mode PASSTHROUGH and a tls route for each name is enough.",
+		Title: "The gateway routes all hostnames to one Service",
+		Why: "A Gateway server that terminates TLS or accepts plaintext does not route by hostname. Istio uses the tcp route " +
+			"of the oldest matching VirtualService and ignores the rest. With a wildcard host and one VirtualService per " +
+			"broker, every hostname reaches the same broker, and clients get \"not leader\" errors or time out.",
+		Do: "Add one Gateway server per broker, each with a single hostname in hosts. If the brokers terminate TLS, one server with tls.mode PASSTHROUGH and a tls route per hostname is enough.",
 	},
 	{
 		Code: LinkOutside, Outcome: OutcomeLink,
-		Title: "The client's proxy lets nothing out to what it does not know",
-		Why: "outboundTrafficPolicy says REGISTRY_ONLY, for the mesh or in a Sidecar resource, and the client's proxy does not know this port: the Sidecar does not name the Service, or the " +
-			"headless Service does not list the port. The proxy closes the connection.",
-		Do: "Name the Service in egress.hosts of the Sidecar, or add the port to the Service.",
+		Title: "The client's sidecar blocks unknown destinations",
+		Why: "outboundTrafficPolicy is REGISTRY_ONLY in the mesh config or a Sidecar resource, and this port is not in the " +
+			"client's registry. Either the Sidecar resource omits the Service, or the headless Service omits the port. The " +
+			"sidecar closes the connection.",
+		Do: "Add the Service to egress.hosts in the Sidecar resource, or add the port to the Service.",
 	},
 	{
 		Code: LinkPlainToStrict, Outcome: OutcomeLink,
-		Title: "The client sends plaintext to pods that demand mTLS",
-		Why: "The client has no sidecar, an annotation keeps the port from it, or a rule or policy tells it to send plaintext; the PeerAuthentication of the pods says STRICT. Their proxy resets " +
-			"the connection.",
-		Do: "Give the client a sidecar, or let the one port be PERMISSIVE by portLevelMtls of a PeerAuthentication for these pods.",
+		Title: "The client sends plaintext to pods that require mTLS",
+		Why: "The pods' PeerAuthentication is STRICT, but the client has no sidecar, excludes the port from it, or is " +
+			"configured by a DestinationRule or policy to send plaintext. The server's sidecar resets the connection.",
+		Do: "Inject a sidecar into the client, or set the port to PERMISSIVE in portLevelMtls of a PeerAuthentication for these pods.",
 	},
 	{
 		Code: LinkBypassed, Outcome: OutcomeLink,
-		Title: "An annotation keeps the port from the proxy of the pods",
-		Why:   "The client's proxy sends the mesh's mTLS, and an annotation leads what comes to the port past the proxy that could take it off.",
-		Do:    "Take the port out of excludeInboundPorts, or write a DestinationRule with tls.mode DISABLE for that port.",
+		Title: "The port bypasses the server's sidecar",
+		Why:   "The client's sidecar uses mTLS, but an annotation excludes the port from the server's sidecar, so nothing terminates it.",
+		Do:    "Remove the port from excludeInboundPorts, or add a DestinationRule with tls.mode DISABLE for that port.",
 	},
 	{
 		Code: LinkNoPort, Outcome: OutcomeLink,
-		Title: "The Service does not have that port",
-		Why:   "A Service with an address of its own takes connections on the ports that it lists, and drops all others. The client waits until its time is up.",
-		Do:    "Dial one of its ports, or add the port to the Service.",
+		Title: "The Service does not list the port",
+		Why:   "A Service with a cluster IP drops connections to ports that it does not list. The client times out.",
+		Do:    "Connect to one of the Service's ports, or add the port to the Service.",
 	},
 	{
 		Code: LinkReserved, Outcome: OutcomeLink,
@@ -124,15 +129,15 @@ var linkReasons = []Reason{
 	},
 	{
 		Code: LinkTLSDisabled, Outcome: OutcomeLink,
-		Title: "The pods take no mTLS on that port",
-		Why:   "A PeerAuthentication for these pods says DISABLE, of which clients do not know: their proxies go by the namespace and the mesh. The server gets the mesh's mTLS and closes.",
-		Do:    "Let the port be PERMISSIVE, or write a DestinationRule with tls.mode DISABLE for the Service.",
+		Title: "The pods have mTLS disabled on the port",
+		Why:   "A PeerAuthentication that selects these pods is DISABLE, but client sidecars only follow namespace-wide and mesh-wide policies. The server receives mTLS and closes the connection.",
+		Do:    "Set the port to PERMISSIVE, or add a DestinationRule with tls.mode DISABLE for the Service.",
 	},
 	{
 		Code: LinkAdvertised, Outcome: OutcomeLink,
-		Title: "The brokers name an address that the client cannot reach",
-		Why: "A client asks the first broker for the addresses of all, and connects to these. They come from advertised.listeners, and lead nowhere for this client: to its own " +
-			"machine, or to a name that only the cluster knows.",
-		Do: "Give those clients a listener of their own, with an address in advertised.listeners that they can reach.",
+		Title: "The brokers advertise an address that the client cannot reach",
+		Why: "After bootstrapping, a client connects to each broker's address from advertised.listeners. For this client, " +
+			"that address is localhost or a hostname that only resolves inside the cluster.",
+		Do: "Add a separate listener for these clients, with a reachable address in advertised.listeners.",
 	},
 }

@@ -1,6 +1,6 @@
 package verdict
 
-// The codes of init-ordering.
+// Reason codes of the init-ordering mutator.
 const (
 	OrderAlready          Code = "init-ordering/already"
 	OrderDefaultContainer Code = "init-ordering/default-container"
@@ -22,132 +22,140 @@ const (
 	OrderUnknown          Code = "init-ordering/unknown-target"
 )
 
-// What several pages of init-ordering say in the same words.
+// Text shared by several init-ordering reasons.
 const (
-	whyOrder = "A broker that starts before its quorum answers exits, and so does a Connect worker before its brokers do: restarts, back-off and alarms at every cold start. " +
-		"A proxy accepts connections for whoever is not there yet, so that only an answer in the protocol itself shows that somebody is: of ZooKeeper a session, which takes a quorum, " +
-		"of Kafka its API versions, on a TLS port a ServerHello. When nobody answers in time the application starts all the same."
-	doOrder = "Nothing. To decline, set the annotation sluice.dev/init-ordering: \"off\" on the pod or its namespace."
+	whyOrder = "A broker exits if it starts before its quorum is up, and so does a Connect worker that starts before its " +
+		"brokers. Every cold start then causes restarts, backoff and alerts. Sidecars accept connections even if the " +
+		"server is down, so Sluice waits for a protocol response: a ZooKeeper session (which requires a quorum), " +
+		"Kafka's API versions, or a ServerHello on a TLS port. After a timeout, the application starts anyway."
+	doOrder = "No action is needed. To opt out, set the annotation sluice.dev/init-ordering: \"off\" on the pod or its namespace."
 )
 
 var orderReasons = []Reason{
 	{
 		Code: OrderAlready, Outcome: OutcomeSkip,
-		Title: "The pod already waits for what it depends on",
-		Why:   "The pod has a container of the name sluice-wait, or sluice-gate, which Sluice added in an earlier pass or somebody wrote. There is nothing to add.",
-		Do:    "Nothing.",
+		Title: "The pod already waits for its dependencies",
+		Why:   "The pod already has a container named sluice-wait or sluice-gate, added manually or by an earlier pass.",
+		Do:    "No action is needed.",
 	},
 	{
 		Code: OrderDefaultContainer, Outcome: OutcomeChange,
-		Title: "Named the container that kubectl means",
-		Why:   "kubectl logs and kubectl exec mean a pod's first container unless the annotation kubectl.kubernetes.io/default-container names another one. With a gate in front of the application people would land in the gate.",
-		Do:    "Nothing. An annotation that is there stays as it is.",
+		Title: "Set the default container for kubectl",
+		Why:   "kubectl logs and kubectl exec use the pod's first container unless the annotation kubectl.kubernetes.io/default-container is set. Without it, they would select the gate instead of the application.",
+		Do:    "No action is needed. An existing annotation is preserved.",
 	},
 	{
 		Code: OrderFirst, Outcome: OutcomeSkip,
-		Title: "Others wait for this pod",
-		Why: "Waiting goes one way: from brokers to ZooKeeper or to controllers, and from the rest to brokers. ZooKeeper and every pod with a controller, combined or not, wait for nobody: " +
-			"servers of one quorum that wait for each other never start.",
+		Title: "Quorum members never wait",
+		Why: "Brokers wait for ZooKeeper or the controllers, and other workloads wait for brokers. ZooKeeper servers and " +
+			"controllers, including combined nodes, never wait, because quorum members that wait for each other would " +
+			"deadlock.",
 		Do: "Remove the annotation sluice.dev/wait-for.",
 	},
 	{
 		Code: OrderGate, Outcome: OutcomeChange,
-		Title: "The application now starts behind a gate",
-		Why: whyOrder + " Beside a classic sidecar an init container has no network, so that a container between istio-proxy and the application waits: the kubelet starts containers in their order, " +
-			"and the next one when the postStart hook has ended. The gate stays, because the kubelet would start it again, and takes a few megabytes. After a time-out it fails its startup probe once, " +
-			"which makes a Warning event of the pod with the reason. While the hook runs, the kubelet does not end a pod that is deleted: the gate opens by itself when it sees that, at once if the pod's service account " +
-			"may get pods, and else a minute after the grace period.",
+		Title: "Added a gate container that delays the application",
+		Why: whyOrder + " With a classic sidecar, init containers have no network, so Sluice adds a gate container between istio-proxy " +
+			"and the application. The kubelet starts containers in order and waits for each postStart hook. The gate uses a " +
+			"few megabytes and keeps running, because the kubelet would otherwise restart it. After a timeout, it fails " +
+			"its startup probe once to emit a Warning Event with the reason. The kubelet cannot terminate a pod while the " +
+			"hook runs, so the gate exits the hook when the pod is deleted: immediately if the service account can get " +
+			"pods, and otherwise a minute after the grace period.",
 		Do: doOrder,
 	},
 	{
 		Code: OrderHeadless, Outcome: OutcomeSkip,
-		Title: "Waiting for pods of a headless Service would not end",
-		Why: "Whether connections to the pods of a headless Service are mTLS Istio decides when it configures the proxy, and it decides for plaintext while the Service has no pods. " +
-			"A proxy that is up before the first pod, as one that waits is, keeps that decision, and STRICT peers refuse it as long as it lives. " +
-			"Sluice waits through another Service with the same selector that has an address of its own, where there is one.",
-		Do: "Add a DestinationRule for the headless Service with trafficPolicy.tls.mode: ISTIO_MUTUAL, which the application needs for the same reason.",
+		Title: "Waiting for a headless Service would never succeed",
+		Why: "Istio configures a sidecar to send plaintext to a headless Service that has no pods yet. A sidecar that starts " +
+			"before the first pod keeps that config, and STRICT peers reject it until it restarts. If another Service has " +
+			"the same selector and a cluster IP, Sluice waits on that one instead.",
+		Do: "Add a DestinationRule for the headless Service with trafficPolicy.tls.mode: ISTIO_MUTUAL. The application needs it for the same reason.",
 	},
 	{
 		Code: OrderInit, Outcome: OutcomeChange,
-		Title: "The application now waits for what it depends on",
-		Why: whyOrder + " A native sidecar is there before the pod's other init containers, so that one of them can ask through the mesh. What came of it is its termination message; after a time-out there is also a " +
-			"Warning event, if the pod's service account may create events.",
+		Title: "Added an init container that waits for dependencies",
+		Why: whyOrder + " A native sidecar starts before the other init containers, so they can connect through the mesh. The result is " +
+			"in the init container's termination message. A timeout also emits a Warning Event if the pod's service " +
+			"account can create events.",
 		Do: doOrder,
 	},
 	{
 		Code: OrderJob, Outcome: OutcomeSkip,
-		Title: "A gate would keep the pod from ending",
-		Why: "A pod with restartPolicy Never or OnFailure, as that of a Job, is done when all of its containers have ended, and a gate stays. Beside a classic sidecar nothing else can wait: an init container has no network there. " +
-			"With native sidecars Sluice adds an init container instead.",
-		Do: "Use native sidecars for this pod, by the annotation sidecar.istio.io/nativeSidecar: \"true\", or let the program try again by itself.",
+		Title: "A gate would prevent the pod from completing",
+		Why: "A pod with restartPolicy Never or OnFailure, such as a Job's, completes when all its containers exit, but a " +
+			"gate keeps running. With a classic sidecar, an init container cannot wait instead because it has no network. " +
+			"With a native sidecar, Sluice adds an init container.",
+		Do: "Enable native sidecars with the annotation sidecar.istio.io/nativeSidecar: \"true\", or have the application retry.",
 	},
 	{
 		Code: OrderMalformed, Outcome: OutcomeSkip,
-		Title: "The annotation sluice.dev/wait-for could not be read",
-		Why: "Its value is none of the form protocol://host:port, with commas between addresses of which one has to answer, and semicolons between groups that all have to. " +
-			"The protocol is kafka (the default), zookeeper or tls. A pod that waits for half of what it should is no better off, so nothing waits.",
-		Do: "Correct it as the message says, for instance sluice.dev/wait-for: \"kafka.events:9092; zookeeper://zookeeper.events:2181\".",
+		Title: "The annotation sluice.dev/wait-for is malformed",
+		Why: "The value must list addresses as protocol://host:port, where protocol is kafka (the default), zookeeper or " +
+			"tls. Commas separate alternatives, one of which must respond, and semicolons separate groups, all of which " +
+			"must respond. If any part is invalid, the pod does not wait at all.",
+		Do: "Fix it as described in the message. For example: sluice.dev/wait-for: \"kafka.events:9092; zookeeper://zookeeper.events:2181\".",
 	},
 	{
 		Code: OrderNoImage, Outcome: OutcomeSkip,
-		Title: "There is no image with which to wait",
-		Why:   "The pod's annotation sluice.dev/wait-for asks to wait, but the settings do not name the image that has the program for it.",
-		Do:    "Install with --set initOrdering.enabled=true. Over files, set images.wait in the settings to Sluice's image, in a registry that the nodes can pull from.",
+		Title: "The pod requests waiting, but no wait image is configured",
+		Why:   "The pod has the annotation sluice.dev/wait-for, but the settings do not specify an image for the wait container.",
+		Do:    "Install with --set initOrdering.enabled=true. When working on manifests, set images.wait in the settings to Sluice's image, in a registry that the nodes can pull from.",
 	},
 	{
 		Code: OrderNoProxy, Outcome: OutcomeSkip,
-		Title: "What waits can only be placed behind istio-proxy",
-		Why: "An init container has a network behind a native sidecar, and none beside a classic one, where a gate is needed. Which of them a pod gets is decided when Istio injects it. " +
-			"In a cluster the API server asks Sluice again after Istio; a manifest before injection stays as it is.",
-		Do: "Nothing, where Sluice's webhook is installed.",
+		Title: "The wait container can only be added after sidecar injection",
+		Why: "A native sidecar needs an init container, and a classic sidecar needs a gate. The sidecar type is only known " +
+			"once Istio injects it. In a cluster, the webhook is reinvoked after Istio's. Manifests without an injected " +
+			"sidecar are left unchanged.",
+		Do: "No action is needed if the webhook is installed.",
 	},
 	{
 		Code: OrderNoService, Outcome: OutcomeSkip,
-		Title: "No such Service can be seen",
-		Why: "The name looks like that of a Service, or of a pod behind one, and no Service of that name can be seen: it is not in the cluster yet, or not among the files. " +
-			"Whether it is headless decides whether it can be waited for. What is unknown is never guessed.",
-		Do: "Create Services before the pods that need them, give them to the command as a file or with --context, and look for a typing error in the name.",
+		Title: "The Service was not found",
+		Why: "The hostname looks like a Service or a pod behind one, but that Service is not in the cluster yet or not in " +
+			"the manifests. Sluice needs to know whether it is headless before it can wait for it.",
+		Do: "Check the hostname for typos. Create Services before the pods that need them, and pass them to the command as manifests or with --context.",
 	},
 	{
 		Code: OrderNotAsked, Outcome: OutcomeSkip,
-		Title: "A client waits only if it is asked to",
-		Why:   "What an application does without its brokers is its own business: many wait by themselves.",
-		Do:    "Nothing, or set the annotation sluice.dev/wait-for, for instance to \"kafka.events:9092\".",
+		Title: "Clients only wait on request",
+		Why:   "Many applications handle unavailable brokers themselves, so Sluice does not delay them by default.",
+		Do:    "No action is needed. To wait, set the annotation sluice.dev/wait-for, for example to \"kafka.events:9092\".",
 	},
 	{
 		Code: OrderNotForBrokers, Outcome: OutcomeSkip,
-		Title: "Brokers do not wait by annotation",
-		Why:   "The annotation sluice.dev/wait-for is for what depends on brokers. A broker waits for the quorum that its configuration names and for nothing else: brokers that wait for each other would never start.",
+		Title: "Brokers ignore the wait-for annotation",
+		Why:   "The annotation sluice.dev/wait-for is for workloads that depend on brokers. A broker only waits for the quorum in its config, because brokers that wait for each other would deadlock.",
 		Do:    "Remove the annotation.",
 	},
 	{
 		Code: OrderNotHeld, Outcome: OutcomeSkip,
-		Title: "Nothing behind the proxy is held back",
-		Why:   "A gate asks through istio-proxy, so the proxy has to be the first container and to hold back the next one until it is ready. Here it does not, by somebody's decision or because hold-application is off.",
-		Do:    "See hold-application: remove what keeps it from holding back the application.",
+		Title: "The sidecar does not delay the other containers",
+		Why:   "The gate connects through istio-proxy, so the sidecar must be the first container and block the next one until it is ready. Here it does not, because the pod opts out or hold-application is disabled.",
+		Do:    "Enable hold-application for the pod, and remove any setting that overrides it.",
 	},
 	{
 		Code: OrderOwnTarget, Outcome: OutcomeSkip,
 		Title: "The pod would wait for itself",
-		Why:   "What the pod depends on is, or may be, the pod itself: by localhost, by its own name, or through a Service whose selector it fits. Who waits for itself never starts.",
-		Do:    "Nothing.",
+		Why:   "The dependency is, or may be, the pod itself: localhost, its own hostname, or a Service that selects it. Waiting would deadlock.",
+		Do:    "No action is needed.",
 	},
 	{
 		Code: OrderPullSecret, Outcome: OutcomeChange,
-		Title: "Added a Secret with which to pull the image",
-		Why:   "The settings name it for the images of what Sluice adds. A pod may have several.",
-		Do:    "See to it that the Secret is in the pod's namespace.",
+		Title: "Added an image pull secret",
+		Why:   "The settings specify this Secret for the images that Sluice adds. A pod can have several pull secrets.",
+		Do:    "Make sure that the Secret exists in the pod's namespace.",
 	},
 	{
 		Code: OrderUnconfigured, Outcome: OutcomeSkip,
-		Title: "No image is set up with which to wait",
-		Why:   "What waits is a container of its own, and its image has to be one that the cluster's nodes can pull. Without images.wait in the settings this mutator does nothing.",
-		Do:    "To turn init ordering on, install with --set initOrdering.enabled=true. Over files, set images.wait in the settings to Sluice's image.",
+		Title: "Init ordering is not configured",
+		Why:   "Waiting requires an extra container, with an image that the cluster's nodes can pull. This mutator does nothing unless images.wait is set in the settings.",
+		Do:    "To enable init ordering, install with --set initOrdering.enabled=true. When working on manifests, set images.wait in the settings to Sluice's image.",
 	},
 	{
 		Code: OrderUnknown, Outcome: OutcomeSkip,
-		Title: "What the pod depends on cannot be seen",
-		Why:   "The setting that names it is in a file, a Secret or a ConfigMap that Sluice does not see, or makes no sense to it. What is unknown is never guessed.",
-		Do:    "Nothing. For anything but a broker the annotation sluice.dev/wait-for says it.",
+		Title: "The pod's dependencies are unknown",
+		Why:   "The setting that lists them is in a file, Secret or ConfigMap that Sluice cannot read, or its value cannot be parsed.",
+		Do:    "No action is needed. For workloads other than brokers, you can list the dependencies in the annotation sluice.dev/wait-for.",
 	},
 }

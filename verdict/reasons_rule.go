@@ -1,6 +1,6 @@
 package verdict
 
-// The codes of rules and their waivers.
+// Reason codes for rules and waivers.
 const (
 	RuleFailed      Code = "rule/failed"
 	RuleKnown       Code = "rule/known"
@@ -15,48 +15,49 @@ const (
 var ruleReasons = []Reason{
 	{
 		Code: RuleFailed, Outcome: OutcomeSkip,
-		Title: "A rule could not be applied",
-		Why: "The rule failed, or was stopped because it did not end or took too much memory, and the message says which. What it would have found is " +
-			"not known, so nothing can be refused for it; all other rules were applied. One that was stopped is not tried again for a minute.",
-		Do: "If it is a rule of your own, sluice check --policy shows the same with the manifest, and sluice policies test runs its tests. If it is one of Sluice's, please report it.",
+		Title: "A rule could not be evaluated",
+		Why: "The rule failed, timed out or used too much memory; the message shows which. Its result is unknown, so it " +
+			"cannot deny the object. All other rules were evaluated. A rule that was stopped is skipped for a minute.",
+		Do: "For a custom rule, reproduce the failure by running sluice check --policy on the manifest, and run its tests with sluice policies test. For a built-in rule, please report a bug.",
 	},
 	{
 		Code: RuleKnown, Outcome: OutcomeSkip,
-		Title: "What the rule finds was known before",
-		Why: "The finding is in the report that --baseline names, by its fingerprint: the rule, the object and the place in it. " +
-			"sluice check reports only what is new, and fails only for that.",
-		Do: "Put it right when there is time. Write the baseline anew now and then, so that what is gone cannot come back unseen.",
+		Title: "The finding is in the baseline",
+		Why: "The report passed with --baseline has a finding with the same fingerprint, which covers the rule, the object " +
+			"and the location in it. sluice check only reports and fails on new findings.",
+		Do: "Fix it when you can. Regenerate the baseline periodically, so that fixed findings cannot return unnoticed.",
 	},
 	{
 		Code: RuleOff, Outcome: OutcomeSkip,
-		Title: "A rule that is off would have found something",
-		Why:   "The settings turn the rule off, for all namespaces or for this one, so that what it finds is not reported. The message says which key does.",
-		Do:    "Nothing, if that is meant. The action audit instead of off keeps the finding in reports and metrics, and tells nobody.",
+		Title: "A disabled rule would have reported a finding",
+		Why:   "The settings disable the rule, globally or for this namespace. The message names the key.",
+		Do:    "No action is needed if this is intended. To keep the finding in reports and metrics without a warning, use the action audit instead of off.",
 	},
 	{
 		Code: RuleWaived, Outcome: OutcomeSkip,
-		Title: "What the rule finds is waived",
-		Why: "Somebody has taken responsibility for it, in the annotation sluice.dev/waive of the object or of its pod, or in the settings: with a reason, " +
-			"and until a day that is not over yet. The message has both.",
-		Do: "Nothing before that day. sluice waivers lists all waivers in manifests, with what they hide.",
+		Title: "The finding is waived",
+		Why: "An unexpired waiver covers the finding, in the annotation sluice.dev/waive on the object or its pod, or in the " +
+			"settings. The message shows its reason and expiry date.",
+		Do: "No action is needed until the waiver expires. sluice waivers lists all waivers in the manifests and the findings that they suppress.",
 	},
 	{
 		Code: WaiverExpired, Outcome: OutcomeSkip,
 		Title: "A waiver has expired",
-		Why:   "The last day of the waiver is over, by the clock of UTC, so that what the rule finds counts again.",
-		Do:    "Put right what was waived and remove the waiver, or decide again: a new day and, if it has changed, a new reason.",
+		Why:   "The waiver's expiry date has passed in UTC, so the finding is reported again.",
+		Do:    "Fix the finding and remove the waiver, or renew it with a new date and an up-to-date reason.",
 	},
 	{
 		Code: WaiverMalformed, Outcome: OutcomeSkip,
-		Title: "A waiver is not whole, and hides nothing",
-		Why: "The annotation sluice.dev/waive holds a list in YAML. Each item names a rule, a reason and the day on which it expires, and may name a container. " +
-			"What lacks one of them, or names a rule that does not exist, hides nothing; the other items of the list do.",
-		Do: "Correct what the message names, as in: [{rule: mesh/host-port, container: kafka, reason: the old clients, expires: 2027-01-31}].",
+		Title: "A waiver is malformed and has no effect",
+		Why: "The annotation sluice.dev/waive holds a YAML list. Each entry needs a rule, a reason and an expiry date, and " +
+			"can name a container. An entry that is incomplete or names an unknown rule is ignored; the other entries still " +
+			"apply.",
+		Do: "Fix the problem in the message. For example: [{rule: mesh/host-port, container: kafka, reason: legacy clients, expires: 2027-01-31}].",
 	},
 	{
 		Code: WaiverRefused, Outcome: OutcomeSkip,
 		Title: "The rule cannot be waived",
-		Why:   "What the rule finds endangers others than those who waive it, or does its harm at once. The page of the rule says why.",
-		Do:    "Put right what the rule finds. Whoever runs Sluice can turn the rule off in the settings, for all to see.",
+		Why:   "The finding puts other teams at risk, or its harm is immediate. The rule's documentation explains why.",
+		Do:    "Fix the finding. Sluice's administrators can also disable the rule in the settings, where the decision is visible.",
 	},
 }

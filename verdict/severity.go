@@ -2,20 +2,20 @@ package verdict
 
 import "fmt"
 
-// Severity orders findings by how soon somebody has to look.
+// Severity is the urgency of a finding.
 type Severity string
 
-// The severities, from the least to the most urgent.
+// The severities, from least to most urgent.
 const (
 	Info    Severity = "info"
 	Warning Severity = "warning"
 	Error   Severity = "error"
 )
 
-// Severities lists all severities, the least urgent first.
+// Severities returns all severities, least urgent first.
 func Severities() []Severity { return []Severity{Info, Warning, Error} }
 
-// ParseSeverity reads a severity by its name.
+// ParseSeverity returns the severity with the given name, or an error if there is none.
 func ParseSeverity(name string) (Severity, error) {
 	for _, severity := range Severities() {
 		if name == string(severity) {
@@ -25,10 +25,11 @@ func ParseSeverity(name string) (Severity, error) {
 	return "", fmt.Errorf("unknown severity %q: use info, warning or error", name)
 }
 
-// AtLeast reports whether s is as urgent as threshold.
+// AtLeast reports whether s is at least as urgent as threshold.
 func (s Severity) AtLeast(threshold Severity) bool { return s.rank() >= threshold.rank() }
 
-// Compare orders severities, the least urgent first.
+// Compare returns a negative number, zero or a positive number if s is less urgent than, as urgent
+// as or more urgent than other.
 func (s Severity) Compare(other Severity) int { return s.rank() - other.rank() }
 
 func (s Severity) rank() int {

@@ -1,9 +1,8 @@
-// Package verdict is what Sluice says about an object: what it changed, what it
-// left alone and why, and what it found. Both doors, the webhook and the command
-// line, give the same Verdict for equal object, settings and surroundings.
+// Package verdict defines the result of reviewing an object: its changes, skips and findings. The
+// webhook and the CLI produce the same Verdict for the same object, settings and cluster state.
 package verdict
 
-// Object names the Kubernetes object that a statement is about.
+// Object identifies the Kubernetes object that a result refers to.
 type Object struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
@@ -11,8 +10,8 @@ type Object struct {
 	Name       string `json:"name"`
 }
 
-// String writes the object as kubectl does, with its namespace where it is known:
-// "StatefulSet kafka/broker".
+// String returns the kind and name, including the namespace if it is known, as in "StatefulSet
+// kafka/broker".
 func (o Object) String() string {
 	name := o.Name
 	if name == "" {
@@ -24,31 +23,30 @@ func (o Object) String() string {
 	return o.Kind + " " + name
 }
 
-// Location is where something is written. The zero Location means that the object
-// came through the API server, which keeps no positions.
+// Location is a position in a source file. It is zero for objects that came from the API server.
 type Location struct {
 	File string `json:"file,omitempty"`
-	// Line and Column count from 1; columns count characters.
+	// Line and Column are 1-based. Columns count characters.
 	Line   int `json:"line,omitempty"`
 	Column int `json:"column,omitempty"`
-	// Within says where in which ConfigMap it is written, if in one: "line 3 of zoo.cfg
-	// in ConfigMap zookeeper". It is there without a file, too.
+	// Within is the position inside a ConfigMap, if any, as in "line 3 of zoo.cfg in ConfigMap
+	// zookeeper". It can be set even if File is empty.
 	Within string `json:"within,omitempty"`
 }
 
-// Change is one thing that Sluice changed, or, in shadow mode, would have.
+// Change is a change that Sluice made, or would have made in shadow mode.
 type Change struct {
 	Reason   Code   `json:"reason"`
 	Message  string `json:"message"`
-	Location        // of the nearest thing that was there before the change
+	Location        // position of the nearest node that existed before the change
 	Object   Object `json:"object"`
-	// Path is the place of what changed, as in "spec.containers[0].env[2].value".
+	// Path is the changed field, as in "spec.containers[0].env[2].value".
 	Path string `json:"path"`
-	// Shadow is true when the change was only computed.
+	// Shadow is true if the change was computed but not applied.
 	Shadow bool `json:"shadow,omitempty"`
 }
 
-// Skip is one thing that Sluice left alone although it looked at it.
+// Skip is a change that Sluice considered but did not make.
 type Skip struct {
 	Reason  Code   `json:"reason"`
 	Message string `json:"message"`
@@ -56,45 +54,45 @@ type Skip struct {
 	Object Object `json:"object"`
 }
 
-// Finding is one rule's judgement of one fact.
+// Finding is a problem that a rule reported about a fact.
 type Finding struct {
-	// Rule is group/kebab-name.
+	// Rule is the rule ID, in the form group/kebab-name.
 	Rule     string   `json:"rule"`
 	Severity Severity `json:"severity"`
-	// Action is what becomes of the finding at admission: never off.
+	// Action is how the finding is handled at admission. It is never ActionOff.
 	Action Action `json:"action"`
-	// Asked is what the settings ask for. Action is less where nobody would hear it, or be
-	// helped by it: in what a controller makes.
+	// Asked is the action that the settings configure. Action is less strict for objects created by
+	// a controller, where a warning or denial would not reach a user.
 	Asked   Action `json:"-"`
 	Message string `json:"message"`
-	// Advice is what puts this one right; empty where the rule says it for all.
+	// Advice is the fix for this specific finding. It is empty if the rule's general fix applies.
 	Advice string `json:"advice,omitempty"`
 	Location
 	Object Object `json:"object"`
-	// Path is the place of the fact, whether it is there or missing.
+	// Path is the field that the fact comes from, even if that field is unset.
 	Path string `json:"path"`
-	// Fingerprint tells the finding in another run, 32 hexadecimal digits: it stays when
-	// lines or neighbours in a list move, and when the message is put in other words.
-	// Several findings of one rule in one place share it.
+	// Fingerprint is 32 hexadecimal digits that identify the finding across runs. It does not
+	// change when lines or list entries move, or when the message is reworded. Findings of the same
+	// rule at the same location share a fingerprint.
 	Fingerprint string `json:"fingerprint"`
-	// Fix is how the file has to change; nil where that is for a person to decide.
+	// Fix is the automatic fix, or nil if there is none.
 	Fix *Fix `json:"fix,omitempty"`
 }
 
-// Fix is a change of a file that puts right what was found.
+// Fix is a set of file edits that resolves a finding.
 type Fix struct {
 	File string `json:"file"`
-	// Edits are in the order of the file.
+	// Edits are in file order.
 	Edits []Edit `json:"edits,omitempty"`
-	// Refused says why it takes a person all the same; there are no Edits then.
+	// Refused explains why the fix must be made manually. If it is set, Edits is empty.
 	Refused string `json:"refused,omitempty"`
-	// Creates is the object that it writes anew, with what belongs to that; nil where it changes
-	// what is there.
+	// Creates is the object that the fix adds, along with any related objects. It is nil if the fix
+	// modifies an existing object.
 	Creates *Object `json:"creates,omitempty"`
 }
 
-// Edit puts Text in the place of what stands between two places of a file, the second of
-// which does not belong to it. Lines and columns count from 1, columns in characters.
+// Edit replaces a half-open range of a file with Text. Lines and columns are 1-based, and columns
+// count characters.
 type Edit struct {
 	Line      int    `json:"line"`
 	Column    int    `json:"column"`
@@ -103,7 +101,7 @@ type Edit struct {
 	Text      string `json:"text"`
 }
 
-// Where says what in its object the finding speaks of, for people.
+// Where describes the finding's position within its object, for display.
 func (f *Finding) Where() string {
 	if f.Within == "" {
 		return f.Path
@@ -111,14 +109,14 @@ func (f *Finding) Where() string {
 	return f.Path + ", " + f.Within
 }
 
-// Verdict is everything that is said about one object.
+// Verdict holds all results for one object.
 type Verdict struct {
 	Findings []Finding
 	Changes  []Change
 	Skips    []Skip
 }
 
-// Changed reports whether anything was really changed, shadow mode aside.
+// Changed reports whether any change was applied. Shadow changes do not count.
 func (v *Verdict) Changed() bool {
 	for i := range v.Changes {
 		if !v.Changes[i].Shadow {
