@@ -8,23 +8,25 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// AccountExists reports whether there is a service account. Where documents have all accounts of a
-// cluster, there is none in a namespace of which they know nothing.
-func AccountExists(ctx context.Context, namespace, name string, around surroundings.Surroundings) mesh.Answer {
-	_, known := around.Namespace(ctx, namespace)
+// AccountExists reports whether a service account exists. It returns No only if the cluster state
+// has a complete list of the namespace's accounts, or has a cluster-wide list and the namespace is
+// not in it.
+func AccountExists(ctx context.Context, namespace, name string, state surroundings.Surroundings) mesh.Answer {
+	_, known := state.Namespace(ctx, namespace)
 	switch {
-	case slices.Contains(around.NamespacesWith(surroundings.ServiceAccount, name), namespace):
+	case slices.Contains(state.NamespacesWith(surroundings.ServiceAccount, name), namespace):
 		return mesh.Yes
-	case listsAccounts(ctx, namespace, around), known != surroundings.Found && listsAccounts(ctx, "kube-system", around):
+	case listsAccounts(ctx, namespace, state), known != surroundings.Found && listsAccounts(ctx, "kube-system", state):
 		return mesh.No
 	default:
 		return mesh.Unknown
 	}
 }
 
-// listsAccounts reports whether documents have all service accounts of a namespace. Kubernetes
-// makes the account default itself: who has it with an id has it from a list of a cluster.
-func listsAccounts(ctx context.Context, namespace string, around surroundings.Surroundings) bool {
-	account, known := around.Object(ctx, surroundings.ServiceAccount, namespace, "default")
+// listsAccounts reports whether the cluster state has all service accounts of a namespace.
+// Kubernetes creates the default account itself, so one with a UID must come from a cluster
+// listing.
+func listsAccounts(ctx context.Context, namespace string, state surroundings.Surroundings) bool {
+	account, known := state.Object(ctx, surroundings.ServiceAccount, namespace, "default")
 	return known == surroundings.Found && account.Root.At("metadata", "uid") != nil
 }

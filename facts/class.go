@@ -2,21 +2,20 @@ package facts
 
 import "slices"
 
-// Class is a set of subjects about which the same facts are known.
+// Class is a set of subjects that share the same facts.
 type Class struct {
-	// Subjects are the names of the class's subjects.
+	// Subjects are the subjects in the class.
 	Subjects []Subject
-	// Meaning says in a sentence what is judged, for the authors of rules.
+	// Meaning describes the subjects for rule authors, as a noun phrase.
 	Meaning string
 
-	// Table are the facts, in the order in which they are best read, and Resources the names of those
-	// that an operator's resource tells of the pods that are made of it.
+	// Table lists the facts in documentation order. Resources names those that are also available
+	// for pods described only by an operator's resource.
 	Table     []Row
 	Resources []string
 }
 
-// Definitions returns the definitions of the class's facts, in the order in which they
-// are best read.
+// Definitions returns the definitions of the class's facts, in documentation order.
 func (c *Class) Definitions() []Definition {
 	definitions := make([]Definition, len(c.Table))
 	for i := range c.Table {
@@ -25,7 +24,7 @@ func (c *Class) Definitions() []Definition {
 	return definitions
 }
 
-// Row returns the row of a fact.
+// Row returns the table row for the named fact and whether it exists. It accepts a nil Class.
 func (c *Class) Row(name string) (*Row, bool) {
 	if c == nil {
 		return nil, false
@@ -38,6 +37,6 @@ func (c *Class) Row(name string) (*Row, bool) {
 	return nil, false
 }
 
-// ToldByResources reports whether an operator's resource tells this fact of the processes
-// in the pods that are made of it.
+// ToldByResources reports whether the fact is available for processes that are described only by an
+// operator's resource.
 func (c *Class) ToldByResources(fact string) bool { return slices.Contains(c.Resources, fact) }

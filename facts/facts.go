@@ -1,5 +1,6 @@
-// Package facts says what a fact is, of what, and where it is written. The facts themselves are in
-// its two rooms: those of pods and of what surrounds them in pods, those of all else in objects.
+// Package facts defines facts, the scalar values that rules receive as input, along with their
+// subjects and source locations. Package pods computes the facts about Kafka and ZooKeeper pods,
+// and package objects computes all others.
 package facts
 
 import (
@@ -9,15 +10,15 @@ import (
 	"github.com/sluice-dev/sluice/mesh"
 )
 
-// Definition says what a fact is. Every fact of a subject is always there for a rule,
-// as input.NAME: what is absent is "", false or 0.
+// Definition describes a fact. Rules always receive every fact of a subject as input.NAME; an
+// absent value is "", false or 0.
 type Definition struct {
 	Name string
 	// Kind is the type of the value.
 	Kind Kind
-	// Values are all values of a string that has few; nil for any text.
+	// Values lists the allowed values of an enumerated string. It is nil for free text.
 	Values []string
-	// Meaning is for the authors of rules.
+	// Meaning documents the fact for rule authors.
 	Meaning string
 }
 
@@ -31,7 +32,7 @@ const (
 	KindText    Kind = "string"
 )
 
-// Row is one row of a fact table. The place is only asked for once a rule speaks of the
+// Row is an entry in a fact table. Its location is computed lazily, when a finding refers to the
 // fact.
 type Row struct {
 	Definition
@@ -39,17 +40,18 @@ type Row struct {
 	place func(Instance) Place
 }
 
-// Text is a row about a text of subjects of the type S: one of these values, or any for nil.
+// Text returns a row for a string fact about subjects of type S. values lists the allowed values,
+// or is nil for free text.
 func Text[S Instance](name string, values []string, meaning string, value func(S) any, at func(S) Place) Row {
 	return rowOf(Definition{name, KindText, values, meaning}, value, at)
 }
 
-// Boolean is a row about what is true or false.
+// Boolean returns a row for a boolean fact about subjects of type S.
 func Boolean[S Instance](name, meaning string, value func(S) any, at func(S) Place) Row {
 	return rowOf(Definition{name, KindBoolean, nil, meaning}, value, at)
 }
 
-// Number is a row about a number.
+// Number returns a row for a numeric fact about subjects of type S.
 func Number[S Instance](name, meaning string, value func(S) any, at func(S) Place) Row {
 	return rowOf(Definition{name, KindNumber, nil, meaning}, value, at)
 }
@@ -58,15 +60,15 @@ func rowOf[S Instance](definition Definition, value func(S) any, at func(S) Plac
 	return Row{definition, func(s Instance) any { return value(s.(S)) }, func(s Instance) Place { return at(s.(S)) }}
 }
 
-// Answers are the values of a fact that may not be known.
+// Answers are the values of a yes-or-no fact that can be unknown.
 var Answers = []string{string(mesh.Yes), string(mesh.No), string(mesh.Unknown)}
 
-// IsOneOf reports whether a text is one of these in any case.
+// IsOneOf reports whether text equals one of words, ignoring case.
 func IsOneOf(text string, words ...string) bool {
 	return slices.ContainsFunc(words, func(word string) bool { return strings.EqualFold(text, word) })
 }
 
-// At returns where a fact of a subject is written.
+// At returns the location of the fact for the given instance.
 func (r *Row) At(s Instance) Place {
 	if p, ok := s.(interface{ InResource(at Place) Place }); ok {
 		return p.InResource(r.place(s))

@@ -7,25 +7,26 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Place is a node and the keys that are missing below it.
+// Place is the location of a fact: the nearest existing node, and the keys that are missing below
+// it.
 type Place struct {
 	Node    *document.Node
 	Missing []string
-	// Written is where the value of a property is written, when that is no node alone.
+	// Written is the position of a property's value if it is not a whole node, such as a line in a
+	// config file.
 	Written script.Place
-	// Value is that value, as the process reads it.
+	// Value is the property's value as the process reads it.
 	Value string
-	// Unset is the property that is written nowhere, so that the node is the container of
-	// the process.
+	// Unset names a property that is not set anywhere. Node is then the container of Process.
 	Unset   string
 	Process *workload.Process
-	// In is the object that the node belongs to, when that is not the subject's own.
+	// In is the object that contains Node, or nil if that is the subject's own object.
 	In *Home
-	// Companion is the object that is missing, where the fact says that one is.
+	// Companion is the missing object, for facts that report one.
 	Companion *Companion
 }
 
-// Place returns where it is written, or what is nearest to it.
+// Place returns the source position of the value, or of the nearest existing node.
 func (p Place) Place() script.Place {
 	if p.Written.Node != nil {
 		return p.Written
@@ -33,7 +34,7 @@ func (p Place) Place() script.Place {
 	return script.At(p.Node)
 }
 
-// Object returns the object that the place is in, given that of the subject.
+// Object returns the object that contains the place. own is the subject's object.
 func (p Place) Object(own Home) Home {
 	if p.In != nil {
 		return *p.In
@@ -41,10 +42,10 @@ func (p Place) Object(own Home) Home {
 	return own
 }
 
-// At is the place of a node.
+// At returns the Place of a node.
 func At(node *document.Node) Place { return Place{Node: node} }
 
-// Nearest follows keys from a node as far as they lead.
+// Nearest follows keys from node as far as they exist, and records the rest as missing.
 func Nearest(node *document.Node, keys ...string) Place {
 	for i, key := range keys {
 		next := node.Get(key)
@@ -56,7 +57,7 @@ func Nearest(node *document.Node, keys ...string) Place {
 	return Place{Node: node}
 }
 
-// Path writes the place below the root of its object, given that of the subject.
+// Path returns the field path of the place within its object. root is the subject's object.
 func (p Place) Path(root *document.Node) string {
 	if p.In != nil {
 		root = p.In.Root
@@ -64,7 +65,7 @@ func (p Place) Path(root *document.Node) string {
 	return p.Node.PathBelow(root, p.Missing...)
 }
 
-// Named writes the place as path does, with the items of sequences by their names.
+// Named is like Path, but identifies list entries by name instead of by index.
 func (p Place) Named(root *document.Node) string {
 	if p.In != nil {
 		root = p.In.Root
@@ -72,17 +73,17 @@ func (p Place) Named(root *document.Node) string {
 	return p.Node.NamedPathBelow(root, p.Missing...)
 }
 
-// PlaceOf is a place that the workload has found.
+// PlaceOf converts a script.Place to a Place.
 func PlaceOf(at script.Place) Place { return Place{Node: at.Node, Written: at} }
 
-// Companion is an object that belongs beside a workload and that is missing there. Package
-// companions finds and writes it; rules only say so.
+// Companion is an object that a workload needs but that is missing. Package companions detects and
+// generates it; rules only report it.
 type Companion struct {
-	// Reason is what it is for.
+	// Reason identifies the object's purpose.
 	Reason verdict.Code
 	Object verdict.Object
-	// Text is the object as a YAML document, with a comment in front.
+	// Text is the object as a YAML document with a leading comment.
 	Text string
-	// Behind is the document behind which it belongs; nil for the one that is judged.
+	// Behind is the document to insert it after, or nil for the document under review.
 	Behind *document.Document
 }

@@ -7,33 +7,33 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// Fact is one fact of one subject.
+// Fact is the value and location of one fact for one subject.
 type Fact struct {
 	Name string
 	// Value is a bool, an int or a string.
 	Value any
-	// Place is where the fact is written, or its nearest ancestor that is there.
+	// Place is the source position of the fact, or of its nearest existing ancestor.
 	Place script.Place
-	// Path is the place of the fact below the root of In, whether it is there or missing.
+	// Path is the fact's field path within In, even if the field is unset.
 	Path string
-	// In is the object in which the fact is written. Its Document is nil for the one that
-	// was looked at, and for those of a cluster.
+	// In is the object that contains the fact. Its Document is nil for the object under review and
+	// for objects read from a cluster.
 	In surroundings.Object
 }
 
-// Sheet is all that rules can know of one subject.
+// Sheet holds all input that rules receive for one subject.
 type Sheet struct {
 	Subject Subject
-	// Object is what the subject is, or is a part of.
+	// Object is the object that is or contains the subject.
 	Object verdict.Object
-	// Facts are the facts of the subject's class, in the order of its Definitions: all of
-	// them, or those that an operator's resource tells of its pods.
+	// Facts are the facts of the subject's class, in the order of its Definitions. For a pod
+	// described only by an operator's resource, only the available facts are included.
 	Facts []Fact
-	// Root is that object itself, which rules see as input.object.
+	// Root is the object's content, which rules receive as input.object.
 	Root *document.Node
 }
 
-// SheetOf takes all facts of a subject of a class.
+// SheetOf computes all facts for an instance of a class.
 func SheetOf(class *Class, s Instance) Sheet {
 	in := s.Within()
 	sheet := Sheet{s.Named(), in.Name, make([]Fact, 0, len(class.Table)), in.Root}
@@ -47,8 +47,8 @@ func SheetOf(class *Class, s Instance) Sheet {
 	return sheet
 }
 
-// IsDescribed reports whether a subject is a process of a pod of which only an operator's resource
-// tells.
+// IsDescribed reports whether s is a process in a pod that is described only by an operator's
+// resource.
 func IsDescribed(s Instance) bool {
 	described, ok := s.(interface{ IsDescribed() bool })
 	return ok && described.IsDescribed()

@@ -6,82 +6,79 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Subject is what a rule judges, by the name that rules have for it: the role of a
-// process, or what else there is a class of.
+// Subject names what a rule applies to: a process role, or one of the constants below.
 type Subject string
 
-// The subjects beside the roles of processes.
+// Subjects other than process roles.
 const (
 	// Access is a Role or RoleBinding.
 	Access Subject = "access"
-	// ACL is one operation of an ACL, that an operator's resource or a command of a pod
-	// writes.
+	// ACL is one operation of an ACL, declared in an operator's resource or a pod's command.
 	ACL Subject = "acl"
-	// Certificate is a Certificate of cert-manager's whose Secret a process has.
+	// Certificate is a cert-manager Certificate whose Secret a process mounts.
 	Certificate Subject = "certificate"
-	// ClientLimit is a line of the file with the limits of Kafka's clients.
+	// ClientLimit is a line in the client limits file.
 	ClientLimit Subject = "client-limit"
-	// ClientSetting is a setting that says which version of Kafka's protocol a client speaks.
+	// ClientSetting is a setting that selects a client's Kafka protocol version.
 	ClientSetting Subject = "client-setting"
-	// Connection is a connection that a pod makes to others.
+	// Connection is an outbound connection from a pod.
 	Connection Subject = "connection"
-	// Credential is a password that stands in the open in the pod of a process.
+	// Credential is a plaintext secret in the pod of a process.
 	Credential Subject = "credential"
-	// Dial is a command of a pod that connects to others.
+	// Dial is a command in a pod that opens a network connection.
 	Dial Subject = "dial"
-	// EnvoyPatch is a patch of an EnvoyFilter that is about Kafka or ZooKeeper.
+	// EnvoyPatch is an EnvoyFilter patch related to Kafka or ZooKeeper.
 	EnvoyPatch Subject = "envoy-patch"
-	// Job is the pod of a Job, or of a CronJob.
+	// Job is the pod of a Job or CronJob.
 	Job Subject = "job"
 	// MeshIdentity is a problem with the mesh identity of a Kafka node.
 	MeshIdentity Subject = "mesh-identity"
-	// Mirror is what a MirrorMaker copies from one cluster to another.
+	// Mirror is a MirrorMaker replication flow between two clusters.
 	Mirror Subject = "mirror"
-	// Operator is the pod of an operator of Kafka or ZooKeeper.
+	// Operator is the pod of a Kafka or ZooKeeper operator.
 	Operator Subject = "operator"
 	// Service is a Service that selects the pod of a process.
 	Service Subject = "service"
 	// ServicePort is a port of such a Service.
 	ServicePort Subject = "service-port"
-	// Sidecar is a native sidecar of a pod, beside istio-proxy.
+	// Sidecar is a native sidecar other than istio-proxy.
 	Sidecar Subject = "sidecar"
-	// Streams is a container of a Kafka Streams application that tells its peers where it is.
+	// Streams is a Kafka Streams container that advertises an address to its peers.
 	Streams Subject = "streams"
-	// StrimziListener and StrimziSuperUser are items of a Kafka resource of Strimzi's.
+	// StrimziListener and StrimziSuperUser are list entries in a Strimzi Kafka resource.
 	StrimziListener  Subject = "strimzi-listener"
 	StrimziSuperUser Subject = "strimzi-super-user"
 	// StrimziCompanion is an Istio object that such a resource lacks.
 	StrimziCompanion Subject = "strimzi-companion"
 	// StrimziEntityOperator is the Topic Operator or the User Operator of such a resource.
 	StrimziEntityOperator Subject = "strimzi-entity-operator"
-	// StrimziUser and StrimziTopic are a KafkaUser and a KafkaTopic of Strimzi's.
+	// StrimziUser and StrimziTopic are a Strimzi KafkaUser and KafkaTopic.
 	StrimziUser  Subject = "strimzi-user"
 	StrimziTopic Subject = "strimzi-topic"
-	// KoperatorUser and KoperatorTopic are those of Koperator's.
+	// KoperatorUser and KoperatorTopic are a Koperator KafkaUser and KafkaTopic.
 	KoperatorUser  Subject = "koperator-user"
 	KoperatorTopic Subject = "koperator-topic"
-	// SupertubesACL is a KafkaACL of Supertubes', which gives a user of Koperator's clusters
-	// his rights.
+	// SupertubesACL is a Supertubes KafkaACL, which grants permissions on a Koperator cluster.
 	SupertubesACL Subject = "supertubes-acl"
 )
 
-// Instance is one thing to judge: what the facts of its class are taken from.
+// Instance is one occurrence of a subject, from which the facts of its class are computed.
 type Instance interface {
-	// Named is the name by which rules choose it.
+	// Named returns the subject, which selects the rules that apply.
 	Named() Subject
-	// Called is what a person calls it, as in "container kafka".
+	// Called returns a display name, such as "container kafka".
 	Called() string
-	// Within is the object that it is, or is a part of.
+	// Within returns the object that is or contains the instance.
 	Within() Home
 }
 
-// Home is an object that is, or holds, what is judged.
+// Home is the object that is or contains an instance.
 type Home struct {
 	surroundings.Object
 	Name verdict.Object
 }
 
-// HomeOf names an object. namespace is that of an object which does not say.
+// HomeOf returns the Home for an object. namespace is used if the object does not set one.
 func HomeOf(object surroundings.Object, namespace string) Home {
 	name := workload.Identify(object.Root)
 	if name.Namespace == "" {

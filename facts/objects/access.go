@@ -10,32 +10,32 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// accessTable is the fact table of a Role or RoleBinding.
+// accessTable holds the facts about a Role or RoleBinding.
 var accessTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Access)},
-		"always the same",
-		(*entrance).subject, (*entrance).root),
+		"the subject name (constant)",
+		(*podAccess).subject, (*podAccess).root),
 	facts.Boolean("enters_pods",
-		"whether it lets somebody into running pods of the namespace, by exec, attach or an ephemeral container",
-		(*entrance).enters, (*entrance).place),
+		"whether it grants exec, attach or ephemeral container access to the namespace's pods",
+		(*podAccess).enters, (*podAccess).place),
 	facts.Text("way", nil,
-		"the first way in, as in pods/exec, or the ClusterRole that has all of them; empty when there is none",
-		(*entrance).wayIn, (*entrance).place),
+		"the first such permission, such as pods/exec, or the ClusterRole that grants all of them; empty if there is none",
+		(*podAccess).wayIn, (*podAccess).place),
 	facts.Text("pods_are_trusted", facts.Answers,
-		"whether the namespace asks for principal-builder, so that whoever is in a broker's pod can say who he is",
-		(*entrance).podsAreTrusted, (*entrance).root),
+		"whether the namespace enforces principal-builder, so that any process in a broker pod can claim any identity",
+		(*podAccess).podsAreTrusted, (*podAccess).root),
 }
 
-// entrance is a Role or RoleBinding.
-type entrance struct {
+// podAccess is a Role or RoleBinding and the access to pods that it grants.
+type podAccess struct {
 	facts.Home
 	trusted mesh.Answer
 	way     string
 	at      facts.Place
 }
 
-// waysIn are the subresources of a pod by which one gets into it, and the verbs.
-var waysIn = []struct {
+// podSubresources are the subresources and verbs that give access to a running pod.
+var podSubresources = []struct {
 	resource string
 	verbs    []string
 }{
@@ -44,28 +44,28 @@ var waysIn = []struct {
 	{"pods/ephemeralcontainers", []string{"patch", "update"}},
 }
 
-// enteringClusterRoles are those of every Kubernetes that have all these ways.
-var enteringClusterRoles = []string{"admin", "cluster-admin", "edit"}
+// podAccessClusterRoles are the built-in ClusterRoles that grant all of podSubresources.
+var podAccessClusterRoles = []string{"admin", "cluster-admin", "edit"}
 
-// identityAnnotation asks for the mutator whose brokers believe what is in their pods.
+// identityAnnotation enables mesh identity, under which brokers trust every process in their pod.
 const identityAnnotation = "sluice.dev/principal-builder"
 
-func accesses(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
-	a := &entrance{Home: in, trusted: mesh.Unknown, at: facts.At(in.Root)}
-	if namespace, seen := around.Namespace(ctx, in.Name.Namespace); seen == surroundings.Found {
+func accesses(ctx context.Context, in facts.Home, state surroundings.Surroundings) []facts.Instance {
+	a := &podAccess{Home: in, trusted: mesh.Unknown, at: facts.At(in.Root)}
+	if namespace, seen := state.Namespace(ctx, in.Name.Namespace); seen == surroundings.Found {
 		a.trusted = mesh.No
 		if namespace.Annotations[identityAnnotation] == "enforce" {
 			a.trusted = mesh.Yes
 		}
 	}
 	if ref := in.Root.Get("roleRef"); ref != nil {
-		if name := ref.Get("name"); ref.Get("kind").Text() == "ClusterRole" && slices.Contains(enteringClusterRoles, name.Text()) {
+		if name := ref.Get("name"); ref.Get("kind").Text() == "ClusterRole" && slices.Contains(podAccessClusterRoles, name.Text()) {
 			a.way, a.at = "ClusterRole "+name.Text(), facts.At(name)
 		}
 		return []facts.Instance{a}
 	}
 	for _, rule := range in.Root.Get("rules").Items() {
-		if way, node := wayIn(rule); node != nil {
+		if way, node := grantedSubresource(rule); node != nil {
 			a.way, a.at = way, facts.At(node)
 			break
 		}
@@ -73,12 +73,13 @@ func accesses(ctx context.Context, in facts.Home, around surroundings.Surroundin
 	return []facts.Instance{a}
 }
 
-// wayIn finds the first way that a rule of a Role opens, and where it says so.
-func wayIn(rule *document.Node) (string, *document.Node) {
+// grantedSubresource returns the first of podSubresources that a Role rule grants, and the node
+// that names it.
+func grantedSubresource(rule *document.Node) (string, *document.Node) {
 	if !granted(rule.Get("apiGroups"), "") {
 		return "", nil
 	}
-	for _, way := range waysIn {
+	for _, way := range podSubresources {
 		if !slices.ContainsFunc(way.verbs, func(verb string) bool { return granted(rule.Get("verbs"), verb) }) {
 			continue
 		}
@@ -91,18 +92,18 @@ func wayIn(rule *document.Node) (string, *document.Node) {
 	return "", nil
 }
 
-// granted reports whether a list of a Role has an item, or all.
+// granted reports whether a list in a Role rule contains item or "*".
 func granted(list *document.Node, item string) bool {
 	return slices.ContainsFunc(list.Items(), func(n *document.Node) bool { return n.Text() == item || n.Text() == "*" })
 }
 
-func (a *entrance) Named() facts.Subject { return facts.Access }
-func (a *entrance) Called() string       { return a.Name.String() }
-func (a *entrance) Within() facts.Home   { return a.Home }
+func (a *podAccess) Named() facts.Subject { return facts.Access }
+func (a *podAccess) Called() string       { return a.Name.String() }
+func (a *podAccess) Within() facts.Home   { return a.Home }
 
-func (a *entrance) subject() any        { return string(facts.Access) }
-func (a *entrance) root() facts.Place   { return facts.At(a.Root) }
-func (a *entrance) place() facts.Place  { return a.at }
-func (a *entrance) enters() any         { return a.way != "" }
-func (a *entrance) wayIn() any          { return a.way }
-func (a *entrance) podsAreTrusted() any { return string(a.trusted) }
+func (a *podAccess) subject() any        { return string(facts.Access) }
+func (a *podAccess) root() facts.Place   { return facts.At(a.Root) }
+func (a *podAccess) place() facts.Place  { return a.at }
+func (a *podAccess) enters() any         { return a.way != "" }
+func (a *podAccess) wayIn() any          { return a.way }
+func (a *podAccess) podsAreTrusted() any { return string(a.trusted) }

@@ -38,17 +38,17 @@ func TestWaysIntoPods(t *testing.T) {
 		})
 	}
 	for annotation, want := range map[string]string{"sluice.dev/principal-builder: enforce": "yes", "sluice.dev/principal-builder: shadow": "no", "": "no"} {
-		around := factstest.Described(t, "apiVersion: v1\nkind: Namespace\nmetadata: {name: kafka, annotations: {"+annotation+"}}\n")
-		if got := accessFacts(t, tests[0].manifest, around)["pods_are_trusted"]; got != want {
+		state := factstest.Described(t, "apiVersion: v1\nkind: Namespace\nmetadata: {name: kafka, annotations: {"+annotation+"}}\n")
+		if got := accessFacts(t, tests[0].manifest, state)["pods_are_trusted"]; got != want {
 			t.Errorf("with %q pods_are_trusted is %v", annotation, got)
 		}
 	}
 }
 
-func accessFacts(t *testing.T, manifest string, around surroundings.Surroundings) map[string]any {
+func accessFacts(t *testing.T, manifest string, state surroundings.Surroundings) map[string]any {
 	t.Helper()
 	facts := map[string]any{}
-	for _, sheet := range policies.ObjectFacts(t.Context(), factstest.Read(t, manifest).Root, "kafka", around) {
+	for _, sheet := range policies.ObjectFacts(t.Context(), factstest.Read(t, manifest).Root, "kafka", state) {
 		for _, fact := range sheet.Facts {
 			facts[fact.Name] = fact.Value
 		}

@@ -11,23 +11,23 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// serviceAccount is one by its namespace and its name.
+// serviceAccount identifies a Kubernetes service account.
 type serviceAccount struct{ namespace, name string }
 
 func (s serviceAccount) String() string { return s.namespace + "/" + s.name }
 
-// isGateway tells it by the names that gateways have, whatever the trust domain.
+// isGateway reports whether the account has a typical gateway name. The trust domain is irrelevant.
 func (s serviceAccount) isGateway() bool {
 	return mesh.IsGateway("User:spiffe://mesh/ns/" + s.namespace + "/sa/" + s.name)
 }
 
-// accountID is what the mesh calls a service account.
+// accountID matches the principal of a service account's SPIFFE ID.
 var accountID = regexp.MustCompile(`^User:spiffe://[^/*]+/ns/([^/*]+)/sa/([^/*]+)$`)
 
-// accountsOf lists the service accounts that a principal may be. A SPIFFE id is one. A name
-// that is made of a namespace, a dash and an account may be one of each namespace that is
-// known and that it begins with. Strimzi's users have names of their own.
-func accountsOf(ctx context.Context, a *acl, around surroundings.Surroundings) (all []serviceAccount) {
+// accountsOf returns the service accounts that an ACL's principal can refer to. A SPIFFE ID
+// identifies exactly one. A NAMESPACE-ACCOUNT name yields one for each known namespace that it
+// starts with. Strimzi users are never service accounts.
+func accountsOf(ctx context.Context, a *acl, state surroundings.Surroundings) (all []serviceAccount) {
 	name, isUser := strings.CutPrefix(a.principal, "User:")
 	if !isUser || a.origin == "strimzi" || strings.ContainsAny(name, "$`") {
 		return nil
@@ -42,18 +42,18 @@ func accountsOf(ctx context.Context, a *acl, around surroundings.Surroundings) (
 		if name[i] != '-' {
 			continue
 		}
-		if _, known := around.Namespace(ctx, name[:i]); known == surroundings.Found {
+		if _, known := state.Namespace(ctx, name[:i]); known == surroundings.Found {
 			all = append(all, serviceAccount{name[:i], name[i+1:]})
 		}
 	}
-	// Of this account the name is known, so that the rest is its namespace.
+	// The account name is known here, so the rest must be the namespace.
 	if namespace, ok := strings.CutSuffix(name, "-default"); ok && all == nil && a.origin == "supertubes" {
 		all = append(all, serviceAccount{namespace, "default"})
 	}
 	return all
 }
 
-// ambiguousAccount speaks of names alone: an id is clear.
+// ambiguousAccount only applies to NAMESPACE-ACCOUNT names, because a SPIFFE ID is unambiguous.
 func (a *acl) ambiguousAccount() any {
 	if len(a.accounts) < 2 {
 		return ""
@@ -61,13 +61,14 @@ func (a *acl) ambiguousAccount() any {
 	return a.accounts[0].String() + " and " + a.accounts[1].String()
 }
 
-// isAccount reports whether the principal is a service account for certain, and not somebody
-// whose name happens to look like one.
+// isAccount reports whether the principal is definitely a service account, and not a user with a
+// similar name.
 func (a *acl) isAccount() bool {
 	return len(a.accounts) > 0 && (a.byMesh || strings.HasPrefix(a.principal, "User:spiffe://"))
 }
 
-// account leaves SPIFFE ids alone that have nothing of the mesh's: others give them, too.
+// account ignores SPIFFE IDs that do not resemble Istio's format, because other systems issue them
+// too.
 func (a *acl) account() any {
 	_, id, isID := strings.Cut(a.principal, "User:spiffe://")
 	switch {
@@ -84,14 +85,14 @@ func (a *acl) account() any {
 
 func (a *acl) accountExists() any { return string(a.exists) }
 
-// isThere reports whether there is one of the service accounts that the principal may be.
-func (a *acl) isThere(ctx context.Context, around surroundings.Surroundings) mesh.Answer {
+// anyAccountExists reports whether any service account that the principal can refer to exists.
+func (a *acl) anyAccountExists(ctx context.Context, state surroundings.Surroundings) mesh.Answer {
 	if !a.isAccount() {
 		return mesh.Unknown
 	}
 	answer := mesh.No
 	for _, account := range a.accounts {
-		exists := facts.AccountExists(ctx, account.namespace, account.name, around)
+		exists := facts.AccountExists(ctx, account.namespace, account.name, state)
 		if exists == mesh.Yes {
 			return exists
 		}
@@ -106,8 +107,8 @@ func (a *acl) principalIsGateway() any {
 	return a.isAccount() && slices.ContainsFunc(a.accounts, serviceAccount.isGateway)
 }
 
-// otherNamespace is that of a client whose cluster is in another one. Where the name may be
-// that of several accounts it is not known.
+// otherNamespace returns the client's namespace if it differs from the cluster's. It returns "" for
+// an ambiguous principal.
 func (a *acl) otherNamespace() any {
 	client := a.clientNamespace
 	if a.isAccount() {

@@ -20,9 +20,9 @@ const (
 )
 
 // aclFacts returns the facts of the one ACL of an object.
-func aclFacts(t *testing.T, manifest, around string) map[string]any {
+func aclFacts(t *testing.T, manifest, state string) map[string]any {
 	t.Helper()
-	for _, sheet := range policies.ObjectFacts(t.Context(), factstest.Read(t, manifest).Root, "", factstest.Described(t, around)) {
+	for _, sheet := range policies.ObjectFacts(t.Context(), factstest.Read(t, manifest).Root, "", factstest.Described(t, state)) {
 		if sheet.Subject == facts.ACL {
 			return factstest.Named(sheet)
 		}
@@ -88,7 +88,7 @@ func TestServiceAccountsThatAreNotThere(t *testing.T) {
 		listed  = "{apiVersion: v1, kind: List, items: [{apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: shop, uid: 7d0c}}, {apiVersion: v1, kind: ServiceAccount, metadata: {name: archive, namespace: shop, uid: 81fe}}]}\n---\n"
 	)
 	written := func(name string) string { return strings.Replace(account, "NAME", name, 1) }
-	for _, test := range []struct{ name, grant, principal, around, want string }{
+	for _, test := range []struct{ name, grant, principal, state, want string }{
 		{"nothing is known", grantOfACommand, "spiffe://cluster.local/ns/shop/sa/checkout", "", "unknown"},
 		{"one that is described", grantOfACommand, "spiffe://cluster.local/ns/shop/sa/checkout", written("checkout"), "yes"},
 		{"others are described", grantOfACommand, "spiffe://cluster.local/ns/shop/sa/checkout", written("default") + written("archive"), "unknown"},
@@ -99,7 +99,7 @@ func TestServiceAccountsThatAreNotThere(t *testing.T) {
 		{"somebody who is no account", grantOfACommand, "shop-checkout", listed + twoTeams, "unknown"},
 		{"a name for the mesh", grantOfSupertubes, "shop-checkout", listed + "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}", "no"},
 	} {
-		if got := aclFacts(t, strings.Replace(test.grant, "NAME", test.principal, 1), test.around)["account_exists"]; got != test.want {
+		if got := aclFacts(t, strings.Replace(test.grant, "NAME", test.principal, 1), test.state)["account_exists"]; got != test.want {
 			t.Errorf("%s: account_exists is %q, want %q", test.name, got, test.want)
 		}
 	}

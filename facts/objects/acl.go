@@ -8,77 +8,77 @@ import (
 	"github.com/sluice-dev/sluice/mesh"
 )
 
-// aclTable is the fact table of an ACL: one operation on one resource.
+// aclTable holds the facts about an ACL, which covers one operation on one resource.
 var aclTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.ACL)},
-		"always the same",
+		"the subject name (constant)",
 		(*acl).subject, (*acl).whole),
 	facts.Text("origin", []string{"strimzi", "koperator", "supertubes", "command"},
-		"what writes the ACL: the KafkaUser of one of these operators, the KafkaACL of Supertubes, or the command kafka-acls",
-		(*acl).from, (*acl).whole),
+		"the source of the ACL: a Strimzi or Koperator KafkaUser, a Supertubes KafkaACL, or a kafka-acls command",
+		(*acl).originName, (*acl).whole),
 	facts.Text("namespace_in_mesh", facts.Answers,
-		"whether the pods of the namespace have a sidecar",
+		"whether the pods in the namespace have a sidecar",
 		(*acl).namespaceInMesh, (*acl).whole),
 	facts.Text("principal", nil,
-		"whom it is about, as in User:alice; with what cannot be known as it is written",
-		(*acl).whom, (*acl).principalPlace),
+		"the principal, such as User:alice; variables that cannot be resolved are left as written",
+		(*acl).principalName, (*acl).principalPlace),
 	facts.Text("principal_kind", []string{"everyone", "anonymous", "named", "unknown"},
-		"what that is: User:*, User:ANONYMOUS, or somebody",
+		"everyone for User:*, anonymous for User:ANONYMOUS, named for any other known principal",
 		(*acl).principalKind, (*acl).principalPlace),
 	facts.Boolean("principal_is_gateway",
-		"whether that is the service account of a gateway, by the name of the account or its namespace: whoever comes through it has this one",
+		"whether the principal is a gateway's service account, which all of its clients share; recognized by account or namespace name",
 		(*acl).principalIsGateway, (*acl).principalPlace),
 	facts.Text("ambiguous_account", nil,
-		"the two service accounts that the name of the principal may mean, namespaces that are known with a dash and an account; empty when it is clear",
+		"the two service accounts that a NAMESPACE-ACCOUNT principal can refer to; empty if it is unambiguous",
 		(*acl).ambiguousAccount, (*acl).principalPlace),
 	facts.Text("account", []string{"", "own", "default", "impossible"},
-		"which service account the principal is, by its SPIFFE id or such a name: one of somebody's own, that of all pods that name none, or one that cannot be; empty for others",
+		"the kind of service account that the principal names: own for a dedicated one, default for a namespace's default account, impossible for an invalid SPIFFE ID; empty if it is not a service account",
 		(*acl).account, (*acl).principalPlace),
 	facts.Text("account_exists", facts.Answers,
-		"whether there is such a service account; unknown unless documents describe it, or have all of its namespace, as sluice context export writes them",
+		"whether that service account exists; unknown unless the input includes it or has a complete listing of its namespace, as written by sluice context export",
 		(*acl).accountExists, (*acl).principalPlace),
 	facts.Text("other_namespace", nil,
-		"the namespace of the client, where that is another one than the cluster's; empty otherwise, and where either is not known",
+		"the client's namespace if it differs from the cluster's; empty otherwise, or if either is unknown",
 		(*acl).otherNamespace, (*acl).principalPlace),
 	facts.Text("other_user", nil,
-		"the KafkaUser of Koperator's in another namespace that is the same principal to the cluster, as namespace/name; empty when none is known",
+		"a Koperator KafkaUser in another namespace that maps to the same principal, as namespace/name; empty if none is known",
 		(*acl).otherUser, (*acl).principalPlace),
 	facts.Text("permission", []string{"allow", "deny"},
-		"what it does",
-		(*acl).permits, (*acl).whole),
+		"the permission type",
+		(*acl).permissionType, (*acl).whole),
 	facts.Text("resource", []string{"topic", "group", "cluster", "transactional-id", "other", "selector"},
-		"the type of the resource; selector for a KafkaResourceSelector that no document describes",
+		"the resource type; selector for a KafkaResourceSelector that is not in the input",
 		(*acl).resourceType, (*acl).resourcePlace),
 	facts.Text("resource_name", nil,
-		"the name of the resource, or its beginning",
+		"the resource name or prefix",
 		(*acl).resourceName, (*acl).namePlace),
 	facts.Text("pattern", []string{"literal", "prefixed", "filter"},
-		"how the name is compared; match and any are for filters alone",
+		"the pattern type; filter for match and any, which are only valid in filters",
 		(*acl).patternType, (*acl).patternPlace),
 	facts.Text("scope", []string{"all", "broad", "narrow", "unknown"},
-		"how many resources it is about: all, those with a prefix of one or two letters, fewer",
+		"how many resources it matches: all, broad for a prefix of one or two characters, narrow for anything more specific",
 		(*acl).scope, (*acl).namePlace),
 	facts.Text("operation", nil,
-		"the operation as Kafka spells it, as in AlterConfigs; a role of Supertubes' other than producer and consumer as \"act as NAME\"",
-		(*acl).does, (*acl).operationPlace),
+		"the operation in Kafka's spelling, such as AlterConfigs; \"act as NAME\" for a Supertubes role other than producer or consumer",
+		(*acl).operationName, (*acl).operationPlace),
 	facts.Text("host", nil,
-		"the address that it is about; * for all",
-		(*acl).addresses, (*acl).hostPlace),
+		"the client host that it matches; * for all",
+		(*acl).hostName, (*acl).hostPlace),
 	facts.Text("void_by", []string{"", "deny", "allow"},
-		"what makes it void: a deny that counts more, or an allow that says more, of the same user or of User:*",
+		"the kind of ACL that makes it ineffective, for the same principal or User:*: an overriding deny, or an allow that covers it",
 		(*acl).voidBy, (*acl).operationPlace),
 	facts.Text("void_operations", nil,
-		"the operations of one grant that are void for the same reason, at the first of them; empty at the others, and where a grant repeats only a part of another one",
+		"the operations of a grant that are ineffective for the same reason; only set on the first of them, and empty if the grant repeats only part of another",
 		(*acl).voidOperations, (*acl).operationPlace),
 	facts.Text("changes", nil,
-		"the operations of one grant that change a topic or a group, at the first of them; empty at the others",
-		(*acl).changesWhat, (*acl).operationPlace),
+		"the operations of a grant that modify a topic or group; only set on the first of them",
+		(*acl).changedOperations, (*acl).operationPlace),
 	facts.Boolean("written_twice",
-		"whether an ACL that makes it void says the same, and no more",
+		"whether the ACL that makes it redundant is an exact duplicate",
 		(*acl).writtenTwice, (*acl).operationPlace),
 }
 
-// acl is one operation that somebody may, or may not, do with a resource.
+// acl allows or denies one operation on one resource for one principal.
 type acl struct {
 	facts.Home
 	origin     string
@@ -89,55 +89,54 @@ type acl struct {
 	pattern    string
 	operation  string
 	host       string
-	// exactly is the type of the resource where the fact has no word of its own for it.
-	exactly access.Resource
+	// resourceKind is the exact resource type, which the fact may only report as "other".
+	resourceKind access.Resource
 
-	// clusterNamespace is where the cluster is, and clientNamespace where whoever the ACL is
-	// about gets his credentials; both are empty where nobody can tell.
+	// clusterNamespace is the cluster's namespace, and clientNamespace is where the principal's
+	// credentials are stored. Each is empty if it is unknown.
 	clusterNamespace, clientNamespace string
-	// byMesh is true where a name stands for what the mesh has proved: the namespace of a
-	// service account, a dash and its name.
+	// byMesh is true if the principal is a mesh identity of the form NAMESPACE-ACCOUNT.
 	byMesh   bool
 	accounts []serviceAccount
 	exists   mesh.Answer
 
 	inMesh mesh.Answer
 	void   string
-	// voids are the operations of the grant that void speaks of, and broader is true where
-	// another ACL says more; implied is true where that allows an operation that brings this one.
-	// changes are those that change something.
+	// voids are the grant's operations that void applies to, and changes are those that modify a
+	// resource. broader is true if the covering ACL grants more than this one, and implied if it
+	// grants an operation that implies this one.
 	voids, changes   []string
 	broader, implied bool
 	other            string
 
-	// entry is what it is a part of; the others are where its parts are written.
+	// entry is the location of the whole grant, and the others are the locations of its fields.
 	entry, atPrincipal, atResource, atName, atPattern, atOperation, atHost facts.Place
 }
 
 func (a *acl) Named() facts.Subject { return facts.ACL }
-func (a *acl) Called() string       { return "an ACL of " + a.Name.String() }
+func (a *acl) Called() string       { return "an ACL in " + a.Name.String() }
 func (a *acl) Within() facts.Home   { return a.Home }
 
 func (a *acl) subject() any                { return string(facts.ACL) }
 func (a *acl) whole() facts.Place          { return a.entry }
-func (a *acl) from() any                   { return a.origin }
+func (a *acl) originName() any             { return a.origin }
 func (a *acl) namespaceInMesh() any        { return string(a.inMesh) }
-func (a *acl) whom() any                   { return a.principal }
+func (a *acl) principalName() any          { return a.principal }
 func (a *acl) principalPlace() facts.Place { return a.atPrincipal }
-func (a *acl) permits() any                { return a.permission }
+func (a *acl) permissionType() any         { return a.permission }
 func (a *acl) resourceType() any           { return a.resource }
 func (a *acl) resourcePlace() facts.Place  { return a.atResource }
 func (a *acl) resourceName() any           { return a.name }
 func (a *acl) namePlace() facts.Place      { return a.atName }
 func (a *acl) patternType() any            { return a.pattern }
 func (a *acl) patternPlace() facts.Place   { return a.atPattern }
-func (a *acl) does() any                   { return a.operation }
+func (a *acl) operationName() any          { return a.operation }
 func (a *acl) operationPlace() facts.Place { return a.atOperation }
-func (a *acl) addresses() any              { return a.host }
+func (a *acl) hostName() any               { return a.host }
 func (a *acl) hostPlace() facts.Place      { return a.atHost }
 func (a *acl) voidBy() any                 { return a.void }
 func (a *acl) voidOperations() any         { return strings.Join(a.voids, ", ") }
-func (a *acl) changesWhat() any            { return strings.Join(a.changes, ", ") }
+func (a *acl) changedOperations() any      { return strings.Join(a.changes, ", ") }
 func (a *acl) writtenTwice() any           { return a.void == "allow" && !a.broader }
 func (a *acl) otherUser() any              { return a.other }
 
@@ -154,8 +153,7 @@ func (a *acl) principalKind() any {
 	}
 }
 
-// broadPrefix is up to how many letters a prefix does not tell one team's topics from
-// another's.
+// broadPrefix is the longest prefix that is too short to separate one team's topics from another's.
 const broadPrefix = 2
 
 func (a *acl) scope() any {
@@ -171,7 +169,8 @@ func (a *acl) scope() any {
 	}
 }
 
-// operationNamed returns an operation in Kafka's spelling, and what is none as it is.
+// operationNamed returns an operation in Kafka's spelling, or text unchanged if it is not an
+// operation.
 func operationNamed(text string) string {
 	if operation, err := access.OperationNamed(text); err == nil {
 		return operation.String()
@@ -179,7 +178,7 @@ func operationNamed(text string) string {
 	return text
 }
 
-// resourceNamed returns a type of resources as the fact spells it.
+// resourceNamed converts a resource type to its fact value.
 func resourceNamed(text string) string {
 	switch text {
 	case "topic", "group", "cluster":
@@ -191,7 +190,7 @@ func resourceNamed(text string) string {
 	}
 }
 
-// patternNamed returns a pattern type as the fact spells it.
+// patternNamed converts a pattern type to its fact value.
 func patternNamed(text string) string {
 	switch strings.ToLower(text) {
 	case "", "literal":

@@ -13,11 +13,11 @@ import (
 )
 
 // aclsOf writes what is known of the ACLs of an object, a line each.
-func aclsIn(t *testing.T, manifest string, around surroundings.Surroundings) []string {
+func aclsIn(t *testing.T, manifest string, state surroundings.Surroundings) []string {
 	t.Helper()
 	doc := factstest.Read(t, manifest)
 	var all []string
-	for _, sheet := range policies.ObjectFacts(t.Context(), doc.Root, "kafka", around) {
+	for _, sheet := range policies.ObjectFacts(t.Context(), doc.Root, "kafka", state) {
 		if sheet.Subject == facts.ACL {
 			v := factstest.Named(sheet)
 			all = append(all, fmt.Sprintf("%s %s %s %s %s:%s:%s(%s) from %s%s", v["permission"], v["principal"], v["principal_kind"], v["operation"],
@@ -140,8 +140,8 @@ func TestACLsOfKoperatorsUsers(t *testing.T) {
 		"{name: team}": "", "{name: team-a}": "",
 		"{name: team}\n---\napiVersion: v1\nkind: Namespace\nmetadata: {name: team-a}": "team/a-b and team-a/b",
 	} {
-		around := factstest.Described(t, "apiVersion: v1\nkind: Namespace\nmetadata: "+namespaces+"\n")
-		sheets := policies.ObjectFacts(t.Context(), factstest.Read(t, user).Root, "kafka", around)
+		state := factstest.Described(t, "apiVersion: v1\nkind: Namespace\nmetadata: "+namespaces+"\n")
+		sheets := policies.ObjectFacts(t.Context(), factstest.Read(t, user).Root, "kafka", state)
 		if got := factstest.Named(sheets[1])["ambiguous_account"]; got != want {
 			t.Errorf("%s: got %q, want %q", namespaces, got, want)
 		}
@@ -176,8 +176,8 @@ func TestUsersOfStrimzi(t *testing.T) {
 		})
 	}
 	for kafka, want := range map[string]string{"{authorization: {type: simple}, version: 2.7.1}": "yes 20701", "{version: '4'}": "no 0"} {
-		around := factstest.Described(t, "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: events, namespace: kafka}\nspec: {kafka: "+kafka+"}\n")
-		values := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, fmt.Sprintf(user, reading)).Root, "kafka", around)[0])
+		state := factstest.Described(t, "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: events, namespace: kafka}\nspec: {kafka: "+kafka+"}\n")
+		values := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, fmt.Sprintf(user, reading)).Root, "kafka", state)[0])
 		if got := fmt.Sprint(values["cluster_authorizes"], " ", values["broker_version_number"]); got != want {
 			t.Errorf("%s: got %s, want %s", kafka, got, want)
 		}
@@ -189,15 +189,15 @@ func TestUsersOfOneNameAreOneToTheCluster(t *testing.T) {
 	in := func(namespace, cluster string) string {
 		return strings.NewReplacer("NAMESPACE", namespace, "CLUSTER", cluster).Replace(user)
 	}
-	for _, test := range []struct{ manifest, around, want string }{
+	for _, test := range []struct{ manifest, state, want string }{
 		{in("shop", "events"), in("kafka", "events"), "kafka/checkout"},
 		{in("shop", "events"), in("kafka", "logs"), ""},
 		{in("shop", "events"), in("other", "events"), ""},
 		{in("kafka", "events"), in("kafka", "events"), ""},
 	} {
-		facts := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, test.manifest).Root, "", factstest.Described(t, test.around))[1])
+		facts := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, test.manifest).Root, "", factstest.Described(t, test.state))[1])
 		if facts["other_user"] != test.want {
-			t.Errorf("beside %s %s is one with %q, want %q", test.around, test.manifest, facts["other_user"], test.want)
+			t.Errorf("beside %s %s is one with %q, want %q", test.state, test.manifest, facts["other_user"], test.want)
 		}
 	}
 }

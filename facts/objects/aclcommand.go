@@ -15,27 +15,27 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// aclCommands are the ACLs that the commands of a pod add.
-func aclCommands(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
+// aclCommands returns the ACLs that a pod's kafka-acls commands add.
+func aclCommands(ctx context.Context, in facts.Home, state surroundings.Surroundings) []facts.Instance {
 	var all []*acl
 	for _, command := range workload.Commands(in.Root, catalogue.ACLTools...) {
 		options := script.ReadOptions(command.Words[1:])
 		if options.First("--add") == nil || len(all) >= maxACLs {
 			continue
 		}
-		namespace := namespaceOf(ctx, links.ReadKafkaTool(command.Words[1:]).Host, in.Name.Namespace, around)
+		namespace := namespaceOf(ctx, links.ReadKafkaTool(command.Words[1:]).Host, in.Name.Namespace, state)
 		for _, one := range aclsOf(options, in) {
 			one.clusterNamespace = namespace
 			all = append(all, one)
 		}
 	}
-	return finishACLs(ctx, all, around)
+	return finishACLs(ctx, all, state)
 }
 
-// namespaceOf is where a host is that a pod dials; empty when nobody can tell. A name alone
-// is one of the pod's own namespace, whether a document describes its Service or not.
-func namespaceOf(ctx context.Context, host, own string, around surroundings.Surroundings) string {
-	if service, known := mesh.ResolveHost(ctx, around, host, own); known == surroundings.Found {
+// namespaceOf returns the namespace of a host that a pod connects to, or "" if it is unknown. An
+// unqualified name is in the pod's own namespace, even if its Service is not in the input.
+func namespaceOf(ctx context.Context, host, own string, state surroundings.Surroundings) string {
+	if service, known := mesh.ResolveHost(ctx, state, host, own); known == surroundings.Found {
 		return service.Namespace
 	}
 	if host == "" || strings.ContainsAny(host, ".$`") {
@@ -44,25 +44,23 @@ func namespaceOf(ctx context.Context, host, own string, around surroundings.Surr
 	return own
 }
 
-// resourceOptions are the options that name resources, and their types: as the fact has them, and
-// exactly.
+// resourceOptions maps the kafka-acls resource options to their fact value and exact resource type.
 var resourceOptions = []struct {
 	option, resource string
-	exactly          access.Resource
+	resourceKind     access.Resource
 }{
 	{"--topic", "topic", access.Topic}, {"--group", "group", access.Group}, {"--cluster", "cluster", access.Cluster},
 	{"--transactional-id", "transactional-id", access.TransactionalID},
 	{"--delegation-token", "other", access.DelegationToken}, {"--user-principal", "other", access.User},
 }
 
-// roles are the options that stand for several operations on resources.
+// roles maps the convenience options to the operations that they grant per resource type.
 var roles = map[string]map[string][]string{
 	"--producer": {"topic": {"Write", "Describe", "Create"}, "transactional-id": {"Write", "Describe"}},
 	"--consumer": {"topic": {"Read", "Describe"}, "group": {"Read"}},
 }
 
-// aclsOf are what a command adds: each operation on each resource, for each principal
-// and host.
+// aclsOf expands a kafka-acls command into one ACL per operation, resource, principal and host.
 func aclsOf(o script.Options, in facts.Home) (all []*acl) {
 	for _, permission := range []string{"allow", "deny"} {
 		hosts := o.All("--" + permission + "-host")
@@ -96,7 +94,7 @@ func aclsFor(o script.Options, in facts.Home, permission string, principal, host
 			for _, operation := range operationsOn(o, named.resource) {
 				one := template
 				one.resource, one.name, one.operation = named.resource, resource.Text, operationNamed(operation.Text)
-				one.exactly = named.exactly
+				one.resourceKind = named.resourceKind
 				if named.resource == "cluster" {
 					one.name, one.pattern = "kafka-cluster", "literal"
 				}
@@ -117,8 +115,8 @@ func aclsFor(o script.Options, in facts.Home, permission string, principal, host
 	return all
 }
 
-// operationsOn are the operations on a type of resource: those of a role, or those that
-// are given, and all when none is.
+// operationsOn returns the operations that a command grants on a resource type: those of --producer
+// or --consumer, else those in --operation, else All.
 func operationsOn(o script.Options, resource string) (found script.Options) {
 	role := false
 	for _, name := range []string{"--producer", "--consumer"} {
@@ -140,7 +138,7 @@ func operationsOn(o script.Options, resource string) (found script.Options) {
 	return slices.Clone(found)
 }
 
-// optionPlace is where an option is written, or what stands for it.
+// optionPlace returns the place of an option, or otherwise if it is nil.
 func optionPlace(o *script.Option, otherwise facts.Place) facts.Place {
 	if o == nil {
 		return otherwise

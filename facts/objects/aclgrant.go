@@ -12,20 +12,21 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// maxACLs bounds the ACLs of one object.
+// maxACLs is the maximum number of ACLs checked per object.
 const maxACLs = 512
 
-// finishACLs finds out what takes a look at all of them, or beyond.
-func finishACLs(ctx context.Context, all []*acl, around surroundings.Surroundings) []facts.Instance {
+// finishACLs computes the facts that depend on other ACLs or on cluster state, and returns the ACLs
+// as instances.
+func finishACLs(ctx context.Context, all []*acl, state surroundings.Surroundings) []facts.Instance {
 	all = all[:min(len(all), maxACLs)]
 	subjects := make([]facts.Instance, len(all))
 	index := indexOf(all)
 	seen := map[access.Binding]bool{}
 	for i, a := range all {
 		subjects[i] = a
-		a.inMesh = mesh.OfNamespace(ctx, a.Name.Namespace, around)
-		a.accounts = accountsOf(ctx, a, around)
-		a.exists = a.isThere(ctx, around)
+		a.inMesh = mesh.OfNamespace(ctx, a.Name.Namespace, state)
+		a.accounts = accountsOf(ctx, a, state)
+		a.exists = a.anyAccountExists(ctx, state)
 		written, err := a.bindings()
 		if err != nil || a.permission != "allow" {
 			continue
@@ -35,16 +36,16 @@ func finishACLs(ctx context.Context, all []*acl, around surroundings.Surrounding
 			a.void = "deny"
 		case by != nil:
 			a.void, a.broader, a.implied = "allow", true, implied
-		case seen[written[0]]: // of two that say the same the later one
+		case seen[written[0]]: // report the later of two duplicates
 			a.void = "allow"
 		}
 		seen[written[0]] = true
 	}
-	gather(all)
+	groupByGrant(all)
 	return subjects
 }
 
-// indexOf leaves out what nobody can tell: a rule speaks of what it knows.
+// indexOf indexes the ACLs that can be fully resolved and skips the rest.
 func indexOf(all []*acl) *access.Index {
 	var bindings []access.Binding
 	for _, a := range all {
@@ -56,16 +57,16 @@ func indexOf(all []*acl) *access.Index {
 	return access.New(bindings, access.Config{})
 }
 
-// changing are the operations by which somebody changes what others own. Of a group these are its
-// offsets, which Read is enough to commit.
-var changing = map[string][]string{
+// mutatingOperations are the operations that modify a topic or group. Read on a group counts
+// because it allows committing offsets.
+var mutatingOperations = map[string][]string{
 	"topic": {"Write", "Alter", "AlterConfigs", "Delete", "All"},
 	"group": {"Read", "AlterConfigs", "Delete", "All"},
 }
 
-// gather names the operations of a grant that are void, and those that change something, at the
-// first of them, so that a grant is found once.
-func gather(all []*acl) {
+// groupByGrant collects each grant's ineffective and mutating operations on the first of them, so
+// that a grant is reported once.
+func groupByGrant(all []*acl) {
 	type grant struct {
 		at                               script.Place
 		permission, resource, name, host string
@@ -84,7 +85,7 @@ func gather(all []*acl) {
 		}
 		found := grants[key]
 		found.count++
-		if slices.Contains(changing[a.resource], a.operation) {
+		if slices.Contains(mutatingOperations[a.resource], a.operation) {
 			found.changes = cmp.Or(found.changes, a)
 			found.changes.changes = append(found.changes.changes, a.operation)
 		}
@@ -97,8 +98,8 @@ func gather(all []*acl) {
 			found.void[a.void].broader = found.void[a.void].broader || a.broader
 		}
 	}
-	// A producer's grant and a consumer's both have Describe: that is no repetition. Nor is it odd to
-	// write it beside an operation that brings it.
+	// Do not report harmless overlap: producer and consumer grants both include Describe, and it is
+	// common to list Describe next to an operation that implies it.
 	for _, found := range grants {
 		void := found.void["allow"]
 		if void == nil || len(void.voids) == found.count {

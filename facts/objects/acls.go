@@ -21,30 +21,31 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// ACLSource is an object that says who may do what in a cluster: the KafkaUser of an operator, or a pod
-// with the command kafka-acls.
+// ACLSource is an object that declares ACLs: an operator's KafkaUser, or a pod that runs
+// kafka-acls.
 type ACLSource struct {
 	Object verdict.Object
-	// Cluster is that of the cluster's resource, and Principal whom a KafkaUser is about. Of the
-	// cluster that a pod speaks to only the namespace may be known.
+	// Cluster names the cluster's resource. For a pod, only the namespace may be known. Principal
+	// is only set for a KafkaUser.
 	Cluster   pods.ClusterName
 	Principal string
 	ACLs      []access.Binding
-	// Unreadable says what nobody can tell of it, and At where that is written: it may be what
-	// denies.
+	// Unreadable is set if some ACLs cannot be determined, and At is their location. The missing
+	// ACLs could include a Deny.
 	Unreadable error
 	At         *document.Node
 }
 
-// Granters are the kinds of objects that write ACLs, or say that a cluster goes by them, but for pods.
+// Granters are the kinds of objects that declare ACLs or enable authorization, other than arbitrary
+// pods.
 var Granters = []surroundings.Kind{surroundings.StrimziKafka, surroundings.StrimziUser, surroundings.KoperatorUser, supertubesACL, surroundings.Job}
 
-// elsewhere is the way out where manifests do not tell.
-const elsewhere = ": give what kafka-acls.sh --list prints instead"
+// listACLsHint ends the errors for ACLs that cannot be determined from manifests.
+const listACLsHint = "; pass the output of kafka-acls.sh --list instead"
 
-// Grants reads what an object grants; nil if that is not its business. around is asked for what other
-// objects say.
-func Grants(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings) *ACLSource {
+// Grants returns the ACLs that an object declares, or nil if it is not an ACL source. References to
+// other objects are resolved in state.
+func Grants(ctx context.Context, root *document.Node, namespace string, state surroundings.Surroundings) *ACLSource {
 	in := facts.HomeOf(surroundings.Object{Root: root}, namespace)
 	g := &ACLSource{Object: in.Name, At: root}
 	switch surroundings.KindOf(root) {
@@ -54,12 +55,12 @@ func Grants(ctx context.Context, root *document.Node, namespace string, around s
 		g.add(strimziACLs(in), (*acl).bindings)
 	case surroundings.KoperatorUser:
 		g.Cluster, g.Principal = koperatorClusterName(in), koperatorPrincipal(in)
-		g.add(koperatorACLs(ctx, in, around), (*acl).koperatorBindings)
+		g.add(koperatorACLs(ctx, in, state), (*acl).koperatorBindings)
 	case supertubesACL:
 		g.Cluster = koperatorClusterName(in)
-		g.Unreadable = errors.New("what the roles of a KafkaACL allow is not known" + elsewhere)
+		g.Unreadable = errors.New("the permissions of a KafkaACL's roles are unknown" + listACLsHint)
 	default:
-		if !g.addCommands(ctx, in, around) {
+		if !g.addCommands(ctx, in, state) {
 			return nil
 		}
 	}
@@ -70,7 +71,7 @@ func koperatorClusterName(in facts.Home) pods.ClusterName {
 	return pods.ClusterName{Namespace: referencedNamespace(in), Name: in.Root.At("spec", "clusterRef", "name").Text()}
 }
 
-// add takes ACLs up to the first that cannot be read.
+// add appends ACLs and stops at the first one that cannot be resolved.
 func (g *ACLSource) add(all []*acl, read func(*acl) ([]access.Binding, error)) {
 	for _, a := range all {
 		bindings, err := read(a)
@@ -82,19 +83,19 @@ func (g *ACLSource) add(all []*acl, read func(*acl) ([]access.Binding, error)) {
 	}
 }
 
-// addCommands takes the ACLs that the commands of a pod add. It reports whether there are such
-// commands.
-func (g *ACLSource) addCommands(ctx context.Context, in facts.Home, around surroundings.Surroundings) (found bool) {
+// addCommands appends the ACLs that a pod's kafka-acls commands add. It reports whether any command
+// adds or removes ACLs.
+func (g *ACLSource) addCommands(ctx context.Context, in facts.Home, state surroundings.Surroundings) (found bool) {
 	for i, command := range workload.Commands(in.Root, catalogue.ACLTools...) {
 		options := script.ReadOptions(command.Words[1:])
-		if at := clusterAt(ctx, links.ReadKafkaTool(command.Words[1:]).Host, in.Name.Namespace, around); i == 0 {
+		if at := clusterAt(ctx, links.ReadKafkaTool(command.Words[1:]).Host, in.Name.Namespace, state); i == 0 {
 			g.Cluster.Namespace = at
 		} else if g.Cluster.Namespace != at {
 			g.Cluster.Namespace = ""
 		}
 		if removes := options.First("--remove"); removes != nil {
 			found, g.At = true, removes.Node
-			g.Unreadable = errors.New("this takes ACLs away, and whether others come before or after it is not known" + elsewhere)
+			g.Unreadable = errors.New("this command removes ACLs, and its order relative to other changes is unknown" + listACLsHint)
 			return found
 		}
 		if options.First("--add") != nil {
@@ -102,16 +103,16 @@ func (g *ACLSource) addCommands(ctx context.Context, in facts.Home, around surro
 			added := aclsOf(options, in)
 			g.add(added, (*acl).bindings)
 			if len(added) > maxACLs {
-				g.Unreadable = fmt.Errorf("the commands here add more than %d ACLs%s", maxACLs, elsewhere)
+				g.Unreadable = fmt.Errorf("these commands add more than %d ACLs%s", maxACLs, listACLsHint)
 			}
 		}
 	}
 	return found
 }
 
-// clusterAt is the namespace of a cluster that a pod dials; empty where the name leaves it open.
-func clusterAt(ctx context.Context, host, own string, around surroundings.Surroundings) string {
-	if service, known := mesh.ResolveHost(ctx, around, host, own); known == surroundings.Found {
+// clusterAt returns the namespace of the cluster at host, or "" if the hostname is ambiguous.
+func clusterAt(ctx context.Context, host, own string, state surroundings.Surroundings) string {
+	if service, known := mesh.ResolveHost(ctx, state, host, own); known == surroundings.Found {
 		return service.Namespace
 	}
 	meanings := mesh.Meanings(host, own)
@@ -121,19 +122,20 @@ func clusterAt(ctx context.Context, host, own string, around surroundings.Surrou
 	return meanings[0].Namespace
 }
 
-// bindings are what Kafka gets of an ACL.
+// bindings converts the ACL to Kafka ACL bindings. It returns an error if a field is unknown or
+// invalid.
 func (a *acl) bindings() ([]access.Binding, error) {
 	for _, text := range []string{a.principal, a.name, a.operation, a.host} {
 		if strings.ContainsAny(text, "$`") {
-			return nil, fmt.Errorf("what %s stands for is not known%s", text, elsewhere)
+			return nil, fmt.Errorf("the value of %s is unknown%s", text, listACLsHint)
 		}
 	}
-	resource := a.exactly
+	resource := a.resourceKind
 	if resource == 0 {
 		resource, _ = access.ResourceNamed(a.resource)
 	}
 	if resource == 0 || a.pattern == "filter" || a.permission != "allow" && a.permission != "deny" {
-		return nil, errors.New("what this ACL is about is not known" + elsewhere)
+		return nil, errors.New("this ACL has an unknown resource, pattern or permission type" + listACLsHint)
 	}
 	operation, unknownOperation := access.OperationNamed(a.operation)
 	b := access.Binding{
@@ -143,7 +145,7 @@ func (a *acl) bindings() ([]access.Binding, error) {
 	return []access.Binding{b}, errors.Join(unknownOperation, b.Validate())
 }
 
-// koperatorBindings are the ACLs that Koperator makes of a grant to read or to write.
+// koperatorBindings returns the ACLs that Koperator creates for a read or write grant.
 func (a *acl) koperatorBindings() ([]access.Binding, error) {
 	granted, err := a.bindings()
 	if err != nil {
@@ -166,6 +168,6 @@ func (a *acl) koperatorBindings() ([]access.Binding, error) {
 		more(access.Describe | access.DescribeConfigs | access.Create)
 		return granted, nil
 	default:
-		return nil, fmt.Errorf("grants of Koperator are to read and to write, and not for %s", a.operation)
+		return nil, fmt.Errorf("a Koperator grant must be read or write, not %s", a.operation)
 	}
 }

@@ -14,46 +14,46 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// clientSettingTable is the fact table of a setting that says which protocol a client speaks.
+// clientSettingTable holds the facts about a setting that selects a client's protocol version.
 var clientSettingTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.ClientSetting)},
-		"always the same",
+		"the subject name (constant)",
 		(*clientSetting).subject, (*clientSetting).place),
 	facts.Text("setting", nil,
-		"the setting as it stands there, as in api.version.request=false",
-		(*clientSetting).said, (*clientSetting).place),
+		"the setting as written, such as api.version.request=false",
+		(*clientSetting).setting, (*clientSetting).place),
 	facts.Text("support", []string{"", "refused"},
-		"what Kafka 4 makes of a client with it: refused when it writes and reads by requests that are gone; empty otherwise",
+		"refused if the setting makes the client produce and fetch with request versions that Kafka 4 removed; empty otherwise",
 		(*clientSetting).support, (*clientSetting).place),
 }
 
-// clientSetting says which version of Kafka's protocol a client speaks: in a variable, on a command
-// line, or in a text of a ConfigMap.
+// clientSetting is a setting that selects a client's Kafka protocol version, in a variable, a
+// command line or a ConfigMap.
 type clientSetting struct {
 	facts.Home
 	at            script.Place
 	text, version string
 }
 
-// The settings: one by which librdkafka does not ask brokers what they know, and then speaks as in the
-// other one, or else as 0.10; and those that name a version to programs with Sarama.
+// With api.version.request=false, librdkafka skips version negotiation and assumes
+// broker.version.fallback, or 0.10 by default. Programs that use Sarama take an explicit version.
 var (
-	asksNoVersions = regexp.MustCompile(`(?i)api[._]version[._]request["']?[ \t]*[=:, \t][ \t]*["']?false\b`)
-	fallsBackTo    = regexp.MustCompile(`(?i)broker[._]version[._]fallback["']?[ \t]*[=:, \t][ \t]*["']?v?(\d+\.\d+(?:\.\d+)?)`)
-	namesVersion   = regexp.MustCompile(`(?i)(?:kafka|protocol)[._-]?version["']?[ \t]*[=:][ \t]*["']?v?(\d+\.\d+(?:\.\d+)?)`)
+	negotiationDisabled = regexp.MustCompile(`(?i)api[._]version[._]request["']?[ \t]*[=:, \t][ \t]*["']?false\b`)
+	fallbackVersion     = regexp.MustCompile(`(?i)broker[._]version[._]fallback["']?[ \t]*[=:, \t][ \t]*["']?v?(\d+\.\d+(?:\.\d+)?)`)
+	explicitVersion     = regexp.MustCompile(`(?i)(?:kafka|protocol)[._-]?version["']?[ \t]*[=:][ \t]*["']?v?(\d+\.\d+(?:\.\d+)?)`)
 )
 
-const withoutFallback = "0.10.0"
+const defaultFallbackVersion = "0.10.0"
 
-// clientSettings finds those of a text. In one that says nothing of Kafka a version is that of
-// something else.
+// clientSettings calls found for each such setting in text. An explicit version only counts if the
+// text mentions Kafka.
 func clientSettings(text string, found func(at []int, version string)) {
-	if !namesVersions(text) {
+	if !mentionsVersion(text) {
 		return
 	}
-	if at := asksNoVersions.FindStringIndex(text); at != nil {
-		version := withoutFallback
-		if fallback := fallsBackTo.FindStringSubmatch(text); fallback != nil {
+	if at := negotiationDisabled.FindStringIndex(text); at != nil {
+		version := defaultFallbackVersion
+		if fallback := fallbackVersion.FindStringSubmatch(text); fallback != nil {
 			version = fallback[1]
 		}
 		found(at, version)
@@ -61,18 +61,18 @@ func clientSettings(text string, found func(at []int, version string)) {
 	if !strings.Contains(text, "afka") && !strings.Contains(text, "KAFKA") {
 		return
 	}
-	for _, at := range namesVersion.FindAllStringSubmatchIndex(text, -1) {
+	for _, at := range explicitVersion.FindAllStringSubmatchIndex(text, -1) {
 		found(at[:2], text[at[2]:at[3]])
 	}
 }
 
-// namesVersions sorts most texts out at once.
-func namesVersions(text string) bool {
+// mentionsVersion is a cheap prefilter that rules out most text.
+func mentionsVersion(text string) bool {
 	return strings.Contains(text, "ersion") || strings.Contains(text, "VERSION")
 }
 
-// settingsOfPod finds those of the containers of a pod that run no server: a server's image may say so
-// which version it is.
+// settingsOfPod returns the settings in a pod's containers. It skips servers, whose images may use
+// such a variable for their own version.
 func settingsOfPod(w *workload.Workload, in facts.Home) (all []facts.Instance) {
 	for _, container := range w.Containers() {
 		if slices.ContainsFunc(w.Processes, func(p *workload.Process) bool { return p.Container == container && p.Role.Serves() }) {
@@ -85,7 +85,7 @@ func settingsOfPod(w *workload.Workload, in facts.Home) (all []facts.Instance) {
 		}
 		for _, entry := range container.Get("env").Items() {
 			value, name := entry.Get("value"), entry.Get("name").Text()
-			if text := value.Text(); namesVersions(name) || namesVersions(text) {
+			if text := value.Text(); mentionsVersion(name) || mentionsVersion(text) {
 				add(value, name+"="+text)
 			}
 		}
@@ -96,7 +96,7 @@ func settingsOfPod(w *workload.Workload, in facts.Home) (all []facts.Instance) {
 	return all
 }
 
-// settingsOfConfigMap finds those of its texts, whoever reads them.
+// settingsOfConfigMap returns the settings in a ConfigMap, regardless of which workload reads it.
 func settingsOfConfigMap(_ context.Context, in facts.Home, _ surroundings.Surroundings) (all []facts.Instance) {
 	for _, entry := range in.Root.Get("data").Entries() {
 		text := entry.Text()
@@ -108,12 +108,12 @@ func settingsOfConfigMap(_ context.Context, in facts.Home, _ surroundings.Surrou
 }
 
 func (c *clientSetting) Named() facts.Subject { return facts.ClientSetting }
-func (c *clientSetting) Called() string       { return "a setting of " + c.Name.String() }
+func (c *clientSetting) Called() string       { return "a setting in " + c.Name.String() }
 func (c *clientSetting) Within() facts.Home   { return c.Home }
 
 func (c *clientSetting) subject() any       { return string(facts.ClientSetting) }
 func (c *clientSetting) place() facts.Place { return facts.PlaceOf(c.at) }
-func (c *clientSetting) said() any          { return c.text }
+func (c *clientSetting) setting() any       { return c.text }
 
 func (c *clientSetting) support() any {
 	number := catalogue.VersionNumber(c.version)

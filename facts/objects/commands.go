@@ -9,17 +9,18 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// podCommands are the subjects in the pod of an object that runs no process.
-func podCommands(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
+// podCommands returns the instances in a workload that runs no recognized process.
+func podCommands(ctx context.Context, in facts.Home, state surroundings.Surroundings) []facts.Instance {
 	w := workload.Outline(in.Root, in.Name.Namespace)
 	if w == nil {
-		return nil // a template that is none
+		return nil // the object has no valid pod template
 	}
-	return CommandsOf(ctx, w, around)
+	return CommandsOf(ctx, w, state)
 }
 
-// CommandsOf are what the containers of a pod do beside running processes.
-func CommandsOf(ctx context.Context, w *workload.Workload, around surroundings.Surroundings) []facts.Instance {
+// CommandsOf returns a pod's instances other than its processes: ACL commands, network commands,
+// Jobs, mirrors, operators, client settings, sidecars and Kafka Streams applications.
+func CommandsOf(ctx context.Context, w *workload.Workload, state surroundings.Surroundings) []facts.Instance {
 	in := facts.HomeOf(surroundings.Object{Root: w.Root}, w.Object.Namespace)
-	return slices.Concat(aclCommands(ctx, in, around), dials(ctx, w, in, around), jobs(ctx, w, in, around), mirrors(ctx, w, in, around), operatorPods(ctx, w, in, around), settingsOfPod(w, in), sidecars(ctx, w, in, around), streamsOf(ctx, w, in, around))
+	return slices.Concat(aclCommands(ctx, in, state), dials(ctx, w, in, state), jobs(ctx, w, in, state), mirrors(ctx, w, in, state), operatorPods(ctx, w, in, state), settingsOfPod(w, in), sidecars(ctx, w, in, state), streamsOf(ctx, w, in, state))
 }

@@ -6,16 +6,16 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// missingCompanionTable is the fact table of an Istio object that a Strimzi cluster lacks.
+// missingCompanionTable holds the facts about an Istio object that a Strimzi cluster lacks.
 var missingCompanionTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.StrimziCompanion)},
-		"always the same",
+		"the subject name (constant)",
 		(*missingCompanion).subject, (*missingCompanion).name),
 	facts.Text("companion_kind", []string{surroundings.PeerAuthentication.Name, surroundings.AuthorizationPolicy.Name, surroundings.DestinationRule.Name},
 		"the kind of the object",
 		(*missingCompanion).kind, (*missingCompanion).name),
 	facts.Text("companion", nil,
-		"its name, which is that of the pods or of the Service that it is for",
+		"its name, which is that of the pods or Service that it applies to",
 		(*missingCompanion).objectName, (*missingCompanion).name),
 	facts.Boolean("lacks_companion",
 		"always true: the subject only exists with --complete, where sluice companions would write the object",

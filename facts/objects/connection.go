@@ -11,16 +11,16 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// connectionTable is the fact table of a connection.
+// connectionTable holds the facts about a connection.
 var connectionTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Connection)},
-		"always the same",
+		"the subject name (constant)",
 		(*Connection).subject, (*Connection).place),
 	facts.Text("target", nil,
-		"whom the client dials, as host:port",
+		"the destination, as host:port",
 		(*Connection).target, (*Connection).place),
 	facts.Boolean("cut_off",
-		"whether it ends at what a DestinationRule, a PeerAuthentication or an AuthorizationPolicy says, or for want of a sidecar",
+		"whether it is blocked by a DestinationRule, a PeerAuthentication, an AuthorizationPolicy or a missing sidecar",
 		(*Connection).cutOff, (*Connection).place),
 	facts.Text("client_kind", []string{"client", string(NodeClient), string(OperatorClient)},
 		"node for a connection between Strimzi's Kafka or ZooKeeper pods, operator for one from its Cluster Operator or Entity Operator, and client for all others",
@@ -29,47 +29,48 @@ var connectionTable = []facts.Row{
 		"for one of Strimzi's own connections that a visible policy may block, what else decides: policies that are not visible, whether the nodes have sidecars, or the sidecar and identity of an operator that is not visible; empty if the result is certain",
 		(*Connection).dependsOn, (*Connection).place),
 	facts.Boolean("lacks_rule",
-		"whether DestinationRules that sluice companions writes let it through: its servers have no sidecar, and a rule for all hosts makes clients send mTLS",
+		"whether DestinationRules from sluice companions would fix it, because the servers have no sidecar and a wildcard rule makes clients use mTLS",
 		(*Connection).lacksRule, (*Connection).lacksRulePlace),
 	facts.Boolean("told_inside",
-		"whether a client outside of the cluster comes through a gateway, and is then told an address that only the cluster knows",
-		(*Connection).toldInside, (*Connection).place),
+		"whether an external client connects through a gateway and is then given an advertised address that only resolves inside the cluster",
+		(*Connection).advertisesInternalAddress, (*Connection).place),
 	facts.Boolean("one_route",
-		"whether a client outside of the cluster dials a name that a gateway leads to the Service of another one: it has one route for all names where it takes off TLS, or gets none",
+		"whether a gateway routes an external client's hostname to the wrong Service, because it terminates TLS or accepts plaintext and has one route for all hostnames",
 		(*Connection).oneRoute, (*Connection).place),
 	facts.Text("because", nil,
-		"why it ends there, in half a sentence",
+		"why the connection fails, as a sentence fragment",
 		(*Connection).because, (*Connection).place),
 	facts.Text("mend", nil,
-		"what lets it through, as sluice can-connect says it; empty where that takes a decision",
-		(*Connection).mend, (*Connection).place),
+		"the fix that sluice can-connect suggests; empty if there is no clear fix",
+		(*Connection).advice, (*Connection).place),
 	facts.Number("port",
-		"the port of the Service that is dialled",
+		"the Service port that the client connects to",
 		(*Connection).port, (*Connection).protocolPlace),
 	facts.Text("protocol_kind", []string{"", mesh.Sniffed},
-		"sniffed where nobody but the client's proxy has to guess the protocol of that port, since the servers have none; empty otherwise",
+		"sniffed if the servers have no sidecar and the client's sidecar has to auto-detect the port's protocol; empty otherwise",
 		(*Connection).protocolKind, (*Connection).protocolPlace),
 	facts.Text("protocol", []string{"", mesh.Sniffed},
-		"as protocol_kind, and where the name of the port is written",
+		"the same as protocol_kind, but located at the port's name",
 		(*Connection).protocolKind, (*Connection).protocolPlace),
 	facts.Text("app_protocol", nil,
-		"the value of that port's appProtocol; empty for a port without it",
+		"the port's appProtocol; empty if unset",
 		(*Connection).appProtocol, (*Connection).appProtocolPlace),
 	facts.Text("serves", []string{"kafka", "zookeeper"},
-		"what is spoken there",
+		"the protocol that the destination serves",
 		(*Connection).serves, (*Connection).place),
 	facts.Text("in_mesh", facts.Answers,
 		"whether the client has a sidecar",
 		(*Connection).inMesh, (*Connection).place),
 }
 
-// Connection is one that a pod makes, and that certainly ends before it is answered.
+// Connection is an outbound connection from a pod that rules should report, usually because it is
+// blocked.
 type Connection struct {
 	facts.Home
 	*links.Connection
-	// Others are how many other clients end at the same place.
+	// Others is the number of other clients that are blocked in the same way.
 	Others int
-	// Missing are the DestinationRules that let it through; nil where none do.
+	// Missing holds the DestinationRules that would fix the connection, or nil.
 	Missing *facts.Companion
 	Kind    ClientKind
 	// DependsOn is empty if the connection certainly fails. Doubt is then nil, too; otherwise it is the
@@ -78,7 +79,7 @@ type Connection struct {
 	Doubt     *links.Hop
 }
 
-// ClientKind is the part that the client of a connection has in the server's own cluster.
+// ClientKind is the client's role in the server's own cluster.
 type ClientKind string
 
 // The kinds of client.
@@ -88,12 +89,12 @@ const (
 	OperatorClient ClientKind = "operator"
 )
 
-// Rule is the rule that reports a failed connection of such a client.
+// Rule returns the ID of the rule that reports a failed connection from this kind of client.
 func (k ClientKind) Rule() string {
 	return map[ClientKind]string{OtherClient: "mesh/client-cut-off", NodeClient: "mesh/nodes-cut-off", OperatorClient: "mesh/operator-cut-off"}[k]
 }
 
-// Dependency is something that is not visible, and decides whether a connection fails.
+// Dependency is unknown state that determines whether a connection fails.
 type Dependency string
 
 // The dependencies.
@@ -106,10 +107,10 @@ const (
 // dependencies are the values of the fact depends_on.
 var dependencies = []string{"", string(OnPolicies), string(OnOperator), string(OnSidecars)}
 
-// Hop is the step that a finding is about.
+// Hop returns the step that a finding refers to.
 func (c *Connection) Hop() *links.Hop { return cmp.Or(Ending(c.Connection), c.Doubt, c.Guessed()) }
 
-// Ending is the step at which a connection ends; nil where none does.
+// Ending returns the step at which a connection fails, or nil.
 func Ending(c *links.Connection) *links.Hop {
 	for i := range c.Hops {
 		if c.Hops[i].Answer == mesh.No {
@@ -119,36 +120,36 @@ func Ending(c *links.Connection) *links.Hop {
 	return nil
 }
 
-// Named is the name by which rules choose it.
+// Named implements facts.Instance.
 func (c *Connection) Named() facts.Subject { return facts.Connection }
 
-// Called is what a person calls it.
-func (c *Connection) Called() string { return "the connection of " + c.Name.String() + " to " + c.To }
+// Called implements facts.Instance.
+func (c *Connection) Called() string { return "the connection from " + c.Name.String() + " to " + c.To }
 
-// Within is the client.
+// Within returns the client workload.
 func (c *Connection) Within() facts.Home { return c.Home }
 
 func (c *Connection) subject() any { return string(facts.Connection) }
 func (c *Connection) target() any  { return c.To }
 func (c *Connection) cutOff() any {
-	return c.DependsOn == "" && Ending(c.Connection) != nil && !c.endsBy(verdict.LinkAdvertised) && !c.endsBy(verdict.LinkOneRoute)
+	return c.DependsOn == "" && Ending(c.Connection) != nil && !c.failsWith(verdict.LinkAdvertised) && !c.failsWith(verdict.LinkOneRoute)
 }
 
 func (c *Connection) clientKind() any { return cmp.Or(string(c.Kind), "client") }
 func (c *Connection) dependsOn() any  { return string(c.DependsOn) }
 
-func (c *Connection) endsBy(code verdict.Code) bool {
+func (c *Connection) failsWith(code verdict.Code) bool {
 	ending := Ending(c.Connection)
 	return ending != nil && ending.Code == code
 }
 
-func (c *Connection) toldInside() any { return c.endsBy(verdict.LinkAdvertised) }
-func (c *Connection) oneRoute() any   { return c.endsBy(verdict.LinkOneRoute) }
+func (c *Connection) advertisesInternalAddress() any { return c.failsWith(verdict.LinkAdvertised) }
+func (c *Connection) oneRoute() any                  { return c.failsWith(verdict.LinkOneRoute) }
 
 func (c *Connection) because() any {
 	because := c.Because
 	if ending := Ending(c.Connection); ending != nil && (ending.Code == verdict.LinkNoPort || ending.Code == verdict.LinkNotListening) {
-		because += ", which " + c.From.Object.Name + " dials"
+		because += ", which " + c.From.Object.Name + " connects to"
 	}
 	if c.Kind != OtherClient {
 		verb := "cannot"
@@ -161,13 +162,13 @@ func (c *Connection) because() any {
 	case 0:
 		return because
 	case 1:
-		return because + "; so it is for 1 other client"
+		return because + "; 1 other client is also affected"
 	default:
-		return fmt.Sprintf("%s; so it is for %d other clients", because, c.Others)
+		return fmt.Sprintf("%s; %d other clients are also affected", because, c.Others)
 	}
 }
 
-func (c *Connection) mend() any { return c.Fix }
+func (c *Connection) advice() any { return c.Fix }
 
 func (c *Connection) lacksRule() any { return c.Missing != nil }
 
@@ -177,7 +178,7 @@ func (c *Connection) lacksRulePlace() facts.Place {
 	return at
 }
 
-// place is where somebody can change it.
+// place returns the setting that blocks the connection, or the client's root if there is none.
 func (c *Connection) place() facts.Place {
 	ending := cmp.Or(Ending(c.Connection), c.Doubt)
 	if ending == nil || ending.In.Root == nil {

@@ -14,32 +14,32 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// dialTable is the fact table of a command that connects to others.
+// dialTable holds the facts about a command that opens a network connection.
 var dialTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Dial)},
-		"always the same",
+		"the subject name (constant)",
 		(*dial).subject, (*dial).place),
 	facts.Text("program", nil,
-		"the program that connects, as in nc",
+		"the program, such as nc",
 		(*dial).programName, (*dial).place),
 	facts.Text("target", nil,
-		"to whom, as host:port",
+		"the destination, as host:port",
 		(*dial).target, (*dial).place),
 	facts.Boolean("only_connects",
-		"whether it only opens a connection, and takes that for an answer",
+		"whether it only opens a connection and does not wait for a response",
 		(*dial).onlyConnects, (*dial).place),
 	facts.Text("proxy", []string{"there", "absent", "unknown"},
-		"whether the connection goes through the pod's own proxy: an init container of a classic sidecar runs before that; unknown for init containers where the mesh decides which sidecar it is",
+		"whether the connection goes through the pod's sidecar: absent for an init container that runs before a classic sidecar, unknown for an init container if the sidecar type depends on the mesh default",
 		(*dial).proxy, (*dial).place),
 	facts.Text("refused", []string{"", "no-network", "plaintext", "unless-native"},
-		"why an init container that runs before its proxy gets no answer: Istio's CNI plug-in has redirected its traffic already, or whom it asks demands mTLS; unless-native where the mesh decides whether it runs before",
+		"why an init container that runs before the sidecar fails to connect: no-network if the Istio CNI plugin already redirects its traffic, plaintext if the destination requires mTLS, unless-native if the sidecar type depends on the mesh default",
 		(*dial).refused, (*dial).place),
 	facts.Text("in_mesh", facts.Answers,
 		"whether the pod will have a sidecar",
 		(*dial).inMesh, (*dial).place),
 }
 
-// dial is a command of a container that connects to others.
+// dial is a container command that opens a network connection.
 type dial struct {
 	facts.Home
 	*workload.Workload
@@ -47,41 +47,41 @@ type dial struct {
 	program    string
 	to         links.Destination
 	membership mesh.Membership
-	// demands says whether whom it connects to demands mTLS.
-	demands func() bool
+	// requiresMTLS reports whether the destination requires mTLS.
+	requiresMTLS func() bool
 }
 
-// dials finds the commands of a pod that connect to others. In one that runs neither Kafka
-// nor ZooKeeper they count when they look for these.
-func dials(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) (all []facts.Instance) {
+// dials returns a pod's commands that open connections. In a pod without a recognized process, only
+// connections to Kafka or ZooKeeper count.
+func dials(ctx context.Context, w *workload.Workload, in facts.Home, state surroundings.Surroundings) (all []facts.Instance) {
 	if !slices.ContainsFunc(w.Containers(), func(container *document.Node) bool {
 		return workload.Mentions(container, links.DialHints...) || runsNetcat(container)
 	}) {
 		return nil
 	}
-	membership := w.InMesh(ctx, around)
+	membership := w.InMesh(ctx, state)
 	for _, command := range workload.Commands(w.Root, links.DialNames...) {
 		to, ok := links.ReadDialled(command.Words)
-		if !ok || len(w.Processes) == 0 && !isOfKafka(to) {
+		if !ok || len(w.Processes) == 0 && !isKafkaDestination(to) {
 			continue
 		}
 		all = append(all, &dial{
 			Home: in, Workload: w, container: command.Container, program: path.Base(command.Words[0].Text), to: to, membership: membership,
-			demands: func() bool { return links.DemandsMTLS(ctx, around, to.Host, w.Object.Namespace) },
+			requiresMTLS: func() bool { return links.DemandsMTLS(ctx, state, to.Host, w.Object.Namespace) },
 		})
 	}
 	return all
 }
 
-// runsNetcat reports whether a command is that program itself, and not a line for a shell.
+// runsNetcat reports whether the container runs nc directly, without a shell.
 func runsNetcat(container *document.Node) bool {
 	first := container.Get("command").Items()
 	return len(first) > 0 && path.Base(first[0].Text()) == "nc"
 }
 
-// isOfKafka tells the names and ports by which Kafka and ZooKeeper are known. What else runs in
-// a namespace called kafka has that in its name, too.
-func isOfKafka(to links.Destination) bool {
+// isKafkaDestination recognizes Kafka and ZooKeeper by hostname or port. It ignores the namespace
+// part, so that other Services in a namespace named kafka do not match.
+func isKafkaDestination(to links.Destination) bool {
 	host := strings.ToLower(to.Host)
 	if meanings := mesh.Meanings(host, ""); meanings != nil {
 		meant := meanings[len(meanings)-1]
@@ -91,7 +91,7 @@ func isOfKafka(to links.Destination) bool {
 }
 
 func (d *dial) Named() facts.Subject { return facts.Dial }
-func (d *dial) Called() string       { return "a command of " + d.Name.String() }
+func (d *dial) Called() string       { return "a command in " + d.Name.String() }
 func (d *dial) Within() facts.Home   { return d.Home }
 
 func (d *dial) subject() any       { return string(facts.Dial) }
@@ -101,13 +101,13 @@ func (d *dial) target() any        { return d.to.String() }
 func (d *dial) onlyConnects() any  { return d.to.Opens }
 func (d *dial) inMesh() any        { return string(d.membership.Answer) }
 
-// goesFirst reports whether the container is one that runs before the others.
-func (d *dial) goesFirst() bool { return d.container.Parent().Key == "initContainers" }
+// isInit reports whether the command runs in an init container.
+func (d *dial) isInit() bool { return d.container.Parent().Key == "initContainers" }
 
 func (d *dial) proxy() any {
-	first := d.goesFirst()
+	first := d.isInit()
 	switch {
-	case d.passesBy():
+	case d.bypassesSidecar():
 		return "absent"
 	case !first:
 		return "there"
@@ -124,23 +124,23 @@ func (d *dial) proxy() any {
 	}
 }
 
-// passesBy reports whether nothing redirects the connection, by the port's number, by the
-// address perhaps, or by the user.
-func (d *dial) passesBy() bool {
+// bypassesSidecar reports whether the connection is, or may be, excluded from redirection by port,
+// address or UID.
+func (d *dial) bypassesSidecar() bool {
 	return mesh.PeerBypass(d.Pod, d.to.Port) != nil ||
 		workload.RunsAsProxy(d.Pod, d.container) != nil
 }
 
-// validationContainer is what Istio's injector adds where the CNI plug-in redirects the
-// traffic of pods, which it does before any container runs.
+// validationContainer is the init container that Istio injects when the CNI plugin redirects
+// traffic, which happens before any container starts.
 const validationContainer = "istio-validation"
 
 func (d *dial) refused() any {
-	if !d.goesFirst() || d.Sidecar.Expected() == mesh.NativeSidecar {
+	if !d.isInit() || d.Sidecar.Expected() == mesh.NativeSidecar {
 		return ""
 	}
 	if d.Sidecar.Expected() != mesh.ClassicSidecar {
-		if d.to.Opens || d.passesBy() {
+		if d.to.Opens || d.bypassesSidecar() {
 			return ""
 		}
 		return "unless-native"
@@ -149,9 +149,9 @@ func (d *dial) refused() any {
 		return container.Get("name").Text() == validationContainer
 	})
 	switch {
-	case redirected && !d.passesBy():
+	case redirected && !d.bypassesSidecar():
 		return "no-network"
-	case !d.to.Opens && d.demands():
+	case !d.to.Opens && d.requiresMTLS():
 		return "plaintext"
 	default:
 		return ""

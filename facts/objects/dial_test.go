@@ -123,12 +123,12 @@ func TestNobodyIsRefusedWhereMTLSIsNotCertain(t *testing.T) {
 		"another Service":                 {"name: registry, namespace", "name: registrar, namespace"},
 		"a policy for pods of some label": {"spec: {mtls", "spec: {selector: {matchLabels: {tier: front}}, mtls"},
 	} {
-		around := strings.Replace(strictKafka, change[0], change[1], 1)
-		if around == strictKafka {
+		state := strings.Replace(strictKafka, change[0], change[1], 1)
+		if state == strictKafka {
 			t.Fatalf("%s: nothing was changed", name)
 		}
 		w, _ := factstest.Recognised(t, manifest)
-		for _, sheet := range policies.Facts(t.Context(), w, factstest.Described(t, around)) {
+		for _, sheet := range policies.Facts(t.Context(), w, factstest.Described(t, state)) {
 			if refused := factstest.Named(sheet)["refused"]; sheet.Subject == facts.Dial && refused != "" {
 				t.Errorf("%s: refused for %v", name, refused)
 			}

@@ -10,25 +10,25 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// entityOperatorTable is the fact table of an operator in a cluster's Entity Operator.
+// entityOperatorTable holds the facts about the Topic Operator or User Operator of a cluster.
 var entityOperatorTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.StrimziEntityOperator)},
-		"always the same",
+		"the subject name (constant)",
 		(*entityOperator).subject, (*entityOperator).root),
 	facts.Boolean("watches_elsewhere",
-		"whether its watchedNamespace is another one than that of the Kafka resource",
+		"whether its watchedNamespace differs from the Kafka resource's namespace",
 		(*entityOperator).watchesElsewhere, (*entityOperator).watchedPlace),
 	facts.Text("watched_namespace", nil,
-		"watchedNamespace; empty when it is not set",
+		"watchedNamespace; empty if unset",
 		(*entityOperator).watched, (*entityOperator).watchedPlace),
 	facts.Boolean("deletes_mesh_acls",
 		"whether it is a User Operator that deletes the ACLs of service accounts, in a cluster that has mesh identity or is migrating to it",
 		(*entityOperator).deletesMeshACLs, (*entityOperator).root),
 	facts.Text("mesh_identity", nil,
-		"the first service account with rights in the cluster, as a SPIFFE id: a super user, or whom a Job of the namespace gives an ACL; empty when there is none",
+		"the SPIFFE ID of the first service account that is a super user of the cluster or gets an ACL from a Job in the namespace; empty if there is none",
 		(*entityOperator).meshIdentity, (*entityOperator).root),
 	facts.Text("ignored_users", nil,
-		"STRIMZI_IGNORED_USERS_PATTERN of the User Operator, whose ACLs it leaves alone; empty when it is not set",
+		"the User Operator's STRIMZI_IGNORED_USERS_PATTERN, which matches the users whose ACLs it keeps; empty if unset",
 		(*entityOperator).ignoredUsers, (*entityOperator).ignoredUsersPlace),
 	facts.Boolean("ignored_users_set",
 		"whether the resource has that variable, even without a value",
@@ -49,14 +49,14 @@ var entityOperatorTable = []facts.Row{
 type entityOperator struct {
 	facts.Home
 	node *document.Node
-	// identity is a SPIFFE id that the cluster knows.
+	// identity is a SPIFFE ID that has permissions in the cluster.
 	identity string
 	ignored  strimzi.IgnoredUsers
 	risk     aclRisk
 }
 
-func (k *kafkaResource) entityOperators(ctx context.Context, around surroundings.Surroundings) (all []facts.Instance) {
-	accounts, ignored := k.serviceAccounts(ctx, around), strimzi.ReadIgnoredUsers(ctx, k.Root, k.Name.Namespace, around)
+func (k *kafkaResource) entityOperators(ctx context.Context, state surroundings.Surroundings) (all []facts.Instance) {
+	accounts, ignored := k.serviceAccounts(ctx, state), strimzi.ReadIgnoredUsers(ctx, k.Root, k.Name.Namespace, state)
 	for _, name := range []string{"topicOperator", "userOperator"} {
 		operator := &entityOperator{Home: k.Home, node: k.Root.At("spec", "entityOperator", name), identity: cmp.Or(accounts...), ignored: ignored}
 		if name == "userOperator" {
@@ -78,8 +78,8 @@ func (o *entityOperator) root() facts.Place         { return facts.At(o.node) }
 func (o *entityOperator) watched() any              { return o.node.Get("watchedNamespace").Text() }
 func (o *entityOperator) watchedPlace() facts.Place { return facts.Nearest(o.node, "watchedNamespace") }
 
-// watchesElsewhere takes a resource that does not say its own namespace for one that may be
-// anywhere.
+// watchesElsewhere returns false if the Kafka resource sets no namespace, because it could be
+// applied to any.
 func (o *entityOperator) watchesElsewhere() any {
 	own := o.Root.At("metadata", "namespace").Text()
 	return own != "" && o.watched() != "" && o.watched() != own
@@ -88,7 +88,7 @@ func (o *entityOperator) watchesElsewhere() any {
 func (o *entityOperator) meshIdentity() any { return o.identity }
 func (o *entityOperator) ignoredUsers() any { return o.ignored.Pattern }
 
-// ignoredUsersPlace is the value, or the list of variables that lacks it.
+// ignoredUsersPlace returns the variable's value, or the env list if it is unset.
 func (o *entityOperator) ignoredUsersPlace() facts.Place {
 	if entry := o.ignored.Entry; entry != nil {
 		return facts.Nearest(entry, "value")

@@ -10,27 +10,27 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// envoyPatchTable is the fact table of a patch of an EnvoyFilter.
+// envoyPatchTable holds the facts about an EnvoyFilter patch.
 var envoyPatchTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.EnvoyPatch)},
-		"always the same",
+		"the subject name (constant)",
 		(*envoyPatch).subject, (*envoyPatch).root),
 	facts.Text("filter", nil,
-		"the name of the filter that the patch brings, as in envoy.filters.network.kafka_broker",
+		"the name of the filter that the patch adds, such as envoy.filters.network.kafka_broker",
 		(*envoyPatch).filter, (*envoyPatch).filterPlace),
 	facts.Boolean("filter_is_built_in",
-		"whether Istio's own build of Envoy has that filter",
+		"whether Istio's Envoy build includes that filter",
 		(*envoyPatch).isBuiltIn, (*envoyPatch).filterPlace),
 }
 
-// notBuiltIn are Envoy's filters for Kafka, which are among its contributed ones. Istio
-// builds its proxy with a few of these only (bazel/extension_config in istio/proxy).
+// notBuiltIn lists Envoy's Kafka filters. They are contrib extensions, of which Istio's proxy
+// includes only a few (bazel/extension_config in istio/proxy).
 var notBuiltIn = map[string]bool{
 	"envoy.filters.network.kafka_broker": true,
 	"envoy.filters.network.kafka_mesh":   true,
 }
 
-// envoyPatch is one of the patches of an EnvoyFilter.
+// envoyPatch is one patch in an EnvoyFilter.
 type envoyPatch struct {
 	facts.Home
 	patch *document.Node
@@ -46,11 +46,11 @@ func envoyPatches(_ context.Context, in facts.Home, _ surroundings.Surroundings)
 	return all
 }
 
-// extensionForm takes the name of a filter from the type of its configuration, which decides since Envoy 1.22: the
-// name may be any.
+// extensionForm extracts a filter's name from its config type. Since Envoy 1.22, the type selects
+// the filter and the name is arbitrary.
 var extensionForm = regexp.MustCompile(`/envoy\.extensions\.(filters\.network\.[a-z_]+)\.v\d+\.`)
 
-// filterOf is the filter that a patch brings.
+// filterOf returns the name of the filter that a patch adds.
 func filterOf(patch *document.Node) string {
 	value := patch.At("patch", "value")
 	if found := extensionForm.FindStringSubmatch(value.At("typed_config", "@type").Text()); found != nil {
@@ -60,7 +60,7 @@ func filterOf(patch *document.Node) string {
 }
 
 func (p *envoyPatch) Named() facts.Subject { return facts.EnvoyPatch }
-func (p *envoyPatch) Called() string       { return "a patch of " + p.Name.String() }
+func (p *envoyPatch) Called() string       { return "a patch in " + p.Name.String() }
 func (p *envoyPatch) Within() facts.Home   { return p.Home }
 
 func (p *envoyPatch) subject() any      { return string(facts.EnvoyPatch) }

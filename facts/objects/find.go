@@ -1,5 +1,5 @@
-// Package objects has the facts of what is judged by itself: ACLs, users, topics, roles, and what the
-// containers of any pod do beside running Kafka or ZooKeeper.
+// Package objects computes the facts that do not belong to a Kafka or ZooKeeper process: ACLs,
+// users, topics, RBAC roles, connections, and the commands and settings of arbitrary pods.
 package objects
 
 import (
@@ -10,33 +10,32 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Classes are the classes of what is judged without a process.
+// Classes are the fact classes that this package computes.
 var Classes = []facts.Class{
-	{Subjects: []facts.Subject{facts.ACL}, Meaning: "an operation of an ACL: of a KafkaUser of Strimzi or Koperator, of a KafkaACL of Supertubes, or of the command kafka-acls in a pod", Table: aclTable},
-	{Subjects: []facts.Subject{facts.ClientSetting}, Meaning: "a setting that says which version of Kafka's protocol a client speaks, in a pod or a ConfigMap", Table: clientSettingTable},
-	{Subjects: []facts.Subject{facts.Connection}, Meaning: "a connection between the pods of manifests that certainly ends before Kafka or ZooKeeper sees it", Table: connectionTable},
-	{Subjects: []facts.Subject{facts.Dial}, Meaning: "a command of a pod by which it connects to others, to see whether they are there or to ask them something", Table: dialTable},
+	{Subjects: []facts.Subject{facts.ACL}, Meaning: "one operation of an ACL, from a Strimzi or Koperator KafkaUser, a Supertubes KafkaACL, or a kafka-acls command in a pod", Table: aclTable},
+	{Subjects: []facts.Subject{facts.ClientSetting}, Meaning: "a setting in a pod or ConfigMap that selects a client's Kafka protocol version", Table: clientSettingTable},
+	{Subjects: []facts.Subject{facts.Connection}, Meaning: "a connection between pods in the manifests that is blocked before it reaches Kafka or ZooKeeper", Table: connectionTable},
+	{Subjects: []facts.Subject{facts.Dial}, Meaning: "a command in a pod that opens a connection, as a port check or to send a request", Table: dialTable},
 	{Subjects: []facts.Subject{facts.Job}, Meaning: "the pod of a Job or CronJob that runs Kafka, ZooKeeper or their tools", Table: jobTable},
 	{Subjects: []facts.Subject{facts.MeshIdentity}, Meaning: "a reason why mesh identity does not work on a Kafka node, given the settings and the other nodes of its cluster", Table: identityProblemTable},
-	{Subjects: []facts.Subject{facts.Mirror}, Meaning: "what a MirrorMaker 2 copies from one cluster to another, by the file that a pod reads or by a KafkaMirrorMaker2 of Strimzi", Table: mirrorTable},
-	{Subjects: []facts.Subject{facts.Sidecar}, Meaning: "a native sidecar beside istio-proxy: Kroxylicious' in any pod, and all of a pod that runs Kafka or ZooKeeper", Table: sidecarTable},
-	{Subjects: []facts.Subject{facts.Streams}, Meaning: "a container of a Kafka Streams application whose instances tell each other where they are, by application.server", Table: streamsTable},
-	{Subjects: []facts.Subject{facts.Operator}, Meaning: "the pod of an operator: Strimzi's cluster operator, Koperator, or pravega's for ZooKeeper", Table: operatorTable},
-	{Subjects: []facts.Subject{facts.StrimziUser, facts.StrimziTopic, facts.KoperatorUser, facts.KoperatorTopic, facts.SupertubesACL}, Meaning: "a KafkaUser or KafkaTopic of Strimzi or Koperator, or a KafkaACL of Supertubes", Table: userTable},
-	{Subjects: []facts.Subject{facts.StrimziListener}, Meaning: "a listener of a Kafka resource of Strimzi", Table: strimziListenerTable},
-	{Subjects: []facts.Subject{facts.StrimziSuperUser}, Meaning: "an item of the superUsers of a Kafka resource of Strimzi", Table: strimziSuperUserTable},
-	{Subjects: []facts.Subject{facts.StrimziEntityOperator}, Meaning: "the Topic Operator or the User Operator of a Kafka resource of Strimzi", Table: entityOperatorTable},
-	{Subjects: []facts.Subject{facts.StrimziCompanion}, Meaning: "an Istio object that a Kafka resource of Strimzi lacks", Table: missingCompanionTable},
-	{Subjects: []facts.Subject{facts.Access}, Meaning: "a Role or RoleBinding, which may let somebody into the pods of its namespace", Table: accessTable},
-	{Subjects: []facts.Subject{facts.EnvoyPatch}, Meaning: "an item of an EnvoyFilter's configPatches that brings a filter for Kafka or ZooKeeper", Table: envoyPatchTable},
+	{Subjects: []facts.Subject{facts.Mirror}, Meaning: "a MirrorMaker 2 replication flow, from a pod's config file or a Strimzi KafkaMirrorMaker2", Table: mirrorTable},
+	{Subjects: []facts.Subject{facts.Sidecar}, Meaning: "a native sidecar other than istio-proxy: Kroxylicious in any pod, or any sidecar in a pod that runs Kafka or ZooKeeper", Table: sidecarTable},
+	{Subjects: []facts.Subject{facts.Streams}, Meaning: "a Kafka Streams container that advertises an address in application.server", Table: streamsTable},
+	{Subjects: []facts.Subject{facts.Operator}, Meaning: "the pod of Strimzi's Cluster Operator, Koperator, or Pravega's ZooKeeper operator", Table: operatorTable},
+	{Subjects: []facts.Subject{facts.StrimziUser, facts.StrimziTopic, facts.KoperatorUser, facts.KoperatorTopic, facts.SupertubesACL}, Meaning: "a Strimzi or Koperator KafkaUser or KafkaTopic, or a Supertubes KafkaACL", Table: userTable},
+	{Subjects: []facts.Subject{facts.StrimziListener}, Meaning: "a listener in a Strimzi Kafka resource", Table: strimziListenerTable},
+	{Subjects: []facts.Subject{facts.StrimziSuperUser}, Meaning: "a superUsers entry in a Strimzi Kafka resource", Table: strimziSuperUserTable},
+	{Subjects: []facts.Subject{facts.StrimziEntityOperator}, Meaning: "the Topic Operator or User Operator of a Strimzi Kafka resource", Table: entityOperatorTable},
+	{Subjects: []facts.Subject{facts.StrimziCompanion}, Meaning: "an Istio object that a Strimzi Kafka resource lacks", Table: missingCompanionTable},
+	{Subjects: []facts.Subject{facts.Access}, Meaning: "a Role or RoleBinding, which may grant access to the pods in its namespace", Table: accessTable},
+	{Subjects: []facts.Subject{facts.EnvoyPatch}, Meaning: "a configPatches entry in an EnvoyFilter that adds a Kafka or ZooKeeper filter", Table: envoyPatchTable},
 }
 
-// supertubesACL is a kind of objects that only write ACLs.
+// supertubesACL is the KafkaACL kind of Supertubes.
 var supertubesACL = surroundings.Kind{Group: "kafka.banzaicloud.io", Name: "KafkaACL"}
 
-// judged are the kinds of objects that are judged by themselves, without a process,
-// and how the subjects of one are found.
-var judged = map[surroundings.Kind]func(context.Context, facts.Home, surroundings.Surroundings) []facts.Instance{
+// finders maps each supported kind to the function that returns its instances.
+var finders = map[surroundings.Kind]func(context.Context, facts.Home, surroundings.Surroundings) []facts.Instance{
 	operators.StrimziMirrorMaker: strimziMirrors,
 	surroundings.EnvoyFilter:     envoyPatches,
 	surroundings.StrimziKafka:    strimziKafka,
@@ -60,10 +59,11 @@ var judged = map[surroundings.Kind]func(context.Context, facts.Home, surrounding
 	{Group: "batch", Name: "Job"}:        podCommands,
 }
 
-// Find finds what is to be judged of an object that runs no process.
-func Find(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
-	if of, ok := judged[surroundings.KindOf(in.Root)]; ok {
-		return of(ctx, in, around)
+// Find returns the instances to check in an object that runs no recognized process, or nil for an
+// unsupported kind.
+func Find(ctx context.Context, in facts.Home, state surroundings.Surroundings) []facts.Instance {
+	if of, ok := finders[surroundings.KindOf(in.Root)]; ok {
+		return of(ctx, in, state)
 	}
 	return nil
 }

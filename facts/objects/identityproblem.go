@@ -21,7 +21,7 @@ const (
 
 var identityProblemTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.MeshIdentity)},
-		"always the same",
+		"the subject name (constant)",
 		func(*IdentityProblem) any { return string(facts.MeshIdentity) }, (*IdentityProblem).place),
 	facts.Text("problem", []string{"", IdentitySkipped, IdentityLost, IdentityTrustDomain, IdentitySuperUser, IdentityPluginPinned, IdentityWidened},
 		"skipped: identity was requested and not applied; lost: admission denies the pod; trust-domain: a setting contradicts the mesh; super-user: one node is not a super user of another; plugin-pinned: the plugin may be too old for the Kafka version; widened: the phase makes ANONYMOUS a super user",
@@ -46,13 +46,13 @@ type IdentityProblem struct {
 	At             facts.Place
 }
 
-// Named is the subject by which rules select it.
+// Named implements facts.Instance.
 func (*IdentityProblem) Named() facts.Subject { return facts.MeshIdentity }
 
-// Called is its name in error messages.
+// Called implements facts.Instance.
 func (p *IdentityProblem) Called() string { return "the mesh identity of " + p.Name.String() }
 
-// Within is the pod, workload or operator resource.
+// Within returns the pod, workload or operator resource.
 func (p *IdentityProblem) Within() facts.Home { return p.Home }
 
 func (p *IdentityProblem) place() facts.Place { return p.At }

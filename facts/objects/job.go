@@ -14,46 +14,46 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// jobTable is the fact table of a pod that has to come to an end.
+// jobTable holds the facts about the pod of a Job.
 var jobTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Job)},
-		"always the same",
+		"the subject name (constant)",
 		(*job).subject, (*job).pod),
 	facts.Text("in_mesh", facts.Answers,
 		"whether the pod will have a sidecar",
 		(*job).inMesh, (*job).pod),
 	facts.Text("sidecar", []string{"native", "classic", "unknown"},
-		"how the pod carries its proxy, by what is there or by its annotation; unknown when the mesh decides",
+		"the sidecar type, from the injected container or the annotation; unknown if the mesh default applies",
 		(*job).sidecar, (*job).sidecarPlace),
 	facts.Boolean("quits_proxy",
-		"whether some container of the pod tells the proxy to quit",
+		"whether a container in the pod stops the sidecar",
 		(*job).quitsProxy, (*job).pod),
 }
 
-// job is a pod that has to come to an end.
+// job is a pod that must run to completion.
 type job struct {
 	facts.Home
 	*workload.Workload
 	membership mesh.Membership
 }
 
-// jobs is the pod of a Job, if it has to do with Kafka.
-func jobs(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) []facts.Instance {
-	if !isOfJob(w) || len(w.Processes) == 0 && !isAboutKafka(w) && len(dials(ctx, w, in, around)) == 0 {
+// jobs returns the workload as a job if it is a Job or CronJob related to Kafka.
+func jobs(ctx context.Context, w *workload.Workload, in facts.Home, state surroundings.Surroundings) []facts.Instance {
+	if !isJob(w) || len(w.Processes) == 0 && !isKafkaRelated(w) && len(dials(ctx, w, in, state)) == 0 {
 		return nil
 	}
-	return []facts.Instance{&job{in, w, w.InMesh(ctx, around)}}
+	return []facts.Instance{&job{in, w, w.InMesh(ctx, state)}}
 }
 
-// isAboutKafka reports whether a pod runs tools of Kafka, or belongs to an operator or a chart of Kafka
-// or ZooKeeper by its name or account.
-func isAboutKafka(w *workload.Workload) bool {
+// isKafkaRelated reports whether a pod runs Kafka tools, or its name or service account mentions
+// Kafka or ZooKeeper.
+func isKafkaRelated(w *workload.Workload) bool {
 	called := strings.ToLower(w.Object.Name + " " + w.Pod.At("spec", "serviceAccountName").Text())
 	return strings.Contains(called, "kafka") || strings.Contains(called, "zookeeper") ||
 		slices.ContainsFunc(w.Containers(), func(c *document.Node) bool { return workload.Mentions(c, catalogue.KafkaTools...) })
 }
 
-func isOfJob(w *workload.Workload) bool {
+func isJob(w *workload.Workload) bool {
 	kind := w.Object.Kind
 	if owner := workload.ControllerOf(w.Root); kind == "Pod" && owner != nil {
 		kind = owner.Get("kind").Text()
@@ -72,8 +72,8 @@ func (j *job) sidecar() any     { return pods.SidecarKind(j.Workload) }
 
 func (j *job) sidecarPlace() facts.Place { return pods.SidecarPlace(j.Workload) }
 
-// quitsProxy looks for the agent's own way to be told, and for the wrappers that use it:
-// scuttle and Envoy Preflight.
+// quitsProxy looks for the agent's quitquitquit endpoint and for the wrappers that call it, scuttle
+// and Envoy Preflight.
 func (j *job) quitsProxy() any {
 	return slices.ContainsFunc(j.Containers(), func(container *document.Node) bool {
 		return workload.Mentions(container, "quitquitquit", "scuttle", "envoy-preflight") || document.EnvEntry(container, "ISTIO_QUIT_API") != nil

@@ -13,35 +13,35 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-func koperatorUsers(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
+func koperatorUsers(ctx context.Context, in facts.Home, state surroundings.Surroundings) []facts.Instance {
 	one := &user{
-		Home: in, kind: facts.KoperatorUser, acls: koperatorACLs(ctx, in, around), grants: facts.Nearest(in.Root, "spec", "topicGrants"),
-		cluster: koperatorCluster(ctx, in, around),
+		Home: in, kind: facts.KoperatorUser, acls: koperatorACLs(ctx, in, state), grants: facts.Nearest(in.Root, "spec", "topicGrants"),
+		cluster: koperatorCluster(ctx, in, state),
 	}
-	return append([]facts.Instance{one}, finishACLs(ctx, one.acls, around)...)
+	return append([]facts.Instance{one}, finishACLs(ctx, one.acls, state)...)
 }
 
-func koperatorTopics(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
-	return []facts.Instance{&user{Home: in, kind: facts.KoperatorTopic, grants: facts.Nearest(in.Root, "spec"), cluster: koperatorCluster(ctx, in, around)}}
+func koperatorTopics(ctx context.Context, in facts.Home, state surroundings.Surroundings) []facts.Instance {
+	return []facts.Instance{&user{Home: in, kind: facts.KoperatorTopic, grants: facts.Nearest(in.Root, "spec"), cluster: koperatorCluster(ctx, in, state)}}
 }
 
-// referencedNamespace is where Koperator looks for the cluster of an object: in the namespace
-// that it names, or in its own.
+// referencedNamespace returns the namespace in which Koperator looks for an object's cluster:
+// spec.clusterRef.namespace, or else the object's own.
 func referencedNamespace(in facts.Home) string {
 	return cmp.Or(in.Root.At("spec", "clusterRef", "namespace").Text(), in.Name.Namespace)
 }
 
-// koperatorCluster finds the KafkaCluster of a KafkaUser, a KafkaTopic or a KafkaACL.
-func koperatorCluster(ctx context.Context, in facts.Home, around surroundings.Surroundings) userCluster {
+// koperatorCluster looks up the KafkaCluster of a KafkaUser, KafkaTopic or KafkaACL.
+func koperatorCluster(ctx context.Context, in facts.Home, state surroundings.Surroundings) userCluster {
 	namespace := referencedNamespace(in)
 	cluster := userCluster{
 		name: in.Root.At("spec", "clusterRef", "name").Text(), authorizes: mesh.Unknown,
 		at: facts.Nearest(in.Root, "spec", "clusterRef", "name"), in: facts.Nearest(in.Root, "spec", "clusterRef", "namespace"),
 	}
-	cluster.far = farCluster(ctx, in, around, surroundings.KoperatorCluster, namespace, cluster.name, func(surroundings.Object) bool { return false })
-	if found, known := around.Object(ctx, surroundings.KoperatorCluster, namespace, cluster.name); known == surroundings.Found {
+	cluster.foundIn = misplacedCluster(ctx, in, state, surroundings.KoperatorCluster, namespace, cluster.name, func(surroundings.Object) bool { return false })
+	if found, known := state.Object(ctx, surroundings.KoperatorCluster, namespace, cluster.name); known == surroundings.Found {
 		spec := found.Root.Get("spec")
-		cluster.authorizedBy(setsAuthorizer(spec))
+		cluster.setAuthorizes(setsAuthorizer(spec))
 		if version := koperatorVersion.FindStringSubmatch(spec.Get("clusterImage").Text()); version != nil {
 			cluster.version = version[1]
 		}
@@ -49,11 +49,11 @@ func koperatorCluster(ctx context.Context, in facts.Home, around surroundings.Su
 	return cluster
 }
 
-// koperatorVersion finds the version of Kafka behind that of Scala, as in kafka:2.13-3.9.2.
+// koperatorVersion matches the Kafka version after the Scala version, as in kafka:2.13-3.9.2.
 var koperatorVersion = regexp.MustCompile(`:2\.1[0-3]-(\d+\.\d+\.\d+)`)
 
-// setsAuthorizer reports whether the brokers of a KafkaCluster, or one of them, are given an
-// authorizer. Koperator gives them none itself.
+// setsAuthorizer reports whether a KafkaCluster configures an authorizer for any broker. Koperator
+// sets none by default.
 func setsAuthorizer(spec *document.Node) bool {
 	for _, broker := range append([]*document.Node{spec}, spec.Get("brokers").Items()...) {
 		for line := range strings.Lines(broker.Get("readOnlyConfig").Text()) {
@@ -65,15 +65,15 @@ func setsAuthorizer(spec *document.Node) bool {
 	return false
 }
 
-// namesake finds the KafkaUser of the same name in the namespace of the cluster, if that is
-// another one, and for the same cluster.
-func namesake(ctx context.Context, in facts.Home, around surroundings.Surroundings) string {
+// collidingUser returns a KafkaUser with the same name and cluster in the cluster's namespace, if
+// that is not this user's namespace.
+func collidingUser(ctx context.Context, in facts.Home, state surroundings.Surroundings) string {
 	cluster := in.Root.At("spec", "clusterRef")
 	namespace := cluster.Get("namespace").Text()
 	if namespace == "" || namespace == in.Name.Namespace {
 		return ""
 	}
-	other, known := around.Object(ctx, surroundings.KoperatorUser, namespace, in.Name.Name)
+	other, known := state.Object(ctx, surroundings.KoperatorUser, namespace, in.Name.Name)
 	theirs := other.Root.At("spec", "clusterRef")
 	if known != surroundings.Found || theirs.Get("name").Text() != cluster.Get("name").Text() || cmp.Or(theirs.Get("namespace").Text(), namespace) != namespace {
 		return ""
@@ -81,13 +81,13 @@ func namesake(ctx context.Context, in facts.Home, around surroundings.Surroundin
 	return namespace + "/" + in.Name.Name
 }
 
-// koperatorPrincipal is what brokers call a KafkaUser, by its certificate.
+// koperatorPrincipal returns a KafkaUser's principal, which comes from its certificate.
 func koperatorPrincipal(in facts.Home) string { return "User:CN=" + in.Name.Name }
 
-// koperatorACLs are the topic grants of a KafkaUser. One without a certificate is for whom
-// the mesh has proved.
-func koperatorACLs(ctx context.Context, in facts.Home, around surroundings.Surroundings) (all []*acl) {
-	same := namesake(ctx, in, around)
+// koperatorACLs returns a KafkaUser's topic grants. A user without a certificate stands for a mesh
+// identity.
+func koperatorACLs(ctx context.Context, in facts.Home, state surroundings.Surroundings) (all []*acl) {
+	same := collidingUser(ctx, in, state)
 	for _, grant := range in.Root.At("spec", "topicGrants").Items() {
 		all = append(all, &acl{
 			Home: in, origin: "koperator", principal: koperatorPrincipal(in), permission: "allow", resource: "topic", host: "*",

@@ -17,40 +17,40 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// mirrorTable is the fact table of a mirror.
+// mirrorTable holds the facts about a replication flow.
 var mirrorTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Mirror)},
-		"always the same",
+		"the subject name (constant)",
 		(*mirror).subject, (*mirror).place),
 	facts.Text("source", nil,
-		"the name that MirrorMaker has for the cluster from which it copies",
+		"the alias of the source cluster",
 		(*mirror).sourceName, (*mirror).place),
 	facts.Text("target", nil,
-		"the name of the cluster to which it copies",
+		"the alias of the target cluster",
 		(*mirror).targetName, (*mirror).place),
 	facts.Text("address", nil,
-		"the address of the source, as it is written",
+		"the source's bootstrap servers, as written",
 		(*mirror).address, (*mirror).place),
 	facts.Text("reads_itself", []string{"", "topics", "records"},
-		"what grows without end because both are one cluster, and it copies what it has written: topics, or the records of each topic where copies keep their names; empty where it does not, or nobody can tell",
+		"what grows without bound because source and target are the same cluster: topics, or records if topic names are preserved; empty if there is no loop or it is unknown",
 		(*mirror).readsItself, (*mirror).place),
 }
 
-// mirror is what a MirrorMaker 2 copies from one cluster to another.
+// mirror is a MirrorMaker 2 replication flow from one cluster to another.
 type mirror struct {
 	facts.Home
 	from, to string
-	// source and target are addresses of brokers, and at is where the source is written.
+	// source and target are bootstrap server lists, and at is the position of source.
 	source, target string
 	at             script.Place
-	// settings are those of the file that MirrorMaker reads.
+	// settings returns a property from MirrorMaker's config.
 	settings func(name string) string
-	// same reports whether both are one cluster.
+	// same reports whether source and target are the same cluster.
 	same func() bool
 }
 
-// mirrors finds what the MirrorMakers of a pod copy.
-func mirrors(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) (all []facts.Instance) {
+// mirrors returns the replication flows of a pod's MirrorMaker processes.
+func mirrors(ctx context.Context, w *workload.Workload, in facts.Home, state surroundings.Surroundings) (all []facts.Instance) {
 	for _, process := range w.Processes {
 		clusters, _ := process.Property("clusters")
 		if process.Role != catalogue.MirrorMaker || !clusters.Known {
@@ -64,13 +64,13 @@ func mirrors(ctx context.Context, w *workload.Workload, in facts.Home, around su
 			setting, _ := process.Property(cluster + ".bootstrap.servers")
 			return setting.Value, setting.Place
 		}
-		all = append(all, mirrorsBetween(ctx, in, around, strings.FieldsFunc(clusters.Value, isBetween), settings, address)...)
+		all = append(all, mirrorsBetween(ctx, in, state, strings.FieldsFunc(clusters.Value, isListSeparator), settings, address)...)
 	}
 	return all
 }
 
-// strimziMirrors finds the same in a KafkaMirrorMaker2 of Strimzi's.
-func strimziMirrors(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
+// strimziMirrors returns the replication flows of a Strimzi KafkaMirrorMaker2.
+func strimziMirrors(ctx context.Context, in facts.Home, state surroundings.Surroundings) []facts.Instance {
 	spec := in.Root.Get("spec")
 	clusters := append(spec.Get("clusters").Items(), spec.Get("target"))
 	for _, one := range spec.Get("mirrors").Items() {
@@ -84,16 +84,16 @@ func strimziMirrors(ctx context.Context, in facts.Home, around surroundings.Surr
 	}
 	read := operators.ReadClient(in.Root)
 	address := func(cluster string) (string, script.Place) { return places[cluster].Node.Text(), places[cluster] }
-	return mirrorsBetween(ctx, in, around, slices.Sorted(maps.Keys(places)), func(name string) string { return read.Settings[name] }, address)
+	return mirrorsBetween(ctx, in, state, slices.Sorted(maps.Keys(places)), func(name string) string { return read.Settings[name] }, address)
 }
 
-func isBetween(r rune) bool { return r == ',' || r == ' ' }
+func isListSeparator(r rune) bool { return r == ',' || r == ' ' }
 
-// maxClusters bounds those of one MirrorMaker.
+// maxClusters is the maximum number of clusters checked per MirrorMaker.
 const maxClusters = 32
 
 func mirrorsBetween(
-	ctx context.Context, in facts.Home, around surroundings.Surroundings, clusters []string, settings func(string) string, address func(string) (string, script.Place),
+	ctx context.Context, in facts.Home, state surroundings.Surroundings, clusters []string, settings func(string) string, address func(string) (string, script.Place),
 ) (all []facts.Instance) {
 	clusters = clusters[:min(len(clusters), maxClusters)]
 	for _, from := range clusters {
@@ -104,24 +104,25 @@ func mirrorsBetween(
 			m := &mirror{Home: in, from: from, to: to, settings: settings}
 			m.source, m.at = address(from)
 			m.target, _ = address(to)
-			m.same = func() bool { return isSameCluster(ctx, around, m.source, m.target, in.Name.Namespace) }
+			m.same = func() bool { return isSameCluster(ctx, state, m.source, m.target, in.Name.Namespace) }
 			all = append(all, m)
 		}
 	}
 	return all
 }
 
-// isSameCluster reports whether two lists of brokers have an address in common, or Services before the same pods.
-func isSameCluster(ctx context.Context, around surroundings.Surroundings, one, other, namespace string) bool {
-	for _, a := range strings.FieldsFunc(one, isBetween) {
-		for _, b := range strings.FieldsFunc(other, isBetween) {
+// isSameCluster reports whether two bootstrap server lists share an address, or use Services that
+// select the same pods.
+func isSameCluster(ctx context.Context, state surroundings.Surroundings, one, other, namespace string) bool {
+	for _, a := range strings.FieldsFunc(one, isListSeparator) {
+		for _, b := range strings.FieldsFunc(other, isListSeparator) {
 			if strings.EqualFold(a, b) {
 				return true
 			}
 			host, _, _ := strings.Cut(a, ":")
 			otherHost, _, _ := strings.Cut(b, ":")
-			service, known := mesh.ResolveHost(ctx, around, host, namespace)
-			otherService, otherKnown := mesh.ResolveHost(ctx, around, otherHost, namespace)
+			service, known := mesh.ResolveHost(ctx, state, host, namespace)
+			otherService, otherKnown := mesh.ResolveHost(ctx, state, otherHost, namespace)
 			if known != surroundings.Found || otherKnown != surroundings.Found || service.Namespace != otherService.Namespace {
 				continue
 			}
@@ -134,13 +135,14 @@ func isSameCluster(ctx context.Context, around surroundings.Surroundings, one, o
 	return false
 }
 
-// setting is one of the mirror, or else of all.
+// setting returns a property's per-flow value, else its global value, else otherwise.
 func (m *mirror) setting(name, otherwise string) string {
 	return cmp.Or(m.settings(m.from+"->"+m.to+"."+name), m.settings(name), otherwise)
 }
 
-// readsItself asks for topics that are copied, and whose copies are copied again. MirrorMaker only passes over what came
-// from the target by its name (isCycle of MirrorSourceConnector.java).
+// readsItself looks for a replicated topic whose remote topic also matches the topic filter.
+// MirrorMaker only skips topics that carry the target's alias (isCycle in
+// MirrorSourceConnector.java).
 func (m *mirror) readsItself() any {
 	if m.source == "" || m.target == "" || !m.same() {
 		return ""
@@ -149,11 +151,11 @@ func (m *mirror) readsItself() any {
 		return "records"
 	}
 	patterns := m.setting("topics", ".*")
-	chosen, err := regexp.Compile("^(?:" + strings.Join(strings.FieldsFunc(patterns, isBetween), "|") + ")$")
+	chosen, err := regexp.Compile("^(?:" + strings.Join(strings.FieldsFunc(patterns, isListSeparator), "|") + ")$")
 	if err != nil {
 		return ""
 	}
-	for _, pattern := range strings.FieldsFunc(patterns, func(r rune) bool { return isBetween(r) || r == '|' }) {
+	for _, pattern := range strings.FieldsFunc(patterns, func(r rune) bool { return isListSeparator(r) || r == '|' }) {
 		topic := cmp.Or(strings.NewReplacer(".*", "", ".+", "x", `\.`, ".").Replace(pattern), "x")
 		if chosen.MatchString(topic) && chosen.MatchString(m.from+m.setting("replication.policy.separator", ".")+topic) {
 			return "topics"

@@ -28,12 +28,12 @@ func TestAMirrorReadsWhatItWrites(t *testing.T) {
 		{"no expression", "kafka:9092", "kafka:9092", "(", "", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			around := factstest.Described(t, services)
+			state := factstest.Described(t, services)
 			manifest := fmt.Sprintf("apiVersion: kafka.strimzi.io/v1\nkind: KafkaMirrorMaker2\nmetadata: {name: m, namespace: kafka}\n"+
 				"spec: {target: {alias: there, bootstrapServers: %q}, mirrors: [{source: {alias: here, bootstrapServers: %q}, topicsPattern: %q, sourceConnector: {config: {%s}}}]}\n",
 				test.target, test.source, test.topics, test.config)
 			found := false
-			for _, sheet := range policies.ObjectFacts(t.Context(), factstest.Read(t, manifest).Root, "", around) {
+			for _, sheet := range policies.ObjectFacts(t.Context(), factstest.Read(t, manifest).Root, "", state) {
 				if values := factstest.Named(sheet); sheet.Subject == facts.Mirror {
 					found = true
 					if values["reads_itself"] != test.want || values["source"] != "here" || values["target"] != "there" {

@@ -20,25 +20,25 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// operatorTable is the fact table of the pod of an operator.
+// operatorTable holds the facts about an operator's pod.
 var operatorTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Operator)},
-		"always the same",
+		"the subject name (constant)",
 		(*operator).subject, (*operator).pod),
 	facts.Text("in_mesh", facts.Answers,
 		"whether the pod will have a sidecar",
 		(*operator).inMesh, (*operator).inMeshPlace),
 	facts.Text("strict_cluster", nil,
-		"the first cluster that it looks after, of those that documents describe, whose servers demand mTLS of it; empty when there is none",
+		"the first cluster in the input that it manages and whose servers require mTLS; empty if there is none",
 		(*operator).strictCluster, (*operator).inMeshPlace),
 	facts.Boolean("cut_off",
 		"whether there is such a cluster and the pod has no sidecar",
 		(*operator).cutOff, (*operator).inMeshPlace),
 	facts.Text("because", nil,
-		"why it is cut off; empty when it is not",
+		"why it is cut off; empty if it is not",
 		(*operator).because, (*operator).inMeshPlace),
 	facts.Text("mend", nil,
-		"the fix, with all ports that the operator needs; empty when it is not cut off",
+		"the fix, with all ports that the operator needs; empty if it is not cut off",
 		(*operator).fix, (*operator).inMeshPlace),
 	facts.Text("client_kind", []string{string(OperatorClient)},
 		"always operator, as for an operator's connection",
@@ -57,25 +57,25 @@ type operator struct {
 	strict func() (cluster verdict.Object, ports []int)
 }
 
-// operatorKind is what is known of one operator, wherever it runs.
+// operatorKind describes how to recognize an operator and what it connects to.
 type operatorKind struct {
-	// program is what its container runs, and option one that this program alone has; empty
-	// where the name says enough.
+	// program is the container's command, and option is a flag unique to it. option is empty if the
+	// program name is enough.
 	program, option string
-	// watched is the variable or the option that says for which namespaces.
+	// watched is the variable or flag that lists the watched namespaces.
 	watched  string
 	clusters surroundings.Kind
-	// servers is the role of the pods to which it connects.
+	// servers is the role of the pods that it connects to.
 	servers catalogue.Role
 	port    func(cluster *document.Node) int
-	// labels are those of these pods, by the name of the cluster.
+	// labels returns those pods' labels for a cluster name.
 	labels func(name string) map[string]string
 }
 
-// operatorKinds are the operators other than Strimzi's that connect to their servers by themselves.
-// Sources: pkg/util/client/common.go of
-// banzaicloud/koperator; controllers/zookeepercluster_controller.go of
-// pravega/zookeeper-operator; the charts of both.
+// operatorKinds are the operators other than Strimzi's that connect directly to their servers.
+// Sources: pkg/util/client/common.go in banzaicloud/koperator,
+// controllers/zookeepercluster_controller.go in pravega/zookeeper-operator, and both projects'
+// charts.
 var operatorKinds = []operatorKind{
 	{
 		program: "manager", option: "--cert-manager-namespace", watched: "--namespaces", clusters: surroundings.KoperatorCluster, servers: catalogue.Broker,
@@ -89,7 +89,7 @@ var operatorKinds = []operatorKind{
 	},
 }
 
-// koperatorPort is that of the listener that brokers have for each other.
+// koperatorPort returns the port of the inter-broker listener, or 0.
 func koperatorPort(cluster *document.Node) int {
 	listeners := cluster.At("spec", "listenersConfig")
 	for _, listener := range slices.Concat(listeners.Get("internalListeners").Items(), listeners.Get("externalListeners").Items()) {
@@ -109,30 +109,30 @@ func pravegaPort(cluster *document.Node) int {
 	return 2181
 }
 
-func operatorPods(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) []facts.Instance {
-	strict := strictSearch(ctx, in, around)
+func operatorPods(ctx context.Context, w *workload.Workload, in facts.Home, state surroundings.Surroundings) []facts.Instance {
+	strict := strictSearch(ctx, in, state)
 	if strict == nil {
 		return nil
 	}
-	return []facts.Instance{&operator{Home: in, Workload: w, membership: w.InMesh(ctx, around), strict: sync.OnceValues(strict)}}
+	return []facts.Instance{&operator{Home: in, Workload: w, membership: w.InMesh(ctx, state), strict: sync.OnceValues(strict)}}
 }
 
-// RunsOperator reports whether the pods of an object run one of the operators that rules know.
+// RunsOperator reports whether an object's pods run a supported operator.
 func RunsOperator(root *document.Node) bool {
 	return strictSearch(context.Background(), facts.HomeOf(surroundings.Object{Root: root}, ""), surroundings.None{}) != nil
 }
 
 // strictSearch returns the search for operator.strict, or nil for an object that runs no operator.
-func strictSearch(ctx context.Context, in facts.Home, around surroundings.Surroundings) func() (verdict.Object, []int) {
+func strictSearch(ctx context.Context, in facts.Home, state surroundings.Surroundings) func() (verdict.Object, []int) {
 	if found := strimzi.ReadOperator(in.Object, in.Name.Namespace); found != nil {
-		return func() (verdict.Object, []int) { return strictResource(ctx, found, around) }
+		return func() (verdict.Object, []int) { return strictResource(ctx, found, state) }
 	}
 	for i := range operatorKinds {
 		kind := &operatorKinds[i]
 		for _, command := range workload.Commands(in.Root, kind.program) {
 			if options := script.ReadOptions(command.Words[1:]); kind.option == "" || options.First(kind.option) != nil {
 				return func() (verdict.Object, []int) {
-					return kind.strictCluster(ctx, kind.watchedBy(command.Container, options, in.Name.Namespace, around), around)
+					return kind.strictCluster(ctx, kind.watchedNamespaces(command.Container, options, in.Name.Namespace, state), state)
 				}
 			}
 		}
@@ -141,17 +141,17 @@ func strictSearch(ctx context.Context, in facts.Home, around surroundings.Surrou
 }
 
 // strictResource finds the first resource whose pods reject Strimzi's operator if it has no sidecar.
-func strictResource(ctx context.Context, operator *strimzi.Operator, around surroundings.Surroundings) (verdict.Object, []int) {
+func strictResource(ctx context.Context, operator *strimzi.Operator, state surroundings.Surroundings) (verdict.Object, []int) {
 	for _, kind := range strimzi.Kinds {
-		for _, namespace := range around.NamespacesWith(kind, "") {
-			resources, _ := around.Objects(ctx, kind, namespace)
+		for _, namespace := range state.NamespacesWith(kind, "") {
+			resources, _ := state.Objects(ctx, kind, namespace)
 			for _, resource := range resources {
 				if !operator.Manages(resource.Root, namespace) {
 					continue
 				}
-				m := strimzi.Describe(ctx, resource, namespace, around)
+				m := strimzi.Describe(ctx, resource, namespace, state)
 				var ports []int
-				for _, to := range m.StrictTargets(ctx, around) {
+				for _, to := range m.StrictTargets(ctx, state) {
 					ports = append(ports, strimzi.OperatorPorts(to.Group.Component)...)
 				}
 				if ports != nil {
@@ -163,11 +163,11 @@ func strictResource(ctx context.Context, operator *strimzi.Operator, around surr
 	return verdict.Object{}, nil
 }
 
-func (k *operatorKind) strictCluster(ctx context.Context, namespaces []string, around surroundings.Surroundings) (verdict.Object, []int) {
+func (k *operatorKind) strictCluster(ctx context.Context, namespaces []string, state surroundings.Surroundings) (verdict.Object, []int) {
 	for _, namespace := range namespaces {
-		clusters, _ := around.Objects(ctx, k.clusters, namespace)
+		clusters, _ := state.Objects(ctx, k.clusters, namespace)
 		for _, object := range clusters {
-			if cluster := facts.HomeOf(object, namespace); k.isRefused(ctx, cluster, around) {
+			if cluster := facts.HomeOf(object, namespace); k.requiresMTLS(ctx, cluster, state) {
 				return cluster.Name, []int{k.port(cluster.Root)}
 			}
 		}
@@ -175,15 +175,15 @@ func (k *operatorKind) strictCluster(ctx context.Context, namespaces []string, a
 	return verdict.Object{}, nil
 }
 
-// watchedBy lists the namespaces that an operator looks after. One that names none looks
-// after all.
-func (k *operatorKind) watchedBy(container *document.Node, given script.Options, own string, around surroundings.Surroundings) []string {
+// watchedNamespaces returns the namespaces that an operator watches. If none is configured, it
+// watches all of them.
+func (k *operatorKind) watchedNamespaces(container *document.Node, given script.Options, own string, state surroundings.Surroundings) []string {
 	variable := document.EnvEntry(container, k.watched)
 	if source := variable.Get("valueFrom"); source != nil {
 		if source.At("fieldRef", "fieldPath").Text() == "metadata.namespace" {
 			return []string{own}
 		}
-		return nil // it is written where nobody can look
+		return nil // the value comes from a source that cannot be read
 	}
 	var all []string
 	for name := range strings.SplitSeq(given.First(k.watched).Or(variable.Get("value").Text()), ",") {
@@ -192,17 +192,17 @@ func (k *operatorKind) watchedBy(container *document.Node, given script.Options,
 		}
 	}
 	if all == nil {
-		return around.NamespacesWith(k.clusters, "")
+		return state.NamespacesWith(k.clusters, "")
 	}
 	return all
 }
 
-// isRefused reports whether the servers of a cluster certainly have sidecars that demand the
-// mesh's mTLS of the operator.
-func (k *operatorKind) isRefused(ctx context.Context, cluster facts.Home, around surroundings.Surroundings) bool {
+// requiresMTLS reports whether a cluster's servers are known to have sidecars that require mTLS on
+// the operator's port.
+func (k *operatorKind) requiresMTLS(ctx context.Context, cluster facts.Home, state surroundings.Surroundings) bool {
 	port := k.port(cluster.Root)
 	read := operators.ReadResource(cluster.Root)
-	if port == 0 || read == nil || mesh.OfNamespace(ctx, cluster.Name.Namespace, around) != mesh.Yes {
+	if port == 0 || read == nil || mesh.OfNamespace(ctx, cluster.Name.Namespace, state) != mesh.Yes {
 		return false
 	}
 	refused := false
@@ -212,10 +212,10 @@ func (k *operatorKind) isRefused(ctx context.Context, cluster facts.Home, around
 			continue
 		}
 		labels := k.labelsOf(cluster.Name.Name, part)
-		if passesProxyBy(part.Node.At(part.Annotations...), port) || labels.Get(injectLabel).Text() == "false" {
+		if excludedFromSidecar(part.Node.At(part.Annotations...), port) || labels.Get(injectLabel).Text() == "false" {
 			return false
 		}
-		demanded, known := mesh.PeerMode(ctx, around, mesh.Inbound{Namespace: cluster.Name.Namespace, Labels: labels, Port: port})
+		demanded, known := mesh.PeerMode(ctx, state, mesh.Inbound{Namespace: cluster.Name.Namespace, Labels: labels, Port: port})
 		if known != surroundings.Found || demanded.Mode != "STRICT" {
 			return false
 		}
@@ -224,10 +224,10 @@ func (k *operatorKind) isRefused(ctx context.Context, cluster facts.Home, around
 	return refused
 }
 
-// injectLabel decides about the sidecar of a pod; as an annotation it did so before.
+// injectLabel controls sidecar injection. It is also honored as a legacy annotation.
 const injectLabel = "sidecar.istio.io/inject"
 
-// labelsOf are the labels of the pods that an operator makes of a part of its resource.
+// labelsOf returns the labels of the pods that an operator creates for a part of its resource.
 func (k *operatorKind) labelsOf(cluster string, part *operators.Part) *document.Node {
 	var all []*document.Node
 	for name, value := range k.labels(cluster) {
@@ -239,8 +239,9 @@ func (k *operatorKind) labelsOf(cluster string, part *operators.Part) *document.
 	return document.NewMapping(all...)
 }
 
-// passesProxyBy reports whether annotations keep a port, or the whole pod, from the proxy.
-func passesProxyBy(annotations *document.Node, port int) bool {
+// excludedFromSidecar reports whether annotations exclude a port, or the whole pod, from the
+// sidecar.
+func excludedFromSidecar(annotations *document.Node, port int) bool {
 	if annotations == nil {
 		return false
 	}
@@ -273,7 +274,7 @@ func (o *operator) because() any {
 	if o.cutOff() == false {
 		return ""
 	}
-	return fmt.Sprintf("this operator has no istio-proxy, and the servers of %s accept only mTLS", o.strictCluster())
+	return fmt.Sprintf("this operator has no sidecar, but the servers of %s accept only mTLS", o.strictCluster())
 }
 
 func (o *operator) fix() any {

@@ -12,7 +12,7 @@ import (
 func TestOperatorsAndTheirBrokers(t *testing.T) {
 	const (
 		deployed = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: operator, namespace: operators}, spec: {template: {spec: {containers: [{name: o, args: [/opt/strimzi/bin/cluster_operator_run.sh], env: [{name: STRIMZI_NAMESPACE, value: "other,streams"}]}]}}}}`
-		around   = `
+		state    = `
 apiVersion: v1
 kind: Namespace
 metadata: {name: streams, labels: {istio-injection: enabled}}
@@ -49,7 +49,7 @@ spec: {mtls: {mode: STRICT}}
 		{"ports that bypass the proxy", "labels: {tier: data}", `annotations: {traffic.sidecar.istio.io/excludeInboundPorts: "9090,9091,8443"}`, ""},
 		{"a bypass that the pool's template replaces", "example.com/team: events", `traffic.sidecar.istio.io/excludeInboundPorts: "9090,9091,8443"`, "streams/events"},
 	} {
-		changed := strings.Replace(around, test.old, test.new, 1)
+		changed := strings.Replace(state, test.old, test.new, 1)
 		facts := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, deployed).Root, "", factstest.Described(t, changed))[0])
 		if facts["strict_cluster"] != test.want || facts["in_mesh"] != "no" {
 			t.Errorf("%s: strict_cluster is %q and in_mesh %v", test.name, facts["strict_cluster"], facts["in_mesh"])
@@ -63,7 +63,7 @@ spec: {mtls: {mode: STRICT}}
 		"valueFrom: {configMapKeyRef: {name: operator, key: namespaces}}": "",
 	} {
 		manifest := strings.Replace(deployed, `value: "other,streams"`, watched, 1)
-		if facts := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, manifest).Root, "", factstest.Described(t, around))[0]); facts["strict_cluster"] != want {
+		if facts := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, manifest).Root, "", factstest.Described(t, state))[0]); facts["strict_cluster"] != want {
 			t.Errorf("with %s strict_cluster is %q, want %q", watched, facts["strict_cluster"], want)
 		}
 	}
@@ -84,7 +84,7 @@ func TestOperatorsOfOthersAndTheirServers(t *testing.T) {
 	const (
 		koperator = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: operator, namespace: operators}, spec: {template: {spec: {containers: [{name: o, command: [/manager], args: [--cert-manager-namespace=certificates, "--namespaces=streams"]}]}}}}`
 		pravega   = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: operator, namespace: operators}, spec: {template: {spec: {containers: [{name: o, command: [zookeeper-operator], env: [{name: WATCH_NAMESPACE, value: streams}]}]}}}}`
-		around    = `
+		state     = `
 apiVersion: v1
 kind: Namespace
 metadata: {name: streams, labels: {istio-injection: enabled}}
@@ -112,22 +112,22 @@ spec: {selector: {matchLabels: {LABEL}}, portLevelMtls: {PORT: {mode: PERMISSIVE
 `
 	)
 	opened := func(label, port string) string {
-		return around + strings.NewReplacer("LABEL", label, "PORT", port).Replace(open)
+		return state + strings.NewReplacer("LABEL", label, "PORT", port).Replace(open)
 	}
-	for _, test := range []struct{ name, operator, around, want string }{
-		{"brokers of Koperator", koperator, around, "streams/events"},
+	for _, test := range []struct{ name, operator, state, want string }{
+		{"brokers of Koperator", koperator, state, "streams/events"},
 		{"another port that takes plaintext", koperator, opened("kafka_cr: events", "29093"), "streams/events"},
 		{"the port that takes plaintext", koperator, opened("kafka_cr: events", "29092"), ""},
 		{"the same by a label of the brokers' own", koperator, opened("tier: data", "29092"), ""},
-		{"a port that is kept from the proxy", koperator, strings.Replace(around, "brokerAnnotations: {}", "brokerAnnotations: {traffic.sidecar.istio.io/excludeInboundPorts: '29092'}", 1), ""},
-		{"a cluster without listeners", koperator, strings.Replace(around, "listenersConfig", "listeners", 1), ""},
+		{"a port that is kept from the proxy", koperator, strings.Replace(state, "brokerAnnotations: {}", "brokerAnnotations: {traffic.sidecar.istio.io/excludeInboundPorts: '29092'}", 1), ""},
+		{"a cluster without listeners", koperator, strings.Replace(state, "listenersConfig", "listeners", 1), ""},
 		{"an external listener for brokers", koperator, strings.Replace(opened("kafka_cr: events", "29093"), "internalListeners", "externalListeners", 1), "streams/events"},
-		{"a cluster without brokers", koperator, strings.Replace(around, "brokers:", "groups:", 1), ""},
-		{"servers of pravega's operator", pravega, around, "streams/zk"},
+		{"a cluster without brokers", koperator, strings.Replace(state, "brokers:", "groups:", 1), ""},
+		{"servers of pravega's operator", pravega, state, "streams/zk"},
 		{"its port that takes plaintext", pravega, opened("kind: ZookeeperMember", "2182"), ""},
 		{"the usual port", pravega, strings.Replace(opened("kind: ZookeeperMember", "2181"), "ports: ", "containers: ", 1), ""},
 	} {
-		facts := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, test.operator).Root, "", factstest.Described(t, test.around))[0])
+		facts := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, test.operator).Root, "", factstest.Described(t, test.state))[0])
 		if facts["strict_cluster"] != test.want {
 			t.Errorf("%s: strict_cluster is %q, want %q", test.name, facts["strict_cluster"], test.want)
 		}

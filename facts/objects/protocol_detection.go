@@ -5,8 +5,8 @@ import (
 	"github.com/sluice-dev/sluice/mesh"
 )
 
-// Of a port that a client in the mesh dials at servers outside of it nobody but the client's proxy has to
-// know the protocol.
+// protocolKind reports protocol detection for a mesh client of servers outside the mesh, where only
+// the client's sidecar needs the port's protocol.
 
 func (c *Connection) protocolKind() any {
 	if c.Guessed() != nil && Ending(c.Connection) == nil {
@@ -34,7 +34,7 @@ func (c *Connection) protocolPlace() facts.Place { return c.portPlace("name") }
 
 func (c *Connection) appProtocolPlace() facts.Place { return c.portPlace("appProtocol") }
 
-// portPlace is a field of the port of the Service.
+// portPlace returns the place of a field in the Service port.
 func (c *Connection) portPlace(field string) facts.Place {
 	guessed := c.Guessed()
 	if guessed == nil {

@@ -12,30 +12,30 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// sidecarTable is the fact table of a native sidecar beside istio-proxy.
+// sidecarTable holds the facts about a native sidecar other than istio-proxy.
 var sidecarTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Sidecar)},
-		"always the same",
+		"the subject name (constant)",
 		(*sidecar).subject, (*sidecar).place),
 	facts.Text("container", nil,
-		"its name, as in kroxylicious-proxy",
+		"the container name, such as kroxylicious-proxy",
 		(*sidecar).named, (*sidecar).place),
 	facts.Text("proxy", []string{"first", "later", "unknown"},
-		"whether istio-proxy starts before it; unknown where the mesh decides",
+		"whether istio-proxy starts before it; unknown if the sidecar type depends on the mesh default",
 		(*sidecar).proxy, (*sidecar).place),
 	facts.Number("startup_port",
-		"the port on which the kubelet asks it whether it has started, through the pod's redirection; 0 where it asks none, or none that is redirected",
+		"the port of its startup probe; 0 if it has no network probe or the port bypasses istio-proxy",
 		(*sidecar).startupPort, (*sidecar).place),
 	facts.Boolean("startup_refused",
-		"whether istio-proxy refuses that, because the port accepts only mTLS and Istio has not rewritten the probe",
+		"whether istio-proxy rejects that probe, because the port accepts only mTLS and Istio has not rewritten the probe",
 		(*sidecar).startupRefused, (*sidecar).place),
 	facts.Text("in_mesh", facts.Answers,
 		"whether the pod will have istio-proxy",
 		(*sidecar).inMesh, (*sidecar).place),
 }
 
-// sidecar is an init container that goes on running beside the application. The kubelet starts nothing
-// behind it before its startup probe has succeeded.
+// sidecar is an init container that keeps running alongside the application. The kubelet does not
+// start later containers until its startup probe succeeds.
 type sidecar struct {
 	facts.Home
 	*workload.Workload
@@ -44,18 +44,20 @@ type sidecar struct {
 	strict     func(port int) bool
 }
 
-// kroxylicious is what the webhook of that name calls its sidecar (InjectionDecision.java).
+// kroxylicious is the name of the sidecar that the Kroxylicious webhook injects
+// (InjectionDecision.java).
 const kroxylicious = "kroxylicious-proxy"
 
-// sidecars finds those of a pod that runs Kafka, and Kroxylicious in any pod.
-func sidecars(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) (all []facts.Instance) {
+// sidecars returns all native sidecars in a pod with a recognized process, and Kroxylicious in any
+// pod.
+func sidecars(ctx context.Context, w *workload.Workload, in facts.Home, state surroundings.Surroundings) (all []facts.Instance) {
 	for _, container := range w.Pod.At("spec", "initContainers").Items() {
 		name := container.Get("name").Text()
 		if container.Get("restartPolicy").Text() != "Always" || name == mesh.SidecarName || len(w.Processes) == 0 && name != kroxylicious {
 			continue
 		}
-		all = append(all, &sidecar{in, w, container, w.InMesh(ctx, around), func(port int) bool {
-			found, _ := mesh.PeerMode(ctx, around, mesh.Inbound{Namespace: w.Object.Namespace, Labels: w.Pod.At("metadata", "labels"), Port: port})
+		all = append(all, &sidecar{in, w, container, w.InMesh(ctx, state), func(port int) bool {
+			found, _ := mesh.PeerMode(ctx, state, mesh.Inbound{Namespace: w.Object.Namespace, Labels: w.Pod.At("metadata", "labels"), Port: port})
 			return found.Mode == "STRICT"
 		}})
 	}
@@ -84,7 +86,7 @@ func (s *sidecar) proxy() any {
 	}
 }
 
-// startup is how the kubelet asks over the network.
+// startup returns the handler and port of the startup probe, if it goes through istio-proxy.
 func (s *sidecar) startup() (way string, asked *document.Node, port int) {
 	for _, way := range []string{"httpGet", "grpc", "tcpSocket"} {
 		asked := s.container.At("startupProbe", way)
@@ -100,11 +102,11 @@ func (s *sidecar) startupPort() any {
 	return port
 }
 
-// rewrittenPath begins the paths by which Istio's agent takes probes over.
+// rewrittenPath is the path prefix of probes that Istio has rewritten.
 const rewrittenPath = "/app-health/"
 
-// startupRefused is certain once istio-proxy is there: Istio rewrites the probes of those containers
-// that it finds when it brings its own, and Kroxylicious' comes after it.
+// startupRefused is only true after injection. Istio rewrites the probes of the containers that
+// exist at that point, and Kroxylicious is injected later.
 func (s *sidecar) startupRefused() any {
 	way, asked, port := s.startup()
 	return slices.Contains([]string{"httpGet", "grpc"}, way) && s.Sidecar.Container != nil &&

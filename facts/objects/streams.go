@@ -14,59 +14,59 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// streamsTable is the fact table of an application of Kafka Streams.
+// streamsTable holds the facts about a Kafka Streams application.
 var streamsTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Streams)},
-		"always the same",
+		"the subject name (constant)",
 		(*streams).subject, (*streams).place),
 	facts.Text("container", nil,
 		"the name of its container",
 		(*streams).containerName, (*streams).place),
 	facts.Text("advertised", []string{"", "pod-ip", "host-ip", "ip"},
-		"what address its instances tell each other to dial, where the mesh does not know it",
+		"the kind of address that its instances advertise, if it is unknown to the mesh",
 		(*streams).advertised, (*streams).place),
 	facts.Text("advertised_mtls", []string{"strict", "permissive", "disable", "unknown"},
-		"what the PeerAuthentications demand on the port that is advertised so",
+		"the PeerAuthentication mode on the port of that address",
 		(*streams).advertisedMTLS, (*streams).place),
 	facts.Text("advertised_name", nil,
-		"the setting that says the address, as in APPLICATION_SERVER",
+		"the variable that sets the address, such as APPLICATION_SERVER",
 		(*streams).advertisedName, (*streams).place),
 	facts.Text("in_mesh", facts.Answers,
 		"whether the pod will have a sidecar",
 		(*streams).inMesh, (*streams).place),
 }
 
-// streams is an application of Kafka Streams whose instances ask each other for what they keep: each tells the
-// others its address, by application.server.
+// streams is a Kafka Streams application whose instances query each other's state at the address in
+// application.server.
 type streams struct {
 	facts.Home
 	container *document.Node
-	// setting is the variable that says the address.
+	// setting is the variable that sets the address.
 	setting    *document.Node
 	kind, mtls string
 	inside     mesh.Membership
 }
 
-// tellsServer takes the names of variables that frameworks read as application.server.
-func tellsServer(name string) bool {
+// isApplicationServer reports whether frameworks map a variable name to application.server.
+func isApplicationServer(name string) bool {
 	const property = ".application.server"
 	return len(name) >= len(property)-1 && strings.EqualFold(name[len(name)-len("server"):], "server") &&
 		strings.HasSuffix("."+strings.ToLower(strings.ReplaceAll(name, "_", ".")), property)
 }
 
-func streamsOf(ctx context.Context, w *workload.Workload, in facts.Home, around surroundings.Surroundings) (all []facts.Instance) {
+func streamsOf(ctx context.Context, w *workload.Workload, in facts.Home, state surroundings.Surroundings) (all []facts.Instance) {
 	for _, container := range w.Containers() {
 		for _, variable := range container.Get("env").Items() {
-			if !tellsServer(variable.Get("name").Text()) {
+			if !isApplicationServer(variable.Get("name").Text()) {
 				continue
 			}
 			text := variable.Get("value").Text()
 			to, ok := links.ReadAddress(script.Word{}, text)
 			if !ok {
-				to.Host = text // without a port
+				to.Host = text // the value has no port
 			}
-			one := &streams{Home: in, container: container, setting: variable, inside: w.InMesh(ctx, around)}
-			one.kind, one.mtls = pods.Told(ctx, w, container, to.Host, variable.Get("valueFrom"), to.Port, around)
+			one := &streams{Home: in, container: container, setting: variable, inside: w.InMesh(ctx, state)}
+			one.kind, one.mtls = pods.Told(ctx, w, container, to.Host, variable.Get("valueFrom"), to.Port, state)
 			all = append(all, one)
 		}
 	}

@@ -11,19 +11,19 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// strimziListenerTable is the fact table of a listener of a Kafka resource of Strimzi's.
+// strimziListenerTable holds the facts about a listener in a Strimzi Kafka resource.
 var strimziListenerTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.StrimziListener)},
-		"always the same",
+		"the subject name (constant)",
 		(*strimziListener).subject, (*strimziListener).root),
 	facts.Text("listener", nil,
 		"the name of the listener",
 		(*strimziListener).listenerName, (*strimziListener).root),
 	facts.Boolean("host_refused",
-		"whether it has a host though its type takes none, so that Strimzi refuses the resource",
+		"whether it sets a host that its type does not support, which makes Strimzi reject the resource",
 		(*strimziListener).hostRefused, (*strimziListener).hostPlace),
 	facts.Boolean("authenticates",
-		"whether it asks its clients who they are",
+		"whether it authenticates clients",
 		(*strimziListener).authenticates, (*strimziListener).authenticationPlace),
 	facts.Boolean("cluster_authorizes",
 		"whether the Kafka resource has an authorizer",
@@ -32,16 +32,16 @@ var strimziListenerTable = []facts.Row{
 		"whether ANONYMOUS is a super user of the Kafka resource, or Strimzi may make it one because the annotation strimzi.io/internal-cluster-security turns authentication off",
 		(*strimziListener).anonymousSuperUser, (*strimziListener).root),
 	facts.Boolean("listener_offered",
-		"whether it is offered outside of the cluster and asks nobody who he is",
+		"whether it is exposed outside the cluster without authentication",
 		(*strimziListener).offered, (*strimziListener).typePlace),
 	facts.Text("open_listener", nil,
-		"the listener, when it is offered outside of the cluster and asks nobody who he is; empty otherwise",
+		"the listener's name if it is exposed without authentication; empty otherwise",
 		(*strimziListener).openListener, (*strimziListener).typePlace),
 	facts.Text("open_listener_way", nil,
-		"how it is offered, as in \"the listener's type nodeport\"",
+		"how it is exposed, such as \"the listener's type nodeport\"",
 		(*strimziListener).openListenerWay, (*strimziListener).typePlace),
 	facts.Boolean("open_listener_refuses",
-		"always false: whether the mesh lets anybody in is judged in the pods",
+		"always false: the mesh's effect on external clients is checked on the pods",
 		(*strimziListener).openListenerRefuses, (*strimziListener).typePlace),
 	facts.Boolean("has_mesh_identity",
 		"whether its listenerConfig names the SSL engine of Sluice's plugin",
@@ -57,16 +57,16 @@ var strimziListenerTable = []facts.Row{
 		func(l *strimziListener) any { return l.version.Engine.Remedy }, (*strimziListener).root),
 }
 
-// strimziSuperUserTable is the fact table of a super user of such a resource.
+// strimziSuperUserTable holds the facts about a superUsers entry in a Strimzi Kafka resource.
 var strimziSuperUserTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.StrimziSuperUser)},
-		"always the same",
+		"the subject name (constant)",
 		(*strimziSuperUser).subject, (*strimziSuperUser).root),
 	facts.Text("super_user", nil,
-		"the user as it is written",
+		"the entry as written",
 		(*strimziSuperUser).written, (*strimziSuperUser).root),
 	facts.Boolean("super_user_has_type",
-		"whether it begins with User:, which the operator puts in front of each",
+		"whether it starts with User:, which the operator prepends to every entry",
 		(*strimziSuperUser).hasType, (*strimziSuperUser).root),
 	facts.Boolean("super_users_anonymous",
 		"whether it is ANONYMOUS",
@@ -78,7 +78,7 @@ var strimziSuperUserTable = []facts.Row{
 		"the steps to remove it if it is ANONYMOUS; empty otherwise",
 		(*strimziSuperUser).remedy, (*strimziSuperUser).root),
 	facts.Text("authorizer", nil,
-		"the type of authorization",
+		"the authorization type",
 		(*strimziSuperUser).authorizer, (*strimziSuperUser).root),
 }
 
@@ -94,16 +94,17 @@ type strimziSuperUser struct {
 	node *document.Node
 }
 
-// strimziKafka finds what there is to judge of a Kafka resource.
-func strimziKafka(ctx context.Context, in facts.Home, around surroundings.Surroundings) (all []facts.Instance) {
-	kafka, cluster := in.Root.At("spec", "kafka"), readKafkaResource(ctx, in, around)
+// strimziKafka returns the listeners, super users and Entity Operator components of a Kafka
+// resource.
+func strimziKafka(ctx context.Context, in facts.Home, state surroundings.Surroundings) (all []facts.Instance) {
+	kafka, cluster := in.Root.At("spec", "kafka"), readKafkaResource(ctx, in, state)
 	for _, node := range kafka.Get("listeners").Items() {
 		all = append(all, &strimziListener{cluster, node})
 	}
 	for _, node := range kafka.At("authorization", "superUsers").Items() {
 		all = append(all, &strimziSuperUser{cluster, node})
 	}
-	return append(all, cluster.entityOperators(ctx, around)...)
+	return append(all, cluster.entityOperators(ctx, state)...)
 }
 
 func (l *strimziListener) Named() facts.Subject { return facts.StrimziListener }
@@ -114,8 +115,9 @@ func (l *strimziListener) subject() any      { return string(facts.StrimziListen
 func (l *strimziListener) root() facts.Place { return facts.At(l.node) }
 func (l *strimziListener) listenerName() any { return l.node.Get("name").Text() }
 
-// foreignHost finds a host where Strimzi takes none (ListenersValidator.java).
-func (l *strimziListener) foreignHost() *document.Node {
+// unsupportedHost returns a host field that Strimzi does not allow for the listener's type
+// (ListenersValidator.java), or nil.
+func (l *strimziListener) unsupportedHost() *document.Node {
 	if facts.IsOneOf(l.node.Get("type").Text(), "ingress", "route", "tlsroute") {
 		return nil
 	}
@@ -128,10 +130,10 @@ func (l *strimziListener) foreignHost() *document.Node {
 	return nil
 }
 
-func (l *strimziListener) hostRefused() any { return l.foreignHost() != nil }
+func (l *strimziListener) hostRefused() any { return l.unsupportedHost() != nil }
 
 func (l *strimziListener) hostPlace() facts.Place {
-	if host := l.foreignHost(); host != nil {
+	if host := l.unsupportedHost(); host != nil {
 		return facts.At(host)
 	}
 	return l.root()
@@ -151,7 +153,7 @@ func (l *strimziListener) clusterAuthorizes() any {
 }
 
 func (l *strimziListener) anonymousSuperUser() any {
-	if authenticatesNoNodes(l.Root) {
+	if nodeAuthDisabled(l.Root) {
 		return true
 	}
 	for _, user := range l.Root.At("spec", "kafka", "authorization", "superUsers").Items() {
@@ -162,9 +164,10 @@ func (l *strimziListener) anonymousSuperUser() any {
 	return false
 }
 
-// authenticatesNoNodes reports whether the brokers of a Kafka resource know each other no
-// longer: Strimzi since 1.3 then makes ANONYMOUS a super user, and older ones do not look.
-func authenticatesNoNodes(kafka *document.Node) bool {
+// nodeAuthDisabled reports whether an annotation disables authentication between a Kafka resource's
+// nodes. Strimzi 1.3 and later then make ANONYMOUS a super user; older versions ignore the
+// annotation.
+func nodeAuthDisabled(kafka *document.Node) bool {
 	var security struct {
 		Authentication struct {
 			Type string `json:"type"`

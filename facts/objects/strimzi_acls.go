@@ -32,13 +32,13 @@ const (
 )
 
 // serviceAccounts returns the SPIFFE IDs that are super users of the cluster, or that a Job gives an ACL in it.
-func (k *kafkaResource) serviceAccounts(ctx context.Context, around surroundings.Surroundings) (ids []string) {
+func (k *kafkaResource) serviceAccounts(ctx context.Context, state surroundings.Surroundings) (ids []string) {
 	for _, user := range k.Root.At("spec", "kafka", "authorization", "superUsers").Items() {
 		if strings.HasPrefix(user.Text(), "spiffe://") {
 			ids = append(ids, user.Text())
 		}
 	}
-	for _, grant := range pods.Grants(ctx, k.Name.Namespace, around) {
+	for _, grant := range pods.Grants(ctx, k.Name.Namespace, state) {
 		id, isUser := strings.CutPrefix(grant.Principal.Text, "User:")
 		if isUser && strings.HasPrefix(id, "spiffe://") && strings.HasPrefix(grant.Bootstrap, k.Name.Name+"-kafka-") {
 			ids = append(ids, id)

@@ -27,17 +27,17 @@ type kafkaResource struct {
 	phase, request string
 }
 
-func readKafkaResource(ctx context.Context, in facts.Home, around surroundings.Surroundings) *kafkaResource {
-	namespace, _ := around.Namespace(ctx, in.Name.Namespace)
+func readKafkaResource(ctx context.Context, in facts.Home, state surroundings.Surroundings) *kafkaResource {
+	namespace, _ := state.Namespace(ctx, in.Name.Namespace)
 	annotation := func(key string) string {
 		if own := in.Root.At("spec", "kafka", "template", "pod", "metadata", "annotations", key); own != nil {
 			return own.Text()
 		}
 		return namespace.Annotations[key]
 	}
-	domain, _ := mesh.TrustDomain(ctx, mesh.Sidecar{}, around)
+	domain, _ := mesh.TrustDomain(ctx, mesh.Sidecar{}, state)
 	return &kafkaResource{
-		Home: in, version: strimzi.InferVersion(ctx, in.Root, in.Name.Namespace, around), trustDomain: domain,
+		Home: in, version: strimzi.InferVersion(ctx, in.Root, in.Name.Namespace, state), trustDomain: domain,
 		phase: annotation(phaseAnnotation), request: annotation(requestAnnotation),
 	}
 }
@@ -57,7 +57,7 @@ func (k *kafkaResource) plansIdentity() bool {
 
 // anonymousRemovable reports whether removing ANONYMOUS from superUsers cannot lock a client out.
 func (k *kafkaResource) anonymousRemovable() bool {
-	return len(strimzi.AnonymousListeners(k.Root)) == 0 && len(k.listeners()) > 0 && k.phase != "moving" && k.phase != "plaintext" && !authenticatesNoNodes(k.Root) &&
+	return len(strimzi.AnonymousListeners(k.Root)) == 0 && len(k.listeners()) > 0 && k.phase != "moving" && k.phase != "plaintext" && !nodeAuthDisabled(k.Root) &&
 		!slices.ContainsFunc(k.listeners(), func(listener *document.Node) bool { return pending(listener.Get("authentication")) })
 }
 

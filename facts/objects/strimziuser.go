@@ -11,33 +11,33 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-func strimziUsers(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
-	one := &user{Home: in, kind: facts.StrimziUser, acls: strimziACLs(in), grants: facts.Nearest(in.Root, "spec", "authorization"), cluster: strimziCluster(ctx, in, around, "userOperator")}
-	return append([]facts.Instance{one}, finishACLs(ctx, one.acls, around)...)
+func strimziUsers(ctx context.Context, in facts.Home, state surroundings.Surroundings) []facts.Instance {
+	one := &user{Home: in, kind: facts.StrimziUser, acls: strimziACLs(in), grants: facts.Nearest(in.Root, "spec", "authorization"), cluster: strimziCluster(ctx, in, state, "userOperator")}
+	return append([]facts.Instance{one}, finishACLs(ctx, one.acls, state)...)
 }
 
-func strimziTopics(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
-	return []facts.Instance{&user{Home: in, kind: facts.StrimziTopic, grants: facts.Nearest(in.Root, "spec"), cluster: strimziCluster(ctx, in, around, "topicOperator")}}
+func strimziTopics(ctx context.Context, in facts.Home, state surroundings.Surroundings) []facts.Instance {
+	return []facts.Instance{&user{Home: in, kind: facts.StrimziTopic, grants: facts.Nearest(in.Root, "spec"), cluster: strimziCluster(ctx, in, state, "topicOperator")}}
 }
 
-// strimziCluster finds the Kafka resource of a KafkaUser or KafkaTopic. Their operators look
-// at the namespace of the Kafka resource alone, or at one other that it says. A Kafka
-// resource without them leaves it to operators that are deployed by themselves.
-func strimziCluster(ctx context.Context, in facts.Home, around surroundings.Surroundings, operator string) userCluster {
+// strimziCluster looks up the Kafka resource of a KafkaUser or KafkaTopic. The Entity Operator
+// watches only the Kafka resource's namespace or its watchedNamespace. If the resource does not
+// configure the operator, a standalone one is assumed.
+func strimziCluster(ctx context.Context, in facts.Home, state surroundings.Surroundings, operator string) userCluster {
 	label := []string{"metadata", "labels", strimzi.ClusterLabel}
 	cluster := userCluster{name: in.Root.At(label...).Text(), at: facts.Nearest(in.Root, label...), in: facts.Nearest(in.Root, "metadata", "namespace"), authorizes: mesh.Unknown}
-	cluster.far = farCluster(ctx, in, around, surroundings.StrimziKafka, in.Name.Namespace, cluster.name, func(kafka surroundings.Object) bool {
+	cluster.foundIn = misplacedCluster(ctx, in, state, surroundings.StrimziKafka, in.Name.Namespace, cluster.name, func(kafka surroundings.Object) bool {
 		settings := kafka.Root.At("spec", "entityOperator", operator)
 		return settings == nil || settings.Get("watchedNamespace").Text() == in.Name.Namespace
 	})
-	if kafka, known := around.Object(ctx, surroundings.StrimziKafka, in.Name.Namespace, cluster.name); known == surroundings.Found {
-		cluster.authorizedBy(kafka.Root.At("spec", "kafka", "authorization") != nil)
+	if kafka, known := state.Object(ctx, surroundings.StrimziKafka, in.Name.Namespace, cluster.name); known == surroundings.Found {
+		cluster.setAuthorizes(kafka.Root.At("spec", "kafka", "authorization") != nil)
 		cluster.version = kafka.Root.At("spec", "kafka", "version").Text()
 	}
 	return cluster
 }
 
-// strimziPrincipal is what brokers call a KafkaUser: by its certificate, or as it logs in.
+// strimziPrincipal returns a KafkaUser's principal: its certificate subject or its SASL username.
 func strimziPrincipal(in facts.Home) string {
 	if facts.IsOneOf(in.Root.At("spec", "authentication", "type").Text(), "tls", "tls-external") {
 		return "User:CN=" + in.Name.Name
@@ -45,7 +45,7 @@ func strimziPrincipal(in facts.Home) string {
 	return "User:" + in.Name.Name
 }
 
-// strimziACLs are the ACLs of a KafkaUser, an operation each.
+// strimziACLs returns a KafkaUser's ACLs, one per operation.
 func strimziACLs(in facts.Home) (all []*acl) {
 	for _, entry := range in.Root.At("spec", "authorization", "acls").Items() {
 		resource := entry.Get("resource")

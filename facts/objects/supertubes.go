@@ -9,10 +9,10 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// supertubesACLs is a KafkaACL of Supertubes, or of Calisti, which came after it: who has a
-// role on what KafkaResourceSelectors select.
-func supertubesACLs(ctx context.Context, in facts.Home, around surroundings.Surroundings) []facts.Instance {
-	one := &user{Home: in, kind: facts.SupertubesACL, grants: facts.Nearest(in.Root, "spec", "roles"), cluster: koperatorCluster(ctx, in, around)}
+// supertubesACLs returns the instances for a KafkaACL of Supertubes or its successor Calisti, which
+// grants roles on the resources of KafkaResourceSelectors.
+func supertubesACLs(ctx context.Context, in facts.Home, state surroundings.Surroundings) []facts.Instance {
+	one := &user{Home: in, kind: facts.SupertubesACL, grants: facts.Nearest(in.Root, "spec", "roles"), cluster: koperatorCluster(ctx, in, state)}
 	spec := in.Root.Get("spec")
 	for _, role := range spec.Get("roles").Items() {
 		for _, reference := range role.Get("resourceSelectors").Items() {
@@ -21,15 +21,15 @@ func supertubesACLs(ctx context.Context, in facts.Home, around surroundings.Surr
 				operation: roleOperation(role.Get("name").Text()), host: "*", clusterNamespace: referencedNamespace(in), byMesh: true,
 				entry: facts.At(role), atPrincipal: facts.Nearest(in.Root, "spec", "name"), atOperation: facts.Nearest(role, "name"), atHost: facts.At(role),
 			}
-			grant.selects(ctx, reference, around)
+			grant.resolveSelector(ctx, reference, state)
 			one.acls = append(one.acls, grant)
 		}
 	}
-	return append([]facts.Instance{one}, finishACLs(ctx, one.acls, around)...)
+	return append([]facts.Instance{one}, finishACLs(ctx, one.acls, state)...)
 }
 
-// roleOperation takes the roles of producers and consumers at their names. What another one
-// lets somebody do stands in a KafkaRole, whose form is nowhere documented.
+// roleOperation maps the producer and consumer roles to an operation by name. Other roles are
+// defined in a KafkaRole, whose format is undocumented.
 func roleOperation(role string) string {
 	switch role {
 	case "consumer":
@@ -41,12 +41,13 @@ func roleOperation(role string) string {
 	}
 }
 
-// selects takes over what a KafkaResourceSelector selects, if a document describes it.
-func (a *acl) selects(ctx context.Context, reference *document.Node, around surroundings.Surroundings) {
+// resolveSelector sets the ACL's resource from a KafkaResourceSelector, if that is in the cluster
+// state.
+func (a *acl) resolveSelector(ctx context.Context, reference *document.Node, state surroundings.Surroundings) {
 	a.resource, a.name, a.pattern = "selector", reference.Get("name").Text(), "literal"
 	a.atResource, a.atName, a.atPattern = facts.At(reference), facts.Nearest(reference, "name"), facts.At(reference)
 	namespace := cmp.Or(reference.Get("namespace").Text(), a.Name.Namespace)
-	object, known := around.Object(ctx, surroundings.SupertubesSelector, namespace, a.name)
+	object, known := state.Object(ctx, surroundings.SupertubesSelector, namespace, a.name)
 	if known != surroundings.Found {
 		return
 	}

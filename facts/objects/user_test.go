@@ -26,7 +26,7 @@ func TestUsersAndTopicsFarFromTheirCluster(t *testing.T) {
 		return strings.Replace(manifest, from, to, 1)
 	}
 	topicOfStrimzi := elsewhere(userOfStrimzi, "KafkaUser", "KafkaTopic")
-	for _, test := range []struct{ name, manifest, around, want string }{
+	for _, test := range []struct{ name, manifest, state, want string }{
 		{"a user of Strimzi's", userOfStrimzi, kafkaOfStrimzi, "streams"},
 		{"a topic of Strimzi's", topicOfStrimzi, kafkaOfStrimzi, "streams"},
 		{"one beside its cluster", userOfStrimzi, elsewhere(kafkaOfStrimzi, "streams", "shop"), ""},
@@ -43,7 +43,7 @@ func TestUsersAndTopicsFarFromTheirCluster(t *testing.T) {
 		{"a cluster that is described in two ways beside it", userOfStrimzi, kafkaOfStrimzi + "\n---\n" + elsewhere(kafkaOfStrimzi, "streams", "shop") + "\n---\n" + elsewhere(elsewhere(kafkaOfStrimzi, "streams", "shop"), "kafka: {}", "kafka: {version: 4.1.0}"), ""},
 		{"a topic without a cluster", elsewhere(topicOfKoperator, "{name: events}", "{}"), clusterOfKoperator, ""},
 	} {
-		sheet := policies.ObjectFacts(t.Context(), factstest.Read(t, test.manifest).Root, "shop", factstest.Described(t, test.around))[0]
+		sheet := policies.ObjectFacts(t.Context(), factstest.Read(t, test.manifest).Root, "shop", factstest.Described(t, test.state))[0]
 		if facts := factstest.Named(sheet); facts["cluster_namespace"] != test.want || facts["cluster_out_of_reach"] != (test.want != "") {
 			t.Errorf("%s: the cluster is out of reach in %q, want %q", test.name, facts["cluster_namespace"], test.want)
 		}
@@ -54,9 +54,9 @@ func TestVersionsOfKoperatorsClusters(t *testing.T) {
 	for image, want := range map[string]string{
 		"ghcr.io/adobe/koperator/kafka:2.13-3.9.2": "3.9.2", "registry.example.com:5000/kafka:2.12-2.7.0@sha256:0": "2.7.0", "kafka:latest": "",
 	} {
-		around := factstest.Described(t, strings.Replace(clusterOfKoperator, "spec: {}", "spec: {clusterImage: '"+image+"'}", 1))
+		state := factstest.Described(t, strings.Replace(clusterOfKoperator, "spec: {}", "spec: {clusterImage: '"+image+"'}", 1))
 		topic := strings.Replace(topicOfKoperator, "shop", "streams", 1)
-		if got := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, topic).Root, "", around)[0])["broker_version"]; got != want {
+		if got := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, topic).Root, "", state)[0])["broker_version"]; got != want {
 			t.Errorf("%s is of Kafka %q, want %q", image, got, want)
 		}
 	}
@@ -70,8 +70,8 @@ func TestAuthorizersOfKoperatorsClusters(t *testing.T) {
 		`{readOnlyConfig: "#authorizer.class.name=none"}`:                                            "no",
 		`{brokers: [{id: 0, readOnlyConfig: "authorizer.class.name=some.Authorizer"}]}`:              "yes",
 	} {
-		around := factstest.Described(t, strings.Replace(clusterOfKoperator, "spec: {}", "spec: "+spec, 1))
-		if got := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, user).Root, "", around)[0])["cluster_authorizes"]; got != want {
+		state := factstest.Described(t, strings.Replace(clusterOfKoperator, "spec: {}", "spec: "+spec, 1))
+		if got := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, user).Root, "", state)[0])["cluster_authorizes"]; got != want {
 			t.Errorf("%s: got %v, want %s", spec, got, want)
 		}
 	}
@@ -100,7 +100,7 @@ func TestACLsOfSupertubes(t *testing.T) {
 }
 
 func TestConsumersOfSupertubesWithoutAGroup(t *testing.T) {
-	const around = "{apiVersion: kafka.banzaicloud.io/v1beta1, kind: KafkaResourceSelector, metadata: {name: orders, namespace: kafka}, spec: {type: topic, name: orders, pattern: literal}}"
+	const state = "{apiVersion: kafka.banzaicloud.io/v1beta1, kind: KafkaResourceSelector, metadata: {name: orders, namespace: kafka}, spec: {type: topic, name: orders, pattern: literal}}"
 	consumer := strings.Replace(grantOfSupertubes, "NAME", "team-checkout", 1)
 	for _, test := range []struct {
 		name, manifest string
@@ -110,7 +110,7 @@ func TestConsumersOfSupertubesWithoutAGroup(t *testing.T) {
 		{"a selector that nobody describes, which may be one of groups", strings.Replace(consumer, "[{name: orders}]", "[{name: orders}, {name: checkout}]", 1), false},
 		{"a producer", strings.Replace(consumer, "consumer", "producer", 1), false},
 	} {
-		if got := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, test.manifest).Root, "", factstest.Described(t, around))[0])["reads_without_group"]; got != test.want {
+		if got := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, test.manifest).Root, "", factstest.Described(t, state))[0])["reads_without_group"]; got != test.want {
 			t.Errorf("%s: reads_without_group is %v", test.name, got)
 		}
 	}

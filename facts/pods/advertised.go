@@ -18,36 +18,36 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// advertisedFacts are the facts about the addresses that a process tells others to dial.
+// advertisedFacts describe the addresses that a process advertises.
 var advertisedFacts = []facts.Row{
 	facts.Text("advertised", []string{"", "pod-ip", "host-ip", "ip"},
-		"what address the process tells others to dial, where the mesh does not know it: of a listener whose port demands mTLS, if there is one",
+		"the kind of advertised address, if it is unknown to the mesh; a listener whose port requires mTLS takes precedence",
 		(*process).advertised, (*process).advertisedPlace),
 	facts.Text("advertised_mtls", []string{"", "strict", "permissive", "disable", "unknown"},
-		"what the PeerAuthentications demand on the port that is advertised so",
+		"the PeerAuthentication mode on the port of that address",
 		(*process).advertisedMTLS, (*process).advertisedPlace),
 	facts.Text("advertised_name", nil,
-		"the listener that is advertised so, or the property that says the address",
+		"the listener or property that advertises that address",
 		(*process).advertisedName, (*process).advertisedPlace),
 	facts.Text("shared_name", nil,
-		"the name by which all replicas of a worker or registry tell the others to dial them, though it means any; empty where each has its own",
+		"the Service hostname that all replicas of a Connect worker or Schema Registry advertise; empty if each has its own address",
 		(*process).sharedName, (*process).sharedNamePlace),
 	facts.Boolean("shares_name",
-		"whether there is such a name",
+		"whether shared_name is set",
 		(*process).sharesName, (*process).sharedNamePlace),
 	facts.Text("tells_localhost", nil,
-		"the listener to which a Service leads, and whose clients are told to connect to localhost; empty where they have another one",
-		(*process).tellsLocalhost, (*process).tellsLocalhostPlace),
+		"the listener behind a Service that advertises localhost; empty if clients have another usable listener",
+		(*process).advertisesLocalhost, (*process).advertisesLocalhostPlace),
 }
 
-// advertisement is an address that a process tells others to dial.
+// advertisement is an address that a process advertises.
 type advertisement struct {
 	kind, mtls, name string
 	setting          workload.Setting
 }
 
-// advertises finds an address that is none of a Service or of a pod behind one. One on a
-// port that demands mTLS comes first.
+// advertises returns an advertised address that is unknown to the mesh, preferring one whose port
+// requires mTLS. It returns the zero value if there is none.
 func (p *process) advertises() advertisement {
 	var first advertisement
 	for _, found := range p.advertisements() {
@@ -64,7 +64,7 @@ func (p *process) advertises() advertisement {
 	return first
 }
 
-// hostProperties are those by which replicas tell the others where they are.
+// hostProperties maps a role to the property that sets its advertised host.
 var hostProperties = map[catalogue.Role]string{catalogue.Connect: "rest.advertised.host.name", catalogue.SchemaRegistry: "host.name"}
 
 func (p *process) advertisements() []advertisement {
@@ -74,7 +74,7 @@ func (p *process) advertisements() []advertisement {
 	return p.advertisedHost(hostProperties[p.Role])
 }
 
-// sharedName finds the name of a Service that leads to all replicas.
+// sharedName returns the advertised host if it is a Service that selects all replicas.
 func (p *process) sharedName() any {
 	setting, _ := p.Property(hostProperties[p.Role])
 	if setting.Written() == "" || p.replicas() < 2 {
@@ -116,7 +116,8 @@ func (p *process) advertisedListeners() []advertisement {
 	return all
 }
 
-// advertisedAs is the address that clients of a listener are told, and where that is written.
+// advertisedAs returns the advertised host:port of the named listener and its source position, or
+// "" if it has none.
 func (p *process) advertisedAs(name string) (address string, at script.Place) {
 	setting, _ := p.Property("advertised.listeners")
 	for _, listener := range workload.ReadListeners(setting.Written()) {
@@ -127,8 +128,9 @@ func (p *process) advertisedAs(name string) (address string, at script.Place) {
 	return "", script.Place{}
 }
 
-// unknownAddress tells an address that the proxies of clients do not know; empty for a name,
-// and for the pod's own address where they do. from is as for addressKind.
+// unknownAddress returns the kind of an address that client sidecars cannot map to a Service. It
+// returns "" for hostnames, and for a pod IP that a headless Service covers. See addressKind for
+// from.
 func (p *pod) unknownAddress(container *document.Node, host string, from *document.Node, port int) string {
 	kind := addressKind(container, host, from)
 	if kind == "pod-ip" && mesh.KnowsAddresses(p.services, port) {
@@ -137,10 +139,10 @@ func (p *pod) unknownAddress(container *document.Node, host string, from *docume
 	return kind
 }
 
-// Told looks at an address that a container tells others to dial: whether their proxies know it, as in the fact
-// advertised, and what the port demands.
-func Told(ctx context.Context, w *workload.Workload, container *document.Node, host string, from *document.Node, port int, around surroundings.Surroundings) (kind, mtls string) {
-	p := look(ctx, w, around)
+// Told classifies an address that a container advertises. It returns the values of the facts
+// advertised and advertised_mtls for that address.
+func Told(ctx context.Context, w *workload.Workload, container *document.Node, host string, from *document.Node, port int, state surroundings.Surroundings) (kind, mtls string) {
+	p := newPod(ctx, w, state)
 	return p.unknownAddress(container, host, from, port), p.mtlsOf(port)
 }
 
@@ -150,14 +152,14 @@ func (p *process) advertisedHost(property string) []advertisement {
 		return nil
 	}
 	port := 0
-	if ends := p.own(); len(ends) > 0 {
+	if ends := p.ownEndpoints(); len(ends) > 0 {
 		port = ends[0].port
 	}
 	return []advertisement{{p.unknownAddress(p.Container, setting.Written(), setting.Node, port), p.mtlsOf(port), property, setting}}
 }
 
-// addressKind tells an address that is no name, as container has it: one in the open, or one that a variable
-// takes from the status of the pod. from is the valueFrom of the setting that says it, if it has one.
+// addressKind returns "ip" for a literal address, "pod-ip" or "host-ip" for one taken from the
+// pod's status, and "" otherwise. from is the valueFrom of the setting that holds host, if any.
 func addressKind(container *document.Node, host string, from *document.Node) string {
 	host = strings.Trim(host, "[]")
 	if address, err := netip.ParseAddr(host); err == nil {
@@ -182,21 +184,21 @@ func addressKind(container *document.Node, host string, from *document.Node) str
 	return ""
 }
 
-// refersTo reports whether a text is a reference to a variable, for the kubelet or for a
-// shell.
+// refersTo reports whether text is a Kubernetes or shell reference to variable.
 func refersTo(text, variable string) bool {
 	return slices.Contains([]string{"$(" + variable + ")", "${" + variable + "}", "$" + variable}, text)
 }
 
-// tellsLocalhost looks at the listeners to which Services lead.
-func (p *process) tellsLocalhost() any {
+// advertisesLocalhost returns the first client listener behind a Service if all such listeners
+// advertise localhost.
+func (p *process) advertisesLocalhost() any {
 	setting, _ := p.Property("advertised.listeners")
 	ports, useless := map[string]int{}, ""
 	for _, listener := range p.listeners() {
 		ports[listener.Name] = listener.Port
 	}
 	for _, listener := range workload.ReadListeners(setting.Written()) {
-		if slices.Contains(p.ControllerListeners(), listener.Name) || p.forNodes(listener.Name) || !p.isServed(cmp.Or(ports[listener.Name], listener.Port)) {
+		if slices.Contains(p.ControllerListeners(), listener.Name) || p.isNodeOnly(listener.Name) || !p.isServed(cmp.Or(ports[listener.Name], listener.Port)) {
 			continue
 		}
 		if !workload.IsLoopback(listener.Host) {
@@ -207,14 +209,14 @@ func (p *process) tellsLocalhost() any {
 	return useless
 }
 
-func (p *process) tellsLocalhostPlace() facts.Place {
+func (p *process) advertisesLocalhostPlace() facts.Place {
 	if setting, _ := p.Property("advertised.listeners"); setting.Node != nil {
 		return facts.PlaceOf(setting.Place)
 	}
 	return p.container()
 }
 
-// isServed reports whether a Service leads to a port of the pod.
+// isServed reports whether a Service targets the pod port.
 func (p *pod) isServed(port int) bool {
 	return slices.ContainsFunc(p.services, func(service surroundings.Object) bool {
 		return slices.ContainsFunc(service.Root.At("spec", "ports").Items(), func(offered *document.Node) bool { return p.target(offered) == port })

@@ -17,37 +17,39 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Authorization is what the configuration of brokers says of rights beside ACLs.
+// Authorization holds the broker settings that affect authorization, other than the ACLs
+// themselves.
 type Authorization struct {
-	// Brokers are the pods, or the resource that describes them.
+	// Brokers is the workload, or the operator's resource that describes it.
 	Brokers verdict.Object
-	// Cluster is the operator's resource, or else what made the pods; Operated tells them apart.
+	// Cluster names the operator's resource if Operated is true, and the pods' owner otherwise.
 	Cluster  ClusterName
 	Operated bool
 	access.Config
-	// Undecided says why ACLs do not decide, and At where that is written.
+	// Undecided explains why ACLs alone do not determine access, or is nil if they do. At is the
+	// relevant node.
 	Undecided error
 	At        *document.Node
-	// Unseen are the properties whose values cannot be seen.
+	// Unseen lists the properties whose values are unknown.
 	Unseen []string
-	// Proxied says that connections come to them from their own proxy.
+	// Proxied is true if connections reach the brokers from their sidecar's address.
 	Proxied bool
-	// Keeps says that an operator deletes the ACLs that none of its KafkaUsers has.
+	// Keeps is true if an operator deletes ACLs that no KafkaUser declares.
 	Keeps bool
 }
 
-// kafkasAuthorizers are the names of the classes that go by ACLs alone.
-var kafkasAuthorizers = []string{"StandardAuthorizer", "AclAuthorizer", "SimpleAclAuthorizer"}
+// builtInAuthorizers are the simple names of the classes that decide by ACLs alone.
+var builtInAuthorizers = []string{"StandardAuthorizer", "AclAuthorizer", "SimpleAclAuthorizer"}
 
-var errNoAuthorizer = errors.New("this cluster has no authorization, so that everybody may do everything, whatever its ACLs are")
+var errNoAuthorizer = errors.New("this cluster has no authorizer, so it ignores ACLs and allows every request")
 
 // requireACLAuthorizer returns an error unless the class decides by ACLs alone.
 func requireACLAuthorizer(class string) error {
 	class = cmp.Or(countedAuthorizers[class], class)
-	if slices.Contains(kafkasAuthorizers, class[strings.LastIndexByte(class, '.')+1:]) {
+	if slices.Contains(builtInAuthorizers, class[strings.LastIndexByte(class, '.')+1:]) {
 		return nil
 	}
-	return fmt.Errorf("this cluster's authorizer is %s, which does not go by ACLs alone", class)
+	return fmt.Errorf("this cluster's authorizer is %s, which does not decide by ACLs alone", class)
 }
 
 // requireManagedACLs returns an error unless a Strimzi authorization of type custom behaves like
@@ -66,7 +68,7 @@ func requireManagedACLs(authorization *document.Node) error {
 	return nil
 }
 
-// authorization reads the properties of a broker.
+// authorization reads the authorization settings from a broker's config.
 func (p *process) authorization() *Authorization {
 	owner := workload.OwnerOf(p.Root)
 	owner.Namespace = p.Object.Namespace
@@ -104,7 +106,7 @@ func (p *process) authorization() *Authorization {
 	return a
 }
 
-// strimziAuthorization is what a Kafka resource of Strimzi's says.
+// strimziAuthorization reads the authorization settings from a Strimzi Kafka resource.
 func strimziAuthorization(in facts.Home) *Authorization {
 	kafka := in.Root.At("spec", "kafka")
 	a := &Authorization{Brokers: in.Name, Cluster: ClusterName{in.Name.Namespace, in.Name.Name}, Operated: true, At: in.Root}
@@ -123,7 +125,7 @@ func strimziAuthorization(in facts.Home) *Authorization {
 	case "":
 		a.Undecided = errNoAuthorizer
 	default:
-		a.At, a.Undecided = authorization, fmt.Errorf("this cluster's authorization is of the type %s, which does not go by ACLs alone", kind)
+		a.At, a.Undecided = authorization, fmt.Errorf("this cluster's authorization type is %s, which does not decide by ACLs alone", kind)
 	}
 	for _, user := range authorization.Get("superUsers").Items() {
 		a.SuperUsers = append(a.SuperUsers, "User:"+user.Text())
@@ -133,12 +135,12 @@ func strimziAuthorization(in facts.Home) *Authorization {
 	return a
 }
 
-// Described are the listeners and the authorization that a Kafka resource of Strimzi's describes; nil
+// Described returns the listeners and authorization settings of a Strimzi Kafka resource, or nil
 // for any other object.
 func Described(root *document.Node, namespace string) ([]ClientListener, *Authorization) {
 	if surroundings.KindOf(root) != surroundings.StrimziKafka {
 		return nil, nil
 	}
 	in := facts.HomeOf(surroundings.Object{Root: root}, namespace)
-	return strimziDoors(in), strimziAuthorization(in)
+	return strimziListeners(in), strimziAuthorization(in)
 }

@@ -11,13 +11,13 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// reachFacts are the facts about the addresses to which a broker binds its listeners.
-var reachFacts = []facts.Row{
+// bindFacts describe the addresses to which a broker binds its listeners.
+var bindFacts = []facts.Row{
 	facts.Text("unreached_listener", nil,
-		"the first listener of a broker to whose address the proxy does not deliver; empty when there is none, and for those of controllers",
+		"the first broker listener that is bound to an address the sidecar does not forward to; empty if there is none; controller listeners are ignored",
 		(*process).unreachedListener, (*process).listenersPlace),
 	facts.Text("unreached_address", []string{"", "pod", "loopback"},
-		"what that address is: the pod's own where the mesh delivers to localhost, or localhost elsewhere",
+		"that address: pod if the mesh forwards to localhost, loopback otherwise",
 		(*process).unreachedAddress, (*process).listenersPlace),
 }
 
@@ -33,24 +33,25 @@ func (p *process) unreachedAddress() any {
 	return address
 }
 
-// unreached finds a listener that the proxy misses. One on localhost is meant for the pod
-// alone, unless others are told to dial it by another address.
+// unreached returns the first listener that the sidecar cannot reach. A listener on localhost is
+// assumed to be pod-internal unless it advertises another address.
 func (p *process) unreached() (name, address string) {
 	if p.Role != catalogue.Broker {
 		return "", ""
 	}
 	controllers := p.ControllerListeners()
 	for _, listener := range p.listeners() {
-		if address = p.missed(listener); address != "" && !slices.Contains(controllers, listener.Name) {
+		if address = p.unreachableBinding(listener); address != "" && !slices.Contains(controllers, listener.Name) {
 			return listener.Name, address
 		}
 	}
 	return "", ""
 }
 
-// missed says to which address a listener is bound that the proxy misses; empty where it delivers.
-func (p *process) missed(listener workload.Listener) string {
-	if _, passes := p.passes(listener.Port); !passes {
+// unreachableBinding returns "pod" or "loopback" if a listener is bound to an address that the
+// sidecar does not forward to, and "" otherwise.
+func (p *process) unreachableBinding(listener workload.Listener) string {
+	if _, intercepted := p.intercepted(listener.Port); !intercepted {
 		return ""
 	}
 	setting, _ := p.Property(listenersProperty)
@@ -65,7 +66,7 @@ func (p *process) missed(listener workload.Listener) string {
 	}
 }
 
-// isPodHost reports whether a host to bind to is certainly one address alone.
+// isPodHost reports whether a bind host is known to be a single address.
 func (p *process) isPodHost(host string, setting workload.Setting) bool {
 	address, err := netip.ParseAddr(strings.Trim(host, "[]"))
 	switch {
@@ -76,8 +77,8 @@ func (p *process) isPodHost(host string, setting workload.Setting) bool {
 	}
 }
 
-// advertisesElsewhere reports whether others are told to dial a listener by an address
-// that is not localhost.
+// advertisesElsewhere reports whether the named listener advertises an address other than
+// localhost.
 func (p *process) advertisesElsewhere(name string) bool {
 	setting, _ := p.Property("advertised.listeners")
 	return slices.ContainsFunc(workload.ReadListeners(setting.Written()), func(listener workload.Listener) bool {

@@ -17,7 +17,7 @@ func TestListenersThatTheProxyMisses(t *testing.T) {
 	const name = "CLIENTS://kafka-0.kafka:9092"
 	for _, test := range []struct {
 		name, manifest string
-		around         factstest.World
+		state          factstest.World
 		want           string
 	}{
 		{"all addresses", broker("CLIENTS://:9092", name), factstest.Old, ""},
@@ -32,7 +32,7 @@ func TestListenersThatTheProxyMisses(t *testing.T) {
 		{"localhost for tools in the pod", broker("CLIENTS://:9092,TOOLS://localhost:9095", name+",TOOLS://localhost:9095"), factstest.Modern, ""},
 		{"a port that is kept from the proxy", strings.Replace(broker("CLIENTS://localhost:9092", name), "annotations: {", `annotations: {traffic.sidecar.istio.io/excludeInboundPorts: "9092", `, 1), factstest.Modern, ""},
 	} {
-		if got := valuesOf(t, test.manifest, test.around)["unreached_address"]; got != test.want {
+		if got := valuesOf(t, test.manifest, test.state)["unreached_address"]; got != test.want {
 			t.Errorf("%s: the listener is on the address %q, want %q", test.name, got, test.want)
 		}
 	}

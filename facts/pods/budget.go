@@ -13,20 +13,20 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// budgetFacts are the facts about who may evict the pods of a process.
+// budgetFacts describe the PodDisruptionBudgets of a process's pods.
 var budgetFacts = []facts.Row{
 	facts.Text("disruption_budget", []string{"", "some", "none", "blocks", "several", "majority", "unknown"},
-		"what PodDisruptionBudgets select the pods of the process: none; one that lets no pod go at all; several, which let none go either; one that lets a majority of voters go at once; or some other one; empty as for spread",
+		"the effect of the PodDisruptionBudgets that select the pods: none if there is no budget, blocks if it allows no evictions, several if more than one matches (which also blocks evictions), majority if it allows evicting a majority of voters, and some otherwise; empty unless the process is a broker or quorum member with several replicas",
 		(*process).disruptionBudget, (*process).disruptionBudgetPlace),
 	facts.Number("evicted_at_once",
-		"how many of the pods the PodDisruptionBudget lets go at once while all are ready; 0 without one, or where that is unknown",
+		"the number of pods that the PodDisruptionBudget allows evicting at once when all are ready; 0 if there is no budget or the number is unknown",
 		(*process).evictedAtOnce, (*process).disruptionBudgetPlace),
 }
 
-// findBudgets looks for the PodDisruptionBudgets that select the pod. The empty selector
-// selected no pod before policy/v1.
-func (p *pod) findBudgets(ctx context.Context, around surroundings.Surroundings) {
-	all, complete := around.Objects(ctx, surroundings.PodDisruptionBudget, p.Object.Namespace)
+// findBudgets collects the PodDisruptionBudgets that select the pod. Before policy/v1, an empty
+// selector matched no pods.
+func (p *pod) findBudgets(ctx context.Context, state surroundings.Surroundings) {
+	all, complete := state.Objects(ctx, surroundings.PodDisruptionBudget, p.Object.Namespace)
 	labels := p.Pod.At("metadata", "labels")
 	for _, budget := range all {
 		selector := budget.Root.At("spec", "selector")
@@ -40,9 +40,8 @@ func (p *pod) findBudgets(ctx context.Context, around surroundings.Surroundings)
 	p.budgetsKnown = complete && !p.Creating
 }
 
-// evictions returns how many of so many pods a budget lets go while all are ready, as
-// Kubernetes' disruption controller counts: both fields round a percentage up. ok is false
-// for a budget that makes no sense.
+// evictions returns how many of pods a budget allows evicting when all are ready. Like the
+// Kubernetes disruption controller, it rounds percentages up. ok is false for an invalid budget.
 func evictions(budget *document.Node, pods int64) (count int64, ok bool) {
 	most, least := budget.At("spec", "maxUnavailable"), budget.At("spec", "minAvailable")
 	switch {
@@ -57,7 +56,7 @@ func evictions(budget *document.Node, pods int64) (count int64, ok bool) {
 	}
 }
 
-// scaled is a number of pods, or a percentage of them.
+// scaled converts an integer or a percentage of pods to a count.
 func scaled(node *document.Node, pods int64) (count int64, ok bool) {
 	if count, ok = node.Int(); ok {
 		return count, count >= 0
@@ -70,8 +69,8 @@ func scaled(node *document.Node, pods int64) (count int64, ok bool) {
 	return (share*pods + 99) / 100, true
 }
 
-// selectsOthers reports whether a budget may select pods of other workloads as well: its
-// selector does not ask for all of the labels by which the workload knows its own.
+// selectsOthers reports whether a budget may also select pods of other workloads, because its
+// selector does not require all of this workload's selector labels.
 func (p *pod) selectsOthers(budget *document.Node) bool {
 	own, selector := p.Root.At("spec", "selector"), budget.At("spec", "selector")
 	if own.Get("matchExpressions") != nil || len(own.Get("matchLabels").Entries()) == 0 {
@@ -89,8 +88,8 @@ func (p *pod) selectsOthers(budget *document.Node) bool {
 	})
 }
 
-// anyNumber stands for the pods of workloads that nobody has counted. A budget lets no
-// fewer of them go the more there are.
+// anyNumber stands in for an unknown pod count. More pods never reduce the number of allowed
+// evictions, so it gives an upper bound.
 const anyNumber = math.MaxInt32
 
 func (p *process) disruptionBudget() any {
@@ -129,7 +128,8 @@ func (p *process) evictedAtOnce() any {
 	return 0
 }
 
-// disruptionBudgetPlace is in the last budget, which is the one too many.
+// disruptionBudgetPlace points into the last matching budget, which is the extra one if there are
+// several.
 func (p *process) disruptionBudgetPlace() facts.Place {
 	if len(p.budgets) == 0 || !p.keepsData() {
 		return facts.Nearest(p.Root, "spec", "replicas")

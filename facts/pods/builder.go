@@ -10,25 +10,25 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// foundBuilder is a class that makes principals, and the property that names it: the one
-// for all listeners, or else that of a listener.
+// foundBuilder is a principal builder class and the property that sets it, either globally or for
+// one listener.
 type foundBuilder struct{ class, property string }
 
 func (p *process) foundBuilder() foundBuilder {
-	if p.seen.builder != nil {
-		return *p.seen.builder
+	if p.cache.builder != nil {
+		return *p.cache.builder
 	}
 	found := foundBuilder{property: principalBuilderProperty}
-	p.seen.builder = &found
+	p.cache.builder = &found
 	if !p.Role.ServesKafka() {
 		return found
 	}
-	if found.class = notKafkas(p.textOf(principalBuilderProperty)); found.class != "" {
+	if found.class = customBuilder(p.textOf(principalBuilderProperty)); found.class != "" {
 		return found
 	}
 	for _, listener := range p.ownListeners() {
 		property := workload.ListenerProperty(listener.Name, principalBuilderProperty)
-		if class := notKafkas(p.textOf(property)); class != "" {
+		if class := customBuilder(p.textOf(property)); class != "" {
 			found.class, found.property = class, property
 			return found
 		}
@@ -42,14 +42,13 @@ func (p *process) principalBuilderPlace() facts.Place {
 	return p.settingPlace(p.foundBuilder().property)
 }
 
-// builder is what is known of a class that makes principals.
+// builder describes the capabilities of a principal builder class.
 type builder struct{ serde, certificate bool }
 
-// certificateBuilders are published classes that take the principal from the certificate
-// of a client, which only a broker that ends the TLS itself sees. All were read in
-// source: statnett/k3a-spiffe-principal-builder, traiana/kafka-spiffe-principal,
-// boeboe/kafka-istio-principal-builder.
-var certificateBuilders = map[string]builder{
+// knownBuilders lists published principal builders. Those marked certificate need the broker to
+// terminate TLS, which was verified in their sources: statnett/k3a-spiffe-principal-builder,
+// traiana/kafka-spiffe-principal and boeboe/kafka-istio-principal-builder.
+var knownBuilders = map[string]builder{
 	"io.statnett.k3a.authz.spiffe.SpiffePrincipalBuilder":                      {serde: true, certificate: true},
 	"io.okro.kafka.SpiffePrincipalBuilder":                                     {certificate: true},
 	"io.tetrate.kafka.security.istio.IstioPrincipalBuilder":                    {certificate: true},
@@ -59,7 +58,7 @@ var certificateBuilders = map[string]builder{
 
 func (p *process) principalBuilderSerde() any {
 	class := p.foundBuilder().class
-	known, ok := certificateBuilders[class]
+	known, ok := knownBuilders[class]
 	switch {
 	case class == "":
 		return ""
@@ -74,13 +73,14 @@ func (p *process) principalBuilderSerde() any {
 
 func (p *process) principalBuilderReadsCertificate() any {
 	class := p.foundBuilder().class
-	return certificateBuilders[class].certificate
+	return knownBuilders[class].certificate
 }
 
 func (p *process) principalBuilderFound() any { return p.classFound(p.foundBuilder().class) }
 
-// classFound says whether there is a class that a property names; empty for none. It is "no" only for
-// a published image to which the pod adds nothing: any other image may hold any class.
+// classFound returns "yes", "no" or "unknown" for whether class is on the classpath, and "" if
+// class is empty. It returns "no" only for a published image that the pod adds nothing to, because
+// a custom image can contain any class.
 func (p *process) classFound(class string) string {
 	switch {
 	case class == "":
@@ -96,8 +96,8 @@ func (p *process) classFound(class string) string {
 	}
 }
 
-// addsClasses reports whether the pod may bring classes along: by CLASSPATH, by an
-// option of Java, by something mounted among the libraries, or by a script.
+// addsClasses reports whether the pod may add classes through CLASSPATH, a JVM option, a mount in a
+// library directory, or a script.
 func (p *process) addsClasses() bool {
 	if _, set := p.Variable("CLASSPATH"); set || p.Bringer("CLASSPATH") {
 		return true
@@ -123,13 +123,13 @@ func (p *process) addsClasses() bool {
 	return false
 }
 
-// publishedImages are the repositories of images that everybody has.
+// publishedImages are the repositories of well-known public Kafka images.
 var publishedImages = []string{
 	"apache/kafka", "apache/kafka-native", "bitnami/kafka", "bitnamilegacy/kafka", "confluentinc/cp-kafka", "confluentinc/cp-server",
 	"confluentinc/cp-enterprise-kafka", "wurstmeister/kafka", "quay.io/strimzi/kafka",
 }
 
-// published reports whether an image is one of those, and not somebody's own.
+// published reports whether image is from one of publishedImages.
 func published(image string) bool {
 	image, _, _ = strings.Cut(image, "@")
 	if colon := strings.LastIndexByte(image, ':'); colon > strings.LastIndexByte(image, '/') {
@@ -138,18 +138,18 @@ func published(image string) bool {
 	return slices.Contains(publishedImages, strings.TrimPrefix(image, "docker.io/"))
 }
 
-// headerFacts are the facts about listeners that know their clients by the header which
-// the pod's own proxy writes.
+// headerFacts describe listeners that identify clients by the sidecar's identity header.
 var headerFacts = []facts.Row{
 	facts.Number("headerless_port",
-		"the first port on which a broker or controller waits for the header of its proxy, without the pod's label that makes the proxy write it; 0 without one",
+		"the first port on which a broker or controller expects the identity header although the pod lacks the label that enables it; 0 if there is none",
 		(*process).headerlessPort, (*process).headerlessPlace),
 }
 
 const engineFactoryProperty = identity.EngineFactoryProperty
 
-// takesHeader reports whether a listener has our engine, whose handshake is the header.
-func (p *process) takesHeader(listener string) bool {
+// expectsHeader reports whether a listener uses the plugin's SSL engine, which reads the identity
+// header in place of a TLS handshake.
+func (p *process) expectsHeader(listener string) bool {
 	return strings.HasSuffix(p.listenerProperty(listener, engineFactoryProperty), ".MeshIdentitySslEngineFactory")
 }
 
@@ -159,7 +159,7 @@ func (p *process) headerlessPort() any {
 	}
 	labels := p.Pod.At("metadata", "labels")
 	for _, listener := range p.listeners() {
-		if listener.Port != 0 && p.takesHeader(listener.Name) && labels.Get(identity.Label(listener.Port)).Text() != identity.LabelValue {
+		if listener.Port != 0 && p.expectsHeader(listener.Name) && labels.Get(identity.Label(listener.Port)).Text() != identity.LabelValue {
 			return listener.Port
 		}
 	}

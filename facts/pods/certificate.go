@@ -14,45 +14,44 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// certificateTable is the fact table of a Certificate of cert-manager's whose Secret a
-// process has.
+// certificateTable holds the facts about a cert-manager Certificate whose Secret a process mounts.
 var certificateTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Certificate)},
-		"always the same",
+		"the subject name (constant)",
 		(*certificate).subject, (*certificate).root),
 	facts.Text("container", nil,
-		"the name of the container that has its Secret",
+		"the name of the container that mounts its Secret",
 		(*certificate).containerName, (*certificate).mountPlace),
 	facts.Text("certificate", nil,
 		"the name of the Certificate",
 		(*certificate).certificateName, (*certificate).root),
 	facts.Text("renewal_arrives", []string{"yes", "no", "unknown"},
-		"whether the process takes a renewed certificate: by itself, or because something restarts the pod",
+		"whether the process picks up a renewed certificate, by reloading it or because something restarts the pod",
 		(*certificate).renewalArrives, (*certificate).mountPlace),
 	facts.Text("lacking_name", nil,
-		"the host that a listener with TLS advertises and the Certificate does not name; empty when there is none",
+		"a hostname that a TLS listener advertises and the Certificate does not cover; empty if there is none",
 		(*certificate).lackingName, (*certificate).namesPlace),
 	facts.Boolean("lacks_client_usage",
-		"whether it is for servers alone, and nodes use it as clients of each other",
+		"whether it only allows server auth although nodes also use it as a client certificate",
 		(*certificate).lacksClientUsage, (*certificate).usagesPlace),
 }
 
-// certificate is a Certificate, and the process that has its Secret.
+// certificate is a Certificate and the process that mounts its Secret.
 type certificate struct {
 	*process
 	object facts.Home
 	mount  *document.Node
-	// only is true when the process has no other one.
+	// only is true if the process mounts no other Certificate.
 	only bool
 }
 
-// certificates finds those of cert-manager's that the processes of a pod have.
-func (p *pod) certificates(ctx context.Context, all []facts.Instance, around surroundings.Surroundings) []facts.Instance {
+// certificates appends the cert-manager Certificates that the pod's processes mount to all.
+func (p *pod) certificates(ctx context.Context, all []facts.Instance, state surroundings.Surroundings) []facts.Instance {
 	volumes := p.secretVolumes()
 	if len(volumes) == 0 {
 		return all
 	}
-	objects, _ := around.Objects(ctx, surroundings.Certificate, p.Object.Namespace)
+	objects, _ := state.Objects(ctx, surroundings.Certificate, p.Object.Namespace)
 	for _, one := range p.processes {
 		var held []*certificate
 		for _, object := range objects {
@@ -71,7 +70,7 @@ func (p *pod) certificates(ctx context.Context, all []facts.Instance, around sur
 	return all
 }
 
-// secretVolumes are the names of the Secrets in each volume.
+// secretVolumes maps each volume name to the Secrets that it contains.
 func (p *pod) secretVolumes() map[string][]string {
 	found := map[string][]string{}
 	for _, volume := range p.Pod.At("spec", "volumes").Items() {
@@ -96,7 +95,8 @@ func (c *certificate) root() facts.Place       { return facts.Place{Node: c.obje
 func (c *certificate) mountPlace() facts.Place { return facts.At(c.mount) }
 func (c *certificate) certificateName() any    { return c.object.Name.Name }
 
-// reloaderAnnotations are of controllers that restart a pod when its Secret changes.
+// reloaderAnnotations is the annotation prefix of Stakater Reloader, which restarts pods when a
+// Secret changes.
 const reloaderAnnotations = "reloader.stakater.com/"
 
 func (c *certificate) renewalArrives() any {
@@ -109,11 +109,11 @@ func (c *certificate) renewalArrives() any {
 	}
 	switch {
 	case c.Owner != nil:
-		return string(mesh.Unknown) // an operator may see to it
+		return string(mesh.Unknown) // the operator may restart the pod
 	case c.Role != catalogue.ZooKeeper:
 		return string(mesh.No)
 	case c.mount.Get("subPath") != nil:
-		return string(mesh.No) // such a file stays what it was
+		return string(mesh.No) // subPath mounts are never updated
 	}
 	_, quorum := c.zooKeeperOption("sslQuorumReloadCertFiles", isTrueText)
 	_, clients := c.zooKeeperOption("client.certReload", isTrueText)
@@ -125,10 +125,10 @@ func (c *certificate) renewalArrives() any {
 
 func isTrueText(text string) bool { return facts.IsOneOf(strings.TrimSpace(text), "true") }
 
-// isOf reports whether a listener shows this Certificate: its key store is where the Secret
-// is mounted. One that is in no Secret, or cannot be seen, is made of the only Certificate
-// that there is; of several nobody knows which.
-func (c *certificate) isOf(listener string) bool {
+// servedBy reports whether a listener presents this Certificate, which is the case if its keystore
+// is in the mounted Secret. If the keystore is unknown or not in a Secret, it is assumed to be
+// built from the Certificate only if the process has no other.
+func (c *certificate) servedBy(listener string) bool {
 	volume := c.VolumeAt(c.Container, c.listenerProperty(listener, keyStoreProperty)).Get("name").Text()
 	if len(c.secretVolumes()[volume]) == 0 {
 		return c.only
@@ -136,12 +136,12 @@ func (c *certificate) isOf(listener string) bool {
 	return volume == c.mount.Get("name").Text()
 }
 
-// advertisedHosts are the hosts under which the listeners that show it are reached.
+// advertisedHosts returns the advertised hosts of the TLS listeners that present the Certificate.
 func (c *certificate) advertisedHosts() (hosts []string) {
-	read := c.listening()
+	read := c.listenerConfig()
 	setting, _ := c.Property("advertised.listeners")
 	for _, listener := range workload.ReadListeners(setting.Written()) {
-		if strings.HasSuffix(read.protocols.Of(listener.Name), "SSL") && listener.Host != "" && c.isOf(listener.Name) {
+		if strings.HasSuffix(read.protocols.Of(listener.Name), "SSL") && listener.Host != "" && c.servedBy(listener.Name) {
 			hosts = append(hosts, listener.Host)
 		}
 	}
@@ -167,11 +167,11 @@ func (c *certificate) lackingName() any {
 	return ""
 }
 
-// covers reports whether a name of a certificate is one for a host, whose first label may
-// be out of sight: then any name beside it will do.
+// covers reports whether a certificate name matches host. If the first label of host is a variable,
+// any name in the same domain matches.
 func covers(name, host string) bool {
 	if _, err := netip.ParseAddr(strings.Trim(host, "[]")); err == nil {
-		return true // addresses are another field
+		return true // IP addresses are listed in another field
 	}
 	label, rest, dotted := strings.Cut(host, ".")
 	if strings.ContainsAny(rest, "$`") || !dotted && strings.ContainsAny(host, "$`") {
@@ -186,7 +186,7 @@ func covers(name, host string) bool {
 
 func (c *certificate) namesPlace() facts.Place { return c.inCertificate("spec", "dnsNames") }
 
-// inCertificate is a place of the Certificate, rather than of the pod.
+// inCertificate returns a place in the Certificate instead of the pod.
 func (c *certificate) inCertificate(keys ...string) facts.Place {
 	at := facts.Nearest(c.object.Root, keys...)
 	at.In = &c.object
@@ -201,9 +201,9 @@ func (c *certificate) lacksClientUsage() any {
 	if !c.Role.ServesKafka() || !has("server auth") || has("client auth") {
 		return false
 	}
-	read := c.listening()
+	read := c.listenerConfig()
 	for _, name := range c.NodeListeners() {
-		if read.known && read.protocols.Of(name) == "SSL" && c.asksCertificate(name) != mesh.No && c.isOf(name) {
+		if read.known && read.protocols.Of(name) == "SSL" && c.requiresCertificate(name) != mesh.No && c.servedBy(name) {
 			return true
 		}
 	}

@@ -35,9 +35,9 @@ spec: {containers: [{name: k, image: "` + image + `", env: [` + env + `], volume
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
-			around := factstest.Described(t, "apiVersion: cert-manager.io/v1\nkind: Certificate\nmetadata: {name: c, namespace: kafka}\nspec: {secretName: tls, "+test.certificate+"}\n")
+			state := factstest.Described(t, "apiVersion: cert-manager.io/v1\nkind: Certificate\nmetadata: {name: c, namespace: kafka}\nspec: {secretName: tls, "+test.certificate+"}\n")
 			w, _ := factstest.Recognised(t, test.pod)
-			for _, sheet := range policies.Facts(t.Context(), w, around) {
+			for _, sheet := range policies.Facts(t.Context(), w, state) {
 				if sheet.Subject == facts.Certificate {
 					if got := factstest.Named(sheet)[test.fact]; got != test.want {
 						t.Errorf("%s is %v, want %q", test.fact, got, test.want)
@@ -61,13 +61,13 @@ func TestCertificatesForServersAlone(t *testing.T) {
 		{"[digital signature]", "required", false},
 		{"[]", "required", false},
 	} {
-		around := factstest.Described(t, "apiVersion: cert-manager.io/v1\nkind: Certificate\nmetadata: {name: c, namespace: kafka}\nspec: {secretName: tls, usages: "+test.usages+"}\n")
+		state := factstest.Described(t, "apiVersion: cert-manager.io/v1\nkind: Certificate\nmetadata: {name: c, namespace: kafka}\nspec: {secretName: tls, usages: "+test.usages+"}\n")
 		w, _ := factstest.Recognised(t, `apiVersion: v1
 kind: Pod
 metadata: {name: p, namespace: kafka}
 spec: {containers: [{name: k, image: "apache/kafka:4.1.0", env: [{name: KAFKA_PROCESS_ROLES, value: broker}, {name: KAFKA_LISTENERS, value: "A://:9092"}, {name: KAFKA_INTER_BROKER_LISTENER_NAME, value: A},
   {name: KAFKA_LISTENER_SECURITY_PROTOCOL_MAP, value: "A:SSL,CONTROLLER:SASL_SSL"}, {name: KAFKA_SSL_CLIENT_AUTH, value: `+test.asked+`}], volumeMounts: [{name: v, mountPath: /tls}]}], volumes: [{name: v, projected: {sources: [{secret: {name: tls}}]}}]}`)
-		sheets := policies.Facts(t.Context(), w, around)
+		sheets := policies.Facts(t.Context(), w, state)
 		if last := sheets[len(sheets)-1]; last.Subject != facts.Certificate || factstest.Named(last)["lacks_client_usage"] != test.want {
 			t.Errorf("%s, %s: got %+v", test.usages, test.asked, factstest.Named(last))
 		}

@@ -16,10 +16,10 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// AuthMethod is by what brokers know who a client is.
+// AuthMethod is how a listener authenticates clients.
 type AuthMethod string
 
-// The ways of knowing.
+// The authentication methods.
 const (
 	KnownByMesh        AuthMethod = "mesh"
 	KnownByCertificate AuthMethod = "certificate"
@@ -28,17 +28,17 @@ const (
 	KnownUnseen        AuthMethod = "unknown"
 )
 
-// ClientListener is a listener of brokers that clients dial.
+// ClientListener is a broker listener that clients connect to.
 type ClientListener struct {
-	// Brokers are the pods behind it, or the resource that describes them.
+	// Brokers is the workload, or the operator's resource that describes it.
 	Brokers  verdict.Object
 	Listener string
 	By       AuthMethod
-	// Addresses are the ports of Services that lead there, and Port is that of the pods.
+	// Addresses are the Service ports that route to the listener, and Port is the pod port.
 	Addresses []Address
 	Port      int
-	// Cluster is the resource whose KafkaUsers it knows, and SecretPrefix what the names of their
-	// Secrets begin with; both are empty for others.
+	// Cluster is the resource whose KafkaUsers apply to the listener, and SecretPrefix is the name
+	// prefix of their Secrets. Both are empty unless the listener comes from a Strimzi resource.
 	Cluster      ClusterName
 	SecretPrefix string
 	// UntrustedDomain is the mesh's trust domain if the brokers reject it; see SetTrustDomain.
@@ -60,61 +60,63 @@ func (a Address) String() string {
 	return strings.TrimSuffix(a.Service+"."+a.Namespace, ".") + ":" + strconv.Itoa(a.Port)
 }
 
-// Account is the principal of a service account, where the mesh says who it is.
+// Account returns the principal of a service account on a listener with mesh identity.
 func (d *ClientListener) Account(namespace, name string) string {
 	return "User:" + identity.ID{TrustDomain: d.trustDomain, Namespace: namespace, Account: name}.Name(d.form)
 }
 
-// Doors finds the listeners of the brokers that a workload runs, and what these say of rights.
-func Doors(ctx context.Context, w *workload.Workload, around surroundings.Surroundings) (doors []ClientListener, says *Authorization) {
-	p := look(ctx, w, around)
+// Doors returns the client listeners and the authorization settings of a workload's brokers. Both
+// are nil if it runs no broker.
+func Doors(ctx context.Context, w *workload.Workload, state surroundings.Surroundings) (listeners []ClientListener, authorization *Authorization) {
+	p := newPod(ctx, w, state)
 	for _, one := range p.processes {
 		if one.Role == catalogue.Broker {
-			says = one.authorization()
+			authorization = one.authorization()
 		}
 	}
-	surface := Look(ctx, w, around)
+	surface := Look(ctx, w, state)
 	for _, port := range surface.Ports {
 		i := slices.IndexFunc(p.processes, func(one *process) bool { return one.Process == port.Process })
 		if port.Listener == "" || port.Quorum || i < 0 || p.processes[i].Role != catalogue.Broker {
 			continue
 		}
-		door := ClientListener{Brokers: w.Object, Listener: port.Listener, Port: port.Number}
-		p.processes[i].names(&door)
+		client := ClientListener{Brokers: w.Object, Listener: port.Listener, Port: port.Number}
+		p.processes[i].setAuthMethod(&client)
 		for _, reach := range surface.Services {
 			for _, leading := range reach.Ports {
 				if leading.Target != port.Number {
 					continue
 				}
-				door.Addresses = append(door.Addresses, Address{reach.Name.Namespace, reach.Name.Name, leading.Number})
+				client.Addresses = append(client.Addresses, Address{reach.Name.Namespace, reach.Name.Name, leading.Number})
 				if reach.Headless && leading.Number != port.Number {
-					door.Addresses = append(door.Addresses, Address{reach.Name.Namespace, reach.Name.Name, port.Number})
+					client.Addresses = append(client.Addresses, Address{reach.Name.Namespace, reach.Name.Name, port.Number})
 				}
 			}
 		}
-		doors = append(doors, door)
+		listeners = append(listeners, client)
 	}
-	return doors, says
+	return listeners, authorization
 }
 
-// names says how a broker names those who come to a listener.
-func (p *process) names(door *ClientListener) {
-	builder := p.builderOf(door.Listener)
+// setAuthMethod determines how the broker authenticates clients of a listener.
+func (p *process) setAuthMethod(client *ClientListener) {
+	builder := p.builderOf(client.Listener)
 	switch {
-	case p.takesHeader(door.Listener) && strings.HasSuffix(builder, ".MeshPrincipalBuilder"):
-		door.provenBy(p.textOf(identity.TrustDomainsProperty), p.trustDomain(), p.textOf(identity.NameProperty))
-	case builder != "" || p.patched():
-		door.By = KnownUnseen
+	case p.expectsHeader(client.Listener) && strings.HasSuffix(builder, ".MeshPrincipalBuilder"):
+		client.setMeshIdentity(p.textOf(identity.TrustDomainsProperty), p.trustDomain(), p.textOf(identity.NameProperty))
+	case builder != "" || p.mayBeBanzaiFork():
+		client.By = KnownUnseen
 	default:
-		door.By = AuthMethod(p.knownBy(door.Listener))
-		if door.By == KnownByCertificate && p.mappingRules() == true {
-			door.By = KnownUnseen
+		client.By = AuthMethod(p.listenerAuth(client.Listener))
+		if client.By == KnownByCertificate && p.mappingRules() == true {
+			client.By = KnownUnseen
 		}
 	}
 }
 
-// provenBy says that the mesh names who comes: with one trust domain that is known, in a form that is.
-func (d *ClientListener) provenBy(trusted, trustDomain, form string) {
+// setMeshIdentity marks the listener as using mesh identity. The method is unknown unless both the
+// trust domain and the principal name format are known.
+func (d *ClientListener) setMeshIdentity(trusted, trustDomain, form string) {
 	d.By, d.trusted, d.trustDomain, d.form = KnownByMesh, trusted, trustDomain, form
 	if trustDomain == "" || form == string(mesh.Unknown) {
 		d.By = KnownUnseen
@@ -127,58 +129,59 @@ func (d *ClientListener) SetTrustDomain(domain string) {
 	switch {
 	case d.trusted == "":
 	case d.trusted == string(mesh.Unknown) || identity.Trusts(d.trusted, domain):
-		d.provenBy(d.trusted, domain, d.form)
+		d.setMeshIdentity(d.trusted, domain, d.form)
 	default:
 		d.By, d.trustDomain, d.UntrustedDomain = KnownByMesh, domain, domain
 	}
 }
 
-// trustDomain is that of the broker's own mesh; empty where it cannot be seen.
+// trustDomain returns the broker's own trust domain, or "" if it is unknown.
 func (p *process) trustDomain() string {
 	if id, ok := strings.CutPrefix(p.textOf("sluice.identity.self"), "spiffe://"); ok {
 		domain, _, _ := strings.Cut(id, "/")
 		return domain
 	}
-	return single(p.textOf(identity.TrustDomainsProperty))
+	return singleDomain(p.textOf(identity.TrustDomainsProperty))
 }
 
-// single is the trust domain if there is one.
-func single(domains string) string {
+// singleDomain returns the only domain in a comma-separated list, or "" if the list is unknown or
+// has several.
+func singleDomain(domains string) string {
 	if domains == string(mesh.Unknown) || strings.Contains(domains, ",") {
 		return ""
 	}
 	return domains
 }
 
-// strimziKnowing says by what the types of authentication of Strimzi's know a client.
-var strimziKnowing = map[string]AuthMethod{"": KnownByNothing, "tls": KnownByCertificate, "scram-sha-512": KnownByPassword}
+// strimziAuthMethods maps Strimzi's authentication types to methods.
+var strimziAuthMethods = map[string]AuthMethod{"": KnownByNothing, "tls": KnownByCertificate, "scram-sha-512": KnownByPassword}
 
-// strimziDoors are the listeners that a Kafka resource of Strimzi's describes.
-func strimziDoors(in facts.Home) (doors []ClientListener) {
+// strimziListeners returns the listeners of a Strimzi Kafka resource.
+func strimziListeners(in facts.Home) (listeners []ClientListener) {
 	for _, l := range strimzi.Listeners(in.Root) {
 		listener := l.Node
-		by, ok := strimziKnowing[listener.At("authentication", "type").Text()]
+		by, ok := strimziAuthMethods[listener.At("authentication", "type").Text()]
 		if !ok {
 			by = KnownUnseen
 		}
-		door := ClientListener{
+		client := ClientListener{
 			Brokers: in.Name, Listener: l.Name, By: by, Port: l.Port, Cluster: ClusterName{in.Name.Namespace, in.Name.Name},
 			SecretPrefix: in.Root.At("spec", "entityOperator", "userOperator", "secretPrefix").Text(),
 		}
 		config := in.Root.At("spec", "kafka", "config")
 		if strings.HasSuffix(listener.At("authentication", "listenerConfig", principalBuilderProperty).Text(), ".MeshPrincipalBuilder") {
 			trusted := config.Get(identity.TrustDomainsProperty).Text()
-			door.provenBy(trusted, single(trusted), config.Get(identity.NameProperty).Text())
+			client.setMeshIdentity(trusted, singleDomain(trusted), config.Get(identity.NameProperty).Text())
 		}
 		for _, service := range l.Services(in.Name.Name) {
-			door.Addresses = append(door.Addresses, Address{in.Name.Namespace, service, l.Port})
+			client.Addresses = append(client.Addresses, Address{in.Name.Namespace, service, l.Port})
 		}
-		doors = append(doors, door)
+		listeners = append(listeners, client)
 	}
-	return doors
+	return listeners
 }
 
-// ClusterName is the namespace and the name of the resource that describes a cluster.
+// ClusterName is the namespace and name of the resource that describes a cluster.
 type ClusterName struct{ Namespace, Name string }
 
 func (c ClusterName) String() string { return strings.TrimPrefix(c.Namespace+"/"+c.Name, "/") }

@@ -14,17 +14,17 @@ func TestAKafkaResourceSaysWhomItsListenersKnow(t *testing.T) {
 		"sluice.identity.trust.domains: cluster.local, sluice.identity.principal.name: '{namespace}/{service-account}'": "User:shop/checkout",
 		"sluice.identity.trust.domains: 'cluster.local,partner.example.org'":                                            "",
 	} {
-		doors, _ := pods.Described(documenttest.Parse(t, "{apiVersion: kafka.strimzi.io/v1, kind: Kafka, metadata: {name: events}, spec: {kafka: {config: {"+config+"}, "+
+		listeners, _ := pods.Described(documenttest.Parse(t, "{apiVersion: kafka.strimzi.io/v1, kind: Kafka, metadata: {name: events}, spec: {kafka: {config: {"+config+"}, "+
 			"listeners: [{name: mesh, port: 9092, type: internal, tls: true, authentication: "+authentication+"}]}}}"), "kafka")
-		if len(doors) != 1 {
-			t.Fatalf("%s: the doors are %+v", config, doors)
+		if len(listeners) != 1 {
+			t.Fatalf("%s: the doors are %+v", config, listeners)
 		}
 		got := ""
-		if doors[0].By == pods.KnownByMesh {
-			got = doors[0].Account("shop", "checkout")
+		if listeners[0].By == pods.KnownByMesh {
+			got = listeners[0].Account("shop", "checkout")
 		}
 		if got != want {
-			t.Errorf("%s: an account is %q (%s), want %q", config, got, doors[0].By, want)
+			t.Errorf("%s: an account is %q (%s), want %q", config, got, listeners[0].By, want)
 		}
 	}
 }

@@ -13,25 +13,25 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// clientLimitTable is the fact table of a line in a file with the limits of clients.
+// clientLimitTable holds the facts about a line in a client limits file.
 var clientLimitTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.ClientLimit)},
-		"always the same",
+		"the subject name (constant)",
 		(*clientLimit).subject, (*clientLimit).place),
 	facts.Text("container", nil,
 		"the name of the container whose broker reads the file",
 		(*clientLimit).containerName, (*clientLimit).place),
 	facts.Boolean("mistaken",
-		"whether the broker cannot take the line for a limit",
+		"whether the broker cannot parse the line as a limit",
 		(*clientLimit).mistaken, (*clientLimit).place),
 	facts.Text("mistake", nil,
-		"what is wrong with it, and what to write instead; empty otherwise",
+		"the parse error and how to fix it; empty for a valid line",
 		(*clientLimit).mistake, (*clientLimit).place),
 	facts.Text("client", nil,
-		"whom it limits: a namespace, as in payments, or a service account, as in payments/checkout; empty for a mistake",
+		"the limited namespace (payments) or service account (payments/checkout); empty for an invalid line",
 		(*clientLimit).client, (*clientLimit).place),
 	facts.Text("client_exists", facts.Answers,
-		"whether there is such a namespace or service account; unknown unless documents describe it, or have all of a namespace or cluster, as sluice context export writes them",
+		"whether that namespace or service account exists; unknown unless the input includes it or has a complete listing, as written by sluice context export",
 		(*clientLimit).clientExists, (*clientLimit).place),
 	facts.Number("minimum_consumer_rate",
 		"the lowest consumer_byte_rate at which a batch of message.max.bytes fits in the broker's quota window; Kafka's defaults stand in for settings that are not visible",
@@ -41,28 +41,28 @@ var clientLimitTable = []facts.Row{
 		(*clientLimit).stallsConsumers, (*clientLimit).place),
 }
 
-// clientLimit is a line of a file with the limits of clients that a broker reads.
+// clientLimit is a line in a client limits file that a broker reads.
 type clientLimit struct {
 	*process
 	identity.Limit
 	exists mesh.Answer
 }
 
-// maxClientLimits bounds the lines of one file that are judged; those with mistakes go first.
+// maxClientLimits is the maximum number of lines checked per file. Invalid lines are checked first.
 const maxClientLimits = 512
 
-// clientLimits finds the lines of the files that the processes read.
-func (p *pod) clientLimits(ctx context.Context, all []facts.Instance, around surroundings.Surroundings) []facts.Instance {
+// clientLimits appends the lines of the processes' limits files to all.
+func (p *pod) clientLimits(ctx context.Context, all []facts.Instance, state surroundings.Surroundings) []facts.Instance {
 	for _, one := range p.processes {
 		if one.limits == nil || one.limits.text == nil || one.limitsFile() == "unused" {
 			continue
 		}
 		lines := identity.ReadLimits(one.limits.text.Value)
-		slices.SortStableFunc(lines, func(a, b identity.Limit) int { return cmp.Compare(good(a), good(b)) })
+		slices.SortStableFunc(lines, func(a, b identity.Limit) int { return cmp.Compare(validLast(a), validLast(b)) })
 		for _, line := range lines[:min(len(lines), maxClientLimits)] {
 			limit := &clientLimit{process: one, Limit: line, exists: mesh.Unknown}
 			if line.Mistake == "" {
-				limit.exists = clientExists(ctx, line, around)
+				limit.exists = clientExists(ctx, line, state)
 			}
 			all = append(all, limit)
 		}
@@ -70,19 +70,20 @@ func (p *pod) clientLimits(ctx context.Context, all []facts.Instance, around sur
 	return all
 }
 
-func good(line identity.Limit) int {
+func validLast(line identity.Limit) int {
 	if line.Mistake == "" {
 		return 1
 	}
 	return 0
 }
 
-// clientExists goes by the account default for a namespace, which has one as soon as it is there.
-func clientExists(ctx context.Context, line identity.Limit, around surroundings.Surroundings) mesh.Answer {
-	if _, known := around.Namespace(ctx, line.Namespace); line.Account == "" && known == surroundings.Found {
+// clientExists reports whether the limited client exists. For a namespace it looks for the default
+// service account, which every namespace has.
+func clientExists(ctx context.Context, line identity.Limit, state surroundings.Surroundings) mesh.Answer {
+	if _, known := state.Namespace(ctx, line.Namespace); line.Account == "" && known == surroundings.Found {
 		return mesh.Yes
 	}
-	return facts.AccountExists(ctx, line.Namespace, cmp.Or(line.Account, "default"), around)
+	return facts.AccountExists(ctx, line.Namespace, cmp.Or(line.Account, "default"), state)
 }
 
 func (l *clientLimit) Named() facts.Subject { return facts.ClientLimit }

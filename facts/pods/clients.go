@@ -14,13 +14,13 @@ func (p *process) clientsKnownBy() any {
 	if !p.Role.ServesKafka() {
 		return ""
 	}
-	read := p.listening()
-	if !read.known || len(read.listeners) == 0 || p.patched() {
+	read := p.listenerConfig()
+	if !read.known || len(read.listeners) == 0 || p.mayBeBanzaiFork() {
 		return string(mesh.Unknown)
 	}
 	by := map[string]bool{}
 	for _, listener := range read.listeners {
-		by[p.knownBy(listener.Name)] = true
+		by[p.listenerAuth(listener.Name)] = true
 	}
 	for _, most := range []string{"certificate", string(mesh.Unknown), "password"} {
 		if by[most] {
@@ -30,12 +30,13 @@ func (p *process) clientsKnownBy() any {
 	return "nothing"
 }
 
-// knownBy is by what one listener knows its clients, as clients_known_by says it of all.
-func (p *process) knownBy(listener string) string {
-	protocol := p.listening().protocols.Of(listener)
+// listenerAuth returns how one listener authenticates clients, as a value of the fact
+// clients_known_by.
+func (p *process) listenerAuth(listener string) string {
+	protocol := p.listenerConfig().protocols.Of(listener)
 	asked := mesh.No
 	if protocol == "SSL" {
-		asked = p.asksCertificate(listener)
+		asked = p.requiresCertificate(listener)
 	}
 	switch {
 	case protocol == "" || asked == mesh.Unknown, protocol == "PLAINTEXT" && p.AwaitsIdentity:
@@ -49,15 +50,15 @@ func (p *process) knownBy(listener string) string {
 	}
 }
 
-// asksCertificate reports whether a listener with the protocol SSL lets nobody in without a
-// certificate. By default it does, and Kafka calls him User:ANONYMOUS; where it only requests
-// one, each client decides.
-func (p *process) asksCertificate(listener string) mesh.Answer {
-	if p.takesHeader(listener) {
-		return mesh.Yes // its proxy has asked, and says who it was
+// requiresCertificate reports whether an SSL listener requires a client certificate. By default it
+// does not, and clients are User:ANONYMOUS. With ssl.client.auth=requested it is up to each client,
+// so the answer is unknown.
+func (p *process) requiresCertificate(listener string) mesh.Answer {
+	if p.expectsHeader(listener) {
+		return mesh.Yes // the sidecar has verified the client's certificate
 	}
 	if !slices.ContainsFunc(p.listeners(), func(own workload.Listener) bool { return strings.EqualFold(own.Name, listener) }) {
-		return mesh.Unknown // other nodes have it, with settings of their own
+		return mesh.Unknown // the listener is configured on other nodes
 	}
 	switch asked := p.textFor(listener, clientAuthProperty); {
 	case strings.EqualFold(asked, "required"):
@@ -65,7 +66,7 @@ func (p *process) asksCertificate(listener string) mesh.Answer {
 	case strings.EqualFold(asked, "none"):
 		return mesh.No
 	case asked == "" && (p.Distribution.Name != "bitnami-kafka" || p.Reading != workload.Read):
-		return mesh.No // Bitnami's scripts write "required", or what KAFKA_TLS_CLIENT_AUTH says
+		return mesh.No // Bitnami's scripts would default to "required" or KAFKA_TLS_CLIENT_AUTH
 	default:
 		return mesh.Unknown
 	}
@@ -75,7 +76,7 @@ func (p *process) nodesKnown() any {
 	if !p.Role.ServesKafka() {
 		return ""
 	}
-	return string(p.knows(p.NodeListeners()))
+	return string(p.authenticates(p.NodeListeners()))
 }
 
 func (p *process) controllersKnown() any {
@@ -83,19 +84,19 @@ func (p *process) controllersKnown() any {
 		return ""
 	}
 	names := p.ControllerListeners()
-	return string(p.knows(names[:min(len(names), 1)])) // they dial the first
+	return string(p.authenticates(names[:min(len(names), 1)])) // controllers connect to the first listener
 }
 
-// knows reports whether all of these listeners know who connects.
-func (p *process) knows(listeners []string) mesh.Answer {
-	if len(listeners) == 0 || !p.listening().known || p.patched() {
+// authenticates reports whether all of the given listeners authenticate their clients.
+func (p *process) authenticates(listeners []string) mesh.Answer {
+	if len(listeners) == 0 || !p.listenerConfig().known || p.mayBeBanzaiFork() {
 		return mesh.Unknown
 	}
 	answer := mesh.Yes
 	for _, name := range listeners {
-		by, builder := p.knownBy(name), p.builderOf(name)
+		by, builder := p.listenerAuth(name), p.builderOf(name)
 		switch {
-		case by == "nothing" && (builder == "" || certificateBuilders[builder].certificate):
+		case by == "nothing" && (builder == "" || knownBuilders[builder].certificate):
 			return mesh.No
 		case by == "nothing" || by == string(mesh.Unknown):
 			answer = mesh.Unknown
@@ -104,48 +105,48 @@ func (p *process) knows(listeners []string) mesh.Answer {
 	return answer
 }
 
-// offer is a listener that can be reached from outside of the cluster, and asks nobody who he
-// is, or only istio-proxy, which knows nobody from there.
-type offer struct {
+// exposedListener is a listener that is reachable from outside the cluster and either has no
+// authentication or relies on mesh identity, which external clients lack.
+type exposedListener struct {
 	listener, way string
 	refuses       bool
 	at            facts.Place
 }
 
-func (p *process) listenerOffered() any           { return p.offered().listener != "" }
-func (p *process) openListener() any              { return p.offered().listener }
-func (p *process) openListenerWay() any           { return p.offered().way }
-func (p *process) openListenerRefuses() any       { return p.offered().refuses }
-func (p *process) openListenerPlace() facts.Place { return p.offered().at }
+func (p *process) listenerOffered() any           { return p.exposedListener().listener != "" }
+func (p *process) openListener() any              { return p.exposedListener().listener }
+func (p *process) openListenerWay() any           { return p.exposedListener().way }
+func (p *process) openListenerRefuses() any       { return p.exposedListener().refuses }
+func (p *process) openListenerPlace() facts.Place { return p.exposedListener().at }
 
-// offered finds the first such listener.
-func (p *process) offered() offer {
-	read := p.listening()
-	if !read.known || p.patched() {
-		return offer{at: p.container()}
+// exposedListener returns the first such listener. Its listener field is empty if there is none.
+func (p *process) exposedListener() exposedListener {
+	read := p.listenerConfig()
+	if !read.known || p.mayBeBanzaiFork() {
+		return exposedListener{at: p.container()}
 	}
 	for _, listener := range read.listeners {
-		way, at := p.outside(listener.Port)
+		way, at := p.exposure(listener.Port)
 		if way == "" {
 			continue
 		}
-		if identified := p.takesHeader(listener.Name); identified || p.knownBy(listener.Name) == "nothing" {
+		if identified := p.expectsHeader(listener.Name); identified || p.listenerAuth(listener.Name) == "nothing" {
 			refuses := identified || p.membership.Answer != mesh.No && p.mtlsOf(listener.Port) == "strict"
-			return offer{listener.Name, way, refuses, at}
+			return exposedListener{listener.Name, way, refuses, at}
 		}
 	}
-	return offer{at: p.container()}
+	return exposedListener{at: p.container()}
 }
 
-// outside says how a port of the pod is offered outside of the cluster: by a port of the
-// host, or by a Service. It is empty for one that is not, as far as is known.
-func (p *pod) outside(number int) (way string, at facts.Place) {
+// exposure describes the hostPort or Service that exposes a pod port outside the cluster. It
+// returns "" if none is known.
+func (p *pod) exposure(number int) (way string, at facts.Place) {
 	for _, container := range p.Pod.At("spec", "containers").Items() {
 		if hostPort := declared(container, number).Get("hostPort"); hostPort != nil {
 			return "hostPort " + hostPort.Value, facts.At(hostPort)
 		}
 	}
-	for _, service := range slices.Concat(p.services, p.single) {
+	for _, service := range slices.Concat(p.services, p.perPodServices) {
 		kind := service.Root.At("spec", "type").Text()
 		if kind != "NodePort" && kind != "LoadBalancer" {
 			continue
@@ -160,9 +161,9 @@ func (p *pod) outside(number int) (way string, at facts.Place) {
 	return "", facts.Place{}
 }
 
-// offers are the ports that are offered outside of the cluster, other than those on which
-// Kafka or ZooKeeper is seen to listen.
-func (p *pod) offers() []ExternalPort {
+// externalPorts returns the ports that are exposed outside the cluster through the sidecar, except
+// known Kafka and ZooKeeper ports.
+func (p *pod) externalPorts() []ExternalPort {
 	var numbers []int
 	for _, container := range p.Pod.At("spec", "containers").Items() {
 		for _, port := range container.Get("ports").Items() {
@@ -170,7 +171,7 @@ func (p *pod) offers() []ExternalPort {
 			numbers = append(numbers, int(number))
 		}
 	}
-	for _, service := range slices.Concat(p.services, p.single) {
+	for _, service := range slices.Concat(p.services, p.perPodServices) {
 		for _, port := range service.Root.At("spec", "ports").Items() {
 			numbers = append(numbers, p.target(port))
 		}
@@ -178,18 +179,18 @@ func (p *pod) offers() []ExternalPort {
 	slices.Sort(numbers)
 	var all []ExternalPort
 	for _, number := range slices.Compact(numbers) {
-		_, passes := p.passes(number)
-		if at := p.at(number); number == 0 || !passes || at != nil && at.serves != servesHTTP {
+		_, intercepted := p.intercepted(number)
+		if at := p.endpointAt(number); number == 0 || !intercepted || at != nil && at.serves != servesHTTP {
 			continue
 		}
-		if way, _ := p.outside(number); way != "" {
+		if way, _ := p.exposure(number); way != "" {
 			all = append(all, ExternalPort{number, way})
 		}
 	}
 	return all
 }
 
-// declared returns the port of a container with that number.
+// declared returns the container's entry for a port number, or nil.
 func declared(container *document.Node, number int) *document.Node {
 	for _, port := range container.Get("ports").Items() {
 		if containerPort, ok := port.Get("containerPort").Int(); ok && int(containerPort) == number {

@@ -9,30 +9,30 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// companionFacts are the facts about what is missing beside the pod of a process.
+// companionFacts report the companion objects that a process's pod is missing.
 var companionFacts = []facts.Row{
-	lacking("lacks_service", verdict.CompanionService, "the Service that the StatefulSet names", "spec", "serviceName"),
-	lacking("lacks_disruption_budget", verdict.CompanionBudget, "a PodDisruptionBudget for the pods", "metadata", "name"),
-	lacking("lacks_peer_authentication", verdict.CompanionPeerPolicy, "a PeerAuthentication that demands mTLS on all ports of Kafka and ZooKeeper", "metadata", "name"),
-	lacking("lacks_election_retry", verdict.CompanionElectionRetry, "an EnvoyFilter that makes the proxy wait until ZooKeeper's leader listens", "metadata", "name"),
-	lacking("lacks_quorum_policy", verdict.CompanionAuthorization, "an AuthorizationPolicy that keeps others from the ports of ZooKeeper's quorum", "metadata", "name"),
-	lacking("lacks_way_outside", verdict.CompanionExposed, "what leads clients outside of the mesh to the brokers", "spec", "template", "metadata", "annotations", workload.ExposeAnnotation),
-	lacking("lacks_client_policy", verdict.CompanionClients, "an AuthorizationPolicy that names those who have to dial the pods", "metadata", "name"),
+	missingCompanion("lacks_service", verdict.CompanionService, "the StatefulSet's headless Service", "spec", "serviceName"),
+	missingCompanion("lacks_disruption_budget", verdict.CompanionBudget, "a PodDisruptionBudget for the pods", "metadata", "name"),
+	missingCompanion("lacks_peer_authentication", verdict.CompanionPeerPolicy, "a PeerAuthentication that requires mTLS on all Kafka and ZooKeeper ports", "metadata", "name"),
+	missingCompanion("lacks_election_retry", verdict.CompanionElectionRetry, "an EnvoyFilter that makes the sidecar retry until the ZooKeeper leader is listening", "metadata", "name"),
+	missingCompanion("lacks_quorum_policy", verdict.CompanionAuthorization, "an AuthorizationPolicy that restricts the ZooKeeper quorum ports", "metadata", "name"),
+	missingCompanion("lacks_way_outside", verdict.CompanionExposed, "the gateway config that routes external clients to the brokers", "spec", "template", "metadata", "annotations", workload.ExposeAnnotation),
+	missingCompanion("lacks_client_policy", verdict.CompanionClients, "an AuthorizationPolicy that restricts the pods to their known clients", "metadata", "name"),
 }
 
-// whereComplete is the part of a meaning that such facts have in common.
-const whereComplete = " is missing, and sluice companions would write it; false without --complete"
+// missingSuffix ends the description of every lacks_ fact.
+const missingSuffix = " is missing and sluice companions would generate it; always false without --complete"
 
-// lacking is a row about one companion. The lack is shown at the keys of the workload.
-func lacking(name string, reason verdict.Code, what string, keys ...string) facts.Row {
-	return facts.Boolean(name, "whether "+what+whereComplete,
+// missingCompanion returns the row for one companion object. Findings point at keys in the
+// workload.
+func missingCompanion(name string, reason verdict.Code, what string, keys ...string) facts.Row {
+	return facts.Boolean(name, "whether "+what+missingSuffix,
 		func(p *process) any { return p.companion(reason, "") != nil },
-		func(p *process) facts.Place { return lackPlace(p.companion(reason, ""), p.Root, keys...) })
+		func(p *process) facts.Place { return missingPlace(p.companion(reason, ""), p.Root, keys...) })
 }
 
-// lackPlace is where an object shows that a companion is missing; the whole of it while
-// none is.
-func lackPlace(missing *facts.Companion, root *document.Node, keys ...string) facts.Place {
+// missingPlace returns the place at keys for a missing companion, or the root if missing is nil.
+func missingPlace(missing *facts.Companion, root *document.Node, keys ...string) facts.Place {
 	if missing == nil {
 		return facts.At(root)
 	}
@@ -41,8 +41,8 @@ func lackPlace(missing *facts.Companion, root *document.Node, keys ...string) fa
 	return at
 }
 
-// companion returns what is missing beside the pod for a reason, and by a name if there may
-// be several; nil when nothing is.
+// companion returns the missing companion with the given reason and, unless name is empty, that
+// name. It returns nil if there is none.
 func (p *pod) companion(reason verdict.Code, name string) *facts.Companion {
 	i := slices.IndexFunc(p.companions, func(c facts.Companion) bool { return c.Reason == reason && (name == "" || c.Object.Name == name) })
 	if i < 0 {
@@ -51,7 +51,7 @@ func (p *pod) companion(reason verdict.Code, name string) *facts.Companion {
 	return &p.companions[i]
 }
 
-// missingRule is the DestinationRule that is missing for a Service, which has the name of it.
+// missingRule returns the Service's missing DestinationRule, which has the same name, or nil.
 func (s *service) missingRule() *facts.Companion {
 	return s.companion(verdict.CompanionDestinationRule, s.Name.Name)
 }
@@ -59,5 +59,5 @@ func (s *service) missingRule() *facts.Companion {
 func (s *service) lacksRule() any { return s.missingRule() != nil }
 
 func (s *service) lacksRulePlace() facts.Place {
-	return lackPlace(s.missingRule(), s.Home.Root, "spec", "clusterIP")
+	return missingPlace(s.missingRule(), s.Home.Root, "spec", "clusterIP")
 }

@@ -12,12 +12,12 @@ import (
 
 func TestWhatIsMissingBesideAWorkloadIsAFact(t *testing.T) {
 	w, _ := factstest.Recognised(t, factstest.QuorumOf(factstest.Kafka))
-	around := factstest.Described(t, factstest.Surrounded)
+	state := factstest.Described(t, factstest.Surrounded)
 	missing := []facts.Companion{
 		{Reason: verdict.CompanionClients, Object: verdict.Object{Name: "kafka-clients"}},
 		{Reason: verdict.CompanionDestinationRule, Object: verdict.Object{Name: "kafka-headless"}},
 	}
-	for _, sheet := range policies.Facts(t.Context(), w, around, missing...) {
+	for _, sheet := range policies.Facts(t.Context(), w, state, missing...) {
 		for _, fact := range sheet.Facts {
 			if !strings.HasPrefix(fact.Name, "lacks_") {
 				continue
@@ -28,7 +28,7 @@ func TestWhatIsMissingBesideAWorkloadIsAFact(t *testing.T) {
 			}
 		}
 	}
-	for _, sheet := range policies.Facts(t.Context(), w, around) {
+	for _, sheet := range policies.Facts(t.Context(), w, state) {
 		for _, fact := range sheet.Facts {
 			if strings.HasPrefix(fact.Name, "lacks_") && fact.Value != false {
 				t.Errorf("%s of %s is %v, and nobody has looked", fact.Name, sheet.Object, fact.Value)

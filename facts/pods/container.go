@@ -9,46 +9,46 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// containerFacts are the facts about what the container of a process may do.
+// containerFacts describe the security settings and image of a process's container.
 var containerFacts = []facts.Row{
 	facts.Boolean("privileged",
 		"whether the container is privileged",
 		(*process).privileged, (*process).privilegedPlace),
 	facts.Boolean("runs_as_root",
-		"whether the container, or the pod for it, asks for the user 0; what the image does by itself is not known",
+		"whether the container or pod sets runAsUser: 0; the image's own user is not considered",
 		(*process).runsAsRoot, (*process).userPlace),
 	facts.Text("capability", nil,
-		"the first capability that the container adds beyond those of the Baseline profile of the Pod Security Standards; empty when there is none",
+		"the first added capability that the Baseline Pod Security Standard does not allow; empty if there is none",
 		(*process).capability, (*process).capabilityPlace),
 	facts.Boolean("privilege_escalation",
-		"whether the container asks for allowPrivilegeEscalation",
+		"whether the container sets allowPrivilegeEscalation: true",
 		(*process).privilegeEscalation, (*process).privilegeEscalationPlace),
 	facts.Text("host_namespace", []string{"", "hostPID", "hostIPC"},
-		"the namespace that the pod shares with its node",
+		"the host namespace that the pod shares",
 		(*process).hostNamespace, (*process).hostNamespacePlace),
 	facts.Text("seccomp", nil,
-		"the type of the seccomp profile that holds for the container; empty when nothing says one",
+		"the container's effective seccomp profile type; empty if unset",
 		(*process).seccomp, (*process).seccompPlace),
 	facts.Boolean("hardened",
-		"whether the container refuses to get more rights, or gives up all capabilities",
+		"whether the container disables privilege escalation or drops all capabilities",
 		(*process).hardened, (*process).container),
 	facts.Text("image_tag", nil,
-		"the tag of the image; empty when there is none",
+		"the image tag; empty if there is none",
 		(*process).imageTag, (*process).imagePlace),
 	facts.Boolean("image_moves",
-		"whether the image is named by no digest, and by no tag or one such as latest",
+		"whether the image has no digest and either no tag or a floating tag such as latest",
 		(*process).imageMoves, (*process).imagePlace),
 	facts.Text("token", []string{"default", "asked-for", "refused"},
-		"whether the pod gets the token of its service account",
+		"the pod's automountServiceAccountToken: default if unset, asked-for if true, refused if false",
 		(*process).token, (*process).tokenPlace),
 	facts.Boolean("asks_api_server",
-		"whether something in the pod may need that token: another container, or a word of the command line about Kubernetes",
-		(*process).asksAPIServer, (*process).container),
+		"whether the pod may need that token, because it has another container, a command that mentions Kubernetes, or a config provider",
+		(*process).mayUseAPIServer, (*process).container),
 	facts.Text("pod_security", nil,
-		"the level of the Pod Security Standards that the namespace enforces; empty when it is not known to enforce one",
+		"the Pod Security Standards level that the namespace enforces; empty if none is known",
 		(*process).podSecurity, (*process).container),
 	facts.Text("pod_security_breach", nil,
-		"what keeps the pod out of a namespace that enforces the level restricted; empty when nothing does, or when it is not known to",
+		"how the pod violates the restricted level; empty if it complies or the namespace is not known to enforce that level",
 		(*process).podSecurityBreach, (*process).podSecurityPlace),
 }
 
@@ -70,7 +70,7 @@ func (p *process) userPlace() facts.Place {
 	return p.orContainer(workload.EitherSecurity(p.Pod, p.Container, "runAsUser"))
 }
 
-// orContainer is the place of a node, or of the container where there is none.
+// orContainer returns the place of node, or of the container if node is nil.
 func (p *process) orContainer(node *document.Node) facts.Place {
 	if node == nil {
 		return p.container()
@@ -138,13 +138,13 @@ func (p *process) hardened() any {
 	return p.security("allowPrivilegeEscalation").IsFalse() || dropsAll(p.Container)
 }
 
-// dropsAll reports whether a container gives up all capabilities.
+// dropsAll reports whether a container drops all capabilities.
 func dropsAll(container *document.Node) bool {
 	return slices.ContainsFunc(container.At("securityContext", "capabilities", "drop").Items(), func(dropped *document.Node) bool { return dropped.Text() == "ALL" })
 }
 
-// movingTags are tags that mean another image tomorrow.
-var movingTags = []string{"", "latest", "main", "master", "edge", "nightly", "snapshot", "dev"}
+// floatingTags are tags that are routinely moved to newer images.
+var floatingTags = []string{"", "latest", "main", "master", "edge", "nightly", "snapshot", "dev"}
 
 func (p *process) imageTag() any {
 	tag, _ := p.tag()
@@ -153,10 +153,10 @@ func (p *process) imageTag() any {
 
 func (p *process) imageMoves() any {
 	tag, pinned := p.tag()
-	return !pinned && slices.Contains(movingTags, strings.ToLower(tag)) && p.Container.Get("image").Text() != ""
+	return !pinned && slices.Contains(floatingTags, strings.ToLower(tag)) && p.Container.Get("image").Text() != ""
 }
 
-// tag returns the tag of the image; pinned is true when there is a digest.
+// tag returns the image tag. pinned is true if the image has a digest.
 func (p *process) tag() (tag string, pinned bool) {
 	image, _, pinned := strings.Cut(p.Container.Get("image").Text(), "@")
 	if colon := strings.LastIndexByte(image, ':'); colon > strings.LastIndexByte(image, '/') {
@@ -180,9 +180,9 @@ func (p *process) tokenPlace() facts.Place {
 	return facts.Nearest(p.Pod, "spec", "automountServiceAccountToken")
 }
 
-// asksAPIServer goes by who else is there: init containers that ask for the labels of a
-// node or the address of a Service, and sidecars.
-func (p *process) asksAPIServer() any {
+// mayUseAPIServer reports whether the pod may need its token. Any other container counts, because
+// init containers often look up node labels or Service addresses.
+func (p *process) mayUseAPIServer() any {
 	for _, other := range p.Containers() {
 		if other != p.Container && !strings.HasPrefix(other.Get("name").Text(), "istio-") {
 			return true
@@ -196,25 +196,25 @@ func (p *process) asksAPIServer() any {
 	return p.textOf("config.providers") != ""
 }
 
-// podSecurityLabel is the label by which a namespace asks for a level.
+// podSecurityLabel is the namespace label that sets the enforced level.
 const podSecurityLabel = "pod-security.kubernetes.io/enforce"
 
 func (p *process) podSecurity() any { return p.namespace.Labels[podSecurityLabel] }
 
 func (p *process) podSecurityBreach() any {
-	breach, _ := p.breach()
+	breach, _ := p.restrictedViolation()
 	return breach
 }
 
 func (p *process) podSecurityPlace() facts.Place {
-	_, node := p.breach()
+	_, node := p.restrictedViolation()
 	return p.orContainer(node)
 }
 
-// breach finds what the level restricted asks for beyond what the other rules judge, in
-// the words of the API server:
+// restrictedViolation returns the first violation of the restricted level that no other rule
+// reports, and the container that has it. See
 // https://kubernetes.io/docs/concepts/security/pod-security-standards/#restricted
-func (p *process) breach() (breach string, at *document.Node) {
+func (p *process) restrictedViolation() (breach string, at *document.Node) {
 	if p.namespace.Labels[podSecurityLabel] != "restricted" {
 		return "", nil
 	}
@@ -222,13 +222,13 @@ func (p *process) breach() (breach string, at *document.Node) {
 		name := container.Get("name").Text()
 		own := container.Get("securityContext")
 		if strings.HasPrefix(name, "istio-") {
-			continue // the mesh's own affair
+			continue // Istio configures its own containers
 		}
 		switch {
 		case !workload.EitherSecurity(p.Pod, container, "runAsNonRoot").IsTrue():
-			breach = "does not say runAsNonRoot: true"
+			breach = "does not set runAsNonRoot: true"
 		case !own.Get("allowPrivilegeEscalation").IsFalse():
-			breach = "does not say allowPrivilegeEscalation: false"
+			breach = "does not set allowPrivilegeEscalation: false"
 		case !dropsAll(container):
 			breach = "does not drop all capabilities"
 		case !facts.IsOneOf(workload.EitherSecurity(p.Pod, container, "seccompProfile", "type").Text(), "RuntimeDefault", "Localhost"):

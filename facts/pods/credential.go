@@ -10,23 +10,23 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// credentialTable is the fact table of a password that stands in the open.
+// credentialTable holds the facts about a plaintext secret.
 var credentialTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Credential)},
-		"always the same",
+		"the subject name (constant)",
 		(*credential).subject, (*credential).root),
 	facts.Text("container", nil,
-		"the name of the container that is given it",
+		"the name of the container that receives it",
 		(*credential).containerName, (*credential).root),
 	facts.Text("form", []string{"password", "jaas", "key"},
-		"what it is: a value that is the password, a JAAS configuration with the password in it, or a private key",
+		"the kind of secret: a bare password, a JAAS config that contains one, or a private key",
 		(*credential).form, (*credential).root),
 	facts.Text("name", nil,
-		"the variable, property or option that holds it; empty for a line of a script",
+		"the variable, property or option that holds it; empty for a line in a script",
 		(*credential).name, (*credential).root),
 }
 
-// credential is a password, or another secret, that whoever may read the object can read.
+// credential is a password or other secret that is visible to anyone who can read the object.
 type credential struct {
 	*pod
 	container *document.Node
@@ -35,7 +35,7 @@ type credential struct {
 	at        script.Place
 }
 
-// ContainerName is the container in which the password stands.
+// ContainerName returns the name of the container that has the secret.
 func (c *credential) ContainerName() string { return c.container.Get("name").Text() }
 
 func (c *credential) Named() facts.Subject { return facts.Credential }
@@ -47,17 +47,17 @@ func (c *credential) containerName() any { return c.container.Get("name").Text()
 func (c *credential) form() any          { return c.kind }
 func (c *credential) name() any          { return c.label }
 
-// maxCredentials bounds those of one pod that are told apart.
+// maxCredentials is the maximum number of credentials reported per pod.
 const maxCredentials = 64
 
-// credentials finds them in a pod: in the variables and command lines of all its
-// containers, and in what the configuration of its processes says.
+// credentials appends the plaintext secrets in the pod to all. It searches the variables and
+// commands of all containers, and the config of each process.
 func (p *pod) credentials(all []facts.Instance) []facts.Instance {
-	found := finder{pod: p, seen: map[script.Place]bool{}}
+	found := credentialFinder{pod: p, seen: map[script.Place]bool{}}
 	for _, one := range p.Processes {
 		found.container = one.Container
 		for name, set := range one.Variables() {
-			if set.Node != nil && (set.Text != nil || set.Node.Key != "value") { // the entries themselves come below
+			if set.Node != nil && (set.Text != nil || set.Node.Key != "value") { // literal env entries are handled below
 				found.setting(name, set)
 			}
 		}
@@ -89,15 +89,15 @@ func (p *pod) credentials(all []facts.Instance) []facts.Instance {
 	return all
 }
 
-// finder gathers credentials.
-type finder struct {
+// credentialFinder collects credentials, without duplicates.
+type credentialFinder struct {
 	*pod
 	container *document.Node
 	all       []*credential
 	seen      map[script.Place]bool
 }
 
-func (f *finder) add(kind, name string, at script.Place) {
+func (f *credentialFinder) add(kind, name string, at script.Place) {
 	if at.Node == nil || f.seen[at] || len(f.all) == maxCredentials {
 		return
 	}
@@ -105,8 +105,8 @@ func (f *finder) add(kind, name string, at script.Place) {
 	f.all = append(f.all, &credential{f.pod, f.container, kind, name, at})
 }
 
-// setting looks at a variable or property.
-func (f *finder) setting(name string, set workload.Setting) {
+// setting checks a variable or property.
+func (f *credentialFinder) setting(name string, set workload.Setting) {
 	switch {
 	case !set.Known || set.Value == "":
 	case strings.Contains(set.Value, "PRIVATE KEY-----"):
@@ -115,21 +115,21 @@ func (f *finder) setting(name string, set workload.Setting) {
 		if _, ok := jaasPassword(set.Value); ok {
 			f.add("jaas", name, set.Place)
 		}
-	case namesPassword(name) && isOpenText(set.Value):
+	case isPasswordName(name) && isLiteralSecret(set.Value):
 		f.add("password", name, set.Place)
 	}
 }
 
-// option looks at an option such as -Djavax.net.ssl.keyStorePassword=secret.
-func (f *finder) option(text string, at script.Place) {
+// option checks an option such as -Djavax.net.ssl.keyStorePassword=secret.
+func (f *credentialFinder) option(text string, at script.Place) {
 	name, value, ok := strings.Cut(strings.TrimLeft(text, "-"), "=")
-	if ok && strings.HasPrefix(text, "-") && namesPassword(name) && isOpenText(value) {
+	if ok && strings.HasPrefix(text, "-") && isPasswordName(name) && isLiteralSecret(value) {
 		f.add("password", strings.TrimPrefix(name, "D"), at)
 	}
 }
 
-// word looks at a word of a command line, which may be a script that writes a JAAS file.
-func (f *finder) word(node *document.Node) {
+// word checks a command-line argument, which may be a script that writes a JAAS file.
+func (f *credentialFinder) word(node *document.Node) {
 	text := node.Text()
 	if strings.ContainsAny(text, " \n") {
 		if strings.Contains(text, "LoginModule") {
@@ -142,12 +142,12 @@ func (f *finder) word(node *document.Node) {
 	f.option(text, script.At(node))
 }
 
-// passwordNames end the names of variables and properties that hold a secret.
+// passwordNames are the suffixes of variable and property names that hold a secret.
 var passwordNames = []string{"password", "passwords", "passwd", "client_secret", "client.secret", "secret_access_key", "encoder_secret", "encoder.secret", "keypass", "storepass"}
 
-// namesPassword tells such a name. The password of a trust store is none: it keeps
-// nothing secret, for certificates of authorities are public.
-func namesPassword(name string) bool {
+// isPasswordName reports whether name holds a secret. Truststore passwords do not count, because CA
+// certificates are public.
+func isPasswordName(name string) bool {
 	for _, end := range passwordNames {
 		if cut := len(name) - len(end); cut >= 0 && strings.EqualFold(name[cut:], end) {
 			plain := strings.NewReplacer("_", "", ".", "").Replace(strings.ToLower(name))
@@ -157,10 +157,10 @@ func namesPassword(name string) bool {
 	return false
 }
 
-// isOpenText tells a value that is the secret itself from one that says where it is: a
-// reference that the kubelet, a shell, Kafka's config providers or a template replace, a
-// file, or a switch.
-func isOpenText(value string) bool {
+// isLiteralSecret reports whether value is the secret itself. It is false for file paths,
+// boolean-like values, and references that the kubelet, a shell, a Kafka config provider or a
+// template expands.
+func isLiteralSecret(value string) bool {
 	value = strings.Trim(strings.TrimSpace(value), `"'`)
 	switch {
 	case value == "", strings.ContainsAny(value[:1], "$/<`"), strings.Contains(value, "${"), strings.Contains(value, "$("), strings.Contains(value, "{{"):
@@ -170,13 +170,13 @@ func isOpenText(value string) bool {
 	}
 }
 
-// jaasSecret is an option of a login module that holds a secret.
+// jaasSecret matches a login module option that holds a secret.
 var jaasSecret = regexp.MustCompile(`\b(?:password|clientSecret|oauth\.client\.secret|user_[\w.-]+)\s*=\s*\\?["']?([^"'\\;\s]*)`)
 
-// jaasPassword finds a secret in the text of a JAAS configuration.
+// jaasPassword returns the offset of the first literal secret in a JAAS config.
 func jaasPassword(text string) (offset int, ok bool) {
 	for _, at := range jaasSecret.FindAllStringSubmatchIndex(text, -1) {
-		if isOpenText(text[at[2]:at[3]]) {
+		if isLiteralSecret(text[at[2]:at[3]]) {
 			return at[2], true
 		}
 	}

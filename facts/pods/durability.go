@@ -11,32 +11,31 @@ import (
 	"github.com/sluice-dev/sluice/mesh"
 )
 
-// durabilityFacts are the facts about what a quorum and its data survive.
+// durabilityFacts describe a quorum's fault tolerance and its storage.
 var durabilityFacts = []facts.Row{
 	facts.Number("voters",
-		"how many voters the quorum of the process has; 0 where they cannot be seen",
+		"the number of voters in the process's quorum; 0 if unknown",
 		(*process).countVoters, (*process).votersPlace),
 	facts.Boolean("even_voters",
-		"whether that is an even number",
+		"whether that number is even",
 		(*process).evenVoters, (*process).votersPlace),
 	facts.Boolean("data_is_temporary",
-		"whether a directory of data lies on an emptyDir, as far as is known",
+		"whether a data directory is known to be on an emptyDir",
 		(*process).dataIsTemporary, (*process).temporaryDataPlace),
 	facts.Text("temporary_data", nil,
-		"that directory; empty when there is none",
+		"that directory; empty if there is none",
 		(*process).temporaryData, (*process).temporaryDataPlace),
 	facts.Text("snapshots_purged", []string{"", "yes", "no", "unknown"},
-		"whether a ZooKeeper server deletes old snapshots, by autopurge.purgeInterval; empty for other processes",
+		"whether autopurge.purgeInterval enables purging of old ZooKeeper snapshots; empty for other processes",
 		(*process).snapshotsPurged, (*process).snapshotsPurgedPlace),
 }
 
-// The properties that say where a server keeps its data, and when ZooKeeper deletes what
-// is old.
+// dataProperties are the Kafka and ZooKeeper properties that set data directories.
 var dataProperties = []string{"dataDir", "dataLogDir", "log.dirs", "log.dir", "metadata.log.dir"}
 
 const purgeProperty = "autopurge.purgeInterval"
 
-// voters counts those whose majority decides; 0 when they cannot be seen.
+// voters returns the number of voting quorum members, or 0 if it is unknown.
 func (p *process) voters() int {
 	if p.Role == catalogue.ZooKeeper {
 		if setting, _ := p.Property(serversProperty); !setting.Known {
@@ -54,8 +53,8 @@ func (p *process) voters() int {
 	return strings.Count(setting.Value, "@")
 }
 
-// listedVoters are those that a KRaftController of Confluent's names, of which it may make a
-// part only: the others are in other clusters.
+// listedVoters returns the voters listed in a Confluent KRaftController. Some of them may run in
+// other clusters.
 func (p *process) listedVoters() []*document.Node {
 	if p.described == nil {
 		return nil
@@ -77,7 +76,7 @@ func (p *process) votersPlace() facts.Place {
 	return p.settingPlace(votersProperty)
 }
 
-// replicas is how many pods there will be of a template; 0 when nobody says so.
+// replicas returns spec.replicas, or 0 if it is unset.
 func (p *pod) replicas() int64 {
 	count, _ := p.Root.At("spec", "replicas").Int()
 	return count
@@ -85,7 +84,7 @@ func (p *pod) replicas() int64 {
 
 func (p *process) inQuorum() bool { return p.Controller || p.Role == catalogue.ZooKeeper }
 
-// findTemporaryData returns the first directory of data on an emptyDir, and that volume.
+// findTemporaryData returns the first data directory that is on an emptyDir, and that volume.
 func (p *process) findTemporaryData() (directory string, volume *document.Node) {
 	if p.Role != catalogue.ZooKeeper && p.Role != catalogue.Broker && p.Role != catalogue.Controller {
 		return "", nil
@@ -125,8 +124,8 @@ func (p *process) temporaryDataPlace() facts.Place {
 	return p.container()
 }
 
-// snapshotsPurged goes by what the configuration says, and else by what the catalogue or
-// ZooKeeper itself is known to have in its stead: a row of somebody's own may not say.
+// snapshotsPurged uses the configured interval, or else the known default of the distribution or of
+// ZooKeeper. A custom catalogue entry may have no default.
 func (p *process) snapshotsPurged() any {
 	if p.Role != catalogue.ZooKeeper {
 		return ""

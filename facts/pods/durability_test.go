@@ -60,8 +60,8 @@ func TestBudgetsOfAQuorum(t *testing.T) {
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
-			around := factstest.Described(t, "apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: b}\nspec: {"+test.budget+"}\n")
-			values := valuesOf(t, threeOf("", factstest.ZooKeeper("zookeeper:3.8.4", factstest.ThreeServers)), around)
+			state := factstest.Described(t, "apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: b}\nspec: {"+test.budget+"}\n")
+			values := valuesOf(t, threeOf("", factstest.ZooKeeper("zookeeper:3.8.4", factstest.ThreeServers)), state)
 			if got := values["disruption_budget"]; got != test.want {
 				t.Errorf("disruption_budget is %q, want %q", got, test.want)
 			}
@@ -74,14 +74,14 @@ func TestBudgetsOfAQuorum(t *testing.T) {
 
 func TestBudgetsOfOthersAndOfOldVersions(t *testing.T) {
 	const budget = "apiVersion: %s\nkind: PodDisruptionBudget\nmetadata: {name: %s}\nspec: {maxUnavailable: 1, selector: {%s}}\n---\n"
-	tests := []struct{ name, around, want string }{
+	tests := []struct{ name, state, want string }{
 		{"two", fmt.Sprintf(budget+budget, "policy/v1", "a", "", "policy/v1", "b", "matchLabels: {app: zk}"), "several"},
 		{"one for all pods before policy/v1", fmt.Sprintf(budget, "policy/v1beta1", "a", ""), "unknown"},
 		{"the empty one is none before policy/v1", fmt.Sprintf(budget+budget, "policy/v1beta1", "a", "", "policy/v1", "b", "matchLabels: {app: zk}"), "some"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
-			if got := valuesOf(t, threeOf("", factstest.ZooKeeper("zookeeper:3.8.4", factstest.ThreeServers)), factstest.Described(t, test.around))["disruption_budget"]; got != test.want {
+			if got := valuesOf(t, threeOf("", factstest.ZooKeeper("zookeeper:3.8.4", factstest.ThreeServers)), factstest.Described(t, test.state))["disruption_budget"]; got != test.want {
 				t.Errorf("disruption_budget is %q, want %q", got, test.want)
 			}
 		})
@@ -145,12 +145,12 @@ func TestSpreading(t *testing.T) {
 func TestOneProcessSaysForAllOfAPodHowItIsSpread(t *testing.T) {
 	zk := `{name: zk, image: "zookeeper:3.8.4"}`
 	w, _ := factstest.Recognised(t, threeOf("", "containers: ["+zk+", "+factstest.Kafka+"]"))
-	var said []any
+	var explicit []any
 	for _, sheet := range policies.Facts(t.Context(), w, factstest.Modern)[:2] {
-		said = append(said, factstest.Named(sheet)["spread"])
+		explicit = append(explicit, factstest.Named(sheet)["spread"])
 	}
-	if !slices.Equal(said, []any{"no", ""}) {
-		t.Errorf("they say %q", said)
+	if !slices.Equal(explicit, []any{"no", ""}) {
+		t.Errorf("they say %q", explicit)
 	}
 }
 

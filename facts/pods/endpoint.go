@@ -16,28 +16,27 @@ import (
 type endpoint struct {
 	process *process
 	port    int
-	// serves is what is spoken there: one of the protocols below.
+	// serves is the protocol on the port, one of the constants below.
 	serves string
-	// listener is the name of Kafka's listener, if it is one.
+	// listener is the listener name, if the port has one.
 	listener string
-	// quorum is true for a port on which the members of a quorum dial each other.
+	// quorum is true for ports that quorum members use to connect to each other.
 	quorum bool
-	// followers is true for the port on which ZooKeeper's leader waits for its followers.
+	// followers is true for the port on which a ZooKeeper leader accepts followers.
 	followers bool
-	// tls is true when the process itself does TLS there, and mutual when it may also ask who the
-	// client is, by a certificate or SASL. Both are certain only where the configuration can be seen.
+	// tls is true if the process terminates TLS on the port, and mutual if it may also authenticate
+	// clients by certificate or SASL. certain is true if the config that determines both is known.
 	tls, mutual, certain bool
 }
 
-// What an endpoint serves.
+// The protocols that an endpoint can serve.
 const (
 	servesKafka     = "kafka"
 	servesZooKeeper = "zookeeper"
 	servesHTTP      = "http"
 )
 
-// endpoints returns the ports on which the processes of a pod listen, as far as they are
-// known.
+// endpoints returns the known ports on which the pod's processes listen.
 func (p *pod) endpoints() []endpoint {
 	var all []endpoint
 	for _, one := range p.processes {
@@ -53,7 +52,8 @@ func (p *pod) endpoints() []endpoint {
 	return all
 }
 
-// kafkaEndpoints are the listeners, or else the ports that the image declares.
+// kafkaEndpoints returns the configured listeners or, if there are none, the distribution's default
+// ports.
 func (p *process) kafkaEndpoints() []endpoint {
 	var all []endpoint
 	controllers, listeners := p.ControllerListeners(), p.listeners()
@@ -63,11 +63,11 @@ func (p *process) kafkaEndpoints() []endpoint {
 	}
 	for _, listener := range listeners {
 		protocol := protocols.Of(listener.Name)
-		secured := known && p.doesTLS(listener.Name, protocol)
+		secured := known && p.terminatesTLS(listener.Name, protocol)
 		all = append(all, endpoint{
 			process: p, port: listener.Port, serves: servesKafka, listener: listener.Name,
 			quorum: slices.Contains(controllers, listener.Name), certain: known && protocol != "",
-			tls: secured, mutual: secured && (protocol == "SASL_SSL" || p.asksCertificate(listener.Name) != mesh.No),
+			tls: secured, mutual: secured && (protocol == "SASL_SSL" || p.requiresCertificate(listener.Name) != mesh.No),
 		})
 	}
 	if all != nil {
@@ -79,22 +79,22 @@ func (p *process) kafkaEndpoints() []endpoint {
 	return all
 }
 
-// listeners are those of a broker or controller whose ports can be seen.
+// listeners returns the parsed listeners property. The result is cached.
 func (p *process) listeners() []workload.Listener {
-	if !p.seen.listened {
+	if !p.cache.hasListeners {
 		setting, _ := p.Property(listenersProperty)
-		p.seen.listeners, p.seen.listened = workload.ReadListeners(setting.Written()), true
+		p.cache.listeners, p.cache.hasListeners = workload.ReadListeners(setting.Written()), true
 	}
-	return p.seen.listeners
+	return p.cache.listeners
 }
 
-// doesTLS reports whether a broker itself does TLS on a listener. One that takes the
-// mesh's identity is called SSL, too, but its proxy sends it plaintext.
-func (p *process) doesTLS(listener, protocol string) bool {
-	return workload.IsTLS(protocol) && !p.takesHeader(listener)
+// terminatesTLS reports whether the broker terminates TLS on a listener. A mesh identity listener
+// also has the protocol SSL, but receives plaintext from the sidecar.
+func (p *process) terminatesTLS(listener, protocol string) bool {
+	return workload.IsTLS(protocol) && !p.expectsHeader(listener)
 }
 
-// listenerProperty is a property that a listener may have for itself.
+// listenerProperty returns the value of a property that can be overridden per listener.
 func (p *process) listenerProperty(listener, name string) string {
 	setting, _ := p.ForListener(listener, name)
 	return setting.Value
@@ -112,21 +112,21 @@ func (p *process) zooKeeperEndpoints() []endpoint {
 	secured, seen := p.isOn("sslQuorum"), p.Complete()
 	plainPort, securePort := port("clientPort", "client"), port("secureClientPort", "")
 	if _, set := p.Property("clientPort"); !set && plainPort == securePort {
-		plainPort = 0 // the usual client port has TLS
+		plainPort = 0 // the default client port uses TLS
 	}
 	all := []endpoint{
 		{process: p, port: plainPort, serves: servesZooKeeper, certain: seen},
 		{process: p, port: securePort, serves: servesZooKeeper, certain: seen, tls: true, mutual: true},
 		{process: p, port: port("admin.serverPort", "admin"), serves: servesHTTP, certain: seen},
 	}
-	// The ports of the quorum, and whether followers come to them.
+	// quorum maps each quorum port to whether it is the follower port.
 	quorum := map[int]bool{}
 	for _, server := range p.servers() {
 		for i, number := range server.ports {
 			quorum[number] = quorum[number] || i == 0
 		}
 	}
-	if p.standsAlone() {
+	if p.isStandalone() {
 		clear(quorum)
 	} else if len(quorum) == 0 {
 		quorum[p.Distribution.Ports["election"]], quorum[p.Distribution.Ports["follower"]] = false, true
@@ -139,13 +139,13 @@ func (p *process) zooKeeperEndpoints() []endpoint {
 	return slices.DeleteFunc(all, func(e endpoint) bool { return e.port == 0 })
 }
 
-// isOn reports whether a property is certainly true.
+// isOn reports whether a property is known to be true.
 func (p *process) isOn(property string) bool {
 	setting, ok := p.Property(property)
 	return ok && setting.Known && isTrue(setting)
 }
 
-// restEndpoints are those of what serves HTTP.
+// restEndpoints returns the ports of a process that serves HTTP.
 func (p *process) restEndpoints() []endpoint {
 	var all []endpoint
 	for _, listener := range p.listeners() {
@@ -157,8 +157,8 @@ func (p *process) restEndpoints() []endpoint {
 	return all
 }
 
-// at returns the endpoint on a port, or nil.
-func (p *pod) at(port int) *endpoint {
+// endpointAt returns the endpoint on a port, or nil. The first call fills p.ends.
+func (p *pod) endpointAt(port int) *endpoint {
 	if p.ends == nil {
 		p.ends = p.endpoints()
 	}
@@ -169,6 +169,6 @@ func (p *pod) at(port int) *endpoint {
 	return &p.ends[i]
 }
 
-// target returns the number of the pod's port to which a port of a Service leads; 0 when
-// it has a name that no container declares.
+// target returns the pod port that a Service port targets, or 0 if it targets a name that no
+// container declares.
 func (p *pod) target(port *document.Node) int { return workload.TargetPort(p.Pod, port) }

@@ -14,71 +14,71 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// fleetFacts are the facts about a process beside others of its cluster, which only
-// documents tell of: a server sees one object at a time.
+// fleetFacts compare a process with other workloads of its cluster. They need the manifests,
+// because the webhook sees one object at a time.
 var fleetFacts = []facts.Row{
 	facts.Boolean("controllers_disagree",
-		"whether a broker and its controllers, in another StatefulSet, have different settings of who may do what",
+		"whether a broker and its controllers in another StatefulSet have different authorization settings",
 		(*process).controllersDisagree, (*process).disagreementPlace),
 	facts.Text("disagreement", nil,
-		"the first property that differs; empty when none does",
+		"the first property that differs; empty if none does",
 		(*process).disagreementProperty, (*process).disagreementPlace),
 	facts.Text("controllers", nil,
-		"the name of the StatefulSet with those controllers; empty otherwise",
+		"the name of the controllers' StatefulSet; empty if no property differs",
 		(*process).controllersName, (*process).disagreementPlace),
 	facts.Boolean("shares_super_user",
-		"whether something that is no broker runs as the service account of brokers, by which these know their super users",
+		"whether a process other than a server runs as the brokers' service account, and that account is a super user",
 		(*process).sharesSuperUser, (*process).accountPlace),
 	facts.Text("service_account", nil,
-		"the service account of the pod",
+		"the pod's service account",
 		(*process).serviceAccount, (*process).accountPlace),
 	facts.Text("unknowable_account", nil,
-		"the first service account that an ACL for this broker is about, where none of its listeners knows any; empty otherwise",
+		"the first service account that an ACL for this broker names although no listener authenticates service accounts; empty if there is none",
 		(*process).unknowableAccount, (*process).unknowableAccountPlace),
 }
 
-// fleet is what documents say of other pods of a namespace. It is read when it is asked for,
-// which few facts do, and then once for most.
+// fleet gives access to the other workloads in a namespace. Few facts need it, so it is loaded on
+// demand.
 type fleet struct {
-	// servers are the processes of Kafka in StatefulSets, as these are written: what Sluice
-	// will change in their pods is not in them.
+	// servers returns the Kafka processes in StatefulSets, as written in the manifests and without
+	// Sluice's patches.
 	servers func() []*process
-	// deployed are those in Deployments, as far as they speak of racks.
+	// deployed returns the Kafka processes in Deployments. Only the rack facts use it.
 	deployed func() []*process
-	// grants are the ACLs that Jobs write.
+	// grants returns the ACLs that Jobs create.
 	grants func() []Grant
 }
 
-// brokersBehind are the servers of Kafka that documents describe behind a Service.
-func brokersBehind(ctx context.Context, host mesh.Host, around surroundings.Surroundings) []*process {
+// brokersBehind returns the known Kafka processes that a Service selects.
+func brokersBehind(ctx context.Context, host mesh.Host, state surroundings.Surroundings) []*process {
 	if host.Service.Root == nil {
 		return nil
 	}
-	return slices.DeleteFunc(fleetOf(ctx, host.Namespace, around).servers(), func(server *process) bool {
+	return slices.DeleteFunc(fleetOf(ctx, host.Namespace, state).servers(), func(server *process) bool {
 		return !surroundings.Serves(host.Service, server.Pod.At("metadata", "labels"))
 	})
 }
 
-// Grant is whom a call of kafka-acls is about.
+// Grant is a principal named in a kafka-acls command.
 type Grant struct {
 	facts.Home
 	Bootstrap string
 	Principal script.Option
 }
 
-func fleetOf(ctx context.Context, namespace string, around surroundings.Surroundings) fleet {
+func fleetOf(ctx context.Context, namespace string, state surroundings.Surroundings) fleet {
 	return fleet{
-		servers:  func() []*process { return serversIn(ctx, surroundings.StatefulSet, namespace, around) },
-		deployed: func() []*process { return serversIn(ctx, surroundings.Deployment, namespace, around) },
-		grants:   func() []Grant { return Grants(ctx, namespace, around) },
+		servers:  func() []*process { return serversIn(ctx, surroundings.StatefulSet, namespace, state) },
+		deployed: func() []*process { return serversIn(ctx, surroundings.Deployment, namespace, state) },
+		grants:   func() []Grant { return Grants(ctx, namespace, state) },
 	}
 }
 
-// serversIn are the processes of Kafka in the objects of a kind.
-func serversIn(ctx context.Context, kind surroundings.Kind, namespace string, around surroundings.Surroundings) (all []*process) {
-	objects, _ := around.Objects(ctx, kind, namespace)
+// serversIn returns the Kafka processes in all objects of a kind.
+func serversIn(ctx context.Context, kind surroundings.Kind, namespace string, state surroundings.Surroundings) (all []*process) {
+	objects, _ := state.Objects(ctx, kind, namespace)
 	for _, object := range objects {
-		w := workload.Recognise(ctx, object.Root, namespace, around)
+		w := workload.Recognise(ctx, object.Root, namespace, state)
 		if w == nil {
 			continue
 		}
@@ -91,9 +91,9 @@ func serversIn(ctx context.Context, kind surroundings.Kind, namespace string, ar
 	return all
 }
 
-// Grants returns whom the Jobs of a namespace write ACLs about.
-func Grants(ctx context.Context, namespace string, around surroundings.Surroundings) (all []Grant) {
-	jobs, _ := around.Objects(ctx, surroundings.Job, namespace)
+// Grants returns the principals that the Jobs in a namespace pass to kafka-acls.
+func Grants(ctx context.Context, namespace string, state surroundings.Surroundings) (all []Grant) {
+	jobs, _ := state.Objects(ctx, surroundings.Job, namespace)
 	for _, object := range jobs {
 		for _, command := range workload.Commands(object.Root, catalogue.ACLTools...) {
 			options := script.ReadOptions(command.Words[1:])
@@ -106,10 +106,10 @@ func Grants(ctx context.Context, namespace string, around surroundings.Surroundi
 	return all
 }
 
-// disagreement is a property that brokers and their controllers do not have in common.
+// disagreement is a property that differs between brokers and their controllers.
 type disagreement struct{ property, controllers string }
 
-// disagrees compares the broker with its controllers as both are written.
+// disagrees compares the broker with its controllers, as both are written in the manifests.
 func (p *process) disagrees() disagreement {
 	if p.Role != catalogue.Broker || !p.KRaft || p.Controller {
 		return disagreement{}
@@ -131,8 +131,8 @@ func (p *process) disagrees() disagreement {
 	return disagreement{}
 }
 
-// differsFrom returns the first property by which a broker and a controller decide
-// differently who somebody is, or what he may do. What cannot be seen is taken for the same.
+// differsFrom returns the first authentication or authorization property that differs between the
+// broker and a controller, or "". Unknown values count as equal.
 func (p *process) differsFrom(controller *process) string {
 	for _, each := range []struct{ property, mine, theirs string }{
 		{identity.AuthorizerProperty, p.authorizerText(), controller.authorizerText()},
@@ -173,8 +173,8 @@ func accountOf(w *workload.Workload) string {
 	return "default"
 }
 
-// sharesSuperUser leaves out the account default, of which identity/default-account-super-user
-// speaks, and Cruise Control, which administers the brokers.
+// sharesSuperUser ignores the default service account, which identity/default-account-super-user
+// covers, and Cruise Control, which administers the brokers.
 func (p *process) sharesSuperUser() any {
 	account := accountOf(p.Workload)
 	if p.Role.Serves() || p.Role == catalogue.CruiseControl || account == "default" {
@@ -189,9 +189,9 @@ func (p *process) sharesSuperUser() any {
 	})
 }
 
-// knowsAccounts reports whether a listener may know service accounts: by certificates, by
-// tokens, or by what a principal builder makes of the connection.
-func (p *process) knowsAccounts() bool {
+// mayAuthenticateAccounts reports whether any listener may authenticate service accounts, through
+// certificates, tokens or a principal builder.
+func (p *process) mayAuthenticateAccounts() bool {
 	switch p.clientsKnownBy() {
 	case "nothing":
 		return p.principalBuilder() != ""
@@ -203,9 +203,10 @@ func (p *process) knowsAccounts() bool {
 	}
 }
 
-// unknowable finds an ACL that is for nobody, among those of the namespace's Jobs.
-func (p *process) unknowable() (found Grant, ok bool) {
-	if p.Role != catalogue.Broker || p.knowsAccounts() {
+// unmatchedGrant returns an ACL from the namespace's Jobs that names a service account that this
+// broker cannot authenticate.
+func (p *process) unmatchedGrant() (found Grant, ok bool) {
+	if p.Role != catalogue.Broker || p.mayAuthenticateAccounts() {
 		return Grant{}, false
 	}
 	for _, grant := range p.fleet.grants() {
@@ -225,12 +226,12 @@ func (p *process) unknowable() (found Grant, ok bool) {
 }
 
 func (p *process) unknowableAccount() any {
-	found, _ := p.unknowable()
+	found, _ := p.unmatchedGrant()
 	return found.Principal.Text
 }
 
 func (p *process) unknowableAccountPlace() facts.Place {
-	found, ok := p.unknowable()
+	found, ok := p.unmatchedGrant()
 	if !ok {
 		return p.container()
 	}

@@ -58,8 +58,8 @@ func TestWhoHasTheAccountOfBrokers(t *testing.T) {
 	worker := strings.Replace(factstest.PodOf("", "serviceAccountName: kafka, containers: [{name: c, image: 'x:1', command: [connect-distributed.sh, /c]}]"), "{name: p", "{name: p, namespace: kafka", 1)
 	super := strings.Replace(apart, "User:b\"", "User:spiffe://cluster.local/ns/kafka/sa/kafka\"", 2)
 	for name, test := range map[string]struct {
-		manifest, around string
-		want             bool
+		manifest, state string
+		want            bool
 	}{
 		"a worker":                           {worker, super, true},
 		"one with an account of its own":     {strings.Replace(worker, "serviceAccountName: kafka", "serviceAccountName: connect", 1), super, false},
@@ -67,14 +67,14 @@ func TestWhoHasTheAccountOfBrokers(t *testing.T) {
 		"where the account is no super user": {worker, apart, false},
 		"a broker":                           {strings.Replace(worker, "connect-distributed.sh", "kafka-server-start.sh", 1), super, false},
 	} {
-		if got := valuesOf(t, test.manifest, factstest.Described(t, test.around))["shares_super_user"]; got != test.want {
+		if got := valuesOf(t, test.manifest, factstest.Described(t, test.state))["shares_super_user"]; got != test.want {
 			t.Errorf("%s: shares_super_user is %v", name, got)
 		}
 	}
 }
 
 func TestACLsForAccountsThatBrokersCannotKnow(t *testing.T) {
-	const around = `
+	const state = `
 apiVersion: v1
 kind: Service
 metadata: {name: kafka}
@@ -90,17 +90,17 @@ spec: {template: {spec: {containers: [{name: acls, command: [kafka-acls.sh, --bo
 		return factstest.PodOf("", `containers: [{name: kafka, image: "apache/kafka:4.1.0", env: [{name: KAFKA_PROCESS_ROLES, value: "broker,controller"}, {name: KAFKA_CONTROLLER_LISTENER_NAMES, value: CONTROLLER},
   {name: KAFKA_LISTENERS, value: "CLIENTS://:9092,CONTROLLER://:9093"}, {name: KAFKA_LISTENER_SECURITY_PROTOCOL_MAP, value: "CLIENTS:`+protocol+`,CONTROLLER:PLAINTEXT"}`+more+`]}]`)
 	}
-	for name, test := range map[string]struct{ manifest, around, want string }{
-		"plaintext":                {broker("PLAINTEXT", ""), around, account},
-		"passwords":                {broker("SASL_PLAINTEXT", ", {name: KAFKA_SASL_ENABLED_MECHANISMS, value: SCRAM-SHA-512}"), around, account},
-		"tokens":                   {broker("SASL_PLAINTEXT", ", {name: KAFKA_SASL_ENABLED_MECHANISMS, value: OAUTHBEARER}"), around, ""},
-		"certificates":             {broker("SSL", ", {name: KAFKA_SSL_CLIENT_AUTH, value: required}"), around, ""},
-		"TLS without certificates": {broker("SSL", ""), around, account},
-		"a principal builder":      {broker("PLAINTEXT", ", {name: KAFKA_PRINCIPAL_BUILDER_CLASS, value: a.B}"), around, ""},
-		"another cluster":          {broker("PLAINTEXT", ""), strings.Replace(around, "{app: kafka}", "{app: other}", 1), ""},
-		"a cluster that is nobody": {broker("PLAINTEXT", ""), strings.Replace(around, `"kafka:9092"`, `"other:9092"`, 1), ""},
+	for name, test := range map[string]struct{ manifest, state, want string }{
+		"plaintext":                {broker("PLAINTEXT", ""), state, account},
+		"passwords":                {broker("SASL_PLAINTEXT", ", {name: KAFKA_SASL_ENABLED_MECHANISMS, value: SCRAM-SHA-512}"), state, account},
+		"tokens":                   {broker("SASL_PLAINTEXT", ", {name: KAFKA_SASL_ENABLED_MECHANISMS, value: OAUTHBEARER}"), state, ""},
+		"certificates":             {broker("SSL", ", {name: KAFKA_SSL_CLIENT_AUTH, value: required}"), state, ""},
+		"TLS without certificates": {broker("SSL", ""), state, account},
+		"a principal builder":      {broker("PLAINTEXT", ", {name: KAFKA_PRINCIPAL_BUILDER_CLASS, value: a.B}"), state, ""},
+		"another cluster":          {broker("PLAINTEXT", ""), strings.Replace(state, "{app: kafka}", "{app: other}", 1), ""},
+		"a cluster that is nobody": {broker("PLAINTEXT", ""), strings.Replace(state, `"kafka:9092"`, `"other:9092"`, 1), ""},
 	} {
-		if got := valuesOf(t, test.manifest, factstest.Described(t, test.around))["unknowable_account"]; got != test.want {
+		if got := valuesOf(t, test.manifest, factstest.Described(t, test.state))["unknowable_account"]; got != test.want {
 			t.Errorf("%s: the account that nobody is, is %q, want %q", name, got, test.want)
 		}
 	}

@@ -10,19 +10,19 @@ import (
 	"github.com/sluice-dev/sluice/mesh"
 )
 
-// identityFacts are the facts about who may do what.
+// identityFacts describe a node's authorization settings.
 var identityFacts = []facts.Row{
 	facts.Text("authorizer", nil,
-		"authorizer.class.name, or the class of Kafka's that Sluice's plug-in asks in its place; \"unknown\" when it comes from where Sluice cannot look, empty when nothing sets it",
+		"authorizer.class.name, or the Kafka class that Sluice's plugin delegates to; \"unknown\" if Sluice cannot read it, empty if unset",
 		(*process).authorizer, (*process).authorizerPlace),
 	facts.Text("allow_everyone", facts.Answers,
 		"allow.everyone.if.no.acl.found",
 		(*process).allowEveryone, (*process).allowEveryonePlace),
 	facts.Text("super_users", []string{"absent", "known", "unknown"},
-		"whether super.users names somebody",
+		"whether super.users is set",
 		(*process).superUsersSeen, (*process).superUsersPlace),
 	facts.Boolean("super_users_anonymous",
-		"whether super.users names User:ANONYMOUS",
+		"whether super.users includes User:ANONYMOUS",
 		(*process).superUsersAnonymous, (*process).superUsersPlace),
 	facts.Boolean("anonymous_removable",
 		"always false: only a Strimzi resource shows that no client or node needs that entry",
@@ -31,38 +31,38 @@ var identityFacts = []facts.Row{
 		"always empty: only a Strimzi resource has specific steps to remove that entry",
 		func(*process) any { return "" }, (*process).superUsersPlace),
 	facts.Text("super_user_malformed", nil,
-		"the entry of super.users that is no Type:name; empty when there is none",
+		"a super.users entry that is not of the form Type:name; empty if there is none",
 		(*process).superUserMalformed, (*process).superUsersPlace),
 	facts.Text("super_users_joined", nil,
-		"the entry of super.users that holds several users with a comma between them; empty when there is none",
+		"a super.users entry that contains several comma-separated users; empty if there is none",
 		(*process).superUsersJoined, (*process).superUsersPlace),
 	facts.Text("super_user_default_account", nil,
-		"the super user that is a namespace's service account default; empty when there is none",
+		"a super user that is a namespace's default service account; empty if there is none",
 		(*process).superUserDefaultAccount, (*process).superUsersPlace),
 	facts.Text("super_user_gateway", nil,
-		"the super user that is the SPIFFE id of a gateway, by the name of its service account or namespace; empty when there is none",
+		"a super user that is a gateway's SPIFFE ID, recognized by service account or namespace name; empty if there is none",
 		(*process).superUserGateway, (*process).superUsersPlace),
 	facts.Text("super_user_spiffe", nil,
-		"the first super user that is a SPIFFE id; empty when there is none",
+		"the first super user that is a SPIFFE ID; empty if there is none",
 		(*process).superUserSpiffe, (*process).superUsersPlace),
 	facts.Text("coordination", []string{"", "kraft", "zookeeper", "unknown"},
-		"who keeps the metadata of a Kafka cluster, as far as the process tells; empty for other processes",
+		"the metadata mode of a broker or controller; empty for other processes",
 		(*process).coordination, (*process).coordinationPlace),
 	facts.Text("kafka_version", nil,
-		"the version of Kafka as in 3.9.1 or 3.9; empty when the image does not tell",
+		"the Kafka version, such as 3.9.1 or 3.9; empty if the image does not indicate it",
 		(*process).kafkaVersion, (*process).imagePlace),
 	facts.Number("kafka_version_number",
-		"the same to compare with: 30901, and 30900 for 3.9; 0 when the image does not tell",
+		"the Kafka version as a comparable number: 30901 for 3.9.1, 30900 for 3.9; 0 if unknown",
 		(*process).kafkaVersionNumber, (*process).imagePlace),
 	facts.Text("principal_serde_needed", []string{"", "start", "forward"},
-		"whether Kafka needs a principal builder that can write principals to start, or to forward a request; empty for versions that need none, and when the image does not tell",
+		"when this Kafka version requires the principal builder to implement KafkaPrincipalSerde: at startup, or when forwarding a request; empty if it does not or the version is unknown",
 		(*process).principalSerdeNeeded, (*process).imagePlace),
 	facts.Boolean("simple_acl_authorizer_gone",
-		"whether this version of Kafka certainly has no SimpleAclAuthorizer",
+		"whether SimpleAclAuthorizer is known to be removed in this Kafka version",
 		(*process).simpleACLAuthorizerGone, (*process).imagePlace),
 }
 
-// The properties that decide who may do what.
+// Properties for authorization and the metadata mode.
 const (
 	superUsersProperty    = "super.users"
 	allowEveryoneProperty = "allow.everyone.if.no.acl.found"
@@ -70,7 +70,7 @@ const (
 	rolesProperty         = "process.roles"
 )
 
-// countedAuthorizers are those of the plug-in, which leave the decision to Kafka's own.
+// countedAuthorizers maps the plugin's authorizers to the Kafka authorizers that they delegate to.
 var countedAuthorizers = map[string]string{
 	identity.CountingAuthorizer:    identity.StandardAuthorizer,
 	identity.CountingACLAuthorizer: identity.ACLAuthorizer,
@@ -83,8 +83,8 @@ func (p *process) authorizerText() string {
 	return cmp.Or(countedAuthorizers[class], class)
 }
 
-// textOf is the value of a property: "unknown" where Sluice cannot look, empty when
-// certainly nothing sets it.
+// textOf returns a property's trimmed value, "unknown" if it cannot be determined, or "" if it is
+// known to be unset.
 func (p *process) textOf(property string) string {
 	setting, ok := p.Property(property)
 	if ok && !setting.Known || !ok && !p.Complete() {
@@ -106,8 +106,8 @@ func (p *process) superUsersSeen() any {
 	}
 }
 
-// superUserWith returns the first entry of super.users that fits. Kafka splits at
-// semicolons, for a DN has commas, and leaves out what is empty.
+// superUserWith returns the first matching entry of super.users, or "". Like Kafka, it splits on
+// semicolons, because a DN contains commas, and skips empty entries.
 func (p *process) superUserWith(fits func(user string) bool) string {
 	setting, _ := p.Property(superUsersProperty)
 	for user := range strings.SplitSeq(setting.Value, ";") {
@@ -133,8 +133,8 @@ func (p *process) superUsersJoined() any {
 	})
 }
 
-// superUserDefaultAccount knows a SPIFFE id, and the names that are made of a namespace
-// and an account, of which only those of the pod's own namespace are certain.
+// superUserDefaultAccount matches SPIFFE IDs and NAMESPACE-ACCOUNT names. The latter are ambiguous,
+// so they only match for the pod's own namespace.
 func (p *process) superUserDefaultAccount() any {
 	joined := "User:" + p.Object.Namespace + "-default"
 	return p.superUserWith(func(user string) bool {
@@ -164,8 +164,8 @@ func (p *process) allowEveryone() any {
 
 func (p *process) allowEveryonePlace() facts.Place { return p.settingPlace(allowEveryoneProperty) }
 
-// coordination is "zookeeper" only where the process is told of a ZooKeeper and of
-// nothing else: what it is told may be out of sight.
+// coordination returns "zookeeper" only if zookeeper.connect may be set and process.roles is known
+// to be unset.
 func (p *process) coordination() any {
 	switch {
 	case !p.Role.ServesKafka():
@@ -218,7 +218,8 @@ func (p *process) simpleACLAuthorizerGone() any {
 	return number != 0 && !catalogue.KafkaHasSimpleACLAuthorizer.Of(number)
 }
 
-// settingPlace is where a property is set, or the container that nowhere sets it.
+// settingPlace returns where the first of properties that is set is defined, or the container if
+// none is set.
 func (p *process) settingPlace(properties ...string) facts.Place {
 	for _, property := range properties {
 		if setting, ok := p.Property(property); ok && setting.Node != nil {

@@ -13,46 +13,46 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// javaFacts are the facts about the Java virtual machine of a process.
+// javaFacts describe the JVM of a process.
 var javaFacts = []facts.Row{
 	facts.Text("jmx", []string{"", "local", "authenticated", "open", "unknown"},
-		"who can manage the process by JMX over the network: empty when it has no such port, local for localhost alone, open for everybody",
+		"access to remote JMX: local if bound to localhost, open if unauthenticated; empty if there is no JMX port",
 		(*process).jmx, (*process).jmxPlace),
 	facts.Boolean("debugger_open",
-		"whether everybody can attach a debugger",
+		"whether a debug port is open to the network",
 		(*process).debuggerOpen, (*process).debuggerPlace),
 	facts.Text("debugger", nil,
-		"the address on which everybody can attach a debugger; empty when there is none, or only on localhost",
+		"the address of that debug port; empty if there is none or it is bound to localhost",
 		(*process).debugger, (*process).debuggerPlace),
 	facts.Number("heap_mib",
-		"the largest heap in MiB that the options of Java or the start script allow; 0 when they do not say",
+		"the maximum heap in MiB, from the JVM options or the start script; 0 if unset",
 		(*process).heapMiB, (*process).heapPlace),
 	facts.Boolean("heap_is_share",
-		"whether the heap is a share of the memory that Java finds",
+		"whether the heap is set as a fraction of available memory",
 		(*process).heapIsShare, (*process).heapPlace),
 	facts.Number("memory_limit_mib",
-		"the container's memory limit in MiB; 0 when there is none",
+		"the container's memory limit in MiB; 0 if there is none",
 		(*process).memoryLimitMiB, (*process).memoryLimitPlace),
 	facts.Text("memory_limited", facts.Answers,
-		"whether the container has a memory limit, of its own or by a LimitRange",
+		"whether the container has a memory limit, directly or from a LimitRange",
 		(*process).memoryLimited, (*process).memoryLimitPlace),
 	facts.Boolean("memory_unbounded",
-		"whether the container says something of its resources, and nothing limits its memory",
+		"whether the container sets resource requests or limits but has no memory limit",
 		(*process).memoryUnbounded, (*process).resourcesPlace),
 	facts.Text("heap_fits", facts.Answers,
-		"whether that heap is smaller than the memory limit",
+		"whether the maximum heap is smaller than the memory limit",
 		(*process).heapFits, (*process).heapPlace),
 }
 
 func (p *process) javaOptions() []workload.Option {
-	if !p.seen.opted {
-		p.seen.options, p.seen.opted = p.JavaOptions(), true
+	if !p.cache.hasOptions {
+		p.cache.options, p.cache.hasOptions = p.JavaOptions(), true
 	}
-	return p.seen.options
+	return p.cache.options
 }
 
-// option returns the value of the last option that begins so, which is the one that
-// counts.
+// option returns the value of the last JVM option with the given prefix, which is the one that
+// takes effect.
 func (p *process) option(prefix string) (value string, at script.Place, ok bool) {
 	for _, o := range p.javaOptions() {
 		if rest, found := strings.CutPrefix(o.Text, prefix); found {
@@ -62,7 +62,7 @@ func (p *process) option(prefix string) (value string, at script.Place, ok bool)
 	return value, at, ok
 }
 
-// jmxOption begins the options of Java for JMX over the network.
+// jmxOption is the prefix of the JVM's remote JMX options.
 const jmxOption = "-Dcom.sun.management.jmxremote."
 
 func (p *process) jmx() any {
@@ -75,7 +75,7 @@ func (p *process) jmxPlace() facts.Place {
 	return at
 }
 
-// remoteJMX reads the variables as kafka-run-class.sh, zkServer.sh and the images do.
+// remoteJMX interprets the JMX variables the way kafka-run-class.sh, zkServer.sh and the images do.
 func (p *process) remoteJMX() (state string, at facts.Place) {
 	port, opened := p.jmxPort()
 	if !opened {
@@ -85,8 +85,8 @@ func (p *process) remoteJMX() (state string, at facts.Place) {
 	if host, _, _ := p.option(jmxOption + "host="); facts.IsOneOf(host, "127.0.0.1", "localhost", "::1") {
 		return "local", at
 	}
-	authenticates, _, said := p.option(jmxOption + "authenticate=")
-	if !said {
+	authenticates, _, explicit := p.option(jmxOption + "authenticate=")
+	if !explicit {
 		authenticates = p.jmxDefault(port)
 	}
 	switch authenticates {
@@ -99,8 +99,8 @@ func (p *process) remoteJMX() (state string, at facts.Place) {
 	}
 }
 
-// jmxPort returns what opens the port: an option of Java, or a variable of which a start
-// script makes one.
+// jmxPort returns the setting that opens the JMX port: a JVM option, or a variable that a start
+// script turns into one.
 func (p *process) jmxPort() (port workload.Setting, opened bool) {
 	if _, at, ok := p.option(jmxOption + "port="); ok {
 		return workload.Setting{Place: at, Source: script.FromArgument}, true
@@ -122,7 +122,7 @@ func (p *process) jmxPort() (port workload.Setting, opened bool) {
 	return workload.Setting{}, false
 }
 
-// strimziJMX is how Strimzi's scripts are told of jmxOptions.
+// strimziJMX returns the variable that Strimzi sets for jmxOptions.
 func (p *process) strimziJMX() (workload.Setting, bool) {
 	for _, name := range []string{"KAFKA_JMX_ENABLED", "STRIMZI_JMX_ENABLED"} {
 		if set, ok := p.Variable(name); ok && set.Value == "true" {
@@ -132,11 +132,12 @@ func (p *process) strimziJMX() (workload.Setting, bool) {
 	return workload.Setting{}, false
 }
 
-// jmxDefault says whether one has to authenticate when no option of Java says it.
+// jmxDefault returns the value of jmxremote.authenticate if no JVM option sets it, or "" if that is
+// unknown.
 func (p *process) jmxDefault(port workload.Setting) string {
 	switch {
 	case port.Source == script.FromArgument:
-		return "true" // Java's own
+		return "true" // the JVM's default
 	case strings.HasPrefix(p.Distribution.Name, "strimzi-"):
 		for _, name := range []string{"KAFKA_JMX_USERNAME", "STRIMZI_JMX_USERNAME"} {
 			if _, ok := p.Variable(name); ok {
@@ -155,7 +156,7 @@ func (p *process) jmxDefault(port workload.Setting) string {
 	case !set && p.Bringer("KAFKA_JMX_OPTS"), set && !options.Known:
 		return ""
 	case set && options.Value != "":
-		return "true" // Java's own, for the script sets its default no more
+		return "true" // the JVM's default, because the script no longer sets its own
 	default:
 		return "false"
 	}
@@ -173,8 +174,8 @@ func (p *process) debuggerPlace() facts.Place {
 	return at
 }
 
-// debugAddress finds an agent for debuggers that listens on more than localhost. A port
-// alone means localhost since Java 9.
+// debugAddress returns the address of a JDWP agent that is not limited to localhost, or "". A bare
+// port means localhost since Java 9.
 func (p *process) debugAddress() (address string, at facts.Place) {
 	for _, o := range p.javaOptions() {
 		if strings.HasPrefix(o.Text, "-agentlib:jdwp") || strings.HasPrefix(o.Text, "-Xrunjdwp") {
@@ -198,7 +199,7 @@ func (p *process) debugAddress() (address string, at facts.Place) {
 	return "", p.container()
 }
 
-// attachable finds the address in the options of a debugger's agent.
+// attachable returns the address in a JDWP agent's options and whether it is open to the network.
 func attachable(options string) (address string, open bool) {
 	_, address, _ = strings.Cut(options, "address=")
 	address, _, _ = strings.Cut(address, ",")
@@ -210,8 +211,8 @@ func isOpen(address string) bool {
 	return colon > 0 && !facts.IsOneOf(address[:colon], "127.0.0.1", "localhost", "[::1]")
 }
 
-// maxHeap returns the option that says the largest heap, and its size in MiB. It is 0
-// where the option is a share, or nothing says it.
+// maxHeap returns the maximum heap size in MiB and the option that sets it. The size is 0 if it is
+// unset or given as a fraction of memory.
 func (p *process) maxHeap() (mebibytes int, at script.Place, share bool) {
 	for _, o := range p.javaOptions() {
 		switch {
@@ -220,7 +221,7 @@ func (p *process) maxHeap() (mebibytes int, at script.Place, share bool) {
 		case strings.HasPrefix(o.Text, "-XX:MaxHeapSize="):
 			mebibytes, at, share = mebibytesOf(o.Text[len("-XX:MaxHeapSize="):]), o.Place, false
 		case strings.HasPrefix(o.Text, "-XX:MaxRAMPercentage="), strings.HasPrefix(o.Text, "-XX:MaxRAMFraction="):
-			if mebibytes == 0 { // a size counts more
+			if mebibytes == 0 { // an absolute size takes precedence
 				at, share = o.Place, true
 			}
 		}
@@ -228,7 +229,8 @@ func (p *process) maxHeap() (mebibytes int, at script.Place, share bool) {
 	return mebibytes, at, share
 }
 
-// mebibytesOf reads a size as Java does: bytes, or with the letter k, m, g or t.
+// mebibytesOf parses a JVM size, in bytes or with the suffix k, m, g or t. It returns 0 for invalid
+// input.
 func mebibytesOf(size string) int {
 	if size == "" {
 		return 0

@@ -127,8 +127,8 @@ func TestMemoryLimitOfALimitRangeCounts(t *testing.T) {
 		"[{type: Container, default: {cpu: 1}}]":      "no",
 		"[{type: Pod, max: {memory: 1Gi}}]":           "no",
 	} {
-		around := factstest.Described(t, "apiVersion: v1\nkind: LimitRange\nmetadata: {name: l, namespace: kafka}\nspec: {limits: "+limits+"}\n")
-		if got := valuesOf(t, manifest, around)["memory_limited"]; got != want {
+		state := factstest.Described(t, "apiVersion: v1\nkind: LimitRange\nmetadata: {name: l, namespace: kafka}\nspec: {limits: "+limits+"}\n")
+		if got := valuesOf(t, manifest, state)["memory_limited"]; got != want {
 			t.Errorf("%s: got %q, want %q", limits, got, want)
 		}
 	}

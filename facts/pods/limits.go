@@ -8,28 +8,28 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 )
 
-// limitFacts are the facts about what a process allows each address.
+// limitFacts describe per-IP connection limits.
 var limitFacts = []facts.Row{
 	facts.Text("address_limit", nil,
-		"the property by which somebody limits connections from one address, as in max.connections.per.ip; empty when there is none, or where the limit is no lower than what a server has by itself",
+		"the property that limits connections per IP address, such as max.connections.per.ip; empty if none is set below the server's default",
 		(*process).addressLimit, (*process).addressLimitPlace),
 	facts.Boolean("address_limit_exceeded",
-		"whether that limit of Kafka's is lower than the number of other nodes that a workload has by its replicas, or lets in nobody",
+		"whether that Kafka limit is 0 or lower than the number of other replicas in the workload",
 		(*process).addressLimitExceeded, (*process).addressLimitPlace),
 }
 
-// addressLimits are the properties that limit connections by address, with the value
-// that a server has by itself: Kafka's allow as many as there can be, ZooKeeper's 60.
+// addressLimits lists the per-IP limit properties and their defaults: unlimited for Kafka, 60 for
+// ZooKeeper.
 var addressLimits = []struct {
-	property string
-	itself   int
-	of       func(catalogue.Role) bool
+	property     string
+	defaultValue int
+	of           func(catalogue.Role) bool
 }{
 	{"max.connections.per.ip", 1<<31 - 1, catalogue.Role.ServesKafka},
 	{"maxClientCnxns", 60, func(r catalogue.Role) bool { return r == catalogue.ZooKeeper }},
 }
 
-// addressOverrides is Kafka's list of limits for single addresses.
+// addressOverrides is Kafka's property for limits on specific addresses.
 const addressOverrides = "max.connections.per.ip.overrides"
 
 func (p *process) addressLimit() any {
@@ -38,9 +38,10 @@ func (p *process) addressLimit() any {
 		if !set || !setting.Known || !limit.of(p.Role) {
 			continue
 		}
-		// ZooKeeper takes 0 for no limit; Kafka's limit of 0 lets in only those of the overrides.
+		// For ZooKeeper, 0 means unlimited. For Kafka, it only admits the addresses in the
+		// overrides.
 		most, err := strconv.Atoi(strings.TrimSpace(setting.Value))
-		if err == nil && most < limit.itself && (most > 0 || p.Role.ServesKafka()) {
+		if err == nil && most < limit.defaultValue && (most > 0 || p.Role.ServesKafka()) {
 			return limit.property
 		}
 	}
@@ -50,11 +51,11 @@ func (p *process) addressLimit() any {
 	return ""
 }
 
-// ProxyAddress is from where a proxy connects to the process behind it.
+// ProxyAddress is the source address of connections from a sidecar to its application.
 const ProxyAddress = "127.0.0.6"
 
-// addressLimitExceeded counts only those who are certain to connect: each other node, and one
-// client at least.
+// addressLimitExceeded only counts connections that are certain: one per other node, and at least
+// one in total.
 func (p *process) addressLimitExceeded() any {
 	limit, _ := p.Property("max.connections.per.ip")
 	overrides, overridden := p.Property(addressOverrides)

@@ -9,51 +9,50 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// listenerFacts are the facts about what a broker's or controller's listeners know of
-// those who connect.
+// listenerFacts describe how the listeners of a broker or controller authenticate clients.
 var listenerFacts = []facts.Row{
 	facts.Text("clients_known_by", []string{"", "nothing", "password", "certificate", "unknown"},
-		"by what the listeners of a broker or controller can know their clients: nothing when all are in plaintext or ask for no certificate, certificate as soon as one demands it",
+		"how the listeners of a broker or controller authenticate clients: certificate if any requires one, nothing if all use plaintext or TLS without client certificates",
 		(*process).clientsKnownBy, (*process).protocolsPlace),
 	facts.Text("nodes_known", []string{"", "yes", "no", "unknown"},
-		"whether the listeners for brokers and controllers among themselves know who connects: no when one is in plaintext, or in TLS that asks for no certificate",
+		"whether the inter-broker and controller listeners authenticate their clients: no if any uses plaintext or TLS without client certificates",
 		(*process).nodesKnown, (*process).protocolsPlace),
 	facts.Text("controllers_known", []string{"", "yes", "no", "unknown"},
-		"the same for controllers among themselves alone; empty for what is none",
+		"the same for the controller listener only; empty if the process is not a controller",
 		(*process).controllersKnown, (*process).protocolsPlace),
 	facts.Text("principal_builder", nil,
-		"principal.builder.class, of all listeners or of one; \"unknown\" when it may be set where Sluice cannot look, empty for Kafka's own",
+		"principal.builder.class, set globally or for one listener; \"unknown\" if Sluice cannot read it, empty for Kafka's built-in builder",
 		(*process).principalBuilder, (*process).principalBuilderPlace),
 	facts.Text("principal_builder_found", []string{"", "yes", "no", "unknown"},
-		"whether that class is in the image, or in a jar that the pod brings; empty for Kafka's own",
+		"whether that class is in the image or in a jar that the pod adds; empty for the built-in builder",
 		(*process).principalBuilderFound, (*process).principalBuilderPlace),
 	facts.Text("principal_builder_serde", []string{"", "yes", "no", "unknown"},
-		"whether that class can write its principals down, which a KRaft broker asks for; empty for Kafka's own",
+		"whether that class implements KafkaPrincipalSerde, which KRaft requires; empty for the built-in builder",
 		(*process).principalBuilderSerde, (*process).principalBuilderPlace),
 	facts.Boolean("principal_builder_reads_certificate",
-		"whether that class is known to take the principal from a TLS certificate alone",
+		"whether that class is known to read the principal only from a TLS certificate",
 		(*process).principalBuilderReadsCertificate, (*process).principalBuilderPlace),
 	facts.Boolean("mapping_rules",
-		"whether ssl.principal.mapping.rules says something else than DEFAULT",
+		"whether ssl.principal.mapping.rules has a value other than DEFAULT",
 		(*process).mappingRules, (*process).mappingRulesPlace),
 	facts.Boolean("key_store_from_mesh",
-		"whether the key store of a listener is in a directory where Istio's agent puts its certificates",
+		"whether a listener's keystore is in a directory where the Istio agent writes its certificates",
 		(*process).keyStoreFromMesh, (*process).keyStorePlace),
 	facts.Boolean("listener_offered",
-		"whether the pod or a Service offers a listener outside of the cluster that asks nobody who he is, or only the mesh",
+		"whether a hostPort or Service exposes a listener outside the cluster that has no authentication other than mesh identity",
 		(*process).listenerOffered, (*process).openListenerPlace),
 	facts.Text("open_listener", nil,
-		"that listener; empty when none is known",
+		"the name of that listener; empty if none is known",
 		(*process).openListener, (*process).openListenerPlace),
 	facts.Text("open_listener_way", nil,
-		"how it is offered, as in \"Service kafka-external of type NodePort\"",
+		"how it is exposed, such as \"Service kafka-external of type NodePort\"",
 		(*process).openListenerWay, (*process).openListenerPlace),
 	facts.Boolean("open_listener_refuses",
-		"whether the mesh demands its mTLS there, or the listener the mesh's identity, so that nobody outside gets in",
+		"whether external clients are rejected there, because the port requires mesh mTLS or the listener uses mesh identity",
 		(*process).openListenerRefuses, (*process).openListenerPlace),
 }
 
-// The properties of listeners and identities.
+// Properties for listeners and authentication.
 const (
 	protocolMapProperty      = "listener.security.protocol.map"
 	principalBuilderProperty = "principal.builder.class"
@@ -62,20 +61,20 @@ const (
 	clientAuthProperty       = "ssl.client.auth"
 )
 
-// sockets are the listeners of a broker or controller with their protocols.
-type sockets struct {
-	// known is false when they, or the protocol of one of them, cannot be seen.
+// listenerConfig holds the listeners of a broker or controller and their security protocols.
+type listenerConfig struct {
+	// known is false if the listeners or any of their protocols are unknown.
 	known     bool
 	listeners []workload.Listener
 	protocols workload.Protocols
 }
 
-func (p *process) listening() *sockets {
-	if p.seen.sockets != nil {
-		return p.seen.sockets
+func (p *process) listenerConfig() *listenerConfig {
+	if p.cache.listenerConfig != nil {
+		return p.cache.listenerConfig
 	}
-	read := &sockets{}
-	p.seen.sockets = read
+	read := &listenerConfig{}
+	p.cache.listenerConfig = read
 	if !p.Role.ServesKafka() {
 		return read
 	}
@@ -94,15 +93,15 @@ func (p *process) listening() *sockets {
 	return read
 }
 
-// patched reports whether the image may be of Banzai Cloud's fork, whose plaintext
-// listeners take an identity that the proxy writes in front.
-func (p *process) patched() bool { return p.Distribution.Name == "koperator-kafka" && !p.KRaft }
+// mayBeBanzaiFork reports whether the image may be Banzai Cloud's Kafka fork, whose plaintext
+// listeners read an identity that the proxy prepends.
+func (p *process) mayBeBanzaiFork() bool { return p.Distribution.Name == "koperator-kafka" && !p.KRaft }
 
 func (p *process) protocolsPlace() facts.Place {
 	return p.settingPlace(protocolMapProperty, listenersProperty)
 }
 
-// textFor is textOf for a property that a listener may have for itself.
+// textFor is like textOf for a property that can be overridden per listener.
 func (p *process) textFor(listener, property string) string {
 	if p.setsForListeners() {
 		if own := p.textOf(workload.ListenerProperty(listener, property)); own != "" {
@@ -112,33 +111,33 @@ func (p *process) textFor(listener, property string) string {
 	return p.textOf(property)
 }
 
-// builderOf is the class that makes the principals of a listener; empty for Kafka's own.
+// builderOf returns a listener's principal builder class, or "" for Kafka's built-in one.
 func (p *process) builderOf(listener string) string {
-	return notKafkas(p.textFor(listener, principalBuilderProperty))
+	return customBuilder(p.textFor(listener, principalBuilderProperty))
 }
 
-// notKafkas is the class, or nothing for Kafka's own.
-func notKafkas(class string) string {
+// customBuilder returns class, or "" if it is Kafka's built-in builder.
+func customBuilder(class string) string {
 	if strings.HasPrefix(class, "org.apache.kafka.common.security.authenticator.") {
 		return ""
 	}
 	return class
 }
 
-// setsForListeners reports whether something may set properties for one listener alone.
+// setsForListeners reports whether the config may contain per-listener properties.
 func (p *process) setsForListeners() bool {
-	if !p.seen.asked {
-		p.seen.perListener, p.seen.asked = p.SetsForListeners(), true
+	if !p.cache.hasPerListener {
+		p.cache.perListener, p.cache.hasPerListener = p.SetsForListeners(), true
 	}
-	return p.seen.perListener
+	return p.cache.perListener
 }
 
-// ownListeners are the listeners for which there may be properties of their own.
+// ownListeners returns the listeners that may have per-listener properties.
 func (p *process) ownListeners() []workload.Listener {
 	if !p.setsForListeners() {
 		return nil
 	}
-	return p.listening().listeners
+	return p.listenerConfig().listeners
 }
 
 func (p *process) mappingRules() any {
@@ -148,11 +147,12 @@ func (p *process) mappingRules() any {
 
 func (p *process) mappingRulesPlace() facts.Place { return p.settingPlace(mappingRulesProperty) }
 
-// meshCertificates are directories in which Istio's agent, or the annotations that make
-// it write its certificates for others, put them.
+// meshCertificates are the directories to which the Istio agent writes its certificates, by default
+// or through annotations.
 var meshCertificates = []string{"/etc/certs", "/etc/istio", "/etc/istio-certs", "/etc/istio-output-certs", "/var/run/secrets/istio", "/var/run/secrets/workload-spiffe-credentials"}
 
-// keyStoreFromMeshProperty is the property with such a key store, empty when none has.
+// keyStoreFromMeshProperty returns the property whose keystore is in one of meshCertificates, or
+// "".
 func (p *process) keyStoreFromMeshProperty() string {
 	properties := []string{keyStoreProperty}
 	for _, listener := range p.ownListeners() {

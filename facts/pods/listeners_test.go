@@ -178,8 +178,8 @@ func TestWhoGetsInFromOutside(t *testing.T) {
 	const strict = "---\napiVersion: security.istio.io/v1\nkind: PeerAuthentication\nmetadata: {name: p, namespace: kafka}\nspec: {mtls: {mode: STRICT}}\n"
 	const service = "apiVersion: v1\nkind: Service\nmetadata: {name: out, namespace: kafka}\nspec: {type: NodePort, selector: {app: kafka}, ports: [{port: 9092}]}\n"
 	tests := []struct {
-		name, protocol, more, around string
-		offered, refuses             bool
+		name, protocol, more, state string
+		offered, refuses            bool
 	}{
 		{"everybody in plaintext", "PLAINTEXT", "", service, true, false},
 		{"everybody in TLS", "SSL", "", service, true, false},
@@ -190,7 +190,7 @@ func TestWhoGetsInFromOutside(t *testing.T) {
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			pod := factstest.PodOf(factstest.Held, `containers: [{name: k, image: "apache/kafka:4.1.0", env: [{name: KAFKA_LISTENERS, value: "A://:9092"}, {name: KAFKA_LISTENER_SECURITY_PROTOCOL_MAP, value: "A:`+test.protocol+`"}`+test.more+`]}]`)
-			values := valuesOf(t, pod, factstest.Described(t, test.around))
+			values := valuesOf(t, pod, factstest.Described(t, test.state))
 			if values["listener_offered"] != test.offered || values["open_listener_refuses"] != test.refuses {
 				t.Errorf("offered %v, refuses %v", values["listener_offered"], values["open_listener_refuses"])
 			}

@@ -14,17 +14,17 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// memberFacts are the facts about the addresses by which the members of a quorum are known.
+// memberFacts describe the addresses of quorum members.
 var memberFacts = []facts.Row{
 	facts.Text("unreachable_member", nil,
-		"the first member of the quorum, as host:port, that certainly nobody reaches by that address; empty when there is none",
+		"the first quorum member, as host:port, that is known to be unreachable at that address; empty if there is none",
 		(*process).unreachableMember, (*process).unreachablePlace),
 	facts.Text("unreachable_why", []string{"", "loopback", "wildcard", "address", "subdomain", "service-port", "listener"},
-		"why: its host is localhost, a wildcard among the voters or an address that no Service has, it is a pod that has its name below another Service, the Service does not have the port, or no controller listens there",
+		"the cause: loopback for localhost, wildcard for a wildcard voter, address for an IP that no Service has, subdomain for a pod name under the wrong Service, service-port if the Service omits the port, listener if no controller listens on it",
 		(*process).unreachableWhy, (*process).unreachablePlace),
 }
 
-// unreachable is a member that cannot be dialled.
+// unreachable is a quorum member that cannot be reached, and the cause.
 type unreachable struct {
 	name, why string
 	at        facts.Place
@@ -34,8 +34,8 @@ func (p *process) unreachableMember() any        { return p.findUnreachable().na
 func (p *process) unreachableWhy() any           { return p.findUnreachable().why }
 func (p *process) unreachablePlace() facts.Place { return p.findUnreachable().at }
 
-// findUnreachable goes through those whom the process dials, and through what a controller
-// tells others to dial.
+// findUnreachable checks the members that the process connects to, and the address that a
+// controller advertises.
 func (p *process) findUnreachable() unreachable {
 	if p.Role != catalogue.ZooKeeper && !p.KRaft && !p.Controller {
 		return unreachable{at: p.container()}
@@ -52,7 +52,7 @@ func (p *process) findUnreachable() unreachable {
 	return unreachable{at: p.container()}
 }
 
-// String writes the member as it is dialled first.
+// String returns the member's host and first port.
 func (s server) String() string {
 	if len(s.ports) == 0 {
 		return s.host
@@ -60,42 +60,42 @@ func (s server) String() string {
 	return s.host + ":" + strconv.Itoa(s.ports[0])
 }
 
-// cannotReach says why a member of so many cannot be dialled; empty when it may be.
+// cannotReach returns why a member of a quorum of the given size is unreachable, or "" if it may be
+// reachable.
 func (p *process) cannotReach(member server, members int) string {
 	address, err := netip.ParseAddr(strings.Trim(member.host, "[]"))
 	wildcard := err == nil && address.IsUnspecified()
 	switch {
-	// Who dials a wildcard reaches himself. Kafka refuses that of voters only (QuorumConfig).
-	case workload.IsLoopback(member.host), wildcard && member.asked:
-		if p.apart(members) {
+	// Connecting to a wildcard reaches localhost. Kafka only rejects it for voters (QuorumConfig).
+	case workload.IsLoopback(member.host), wildcard && member.bootstrap:
+		if p.spansPods(members) {
 			return "loopback"
 		}
 		return ""
 	case wildcard:
-		if p.Role != catalogue.ZooKeeper { // whose own entry may be one
+		if p.Role != catalogue.ZooKeeper { // ZooKeeper allows a wildcard in a server's own entry
 			return "wildcard"
 		}
 		return ""
 	case err == nil:
-		if p.inQuorum() && p.isPodAddress(address) && p.demanded(member) != 0 {
+		if p.inQuorum() && p.isPodAddress(address) && p.strictPort(member) != 0 {
 			return "address"
 		}
 		return ""
 	default:
-		return p.cannotName(member, members)
+		return p.hostnameProblem(member, members)
 	}
 }
 
-// alone reports whether the quorum is the one pod itself, which reaches its own address without
-// a proxy. What is only a controller is there for brokers elsewhere.
-func (p *process) alone(members int) bool {
+// isSinglePod reports whether the quorum is just this pod, which reaches its own address without a
+// sidecar. A dedicated controller never counts, because brokers connect to it from other pods.
+func (p *process) isSinglePod(members int) bool {
 	return members == 1 && p.replicas() <= 1 && p.Role != catalogue.Controller
 }
 
-// apart reports whether the members of the quorum are in several pods, so that localhost is
-// another one for each of them. ZooKeeper's list may differ from pod to pod, unless they
-// all have one template.
-func (p *process) apart(members int) bool {
+// spansPods reports whether the quorum members run in separate pods, so that localhost differs for
+// each. ZooKeeper's server list can differ per pod, so it only counts if the pods share a template.
+func (p *process) spansPods(members int) bool {
 	together := 0
 	for _, other := range p.processes {
 		if other.inQuorum() {
@@ -114,17 +114,17 @@ func (p *process) apart(members int) bool {
 	}
 }
 
-// isPodAddress reports whether an address is none that a known Service or the node has.
+// isPodAddress reports whether address belongs to neither a known Service nor the node.
 func (p *process) isPodAddress(address netip.Addr) bool {
-	return !p.Pod.At("spec", "hostNetwork").IsTrue() && !slices.ContainsFunc(p.neighbours, func(service surroundings.Object) bool {
+	return !p.Pod.At("spec", "hostNetwork").IsTrue() && !slices.ContainsFunc(p.neighbors, func(service surroundings.Object) bool {
 		spec := service.Root.Get("spec")
 		return spec.Get("clusterIP").Text() == address.String() ||
 			slices.ContainsFunc(slices.Concat(spec.Get("clusterIPs").Items(), spec.Get("externalIPs").Items()), func(own *document.Node) bool { return own.Text() == address.String() })
 	})
 }
 
-// demanded returns the first port of a member on which mTLS is demanded; 0 without one.
-func (p *process) demanded(member server) int {
+// strictPort returns the member's first port that requires mTLS, or 0.
+func (p *process) strictPort(member server) int {
 	i := slices.IndexFunc(member.ports, func(port int) bool { return p.mtlsOf(port) == "strict" })
 	if i < 0 {
 		return 0
@@ -132,39 +132,39 @@ func (p *process) demanded(member server) int {
 	return member.ports[i]
 }
 
-// cannotName looks at the name of a member, of which something can be said if it is a pod
-// of the same StatefulSet. That a Service is missing says nothing: it may be created next.
-func (p *process) cannotName(member server, members int) string {
+// hostnameProblem returns why a member's hostname is unreachable, or "". It only checks pods of the
+// same StatefulSet. A missing Service is not a problem, because it may be created later.
+func (p *process) hostnameProblem(member server, members int) string {
 	labels := strings.Split(strings.TrimSuffix(strings.ToLower(member.host), "."), ".")
-	if p.isSibling(labels[0]) && len(labels) > 1 && p.isHere(labels) {
+	if p.isSibling(labels[0]) && len(labels) > 1 && p.inOwnNamespace(labels) {
 		switch service := labels[1]; {
 		case p.Root.At("spec", "serviceName").Text() != service:
 			return "subdomain"
 		case p.Controller && !p.controllersListen(member):
 			return "listener"
-		case p.inQuorum() && !p.alone(members) && p.lacksPort(service, member):
+		case p.inQuorum() && !p.isSinglePod(members) && p.lacksPort(service, member):
 			return "service-port"
 		}
 	}
 	return ""
 }
 
-// isSibling reports whether a name is that of a pod of the same StatefulSet.
+// isSibling reports whether name is a pod of the same StatefulSet.
 func (p *pod) isSibling(name string) bool {
 	return p.Root.Get("kind").Text() == "StatefulSet" && workload.IsPodOf(name, p.Object.Name)
 }
 
-// isHere reports whether the name of a pod is one in the namespace of the process. Of two
-// labels the second may be this namespace, and the first a Service of the pod's own.
-func (p *process) isHere(labels []string) bool {
+// inOwnNamespace reports whether the DNS labels name a pod in the process's namespace. Two labels
+// ending in this namespace are ambiguous, because the first may be a per-pod Service.
+func (p *process) inOwnNamespace(labels []string) bool {
 	if len(labels) == 2 {
 		return labels[1] != p.Object.Namespace
 	}
 	return labels[2] == p.Object.Namespace && (len(labels) == 3 || labels[3] == "svc")
 }
 
-// controllersListen reports whether a controller may listen on the port of a member: all
-// have one template.
+// controllersListen reports whether a controller may listen on the member's port. All controllers
+// are assumed to share this process's template.
 func (p *process) controllersListen(member server) bool {
 	setting, set := p.Property(listenersProperty)
 	names := p.ControllerListeners()
@@ -182,9 +182,8 @@ func (p *process) controllersListen(member server) bool {
 	return !seen
 }
 
-// lacksPort reports whether no headless Service that is known to select the pod has a port
-// of a member on which the pod demands mTLS. A proxy knows the pods behind such a Service
-// by the ports of the Service, and sends plaintext to any other one.
+// lacksPort reports whether one of the member's STRICT ports is missing from all known headless
+// Services of the pod. Sidecars send plaintext to ports that such a Service does not list.
 func (p *process) lacksPort(service string, member server) bool {
 	there := false
 	var known []int
@@ -201,10 +200,10 @@ func (p *process) lacksPort(service string, member server) bool {
 	})
 }
 
-// advertisedController is the listener of a controller of several that tells others to
-// dial localhost, as name://host:port.
+// advertisedController returns a controller listener that advertises localhost in a multi-pod
+// quorum, as name://host:port, or "".
 func (p *process) advertisedController(members int) string {
-	if !p.Controller || !p.apart(members) {
+	if !p.Controller || !p.spansPods(members) {
 		return ""
 	}
 	setting, _ := p.Property("advertised.listeners")

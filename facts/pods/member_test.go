@@ -34,7 +34,7 @@ func TestMembersThatNobodyReaches(t *testing.T) {
 		}
 		return node("broker,controller", "KAFKA_CONTROLLER_QUORUM_VOTERS", strings.Join(all, ","))
 	}
-	tests := []struct{ name, containers, around, member, why string }{
+	tests := []struct{ name, containers, state, member, why string }{
 		{"names of pods", servers("zk-0.zk", "zk-1.zk", "zk-2.zk"), strict + headless, "", ""},
 		{"long names of pods", servers("zk-0.zk.kafka.svc.cluster.local", "zk-1.zk.kafka.svc.cluster.local"), strict + headless, "", ""},
 		{"localhost", servers("zk-0.zk", "localhost", "zk-2.zk"), "", "localhost:2888", "loopback"},
@@ -77,8 +77,8 @@ func TestMembersThatNobodyReaches(t *testing.T) {
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
-			around := factstest.Described(t, test.around)
-			values := valuesOf(t, threeOf("serviceName: zk", "containers: ["+test.containers+"]"), around)
+			state := factstest.Described(t, test.state)
+			values := valuesOf(t, threeOf("serviceName: zk", "containers: ["+test.containers+"]"), state)
 			if member, why := values["unreachable_member"], values["unreachable_why"]; member != test.member || why != test.why {
 				t.Errorf("got %q for %q, want %q for %q", member, why, test.member, test.why)
 			}
@@ -87,7 +87,7 @@ func TestMembersThatNobodyReaches(t *testing.T) {
 }
 
 func TestOneNodeReachesItselfWithoutAProxy(t *testing.T) {
-	around := factstest.Described(t, `apiVersion: security.istio.io/v1
+	state := factstest.Described(t, `apiVersion: security.istio.io/v1
 kind: PeerAuthentication
 metadata: {name: default}
 spec: {mtls: {mode: STRICT}}
@@ -101,7 +101,7 @@ spec: {selector: {app: zk}, clusterIP: None, ports: [{port: 9092}]}
 		manifest := threeOf("serviceName: zk", fmt.Sprintf(`containers: [{name: kafka, image: "apache/kafka:4.1.0", env: [{name: KAFKA_PROCESS_ROLES, value: %q},
 			{name: KAFKA_LISTENERS, value: "CONTROLLER://:9093,CLIENTS://:9092"}, {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "0@zk-0.zk:9093"}]}]`, roles))
 		for replicas, expected := range map[string]string{"replicas: 1": want, "replicas: 3": "service-port"} {
-			if why := valuesOf(t, strings.Replace(manifest, "replicas: 3", replicas, 1), around)["unreachable_why"]; why != expected {
+			if why := valuesOf(t, strings.Replace(manifest, "replicas: 3", replicas, 1), state)["unreachable_why"]; why != expected {
 				t.Errorf("%s, %s: %q, want %q", roles, replicas, why, expected)
 			}
 		}
@@ -121,10 +121,10 @@ func (b bare) Object(ctx context.Context, kind surroundings.Kind, namespace, nam
 
 // Who creates a StatefulSet before its Service has done nothing wrong.
 func TestAMissingServiceSaysNothing(t *testing.T) {
-	around := bare{factstest.Described(t, "apiVersion: v1\nkind: Service\nmetadata: {name: zk}\nspec: {selector: {app: zk}, ports: [{port: 2888}]}\n")}
+	state := bare{factstest.Described(t, "apiVersion: v1\nkind: Service\nmetadata: {name: zk}\nspec: {selector: {app: zk}, ports: [{port: 2888}]}\n")}
 	for _, host := range []string{"quorum-0.quorum", "quorum-0.quorum.kafka.svc.cluster.local", "zk-0", "quorum-0.zk"} {
 		container := `{name: zk, image: "zookeeper:3.8.4", env: [{name: ZOO_SERVERS, value: "server.1=` + host + `:2888:3888"}]}`
-		if why := valuesOf(t, threeOf("serviceName: zk", "containers: ["+container+"]"), around)["unreachable_why"]; why != "" {
+		if why := valuesOf(t, threeOf("serviceName: zk", "containers: ["+container+"]"), state)["unreachable_why"]; why != "" {
 			t.Errorf("unreachable_why of %s is %q, want none", host, why)
 		}
 	}

@@ -10,47 +10,47 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// meshFacts are the facts about a process and its proxy.
+// meshFacts describe a process's mesh membership, sidecar ordering and service links.
 var meshFacts = []facts.Row{
 	facts.Text("in_mesh", []string{"yes", "no", "unknown"},
-		"whether the pod will have a sidecar, by its own labels and those of its namespace",
+		"whether the pod will have a sidecar, based on its labels and those of its namespace",
 		(*process).inMesh, (*process).inMeshPlace),
 	facts.Boolean("hold",
-		"whether something makes the process start after its proxy: the annotation, a native sidecar, the postStart hook of an istio-proxy in front, or the image's own script",
+		"whether the process starts after its sidecar, because of the annotation, a native sidecar, a postStart hook on an earlier istio-proxy container, or the image's own script",
 		(*process).hold, (*process).holdPlace),
 	facts.Text("proxy_config", []string{"absent", "valid", "malformed"},
 		"the state of the annotation proxy.istio.io/config",
 		(*process).proxyConfig, (*process).annotationPlace),
 	facts.Text("proxy_config_error", nil,
-		"what is wrong with a malformed annotation; empty otherwise",
+		"the parse error for a malformed annotation; empty otherwise",
 		(*process).proxyConfigError, (*process).annotationPlace),
 	facts.Boolean("proxy_outlives_app",
-		"whether the proxy stays until the process has shut down: a native sidecar, EXIT_ON_ZERO_ACTIVE_CONNECTIONS, a drain about as long as the grace period, or a preStop hook of istio-proxy",
+		"whether the sidecar runs until the process has shut down, because of a native sidecar, EXIT_ON_ZERO_ACTIVE_CONNECTIONS, a drain duration close to the grace period, or a preStop hook on istio-proxy",
 		(*process).proxyOutlivesApp, (*process).proxyOutlivesAppPlace),
 	facts.Number("proxy_drain_seconds",
-		"how long a classic sidecar goes on after SIGTERM when nothing else keeps it",
+		"how many seconds a classic sidecar drains after SIGTERM",
 		(*process).proxyDrainSeconds, (*process).annotationPlace),
 	facts.Boolean("service_links",
-		"whether the pod gets a variable for each Service, as is the default",
+		"whether service links are enabled, which is the default",
 		(*process).serviceLinks, (*process).serviceLinksPlace),
 	facts.Text("service_links_harm", []string{"ignored", "become-settings", "stop-start"},
-		"what such variables, KAFKA_PORT for one, do to the image of the process",
+		"the effect of service link variables such as KAFKA_PORT on the image",
 		(*process).serviceLinksHarm, (*process).container),
 	facts.Text("link_variable", nil,
-		"the variable that does this harm, such as KAFKA_PORT; empty when none does",
+		"the variable that has this effect, such as KAFKA_PORT; empty if there is none",
 		(*process).linkVariable, (*process).container),
 	facts.Text("link_service", nil,
-		"the name of the Service that becomes that variable, such as kafka",
+		"the name of the Service that produces that variable, such as kafka",
 		(*process).linkService, (*process).container),
 	facts.Text("link_service_seen", []string{"", "yes", "no", "unknown"},
-		"whether the namespace has that Service: no for a headless one, which makes no variables, and unknown where none can be seen",
+		"whether that Service exists in the namespace: no if it is headless and produces no variables, unknown if it was not found",
 		(*process).linkServiceSeen, (*process).container),
 	facts.Text("inbound_delivery", []string{"pod-ip", "localhost", "unknown"},
-		"where proxies deliver inbound connections",
+		"the address to which sidecars forward inbound connections",
 		(*process).inboundDelivery, (*process).container),
 }
 
-// defaultDrain is Istio's terminationDrainDuration (pkg/config/mesh).
+// defaultDrain is Istio's default terminationDrainDuration (pkg/config/mesh).
 const defaultDrain = 5 * time.Second
 
 func (p *process) subject() any           { return string(p.Role) }
@@ -60,8 +60,8 @@ func (p *process) container() facts.Place { return facts.At(p.Container) }
 func (p *process) inMesh() any              { return string(p.membership.Answer) }
 func (p *process) inMeshPlace() facts.Place { return facts.At(p.membership.Node) }
 
-// inboundDelivery goes by the proxy that is there: those before 1.10 deliver to
-// localhost, whatever the mesh says.
+// inboundDelivery checks the injected sidecar first, because versions before 1.10 forward to
+// localhost regardless of the mesh config.
 func (p *process) inboundDelivery() any {
 	if version := catalogue.VersionNumber(p.Sidecar.Version()); catalogue.IstioDeliversToLocalhost.Of(version) {
 		return string(surroundings.DeliveryLocalhost)
@@ -80,8 +80,8 @@ func (p *process) hold() any {
 	return hold
 }
 
-// holdPlace is the injected proxy, whose order and hook count once it is there, or
-// what asks for one.
+// holdPlace returns the injected sidecar, whose position and hook are decisive, or the annotation
+// before injection.
 func (p *process) holdPlace() facts.Place {
 	if p.Sidecar.Container != nil {
 		return facts.At(p.Sidecar.Container)
@@ -140,14 +140,14 @@ func (p *process) serviceLinksHarm() any { return string(p.LinksHarm()) }
 func (p *process) linkVariable() any     { return p.Distribution.LinkVariable }
 func (p *process) linkService() any      { return p.Distribution.LinkService() }
 
-// linkServiceSeen looks for the Service among those that the kubelet makes variables of: they
-// have an address of their own (FromServices in pkg/kubelet/envvars).
+// linkServiceSeen only counts Services with a cluster IP, because the kubelet sets no variables for
+// others (FromServices in pkg/kubelet/envvars).
 func (p *process) linkServiceSeen() any {
 	name := p.Distribution.LinkService()
 	if name == "" {
 		return ""
 	}
-	for _, service := range p.neighbours {
+	for _, service := range p.neighbors {
 		if service.Root.At("metadata", "name").Text() != name {
 			continue
 		}

@@ -10,7 +10,7 @@ func TestNamesOfPasswords(t *testing.T) {
 		"KAFKA_SSL_KEYSTORE_PASSWORD", "ssl.key.password", "KAFKA_CLIENT_PASSWORDS", "javax.net.ssl.keyStorePassword",
 		"AWS_SECRET_ACCESS_KEY", "password.encoder.secret", "OAUTH_CLIENT_SECRET", "password",
 	} {
-		if !namesPassword(name) {
+		if !isPasswordName(name) {
 			t.Errorf("%s is not taken for a password", name)
 		}
 	}
@@ -18,7 +18,7 @@ func TestNamesOfPasswords(t *testing.T) {
 		"KAFKA_SSL_KEYSTORE_CREDENTIALS", "KAFKA_PASSWORD_FILE", "KAFKA_SSL_TRUSTSTORE_PASSWORD", "ssl.truststore.password",
 		"javax.net.ssl.trustStorePassword", "ALLOW_EMPTY_PASSWORD", "SLUICE_IDENTITY_SECRET", "KAFKA_PASSWORD_ENCODER_ITERATIONS", "",
 	} {
-		if namesPassword(name) {
+		if isPasswordName(name) {
 			t.Errorf("%s is taken for a password", name)
 		}
 	}
@@ -29,12 +29,12 @@ func TestTextsThatSayWhereASecretIs(t *testing.T) {
 		"", " ", "$(PASSWORD)", "${file:/mnt/p.properties:key}", "prefix-${env:P}", "/run/secrets/p", "$PASSWORD", "`cat /p`",
 		"yes", "False", "<password>", "{{ .Values.password }}", `"$P"`,
 	} {
-		if isOpenText(text) {
+		if isLiteralSecret(text) {
 			t.Errorf("%q is taken for a secret", text)
 		}
 	}
 	for _, text := range []string{"hunter2", "a$b", `"quoted"`} {
-		if !isOpenText(text) {
+		if !isLiteralSecret(text) {
 			t.Errorf("%q is not taken for a secret", text)
 		}
 	}

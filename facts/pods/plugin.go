@@ -14,17 +14,17 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// plugInFacts are the facts about Sluice's plug-in where it counts and limits clients.
-var plugInFacts = []facts.Row{
+// pluginFacts describe the plugin's client metrics and limits.
+var pluginFacts = []facts.Row{
 	facts.Text("plug_in_class", nil,
-		"the first class by which Sluice's plug-in counts or limits clients that a property names; empty when none does",
-		(*process).plugInClass, (*process).plugInPlace),
+		"the first plugin class for client metrics or limits that the config names; empty if there is none",
+		(*process).pluginClass, (*process).pluginPlace),
 	facts.Text("plug_in_property", nil,
 		"the property that names it",
-		(*process).plugInProperty, (*process).plugInPlace),
+		(*process).pluginProperty, (*process).pluginPlace),
 	facts.Text("plug_in_found", []string{"", "no", "unknown"},
-		"whether the image or the pod has that class: no for a published image to which the pod adds nothing; empty without such a class",
-		(*process).plugInFound, (*process).plugInPlace),
+		"whether the image or pod provides that class: no for a published image that the pod adds nothing to; empty without such a class",
+		(*process).pluginFound, (*process).pluginPlace),
 	facts.Text("plugin_tested", []string{"", "yes", "no", "unknown"},
 		"whether that class was tested with the node's Kafka version: unknown if the image tag names no version; empty without such a class",
 		(*process).pluginTested, (*process).imagePlace),
@@ -32,12 +32,12 @@ var plugInFacts = []facts.Row{
 		"whether the node has a client quota callback on a Kafka version with KAFKA-20746",
 		(*process).quotaCallbackFaults, (*process).imagePlace),
 	facts.Text("limits_file", []string{"", "read", "awaited", "missing", "frozen", "unused", "unknown"},
-		"what becomes of the file in sluice.clients.limits: awaited where its ConfigMap may be made later, missing where the volume has no such file, frozen where it stays as it was when the pod started, unused without the class that reads it; empty without such a file",
+		"the state of the file in sluice.clients.limits: awaited if its optional ConfigMap does not exist yet, missing if the volume has no such file, frozen if it is never updated after the pod starts, unused if the class that reads it is not configured; empty if no file is configured",
 		(*process).limitsFile, (*process).limitsPlace),
 }
 
-// findPlugIn returns the first property with such a class.
-func (p *process) findPlugIn() (property, class string) {
+// findPlugin returns the first property that names a plugin class, and that class.
+func (p *process) findPlugin() (property, class string) {
 	if !p.Role.ServesKafka() {
 		return "", ""
 	}
@@ -49,18 +49,18 @@ func (p *process) findPlugIn() (property, class string) {
 	return "", ""
 }
 
-func (p *process) plugInClass() any {
-	_, class := p.findPlugIn()
+func (p *process) pluginClass() any {
+	_, class := p.findPlugin()
 	return class
 }
 
-func (p *process) plugInProperty() any {
-	property, _ := p.findPlugIn()
+func (p *process) pluginProperty() any {
+	property, _ := p.findPlugin()
 	return property
 }
 
-func (p *process) plugInFound() any {
-	_, class := p.findPlugIn()
+func (p *process) pluginFound() any {
+	_, class := p.findPlugin()
 	return p.classFound(class)
 }
 
@@ -80,11 +80,11 @@ func (p *process) awaitsPlugin() bool {
 	}
 	// An operator's node that only counts or limits clients gets the jar without a request.
 	return p.Owner != nil && annotations.Get("sluice.dev/mode") == nil &&
-		!slices.ContainsFunc(p.listeners(), func(listener workload.Listener) bool { return p.takesHeader(listener.Name) })
+		!slices.ContainsFunc(p.listeners(), func(listener workload.Listener) bool { return p.expectsHeader(listener.Name) })
 }
 
 func (p *process) pluginTested() any {
-	switch _, class := p.findPlugIn(); {
+	switch _, class := p.findPlugin(); {
 	case class == "":
 		return ""
 	case p.VersionNumber() == 0:
@@ -110,35 +110,35 @@ func (p *process) quotaCallbackFaults() any {
 	}
 }
 
-func (p *process) plugInPlace() facts.Place {
-	if property, _ := p.findPlugIn(); property != "" {
+func (p *process) pluginPlace() facts.Place {
+	if property, _ := p.findPlugin(); property != "" {
 		return p.settingPlace(property)
 	}
 	return p.container()
 }
 
-// limits is the file with the limits of clients that a process is told of.
+// limits is the client limits file that a process is configured with.
 type limits struct {
 	text    *script.ConfigText
 	mounted script.MountedFile
 	known   surroundings.Knowledge
-	// awaited says that the pod runs without the ConfigMap, and takes it once it is there.
+	// awaited is true if the ConfigMap is optional and does not exist yet.
 	awaited bool
 }
 
-// findLimits looks for the files with limits that the processes of a pod are told of.
-func (p *pod) findLimits(ctx context.Context, around surroundings.Surroundings) {
+// findLimits loads the client limits file of each process that has one.
+func (p *pod) findLimits(ctx context.Context, state surroundings.Surroundings) {
 	for _, one := range p.processes {
 		setting, _ := one.Property(identity.LimitsProperty)
 		if !one.Role.ServesKafka() || !setting.Known || setting.Value == "" {
 			continue
 		}
-		disk := &script.Disk{Pod: p.Pod, See: script.NewSight(ctx, p.Object.Namespace, around)}
+		disk := &script.Disk{Pod: p.Pod, See: script.NewSight(ctx, p.Object.Namespace, state)}
 		found := &limits{}
 		found.text, found.mounted, found.known = disk.TextAt(one.Container, setting.Value)
 		disk.Close()
 		if source := found.mounted.Volume.Get("configMap"); found.known == surroundings.Absent && found.mounted.Mount.Get("subPath") == nil && source.Get("optional").IsTrue() {
-			_, known := around.ConfigMap(ctx, p.Object.Namespace, source.Get("name").Text())
+			_, known := state.ConfigMap(ctx, p.Object.Namespace, source.Get("name").Text())
 			found.awaited = known == surroundings.Absent
 		}
 		one.limits = found

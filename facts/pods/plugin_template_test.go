@@ -32,9 +32,9 @@ func TestATemplateDoesNotLackThePluginThatTheWebhookAdds(t *testing.T) {
 		{"no sidecar will be injected", `inject: "true"`, `inject: "false"`, broker, "no", 9092},
 		{"the sidecar is there without the plugin", "spec: {volumes", "spec: {initContainers: [{name: istio-proxy, restartPolicy: Always}], volumes", broker, "no", 9092},
 	} {
-		around := factstest.Described(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: shop-a-0}, data: {server.config: "`+test.config+`"}}`)
-		w := workload.Recognise(t.Context(), documenttest.Parse(t, strings.Replace(podSet, test.from, test.to, 1)), "kafka", around)
-		got := factstest.Named(policies.Facts(t.Context(), w, around)[0])
+		state := factstest.Described(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: shop-a-0}, data: {server.config: "`+test.config+`"}}`)
+		w := workload.Recognise(t.Context(), documenttest.Parse(t, strings.Replace(podSet, test.from, test.to, 1)), "kafka", state)
+		got := factstest.Named(policies.Facts(t.Context(), w, state)[0])
 		if got["plug_in_found"] != test.found || got["headerless_port"] != test.headerless || test.config == broker && got["principal_builder_found"] != test.found {
 			t.Errorf("%s: plugin %v, principal builder %v, headerless port %v", test.name, got["plug_in_found"], got["principal_builder_found"], got["headerless_port"])
 		}

@@ -30,7 +30,7 @@ const (
 
 func TestWhatBecomesOfTheFileWithLimits(t *testing.T) {
 	there := strings.Replace(limits, "KEY", "limits.properties", 1)
-	for _, test := range []struct{ name, manifest, around, want string }{
+	for _, test := range []struct{ name, manifest, state, want string }{
 		{"it is read", limiting(quotas, "", ""), there, "read"},
 		{"nobody can see it", limiting(quotas, "", ""), "", "unknown"},
 		{"the key has another name", limiting(quotas, "", ""), strings.Replace(limits, "KEY", "limits", 1), "missing"},
@@ -40,7 +40,7 @@ func TestWhatBecomesOfTheFileWithLimits(t *testing.T) {
 		{"quotas out of sight", limiting("{name: KAFKA_CLIENT_QUOTA_CALLBACK_CLASS, valueFrom: {secretKeyRef: {name: a, key: b}}}", "", ""), there, "read"},
 		{"no such file", factstest.PodOf("", "containers: ["+factstest.Kafka+"]"), there, ""},
 	} {
-		if got := valuesOf(t, test.manifest, factstest.Described(t, test.around))["limits_file"]; got != test.want {
+		if got := valuesOf(t, test.manifest, factstest.Described(t, test.state))["limits_file"]; got != test.want {
 			t.Errorf("%s: limits_file is %q, want %q", test.name, got, test.want)
 		}
 	}
@@ -54,14 +54,14 @@ func (unmade) ConfigMap(context.Context, string, string) (surroundings.ConfigMap
 }
 
 func TestLimitsThatNobodyHasMadeYet(t *testing.T) {
-	around := unmade{factstest.Described(t, "")}
+	state := unmade{factstest.Described(t, "")}
 	optional := strings.Replace(limiting(quotas, "", ""), "configMap: {name: limits}", "configMap: {name: limits, optional: true}", 1)
 	for manifest, want := range map[string]string{
 		optional: "awaited",
 		// A file that is mounted by itself does not come later.
 		strings.Replace(optional, "mountPath: /etc/limits,", "mountPath: /etc/limits, subPath: limits,", 1): "missing",
 	} {
-		if got := valuesOf(t, manifest, around)["limits_file"]; got != want {
+		if got := valuesOf(t, manifest, state)["limits_file"]; got != want {
 			t.Errorf("limits_file is %q, want %q of %s", got, want, manifest)
 		}
 	}
@@ -86,9 +86,9 @@ func TestClassesOfThePlugInThatNobodyBrings(t *testing.T) {
 
 func TestLinesOfTheFileWithLimits(t *testing.T) {
 	w, _ := factstest.Recognised(t, limiting(quotas, "", ""))
-	around := factstest.Described(t, strings.Replace(limits, "KEY", "limits.properties", 1)+"\n---\n"+accounts)
+	state := factstest.Described(t, strings.Replace(limits, "KEY", "limits.properties", 1)+"\n---\n"+accounts)
 	var got []string
-	for _, sheet := range policies.Facts(t.Context(), w, around) {
+	for _, sheet := range policies.Facts(t.Context(), w, state) {
 		if sheet.Subject == facts.ClientLimit {
 			values := factstest.Named(sheet)
 			got = append(got, fmt.Sprintf("%v %v %v %s", values["mistaken"], values["client"], values["client_exists"], sheet.Facts[0].Place.Within()))
@@ -129,9 +129,9 @@ func TestAConsumerLimitStallsBelowOneBatchPerQuotaWindow(t *testing.T) {
 		{"consumer_byte_rate = 51200", "{name: KAFKA_QUOTA_WINDOW_NUM, value: '1'}", "true 1048588"},
 	} {
 		w, _ := factstest.Recognised(t, limiting(quotas+", "+test.variables, "", ""))
-		around := factstest.Described(t, "{apiVersion: v1, kind: ConfigMap, metadata: {name: limits}, data: {limits.properties: shop."+test.limit+"}}")
+		state := factstest.Described(t, "{apiVersion: v1, kind: ConfigMap, metadata: {name: limits}, data: {limits.properties: shop."+test.limit+"}}")
 		var got string
-		for _, sheet := range policies.Facts(t.Context(), w, around) {
+		for _, sheet := range policies.Facts(t.Context(), w, state) {
 			if values := factstest.Named(sheet); sheet.Subject == facts.ClientLimit {
 				got = fmt.Sprint(values["stalls_consumers"], values["minimum_consumer_rate"])
 			}

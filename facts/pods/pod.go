@@ -10,117 +10,117 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// pod is a pod with at least one process, or the template of one, as the facts of all
-// its subjects see it.
+// pod is a pod or pod template with at least one recognized process, and the state that all of its
+// subjects share.
 type pod struct {
 	*workload.Workload
 	membership mesh.Membership
 	delivery   surroundings.Delivery
-	// rewrites says whether Istio rewrites the probes of pods that do not say.
+	// rewrites is whether Istio rewrites probes by default.
 	rewrites  bool
 	config    mesh.ProxyConfig
 	configErr error
 	policies
-	// services are those that select the pod, among neighbours, all Services of the
-	// namespace that are known. Those of a cluster are all; what files show may be a part
-	// of them.
-	services, neighbours []surroundings.Object
-	processes            []*process
-	// single are the Services that select one pod of the StatefulSet each, as clients outside of
-	// the cluster need them.
-	single []surroundings.Object
-	// ends are the ports on which they listen, once somebody has asked.
+	// neighbors are all known Services in the namespace, and services are those that select the
+	// pod. The lists are complete for a live cluster but may be partial for manifests.
+	services, neighbors []surroundings.Object
+	processes           []*process
+	// perPodServices are the Services that each select one pod of the StatefulSet, as used for
+	// external access.
+	perPodServices []surroundings.Object
+	// ends caches the endpoints of the processes; see endpointAt.
 	ends []endpoint
-	// limitRanges are those of the namespace, as far as they are known.
+	// limitRanges are the known LimitRanges in the namespace.
 	limitRanges []surroundings.Object
 	namespace   surroundings.Namespace
-	// resolve says which Service the name means that the pod dials.
+	// resolve resolves a hostname to a Service, from the pod's namespace.
 	resolve func(host string) (mesh.Host, surroundings.Knowledge)
-	// brokers are the servers of Kafka that a host stands for, as far as documents describe them.
+	// brokers returns the known Kafka processes behind a hostname.
 	brokers func(host string) []*process
-	// budgets are the PodDisruptionBudgets that select the pod; budgetsKnown is false when
-	// there may be more.
+	// budgets are the PodDisruptionBudgets that select the pod. budgetsKnown is false if there may
+	// be more.
 	budgets      []surroundings.Object
 	budgetsKnown bool
 	fleet        fleet
-	// poolBeside is as racked_beside, for a pool of Strimzi's.
-	poolBeside func() string
-	// companions are missing beside the workload.
+	// poolWithRack computes the fact racked_beside for a Strimzi node pool.
+	poolWithRack func() string
+	// companions are the workload's missing companion objects.
 	companions []facts.Companion
-	// described is what an operator's resource says of the pod; nil for a pod or template.
+	// described is set if the pod is derived from an operator's resource, and nil for a real pod or
+	// template.
 	described *operators.DescribedPod
 }
 
-// process is one process of a pod.
+// process is a recognized process in a pod.
 type process struct {
 	*pod
 	*workload.Process
-	seen seen
-	// limits is the file with the limits of clients; nil without one.
+	cache processCache
+	// limits is the client limits file, or nil.
 	limits *limits
 }
 
-// seen is what several facts of a process need, each taken once, when it is first asked
-// for.
-type seen struct {
-	sockets *sockets
-	options []workload.Option
-	opted   bool
-	builder *foundBuilder
-	copying *copying
-	// perListener says whether properties of single listeners may be set.
-	perListener, asked bool
-	// listeners and servers are those that the configuration lists.
-	listeners         []workload.Listener
-	servers           []server
-	listened, counted bool
+// processCache holds lazily computed values that several facts share.
+type processCache struct {
+	listenerConfig *listenerConfig
+	options        []workload.Option
+	hasOptions     bool
+	builder        *foundBuilder
+	replication    *replication
+	// perListener is whether the config may contain per-listener properties.
+	perListener, hasPerListener bool
+	// listeners and servers are parsed from the config.
+	listeners                []workload.Listener
+	servers                  []server
+	hasListeners, hasServers bool
 }
 
 func (p *process) Named() facts.Subject { return facts.Subject(p.Role) }
 func (p *process) Called() string       { return "container " + p.Name() }
 
-// ContainerName is the container that findings about the process are about.
+// ContainerName returns the name of the container that runs the process.
 func (p *process) ContainerName() string { return p.Name() }
 func (p *pod) Within() facts.Home {
 	return facts.Home{Object: surroundings.Object{Root: p.Root}, Name: p.Object}
 }
 
-// Observe finds what is to be judged of a pod with a process and of what surrounds it: its
-// processes first.
-func Observe(ctx context.Context, w *workload.Workload, around surroundings.Surroundings, missing []facts.Companion) []facts.Instance {
-	p := look(ctx, w, around)
+// Observe returns the instances to check for a workload: its processes first, and then its
+// Services, credentials, Certificates and client limits. missing lists the workload's missing
+// companion objects.
+func Observe(ctx context.Context, w *workload.Workload, state surroundings.Surroundings, missing []facts.Companion) []facts.Instance {
+	p := newPod(ctx, w, state)
 	p.companions = missing
 	var all []facts.Instance
 	for _, one := range p.processes {
 		all = append(all, one)
 	}
-	return p.clientLimits(ctx, p.certificates(ctx, p.credentials(p.addServices(all)), around), around)
+	return p.clientLimits(ctx, p.certificates(ctx, p.credentials(p.addServices(all)), state), state)
 }
 
-// look takes what matters of a pod and its surroundings.
-func look(ctx context.Context, w *workload.Workload, around surroundings.Surroundings) *pod {
-	whole := around.Mesh(ctx)
-	p := &pod{Workload: w, membership: w.InMesh(ctx, around), delivery: whole.Delivery, rewrites: around.RewritesProbes()}
+// newPod collects the state of a workload and the related cluster objects.
+func newPod(ctx context.Context, w *workload.Workload, state surroundings.Surroundings) *pod {
+	whole := state.Mesh(ctx)
+	p := &pod{Workload: w, membership: w.InMesh(ctx, state), delivery: whole.Delivery, rewrites: state.RewritesProbes()}
 	p.config, p.configErr = mesh.ReadProxyConfig(w.Pod)
 	if w.Sidecar.Container == nil {
-		p.config.Inherit(mesh.ProxyDefaults(whole)) // one that is there shows what came of it
+		p.config.Inherit(mesh.ProxyDefaults(whole)) // an injected sidecar already reflects the defaults
 	}
-	p.policies = policiesOf(ctx, w, around)
+	p.policies = policiesOf(ctx, w, state)
 	p.resolve = func(host string) (mesh.Host, surroundings.Knowledge) {
-		return mesh.ResolveHost(ctx, around, host, w.Object.Namespace)
+		return mesh.ResolveHost(ctx, state, host, w.Object.Namespace)
 	}
 	p.brokers = func(name string) []*process {
 		host, _ := p.resolve(name)
-		return brokersBehind(ctx, host, around)
+		return brokersBehind(ctx, host, state)
 	}
-	p.findServices(ctx, around)
-	p.findBudgets(ctx, around)
-	p.fleet = fleetOf(ctx, w.Object.Namespace, around)
-	p.limitRanges, _ = around.Objects(ctx, surroundings.LimitRange, w.Object.Namespace)
-	p.namespace, _ = around.Namespace(ctx, w.Object.Namespace)
+	p.findServices(ctx, state)
+	p.findBudgets(ctx, state)
+	p.fleet = fleetOf(ctx, w.Object.Namespace, state)
+	p.limitRanges, _ = state.Objects(ctx, surroundings.LimitRange, w.Object.Namespace)
+	p.namespace, _ = state.Namespace(ctx, w.Object.Namespace)
 	for _, one := range w.Processes {
 		p.processes = append(p.processes, &process{pod: p, Process: one})
 	}
-	p.findLimits(ctx, around)
+	p.findLimits(ctx, state)
 	return p
 }

@@ -11,44 +11,43 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// portFacts are the facts about the ports on which a process listens, and how others
-// reach them.
+// portFacts describe the ports on which a process listens and how they are reached.
 var portFacts = []facts.Row{
 	facts.Text("plain_mtls", []string{"", "strict", "permissive", "disable", "unknown"},
-		"the least that a PeerAuthentication demands on the ports where Kafka or ZooKeeper certainly speaks plaintext; the mesh's default counts as unknown, and without such ports it is empty",
+		"the weakest PeerAuthentication mode on the ports where Kafka or ZooKeeper is known to use plaintext; unknown if only the mesh default applies, empty if there are no such ports",
 		(*process).plainMTLS, (*process).plainMTLSPlace),
 	facts.Number("plain_port",
-		"the port of which that is true; 0 without one",
+		"the port with that mode; 0 if there is none",
 		(*process).plainPort, (*process).container),
 	facts.Number("excluded_port",
-		"the first port of Kafka or ZooKeeper that annotations keep from the proxy, although the process itself does not both encrypt there and know its clients; 0 without one",
+		"the first Kafka or ZooKeeper port that bypasses the sidecar without the process both encrypting and authenticating it; 0 if there is none",
 		(*process).excludedPort, (*process).excludedPlace),
 	facts.Text("excluded_way", []string{"", "inbound", "outbound"},
-		"whether the proxy misses what comes to that port, or what the pod sends to the same port of others",
+		"whether inbound traffic to that port bypasses the sidecar, or outbound traffic to the same port on other pods",
 		(*process).excludedWay, (*process).excludedPlace),
 	facts.Boolean("excluded_tls",
-		"whether the process encrypts there all the same, without knowing its clients",
+		"whether the process uses TLS on that port, without authenticating clients",
 		(*process).excludedTLS, (*process).excludedPlace),
 	facts.Number("tls_inside",
-		"the first port on which Kafka or ZooKeeper does TLS of its own that passes the proxy, but for those that an operator keeps for itself, and for that of clients outside of the mesh; 0 without one",
+		"the first port on which Kafka's or ZooKeeper's own TLS passes through the sidecar, excluding an operator's internal ports and the external listener; 0 if there is none",
 		(*process).tlsInside, (*process).tlsInsidePlace),
 	facts.Boolean("takes_reserved_port",
-		"whether the container listens on one of Istio's own ports",
+		"whether the container listens on a port reserved by Istio",
 		(*process).takesReservedPort, (*process).reservedPlace),
 	facts.Number("reserved_port",
-		"the first of Istio's own ports on which the container listens; 0 without one",
+		"the first such port; 0 if there is none",
 		(*process).reservedPort, (*process).reservedPlace),
 	facts.Number("host_port",
-		"the first port of the node that leads to Kafka or ZooKeeper; 0 without one",
+		"the first hostPort that maps to Kafka or ZooKeeper; 0 if there is none",
 		(*process).hostPort, (*process).hostPortPlace),
 	facts.Text("host_port_mtls", []string{"", "strict", "permissive", "disable", "unknown"},
-		"what the PeerAuthentications demand behind it",
+		"the PeerAuthentication mode on the container port behind it",
 		(*process).hostPortMTLS, (*process).hostPortPlace),
 }
 
-// own are the ports of the process itself.
-func (p *process) own() []endpoint {
-	p.at(0)
+// ownEndpoints returns the endpoints of this process.
+func (p *process) ownEndpoints() []endpoint {
+	p.endpointAt(0)
 	var all []endpoint
 	for i := range p.ends {
 		if p.ends[i].process == p {
@@ -58,15 +57,16 @@ func (p *process) own() []endpoint {
 	return all
 }
 
-// plainest finds the port in plaintext of which a policy demands least.
-func (p *process) plainest() (mode string, port int) {
+// weakestPlaintextPort returns the plaintext port with the weakest PeerAuthentication mode, and
+// that mode.
+func (p *process) weakestPlaintextPort() (mode string, port int) {
 	order := []string{"disable", "permissive", "unknown", "strict"}
-	for _, end := range p.own() {
+	for _, end := range p.ownEndpoints() {
 		if !end.certain || end.tls || end.serves == servesHTTP {
 			continue
 		}
 		found := p.peerMode(end.port)
-		if _, said := p.peerPlace(end.port); !said {
+		if _, explicit := p.peerPlace(end.port); !explicit {
 			found = "unknown"
 		}
 		if mode == "" || slices.Index(order, found) < slices.Index(order, mode) {
@@ -77,17 +77,17 @@ func (p *process) plainest() (mode string, port int) {
 }
 
 func (p *process) plainMTLS() any {
-	mode, _ := p.plainest()
+	mode, _ := p.weakestPlaintextPort()
 	return mode
 }
 
 func (p *process) plainPort() any {
-	_, port := p.plainest()
+	_, port := p.weakestPlaintextPort()
 	return port
 }
 
 func (p *process) plainMTLSPlace() facts.Place {
-	if _, port := p.plainest(); port != 0 {
+	if _, port := p.weakestPlaintextPort(); port != 0 {
 		if at, ok := p.peerPlace(port); ok {
 			return at
 		}
@@ -95,28 +95,29 @@ func (p *process) plainMTLSPlace() facts.Place {
 	return p.container()
 }
 
-// passes reports whether what comes to a port passes the proxy, and what says otherwise.
-func (p *pod) passes(port int) (at *document.Node, ok bool) {
+// intercepted reports whether inbound traffic to a port goes through the sidecar. If not, at is the
+// node that excludes it.
+func (p *pod) intercepted(port int) (at *document.Node, ok bool) {
 	at = mesh.InboundBypass(p.Pod, port)
 	return at, at == nil
 }
 
-// mtlsOf is what a port demands of whoever reaches it through the proxy.
+// mtlsOf returns the PeerAuthentication mode for a port, or "unknown" if it bypasses the sidecar.
 func (p *pod) mtlsOf(port int) string {
-	if _, ok := p.passes(port); !ok || port == 0 {
+	if _, ok := p.intercepted(port); !ok || port == 0 {
 		return "unknown"
 	}
 	return p.peerMode(port)
 }
 
-// excluded finds the first port that the proxy does not see. What pods send to others of
-// their kind goes to the ports that they have themselves.
+// excluded returns the first port that bypasses the sidecar, and the direction. Peers are assumed
+// to use the same ports as this process.
 func (p *process) excluded() (end endpoint, way string, at *document.Node) {
-	for _, end := range p.own() {
+	for _, end := range p.ownEndpoints() {
 		if !end.certain || end.mutual || end.serves == servesHTTP {
 			continue
 		}
-		if at, ok := p.passes(end.port); !ok {
+		if at, ok := p.intercepted(end.port); !ok {
 			return end, "inbound", at
 		}
 		if at := mesh.OutboundBypass(p.Pod, end.port); at != nil {
@@ -147,20 +148,20 @@ func (p *process) excludedPlace() facts.Place {
 }
 
 func (p *process) tlsInside() any {
-	for _, end := range p.own() {
+	for _, end := range p.ownEndpoints() {
 		if p.Owner != nil && slices.Contains(p.Owner.Ports, end.port) {
 			continue
 		}
-		if _, ok := p.passes(end.port); ok && end.certain && end.tls && end.serves != servesHTTP && !p.forOutside(end.listener) {
+		if _, ok := p.intercepted(end.port); ok && end.certain && end.tls && end.serves != servesHTTP && !p.isExternalListener(end.listener) {
 			return end.port
 		}
 	}
 	return 0
 }
 
-// forOutside reports whether a listener is the one for clients outside that the pod asks for: their TLS cannot be
-// the mesh's.
-func (p *process) forOutside(listener string) bool {
+// isExternalListener reports whether listener is the one that the annotation sluice.dev/expose
+// requests. Its clients are outside the mesh and need their own TLS.
+func (p *process) isExternalListener(listener string) bool {
 	to, err := workload.ReadExposure(p.Pod.At("metadata", "annotations", workload.ExposeAnnotation).Text())
 	address, _ := p.advertisedAs(listener)
 	host, _, _ := strings.Cut(address, ":")
@@ -174,18 +175,19 @@ func (p *process) tlsInsidePlace() facts.Place {
 	return p.settingPlace(protocolMapProperty, listenersProperty)
 }
 
-// reservedPorts are those on which Istio's proxy and agent listen in each pod:
+// reservedPorts are the ports that Istio's proxy and agent use in every pod:
 // https://istio.io/latest/docs/ops/deployment/application-requirements/
 var reservedPorts = []int{15000, 15001, 15002, 15004, 15006, 15008, 15020, 15021, 15053, 15090}
 
-// reserved finds the first of them, and where it is declared or else configured.
+// reserved returns the first reserved port that the process uses, and where it is declared or
+// configured.
 func (p *process) reserved() (port int, at facts.Place) {
 	for _, declared := range p.Container.Get("ports").Items() {
 		if number, ok := declared.Get("containerPort").Int(); ok && slices.Contains(reservedPorts, int(number)) {
 			return int(number), facts.Nearest(declared, "containerPort")
 		}
 	}
-	for _, end := range p.own() {
+	for _, end := range p.ownEndpoints() {
 		if slices.Contains(reservedPorts, end.port) {
 			return end.port, p.settingPlace(listenersProperty, "clientPort")
 		}
@@ -205,10 +207,10 @@ func (p *process) reservedPlace() facts.Place {
 	return at
 }
 
-// hosted finds the first port of the node that leads to one of Kafka or ZooKeeper.
-func (p *process) hosted() (port int, declared *document.Node) {
+// findHostPort returns the first hostPort that maps to Kafka or ZooKeeper, and its declaration.
+func (p *process) findHostPort() (port int, declared *document.Node) {
 	if p.Pod.At("spec", "hostNetwork").IsTrue() {
-		return 0, nil // every port is one of the node, and the pod has no proxy
+		return 0, nil // every port is a host port, and the pod has no sidecar
 	}
 	for _, declared := range p.Container.Get("ports").Items() {
 		host, ok := declared.Get("hostPort").Int()
@@ -216,7 +218,7 @@ func (p *process) hosted() (port int, declared *document.Node) {
 			continue
 		}
 		number, _ := declared.Get("containerPort").Int()
-		if at := p.at(int(number)); at != nil && at.serves != servesHTTP {
+		if at := p.endpointAt(int(number)); at != nil && at.serves != servesHTTP {
 			return int(host), declared
 		}
 	}
@@ -224,12 +226,12 @@ func (p *process) hosted() (port int, declared *document.Node) {
 }
 
 func (p *process) hostPort() any {
-	port, _ := p.hosted()
+	port, _ := p.findHostPort()
 	return port
 }
 
 func (p *process) hostPortMTLS() any {
-	_, declared := p.hosted()
+	_, declared := p.findHostPort()
 	if declared == nil {
 		return ""
 	}
@@ -238,7 +240,7 @@ func (p *process) hostPortMTLS() any {
 }
 
 func (p *process) hostPortPlace() facts.Place {
-	if _, declared := p.hosted(); declared != nil {
+	if _, declared := p.findHostPort(); declared != nil {
 		return facts.Nearest(declared, "hostPort")
 	}
 	return p.container()

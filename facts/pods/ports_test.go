@@ -176,12 +176,12 @@ func TestAPodBehindAHeadlessServiceIsKnownByItsAddress(t *testing.T) {
 		{"clusterIP: None, selector: {app: other}, ports: [{name: tcp-kafka, port: 9092}]", "pod-ip"},
 		{"selector: {app: kafka}, ports: [{name: tcp-kafka, port: 9092}]", "pod-ip"},
 	} {
-		around := factstest.PeerPolicy("mtls: {mode: STRICT}")
+		state := factstest.PeerPolicy("mtls: {mode: STRICT}")
 		if test.service != "" {
-			around += factstest.ServiceOf("kafka-headless", test.service)
+			state += factstest.ServiceOf("kafka-headless", test.service)
 		}
 		w, _ := factstest.Recognised(t, factstest.PodOf("", kafkaWith("A://:9092", `, {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}, {name: KAFKA_ADVERTISED_LISTENERS, value: "A://$(POD_IP):9092"}`, "")))
-		if got := factstest.Named(policies.Facts(t.Context(), w, factstest.Described(t, around))[0])["advertised"]; got != test.want {
+		if got := factstest.Named(policies.Facts(t.Context(), w, factstest.Described(t, state))[0])["advertised"]; got != test.want {
 			t.Errorf("%q: got %q, want %q", test.service, got, test.want)
 		}
 	}
@@ -190,8 +190,8 @@ func TestAPodBehindAHeadlessServiceIsKnownByItsAddress(t *testing.T) {
 func TestSoIsAWorkerOfKafkaConnect(t *testing.T) {
 	const worker = `containers: [{name: c, image: "confluentinc/cp-kafka-connect:7.9.2", env: [{name: CONNECT_REST_ADVERTISED_HOST_NAME, valueFrom: {fieldRef: {fieldPath: status.podIP}}}]}]`
 	for port, want := range map[string]string{"tcp-rest": "", "http-rest": "pod-ip"} {
-		around := factstest.PeerPolicy("mtls: {mode: STRICT}") + factstest.ServiceOf("workers", "clusterIP: None, selector: {app: kafka}, ports: [{name: "+port+", port: 8083}]")
-		if got := valuesOf(t, factstest.PodOf("", worker), factstest.Described(t, around))["advertised"]; got != want {
+		state := factstest.PeerPolicy("mtls: {mode: STRICT}") + factstest.ServiceOf("workers", "clusterIP: None, selector: {app: kafka}, ports: [{name: "+port+", port: 8083}]")
+		if got := valuesOf(t, factstest.PodOf("", worker), factstest.Described(t, state))["advertised"]; got != want {
 			t.Errorf("%s: got %q, want %q", port, got, want)
 		}
 	}

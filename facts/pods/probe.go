@@ -11,28 +11,28 @@ import (
 
 var rewriteKeys = []string{"metadata", "annotations", "sidecar.istio.io/rewriteAppHTTPProbers"}
 
-// probesRewritten reports whether Istio puts its agent in the place of the kubelet's probes. An
-// annotation that is no boolean counts as none (ShouldRewriteAppHTTPProbers in pkg/kube/inject).
+// probesRewritten reports whether Istio rewrites the pod's probes to go through its agent. An
+// annotation that is not a boolean is ignored (ShouldRewriteAppHTTPProbers in pkg/kube/inject).
 func (p *pod) probesRewritten() bool {
-	if said, err := strconv.ParseBool(p.Pod.At(rewriteKeys...).Text()); err == nil {
-		return said
+	if explicit, err := strconv.ParseBool(p.Pod.At(rewriteKeys...).Text()); err == nil {
+		return explicit
 	}
 	return p.rewrites
 }
 
-// request is one that the kubelet sends to a container.
+// request is a probe or hook request from the kubelet to a container.
 type request struct {
 	container, at *document.Node
-	// name is the field that asks for it.
+	// name is the probe or hook field.
 	name string
 	port int
 }
 
-// requests are where a container can ask for one.
+// requests are the container fields that can define one.
 var requests = [][]string{{"startupProbe"}, {"readinessProbe"}, {"livenessProbe"}, {"lifecycle", "postStart"}, {"lifecycle", "preStop"}}
 
-// plainRequests are those that reach the proxy as the kubelet sends them, without mTLS. One
-// that only opens a connection is answered whatever the port demands.
+// plainRequests returns the kubelet requests that reach the sidecar without mTLS. TCP probes are
+// omitted, because they succeed in any mTLS mode.
 func (p *pod) plainRequests() []request {
 	if p.probesRewritten() {
 		return nil
@@ -43,7 +43,7 @@ func (p *pod) plainRequests() []request {
 			for _, way := range []string{"httpGet", "grpc"} {
 				asked := container.At(keys...).Get(way)
 				port := workload.ContainerPort(container, asked.Get("port"))
-				if _, ok := p.passes(port); ok && port != 0 && !slices.Contains(reservedPorts, port) {
+				if _, ok := p.intercepted(port); ok && port != 0 && !slices.Contains(reservedPorts, port) {
 					all = append(all, request{container, asked, keys[len(keys)-1], port})
 				}
 			}
@@ -52,9 +52,9 @@ func (p *pod) plainRequests() []request {
 	return all
 }
 
-// refused returns the first that the proxy refuses. Those of containers without a process are
-// the first process's.
-func (p *process) refused() request {
+// rejectedRequest returns the first kubelet request that the sidecar rejects. Requests to
+// containers without a recognized process are attributed to the first process.
+func (p *process) rejectedRequest() request {
 	for _, one := range p.plainRequests() {
 		owner := slices.IndexFunc(p.processes, func(other *process) bool { return other.Container == one.container })
 		if p.processes[max(owner, 0)] == p && p.peerMode(one.port) == "strict" {
@@ -64,11 +64,11 @@ func (p *process) refused() request {
 	return request{}
 }
 
-func (p *process) refusedProbe() any     { return p.refused().name }
-func (p *process) refusedProbePort() any { return p.refused().port }
+func (p *process) refusedProbe() any     { return p.rejectedRequest().name }
+func (p *process) refusedProbePort() any { return p.rejectedRequest().port }
 
 func (p *process) refusedProbePlace() facts.Place {
-	if at := p.refused().at; at != nil {
+	if at := p.rejectedRequest().at; at != nil {
 		return facts.Nearest(at, "port")
 	}
 	return p.container()

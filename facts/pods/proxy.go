@@ -12,59 +12,60 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// proxyFacts are the facts about what a process and its proxy are to each other.
+// proxyFacts describe the sidecar and how the process interacts with it.
 var proxyFacts = []facts.Row{
 	facts.Text("sidecar", []string{"native", "classic", "unknown"},
-		"how the pod carries its proxy, by what is there or by its annotation; unknown when the mesh decides",
+		"the sidecar type, from the injected container or the annotation; unknown if the mesh default applies",
 		(*process).sidecar, (*process).sidecarPlace),
 	facts.Text("istio_version", nil,
-		"the version of the proxy that the pod carries, by its image; empty when there is none, or it does not tell",
+		"the version in the sidecar's image; empty if there is no sidecar or the image does not indicate it",
 		(*process).istioVersion, (*process).proxyImagePlace),
 	facts.Text("istio_age", []string{"unknown", "resets", "ended", "supported"},
-		"what that version means: resets for those before 1.4.3, ended for those that get no more fixes",
+		"the status of that version: resets before 1.4.3, ended if it is end of life",
 		(*process).istioAge, (*process).proxyImagePlace),
 	facts.Boolean("opted_out",
-		"whether the pod itself refuses a sidecar, by its label or annotation",
+		"whether the pod disables injection with its own label or annotation",
 		(*process).optedOut, (*process).inMeshPlace),
 	facts.Text("namespace_mtls", []string{"strict", "permissive", "disable", "unknown"},
-		"what the PeerAuthentications demand of the pod as a whole",
+		"the PeerAuthentication mode for the pod as a whole",
 		(*process).namespaceMTLS, (*process).container),
 	facts.Boolean("host_network",
-		"whether the pod has the network of its node",
+		"whether the pod uses hostNetwork",
 		(*process).hostNetwork, (*process).hostNetworkPlace),
 	facts.Boolean("injection_asked",
-		"whether the namespace or the pod asks for a sidecar, whatever comes of it",
+		"whether the namespace or pod enables injection, even if no sidecar is injected",
 		(*process).injectionAsked, (*process).container),
 	facts.Boolean("runs_as_proxy",
-		"whether the container has the user or group 1337, the proxy's own, whose traffic is not redirected",
+		"whether the container runs as UID or GID 1337, whose traffic bypasses the sidecar",
 		(*process).runsAsProxy, (*process).runsAsProxyPlace),
 	facts.Text("tcp_probe", nil,
-		"the first probe of the container that only opens a connection: startupProbe, readinessProbe or livenessProbe",
+		"the container's first tcpSocket probe: startupProbe, readinessProbe or livenessProbe",
 		(*process).tcpProbe, (*process).tcpProbePlace),
 	facts.Boolean("rewrites_probes",
-		"whether Istio puts its agent in the place of the pod's probes, as is the default",
+		"whether Istio rewrites the pod's probes to go through its agent, which is the default",
 		(*process).rewritesProbes, (*process).rewritesProbesPlace),
 	facts.Text("refused_probe", nil,
-		"the first request of the kubelet, which has no certificate, that the proxy refuses: a probe or hook with httpGet or grpc that is not rewritten, on a port that demands mTLS; empty when there is none",
+		"the first httpGet or grpc probe or hook that the sidecar rejects, because it is not rewritten and its port requires mTLS; empty if there is none",
 		(*process).refusedProbe, (*process).refusedProbePlace),
 	facts.Number("refused_probe_port",
-		"the port of which that is true; 0 without one",
+		"the port of that probe or hook; 0 if there is none",
 		(*process).refusedProbePort, (*process).refusedProbePlace),
 	facts.Number("grace_seconds",
-		"how long the pod has between SIGTERM and SIGKILL",
+		"the pod's termination grace period in seconds",
 		(*process).graceSeconds, (*process).gracePlace),
 	facts.Text("grace", []string{"default", "enough", "short", "spent"},
-		"whether that is enough: short for less than the default of 30 seconds, spent when the preStop hook of the process sleeps as long",
+		"whether that is enough: short if it is below the default of 30 seconds, spent if the preStop hook sleeps for all of it",
 		(*process).grace, (*process).gracePlace),
 	facts.Number("pre_stop_seconds",
-		"how long the preStop hook of the process sleeps, as far as that can be seen",
+		"how many seconds the container's preStop hook is known to sleep",
 		(*process).preStopSeconds, (*process).preStopPlace),
 }
 
 func (p *process) sidecar() any              { return SidecarKind(p.Workload) }
 func (p *process) sidecarPlace() facts.Place { return SidecarPlace(p.Workload) }
 
-// SidecarPlace is the proxy, or where a pod says of which kind it will be.
+// SidecarPlace returns the place of the injected sidecar or, before injection, of the native
+// sidecar annotation.
 func SidecarPlace(w *workload.Workload) facts.Place {
 	if w.Sidecar.Container != nil {
 		return facts.At(w.Sidecar.Container)
@@ -72,7 +73,7 @@ func SidecarPlace(w *workload.Workload) facts.Place {
 	return facts.Nearest(w.Pod, "metadata", "annotations", mesh.NativeSidecarAnnotation)
 }
 
-// SidecarKind returns the kind of the proxy that a pod has, or will have, as facts spell it.
+// SidecarKind returns the pod's actual or expected sidecar type: "native", "classic" or "unknown".
 func SidecarKind(w *workload.Workload) string {
 	switch w.Sidecar.Expected() {
 	case mesh.NativeSidecar:
@@ -97,8 +98,7 @@ func (p *process) istioAge() any { return istioAge(p.Sidecar.Version(), time.Now
 
 func (p *process) optedOut() any { return p.membership.OptedOut }
 
-// namespaceMTLS asks for a port that nobody can have: policies for single ports then say
-// nothing.
+// namespaceMTLS queries port 0, which no port-level policy can match.
 func (p *process) namespaceMTLS() any { return p.peerMode(0) }
 
 func (p *process) hostNetwork() any              { return p.Pod.At("spec", "hostNetwork").IsTrue() }
@@ -116,7 +116,7 @@ func (p *process) runsAsProxyPlace() facts.Place {
 	return p.orContainer(workload.RunsAsProxy(p.Pod, p.Container))
 }
 
-// probes are the fields of a container's probes, in the order in which they matter.
+// probes are a container's probe fields, most important first.
 var probes = []string{"readinessProbe", "livenessProbe", "startupProbe"}
 
 func (p *process) tcpProbe() any {
@@ -169,8 +169,8 @@ func (p *process) preStopPlace() facts.Place {
 	return p.orContainer(node)
 }
 
-// preStop returns how long the hook sleeps: by its field for that, or by what its command
-// says first of it.
+// preStop returns how long the preStop hook sleeps, from its sleep action or the first sleep in its
+// command.
 func (p *process) preStop() (seconds int, at *document.Node) {
 	hook := p.Container.At("lifecycle", "preStop")
 	if slept, ok := hook.At("sleep", "seconds").Int(); ok {
@@ -190,8 +190,7 @@ func (p *process) preStop() (seconds int, at *document.Node) {
 	return 0, nil
 }
 
-// istioAge says what it means on a day that a proxy is of a version: resets for those that
-// reset connections, ended for those that get no more fixes.
+// istioAge returns the fact istio_age for a proxy version on the given day.
 func istioAge(version string, today time.Time) string {
 	switch number := catalogue.VersionNumber(version); {
 	case number == 0:

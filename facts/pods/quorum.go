@@ -10,37 +10,37 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// quorumFacts are the facts about the quorum of ZooKeeper or KRaft.
+// quorumFacts describe a ZooKeeper or KRaft quorum.
 var quorumFacts = []facts.Row{
 	facts.Text("quorum_listens_on_all", []string{"", "yes", "no", "unknown"},
-		"whether the ports of the quorum, ZooKeeper's or KRaft's, listen on all addresses; empty for a process without a quorum",
+		"whether the ZooKeeper or KRaft quorum ports are bound to all addresses; empty for a process without a quorum",
 		(*process).quorumListensOnAll, (*process).quorumListensOnAllPlace),
 	facts.Number("quorum_size",
-		"how many servers ZooKeeper's configuration names; 0 when none is named where Sluice can look, or when the server runs alone",
+		"the number of servers in ZooKeeper's config; 0 if none is visible or the server is standalone",
 		(*process).quorumSize, (*process).serversPlace),
 	facts.Boolean("wildcard_server",
 		"whether a ZooKeeper server's own entry is a wildcard address such as 0.0.0.0",
 		(*process).wildcardServer, (*process).serversPlace),
 	facts.Text("zookeeper_version", nil,
-		"the version of ZooKeeper as in 3.8.4; empty when the image does not tell",
+		"the ZooKeeper version, such as 3.8.4; empty if the image does not indicate it",
 		(*process).zookeeperVersion, (*process).imagePlace),
 	facts.Number("zookeeper_version_number",
-		"the same to compare with: 30804; 0 when the image does not tell",
+		"the ZooKeeper version as a comparable number: 30804 for 3.8.4; 0 if unknown",
 		(*process).zookeeperVersionNumber, (*process).imagePlace),
 	facts.Boolean("dials_sent_address",
-		"whether this version of ZooKeeper dials other servers at the address that they have sent, wildcards too",
+		"whether this ZooKeeper version connects back to the address that a peer sent, even a wildcard",
 		(*process).dialsSentAddress, (*process).imagePlace),
 	facts.Boolean("quorum_ignores_sasl",
-		"whether this version of ZooKeeper lets anybody join a quorum that demands SASL",
+		"whether this ZooKeeper version allows bypassing quorum SASL",
 		(*process).quorumIgnoresSASL, (*process).imagePlace),
 }
 
-// The properties that decide where a quorum listens.
+// Properties that determine where a quorum listens.
 const (
 	listenOnAllProperty = "quorumListenOnAllIPs"
 	standaloneProperty  = "standaloneEnabled"
 	listenersProperty   = "listeners"
-	// serversProperty is not ZooKeeper's but the catalogue's: all server.N in one.
+	// serversProperty is a catalogue pseudo-property that combines all server.N entries.
 	serversProperty = "servers"
 )
 
@@ -64,7 +64,7 @@ func (p *process) zooKeeperListensOnAll() string {
 	case set && isTrue(setting), p.hasWildcard():
 		return "yes"
 	case !named, servers.Known && p.countServers() < 2:
-		// Alone, it opens no ports for a quorum, or nobody dials them.
+		// A single server opens no quorum ports, or has no peers that use them.
 		return ""
 	default:
 		return "no"
@@ -100,9 +100,10 @@ func (p *process) quorumSize() any {
 	return size
 }
 
-// standsAlone reports whether a ZooKeeper server certainly has no others, so that it opens no
-// ports for them. An operator's script may name servers that nothing in the pod does.
-func (p *process) standsAlone() bool {
+// isStandalone reports whether a ZooKeeper server is known to have no peers, and therefore no
+// quorum ports. It is false under an operator, whose script may add servers that the pod does not
+// show.
+func (p *process) isStandalone() bool {
 	if p.Role != catalogue.ZooKeeper || !p.Complete() || p.replicas() > 1 || p.Distribution.Owner != nil {
 		return false
 	}
@@ -126,8 +127,8 @@ func (p *process) countServers() int {
 	return count
 }
 
-// countNames reads what a start script makes the list of: the number of servers, or their
-// names without ports.
+// countNames counts the servers in a value from which a start script builds the server list: either
+// a number or a list of names without ports.
 func countNames(text string) int {
 	if number, err := strconv.Atoi(strings.TrimSpace(text)); err == nil {
 		return max(number, 0)
@@ -137,36 +138,36 @@ func countNames(text string) int {
 
 func (p *process) wildcardServer() any { return p.hasWildcard() }
 
-// hasWildcard looks at all servers: only the own entry can be a wildcard, as nobody
-// could dial the others.
+// hasWildcard checks every entry, because a wildcard is only usable as a server's own address.
 func (p *process) hasWildcard() bool {
 	return slices.ContainsFunc(p.servers(), func(s server) bool { return s.host == "0.0.0.0" || s.host == "[::]" })
 }
 
 func (p *process) serversPlace() facts.Place { return p.settingPlace(serversProperty) }
 
-// server is a member of a quorum as its peers dial it.
+// server is the address of a quorum member.
 type server struct {
 	host string
-	// ports are those of the quorum: two of ZooKeeper, one of KRaft.
+	// ports are the quorum ports: two for ZooKeeper, one for KRaft.
 	ports []int
-	// asked is true for one whom KRaft only asks who the members are.
-	asked bool
+	// bootstrap is true for an entry from controller.quorum.bootstrap.servers.
+	bootstrap bool
 }
 
-// servers are the voting servers that a ZooKeeper process is told of.
+// servers returns the voting servers in a ZooKeeper process's config.
 func (p *process) servers() []server {
-	if !p.seen.counted {
+	if !p.cache.hasServers {
 		if setting, ok := p.Property(serversProperty); ok && p.Role == catalogue.ZooKeeper {
-			p.seen.servers = readServers(setting.Value)
+			p.cache.servers = readServers(setting.Value)
 		}
-		p.seen.counted = true
+		p.cache.hasServers = true
 	}
-	return p.seen.servers
+	return p.cache.servers
 }
 
-// readServers reads the list of them. The distributions write it each in its own way, but an entry is always
-// host:port:port, after "server.N=" or before a client port, an id or a role.
+// readServers parses a server list and omits observers. Formats differ between distributions, but
+// each entry contains host:port:port, optionally after "server.N=" or before a client port, ID or
+// role.
 func readServers(list string) (all []server) {
 	for entry := range strings.FieldsFuncSeq(list, func(r rune) bool { return r == ' ' || r == ',' || r == ';' || r == '\n' || r == '\t' }) {
 		if _, address, found := strings.Cut(entry, "="); found {
@@ -180,14 +181,14 @@ func readServers(list string) (all []server) {
 	return all
 }
 
-// The properties that say who is in a quorum of KRaft, as id@host:port, or whom to ask.
+// Properties that list the KRaft voters (id@host:port) and bootstrap servers.
 const (
 	votersProperty    = "controller.quorum.voters"
 	bootstrapProperty = "controller.quorum.bootstrap.servers"
 )
 
-// members returns those whom a member of a quorum dials; known is false when they cannot
-// be seen, or there are none.
+// members returns the quorum members in the process's config. known is false if there are none or
+// they are unknown.
 func (p *process) members() (all []server, known bool) {
 	if p.Role == catalogue.ZooKeeper {
 		return p.servers(), len(p.servers()) > 0
@@ -206,7 +207,7 @@ func (p *process) members() (all []server, known bool) {
 	return all, len(all) > 0
 }
 
-// readPorts reads the one or two numbers that begin the rest of an entry.
+// readPorts parses the one or two port numbers at the start of rest.
 func readPorts(rest string) (ports []int) {
 	parts := strings.SplitN(rest, ":", 3)
 	for _, part := range parts[:min(len(parts), 2)] {
@@ -218,7 +219,7 @@ func readPorts(rest string) (ports []int) {
 	return ports
 }
 
-// cutHost cuts host:rest apart; an IPv6 address keeps its brackets.
+// cutHost splits host:rest. An IPv6 address keeps its brackets.
 func cutHost(address string) (host, rest string, ok bool) {
 	if end := strings.IndexByte(address, ']'); strings.HasPrefix(address, "[") && end > 0 {
 		rest, ok = strings.CutPrefix(address[end+1:], ":")

@@ -13,17 +13,17 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// rackFacts are the facts about brokers with a rack beside brokers without.
+// rackFacts describe clusters in which only some brokers have a rack.
 var rackFacts = []facts.Row{
 	facts.Boolean("without_rack",
-		"whether these brokers certainly have no rack, while others of their cluster, in another workload, have one or ask for one",
-		func(p *process) any { return p.rackedBeside() != "" }, (*process).rackPlace),
+		"whether these brokers are known to have no rack, while another workload of the same cluster sets or requests one",
+		func(p *process) any { return p.workloadWithRack() != "" }, (*process).rackPlace),
 	facts.Text("racked_beside", nil,
-		"that workload; empty where there is none",
-		func(p *process) any { return p.rackedBeside() }, (*process).rackPlace),
+		"that other workload; empty if there is none",
+		func(p *process) any { return p.workloadWithRack() }, (*process).rackPlace),
 }
 
-// willHaveRack reports whether a broker has a rack as it is written, or will get one from Sluice.
+// willHaveRack reports whether a broker has a rack in its config or will get one from Sluice.
 func (p *process) willHaveRack() mesh.Answer {
 	if workload.AsksForRack(p.Pod) {
 		return mesh.Yes
@@ -31,10 +31,11 @@ func (p *process) willHaveRack() mesh.Answer {
 	return p.HasRack()
 }
 
-// rackedBeside looks for other brokers of the cluster among those that documents describe.
-func (p *process) rackedBeside() string {
+// workloadWithRack returns another workload of the same cluster whose brokers have a rack, if these
+// brokers have none.
+func (p *process) workloadWithRack() string {
 	if p.described != nil {
-		return p.poolBeside()
+		return p.poolWithRack()
 	}
 	if p.Role != catalogue.Broker || p.willHaveRack() != mesh.No {
 		return ""
@@ -58,20 +59,20 @@ func (p *process) rackPlace() facts.Place {
 	return p.settingPlace(workload.RackProperty)
 }
 
-// poolBeside returns what finds a pool of a Strimzi cluster whose brokers get the variable with their rack,
-// where those of the pool itself do not.
-func poolBeside(ctx context.Context, pool *document.Node, namespace string, around surroundings.Surroundings) func() string {
+// poolWithRack returns a function that finds another node pool of the same Strimzi cluster whose
+// brokers get the rack variable, if the brokers in pool do not.
+func poolWithRack(ctx context.Context, pool *document.Node, namespace string, state surroundings.Surroundings) func() string {
 	return func() string {
 		if surroundings.KindOf(pool) != surroundings.StrimziNodePool {
 			return ""
 		}
 		cluster := strimzi.ClusterOf(pool)
-		kafka, _ := around.Object(ctx, surroundings.StrimziKafka, namespace, cluster)
+		kafka, _ := state.Object(ctx, surroundings.StrimziKafka, namespace, cluster)
 		variable := kafka.Root.At("spec", "kafka", "rack", "envVarName").Text()
 		if variable == "" || !runsBrokers(pool) || getsRack(pool, kafka.Root, variable) {
 			return ""
 		}
-		for _, other := range strimzi.Pools(ctx, around, namespace, cluster) {
+		for _, other := range strimzi.Pools(ctx, state, namespace, cluster) {
 			if runsBrokers(other.Root) && getsRack(other.Root, kafka.Root, variable) {
 				return "KafkaNodePool " + workload.Identify(other.Root).Name
 			}
@@ -84,8 +85,8 @@ func runsBrokers(pool *document.Node) bool {
 	return strimzi.HasRole(pool, string(catalogue.Broker))
 }
 
-// getsRack reports whether the brokers of a pool have a variable. A pool without a template has that of its
-// Kafka resource.
+// getsRack reports whether a pool's brokers get the rack variable. A pool without a template
+// inherits the Kafka resource's.
 func getsRack(pool, kafka *document.Node, variable string) bool {
 	template := pool.At("spec", "template")
 	if template == nil {

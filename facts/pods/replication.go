@@ -9,53 +9,55 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 )
 
-// copyFacts are the facts about how many copies of its data a broker keeps. They speak of the worst that
-// is found, so that each is said once.
-var copyFacts = []facts.Row{
+// replicationFacts describe a broker's replication settings. They only cover the worst problem, so
+// that it is reported once.
+var replicationFacts = []facts.Row{
 	facts.Text("copies", []string{"", "unplaceable", "unwritable", "barely", "single"},
-		"what is wrong with how many copies brokers keep: more than there are brokers; fewer than have to be in sync for a write with acks=all, or just as many, so that a restart stops such writes; or a single one on several brokers; empty where nothing is, or where that cannot be seen",
+		"the worst replication problem: unplaceable if the replication factor exceeds the number of brokers, unwritable if it is below min.insync.replicas, barely if they are equal so that a restart blocks writes with acks=all, and single if it is 1 with several brokers; empty if there is none or it is unknown",
 		(*process).copiesTrouble, (*process).copiesPlace),
 	facts.Text("copied", nil,
-		"of what these copies are, as in new topics; empty otherwise",
+		"the affected data, such as new topics; empty if there is no problem",
 		(*process).copied, (*process).copiesPlace),
 	facts.Boolean("copies_new_topics",
-		"whether these copies are those of new topics alone, which may name another number",
+		"whether only new topics are affected, which can override the replication factor",
 		(*process).copiesNewTopics, (*process).copiesPlace),
 	facts.Number("copy_count",
-		"how many copies these are",
+		"the replication factor of the affected data",
 		(*process).copyCount, (*process).copiesPlace),
 	facts.Number("copies_in_sync",
-		"how many of them have to be in sync for a write with acks=all",
+		"the minimum number of in-sync replicas for writes to it with acks=all",
 		(*process).copiesInSync, (*process).copiesInSyncPlace),
 	facts.Number("copies_to_keep",
-		"how many copies would do: three, or as many as there are brokers; 0 where that takes a decision",
+		"a replication factor that fixes the problem: 3, or the number of brokers if lower; 0 if there is no automatic fix",
 		(*process).copiesToKeep, (*process).copiesPlace),
 	facts.Number("brokers",
-		"how many brokers the cluster has at least, as far as the process shows it; 0 where it does not",
+		"the minimum number of brokers in the cluster, based on this process; 0 if unknown",
 		func(p *process) any { return p.brokerCount() }, (*process).container),
 }
 
-// The properties that say how many copies there are, and how many have to be in sync.
+// The broker-wide replication properties.
 const (
-	defaultCopies = "default.replication.factor"
-	inSync        = "min.insync.replicas"
+	defaultFactorProperty = "default.replication.factor"
+	minISRProperty        = "min.insync.replicas"
 )
 
-// kept are the data of a broker with the properties of their copies, and Kafka's own defaults
-// (ReplicationConfigs, ServerLogConfigs, GroupCoordinatorConfig and TransactionLogConfig of apache/kafka).
-var kept = []struct {
+// replicatedData lists each kind of replicated data with its properties and Kafka's defaults
+// (ReplicationConfigs, ServerLogConfigs, GroupCoordinatorConfig and TransactionLogConfig in
+// apache/kafka).
+var replicatedData = []struct {
 	what, copies, inSync string
-	byItself, needs      int
+	defaultFactor, needs int
 }{
-	{"the offsets of groups", "offsets.topic.replication.factor", inSync, 3, 1},
+	{"consumer offsets", "offsets.topic.replication.factor", minISRProperty, 3, 1},
 	{"transactions", "transaction.state.log.replication.factor", "transaction.state.log.min.isr", 3, 2},
-	{"new topics", defaultCopies, inSync, 1, 1},
+	{"new topics", defaultFactorProperty, minISRProperty, 1, 1},
 }
 
-// enoughCopies outlast a restart while another broker is down.
-const enoughCopies = 3
+// recommendedReplicas tolerates a restart while another broker is down.
+const recommendedReplicas = 3
 
-// brokerCount counts the pods of the workload, or the voters where each is a broker as well.
+// brokerCount returns the workload's replicas or, for combined nodes, the number of voters if that
+// is higher.
 func (p *process) brokerCount() int {
 	if p.Role != catalogue.Broker {
 		return 0
@@ -67,45 +69,45 @@ func (p *process) brokerCount() int {
 	return count
 }
 
-// copying is what is wrong with the copies of some data.
-type copying struct {
-	trouble string
+// replication is a replication problem and the data that it affects.
+type replication struct {
+	problem string
 	what    []string
-	// The properties that say it, and their numbers.
+	// The relevant properties and their values.
 	property, inSyncProperty string
 	copies, inSync           int
 }
 
-// copyTroubles are what can be wrong, the worst first.
-var copyTroubles = []string{"unplaceable", "unwritable", "barely", "single"}
+// replicationProblems lists the possible problems, worst first.
+var replicationProblems = []string{"unplaceable", "unwritable", "barely", "single"}
 
-func (p *process) copying() copying {
-	if p.seen.copying == nil {
-		found := p.findCopying()
-		p.seen.copying = &found
+func (p *process) replication() replication {
+	if p.cache.replication == nil {
+		found := p.findReplication()
+		p.cache.replication = &found
 	}
-	return *p.seen.copying
+	return *p.cache.replication
 }
 
-// findCopying finds the worst, and of all data that it is so of.
-func (p *process) findCopying() (worst copying) {
+// findReplication returns the worst problem and all data that has it.
+func (p *process) findReplication() (worst replication) {
 	brokers := p.brokerCount()
 	if brokers == 0 {
 		return worst
 	}
-	severity := len(copyTroubles)
-	for _, each := range kept {
-		copies, ok := p.countOf(each.copies, each.byItself)
+	severity := len(replicationProblems)
+	for _, each := range replicatedData {
+		copies, ok := p.countOf(each.copies, each.defaultFactor)
 		needs, known := p.countOf(each.inSync, each.needs)
 		if !ok {
 			continue
 		}
-		trouble := p.troubleOf(copies, needs, known, brokers)
-		switch found := slices.Index(copyTroubles, trouble); {
+		trouble := p.replicationProblem(copies, needs, known, brokers)
+		switch found := slices.Index(replicationProblems, trouble); {
 		case found < 0 || found > severity:
 		case found < severity:
 			severity = found
-			worst = copying{trouble: trouble, what: []string{each.what}, property: each.copies, inSyncProperty: each.inSync, copies: copies, inSync: needs}
+			worst = replication{problem: trouble, what: []string{each.what}, property: each.copies, inSyncProperty: each.inSync, copies: copies, inSync: needs}
 		default:
 			worst.what = append(worst.what, each.what)
 		}
@@ -113,7 +115,7 @@ func (p *process) findCopying() (worst copying) {
 	return worst
 }
 
-func (p *process) troubleOf(copies, needs int, known bool, brokers int) string {
+func (p *process) replicationProblem(copies, needs int, known bool, brokers int) string {
 	switch {
 	case copies > brokers && p.hasAllBrokers():
 		return "unplaceable"
@@ -130,8 +132,9 @@ func (p *process) troubleOf(copies, needs int, known bool, brokers int) string {
 	}
 }
 
-// hasAllBrokers reports whether the workload is all that can be seen of its cluster, and has controllers of
-// its own. An operator may have more brokers elsewhere.
+// hasAllBrokers reports whether the workload runs its own controllers and is the only known
+// workload with brokers of its cluster. It is false under an operator, which may run more brokers
+// elsewhere.
 func (p *process) hasAllBrokers() bool {
 	if !p.Controller || p.Distribution.Owner != nil || p.described != nil {
 		return false
@@ -142,22 +145,23 @@ func (p *process) hasAllBrokers() bool {
 	})
 }
 
-// countOf is the number that a property has, or Kafka's own where certainly nobody sets it.
-func (p *process) countOf(property string, byItself int) (count int, known bool) {
+// countOf returns a property's value as a positive integer, or fallback if it is unset. known is
+// false if the value is invalid, unknown or may be set elsewhere.
+func (p *process) countOf(property string, defaultFactor int) (count int, known bool) {
 	setting, set := p.Property(property)
 	if !set {
-		return byItself, p.Complete()
+		return defaultFactor, p.Complete()
 	}
 	count, err := strconv.Atoi(strings.TrimSpace(setting.Value))
 	return count, setting.Known && err == nil && count > 0
 }
 
-func (p *process) copiesTrouble() any { return p.copying().trouble }
-func (p *process) copyCount() any     { return p.copying().copies }
-func (p *process) copiesInSync() any  { return p.copying().inSync }
+func (p *process) copiesTrouble() any { return p.replication().problem }
+func (p *process) copyCount() any     { return p.replication().copies }
+func (p *process) copiesInSync() any  { return p.replication().inSync }
 
 func (p *process) copied() any {
-	what := p.copying().what
+	what := p.replication().what
 	if len(what) < 2 {
 		return strings.Join(what, "")
 	}
@@ -165,25 +169,25 @@ func (p *process) copied() any {
 	return strings.Join(what[:last], ", ") + " and " + what[last]
 }
 
-func (p *process) copiesNewTopics() any { return p.copying().property == defaultCopies }
+func (p *process) copiesNewTopics() any { return p.replication().property == defaultFactorProperty }
 
 func (p *process) copiesToKeep() any {
-	found := p.copying()
-	if most := min(p.brokerCount(), enoughCopies); found.trouble == "unplaceable" || found.trouble != "" && most > found.inSync {
+	found := p.replication()
+	if most := min(p.brokerCount(), recommendedReplicas); found.problem == "unplaceable" || found.problem != "" && most > found.inSync {
 		return most
 	}
 	return 0
 }
 
 func (p *process) copiesPlace() facts.Place {
-	if property := p.copying().property; property != "" {
+	if property := p.replication().property; property != "" {
 		return p.settingPlace(property)
 	}
 	return p.container()
 }
 
 func (p *process) copiesInSyncPlace() facts.Place {
-	if property := p.copying().inSyncProperty; property != "" {
+	if property := p.replication().inSyncProperty; property != "" {
 		return p.settingPlace(property)
 	}
 	return p.container()

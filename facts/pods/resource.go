@@ -9,9 +9,9 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// resourceFacts are the facts of processes that an operator's resource tells of the pods
-// that are made of it. A rule that asks for nothing else judges the resource, too; what
-// the operator adds by itself is judged in its pods.
+// resourceFacts are the process facts that can be derived from an operator's resource. Rules that
+// use only these facts also check the resource. Anything that the operator adds is checked on the
+// pods.
 var resourceFacts = []string{
 	"subject", "container", "in_mesh",
 	"authorizer", "allow_everyone", "super_users", "super_users_anonymous", "anonymous_removable", "anonymous_remedy", "super_user_malformed",
@@ -26,28 +26,28 @@ var resourceFacts = []string{
 	"four_letter_words", "skips_acls", "operator_skips_acls", "super_digest", "lacks_way_outside",
 }
 
-// ObserveResource finds the processes that an operator's resource describes, and what they
-// are given. missing is what lacks beside the pods.
-func ObserveResource(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings, missing ...facts.Companion) (all []facts.Instance) {
+// ObserveResource returns the processes that an operator's resource describes, and their
+// credentials. It returns nil for other objects. missing lists the missing companion objects.
+func ObserveResource(ctx context.Context, root *document.Node, namespace string, state surroundings.Surroundings, missing ...facts.Companion) (all []facts.Instance) {
 	resource := operators.ReadResource(root)
 	if resource == nil {
 		return nil
 	}
 	for i := range resource.Parts {
-		described := resource.Describe(ctx, &resource.Parts[i], namespace, around)
+		described := resource.Describe(ctx, &resource.Parts[i], namespace, state)
 		if described == nil {
 			continue
 		}
-		p := &pod{Workload: described.Workload, described: described, membership: described.InMesh(ctx, around), companions: missing}
-		p.poolBeside = poolBeside(ctx, root, described.Object.Namespace, around)
-		p.limitRanges, _ = around.Objects(ctx, surroundings.LimitRange, described.Object.Namespace)
+		p := &pod{Workload: described.Workload, described: described, membership: described.InMesh(ctx, state), companions: missing}
+		p.poolWithRack = poolWithRack(ctx, root, described.Object.Namespace, state)
+		p.limitRanges, _ = state.Objects(ctx, surroundings.LimitRange, described.Object.Namespace)
 		p.processes = []*process{{pod: p, Process: described.Processes[0]}}
 		all = append(all, p.credentials([]facts.Instance{p.processes[0]})...)
 	}
 	return all
 }
 
-// InResource returns where that is written in the resource which is at a place of the pod.
+// InResource maps a place in a derived pod to the corresponding place in the operator's resource.
 func (p *pod) InResource(at facts.Place) facts.Place {
 	if p.described == nil {
 		return at
@@ -59,5 +59,5 @@ func (p *pod) InResource(at facts.Place) facts.Place {
 	return at
 }
 
-// IsDescribed reports whether only an operator's resource tells of the process.
+// IsDescribed reports whether the process is derived from an operator's resource.
 func (p *process) IsDescribed() bool { return p.described != nil }

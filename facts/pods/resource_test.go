@@ -67,12 +67,12 @@ func TestOperatorsResourcesAreJudgedByWhatTheySayOfTheirPods(t *testing.T) {
 		{"ZooKeeper that tells all", confluentZooKeeperWith + "{replicas: 3, configOverrides: {server: ['4lw.commands.whitelist=*']}}", []string{"security/zookeeper-four-letter-words spec.configOverrides.server[0]"}},
 		{"ZooKeeper over two regions", confluentZooKeeperWith + "{replicas: 2, peers: ['server.0=a:2888:3888', 'server.1=b:2888:3888', 'server.10=c:2888:3888']}", nil},
 	}
-	around := factstest.Described(t, "apiVersion: v1\nkind: Namespace\nmetadata: {name: kafka, labels: {istio-injection: enabled}}")
+	state := factstest.Described(t, "apiVersion: v1\nkind: Namespace\nmetadata: {name: kafka, labels: {istio-injection: enabled}}")
 	engine := policies.New()
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			doc := factstest.Read(t, test.manifest)
-			findings, _, err := engine.JudgeObject(t.Context(), doc.Root, "kafka", around)
+			findings, _, err := engine.JudgeObject(t.Context(), doc.Root, "kafka", state)
 			if err != nil {
 				t.Fatal(err)
 			}

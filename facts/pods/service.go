@@ -12,10 +12,10 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// serviceTable is the fact table of a Service.
+// serviceTable holds the facts about a Service.
 var serviceTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.Service)},
-		"always the same",
+		"the subject name (constant)",
 		(*service).subject, (*service).root),
 	facts.Text("service", nil,
 		"the name of the Service",
@@ -24,34 +24,34 @@ var serviceTable = []facts.Row{
 		"whether the pods that it selects have a sidecar",
 		(*service).inMesh, (*service).root),
 	facts.Boolean("headless",
-		"whether it has no address of its own, so that its name means its pods",
+		"whether it is headless",
 		(*service).headless, (*service).headlessPlace),
 	facts.Boolean("names_peers",
-		"whether the members of a quorum, of two or more, dial each other by names below the Service's",
+		"whether the members of a quorum of two or more address each other by pod DNS names under this Service",
 		(*service).namesPeers, (*service).root),
 	facts.Boolean("publishes_not_ready",
-		"whether pods have their names before they are ready: publishNotReadyAddresses",
+		"whether it sets publishNotReadyAddresses",
 		(*service).publishesNotReady, (*service).publishesNotReadyPlace),
 	facts.Text("readiness", []string{"always", "probed", "needs-quorum"},
-		"whether the processes of the quorum have a readiness probe, and whether that cannot succeed before there is a quorum",
+		"the readiness probe of the quorum members: always if there is none, needs-quorum if it cannot succeed without a quorum, probed otherwise",
 		(*service).readiness, (*service).root),
 	facts.Text("mtls", []string{"strict", "permissive", "disable", "unknown"},
-		"what the PeerAuthentications demand on its ports for Kafka and ZooKeeper: strict if they do so on any",
+		"the PeerAuthentication mode on its Kafka and ZooKeeper ports; strict if any of them is STRICT",
 		(*service).mtls, (*service).root),
 	facts.Text("client_tls", clientTLSValues,
-		"what a DestinationRule says of connections to these ports, or to any where it has none of these"+clientTLSMeaning,
+		"the DestinationRule TLS mode for those ports, or for all ports if it has none of them"+clientTLSMeaning,
 		(*service).clientTLS, (*service).headlessPlace),
 	facts.Number("connection_limit",
-		"how many connections to its ports for Kafka and ZooKeeper a DestinationRule lets each proxy open: maxConnections; 0 where there is no limit",
+		"the DestinationRule's maxConnections for its Kafka and ZooKeeper ports; 0 if there is no limit",
 		(*service).connectionLimit, (*service).connectionLimitPlace),
 	facts.Boolean("clients_refused",
-		"whether clients send plaintext to one of its ports on which the pods demand mTLS, since plain_by says so and no DestinationRule that can be seen decides",
+		"whether clients send plaintext to a port that requires mTLS, because of plain_by and because no known DestinationRule overrides it",
 		(*service).clientsRefused, (*service).refusedPlace),
 	facts.Text("plain_by", nil,
-		"what makes clients send plaintext to it where no DestinationRule decides: PeerAuthentication and a name, for one of the whole namespace or mesh that says DISABLE, or enableAutoMtls: false; empty when they choose mTLS",
+		"why clients send plaintext unless a DestinationRule overrides it: \"PeerAuthentication NAME\" for a namespace-wide or mesh-wide DISABLE policy, or \"enableAutoMtls: false\"; empty if they use mTLS",
 		(*service).plainBy, (*service).plainPlace),
 	facts.Boolean("lacks_destination_rule",
-		"whether a DestinationRule that makes clients of the Service use mTLS"+whereComplete,
+		"whether a DestinationRule that enables mTLS for the Service"+missingSuffix,
 		(*service).lacksRule, (*service).lacksRulePlace),
 }
 
@@ -72,15 +72,15 @@ func (s *service) inMesh() any                { return string(s.membership.Answe
 func (s *service) headless() any              { return surroundings.Headless(s.Object) }
 func (s *service) headlessPlace() facts.Place { return facts.Nearest(s.Home.Root, "spec", "clusterIP") }
 
-// namesPeers goes by the names in the configuration, and where these cannot be seen by
-// the Service that a StatefulSet is given for the names of its pods.
+// namesPeers checks the member hostnames in the config or, if those are unknown, the StatefulSet's
+// serviceName.
 func (s *service) namesPeers() any {
 	if replicas, ok := s.pod.Root.At("spec", "replicas").Int(); ok && replicas < 2 {
 		return false
 	}
 	for _, process := range s.processes {
 		members, known := process.members()
-		if known && slices.ContainsFunc(members, func(member server) bool { return s.names(member.host) }) {
+		if known && slices.ContainsFunc(members, func(member server) bool { return s.isPodHostname(member.host) }) {
 			return len(members) > 1
 		}
 		if !known && (process.Controller || process.Role == catalogue.ZooKeeper) && s.pod.Root.At("spec", "serviceName").Text() == s.Name.Name {
@@ -90,8 +90,8 @@ func (s *service) namesPeers() any {
 	return false
 }
 
-// names reports whether a host is the name of a pod behind the Service.
-func (s *service) names(host string) bool {
+// isPodHostname reports whether host is a pod DNS name under the Service.
+func (s *service) isPodHostname(host string) bool {
 	_, rest, ok := strings.Cut(host, ".")
 	first, _, _ := strings.Cut(rest, ".")
 	return ok && first == s.Name.Name
@@ -105,7 +105,7 @@ func (s *service) publishesNotReadyPlace() facts.Place {
 	return facts.Nearest(s.Home.Root, "spec", "publishNotReadyAddresses")
 }
 
-// readiness looks at the probes of the members of the quorum.
+// readiness classifies the readiness probes of the quorum members.
 func (s *service) readiness() any {
 	answer := "always"
 	for _, process := range s.processes {
@@ -136,7 +136,7 @@ func (s *service) mtls() any {
 	return answer
 }
 
-// clientTLS is that of the port of which it says least.
+// clientTLS returns the weakest TLS mode among the Service's ports.
 func (s *service) clientTLS() any {
 	answers := map[string]bool{}
 	ports := s.serverPorts()
@@ -155,8 +155,8 @@ func (s *service) clientTLS() any {
 	return "unknown"
 }
 
-// limit returns the lowest maxConnections for the ports of Kafka and ZooKeeper, and the rule that has it;
-// nil where none does.
+// limit returns the lowest maxConnections on the Kafka and ZooKeeper ports and its DestinationRule,
+// or nil if there is no limit.
 func (s *service) limit() (lowest *document.Node, rule surroundings.Object) {
 	for _, port := range s.serverPorts() {
 		_, tls := s.clientMode(s, port)
@@ -184,7 +184,8 @@ func (s *service) connectionLimitPlace() facts.Place {
 	return facts.Place{Node: limit, In: &in}
 }
 
-// plainBy is what clients go by. They do not see a policy for certain pods.
+// plainBy returns the setting that makes clients send plaintext. Clients ignore policies with a
+// selector.
 func (s *service) plainBy() any {
 	by, known := s.plain()
 	switch {
@@ -206,7 +207,7 @@ func (s *service) plainPlace() facts.Place {
 	return facts.Place{Node: by.Node, In: &in}
 }
 
-// refusedPort returns the first port on which the pods refuse what clients send, or nil.
+// refusedPort returns the first port on which the pods reject the clients' plaintext, or nil.
 func (s *service) refusedPort() *document.Node {
 	for _, port := range s.ports() {
 		if s.mtlsOf(s.target(port)) != "strict" {
@@ -229,14 +230,14 @@ func (s *service) refusedPlace() facts.Place {
 	return s.root()
 }
 
-// closedPort returns the first port of the pods, other than those of Kafka and ZooKeeper, that
-// clients of the Service reach and would not with the mesh's mTLS; 0 when there is none.
+// closedPort returns the first pod port, other than a known endpoint, that clients could no longer
+// reach if they used mesh mTLS. It returns 0 if there is none.
 func (s *service) closedPort() int {
 	_, plain := s.plain()
 	for _, port := range s.ports() {
 		target := s.target(port)
-		_, passes := s.passes(target)
-		if s.at(target) == nil && (passes && s.peerMode(target) == "disable" || !passes && plain != surroundings.Absent) {
+		_, intercepted := s.intercepted(target)
+		if s.endpointAt(target) == nil && (intercepted && s.peerMode(target) == "disable" || !intercepted && plain != surroundings.Absent) {
 			return target
 		}
 	}
@@ -245,32 +246,32 @@ func (s *service) closedPort() int {
 
 func (s *service) ports() []*document.Node { return s.Home.Root.At("spec", "ports").Items() }
 
-// serverPorts are the ports of the Service behind which Kafka or ZooKeeper listens.
+// serverPorts returns the Service ports that target Kafka or ZooKeeper.
 func (s *service) serverPorts() []*document.Node {
 	var all []*document.Node
 	for _, port := range s.ports() {
-		if at := s.at(s.target(port)); at != nil && at.serves != servesHTTP {
+		if at := s.endpointAt(s.target(port)); at != nil && at.serves != servesHTTP {
 			all = append(all, port)
 		}
 	}
 	return all
 }
 
-// findServices looks for the Services that select the pod, and for all others.
-func (p *pod) findServices(ctx context.Context, around surroundings.Surroundings) {
-	p.neighbours, _ = around.Objects(ctx, surroundings.Service, p.Object.Namespace)
+// findServices loads the namespace's Services and picks out those that select the pod.
+func (p *pod) findServices(ctx context.Context, state surroundings.Surroundings) {
+	p.neighbors, _ = state.Objects(ctx, surroundings.Service, p.Object.Namespace)
 	labels := p.Pod.At("metadata", "labels")
-	for _, service := range p.neighbours {
+	for _, service := range p.neighbors {
 		switch {
 		case surroundings.Serves(service, labels):
 			p.services = append(p.services, service)
 		case workload.ServesOne(service, p.Object, labels):
-			p.single = append(p.single, service)
+			p.perPodServices = append(p.perPodServices, service)
 		}
 	}
 }
 
-// addServices adds the Services of a pod, each followed by its ports.
+// addServices appends the pod's Services to all, each followed by its ports.
 func (p *pod) addServices(all []facts.Instance) []facts.Instance {
 	for _, object := range p.services {
 		one := &service{p, facts.HomeOf(object, p.Object.Namespace)}

@@ -65,8 +65,8 @@ func TestFactsOfAService(t *testing.T) {
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			w, _ := factstest.Recognised(t, test.workload)
-			around := factstest.Described(t, factstest.ServiceOf("kafka-headless", test.service)+test.more)
-			if got := factstest.SheetOf(t, policies.Facts(t.Context(), w, around), facts.Service)[test.fact]; got != test.want {
+			state := factstest.Described(t, factstest.ServiceOf("kafka-headless", test.service)+test.more)
+			if got := factstest.SheetOf(t, policies.Facts(t.Context(), w, state), facts.Service)[test.fact]; got != test.want {
 				t.Errorf("%s is %#v, want %#v", test.fact, got, test.want)
 			}
 		})
@@ -111,8 +111,8 @@ func TestFactsOfAPortOfAService(t *testing.T) {
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			w, _ := factstest.Recognised(t, factstest.QuorumOf(factstest.Combined))
-			around := factstest.Described(t, factstest.ServiceOf("kafka", service(test.port))+test.more)
-			if got := factstest.SheetOf(t, policies.Facts(t.Context(), w, around), facts.ServicePort, "service=kafka")[test.fact]; got != test.want {
+			state := factstest.Described(t, factstest.ServiceOf("kafka", service(test.port))+test.more)
+			if got := factstest.SheetOf(t, policies.Facts(t.Context(), w, state), facts.ServicePort, "service=kafka")[test.fact]; got != test.want {
 				t.Errorf("%s is %#v, want %#v", test.fact, got, test.want)
 			}
 		})

@@ -9,10 +9,10 @@ import (
 	"github.com/sluice-dev/sluice/mesh"
 )
 
-// servicePortTable is the fact table of a port of a Service.
+// servicePortTable holds the facts about a Service port.
 var servicePortTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.ServicePort)},
-		"always the same",
+		"the subject name (constant)",
 		(*servicePort).subject, (*servicePort).root),
 	facts.Text("service", nil,
 		"the name of the Service",
@@ -21,37 +21,37 @@ var servicePortTable = []facts.Row{
 		"whether the pods behind it have a sidecar",
 		(*servicePort).inMesh, (*servicePort).root),
 	facts.Number("port",
-		"the number of the port",
+		"the port number",
 		(*servicePort).number, (*servicePort).numberPlace),
 	facts.Text("protocol", append(slices.Clone(mesh.Protocols), mesh.Sniffed),
-		"the protocol that Istio takes from appProtocol or from the port's name; sniffed when these say none",
+		"the protocol that Istio derives from appProtocol or the port name; sniffed if neither declares one",
 		(*servicePort).protocol, (*servicePort).protocolPlace),
 	facts.Text("protocol_kind", []string{"tcp", "tls", "http", "database", "other", mesh.Sniffed},
-		"what Istio makes of that protocol: http is for those that it decodes as HTTP, database for mongo, redis and mysql",
+		"how Istio handles that protocol: http for those that it decodes as HTTP, database for mongo, redis and mysql",
 		(*servicePort).protocolKind, (*servicePort).protocolPlace),
 	facts.Text("protocol_word", nil,
-		"what says so: the value of appProtocol, or the port's name; empty for a port without both",
+		"the value of appProtocol, or else the port name; empty if both are unset",
 		(*servicePort).protocolWord, (*servicePort).protocolPlace),
 	facts.Text("app_protocol", nil,
-		"the value of appProtocol; empty for a port without it",
+		"the value of appProtocol; empty if unset",
 		(*servicePort).appProtocol, (*servicePort).appProtocolPlace),
 	facts.Text("serves", []string{"", servesKafka, servesZooKeeper, servesHTTP},
-		"what is spoken behind it; empty when that is not known",
+		"the protocol that the target port serves; empty if unknown",
 		(*servicePort).serves, (*servicePort).root),
 	facts.Text("own_tls", []string{"yes", "no", "unknown"},
-		"whether the process behind it does TLS itself",
+		"whether the process terminates TLS on the target port",
 		(*servicePort).ownTLS, (*servicePort).root),
 	facts.Text("disagrees_with", nil,
-		"the name of another Service that leads to the same port of the pod with another protocol; empty when there is none",
+		"the name of another Service that targets the same pod port with a different protocol; empty if there is none",
 		(*servicePort).disagreesWith, (*servicePort).protocolPlace),
 	facts.Text("other_protocol", nil,
-		"the protocol that the Service of disagrees_with says",
+		"the protocol that this other Service declares",
 		(*servicePort).otherProtocol, (*servicePort).protocolPlace),
 	facts.Text("mtls", []string{"strict", "permissive", "disable", "unknown"},
-		"what the PeerAuthentications demand on the pod's port behind it; unknown when annotations keep it from the proxy",
+		"the PeerAuthentication mode on the target port; unknown if the port bypasses the sidecar",
 		(*servicePort).mtls, (*servicePort).mtlsPlace),
 	facts.Text("client_tls", clientTLSValues,
-		"what a DestinationRule says of connections to it"+clientTLSMeaning,
+		"the DestinationRule TLS mode for the port"+clientTLSMeaning,
 		(*servicePort).clientTLS, (*servicePort).clientTLSPlace),
 }
 
@@ -102,14 +102,14 @@ func (s *servicePort) appProtocol() any              { return s.port.Get("appPro
 func (s *servicePort) appProtocolPlace() facts.Place { return facts.Nearest(s.port, "appProtocol") }
 
 func (s *servicePort) serves() any {
-	if at := s.at(s.target(s.port)); at != nil {
+	if at := s.endpointAt(s.target(s.port)); at != nil {
 		return at.serves
 	}
 	return ""
 }
 
 func (s *servicePort) ownTLS() any {
-	at := s.at(s.target(s.port))
+	at := s.endpointAt(s.target(s.port))
 	switch {
 	case at == nil || !at.certain:
 		return "unknown"
@@ -120,16 +120,16 @@ func (s *servicePort) ownTLS() any {
 	}
 }
 
-// contradiction returns another Service that leads to the same port of the pod, and what
-// it says of it. A port for which Istio has to guess contradicts nothing that is said.
-func (s *servicePort) contradiction() (service, protocol string) {
+// conflict returns another Service that targets the same pod port with a different protocol, and
+// that protocol.
+func (s *servicePort) conflict() (service, protocol string) {
 	own, _ := mesh.ProtocolOf(s.port)
 	target := s.target(s.port)
 	for _, other := range s.services {
 		for _, port := range other.Root.At("spec", "ports").Items() {
-			said, _ := mesh.ProtocolOf(port)
-			if other.Root != s.Home.Root && s.target(port) == target && said != own {
-				return other.Root.At("metadata", "name").Text(), said
+			explicit, _ := mesh.ProtocolOf(port)
+			if other.Root != s.Home.Root && s.target(port) == target && explicit != own {
+				return other.Root.At("metadata", "name").Text(), explicit
 			}
 		}
 	}
@@ -137,12 +137,12 @@ func (s *servicePort) contradiction() (service, protocol string) {
 }
 
 func (s *servicePort) disagreesWith() any {
-	service, _ := s.contradiction()
+	service, _ := s.conflict()
 	return service
 }
 
 func (s *servicePort) otherProtocol() any {
-	_, protocol := s.contradiction()
+	_, protocol := s.conflict()
 	return protocol
 }
 

@@ -10,26 +10,25 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// spreadFacts are the facts about where the pods of a process go.
+// spreadFacts describe how a process's pods are scheduled.
 var spreadFacts = []facts.Row{
 	facts.Text("spread", []string{"", "yes", "no"},
-		"whether topologySpreadConstraints or a podAntiAffinity that select the pods of the process keep them apart; empty where something binds them to one node or to pods there, where there is one, where nobody says how many there are, or where another process of the pod says it",
+		"whether topologySpreadConstraints or a podAntiAffinity that select these pods spread them across nodes; empty if they are pinned to a node or to other pods, if replicas is 1 or unset, or if another process in the pod reports it",
 		(*process).spread, (*process).spreadPlace),
 }
 
-// keepsData reports whether a process is one of several that hold data together.
+// keepsData reports whether the process is a broker or quorum member with several replicas.
 func (p *process) keepsData() bool {
 	return (p.inQuorum() || p.Role == catalogue.Broker) && p.replicas() > 1
 }
 
-// keptApart are what may keep pods away from others: constraints, and terms of an
-// anti-affinity.
-func (p *pod) keptApart() []*document.Node {
+// spreadTerms returns the pod's topology spread constraints and anti-affinity terms.
+func (p *pod) spreadTerms() []*document.Node {
 	affinity := p.Pod.At("spec", "affinity", "podAntiAffinity")
 	return slices.Concat(p.Pod.At("spec", "topologySpreadConstraints").Items(), affinity.Get(required).Items(), preferredTerms(affinity))
 }
 
-// The lists of an affinity: what the scheduler has to keep to, and what it tries to.
+// The required and preferred lists of an affinity.
 const (
 	required  = "requiredDuringSchedulingIgnoredDuringExecution"
 	preferred = "preferredDuringSchedulingIgnoredDuringExecution"
@@ -43,23 +42,22 @@ func preferredTerms(affinity *document.Node) []*document.Node {
 	return all
 }
 
-// nodeName is the label by which a node is one of its own.
+// nodeName is the label that uniquely identifies a node.
 const nodeName = "kubernetes.io/hostname"
 
-// boundTogether reports whether somebody wants the pods on one node, or beside others that
-// decide on which nodes they are. What keeps them apart would leave them unscheduled.
-func (p *pod) boundTogether() bool {
+// isColocated reports whether the pods are deliberately placed on one node or next to other pods.
+// Spreading them would make them unschedulable.
+func (p *pod) isColocated() bool {
 	spec := p.Pod.Get("spec")
 	affinity := spec.At("affinity", "podAffinity")
 	onNode := func(term *document.Node) bool { return term.Get("topologyKey").Text() == nodeName }
 	return spec.Get("nodeName").Text() != "" || spec.At("nodeSelector", nodeName) != nil ||
 		slices.ContainsFunc(affinity.Get(required).Items(), onNode) ||
-		slices.ContainsFunc(preferredTerms(affinity), func(term *document.Node) bool { return onNode(term) && p.fromItsLike(term) }) ||
+		slices.ContainsFunc(preferredTerms(affinity), func(term *document.Node) bool { return onNode(term) && p.selectsSelf(term) }) ||
 		namesOneNode(spec.At("affinity", "nodeAffinity", required, "nodeSelectorTerms").Items())
 }
 
-// namesOneNode reports whether the terms of a node affinity, of which one has to fit, leave
-// one node by its name.
+// namesOneNode reports whether node affinity terms select exactly one node by name.
 func namesOneNode(terms []*document.Node) bool {
 	return len(terms) == 1 && slices.ContainsFunc(slices.Concat(terms[0].Get("matchExpressions").Items(), terms[0].Get("matchFields").Items()), func(one *document.Node) bool {
 		key := one.Get("key").Text()
@@ -67,9 +65,9 @@ func namesOneNode(terms []*document.Node) bool {
 	})
 }
 
-// fromItsLike reports whether a constraint or term is about the pods themselves. Of
-// namespaces that are selected by labels this one may be one.
-func (p *pod) fromItsLike(term *document.Node) bool {
+// selectsSelf reports whether a constraint or term selects the workload's own pods. A
+// namespaceSelector is assumed to match their namespace.
+func (p *pod) selectsSelf(term *document.Node) bool {
 	labels := p.Pod.At("metadata", "labels")
 	if !surroundings.Selects(term.Get("labelSelector"), labels) {
 		return false
@@ -86,18 +84,18 @@ func (p *process) spread() any {
 	switch {
 	case !p.keepsData(), p.processes[slices.IndexFunc(p.processes, (*process).keepsData)] != p:
 		return ""
-	case slices.ContainsFunc(p.keptApart(), p.fromItsLike):
+	case slices.ContainsFunc(p.spreadTerms(), p.selectsSelf):
 		return string(mesh.Yes)
-	case p.boundTogether():
+	case p.isColocated():
 		return ""
 	default:
 		return string(mesh.No)
 	}
 }
 
-// spreadPlace is the selector that selects others, if there is one.
+// spreadPlace returns the selector of the first spread term, or the pod spec if there is none.
 func (p *process) spreadPlace() facts.Place {
-	if terms := p.keptApart(); len(terms) > 0 {
+	if terms := p.spreadTerms(); len(terms) > 0 {
 		return facts.Nearest(terms[0], "labelSelector")
 	}
 	return facts.Nearest(p.Pod, "spec")

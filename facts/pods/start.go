@@ -13,13 +13,13 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// startFacts are the facts about how the members of a quorum start together.
+// startFacts describe how quorum members start.
 var startFacts = []facts.Row{
 	facts.Boolean("ordered_start",
-		"whether a StatefulSet makes the members of a quorum one after the other, each once the one before is ready",
+		"whether a StatefulSet starts the quorum members one at a time, each after the previous one is ready",
 		(*process).orderedStart, (*process).orderedStartPlace),
 	facts.Boolean("ready_needs_quorum",
-		"whether the readiness probe cannot succeed before there is a quorum",
+		"whether the readiness probe cannot succeed without a quorum",
 		(*process).readyNeedsQuorum, (*process).readinessPlace),
 }
 
@@ -41,8 +41,8 @@ func (p *process) readinessPlace() facts.Place {
 	return facts.Nearest(p.Container, "readinessProbe")
 }
 
-// waitingProbe finds the probe that has to succeed before the pod is ready, and cannot
-// before there is a quorum. A server that knows of no other is its own quorum.
+// waitingProbe returns the readiness or startup probe that cannot succeed without a quorum, or nil.
+// A server without peers is its own quorum.
 func (p *process) waitingProbe() *document.Node {
 	if !p.inQuorum() || p.Role == catalogue.ZooKeeper && p.Complete() && p.voters() < 2 {
 		return nil
@@ -56,35 +56,33 @@ func (p *process) waitingProbe() *document.Node {
 	return nil
 }
 
-// waitsForPort reports whether a port opens only once there is a quorum. A combined node
-// opens the ports of the broker when the quorum has let it register; ZooKeeper opens its
-// port at once.
+// waitsForPort reports whether a port only opens once there is a quorum. A combined node opens its
+// broker ports after registering with the quorum, while ZooKeeper opens its port immediately.
 func (p *process) waitsForPort(port *document.Node) bool {
 	if port == nil || !p.Controller || p.Role != catalogue.Broker {
 		return false
 	}
-	at := p.at(workload.ContainerPort(p.Container, port))
+	at := p.endpointAt(workload.ContainerPort(p.Container, port))
 	return at != nil && !at.quorum
 }
 
-// waitsFor reports whether a pipeline fails as long as there is no quorum.
+// waitsFor reports whether a pipeline fails until there is a quorum.
 func (p *process) waitsFor(pipeline script.Pipeline) bool {
 	if p.Role == catalogue.ZooKeeper {
-		return asksForMode(pipeline)
+		return checksMode(pipeline)
 	}
-	return asksBroker(pipeline, p.Role == catalogue.Broker)
+	return queriesBroker(pipeline, p.Role == catalogue.Broker)
 }
 
-// asksForMode reports whether a pipeline has ZooKeeper say whether it leads or follows. A
-// server without a quorum answers srvr, stat and mntr with "This ZooKeeper instance is not
-// currently serving requests", of which zkServer.sh status makes an error. It answers ruok
-// in any case.
-func asksForMode(pipeline script.Pipeline) bool {
+// checksMode reports whether a pipeline checks that ZooKeeper is a leader or follower. Without a
+// quorum, ZooKeeper answers srvr, stat and mntr with "This ZooKeeper instance is not currently
+// serving requests", which makes zkServer.sh status fail. It always answers ruok.
+func checksMode(pipeline script.Pipeline) bool {
 	last := pipeline[len(pipeline)-1]
 	if isProgram(last, "zkServer.sh") && slices.Contains(last, "status") {
 		return true
 	}
-	if !isProgram(last, "grep") || !slices.ContainsFunc(last[1:], saysMode) || slices.ContainsFunc(last[1:], inverts) {
+	if !isProgram(last, "grep") || !slices.ContainsFunc(last[1:], matchesMode) || slices.ContainsFunc(last[1:], inverts) {
 		return false
 	}
 	return slices.ContainsFunc(pipeline[:len(pipeline)-1], func(program []string) bool {
@@ -93,22 +91,23 @@ func asksForMode(pipeline script.Pipeline) bool {
 	})
 }
 
-// saysMode reports whether what grep looks for is what only a server with a quorum says.
-func saysMode(pattern string) bool {
+// matchesMode reports whether a grep pattern looks for output that only a server with a quorum
+// produces.
+func matchesMode(pattern string) bool {
 	return slices.ContainsFunc([]string{"Mode", "leader", "follower", "zk_server_state"}, func(word string) bool { return strings.Contains(pattern, word) })
 }
 
-// inverts reports whether an option makes grep look for what is not there.
+// inverts reports whether an option inverts grep's match.
 func inverts(option string) bool {
 	return option == "--invert-match" || len(option) > 1 && option[0] == '-' && option[1] != '-' && strings.ContainsAny(option, "vL")
 }
 
-// asksBroker reports whether a pipeline asks a broker, which a combined node becomes when
-// the quorum has let it register, or the quorum for its leader.
-func asksBroker(pipeline script.Pipeline, combined bool) bool {
+// queriesBroker reports whether a pipeline queries the quorum's leader, or the broker of a combined
+// node, which only responds after registering with the quorum.
+func queriesBroker(pipeline script.Pipeline, combined bool) bool {
 	last := pipeline[len(pipeline)-1]
 	if isProgram(last, "grep") && !slices.ContainsFunc(last[1:], inverts) && len(pipeline) > 1 {
-		last = pipeline[len(pipeline)-2] // it finds nothing in what was not said
+		last = pipeline[len(pipeline)-2] // grep fails if the previous command does
 	}
 	name := strings.TrimSuffix(path.Base(last[0]), ".sh")
 	asks := func(option string) bool {
@@ -120,54 +119,55 @@ func asksBroker(pipeline script.Pipeline, combined bool) bool {
 
 func isProgram(words []string, name string) bool { return path.Base(words[0]) == name }
 
-// patienceFacts are the facts about how long a server waits for its quorum.
-var patienceFacts = []facts.Row{
+// timeoutFacts describe how long a server waits for its quorum.
+var timeoutFacts = []facts.Row{
 	facts.Boolean("gives_up_early",
-		"whether somebody has made a server wait for its quorum for less than ten seconds, which proxies may take to start",
-		(*process).givesUpEarly, (*process).patiencePlace),
+		"whether the quorum timeout is set below ten seconds, which sidecars may need to start",
+		(*process).givesUpEarly, (*process).timeoutPlace),
 	facts.Text("patience_property", nil,
-		"the property that says so; empty when there is none",
-		(*process).patienceProperty, (*process).patiencePlace),
+		"the property that sets the quorum timeout; empty if it is not set explicitly",
+		(*process).timeoutProperty, (*process).timeoutPlace),
 	facts.Number("patience_ms",
-		"how many milliseconds it says; 0 without one",
-		(*process).patienceMS, (*process).patiencePlace),
+		"that timeout in milliseconds; 0 if it is not set explicitly",
+		(*process).timeoutMS, (*process).timeoutPlace),
 }
 
-// proxyStartMS is what the proxies of a quorum may take to start together.
+// proxyStartMS is how long the sidecars of a quorum may take to start.
 const proxyStartMS = 10_000
 
 func (p *process) givesUpEarly() any {
-	_, ms := p.patience()
+	_, ms := p.quorumTimeout()
 	return 0 < ms && ms < proxyStartMS
 }
 
-func (p *process) patienceProperty() any {
-	property, _ := p.patience()
+func (p *process) timeoutProperty() any {
+	property, _ := p.quorumTimeout()
 	return property
 }
 
-func (p *process) patienceMS() any {
-	_, ms := p.patience()
+func (p *process) timeoutMS() any {
+	_, ms := p.quorumTimeout()
 	return ms
 }
 
-func (p *process) patiencePlace() facts.Place { return p.settingPlace(p.patienceProperty().(string)) }
+func (p *process) timeoutPlace() facts.Place { return p.settingPlace(p.timeoutProperty().(string)) }
 
-// patience returns what somebody has set; the defaults of the servers are longer.
-func (p *process) patience() (property string, ms int) {
+// quorumTimeout returns the explicitly configured quorum timeout, if any. The defaults are long
+// enough.
+func (p *process) quorumTimeout() (property string, ms int) {
 	switch {
 	case p.Role == catalogue.ZooKeeper:
 		ticks, set := p.milliseconds("initLimit")
 		tick, known := p.milliseconds("tickTime")
 		if !known {
-			tick = 2000 // as in the configuration of all images
+			tick = 2000 // the value that all images configure
 		}
 		if property = "initLimit"; set && p.voters() > 1 {
 			return property, ticks * tick
 		}
 	case p.Role != catalogue.Broker:
 	default:
-		properties := []string{"zookeeper.connection.timeout.ms", "zookeeper.session.timeout.ms"} // the second is the first one's default
+		properties := []string{"zookeeper.connection.timeout.ms", "zookeeper.session.timeout.ms"} // the first defaults to the second
 		if p.KRaft {
 			properties = []string{"initial.broker.registration.timeout.ms"}
 		}
@@ -180,7 +180,7 @@ func (p *process) patience() (property string, ms int) {
 	return "", 0
 }
 
-// milliseconds is a number that somebody has set where it can be seen.
+// milliseconds returns the value of a property that is explicitly set to a positive 32-bit integer.
 func (p *process) milliseconds(property string) (ms int, set bool) {
 	setting, _ := p.Property(property)
 	ms, err := strconv.Atoi(strings.TrimSpace(setting.Value))

@@ -14,25 +14,23 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Surface is what others reach of the pods of a workload, as the rules see it.
+// Surface describes how a workload's pods can be reached over the network.
 type Surface struct {
 	Membership mesh.Membership
-	// Ports are those on which Kafka or ZooKeeper listens, each once, by their numbers.
+	// Ports are the Kafka and ZooKeeper ports, sorted by number and without duplicates.
 	Ports []Port
-	// Services are those that select the pods.
+	// Services are the Services that select the pods.
 	Services []SelectingService
-	// Probed are the ports on which the kubelet, which has no certificate, asks the pods
-	// through their proxies.
+	// Probed are the ports that the kubelet probes through the sidecar, without mTLS.
 	Probed []int
-	// Offered are ports beside Ports that clients outside of the cluster reach through the
-	// proxies: of an exporter, or of a server whose ports cannot be seen.
+	// Offered are additional ports that are exposed outside the cluster through the sidecar, such
+	// as those of an exporter or of a server whose ports are unknown.
 	Offered []ExternalPort
-	// Peer is what PeerAuthentications demand on a port of which they say nothing else, as in
-	// Port.
+	// Peer is the PeerAuthentication mode for ports without a port-level setting. See Port.Peer.
 	Peer string
 }
 
-// ExternalPort is a port of the pods, and by which means it is offered outside of the cluster.
+// ExternalPort is a pod port and a description of how it is exposed outside the cluster.
 type ExternalPort struct {
 	Number  int
 	Outside string
@@ -42,73 +40,69 @@ type ExternalPort struct {
 type Port struct {
 	Process *workload.Process
 	Number  int
-	// Listener is the name of Kafka's listener; empty when it is none, or not to be seen.
+	// Listener is the Kafka listener name. It is empty for ZooKeeper or if it is unknown.
 	Listener string
-	// Quorum says that the members of a quorum dial each other there.
+	// Quorum is true for ports that quorum members use to connect to each other.
 	Quorum bool
-	// Nodes says that nobody else dials a listener than the brokers and controllers of the
-	// cluster.
+	// Nodes is true if only the cluster's own nodes use the port.
 	Nodes bool
-	// Followers says that ZooKeeper's leader waits for its followers there.
+	// Followers is true for the port on which a ZooKeeper leader accepts followers.
 	Followers bool
-	// Members are the hosts of all members of ZooKeeper's quorum, as they dial each other; nil
-	// when these cannot be seen.
+	// Members are the hosts of all ZooKeeper quorum members, or nil if they are unknown.
 	Members []string
-	// Certain says that the configuration can be seen, or that the container declares the
-	// port. TLS, that the process does TLS itself, is certain only with TLSKnown.
+	// Certain is true if the config is known or the container declares the port. TLS is true if the
+	// process terminates TLS, and is only reliable if TLSKnown is true.
 	Certain, TLS, TLSKnown bool
-	// Bypass is the annotation by which what comes to the port does not pass the proxy; nil
-	// where it does.
+	// Bypass is the annotation that excludes the port from the sidecar, or nil.
 	Bypass *document.Node
-	// Outside says by which means it is offered outside of the cluster: "hostPort 9092";
-	// empty when it is not, as far as is known.
+	// Outside describes how the port is exposed outside the cluster, such as "hostPort 9092". It is
+	// empty if no exposure is known.
 	Outside string
-	// Peer is what PeerAuthentications demand there: strict, permissive, disable or unknown.
+	// Peer is the port's PeerAuthentication mode: strict, permissive, disable or unknown.
 	Peer string
-	// Advertised is the address of a listener that clients are told, HOST:PORT; empty where none is
-	// to be seen. Missed says that it is bound to one to which the proxy does not deliver.
+	// Advertised is the listener's advertised HOST:PORT, or empty if it is unknown. Missed is true
+	// if the listener is bound to an address that the sidecar does not forward to.
 	Advertised   string
 	AdvertisedAt script.Place
 	Missed       bool
 }
 
-// SelectingService is a Service that leads to the pods.
+// SelectingService is a Service that selects the pods.
 type SelectingService struct {
 	surroundings.Object
 	Name     verdict.Object
 	Headless bool
-	// ClientTLS is the least that DestinationRules say of Ports, or of all its ports where these
-	// are none: istio-mutual, disable, other, none or unknown. Rule is one that governs a port
-	// without making clients use the mesh's mTLS; the zero Object when there is none.
+	// ClientTLS is the weakest DestinationRule TLS mode among Ports, or among all of the Service's
+	// ports if Ports is empty: istio-mutual, disable, other, none, later or unknown. Rule is a
+	// DestinationRule that covers a port without enabling mesh mTLS, or the zero Object.
 	ClientTLS string
 	Rule      surroundings.Object
-	// Refused says that clients send plaintext, which the pods refuse.
+	// Refused is true if clients send plaintext that the pods reject.
 	Refused bool
-	// Closed is a port of the pods beside Ports that clients would not reach with the mesh's
-	// mTLS; 0 when there is none.
+	// Closed is a pod port outside Ports that clients could not reach with mesh mTLS, or 0.
 	Closed int
-	// Ports are those that lead to Kafka or ZooKeeper.
+	// Ports are the Service ports that target Kafka or ZooKeeper.
 	Ports []ServicePort
 }
 
-// ServicePort is a port of a Service that leads to Kafka or ZooKeeper.
+// ServicePort is a Service port that targets Kafka or ZooKeeper.
 type ServicePort struct {
 	Node           *document.Node
 	Number, Target int
-	// Word is what should say the protocol, and Kind what Istio makes of it: tcp, tls,
-	// http, database, other or sniffed.
+	// Word is the port's appProtocol or name, and Kind is how Istio handles it: tcp, tls, http,
+	// database, other or sniffed.
 	Word, Kind string
 }
 
-// Look finds what others reach of the pods of a workload.
-func Look(ctx context.Context, w *workload.Workload, around surroundings.Surroundings) Surface {
-	return look(ctx, w, around).surface()
+// Look returns the Surface of a workload's pods.
+func Look(ctx context.Context, w *workload.Workload, state surroundings.Surroundings) Surface {
+	return newPod(ctx, w, state).surface()
 }
 
-// LookAt is Look for a workload with one process whose ports the caller knows. Of each port it reads
-// Number, Listener and TLS.
-func LookAt(ctx context.Context, w *workload.Workload, around surroundings.Surroundings, ports []Port) Surface {
-	p := look(ctx, w, around)
+// LookAt is like Look for a single-process workload whose ports the caller knows. It reads only
+// Number, Listener and TLS from each port.
+func LookAt(ctx context.Context, w *workload.Workload, state surroundings.Surroundings, ports []Port) Surface {
+	p := newPod(ctx, w, state)
 	serves := servesKafka
 	if p.processes[0].Role == catalogue.ZooKeeper {
 		serves = servesZooKeeper
@@ -122,7 +116,7 @@ func LookAt(ctx context.Context, w *workload.Workload, around surroundings.Surro
 
 func (p *pod) surface() Surface {
 	s := Surface{Membership: p.membership}
-	p.at(0)
+	p.endpointAt(0)
 	for i := range p.ends {
 		if end := &p.ends[i]; end.port != 0 && end.serves != servesHTTP && end.process.Role.Serves() {
 			s.Ports = append(s.Ports, p.surfacePort(end))
@@ -132,7 +126,7 @@ func (p *pod) surface() Surface {
 	s.Ports = slices.CompactFunc(s.Ports, func(a, b Port) bool { return a.Number == b.Number })
 	for _, one := range p.addServices(nil) {
 		if service, ok := one.(*service); ok {
-			s.Services = append(s.Services, service.reach())
+			s.Services = append(s.Services, service.summary())
 		}
 	}
 	for _, one := range p.plainRequests() {
@@ -140,14 +134,14 @@ func (p *pod) surface() Surface {
 	}
 	slices.Sort(s.Probed)
 	s.Probed = slices.Compact(s.Probed)
-	s.Offered, s.Peer = p.offers(), p.peerMode(0)
+	s.Offered, s.Peer = p.externalPorts(), p.peerMode(0)
 	return s
 }
 
 func (p *pod) surfacePort(end *endpoint) Port {
 	port := Port{
 		Process: end.process.Process, Number: end.port, Listener: end.listener, Quorum: end.quorum, Followers: end.followers,
-		Nodes:   end.quorum || end.process.forNodes(end.listener),
+		Nodes:   end.quorum || end.process.isNodeOnly(end.listener),
 		Certain: end.certain || declared(end.process.Container, end.port) != nil, TLS: end.tls, TLSKnown: end.certain, Peer: p.peerMode(end.port),
 	}
 	if port.Quorum && port.Process.Role == catalogue.ZooKeeper {
@@ -157,24 +151,24 @@ func (p *pod) surfacePort(end *endpoint) Port {
 	}
 	port.Advertised, port.AdvertisedAt = end.process.advertisedAs(end.listener)
 	port.Missed = slices.ContainsFunc(end.process.listeners(), func(listener workload.Listener) bool {
-		return listener.Name == end.listener && end.listener != "" && end.process.missed(listener) != ""
+		return listener.Name == end.listener && end.listener != "" && end.process.unreachableBinding(listener) != ""
 	})
-	port.Bypass, _ = p.passes(end.port)
-	port.Outside, _ = p.outside(end.port)
+	port.Bypass, _ = p.intercepted(end.port)
+	port.Outside, _ = p.exposure(end.port)
 	return port
 }
 
-// forNodes reports whether only nodes talk over a listener: clients have another one. That of clients outside is
-// none for those in the mesh.
-func (p *process) forNodes(listener string) bool {
+// isNodeOnly reports whether only cluster nodes use a listener, because mesh clients have another
+// one. The external listener does not count as an alternative.
+func (p *process) isNodeOnly(listener string) bool {
 	nodes := p.NodeListeners()
 	return slices.Contains(nodes, listener) &&
 		slices.ContainsFunc(p.listeners(), func(other workload.Listener) bool {
-			return !slices.Contains(nodes, other.Name) && !p.forOutside(other.Name)
+			return !slices.Contains(nodes, other.Name) && !p.isExternalListener(other.Name)
 		})
 }
 
-func (s *service) reach() SelectingService {
+func (s *service) summary() SelectingService {
 	reach := SelectingService{Object: s.Object, Name: s.Name, Headless: surroundings.Headless(s.Object), ClientTLS: s.clientTLS().(string), Refused: s.refusedPort() != nil, Closed: s.closedPort()}
 	for _, port := range s.ports() {
 		if mode, tls := s.clientMode(s, port); mode != "istio-mutual" && tls.Rule.Root != nil {

@@ -1,5 +1,5 @@
-// Package pods has the facts of a pod that runs Kafka or ZooKeeper, and of the Services, passwords
-// and certificates that belong to it: a file for each subject.
+// Package pods computes the facts about pods that run Kafka or ZooKeeper, and about their Services,
+// credentials and certificates. Each file covers one topic.
 package pods
 
 import (
@@ -9,17 +9,17 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 )
 
-// Classes are the classes of what there is of a pod with Kafka or ZooKeeper, and around it.
+// Classes are the fact classes that this package computes.
 var Classes = []facts.Class{
-	{Subjects: processSubjects(), Meaning: "a Kafka or ZooKeeper process, or one beside them, in its pod or pod template", Table: processTable(), Resources: resourceFacts},
+	{Subjects: processSubjects(), Meaning: "a Kafka, ZooKeeper or related process in a pod or pod template", Table: processTable(), Resources: resourceFacts},
 	{Subjects: []facts.Subject{facts.Service}, Meaning: "a Service that selects the pod of such a process", Table: serviceTable},
 	{Subjects: []facts.Subject{facts.ServicePort}, Meaning: "a port of such a Service", Table: servicePortTable},
-	{Subjects: []facts.Subject{facts.Credential}, Meaning: "a password or another secret that stands in the open in the pod of such a process", Table: credentialTable},
-	{Subjects: []facts.Subject{facts.Certificate}, Meaning: "a Certificate of cert-manager whose Secret such a process mounts", Table: certificateTable},
-	{Subjects: []facts.Subject{facts.ClientLimit}, Meaning: "a line of the file with the limits of clients, in a ConfigMap that brokers mount and name in `sluice.clients.limits`", Table: clientLimitTable},
+	{Subjects: []facts.Subject{facts.Credential}, Meaning: "a plaintext password or other secret in the pod of such a process", Table: credentialTable},
+	{Subjects: []facts.Subject{facts.Certificate}, Meaning: "a cert-manager Certificate whose Secret such a process mounts", Table: certificateTable},
+	{Subjects: []facts.Subject{facts.ClientLimit}, Meaning: "a line in the client limits file, which brokers mount from a ConfigMap and name in `sluice.clients.limits`", Table: clientLimitTable},
 }
 
-// processSubjects are the roles.
+// processSubjects returns the process roles as subjects.
 func processSubjects() []facts.Subject {
 	var all []facts.Subject
 	for _, role := range catalogue.Roles() {
@@ -28,23 +28,23 @@ func processSubjects() []facts.Subject {
 	return all
 }
 
-// processTable is the fact table of processes. A new fact is a new row in one of its
-// parts, which stand beside the functions of their subject.
+// processTable returns the facts about a process. To add a fact, add a row to one of the lists,
+// each of which is defined next to the methods that compute it.
 func processTable() []facts.Row {
-	return slices.Concat(processFacts, meshFacts, proxyFacts, portFacts, advertisedFacts, quorumFacts, identityFacts, listenerFacts, containerFacts, javaFacts, transportFacts, limitFacts, zooKeeperFacts, durabilityFacts, startFacts, memberFacts, quorumTLSFacts, spreadFacts, copyFacts, rackFacts, budgetFacts, reachFacts, patienceFacts, fleetFacts, headerFacts, plugInFacts, versionFacts, companionFacts)
+	return slices.Concat(processFacts, meshFacts, proxyFacts, portFacts, advertisedFacts, quorumFacts, identityFacts, listenerFacts, containerFacts, javaFacts, transportFacts, limitFacts, zooKeeperFacts, durabilityFacts, startFacts, memberFacts, quorumTLSFacts, spreadFacts, replicationFacts, rackFacts, budgetFacts, bindFacts, timeoutFacts, fleetFacts, headerFacts, pluginFacts, versionFacts, companionFacts)
 }
 
-// processFacts are the facts that say which process it is.
+// processFacts identify the process.
 var processFacts = []facts.Row{
 	facts.Text("subject", roleNames(),
-		"the role of the process; a KRaft node that is both is a broker",
+		"the role of the process; a combined KRaft node is a broker",
 		(*process).subject, (*process).container),
 	facts.Text("container", nil,
 		"the name of the container that runs the process",
 		(*process).containerName, (*process).container),
 }
 
-// roleNames lists the roles as the fact "subject" spells them.
+// roleNames returns the values of the fact "subject".
 func roleNames() []string {
 	var names []string
 	for _, role := range catalogue.Roles() {

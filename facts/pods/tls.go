@@ -10,19 +10,18 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// policies are what the objects of the mesh say of the ports of a pod. They are asked
-// for once a fact needs them.
+// policies looks up the mesh's TLS settings for a pod's ports on demand.
 type policies struct {
-	// peers says what a port of the pod demands.
+	// peers returns the PeerAuthentication mode of a pod port.
 	peers func(port int) (mesh.PeerTLS, surroundings.Knowledge)
-	// clients says how a pod of the namespace dials a port of a Service.
+	// clients returns the TLS mode that a pod in the namespace uses for a Service port.
 	clients func(service mesh.Host, port int) (mesh.ClientTLS, surroundings.Knowledge)
-	// plain says whether clients send plaintext to the Services of the namespace, and by
-	// which policy, where no DestinationRule decides.
+	// plain returns the policy, if any, that makes clients send plaintext to the namespace's
+	// Services unless a DestinationRule overrides it.
 	plain func() (mesh.PeerTLS, surroundings.Knowledge)
 }
 
-func policiesOf(ctx context.Context, w *workload.Workload, around surroundings.Surroundings) policies {
+func policiesOf(ctx context.Context, w *workload.Workload, state surroundings.Surroundings) policies {
 	namespace, labels := w.Object.Namespace, w.Pod.At("metadata", "labels")
 	type answer struct {
 		mesh.PeerTLS
@@ -33,26 +32,26 @@ func policiesOf(ctx context.Context, w *workload.Workload, around surroundings.S
 		peers: func(port int) (mesh.PeerTLS, surroundings.Knowledge) {
 			known, ok := peers[port]
 			if !ok {
-				known.PeerTLS, known.Knowledge = mesh.PeerMode(ctx, around, mesh.Inbound{Namespace: namespace, Labels: labels, Port: port})
+				known.PeerTLS, known.Knowledge = mesh.PeerMode(ctx, state, mesh.Inbound{Namespace: namespace, Labels: labels, Port: port})
 				peers[port] = known
 			}
 			return known.PeerTLS, known.Knowledge
 		},
 		clients: func(service mesh.Host, port int) (mesh.ClientTLS, surroundings.Knowledge) {
-			return mesh.TLSOf(ctx, around, mesh.Outbound{
+			return mesh.TLSOf(ctx, state, mesh.Outbound{
 				Namespace: namespace, Labels: labels, Service: service, Port: port,
 			})
 		},
 		plain: func() (mesh.PeerTLS, surroundings.Knowledge) {
-			return mesh.PlainClients(ctx, around, namespace)
+			return mesh.PlainClients(ctx, state, namespace)
 		},
 	}
 }
 
-// peerModes are the values of facts about what a port demands.
+// peerModes maps PeerAuthentication modes to fact values.
 var peerModes = map[string]string{"STRICT": "strict", "PERMISSIVE": "permissive", "DISABLE": "disable"}
 
-// peerMode says what a port of the pod demands; "unknown" when nobody can tell.
+// peerMode returns the PeerAuthentication mode of a pod port, or "unknown".
 func (p *pod) peerMode(port int) string {
 	found, known := p.peers(port)
 	if mode, ok := peerModes[found.Mode]; ok && known != surroundings.Unknown {
@@ -61,7 +60,7 @@ func (p *pod) peerMode(port int) string {
 	return "unknown"
 }
 
-// peerPlace is where a policy says that; ok is false where none does.
+// peerPlace returns where a policy sets that mode. ok is false if no policy does.
 func (p *pod) peerPlace(port int) (at facts.Place, ok bool) {
 	found, known := p.peers(port)
 	if known != surroundings.Found {
@@ -71,19 +70,20 @@ func (p *pod) peerPlace(port int) (at facts.Place, ok bool) {
 	return facts.Place{Node: found.Node, In: &in}, true
 }
 
-// clientModes are the values of facts about how a Service is dialled.
+// clientModes maps DestinationRule TLS modes to fact values.
 var clientModes = map[string]string{"ISTIO_MUTUAL": "istio-mutual", "DISABLE": "disable", "SIMPLE": "other", "MUTUAL": "other"}
 
-// ClientMode is what a Reach calls a mode of a DestinationRule; empty for none.
+// ClientMode converts a DestinationRule TLS mode to a value of SelectingService.ClientTLS. It
+// returns "" for an empty or unknown mode.
 func ClientMode(mode string) string { return clientModes[mode] }
 
-// clientTLSValues are all values of these facts, and clientTLSMeaning is what they have in
-// common.
+// clientTLSValues are the values of the client_tls facts, and clientTLSMeaning ends their
+// descriptions.
 var clientTLSValues = []string{"istio-mutual", "disable", "other", "none", "later", "unknown"}
 
-const clientTLSMeaning = "; none when none says anything, later when one may come next, since a cluster is only creating the workload, and unknown when there may be one"
+const clientTLSMeaning = "; none if no rule sets one, later if the workload is being created in a cluster and a rule may follow, unknown if one may exist"
 
-// clientMode says how a pod of the namespace dials a port of a Service.
+// clientMode returns the TLS mode that a pod in the namespace uses for a Service port.
 func (p *pod) clientMode(s *service, port *document.Node) (string, mesh.ClientTLS) {
 	number, _ := port.Get("port").Int()
 	found, known := p.clients(mesh.Host{Service: s.Object, Namespace: s.Name.Namespace, Name: s.Name.Name}, int(number))

@@ -10,26 +10,26 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// transportFacts are the facts about how a process encrypts by itself.
+// transportFacts describe a process's own TLS settings.
 var transportFacts = []facts.Row{
 	facts.Boolean("allows_broken_tls",
-		"whether a property allows a broken version of TLS",
+		"whether a property enables an insecure TLS version",
 		(*process).allowsBrokenVersion, (*process).brokenVersionPlace),
 	facts.Text("broken_tls_version", nil,
-		"the first broken version of TLS that a property allows, as in TLSv1; empty when there is none",
+		"the first insecure TLS version that is enabled, such as TLSv1; empty if there is none",
 		(*process).brokenVersion, (*process).brokenVersionPlace),
 	facts.Boolean("allows_broken_cipher",
-		"whether a property allows a broken cipher suite",
+		"whether a property enables an insecure cipher suite",
 		(*process).allowsBrokenCipher, (*process).brokenCipherPlace),
 	facts.Text("broken_cipher", nil,
-		"the first broken cipher suite that a property allows; empty when there is none",
+		"the first insecure cipher suite that is enabled; empty if there is none",
 		(*process).brokenCipher, (*process).brokenCipherPlace),
 	facts.Text("password_listener_in_clear", nil,
-		"the first listener that takes passwords, SASL/PLAIN, without TLS of its own; empty when there is none, and in ambient mode, where the node's proxy encrypts",
+		"the first listener that uses SASL/PLAIN without TLS; empty if there is none, or in ambient mode, where the node proxy encrypts traffic",
 		(*process).clearPasswordListener, (*process).protocolsPlace),
 }
 
-// The properties that choose versions and ciphers, Kafka's and ZooKeeper's.
+// The Kafka and ZooKeeper properties that select TLS versions and cipher suites.
 var (
 	versionProperties = []string{"ssl.enabled.protocols", "ssl.protocol"}
 	cipherProperties  = []string{"ssl.cipher.suites"}
@@ -38,11 +38,11 @@ var (
 	zooKeeperCipherProperties  = []string{"ssl.ciphersuites", "ssl.quorum.ciphersuites"}
 )
 
-// brokenVersions have been deprecated by RFC 7568 and RFC 8996.
+// brokenVersions are deprecated by RFC 7568 and RFC 8996.
 var brokenVersions = []string{"SSL", "SSLv2", "SSLv2Hello", "SSLv3", "TLSv1", "TLSv1.1"}
 
-// brokenCiphers are parts of the names of suites without authentication, without
-// encryption, or with a broken one: RFC 7465, RFC 9325.
+// brokenCiphers are substrings of the names of suites with no authentication, no encryption or a
+// broken cipher (RFC 7465, RFC 9325).
 var brokenCiphers = []string{"_NULL_", "_anon_", "_EXPORT", "_RC4_", "_DES_", "_DES40_", "_3DES_", "_RC2_"}
 
 func isBrokenVersion(version string) bool { return facts.IsOneOf(version, brokenVersions...) }
@@ -53,9 +53,8 @@ func isBrokenCipher(cipher string) bool {
 	})
 }
 
-// item finds the first item of the lists that these properties hold which fits, and the
-// property.
-func (p *process) item(properties []string, fits func(string) bool) (item, property string) {
+// findItem returns the first matching item in the given list-valued properties, and its property.
+func (p *process) findItem(properties []string, fits func(string) bool) (item, property string) {
 	for _, property := range properties {
 		for _, item := range listOf(p.textOf(property)) {
 			if fits(item) {
@@ -66,7 +65,7 @@ func (p *process) item(properties []string, fits func(string) bool) (item, prope
 	return "", ""
 }
 
-// listOf splits a list at commas and white space.
+// listOf splits text on commas and whitespace.
 func listOf(text string) []string {
 	return strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == ' ' || r == '\n' || r == '\t' })
 }
@@ -85,7 +84,7 @@ func (p *process) cipherProperties() []string {
 	return p.withListeners(cipherProperties)
 }
 
-// withListeners adds the same properties for each listener alone.
+// withListeners returns properties followed by their per-listener variants.
 func (p *process) withListeners(properties []string) []string {
 	own := p.ownListeners()
 	if len(own) == 0 {
@@ -101,31 +100,31 @@ func (p *process) withListeners(properties []string) []string {
 }
 
 func (p *process) brokenVersion() any {
-	version, _ := p.item(p.versionProperties(), isBrokenVersion)
+	version, _ := p.findItem(p.versionProperties(), isBrokenVersion)
 	return version
 }
 
 func (p *process) allowsBrokenVersion() any { return p.brokenVersion() != "" }
 
 func (p *process) brokenVersionPlace() facts.Place {
-	_, property := p.item(p.versionProperties(), isBrokenVersion)
+	_, property := p.findItem(p.versionProperties(), isBrokenVersion)
 	return p.settingPlace(property)
 }
 
 func (p *process) brokenCipher() any {
-	cipher, _ := p.item(p.cipherProperties(), isBrokenCipher)
+	cipher, _ := p.findItem(p.cipherProperties(), isBrokenCipher)
 	return cipher
 }
 
 func (p *process) allowsBrokenCipher() any { return p.brokenCipher() != "" }
 
 func (p *process) brokenCipherPlace() facts.Place {
-	_, property := p.item(p.cipherProperties(), isBrokenCipher)
+	_, property := p.findItem(p.cipherProperties(), isBrokenCipher)
 	return p.settingPlace(property)
 }
 
 func (p *process) clearPasswordListener() any {
-	read := p.listening()
+	read := p.listenerConfig()
 	if !read.known || mesh.InAmbient(p.Pod, p.namespace.Labels) {
 		return ""
 	}

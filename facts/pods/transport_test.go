@@ -64,8 +64,8 @@ func TestTheProxyOfTheNodeEncryptsPasswords(t *testing.T) {
 	pod := listeningPod("process.roles=broker", "listeners=B://:9093", "listener.security.protocol.map=B:SASL_PLAINTEXT", "sasl.enabled.mechanisms=PLAIN")
 	for mode, want := range map[string]string{"ambient": "", "none": "B"} {
 		w, _ := factstest.Recognised(t, pod)
-		around := factstest.Described(t, "apiVersion: v1\nkind: Namespace\nmetadata: {name: kafka, labels: {istio.io/dataplane-mode: "+mode+"}}\n")
-		if got := factstest.Named(policies.Facts(t.Context(), w, around)[0])["password_listener_in_clear"]; got != want {
+		state := factstest.Described(t, "apiVersion: v1\nkind: Namespace\nmetadata: {name: kafka, labels: {istio.io/dataplane-mode: "+mode+"}}\n")
+		if got := factstest.Named(policies.Facts(t.Context(), w, state)[0])["password_listener_in_clear"]; got != want {
 			t.Errorf("%s: got %q, want %q", mode, got, want)
 		}
 	}

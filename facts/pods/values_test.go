@@ -9,10 +9,10 @@ import (
 )
 
 // valuesOf returns the facts of the first process of a manifest by their names.
-func valuesOf(t *testing.T, manifest string, around surroundings.Surroundings) map[string]any {
+func valuesOf(t *testing.T, manifest string, state surroundings.Surroundings) map[string]any {
 	t.Helper()
 	w, _ := factstest.Recognised(t, manifest)
-	return factstest.Named(policies.Facts(t.Context(), w, around)[0])
+	return factstest.Named(policies.Facts(t.Context(), w, state)[0])
 }
 
 func TestFactsOfAPod(t *testing.T) {

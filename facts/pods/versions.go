@@ -8,22 +8,22 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 )
 
-// versionFacts are the facts about what Kafka 4 has no longer.
+// versionFacts describe compatibility with Kafka 4.
 var versionFacts = []facts.Row{
 	facts.Text("client_version", nil,
-		"the version of the Kafka client in a process that dials brokers, as in 0.10.2; empty for servers, and when the image does not tell",
+		"the Kafka client version of a client process, such as 0.10.2; empty for servers, or if the image does not indicate it",
 		(*process).clientVersion, (*process).imagePlace),
 	facts.Text("client_support", []string{"", "refused", "partial"},
-		"what Kafka 4 makes of a client of that version: refused when it cannot write and read, partial when other requests fail; empty for all others",
+		"Kafka 4's support for that client version: refused if it cannot produce or fetch, partial if other requests fail; empty otherwise",
 		(*process).clientSupport, (*process).imagePlace),
 	facts.Boolean("dials_new_kafka",
-		"whether the brokers that it dials are of Kafka 4 or later, as far as documents describe them",
+		"whether the manifests show that the brokers it connects to run Kafka 4 or later",
 		(*process).dialsNewKafka, (*process).imagePlace),
 	facts.Text("old_protocol", []string{"", "start", "migration", "clients"},
-		"why a broker's settings keep its cluster from Kafka 4: it does not start with a migration to KRaft, or cannot begin one, by inter.broker.protocol.version; or log.message.format.version is there for clients that Kafka 4 refuses",
+		"how a broker setting blocks Kafka 4: start or migration if inter.broker.protocol.version prevents the broker from starting a KRaft migration or the cluster from beginning one, clients if log.message.format.version is set for clients that Kafka 4 rejects",
 		(*process).oldProtocol, (*process).oldProtocolPlace),
 	facts.Text("old_protocol_version", nil,
-		"the version in that setting; empty without one",
+		"the version in that setting; empty if there is none",
 		(*process).oldProtocolVersion, (*process).oldProtocolPlace),
 }
 
@@ -56,7 +56,7 @@ func (p *process) dialsNewKafka() any {
 			continue
 		}
 		first, _, _ := strings.Cut(setting.Value, ",")
-		_, address, found := strings.Cut(first, "://") // as Schema Registry has them
+		_, address, found := strings.Cut(first, "://") // Schema Registry includes a protocol prefix
 		if !found {
 			address = first
 		}
@@ -71,14 +71,14 @@ func (p *process) dialsNewKafka() any {
 	return false
 }
 
-// The properties that keep a broker at what an earlier version did.
+// Properties that pin a broker to the behavior of an older version.
 const (
 	brokerProtocolProperty = "inter.broker.protocol.version"
 	messageFormatProperty  = "log.message.format.version"
 	migrationProperty      = "zookeeper.metadata.migration.enable"
 )
 
-// findOldProtocol looks at brokers with ZooKeeper alone: those with KRaft pass over both properties.
+// findOldProtocol only checks ZooKeeper-mode brokers, because KRaft ignores both properties.
 func (p *process) findOldProtocol() (why, property, version string) {
 	if p.Role != catalogue.Broker || p.coordination() != "zookeeper" {
 		return "", "", ""

@@ -17,9 +17,9 @@ func TestClientsThatKafka4Refuses(t *testing.T) {
 			"---\napiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: kafka}\nspec: {template: {metadata: {labels: {app: kafka}}, spec: {containers: [{name: k, image: \"apache/kafka:" + version + "\"}]}}}\n"
 	}
 	for _, test := range []struct {
-		name, manifest, around string
-		support                string
-		dials                  bool
+		name, manifest, state string
+		support               string
+		dials                 bool
 	}{
 		{"Connect of 2017", worker("confluentinc/cp-kafka-connect:3.2.0", ""), "", "refused", false},
 		{"in front of Kafka 4", worker("confluentinc/cp-kafka-connect:3.2.0", dials), brokers("4.1.0"), "refused", true},
@@ -28,7 +28,7 @@ func TestClientsThatKafka4Refuses(t *testing.T) {
 		{"Connect of today", worker("confluentinc/cp-kafka-connect:7.9.2", dials), brokers("4.1.0"), "", false},
 		{"an old broker", worker("apache/kafka:2.0.0", ""), "", "", false},
 	} {
-		values := valuesOf(t, test.manifest, factstest.Described(t, test.around))
+		values := valuesOf(t, test.manifest, factstest.Described(t, test.state))
 		if values["client_support"] != test.support || values["dials_new_kafka"] != test.dials {
 			t.Errorf("%s: support is %q, and its brokers are of Kafka 4: %v", test.name, values["client_support"], values["dials_new_kafka"])
 		}

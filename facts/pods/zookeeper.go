@@ -11,26 +11,25 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-// zooKeeperFacts are the facts about who may do what with a ZooKeeper server. Of other
-// processes they are empty.
+// zooKeeperFacts describe a ZooKeeper server's access control. They are empty for other processes.
 var zooKeeperFacts = []facts.Row{
 	facts.Text("four_letter_words", nil,
-		"4lw.commands.whitelist as somebody has set it, and * alone for a list that has it; \"unknown\" when it comes from where Sluice cannot look, empty when nothing sets it",
+		"the explicitly set 4lw.commands.whitelist, or just * if the list contains it; \"unknown\" if Sluice cannot read it, empty if unset",
 		(*process).fourLetterWords, (*process).fourLetterWordsPlace),
 	facts.Boolean("skips_acls",
-		"whether ZooKeeper is told to check no ACLs, by skipACL",
+		"whether skipACL disables ACL checks",
 		(*process).skipsACLs, (*process).skipsACLsPlace),
 	facts.Boolean("operator_skips_acls",
-		"whether the pod is one of Pravega's operator, which writes skipACL=yes for every cluster",
+		"whether the pod is managed by Pravega's operator, which sets skipACL=yes for every cluster",
 		(*process).operatorSkipsACLs, (*process).container),
 	facts.Boolean("super_digest",
-		"whether ZooKeeper is given the digest of a superuser's password",
+		"whether a superuser password digest is configured",
 		(*process).superDigest, (*process).superDigestPlace),
 	facts.Text("admin_server_way", nil,
-		"how the port of ZooKeeper's admin server is offered outside of the cluster, as in \"Service zk of type NodePort\"; empty when it is not, as far as is known",
+		"how the AdminServer port is exposed outside the cluster, such as \"Service zk of type NodePort\"; empty if no exposure is known",
 		(*process).adminServerWay, (*process).adminServerPlace),
 	facts.Boolean("quorum_sasl",
-		"whether the servers of a quorum authenticate each other by SASL, quorum.auth.enableSasl",
+		"whether quorum.auth.enableSasl enables SASL between the quorum members",
 		(*process).quorumSASL, (*process).quorumSASLPlace),
 }
 
@@ -41,7 +40,7 @@ const (
 	adminAddressProperty    = "admin.serverAddress"
 	adminPortProperty       = "admin.serverPort"
 
-	// defaultAdminPort is ZooKeeper's (JettyAdminServer).
+	// defaultAdminPort is ZooKeeper's default (JettyAdminServer).
 	defaultAdminPort = 8080
 )
 
@@ -58,8 +57,8 @@ func (p *process) fourLetterWords() any {
 
 func (p *process) fourLetterWordsPlace() facts.Place { return p.settingPlace(fourLetterWordsProperty) }
 
-// zooKeeperOption returns where a setting is written that ZooKeeper takes as a Java
-// system property: zoo.cfg may say it without the prefix.
+// zooKeeperOption returns where a matching value is set for a ZooKeeper system property, either as
+// a JVM option or in zoo.cfg without the "zookeeper." prefix.
 func (p *process) zooKeeperOption(name string, fits func(value string) bool) (at script.Place, ok bool) {
 	if p.Role != catalogue.ZooKeeper {
 		return script.Place{}, false
@@ -78,8 +77,8 @@ func (p *process) skipsACLs() any {
 	return ok
 }
 
-// operatorSkipsACLs goes by makeZkConfigString in pkg/zk/generators.go of
-// pravega/zookeeper-operator, which writes it behind all that a person can set.
+// operatorSkipsACLs follows makeZkConfigString in pkg/zk/generators.go of
+// pravega/zookeeper-operator, which writes skipACL after all user-supplied config.
 func (p *process) operatorSkipsACLs() any { return p.Distribution.Name == "pravega-zookeeper" }
 
 func (p *process) skipsACLsPlace() facts.Place {
@@ -87,7 +86,7 @@ func (p *process) skipsACLsPlace() facts.Place {
 	return p.orWritten(at)
 }
 
-// orWritten is a place that the workload has found, or the container.
+// orWritten converts at to a Place, or returns the container if at is zero.
 func (p *process) orWritten(at script.Place) facts.Place {
 	if at.Node == nil {
 		return p.container()
@@ -115,13 +114,13 @@ func (p *process) adminServer() (way string, at facts.Place) {
 		return "", p.container()
 	}
 	if number := catalogue.VersionNumber(p.Version); number != 0 && !catalogue.ZooKeeperServesAdmin.Of(number) {
-		return "", p.container() // there was none
+		return "", p.container() // this version has no AdminServer
 	}
 	port := defaultAdminPort
 	if number, err := strconv.Atoi(p.textOf(adminPortProperty)); err == nil {
 		port = number
 	}
-	if way, at = p.outside(port); way == "" {
+	if way, at = p.exposure(port); way == "" {
 		at = p.container()
 	}
 	return way, at
@@ -143,10 +142,10 @@ func (p *process) quorumSASL() any {
 
 func (p *process) quorumSASLPlace() facts.Place { return p.settingPlace(quorumSASLProperty) }
 
-// quorumTLSFacts are the facts about ZooKeeper's own TLS between its servers.
+// quorumTLSFacts describe ZooKeeper's quorum TLS.
 var quorumTLSFacts = []facts.Row{
 	facts.Text("quorum_checks_names", []string{"", "yes", "no", "unknown"},
-		"whether a ZooKeeper server wants the certificate of a peer to name the address from which the peer comes, which behind a proxy is that of the proxy; empty without TLS of its own between servers, and where that does not pass the proxy",
+		"whether a ZooKeeper server verifies a peer's certificate against its source address, which in the mesh is the sidecar's; empty without quorum TLS, or if quorum traffic bypasses the sidecar",
 		(*process).quorumChecksNames, (*process).quorumChecksNamesPlace),
 }
 
@@ -155,22 +154,23 @@ const (
 	fipsProperty      = "fips-mode"
 )
 
-// nameChecks are what turns the check off: of all peers, or of those that dial.
+// nameChecks are the properties that disable hostname verification, for all peers or only for
+// inbound ones.
 var nameChecks = []string{"ssl.quorum.hostnameVerification", "ssl.quorum.clientHostnameVerification"}
 
-// quorumChecksNames goes by X509Util and ZKTrustManager of apache/zookeeper. With fips-mode,
-// which is the default since 3.9.0, Java's own trust manager takes the place of the one that
-// looks at names.
+// quorumChecksNames follows X509Util and ZKTrustManager in apache/zookeeper. With fips-mode, the
+// default since 3.9.0, ZooKeeper uses the JVM's trust manager instead of the one that verifies
+// hostnames.
 func (p *process) quorumChecksNames() any {
-	if p.Role != catalogue.ZooKeeper || !p.isOn(quorumTLSProperty) || !p.proxyDialsQuorum() {
+	if p.Role != catalogue.ZooKeeper || !p.isOn(quorumTLSProperty) || !p.quorumIsProxied() {
 		return ""
 	}
 	for _, name := range nameChecks {
-		if answer := p.switched(name, mesh.Yes); answer != mesh.Yes {
+		if answer := p.boolOption(name, mesh.Yes); answer != mesh.Yes {
 			return string(answer)
 		}
 	}
-	switch p.switched(fipsProperty, p.fipsByDefault()) {
+	switch p.boolOption(fipsProperty, p.fipsByDefault()) {
 	case mesh.Yes:
 		return string(mesh.No)
 	case mesh.No:
@@ -180,25 +180,25 @@ func (p *process) quorumChecksNames() any {
 	}
 }
 
-// proxyDialsQuorum reports whether what comes to a port of the quorum comes from the proxy.
-// With TPROXY the server sees the address of the peer, and with NONE no proxy is in between.
-func (p *process) proxyDialsQuorum() bool {
+// quorumIsProxied reports whether connections to a quorum port come from the sidecar's address.
+// With TPROXY the server sees the peer's address, and with NONE there is no interception.
+func (p *process) quorumIsProxied() bool {
 	if mode, _ := p.Sidecar.Interception(); mode != "" && mode != mesh.Redirect {
 		return false
 	}
-	for _, end := range p.own() {
-		if _, ok := p.passes(end.port); ok && end.quorum {
+	for _, end := range p.ownEndpoints() {
+		if _, ok := p.intercepted(end.port); ok && end.quorum {
 			return true
 		}
 	}
 	return false
 }
 
-// switched is whether an option of ZooKeeper's is on, that zoo.cfg or an option of Java
-// may say; otherwise where certainly neither does.
-func (p *process) switched(name string, otherwise mesh.Answer) mesh.Answer {
+// boolOption returns the value of a ZooKeeper option that can be set in zoo.cfg or as a JVM option,
+// or otherwise if it is known to be unset.
+func (p *process) boolOption(name string, otherwise mesh.Answer) mesh.Answer {
 	value, _, ok := p.option("-Dzookeeper." + name + "=")
-	if setting, set := p.Property(name); set { // zoo.cfg counts more
+	if setting, set := p.Property(name); set { // zoo.cfg takes precedence
 		value, ok = setting.Value, true
 		if !setting.Known {
 			return mesh.Unknown
@@ -216,7 +216,7 @@ func (p *process) switched(name string, otherwise mesh.Answer) mesh.Answer {
 	}
 }
 
-// fipsByDefault goes by the version, of which the major and the minor part suffice.
+// fipsByDefault reports whether fips-mode is on by default, based on the major and minor version.
 func (p *process) fipsByDefault() mesh.Answer {
 	major, rest, _ := strings.Cut(p.Version, ".")
 	minor, _, _ := strings.Cut(rest, ".")

@@ -47,8 +47,8 @@ func TestAdminServersThatAreOfferedOutside(t *testing.T) {
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
-			around := factstest.Described(t, "apiVersion: v1\nkind: Service\nmetadata: {name: out, namespace: kafka}\nspec: {type: NodePort, selector: {app: kafka}, ports: [{port: "+test.port+"}]}\n")
-			if got := valuesOf(t, factstest.PodOf(factstest.Held, factstest.ZooKeeper(test.image, test.env)), around)["admin_server_way"]; got != test.want {
+			state := factstest.Described(t, "apiVersion: v1\nkind: Service\nmetadata: {name: out, namespace: kafka}\nspec: {type: NodePort, selector: {app: kafka}, ports: [{port: "+test.port+"}]}\n")
+			if got := valuesOf(t, factstest.PodOf(factstest.Held, factstest.ZooKeeper(test.image, test.env)), state)["admin_server_way"]; got != test.want {
 				t.Errorf("got %q, want %q", got, test.want)
 			}
 		})
