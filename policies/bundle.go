@@ -19,34 +19,33 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// Bundle is a set of rules beside those of Sluice: a team's own.
+// Bundle is a set of custom rules.
 type Bundle struct {
-	// Path is where it was read: a directory or an OPA bundle.
+	// Path is the directory or OPA bundle that the rules were loaded from.
 	Path    string
-	book    *book
+	set     *ruleSet
 	queries map[facts.Subject]*query
 }
 
-// ruleID is the form of the ID of a rule, as settings name it.
+// ruleID matches a valid rule ID.
 var ruleID = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*/[a-z0-9]+(-[a-z0-9]+)*$`)
 
-// maxBundle bounds a bundle, unpacked, in bytes.
+// maxBundle is the maximum unpacked size of a bundle in bytes.
 const maxBundle = 64 << 20
 
-// unsafeBuiltins are functions of Rego by which a verdict would depend on more than the
-// object and what surrounds it, and a review on other servers.
+// unsafeBuiltins are the Rego built-ins that custom rules cannot use, because they are
+// nondeterministic or make a review depend on other servers.
 var unsafeBuiltins = []string{"http.send", "net.lookup_ip_addr", "opa.runtime", "rand.intn", "uuid.rfc4122"}
 
-// Load reads rules from a directory, in which hidden files and tests are left out, or from an
-// OPA bundle (.tar.gz). Files with METADATA that names a rule are rules; others are what
-// rules import or share in their package. Everything is compiled, so that an error says
-// beforehand what does not work.
+// Load reads rules from a directory or an OPA bundle (.tar.gz), skipping hidden files and tests. A
+// file is a rule if its METADATA sets custom.rule; other files are libraries. All rules are
+// compiled, so Load reports any compile errors.
 func Load(path string) (*Bundle, error) {
 	files, err := readFiles(path, func(name string) bool { return strings.HasSuffix(name, "_test.rego") })
 	if err != nil {
 		return nil, err
 	}
-	b := &Bundle{Path: path, book: &book{}, queries: make(map[facts.Subject]*query)}
+	b := &Bundle{Path: path, set: &ruleSet{}, queries: make(map[facts.Subject]*query)}
 	for i := range files.Modules {
 		module := files.Modules[i].Parsed
 		if !slices.ContainsFunc(module.Annotations, namesRule) {
@@ -54,21 +53,21 @@ func Load(path string) (*Bundle, error) {
 		}
 		rule, err := ruleOf(module)
 		if err == nil {
-			err = b.accept(&rule)
+			err = b.validate(&rule)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", module.Package.Location.File, err)
 		}
 		libraries := librariesFor(files.Modules, i)
-		prepared, err := compile(module, shared{libraries, files.Data, capabilities()})
+		prepared, err := compile(module, compileOptions{libraries, files.Data, capabilities()})
 		if err != nil {
 			return nil, fmt.Errorf("rule %s: %w", rule.ID, err)
 		}
-		b.book.add(rule, outlineOf(module), func() (*program, error) { return prepared, nil })
-		b.book.libraries = append(b.book.libraries, libraries)
+		b.set.add(rule, outlineOf(module), func() (*program, error) { return prepared, nil })
+		b.set.libraries = append(b.set.libraries, libraries)
 	}
-	if len(b.book.rules) == 0 {
-		return nil, fmt.Errorf("%s holds no rule: a rule is a .rego file whose METADATA has custom.rule", path)
+	if len(b.set.rules) == 0 {
+		return nil, fmt.Errorf("no rules found in %s: a rule is a .rego file whose METADATA sets custom.rule", path)
 	}
 	if err := b.prepare(); err != nil {
 		return nil, err
@@ -76,16 +75,16 @@ func Load(path string) (*Bundle, error) {
 	return b, nil
 }
 
-// readFiles reads a directory or a bundle without hidden files and those that are skipped.
+// readFiles reads a directory or bundle, except hidden files and those for which skip returns true.
 func readFiles(path string, skip func(name string) bool) (*bundle.Bundle, error) {
 	file, err := os.Open(path)
 	if err != nil {
-		return nil, fmt.Errorf("the policies: %w", err)
+		return nil, fmt.Errorf("reading policies: %w", err)
 	}
 	defer func() { _ = file.Close() }()
 	info, err := file.Stat()
 	if err != nil {
-		return nil, fmt.Errorf("the policies: %w", err)
+		return nil, fmt.Errorf("reading policies: %w", err)
 	}
 	packed := !info.IsDir()
 	from := bundle.NewTarballLoaderWithBaseURL(file, path)
@@ -103,34 +102,34 @@ func readFiles(path string, skip func(name string) bool) (*bundle.Bundle, error)
 	}
 	read, err := reader.Read()
 	if err != nil {
-		return nil, fmt.Errorf("the policies %s: %w", path, err)
+		return nil, fmt.Errorf("reading policies from %s: %w", path, err)
 	}
 	return &read, nil
 }
 
-// isHidden reports whether a file or directory is left out. A mounted ConfigMap has its files
-// twice, once below a hidden directory.
+// isHidden reports whether a file or directory should be skipped. A mounted ConfigMap has a second
+// copy of its files in a hidden directory.
 func isHidden(name string) bool {
 	return strings.HasPrefix(name, ".") && name != "." && name != ".." && name != ".manifest"
 }
 
 func namesRule(annotations *ast.Annotations) bool { return annotations.Custom["rule"] != nil }
 
-// accept checks what the page of a team's rule has to say, and adds what may be left out.
-func (b *Bundle) accept(rule *Rule) error {
+// validate checks a custom rule's metadata and fills in defaults.
+func (b *Bundle) validate(rule *Rule) error {
 	switch _, taken := Lookup(rule.ID); {
 	case !ruleID.MatchString(rule.ID):
-		return fmt.Errorf("custom.rule is %q: write group/kebab-name", rule.ID)
+		return fmt.Errorf("invalid custom.rule %q: use the form group/kebab-name", rule.ID)
 	case taken:
-		return fmt.Errorf("custom.rule is %s, which is a rule of Sluice: choose another name", rule.ID)
-	case slices.ContainsFunc(b.book.rules, func(other Rule) bool { return other.ID == rule.ID }):
-		return fmt.Errorf("there are two rules called %s", rule.ID)
+		return fmt.Errorf("custom.rule %s is a built-in rule: choose another ID", rule.ID)
+	case slices.ContainsFunc(b.set.rules, func(other Rule) bool { return other.ID == rule.ID }):
+		return fmt.Errorf("duplicate rule %s", rule.ID)
 	case len(rule.Subjects) == 0:
-		return errors.New("custom.subjects is missing: it says what the rule judges, as in [broker, controller]")
+		return errors.New("custom.subjects is missing: list what the rule checks, such as [broker, controller]")
 	}
 	for _, subject := range rule.Subjects {
 		if classOf(subject) == nil {
-			return fmt.Errorf("custom.subjects: nothing is called %q; sluice facts shows what there is", subject)
+			return fmt.Errorf("custom.subjects: unknown subject %q; run sluice facts to see the subjects of a manifest", subject)
 		}
 	}
 	if rule.Severity == "" {
@@ -143,8 +142,8 @@ func (b *Bundle) accept(rule *Rule) error {
 	return nil
 }
 
-// librariesFor returns what the code of a rule may use: all other files without what they
-// find, so that each rule is evaluated by itself.
+// librariesFor returns all modules except own, with their findings rules removed so that each rule
+// is evaluated in isolation.
 func librariesFor(all []bundle.ModuleFile, own int) []*ast.Module {
 	var libraries []*ast.Module
 	for i := range all {
@@ -160,10 +159,10 @@ func librariesFor(all []bundle.ModuleFile, own int) []*ast.Module {
 	return libraries
 }
 
-// prepare finds out which facts the rules need.
+// prepare builds a query for each subject and checks that the rules only use existing facts.
 func (b *Bundle) prepare() error {
 	for _, subject := range Subjects() {
-		query := newQuery(subject, b.book)
+		query := newQuery(subject, b.set)
 		for i := range query.rules {
 			if _, err := query.rules[i].compile(); err != nil {
 				return fmt.Errorf("rule %s: %w", query.rules[i].ID, err)
@@ -176,24 +175,23 @@ func (b *Bundle) prepare() error {
 	return nil
 }
 
-// Rules returns the rules of the bundle, in the order of their files.
-func (b *Bundle) Rules() []Rule { return slices.Clone(b.book.rules) }
+// Rules returns the bundle's rules in file order.
+func (b *Bundle) Rules() []Rule { return slices.Clone(b.set.rules) }
 
-// capabilities are what a team's rules may use of Rego.
+// capabilities returns the Rego features that custom rules can use.
 var capabilities = sync.OnceValue(func() *ast.Capabilities {
 	all := ast.CapabilitiesForThisVersion()
 	all.Builtins = slices.DeleteFunc(slices.Clone(all.Builtins), func(f *ast.Builtin) bool { return slices.Contains(unsafeBuiltins, f.Name) })
 	return all
 })
 
-// Use takes the rules of bundles in addition to Sluice's own, in the place of those that
-// were used before.
-func (e *Engine) Use(bundles ...*Bundle) { e.teams.Store(&bundles) }
+// Use replaces the engine's custom bundles. The built-in rules always apply.
+func (e *Engine) Use(bundles ...*Bundle) { e.custom.Store(&bundles) }
 
-// Lookup returns the rule of that ID, of Sluice or of a bundle in use.
+// Lookup returns the built-in or custom rule with the given ID.
 func (e *Engine) Lookup(id string) (Rule, bool) {
 	for _, b := range e.bundles() {
-		for _, rule := range b.book.rules {
+		for _, rule := range b.set.rules {
 			if rule.ID == id {
 				return rule, true
 			}
@@ -203,14 +201,14 @@ func (e *Engine) Lookup(id string) (Rule, bool) {
 }
 
 func (e *Engine) bundles() []*Bundle {
-	if teams := e.teams.Load(); teams != nil {
+	if teams := e.custom.Load(); teams != nil {
 		return *teams
 	}
 	return nil
 }
 
-// judgeTeams applies the rules of the bundles in use.
-func (e *Engine) judgeTeams(ctx context.Context, s facts.Instance) (findings []Finding, err error) {
+// evaluateCustom evaluates the rules of the custom bundles.
+func (e *Engine) evaluateCustom(ctx context.Context, s facts.Instance) (findings []Finding, err error) {
 	var failed []error
 	for _, b := range e.bundles() {
 		if query := b.queries[s.Named()]; query != nil {

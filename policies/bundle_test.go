@@ -153,9 +153,9 @@ func TestTestsOfATeamStartFromCleanFacts(t *testing.T) {
 }
 
 func TestRuleThatTakesTooMuchMemoryIsStoppedAndRests(t *testing.T) {
-	before := mostMemory
-	mostMemory = func() uint64 { return 16 << 20 }
-	t.Cleanup(func() { mostMemory = before })
+	before := maxRuleMemory
+	maxRuleMemory = func() uint64 { return 16 << 20 }
+	t.Cleanup(func() { maxRuleMemory = before })
 	engine := engineOf(t, always, `findings contains {"rule": "ID", "fact": "hold", "message": "found"} if {
 	input.subject == "broker"
 	count(numbers.range(1, 2000000000)) == 1

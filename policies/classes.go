@@ -12,7 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// classes are all classes. What a rule may ask about a subject is the table of its class.
+// classes lists all fact classes. A rule can use the facts in the table of its subject's class.
 var classes = slices.Concat(pods.Classes, objects.Classes)
 
 // Classes returns all classes, processes first.
@@ -36,22 +36,22 @@ func classOf(name facts.Subject) *facts.Class {
 	return &classes[i]
 }
 
-// observe finds what is to be judged of a workload: its processes first.
-func observe(ctx context.Context, w *workload.Workload, around surroundings.Surroundings, missing []facts.Companion) []facts.Instance {
-	return append(pods.Observe(ctx, w, around, missing), objects.CommandsOf(ctx, w, around)...)
+// observe returns the instances to check for a workload, processes first.
+func observe(ctx context.Context, w *workload.Workload, state surroundings.Surroundings, missing []facts.Companion) []facts.Instance {
+	return append(pods.Observe(ctx, w, state, missing), objects.CommandsOf(ctx, w, state)...)
 }
 
-// subjectsOf finds what is to be judged of an object that runs no process. ok is false
-// for one of which there is nothing to judge.
-func subjectsOf(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings, missing []facts.Companion) (all []facts.Instance, ok bool) {
+// subjectsOf returns the instances to check for an object that runs no recognized process. ok is
+// false if there are none.
+func subjectsOf(ctx context.Context, root *document.Node, namespace string, state surroundings.Surroundings, missing []facts.Companion) (all []facts.Instance, ok bool) {
 	home := facts.HomeOf(surroundings.Object{Root: root}, namespace)
-	all = append(objects.Find(ctx, home, around), objects.MissingCompanions(home, missing)...)
-	all = append(all, pods.ObserveResource(ctx, root, namespace, around, missing...)...)
+	all = append(objects.Find(ctx, home, state), objects.MissingCompanions(home, missing)...)
+	all = append(all, pods.ObserveResource(ctx, root, namespace, state, missing...)...)
 	return all, len(all) > 0
 }
 
-// containerOf names the container that a finding is about: that of the subject, or the one
-// in which the fact is written.
+// containerOf returns the name of the container that a finding is about: the subject's own, or else
+// the one that contains the fact.
 func containerOf(s facts.Instance, fact *document.Node) string {
 	if s, ok := s.(interface{ ContainerName() string }); ok {
 		return s.ContainerName()

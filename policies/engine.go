@@ -1,6 +1,6 @@
-// Package policies judges workloads and what surrounds them: Rego rules over facts that
-// Go takes from the manifests. The rules are in rules/, by group, each with its tests
-// beside it; they are plain Rego, for which `opa test policies/rules` works too.
+// Package policies evaluates Rego rules against facts that Go code extracts from manifests and
+// cluster state. The built-in rules and their tests are in rules/, by group. They are plain Rego,
+// so `opa test policies/rules` also works.
 package policies
 
 import (
@@ -21,50 +21,49 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Finding is what a rule says of one fact.
+// Finding is a problem that a rule reported about a fact.
 type Finding struct {
 	// Rule is the rule's ID.
 	Rule     string
 	Severity verdict.Severity
 	Message  string
-	// Advice is what puts this one right; empty where the rule says it for all.
+	// Advice is the fix for this specific finding. It is empty if the rule's general fix applies.
 	Advice string
-	// Container is the one that the finding is about; empty when it is about none, or about
+	// Container is the container that the finding is about. It is empty if there is none, or
 	// several.
 	Container string
-	// Unwaivable says why the rule cannot be waived; empty when it can.
+	// Unwaivable explains why the rule cannot be waived. It is empty if it can be.
 	Unwaivable string
-	// Recent says that the rule is new in this minor version.
+	// Recent is true if the rule is new in this minor version.
 	Recent bool
-	// Object is the object in which the fact is written or missing: the one that was
-	// judged, or one around it, such as the Service of a workload.
+	// Object contains the fact's location. It is the object under review or a related one, such as
+	// a workload's Service.
 	Object verdict.Object
-	// In is that object itself. Its Document is nil for the one that was judged, and for
-	// those of a cluster.
+	// In is the content of Object. Its Document is nil for the object under review and for objects
+	// read from a cluster.
 	In surroundings.Object
-	// Place is where the fact is written, or its nearest ancestor that is there.
+	// Place is the source position of the fact, or of its nearest existing ancestor.
 	Place script.Place
-	// Path is the place of the fact below the object's root, whether it is there or
-	// missing.
+	// Path is the fact's field path within the object, even if the field is unset.
 	Path string
-	// Named is Path with the items of sequences by their names, where they have one.
+	// Named is like Path, but identifies list entries by name where they have one.
 	Named string
-	// Repair puts it right; nil where that is for a person to decide.
+	// Repair is the automatic fix, or nil if there is none.
 	Repair *Repair
 }
 
 // Engine evaluates rules. It is safe for concurrent use.
 type Engine struct {
 	queries map[facts.Subject]func() (*query, error)
-	// teams are the bundles in use beside Sluice's own rules.
-	teams atomic.Pointer[[]*Bundle]
+	// custom holds the bundles that are evaluated in addition to the built-in rules.
+	custom atomic.Pointer[[]*Bundle]
 }
 
-// New returns an engine with the rules that are part of the program. They are read
-// when they are first needed, and each is compiled once it may find something.
+// New returns an engine with the built-in rules. They are loaded on first use, and each is compiled
+// the first time that its guards pass.
 func New() *Engine { return newEngine(builtIn) }
 
-func newEngine(read func() (*book, error)) *Engine {
+func newEngine(read func() (*ruleSet, error)) *Engine {
 	engine := &Engine{queries: make(map[facts.Subject]func() (*query, error))}
 	for _, subject := range Subjects() {
 		engine.queries[subject] = sync.OnceValues(func() (*query, error) {
@@ -78,40 +77,40 @@ func newEngine(read func() (*book, error)) *Engine {
 	return engine
 }
 
-// Judge applies the rules to each process of a workload, and to what belongs to them:
-// parts of the pod, and objects around it, such as its Services. The findings are
-// sorted by rule, object, path and message; what several processes of a pod share is
-// found once. An error says for what there is no judgement; the findings of all else are
-// returned with it. missing are the companions that the workload does not have, as far as
-// somebody has looked for them.
-func (e *Engine) Judge(ctx context.Context, w *workload.Workload, around surroundings.Surroundings, missing ...facts.Companion) ([]Finding, error) {
-	return e.judgeAll(ctx, observe(ctx, w, around, missing))
+// Judge evaluates the rules for each process in a workload, for the other parts of its pod, and for
+// related objects such as its Services. missing lists the workload's missing companion objects, if
+// they were computed.
+//
+// Findings are sorted by rule, object, path and message, and a finding that several processes share
+// is returned once. If some rules fail, Judge returns an error along with the findings of the
+// others.
+func (e *Engine) Judge(ctx context.Context, w *workload.Workload, state surroundings.Surroundings, missing ...facts.Companion) ([]Finding, error) {
+	return e.evaluateAll(ctx, observe(ctx, w, state, missing))
 }
 
-// JudgeObject applies the rules to an object that runs no process, as Judge does.
-// namespace is where the object will be when its metadata does not say. ok is false for
-// an object of which there is nothing to judge.
-func (e *Engine) JudgeObject(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings, missing ...facts.Companion) (findings []Finding, ok bool, err error) {
-	subjects, ok := subjectsOf(ctx, root, namespace, around, missing)
+// JudgeObject is like Judge for an object that runs no recognized process. namespace is used if the
+// object does not set one. ok is false if the object has nothing to check.
+func (e *Engine) JudgeObject(ctx context.Context, root *document.Node, namespace string, state surroundings.Surroundings, missing ...facts.Companion) (findings []Finding, ok bool, err error) {
+	subjects, ok := subjectsOf(ctx, root, namespace, state, missing)
 	if !ok {
 		return nil, false, nil
 	}
-	findings, err = e.judgeAll(ctx, subjects)
+	findings, err = e.evaluateAll(ctx, subjects)
 	return findings, true, err
 }
 
-// JudgeEach applies the rules to what somebody else has found.
+// JudgeEach is like Judge for instances that the caller has collected.
 func (e *Engine) JudgeEach(ctx context.Context, subjects []facts.Instance) ([]Finding, error) {
-	return e.judgeAll(ctx, subjects)
+	return e.evaluateAll(ctx, subjects)
 }
 
-func (e *Engine) judgeAll(ctx context.Context, subjects []facts.Instance) ([]Finding, error) {
+func (e *Engine) evaluateAll(ctx context.Context, subjects []facts.Instance) ([]Finding, error) {
 	var findings []Finding
 	var failed []error
 	for _, s := range subjects {
-		found, err := e.judge(ctx, s)
+		found, err := e.evaluate(ctx, s)
 		if err != nil {
-			failed = append(failed, fmt.Errorf("not all rules for %s were applied: %w", s.Called(), err))
+			failed = append(failed, fmt.Errorf("some rules for %s could not be evaluated: %w", s.Called(), err))
 		}
 		findings = append(findings, found...)
 	}
@@ -119,14 +118,14 @@ func (e *Engine) judgeAll(ctx context.Context, subjects []facts.Instance) ([]Fin
 		return cmp.Or(cmp.Compare(a.Rule, b.Rule), compareObjects(a.Object, b.Object),
 			cmp.Compare(a.Path, b.Path), cmp.Compare(a.Message, b.Message))
 	})
-	return merged(findings), errors.Join(failed...)
+	return deduplicate(findings), errors.Join(failed...)
 }
 
-// merged leaves out what was found already, for another process of the pod. What several
-// containers share is about none of them: a waiver for one does not hide it.
-func merged(sorted []Finding) []Finding {
+// deduplicate merges findings that several processes of a pod share. A merged finding belongs to no
+// container, so a waiver for one container does not suppress it.
+func deduplicate(sorted []Finding) []Finding {
 	all := sorted[:0]
-	var last Finding // as it was found
+	var last Finding // before its Container was cleared
 	for _, finding := range sorted {
 		if len(all) > 0 && isShared(finding, last) {
 			if finding.Container != last.Container {
@@ -139,7 +138,7 @@ func merged(sorted []Finding) []Finding {
 	return all
 }
 
-// isShared reports whether two findings are one, whose message names the container of each.
+// isShared reports whether two findings differ only in their container.
 func isShared(a, b Finding) bool {
 	if a.Container != "" {
 		a.Message = strings.Replace(a.Message, a.Container, b.Container, 1)
@@ -152,16 +151,16 @@ func compareObjects(a, b verdict.Object) int {
 	return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 }
 
-func (e *Engine) judge(ctx context.Context, s facts.Instance) ([]Finding, error) {
+func (e *Engine) evaluate(ctx context.Context, s facts.Instance) ([]Finding, error) {
 	prepared, ok := e.queries[s.Named()]
 	if !ok {
-		return nil, fmt.Errorf("there are no rules for the role %q", s.Named())
+		return nil, fmt.Errorf("no rules exist for the subject %q", s.Named())
 	}
 	query, err := prepared()
 	if err != nil {
 		return nil, err
 	}
 	findings, err := query.evaluate(ctx, s)
-	more, failed := e.judgeTeams(ctx, s)
+	more, failed := e.evaluateCustom(ctx, s)
 	return append(findings, more...), errors.Join(err, failed)
 }

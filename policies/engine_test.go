@@ -29,7 +29,7 @@ func engineOf(t *testing.T, bodies ...string) *Engine {
 			", severity: warning, subjects: [broker]}\n" + strings.ReplaceAll(body, "ID", "mesh/"+name)
 		files["rules/mesh/"+name+".rego"] = &fstest.MapFile{Data: []byte(text)}
 	}
-	return newEngine(func() (*book, error) {
+	return newEngine(func() (*ruleSet, error) {
 		rules, _, err := readBook(fs.FS(files))
 		return rules, err
 	})

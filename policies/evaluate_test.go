@@ -25,7 +25,7 @@ func TestJudge(t *testing.T) {
 	tests := []struct {
 		name     string
 		manifest string
-		around   factstest.World
+		state    factstest.World
 		want     []string
 	}{
 		{"a broker with everything in place", factstest.PodOf(factstest.Held, "containers: ["+factstest.Kafka+"]"), factstest.Modern, nil},
@@ -117,7 +117,7 @@ func TestJudge(t *testing.T) {
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			w, _ := factstest.Recognised(t, test.manifest)
-			findings, err := engine.Judge(t.Context(), w, test.around)
+			findings, err := engine.Judge(t.Context(), w, test.state)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -193,8 +193,8 @@ spec:
 
 func TestAFindingInAnotherObjectIsWrittenThere(t *testing.T) {
 	w, doc := factstest.Recognised(t, factstest.QuorumOf(factstest.Combined))
-	around := factstest.Described(t, factstest.ServiceOf("kafka", "selector: {app: kafka}, ports: [{name: http, port: 9092}]"))
-	findings, err := New().Judge(t.Context(), w, around)
+	state := factstest.Described(t, factstest.ServiceOf("kafka", "selector: {app: kafka}, ports: [{name: http, port: 9092}]"))
+	findings, err := New().Judge(t.Context(), w, state)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,9 +18,9 @@ func TestFactsKeepToTheirDefinitions(t *testing.T) {
 		"injected":  factstest.PodOf("", "containers: ["+factstest.Kafka+", {name: istio-proxy}]"),
 	}
 	for name, manifest := range manifests {
-		for _, around := range []surroundings.Surroundings{factstest.Modern, factstest.Old, factstest.Outside, factstest.Unknown, factstest.Described(t, factstest.Surrounded)} {
+		for _, state := range []surroundings.Surroundings{factstest.Modern, factstest.Old, factstest.Outside, factstest.Unknown, factstest.Described(t, factstest.Surrounded)} {
 			w, doc := factstest.Recognised(t, manifest)
-			for _, sheet := range Facts(t.Context(), w, around) {
+			for _, sheet := range Facts(t.Context(), w, state) {
 				factstest.KeepsToDefinitions(t, classes, name, sheet, doc)
 			}
 		}

@@ -12,12 +12,12 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// finding adds to what a rule says what Go knows: the severity of the rule, and the
-// place of the fact.
-func (q *query) finding(rule *Rule, s facts.Instance, said *ast.Term) (Finding, error) {
-	object, ok := said.Value.(ast.Object)
+// finding converts a rule's result to a Finding, adding the rule's severity and the fact's
+// location.
+func (q *query) finding(rule *Rule, s facts.Instance, raw *ast.Term) (Finding, error) {
+	object, ok := raw.Value.(ast.Object)
 	if !ok {
-		return Finding{}, fmt.Errorf("a finding is an object, not %v", said)
+		return Finding{}, fmt.Errorf("a finding must be an object, got %v", raw)
 	}
 	finding := Finding{Rule: rule.ID}
 	var fact string
@@ -41,7 +41,7 @@ func (q *query) finding(rule *Rule, s facts.Instance, said *ast.Term) (Finding, 
 	})
 	at, err := q.placeOf(s, fact, path)
 	if err != nil {
-		return Finding{}, fmt.Errorf("%v %w", said, err)
+		return Finding{}, fmt.Errorf("%v %w", raw, err)
 	}
 	finding.Severity, finding.Recent = cmp.Or(finding.Severity, rule.Severity), rule.Recent()
 	finding.Unwaivable = rule.Unwaivable
@@ -57,19 +57,19 @@ func (q *query) finding(rule *Rule, s facts.Instance, said *ast.Term) (Finding, 
 	return finding, err
 }
 
-// PlaceOf returns where that is written of which a finding speaks: a fact, or a path in the
-// object, as in ["spec", "containers", 0, "image"].
+// placeOf returns the location that a finding refers to: a fact, or a path in the object such as
+// ["spec", "containers", 0, "image"].
 func (q *query) placeOf(s facts.Instance, fact string, path *ast.Term) (facts.Place, error) {
 	if path == nil {
 		row, ok := q.class.Row(fact)
 		if !ok {
-			return facts.Place{}, errors.New("speaks of a fact that does not exist")
+			return facts.Place{}, errors.New("refers to an unknown fact")
 		}
 		return row.At(s), nil
 	}
 	steps, ok := path.Value.(*ast.Array)
 	if !ok {
-		return facts.Place{}, errors.New("has a path that is no array")
+		return facts.Place{}, errors.New("has a path that is not an array")
 	}
 	node := s.Within().Root
 	for i := range steps.Len() {
@@ -87,7 +87,7 @@ func (q *query) placeOf(s facts.Instance, fact string, path *ast.Term) (facts.Pl
 	return facts.At(node), nil
 }
 
-// missingBelow is the place of keys that a node does not have.
+// missingBelow returns the place of the remaining steps, which do not exist under node.
 func missingBelow(node *document.Node, steps *ast.Array, from int) facts.Place {
 	at := facts.At(node)
 	for i := from; i < steps.Len(); i++ {

@@ -2,24 +2,23 @@ package policies
 
 import "github.com/open-policy-agent/opa/v1/ast"
 
-// guard is what must hold for a rule to find anything: the comparisons of facts with
-// constants in its body. Where no guard of a rule lets a subject pass, it is not
-// evaluated; that is the common case, and costs next to nothing.
+// guard is a precondition of a rule: the comparisons of facts with constants in one of its bodies.
+// If no guard passes, the rule is not evaluated, which makes the common case nearly free.
 type guard []comparison
 
-// comparison compares the fact of that index with a bool, an int or a string.
+// comparison compares the fact at an index with a bool, an int or a string.
 type comparison struct {
 	fact  int
 	value any
 	equal bool
 }
 
-// guardsOf returns the guards of a rule. A fact that the subject does not have decides nothing.
+// guardsOf returns a rule's guards. Conditions on facts that the subject lacks are dropped.
 func (q *query) guardsOf(rule outline) (guards []guard) {
 	for _, conditions := range rule.Guards {
 		var g guard
 		for _, c := range conditions {
-			if number, isNumber := c.Value.(float64); isNumber { // as JSON has it
+			if number, isNumber := c.Value.(float64); isNumber { // JSON decodes numbers as float64
 				c.Value = int(number)
 			}
 			if at := q.index(c.Fact); at >= 0 {
@@ -31,8 +30,8 @@ func (q *query) guardsOf(rule outline) (guards []guard) {
 	return guards
 }
 
-// lets reports whether a rule may find something of a subject.
-func (g guard) lets(seen *observed) bool {
+// passes reports whether all comparisons hold for a subject.
+func (g guard) passes(seen *factValues) bool {
 	for i := range g {
 		if c := &g[i]; (seen.value(c.fact) == c.value) != c.equal {
 			return false
@@ -41,8 +40,8 @@ func (g guard) lets(seen *observed) bool {
 	return true
 }
 
-// compared takes `input.FACT op CONSTANT` apart; fact is empty, or constant nil, where
-// the expression is not of that form.
+// compared splits an expression of the form `input.FACT op CONSTANT`. For any other form, fact is
+// empty or constant is nil.
 func compared(expr *ast.Expr) (fact string, constant ast.Value) {
 	if !expr.IsCall() || len(expr.Operands()) != 2 {
 		return "", nil

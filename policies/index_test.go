@@ -42,12 +42,12 @@ func TestTheIndexIsThatOfTheRules(t *testing.T) {
 }
 
 // readBook reads rules/GROUP/NAME.rego; their tests stay aside.
-func readBook(files fs.FS) (*book, []*ast.Module, error) {
+func readBook(files fs.FS) (*ruleSet, []*ast.Module, error) {
 	names, err := fs.Glob(files, "rules/*/*.rego")
 	if err != nil {
 		return nil, nil, err
 	}
-	read := &book{}
+	read := &ruleSet{}
 	var modules []*ast.Module
 	for _, name := range names {
 		if strings.HasSuffix(name, "_test.rego") {
@@ -61,7 +61,7 @@ func readBook(files fs.FS) (*book, []*ast.Module, error) {
 		if err != nil {
 			return nil, nil, fmt.Errorf("rule %s: %w", name, err)
 		}
-		read.add(rule, outlineOf(module), func() (*program, error) { return compile(module, shared{}) })
+		read.add(rule, outlineOf(module), func() (*program, error) { return compile(module, compileOptions{}) })
 		modules = append(modules, module)
 	}
 	return read, modules, nil

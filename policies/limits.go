@@ -13,61 +13,60 @@ import (
 	"github.com/open-policy-agent/opa/v1/topdown"
 )
 
-// The bounds of one evaluation, which takes some microseconds and kilobytes: they are there
-// for rules that loop or grow. The API server waits two seconds for all rules together.
+// Limits for one evaluation, to stop rules that loop or allocate without bound. A normal evaluation
+// takes microseconds and kilobytes, and the API server allows two seconds for all rules.
 const (
 	evaluationLimit = time.Second
 	memoryLimit     = 256 << 20
-	// pauseTime is how long a rule that was stopped is not tried again.
+	// pauseTime is how long a rule is skipped after it was stopped.
 	pauseTime = time.Minute
-	// lookAgain is how often a running evaluation is looked at.
-	lookAgain = 50 * time.Millisecond
+	// checkInterval is how often a running evaluation is checked.
+	checkInterval = 50 * time.Millisecond
 )
 
-// errMemory stops a rule.
-var errMemory = errors.New("it took too much memory")
+// errMemory reports that a rule exceeded the memory limit.
+var errMemory = errors.New("evaluation exceeded the memory limit")
 
-// watch cancels an evaluation that goes beyond its bounds.
-type watch struct {
+// watchdog cancels an evaluation that exceeds its limits.
+type watchdog struct {
 	cancel topdown.Cancel
-	// looks is how often the evaluation may be found running. It is counted, rather than
-	// timed by the clock on the wall, because a busy machine stands still now and then: then
-	// nobody looks either.
-	looks int
-	every time.Duration
+	// checksLeft is the number of checks until the timeout. Counting checks instead of wall-clock
+	// time avoids false timeouts when a busy machine stalls the whole process.
+	checksLeft int
+	every      time.Duration
 
-	mu    sync.Mutex // for all below
-	timer *time.Timer
-	heap  uint64
-	why   error
-	ended bool
+	mu      sync.Mutex // guards the fields below
+	timer   *time.Timer
+	heap    uint64
+	reason  error
+	stopped bool
 }
 
-func newWatch(cancel topdown.Cancel, limit time.Duration) *watch {
-	w := &watch{cancel: cancel, every: min(lookAgain, limit)}
-	w.looks = int(limit / w.every)
+func newWatchdog(cancel topdown.Cancel, limit time.Duration) *watchdog {
+	w := &watchdog{cancel: cancel, every: min(checkInterval, limit)}
+	w.checksLeft = int(limit / w.every)
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.timer = time.AfterFunc(w.every, w.look)
+	w.timer = time.AfterFunc(w.every, w.check)
 	return w
 }
 
-func (w *watch) look() {
+func (w *watchdog) check() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.ended {
+	if w.stopped {
 		return
 	}
 	heap := liveHeap()
 	if w.heap == 0 {
 		w.heap = heap
 	}
-	w.looks--
+	w.checksLeft--
 	switch {
-	case heap > w.heap+mostMemory():
-		w.why = errMemory
-	case w.looks <= 0:
-		w.why = errTime
+	case heap > w.heap+maxRuleMemory():
+		w.reason = errMemory
+	case w.checksLeft <= 0:
+		w.reason = errTime
 	default:
 		w.timer.Reset(w.every)
 		return
@@ -75,19 +74,19 @@ func (w *watch) look() {
 	w.cancel.Cancel()
 }
 
-// errTime stops a rule.
-var errTime = errors.New("it does not end")
+// errTime reports that a rule exceeded the time limit.
+var errTime = errors.New("evaluation timed out")
 
-// end stops looking. The error says why the evaluation was cancelled, if it was.
-func (w *watch) end() error {
+// stop ends the checks. It returns why the evaluation was canceled, or nil.
+func (w *watchdog) stop() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.ended = true
+	w.stopped = true
 	w.timer.Stop()
-	return w.why
+	return w.reason
 }
 
-// liveHeap returns how much memory was in use when garbage was last collected, in bytes.
+// liveHeap returns the live heap size in bytes as of the last garbage collection.
 func liveHeap() uint64 {
 	sample := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(sample)
@@ -97,33 +96,32 @@ func liveHeap() uint64 {
 	return sample[0].Value.Uint64()
 }
 
-// mostMemory is how much a rule may take, in bytes: a quarter of what the process may have,
-// if somebody has bounded that.
-var mostMemory = sync.OnceValue(func() uint64 {
+// maxRuleMemory returns the memory limit for a rule in bytes: memoryLimit, or a quarter of the
+// process's limit if that is lower.
+var maxRuleMemory = sync.OnceValue(func() uint64 {
 	if most := debug.SetMemoryLimit(-1); most < math.MaxInt64 {
 		return min(memoryLimit, uint64(max(most, 0))/4)
 	}
 	return memoryLimit
 })
 
-// pause keeps a rule that was stopped from being tried again at once: every object would
-// wait for it.
+// pause suspends a rule after it was stopped, so that it does not delay every object.
 type pause struct {
-	until atomic.Int64
-	why   atomic.Pointer[error]
+	until  atomic.Int64
+	reason atomic.Pointer[error]
 }
 
 func (p *pause) begin(why error) error {
-	why = fmt.Errorf("%w, and is not tried again for %v", why, pauseTime)
-	p.why.Store(&why)
+	why = fmt.Errorf("%w; the rule is skipped for %v", why, pauseTime)
+	p.reason.Store(&why)
 	p.until.Store(time.Now().Add(pauseTime).UnixNano())
 	return why
 }
 
-// holds returns why the rule is not to be tried; nil when it is.
-func (p *pause) holds() error {
+// active returns why the rule is paused, or nil if it is not.
+func (p *pause) active() error {
 	if until := p.until.Load(); until == 0 || time.Now().UnixNano() > until {
 		return nil
 	}
-	return *p.why.Load()
+	return *p.reason.Load()
 }

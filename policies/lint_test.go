@@ -163,11 +163,11 @@ func (l *linter) finding(rule *ast.Rule) {
 }
 
 // fix checks what is known of a fix before the rule finds anything.
-func (l *linter) fix(rule *ast.Rule, said *ast.Term) {
-	if said == nil {
+func (l *linter) fix(rule *ast.Rule, raw *ast.Term) {
+	if raw == nil {
 		return
 	}
-	object, ok := said.Value.(ast.Object)
+	object, ok := raw.Value.(ast.Object)
 	if !ok {
 		l.complain(rule.Location, "a fix must be an object literal")
 		return

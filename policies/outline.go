@@ -10,11 +10,11 @@ import (
 	"github.com/open-policy-agent/opa/v1/ast"
 )
 
-// outline is what is known of the code of a rule without reading it.
+// outline is the part of a rule's code that is needed before compiling it.
 type outline struct {
-	// Facts are those to which it refers as input.NAME.
+	// Facts are the facts that the rule reads as input.NAME.
 	Facts []string `json:"facts"`
-	// Guards are, for each thing that it may find, the comparisons which must hold.
+	// Guards lists, for each rule body, the comparisons that must hold.
 	Guards [][]condition `json:"guards"`
 }
 
@@ -25,7 +25,7 @@ type condition struct {
 	Equal bool   `json:"equal,omitempty"`
 }
 
-// entry is a rule in the index: its page, and its outline.
+// entry is a rule's metadata and outline in the index.
 type entry struct {
 	Rule
 	Title       string `json:"title"`
@@ -34,20 +34,20 @@ type entry struct {
 	outline
 }
 
-// index has the entries of all rules that are part of the program, so that only the code of those is read which
-// may find something. make generate writes it.
+// index holds an entry for each built-in rule, so that a rule is only parsed once its guards pass.
+// make generate writes it.
 //
 //go:embed index.json
 var index []byte
 
-// builtIn are the rules that are part of the program, read once, when they are first asked for: most commands
-// never do.
-var builtIn = sync.OnceValues(func() (*book, error) {
+// builtIn returns the built-in rules. They are loaded on first use, because most commands do not
+// need them.
+var builtIn = sync.OnceValues(func() (*ruleSet, error) {
 	var entries []entry
 	if err := json.Unmarshal(index, &entries); err != nil {
-		return nil, fmt.Errorf("the index of rules: %w", err)
+		return nil, fmt.Errorf("parsing the rule index: %w", err)
 	}
-	read := &book{}
+	read := &ruleSet{}
 	for _, one := range entries {
 		rule := one.Rule
 		rule.Group, rule.Title, rule.Description, rule.Mechanical = path.Dir(rule.ID), one.Title, one.Description, one.Mechanical
@@ -61,13 +61,13 @@ var builtIn = sync.OnceValues(func() (*book, error) {
 			if err != nil {
 				return nil, err
 			}
-			return compile(module, shared{})
+			return compile(module, compileOptions{})
 		})
 	}
 	return read, nil
 })
 
-// outlineOf reads the code of a rule.
+// outlineOf extracts the outline of a rule's module.
 func outlineOf(module *ast.Module) outline {
 	o := outline{Facts: factsOf(module), Guards: [][]condition{}}
 	for _, rule := range module.Rules {
@@ -78,14 +78,14 @@ func outlineOf(module *ast.Module) outline {
 			}
 		}
 		if rule.Default || rule.Else != nil {
-			guard = []condition{} // it may say something when the body does not hold
+			guard = []condition{} // the rule can produce a value even if its body is false
 		}
 		o.Guards = append(o.Guards, guard)
 	}
 	return o
 }
 
-// conditionOf reads `input.FACT == CONSTANT` and `input.FACT != CONSTANT`.
+// conditionOf parses `input.FACT == CONSTANT` and `input.FACT != CONSTANT`.
 func conditionOf(expr *ast.Expr) (c condition, ok bool) {
 	fact, constant := compared(expr)
 	if c.Fact = fact; fact == "" || expr.Negated || len(expr.With) > 0 {

@@ -17,62 +17,61 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 )
 
-// query is the rules for one subject.
+// query holds the rules for one subject.
 type query struct {
 	class *facts.Class
-	// facts are those to which one of the rules refers.
+	// facts are the facts that at least one of the rules reads.
 	facts []*facts.Row
-	rules []applied
-	// spare are those who have looked at a subject, and may look at another one.
-	spare sync.Pool
+	rules []boundRule
+	// pool holds factValues for reuse.
+	pool sync.Pool
 }
 
-// applied is a rule as it is applied to one subject. Each is evaluated by itself, over the
-// facts to which it refers: so that one that fails or does not end takes no other along, and
-// only what may find something costs anything.
-type applied struct {
+// boundRule is a rule prepared for one subject. Each rule is evaluated separately with only the
+// facts that it reads, so a rule that fails or hangs does not affect others, and rules whose guards
+// fail cost nothing.
+type boundRule struct {
 	Rule
-	// guards tell when the rule need not be evaluated.
+	// guards determine whether the rule needs to be evaluated.
 	guards []guard
-	// facts are the places of its facts among those of the query; object says that it looks
-	// at the whole object, too.
+	// facts are indexes into query.facts. object is true if the rule also reads input.object.
 	facts  []int
 	object bool
-	// resources says that it judges what operators' resources say of their pods, too.
+	// resources is true if the rule also applies to pods described by an operator's resource.
 	resources bool
-	// compile prepares the evaluation, once.
+	// compile compiles the rule on its first call.
 	compile func() (*program, error)
-	// limit bounds one evaluation, and paused says when one went beyond the bounds.
+	// limit is the timeout for one evaluation, and paused records that a limit was exceeded.
 	limit  time.Duration
 	paused *pause
-	// answers is nil for a rule that may see more than facts.
-	answers *answers
+	// cache is nil for rules that can read more than facts.
+	cache *resultCache
 }
 
-// program is what evaluates a rule.
+// program is a compiled rule.
 type program struct {
 	body        ast.Body
 	compiler    *ast.Compiler
 	compiled    ast.QueryCompiler
 	store       storage.Store
-	transaction storage.Transaction // never closed, as nothing is ever written
+	transaction storage.Transaction // read-only, so it is never closed
 }
 
-// findingVariable is bound to one finding after the other.
+// findingVariable is the query variable that is bound to each finding.
 const findingVariable = ast.Var("finding")
 
-func newQuery(subject facts.Subject, rules *book) *query {
+func newQuery(subject facts.Subject, rules *ruleSet) *query {
 	q := &query{class: classOf(subject)}
 	for i, rule := range rules.rules {
 		if !slices.Contains(rule.Subjects, subject) {
 			continue
 		}
-		one := applied{Rule: rule, compile: rules.programs[i], limit: evaluationLimit, paused: &pause{}}
-		err := q.need(&one, rules.outlines[i].Facts)
+		one := boundRule{Rule: rule, compile: rules.programs[i], limit: evaluationLimit, paused: &pause{}}
+		err := q.addFacts(&one, rules.outlines[i].Facts)
 		if rules.libraries != nil {
-			q.needKnown(&one, rules.libraries[i])
+			q.addLibraryFacts(&one, rules.libraries[i])
 		} else if !one.object {
-			one.answers = &answers{}
+			one.cache = &resultCache{}
 		}
 		if err != nil {
 			one.guards, one.compile = []guard{nil}, func() (*program, error) { return nil, err }
@@ -85,16 +84,16 @@ func newQuery(subject facts.Subject, rules *book) *query {
 	return q
 }
 
-// shared is what a rule may use beside its own code.
-type shared struct {
+// compileOptions holds what a rule can use besides its own module.
+type compileOptions struct {
 	libraries []*ast.Module
 	data      map[string]any
-	// capabilities are the functions that there are; nil for all.
+	// capabilities restricts the available built-ins; nil allows all.
 	capabilities *ast.Capabilities
 }
 
-// compile prepares the evaluation of one rule.
-func compile(module *ast.Module, with shared) (*program, error) {
+// compile compiles one rule.
+func compile(module *ast.Module, with compileOptions) (*program, error) {
 	p := &program{compiler: ast.NewCompiler()}
 	if with.capabilities != nil {
 		p.compiler = p.compiler.WithCapabilities(with.capabilities)
@@ -122,8 +121,8 @@ func compile(module *ast.Module, with shared) (*program, error) {
 	return p, err
 }
 
-// need notes which facts a rule is given.
-func (q *query) need(rule *applied, names []string) error {
+// addFacts records the facts that a rule reads. It returns an error for an unknown fact.
+func (q *query) addFacts(rule *boundRule, names []string) error {
 	for _, name := range names {
 		if name == wholeObject {
 			rule.object = true
@@ -133,7 +132,7 @@ func (q *query) need(rule *applied, names []string) error {
 		if at < 0 {
 			row, ok := q.class.Row(name)
 			if !ok {
-				return fmt.Errorf("there is no fact called %q", name)
+				return fmt.Errorf("unknown fact %q", name)
 			}
 			at, q.facts = len(q.facts), append(q.facts, row)
 		}
@@ -144,29 +143,29 @@ func (q *query) need(rule *applied, names []string) error {
 	return nil
 }
 
-// needKnown notes the facts of the subject to which the libraries of a rule refer. They may
-// refer to those of others, which are undefined here.
-func (q *query) needKnown(rule *applied, libraries []*ast.Module) {
+// addLibraryFacts records the subject's facts that a rule's libraries read. Libraries may also read
+// facts of other subjects, which stay undefined.
+func (q *query) addLibraryFacts(rule *boundRule, libraries []*ast.Module) {
 	for _, library := range libraries {
 		names := slices.DeleteFunc(factsOf(library), func(name string) bool {
 			_, known := q.class.Row(name)
 			return !known && name != wholeObject
 		})
-		// None of these is unknown.
-		_ = q.need(rule, names)
+		// Unknown facts were filtered out above.
+		_ = q.addFacts(rule, names)
 	}
 }
 
-// wholeObject is the name by which rules see the object that a subject is, or is a part of:
-// input.object. It is made only for those that refer to it.
+// wholeObject is the input key for the object that is or contains the subject. It is only built for
+// rules that read it.
 const wholeObject = "object"
 
-// index returns the place of a fact among those of the query, or -1.
+// index returns the index of a fact in q.facts, or -1.
 func (q *query) index(name string) int {
 	return slices.IndexFunc(q.facts, func(known *facts.Row) bool { return known.Name == name })
 }
 
-// factsOf lists the facts that a rule refers to as input.NAME.
+// factsOf returns the facts that a module reads as input.NAME.
 func factsOf(module *ast.Module) []string {
 	var names []string
 	ast.WalkRefs(module, func(ref ast.Ref) bool {
@@ -180,11 +179,11 @@ func factsOf(module *ast.Module) []string {
 	return names
 }
 
-// evaluate returns what the rules find of a subject. An error names each rule that could not
-// be applied; the findings of all others are returned with it.
+// evaluate returns the findings for a subject. If some rules fail, it returns an error that names
+// each of them, along with the findings of the others.
 func (q *query) evaluate(ctx context.Context, s facts.Instance) (findings []Finding, err error) {
-	seen := q.begin(s)
-	defer q.end(seen)
+	seen := q.acquire(s)
+	defer q.release(seen)
 	described := facts.IsDescribed(s)
 	var failed []error
 	for i := range q.rules {
@@ -192,7 +191,7 @@ func (q *query) evaluate(ctx context.Context, s facts.Instance) (findings []Find
 		if described && !rule.resources {
 			continue
 		}
-		if !slices.ContainsFunc(rule.guards, func(g guard) bool { return g.lets(seen) }) {
+		if !slices.ContainsFunc(rule.guards, func(g guard) bool { return g.passes(seen) }) {
 			continue
 		}
 		found, err := q.apply(ctx, rule, seen)
@@ -208,9 +207,9 @@ func (q *query) evaluate(ctx context.Context, s facts.Instance) (findings []Find
 	return findings, errors.Join(failed...)
 }
 
-// apply evaluates one rule, unless it was stopped a moment ago.
-func (q *query) apply(ctx context.Context, rule *applied, seen *observed) ([]Finding, error) {
-	if why := rule.paused.holds(); why != nil {
+// apply evaluates one rule unless it is paused.
+func (q *query) apply(ctx context.Context, rule *boundRule, seen *factValues) ([]Finding, error) {
+	if why := rule.paused.active(); why != nil {
 		return nil, why
 	}
 	program, err := rule.compile()
@@ -219,7 +218,7 @@ func (q *query) apply(ctx context.Context, rule *applied, seen *observed) ([]Fin
 	}
 	findings, err := q.run(ctx, rule, program, seen)
 	if errors.Is(err, errMemory) {
-		// Somebody else may have taken it.
+		// Retry once, because another goroutine may have caused the heap growth.
 		findings, err = q.run(ctx, rule, program, seen)
 	}
 	if errors.Is(err, errMemory) || errors.Is(err, errTime) {
@@ -228,30 +227,30 @@ func (q *query) apply(ctx context.Context, rule *applied, seen *observed) ([]Fin
 	return findings, err
 }
 
-func (q *query) run(ctx context.Context, rule *applied, program *program, seen *observed) ([]Finding, error) {
-	if rule.answers == nil {
-		found, err := q.ask(ctx, rule, program, seen)
+func (q *query) run(ctx context.Context, rule *boundRule, program *program, seen *factValues) ([]Finding, error) {
+	if rule.cache == nil {
+		found, err := q.eval(ctx, rule, program, seen)
 		return q.findings(rule, seen, found, err)
 	}
-	facts := seen.sum(rule)
-	found, known := rule.answers.of(facts)
+	facts := seen.cacheKey(rule)
+	found, known := rule.cache.get(facts)
 	if known {
 		return q.findings(rule, seen, found, nil)
 	}
-	found, err := q.ask(ctx, rule, program, seen)
+	found, err := q.eval(ctx, rule, program, seen)
 	if err == nil {
-		rule.answers.keep(facts, found)
+		rule.cache.put(facts, found)
 	}
 	return q.findings(rule, seen, found, err)
 }
 
-// findings makes them of what a rule has said.
-func (q *query) findings(rule *applied, seen *observed, said []*ast.Term, failed error) ([]Finding, error) {
+// findings converts a rule's results to findings.
+func (q *query) findings(rule *boundRule, seen *factValues, raw []*ast.Term, failed error) ([]Finding, error) {
 	if failed != nil {
 		return nil, failed
 	}
 	var findings []Finding
-	for _, one := range said {
+	for _, one := range raw {
 		finding, err := q.finding(&rule.Rule, seen.subject, one)
 		if err != nil {
 			return nil, err
@@ -261,11 +260,11 @@ func (q *query) findings(rule *applied, seen *observed, said []*ast.Term, failed
 	return findings, nil
 }
 
-// ask evaluates a rule, and returns what it says.
-func (q *query) ask(ctx context.Context, rule *applied, program *program, seen *observed) (said []*ast.Term, err error) {
+// eval runs a rule in OPA and returns its results.
+func (q *query) eval(ctx context.Context, rule *boundRule, program *program, seen *factValues) (raw []*ast.Term, err error) {
 	cancel := topdown.NewCancel()
-	input := seen.object(rule)
-	watch := newWatch(cancel, rule.limit)
+	input := seen.input(rule)
+	watch := newWatchdog(cancel, rule.limit)
 	if ctx.Done() != nil {
 		defer context.AfterFunc(ctx, cancel.Cancel)()
 	}
@@ -278,11 +277,11 @@ func (q *query) ask(ctx context.Context, rule *applied, program *program, seen *
 		WithMetrics(metrics.NoOp()).
 		WithCancel(cancel).
 		Iter(ctx, func(result topdown.QueryResult) error {
-			said = append(said, result[findingVariable])
+			raw = append(raw, result[findingVariable])
 			return nil
 		})
-	if why := watch.end(); why != nil && topdown.IsCancel(err) {
+	if why := watch.stop(); why != nil && topdown.IsCancel(err) {
 		return nil, why
 	}
-	return said, err
+	return raw, err
 }

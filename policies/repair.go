@@ -16,26 +16,24 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Repair is how that is put right which a rule finds, where it takes no thought. A rule
-// declares it as the "fix" of its finding: an object with one or two of the verbs below,
-// and with "fact" where it is about another fact than the finding. That a companion is
-// missing is set to false by writing it.
+// Repair is the automatic fix for a finding. A rule declares it in the finding's "fix" key, as an
+// object with "set", or with "add" and/or "remove". An optional "fact" targets a different fact
+// than the finding's. Setting a lacks_ fact to false writes the missing companion object.
 type Repair struct {
 	at facts.Place
-	// in is the document in which the fact is written; nil for the one that was judged.
+	// in is the document that contains the fact, or nil for the document under review.
 	in *document.Document
-	// set gives the fact a value; null takes it away.
+	// set is the fact's new value; null removes it.
 	set *document.Node
-	// add puts an entry into the list that the fact is, remove takes one out of it, and both
-	// together put one in the place of the other.
+	// add appends an entry to a list and remove deletes one. Together they replace an entry.
 	add, remove *document.Node
 }
 
-// repair reads the fix of a finding.
-func (q *query) repair(s facts.Instance, at facts.Place, said *ast.Term) (*Repair, error) {
-	object, ok := said.Value.(ast.Object)
+// repair parses the "fix" of a finding. It returns nil if the fact already has the value to set.
+func (q *query) repair(s facts.Instance, at facts.Place, raw *ast.Term) (*Repair, error) {
+	object, ok := raw.Value.(ast.Object)
 	if !ok {
-		return nil, fmt.Errorf("a fix is an object, not %v", said)
+		return nil, fmt.Errorf("a fix must be an object, got %v", raw)
 	}
 	r, fact := &Repair{at: at}, ""
 	verbs := map[string]**document.Node{"set": &r.set, "add": &r.add, "remove": &r.remove}
@@ -47,7 +45,7 @@ func (q *query) repair(s facts.Instance, at facts.Place, said *ast.Term) (*Repai
 		}
 		verb, ok := verbs[name]
 		if !ok {
-			return fmt.Errorf("a fix has no %v", key)
+			return fmt.Errorf("unknown key %v in a fix", key)
 		}
 		var err error
 		*verb, err = nodeOf(value)
@@ -57,14 +55,14 @@ func (q *query) repair(s facts.Instance, at facts.Place, said *ast.Term) (*Repai
 		return nil, err
 	}
 	if (r.set == nil) == (r.add == nil && r.remove == nil) {
-		return nil, fmt.Errorf("a fix says either set, or add and remove, not %v", said)
+		return nil, fmt.Errorf("a fix must have either set, or add and/or remove, got %v", raw)
 	}
 	if fact != "" {
 		if r.at, err = q.placeOf(s, fact, nil); err != nil {
-			return nil, fmt.Errorf("%v %w", said, err)
+			return nil, fmt.Errorf("%v %w", raw, err)
 		}
 		if row, _ := q.class.Row(fact); r.set != nil && termOf(row.Value(s)).Equal(object.Get(ast.StringTerm("set"))) {
-			return nil, nil // it is so already
+			return nil, nil // nothing to change
 		}
 	}
 	if missing := r.at.Companion; missing != nil {
@@ -75,7 +73,7 @@ func (q *query) repair(s facts.Instance, at facts.Place, said *ast.Term) (*Repai
 	return r, nil
 }
 
-// nodeOf makes a node of a value of Rego's.
+// nodeOf converts a Rego value to a document node.
 func nodeOf(term *ast.Term) (*document.Node, error) {
 	switch value := term.Value.(type) {
 	case ast.String:
@@ -98,26 +96,26 @@ func nodeOf(term *ast.Term) (*document.Node, error) {
 	return node.Clone(), nil
 }
 
-// Why a fix is not made.
+// Reasons why a fix cannot be applied automatically.
 var (
-	errUnwritten  = errors.New("it is written nowhere in the file: add it by hand")
-	errNoVariable = errors.New("no variable of the container says it alone: set it by hand")
-	errOtherValue = errors.New("the value is written in another way than it is read: change it by hand")
-	errNothing    = errors.New("nothing would be left of the list: change it by hand")
+	errUnwritten  = errors.New("the setting is not in this file; add it manually")
+	errNoVariable = errors.New("the setting has no dedicated environment variable; set it manually")
+	errOtherValue = errors.New("the text in the file differs from the effective value; change it manually")
+	errEmptyList  = errors.New("the list would be empty; change it manually")
 )
 
-// In returns the document in which the fact is written, given the one that was judged; nil
-// for what came from a cluster.
-func (r *Repair) In(judged *document.Document) *document.Document { return cmp.Or(r.in, judged) }
+// In returns the document that the fix edits, which is reviewed unless the fact is in another one.
+// It returns nil if neither is backed by a file.
+func (r *Repair) In(reviewed *document.Document) *document.Document { return cmp.Or(r.in, reviewed) }
 
-// Edits returns how the bytes of that document change. An error says why that has to be
-// done by hand.
+// Edits returns the byte edits that apply the fix to doc. An error explains why the fix must be
+// made manually.
 func (r *Repair) Edits(doc *document.Document) ([]document.Edit, error) {
 	if missing := r.at.Companion; missing != nil {
 		return document.Append(doc, missing.Text)
 	}
 	if text := r.at.Written.Text; text != nil {
-		return nil, fmt.Errorf("it is written in %s: change it there", text)
+		return nil, fmt.Errorf("the setting is in %s; change it there", text)
 	}
 	doc, err := doc.Pristine(r.at.Node)
 	if err != nil {
@@ -137,7 +135,7 @@ func (r *Repair) Edits(doc *document.Document) ([]document.Edit, error) {
 	return edits, err
 }
 
-// apply changes the tree.
+// apply makes the change in the document tree.
 func (r *Repair) apply(e *document.Editor, node *document.Node) error {
 	if missing := r.at.Missing; len(missing) > 0 {
 		value := r.set
@@ -147,7 +145,7 @@ func (r *Repair) apply(e *document.Editor, node *document.Node) error {
 		if value == nil || value.Kind == document.Null {
 			return errUnwritten
 		}
-		if node.Kind == document.Null { // a key without a value, as templates of charts leave them
+		if node.Kind == document.Null { // chart templates often leave a key without a value
 			e.Replace(node, document.NewMapping())
 		}
 		last := len(missing) - 1
@@ -163,11 +161,11 @@ func (r *Repair) apply(e *document.Editor, node *document.Node) error {
 	case r.set == nil && node.Kind == document.Sequence:
 		return r.changeList(e, node)
 	case node.Kind == document.Mapping || node.Kind == document.Sequence:
-		return errUnwritten // this is what is nearest to it
+		return errUnwritten // node is only the nearest ancestor
 	case r.set == nil:
 		return r.changeText(e, node)
 	case r.set.Kind == document.Null:
-		takeOut(e, node)
+		removeAndPrune(e, node)
 		return nil
 	case r.at.Written.Node != nil && r.at.Written.Offset >= 0:
 		return rewrite(e, node, r.at.Written, r.at.Value, r.set.Text())
@@ -177,8 +175,8 @@ func (r *Repair) apply(e *document.Editor, node *document.Node) error {
 	}
 }
 
-// setProperty gives a process a property that nobody has set, by a variable that its image
-// reads. container is that of the file, which may say less than the one that was judged.
+// setProperty sets an unset property through a variable that the image reads. container is the node
+// in the original file, which lacks any changes that mutators made.
 func (r *Repair) setProperty(e *document.Editor, container *document.Node) error {
 	route := r.at.Process.Route(r.at.Unset, r.set.Text())
 	entry := document.EnvEntry(container, route.Env)
@@ -187,12 +185,12 @@ func (r *Repair) setProperty(e *document.Editor, container *document.Node) error
 		from = route.From.String()
 	}
 	switch {
-	case route.Instead != "": // which names the file and its ConfigMap
+	case route.Instead != "": // the text names the file and its ConfigMap
 		return errors.New(route.Instead)
 	case route.Kind != workload.RouteEnv && route.Kind != workload.RouteEnvList:
 		return errNoVariable
 	case from != "":
-		return fmt.Errorf("%s takes its value from %s: make it %s there", route.Env, from, route.Value)
+		return fmt.Errorf("%s comes from %s; set it to %s there", route.Env, from, route.Value)
 	case entry.Get("valueFrom") != nil:
 		return errNoVariable
 	}
@@ -200,8 +198,8 @@ func (r *Repair) setProperty(e *document.Editor, container *document.Node) error
 	return nil
 }
 
-// takeOut removes a node, and with it what would be left empty around it.
-func takeOut(e *document.Editor, node *document.Node) {
+// removeAndPrune removes a node and any ancestors that would be left empty.
+func removeAndPrune(e *document.Editor, node *document.Node) {
 	for holder := node.Parent(); len(holder.Children) == 1 && holder.Parent() != nil; holder = holder.Parent() {
 		node = holder
 	}
@@ -220,20 +218,20 @@ func (r *Repair) changeList(e *document.Editor, list *document.Node) error {
 		if r.add != nil {
 			e.Replace(item, r.add)
 		} else {
-			takeOut(e, item)
+			removeAndPrune(e, item)
 		}
 		return nil
 	}
 	return errOtherValue
 }
 
-// changeText changes a list that is a text with commas or semicolons between the entries.
+// changeText edits a comma- or semicolon-separated list in a string.
 func (r *Repair) changeText(e *document.Editor, node *document.Node) error {
 	if r.add != nil && r.remove != nil {
 		return rewrite(e, node, r.at.Written, r.remove.Text(), r.add.Text())
 	}
 	text, entry := node.Text(), r.remove.Text()
-	start := bounded(text, max(r.at.Written.Offset, 0), entry)
+	start := indexToken(text, max(r.at.Written.Offset, 0), entry)
 	if start < 0 {
 		return errOtherValue
 	}
@@ -244,16 +242,16 @@ func (r *Repair) changeText(e *document.Editor, node *document.Node) error {
 	case start > 0 && strings.IndexByte(",;", text[start-1]) >= 0:
 		start--
 	default:
-		return errNothing
+		return errEmptyList
 	}
 	e.Replace(node, document.NewString(text[:start]+text[end:]))
 	return nil
 }
 
-// rewrite puts another value in the place of one that stands within a text.
+// rewrite replaces a value inside a string.
 func rewrite(e *document.Editor, node *document.Node, at script.Place, old, value string) error {
 	text := node.Text()
-	start := bounded(text, max(at.Offset, 0), old)
+	start := indexToken(text, max(at.Offset, 0), old)
 	if start < 0 {
 		return errOtherValue
 	}
@@ -261,9 +259,9 @@ func rewrite(e *document.Editor, node *document.Node, at script.Place, old, valu
 	return nil
 }
 
-// bounded returns where a value stands in the line of a text that begins at from, with
-// nothing that belongs to it around it; -1 if it does not.
-func bounded(text string, from int, value string) int {
+// indexToken returns the offset of value as a whole token in the line of text that starts at from,
+// or -1.
+func indexToken(text string, from int, value string) int {
 	line, _, _ := strings.Cut(text[min(from, len(text)):], "\n")
 	for at := 0; value != ""; at++ {
 		next := strings.Index(line[at:], value)
@@ -279,7 +277,7 @@ func bounded(text string, from int, value string) int {
 	return -1
 }
 
-// Creates returns the object that the fix writes anew, or nil.
+// Creates returns the object that the fix adds, or nil.
 func (r *Repair) Creates() *verdict.Object {
 	if r.at.Companion == nil {
 		return nil

@@ -8,41 +8,41 @@ import (
 	"github.com/open-policy-agent/opa/v1/ast"
 )
 
-// answers remembers what a rule found of certain facts. Rules see nothing else, and the pods of one workload
-// have the same facts, as have many objects of a large run.
-type answers struct {
-	mutex sync.RWMutex
-	by    map[string][]*ast.Term
+// resultCache memoizes a rule's findings, keyed by the facts that it reads. The pods of one
+// workload have the same facts, as do many objects in a large run. It is safe for concurrent use.
+type resultCache struct {
+	mutex   sync.RWMutex
+	entries map[string][]*ast.Term
 }
 
-// maxAnswers bounds those of one rule. Beyond it all are forgotten. Those about longer facts than so many bytes are
-// not kept: a pod may have a megabyte in one variable.
+// The cache is cleared when it has maxCachedResults entries. Keys longer than maxCacheKey bytes are
+// not stored, because a single variable can hold a megabyte.
 const (
-	maxAnswers = 32
-	longFacts  = 4 << 10
+	maxCachedResults = 32
+	maxCacheKey      = 4 << 10
 )
 
-func (a *answers) of(facts []byte) (found []*ast.Term, known bool) {
+func (a *resultCache) get(facts []byte) (found []*ast.Term, known bool) {
 	a.mutex.RLock()
 	defer a.mutex.RUnlock()
-	found, known = a.by[string(facts)]
+	found, known = a.entries[string(facts)]
 	return found, known
 }
 
-func (a *answers) keep(facts []byte, found []*ast.Term) {
-	if len(facts) > longFacts {
+func (a *resultCache) put(facts []byte, found []*ast.Term) {
+	if len(facts) > maxCacheKey {
 		return
 	}
 	a.mutex.Lock()
 	defer a.mutex.Unlock()
-	if a.by == nil || len(a.by) == maxAnswers {
-		a.by = map[string][]*ast.Term{}
+	if a.entries == nil || len(a.entries) == maxCachedResults {
+		a.entries = map[string][]*ast.Term{}
 	}
-	a.by[string(facts)] = found
+	a.entries[string(facts)] = found
 }
 
-// sum writes the facts of a rule so that different ones differ.
-func (o *observed) sum(rule *applied) []byte {
+// cacheKey encodes the values of a rule's facts unambiguously.
+func (o *factValues) cacheKey(rule *boundRule) []byte {
 	sum := make([]byte, 0, 256)
 	for _, at := range rule.facts {
 		text := ""

@@ -17,82 +17,79 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// Rule is the page of a rule, for people. It is written as OPA metadata above the
-// rule itself.
+// Rule is a rule's metadata and documentation, from the OPA METADATA block in its file.
 type Rule struct {
-	// ID is group/kebab-name, which is also where the rule is, below rules/.
+	// ID has the form group/kebab-name, which is also the rule's path under rules/.
 	ID string `json:"rule"`
 	// Group is the part of ID before the slash.
 	Group string `json:"-"`
-	// Title is one line without a full stop.
+	// Title is a single line without a trailing period.
 	Title string `json:"-"`
-	// Description says what is wrong.
+	// Description explains the problem.
 	Description string `json:"-"`
-	// Severity is that of a finding that does not say otherwise.
+	// Severity is the default severity of the rule's findings.
 	Severity verdict.Severity `json:"severity"`
-	// Subjects are what the rule judges: roles of processes, or others that know the
-	// same facts.
+	// Subjects are what the rule checks. All of them must have the facts that it reads.
 	Subjects []facts.Subject `json:"subjects"`
-	// Symptom is what one sees in a log, a line each.
+	// Symptom holds example log lines, one per line.
 	Symptom string `json:"symptom"`
-	// Signs are the parts of Symptom by which a line of a log tells the rule, each
-	// within one line; "..." stands for any text. What healthy servers write, too, is
-	// none. A rule may have no sign.
+	// Signs are fragments of Symptom lines that identify the problem in a log, where "..." matches
+	// any text. Lines that healthy servers also log are not signs, so Signs can be empty.
 	Signs []string `json:"signs"`
-	// Cause says how that comes about, and when a finding has another severity.
+	// Cause explains how the problem arises, and when a finding has a different severity.
 	Cause string `json:"cause"`
-	// Fix says what to write instead.
+	// Fix explains how to resolve the problem.
 	Fix string `json:"fix"`
-	// Since is the minor version of Sluice that brought the rule, as in "0.2"; empty for
-	// the first one.
+	// Since is the minor version of Sluice that added the rule, such as "0.2". It is empty for the
+	// first release.
 	Since string `json:"since,omitempty"`
-	// Unwaivable says why nobody can waive the rule; empty for one that can be.
+	// Unwaivable explains why the rule cannot be waived. It is empty if it can be.
 	Unwaivable string `json:"unwaivable,omitempty"`
-	// Versions says which versions of what are concerned.
+	// Versions describes the affected versions.
 	Versions string `json:"versions"`
-	// Secret says that what it finds is a secret, so that no report shows the line.
+	// Secret is true if findings point at a secret, so reports must not show the source line.
 	Secret bool `json:"secret"`
-	// Mechanical says that a finding of the rule may have a fix that check --fix writes.
+	// Mechanical is true if some findings have an automatic fix for check --fix.
 	Mechanical bool `json:"-"`
-	// Source is the address of where one can read on.
+	// Source is a URL for further reading.
 	Source string `json:"source"`
 }
 
-// Release is the minor version of Sluice whose rules these are.
+// Release is the minor version of Sluice that these rules belong to.
 const Release = "0.1"
 
-// IsOfRelease reports whether a version of Sluice, as in 0.1.3 or v0.1.3, is of this minor one.
+// IsOfRelease reports whether a Sluice version, such as 0.1.3 or v0.1.3, belongs to Release.
 func IsOfRelease(version string) bool {
 	return strings.HasPrefix(strings.TrimPrefix(version, "v"), Release+".")
 }
 
-// Recent reports whether the rule came with this minor version. It is only recorded until
-// the next one, unless somebody asks for more by its name: an upgrade refuses nothing that
-// was fine before it.
+// Recent reports whether the rule was added in this minor version. Until the next one, such a rule
+// is audit-only unless it is configured by ID, so that an upgrade does not deny objects that were
+// accepted before.
 func (r *Rule) Recent() bool { return r.Since == Release }
 
 // Rules returns all rules, sorted by ID.
-func Rules() []Rule { return slices.Clone(shipped()) }
+func Rules() []Rule { return slices.Clone(builtInRules()) }
 
-func shipped() []Rule {
-	book, err := builtIn()
+func builtInRules() []Rule {
+	set, err := builtIn()
 	if err != nil {
-		// The rules are part of the program, and a test reads them.
+		// The rules are embedded and covered by a test.
 		panic(err)
 	}
-	return book.rules
+	return set.rules
 }
 
 // Names returns the IDs of all rules, sorted.
 func Names() []string {
 	var names []string
-	for _, rule := range shipped() {
+	for _, rule := range builtInRules() {
 		names = append(names, rule.ID)
 	}
 	return names
 }
 
-// NamesWith returns the IDs of all rules, with those of bundles.
+// NamesWith returns the IDs of the built-in rules, followed by those of bundles.
 func NamesWith(bundles []*Bundle) []string {
 	names := Names()
 	for _, bundle := range bundles {
@@ -103,9 +100,9 @@ func NamesWith(bundles []*Bundle) []string {
 	return names
 }
 
-// Lookup returns the rule of that ID.
+// Lookup returns the built-in rule with the given ID.
 func Lookup(id string) (Rule, bool) {
-	rules := shipped()
+	rules := builtInRules()
 	at, found := slices.BinarySearchFunc(rules, id, func(rule Rule, id string) int { return strings.Compare(rule.ID, id) })
 	if !found {
 		return Rule{}, false
@@ -116,24 +113,24 @@ func Lookup(id string) (Rule, bool) {
 //go:embed rules/*/*.rego
 var ruleFiles embed.FS
 
-// book is a set of rules with the code of each, in the same order.
-type book struct {
+// ruleSet holds rules and their code in parallel slices.
+type ruleSet struct {
 	rules    []Rule
 	outlines []outline
-	// programs compile each when it is first evaluated.
+	// programs compile each rule on first use.
 	programs []func() (*program, error)
-	// libraries are the code that a rule uses beside its own; nil where no rule has any.
+	// libraries are the additional modules for each rule. It is nil for the built-in rules.
 	libraries [][]*ast.Module
 }
 
-func (b *book) add(rule Rule, code outline, compiled func() (*program, error)) {
+func (b *ruleSet) add(rule Rule, code outline, compiled func() (*program, error)) {
 	b.rules, b.outlines, b.programs = append(b.rules, rule), append(b.outlines, code), append(b.programs, sync.OnceValues(compiled))
 }
 
-// ruleOf reads the page of a rule.
+// ruleOf parses a rule's METADATA.
 func ruleOf(module *ast.Module) (Rule, error) {
 	if len(module.Annotations) != 1 {
-		return Rule{}, errors.New("there must be one METADATA block, above the first rule of the file")
+		return Rule{}, errors.New("the file must have exactly one METADATA block, above its first rule")
 	}
 	annotations := module.Annotations[0]
 	custom, err := json.Marshal(annotations.Custom)
@@ -144,7 +141,7 @@ func ruleOf(module *ast.Module) (Rule, error) {
 	decoder.DisallowUnknownFields()
 	var rule Rule
 	if err := decoder.Decode(&rule); err != nil {
-		return Rule{}, fmt.Errorf("the custom part of METADATA: %w", err)
+		return Rule{}, fmt.Errorf("METADATA custom: %w", err)
 	}
 	rule.Group = path.Dir(rule.ID)
 	rule.Title = annotations.Title
@@ -158,7 +155,7 @@ func ruleOf(module *ast.Module) (Rule, error) {
 	return rule, nil
 }
 
-// hasFix reports whether what a rule finds has a fix.
+// hasFix reports whether a rule's finding has a "fix" key.
 func hasFix(rule *ast.Rule) bool {
 	if rule.Head.Key == nil {
 		return false

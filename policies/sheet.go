@@ -9,21 +9,20 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Facts returns what rules can know of a workload: of its processes, and of what
-// belongs to them. missing are as for Judge.
-func Facts(ctx context.Context, w *workload.Workload, around surroundings.Surroundings, missing ...facts.Companion) []facts.Sheet {
-	return sheets(observe(ctx, w, around, missing))
+// Facts returns the rule input for a workload's processes and related objects. See Engine.Judge for
+// missing.
+func Facts(ctx context.Context, w *workload.Workload, state surroundings.Surroundings, missing ...facts.Companion) []facts.Sheet {
+	return sheets(observe(ctx, w, state, missing))
 }
 
-// ObjectFacts returns what rules can know of an object that runs no process. namespace
-// is where it will be when its metadata does not say. There is nothing for a kind that is
-// not judged.
-func ObjectFacts(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings, missing ...facts.Companion) []facts.Sheet {
-	all, _ := subjectsOf(ctx, root, namespace, around, missing)
+// ObjectFacts returns the rule input for an object that runs no recognized process. namespace is
+// used if the object does not set one. The result is empty for unsupported kinds.
+func ObjectFacts(ctx context.Context, root *document.Node, namespace string, state surroundings.Surroundings, missing ...facts.Companion) []facts.Sheet {
+	all, _ := subjectsOf(ctx, root, namespace, state, missing)
 	return sheets(all)
 }
 
-// FactsOf returns what rules can know of what somebody else has found.
+// FactsOf returns the rule input for instances that the caller has collected.
 func FactsOf(subjects []facts.Instance) []facts.Sheet { return sheets(subjects) }
 
 func sheets(subjects []facts.Instance) []facts.Sheet {

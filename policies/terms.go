@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 )
 
-// termOf is the value of a fact as rules see it.
+// termOf converts a fact's value to a Rego term. It panics on an unsupported type.
 func termOf(value any) *ast.Term {
 	switch value := value.(type) {
 	case bool:
@@ -20,46 +20,46 @@ func termOf(value any) *ast.Term {
 	case string:
 		return ast.StringTerm(value)
 	default:
-		panic(fmt.Sprintf("a fact is a %T", value))
+		panic(fmt.Sprintf("unsupported fact type %T", value))
 	}
 }
 
-// observed are the facts of one subject, each taken once, when it is first asked for.
-type observed struct {
+// factValues lazily computes and caches the facts of one subject.
+type factValues struct {
 	query   *query
 	subject facts.Instance
 	values  []any
-	// whole is the object that holds the subject, once a rule looks at it.
+	// whole is the containing object, built when a rule first reads it.
 	whole *ast.Term
 }
 
-// begin looks at a subject, with the list of values of one that was looked at before: it has room for all facts, and
-// most are never asked for.
-func (q *query) begin(s facts.Instance) *observed {
-	seen, ok := q.spare.Get().(*observed)
+// acquire returns a factValues for s. They are pooled, because each has a slot for every fact and
+// most slots stay unused.
+func (q *query) acquire(s facts.Instance) *factValues {
+	seen, ok := q.pool.Get().(*factValues)
 	if !ok {
-		seen = &observed{query: q, values: make([]any, len(q.facts))}
+		seen = &factValues{query: q, values: make([]any, len(q.facts))}
 	}
 	seen.subject = s
 	return seen
 }
 
-// end leaves the list to the next subject.
-func (q *query) end(seen *observed) {
+// release returns values to the pool.
+func (q *query) release(seen *factValues) {
 	clear(seen.values)
 	seen.subject, seen.whole = nil, nil
-	q.spare.Put(seen)
+	q.pool.Put(seen)
 }
 
-func (o *observed) value(i int) any {
+func (o *factValues) value(i int) any {
 	if o.values[i] == nil {
 		o.values[i] = o.query.facts[i].Value(o.subject)
 	}
 	return o.values[i]
 }
 
-// object returns those of a rule as it sees them.
-func (o *observed) object(rule *applied) *ast.Term {
+// input builds the Rego input for a rule.
+func (o *factValues) input(rule *boundRule) *ast.Term {
 	terms := make([][2]*ast.Term, 0, len(rule.facts)+1)
 	for _, at := range rule.facts {
 		terms = append(terms, [2]*ast.Term{ast.StringTerm(o.query.facts[at].Name), termOf(o.value(at))})
@@ -73,7 +73,7 @@ func (o *observed) object(rule *applied) *ast.Term {
 	return ast.ObjectTerm(terms...)
 }
 
-// treeOf is a tree as rules see it.
+// treeOf converts a document tree to a Rego term.
 func treeOf(n *document.Node) *ast.Term {
 	switch n.Kind {
 	case document.Mapping:

@@ -16,31 +16,31 @@ import (
 	"github.com/open-policy-agent/opa/v1/tester"
 )
 
-// cleanFacts are the facts with which no rule finds fault: what Rego tests start from.
+// cleanFacts holds facts that trigger no rule. Rego tests use them as a starting point.
 //
 //go:embed rules/clean_test.rego
 var cleanFacts embed.FS
 
-// TestReport is what came of the Rego tests of some rules.
+// TestReport is the result of running Rego tests.
 type TestReport struct {
-	// Passed counts the tests that passed.
+	// Passed is the number of tests that passed.
 	Passed int `json:"passed"`
-	// Failed are those that did not, each with its place and what it said.
+	// Failed lists the tests that failed.
 	Failed []FailedTest `json:"failed"`
-	// Coverage is the share of the lines of the rules that a test reaches, in percent.
+	// Coverage is the percentage of rule lines that the tests cover.
 	Coverage float64 `json:"coverage"`
-	// Uncovered are the places of all others, as in "host-port.rego:12".
+	// Uncovered lists the remaining lines, such as "host-port.rego:12".
 	Uncovered []string `json:"uncovered"`
 }
 
-// FailedTest is a Rego test that did not pass.
+// FailedTest is the name, location and output of a failed Rego test.
 type FailedTest struct {
 	Name string `json:"name"`
 	At   string `json:"at"`
 	Said string `json:"said"`
 }
 
-// TestOwn runs the Rego tests of Sluice's own rules.
+// TestOwn runs the Rego tests of the built-in rules.
 func TestOwn(ctx context.Context) (*TestReport, error) {
 	modules := make(map[string]*ast.Module)
 	names, err := fs.Glob(ruleFiles, "rules/*/*.rego")
@@ -55,8 +55,8 @@ func TestOwn(ctx context.Context) (*TestReport, error) {
 	return test(ctx, modules, nil)
 }
 
-// Test runs the Rego tests of a directory or bundle: the rules whose names begin with test_.
-// They may start from data.sluice.clean, as those of Sluice's own rules do.
+// Test runs the Rego tests (rules named test_*) in a directory or bundle. Like the built-in tests,
+// they can import data.sluice.clean.
 func Test(ctx context.Context, path string) (*TestReport, error) {
 	files, err := readFiles(path, func(string) bool { return false })
 	if err != nil {
@@ -112,7 +112,7 @@ func test(ctx context.Context, modules map[string]*ast.Module, data map[string]a
 	return report, nil
 }
 
-// cover adds what the tests reached of the rules.
+// cover adds the coverage of the non-test modules to the report.
 func (r *TestReport) cover(modules map[string]*ast.Module, coverage *cover.Cover) {
 	reached := coverage.Report(modules)
 	covered, all := 0, 0
@@ -122,7 +122,7 @@ func (r *TestReport) cover(modules map[string]*ast.Module, coverage *cover.Cover
 		}
 		file := reached.Files[name]
 		if file == nil {
-			continue // nothing in it can be reached
+			continue // the module has no coverable lines
 		}
 		covered, all = covered+file.CoveredLines, all+file.CoveredLines+file.NotCoveredLines
 		for _, lines := range file.NotCovered {

@@ -1,5 +1,5 @@
-// Package waivers says which findings somebody takes responsibility for: of which rule, in
-// which container, why, and until when. A waiver that is not whole hides nothing.
+// Package waivers parses waivers, which suppress a rule's findings until an expiry date and must
+// give a reason. An invalid waiver suppresses nothing.
 package waivers
 
 import (
@@ -11,54 +11,54 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
-// Annotation holds the waivers of an object or of its pod, as a list in YAML.
+// Annotation holds the waivers of an object or its pod template, as a YAML list.
 const Annotation = "sluice.dev/waive"
 
-// The bounds of what is read.
+// Input limits.
 const (
-	// MaxCount bounds the waivers of one list.
+	// MaxCount is the maximum number of waivers in one list.
 	MaxCount = 64
-	// MaxReason bounds a reason, in bytes: it is shown in one line.
+	// MaxReason is the maximum length of a reason in bytes. Reasons are displayed on one line.
 	MaxReason = 500
-	// maxText bounds an annotation, in bytes.
+	// maxText is the maximum length of the annotation in bytes.
 	maxText = 32 << 10
 )
 
-// The forms of the fields that have one.
+// Regular expressions for the Rule and Expires fields.
 const (
 	RulePattern    = `^[a-z0-9]+(-[a-z0-9]+)*/[a-z0-9]+(-[a-z0-9]+)*$`
 	ExpiresPattern = `^[0-9]{4}-[0-9]{2}-[0-9]{2}$`
 )
 
-// Waiver hides the findings of one rule.
+// Waiver suppresses the findings of one rule.
 type Waiver struct {
-	// Rule is the ID of the rule, as mesh/host-port.
+	// Rule is the rule ID, such as mesh/host-port.
 	Rule string `json:"rule"`
-	// Container is the one that is meant; empty stands for all, and for what belongs to none.
+	// Container limits the waiver to one container. If empty, it covers all findings, including
+	// those that belong to no container.
 	Container string `json:"container,omitempty"`
-	// Namespace and Name are those of the objects that are meant; empty stands for all. Only
-	// waivers of the settings have them. The name of a controller stands for what it makes,
-	// too.
+	// Namespace and Name limit the waiver to matching objects; empty matches all. They are only
+	// allowed in the settings. A controller's name also matches the objects that it creates.
 	Namespace string `json:"namespace,omitempty"`
 	Name      string `json:"name,omitempty"`
-	// Reason says why that is right, for whoever reads it later.
+	// Reason is the justification for the waiver.
 	Reason string `json:"reason"`
-	// Expires is the last day, as in 2027-01-31, by the clock of UTC.
+	// Expires is the last valid day in UTC, such as 2027-01-31.
 	Expires string `json:"expires"`
 }
 
-// Expired reports whether the last day is over.
+// Expired reports whether the last valid day has passed. An invalid date counts as expired.
 func (w *Waiver) Expired(now time.Time) bool {
 	last, err := time.Parse(time.DateOnly, w.Expires)
 	return err != nil || !now.UTC().Before(last.AddDate(0, 0, 1))
 }
 
-// Covers reports whether what a rule finds in a container is meant, expired or not.
+// Covers reports whether the waiver matches a rule and container, regardless of expiry.
 func (w *Waiver) Covers(rule, container string) bool {
 	return w.Rule == rule && (w.Container == "" || w.Container == container)
 }
 
-// Error says where in the list something is wrong. Line and Column count from 1.
+// Error is a problem at a position in a waiver list. Line and Column are 1-based.
 type Error struct {
 	Line, Column int
 	Err          error
@@ -66,14 +66,14 @@ type Error struct {
 
 func (e *Error) Error() string { return e.Err.Error() }
 
-// Unwrap returns what is wrong without the place.
+// Unwrap returns the underlying error, without the position.
 func (e *Error) Unwrap() error { return e.Err }
 
-// Parse reads the value of an Annotation. What is wrong is an Error each; the other items
-// of the list count.
+// Parse parses the value of Annotation. It returns the valid waivers and one Error per problem.
+// known reports whether a rule exists.
 func Parse(text string, known func(rule string) bool) ([]Waiver, []*Error) {
 	if len(text) > maxText {
-		return nil, []*Error{{1, 1, fmt.Errorf("it may have %d bytes at most", maxText)}}
+		return nil, []*Error{{1, 1, fmt.Errorf("the annotation must not exceed %d bytes", maxText)}}
 	}
 	var documents []yaml.Node
 	if err := yaml.Load([]byte(text), &documents, yaml.WithAllDocuments()); err != nil {
@@ -88,32 +88,32 @@ func Parse(text string, known func(rule string) bool) ([]Waiver, []*Error) {
 	return Read(documents[0].Content[0], false, known)
 }
 
-var errNoList = errors.New("it is a list, as in [{rule: mesh/host-port, container: kafka, reason: …, expires: 2027-01-31}]")
+var errNoList = errors.New("expected a list, such as [{rule: mesh/host-port, container: kafka, reason: …, expires: 2027-01-31}]")
 
-// Read reads a list of waivers. inSettings says that they may name a namespace and a name;
-// known, which rules there are.
+// Read is like Parse for an already parsed list. If inSettings is true, the keys namespace and name
+// are also allowed.
 func Read(list *yaml.Node, inSettings bool, known func(rule string) bool) ([]Waiver, []*Error) {
 	if list.Kind != yaml.SequenceNode {
 		return nil, []*Error{{list.Line, list.Column, errNoList}}
 	}
 	if len(list.Content) > MaxCount {
-		return nil, []*Error{{list.Line, list.Column, fmt.Errorf("%d waivers are too many: there may be %d", len(list.Content), MaxCount)}}
+		return nil, []*Error{{list.Line, list.Column, fmt.Errorf("too many waivers: found %d, the maximum is %d", len(list.Content), MaxCount)}}
 	}
-	var read []Waiver
-	var wrong []*Error
+	var valid []Waiver
+	var errs []*Error
 	for _, item := range list.Content {
 		waiver, problems := readOne(item, inSettings, known)
 		if len(problems) == 0 {
-			read = append(read, waiver)
+			valid = append(valid, waiver)
 		}
-		wrong = append(wrong, problems...)
+		errs = append(errs, problems...)
 	}
-	return read, wrong
+	return valid, errs
 }
 
-func readOne(item *yaml.Node, inSettings bool, known func(rule string) bool) (w Waiver, wrong []*Error) {
+func readOne(item *yaml.Node, inSettings bool, known func(rule string) bool) (w Waiver, errs []*Error) {
 	fail := func(at *yaml.Node, format string, arguments ...any) {
-		wrong = append(wrong, &Error{at.Line, at.Column, fmt.Errorf(format, arguments...)})
+		errs = append(errs, &Error{at.Line, at.Column, fmt.Errorf(format, arguments...)})
 	}
 	fields := map[string]*string{"rule": &w.Rule, "container": &w.Container, "reason": &w.Reason, "expires": &w.Expires}
 	keys := "rule, container, reason and expires"
@@ -122,8 +122,8 @@ func readOne(item *yaml.Node, inSettings bool, known func(rule string) bool) (w 
 		keys = "rule, container, namespace, name, reason and expires"
 	}
 	if item.Kind != yaml.MappingNode {
-		fail(item, "a waiver is a mapping of %s", keys)
-		return w, wrong
+		fail(item, "a waiver must be a mapping with the keys %s", keys)
+		return w, errs
 	}
 	places := map[string]*yaml.Node{}
 	for i := 0; i+1 < len(item.Content); i += 2 {
@@ -131,12 +131,12 @@ func readOne(item *yaml.Node, inSettings bool, known func(rule string) bool) (w 
 		into, ok := fields[key.Value]
 		switch {
 		case !ok || key.Kind != yaml.ScalarNode:
-			fail(key, "unknown key %q: a waiver has %s", key.Value, keys)
+			fail(key, "unknown key %q: valid keys are %s", key.Value, keys)
 		case places[key.Value] != nil:
-			fail(key, "%s stands here a second time", key.Value)
-		// An unquoted date is a timestamp to some readers of YAML.
+			fail(key, "duplicate key %s", key.Value)
+		// Accept any non-null scalar, because YAML may tag an unquoted date as a timestamp.
 		case value.Kind != yaml.ScalarNode || value.Tag == "!!null" || strings.TrimSpace(value.Value) == "":
-			fail(value, "%s needs a text", key.Value)
+			fail(value, "%s must be a non-empty string", key.Value)
 			places[key.Value] = value
 		default:
 			*into, places[key.Value] = strings.TrimSpace(value.Value), value
@@ -144,25 +144,25 @@ func readOne(item *yaml.Node, inSettings bool, known func(rule string) bool) (w 
 	}
 	for _, key := range []string{"rule", "reason", "expires"} {
 		if places[key] == nil {
-			fail(item, "%s is missing: a waiver says which rule, why, and until when", key)
+			fail(item, "%s is missing: a waiver requires rule, reason and expires", key)
 		}
 	}
 	if w.Rule != "" && !known(w.Rule) {
-		fail(places["rule"], "there is no rule called %q; groups cannot be waived", clip(w.Rule))
+		fail(places["rule"], "unknown rule %q; rule groups cannot be waived", truncate(w.Rule))
 	}
 	if len(w.Reason) > MaxReason {
-		fail(places["reason"], "the reason may have %d bytes at most", MaxReason)
+		fail(places["reason"], "the reason must not exceed %d bytes", MaxReason)
 	}
 	if w.Expires != "" {
 		if _, err := time.Parse(time.DateOnly, w.Expires); err != nil {
-			fail(places["expires"], "%q is no day: write it as 2027-01-31", clip(w.Expires))
+			fail(places["expires"], "invalid date %q: use YYYY-MM-DD, such as 2027-01-31", truncate(w.Expires))
 		}
 	}
-	return w, wrong
+	return w, errs
 }
 
-// clip bounds text that goes into messages.
-func clip(text string) string {
+// truncate shortens user input for use in error messages.
+func truncate(text string) string {
 	const most = 64
 	if len(text) <= most {
 		return text

@@ -19,10 +19,10 @@ func known(rule string) bool { return rule == "mesh/host-port" }
 
 func TestAWholeWaiverIsRead(t *testing.T) {
 	for _, text := range []string{whole, `[{"rule": "mesh/host-port", "container": "kafka", "reason": "the old clients, until they have moved", "expires": "2027-01-31"}]`} {
-		read, wrong := waivers.Parse(text, known)
+		read, errs := waivers.Parse(text, known)
 		want := waivers.Waiver{Rule: "mesh/host-port", Container: "kafka", Reason: "the old clients, until they have moved", Expires: "2027-01-31"}
-		if len(wrong) > 0 || len(read) != 1 || read[0] != want {
-			t.Errorf("%+v, %v", read, wrong)
+		if len(errs) > 0 || len(read) != 1 || read[0] != want {
+			t.Errorf("%+v, %v", read, errs)
 		}
 	}
 }
@@ -51,11 +51,11 @@ func TestWhatIsNotWholeIsNoWaiver(t *testing.T) {
 		{"a huge text", whole, strings.Repeat("#", 1<<20), "1:1: it may have 32768 bytes at most"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			read, wrong := waivers.Parse(strings.Replace(whole, test.from, test.to, 1), known)
-			if len(read) > 0 || len(wrong) == 0 {
+			read, errs := waivers.Parse(strings.Replace(whole, test.from, test.to, 1), known)
+			if len(read) > 0 || len(errs) == 0 {
 				t.Fatalf("read as %+v", read)
 			}
-			if got := fmt.Sprintf("%d:%d: %v", wrong[0].Line, wrong[0].Column, wrong[0]); !strings.Contains(got, test.want) {
+			if got := fmt.Sprintf("%d:%d: %v", errs[0].Line, errs[0].Column, errs[0]); !strings.Contains(got, test.want) {
 				t.Errorf("got %s", got)
 			}
 		})
@@ -63,9 +63,9 @@ func TestWhatIsNotWholeIsNoWaiver(t *testing.T) {
 }
 
 func TestOneMistakeLeavesTheOtherWaivers(t *testing.T) {
-	read, wrong := waivers.Parse(whole+"- rule: mesh/host-port\n", known)
-	if len(read) != 1 || len(wrong) != 2 {
-		t.Errorf("%+v, %v", read, wrong)
+	read, errs := waivers.Parse(whole+"- rule: mesh/host-port\n", known)
+	if len(read) != 1 || len(errs) != 2 {
+		t.Errorf("%+v, %v", read, errs)
 	}
 }
 

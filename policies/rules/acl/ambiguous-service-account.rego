@@ -1,10 +1,10 @@
 package sluice.acl
 
 # METADATA
-# title: One Kafka user stands for two service accounts
+# title: A Kafka principal matches two service accounts
 # description: |
-#   The user's name is a namespace and a service account with a dash between them. Both may
-#   have dashes themselves, and here two namespaces fit.
+#   The principal has the form NAMESPACE-ACCOUNT. Both parts can contain dashes, and this name
+#   can be split to match two different namespaces.
 # custom:
 #   rule: acl/ambiguous-service-account
 #   severity: warning
@@ -14,18 +14,18 @@ package sluice.acl
 #   signs:
 #     - 'kafkausers.kafka.banzaicloud.io "..." already exists'
 #   cause: |
-#     team-a-billing is the account billing of namespace team-a, and also the account
-#     a-billing of namespace team. Brokers log both as User:team-a-billing. Whoever may create
-#     a service account in one of the namespaces can get the rights of the other one's.
+#     team-a-billing can mean service account billing in namespace team-a, or a-billing in
+#     namespace team. Brokers log both as User:team-a-billing. Anyone who can create a service
+#     account in one namespace can gain the permissions granted to the other.
 #   fix: |
-#     Use the SPIFFE ID of the account, spiffe://cluster.local/ns/team-a/sa/billing. With
-#     Sluice's plug-in that is the user's name.
-#   versions: All versions of Kafka with users of that form.
+#     Use the service account's SPIFFE ID, such as spiffe://cluster.local/ns/team-a/sa/billing.
+#     Sluice's plugin uses it as the principal name.
+#   versions: All Kafka versions, with principals of this form.
 #   source: https://github.com/banzaicloud/koperator/issues/334
 findings contains {
 	"rule": "acl/ambiguous-service-account",
 	"fact": "principal",
-	"message": sprintf("%s may be either of two service accounts: %s", [input.principal, input.ambiguous_account]),
+	"message": sprintf("%s matches two service accounts: %s", [input.principal, input.ambiguous_account]),
 } if {
 	input.principal_kind == "named"
 	input.ambiguous_account != ""

@@ -8,11 +8,11 @@ ambiguous(facts) := {finding |
 	finding.rule == "acl/ambiguous-service-account"
 }
 
-test_a_name_of_two_is_found if {
+test_ambiguous_service_account_reports_two_matches if {
 	some finding in ambiguous({"principal": "User:team-a-billing", "ambiguous_account": "team/a-billing and team-a/billing"})
 	endswith(finding.message, "team/a-billing and team-a/billing")
 }
 
-test_a_clear_name_is_fine if {
+test_ambiguous_service_account_ignores_unique_name if {
 	count(ambiguous({})) == 0
 }

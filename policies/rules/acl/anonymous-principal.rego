@@ -1,10 +1,11 @@
 package sluice.acl
 
 # METADATA
-# title: An ACL gives User:ANONYMOUS a right
+# title: An ACL grants access to User:ANONYMOUS
 # description: |
-#   Kafka calls every client that does not log in User:ANONYMOUS. Behind istio-proxy that is
-#   everybody on a plaintext listener, whichever service account the mesh has proved.
+#   Kafka treats every unauthenticated client as User:ANONYMOUS. Behind istio-proxy, that
+#   includes all clients of a plaintext listener, regardless of the service account that the
+#   mesh verified.
 # custom:
 #   rule: acl/anonymous-principal
 #   severity: warning
@@ -16,20 +17,20 @@ package sluice.acl
 #     - 'principal=User:ANONYMOUS, host=..., permissionType=ALLOW'
 #     - 'is ALLOW based on acl = User:ANONYMOUS has ALLOW permission'
 #   cause: |
-#     One client could not log in, and got the right in this way. Now all others have it, too.
-#     Kafka writes this line only with kafka.authorizer.logger at DEBUG.
+#     The ACL was typically added for one client that could not authenticate, but it applies to
+#     all of them. Kafka logs the symptom only when kafka.authorizer.logger is set to DEBUG.
 #   fix: |
-#     Let clients log in, and give the right to a user: annotate the brokers' pods with
-#     sluice.dev/principal-builder: enforce, which gives Kafka the identity of the mesh, or
-#     use TLS with client certificates, or SASL.
-#   versions: |
-#     All versions of Kafka. The first line is StandardAuthorizer's (KRaft), the second one is
-#     AclAuthorizer's (ZooKeeper, up to Kafka 3.9).
+#     Authenticate clients and grant the permission to a named principal. Use mesh identity
+#     (annotate the broker pods with sluice.dev/principal-builder: enforce), TLS client
+#     certificates, or SASL.
+#   versions: >-
+#     All Kafka versions. The first log line is from StandardAuthorizer (KRaft), the second from
+#     AclAuthorizer (ZooKeeper, up to Kafka 3.9).
 #   source: https://kafka.apache.org/documentation/#security_authz_primitives
 findings contains {
 	"rule": "acl/anonymous-principal",
 	"fact": "principal",
-	"message": sprintf("every client that does not log in gets this right on %s %s", [input.resource, input.resource_name]),
+	"message": sprintf("this ACL grants every unauthenticated client access to %s %s", [input.resource, input.resource_name]),
 } if {
 	input.principal_kind == "anonymous"
 	input.permission == "allow"

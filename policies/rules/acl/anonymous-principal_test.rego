@@ -8,14 +8,14 @@ nobody(facts) := {finding |
 	finding.rule == "acl/anonymous-principal"
 }
 
-test_a_right_for_anonymous_is_found if {
+test_anonymous_principal_reports_allow if {
 	count(nobody({"principal": "User:ANONYMOUS", "principal_kind": "anonymous"})) == 1
 }
 
-test_what_anonymous_is_denied_is_fine if {
+test_anonymous_principal_ignores_deny if {
 	count(nobody({"principal_kind": "anonymous", "permission": "deny"})) == 0
 }
 
-test_somebody_is_fine if {
+test_anonymous_principal_ignores_named_principal if {
 	count(nobody({})) == 0
 }

@@ -1,11 +1,11 @@
 package sluice.acl
 
 # METADATA
-# title: A user may change other teams' topics or groups
+# title: A principal can modify other teams' topics or groups
 # description: |
-#   The ACL is for * or for a prefix of one or two letters. With it the user can write to,
-#   change or delete everybody's topics, or reset the offsets of everybody's consumer
-#   groups, for which Read on the group is enough.
+#   The ACL applies to * or to a prefix of one or two characters. It lets the principal write
+#   to, alter or delete other teams' topics, or reset the offsets of their consumer groups,
+#   which only requires Read on the group.
 # custom:
 #   rule: acl/broad-change
 #   severity: warning
@@ -17,18 +17,20 @@ package sluice.acl
 #     - 'resourceType=TOPIC, resourceName=*, patternType=LITERAL, ..., operation=WRITE, permissionType=ALLOW'
 #     - 'resourceType=GROUP, resourceName=*, patternType=LITERAL, ..., operation=READ, permissionType=ALLOW'
 #   cause: |
-#     * was quicker to write than the names. Among all topics are __consumer_offsets and
-#     __transaction_state, and those of every other team: whoever takes over this one client
-#     can change them. Kafka writes this line only with kafka.authorizer.logger at DEBUG.
+#     A wildcard is often used as a shortcut for a list of names. It also matches
+#     __consumer_offsets, __transaction_state and every other team's topics, so one compromised
+#     client can modify them all. Kafka logs the symptom only when kafka.authorizer.logger is
+#     set to DEBUG.
 #   fix: |
-#     Begin the names of topics and groups with their owner, as in orders., and allow that
-#     prefix: patternType prefix in Strimzi, --resource-pattern-type prefixed for kafka-acls.
-#   versions: All versions of Kafka. The lines are StandardAuthorizer's (KRaft).
+#     Prefix topic and group names with their owner, such as "orders.", and grant access to that
+#     prefix. Use patternType: prefix in Strimzi, or --resource-pattern-type prefixed with
+#     kafka-acls.
+#   versions: All Kafka versions. The log lines are from StandardAuthorizer (KRaft).
 #   source: https://kafka.apache.org/documentation/#security_authz_primitives
 findings contains {
 	"rule": "acl/broad-change",
 	"fact": "changes",
-	"message": sprintf("this allows %s on every %s, whoever owns it", [input.changes, input.resource]),
+	"message": sprintf("this ACL allows %s on every %s, regardless of its owner", [input.changes, input.resource]),
 } if {
 	input.scope == "all"
 	input.permission == "allow"
@@ -38,7 +40,7 @@ findings contains {
 findings contains {
 	"rule": "acl/broad-change",
 	"fact": "changes",
-	"message": sprintf("this allows %s on every %s that begins with %q, whoever owns it", [input.changes, input.resource, input.resource_name]),
+	"message": sprintf("this ACL allows %s on every %s with prefix %q, regardless of its owner", [input.changes, input.resource, input.resource_name]),
 } if {
 	input.scope == "broad"
 	input.permission == "allow"

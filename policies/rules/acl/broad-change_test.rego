@@ -8,27 +8,27 @@ broad(facts) := {finding |
 	finding.rule == "acl/broad-change"
 }
 
-test_changing_everything_is_found if {
+test_broad_change_reports_wildcard if {
 	some finding in broad({"scope": "all", "changes": "Write, Delete"})
-	finding.message == "this allows Write, Delete on every topic, whoever owns it"
+	finding.message == "this ACL allows Write, Delete on every topic, regardless of its owner"
 }
 
-test_a_short_prefix_is_found if {
+test_broad_change_reports_short_prefix if {
 	some finding in broad({"scope": "broad", "resource_name": "o", "changes": "Delete"})
 	contains(finding.message, "\"o\"")
 }
 
-test_what_changes_nothing_is_fine if {
+test_broad_change_ignores_read_only_operations if {
 	count(broad({"scope": "all"})) == 0
 	count(broad({"scope": "broad"})) == 0
 }
 
-test_a_deny_may_be_broad if {
+test_broad_change_ignores_deny if {
 	count(broad({"scope": "all", "changes": "Write", "permission": "deny"})) == 0
 	count(broad({"scope": "broad", "changes": "Write", "permission": "deny"})) == 0
 }
 
-test_one_owners_topics_are_fine if {
+test_broad_change_ignores_owner_prefix if {
 	count(broad({"changes": "Write"})) == 0
 	count(broad({"changes": "Write", "scope": "unknown"})) == 0
 }

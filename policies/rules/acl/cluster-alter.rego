@@ -1,10 +1,11 @@
 package sluice.acl
 
 # METADATA
-# title: A user may administer the whole cluster
+# title: A principal has administrative access to the cluster
 # description: |
-#   Alter on the cluster is the right to write ACLs, and so to get any other right.
-#   ClusterAction is what brokers do among themselves. AlterConfigs changes every broker.
+#   Alter on the cluster resource allows creating ACLs, so the principal can grant itself any
+#   permission. ClusterAction allows inter-broker requests. AlterConfigs allows reconfiguring
+#   every broker.
 # custom:
 #   rule: acl/cluster-alter
 #   severity: error
@@ -14,18 +15,18 @@ package sluice.acl
 #   signs:
 #     - 'resourceType=CLUSTER, ..., operation=ALTER, permissionType=ALLOW'
 #   cause: |
-#     Some tool asked for rights on the cluster. To list topics Describe is enough, and to
-#     write idempotently IdempotentWrite. Kafka writes this line only with
-#     kafka.authorizer.logger at DEBUG.
+#     A tool that needs some cluster permission was granted too much. Listing topics only
+#     requires Describe, and idempotent producers only require IdempotentWrite. Kafka logs the
+#     symptom only when kafka.authorizer.logger is set to DEBUG.
 #   fix: |
-#     Allow only what the client needs: Describe, DescribeConfigs, Create or IdempotentWrite.
-#     Make administrators super users.
-#   versions: All versions of Kafka. The line is StandardAuthorizer's (KRaft).
+#     Grant only the operations that the client needs: Describe, DescribeConfigs, Create or
+#     IdempotentWrite. Add administrators to super.users instead.
+#   versions: All Kafka versions. The log line is from StandardAuthorizer (KRaft).
 #   source: https://kafka.apache.org/documentation/#security_authz_primitives
 findings contains {
 	"rule": "acl/cluster-alter",
 	"fact": "operation",
-	"message": "Alter on the cluster lets this user write ACLs, and so do everything",
+	"message": "Alter on the cluster lets this principal create ACLs and grant itself any permission",
 } if {
 	input.operation == "Alter"
 	input.resource == "cluster"
@@ -35,7 +36,7 @@ findings contains {
 findings contains {
 	"rule": "acl/cluster-alter",
 	"fact": "operation",
-	"message": "All on the cluster lets this user write ACLs, and so do everything",
+	"message": "All on the cluster lets this principal create ACLs and grant itself any permission",
 } if {
 	input.operation == "All"
 	input.resource == "cluster"
@@ -45,7 +46,7 @@ findings contains {
 findings contains {
 	"rule": "acl/cluster-alter",
 	"fact": "operation",
-	"message": "ClusterAction lets this user act as a broker, and copy every topic",
+	"message": "ClusterAction lets this principal act as a broker and replicate every topic",
 } if {
 	input.operation == "ClusterAction"
 	input.resource == "cluster"
@@ -56,7 +57,7 @@ findings contains {
 	"rule": "acl/cluster-alter",
 	"fact": "operation",
 	"severity": "warning",
-	"message": "AlterConfigs on the cluster lets this user reconfigure every broker",
+	"message": "AlterConfigs on the cluster lets this principal reconfigure every broker",
 } if {
 	input.operation == "AlterConfigs"
 	input.resource == "cluster"

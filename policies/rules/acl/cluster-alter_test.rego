@@ -8,31 +8,31 @@ ruling(facts) := {finding |
 	finding.rule == "acl/cluster-alter"
 }
 
-test_each_right_to_rule_is_found if {
+test_cluster_alter_reports_admin_operations if {
 	every operation in ["Alter", "All", "ClusterAction"] {
 		some finding in ruling({"resource": "cluster", "operation": operation})
 		not finding.severity
 	}
 }
 
-test_changing_configurations_is_a_warning if {
+test_cluster_alter_warns_on_alter_configs if {
 	some finding in ruling({"resource": "cluster", "operation": "AlterConfigs"})
 	finding.severity == "warning"
 }
 
-test_what_clients_need_is_fine if {
+test_cluster_alter_ignores_client_operations if {
 	every operation in ["Describe", "Create", "IdempotentWrite", "DescribeConfigs"] {
 		count(ruling({"resource": "cluster", "operation": operation})) == 0
 	}
 }
 
-test_a_deny_is_fine if {
+test_cluster_alter_ignores_deny if {
 	every operation in ["Alter", "All", "ClusterAction", "AlterConfigs"] {
 		count(ruling({"resource": "cluster", "operation": operation, "permission": "deny"})) == 0
 	}
 }
 
-test_the_same_on_a_topic_is_fine if {
+test_cluster_alter_ignores_topics if {
 	every operation in ["Alter", "All", "ClusterAction", "AlterConfigs"] {
 		count(ruling({"operation": operation})) == 0
 	}

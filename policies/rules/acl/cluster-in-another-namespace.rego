@@ -1,10 +1,10 @@
 package sluice.acl
 
 # METADATA
-# title: A user or topic is in another namespace than its cluster
+# title: A KafkaUser or KafkaTopic is not in its cluster's namespace
 # description: |
-#   It names a cluster that is in another namespace. Its operator does not look there, so
-#   that no user and no topic is ever created.
+#   The resource refers to a cluster in another namespace. The operator does not look across
+#   namespaces here, so the user or topic is never created.
 # custom:
 #   rule: acl/cluster-in-another-namespace
 #   severity: warning
@@ -17,21 +17,22 @@ package sluice.acl
 #     - 'failed to lookup referenced cluster'
 #     - 'kafkaCluster ... in the namespace ... does not exist'
 #   cause: |
-#     A team declares its users and topics where its applications are. Strimzi's operators
-#     look only in the namespace of the Kafka resource, or in its watchedNamespace, which
-#     Strimzi 1.0.1 and later refuse unless the Cluster Operator has
-#     STRIMZI_ENTITY_OPERATOR_WATCHED_NAMESPACE_ENABLED=true. Koperator looks for the cluster
-#     where the user or topic is, unless spec.clusterRef.namespace names another namespace.
-#     The rule compares the files that it is given, and only where they name their namespaces.
+#     Teams often declare users and topics next to their applications. Strimzi's operators only
+#     watch the namespace of the Kafka resource, or its watchedNamespace. Strimzi 1.0.1 and
+#     later reject watchedNamespace unless the Cluster Operator has
+#     STRIMZI_ENTITY_OPERATOR_WATCHED_NAMESPACE_ENABLED=true. Koperator looks for the cluster in
+#     the resource's own namespace unless spec.clusterRef.namespace is set. The rule only
+#     compares the given manifests, and only those that set a namespace.
 #   fix: |
-#     Strimzi: declare it in the namespace of the Kafka resource, and copy the Secret with the
-#     credentials to the application. Koperator: set spec.clusterRef.namespace.
-#   versions: All versions of Strimzi and Koperator.
+#     With Strimzi, move the resource to the namespace of the Kafka resource and copy the
+#     credentials Secret to the application's namespace. With Koperator, set
+#     spec.clusterRef.namespace.
+#   versions: All Strimzi and Koperator versions.
 #   source: https://github.com/strimzi/strimzi-kafka-operator/issues/4101
 findings contains {
 	"rule": "acl/cluster-in-another-namespace",
 	"fact": "cluster_out_of_reach",
-	"message": sprintf("this has no effect: its cluster %s is in another namespace, %s", [input.cluster, input.cluster_namespace]),
+	"message": sprintf("this resource has no effect: cluster %s is in another namespace, %s", [input.cluster, input.cluster_namespace]),
 } if {
 	input.cluster_out_of_reach == true
 }

@@ -3,10 +3,10 @@ package sluice.acl_test
 import data.sluice.acl
 import data.sluice.clean
 
-test_a_user_far_from_its_cluster_is_found if {
+test_cluster_in_another_namespace_reports_other_namespace if {
 	some finding in acl.findings with input as object.union(clean.strimzi_user, {"cluster_out_of_reach": true, "cluster_namespace": "streams"})
 	finding.rule == "acl/cluster-in-another-namespace"
-	contains(finding.message, "its cluster events is in another namespace, streams")
+	contains(finding.message, "cluster events is in another namespace, streams")
 }
 
-test_a_user_beside_its_cluster_is_fine if count(acl.findings) == 0 with input as clean.koperator_user
+test_cluster_in_another_namespace_ignores_same_namespace if count(acl.findings) == 0 with input as clean.koperator_user

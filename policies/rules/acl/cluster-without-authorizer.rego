@@ -1,11 +1,11 @@
 package sluice.acl
 
 # METADATA
-# title: ACLs for a cluster that checks none
+# title: ACLs are declared for a cluster without an authorizer
 # description: |
-#   The user has ACLs, but his cluster has no authorizer. Strimzi then refuses the user and
-#   creates no credentials. Koperator reports the user as created, but the brokers refuse
-#   the ACLs, and let everybody do everything.
+#   The user has ACLs, but its cluster has no authorizer. Strimzi rejects the user and creates
+#   no credentials. Koperator reports the user as created, but the brokers reject the ACLs and
+#   allow every request.
 # custom:
 #   rule: acl/cluster-without-authorizer
 #   severity: error
@@ -15,18 +15,19 @@ package sluice.acl
 #   signs:
 #     - 'Simple authorization ACL rules are configured but not supported in the Kafka cluster configuration'
 #   cause: |
-#     ACLs are turned on in the cluster's resource: by spec.kafka.authorization in Strimzi's
-#     Kafka, and by authorizer.class.name in spec.readOnlyConfig of Koperator's KafkaCluster.
+#     Authorization is not enabled in the cluster resource. The setting is
+#     spec.kafka.authorization in a Strimzi Kafka, and authorizer.class.name in
+#     spec.readOnlyConfig of a Koperator KafkaCluster.
 #   fix: |
-#     Turn ACLs on there, with the super users that the cluster needs:
-#     spec.kafka.authorization.type: simple, or authorizer.class.name. Clients without ACLs
-#     are then refused. Or take the ACLs out of the users.
-#   versions: All versions of Strimzi and Koperator.
+#     Set spec.kafka.authorization.type: simple or authorizer.class.name, along with the super
+#     users that the cluster needs. Clients without ACLs are then denied. Alternatively, remove
+#     the ACLs from the users.
+#   versions: All Strimzi and Koperator versions.
 #   source: https://strimzi.io/docs/operators/latest/configuring.html#type-KafkaUser-reference
 findings contains {
 	"rule": "acl/cluster-without-authorizer",
 	"fact": "has_acls",
-	"message": sprintf("Strimzi refuses this user: it has ACLs, but Kafka resource %s has no authorization", [input.cluster]),
+	"message": sprintf("Strimzi rejects this user: it has ACLs, but Kafka resource %s does not enable authorization", [input.cluster]),
 } if {
 	input.subject == "strimzi-user"
 	input.cluster_authorizes == "no"
@@ -36,7 +37,7 @@ findings contains {
 findings contains {
 	"rule": "acl/cluster-without-authorizer",
 	"fact": "has_acls",
-	"message": sprintf("these ACLs have no effect: KafkaCluster %s has no authorizer.class.name, and lets everybody do everything", [input.cluster]),
+	"message": sprintf("these ACLs have no effect: KafkaCluster %s has no authorizer.class.name and allows every request", [input.cluster]),
 } if {
 	input.cluster_authorizes == "no"
 	input.has_acls == true

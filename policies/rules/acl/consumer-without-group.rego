@@ -1,10 +1,10 @@
 package sluice.acl
 
 # METADATA
-# title: A consumer may not join its group
+# title: A consumer has no permission to join a group
 # description: |
-#   The user may read a topic, but has no right on any consumer group. Kafka refuses a
-#   consumer that subscribes to a topic, because it has to join a group.
+#   The user can read a topic but has no ACL for any consumer group. A consumer that
+#   subscribes to a topic must join a group, so Kafka denies it.
 # custom:
 #   rule: acl/consumer-without-group
 #   severity: warning
@@ -16,17 +16,17 @@ package sluice.acl
 #     - 'GroupAuthorizationException: Not authorized to access group:'
 #     - 'Principal = ... is Denied operation = READ ... on resource = Group:'
 #   cause: |
-#     A consumer needs two rights: Read on the topic, and Read on its group. Only one that
-#     picks its partitions itself and commits no offsets can do without the second.
+#     A consumer needs Read on both the topic and its group. The group ACL is only optional for
+#     consumers that assign partitions manually and never commit offsets.
 #   fix: |
-#     Add an ACL with the type group, the name of the group and the operation Read. In a
-#     KafkaACL, add a selector of the type group to the role.
-#   versions: All versions of Kafka with an authorizer.
+#     Add an ACL with resource type group, the group name and operation Read. In a KafkaACL, add
+#     a selector of type group to the role.
+#   versions: All Kafka versions, with an authorizer.
 #   source: https://strimzi.io/docs/operators/latest/configuring.html#type-KafkaUser-reference
 findings contains {
 	"rule": "acl/consumer-without-group",
 	"fact": "reads_without_group",
-	"message": "this user may read a topic, but not join a consumer group",
+	"message": "this user can read a topic but has no permission to join a consumer group",
 } if {
 	input.reads_without_group == true
 }

@@ -8,10 +8,10 @@ groupless(facts) := {finding |
 	finding.rule == "acl/consumer-without-group"
 }
 
-test_a_consumer_without_a_group_is_found if {
+test_consumer_without_group_reports_missing_group_acl if {
 	count(groupless({"reads_without_group": true})) == 1
 }
 
-test_others_are_fine if {
+test_consumer_without_group_ignores_other_users if {
 	count(groupless({})) == 0
 }

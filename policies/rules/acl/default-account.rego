@@ -1,10 +1,10 @@
 package sluice.acl
 
 # METADATA
-# title: An ACL for the service account default
+# title: An ACL grants access to the default service account
 # description: |
-#   Every pod that names no service account runs as the account default of its namespace.
-#   This right is for all of them.
+#   Pods that do not set serviceAccountName run as the default service account of their
+#   namespace. This ACL applies to all of them.
 # custom:
 #   rule: acl/default-account
 #   severity: warning
@@ -14,20 +14,20 @@ package sluice.acl
 #   signs:
 #     - 'principal=User:spiffe://.../sa/default, host=..., permissionType=ALLOW'
 #   cause: |
-#     The application had no service account of its own when its ACL was written. Debugging
-#     pods, and whatever is deployed there next, have the same right. Kafka writes this line
-#     only with kafka.authorizer.logger at DEBUG.
+#     The application had no dedicated service account when the ACL was written. Debug pods and
+#     future workloads in the namespace get the same permission. Kafka logs the symptom only
+#     when kafka.authorizer.logger is set to DEBUG.
 #   fix: |
-#     Give the application a service account of its own (spec.serviceAccountName), write the
-#     ACL for that, and then take this one out.
-#   versions: |
-#     All versions of Kafka that know service accounts. The line is StandardAuthorizer's
-#     (KRaft).
+#     Give the application its own service account (spec.serviceAccountName), add an ACL for
+#     that account, and then remove this ACL.
+#   versions: >-
+#     All Kafka versions, with service accounts as principals. The log line is from
+#     StandardAuthorizer (KRaft).
 #   source: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/
 findings contains {
 	"rule": "acl/default-account",
 	"fact": "principal",
-	"message": sprintf("%s is every pod in its namespace without a service account of its own", [input.principal]),
+	"message": sprintf("%s matches every pod in its namespace that has no dedicated service account", [input.principal]),
 } if {
 	input.account == "default"
 	input.permission == "allow"

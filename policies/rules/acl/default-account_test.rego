@@ -3,11 +3,11 @@ package sluice.acl_test
 import data.sluice.acl
 import data.sluice.clean
 
-test_a_right_for_the_account_default if {
+test_default_account_reports_allow if {
 	some finding in acl.findings with input as object.union(clean.acl, {"account": "default"})
 	finding.rule == "acl/default-account"
 }
 
-test_the_account_default_is_refused if {
+test_default_account_ignores_deny if {
 	count(acl.findings) == 0 with input as object.union(clean.acl, {"account": "default", "permission": "deny"})
 }

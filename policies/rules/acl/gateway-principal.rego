@@ -1,10 +1,10 @@
 package sluice.acl
 
 # METADATA
-# title: An ACL for a gateway is one for everybody outside
+# title: An ACL for a gateway applies to all external clients
 # description: |
-#   Clients from outside the mesh have the identity of the gateway through which they come.
-#   What the gateway may do, all of them may.
+#   Clients outside the mesh take on the identity of the gateway that they connect through, so
+#   they all share its permissions.
 # custom:
 #   rule: acl/gateway-principal
 #   severity: warning
@@ -14,19 +14,19 @@ package sluice.acl
 #   signs:
 #     - 'principal=User:spiffe://.../sa/istio-ingressgateway..., host=..., permissionType=ALLOW'
 #   cause: |
-#     The gateway ends the connections of its clients and opens its own to the broker. Sluice
-#     knows gateways by the names that Istio's charts and the Gateway API give their service
-#     accounts. Kafka writes this line only with kafka.authorizer.logger at DEBUG.
+#     The gateway terminates client connections and opens its own connections to the broker.
+#     Sluice recognizes gateways by the service account names that Istio's charts and the
+#     Gateway API use. Kafka logs the symptom only when kafka.authorizer.logger is set to DEBUG.
 #   fix: |
-#     Give clients from outside a listener with TLS or SASL of its own, behind a gateway that
-#     passes TLS through, and write ACLs for their own names. If everybody outside may do
-#     this, check who can reach the gateway.
-#   versions: All versions of Kafka. The line is StandardAuthorizer's (KRaft).
+#     Give external clients a separate TLS or SASL listener behind a TLS passthrough gateway,
+#     and write ACLs for their own principals. If all external clients should have this
+#     permission, review who can reach the gateway.
+#   versions: All Kafka versions. The log line is from StandardAuthorizer (KRaft).
 #   source: https://istio.io/latest/docs/tasks/traffic-management/ingress/ingress-sni-passthrough/
 findings contains {
 	"rule": "acl/gateway-principal",
 	"fact": "principal_is_gateway",
-	"message": sprintf("everybody who comes through this gateway is %s, and gets this right on %s %s", [input.principal, input.resource, input.resource_name]),
+	"message": sprintf("every client of this gateway authenticates as %s and gets this permission on %s %s", [input.principal, input.resource, input.resource_name]),
 } if {
 	input.principal_is_gateway == true
 	input.permission == "allow"

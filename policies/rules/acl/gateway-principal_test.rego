@@ -8,11 +8,11 @@ of_gateway(facts) := {finding |
 	finding.rule == "acl/gateway-principal"
 }
 
-test_what_a_gateway_may_everybody_outside_may if {
+test_gateway_principal_reports_allow if {
 	some finding in of_gateway({"principal_is_gateway": true, "principal": "User:spiffe://cluster.local/ns/istio-ingress/sa/kafka"})
 	contains(finding.message, "on topic orders")
 }
 
-test_what_it_may_not_is_fine if count(of_gateway({"principal_is_gateway": true, "permission": "deny"})) == 0
+test_gateway_principal_ignores_deny if count(of_gateway({"principal_is_gateway": true, "permission": "deny"})) == 0
 
-test_others_are_no_gateways if count(of_gateway({})) == 0
+test_gateway_principal_ignores_other_principals if count(of_gateway({})) == 0

@@ -1,10 +1,10 @@
 package sluice.acl
 
 # METADATA
-# title: Brokers before 2.8 refuse this producer
+# title: Brokers before 2.8 deny this producer
 # description: |
-#   Clients since 3.0 write idempotently unless told otherwise. Brokers before 2.8 demand
-#   the right IdempotentWrite on the cluster for that.
+#   Producers are idempotent by default since Kafka 3.0. Brokers before 2.8 require
+#   IdempotentWrite on the cluster for idempotent writes.
 # custom:
 #   rule: acl/idempotent-producer-without-right
 #   severity: error
@@ -16,18 +16,17 @@ package sluice.acl
 #     - 'ClusterAuthorizationException: Cluster authorization failed'
 #     - 'Principal = ... is Denied operation = IDEMPOTENT_WRITE'
 #   cause: |
-#     Brokers since 2.8 accept the right to write to any topic instead (KIP-679). The
-#     cluster's resource names an older version here. Koperator never gives its users this
-#     right.
+#     Since 2.8, brokers accept Write on any topic instead (KIP-679), but this cluster resource
+#     specifies an older version. Koperator never grants IdempotentWrite to its users.
 #   fix: |
-#     Upgrade the brokers, or set enable.idempotence=false in the producer. With Strimzi you
-#     can also add an ACL with the type cluster and the operation IdempotentWrite.
+#     Upgrade the brokers, or set enable.idempotence=false in the producer. With Strimzi, you
+#     can also add an ACL with resource type cluster and operation IdempotentWrite.
 #   versions: Brokers before 2.8.
 #   source: https://cwiki.apache.org/confluence/display/KAFKA/KIP-679%3A+Producer+will+enable+the+strongest+delivery+guarantee+by+default
 findings contains {
 	"rule": "acl/idempotent-producer-without-right",
 	"fact": "writes_without_idempotence",
-	"message": sprintf("Kafka %s refuses this user's producers from client version 3.0 on: they have no IdempotentWrite on the cluster", [input.broker_version]),
+	"message": sprintf("Kafka %s denies this user's producers of version 3.0 and later: the user has no IdempotentWrite on the cluster", [input.broker_version]),
 } if {
 	input.writes_without_idempotence == true
 	input.idempotence_needs_right == true

@@ -8,14 +8,14 @@ refused_producer(facts) := {finding |
 	finding.rule == "acl/idempotent-producer-without-right"
 }
 
-test_an_old_broker_is_found if {
+test_idempotent_producer_without_right_reports_old_broker if {
 	some finding in refused_producer({"writes_without_idempotence": true, "broker_version": "2.7.0", "idempotence_needs_right": true})
 	contains(finding.message, "Kafka 2.7.0")
 }
 
-test_newer_brokers_are_fine if count(refused_producer({"writes_without_idempotence": true})) == 0
+test_idempotent_producer_without_right_ignores_newer_broker if count(refused_producer({"writes_without_idempotence": true})) == 0
 
-test_brokers_that_refuse_nobody_are_fine if {
+test_idempotent_producer_without_right_ignores_cluster_without_authorizer if {
 	old := {"writes_without_idempotence": true, "idempotence_needs_right": true, "cluster_authorizes": "no"}
 	count({finding |
 		some finding in acl.findings with input as object.union(clean.koperator_user, old)
@@ -23,6 +23,6 @@ test_brokers_that_refuse_nobody_are_fine if {
 	}) == 0
 }
 
-test_who_has_the_right_is_fine if {
+test_idempotent_producer_without_right_ignores_user_with_permission if {
 	count(refused_producer({"idempotence_needs_right": true})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.acl
 
 # METADATA
-# title: An ACL for a service account that cannot exist
+# title: An ACL names an invalid SPIFFE ID
 # description: |
-#   In the mesh a service account is spiffe://TRUST-DOMAIN/ns/NAMESPACE/sa/ACCOUNT. Kafka
-#   compares names letter by letter, so that an ACL for anything else never applies.
+#   The principal of a service account is spiffe://TRUST-DOMAIN/ns/NAMESPACE/sa/ACCOUNT. Kafka
+#   compares principals literally, so an ACL for any other form never matches.
 # custom:
 #   rule: acl/impossible-account
 #   severity: error
@@ -12,18 +12,17 @@ package sluice.acl
 #   symptom: |
 #     Principal = User:spiffe://cluster.local/ns/shop/sa/checkout is Denied operation = READ from host = 127.0.0.6 on resource = Topic:LITERAL:orders
 #   cause: |
-#     A part is missing, or a * stands for several accounts, as it may in an
-#     AuthorizationPolicy. In users' names Kafka knows no wildcard but User:*. Look for
-#     refusals in the authorizer's log: with Apache's image that is the file
-#     /opt/kafka/logs/kafka-authorizer.log; with Confluent's it is the console, once
-#     KAFKA_LOG4J_LOGGERS has kafka.authorizer.logger=INFO.
-#   fix: Write an ACL for each service account, with its whole ID.
-#   versions: All versions of Kafka.
+#     The ID is incomplete, or uses * to match several accounts as an AuthorizationPolicy would.
+#     The only principal wildcard that Kafka supports is User:*. Denials are in the authorizer
+#     log: /opt/kafka/logs/kafka-authorizer.log in the Apache image, or the console in the
+#     Confluent image if KAFKA_LOG4J_LOGGERS includes kafka.authorizer.logger=INFO.
+#   fix: Write one ACL per service account, using its full SPIFFE ID.
+#   versions: All Kafka versions.
 #   source: https://istio.io/latest/docs/concepts/security/#istio-identity
 findings contains {
 	"rule": "acl/impossible-account",
 	"fact": "principal",
-	"message": sprintf("nobody is ever %s: a service account is spiffe://TRUST-DOMAIN/ns/NAMESPACE/sa/ACCOUNT, without wildcards", [input.principal]),
+	"message": sprintf("principal %s never matches: use spiffe://TRUST-DOMAIN/ns/NAMESPACE/sa/ACCOUNT, without wildcards", [input.principal]),
 } if {
 	input.account == "impossible"
 }

@@ -1,10 +1,9 @@
 package sluice.acl
 
 # METADATA
-# title: ACLs are on, but clients of this listener do not log in
+# title: ACLs are enabled, but a listener has no authentication
 # description: |
-#   The listener asks nobody who he is. All its clients are User:ANONYMOUS, whom the ACLs of
-#   no KafkaUser mention.
+#   All clients of this listener are User:ANONYMOUS, so no KafkaUser's ACLs apply to them.
 # custom:
 #   rule: acl/listener-without-authentication
 #   severity: warning
@@ -13,18 +12,18 @@ package sluice.acl
 #     org.apache.kafka.common.errors.TopicAuthorizationException: Not authorized to access topics: [orders]
 #     Principal = User:ANONYMOUS is Denied operation = DESCRIBE from host = 127.0.0.6 on resource = Topic:LITERAL:orders
 #   cause: |
-#     The mesh knows the client, but the broker does not. KafkaUsers are for clients with a
-#     certificate or a password.
+#     The mesh authenticates the client, but the broker does not receive that identity.
+#     KafkaUsers only cover clients with a certificate or a password.
 #   fix: |
 #     Add authentication to the listener: mesh identity, or scram-sha-512, which is enough inside
 #     the mesh because the sidecars encrypt. On a running cluster, write the clients' ACLs first.
 #     Or remove the listener. The finding is expected in phase plaintext of a migration.
-#   versions: All versions of Strimzi.
+#   versions: All Strimzi versions.
 #   source: https://strimzi.io/docs/operators/latest/configuring.html#type-GenericKafkaListener-reference
 findings contains {
 	"rule": "acl/listener-without-authentication",
 	"fact": "authenticates",
-	"message": sprintf("ACLs are on, but clients of listener %s do not authenticate, so they all share the permissions of User:ANONYMOUS", [input.listener]),
+	"message": sprintf("ACLs are enabled, but clients of listener %s do not authenticate, so they all share the permissions of User:ANONYMOUS", [input.listener]),
 } if {
 	input.authenticates == false
 	input.cluster_authorizes == true

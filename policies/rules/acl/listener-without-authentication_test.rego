@@ -8,23 +8,23 @@ deaf_listener(facts) := {finding |
 	finding.rule == "acl/listener-without-authentication"
 }
 
-test_a_listener_that_knows_nobody_is_found if {
+test_listener_without_authentication_reports_unauthenticated_listener if {
 	some finding in deaf_listener({"authenticates": false})
 	contains(finding.message, "listener plain")
 }
 
-test_without_an_authorizer_it_is_of_use if {
+test_listener_without_authentication_ignores_cluster_without_authorizer if {
 	count(deaf_listener({"authenticates": false, "cluster_authorizes": false})) == 0
 }
 
-test_anonymous_may_be_a_super_user if {
+test_listener_without_authentication_ignores_anonymous_super_user if {
 	count(deaf_listener({"authenticates": false, "anonymous_super_user": true})) == 0
 }
 
-test_one_that_is_offered_outside_is_said_elsewhere if {
+test_listener_without_authentication_ignores_external_listener if {
 	count(deaf_listener({"authenticates": false, "open_listener": "plain"})) == 0
 }
 
-test_one_that_asks_is_fine if {
+test_listener_without_authentication_ignores_authenticated_listener if {
 	count(deaf_listener({})) == 0
 }

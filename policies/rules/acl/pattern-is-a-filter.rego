@@ -1,10 +1,10 @@
 package sluice.acl
 
 # METADATA
-# title: This pattern is for finding ACLs, not for writing them
+# title: An ACL uses a pattern type that is only valid in filters
 # description: |
-#   match and any are for finding ACLs. An ACL itself is for a literal name or for a prefix,
-#   so that Kafka refuses this one.
+#   The pattern types match and any can only be used to search for ACLs. Kafka rejects an ACL
+#   whose pattern type is not literal or prefixed.
 # custom:
 #   rule: acl/pattern-is-a-filter
 #   severity: error
@@ -15,15 +15,14 @@ package sluice.acl
 #   signs:
 #     - 'A ''--resource-pattern-type'' value of ''...'' is not valid when adding acls'
 #     - 'patternType must not be'
-#   cause: |
-#     The CRD of Koperator's KafkaUser allows both words, although neither ever works.
-#   fix: Write literal or prefixed.
-#   versions: Kafka since 2.0.
+#   cause: Koperator's KafkaUser CRD accepts both values, although neither works.
+#   fix: Set the pattern type to literal or prefixed.
+#   versions: Kafka 2.0 and later.
 #   source: https://kafka.apache.org/documentation/#security_authz_cli
 findings contains {
 	"rule": "acl/pattern-is-a-filter",
 	"fact": "pattern",
-	"message": sprintf("Kafka refuses this ACL on %s %s: its pattern is only for finding ACLs", [input.resource, input.resource_name]),
+	"message": sprintf("Kafka rejects this ACL on %s %s: its pattern type is only valid in filters", [input.resource, input.resource_name]),
 } if {
 	input.pattern == "filter"
 }

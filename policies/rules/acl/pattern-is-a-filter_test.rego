@@ -8,11 +8,11 @@ filtering(facts) := {finding |
 	finding.rule == "acl/pattern-is-a-filter"
 }
 
-test_a_filter_is_found if {
+test_pattern_is_a_filter_reports_filter if {
 	count(filtering({"pattern": "filter"})) == 1
 }
 
-test_names_and_prefixes_are_fine if {
+test_pattern_is_a_filter_ignores_literal_and_prefixed if {
 	count(filtering({})) == 0
 	count(filtering({"pattern": "prefixed"})) == 0
 }

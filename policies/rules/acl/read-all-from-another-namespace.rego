@@ -1,10 +1,10 @@
 package sluice.acl
 
 # METADATA
-# title: An application of another namespace may read every topic
+# title: An application in another namespace can read every topic
 # description: |
-#   It may read all topics of a cluster in another namespace: those of all other teams, and
-#   those yet to come.
+#   The principal can read all topics of a cluster in another namespace, including other
+#   teams' topics and topics created later.
 # custom:
 #   rule: acl/read-all-from-another-namespace
 #   severity: info
@@ -12,19 +12,20 @@ package sluice.acl
 #   symptom: |
 #     Principal = User:spiffe://cluster.local/ns/shop/sa/archive is Allowed operation = READ from host = 127.0.0.6 on resource = Topic:LITERAL:payments for request = Fetch with resourceRefCount = 1 based on rule MatchingAcl(acl=StandardAcl(resourceType=TOPIC, resourceName=*, patternType=LITERAL, principal=User:spiffe://cluster.local/ns/shop/sa/archive, host=*, operation=READ, permissionType=ALLOW))
 #   cause: |
-#     Backups, mirrors and consoles need this right. Others have it because * was quicker to
-#     write. Whoever may start a pod in that namespace, or read its Secrets, has it, too. The
-#     rule is silent where the namespace of the application or of the cluster is not known.
-#     Kafka writes this line only with kafka.authorizer.logger at DEBUG.
+#     Backup tools, mirrors and consoles need this permission. Other applications usually have
+#     it because * was used as a shortcut. Anyone who can create pods or read Secrets in that
+#     namespace has it too. The rule does not apply if the namespace of the application or the
+#     cluster is unknown. Kafka logs the symptom only when kafka.authorizer.logger is set to
+#     DEBUG.
 #   fix: |
-#     Allow only the topics that the application reads, or a prefix of them. If it has to read
-#     all, keep it in a namespace that only Kafka's administrators may change.
-#   versions: All versions of Kafka. The line is StandardAuthorizer's (KRaft).
+#     Grant Read only on the topics that the application consumes, or on a prefix. If it must
+#     read all topics, run it in a namespace that only Kafka administrators can modify.
+#   versions: All Kafka versions. The log line is from StandardAuthorizer (KRaft).
 #   source: https://kafka.apache.org/documentation/#security_authz_primitives
 findings contains {
 	"rule": "acl/read-all-from-another-namespace",
 	"fact": "resource_name",
-	"message": sprintf("%s, from namespace %s, may read every topic of this cluster", [input.principal, input.other_namespace]),
+	"message": sprintf("%s, from namespace %s, can read every topic in this cluster", [input.principal, input.other_namespace]),
 } if {
 	input.scope == "all"
 	input.operation == "Read"

@@ -9,13 +9,13 @@ reader(facts) := {finding |
 	finding.rule == "acl/read-all-from-another-namespace"
 }
 
-test_a_reader_of_everything_is_found if {
+test_read_all_from_another_namespace_reports_wildcard_read if {
 	some finding in reader({})
 	contains(finding.message, "from namespace shop")
 }
 
-test_a_reader_beside_the_cluster_is_fine if count(reader({"other_namespace": ""})) == 0
+test_read_all_from_another_namespace_ignores_same_namespace if count(reader({"other_namespace": ""})) == 0
 
-test_a_reader_of_one_topic_is_fine if count(reader({"scope": "narrow"})) == 0
+test_read_all_from_another_namespace_ignores_single_topic if count(reader({"scope": "narrow"})) == 0
 
-test_a_reader_of_groups_is_fine if count(reader({"resource": "group"})) == 0
+test_read_all_from_another_namespace_ignores_groups if count(reader({"resource": "group"})) == 0

@@ -1,10 +1,10 @@
 package sluice.acl
 
 # METADATA
-# title: An ACL that another one makes unnecessary
+# title: An ACL is redundant
 # description: |
-#   Another ACL allows the same user the same, or more. This one has no effect, and
-#   whoever removes it to take the right away takes nothing away.
+#   Another ACL grants the same principal the same or broader access. This ACL has no effect,
+#   and deleting it does not revoke the permission.
 # custom:
 #   rule: acl/redundant-grant
 #   severity: info
@@ -12,12 +12,12 @@ package sluice.acl
 #   symptom: |
 #     Principal = User:alice is Allowed operation = READ from host = 127.0.0.6 on resource = Topic:LITERAL:orders for request = Fetch with resourceRefCount = 1 based on rule MatchingAcl(acl=StandardAcl(resourceType=TOPIC, resourceName=*, patternType=LITERAL, principal=User:alice, host=*, operation=READ, permissionType=ALLOW))
 #   cause: |
-#     The broader ACL was added when the narrow one was not enough, or the other way round.
-#     The line names the ACL that counts. Kafka writes this line only with
-#     kafka.authorizer.logger at DEBUG.
+#     One of the two ACLs was added without removing the other. The log line shows the ACL that
+#     matched. Kafka logs the symptom only when kafka.authorizer.logger is set to DEBUG.
 #   fix: |
-#     Remove the broader ACL if the client can do with the narrow one, and otherwise this one.
-#   versions: All versions of Kafka. The line is StandardAuthorizer's (KRaft).
+#     Remove the broader ACL if the narrower one is enough for the client. Otherwise remove this
+#     one.
+#   versions: All Kafka versions. The log line is from StandardAuthorizer (KRaft).
 #   source: https://kafka.apache.org/documentation/#security_authz_primitives
 findings contains {
 	"rule": "acl/redundant-grant",
@@ -32,7 +32,7 @@ findings contains {
 findings contains {
 	"rule": "acl/redundant-grant",
 	"fact": "operation",
-	"message": sprintf("this user gets %s on %s %s twice", [input.void_operations, input.resource, input.resource_name]),
+	"message": sprintf("this principal is granted %s on %s %s twice", [input.void_operations, input.resource, input.resource_name]),
 } if {
 	input.written_twice == true
 	input.void_operations != ""

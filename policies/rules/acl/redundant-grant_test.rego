@@ -8,22 +8,22 @@ redundant(facts) := {finding |
 	finding.rule == "acl/redundant-grant"
 }
 
-test_a_right_within_another_is_found if {
+test_redundant_grant_reports_covered_acl if {
 	some finding in redundant({"void_by": "allow", "void_operations": "Read, Describe"})
 	endswith(finding.message, "already allows Read, Describe on topic orders")
 }
 
-test_a_right_that_is_written_twice_is_no_broader_one if {
+test_redundant_grant_reports_duplicate if {
 	some finding in redundant({"void_by": "allow", "void_operations": "Read", "written_twice": true})
-	finding.message == "this user gets Read on topic orders twice"
+	finding.message == "this principal is granted Read on topic orders twice"
 }
 
-test_a_grant_is_found_once if {
+test_redundant_grant_reports_grant_once if {
 	count(redundant({"void_by": "allow"})) == 0
 	count(redundant({"void_by": "allow", "written_twice": true})) == 0
 }
 
-test_others_are_fine if {
+test_redundant_grant_ignores_other_acls if {
 	count(redundant({})) == 0
 	count(redundant({"void_by": "deny", "void_operations": "Read"})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.acl
 
 # METADATA
-# title: Strimzi ignores a user or topic without its cluster's label
+# title: A KafkaUser or KafkaTopic has no strimzi.io/cluster label
 # description: |
-#   Strimzi's operators look only at resources with the label strimzi.io/cluster. Without it
-#   nothing is created, and nothing says so.
+#   Strimzi's operators only reconcile resources that have the label strimzi.io/cluster. Other
+#   resources are silently ignored.
 # custom:
 #   rule: acl/resource-of-no-cluster
 #   severity: error
@@ -12,15 +12,15 @@ package sluice.acl
 #   symptom: |
 #     secret "alice" not found
 #   cause: |
-#     The label was forgotten, or written as an annotation. The resource gets no status, and
-#     applications wait for a Secret or a topic that never comes.
+#     The label is missing, or was added as an annotation. The resource never gets a status, and
+#     applications wait for a Secret or topic that is never created.
 #   fix: Set the label strimzi.io/cluster to the name of the Kafka resource.
-#   versions: All versions of Strimzi.
+#   versions: All Strimzi versions.
 #   source: https://strimzi.io/docs/operators/latest/configuring.html#type-KafkaUser-reference
 findings contains {
 	"rule": "acl/resource-of-no-cluster",
 	"fact": "cluster",
-	"message": "Strimzi ignores this: it has no label strimzi.io/cluster",
+	"message": "Strimzi ignores this resource: it has no strimzi.io/cluster label",
 } if {
 	input.cluster == ""
 }

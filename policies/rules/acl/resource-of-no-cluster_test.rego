@@ -8,10 +8,10 @@ clusterless(facts) := {finding |
 	finding.rule == "acl/resource-of-no-cluster"
 }
 
-test_a_resource_without_a_cluster_is_found if {
+test_resource_of_no_cluster_reports_missing_label if {
 	count(clusterless({"cluster": ""})) == 1
 }
 
-test_a_resource_of_a_cluster_is_fine if {
+test_resource_of_no_cluster_ignores_labeled_resource if {
 	count(clusterless({})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.acl
 
 # METADATA
-# title: A super user of Strimzi has his type twice
+# title: A Strimzi super user has a redundant User prefix
 # description: |
-#   Strimzi writes User: in front of each super user. One that has it already becomes
-#   User:User:alice, which is nobody.
+#   Strimzi prepends User: to each super user. An entry that already has the prefix becomes
+#   User:User:alice, which matches no client.
 # custom:
 #   rule: acl/super-user-with-type
 #   severity: error
@@ -15,17 +15,16 @@ package sluice.acl
 #   signs:
 #     - 'set super.users=...User:User:'
 #   cause: |
-#     spec.kafka.authorization.superUsers takes the names of users without their type:
-#     CN=alice for one with TLS, alice for one with SCRAM. super.users of Kafka itself takes
-#     them with it.
+#     spec.kafka.authorization.superUsers takes names without the principal type: CN=alice for a
+#     TLS user, alice for a SCRAM user. Kafka's own super.users requires the type.
 #   fix: |
-#     Leave User: out.
-#   versions: All versions of Strimzi.
+#     Remove the User: prefix.
+#   versions: All Strimzi versions.
 #   source: https://strimzi.io/docs/operators/latest/configuring.html#type-KafkaAuthorizationSimple-reference
 findings contains {
 	"rule": "acl/super-user-with-type",
 	"fact": "super_user",
-	"message": sprintf("Strimzi makes User:%s of this, which is nobody: leave User: out", [input.super_user]),
+	"message": sprintf("Strimzi turns this entry into User:%s, which matches no client; remove the User: prefix", [input.super_user]),
 	"fix": {"set": trim_prefix(input.super_user, "User:")},
 } if {
 	input.super_user_has_type == true

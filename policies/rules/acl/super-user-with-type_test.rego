@@ -8,11 +8,11 @@ doubled(facts) := {finding |
 	finding.rule == "acl/super-user-with-type"
 }
 
-test_a_doubled_type_is_found if {
+test_super_user_with_type_reports_prefixed_name if {
 	some finding in doubled({"super_user": "User:alice", "super_user_has_type": true})
 	contains(finding.message, "User:User:alice")
 }
 
-test_a_name_is_fine if {
+test_super_user_with_type_ignores_plain_name if {
 	count(doubled({})) == 0
 }

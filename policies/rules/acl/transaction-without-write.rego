@@ -1,10 +1,10 @@
 package sluice.acl
 
 # METADATA
-# title: A producer may not use its transactions
+# title: A producer has no Write permission on its transactional ID
 # description: |
-#   The user has an ACL on a transactional ID, but without Write, which every transaction
-#   needs.
+#   The user has an ACL on a transactional ID, but it does not include Write, which every
+#   transaction requires.
 # custom:
 #   rule: acl/transaction-without-write
 #   severity: error
@@ -16,15 +16,15 @@ package sluice.acl
 #     - 'TransactionalIdAuthorizationException'
 #     - 'Principal = ... is Denied operation = WRITE ... on resource = TransactionalId:'
 #   cause: |
-#     Describe only finds the transaction's coordinator. InitProducerId and all that follows
-#     need Write.
+#     Describe only lets the producer find the transaction coordinator. InitProducerId and all
+#     later requests require Write.
 #   fix: Add the operation Write to the ACL on the transactionalId.
-#   versions: Kafka since 0.11.
+#   versions: Kafka 0.11 and later.
 #   source: https://strimzi.io/docs/operators/latest/configuring.html#type-KafkaUser-reference
 findings contains {
 	"rule": "acl/transaction-without-write",
 	"fact": "transaction_without_write",
-	"message": sprintf("this user has no Write on transactional ID %s, which every transaction needs", [input.transaction_without_write]),
+	"message": sprintf("this user has no Write permission on transactional ID %s, which every transaction requires", [input.transaction_without_write]),
 } if {
 	input.has_acls == true
 	input.transaction_without_write != ""

@@ -8,11 +8,11 @@ lame(facts) := {finding |
 	finding.rule == "acl/transaction-without-write"
 }
 
-test_a_lame_transaction_is_found if {
+test_transaction_without_write_reports_missing_write if {
 	some finding in lame({"transaction_without_write": "orders"})
 	contains(finding.message, "ID orders")
 }
 
-test_others_are_fine if {
+test_transaction_without_write_ignores_other_users if {
 	count(lame({})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.acl
 
 # METADATA
-# title: An ACL for a service account that Kafka never sees
+# title: An ACL names a service account, but brokers do not use mesh identity
 # description: |
-#   The mesh knows service accounts, but istio-proxy does not tell the broker. On listeners
-#   in plaintext, or with passwords, nobody ever is that account.
+#   The mesh authenticates service accounts, but istio-proxy does not pass the identity to the
+#   broker. On plaintext or password listeners, no client ever has this principal.
 # custom:
 #   rule: acl/unknowable-account
 #   severity: error
@@ -13,20 +13,20 @@ package sluice.acl
 #     org.apache.kafka.common.errors.TopicAuthorizationException: Not authorized to access topics: [orders]
 #     Principal = User:ANONYMOUS is Denied operation = WRITE from host = 127.0.0.6 on resource = Topic:LITERAL:orders
 #   cause: |
-#     Kafka accepts any name in an ACL. The application comes as User:ANONYMOUS, or as the
-#     user of its password, and is refused. Look for refusals in the authorizer's log: with
-#     Apache's image that is the file /opt/kafka/logs/kafka-authorizer.log; with Confluent's
-#     it is the console, once KAFKA_LOG4J_LOGGERS has kafka.authorizer.logger=INFO.
+#     Kafka accepts any principal name in an ACL. The application connects as User:ANONYMOUS or
+#     as its SASL user, and is denied. Denials are in the authorizer log:
+#     /opt/kafka/logs/kafka-authorizer.log in the Apache image, or the console in the Confluent
+#     image if KAFKA_LOG4J_LOGGERS includes kafka.authorizer.logger=INFO.
 #   fix: |
-#     Let Kafka learn the identity that the mesh has proved: annotate the brokers' pods with
-#     sluice.dev/principal-builder: enforce. Or write the ACL for the user as whom the
-#     application logs in.
-#   versions: All versions of Kafka.
+#     Enable mesh identity by annotating the broker pods with sluice.dev/principal-builder:
+#     enforce. Alternatively, write the ACL for the principal that the application authenticates
+#     as.
+#   versions: All Kafka versions.
 #   source: https://cwiki.apache.org/confluence/display/KAFKA/KIP-880
 findings contains {
 	"rule": "acl/unknowable-account",
 	"fact": "unknowable_account",
-	"message": sprintf("this ACL for %s never applies: the listeners of %s know no service accounts", [input.unknowable_account, input.container]),
+	"message": sprintf("this ACL for %s never matches: no listener of %s uses mesh identity", [input.unknowable_account, input.container]),
 } if {
 	input.principal_builder == ""
 	input.unknowable_account != ""

@@ -8,13 +8,13 @@ known(facts) := {finding |
 	finding.rule == "acl/unknowable-account"
 }
 
-test_an_account_that_nobody_is if {
+test_unknowable_account_reports_unmatched_principal if {
 	some finding in known({"unknowable_account": "User:spiffe://cluster.local/ns/shop/sa/checkout", "super_user_spiffe": ""})
 	contains(finding.message, "this ACL for User:spiffe://cluster.local/ns/shop/sa/checkout")
 }
 
-test_what_the_super_users_say_already if {
+test_unknowable_account_defers_to_super_user_rule if {
 	count(known({"unknowable_account": "User:spiffe://cluster.local/ns/shop/sa/checkout"})) == 0
 }
 
-test_accounts_that_are_known if count(known({"super_user_spiffe": ""})) == 0
+test_unknowable_account_ignores_mesh_identity if count(known({"super_user_spiffe": ""})) == 0

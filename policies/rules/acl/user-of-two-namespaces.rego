@@ -1,10 +1,10 @@
 package sluice.acl
 
 # METADATA
-# title: Two KafkaUsers are one user to Kafka
+# title: Two KafkaUsers map to the same Kafka principal
 # description: |
-#   Koperator names a user after its KafkaUser, without the namespace. Two of the same name
-#   for one cluster have each other's rights.
+#   Koperator derives the principal from the KafkaUser's name and ignores its namespace. Two
+#   KafkaUsers with the same name and cluster share each other's permissions.
 # custom:
 #   rule: acl/user-of-two-namespaces
 #   severity: error
@@ -14,19 +14,19 @@ package sluice.acl
 #   signs:
 #     - '(principal=User:CN=..., host=..., permissionType=ALLOW)'
 #   cause: |
-#     A KafkaUser may belong to a cluster in another namespace (spec.clusterRef.namespace),
-#     and its certificate has its name as the common name. Whoever may create a KafkaUser
-#     anywhere can take the name of an existing one. `kafka-acls --list` shows the ACLs of
-#     both under one name.
+#     A KafkaUser can refer to a cluster in another namespace (spec.clusterRef.namespace), and
+#     its name becomes the common name of its certificate. Anyone who can create a KafkaUser in
+#     any namespace can reuse the name of an existing one. `kafka-acls --list` shows the ACLs of
+#     both under one principal.
 #   fix: |
-#     Rename one of them, best with its namespace in the name. Let only those create
-#     KafkaUsers who may have the rights of all others.
-#   versions: All versions of Koperator.
+#     Rename one of them, ideally to include its namespace. Only allow creating KafkaUsers for
+#     people who can be trusted with every other user's permissions.
+#   versions: All Koperator versions.
 #   source: https://github.com/banzaicloud/koperator/blob/master/pkg/pki/certmanagerpki/certmanager_user.go
 findings contains {
 	"rule": "acl/user-of-two-namespaces",
 	"fact": "principal",
-	"message": sprintf("Kafka takes this user and KafkaUser %s for one, %s, with the rights of both", [input.other_user, input.principal]),
+	"message": sprintf("this user and KafkaUser %s both authenticate as %s and share their permissions", [input.other_user, input.principal]),
 } if {
 	input.origin == "koperator"
 	input.other_user != ""

@@ -1,10 +1,10 @@
 package sluice.acl
 
 # METADATA
-# title: A deny takes this right away
+# title: A Deny ACL overrides this Allow ACL
 # description: |
-#   Another ACL denies the same user what this one allows. A deny always wins, in whatever
-#   order they were written.
+#   Another ACL denies the same principal the operations that this one allows. Deny always
+#   overrides Allow, regardless of order.
 # custom:
 #   rule: acl/void-grant
 #   severity: warning
@@ -16,19 +16,19 @@ package sluice.acl
 #     - 'Principal = ... is Denied ... based on rule MatchingAcl('
 #     - 'is DENY based on acl ='
 #   cause: |
-#     The two were written at different times, or the deny is broader than somebody meant. The
-#     line names the ACL that denies. Look for refusals in the authorizer's log: with Apache's
-#     image that is the file /opt/kafka/logs/kafka-authorizer.log; with Confluent's it is the
-#     console, once KAFKA_LOG4J_LOGGERS has kafka.authorizer.logger=INFO.
-#   fix: Remove one of the two, or make the deny narrower.
-#   versions: |
-#     All versions of Kafka. The first line is StandardAuthorizer's (KRaft), the second one is
-#     AclAuthorizer's (ZooKeeper, up to Kafka 3.9).
+#     The ACLs were written at different times, or the Deny is broader than intended. The log
+#     line shows the Deny that matched. Denials are in the authorizer log:
+#     /opt/kafka/logs/kafka-authorizer.log in the Apache image, or the console in the Confluent
+#     image if KAFKA_LOG4J_LOGGERS includes kafka.authorizer.logger=INFO.
+#   fix: Remove one of the two ACLs, or narrow the Deny.
+#   versions: >-
+#     All Kafka versions. The first log line is from StandardAuthorizer (KRaft), the second from
+#     AclAuthorizer (ZooKeeper, up to Kafka 3.9).
 #   source: https://kafka.apache.org/documentation/#security_authz_primitives
 findings contains {
 	"rule": "acl/void-grant",
 	"fact": "operation",
-	"message": sprintf("another ACL denies this user %s on %s %s, and a deny always wins", [input.void_operations, input.resource, input.resource_name]),
+	"message": sprintf("another ACL denies this principal %s on %s %s, and Deny overrides Allow", [input.void_operations, input.resource, input.resource_name]),
 } if {
 	input.void_by == "deny"
 	input.void_operations != ""

@@ -8,12 +8,12 @@ void(facts) := {finding |
 	finding.rule == "acl/void-grant"
 }
 
-test_a_right_that_is_denied_is_found if {
+test_void_grant_reports_denied_permission if {
 	some finding in void({"void_by": "deny", "void_operations": "Read, Write"})
-	startswith(finding.message, "another ACL denies this user Read, Write on topic orders")
+	startswith(finding.message, "another ACL denies this principal Read, Write on topic orders")
 }
 
-test_others_are_fine if {
+test_void_grant_ignores_other_acls if {
 	count(void({})) == 0
 	count(void({"void_by": "deny"})) == 0
 	count(void({"void_by": "allow", "void_operations": "Read"})) == 0

@@ -3,9 +3,9 @@ package sluice.acl
 # METADATA
 # title: Strimzi removes the Entity Operator because of watchedNamespace
 # description: |
-#   The Topic or User Operator is told to watch another namespace than that of its cluster.
-#   Strimzi 1.0.1 and later refuse that by default: they delete the Entity Operator, so that
-#   nobody looks after the cluster's topics and users any more.
+#   The Topic or User Operator is configured to watch a namespace other than its cluster's.
+#   Strimzi 1.0.1 and later reject this by default and delete the Entity Operator, so topics
+#   and users are no longer reconciled.
 # custom:
 #   rule: acl/watched-namespace
 #   severity: warning
@@ -15,19 +15,19 @@ package sluice.acl
 #   signs:
 #     - 'Entity Operator deployment deleted because Topic Operator and/or User Operator are configured with watchedNamespace'
 #   cause: |
-#     Strimzi turned this off by default in the release that fixes CVE-2026-55225 and
-#     CVE-2026-55226. Sluice does not see how the Cluster Operator was installed: if it has
-#     the variable, all is well, and you can waive this.
+#     Strimzi disabled the feature by default in the release that fixes CVE-2026-55225 and
+#     CVE-2026-55226. This rule cannot see how the Cluster Operator is configured. If the
+#     feature is enabled there, waive the finding.
 #   fix: |
-#     Set STRIMZI_ENTITY_OPERATOR_WATCHED_NAMESPACE_ENABLED=true in the Deployment of the
-#     Cluster Operator, before you upgrade it to 1.0.1 or later. Or take watchedNamespace out,
-#     and declare users and topics in the namespace of the Kafka resource.
-#   versions: Strimzi since 1.0.1.
+#     Set STRIMZI_ENTITY_OPERATOR_WATCHED_NAMESPACE_ENABLED=true in the Cluster Operator's
+#     Deployment before upgrading to 1.0.1 or later. Alternatively, remove watchedNamespace and
+#     declare users and topics in the namespace of the Kafka resource.
+#   versions: Strimzi 1.0.1 and later.
 #   source: https://github.com/strimzi/strimzi-kafka-operator/blob/main/CHANGELOG.md
 findings contains {
 	"rule": "acl/watched-namespace",
 	"fact": "watches_elsewhere",
-	"message": sprintf("Strimzi since 1.0.1 deletes the Entity Operator for watching namespace %s, unless the Cluster Operator is told to allow it", [input.watched_namespace]),
+	"message": sprintf("Strimzi 1.0.1 and later delete the Entity Operator for watching namespace %s, unless the Cluster Operator is configured to allow it", [input.watched_namespace]),
 } if {
 	input.watches_elsewhere == true
 }

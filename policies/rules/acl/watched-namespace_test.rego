@@ -8,9 +8,9 @@ watching(facts) := {finding |
 	finding.rule == "acl/watched-namespace"
 }
 
-test_another_namespace_is_found if {
+test_watched_namespace_reports_other_namespace if {
 	some finding in watching({"watches_elsewhere": true, "watched_namespace": "shop"})
 	contains(finding.message, "for watching namespace shop")
 }
 
-test_the_clusters_own_is_fine if count(watching({"watched_namespace": "kafka"})) == 0
+test_watched_namespace_ignores_own_namespace if count(watching({"watched_namespace": "kafka"})) == 0

@@ -1,9 +1,10 @@
 package sluice.acl
 
 # METADATA
-# title: An ACL for everybody
+# title: An ACL grants access to all principals
 # description: |
-#   User:* is every user, and also User:ANONYMOUS: clients that do not log in.
+#   User:* matches every principal, including User:ANONYMOUS, which is used for
+#   unauthenticated clients.
 # custom:
 #   rule: acl/wildcard-principal
 #   severity: warning
@@ -15,19 +16,20 @@ package sluice.acl
 #     - 'principal=User:*, host=..., permissionType=ALLOW'
 #     - 'is ALLOW based on acl = User:* has ALLOW permission'
 #   cause: |
-#     It is for whoever has no ACL of his own, today and later, and the list of a user's ACLs
-#     does not show it. Kafka writes this line only with kafka.authorizer.logger at DEBUG.
+#     The ACL covers current and future clients that have no ACL of their own, and it does not
+#     appear when you list a principal's ACLs. Kafka logs the symptom only when
+#     kafka.authorizer.logger is set to DEBUG.
 #   fix: |
-#     Write ACLs for the users or service accounts that need the right, and then take this one
-#     out.
-#   versions: |
-#     All versions of Kafka. The first line is StandardAuthorizer's (KRaft), the second one is
-#     AclAuthorizer's (ZooKeeper, up to Kafka 3.9).
+#     Add ACLs for the users or service accounts that need the permission, and then remove this
+#     one.
+#   versions: >-
+#     All Kafka versions. The first log line is from StandardAuthorizer (KRaft), the second from
+#     AclAuthorizer (ZooKeeper, up to Kafka 3.9).
 #   source: https://kafka.apache.org/documentation/#security_authz_primitives
 findings contains {
 	"rule": "acl/wildcard-principal",
 	"fact": "principal",
-	"message": sprintf("everybody gets this right on %s %s, even without logging in", [input.resource, input.resource_name]),
+	"message": sprintf("this ACL grants every client access to %s %s, including unauthenticated clients", [input.resource, input.resource_name]),
 } if {
 	input.principal_kind == "everyone"
 	input.permission == "allow"

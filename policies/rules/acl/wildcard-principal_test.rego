@@ -8,16 +8,16 @@ everybody(facts) := {finding |
 	finding.rule == "acl/wildcard-principal"
 }
 
-test_a_right_for_everybody_is_found if {
+test_wildcard_principal_reports_allow if {
 	some finding in everybody({"principal": "User:*", "principal_kind": "everyone"})
 	contains(finding.message, "topic orders")
 }
 
-test_what_everybody_is_denied_is_fine if {
+test_wildcard_principal_ignores_deny if {
 	count(everybody({"principal_kind": "everyone", "permission": "deny"})) == 0
 }
 
-test_somebody_is_fine if {
+test_wildcard_principal_ignores_named_principal if {
 	count(everybody({})) == 0
 	count(everybody({"principal_kind": "unknown"})) == 0
 }

@@ -3,9 +3,8 @@ package sluice.identity
 # METADATA
 # title: User:ANONYMOUS is a super user
 # description: |
-#   Kafka calls every client that does not log in User:ANONYMOUS. Behind istio-proxy that is
-#   everybody on a plaintext listener. As a super user each of them may do everything,
-#   whatever the ACLs say.
+#   Kafka treats every unauthenticated client as User:ANONYMOUS. Behind istio-proxy, that
+#   includes all clients of a plaintext listener. As super users, they bypass all ACLs.
 # custom:
 #   rule: identity/anonymous-super-user
 #   severity: error
@@ -19,27 +18,29 @@ package sluice.identity
 #     - 'Principal = User:ANONYMOUS is Allowed ... based on rule SuperUser'
 #     - 'principal = User:ANONYMOUS is a super user, allowing operation without checking acls'
 #   cause: |
-#     The mesh knows who connects, but does not tell the broker. Brokers are User:ANONYMOUS to
-#     each other, too, and need the rights of a super user. Giving them to User:ANONYMOUS
-#     makes the cluster start, and makes every client a super user. Strimzi 1.3 and later do
-#     so by themselves where the annotation strimzi.io/internal-cluster-security of the Kafka
-#     resource turns authentication off. Otherwise Strimzi's nodes have certificates and do not
-#     need the entry, which an earlier sluice inject added during a migration. The finding for
-#     a Kafka resource lists the steps to remove it.
+#     The mesh authenticates connections but does not pass the identity to the broker. Brokers
+#     also see each other as User:ANONYMOUS, and they need super user permissions. Adding
+#     User:ANONYMOUS to super.users lets the cluster start, but makes every client a super user.
+#     Strimzi 1.3 and later add the entry themselves when the annotation
+#     strimzi.io/internal-cluster-security on the Kafka resource disables authentication.
+#     Otherwise Strimzi's nodes use certificates and do not need the entry, which an earlier
+#     sluice inject added during a migration. The finding for a Kafka resource lists the steps
+#     to remove it.
 #   fix: |
-#     Give the brokers an identity and name that in super.users. Only then take User:ANONYMOUS
-#     out, or they refuse each other. The identity can come from the mesh (annotate the pods
-#     with sluice.dev/principal-builder: enforce), from SASL, or from TLS with client
-#     certificates.
-#   unwaivable: Whoever reaches a broker can then change everybody's rights, not only those of the team that waives this.
-#   versions: |
-#     All versions of Kafka. The first two lines are StandardAuthorizer's (KRaft), the last
-#     one is AclAuthorizer's (ZooKeeper, up to Kafka 3.9).
+#     Give the brokers an identity and add it to super.users. Remove User:ANONYMOUS only after
+#     that, or the brokers will deny each other. Use mesh identity (annotate the pods with
+#     sluice.dev/principal-builder: enforce), SASL, or TLS client certificates.
+#   unwaivable: |
+#     Any client that reaches a broker can change all ACLs, so the risk is not limited to the
+#     team that would waive it.
+#   versions: >-
+#     All Kafka versions. The first two log lines are from StandardAuthorizer (KRaft), the last
+#     from AclAuthorizer (ZooKeeper, up to Kafka 3.9).
 #   source: https://kafka.apache.org/documentation/#security_authz
 findings contains {
 	"rule": "identity/anonymous-super-user",
 	"fact": "super_users_anonymous",
-	"message": "User:ANONYMOUS is a super user: every client that does not log in may do everything",
+	"message": "User:ANONYMOUS is a super user: every unauthenticated client has full access",
 	"advice": input.anonymous_remedy,
 } if {
 	input.super_users_anonymous == true
@@ -50,7 +51,7 @@ findings contains {
 findings contains {
 	"rule": "identity/anonymous-super-user",
 	"fact": "super_users_anonymous",
-	"message": "User:ANONYMOUS is a super user: every client that does not log in may do everything",
+	"message": "User:ANONYMOUS is a super user: every unauthenticated client has full access",
 	"advice": input.anonymous_remedy,
 	"fix": {"set": null},
 } if {

@@ -1,10 +1,10 @@
 package sluice.identity
 
 # METADATA
-# title: The authorizer does not fit the cluster
+# title: The authorizer does not match the cluster's metadata mode
 # description: |
-#   Kafka has one authorizer for clusters with KRaft and one for clusters with ZooKeeper.
-#   The wrong one does not start, or is never ready.
+#   Kafka has one authorizer for KRaft and another for ZooKeeper. With the wrong one, the node
+#   fails to start or never becomes ready.
 # custom:
 #   rule: identity/authorizer-of-another-mode
 #   severity: error
@@ -17,19 +17,19 @@ package sluice.identity
 #     - 'ClassNotFoundException: kafka.security.authorizer.AclAuthorizer'
 #     - 'ClassNotFoundException: kafka.security.auth.SimpleAclAuthorizer'
 #   cause: |
-#     AclAuthorizer keeps its ACLs in ZooKeeper, and is gone from Kafka 4. StandardAuthorizer
-#     gets them from the KRaft controllers, which a cluster with ZooKeeper does not have.
-#     SimpleAclAuthorizer is gone from Kafka 3.
+#     AclAuthorizer stores ACLs in ZooKeeper and was removed in Kafka 4. StandardAuthorizer
+#     loads them from the KRaft controllers, which a ZooKeeper cluster does not have.
+#     SimpleAclAuthorizer was removed in Kafka 3.
 #   fix: |
-#     Set authorizer.class.name on brokers and controllers. With KRaft:
-#     org.apache.kafka.metadata.authorizer.StandardAuthorizer. With ZooKeeper:
-#     kafka.security.authorizer.AclAuthorizer.
-#   versions: All versions of Kafka.
+#     Set authorizer.class.name on brokers and controllers to
+#     org.apache.kafka.metadata.authorizer.StandardAuthorizer for KRaft, or to
+#     kafka.security.authorizer.AclAuthorizer for ZooKeeper.
+#   versions: All Kafka versions.
 #   source: https://kafka.apache.org/documentation/#security_authz
 findings contains {
 	"rule": "identity/authorizer-of-another-mode",
 	"fact": "authorizer",
-	"message": "AclAuthorizer needs ZooKeeper, and this cluster runs KRaft: use StandardAuthorizer",
+	"message": "AclAuthorizer requires ZooKeeper, but this cluster uses KRaft; use StandardAuthorizer",
 	"fix": {"set": "org.apache.kafka.metadata.authorizer.StandardAuthorizer"},
 } if {
 	input.authorizer == "kafka.security.authorizer.AclAuthorizer"
@@ -39,7 +39,7 @@ findings contains {
 findings contains {
 	"rule": "identity/authorizer-of-another-mode",
 	"fact": "authorizer",
-	"message": "StandardAuthorizer needs KRaft, and this cluster runs ZooKeeper: use kafka.security.authorizer.AclAuthorizer",
+	"message": "StandardAuthorizer requires KRaft, but this cluster uses ZooKeeper; use kafka.security.authorizer.AclAuthorizer",
 	"fix": {"set": "kafka.security.authorizer.AclAuthorizer"},
 } if {
 	input.authorizer == "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
@@ -49,7 +49,7 @@ findings contains {
 findings contains {
 	"rule": "identity/authorizer-of-another-mode",
 	"fact": "authorizer",
-	"message": sprintf("Kafka %s no longer has SimpleAclAuthorizer", [input.kafka_version]),
+	"message": sprintf("Kafka %s no longer includes SimpleAclAuthorizer", [input.kafka_version]),
 } if {
 	input.authorizer == "kafka.security.auth.SimpleAclAuthorizer"
 	input.simple_acl_authorizer_gone == true

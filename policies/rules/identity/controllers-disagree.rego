@@ -1,11 +1,11 @@
 package sluice.identity
 
 # METADATA
-# title: Brokers and controllers have different access settings
+# title: Brokers and controllers have different authorization settings
 # description: |
-#   Brokers pass requests to create topics, change configurations and write ACLs on to the
-#   controllers, which decide whether the client may. Both need the same authorizer,
-#   principal builder and super users.
+#   Brokers forward requests that create topics, alter configs or change ACLs to the
+#   controllers, which authorize them. Both need the same authorizer, principal builder and
+#   super users.
 # custom:
 #   rule: identity/controllers-disagree
 #   severity: error
@@ -16,19 +16,18 @@ package sluice.identity
 #   signs:
 #     - 'TopicAuthorizationException: Authorization failed'
 #   cause: |
-#     The settings were made for the brokers, and the controllers have a configuration of
-#     their own. Without an authorizer there, everybody who reaches a broker may delete
-#     topics. A super user whom only the brokers name can read and write everything, and
-#     create nothing.
+#     The settings were only added to the broker config. If the controllers have no authorizer,
+#     any client that reaches a broker can delete topics. A super user that is only listed on
+#     the brokers can read and write everything but cannot create anything.
 #   fix: |
-#     Give both StatefulSets the same authorizer.class.name, principal.builder.class,
-#     allow.everyone.if.no.acl.found and super.users.
-#   versions: All versions of Kafka with KRaft and controllers of their own.
+#     Set the same authorizer.class.name, principal.builder.class,
+#     allow.everyone.if.no.acl.found and super.users in both StatefulSets.
+#   versions: All Kafka versions, in KRaft mode with dedicated controllers.
 #   source: https://kafka.apache.org/documentation/#security_authz
 findings contains {
 	"rule": "identity/controllers-disagree",
 	"fact": "disagreement",
-	"message": sprintf("%s differs from that of the controllers in StatefulSet %s, which decide who may change topics, configurations and ACLs", [input.disagreement, input.controllers]),
+	"message": sprintf("%s differs from the controllers in StatefulSet %s, which authorize changes to topics, configs and ACLs", [input.disagreement, input.controllers]),
 } if {
 	input.controllers_disagree == true
 }

@@ -1,10 +1,10 @@
 package sluice.identity
 
 # METADATA
-# title: The service account default is a super user
+# title: The default service account is a super user
 # description: |
-#   Every pod that names no service account runs as the account default of its namespace. As
-#   a super user of Kafka, each of them may do everything.
+#   Pods that do not set serviceAccountName run as the default service account of their
+#   namespace. If that account is a Kafka super user, all of these pods have full access.
 # custom:
 #   rule: identity/default-account-super-user
 #   severity: error
@@ -18,19 +18,19 @@ package sluice.identity
 #     - 'Principal = User:spiffe://.../sa/default is Allowed ... based on rule SuperUser'
 #     - 'principal = User:spiffe://.../sa/default is a super user, allowing operation without checking acls'
 #   cause: |
-#     The mesh proves a service account, not a pod. A debugging pod, a Job and a web
-#     application that never named an account all look the same to the broker.
+#     The mesh authenticates service accounts, not pods. To the broker, a debug pod, a Job and a
+#     web application that use the default account are the same principal.
 #   fix: |
-#     Give the brokers a service account of their own, by serviceAccountName in their pods.
-#     Name it in super.users, and then take this one out.
-#   versions: |
-#     All versions of Kafka. The first two lines are StandardAuthorizer's (KRaft), the last
-#     one is AclAuthorizer's (ZooKeeper, up to Kafka 3.9).
+#     Set serviceAccountName in the broker pods to a dedicated service account. Add it to
+#     super.users, and then remove this entry.
+#   versions: >-
+#     All Kafka versions. The first two log lines are from StandardAuthorizer (KRaft), the last
+#     from AclAuthorizer (ZooKeeper, up to Kafka 3.9).
 #   source: https://istio.io/latest/docs/concepts/security/#istio-identity
 findings contains {
 	"rule": "identity/default-account-super-user",
 	"fact": "super_user_default_account",
-	"message": sprintf("%s is a super user: every pod in that namespace without a service account of its own may do everything", [input.super_user_default_account]),
+	"message": sprintf("%s is a super user: every pod in that namespace without a dedicated service account has full access", [input.super_user_default_account]),
 } if {
 	input.super_users == "known"
 	input.super_user_default_account != ""

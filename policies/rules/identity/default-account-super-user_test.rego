@@ -8,15 +8,15 @@ default_account(facts) := {finding |
 	finding.rule == "identity/default-account-super-user"
 }
 
-test_the_default_account_is_found if {
+test_default_account_super_user_reports_default_account if {
 	some finding in default_account({"super_user_default_account": "User:spiffe://cluster.local/ns/kafka/sa/default"})
 	contains(finding.message, "/sa/default")
 }
 
-test_it_has_no_rights_without_an_authorizer if {
+test_default_account_super_user_ignores_no_authorizer if {
 	count(default_account({"super_user_default_account": "User:kafka-default", "authorizer": ""})) == 0
 }
 
-test_an_account_of_its_own_is_fine if {
+test_default_account_super_user_ignores_dedicated_account if {
 	count(default_account({})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.identity
 
 # METADATA
-# title: Everybody may use what has no ACL
+# title: Resources without ACLs are open to all clients
 # description: |
-#   With allow.everyone.if.no.acl.found a topic, a group or the cluster itself is open to
-#   everybody until somebody writes the first ACL for it.
+#   With allow.everyone.if.no.acl.found=true, any client can use a topic, a group or the
+#   cluster resource until the first ACL is created for it.
 # custom:
 #   rule: identity/everyone-without-acl
 #   severity: warning
@@ -18,21 +18,22 @@ package sluice.identity
 #     - 'based on rule DefaultAllow'
 #     - 'No acl found for resource ..., authorized = true'
 #   cause: |
-#     A new topic has no ACL, and mostly the cluster has none either: whoever may alter that
-#     can give himself every other right. "Everybody" includes clients that do not log in.
+#     New topics have no ACLs, and the cluster resource often has none either. A client that can
+#     alter the cluster can grant itself any permission. This includes unauthenticated clients.
 #   fix: |
-#     Write the ACLs that clients need, then take allow.everyone.if.no.acl.found out. To see
-#     what still has none, set kafka.authorizer.logger to DEBUG and look for "based on rule
-#     DefaultAllow" (StandardAuthorizer, KRaft) or "No acl found for resource" (AclAuthorizer,
-#     ZooKeeper). Apache's image writes that into /opt/kafka/logs/kafka-authorizer.log.
-#   versions: |
-#     All versions of Kafka. The first two lines are StandardAuthorizer's (KRaft), the last
-#     one is AclAuthorizer's (ZooKeeper, up to Kafka 3.9).
+#     Create the ACLs that clients need, and then remove allow.everyone.if.no.acl.found. To find
+#     resources that still have no ACL, set kafka.authorizer.logger to DEBUG and search for
+#     "based on rule DefaultAllow" (StandardAuthorizer, KRaft) or "No acl found for resource"
+#     (AclAuthorizer, ZooKeeper). The Apache image writes this log to
+#     /opt/kafka/logs/kafka-authorizer.log.
+#   versions: >-
+#     All Kafka versions. The first two log lines are from StandardAuthorizer (KRaft), the last
+#     from AclAuthorizer (ZooKeeper, up to Kafka 3.9).
 #   source: https://kafka.apache.org/documentation/#security_authz
 findings contains {
 	"rule": "identity/everyone-without-acl",
 	"fact": "allow_everyone",
-	"message": "allow.everyone.if.no.acl.found is on: whatever has no ACL is open to everybody, even the cluster itself",
+	"message": "allow.everyone.if.no.acl.found is true: any client can use resources without ACLs, including the cluster resource",
 } if {
 	input.allow_everyone == "yes"
 	input.authorizer != ""

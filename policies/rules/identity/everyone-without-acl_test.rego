@@ -8,22 +8,22 @@ everyone(facts) := {finding |
 	finding.rule == "identity/everyone-without-acl"
 }
 
-test_everyone_without_an_acl_is_found if {
+test_everyone_without_acl_reports_enabled if {
 	count(everyone({"allow_everyone": "yes"})) == 1
 }
 
-test_it_means_nothing_without_an_authorizer if {
+test_everyone_without_acl_ignores_no_authorizer if {
 	count(everyone({"allow_everyone": "yes", "authorizer": ""})) == 0
 }
 
-test_an_authorizer_that_cannot_be_seen_may_be_none if {
+test_everyone_without_acl_ignores_unknown_authorizer if {
 	count(everyone({"allow_everyone": "yes", "authorizer": "unknown"})) == 0
 }
 
-test_an_answer_that_cannot_be_seen_does_not_let_everyone_in if {
+test_everyone_without_acl_ignores_unknown_value if {
 	count(everyone({"allow_everyone": "unknown"})) == 0
 }
 
-test_no_access_by_default_is_fine if {
+test_everyone_without_acl_ignores_disabled if {
 	count(everyone({})) == 0
 }

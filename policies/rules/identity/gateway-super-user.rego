@@ -3,8 +3,8 @@ package sluice.identity
 # METADATA
 # title: A gateway is a super user
 # description: |
-#   Clients from outside the mesh have the identity of the gateway through which they come.
-#   As a super user of Kafka, each of them may do everything.
+#   Clients outside the mesh take on the identity of the gateway that they connect through. If
+#   the gateway is a Kafka super user, they all have full access.
 # custom:
 #   rule: identity/gateway-super-user
 #   severity: error
@@ -18,20 +18,20 @@ package sluice.identity
 #     - 'Principal = User:spiffe://.../sa/istio-ingressgateway... is Allowed ... based on rule SuperUser'
 #     - 'principal = User:spiffe://.../sa/istio-ingressgateway... is a super user, allowing operation without checking acls'
 #   cause: |
-#     The gateway ends the connections of its clients and opens its own to the broker, which
-#     does not say who the clients are. Sluice knows gateways by the names that Istio's charts
-#     and the Gateway API give their service accounts.
+#     The gateway terminates client connections and opens its own connections to the broker,
+#     which do not carry the client's identity. Sluice recognizes gateways by the service
+#     account names that Istio's charts and the Gateway API use.
 #   fix: |
-#     Take it out of super.users. Give clients from outside a listener with TLS or SASL of its
-#     own, behind a gateway that passes TLS through.
-#   versions: |
-#     All versions of Kafka. The first two lines are StandardAuthorizer's (KRaft), the last
-#     one is AclAuthorizer's (ZooKeeper, up to Kafka 3.9).
+#     Remove the gateway from super.users. Give external clients a separate TLS or SASL listener
+#     behind a TLS passthrough gateway.
+#   versions: >-
+#     All Kafka versions. The first two log lines are from StandardAuthorizer (KRaft), the last
+#     from AclAuthorizer (ZooKeeper, up to Kafka 3.9).
 #   source: https://istio.io/latest/docs/tasks/traffic-management/ingress/ingress-sni-passthrough/
 findings contains {
 	"rule": "identity/gateway-super-user",
 	"fact": "super_user_gateway",
-	"message": sprintf("%s is a super user: everybody who comes through that gateway may do everything", [input.super_user_gateway]),
+	"message": sprintf("%s is a super user: every client of that gateway has full access", [input.super_user_gateway]),
 } if {
 	input.super_users == "known"
 	input.super_user_gateway != ""

@@ -8,13 +8,13 @@ through_gateway(facts) := {finding |
 	finding.rule == "identity/gateway-super-user"
 }
 
-test_a_gateway_that_may_do_everything_is_found if {
+test_gateway_super_user_reports_gateway if {
 	some finding in through_gateway({"super_user_gateway": "User:spiffe://cluster.local/ns/istio-system/sa/istio-ingressgateway"})
-	contains(finding.message, "everybody who comes through that gateway")
+	contains(finding.message, "every client of that gateway")
 }
 
-test_other_super_users_are_no_gateways if count(through_gateway({})) == 0
+test_gateway_super_user_ignores_other_principals if count(through_gateway({})) == 0
 
-test_without_an_authorizer_no_gateway_matters if {
+test_gateway_super_user_ignores_no_authorizer if {
 	count(through_gateway({"super_user_gateway": "User:spiffe://cluster.local/ns/istio-system/sa/istio-ingressgateway", "authorizer": ""})) == 0
 }

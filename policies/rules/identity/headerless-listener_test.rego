@@ -8,15 +8,15 @@ headerless(facts) := {finding |
 	finding.rule == "identity/headerless-listener"
 }
 
-test_a_port_without_its_label_is_found if {
+test_headerless_listener_reports_missing_label if {
 	some finding in headerless({"headerless_port": 9094, "in_mesh": "yes"})
 	contains(finding.message, "sluice.dev/identity-9094")
 }
 
-test_a_listener_outside_the_mesh_has_no_proxy if {
+test_headerless_listener_ignores_pod_outside_mesh if {
 	count(headerless({"headerless_port": 9094, "in_mesh": "no"})) == 0
 }
 
-test_all_labels_are_there if {
+test_headerless_listener_ignores_labeled_pod if {
 	count(headerless({"headerless_port": 0, "in_mesh": "yes"})) == 0
 }

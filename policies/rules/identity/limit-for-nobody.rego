@@ -1,9 +1,8 @@
 package sluice.identity
 
 # METADATA
-# title: A limit for a client that does not exist
-# description: |
-#   There is no such namespace or service account, so the limit holds nobody back.
+# title: A client limit names a client that does not exist
+# description: The namespace or service account does not exist, so the limit throttles no client.
 # custom:
 #   rule: identity/limit-for-nobody
 #   severity: info
@@ -11,19 +10,19 @@ package sluice.identity
 #   symptom: |
 #     INFO Read the limits of clients from /etc/sluice/limits/limits.properties
 #   cause: |
-#     The name is misspelt, or the application has moved or is gone. Files seldom show all
-#     namespaces and service accounts, so the rule judges only what the cluster has listed:
-#     give `sluice check` the output of `sluice context export` by --context. A limit may
-#     also be there before its client.
+#     The name is misspelled, the application was moved or removed, or the limit was added
+#     before the client. Manifests rarely include every namespace and service account, so the
+#     rule only checks against lists from the cluster. To enable it, pass the output of `sluice
+#     context export` to `sluice check` with --context.
 #   fix: |
-#     Write the namespace of the client's pods, and the service account that they have in
+#     Use the namespace of the client's pods and the service account from their
 #     spec.serviceAccountName.
-#   versions: All versions of Kafka with Sluice's plug-in.
+#   versions: All Kafka versions, with Sluice's plugin.
 #   source: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#limit-clients
 findings contains {
 	"rule": "identity/limit-for-nobody",
 	"fact": "client",
-	"message": sprintf("this limits nobody: the cluster has no %s", [input.client]),
+	"message": sprintf("this limit matches no client: the cluster has no %s", [input.client]),
 } if {
 	input.client_exists == "no"
 }

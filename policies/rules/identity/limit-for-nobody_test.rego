@@ -8,15 +8,15 @@ limits_for_nobody(facts) := {finding |
 	finding.rule == "identity/limit-for-nobody"
 }
 
-test_a_limit_for_nobody_is_found if {
+test_limit_for_nobody_reports_absent_client if {
 	some finding in limits_for_nobody({"client": "payments/chekout", "client_exists": "no"})
 	contains(finding.message, "payments/chekout")
 }
 
-test_a_limit_for_somebody_is_fine if {
+test_limit_for_nobody_ignores_existing_client if {
 	count(limits_for_nobody({})) == 0
 }
 
-test_a_client_that_nobody_describes_may_be_there if {
+test_limit_for_nobody_ignores_unknown_client if {
 	count(limits_for_nobody({"client_exists": "unknown"})) == 0
 }

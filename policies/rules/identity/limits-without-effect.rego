@@ -1,10 +1,10 @@
 package sluice.identity
 
 # METADATA
-# title: The file with limits for clients has no effect
+# title: The client limits file has no effect
 # description: |
-#   sluice.clients.limits names a file that the broker does not find, does not read, or does
-#   not read again.
+#   The broker cannot find, does not read, or never reloads the file named in
+#   sluice.clients.limits.
 # custom:
 #   rule: identity/limits-without-effect
 #   severity: error
@@ -15,18 +15,18 @@ package sluice.identity
 #   signs:
 #     - 'The limits of clients in ...it cannot be read'
 #   cause: |
-#     Only the class dev.sluice.kafka.MeshQuotaCallback reads the file. The file is a key of
-#     the ConfigMap that is mounted in its directory. What is mounted with subPath stays as it
-#     was when the pod started.
+#     Only dev.sluice.kafka.MeshQuotaCallback reads the file. The file name must be a key of the
+#     ConfigMap that is mounted at its directory. Kubernetes never updates a file that is
+#     mounted with subPath.
 #   fix: |
-#     Mount the ConfigMap as a directory, without subPath, name the file by its key, and set
+#     Mount the ConfigMap as a directory without subPath, use its key as the file name, and set
 #     client.quota.callback.class to dev.sluice.kafka.MeshQuotaCallback.
-#   versions: All versions of Kafka with Sluice's plug-in.
+#   versions: All Kafka versions, with Sluice's plugin.
 #   source: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#limit-clients
 findings contains {
 	"rule": "identity/limits-without-effect",
 	"fact": "limits_file",
-	"message": "nobody is limited: the volume has no such file",
+	"message": "no client limits apply: the volume has no such file",
 } if {
 	input.limits_file == "missing"
 }
@@ -34,7 +34,7 @@ findings contains {
 findings contains {
 	"rule": "identity/limits-without-effect",
 	"fact": "limits_file",
-	"message": "nobody is limited: without client.quota.callback.class=dev.sluice.kafka.MeshQuotaCallback no broker reads this file",
+	"message": "no client limits apply: brokers only read this file with client.quota.callback.class=dev.sluice.kafka.MeshQuotaCallback",
 } if {
 	input.limits_file == "unused"
 }
@@ -43,7 +43,7 @@ findings contains {
 	"rule": "identity/limits-without-effect",
 	"fact": "limits_file",
 	"severity": "warning",
-	"message": "changed limits count only when the pod restarts: a file that is mounted with subPath stays as it was",
+	"message": "changes to the limits require a pod restart: a file mounted with subPath is never updated",
 } if {
 	input.limits_file == "frozen"
 }
@@ -52,7 +52,7 @@ findings contains {
 	"rule": "identity/limits-without-effect",
 	"fact": "limits_file",
 	"severity": "info",
-	"message": "nobody is limited yet: the ConfigMap with the limits is not there",
+	"message": "no client limits apply yet: the limits ConfigMap does not exist",
 } if {
 	input.limits_file == "awaited"
 }

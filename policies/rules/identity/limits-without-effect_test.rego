@@ -8,27 +8,27 @@ idle_limits(state) := {finding |
 	finding.rule == "identity/limits-without-effect"
 }
 
-test_limits_that_are_not_there_are_found if {
+test_limits_without_effect_reports_missing_file if {
 	some finding in idle_limits("missing")
 	contains(finding.message, "no such file")
 }
 
-test_limits_that_nobody_reads_are_found if {
+test_limits_without_effect_reports_unused_file if {
 	some finding in idle_limits("unused")
 	contains(finding.message, "MeshQuotaCallback")
 }
 
-test_limits_that_never_change_are_a_warning if {
+test_limits_without_effect_warns_on_sub_path if {
 	some finding in idle_limits("frozen")
 	finding.severity == "warning"
 }
 
-test_limits_that_may_come_are_an_info if {
+test_limits_without_effect_is_info_for_pending_config_map if {
 	some finding in idle_limits("awaited")
 	finding.severity == "info"
 }
 
-test_limits_that_count_are_fine if {
+test_limits_without_effect_ignores_working_limits if {
 	every state in ["", "read", "unknown"] {
 		count(idle_limits(state)) == 0
 	}

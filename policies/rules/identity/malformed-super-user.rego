@@ -1,10 +1,10 @@
 package sluice.identity
 
 # METADATA
-# title: A super user has no type
+# title: A super.users entry has no principal type
 # description: |
-#   Kafka wants each entry of super.users with its type, as in User:kafka. Otherwise it does
-#   not start.
+#   Each entry in super.users must include the principal type, as in User:kafka. Otherwise
+#   Kafka fails to start.
 # custom:
 #   rule: identity/malformed-super-user
 #   severity: error
@@ -14,15 +14,16 @@ package sluice.identity
 #   signs:
 #     - 'expected a string in format principalType:principalName but got'
 #   cause: |
-#     A bare name was written, or a name has a semicolon in it, which separates super users.
+#     The entry is a bare name, or a name contains a semicolon, which Kafka treats as the
+#     separator.
 #   fix: |
-#     Write User: in front: User:kafka.
-#   versions: All versions of Kafka with an authorizer.
+#     Add the User: prefix, as in User:kafka.
+#   versions: All Kafka versions, with an authorizer.
 #   source: https://kafka.apache.org/documentation/#security_authz
 findings contains {
 	"rule": "identity/malformed-super-user",
 	"fact": "super_user_malformed",
-	"message": sprintf("Kafka does not start: %q in super.users has no type, as in User:kafka", [input.super_user_malformed]),
+	"message": sprintf("Kafka fails to start: %q in super.users has no principal type (expected a form like User:kafka)", [input.super_user_malformed]),
 } if {
 	input.super_users == "known"
 	input.super_user_malformed != ""

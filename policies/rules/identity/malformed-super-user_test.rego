@@ -8,15 +8,15 @@ bare(facts) := {finding |
 	finding.rule == "identity/malformed-super-user"
 }
 
-test_a_bare_name_is_found if {
+test_malformed_super_user_reports_bare_name if {
 	some finding in bare({"super_user_malformed": "kafka"})
 	contains(finding.message, "\"kafka\"")
 }
 
-test_nobody_trips_over_it_without_an_authorizer if {
+test_malformed_super_user_ignores_no_authorizer if {
 	count(bare({"super_user_malformed": "kafka", "authorizer": ""})) == 0
 }
 
-test_types_and_names_are_fine if {
+test_malformed_super_user_ignores_valid_entries if {
 	count(bare({})) == 0
 }

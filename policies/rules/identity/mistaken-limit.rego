@@ -1,10 +1,10 @@
 package sluice.identity
 
 # METADATA
-# title: A limit for clients is mistaken
+# title: The client limits file has an invalid line
 # description: |
-#   Brokers read the limits of namespaces and service accounts from a file. One line that
-#   they cannot read keeps all changes of the file from taking effect.
+#   Brokers read limits for namespaces and service accounts from a file. A single invalid line
+#   prevents all changes to the file from taking effect.
 # custom:
 #   rule: identity/mistaken-limit
 #   severity: error
@@ -14,18 +14,17 @@ package sluice.identity
 #   signs:
 #     - 'The limits of clients in ... have mistakes'
 #   cause: |
-#     A broker that runs keeps the last limits that were right. One that starts has none yet,
-#     and takes the lines without a mistake: until the next change brokers may have different
-#     limits.
+#     A running broker keeps the last valid limits. A broker that starts has no previous limits
+#     and loads the valid lines, so brokers can enforce different limits until the next change.
 #   fix: |
-#     Write NAMESPACE.LIMIT = NUMBER or NAMESPACE/ACCOUNT.LIMIT = NUMBER. A number has no
-#     unit, and nothing follows it.
-#   versions: All versions of Kafka with Sluice's plug-in.
+#     Use NAMESPACE.LIMIT = NUMBER or NAMESPACE/ACCOUNT.LIMIT = NUMBER, with no unit or other
+#     text after the number.
+#   versions: All Kafka versions, with Sluice's plugin.
 #   source: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#limit-clients
 findings contains {
 	"rule": "identity/mistaken-limit",
 	"fact": "mistake",
-	"message": sprintf("brokers ignore all changes of this file until the line is right: %s", [input.mistake]),
+	"message": sprintf("brokers ignore all changes to this file until this line is fixed: %s", [input.mistake]),
 } if {
 	input.mistaken == true
 }

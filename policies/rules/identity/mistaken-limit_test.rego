@@ -8,11 +8,11 @@ mistaken_limits(facts) := {finding |
 	finding.rule == "identity/mistaken-limit"
 }
 
-test_a_mistaken_limit_is_found_with_what_to_write if {
+test_mistaken_limit_reports_invalid_line if {
 	some finding in mistaken_limits({"mistaken": true, "mistake": "\"10MiB\" is no number greater than 0", "client": ""})
 	contains(finding.message, "10MiB")
 }
 
-test_a_right_limit_is_fine if {
+test_mistaken_limit_ignores_valid_line if {
 	count(mistaken_limits({})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.identity
 
 # METADATA
-# title: Kafka has no authorizer, so it checks no rights
+# title: Kafka has no authorizer and allows every request
 # description: |
-#   Without authorizer.class.name, which is the default, everybody who reaches a listener
-#   may do everything. ACLs cannot be written, and super.users does nothing.
+#   authorizer.class.name is unset by default. Without it, any client that reaches a listener
+#   has full access, ACLs cannot be created, and super.users has no effect.
 # custom:
 #   rule: identity/no-authorizer
 #   severity: warning
@@ -12,22 +12,22 @@ package sluice.identity
 #   symptom: |
 #     org.apache.kafka.common.errors.SecurityDisabledException: No Authorizer is configured.
 #   cause: |
-#     super.users alone does not turn ACLs on. At its start Kafka lists its settings, and
-#     there authorizer.class.name is empty. The rule is silent where
-#     allow.everyone.if.no.acl.found says that everybody is meant to get in, and where a
-#     principal builder is there first, as on the way to ACLs.
+#     Setting super.users does not enable ACLs. The config that Kafka logs at startup shows an
+#     empty authorizer.class.name. The rule does not apply if allow.everyone.if.no.acl.found
+#     shows that open access is intended, or if a principal builder is set, which is a usual
+#     first step toward ACLs.
 #   fix: |
 #     To use ACLs, set authorizer.class.name on brokers and controllers:
-#     org.apache.kafka.metadata.authorizer.StandardAuthorizer with KRaft,
-#     kafka.security.authorizer.AclAuthorizer with ZooKeeper. Make the brokers super users
-#     first, and set allow.everyone.if.no.acl.found=true until the ACLs of the clients are
-#     there, or nobody gets in. If you want no ACLs, take super.users out.
-#   versions: All versions of Kafka.
+#     org.apache.kafka.metadata.authorizer.StandardAuthorizer for KRaft, or
+#     kafka.security.authorizer.AclAuthorizer for ZooKeeper. To avoid locking out clients, make
+#     the brokers super users first and set allow.everyone.if.no.acl.found=true until the client
+#     ACLs exist. If you do not want ACLs, remove super.users.
+#   versions: All Kafka versions.
 #   source: https://kafka.apache.org/documentation/#security_authz
 findings contains {
 	"rule": "identity/no-authorizer",
 	"fact": "super_users",
-	"message": "super.users has no effect: without authorizer.class.name everybody may do everything",
+	"message": "super.users has no effect: without authorizer.class.name, every client has full access",
 } if {
 	input.authorizer == ""
 	input.super_users == "known"

@@ -1,10 +1,10 @@
 package sluice.identity
 
 # METADATA
-# title: ACLs refuse the brokers themselves
+# title: The authorizer denies the cluster's own nodes
 # description: |
-#   Brokers and controllers need rights, as clients do. In plaintext, or in TLS without
-#   client certificates, they are User:ANONYMOUS to each other, which has none.
+#   Brokers and controllers need permissions just like clients. Over plaintext, or TLS without
+#   client certificates, they see each other as User:ANONYMOUS, which has no permissions.
 # custom:
 #   rule: identity/nodes-without-identity
 #   severity: error
@@ -16,27 +16,26 @@ package sluice.identity
 #   signs:
 #     - 'ClusterAuthorizationException: Request ... is not authorized'
 #   cause: |
-#     A KRaft node gets its ACLs from the quorum. Before there is one only super.users counts:
-#     no ACL helps, and neither does allow.everyone.if.no.acl.found. Controllers then log
-#     AuthorizerNotReadyException and never elect a leader. Where there is a quorum, brokers
-#     do not register, or do not replicate. With ZooKeeper the rights of User:ANONYMOUS may
-#     have been written there, so the rule judges KRaft alone. Look for refusals in the
-#     authorizer's log: with Apache's image that is the file
-#     /opt/kafka/logs/kafka-authorizer.log; with Confluent's it is the console, once
-#     KAFKA_LOG4J_LOGGERS has kafka.authorizer.logger=INFO.
+#     A KRaft node loads ACLs from the quorum. Until the quorum forms, only super.users applies;
+#     ACLs and allow.everyone.if.no.acl.found do not. Controllers then log
+#     AuthorizerNotReadyException and never elect a leader. If a quorum does form, brokers fail
+#     to register or replicate. The rule only checks KRaft clusters, because ZooKeeper may
+#     already hold ACLs for User:ANONYMOUS. Denials are in the authorizer log:
+#     /opt/kafka/logs/kafka-authorizer.log in the Apache image, or the console in the Confluent
+#     image if KAFKA_LOG4J_LOGGERS includes kafka.authorizer.logger=INFO.
 #   fix: |
-#     Give brokers and controllers an identity, and name it in super.users: annotate the pods
-#     with sluice.dev/principal-builder: enforce, or use SASL, or TLS with
-#     ssl.client.auth=required, on the listeners of inter.broker.listener.name and
-#     controller.listener.names. Do not make User:ANONYMOUS a super user: that would give
-#     every client all rights. If the pods already have the annotation, the finding
-#     identity/requested-but-skipped or identity/would-be-lost has the reason.
-#   versions: All versions of Kafka with KRaft.
+#     Give brokers and controllers an identity and add it to super.users. Annotate the pods with
+#     sluice.dev/principal-builder: enforce, or enable SASL or TLS with ssl.client.auth=required
+#     on the listeners in inter.broker.listener.name and controller.listener.names. Do not make
+#     User:ANONYMOUS a super user, because that gives every client full access. If the pods
+#     already have the annotation, the finding identity/requested-but-skipped or
+#     identity/would-be-lost has the reason.
+#   versions: All Kafka versions, in KRaft mode.
 #   source: https://kafka.apache.org/documentation/#security_authz
 findings contains {
 	"rule": "identity/nodes-without-identity",
 	"fact": "nodes_known",
-	"message": "ACLs are on, but brokers reach each other as User:ANONYMOUS, which has no rights",
+	"message": "ACLs are enabled, but brokers connect to each other as User:ANONYMOUS, which has no permissions",
 } if {
 	input.nodes_known == "no"
 	input.authorizer == "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
@@ -49,7 +48,7 @@ findings contains {
 findings contains {
 	"rule": "identity/nodes-without-identity",
 	"fact": "controllers_known",
-	"message": "controllers reach each other as User:ANONYMOUS and elect no leader: allow.everyone.if.no.acl.found counts only once there is one",
+	"message": "controllers connect to each other as User:ANONYMOUS and cannot elect a leader: allow.everyone.if.no.acl.found only applies after an election",
 } if {
 	input.controllers_known == "no"
 	input.authorizer == "org.apache.kafka.metadata.authorizer.StandardAuthorizer"

@@ -8,44 +8,44 @@ refused_nodes(facts) := {finding |
 	finding.rule == "identity/nodes-without-identity"
 }
 
-test_nodes_in_plaintext_are_found if {
+test_nodes_without_identity_reports_plaintext_nodes if {
 	some finding in refused_nodes({"nodes_known": "no", "super_user_spiffe": ""})
-	startswith(finding.message, "ACLs are on")
+	startswith(finding.message, "ACLs are enabled")
 }
 
-test_without_super_users_they_are_found_too if {
+test_nodes_without_identity_reports_unset_super_users if {
 	count(refused_nodes({"nodes_known": "no", "super_user_spiffe": "", "super_users": "absent"})) == 1
 }
 
-test_super_users_that_cannot_be_seen_are_not_guessed if {
+test_nodes_without_identity_ignores_unknown_super_users if {
 	count(refused_nodes({"nodes_known": "no", "super_user_spiffe": "", "super_users": "unknown"})) == 0
 }
 
-test_anonymous_super_users_get_in if {
+test_nodes_without_identity_ignores_anonymous_super_user if {
 	count(refused_nodes({"nodes_known": "no", "super_user_spiffe": "", "super_users_anonymous": true})) == 0
 }
 
-test_with_one_voter_everyone_gets_in_who_may if {
+test_nodes_without_identity_ignores_allow_everyone_with_one_voter if {
 	count(refused_nodes({"nodes_known": "no", "controllers_known": "no", "super_user_spiffe": "", "allow_everyone": "yes", "voters": 1})) == 0
 }
 
-test_several_voters_need_rights_before_that_counts if {
+test_nodes_without_identity_reports_allow_everyone_with_several_voters if {
 	some finding in refused_nodes({"nodes_known": "no", "controllers_known": "no", "super_user_spiffe": "", "allow_everyone": "yes"})
 	startswith(finding.message, "controllers")
 }
 
-test_brokers_get_in_once_controllers_know_each_other if {
+test_nodes_without_identity_ignores_allow_everyone_with_authenticated_controllers if {
 	count(refused_nodes({"nodes_known": "no", "super_user_spiffe": "", "allow_everyone": "yes"})) == 0
 }
 
-test_an_id_that_nobody_has_is_said_elsewhere if {
+test_nodes_without_identity_defers_to_unknowable_super_user if {
 	count(refused_nodes({"nodes_known": "no"})) == 0
 }
 
-test_with_zookeeper_the_rights_may_be_there if {
+test_nodes_without_identity_ignores_zookeeper if {
 	count(refused_nodes({"nodes_known": "no", "super_user_spiffe": "", "authorizer": "kafka.security.authorizer.AclAuthorizer"})) == 0
 }
 
-test_nodes_with_an_identity_are_fine if {
+test_nodes_without_identity_ignores_authenticated_nodes if {
 	count(refused_nodes({"super_user_spiffe": ""})) == 0
 }

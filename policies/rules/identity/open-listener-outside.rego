@@ -1,10 +1,10 @@
 package sluice.identity
 
 # METADATA
-# title: A listener without login is open outside the cluster
+# title: An unauthenticated listener is exposed outside the cluster
 # description: |
-#   The listener does not ask clients who they are. Within the mesh istio-proxy does;
-#   through a port of the node or a load balancer nobody does.
+#   The listener does not authenticate clients. istio-proxy authenticates connections inside
+#   the mesh, but nothing does so for a node port or load balancer.
 # custom:
 #   rule: identity/open-listener-outside
 #   severity: warning
@@ -14,21 +14,21 @@ package sluice.identity
 #   signs:
 #     - '"principal":"User:ANONYMOUS","listener":"EXTERNAL'
 #   cause: |
-#     A Service of type NodePort or LoadBalancer, a hostPort, or the type of a Strimzi
-#     listener leads to the port from outside the cluster. The listener is in plaintext, or
-#     has TLS without ssl.client.auth=required: that encrypts, and lets everybody in. Where
-#     the mesh demands its certificate, or the listener takes the mesh's identity, nobody
-#     outside gets in at all. The line is of the log kafka.request.logger at DEBUG.
+#     A NodePort or LoadBalancer Service, a hostPort, or the type of a Strimzi listener exposes
+#     the port. The listener uses plaintext, or TLS without ssl.client.auth=required, which
+#     encrypts traffic but accepts any client. If the mesh requires mTLS on the port, or the
+#     listener uses mesh identity, external clients cannot connect at all. The log line is from
+#     kafka.request.logger at DEBUG.
 #   fix: |
-#     Offer another listener outside, with SASL_SSL, or with SSL and ssl.client.auth=required,
-#     and exclude its port from istio-proxy. Or put a gateway in front that authenticates
-#     clients. If nobody outside needs Kafka, make the Service a ClusterIP.
-#   versions: All versions of Kafka.
+#     Expose a separate listener that uses SASL_SSL, or SSL with ssl.client.auth=required, and
+#     exclude its port from istio-proxy. Alternatively, put an authenticating gateway in front
+#     of it. If there are no external clients, change the Service to ClusterIP.
+#   versions: All Kafka versions.
 #   source: https://istio.io/latest/docs/ops/configuration/traffic-management/
 findings contains {
 	"rule": "identity/open-listener-outside",
 	"fact": "open_listener",
-	"message": "anyone outside the cluster can connect to this listener without logging in",
+	"message": "anyone outside the cluster can connect to this listener without authenticating",
 } if {
 	input.listener_offered == true
 	input.open_listener_refuses == false
@@ -37,7 +37,7 @@ findings contains {
 findings contains {
 	"rule": "identity/open-listener-outside",
 	"fact": "open_listener",
-	"message": "this listener is offered outside the cluster, but rejects clients without a certificate of the mesh",
+	"message": "this listener is exposed outside the cluster, but rejects clients without a mesh certificate",
 } if {
 	input.open_listener_refuses == true
 }

@@ -1,10 +1,10 @@
 package sluice.identity
 
 # METADATA
-# title: A class of Sluice's plug-in is not in the image
+# title: A Sluice plugin class is not on the classpath
 # description: |
-#   The configuration names a class that counts or limits clients, and neither the image nor
-#   the pod has it. Kafka does not start.
+#   The broker config names a plugin class for client metrics or limits, but neither the image
+#   nor the pod provides it. Kafka fails to start.
 # custom:
 #   rule: identity/plug-in-missing
 #   severity: error
@@ -16,19 +16,19 @@ package sluice.identity
 #     - 'for configuration client.quota.callback.class: Class ... could not be found'
 #     - 'ClassNotFoundException: dev.sluice.kafka.'
 #   cause: |
-#     Kafka finds the class in its own libraries, or in what CLASSPATH names. The rule judges
-#     only published images to which the pod adds nothing: an image of your own may hold any
+#     Kafka loads classes from its own libraries and from CLASSPATH. The rule only checks
+#     published images in pods that add nothing to them, because a custom image can contain any
 #     class.
 #   fix: |
-#     The annotation sluice.dev/principal-builder: enforce brings the jar along, also to nodes
-#     that keep their listeners as they are. Without it, copy the jar into an emptyDir by an
-#     init container, and name it in CLASSPATH of Kafka's container.
-#   versions: All versions of Kafka.
+#     Annotate the pods with sluice.dev/principal-builder: enforce, which adds the jar even to
+#     nodes whose listeners stay unchanged. Alternatively, copy the jar to an emptyDir with an
+#     init container and add it to CLASSPATH in the Kafka container.
+#   versions: All Kafka versions.
 #   source: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#turn-it-on
 findings contains {
 	"rule": "identity/plug-in-missing",
 	"fact": "plug_in_class",
-	"message": sprintf("Kafka does not start: neither the image nor this pod has the class %s, which %s names", [input.plug_in_class, input.plug_in_property]),
+	"message": sprintf("Kafka fails to start: neither the image nor the pod provides class %s, which is set in %s", [input.plug_in_class, input.plug_in_property]),
 } if {
 	input.plug_in_found == "no"
 }

@@ -8,15 +8,15 @@ missing_plug_in(facts) := {finding |
 	finding.rule == "identity/plug-in-missing"
 }
 
-test_a_class_of_the_plug_in_that_nothing_brings_is_found if {
+test_plug_in_missing_reports_missing_class if {
 	some finding in missing_plug_in({
 		"plug_in_found": "no",
 		"plug_in_class": "dev.sluice.kafka.CountingAuthorizer",
 		"plug_in_property": "authorizer.class.name",
 	})
-	contains(finding.message, "which authorizer.class.name names")
+	contains(finding.message, "which is set in authorizer.class.name")
 }
 
-test_a_node_without_the_plug_in_is_fine if {
+test_plug_in_missing_ignores_node_without_plugin if {
 	count(missing_plug_in({})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.identity
 
 # METADATA
-# title: The principal builder is not in the image
+# title: The principal builder is not on the classpath
 # description: |
-#   principal.builder.class names a class that neither the image nor the pod has. Kafka does
-#   not start.
+#   Neither the image nor the pod provides the class in principal.builder.class. Kafka fails
+#   to start.
 # custom:
 #   rule: identity/principal-builder-missing
 #   severity: error
@@ -14,19 +14,19 @@ package sluice.identity
 #   signs:
 #     - 'for configuration principal.builder.class: Class ... could not be found'
 #   cause: |
-#     Kafka finds the class in its own libraries, or in what CLASSPATH names. The rule judges
-#     only published images to which the pod adds nothing: an image of your own may hold any
+#     Kafka loads classes from its own libraries and from CLASSPATH. The rule only checks
+#     published images in pods that add nothing to them, because a custom image can contain any
 #     class.
 #   fix: |
-#     Bring the jar along: copy it into an emptyDir by an init container, and name it in
-#     CLASSPATH of Kafka's container. For Sluice's own plug-in, the annotation
-#     sluice.dev/principal-builder: enforce does all of that.
-#   versions: All versions of Kafka.
+#     Copy the jar to an emptyDir with an init container and add it to CLASSPATH in the Kafka
+#     container. For Sluice's plugin, the annotation sluice.dev/principal-builder: enforce does
+#     this for you.
+#   versions: All Kafka versions.
 #   source: https://kafka.apache.org/documentation/#brokerconfigs_principal.builder.class
 findings contains {
 	"rule": "identity/principal-builder-missing",
 	"fact": "principal_builder",
-	"message": sprintf("Kafka does not start: neither the image nor this pod has the class %s", [input.principal_builder]),
+	"message": sprintf("Kafka fails to start: neither the image nor the pod provides class %s", [input.principal_builder]),
 } if {
 	input.principal_builder_found == "no"
 }

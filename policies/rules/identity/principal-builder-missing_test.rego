@@ -8,19 +8,19 @@ missing_builder(facts) := {finding |
 	finding.rule == "identity/principal-builder-missing"
 }
 
-test_a_class_that_nothing_brings_is_found if {
+test_principal_builder_missing_reports_missing_class if {
 	some finding in missing_builder({"principal_builder": "a.B", "principal_builder_found": "no"})
 	contains(finding.message, "class a.B")
 }
 
-test_a_class_that_is_there_is_fine if {
+test_principal_builder_missing_ignores_provided_class if {
 	count(missing_builder({"principal_builder": "a.B", "principal_builder_found": "yes"})) == 0
 }
 
-test_what_another_image_holds_is_not_guessed if {
+test_principal_builder_missing_ignores_custom_image if {
 	count(missing_builder({"principal_builder": "a.B", "principal_builder_found": "unknown"})) == 0
 }
 
-test_kafkas_own_is_always_there if {
+test_principal_builder_missing_ignores_built_in_class if {
 	count(missing_builder({})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.identity
 
 # METADATA
-# title: The principal builder gets no certificate
+# title: The principal builder never receives a client certificate
 # description: |
-#   This principal builder reads the identity of a client from its TLS certificate. In the
-#   mesh TLS ends at istio-proxy, and no listener here asks for a certificate itself.
+#   This principal builder reads the client's identity from its TLS certificate. In the mesh,
+#   istio-proxy terminates TLS, and none of the broker's listeners requests a certificate.
 # custom:
 #   rule: identity/principal-builder-sees-no-certificate
 #   severity: error
@@ -17,25 +17,23 @@ package sluice.identity
 #     - 'KafkaException: Failed to build KafkaPrincipal'
 #     - 'KafkaException: Failed to build principal'
 #   cause: |
-#     Such classes are made for brokers that check certificates themselves. Without one, some
-#     call every client User:ANONYMOUS, and others refuse it. Look for refusals in the
-#     authorizer's log: with Apache's image that is the file
-#     /opt/kafka/logs/kafka-authorizer.log; with Confluent's it is the console, once
-#     KAFKA_LOG4J_LOGGERS has kafka.authorizer.logger=INFO.
+#     The class is designed for brokers that terminate TLS themselves. Without a certificate,
+#     some builders treat every client as User:ANONYMOUS and others reject the connection.
+#     Denials are in the authorizer log: /opt/kafka/logs/kafka-authorizer.log in the Apache
+#     image, or the console in the Confluent image if KAFKA_LOG4J_LOGGERS includes
+#     kafka.authorizer.logger=INFO.
 #   fix: |
-#     Use a builder that gets the client's identity from istio-proxy: annotate the pods with
-#     sluice.dev/principal-builder: enforce. Or let Kafka check certificates: give the
-#     listeners the protocol SSL and ssl.client.auth=required, exclude their ports from
-#     istio-proxy, and add a DestinationRule with tls.mode DISABLE for them, so that the
-#     proxies of clients leave them alone, too.
+#     Use a builder that gets the identity from istio-proxy: annotate the pods with
+#     sluice.dev/principal-builder: enforce. Alternatively, let Kafka verify certificates: use
+#     SSL listeners with ssl.client.auth=required, exclude their ports from istio-proxy, and add
+#     a DestinationRule with tls.mode DISABLE for them so that client sidecars do not add mTLS.
 #     On a running cluster, keep these ports PERMISSIVE until all pods have restarted.
-#   versions: |
-#     All versions of Kafka. The last line is that of Kafka's own builder up to 2.8.
+#   versions: All Kafka versions. The last log line is from Kafka's built-in builder, up to 2.8.
 #   source: https://cwiki.apache.org/confluence/display/KAFKA/KIP-880
 findings contains {
 	"rule": "identity/principal-builder-sees-no-certificate",
 	"fact": "principal_builder",
-	"message": sprintf("%s reads the client's certificate, but no listener asks for one", [input.principal_builder]),
+	"message": sprintf("%s reads the client certificate, but no listener requests one", [input.principal_builder]),
 } if {
 	input.principal_builder_reads_certificate == true
 	input.principal_builder_serde == "yes"
@@ -46,7 +44,7 @@ findings contains {
 findings contains {
 	"rule": "identity/principal-builder-sees-no-certificate",
 	"fact": "principal_builder",
-	"message": sprintf("%s reads the client's certificate, but no listener asks for one", [input.principal_builder]),
+	"message": sprintf("%s reads the client certificate, but no listener requests one", [input.principal_builder]),
 } if {
 	input.principal_builder_reads_certificate == true
 	input.principal_builder_serde == "no"

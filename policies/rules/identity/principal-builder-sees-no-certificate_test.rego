@@ -8,28 +8,28 @@ blind(facts) := {finding |
 	finding.rule == "identity/principal-builder-sees-no-certificate"
 }
 
-test_a_builder_without_certificates_is_found if {
+test_principal_builder_sees_no_certificate_reports_no_tls_listener if {
 	count(blind({"principal_builder_reads_certificate": true, "principal_builder_serde": "yes", "clients_known_by": "nothing"})) == 1
 	count(blind({"principal_builder_reads_certificate": true, "principal_builder_serde": "yes", "clients_known_by": "password"})) == 1
 }
 
-test_a_listener_with_tls_is_fine if {
+test_principal_builder_sees_no_certificate_ignores_tls_listener if {
 	count(blind({"principal_builder_reads_certificate": true, "principal_builder_serde": "yes", "clients_known_by": "certificate"})) == 0
 }
 
-test_listeners_out_of_sight_are_not_guessed if {
+test_principal_builder_sees_no_certificate_ignores_unknown_listeners if {
 	count(blind({"principal_builder_reads_certificate": true, "principal_builder_serde": "yes", "clients_known_by": "unknown"})) == 0
 }
 
-test_so_is_an_old_one_in_an_old_broker if {
+test_principal_builder_sees_no_certificate_reports_old_builder_on_old_broker if {
 	count(blind({"principal_builder_reads_certificate": true, "principal_builder_serde": "no", "clients_known_by": "nothing", "coordination": "zookeeper", "principal_serde_needed": ""})) == 1
 }
 
-test_one_that_keeps_the_broker_from_starting_is_said_elsewhere if {
+test_principal_builder_sees_no_certificate_defers_to_startup_rules if {
 	count(blind({"principal_builder_reads_certificate": true, "principal_builder_serde": "no", "clients_known_by": "nothing"})) == 0
 	count(blind({"principal_builder_reads_certificate": true, "principal_builder_serde": "yes", "principal_builder_found": "no", "clients_known_by": "nothing"})) == 0
 }
 
-test_another_builder_is_not_judged if {
+test_principal_builder_sees_no_certificate_ignores_other_builders if {
 	count(blind({"clients_known_by": "nothing"})) == 0
 }

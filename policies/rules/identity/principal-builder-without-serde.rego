@@ -1,11 +1,10 @@
 package sluice.identity
 
 # METADATA
-# title: The principal builder cannot pass users on to the controller
+# title: The principal builder does not implement KafkaPrincipalSerde
 # description: |
-#   Brokers forward some requests to the controller, together with the user who sent them.
-#   For that a principal builder has to implement KafkaPrincipalSerde, and this one does
-#   not.
+#   Brokers forward some requests to the controller along with the client's principal. This
+#   requires a principal builder that implements KafkaPrincipalSerde.
 # custom:
 #   rule: identity/principal-builder-without-serde
 #   severity: error
@@ -17,20 +16,20 @@ package sluice.identity
 #     - 'principal.builder.class must implement KafkaPrincipalSerde'
 #     - 'AbstractMethodError: ...serialize(org.apache.kafka.common.security.auth.KafkaPrincipal)'
 #   cause: |
-#     The class was written for brokers before 3.0. From 3.0 to 4.1 Kafka looks for
-#     KafkaPrincipalSerde when it starts, and exits without it. Since 4.2 it starts, and fails
-#     when it forwards the first request, such as one that creates a topic.
+#     The class was written for brokers before 3.0. Kafka 3.0 to 4.1 checks for
+#     KafkaPrincipalSerde at startup and exits if it is missing. Kafka 4.2 and later start, but
+#     fail on the first forwarded request, such as creating a topic.
 #   fix: |
-#     Use a builder that implements KafkaPrincipalSerde: Sluice's (annotate the pods with
-#     sluice.dev/principal-builder: enforce), or, for brokers that check certificates
-#     themselves, io.statnett.k3a.authz.spiffe.SpiffePrincipalBuilder.
-#   versions: |
-#     Kafka since 3.0. The first line is that of 3.0 to 4.1, the second that of 4.2 and later.
+#     Use a builder that implements KafkaPrincipalSerde. For Sluice's, annotate the pods with
+#     sluice.dev/principal-builder: enforce. For brokers that terminate TLS themselves, use
+#     io.statnett.k3a.authz.spiffe.SpiffePrincipalBuilder.
+#   versions: >-
+#     Kafka 3.0 and later. The first log line is from 3.0 to 4.1, the second from 4.2 and later.
 #   source: https://kafka.apache.org/documentation/#upgrade_300_notable
 findings contains {
 	"rule": "identity/principal-builder-without-serde",
 	"fact": "principal_builder",
-	"message": sprintf("Kafka %s does not start: %s does not implement KafkaPrincipalSerde", [input.kafka_version, input.principal_builder]),
+	"message": sprintf("Kafka %s fails to start: %s does not implement KafkaPrincipalSerde", [input.kafka_version, input.principal_builder]),
 } if {
 	input.principal_builder_serde == "no"
 	input.principal_builder_found != "no"
@@ -40,7 +39,7 @@ findings contains {
 findings contains {
 	"rule": "identity/principal-builder-without-serde",
 	"fact": "principal_builder",
-	"message": sprintf("Kafka %s fails when it forwards a request to the controller: %s does not implement KafkaPrincipalSerde", [input.kafka_version, input.principal_builder]),
+	"message": sprintf("Kafka %s cannot forward requests to the controller: %s does not implement KafkaPrincipalSerde", [input.kafka_version, input.principal_builder]),
 } if {
 	input.principal_builder_serde == "no"
 	input.principal_builder_found != "no"
@@ -50,7 +49,7 @@ findings contains {
 findings contains {
 	"rule": "identity/principal-builder-without-serde",
 	"fact": "principal_builder",
-	"message": sprintf("Kafka does not start, or since 4.2 fails when it forwards a request to the controller: %s does not implement KafkaPrincipalSerde", [input.principal_builder]),
+	"message": sprintf("Kafka fails to start or, from 4.2, cannot forward requests to the controller: %s does not implement KafkaPrincipalSerde", [input.principal_builder]),
 } if {
 	input.principal_builder_serde == "no"
 	input.principal_builder_found != "no"

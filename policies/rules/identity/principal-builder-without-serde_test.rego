@@ -8,38 +8,38 @@ serdeless(facts) := {finding |
 	finding.rule == "identity/principal-builder-without-serde"
 }
 
-test_a_builder_without_serde_is_found if {
+test_principal_builder_without_serde_reports_startup_failure if {
 	every coordination in ["kraft", "zookeeper"] {
 		some finding in serdeless({"principal_builder": "a.B", "principal_builder_serde": "no", "coordination": coordination})
-		finding.message == "Kafka 4.1.0 does not start: a.B does not implement KafkaPrincipalSerde"
+		finding.message == "Kafka 4.1.0 fails to start: a.B does not implement KafkaPrincipalSerde"
 	}
 }
 
-test_since_four_two_it_fails_later if {
+test_principal_builder_without_serde_reports_forwarding_failure if {
 	some finding in serdeless({"principal_builder": "a.B", "principal_builder_serde": "no", "kafka_version": "4.2.0", "principal_serde_needed": "forward"})
-	startswith(finding.message, "Kafka 4.2.0 fails when it forwards a request")
+	startswith(finding.message, "Kafka 4.2.0 cannot forward requests")
 }
 
-test_in_kraft_it_is_one_of_the_two if {
+test_principal_builder_without_serde_reports_either_failure_on_kraft if {
 	some finding in serdeless({"principal_builder": "a.B", "principal_builder_serde": "no", "kafka_version": "", "principal_serde_needed": ""})
-	startswith(finding.message, "Kafka does not start, or since 4.2")
+	startswith(finding.message, "Kafka fails to start or, from 4.2")
 }
 
-test_older_brokers_do_not_ask if {
+test_principal_builder_without_serde_ignores_older_brokers if {
 	count(serdeless({"principal_builder_serde": "no", "coordination": "zookeeper", "principal_serde_needed": ""})) == 0
 }
 
-test_a_version_that_is_not_known_is_not_guessed if {
+test_principal_builder_without_serde_ignores_unknown_version if {
 	count(serdeless({"principal_builder_serde": "no", "coordination": "unknown", "principal_serde_needed": ""})) == 0
 }
 
-test_a_builder_that_is_not_there_is_said_elsewhere if {
+test_principal_builder_without_serde_defers_to_missing_class if {
 	every coordination in ["kraft", "zookeeper"] {
 		count(serdeless({"principal_builder_serde": "no", "principal_builder_found": "no", "coordination": coordination})) == 0
 	}
 }
 
-test_other_builders_are_not_judged if {
+test_principal_builder_without_serde_ignores_other_builders if {
 	count(serdeless({"principal_builder_serde": "unknown"})) == 0
 	count(serdeless({})) == 0
 }

@@ -8,14 +8,14 @@ entering(facts) := {finding |
 	finding.rule == "identity/role-enters-brokers"
 }
 
-test_a_way_into_pods_is_found if {
+test_role_enters_brokers_reports_pod_access if {
 	some finding in entering({"enters_pods": true, "way": "pods/exec"})
-	startswith(finding.message, "pods/exec lets people")
+	startswith(finding.message, "pods/exec grants access")
 }
 
-test_no_way_is_fine if count(entering({})) == 0
+test_role_enters_brokers_ignores_other_permissions if count(entering({})) == 0
 
-test_where_brokers_do_not_trust_their_pods_it_is_fine if {
+test_role_enters_brokers_ignores_namespace_without_mesh_identity if {
 	count(entering({"enters_pods": true, "pods_are_trusted": "no"})) == 0
 	count(entering({"enters_pods": true, "pods_are_trusted": "unknown"})) == 0
 }

@@ -3,8 +3,8 @@ package sluice.identity
 # METADATA
 # title: Another application runs as the brokers' service account
 # description: |
-#   In the mesh a service account is an identity, and that of the brokers is a super user.
-#   Whatever else runs as the same account is one, too.
+#   With mesh identity, the brokers' service account is a super user. Any other workload that
+#   uses the same account is a super user too.
 # custom:
 #   rule: identity/shared-super-user
 #   severity: error
@@ -14,16 +14,16 @@ package sluice.identity
 #   signs:
 #     - 'Principal = User:spiffe://... is Allowed ... on resource = Topic:... based on rule SuperUser'
 #   cause: |
-#     Charts that install Kafka together with its tools often use one service account for all.
-#     ACLs then mean nothing to them: a connector can read, write and delete every topic.
-#     Kafka writes this line only with kafka.authorizer.logger at DEBUG.
-#   fix: Give this pod a service account of its own, and ACLs for what it needs.
-#   versions: All versions of Kafka with principals from the mesh.
+#     Charts that install Kafka with its tools often share one service account. Those tools then
+#     bypass ACLs: a connector can read, write and delete every topic. Kafka logs the symptom
+#     only when kafka.authorizer.logger is set to DEBUG.
+#   fix: Give this pod its own service account and grant it only the ACLs that it needs.
+#   versions: All Kafka versions, with mesh identity.
 #   source: https://istio.io/latest/docs/concepts/security/#istio-identity
 findings contains {
 	"rule": "identity/shared-super-user",
 	"fact": "service_account",
-	"message": sprintf("%s runs as the brokers' service account %s, and so is a super user of Kafka", [input.container, input.service_account]),
+	"message": sprintf("%s runs as the brokers' service account %s, which makes it a Kafka super user", [input.container, input.service_account]),
 } if {
 	input.shares_super_user == true
 	input.in_mesh != "no"

@@ -8,15 +8,15 @@ joined(facts) := {finding |
 	finding.rule == "identity/super-users-joined-by-comma"
 }
 
-test_users_with_commas_between_them_are_found if {
+test_super_users_joined_by_comma_reports_commas if {
 	some finding in joined({"super_users_joined": "User:a,User:b"})
 	contains(finding.message, "\"User:a,User:b\"")
 }
 
-test_nobody_reads_them_without_an_authorizer if {
+test_super_users_joined_by_comma_ignores_no_authorizer if {
 	count(joined({"super_users_joined": "User:a,User:b", "authorizer": ""})) == 0
 }
 
-test_semicolons_are_fine if {
+test_super_users_joined_by_comma_ignores_semicolons if {
 	count(joined({})) == 0
 }

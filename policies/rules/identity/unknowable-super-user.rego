@@ -1,10 +1,10 @@
 package sluice.identity
 
 # METADATA
-# title: super.users names an identity that Kafka never sees
+# title: super.users lists a SPIFFE ID, but brokers do not use mesh identity
 # description: |
-#   The mesh knows clients by a SPIFFE ID, but istio-proxy does not pass it on. No listener
-#   here knows its clients by itself, so that everybody is User:ANONYMOUS.
+#   The mesh identifies clients by SPIFFE ID, but istio-proxy does not pass it to the broker.
+#   None of the listeners authenticates clients, so every client is User:ANONYMOUS.
 # custom:
 #   rule: identity/unknowable-super-user
 #   severity: error
@@ -12,21 +12,21 @@ package sluice.identity
 #   symptom: |
 #     Principal = User:ANONYMOUS is Denied operation = CLUSTER_ACTION from host = 127.0.0.6 on resource = Cluster:LITERAL:kafka-cluster
 #   cause: |
-#     istio-proxy ends the mTLS, and passes plaintext on to the broker. Nobody ever is the
-#     super user that the list names, not even the brokers: with ACLs on they are refused.
-#     Look for refusals in the authorizer's log: with Apache's image that is the file
-#     /opt/kafka/logs/kafka-authorizer.log; with Confluent's it is the console, once
-#     KAFKA_LOG4J_LOGGERS has kafka.authorizer.logger=INFO.
+#     istio-proxy terminates mTLS and forwards plaintext to the broker. No connection ever has
+#     the listed principal, so the authorizer denies even the brokers themselves. Denials are in
+#     the authorizer log: /opt/kafka/logs/kafka-authorizer.log in the Apache image, or the
+#     console in the Confluent image if KAFKA_LOG4J_LOGGERS includes
+#     kafka.authorizer.logger=INFO.
 #   fix: |
-#     Let Kafka learn the identity that the mesh has proved: annotate the pods with
-#     sluice.dev/principal-builder: enforce. Or use SASL, or TLS with
-#     ssl.client.auth=required, and name the users of that in super.users.
-#   versions: All versions of Kafka with an authorizer.
+#     Enable mesh identity by annotating the pods with sluice.dev/principal-builder: enforce.
+#     Alternatively, use SASL or TLS with ssl.client.auth=required, and list those principals in
+#     super.users.
+#   versions: All Kafka versions, with an authorizer.
 #   source: https://cwiki.apache.org/confluence/display/KAFKA/KIP-880
 findings contains {
 	"rule": "identity/unknowable-super-user",
 	"fact": "super_user_spiffe",
-	"message": sprintf("nobody is ever %s: no listener knows its clients, and calls them all User:ANONYMOUS", [input.super_user_spiffe]),
+	"message": sprintf("super user %s never matches: no listener authenticates clients, so they are all User:ANONYMOUS", [input.super_user_spiffe]),
 } if {
 	input.clients_known_by == "nothing"
 	input.super_user_spiffe != ""

@@ -8,23 +8,23 @@ early(facts) := {finding |
 	finding.rule == "mesh/app-before-proxy"
 }
 
-test_a_broker_that_is_not_held_back_is_found if {
+test_app_before_proxy_reports_missing_hold if {
 	some finding in early({"hold": false, "sidecar": "classic"})
 	finding.fact == "hold"
-	finding.message == "kafka may start before istio-proxy, and then has no network"
+	finding.message == "kafka may start before istio-proxy is ready and have no network"
 }
 
-test_where_the_mesh_may_give_a_native_sidecar_it_informs if {
+test_app_before_proxy_is_info_for_unknown_sidecar if {
 	some finding in early({"hold": false, "sidecar": "unknown"})
 	finding.severity == "info"
-	endswith(finding.message, "if the mesh does not give native sidecars")
+	endswith(finding.message, "unless the mesh uses native sidecars")
 }
 
-test_so_is_one_whose_namespace_is_not_known if {
+test_app_before_proxy_reports_unknown_namespace if {
 	count(early({"hold": false, "in_mesh": "unknown"})) == 1
 }
 
-test_a_malformed_annotation_is_found_once_with_its_mistake if {
+test_app_before_proxy_reports_malformed_annotation_once if {
 	found := early({"hold": false, "proxy_config": "malformed", "proxy_config_error": "line 1"})
 	count(found) == 1
 	some finding in found
@@ -32,13 +32,13 @@ test_a_malformed_annotation_is_found_once_with_its_mistake if {
 	endswith(finding.message, ": line 1")
 }
 
-test_what_is_held_back_is_fine if count(early({})) == 0
+test_app_before_proxy_ignores_hold if count(early({})) == 0
 
-test_a_malformed_annotation_beside_an_injected_proxy_is_fine if {
+test_app_before_proxy_ignores_malformed_annotation_after_injection if {
 	count(early({"proxy_config": "malformed"})) == 0
 }
 
-test_a_pod_outside_the_mesh_needs_not_wait if {
+test_app_before_proxy_ignores_pod_outside_mesh if {
 	count(early({"hold": false, "in_mesh": "no"})) == 0
 	count(early({"hold": false, "in_mesh": "no", "proxy_config": "malformed"})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.mesh
 
 # METADATA
-# title: A client does not come through to its servers
+# title: The mesh blocks a client's connection
 # description: |
-#   What the client's proxy sends, the servers' pods do not take, or a policy keeps the client out.
-#   Its connection is closed before Kafka or ZooKeeper sees it.
+#   The client and server disagree on mTLS, or a policy denies the client. The connection is
+#   closed before it reaches Kafka or ZooKeeper.
 # custom:
 #   rule: mesh/client-cut-off
 #   severity: error
@@ -13,15 +13,17 @@ package sluice.mesh
 #     Connection to node -1 (kafka.events/10.96.12.7:9092) terminated during authentication. This may happen due to any of the following reasons
 #     "- - -" 0 - rbac_access_denied_matched_policy[none] - "-" 0 0 0 - "-" "-" "-" "-" "-" inbound|9092|| -
 #   cause: |
-#     A DestinationRule for all hosts makes proxies add the mesh's mTLS, also towards pods without a
-#     sidecar. A PeerAuthentication demands it of clients that have none. An AuthorizationPolicy names
-#     others; or it denies by paths and methods, which connections of Kafka do not have, so that Istio
-#     leaves these out, and the rest of the rule fits everybody.
+#     Typical causes are a DestinationRule for all hosts that forces mTLS to pods without a
+#     sidecar, a PeerAuthentication that requires mTLS from clients without a sidecar, and an
+#     AuthorizationPolicy that does not list the client. A DENY policy on HTTP paths or methods
+#     is another: Istio drops those conditions for TCP traffic, so the rest of the rule matches
+#     every connection.
 #   fix: |
-#     sluice can-connect tells the connection step by step, and what lets it through: a DestinationRule
-#     with tls.mode DISABLE for servers without a sidecar, a sidecar for the client, its service account
-#     in the policy, or ports of HTTP servers in one that denies.
-#   versions: All versions of Istio.
+#     Run sluice can-connect to see which step fails and how to fix it. The fix is a
+#     DestinationRule with tls.mode DISABLE for servers without a sidecar, a sidecar for the
+#     client, adding the client's service account to the policy, or limiting the DENY policy to
+#     HTTP ports.
+#   versions: All Istio versions.
 #   source: https://github.com/istio/istio/issues/4524
 findings contains {
 	"rule": "mesh/client-cut-off",

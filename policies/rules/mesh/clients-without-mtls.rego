@@ -3,9 +3,9 @@ package sluice.mesh
 # METADATA
 # title: Clients send plaintext to pods that accept only mTLS
 # description: |
-#   The proxies of clients choose mTLS by the PeerAuthentication of the Service's namespace,
-#   or else of the mesh, never by one that selects pods. Where that says DISABLE, or the mesh
-#   has enableAutoMtls: false, they send plaintext, and pods with STRICT reset it.
+#   Client sidecars choose mTLS based on the namespace-wide or mesh-wide PeerAuthentication,
+#   and ignore policies with a selector. If that policy is DISABLE, or the mesh has
+#   enableAutoMtls: false, they send plaintext and STRICT pods reset the connection.
 # custom:
 #   rule: mesh/clients-without-mtls
 #   severity: error
@@ -15,20 +15,20 @@ package sluice.mesh
 #     org.apache.kafka.common.errors.DisconnectException
 #     java.io.IOException: Connection reset by peer
 #   cause: |
-#     Somebody has set STRICT for these pods alone, in a namespace or mesh without mTLS.
-#     Clients, brokers and controllers in the mesh are then cut off from each other. Where the
-#     DestinationRule may be in a file that was not given, this is a warning.
+#     STRICT was set only for these pods, in a namespace or mesh that has mTLS disabled.
+#     Clients, brokers and controllers in the mesh can then no longer reach each other. This is
+#     a warning if a DestinationRule may exist outside the given manifests.
 #   fix: |
-#     Give each Service of the pods, headless or not, a DestinationRule with its host and
-#     trafficPolicy.tls.mode ISTIO_MUTUAL: `sluice companions` writes them, as does
-#     `sluice check --complete --fix`. Or take STRICT back, until the PeerAuthentication of the
-#     namespace says PERMISSIVE or STRICT and the mesh has automatic mTLS.
-#   versions: All versions of Istio since 1.5.
+#     For each Service that selects the pods, including headless ones, add a DestinationRule
+#     with its host and trafficPolicy.tls.mode ISTIO_MUTUAL. `sluice companions` and `sluice
+#     check --complete --fix` generate them. Alternatively, remove STRICT until the namespace's
+#     PeerAuthentication is PERMISSIVE or STRICT and the mesh has auto mTLS enabled.
+#   versions: Istio 1.5 and later.
 #   source: https://istio.io/latest/docs/ops/configuration/traffic-management/tls-configuration/#auto-mtls
 findings contains {
 	"rule": "mesh/clients-without-mtls",
 	"fact": "clients_refused",
-	"message": sprintf("clients of Service %s send plaintext by %s, but its pods accept only mTLS: no DestinationRule says ISTIO_MUTUAL", [input.service, input.plain_by]),
+	"message": sprintf("clients of Service %s send plaintext because of %s, but its pods accept only mTLS: no DestinationRule sets ISTIO_MUTUAL", [input.service, input.plain_by]),
 } if {
 	input.clients_refused == true
 	input.client_tls == "none"
@@ -38,7 +38,7 @@ findings contains {
 findings contains {
 	"rule": "mesh/clients-without-mtls",
 	"fact": "clients_refused",
-	"message": sprintf("clients of Service %s send plaintext by %s, but its pods accept only mTLS: there is no DestinationRule", [input.service, input.plain_by]),
+	"message": sprintf("clients of Service %s send plaintext because of %s, but its pods accept only mTLS: there is no DestinationRule", [input.service, input.plain_by]),
 	"fix": {"fact": "lacks_destination_rule", "set": false},
 } if {
 	input.lacks_destination_rule == true
@@ -50,7 +50,7 @@ findings contains {
 	"rule": "mesh/clients-without-mtls",
 	"fact": "clients_refused",
 	"severity": "warning",
-	"message": sprintf("clients of Service %s send plaintext by %s, but its pods accept only mTLS: no DestinationRule can be seen", [input.service, input.plain_by]),
+	"message": sprintf("clients of Service %s send plaintext because of %s, but its pods accept only mTLS: no DestinationRule was found", [input.service, input.plain_by]),
 } if {
 	input.clients_refused == true
 	input.lacks_destination_rule == false

@@ -11,22 +11,22 @@ refused(facts) := {finding |
 	finding.rule == "mesh/clients-without-mtls"
 }
 
-test_clients_that_are_reset_are_found if {
+test_clients_without_mtls_reports_plaintext_clients if {
 	found := refused({})
 	count(found) == 1
 	some finding in found
 	not finding.severity
-	contains(finding.message, "Service kafka-headless send plaintext by PeerAuthentication default")
+	contains(finding.message, "Service kafka-headless send plaintext because of PeerAuthentication default")
 }
 
-test_it_is_a_warning_where_a_rule_may_be_elsewhere if {
+test_clients_without_mtls_warns_when_rule_may_exist if {
 	found := refused({"client_tls": "unknown"})
 	count(found) == 1
 	some finding in found
 	finding.severity == "warning"
 }
 
-test_a_rule_that_is_nowhere_can_be_written if {
+test_clients_without_mtls_fixes_missing_rule if {
 	found := refused({"client_tls": "unknown", "lacks_destination_rule": true})
 	count(found) == 1
 	some finding in found
@@ -34,12 +34,12 @@ test_a_rule_that_is_nowhere_can_be_written if {
 	finding.fix.fact == "lacks_destination_rule"
 }
 
-test_clients_that_use_mtls_are_fine if {
+test_clients_without_mtls_ignores_mtls_clients if {
 	count(refused({"clients_refused": false})) == 0
 	count(refused({"clients_refused": false, "client_tls": "unknown", "lacks_destination_rule": true})) == 0
 }
 
-test_pods_outside_the_mesh_reset_nobody if {
+test_clients_without_mtls_ignores_pods_outside_mesh if {
 	count(refused({"in_mesh": "no"})) == 0
 	count(refused({"in_mesh": "no", "client_tls": "unknown"})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.mesh
 
 # METADATA
-# title: A DestinationRule limits the connections to Kafka or ZooKeeper
+# title: A DestinationRule limits connections to Kafka or ZooKeeper
 # description: |
-#   maxConnections is how many connections one proxy may have open to all pods of the Service.
-#   It closes the next one at once.
+#   maxConnections caps the connections from one proxy to all pods of the Service. Further
+#   connections are closed immediately.
 # custom:
 #   rule: mesh/connection-limit
 #   severity: info
@@ -12,18 +12,18 @@ package sluice.mesh
 #   symptom: |
 #     "- - -" 0 UO - - "-" 0 0 0 - "-" "-" "-" "-" "-" outbound|9092||kafka-headless.events.svc.cluster.local -
 #   cause: |
-#     Connections of Kafka stay open, and each producer and consumer has one to every broker. Below a
-#     thousand the limit is soon reached by a gateway, through which all clients outside come, or by a
-#     pod with many of them. Elsewhere it does no harm.
+#     Kafka connections are long-lived, and each producer and consumer keeps one to every
+#     broker. A gateway that carries all external clients, or a pod with many clients, quickly
+#     reaches a limit below 1000. For other proxies the limit is harmless.
 #   fix: |
-#     Raise connectionPool.tcp.maxConnections, or leave it out. Kafka itself limits connections by
+#     Raise or remove connectionPool.tcp.maxConnections. To limit connections on the broker, use
 #     max.connections.
-#   versions: All versions of Istio.
+#   versions: All Istio versions.
 #   source: https://istio.io/latest/docs/reference/config/networking/destination-rule/#ConnectionPoolSettings-TCPSettings
 findings contains {
 	"rule": "mesh/connection-limit",
 	"fact": "connection_limit",
-	"message": sprintf("each proxy may open %d connections to Service %s, and a gateway no more for all its clients", [input.connection_limit, input.service]),
+	"message": sprintf("each proxy is limited to %d connections to Service %s, including a gateway that carries many clients", [input.connection_limit, input.service]),
 } if {
 	input.subject == "service"
 	input.connection_limit != 0

@@ -1,10 +1,10 @@
 package sluice.mesh
 
 # METADATA
-# title: A DestinationRule turns mTLS off
+# title: A DestinationRule disables mTLS
 # description: |
-#   With tls.mode DISABLE in a DestinationRule, clients' proxies send plaintext to a Service
-#   whose pods are in the mesh.
+#   With tls.mode DISABLE, client sidecars send plaintext to a Service whose pods are in the
+#   mesh.
 # custom:
 #   rule: mesh/destination-rule-without-mtls
 #   severity: error
@@ -14,18 +14,17 @@ package sluice.mesh
 #     org.apache.kafka.common.errors.DisconnectException
 #     java.io.IOException: Connection reset by peer
 #   cause: |
-#     Pods with STRICT mTLS reset such connections, which is an error. Others accept them:
-#     nothing is encrypted then, nobody knows who the client is, and policies that go by
-#     identities refuse it, which is a warning. The rule is often left from the time before
-#     the pods had proxies.
-#   fix: |
-#     Set trafficPolicy.tls.mode to ISTIO_MUTUAL, or take it out.
-#   versions: All versions of Istio.
+#     If the pods require STRICT mTLS, they reset the connections and this is an error.
+#     Otherwise it is a warning: traffic is unencrypted, clients have no identity, and policies
+#     that match on identity deny them. The DestinationRule is often left over from before the
+#     pods had sidecars.
+#   fix: Set trafficPolicy.tls.mode to ISTIO_MUTUAL, or remove it.
+#   versions: All Istio versions.
 #   source: https://istio.io/latest/docs/ops/common-problems/network-issues/#503-errors-after-setting-destination-rule
 findings contains {
 	"rule": "mesh/destination-rule-without-mtls",
 	"fact": "client_tls",
-	"message": sprintf("clients of Service %s send plaintext because of this, but its pods accept only mTLS", [input.service]),
+	"message": sprintf("this setting makes clients of Service %s send plaintext, but its pods accept only mTLS", [input.service]),
 	"fix": {"set": "ISTIO_MUTUAL"},
 } if {
 	input.client_tls == "disable"
@@ -38,7 +37,7 @@ findings contains {
 	"rule": "mesh/destination-rule-without-mtls",
 	"fact": "client_tls",
 	"severity": "warning",
-	"message": sprintf("clients of Service %s send plaintext because of this, and nobody knows who they are", [input.service]),
+	"message": sprintf("this setting makes clients of Service %s send plaintext, so they are not authenticated", [input.service]),
 } if {
 	input.client_tls == "disable"
 	input.mtls != "strict"

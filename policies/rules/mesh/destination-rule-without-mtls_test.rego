@@ -8,14 +8,14 @@ plaintext(facts) := {finding |
 	finding.rule == "mesh/destination-rule-without-mtls"
 }
 
-test_plaintext_to_pods_that_demand_mtls_is_found if {
+test_destination_rule_without_mtls_reports_strict_pods if {
 	some finding in plaintext({"client_tls": "disable"})
 	not finding.severity
 	contains(finding.message, "Service kafka-headless")
 	count(plaintext({"client_tls": "disable", "own_tls": "yes"})) == 1
 }
 
-test_plaintext_to_pods_that_take_it_is_a_warning if {
+test_destination_rule_without_mtls_warns_on_permissive_pods if {
 	found := plaintext({"client_tls": "disable", "mtls": "permissive"})
 	count(found) == 1
 	some finding in found
@@ -23,25 +23,25 @@ test_plaintext_to_pods_that_take_it_is_a_warning if {
 	count(plaintext({"client_tls": "disable", "mtls": "unknown", "own_tls": "unknown"})) == 1
 }
 
-test_tls_of_the_process_is_enough_where_plaintext_is_taken if {
+test_destination_rule_without_mtls_ignores_application_tls if {
 	count(plaintext({"client_tls": "disable", "mtls": "permissive", "own_tls": "yes"})) == 0
 }
 
-test_a_port_without_mtls_wants_a_rule_like_that if {
+test_destination_rule_without_mtls_ignores_port_with_mtls_disabled if {
 	count(plaintext({"client_tls": "disable", "mtls": "disable"})) == 0
 }
 
-test_a_rule_that_says_mtls_is_fine if {
+test_destination_rule_without_mtls_ignores_istio_mutual if {
 	count(plaintext({})) == 0
 	count(plaintext({"mtls": "permissive"})) == 0
 }
 
-test_what_is_not_known_to_be_kafka_is_left_alone if {
+test_destination_rule_without_mtls_ignores_other_services if {
 	count(plaintext({"client_tls": "disable", "serves": ""})) == 0
 	count(plaintext({"client_tls": "disable", "serves": "", "mtls": "permissive"})) == 0
 }
 
-test_pods_outside_the_mesh_need_a_rule_like_that if {
+test_destination_rule_without_mtls_ignores_pods_outside_mesh if {
 	count(plaintext({"client_tls": "disable", "in_mesh": "no"})) == 0
 	count(plaintext({"client_tls": "disable", "in_mesh": "no", "mtls": "permissive"})) == 0
 }

@@ -1,11 +1,10 @@
 package sluice.mesh
 
 # METADATA
-# title: An EnvoyFilter uses a filter that istio-proxy does not have
+# title: An EnvoyFilter uses a filter that istio-proxy does not include
 # description: |
-#   Envoy's filters for Kafka are contributed extensions, which Istio leaves out of its build
-#   of Envoy. istiod accepts the EnvoyFilter; each proxy then rejects the listener with the
-#   filter.
+#   Envoy's Kafka filters are contrib extensions, which Istio's Envoy build omits. istiod
+#   accepts the EnvoyFilter, but each proxy rejects the listener that contains the filter.
 # custom:
 #   rule: mesh/filter-not-in-proxy
 #   severity: warning
@@ -16,18 +15,18 @@ package sluice.mesh
 #   signs:
 #     - 'Didn''t find a registered implementation for ...''envoy.filters.network.kafka_'
 #   cause: |
-#     A running proxy keeps the listener that it had, so later changes of the mesh do not
-#     reach this port either. A proxy that starts anew has no listener for it.
+#     A running proxy keeps its previous listener, so later mesh config changes do not apply to
+#     this port either. A newly started proxy has no listener for the port.
 #   fix: |
-#     Take the filter out, or run a proxy that was built with Envoy's contributed
-#     extensions on these pods (the annotation sidecar.istio.io/proxyImage). ZooKeeper's
-#     filter, envoy.filters.network.zookeeper_proxy, is in Istio's proxy.
-#   versions: All versions of Istio.
+#     Remove the filter, or use the annotation sidecar.istio.io/proxyImage to run a proxy built
+#     with Envoy's contrib extensions. The ZooKeeper filter,
+#     envoy.filters.network.zookeeper_proxy, is included in Istio's proxy.
+#   versions: All Istio versions.
 #   source: https://github.com/istio/proxy/blob/master/bazel/extension_config/extensions_build_config.bzl
 findings contains {
 	"rule": "mesh/filter-not-in-proxy",
 	"fact": "filter",
-	"message": sprintf("istio-proxy does not have the filter %s, and rejects the listener with it", [input.filter]),
+	"message": sprintf("istio-proxy does not include the filter %s and rejects the listener that uses it", [input.filter]),
 } if {
 	input.filter_is_built_in == false
 }

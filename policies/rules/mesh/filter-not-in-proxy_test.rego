@@ -8,9 +8,9 @@ unbuilt(facts) := {finding |
 	finding.rule == "mesh/filter-not-in-proxy"
 }
 
-test_a_filter_that_the_proxy_does_not_have_is_found if {
+test_filter_not_in_proxy_reports_contrib_filter if {
 	some finding in unbuilt({"filter": "envoy.filters.network.kafka_broker", "filter_is_built_in": false})
-	contains(finding.message, "the filter envoy.filters.network.kafka_broker, and rejects")
+	contains(finding.message, "the filter envoy.filters.network.kafka_broker and rejects")
 }
 
-test_a_filter_that_it_has_is_fine if count(unbuilt({})) == 0
+test_filter_not_in_proxy_ignores_built_in_filter if count(unbuilt({})) == 0

@@ -1,11 +1,11 @@
 package sluice.mesh
 
 # METADATA
-# title: A broker may be killed before it has shut down
+# title: A broker may be killed before it finishes shutting down
 # description: |
-#   On SIGTERM a broker hands over the leadership of its partitions, writes what it has in
-#   memory, and leaves. If that takes longer than the grace period the broker is killed, and
-#   has to recover at its next start.
+#   On SIGTERM, a broker transfers partition leadership, flushes its logs and exits. If that
+#   takes longer than the grace period, it is killed and must recover its logs at the next
+#   start.
 # custom:
 #   rule: mesh/grace-period-too-short
 #   severity: warning
@@ -15,17 +15,18 @@ package sluice.mesh
 #     Recovering unflushed segment 1834. 0 recovered for orders-0.
 #     Exit Code:    137
 #   cause: |
-#     The pod has less than the 30 seconds that are Kubernetes' default. If the preStop hook
-#     of the broker sleeps for all of the grace period, the broker hears of its end only when
-#     it is killed, which is an error.
+#     The pod's grace period is shorter than the Kubernetes default of 30 seconds. It is an
+#     error if the preStop hook sleeps for the whole grace period, because the broker then has
+#     no time to shut down.
 #   fix: |
-#     Set terminationGracePeriodSeconds to 120 or more, and well above what preStop takes.
-#   versions: All versions of Kafka.
+#     Set terminationGracePeriodSeconds to at least 120, and well above the duration of the
+#     preStop hook.
+#   versions: All Kafka versions.
 #   source: https://kafka.apache.org/documentation/#basic_ops_restarting
 findings contains {
 	"rule": "mesh/grace-period-too-short",
 	"fact": "grace_seconds",
-	"message": sprintf("%s is killed %d s after SIGTERM, and may not have shut down cleanly by then", [input.container, input.grace_seconds]),
+	"message": sprintf("%s is killed %d s after SIGTERM, which may be too short for a clean shutdown", [input.container, input.grace_seconds]),
 	"fix": {"set": 120},
 } if {
 	input.grace == "short"

@@ -8,12 +8,12 @@ hasty(facts) := {finding |
 	finding.rule == "mesh/grace-period-too-short"
 }
 
-test_less_than_the_default_is_found if {
+test_grace_period_too_short_reports_short_period if {
 	some finding in hasty({"grace": "short", "grace_seconds": 5})
-	finding.message == "kafka is killed 5 s after SIGTERM, and may not have shut down cleanly by then"
+	finding.message == "kafka is killed 5 s after SIGTERM, which may be too short for a clean shutdown"
 }
 
-test_a_hook_that_takes_it_all_is_an_error if {
+test_grace_period_too_short_is_error_when_pre_stop_uses_it_all if {
 	found := hasty({"grace": "spent", "grace_seconds": 30, "pre_stop_seconds": 60})
 	count(found) == 1
 	some finding in found
@@ -21,6 +21,6 @@ test_a_hook_that_takes_it_all_is_an_error if {
 	finding.fact == "pre_stop_seconds"
 }
 
-test_more_is_fine if count(hasty({})) == 0
+test_grace_period_too_short_ignores_long_period if count(hasty({})) == 0
 
-test_the_default_is_nobodys_fault if count(hasty({"grace": "default", "grace_seconds": 30})) == 0
+test_grace_period_too_short_ignores_default_period if count(hasty({"grace": "default", "grace_seconds": 30})) == 0

@@ -8,48 +8,48 @@ ruleless(facts) := {finding |
 	finding.rule == "mesh/headless-without-destination-rule"
 }
 
-test_a_headless_service_without_a_rule_is_found if {
+test_headless_without_destination_rule_reports_missing_rule if {
 	some finding in ruleless({"client_tls": "none"})
 	contains(finding.message, "send plaintext to the headless Service kafka-headless")
 }
 
-test_so_is_one_whose_rule_nobody_has_seen if {
+test_headless_without_destination_rule_reports_unknown_rule if {
 	some finding in ruleless({"client_tls": "unknown"})
-	contains(finding.message, "can be seen")
+	contains(finding.message, "was found")
 }
 
-test_a_service_with_a_rule_is_fine if {
+test_headless_without_destination_rule_ignores_existing_rule if {
 	count(ruleless({})) == 0
 	count(ruleless({"client_tls": "disable"})) == 0
 }
 
-test_a_service_with_an_address_is_fine if {
+test_headless_without_destination_rule_ignores_cluster_ip if {
 	count(ruleless({"client_tls": "none", "headless": false})) == 0
 	count(ruleless({"client_tls": "unknown", "headless": false})) == 0
 }
 
-test_pods_that_take_plaintext_are_fine if {
+test_headless_without_destination_rule_ignores_permissive_pods if {
 	count(ruleless({"client_tls": "none", "mtls": "permissive"})) == 0
 	count(ruleless({"client_tls": "unknown", "mtls": "unknown"})) == 0
 }
 
-test_clients_that_are_refused_anyway_have_a_rule_of_their_own if {
+test_headless_without_destination_rule_defers_to_clients_without_mtls if {
 	count(ruleless({"client_tls": "none", "clients_refused": true})) == 0
 	count(ruleless({"client_tls": "unknown", "clients_refused": true})) == 0
 	count(ruleless({"lacks_destination_rule": true, "mtls": "unknown", "clients_refused": true})) == 0
 }
 
-test_pods_outside_the_mesh_demand_nothing if {
+test_headless_without_destination_rule_ignores_pods_outside_mesh if {
 	count(ruleless({"client_tls": "none", "in_mesh": "no"})) == 0
 	count(ruleless({"client_tls": "unknown", "in_mesh": "no"})) == 0
 }
 
-test_a_rule_that_is_nowhere_is_for_information_while_plaintext_is_taken if {
+test_headless_without_destination_rule_is_info_for_permissive_pods if {
 	some finding in ruleless({"client_tls": "unknown", "lacks_destination_rule": true, "mtls": "permissive"})
 	finding.severity == "info"
 }
 
-test_it_is_found_once_where_mtls_is_demanded if {
+test_headless_without_destination_rule_reports_strict_pods_once if {
 	found := ruleless({"client_tls": "unknown", "lacks_destination_rule": true})
 	count(found) == 1
 	some finding in found

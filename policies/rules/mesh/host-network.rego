@@ -1,10 +1,10 @@
 package sluice.mesh
 
 # METADATA
-# title: A pod with hostNetwork gets no istio-proxy
+# title: A pod with hostNetwork gets no sidecar
 # description: |
-#   The namespace or the pod asks for a sidecar, but Istio injects none into a pod with
-#   hostNetwork, since it would redirect the traffic of the whole node.
+#   Injection is enabled for the pod or its namespace, but Istio skips pods with hostNetwork
+#   because it would have to redirect all of the node's traffic.
 # custom:
 #   rule: mesh/host-network
 #   severity: warning
@@ -13,17 +13,17 @@ package sluice.mesh
 #     java.io.IOException: Connection reset by peer
 #     Connection to node 1 (/192.0.2.11:9092) could not be established. Node may not be available.
 #   cause: |
-#     The pod is outside of the mesh, whatever its labels say: pods with STRICT mTLS reset its
-#     connections, and what is sent to it is not encrypted.
+#     The pod is outside the mesh regardless of its labels. Pods with STRICT mTLS reset its
+#     connections, and traffic to it is unencrypted.
 #   fix: |
-#     Take out hostNetwork. If the pod needs it, label it sidecar.istio.io/inject: "false", so
-#     that everybody can see it, and let its peers accept plaintext.
-#   versions: All versions of Istio, with sidecars.
+#     Remove hostNetwork. If the pod needs it, make the exclusion explicit with the label
+#     sidecar.istio.io/inject: "false" and let its peers accept plaintext.
+#   versions: All Istio versions, in sidecar mode.
 #   source: https://istio.io/latest/docs/ops/deployment/application-requirements/
 findings contains {
 	"rule": "mesh/host-network",
 	"fact": "host_network",
-	"message": "this pod gets no istio-proxy, because it has hostNetwork",
+	"message": "Istio does not inject a sidecar into this pod because it uses hostNetwork",
 } if {
 	input.host_network == true
 	input.injection_asked == true

@@ -8,20 +8,20 @@ noded(facts) := {finding |
 	finding.rule == "mesh/host-port"
 }
 
-test_a_port_of_the_node_is_found if {
+test_host_port_reports_strict_port if {
 	some finding in noded({"host_port": 30092, "host_port_mtls": "strict"})
-	contains(finding.message, "port 30092 of the node")
+	contains(finding.message, "hostPort 30092")
 }
 
-test_a_port_that_takes_plaintext_is_fine if {
+test_host_port_ignores_permissive_port if {
 	count(noded({"host_port": 30092, "host_port_mtls": "permissive"})) == 0
 	count(noded({"host_port": 30092, "host_port_mtls": "unknown"})) == 0
 }
 
-test_an_open_listener_is_said_elsewhere if {
+test_host_port_defers_to_open_listener if {
 	count(noded({"host_port_mtls": "strict", "open_listener": "PLAINTEXT"})) == 0
 }
 
-test_no_port_of_the_node_is_fine if count(noded({})) == 0
+test_host_port_ignores_no_host_port if count(noded({})) == 0
 
-test_without_a_proxy_nobody_demands if count(noded({"host_port_mtls": "strict", "in_mesh": "no"})) == 0
+test_host_port_ignores_pod_outside_mesh if count(noded({"host_port_mtls": "strict", "in_mesh": "no"})) == 0

@@ -1,10 +1,10 @@
 package sluice.mesh
 
 # METADATA
-# title: An init container runs before istio-proxy
+# title: An init container needs the network before istio-proxy starts
 # description: |
-#   Init containers run before a classic sidecar. What they send is plaintext, and where
-#   Istio's CNI plug-in redirects the traffic of pods it goes nowhere at all.
+#   Init containers run before a classic sidecar. Their traffic is plaintext, and with the
+#   Istio CNI plugin they have no network at all.
 # custom:
 #   rule: mesh/init-without-network
 #   severity: error
@@ -15,20 +15,21 @@ package sluice.mesh
 #     Error while executing topic command : Timed out waiting for a node assignment. Call: createTopics
 #     orders-7c9d6b5f4-x2x8q   0/1     Init:CrashLoopBackOff   5 (20s ago)   4m
 #   cause: |
-#     The CNI plug-in redirects the traffic of a pod before its first container runs, and
-#     istio-proxy starts after the last init container. Without the plug-in the connection
-#     leaves the pod as it is, and a server with STRICT mTLS resets it. With a native sidecar
-#     neither happens. Where the mesh decides which sidecar the pod gets, the finding informs.
+#     The CNI plugin redirects traffic before the first container runs, but istio-proxy only
+#     starts after the last init container. Without the plugin, connections leave the pod as
+#     plaintext and servers with STRICT mTLS reset them. Native sidecars have neither problem.
+#     If the sidecar type depends on the mesh default, the severity is info.
 #   fix: |
-#     Annotate the pod with sidecar.istio.io/nativeSidecar: "true", which takes Kubernetes
-#     1.29 or later. Or ask from the application's own container. With runAsUser: 1337 an init
-#     container gets past the plug-in, but not into a server that accepts only mTLS.
-#   versions: All versions of Istio, with classic sidecars.
+#     Annotate the pod with sidecar.istio.io/nativeSidecar: "true", which requires Kubernetes
+#     1.29 or later, or move the command to the application container. An init container with
+#     runAsUser: 1337 bypasses the CNI redirect, but still cannot reach a server that accepts
+#     only mTLS.
+#   versions: All Istio versions, with classic sidecars.
 #   source: https://github.com/istio/cni/issues/77
 findings contains {
 	"rule": "mesh/init-without-network",
 	"fact": "target",
-	"message": sprintf("%s runs before istio-proxy, and has no network to reach %s", [input.program, input.target]),
+	"message": sprintf("%s runs before istio-proxy and has no network to reach %s", [input.program, input.target]),
 } if {
 	input.refused == "no-network"
 	input.in_mesh != "no"
@@ -47,7 +48,7 @@ findings contains {
 	"rule": "mesh/init-without-network",
 	"fact": "target",
 	"severity": "info",
-	"message": sprintf("%s may run before istio-proxy and not reach %s: nothing here asks for a native sidecar", [input.program, input.target]),
+	"message": sprintf("%s may run before istio-proxy and fail to reach %s: the pod does not request a native sidecar", [input.program, input.target]),
 } if {
 	input.refused == "unless-native"
 	input.in_mesh == "yes"

@@ -1,10 +1,9 @@
 package sluice.mesh
 
 # METADATA
-# title: istio-proxy gets no more fixes
+# title: The sidecar's Istio version is end of life
 # description: |
-#   This version of Istio is no longer maintained: faults that are found in its proxy, of
-#   security too, stay in it.
+#   This Istio version is no longer maintained, so its proxy gets no bug or security fixes.
 # custom:
 #   rule: mesh/istio-end-of-life
 #   severity: warning
@@ -16,17 +15,15 @@ package sluice.mesh
 #     - 'data plane version: 1.2'
 #     - 'data plane version: 1.1'
 #   cause: |
-#     A proxy is as old as its pod: after an upgrade of the control plane, stateful pods often
-#     keep their old proxy for months. Scanners of images then report vulnerabilities of
-#     Envoy.
-#   fix: |
-#     Upgrade Istio to a version that gets fixes, and then restart the pods one by one.
-#   versions: Those whose support has ended by the page below, 1.29 and older among them.
+#     A sidecar is only upgraded when its pod restarts, and stateful pods often run for months
+#     after a control plane upgrade. Image scanners then report Envoy vulnerabilities.
+#   fix: Upgrade to a supported Istio version, and then restart the pods one at a time.
+#   versions: Versions that Istio's support page lists as end of life, including 1.29 and older.
 #   source: https://istio.io/latest/docs/releases/supported-releases/
 findings contains {
 	"rule": "mesh/istio-end-of-life",
 	"fact": "istio_version",
-	"message": sprintf("istio-proxy is of Istio %s, which gets no more fixes", [input.istio_version]),
+	"message": sprintf("the sidecar runs Istio %s, which is end of life", [input.istio_version]),
 } if {
 	input.istio_age == "ended"
 }

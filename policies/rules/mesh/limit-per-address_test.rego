@@ -8,19 +8,19 @@ limited(facts) := {finding |
 	finding.rule == "mesh/limit-per-address"
 }
 
-test_a_limit_for_one_address_is_found if {
+test_limit_per_address_reports_limit if {
 	some finding in limited({"address_limit": "max.connections.per.ip"})
-	contains(finding.message, "max.connections.per.ip limits all clients together")
+	contains(finding.message, "max.connections.per.ip applies to all clients combined")
 }
 
-test_a_limit_that_shuts_nodes_out_is_an_error if {
+test_limit_per_address_is_error_when_nodes_are_locked_out if {
 	some finding in limited({"address_limit": "max.connections.per.ip", "address_limit_exceeded": true})
 	finding.severity == "error"
 }
 
-test_no_limit_is_fine if count(limited({})) == 0
+test_limit_per_address_ignores_no_limit if count(limited({})) == 0
 
-test_outside_of_the_mesh_a_limit_does_what_it_says if {
+test_limit_per_address_ignores_pod_outside_mesh if {
 	count(limited({"address_limit": "max.connections.per.ip", "in_mesh": "no"})) == 0
 	count(limited({"address_limit": "max.connections.per.ip", "in_mesh": "unknown"})) == 0
 }

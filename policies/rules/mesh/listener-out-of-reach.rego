@@ -1,10 +1,11 @@
 package sluice.mesh
 
 # METADATA
-# title: A listener is bound where istio-proxy does not deliver
+# title: A listener is bound to an address that istio-proxy does not forward to
 # description: |
-#   istio-proxy delivers to the pod IP, and to localhost before Istio 1.10 or where the mesh
-#   says so. A broker that listens on the other one hears nobody.
+#   istio-proxy forwards inbound traffic to the pod IP, or to localhost before Istio 1.10 and
+#   in meshes configured that way. A listener bound to the other address receives no
+#   connections.
 # custom:
 #   rule: mesh/listener-out-of-reach
 #   severity: error
@@ -14,20 +15,20 @@ package sluice.mesh
 #     "- - -" 0 UF,URX - - "-" 0 0 0 - "-" "-" "-" "-" "127.0.0.1:9092" inbound|9092|| - 10.244.0.8:9092 10.244.0.7:41234 - -  (Istio before 1.10)
 #     Bootstrap broker kafka:9092 (id: -1 rack: null) disconnected
 #   cause: |
-#     The broker's proxy accepts clients and cuts them off again, since nobody listens behind
-#     it. A listener on localhost worked only in old meshes, where everything came from there;
-#     one on the pod IP does not work in them. A listener that only the pod itself is told of
-#     is not found. Where a Sidecar resource has a defaultEndpoint on 127.0.0.1 a listener on
-#     localhost is right, and the finding can be waived.
+#     The sidecar accepts each connection and then closes it, because nothing is listening. A
+#     listener on localhost only works in meshes that forward to localhost, and a listener on
+#     the pod IP only works in the others. The rule ignores listeners that are only advertised
+#     within the pod. If a Sidecar resource sets defaultEndpoint to 127.0.0.1, binding to
+#     localhost is correct and you can waive the finding.
 #   fix: |
-#     Leave out the host, as in listeners=CLIENTS://:9092, and write into advertised.listeners
-#     the name that clients dial.
-#   versions: All versions of Kafka and Istio.
+#     Omit the host, as in listeners=CLIENTS://:9092, and put the hostname for clients in
+#     advertised.listeners.
+#   versions: All Kafka and Istio versions.
 #   source: https://istio.io/latest/docs/reference/config/analysis/ist0143/
 findings contains {
 	"rule": "mesh/listener-out-of-reach",
 	"fact": "unreached_listener",
-	"message": sprintf("listener %s of %s is bound to the pod IP, but istio-proxy delivers to localhost", [input.unreached_listener, input.container]),
+	"message": sprintf("listener %s of %s is bound to the pod IP, but istio-proxy forwards to localhost", [input.unreached_listener, input.container]),
 } if {
 	input.unreached_address == "pod"
 	input.in_mesh != "no"
@@ -36,7 +37,7 @@ findings contains {
 findings contains {
 	"rule": "mesh/listener-out-of-reach",
 	"fact": "unreached_listener",
-	"message": sprintf("listener %s of %s is bound to localhost, where istio-proxy does not deliver", [input.unreached_listener, input.container]),
+	"message": sprintf("listener %s of %s is bound to localhost, but istio-proxy does not forward traffic there", [input.unreached_listener, input.container]),
 } if {
 	input.unreached_address == "loopback"
 	input.in_mesh != "no"

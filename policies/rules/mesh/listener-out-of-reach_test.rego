@@ -8,18 +8,18 @@ unreached(facts) := {finding |
 	finding.rule == "mesh/listener-out-of-reach"
 }
 
-test_listener_on_the_pods_address if {
+test_listener_out_of_reach_reports_pod_ip if {
 	some finding in unreached({"unreached_listener": "CLIENTS", "unreached_address": "pod"})
 	contains(finding.message, "listener CLIENTS of kafka is bound to the pod IP")
 }
 
-test_listener_on_localhost if {
+test_listener_out_of_reach_reports_localhost if {
 	some finding in unreached({"unreached_listener": "CLIENTS", "unreached_address": "loopback"})
 	contains(finding.message, "bound to localhost")
 }
 
-test_without_a_proxy_nobody_delivers if {
+test_listener_out_of_reach_ignores_pod_outside_mesh if {
 	count(unreached({"unreached_listener": "CLIENTS", "unreached_address": "loopback", "in_mesh": "no"})) == 0
 }
 
-test_reached_listeners if count(unreached({})) == 0
+test_listener_out_of_reach_ignores_reachable_listener if count(unreached({})) == 0

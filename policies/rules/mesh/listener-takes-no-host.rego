@@ -1,10 +1,10 @@
 package sluice.mesh
 
 # METADATA
-# title: Strimzi refuses a host for a listener of this type
+# title: Strimzi rejects host on this listener type
 # description: |
-#   Only listeners behind an Ingress or a Route have hosts. With one elsewhere Strimzi refuses
-#   the whole Kafka resource, and changes nothing of the cluster.
+#   Only ingress and route listeners support host. On any other type, Strimzi rejects the
+#   whole Kafka resource and stops applying changes to the cluster.
 # custom:
 #   rule: mesh/listener-takes-no-host
 #   severity: error
@@ -12,17 +12,17 @@ package sluice.mesh
 #   symptom: |
 #     listener external cannot configure bootstrap.host because it is not Route or Ingress based listener
 #   cause: |
-#     Clients are to come by an Istio gateway, which has its hosts in the Gateway and the VirtualService.
-#     To the brokers their names there are only what they advertise.
+#     With an Istio gateway, hostnames belong in the Gateway and the VirtualService. The brokers
+#     only need to advertise them.
 #   fix: |
-#     Take the type cluster-ip, and in the place of host give each broker advertisedHost and
-#     advertisedPort: its name at the gateway, and the gateway's port.
-#   versions: All versions of Strimzi.
+#     Use type cluster-ip, and replace host with each broker's advertisedHost and
+#     advertisedPort, set to its hostname and port on the gateway.
+#   versions: All Strimzi versions.
 #   source: https://github.com/strimzi/strimzi-kafka-operator/issues/10592
 findings contains {
 	"rule": "mesh/listener-takes-no-host",
 	"fact": "host_refused",
-	"message": sprintf("Strimzi refuses the Kafka resource: listener %s is of a type that takes no host", [input.listener]),
+	"message": sprintf("Strimzi rejects the Kafka resource: the type of listener %s does not support host", [input.listener]),
 } if {
 	input.host_refused == true
 }

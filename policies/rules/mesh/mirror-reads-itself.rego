@@ -1,10 +1,8 @@
 package sluice.mesh
 
 # METADATA
-# title: MirrorMaker reads what it writes
-# description: |
-#   The cluster from which MirrorMaker copies is the one to which it copies, and it copies its own copies
-#   again.
+# title: MirrorMaker's source and target are the same cluster
+# description: MirrorMaker replicates a cluster into itself, and then replicates its own output.
 # custom:
 #   rule: mesh/mirror-reads-itself
 #   severity: error
@@ -12,20 +10,21 @@ package sluice.mesh
 #   symptom: |
 #     INFO Created remote topic here.here.here.orders with 12 partitions. (org.apache.kafka.connect.mirror.MirrorSourceConnector:577)
 #   cause: |
-#     MirrorMaker tells what it has copied by the name of the topic, and only passes over what came from the
-#     cluster that is called like the target. Under two names one cluster fills up: by a topic more for each topic
-#     at every look, or by the same records again and again where copies keep their names. In a mesh of several
-#     clusters that comes about by itself: a Service of the same name and namespace is there in both, and the
-#     local one answers.
+#     MirrorMaker detects cycles by topic name, and only skips topics that came from a cluster
+#     with the target's alias. If one cluster has two aliases, it fills up: every refresh adds
+#     another topic per topic or, if topic names are preserved, the same records are appended
+#     repeatedly. This happens easily in a multi-cluster mesh, where a Service with the same
+#     name and namespace exists in both clusters and the local one answers.
 #   fix: |
-#     Give the source an address of the other cluster: Services of another name, or the names of its brokers at
-#     a gateway. docs/outside.md has a section on several clusters.
+#     Set the source to an address that is unique to the remote cluster, such as a differently
+#     named Service or its brokers' gateway hostnames. See the multi-cluster section of
+#     docs/outside.md.
 #   versions: MirrorMaker 2, all versions.
 #   source: https://kafka.apache.org/documentation/#georeplication
 findings contains {
 	"rule": "mesh/mirror-reads-itself",
 	"fact": "reads_itself",
-	"message": sprintf("MirrorMaker copies %s to %s, and both are one cluster: it copies each copy to another topic", [input.source, input.target]),
+	"message": sprintf("MirrorMaker replicates %s to %s, but they are the same cluster: each replicated topic is replicated again", [input.source, input.target]),
 } if {
 	input.reads_itself == "topics"
 }
@@ -33,7 +32,7 @@ findings contains {
 findings contains {
 	"rule": "mesh/mirror-reads-itself",
 	"fact": "reads_itself",
-	"message": sprintf("MirrorMaker copies %s to %s, and both are one cluster: it writes the records of each topic behind themselves", [input.source, input.target]),
+	"message": sprintf("MirrorMaker replicates %s to %s, but they are the same cluster: each topic's records are appended to it again", [input.source, input.target]),
 } if {
 	input.reads_itself == "records"
 }

@@ -1,11 +1,11 @@
 package sluice.mesh
 
 # METADATA
-# title: Pods of a quorum have no names until they are ready
+# title: Quorum members have no DNS records until they are ready
 # description: |
-#   The members of a quorum dial each other by the names that a headless Service gives to its
-#   pods. Unless the Service publishes pods that are not ready, a pod has no name until its
-#   readiness probe succeeds.
+#   Quorum members connect to each other through the per-pod DNS records of a headless
+#   Service. Without publishNotReadyAddresses, a pod has no record until its readiness probe
+#   succeeds.
 # custom:
 #   rule: mesh/not-ready-peers-without-names
 #   severity: warning
@@ -15,18 +15,19 @@ package sluice.mesh
 #     Cannot open channel to 2 at election address zookeeper-1.zookeeper-headless/<unresolved>:3888
 #     Error connecting to node kafka-1.kafka-headless:9093 (id: 1 rack: null)
 #   cause: |
-#     A member that starts, or all of them after an outage, cannot find the others, and in a
-#     mesh a pod is ready only once its proxy is. If the probe itself needs the quorum, as
-#     that of a combined KRaft node on a port of the broker does, no pod ever gets ready: the
-#     finding is an error then. Without a probe names are only late, and the finding informs.
+#     A starting member, or all members after an outage, cannot resolve their peers. In a mesh,
+#     a pod also has to wait for its sidecar to be ready. It is an error if the probe itself
+#     needs the quorum, such as a probe on a broker port of a combined KRaft node, because no
+#     pod ever becomes ready. Without a probe, the records are only delayed and the severity is
+#     info.
 #   fix: |
-#     Set publishNotReadyAddresses: true in the spec of the Service.
-#   versions: All versions of Kafka in KRaft mode and of ZooKeeper.
+#     Set spec.publishNotReadyAddresses: true in the Service.
+#   versions: All versions of ZooKeeper, and of Kafka in KRaft mode.
 #   source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
 findings contains {
 	"rule": "mesh/not-ready-peers-without-names",
 	"fact": "publishes_not_ready",
-	"message": sprintf("pods behind Service %s have no names until they are ready, so that their quorum starts late", [input.service]),
+	"message": sprintf("Service %s has no DNS records for unready pods, which delays the quorum; set publishNotReadyAddresses", [input.service]),
 	"fix": {"set": true},
 } if {
 	input.publishes_not_ready == false
@@ -39,7 +40,7 @@ findings contains {
 	"rule": "mesh/not-ready-peers-without-names",
 	"fact": "publishes_not_ready",
 	"severity": "error",
-	"message": sprintf("pods behind Service %s have no names until they are ready, and are not ready until they have found each other", [input.service]),
+	"message": sprintf("Service %s has no DNS records for unready pods, and the pods cannot become ready without a quorum; set publishNotReadyAddresses", [input.service]),
 	"fix": {"set": true},
 } if {
 	input.publishes_not_ready == false
@@ -52,7 +53,7 @@ findings contains {
 	"rule": "mesh/not-ready-peers-without-names",
 	"fact": "publishes_not_ready",
 	"severity": "info",
-	"message": sprintf("pods behind Service %s have no names until their containers run, so that their quorum starts late", [input.service]),
+	"message": sprintf("Service %s has no DNS records for pods until their containers are running, which delays the quorum; set publishNotReadyAddresses", [input.service]),
 	"fix": {"set": true},
 } if {
 	input.publishes_not_ready == false

@@ -1,10 +1,10 @@
 package sluice.mesh
 
 # METADATA
-# title: A gateway leads the names of all brokers to one
+# title: A gateway routes all broker hostnames to one broker
 # description: |
-#   A Gateway takes off the TLS of clients outside, or gets none, and has one server for the names of
-#   several brokers. Each broker has a VirtualService, and only the oldest of these counts.
+#   The Gateway terminates TLS or accepts plaintext, and uses one server for the hostnames of
+#   several brokers. Each broker has a VirtualService, but only the oldest one takes effect.
 # custom:
 #   rule: mesh/one-route-for-all-brokers
 #   severity: error
@@ -12,15 +12,15 @@ package sluice.mesh
 #   symptom: |
 #     Got error produce response with correlation id 12 on topic-partition orders-2, retrying (2147483640 attempts left). Error: NOT_LEADER_OR_FOLLOWER
 #   cause: |
-#     Behind a server that passes TLS on, Istio makes a route for each name that a client can ask for. Behind
-#     one that takes TLS off it looks for the first VirtualService whose hosts fit the server, by age,
-#     and gives its tcp route to all names. Clients find a broker by each name, and it is always the
-#     same one: some partitions work, and the others never find their leader.
+#     For a TLS passthrough server, Istio creates one route per SNI hostname. For a server that
+#     terminates TLS, it picks the oldest VirtualService whose hosts match and uses that tcp
+#     route for all hostnames. Clients always reach the same broker, so they can only use the
+#     partitions that it leads.
 #   fix: |
-#     Give the Gateway a server for each broker, with that one name in hosts. Where the brokers do TLS
-#     themselves, one server with tls.mode PASSTHROUGH and a tls route for each name does the same;
-#     `sluice companions --expose` writes it.
-#   versions: All versions of Istio, up to 1.31 at least.
+#     Add one Gateway server per broker, with only that broker's hostname in hosts. If the
+#     brokers terminate TLS, you can instead use one server with tls.mode PASSTHROUGH and a tls
+#     route per hostname, which `sluice companions --expose` generates.
+#   versions: All Istio versions, up to at least 1.31.
 #   source: https://github.com/istio/istio/blob/release-1.31/pilot/pkg/networking/core/gateway.go
 findings contains {
 	"rule": "mesh/one-route-for-all-brokers",

@@ -40,7 +40,7 @@ package sluice.mesh
 #     traffic.sidecar.istio.io/excludeInboundPorts: "9090,9091,8443" to the pod template of the
 #     Kafka resource and of each node pool that has its own. Remove the PERMISSIVE ports only
 #     after the operator has restarted all nodes.
-#   versions: All versions of Strimzi, Koperator and pravega's ZooKeeper operator.
+#   versions: All versions of Strimzi, Koperator and Pravega's ZooKeeper operator.
 #   source: https://github.com/strimzi/strimzi-kafka-operator/issues/3096
 findings contains {
 	"rule": "mesh/operator-cut-off",

@@ -1,10 +1,10 @@
 package sluice.mesh
 
 # METADATA
-# title: A pod without istio-proxy is in a namespace with STRICT mTLS
+# title: A pod without a sidecar is in a namespace with STRICT mTLS
 # description: |
-#   The label sidecar.istio.io/inject: "false" takes a pod out of the mesh. The pods around it
-#   accept only mTLS, which it does not speak.
+#   The label sidecar.istio.io/inject: "false" excludes the pod from the mesh, but the other
+#   pods in its namespace accept only mTLS.
 # custom:
 #   rule: mesh/opted-out-in-strict-namespace
 #   severity: warning
@@ -14,19 +14,19 @@ package sluice.mesh
 #     EndOfStreamException: Unable to read additional data from server sessionid 0x0, likely server has closed socket
 #     Connection to node -1 (kafka/10.96.12.3:9092) could not be established. Node may not be available.
 #   cause: |
-#     What the pod dials in the namespace, a ZooKeeper server, a broker or a controller,
-#     resets its plaintext. What dials the pod is not encrypted, whatever the policy says. The
-#     label is often left from a time when a quorum did not come up in a mesh; since Istio
-#     1.10 it does.
+#     ZooKeeper servers, brokers and controllers in the namespace reset the pod's plaintext
+#     connections. Traffic to the pod is unencrypted regardless of the policy. The label is
+#     often an old workaround for quorums that failed to form in a mesh, which Istio 1.10 fixed.
 #   fix: |
-#     Take the label or annotation out. If the pod has TLS of its own and must stay outside,
-#     give its peers a PeerAuthentication with portLevelMtls for the ports that it dials.
-#   versions: All versions of Istio.
+#     Remove the label or annotation. If the pod uses its own TLS and must stay outside the
+#     mesh, give its peers a PeerAuthentication with portLevelMtls for the ports that it
+#     connects to.
+#   versions: All Istio versions.
 #   source: https://istio.io/latest/blog/2021/statefulsets-made-easier/
 findings contains {
 	"rule": "mesh/opted-out-in-strict-namespace",
 	"fact": "opted_out",
-	"message": sprintf("%s gets no istio-proxy, and the pods of its namespace accept only mTLS", [input.container]),
+	"message": sprintf("%s has no sidecar, but the other pods in its namespace accept only mTLS", [input.container]),
 } if {
 	input.opted_out == true
 	input.namespace_mtls == "strict"

@@ -8,14 +8,14 @@ outsider(facts) := {finding |
 	finding.rule == "mesh/opted-out-in-strict-namespace"
 }
 
-test_a_pod_that_refuses_where_all_others_demand_is_found if {
+test_opted_out_in_strict_namespace_reports_opted_out_pod if {
 	some finding in outsider({"opted_out": true, "in_mesh": "no"})
-	startswith(finding.message, "kafka gets no istio-proxy")
+	startswith(finding.message, "kafka has no sidecar")
 }
 
-test_where_plaintext_is_taken_it_is_fine if {
+test_opted_out_in_strict_namespace_ignores_permissive_namespace if {
 	count(outsider({"opted_out": true, "namespace_mtls": "permissive"})) == 0
 	count(outsider({"opted_out": true, "namespace_mtls": "unknown"})) == 0
 }
 
-test_a_pod_that_takes_part_is_fine if count(outsider({})) == 0
+test_opted_out_in_strict_namespace_ignores_injected_pod if count(outsider({})) == 0

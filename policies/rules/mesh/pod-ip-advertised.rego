@@ -1,11 +1,11 @@
 package sluice.mesh
 
 # METADATA
-# title: Clients are told an address that the mesh does not know
+# title: The advertised address is unknown to the mesh
 # description: |
-#   A proxy knows the names and addresses of Services, and those of pods behind a headless
-#   one. To any other address it sends plaintext. A process that tells others to dial such an
-#   address is cut off from them by its own STRICT mTLS.
+#   Sidecars only use mTLS for Services and for pods behind a headless Service. They send
+#   plaintext to any other address, so a server that advertises such an address and requires
+#   STRICT mTLS rejects its own clients.
 # custom:
 #   rule: mesh/pod-ip-advertised
 #   severity: error
@@ -23,23 +23,23 @@ package sluice.mesh
 #     - 'RestRequestForwardingException'
 #     - 'Register operation timed out'
 #   cause: |
-#     The first connection, to a Service, works, and what clients are told there does not:
-#     brokers tell the addresses of the leaders, and workers of Kafka Connect and instances of
-#     Schema Registry forward what only their leader may do, and those of Kafka Streams ask each
-#     other at their application.server. The address of a node is for clients outside of the
-#     mesh, which have no certificate either; there the finding is a warning. The pod IP is fine where a headless Service has the port, under a name that
-#     begins with tcp-.
+#     The bootstrap connection to the Service works, but later connections fail: clients connect
+#     to partition leaders, Kafka Connect workers and Schema Registry instances forward requests
+#     to their leader, and Kafka Streams instances query each other at application.server. A
+#     node IP is meant for clients outside the mesh, which have no certificate either; that case
+#     is a warning. A pod IP works if a headless Service lists the port with a name that starts
+#     with tcp-.
 #   fix: |
-#     In a StatefulSet, advertise the name of the pod behind its headless Service, as in
-#     kafka-0.kafka-headless.events.svc.cluster.local. The pods of a Deployment have no such
-#     names: give them a headless Service that has the port under a name with tcp-, and a
-#     DestinationRule with ISTIO_MUTUAL for it, and go on to advertise the pod IP.
-#   versions: All versions of Istio; with PeerAuthentications that are STRICT.
+#     In a StatefulSet, advertise the pod's DNS name under its headless Service, such as
+#     kafka-0.kafka-headless.events.svc.cluster.local. Pods of a Deployment have no such name.
+#     Keep advertising the pod IP there, and add a headless Service that lists the port with a
+#     tcp- name, plus a DestinationRule with ISTIO_MUTUAL for it.
+#   versions: All Istio versions, with STRICT mTLS.
 #   source: https://github.com/istio/istio/issues/26791
 findings contains {
 	"rule": "mesh/pod-ip-advertised",
 	"fact": "advertised",
-	"message": sprintf("%s advertises its pod IP (%s). Proxies send plaintext there, and STRICT mTLS rejects it", [input.container, input.advertised_name]),
+	"message": sprintf("%s advertises its pod IP (%s); sidecars send plaintext to it, which STRICT mTLS rejects", [input.container, input.advertised_name]),
 } if {
 	input.advertised == "pod-ip"
 	input.advertised_mtls == "strict"
@@ -49,7 +49,7 @@ findings contains {
 findings contains {
 	"rule": "mesh/pod-ip-advertised",
 	"fact": "advertised",
-	"message": sprintf("%s advertises an IP address (%s). Proxies send plaintext there, and STRICT mTLS rejects it", [input.container, input.advertised_name]),
+	"message": sprintf("%s advertises an IP address (%s); sidecars send plaintext to it, which STRICT mTLS rejects", [input.container, input.advertised_name]),
 } if {
 	input.advertised == "ip"
 	input.advertised_mtls == "strict"
@@ -60,7 +60,7 @@ findings contains {
 	"rule": "mesh/pod-ip-advertised",
 	"fact": "advertised",
 	"severity": "warning",
-	"message": sprintf("%s advertises the IP address of its node (%s). Clients have no certificate there, and STRICT mTLS rejects them", [input.container, input.advertised_name]),
+	"message": sprintf("%s advertises its node IP (%s); clients connect to it without a mesh certificate, which STRICT mTLS rejects", [input.container, input.advertised_name]),
 } if {
 	input.advertised == "host-ip"
 	input.advertised_mtls == "strict"

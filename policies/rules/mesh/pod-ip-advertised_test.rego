@@ -10,37 +10,37 @@ numbered(facts) := {finding |
 
 told(facts) := numbered(object.union({"advertised": "pod-ip", "advertised_mtls": "strict", "advertised_name": "PLAINTEXT"}, facts))
 
-test_the_address_of_a_pod_is_found if {
+test_pod_ip_advertised_reports_pod_ip if {
 	some finding in told({})
 	not finding.severity
 	startswith(finding.message, "kafka advertises its pod IP (PLAINTEXT)")
 }
 
-test_applications_of_kafka_streams_have_one_too if {
+test_pod_ip_advertised_reports_kafka_streams if {
 	some finding in mesh.findings with input as object.union(clean.streams, {"advertised": "pod-ip"})
 	startswith(finding.message, "totals advertises its pod IP (APPLICATION_SERVER)")
 }
 
-test_so_is_any_address if {
+test_pod_ip_advertised_reports_literal_ip if {
 	some finding in told({"advertised": "ip"})
 	contains(finding.message, "an IP address")
 }
 
-test_the_address_of_a_node_is_a_warning if {
+test_pod_ip_advertised_warns_on_node_ip if {
 	some finding in told({"advertised": "host-ip"})
 	finding.severity == "warning"
 }
 
-test_names_are_fine if count(numbered({})) == 0
+test_pod_ip_advertised_ignores_hostnames if count(numbered({})) == 0
 
-test_where_plaintext_is_taken_addresses_are_fine if {
+test_pod_ip_advertised_ignores_permissive_port if {
 	every address in {"pod-ip", "ip", "host-ip"} {
 		count(told({"advertised": address, "advertised_mtls": "permissive"})) == 0
 		count(told({"advertised": address, "advertised_mtls": "unknown"})) == 0
 	}
 }
 
-test_without_a_proxy_nobody_demands if {
+test_pod_ip_advertised_ignores_pod_outside_mesh if {
 	every address in {"pod-ip", "ip", "host-ip"} {
 		count(told({"advertised": address, "in_mesh": "no"})) == 0
 	}

@@ -1,11 +1,10 @@
 package sluice.mesh
 
 # METADATA
-# title: A check waits for nothing
+# title: A TCP port check always succeeds in the mesh
 # description: |
-#   A command such as nc -z opens a connection, and takes that for a sign that somebody
-#   listens. In the mesh the pod's own istio-proxy takes the connection, whoever is there or
-#   not.
+#   Commands such as nc -z treat an accepted connection as proof that the server is up. In the
+#   mesh, the pod's own sidecar accepts the connection even if the server is down.
 # custom:
 #   rule: mesh/port-check-proves-nothing
 #   severity: warning
@@ -18,21 +17,21 @@ package sluice.mesh
 #     - 'wait-for-it.sh: ... is available after 0 seconds'
 #     - '(?) open'
 #   cause: |
-#     The proxy takes every connection of its pod, and only then looks for a server. If there
-#     is none it closes the connection again, which such a check does not wait for. What was
-#     to start after Kafka starts at once. With a native sidecar, the default of Istio 1.27
-#     with Kubernetes 1.33, the same happens to init containers; where the mesh decides which
-#     sidecar the pod gets, the finding informs.
+#     The sidecar accepts every outbound connection before it connects upstream. If that fails
+#     it closes the connection, but the check has already succeeded, so the workload starts
+#     without waiting for Kafka. With a native sidecar, init containers are affected too. Native
+#     sidecars are the default from Istio 1.27 on Kubernetes 1.33. If the sidecar type depends
+#     on the mesh default, the severity is info.
 #   fix: |
-#     Ask something: kafka-broker-api-versions.sh --bootstrap-server kafka:9092, or echo srvr
-#     | nc zookeeper 2181 | grep Mode. Or annotate the pod with sluice.dev/wait-for:
-#     kafka:9092, which waits for an answer.
-#   versions: All versions of Istio.
+#     Use a check that waits for a response, such as kafka-broker-api-versions.sh
+#     --bootstrap-server kafka:9092, or echo srvr | nc zookeeper 2181 | grep Mode.
+#     Alternatively, annotate the pod with sluice.dev/wait-for: kafka:9092.
+#   versions: All Istio versions.
 #   source: https://github.com/istio/istio/issues/36540
 findings contains {
 	"rule": "mesh/port-check-proves-nothing",
 	"fact": "target",
-	"message": sprintf("%s to %s always succeeds: istio-proxy takes the connection, whether anybody is there or not", [input.program, input.target]),
+	"message": sprintf("%s to %s always succeeds: istio-proxy accepts the connection even if the server is down", [input.program, input.target]),
 } if {
 	input.only_connects == true
 	input.proxy == "there"
@@ -43,7 +42,7 @@ findings contains {
 	"rule": "mesh/port-check-proves-nothing",
 	"fact": "target",
 	"severity": "info",
-	"message": sprintf("with a native sidecar %s to %s always succeeds: istio-proxy takes the connection, whether anybody is there or not", [input.program, input.target]),
+	"message": sprintf("with a native sidecar, %s to %s always succeeds: istio-proxy accepts the connection even if the server is down", [input.program, input.target]),
 } if {
 	input.only_connects == true
 	input.proxy == "unknown"

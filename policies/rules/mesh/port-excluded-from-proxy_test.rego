@@ -8,24 +8,24 @@ bypassed(facts) := {finding |
 	finding.rule == "mesh/port-excluded-from-proxy"
 }
 
-test_a_port_that_the_proxy_does_not_see_is_found if {
+test_port_excluded_from_proxy_reports_inbound_port if {
 	some finding in bypassed({"excluded_port": 2888, "excluded_way": "inbound"})
 	contains(finding.message, "port 2888 bypasses istio-proxy and has no TLS of its own")
 }
 
-test_so_is_one_of_others if {
+test_port_excluded_from_proxy_reports_outbound_port if {
 	some finding in bypassed({"excluded_port": 3888, "excluded_way": "outbound"})
-	contains(finding.message, "port 3888 of others bypass istio-proxy")
+	contains(finding.message, "outbound connections to port 3888 bypass istio-proxy")
 }
 
-test_tls_that_knows_nobody_is_not_enough if {
+test_port_excluded_from_proxy_reports_tls_without_client_auth if {
 	some finding in bypassed({"excluded_port": 2181, "excluded_way": "inbound", "excluded_tls": true})
-	contains(finding.message, "does not ask who the client is")
+	contains(finding.message, "does not authenticate clients")
 }
 
-test_ports_that_pass_are_fine if count(bypassed({})) == 0
+test_port_excluded_from_proxy_ignores_proxied_ports if count(bypassed({})) == 0
 
-test_without_a_proxy_annotations_do_nothing if {
+test_port_excluded_from_proxy_ignores_pod_outside_mesh if {
 	count(bypassed({"excluded_way": "inbound", "in_mesh": "no"})) == 0
 	count(bypassed({"excluded_way": "outbound", "in_mesh": "no"})) == 0
 }

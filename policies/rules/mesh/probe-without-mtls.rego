@@ -1,10 +1,10 @@
 package sluice.mesh
 
 # METADATA
-# title: A probe fails for want of a certificate
+# title: A probe fails because the kubelet has no mesh certificate
 # description: |
-#   The kubelet is not in the mesh. What it asks of a port that accepts only mTLS is reset,
-#   unless Istio rewrites the probe to go through its agent.
+#   The kubelet is outside the mesh. Its probes to a port that accepts only mTLS are reset,
+#   unless Istio rewrites them to go through the sidecar agent.
 # custom:
 #   rule: mesh/probe-without-mtls
 #   severity: error
@@ -14,14 +14,14 @@ package sluice.mesh
 #   signs:
 #     - 'probe failed: Get ...: connection reset by peer'
 #   cause: |
-#     Istio rewrites probes and hooks with httpGet or grpc. The annotation
-#     sidecar.istio.io/rewriteAppHTTPProbers: "false", or the values of its injector, turn
-#     that off. The pod is then never ready, or restarts again and again.
+#     Istio rewrites httpGet and grpc probes and hooks by default. The annotation
+#     sidecar.istio.io/rewriteAppHTTPProbers: "false" or the injector's values disable this. The
+#     pod then never becomes ready, or restarts repeatedly.
 #   fix: |
-#     Take the annotation out, or set it to "true" where the injector's values turn rewriting
-#     off. Or let the port accept plaintext: PERMISSIVE in portLevelMtls of a
-#     PeerAuthentication that selects the pods.
-#   versions: All versions of Istio.
+#     Remove the annotation, or set it to "true" if the injector's values disable rewriting.
+#     Alternatively, set the port to PERMISSIVE in portLevelMtls of a PeerAuthentication that
+#     selects the pods.
+#   versions: All Istio versions.
 #   source: https://istio.io/latest/docs/ops/configuration/mesh/app-health-check/
 findings contains {
 	"rule": "mesh/probe-without-mtls",

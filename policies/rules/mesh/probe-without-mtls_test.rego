@@ -11,11 +11,11 @@ unproven(facts) := {finding |
 	finding.rule == "mesh/probe-without-mtls"
 }
 
-test_a_probe_that_the_proxy_refuses_is_found if {
+test_probe_without_mtls_reports_rejected_probe if {
 	some finding in unproven({})
 	finding.message == "this livenessProbe always fails: port 8080 accepts only mTLS, and the kubelet has no certificate"
 }
 
-test_a_probe_that_is_let_in_is_fine if count(unproven({"refused_probe": ""})) == 0
+test_probe_without_mtls_ignores_accepted_probe if count(unproven({"refused_probe": ""})) == 0
 
-test_without_a_proxy_nobody_refuses if count(unproven({"in_mesh": "no"})) == 0
+test_probe_without_mtls_ignores_pod_outside_mesh if count(unproven({"in_mesh": "no"})) == 0

@@ -8,26 +8,26 @@ cut(facts) := {finding |
 	finding.rule == "mesh/proxy-exits-before-broker"
 }
 
-test_a_proxy_that_leaves_first_is_found if {
+test_proxy_exits_before_broker_reports_early_exit if {
 	some finding in cut({"proxy_outlives_app": false, "sidecar": "classic"})
-	finding.message == "istio-proxy stops 5 s after SIGTERM. kafka may need longer to shut down cleanly"
+	finding.message == "istio-proxy exits 5 s after SIGTERM, but kafka may need longer to shut down cleanly"
 }
 
-test_a_broker_whose_proxy_may_be_native_is_only_informed if {
+test_proxy_exits_before_broker_is_info_for_unknown_sidecar if {
 	some finding in cut({"proxy_outlives_app": false, "sidecar": "unknown"})
 	finding.severity == "info"
 }
 
-test_so_it_is_when_the_mesh_is_not_known if {
+test_proxy_exits_before_broker_is_info_for_unknown_mesh if {
 	count(cut({"proxy_outlives_app": false, "in_mesh": "unknown"})) == 1
 }
 
-test_a_proxy_that_stays_is_fine if count(cut({})) == 0
+test_proxy_exits_before_broker_ignores_long_lived_proxy if count(cut({})) == 0
 
-test_a_malformed_annotation_is_said_only_once if {
+test_proxy_exits_before_broker_ignores_malformed_annotation if {
 	count(cut({"proxy_outlives_app": false, "proxy_config": "malformed"})) == 0
 }
 
-test_without_a_proxy_nothing_leaves if {
+test_proxy_exits_before_broker_ignores_pod_outside_mesh if {
 	count(cut({"proxy_outlives_app": false, "in_mesh": "no"})) == 0
 }

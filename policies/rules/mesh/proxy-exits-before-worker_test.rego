@@ -8,26 +8,26 @@ uncommitted(facts) := {finding |
 	finding.rule == "mesh/proxy-exits-before-worker"
 }
 
-test_a_proxy_that_leaves_before_the_last_commit_is_found if {
+test_proxy_exits_before_worker_reports_early_exit if {
 	some finding in uncommitted({"proxy_outlives_app": false, "sidecar": "classic"})
-	finding.message == "istio-proxy stops 5 s after SIGTERM. worker may still have offsets to commit"
+	finding.message == "istio-proxy exits 5 s after SIGTERM, but worker may still have offsets to commit"
 }
 
-test_a_worker_whose_proxy_may_be_native_is_only_informed if {
+test_proxy_exits_before_worker_is_info_for_unknown_sidecar if {
 	some finding in uncommitted({"proxy_outlives_app": false, "sidecar": "unknown"})
 	finding.severity == "info"
 }
 
-test_so_it_is_for_a_worker_of_which_the_mesh_is_not_known if {
+test_proxy_exits_before_worker_is_info_for_unknown_mesh if {
 	count(uncommitted({"proxy_outlives_app": false, "in_mesh": "unknown"})) == 1
 }
 
-test_a_proxy_that_stays_for_the_commits_is_fine if count(uncommitted({})) == 0
+test_proxy_exits_before_worker_ignores_long_lived_proxy if count(uncommitted({})) == 0
 
-test_a_malformed_annotation_of_a_worker_is_said_only_once if {
+test_proxy_exits_before_worker_ignores_malformed_annotation if {
 	count(uncommitted({"proxy_outlives_app": false, "proxy_config": "malformed"})) == 0
 }
 
-test_a_worker_without_a_proxy_is_fine if {
+test_proxy_exits_before_worker_ignores_pod_outside_mesh if {
 	count(uncommitted({"proxy_outlives_app": false, "in_mesh": "no"})) == 0
 }

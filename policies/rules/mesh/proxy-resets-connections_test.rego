@@ -8,12 +8,12 @@ fickle(facts) := {finding |
 	finding.rule == "mesh/proxy-resets-connections"
 }
 
-test_an_old_proxy_is_found if {
+test_proxy_resets_connections_reports_old_version if {
 	some finding in fickle({"istio_age": "resets", "istio_version": "1.4.2"})
-	startswith(finding.message, "istio-proxy of Istio 1.4.2 closes")
+	startswith(finding.message, "the sidecar runs Istio 1.4.2, which closes")
 }
 
-test_a_later_one_is_fine if {
+test_proxy_resets_connections_ignores_later_version if {
 	every age in {"unknown", "ended", "supported"} {
 		count(fickle({"istio_age": age})) == 0
 	}

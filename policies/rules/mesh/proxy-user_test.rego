@@ -8,11 +8,11 @@ disguised(facts) := {finding |
 	finding.rule == "mesh/proxy-user"
 }
 
-test_the_proxys_user_is_found if {
+test_proxy_user_reports_proxy_uid if {
 	some finding in disguised({"runs_as_proxy": true})
 	startswith(finding.message, "kafka runs as 1337")
 }
 
-test_another_user_is_fine if count(disguised({})) == 0
+test_proxy_user_ignores_other_uid if count(disguised({})) == 0
 
-test_without_a_proxy_it_is_a_user_like_others if count(disguised({"runs_as_proxy": true, "in_mesh": "no"})) == 0
+test_proxy_user_ignores_pod_outside_mesh if count(disguised({"runs_as_proxy": true, "in_mesh": "no"})) == 0

@@ -1,11 +1,11 @@
 package sluice.mesh
 
 # METADATA
-# title: A container listens on a port of Istio
+# title: A container listens on a port reserved by Istio
 # description: |
-#   Istio's proxy and agent listen in each pod on 15000, 15001, 15002, 15004, 15006, 15008,
-#   15020, 15021, 15053 and 15090. Containers of a pod share its network, so none of them can
-#   have one of these, too.
+#   Istio's proxy and agent use ports 15000, 15001, 15002, 15004, 15006, 15008, 15020, 15021,
+#   15053 and 15090 in every pod. Containers in a pod share a network namespace, so no other
+#   container can use them.
 # custom:
 #   rule: mesh/reserved-port
 #   severity: error
@@ -16,15 +16,15 @@ package sluice.mesh
 #   signs:
 #     - 'cannot bind ''...:15...'': Address already in use'
 #   cause: |
-#     Whichever comes second does not start: the proxy, and with it the pod, or the container.
-#   fix: |
-#     Choose another port.
-#   versions: All versions of Istio.
+#     The second process to bind the port fails. If that is the sidecar, the whole pod fails to
+#     start.
+#   fix: Use a different port.
+#   versions: All Istio versions.
 #   source: https://istio.io/latest/docs/ops/deployment/application-requirements/
 findings contains {
 	"rule": "mesh/reserved-port",
 	"fact": "reserved_port",
-	"message": sprintf("port %d belongs to Istio: %s and istio-proxy cannot both listen there", [input.reserved_port, input.container]),
+	"message": sprintf("port %d is reserved by Istio: %s and istio-proxy cannot both listen on it", [input.reserved_port, input.container]),
 } if {
 	input.takes_reserved_port == true
 	input.in_mesh != "no"

@@ -8,11 +8,11 @@ taken(facts) := {finding |
 	finding.rule == "mesh/reserved-port"
 }
 
-test_a_port_of_istio_is_found if {
+test_reserved_port_reports_istio_port if {
 	some finding in taken({"takes_reserved_port": true, "reserved_port": 15020})
-	startswith(finding.message, "port 15020 belongs to Istio")
+	startswith(finding.message, "port 15020 is reserved by Istio")
 }
 
-test_other_ports_are_fine if count(taken({})) == 0
+test_reserved_port_ignores_other_ports if count(taken({})) == 0
 
-test_without_a_proxy_they_are_free if count(taken({"takes_reserved_port": true, "in_mesh": "no"})) == 0
+test_reserved_port_ignores_pod_outside_mesh if count(taken({"takes_reserved_port": true, "in_mesh": "no"})) == 0

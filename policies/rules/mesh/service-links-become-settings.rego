@@ -1,11 +1,11 @@
 package sluice.mesh
 
 # METADATA
-# title: A Service's name becomes a setting
+# title: Service link variables are read as server config
 # description: |
-#   Kubernetes sets variables for every Service of the namespace in each container: for a
-#   Service named kafka KAFKA_PORT=tcp://10.0.35.234:9092. Images that turn such variables
-#   into properties of their server take it for one.
+#   Kubernetes sets environment variables in each container for every Service in the
+#   namespace. A Service named kafka produces KAFKA_PORT=tcp://10.0.35.234:9092, which images
+#   that build their config from such variables treat as a property.
 # custom:
 #   rule: mesh/service-links-become-settings
 #   severity: warning
@@ -19,20 +19,20 @@ package sluice.mesh
 #     - 'PORT is deprecated. Please use SCHEMA_REGISTRY_LISTENERS instead.'
 #     - 'Invalid value tcp://... for configuration ...: Not a number of type INT'
 #   cause: |
-#     enableServiceLinks is true unless the pod says otherwise. A headless Service sets no
-#     variables. Where there is such a Service, Confluent's images do not start, which is an
-#     error; the official image drops its built-in configuration as soon as it sees any such
-#     variable. Where no Service of the name can be seen the finding informs: somebody may
-#     create one later, and the pod fails at its next restart.
+#     enableServiceLinks defaults to true. Headless Services produce no variables. If a matching
+#     Service exists, Confluent images fail to start, which is an error, and the official image
+#     discards its built-in config as soon as any such variable is set. If no matching Service
+#     is found, the severity is info: creating one later would break the pod at its next
+#     restart.
 #   fix: |
-#     Set enableServiceLinks to false in the pod's spec. If the pod itself uses variables such
-#     as ZOOKEEPER_SERVICE_HOST, write the Service's name in their place first.
-#   versions: All versions of the images that configure their server by variables with a prefix.
+#     Set enableServiceLinks: false in the pod spec. If the pod uses variables such as
+#     ZOOKEEPER_SERVICE_HOST, first replace them with the Service name.
+#   versions: All versions of images that build their config from prefixed environment variables.
 #   source: https://github.com/confluentinc/cp-docker-images/issues/388
 findings contains {
 	"rule": "mesh/service-links-become-settings",
 	"fact": "service_links",
-	"message": sprintf("because of Service %s Kubernetes sets %s, which this image takes for a setting", [input.link_service, input.link_variable]),
+	"message": sprintf("Service %s makes Kubernetes set %s, which this image treats as a config property", [input.link_service, input.link_variable]),
 } if {
 	input.service_links_harm == "become-settings"
 	input.link_service_seen == "yes"
@@ -43,7 +43,7 @@ findings contains {
 	"rule": "mesh/service-links-become-settings",
 	"fact": "service_links",
 	"severity": "error",
-	"message": sprintf("because of Service %s Kubernetes sets %s, and this image does not start", [input.link_service, input.link_variable]),
+	"message": sprintf("Service %s makes Kubernetes set %s, which prevents this image from starting", [input.link_service, input.link_variable]),
 } if {
 	input.service_links_harm == "stop-start"
 	input.link_service_seen == "yes"
@@ -54,7 +54,7 @@ findings contains {
 	"rule": "mesh/service-links-become-settings",
 	"fact": "service_links",
 	"severity": "info",
-	"message": sprintf("if this namespace has a Service named %s, Kubernetes sets %s, which this image takes for a setting", [input.link_service, input.link_variable]),
+	"message": sprintf("if this namespace has a Service named %s, Kubernetes sets %s, which this image treats as a config property", [input.link_service, input.link_variable]),
 } if {
 	input.service_links_harm == "become-settings"
 	input.link_service_seen == "unknown"
@@ -65,7 +65,7 @@ findings contains {
 	"rule": "mesh/service-links-become-settings",
 	"fact": "service_links",
 	"severity": "info",
-	"message": sprintf("if this namespace has a Service named %s, Kubernetes sets %s, and this image will not start", [input.link_service, input.link_variable]),
+	"message": sprintf("if this namespace has a Service named %s, Kubernetes sets %s, which prevents this image from starting", [input.link_service, input.link_variable]),
 } if {
 	input.service_links_harm == "stop-start"
 	input.link_service_seen == "unknown"

@@ -8,31 +8,31 @@ links(facts) := {finding |
 	finding.rule == "mesh/service-links-become-settings"
 }
 
-test_links_that_become_settings_are_found if {
+test_service_links_become_settings_reports_variable if {
 	some finding in links({"service_links": true})
 	not finding.severity
-	contains(finding.message, "because of Service kafka Kubernetes sets KAFKA_PORT")
+	contains(finding.message, "Service kafka makes Kubernetes set KAFKA_PORT")
 }
 
-test_links_that_stop_the_start_are_an_error if {
+test_service_links_become_settings_is_error_when_startup_fails if {
 	some finding in links({"service_links": true, "service_links_harm": "stop-start"})
 	finding.severity == "error"
 }
 
-test_an_image_that_ignores_links_is_fine if {
+test_service_links_become_settings_ignores_unaffected_image if {
 	count(links({"service_links": true, "service_links_harm": "ignored"})) == 0
 }
 
-test_links_that_are_off_are_fine if {
+test_service_links_become_settings_ignores_disabled_links if {
 	count(links({})) == 0
 	count(links({"service_links_harm": "stop-start"})) == 0
 }
 
-test_links_do_harm_outside_the_mesh_too if {
+test_service_links_become_settings_applies_outside_mesh if {
 	count(links({"service_links": true, "in_mesh": "no"})) == 1
 }
 
-test_a_service_that_nobody_has_seen_informs if {
+test_service_links_become_settings_is_info_for_unknown_service if {
 	every harm in {"become-settings", "stop-start"} {
 		some finding in links({"service_links": true, "link_service_seen": "unknown", "service_links_harm": harm})
 		finding.severity == "info"
@@ -40,7 +40,7 @@ test_a_service_that_nobody_has_seen_informs if {
 	}
 }
 
-test_a_headless_service_sets_no_variables if {
+test_service_links_become_settings_ignores_headless_service if {
 	count(links({"service_links": true, "link_service_seen": "no"})) == 0
 	count(links({"service_links": true, "link_service_seen": "no", "service_links_harm": "stop-start"})) == 0
 }

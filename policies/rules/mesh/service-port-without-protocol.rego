@@ -1,11 +1,11 @@
 package sluice.mesh
 
 # METADATA
-# title: A Service does not say which protocol a port has
+# title: A Service port does not declare its protocol
 # description: |
-#   Istio takes the protocol of a port from appProtocol, or from what stands before the first
-#   dash in the port's name. Where neither is a word that it knows, clients' proxies wait for
-#   the first bytes, and guess.
+#   Istio reads a port's protocol from appProtocol, or from the part of the port name before
+#   the first dash. If neither is a known protocol, client sidecars wait for the first bytes
+#   and detect it automatically.
 # custom:
 #   rule: mesh/service-port-without-protocol
 #   severity: info
@@ -15,18 +15,18 @@ package sluice.mesh
 #   signs:
 #     - 'doesn''t follow the naming convention of Istio port'
 #   cause: |
-#     Kafka's and ZooKeeper's clients speak first, and nothing that they say looks like HTTP,
-#     so the guess is right, and costs a look at each new connection. Proxies that are older
-#     than istiod have been seen to refuse such connections. Names such as client, broker or
-#     leader-election are no protocols.
+#     Kafka and ZooKeeper clients send first and their requests do not look like HTTP, so
+#     detection works, at a small cost per connection. Proxies older than istiod have been
+#     observed to reject such connections. Port names such as client, broker or leader-election
+#     do not select a protocol.
 #   fix: |
-#     Begin the name of the port with tcp-, as in tcp-kafka, or set appProtocol: tcp.
-#   versions: All versions of Istio; appProtocol counts since 1.8.
+#     Prefix the port name with tcp-, as in tcp-kafka, or set appProtocol: tcp.
+#   versions: All Istio versions. appProtocol is supported since 1.8.
 #   source: https://istio.io/latest/docs/ops/configuration/traffic-management/protocol-selection/
 findings contains {
 	"rule": "mesh/service-port-without-protocol",
 	"fact": "protocol",
-	"message": sprintf("Istio has to guess the protocol of port %d: neither its name nor appProtocol says it", [input.port]),
+	"message": sprintf("Istio has to auto-detect the protocol of port %d: neither its name nor appProtocol declares one", [input.port]),
 	"fix": {"fact": "app_protocol", "set": "tcp"},
 } if {
 	input.protocol_kind == "sniffed"

@@ -1,10 +1,10 @@
 package sluice.mesh
 
 # METADATA
-# title: A Service says the wrong protocol
+# title: A Service port declares the wrong protocol
 # description: |
-#   Istio believes what a Service says of its ports. A port of Kafka or ZooKeeper whose name
-#   begins with http- or grpc- is treated as HTTP, which breaks every connection.
+#   Istio uses the protocol that a Service port declares. A Kafka or ZooKeeper port whose name
+#   starts with http- or grpc- is handled as HTTP, which breaks every connection.
 # custom:
 #   rule: mesh/service-port-wrong-protocol
 #   severity: error
@@ -18,20 +18,19 @@ package sluice.mesh
 #     - 'http/1.1 protocol error'
 #     - '1213486160'
 #   cause: |
-#     The name of the port, or its appProtocol, was copied from another Service, or begins
-#     with a word that means something else there. The proxy answers a client of Kafka in
-#     HTTP, whose first letters the client takes for a length of 1213486160 bytes. A
-#     database's name is a warning: proxies then look for its requests, by default those of
-#     mongo. Names with tls- or https- are not found: proxies pass on what comes to such a
-#     port, as they do with tcp-.
+#     The port name or appProtocol was copied from another Service, or the name happens to start
+#     with a protocol. The proxy sends an HTTP response, and the Kafka client reads its first
+#     four bytes as a length of 1213486160. A database protocol is a warning, because proxies
+#     then try to parse it (by default only mongo). The rule ignores tls- and https-, which
+#     proxies pass through like tcp-.
 #   fix: |
-#     Begin the name of the port with tcp-, as in tcp-kafka, or set appProtocol: tcp.
-#   versions: All versions of Istio.
+#     Prefix the port name with tcp-, as in tcp-kafka, or set appProtocol: tcp.
+#   versions: All Istio versions.
 #   source: https://istio.io/latest/docs/ops/configuration/traffic-management/protocol-selection/
 findings contains {
 	"rule": "mesh/service-port-wrong-protocol",
 	"fact": "protocol",
-	"message": sprintf("\"%s\" makes Istio treat port %d as %s, but it speaks %s", [input.protocol_word, input.port, input.protocol, input.serves]),
+	"message": sprintf("\"%s\" makes Istio treat port %d as %s, but it serves %s", [input.protocol_word, input.port, input.protocol, input.serves]),
 	"fix": {"fact": "app_protocol", "set": "tcp"},
 } if {
 	input.protocol_kind == "http"
@@ -44,7 +43,7 @@ findings contains {
 	"rule": "mesh/service-port-wrong-protocol",
 	"fact": "protocol",
 	"severity": "warning",
-	"message": sprintf("\"%s\" makes Istio treat port %d as %s, but it speaks %s", [input.protocol_word, input.port, input.protocol, input.serves]),
+	"message": sprintf("\"%s\" makes Istio treat port %d as %s, but it serves %s", [input.protocol_word, input.port, input.protocol, input.serves]),
 	"fix": {"fact": "app_protocol", "set": "tcp"},
 } if {
 	input.protocol_kind == "database"

@@ -8,31 +8,31 @@ misnamed(facts) := {finding |
 	finding.rule == "mesh/service-port-wrong-protocol"
 }
 
-test_a_port_that_is_decoded_as_http_is_found if {
+test_service_port_wrong_protocol_reports_http if {
 	some finding in misnamed({"protocol": "grpc", "protocol_kind": "http", "protocol_word": "grpc-kafka"})
 	not finding.severity
-	finding.message == "\"grpc-kafka\" makes Istio treat port 9092 as grpc, but it speaks kafka"
+	finding.message == "\"grpc-kafka\" makes Istio treat port 9092 as grpc, but it serves kafka"
 }
 
-test_a_name_with_tls_does_no_harm if {
+test_service_port_wrong_protocol_ignores_tls if {
 	count(misnamed({"protocol": "tls", "protocol_kind": "tls"})) == 0
 }
 
-test_a_database_is_a_warning if {
+test_service_port_wrong_protocol_warns_on_database if {
 	some finding in misnamed({"protocol": "mongo", "protocol_kind": "database"})
 	finding.severity == "warning"
 }
 
-test_tcp_is_fine if count(misnamed({})) == 0
+test_service_port_wrong_protocol_ignores_tcp if count(misnamed({})) == 0
 
-test_what_serves_http_or_is_not_known_may_say_so if {
+test_service_port_wrong_protocol_ignores_http_or_unknown_server if {
 	every serves in {"", "http"} {
 		count(misnamed({"protocol_kind": "http", "serves": serves})) == 0
 		count(misnamed({"protocol_kind": "database", "serves": serves})) == 0
 	}
 }
 
-test_outside_the_mesh_names_are_only_names if {
+test_service_port_wrong_protocol_ignores_pod_outside_mesh if {
 	every kind in {"http", "database"} {
 		count(misnamed({"protocol_kind": kind, "in_mesh": "no"})) == 0
 	}

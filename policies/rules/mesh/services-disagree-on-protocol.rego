@@ -1,10 +1,10 @@
 package sluice.mesh
 
 # METADATA
-# title: Two Services give one port different protocols
+# title: Two Services declare different protocols for one port
 # description: |
-#   A port of a pod has one listener in the pod's proxy. Where two Services lead to it and say
-#   different protocols, the older Service counts.
+#   The sidecar has one listener per pod port. If two Services target the port with different
+#   protocols, the older Service takes precedence.
 # custom:
 #   rule: mesh/services-disagree-on-protocol
 #   severity: warning
@@ -16,17 +16,15 @@ package sluice.mesh
 #     - 'disconnect/reset before headers. reset reason: protocol error'
 #     - 'is associated with multiple services using port ... but different protocols'
 #   cause: |
-#     Charts often come with one Service for clients and a headless one for the names of the
-#     pods, and only one of them was renamed.
-#   fix: |
-#     Give the port the same appProtocol, or names that begin with the same protocol, in both
-#     Services.
-#   versions: All versions of Istio.
+#     Charts often have a client Service and a headless Service, and the port was renamed in
+#     only one of them.
+#   fix: Use the same appProtocol, or the same port name prefix, in both Services.
+#   versions: All Istio versions.
 #   source: https://istio.io/latest/docs/ops/deployment/application-requirements/
 findings contains {
 	"rule": "mesh/services-disagree-on-protocol",
 	"fact": "protocol",
-	"message": sprintf("port %d is %s here but %s in Service %s: both lead to the same port of the pod, and the older Service counts", [input.port, input.protocol, input.other_protocol, input.disagrees_with]),
+	"message": sprintf("port %d is %s here but %s in Service %s: both target the same pod port, and the older Service takes precedence", [input.port, input.protocol, input.other_protocol, input.disagrees_with]),
 } if {
 	input.serves == "http"
 	input.disagrees_with != ""
@@ -36,7 +34,7 @@ findings contains {
 findings contains {
 	"rule": "mesh/services-disagree-on-protocol",
 	"fact": "protocol",
-	"message": sprintf("port %d is %s here but %s in Service %s: both lead to the same port of the pod, and the older Service counts", [input.port, input.protocol, input.other_protocol, input.disagrees_with]),
+	"message": sprintf("port %d is %s here but %s in Service %s: both target the same pod port, and the older Service takes precedence", [input.port, input.protocol, input.other_protocol, input.disagrees_with]),
 } if {
 	input.serves == ""
 	input.disagrees_with != ""

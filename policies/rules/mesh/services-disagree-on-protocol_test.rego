@@ -10,23 +10,23 @@ quarrel(facts) := {finding |
 
 apart(facts) := quarrel(object.union({"serves": "http", "protocol": "http", "disagrees_with": "rest", "other_protocol": "tcp"}, facts))
 
-test_two_services_that_disagree_are_found if {
+test_services_disagree_on_protocol_reports_conflict if {
 	some finding in apart({})
-	finding.message == "port 9092 is http here but tcp in Service rest: both lead to the same port of the pod, and the older Service counts"
+	finding.message == "port 9092 is http here but tcp in Service rest: both target the same pod port, and the older Service takes precedence"
 	count(apart({"serves": ""})) == 1
 }
 
-test_what_is_wrong_on_a_port_of_kafka_is_said_elsewhere if {
+test_services_disagree_on_protocol_ignores_kafka_port if {
 	count(apart({"serves": "kafka"})) == 0
 	count(apart({"serves": "zookeeper"})) == 0
 }
 
-test_services_that_agree_are_fine if {
+test_services_disagree_on_protocol_ignores_matching_protocols if {
 	count(apart({"disagrees_with": ""})) == 0
 	count(apart({"disagrees_with": "", "serves": ""})) == 0
 }
 
-test_outside_the_mesh_they_may_disagree if {
+test_services_disagree_on_protocol_ignores_pod_outside_mesh if {
 	count(apart({"in_mesh": "no"})) == 0
 	count(apart({"in_mesh": "no", "serves": ""})) == 0
 }

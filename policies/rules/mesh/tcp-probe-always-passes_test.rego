@@ -8,13 +8,13 @@ hollow(facts) := {finding |
 	finding.rule == "mesh/tcp-probe-always-passes"
 }
 
-test_a_probe_that_the_proxy_answers_is_found if {
+test_tcp_probe_always_passes_reports_unrewritten_probe if {
 	some finding in hollow({"rewrites_probes": false})
 	startswith(finding.message, "this readinessProbe always succeeds")
 }
 
-test_a_rewritten_probe_is_fine if count(hollow({})) == 0
+test_tcp_probe_always_passes_ignores_rewritten_probe if count(hollow({})) == 0
 
-test_probes_that_do_more_are_fine if count(hollow({"rewrites_probes": false, "tcp_probe": ""})) == 0
+test_tcp_probe_always_passes_ignores_other_probes if count(hollow({"rewrites_probes": false, "tcp_probe": ""})) == 0
 
-test_without_a_proxy_nobody_answers_for_others if count(hollow({"rewrites_probes": false, "in_mesh": "no"})) == 0
+test_tcp_probe_always_passes_ignores_pod_outside_mesh if count(hollow({"rewrites_probes": false, "in_mesh": "no"})) == 0

@@ -3,8 +3,8 @@ package sluice.mesh
 # METADATA
 # title: Traffic is encrypted twice
 # description: |
-#   Kafka or ZooKeeper has TLS of its own on a port, and the proxies put their mTLS around it.
-#   The broker and its proxy both spend processor time on encryption.
+#   Kafka or ZooKeeper uses its own TLS on a port, and the sidecars wrap it in mTLS. Both the
+#   server and its sidecar spend CPU on encryption.
 # custom:
 #   rule: mesh/tls-inside-tls
 #   severity: info
@@ -12,20 +12,19 @@ package sluice.mesh
 #   symptom: |
 #     org.apache.kafka.common.errors.SslAuthenticationException: SSL handshake failed
 #   cause: |
-#     It works, and costs: what Kafka's own TLS takes is spent again by two proxies, and
-#     consumers lose the transfer of files without copying. The broker does not learn whom the
-#     mesh has proved either. There are good reasons for it, such as clients outside of the
-#     mesh on the same listener. Where only one side puts the mesh's mTLS around it, the
-#     handshake fails. Where ZooKeeper's servers check the addresses of their peers it never
-#     works, and quorum/tls-hostname-check says so instead.
+#     This works, but two proxies repeat the encryption work, consumers lose zero-copy
+#     transfers, and the broker does not see the mesh identity. It can be intentional, for
+#     example when clients outside the mesh share the listener. If only one side adds mesh mTLS,
+#     the handshake fails. If ZooKeeper verifies peer hostnames it never works, and
+#     quorum/tls-hostname-check is reported instead.
 #   fix: |
-#     Use plaintext listeners and the mesh's mTLS for clients in the mesh. Or, if the process
-#     does mutual TLS, let the port bypass the proxy
-#     (traffic.sidecar.istio.io/excludeInboundPorts) and add a DestinationRule with tls.mode
-#     DISABLE for it: without one, clients' proxies go on to use the mesh's mTLS, which then
+#     Use plaintext listeners with mesh mTLS for clients in the mesh. Alternatively, if the
+#     application uses mutual TLS, exclude the port with
+#     traffic.sidecar.istio.io/excludeInboundPorts and add a DestinationRule with tls.mode
+#     DISABLE for it. Without the DestinationRule, client sidecars keep sending mesh mTLS, which
 #     nothing terminates. On a running cluster, first make the port PERMISSIVE, then apply the
 #     DestinationRule, and then restart the pods with the annotation.
-#   versions: All versions of Kafka and ZooKeeper.
+#   versions: All Kafka and ZooKeeper versions.
 #   source: https://istio.io/latest/docs/ops/configuration/traffic-management/tls-configuration/
 findings contains {
 	"rule": "mesh/tls-inside-tls",

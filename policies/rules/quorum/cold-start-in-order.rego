@@ -1,10 +1,10 @@
 package sluice.quorum
 
 # METADATA
-# title: A quorum cannot start, because its pods start one after the other
+# title: OrderedReady prevents the quorum from starting
 # description: |
-#   The StatefulSet starts a pod once the one before is ready, and a pod is ready only once
-#   there is a quorum. After an outage of all of them there never is one.
+#   The StatefulSet starts each pod only after the previous one is ready, but a pod only
+#   becomes ready once there is a quorum. After a full outage, the cluster deadlocks.
 # custom:
 #   rule: quorum/cold-start-in-order
 #   severity: error
@@ -13,22 +13,21 @@ package sluice.quorum
 #     Unable to register the broker because the RPC got timed out before it could be sent.
 #     Error contacting service. It is probably not running.
 #   cause: |
-#     podManagementPolicy is OrderedReady unless somebody says Parallel. A KRaft node that is
-#     broker and controller opens the ports of the broker when it has registered with the
-#     quorum, and a probe of such a port, or by a tool such as kafka-topics.sh, waits for
-#     that. So does zkServer.sh status, or a grep for the mode of ZooKeeper; ruok does not.
-#     One pod alone is no majority.
+#     podManagementPolicy defaults to OrderedReady, and the first pod alone is not a majority. A
+#     combined KRaft node only opens its broker ports after registering with the quorum, so
+#     probes that use those ports or tools such as kafka-topics.sh depend on the quorum. So do
+#     zkServer.sh status and checks of ZooKeeper's mode. ruok does not.
 #   fix: |
-#     Set podManagementPolicy to Parallel. The field cannot be changed in place: delete the
-#     StatefulSet with --cascade=orphan and create it again. Or have the probe ask the server
-#     alone: at the port of the controller, or by ruok, which ZooKeeper answers since 3.5.3 only
-#     if 4lw.commands.whitelist lists it.
-#   versions: All.
+#     Set podManagementPolicy to Parallel. The field is immutable, so delete the StatefulSet
+#     with --cascade=orphan and recreate it. Alternatively, use a probe that does not need the
+#     quorum: the controller port, or ruok, which ZooKeeper 3.5.3 and later only answer if it is
+#     in 4lw.commands.whitelist.
+#   versions: All versions.
 #   source: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#pod-management-policies
 findings contains {
 	"rule": "quorum/cold-start-in-order",
 	"fact": "ordered_start",
-	"message": sprintf("%s never gets ready after an outage: it waits for a quorum, and the other pods wait for it", [input.container]),
+	"message": sprintf("%s never becomes ready after a full outage: its probe needs a quorum, but OrderedReady blocks the other pods", [input.container]),
 } if {
 	input.ordered_start == true
 	input.ready_needs_quorum == true

@@ -8,11 +8,11 @@ cold_start_in_order(facts) := {finding |
 	finding.rule == "quorum/cold-start-in-order"
 }
 
-test_an_ordered_start_that_waits_for_a_quorum_is_found if {
+test_cold_start_in_order_reports_deadlock if {
 	count(cold_start_in_order({"ordered_start": true, "ready_needs_quorum": true})) == 1
 }
 
-test_either_alone_is_fine if {
+test_cold_start_in_order_requires_both_conditions if {
 	count(cold_start_in_order({"ordered_start": true})) == 0
 	count(cold_start_in_order({"ready_needs_quorum": true})) == 0
 }

@@ -8,9 +8,9 @@ data_on_empty_dir(facts) := {finding |
 	finding.rule == "quorum/data-on-empty-dir"
 }
 
-test_a_directory_on_an_empty_dir_is_found if {
+test_data_on_empty_dir_reports_empty_dir if {
 	some finding in data_on_empty_dir({"data_is_temporary": true, "temporary_data": "/data"})
 	contains(finding.message, "in /data")
 }
 
-test_other_volumes_are_fine if count(data_on_empty_dir({"temporary_data": "/data"})) == 0
+test_data_on_empty_dir_ignores_other_volumes if count(data_on_empty_dir({"temporary_data": "/data"})) == 0

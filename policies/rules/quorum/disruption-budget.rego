@@ -1,11 +1,12 @@
 package sluice.quorum
 
 # METADATA
-# title: A node drain stops too many pods, or is blocked
+# title: A node drain evicts too many pods, or is blocked
 # description: |
-#   Without a PodDisruptionBudget a drain of several nodes stops as many servers at once as it
-#   finds. So does one that lets a majority of the voters go. One that lets no pod go blocks
-#   the drain of every node, and so do two budgets for the same pod.
+#   Without a PodDisruptionBudget, draining several nodes can stop any number of servers at
+#   once. A budget that allows evicting a majority of voters has the same problem. A budget
+#   that allows no evictions blocks every drain, and so do two budgets that select the same
+#   pod.
 # custom:
 #   rule: quorum/disruption-budget
 #   severity: warning
@@ -17,15 +18,14 @@ package sluice.quorum
 #     - "Cannot evict pod as it would violate the pod's disruption budget"
 #     - "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support"
 #   cause: |
-#     An upgrade of nodes evicts pods, and only budgets can say no. Whoever is blocked by one
-#     that allows nothing deletes the pod in the end, without asking. Kubernetes rounds
-#     percentages up: a minAvailable of 80% is all of three pods, and a maxUnavailable of 50%
-#     two of them.
+#     Node upgrades evict pods, and only a budget can delay an eviction. When a budget allows
+#     none, administrators eventually delete the pod directly. Kubernetes rounds percentages up:
+#     with three pods, minAvailable: 80% means all three, and maxUnavailable: 50% means two.
 #   fix: |
-#     Have one PodDisruptionBudget with maxUnavailable 1 that selects these pods.
-#     `sluice companions` writes it, as does `sluice check --complete --fix`. Where a pod that
-#     never becomes ready stops a drain, set its unhealthyPodEvictionPolicy to AlwaysAllow.
-#   versions: All.
+#     Select these pods with exactly one PodDisruptionBudget that has maxUnavailable: 1. `sluice
+#     companions` and `sluice check --complete --fix` generate it. If a pod that never becomes
+#     ready blocks a drain, set unhealthyPodEvictionPolicy to AlwaysAllow.
+#   versions: All versions.
 #   source: https://kubernetes.io/docs/tasks/run-application/configure-pdb/
 findings contains {
 	"rule": "quorum/disruption-budget",
@@ -47,7 +47,7 @@ findings contains {
 findings contains {
 	"rule": "quorum/disruption-budget",
 	"fact": "disruption_budget",
-	"message": "this PodDisruptionBudget lets no pod go, and blocks the drain of every node with one",
+	"message": "this PodDisruptionBudget allows no evictions, which blocks draining any node that runs one of its pods",
 } if {
 	input.disruption_budget == "blocks"
 }
@@ -63,7 +63,7 @@ findings contains {
 findings contains {
 	"rule": "quorum/disruption-budget",
 	"fact": "disruption_budget",
-	"message": sprintf("this PodDisruptionBudget lets %d %s pods go at once, and the rest of %d voters is no majority", [input.evicted_at_once, input.container, input.voters]),
+	"message": sprintf("this PodDisruptionBudget allows evicting %d %s pods at once, which leaves no majority of the %d voters", [input.evicted_at_once, input.container, input.voters]),
 } if {
 	input.disruption_budget == "majority"
 }

@@ -8,9 +8,9 @@ even_number_of_voters(facts) := {finding |
 	finding.rule == "quorum/even-number-of-voters"
 }
 
-test_even_numbers_are_found if {
+test_even_number_of_voters_reports_even_count if {
 	some finding in even_number_of_voters({"voters": 4, "even_voters": true})
-	finding.message == "a quorum of 4 voters survives no more failures than one of 3"
+	finding.message == "a quorum of 4 voters tolerates no more failures than a quorum of 3"
 }
 
-test_odd_and_unseen_numbers_are_fine if count(even_number_of_voters({"voters": 3})) == 0
+test_even_number_of_voters_ignores_odd_or_unknown_count if count(even_number_of_voters({"voters": 3})) == 0

@@ -1,10 +1,10 @@
 package sluice.quorum
 
 # METADATA
-# title: A server gives up before the proxies of its quorum have started
+# title: A quorum timeout is shorter than sidecar startup
 # description: |
-#   After an outage of all, the members of a quorum wait for their proxies, and then for each
-#   other. A time-out of a few seconds ends before that.
+#   After a full outage, quorum members wait for their sidecars and then for each other. A
+#   timeout of a few seconds expires too early.
 # custom:
 #   rule: quorum/gives-up-before-proxies
 #   severity: warning
@@ -14,20 +14,20 @@ package sluice.quorum
 #     Shutting down because we were unable to register with the controller quorum.
 #     java.lang.InterruptedException: Timeout while waiting for epoch from quorum
 #   cause: |
-#     zookeeper.connection.timeout.ms was 6000 in the configuration that came with Kafka until
-#     2.4, and is copied since; where it is not set, zookeeper.session.timeout.ms counts. A
-#     broker then exits, and restarts at the pace of the kubelet. A leader of ZooKeeper waits
-#     for its followers for initLimit times tickTime, and calls a new election when they are
-#     late. In the mesh elections have been seen to take between 4 and 49 seconds.
+#     Kafka's sample config set zookeeper.connection.timeout.ms to 6000 until 2.4, and the value
+#     is still widely copied. If it is unset, zookeeper.session.timeout.ms applies. On timeout,
+#     the broker exits and restarts with the kubelet's backoff. A ZooKeeper leader waits
+#     initLimit x tickTime for its followers and then starts a new election. Elections in a mesh
+#     have been observed to take 4 to 49 seconds.
 #   fix: |
-#     Take the setting out: the defaults are 18 seconds for a broker with ZooKeeper, and a
-#     minute for one with KRaft. Set initLimit=10 with a tickTime of 2000.
-#   versions: All versions of Kafka and ZooKeeper.
+#     Remove the setting to use the default: 18 seconds for a ZooKeeper-mode broker, or one
+#     minute for KRaft. For ZooKeeper, set initLimit=10 with tickTime=2000.
+#   versions: All Kafka and ZooKeeper versions.
 #   source: https://github.com/bitnami/charts/issues/6144
 findings contains {
 	"rule": "quorum/gives-up-before-proxies",
 	"fact": "patience_property",
-	"message": sprintf("%s waits only %d ms for its quorum (%s), and proxies may take longer to start", [input.container, input.patience_ms, input.patience_property]),
+	"message": sprintf("%s waits only %d ms for its quorum (%s), but sidecars may take longer to start", [input.container, input.patience_ms, input.patience_property]),
 } if {
 	input.gives_up_early == true
 	input.in_mesh != "no"

@@ -8,11 +8,11 @@ impatient(facts) := {finding |
 	finding.rule == "quorum/gives-up-before-proxies"
 }
 
-test_a_few_seconds if {
+test_gives_up_before_proxies_reports_short_timeout if {
 	some finding in impatient({"gives_up_early": true, "patience_property": "zookeeper.connection.timeout.ms", "patience_ms": 6000})
 	contains(finding.message, "only 6000 ms")
 }
 
-test_no_proxies if count(impatient({"gives_up_early": true, "in_mesh": "no"})) == 0
+test_gives_up_before_proxies_ignores_pod_outside_mesh if count(impatient({"gives_up_early": true, "in_mesh": "no"})) == 0
 
-test_long_enough if count(impatient({"patience_property": "initLimit", "patience_ms": 20000})) == 0
+test_gives_up_before_proxies_ignores_long_timeout if count(impatient({"patience_property": "initLimit", "patience_ms": 20000})) == 0

@@ -8,9 +8,9 @@ nameless(facts) := {finding |
 	finding.rule == "quorum/headless-service-missing"
 }
 
-test_a_service_that_is_nowhere_is_found if {
+test_headless_service_missing_reports_absent_service if {
 	some finding in nameless({"lacks_service": true})
-	contains(finding.message, "zookeeper pods have no names")
+	contains(finding.message, "zookeeper pods have no DNS names")
 }
 
-test_a_service_that_is_there_or_may_be_is_fine if count(nameless({})) == 0
+test_headless_service_missing_ignores_existing_or_unknown_service if count(nameless({})) == 0

@@ -1,10 +1,10 @@
 package sluice.quorum
 
 # METADATA
-# title: Clients are told to connect to localhost
+# title: A broker advertises localhost
 # description: |
-#   A client's first connection, to a Service, works. Then the broker tells it the address in
-#   advertised.listeners. With localhost there it dials its own pod, where nobody listens.
+#   The bootstrap connection to the Service works, but the broker then returns the address in
+#   advertised.listeners. If that is localhost, the client connects to its own pod and fails.
 # custom:
 #   rule: quorum/localhost-advertised
 #   severity: error
@@ -14,18 +14,18 @@ package sluice.quorum
 #   signs:
 #     - '(localhost/127.0.0.1:...could not be established'
 #   cause: |
-#     That is how Apache's image is configured while no variable configures it, and what examples for
-#     Docker on a laptop have. A second listener for port-forwarding may well say localhost, as long
-#     as clients in the cluster have one that does not.
+#     This is the default in the Apache image when no config variables are set, and it is common
+#     in local Docker examples. A second listener that advertises localhost for port forwarding
+#     is fine, as long as in-cluster clients have another one.
 #   fix: |
-#     Set advertised.listeners to a name that clients can reach: for each broker that of its pod, as in
-#     PLAINTEXT://kafka-0.kafka-headless.events.svc.cluster.local:9092.
-#   versions: All versions of Kafka.
+#     Set advertised.listeners to a hostname that clients can reach. Use each broker's pod DNS
+#     name, as in PLAINTEXT://kafka-0.kafka-headless.events.svc.cluster.local:9092.
+#   versions: All Kafka versions.
 #   source: https://kafka.apache.org/documentation/#brokerconfigs_advertised.listeners
 findings contains {
 	"rule": "quorum/localhost-advertised",
 	"fact": "tells_localhost",
-	"message": sprintf("%s tells clients of its listener %s to connect to localhost, and nobody comes through", [input.container, input.tells_localhost]),
+	"message": sprintf("%s advertises localhost on listener %s, so clients in other pods cannot connect", [input.container, input.tells_localhost]),
 } if {
 	input.subject == "broker"
 	input.tells_localhost != ""

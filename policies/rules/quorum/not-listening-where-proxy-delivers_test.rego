@@ -8,34 +8,34 @@ deaf(facts) := {finding |
 	finding.rule == "quorum/not-listening-where-proxy-delivers"
 }
 
-test_one_address_where_the_proxy_delivers_to_localhost_is_found if {
+test_not_listening_where_proxy_delivers_reports_localhost_forwarding if {
 	some finding in deaf({"quorum_listens_on_all": "no"})
 	not finding.severity
 	contains(finding.message, "zookeeper")
 }
 
-test_one_address_where_the_delivery_is_not_known_is_a_warning if {
+test_not_listening_where_proxy_delivers_warns_on_unknown_forwarding if {
 	found := deaf({"quorum_listens_on_all": "no", "inbound_delivery": "unknown"})
 	count(found) == 1
 	some finding in found
 	finding.severity == "warning"
 }
 
-test_one_address_is_fine_where_the_proxy_delivers_to_it if {
+test_not_listening_where_proxy_delivers_ignores_pod_ip_forwarding if {
 	count(deaf({"quorum_listens_on_all": "no", "inbound_delivery": "pod-ip"})) == 0
 }
 
-test_all_addresses_are_fine if {
+test_not_listening_where_proxy_delivers_ignores_all_addresses if {
 	count(deaf({})) == 0
 	count(deaf({"inbound_delivery": "unknown"})) == 0
 }
 
-test_what_cannot_be_seen_is_not_guessed if {
+test_not_listening_where_proxy_delivers_ignores_unknown_binding if {
 	count(deaf({"quorum_listens_on_all": "unknown"})) == 0
 	count(deaf({"quorum_listens_on_all": "unknown", "inbound_delivery": "unknown"})) == 0
 }
 
-test_no_proxy_delivers_outside_the_mesh if {
+test_not_listening_where_proxy_delivers_ignores_pod_outside_mesh if {
 	count(deaf({"quorum_listens_on_all": "no", "in_mesh": "no"})) == 0
 	count(deaf({"quorum_listens_on_all": "no", "in_mesh": "no", "inbound_delivery": "unknown"})) == 0
 }

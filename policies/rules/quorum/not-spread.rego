@@ -1,9 +1,10 @@
 package sluice.quorum
 
 # METADATA
-# title: All servers may land on one node
+# title: All servers may be scheduled on one node
 # description: |
-#   Nothing in the pods keeps them apart. If all of them are on one node, they fail with it.
+#   The pods have no anti-affinity or topology spread constraints, so a single node failure
+#   can take down all of them.
 # custom:
 #   rule: quorum/not-spread
 #   severity: info
@@ -11,19 +12,18 @@ package sluice.quorum
 #   symptom: |
 #     Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [1] ]
 #   cause: |
-#     By itself the scheduler prefers to spread the pods of a workload, but puts them together
-#     where that is easier. Constraints and anti-affinities count only if their labelSelector
-#     selects the pods themselves. Pods that a podAffinity or the name of a node binds together are
-#     not found: somebody wants them so.
+#     The scheduler prefers to spread a workload's pods but does not guarantee it. Constraints
+#     and anti-affinities only count if their labelSelector matches these pods. The rule ignores
+#     pods that are deliberately placed together with podAffinity or a node name.
 #   fix: |
-#     Add anti-affinity: a podAntiAffinity with the topologyKey kubernetes.io/hostname, or
-#     topologySpreadConstraints, that select the pods of this workload.
-#   versions: All.
+#     Add a podAntiAffinity with topologyKey kubernetes.io/hostname, or
+#     topologySpreadConstraints, that select this workload's pods.
+#   versions: All versions.
 #   source: https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
 findings contains {
 	"rule": "quorum/not-spread",
 	"fact": "spread",
-	"message": sprintf("all %s pods may land on one node", [input.container]),
+	"message": sprintf("all %s pods may be scheduled on the same node", [input.container]),
 } if {
 	input.spread == "no"
 }

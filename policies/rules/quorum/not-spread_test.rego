@@ -8,9 +8,9 @@ not_spread(facts) := {finding |
 	finding.rule == "quorum/not-spread"
 }
 
-test_pods_without_any_constraint_are_found if count(not_spread({"spread": "no"})) == 1
+test_not_spread_reports_no_constraints if count(not_spread({"spread": "no"})) == 1
 
-test_spread_and_single_pods_are_fine if {
+test_not_spread_ignores_spread_or_single_pod if {
 	count(not_spread({"spread": "yes"})) == 0
 	count(not_spread({"spread": ""})) == 0
 }

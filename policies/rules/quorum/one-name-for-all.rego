@@ -1,11 +1,11 @@
 package sluice.quorum
 
 # METADATA
-# title: Replicas tell each other one name for all of them
+# title: All replicas advertise the same hostname
 # description: |
-#   Only the leader of Kafka Connect's workers, or of Schema Registry's instances, changes anything. The
-#   others forward such requests to the address that the leader has told them. Where that is a Service
-#   of all replicas, the request may come to any.
+#   In Kafka Connect and Schema Registry, only the leader applies changes. Other replicas
+#   forward requests to the leader's advertised address. If that is a Service for all
+#   replicas, the request can reach any of them.
 # custom:
 #   rule: quorum/one-name-for-all
 #   severity: warning
@@ -15,19 +15,19 @@ package sluice.quorum
 #   signs:
 #     - 'find the target Connect worker within two hops'
 #   cause: |
-#     rest.advertised.host.name of a worker, or host.name of a registry, is the name of the Service by
-#     which clients come. A request goes through when it happens to reach the leader, and fails else, with
-#     409 by a worker, and with 50002 or a timeout by a registry.
+#     rest.advertised.host.name (Connect) or host.name (Schema Registry) is set to the
+#     client-facing Service. A request only succeeds if it happens to reach the leader.
+#     Otherwise Connect returns 409, and Schema Registry returns 50002 or times out.
 #   fix: |
-#     Give each replica an address of its own: in a StatefulSet the name of the pod behind its headless
-#     Service. In a Deployment it is the pod's IP; in a mesh the pods then need a headless Service that has
-#     the port under a name with tcp-.
+#     Advertise a unique address per replica. In a StatefulSet, use the pod's DNS name under its
+#     headless Service. In a Deployment, use the pod IP; in a mesh, this also requires a
+#     headless Service that lists the port with a tcp- name.
 #   versions: All versions.
 #   source: https://kafka.apache.org/documentation/#connectconfigs_rest.advertised.host.name
 findings contains {
 	"rule": "quorum/one-name-for-all",
 	"fact": "shared_name",
-	"message": sprintf("all replicas of %s tell each other to dial %s, which is any of them: changes fail unless they reach the leader", [input.container, input.shared_name]),
+	"message": sprintf("all replicas of %s advertise %s, which can resolve to any of them: changes fail unless they reach the leader", [input.container, input.shared_name]),
 } if {
 	input.shares_name == true
 }

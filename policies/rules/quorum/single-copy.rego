@@ -1,11 +1,12 @@
 package sluice.quorum
 
 # METADATA
-# title: A restart takes topics away, or stops all writing
+# title: Replication settings make topics unavailable or block writes
 # description: |
-#   Brokers keep too few copies of new topics, or of what they remember of groups and
-#   transactions. With a single copy each restart of a broker takes away what only that one
-#   has, however orderly it is. With as few copies as have to be in sync, it stops writing.
+#   The replication factor for new topics, consumer offsets or the transaction log does not
+#   suit the cluster. With one replica, even a clean broker restart takes that broker's
+#   partitions offline. If the replication factor equals min.insync.replicas, a restart blocks
+#   writes.
 # custom:
 #   rule: quorum/single-copy
 #   severity: warning
@@ -15,22 +16,22 @@ package sluice.quorum
 #   signs:
 #     - 'The target replication factor of ... cannot be reached because only'
 #   cause: |
-#     default.replication.factor is 1 unless somebody sets it, whatever the number of brokers,
-#     and many charts have it so. It counts for topics whose creator names no number. A write
-#     with acks=all, the default since Kafka 3.0, needs min.insync.replicas copies in sync. What
-#     groups have read is kept in offsets.topic.replication.factor copies: where there are fewer
-#     brokers than that, no group can read at all.
+#     default.replication.factor defaults to 1 regardless of the number of brokers, and many
+#     charts keep that. It applies to topics created without an explicit replication factor.
+#     Writes with acks=all, the default since Kafka 3.0, need min.insync.replicas in-sync
+#     replicas. If there are fewer brokers than offsets.topic.replication.factor, no consumer
+#     group works at all.
 #   fix: |
 #     Set default.replication.factor, offsets.topic.replication.factor and
-#     transaction.state.log.replication.factor to 3, or to the number of brokers if that is
-#     less, and min.insync.replicas to 2 where there are 3 copies. Topics that are there keep
-#     their copies: kafka-reassign-partitions.sh gives them more.
-#   versions: All versions of Kafka.
+#     transaction.state.log.replication.factor to 3, or to the number of brokers if there are
+#     fewer. With 3 replicas, set min.insync.replicas to 2. Existing topics keep their
+#     replication factor; increase it with kafka-reassign-partitions.sh.
+#   versions: All Kafka versions.
 #   source: https://kafka.apache.org/documentation/#brokerconfigs_default.replication.factor
 findings contains {
 	"rule": "quorum/single-copy",
 	"fact": "copies",
-	"message": sprintf("%s cannot be kept: they ask for %d copies, and the number of brokers that can be seen is %d", [input.copied, input.copy_count, input.brokers]),
+	"message": sprintf("%s need replication factor %d, but the number of brokers found is %d", [input.copied, input.copy_count, input.brokers]),
 	"fix": {"set": sprintf("%d", [input.copies_to_keep])},
 } if {
 	input.copies == "unplaceable"
@@ -39,7 +40,7 @@ findings contains {
 findings contains {
 	"rule": "quorum/single-copy",
 	"fact": "copies",
-	"message": sprintf("writes with acks=all fail for %s: %d copies have to be in sync, and there are to be %d", [input.copied, input.copies_in_sync, input.copy_count]),
+	"message": sprintf("writes with acks=all fail for %s: min.insync.replicas is %d but the replication factor is %d", [input.copied, input.copies_in_sync, input.copy_count]),
 	"fix": {"set": sprintf("%d", [input.copies_to_keep])},
 } if {
 	input.copies == "unwritable"
@@ -49,7 +50,7 @@ findings contains {
 findings contains {
 	"rule": "quorum/single-copy",
 	"fact": "copies",
-	"message": sprintf("writes with acks=all fail for %s: %d copies have to be in sync, and there are to be %d", [input.copied, input.copies_in_sync, input.copy_count]),
+	"message": sprintf("writes with acks=all fail for %s: min.insync.replicas is %d but the replication factor is %d", [input.copied, input.copies_in_sync, input.copy_count]),
 	"fix": {"fact": "copies_in_sync", "set": "1"},
 } if {
 	input.copies == "unwritable"
@@ -60,7 +61,7 @@ findings contains {
 findings contains {
 	"rule": "quorum/single-copy",
 	"fact": "copies",
-	"message": sprintf("writes with acks=all fail for %s: %d copies have to be in sync, and there are to be %d", [input.copied, input.copies_in_sync, input.copy_count]),
+	"message": sprintf("writes with acks=all fail for %s: min.insync.replicas is %d but the replication factor is %d", [input.copied, input.copies_in_sync, input.copy_count]),
 } if {
 	input.copies == "unwritable"
 	input.copies_to_keep == 0
@@ -70,7 +71,7 @@ findings contains {
 findings contains {
 	"rule": "quorum/single-copy",
 	"fact": "copies",
-	"message": sprintf("each restart of a broker stops writes with acks=all for %s: all %d copies have to be in sync", [input.copied, input.copy_count]),
+	"message": sprintf("every broker restart blocks writes with acks=all for %s: min.insync.replicas and the replication factor are both %d", [input.copied, input.copy_count]),
 	"fix": {"set": sprintf("%d", [input.copies_to_keep])},
 } if {
 	input.copies == "barely"
@@ -80,7 +81,7 @@ findings contains {
 findings contains {
 	"rule": "quorum/single-copy",
 	"fact": "copies",
-	"message": sprintf("each restart of a broker stops writes with acks=all for %s: all %d copies have to be in sync", [input.copied, input.copy_count]),
+	"message": sprintf("every broker restart blocks writes with acks=all for %s: min.insync.replicas and the replication factor are both %d", [input.copied, input.copy_count]),
 } if {
 	input.copies == "barely"
 	input.copies_to_keep == 0
@@ -89,7 +90,7 @@ findings contains {
 findings contains {
 	"rule": "quorum/single-copy",
 	"fact": "copies",
-	"message": sprintf("%s have a single copy, which is away while its broker restarts", [input.copied]),
+	"message": sprintf("%s have replication factor 1 and are unavailable while their broker restarts", [input.copied]),
 	"fix": {"set": sprintf("%d", [input.copies_to_keep])},
 } if {
 	input.copies == "single"
@@ -100,7 +101,7 @@ findings contains {
 	"rule": "quorum/single-copy",
 	"fact": "copies",
 	"severity": "info",
-	"message": sprintf("%s have a single copy, which is away while its broker restarts", [input.copied]),
+	"message": sprintf("%s have replication factor 1 and are unavailable while their broker restarts", [input.copied]),
 	"fix": {"set": sprintf("%d", [input.copies_to_keep])},
 } if {
 	input.copies == "single"

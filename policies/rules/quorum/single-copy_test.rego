@@ -8,12 +8,12 @@ copies(facts) := [finding |
 	finding.rule == "quorum/single-copy"
 ]
 
-test_more_copies_than_brokers_are_found if {
+test_single_copy_reports_more_replicas_than_brokers if {
 	[finding] := copies({"copies": "unplaceable", "copied": "the offsets of groups", "copy_count": 3, "brokers": 1, "copies_to_keep": 1})
 	finding.fix.set == "1"
 }
 
-test_fewer_copies_than_have_to_be_in_sync_are_found if {
+test_single_copy_reports_factor_below_min_isr if {
 	facts := {"copies": "unwritable", "copied": "new topics", "copy_count": 1, "copies_in_sync": 2}
 	[raised] := copies(object.union(facts, {"copies_to_keep": 3}))
 	raised.fix.set == "3"
@@ -23,7 +23,7 @@ test_fewer_copies_than_have_to_be_in_sync_are_found if {
 	not decided.fix
 }
 
-test_as_many_copies_as_have_to_be_in_sync_are_found if {
+test_single_copy_reports_factor_equal_to_min_isr if {
 	facts := {"copies": "barely", "copied": "new topics", "copy_count": 2, "copies_in_sync": 2}
 	[raised] := copies(object.union(facts, {"copies_to_keep": 3}))
 	raised.fix.set == "3"
@@ -31,7 +31,7 @@ test_as_many_copies_as_have_to_be_in_sync_are_found if {
 	not decided.fix
 }
 
-test_a_single_copy_is_found if {
+test_single_copy_reports_one_replica if {
 	[offsets] := copies({"copies": "single", "copied": "the offsets of groups and new topics", "copies_to_keep": 3})
 	not offsets.severity
 	[topics] := copies({"copies": "single", "copied": "new topics", "copies_new_topics": true, "copies_to_keep": 3})
@@ -39,4 +39,4 @@ test_a_single_copy_is_found if {
 	topics.fix.set == "3"
 }
 
-test_enough_copies_are_fine if count(copies({})) == 0
+test_single_copy_ignores_enough_replicas if count(copies({})) == 0

@@ -1,11 +1,11 @@
 package sluice.quorum
 
 # METADATA
-# title: An election of ZooKeeper may take half a minute
+# title: A ZooKeeper leader election may take half a minute
 # description: |
-#   Without a mesh a follower that dials the new leader too early is refused, and tries again
-#   within a second. In a mesh the leader's proxy takes the connection and then ends it: the
-#   follower votes anew, while the leader waits for it.
+#   Without a mesh, a follower that connects to the new leader too early is refused and
+#   retries within a second. In a mesh, the leader's sidecar accepts the connection and then
+#   closes it, so the follower starts a new election while the leader waits for it.
 # custom:
 #   rule: quorum/slow-election
 #   severity: warning
@@ -14,18 +14,18 @@ package sluice.quorum
 #     Exception when following the leader
 #     java.io.EOFException
 #   cause: |
-#     The leader waits for initLimit times tickTime. An election takes about five seconds, or
-#     23 to 49, depending on who comes first, and nobody reads or writes meanwhile. This is
-#     found where the files show all there is, as `sluice check --complete` says.
+#     The leader waits for initLimit x tickTime. Depending on timing, an election takes either
+#     about five seconds or 23 to 49 seconds, during which ZooKeeper serves no reads or writes.
+#     Only `sluice check --complete` reports this.
 #   fix: |
-#     Let the leader's proxy try to connect for some seconds, by an EnvoyFilter for the port
-#     of the followers, 2888. `sluice companions` writes it.
-#   versions: All versions of ZooKeeper. Only proxies of Istio 1.28 and later can wait between attempts.
+#     Add an EnvoyFilter that makes the leader's sidecar retry connections to the follower port,
+#     2888, for a few seconds. `sluice companions` generates it.
+#   versions: All ZooKeeper versions. Backoff between attempts requires Istio 1.28 or later.
 #   source: https://www.envoyproxy.io/docs/envoy/latest/api-v3/extensions/filters/network/tcp_proxy/v3/tcp_proxy.proto
 findings contains {
 	"rule": "quorum/slow-election",
 	"fact": "lacks_election_retry",
-	"message": sprintf("an election may take half a minute: no EnvoyFilter makes istio-proxy of %s wait until the new leader listens", [input.container]),
+	"message": sprintf("a leader election may take half a minute: no EnvoyFilter makes the sidecar of %s retry until the new leader is listening", [input.container]),
 	"fix": {"set": false},
 } if {
 	input.lacks_election_retry == true

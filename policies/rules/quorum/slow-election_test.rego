@@ -8,9 +8,9 @@ slow(facts) := {finding |
 	finding.rule == "quorum/slow-election"
 }
 
-test_a_proxy_that_does_not_try_again_is_found if {
+test_slow_election_reports_missing_retry if {
 	some finding in slow({"lacks_election_retry": true})
 	contains(finding.message, "zookeeper")
 }
 
-test_one_that_does_or_may_is_fine if count(slow({})) == 0
+test_slow_election_ignores_existing_or_unknown_retry if count(slow({})) == 0

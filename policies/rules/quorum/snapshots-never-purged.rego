@@ -1,10 +1,8 @@
 package sluice.quorum
 
 # METADATA
-# title: Old snapshots of ZooKeeper are never deleted
-# description: |
-#   Nothing deletes the snapshots and transaction logs of a ZooKeeper server, and its volume
-#   fills up.
+# title: ZooKeeper never purges old snapshots
+# description: Snapshots and transaction logs accumulate until the volume is full.
 # custom:
 #   rule: quorum/snapshots-never-purged
 #   severity: warning
@@ -15,16 +13,17 @@ package sluice.quorum
 #   signs:
 #     - 'Severe unrecoverable error, from thread : SyncThread'
 #   cause: |
-#     autopurge.purgeInterval is 0 unless somebody sets it, which means never. A server whose
-#     volume is full stops. Its proxy runs on, so that the pod may look healthy.
+#     autopurge.purgeInterval defaults to 0, which disables purging. ZooKeeper stops when its
+#     volume is full. The sidecar keeps running, so the pod may still look healthy.
 #   fix: |
-#     Set autopurge.purgeInterval to 24, in hours, and keep the default of three snapshots.
-#   versions: ZooKeeper since 3.4.0.
+#     Set autopurge.purgeInterval to 24 (hours), and keep the default of retaining three
+#     snapshots.
+#   versions: ZooKeeper 3.4.0 and later.
 #   source: https://zookeeper.apache.org/doc/current/zookeeperAdmin.html#Ongoing+Data+Directory+Cleanup
 findings contains {
 	"rule": "quorum/snapshots-never-purged",
 	"fact": "snapshots_purged",
-	"message": sprintf("%s never deletes old snapshots, and its volume fills up", [input.container]),
+	"message": sprintf("%s never purges old snapshots, so its volume will fill up", [input.container]),
 	"fix": {"set": "24"},
 } if {
 	input.snapshots_purged == "no"

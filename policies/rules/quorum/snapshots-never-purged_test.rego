@@ -8,9 +8,9 @@ snapshots_never_purged(facts) := {finding |
 	finding.rule == "quorum/snapshots-never-purged"
 }
 
-test_a_server_that_never_purges_is_found if count(snapshots_never_purged({"snapshots_purged": "no"})) == 1
+test_snapshots_never_purged_reports_disabled_purging if count(snapshots_never_purged({"snapshots_purged": "no"})) == 1
 
-test_a_server_that_purges_or_may_is_fine if {
+test_snapshots_never_purged_ignores_enabled_or_unknown_purging if {
 	count(snapshots_never_purged({"snapshots_purged": "yes"})) == 0
 	count(snapshots_never_purged({"snapshots_purged": "unknown"})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.quorum
 
 # METADATA
-# title: Only some brokers of a cluster have a rack
+# title: Only some brokers in a cluster set broker.rack
 # description: |
-#   Kafka spreads the copies of a partition over racks, and takes the brokers without one for a
-#   rack of their own. New partitions then pile up on few brokers.
+#   Kafka spreads a partition's replicas across racks, and treats all brokers without a rack
+#   as one rack. New partitions are then concentrated on a few brokers.
 # custom:
 #   rule: quorum/some-without-rack
 #   severity: warning
@@ -14,19 +14,19 @@ package sluice.quorum
 #   signs:
 #     - 'Not all brokers have rack information'
 #   cause: |
-#     The brokers are in several workloads, such as one for each zone, and not all of them set
-#     broker.rack, or ask Sluice for it by the annotation sluice.dev/rack. With KRaft nothing is
-#     logged: if one of six brokers has a rack, it gets a copy of each partition. With ZooKeeper
-#     kafka-topics.sh creates no topic.
+#     The brokers run in several workloads, such as one per zone, and not all of them set
+#     broker.rack or the annotation sluice.dev/rack. KRaft logs no warning: if one of six
+#     brokers has a rack, it gets a replica of every partition. In ZooKeeper mode,
+#     kafka-topics.sh fails to create topics.
 #   fix: |
-#     Give all of them a rack, in one go, or none: annotate the other pod templates with
-#     sluice.dev/rack: enforce, too.
-#   versions: All versions of Kafka.
+#     Set a rack on all brokers in the same rollout, or on none. For example, also annotate the
+#     other pod templates with sluice.dev/rack: enforce.
+#   versions: All Kafka versions.
 #   source: https://kafka.apache.org/documentation/#basic_ops_racks
 findings contains {
 	"rule": "quorum/some-without-rack",
 	"fact": "without_rack",
-	"message": sprintf("brokers of the same cluster have a rack, in %s, and these have none: new partitions pile up on few", [input.racked_beside]),
+	"message": sprintf("these brokers have no rack, but the same cluster's brokers in %s do, so new partitions are placed unevenly", [input.racked_beside]),
 } if {
 	input.without_rack == true
 }

@@ -8,9 +8,9 @@ without_rack(facts) := [finding |
 	finding.rule == "quorum/some-without-rack"
 ]
 
-test_brokers_without_a_rack_beside_others_are_found if {
+test_some_without_rack_reports_mixed_brokers if {
 	[finding] := without_rack({"without_rack": true, "racked_beside": "StatefulSet kafka-b"})
 	contains(finding.message, "StatefulSet kafka-b")
 }
 
-test_brokers_that_are_alike_are_fine if count(without_rack({})) == 0
+test_some_without_rack_ignores_uniform_brokers if count(without_rack({})) == 0

@@ -1,11 +1,11 @@
 package sluice.quorum
 
 # METADATA
-# title: A member of the quorum cannot be reached at its address
+# title: A quorum member's address is unreachable
 # description: |
-#   The members of a quorum know each other by a list of addresses: the servers of ZooKeeper,
-#   the voters or bootstrap servers of KRaft, and what controllers advertise. One of them
-#   leads nowhere, or to another pod.
+#   Quorum members find each other through ZooKeeper's server entries, KRaft's voters or
+#   bootstrap servers, and the controllers' advertised listeners. One of these addresses is
+#   unreachable or points to the wrong pod.
 # custom:
 #   rule: quorum/unreachable-member
 #   severity: error
@@ -17,23 +17,23 @@ package sluice.quorum
 #   signs:
 #     - 'Host string (0.0.0.0) is not routeable'
 #   cause: |
-#     localhost is each pod itself, and so is 0.0.0.0 among bootstrap servers; among voters
-#     Kafka does not start with 0.0.0.0. A pod of a StatefulSet has its name below the Service
-#     in serviceName, and below no other one. A port that no controller listens on is refused.
-#     In a mesh, proxies know the pods behind a headless Service by the ports of the Service:
-#     to any other port, and to an address that no Service has, they send plaintext, which
-#     pods with STRICT mTLS reject. What only may be wrong is not found: a name of another
-#     StatefulSet, say, or of a Service that is not at hand.
+#     localhost always refers to the connecting pod, and so does 0.0.0.0 as a bootstrap server.
+#     With 0.0.0.0 as a voter, Kafka fails to start. A StatefulSet pod only has a DNS name under
+#     the Service in serviceName. Connections to a port that no controller listens on are
+#     refused. In a mesh, sidecars only use mTLS for the ports that the headless Service lists.
+#     They send plaintext to other ports and to addresses outside any Service, which STRICT mTLS
+#     rejects. The rule ignores addresses that it cannot verify, such as those of another
+#     StatefulSet or of a Service that is not in the manifests.
 #   fix: |
-#     Name each member as pod.service.namespace.svc.cluster.local, with the serviceName of the
-#     StatefulSet and a port on which the servers listen, and list that port in the headless
-#     Service with a name that begins with tcp-.
-#   versions: All.
+#     Address each member as pod.service.namespace.svc.cluster.local, using the StatefulSet's
+#     serviceName and a port that the servers listen on. List that port in the headless Service
+#     with a name that starts with tcp-.
+#   versions: All versions.
 #   source: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-network-id
 findings contains {
 	"rule": "quorum/unreachable-member",
 	"fact": "unreachable_member",
-	"message": sprintf("%s is each pod itself: the members of the quorum do not find each other there", [input.unreachable_member]),
+	"message": sprintf("%s is a loopback address, so quorum members cannot reach each other through it", [input.unreachable_member]),
 } if {
 	input.unreachable_why == "loopback"
 }
@@ -41,7 +41,7 @@ findings contains {
 findings contains {
 	"rule": "quorum/unreachable-member",
 	"fact": "unreachable_member",
-	"message": sprintf("Kafka does not start with the voter %s: nobody can dial that address", [input.unreachable_member]),
+	"message": sprintf("Kafka fails to start with voter %s, which is not a routable address", [input.unreachable_member]),
 } if {
 	input.unreachable_why == "wildcard"
 }
@@ -50,7 +50,7 @@ findings contains {
 	"rule": "quorum/unreachable-member",
 	"fact": "unreachable_member",
 	"severity": "warning",
-	"message": sprintf("%s is a pod IP, which changes with each start. Proxies send plaintext there, and STRICT mTLS rejects it", [input.unreachable_member]),
+	"message": sprintf("%s is a pod IP, which changes on every restart; sidecars send plaintext to it, which STRICT mTLS rejects", [input.unreachable_member]),
 } if {
 	input.unreachable_why == "address"
 	input.in_mesh != "no"
@@ -59,7 +59,7 @@ findings contains {
 findings contains {
 	"rule": "quorum/unreachable-member",
 	"fact": "unreachable_member",
-	"message": sprintf("no pod has the name in %s: pods get their names from the StatefulSet's serviceName, which is another one", [input.unreachable_member]),
+	"message": sprintf("the hostname in %s does not resolve: pod DNS names use the StatefulSet's serviceName, which is different", [input.unreachable_member]),
 } if {
 	input.unreachable_why == "subdomain"
 }
@@ -67,7 +67,7 @@ findings contains {
 findings contains {
 	"rule": "quorum/unreachable-member",
 	"fact": "unreachable_member",
-	"message": sprintf("proxies send plaintext to %s, and STRICT mTLS rejects it: no headless Service has this port", [input.unreachable_member]),
+	"message": sprintf("sidecars send plaintext to %s, which STRICT mTLS rejects: no headless Service lists this port", [input.unreachable_member]),
 } if {
 	input.unreachable_why == "service-port"
 	input.in_mesh != "no"

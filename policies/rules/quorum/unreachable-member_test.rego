@@ -10,28 +10,28 @@ unreachable_member(facts) := {finding |
 
 unreachable(why) := unreachable_member({"unreachable_member": "zookeeper-1.zk:2888", "unreachable_why": why})
 
-test_members_that_nobody_reaches_are_found if {
+test_unreachable_member_reports_bad_address if {
 	some why in ["loopback", "wildcard", "subdomain", "service-port", "listener"]
 	some finding in unreachable(why)
 	not finding.severity
 	contains(finding.message, "zookeeper-1.zk:2888")
 }
 
-test_each_reason_is_found if {
+test_unreachable_member_reports_each_cause if {
 	every why in ["loopback", "wildcard", "address", "subdomain", "service-port", "listener"] {
 		count(unreachable(why)) == 1
 	}
 }
 
-test_what_may_change_is_a_warning if {
+test_unreachable_member_warns_on_pod_ip if {
 	some finding in unreachable("address")
 	finding.severity == "warning"
 }
 
-test_without_a_proxy_addresses_and_ports_are_fine if {
+test_unreachable_member_ignores_addresses_outside_mesh if {
 	every why in ["address", "service-port"] {
 		count(unreachable_member({"unreachable_member": "10.0.0.1:2888", "unreachable_why": why, "in_mesh": "no"})) == 0
 	}
 }
 
-test_members_that_may_be_reached_are_fine if count(unreachable_member({})) == 0
+test_unreachable_member_ignores_reachable_members if count(unreachable_member({})) == 0

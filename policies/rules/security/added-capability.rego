@@ -1,11 +1,10 @@
 package sluice.security
 
 # METADATA
-# title: The container asks for extra capabilities
+# title: The container adds Linux capabilities
 # description: |
-#   Kafka and ZooKeeper need no capability. This one goes beyond what the Baseline level of
-#   the Pod Security Standards allows; with NET_ADMIN or NET_RAW the process can also get
-#   around istio-proxy.
+#   Kafka and ZooKeeper need no capabilities, and this one is not allowed by the Baseline Pod
+#   Security Standard. With NET_ADMIN or NET_RAW, the process can also bypass istio-proxy.
 # custom:
 #   rule: security/added-capability
 #   severity: warning
@@ -14,14 +13,14 @@ package sluice.security
 #     violates PodSecurity "baseline:latest": non-default capabilities (container "kafka" must not include "SYS_ADMIN" in securityContext.capabilities.add)
 #   signs:
 #     - 'violates PodSecurity ...non-default capabilities'
-#   cause: IPC_LOCK and SYS_RESOURCE are often copied from the manuals of other databases.
+#   cause: IPC_LOCK and SYS_RESOURCE are often copied from the documentation of other databases.
 #   fix: Remove it from securityContext.capabilities.add, and drop ALL.
 #   versions: All versions.
 #   source: https://kubernetes.io/docs/concepts/security/pod-security-standards/
 findings contains {
 	"rule": "security/added-capability",
 	"fact": "capability",
-	"message": sprintf("%s asks for the capability %s, and does not need it", [input.container, input.capability]),
+	"message": sprintf("%s adds the capability %s, which it does not need", [input.container, input.capability]),
 	"fix": {"set": null},
 } if {
 	input.privileged == false

@@ -8,15 +8,15 @@ capable(facts) := {finding |
 	finding.rule == "security/added-capability"
 }
 
-test_a_capability_is_found if {
+test_added_capability_reports_capability if {
 	some finding in capable({"capability": "NET_ADMIN"})
 	contains(finding.message, "NET_ADMIN")
 }
 
-test_a_privileged_container_is_said_elsewhere if {
+test_added_capability_ignores_privileged_container if {
 	count(capable({"capability": "NET_ADMIN", "privileged": true})) == 0
 }
 
-test_others_are_fine if {
+test_added_capability_ignores_other_containers if {
 	count(capable({})) == 0
 }

@@ -8,11 +8,11 @@ deciphered(facts) := {finding |
 	finding.rule == "security/broken-cipher"
 }
 
-test_a_broken_suite_is_found if {
+test_broken_cipher_reports_insecure_suite if {
 	some finding in deciphered({"allows_broken_cipher": true, "broken_cipher": "TLS_RSA_WITH_NULL_SHA256"})
 	contains(finding.message, "TLS_RSA_WITH_NULL_SHA256")
 }
 
-test_good_suites_are_fine if {
+test_broken_cipher_ignores_secure_suites if {
 	count(deciphered({})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.security
 
 # METADATA
-# title: TLS allows an insecure version
+# title: TLS allows an insecure protocol version
 # description: |
-#   SSL, TLS 1.0 and TLS 1.1 are withdrawn, because their connections can be read or
-#   changed.
+#   SSL, TLS 1.0 and TLS 1.1 are deprecated because their traffic can be decrypted or
+#   modified.
 # custom:
 #   rule: security/broken-tls-version
 #   severity: warning
@@ -14,9 +14,10 @@ package sluice.security
 #   signs:
 #     - 'The server selected protocol version ... is not accepted by client preferences'
 #   cause: |
-#     A property lists it beside the good ones, so that an attacker in between can ask for it.
-#     Current Java refuses it, and a connection with no other version fails.
-#   fix: Take the property out, or write TLSv1.3,TLSv1.2.
+#     A config property enables the version alongside secure ones, which allows downgrade
+#     attacks. Current Java versions disable it, so a connection fails if no other version is
+#     available.
+#   fix: Remove the property, or set it to TLSv1.3,TLSv1.2.
 #   versions: All versions.
 #   source: https://www.rfc-editor.org/rfc/rfc8996
 findings contains {

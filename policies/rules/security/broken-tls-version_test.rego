@@ -8,11 +8,11 @@ outdated(facts) := {finding |
 	finding.rule == "security/broken-tls-version"
 }
 
-test_a_broken_version_is_found if {
+test_broken_tls_version_reports_insecure_version if {
 	some finding in outdated({"allows_broken_tls": true, "broken_tls_version": "TLSv1.1"})
 	contains(finding.message, "allows TLSv1.1")
 }
 
-test_current_versions_are_fine if {
+test_broken_tls_version_ignores_current_versions if {
 	count(outdated({})) == 0
 }

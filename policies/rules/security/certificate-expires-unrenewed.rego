@@ -1,11 +1,11 @@
 package sluice.security
 
 # METADATA
-# title: The server does not notice that its certificate was renewed
+# title: The server does not reload its renewed certificate
 # description: |
-#   cert-manager renews the certificate in its Secret, and the new one appears in the pod.
-#   But the server read its key store when it started, and uses the old certificate until
-#   that has expired.
+#   cert-manager renews the certificate in its Secret, and the mounted file is updated. The
+#   server only reads its keystore at startup, so it keeps serving the old certificate until
+#   it expires.
 # custom:
 #   rule: security/certificate-expires-unrenewed
 #   severity: warning
@@ -15,20 +15,20 @@ package sluice.security
 #   signs:
 #     - 'CertPathValidatorException: validity check failed'
 #   cause: |
-#     Kafka reads a key store again only when its configuration changes, not when the file
-#     does. ZooKeeper does with sslQuorumReloadCertFiles or client.certReload, but a file
-#     mounted by subPath never changes. All servers of a cluster expire at about the same
-#     time.
+#     Kafka reloads a keystore when its config changes, not when the file changes. ZooKeeper
+#     reloads with sslQuorumReloadCertFiles or client.certReload, but a file mounted with
+#     subPath is never updated. The certificates of all servers in a cluster expire at about the
+#     same time.
 #   fix: |
-#     Restart the pods when the Secret changes: Stakater's Reloader does that with the
-#     annotation reloader.stakater.com/auto: "true". Set spec.renewBefore to more time than
-#     the rolling restart takes. istio-proxy's own certificates need none of this.
+#     Restart the pods when the Secret changes, for example with Stakater Reloader and the
+#     annotation reloader.stakater.com/auto: "true". Set spec.renewBefore to more than the
+#     duration of a rolling restart. istio-proxy's own certificates are not affected.
 #   versions: All versions.
 #   source: https://cert-manager.io/docs/usage/certificate/#certificate-renewal
 findings contains {
 	"rule": "security/certificate-expires-unrenewed",
 	"fact": "renewal_arrives",
-	"message": sprintf("%s reads certificate %s only when it starts, and nothing restarts it after a renewal", [input.container, input.certificate]),
+	"message": sprintf("%s only reads certificate %s at startup, and nothing restarts it after a renewal", [input.container, input.certificate]),
 } if {
 	input.renewal_arrives == "no"
 }

@@ -8,15 +8,15 @@ expiring(facts) := {finding |
 	finding.rule == "security/certificate-expires-unrenewed"
 }
 
-test_a_certificate_that_stays_old_is_found if {
+test_certificate_expires_unrenewed_reports_no_reload if {
 	some finding in expiring({"renewal_arrives": "no"})
 	contains(finding.message, "certificate kafka-tls")
 }
 
-test_one_that_arrives_is_fine if {
+test_certificate_expires_unrenewed_ignores_reload if {
 	count(expiring({})) == 0
 }
 
-test_what_an_operator_does_is_not_guessed if {
+test_certificate_expires_unrenewed_ignores_operator_managed_pods if {
 	count(expiring({"renewal_arrives": "unknown"})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.security
 
 # METADATA
-# title: Brokers may not use their certificate as clients
+# title: The broker certificate does not allow client authentication
 # description: |
-#   Brokers and controllers connect to each other with the certificate of their listener.
-#   This one is for servers only, so that they refuse each other.
+#   Brokers and controllers present their listener's certificate when they connect to each
+#   other. This certificate is only valid for servers, so they reject each other.
 # custom:
 #   rule: security/certificate-for-servers-alone
 #   severity: error
@@ -14,15 +14,15 @@ package sluice.security
 #   signs:
 #     - 'Extended key usage does not permit use for TLS client authentication'
 #   cause: |
-#     spec.usages lists "server auth" without "client auth", and the listener over which
-#     brokers talk to each other asks for certificates.
+#     spec.usages has "server auth" but not "client auth", and the inter-broker listener
+#     requests client certificates.
 #   fix: Add "client auth" to spec.usages.
 #   versions: All versions.
 #   source: https://cert-manager.io/docs/reference/api-docs/#cert-manager.io/v1.KeyUsage
 findings contains {
 	"rule": "security/certificate-for-servers-alone",
 	"fact": "lacks_client_usage",
-	"message": sprintf("brokers refuse each other: certificate %s is for servers only, and they use it as clients, too", [input.certificate]),
+	"message": sprintf("brokers reject each other: certificate %s is only valid for server auth, but they also use it as a client certificate", [input.certificate]),
 	"fix": {"add": "client auth"},
 } if {
 	input.lacks_client_usage == true

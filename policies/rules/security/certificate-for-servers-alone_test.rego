@@ -8,10 +8,10 @@ onesided(facts) := {finding |
 	finding.rule == "security/certificate-for-servers-alone"
 }
 
-test_a_certificate_for_servers_is_found if {
+test_certificate_for_servers_alone_reports_server_only_usage if {
 	count(onesided({"lacks_client_usage": true})) == 1
 }
 
-test_one_for_both_is_fine if {
+test_certificate_for_servers_alone_ignores_both_usages if {
 	count(onesided({})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.security
 
 # METADATA
-# title: The certificate lacks the name under which clients connect
+# title: The certificate does not cover an advertised hostname
 # description: |
-#   Clients check that the certificate names the host to which they connect. Kafka tells
-#   them to use a host that this one does not name, so that they refuse it.
+#   Clients verify the hostname that they connect to against the certificate. The broker
+#   advertises a hostname that the certificate does not list, so verification fails.
 # custom:
 #   rule: security/certificate-lacks-name
 #   severity: error
@@ -14,17 +14,17 @@ package sluice.security
 #   signs:
 #     - 'No subject alternative DNS name matching ... found'
 #   cause: |
-#     Clients begin at a bootstrap Service, which the certificate names, and then connect to
-#     each broker under the host in advertised.listeners.
+#     The certificate covers the bootstrap Service, but clients then connect to each broker's
+#     hostname in advertised.listeners.
 #   fix: |
-#     Add the host to spec.dnsNames. For a StatefulSet use a wildcard for all pods, as in
+#     Add the hostname to spec.dnsNames. For a StatefulSet, use a wildcard for all pods, such as
 #     "*.kafka-headless.events.svc.cluster.local".
 #   versions: All versions.
 #   source: https://kafka.apache.org/documentation/#security_configbroker
 findings contains {
 	"rule": "security/certificate-lacks-name",
 	"fact": "lacking_name",
-	"message": sprintf("clients refuse %s: it advertises %s, which certificate %s does not name", [input.container, input.lacking_name, input.certificate]),
+	"message": sprintf("clients reject %s: it advertises %s, which certificate %s does not cover", [input.container, input.lacking_name, input.certificate]),
 	"fix": {"add": regex.replace(input.lacking_name, `^[^.]*[$][^.]*`, "*")},
 } if {
 	input.subject == "certificate"

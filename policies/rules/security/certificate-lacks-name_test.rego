@@ -8,11 +8,11 @@ nameless(facts) := {finding |
 	finding.rule == "security/certificate-lacks-name"
 }
 
-test_a_host_without_a_name_is_found if {
+test_certificate_lacks_name_reports_uncovered_hostname if {
 	some finding in nameless({"lacking_name": "kafka.example.com"})
 	contains(finding.message, "advertises kafka.example.com, which certificate kafka-tls")
 }
 
-test_a_certificate_with_all_names_is_fine if {
+test_certificate_lacks_name_ignores_complete_certificate if {
 	count(nameless({})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.security
 
 # METADATA
-# title: The heap is as large as the memory limit
+# title: The heap is at least as large as the memory limit
 # description: |
-#   Java needs more memory than its heap. Here the heap alone may fill the container's
-#   memory limit, and then the kernel kills the process.
+#   A JVM uses more memory than its heap. Here the heap alone can reach the container's memory
+#   limit, at which point the container is OOM-killed.
 # custom:
 #   rule: security/heap-exceeds-memory-limit
 #   severity: error
@@ -14,17 +14,15 @@ package sluice.security
 #   signs:
 #     - 'OOMKilled'
 #   cause: |
-#     Threads, buffers, classes and the page cache come on top of -Xmx. It happens under load,
-#     often weeks after the start, and to all brokers at about the same time.
-#   fix: |
-#     Leave about half of the limit for other things than the heap: -Xmx4g with a limit of
-#     8Gi.
+#     Threads, buffers, classes and the page cache use memory in addition to -Xmx. The failure
+#     occurs under load, often weeks after startup, and on all brokers at about the same time.
+#   fix: Limit the heap to about half of the memory limit, for example -Xmx4g with a limit of 8Gi.
 #   versions: All versions.
 #   source: https://kafka.apache.org/documentation/#java
 findings contains {
 	"rule": "security/heap-exceeds-memory-limit",
 	"fact": "heap_mib",
-	"message": sprintf("%s is killed once its heap fills up: the heap may grow to %d MiB, and the memory limit is %d MiB", [input.container, input.heap_mib, input.memory_limit_mib]),
+	"message": sprintf("%s will be OOM-killed when its heap fills: the maximum heap is %d MiB, and the memory limit is %d MiB", [input.container, input.heap_mib, input.memory_limit_mib]),
 } if {
 	input.heap_fits == "no"
 }

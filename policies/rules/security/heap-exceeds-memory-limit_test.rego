@@ -8,15 +8,15 @@ killed(facts) := {finding |
 	finding.rule == "security/heap-exceeds-memory-limit"
 }
 
-test_a_heap_beyond_the_limit_is_found if {
+test_heap_exceeds_memory_limit_reports_oversized_heap if {
 	some finding in killed({"heap_fits": "no", "heap_mib": 2048, "memory_limit_mib": 1024})
 	contains(finding.message, "2048 MiB, and the memory limit is 1024 MiB")
 }
 
-test_a_heap_within_it_is_fine if {
+test_heap_exceeds_memory_limit_ignores_fitting_heap if {
 	count(killed({})) == 0
 }
 
-test_what_is_not_known_is_not_guessed if {
+test_heap_exceeds_memory_limit_ignores_unknown_heap if {
 	count(killed({"heap_fits": "unknown"})) == 0
 }

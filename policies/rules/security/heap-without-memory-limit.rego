@@ -1,10 +1,10 @@
 package sluice.security
 
 # METADATA
-# title: The heap is a share of the whole node's memory
+# title: The heap is sized from the node's total memory
 # description: |
-#   Java takes a share of the memory that it finds. Without a memory limit that is the
-#   node's, and several servers on one node may take more than there is.
+#   The heap is set to a percentage of available memory. Without a memory limit, the JVM uses
+#   the node's total, so several servers on one node can exhaust it.
 # custom:
 #   rule: security/heap-without-memory-limit
 #   severity: warning
@@ -13,18 +13,18 @@ package sluice.security
 #     The node was low on resource: memory. Container kafka was using ..., request is 0
 #     Out of memory: Killed process (java)
 #   cause: |
-#     -XX:MaxRAMPercentage and MaxRAMFraction look at the container's limit, or at the node's
-#     memory where there is none. When the node runs out, the kubelet evicts pods, and not
-#     only this one. A limit from a LimitRange counts.
+#     -XX:MaxRAMPercentage and MaxRAMFraction use the container's limit, or the node's memory if
+#     there is none. When the node runs out of memory, the kubelet also evicts other pods. A
+#     default limit from a LimitRange counts as a limit.
 #   fix: |
-#     Set resources.limits.memory, with room for buffers and the page cache beside the heap.
-#     Or set the heap with -Xmx. A broker needs no CPU limit.
+#     Set resources.limits.memory, leaving room for buffers and the page cache, or set a fixed
+#     heap with -Xmx. Brokers do not need a CPU limit.
 #   versions: All versions.
 #   source: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
 findings contains {
 	"rule": "security/heap-without-memory-limit",
 	"fact": "memory_limit_mib",
-	"message": sprintf("%s sizes its heap by the whole node's memory, because it has no memory limit", [input.container]),
+	"message": sprintf("%s has no memory limit, so its heap is sized from the node's total memory", [input.container]),
 } if {
 	input.heap_is_share == true
 	input.memory_limited == "no"

@@ -8,14 +8,14 @@ shareholder(facts) := {finding |
 	finding.rule == "security/heap-without-memory-limit"
 }
 
-test_a_share_of_the_node_is_found if {
+test_heap_without_memory_limit_reports_percentage_without_limit if {
 	count(shareholder({"heap_is_share": true, "memory_limited": "no"})) == 1
 }
 
-test_a_share_of_a_limit_is_fine if {
+test_heap_without_memory_limit_ignores_percentage_with_limit if {
 	count(shareholder({"heap_is_share": true})) == 0
 }
 
-test_a_heap_that_is_written_out_is_fine if {
+test_heap_without_memory_limit_ignores_fixed_heap if {
 	count(shareholder({"memory_limited": "no"})) == 0
 }

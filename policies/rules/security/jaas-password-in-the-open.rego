@@ -1,10 +1,10 @@
 package sluice.security
 
 # METADATA
-# title: A JAAS configuration shows its password
+# title: A JAAS config contains a plaintext password
 # description: |
-#   sasl.jaas.config holds the user and the password of a client, and on a listener with
-#   PLAIN those of all clients. Here it is written out, and not taken from a Secret.
+#   sasl.jaas.config holds a client's username and password or, on a PLAIN listener, those of
+#   all clients. Here it is set inline instead of coming from a Secret.
 # custom:
 #   rule: security/jaas-password-in-the-open
 #   severity: warning
@@ -15,20 +15,20 @@ package sluice.security
 #   signs:
 #     - 'LoginModule required ...password='
 #   cause: |
-#     Kafka logs sasl.jaas.config = [hidden], but the manifest shows it to everybody who may
-#     read pods or the ConfigMap, and so do `kubectl describe pod`, backups and the history of
-#     a repository.
+#     Kafka logs sasl.jaas.config = [hidden], but anyone who can read the pod or the ConfigMap
+#     can see the value. It also appears in `kubectl describe pod`, backups and version control
+#     history.
 #   fix: |
-#     Take the whole value from a Secret by secretKeyRef, or only the password by a config
-#     provider, or mount a JAAS file from a Secret and name it in
-#     -Djava.security.auth.login.config. Then change the password.
-#   unwaivable: Many people can read this password already. It has to be changed, and that cannot wait.
+#     Load the whole value from a Secret with secretKeyRef, load only the password with a config
+#     provider, or mount a JAAS file from a Secret and set -Djava.security.auth.login.config.
+#     Then rotate the password.
+#   unwaivable: The password is already exposed and must be rotated immediately.
 #   versions: All versions.
 #   source: https://kafka.apache.org/documentation/#security_sasl_jaasconfig
 findings contains {
 	"rule": "security/jaas-password-in-the-open",
 	"fact": "name",
-	"message": sprintf("%s of %s shows a password to everybody who can read this", [input.name, input.container]),
+	"message": sprintf("%s of %s exposes a password to anyone who can read this manifest", [input.name, input.container]),
 } if {
 	input.form == "jaas"
 	input.name != ""
@@ -37,7 +37,7 @@ findings contains {
 findings contains {
 	"rule": "security/jaas-password-in-the-open",
 	"fact": "name",
-	"message": sprintf("a script of %s shows a password to everybody who can read this", [input.container]),
+	"message": sprintf("a script of %s exposes a password to anyone who can read this manifest", [input.container]),
 } if {
 	input.form == "jaas"
 	input.name == ""

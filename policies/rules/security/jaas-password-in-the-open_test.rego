@@ -8,16 +8,16 @@ jaas(facts) := {finding |
 	finding.rule == "security/jaas-password-in-the-open"
 }
 
-test_jaas_text_in_a_variable_is_found if {
+test_jaas_password_in_the_open_reports_variable if {
 	some finding in jaas({"form": "jaas", "name": "CONNECT_SASL_JAAS_CONFIG"})
 	startswith(finding.message, "CONNECT_SASL_JAAS_CONFIG")
 }
 
-test_jaas_text_in_a_script_is_found if {
+test_jaas_password_in_the_open_reports_script if {
 	some finding in jaas({"form": "jaas", "name": ""})
 	startswith(finding.message, "a script of kafka")
 }
 
-test_other_passwords_are_said_elsewhere if {
+test_jaas_password_in_the_open_ignores_other_passwords if {
 	count(jaas({})) == 0
 }

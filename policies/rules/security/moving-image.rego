@@ -1,10 +1,10 @@
 package sluice.security
 
 # METADATA
-# title: The image may be another version after a restart
+# title: The image tag is not pinned
 # description: |
-#   The tag latest, or none, stands for whatever was pushed last. Each restart of a pod may
-#   bring another version of Kafka or ZooKeeper.
+#   An image with the tag latest, or no tag, resolves to the most recent push. Any pod restart
+#   can change the Kafka or ZooKeeper version.
 # custom:
 #   rule: security/moving-image
 #   severity: warning
@@ -16,16 +16,15 @@ package sluice.security
 #     - 'Pulling image "...:latest"'
 #     - 'Unable to register because the broker does not support'
 #   cause: |
-#     Servers of a cluster have to be upgraded one after the other, and mostly cannot be
-#     downgraded. With such a tag they are upgraded whenever a node fails, and two servers of
-#     a quorum can have two versions.
-#   fix: Name the version, as in apache/kafka:4.1.0, or better the digest.
+#     Servers must be upgraded one at a time and usually cannot be downgraded. With an unpinned
+#     tag, any node failure can trigger an upgrade and leave the quorum on mixed versions.
+#   fix: Pin a version, such as apache/kafka:4.1.0, or preferably a digest.
 #   versions: All versions.
 #   source: https://kubernetes.io/docs/concepts/containers/images/#image-names
 findings contains {
 	"rule": "security/moving-image",
 	"fact": "image_tag",
-	"message": sprintf("each restart may bring another version: the image of %s has the tag %q", [input.container, input.image_tag]),
+	"message": sprintf("any restart can change the version: the image of %s has the tag %q", [input.container, input.image_tag]),
 } if {
 	input.image_moves == true
 	input.image_tag != ""
@@ -34,7 +33,7 @@ findings contains {
 findings contains {
 	"rule": "security/moving-image",
 	"fact": "image_tag",
-	"message": sprintf("each restart may bring another version: the image of %s has no tag", [input.container]),
+	"message": sprintf("any restart can change the version: the image of %s has no tag", [input.container]),
 } if {
 	input.image_moves == true
 	input.image_tag == ""

@@ -8,16 +8,16 @@ moving(facts) := {finding |
 	finding.rule == "security/moving-image"
 }
 
-test_a_moving_tag_is_found if {
+test_moving_image_reports_latest if {
 	some finding in moving({"image_moves": true, "image_tag": "latest"})
 	contains(finding.message, "\"latest\"")
 }
 
-test_no_tag_is_found if {
+test_moving_image_reports_missing_tag if {
 	some finding in moving({"image_moves": true, "image_tag": ""})
 	contains(finding.message, "no tag")
 }
 
-test_a_version_is_fine if {
+test_moving_image_ignores_pinned_version if {
 	count(moving({})) == 0
 }

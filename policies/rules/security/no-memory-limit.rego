@@ -1,9 +1,10 @@
 package sluice.security
 
 # METADATA
-# title: The container may take all memory of its node
+# title: The container has no memory limit
 # description: |
-#   The container says how much memory or CPU it needs, but has no memory limit.
+#   The container specifies memory or CPU resources but no memory limit, so it can use all of
+#   the node's memory.
 # custom:
 #   rule: security/no-memory-limit
 #   severity: info
@@ -12,19 +13,18 @@ package sluice.security
 #     The node was low on resource: memory. Threshold quantity: 100Mi, available: 88Mi.
 #     Out of memory: Killed process (java)
 #   cause: |
-#     The heap has an end, but buffers, threads and mapped files have none. When the node runs
-#     out of memory, the kernel picks whom to kill, and that may be the istio-proxy of another
-#     pod. Containers that say nothing of their resources are not found, since a LimitRange
-#     often sets them.
+#     The heap is bounded, but buffers, threads and mapped files are not. When the node runs out
+#     of memory, the OOM killer may pick another process, such as another pod's istio-proxy. The
+#     rule ignores containers that specify no resources, because a LimitRange often sets them.
 #   fix: |
-#     Set resources.limits.memory, to about twice the heap. Leave a CPU limit out: it slows a
-#     broker down when it has most to do.
+#     Set resources.limits.memory to about twice the heap size. Avoid a CPU limit, which
+#     throttles a broker at peak load.
 #   versions: All versions.
 #   source: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
 findings contains {
 	"rule": "security/no-memory-limit",
 	"fact": "memory_unbounded",
-	"message": sprintf("%s may take all memory of its node: it has no memory limit", [input.container]),
+	"message": sprintf("%s has no memory limit and can use all of the node's memory", [input.container]),
 } if {
 	input.memory_unbounded == true
 	input.heap_is_share == false

@@ -8,6 +8,6 @@ unbounded(facts) := {finding |
 	finding.rule == "security/no-memory-limit"
 }
 
-test_memory_without_a_limit if count(unbounded({"memory_unbounded": true})) == 1
+test_no_memory_limit_reports_missing_limit if count(unbounded({"memory_unbounded": true})) == 1
 
-test_a_heap_without_a_limit_is_said_elsewhere if count(unbounded({"memory_unbounded": true, "heap_is_share": true})) == 0
+test_no_memory_limit_defers_to_heap_rule if count(unbounded({"memory_unbounded": true, "heap_is_share": true})) == 0

@@ -2,8 +2,7 @@ package sluice.security
 
 # METADATA
 # title: The container has no seccomp profile
-# description: |
-#   The container gives up other rights, but may still make every system call of the kernel.
+# description: The container is otherwise hardened, but can still make any system call.
 # custom:
 #   rule: security/no-seccomp-profile
 #   severity: info
@@ -13,18 +12,18 @@ package sluice.security
 #   signs:
 #     - 'would violate PodSecurity ...seccompProfile'
 #   cause: |
-#     Container runtimes bring a filter for system calls, but the kubelet uses it by default
-#     only with seccompDefault, which is off. Containers that ask for no hardening at all are
-#     not found.
+#     Container runtimes ship a default seccomp profile, but the kubelet only applies it
+#     automatically with seccompDefault, which is off by default. The rule ignores containers
+#     that have no hardening settings at all.
 #   fix: |
-#     Set spec.securityContext.seccompProfile.type to RuntimeDefault, for all containers of
-#     the pod. Java runs well with it.
-#   versions: Kubernetes since 1.19.
+#     Set spec.securityContext.seccompProfile.type to RuntimeDefault, which applies to all
+#     containers in the pod. The JVM works with this profile.
+#   versions: Kubernetes 1.19 and later.
 #   source: https://kubernetes.io/docs/tutorials/security/seccomp/
 findings contains {
 	"rule": "security/no-seccomp-profile",
 	"fact": "seccomp",
-	"message": sprintf("%s may make every system call: it has no seccomp profile", [input.container]),
+	"message": sprintf("%s can make any system call: it has no seccomp profile", [input.container]),
 	"fix": {"set": "RuntimeDefault"},
 } if {
 	input.seccomp == ""

@@ -8,11 +8,11 @@ unfiltered(facts) := {finding |
 	finding.rule == "security/no-seccomp-profile"
 }
 
-test_few_rights_and_all_system_calls if {
+test_no_seccomp_profile_reports_hardened_container if {
 	some finding in unfiltered({"seccomp": ""})
-	contains(finding.message, "may make every system call")
+	contains(finding.message, "can make any system call")
 }
 
-test_a_container_that_nobody_hardened if count(unfiltered({"seccomp": "", "hardened": false})) == 0
+test_no_seccomp_profile_ignores_unhardened_container if count(unfiltered({"seccomp": "", "hardened": false})) == 0
 
-test_a_namespace_that_refuses_the_pod if count(unfiltered({"seccomp": "", "pod_security": "restricted"})) == 0
+test_no_seccomp_profile_ignores_restricted_namespace if count(unfiltered({"seccomp": "", "pod_security": "restricted"})) == 0

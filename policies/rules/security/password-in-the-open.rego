@@ -1,10 +1,10 @@
 package sluice.security
 
 # METADATA
-# title: A password is readable in the manifest
+# title: The manifest contains a plaintext password
 # description: |
-#   The password is written out in a variable, an argument or a ConfigMap. Everybody who may
-#   read that, or the repository it comes from, can read the password.
+#   A password is set inline in an environment variable, an argument or a ConfigMap. Anyone
+#   who can read the object, or the repository that it comes from, can see it.
 # custom:
 #   rule: security/password-in-the-open
 #   severity: warning
@@ -15,21 +15,21 @@ package sluice.security
 #   signs:
 #     - '-Djavax.net.ssl.keyStorePassword='
 #   cause: |
-#     Kafka logs passwords as [hidden], but the manifest shows them to everybody who may read
-#     pods, and so do the audit log, backups and the history of a repository. Kafka Connect
-#     logs the options of Java, passwords among them. The password of a trust store is left
-#     out, for it protects nothing secret.
+#     Kafka logs passwords as [hidden], but anyone who can read pods can see them, and they
+#     appear in the audit log, backups and version control history. Kafka Connect also logs its
+#     JVM options, including passwords. The rule ignores truststore passwords, which protect
+#     nothing secret.
 #   fix: |
-#     Put it into a Secret. Refer to that by secretKeyRef, or mount it and let a config
-#     provider read it, as in ${file:/mnt/kafka/passwords.properties:keystore}. Then change
-#     the password.
-#   unwaivable: Many people can read this password already. It has to be changed, and that cannot wait.
+#     Move the password to a Secret. Reference it with secretKeyRef, or mount it and use a
+#     config provider, as in ${file:/mnt/kafka/passwords.properties:keystore}. Then rotate the
+#     password.
+#   unwaivable: The password is already exposed and must be rotated immediately.
 #   versions: All versions.
 #   source: https://kubernetes.io/docs/concepts/configuration/secret/
 findings contains {
 	"rule": "security/password-in-the-open",
 	"fact": "name",
-	"message": sprintf("%s of %s shows a password to everybody who can read this", [input.name, input.container]),
+	"message": sprintf("%s of %s exposes a password to anyone who can read this manifest", [input.name, input.container]),
 } if {
 	input.form == "password"
 }
@@ -38,7 +38,7 @@ findings contains {
 	"rule": "security/password-in-the-open",
 	"fact": "name",
 	"severity": "error",
-	"message": sprintf("%s of %s shows a private key to everybody who can read this", [input.name, input.container]),
+	"message": sprintf("%s of %s exposes a private key to anyone who can read this manifest", [input.name, input.container]),
 } if {
 	input.form == "key"
 }

@@ -8,17 +8,17 @@ password(facts) := {finding |
 	finding.rule == "security/password-in-the-open"
 }
 
-test_a_password_is_found if {
+test_password_in_the_open_reports_password if {
 	some finding in password({})
 	not finding.severity
 	contains(finding.message, "KAFKA_SSL_KEYSTORE_PASSWORD of kafka")
 }
 
-test_a_private_key_is_an_error if {
+test_password_in_the_open_is_error_for_private_key if {
 	some finding in password({"form": "key", "name": "ssl.keystore.key"})
 	finding.severity == "error"
 }
 
-test_jaas_text_is_said_elsewhere if {
+test_password_in_the_open_ignores_jaas_config if {
 	count(password({"form": "jaas"})) == 0
 }

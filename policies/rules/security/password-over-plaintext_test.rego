@@ -8,16 +8,16 @@ clear(facts) := {finding |
 	finding.rule == "security/password-over-plaintext"
 }
 
-test_passwords_in_the_clear_are_found if {
+test_password_over_plaintext_reports_pod_outside_mesh if {
 	some finding in clear({"in_mesh": "no", "password_listener_in_clear": "CLIENT"})
 	contains(finding.message, "listener CLIENT")
 }
 
-test_the_mesh_encrypts_them if {
+test_password_over_plaintext_ignores_pod_in_mesh if {
 	count(clear({"password_listener_in_clear": "CLIENT"})) == 0
 	count(clear({"in_mesh": "unknown", "password_listener_in_clear": "CLIENT"})) == 0
 }
 
-test_other_listeners_are_fine if {
+test_password_over_plaintext_ignores_other_listeners if {
 	count(clear({"in_mesh": "no"})) == 0
 }

@@ -3,8 +3,8 @@ package sluice.security
 # METADATA
 # title: The container allows privilege escalation
 # description: |
-#   With allowPrivilegeEscalation: true a program in the container can get more rights by a
-#   setuid file. Kafka and ZooKeeper do not need that.
+#   With allowPrivilegeEscalation: true, a process can gain privileges through a setuid
+#   binary. Kafka and ZooKeeper do not need this.
 # custom:
 #   rule: security/privilege-escalation
 #   severity: info
@@ -13,14 +13,14 @@ package sluice.security
 #     violates PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "kafka" must set securityContext.allowPrivilegeEscalation=false)
 #   signs:
 #     - 'violates PodSecurity ...allowPrivilegeEscalation != false'
-#   cause: Somebody has written it out. Where nothing is written the rule is silent.
+#   cause: The field is explicitly set to true. The rule does not report an unset field.
 #   fix: Set allowPrivilegeEscalation to false.
 #   versions: All versions.
 #   source: https://kubernetes.io/docs/concepts/security/pod-security-standards/
 findings contains {
 	"rule": "security/privilege-escalation",
 	"fact": "privilege_escalation",
-	"message": sprintf("%s allows privilege escalation, and does not need it", [input.container]),
+	"message": sprintf("%s allows privilege escalation, which it does not need", [input.container]),
 	"fix": {"set": false},
 } if {
 	input.privilege_escalation == true

@@ -8,14 +8,14 @@ escalating(facts) := {finding |
 	finding.rule == "security/privilege-escalation"
 }
 
-test_asking_for_it_is_found if {
+test_privilege_escalation_reports_explicit_true if {
 	count(escalating({"privilege_escalation": true})) == 1
 }
 
-test_a_privileged_container_has_to_ask if {
+test_privilege_escalation_ignores_privileged_container if {
 	count(escalating({"privilege_escalation": true, "privileged": true})) == 0
 }
 
-test_not_asking_is_fine if {
+test_privilege_escalation_ignores_unset_field if {
 	count(escalating({})) == 0
 }

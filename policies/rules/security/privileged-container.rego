@@ -3,8 +3,8 @@ package sluice.security
 # METADATA
 # title: The container is privileged
 # description: |
-#   A privileged container has all rights on its node. Whoever takes over this server has
-#   the node, with the volumes and certificates of all its pods.
+#   A privileged container has full access to its node. An attacker who compromises this
+#   server controls the node, including the volumes and certificates of all its pods.
 # custom:
 #   rule: security/privileged-container
 #   severity: error
@@ -14,17 +14,17 @@ package sluice.security
 #   signs:
 #     - 'violates PodSecurity ...must not set securityContext.privileged=true'
 #   cause: |
-#     Kafka and ZooKeeper need no privileges. Settings such as vm.max_map_count are made on
+#     Kafka and ZooKeeper do not need privileges. Settings such as vm.max_map_count belong on
 #     the node.
 #   fix: |
-#     Take securityContext.privileged out. Set sysctls on the node, or in
+#     Remove securityContext.privileged. Set sysctls on the node or in
 #     spec.securityContext.sysctls.
 #   versions: All versions.
 #   source: https://kubernetes.io/docs/concepts/security/pod-security-standards/
 findings contains {
 	"rule": "security/privileged-container",
 	"fact": "privileged",
-	"message": sprintf("%s is privileged: whoever takes it over has the whole node", [input.container]),
+	"message": sprintf("%s is privileged: compromising it gives access to the whole node", [input.container]),
 } if {
 	input.privileged == true
 }

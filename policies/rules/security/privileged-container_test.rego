@@ -8,10 +8,10 @@ privileged(facts) := {finding |
 	finding.rule == "security/privileged-container"
 }
 
-test_a_privileged_container_is_found if {
+test_privileged_container_reports_privileged if {
 	count(privileged({"privileged": true})) == 1
 }
 
-test_others_are_fine if {
+test_privileged_container_ignores_other_containers if {
 	count(privileged({})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.security
 
 # METADATA
-# title: Every pod in the mesh can join ZooKeeper's quorum
+# title: Any pod in the mesh can join the ZooKeeper quorum
 # description: |
-#   ZooKeeper's servers have neither TLS nor SASL among themselves. They take whoever
-#   connects to the quorum's ports for a member, and a member can change all data.
+#   The ZooKeeper servers use neither TLS nor SASL between each other. They accept any peer on
+#   the quorum ports as a member, and a member can modify all data.
 # custom:
 #   rule: security/quorum-open-to-mesh
 #   severity: info
@@ -14,18 +14,18 @@ package sluice.security
 #   signs:
 #     - 'InitialMessageException: Got unrecognized protocol version'
 #   cause: |
-#     mTLS proves who connects, but lets everybody in the mesh connect. The line comes when
-#     somebody who is no ZooKeeper does so. This is found only where the files show all there
-#     is, as `sluice check --complete` says.
+#     mTLS authenticates connections, but by default allows every workload in the mesh. The log
+#     line appears when something other than ZooKeeper connects. Only `sluice check --complete`
+#     reports this.
 #   fix: |
-#     Add an AuthorizationPolicy that denies these ports to all but the service account of
-#     ZooKeeper's servers. `sluice companions` writes it.
-#   versions: All versions of ZooKeeper and Istio.
+#     Add an AuthorizationPolicy that restricts these ports to ZooKeeper's service account.
+#     `sluice companions` generates it.
+#   versions: All ZooKeeper and Istio versions.
 #   source: https://istio.io/latest/docs/reference/config/security/authorization-policy/
 findings contains {
 	"rule": "security/quorum-open-to-mesh",
 	"fact": "lacks_quorum_policy",
-	"message": sprintf("every pod in the mesh can join ZooKeeper's quorum: no AuthorizationPolicy protects the quorum ports of %s", [input.container]),
+	"message": sprintf("any pod in the mesh can join the ZooKeeper quorum: no AuthorizationPolicy protects the quorum ports of %s", [input.container]),
 	"fix": {"set": false},
 } if {
 	input.lacks_quorum_policy == true

@@ -8,9 +8,9 @@ open_quorum(facts) := {finding |
 	finding.rule == "security/quorum-open-to-mesh"
 }
 
-test_a_quorum_without_a_policy_is_found if {
+test_quorum_open_to_mesh_reports_missing_policy if {
 	some finding in open_quorum({"lacks_quorum_policy": true})
 	contains(finding.message, "zookeeper")
 }
 
-test_a_quorum_that_has_one_or_may_is_fine if count(open_quorum({})) == 0
+test_quorum_open_to_mesh_ignores_existing_or_unknown_policy if count(open_quorum({})) == 0

@@ -1,10 +1,10 @@
 package sluice.security
 
 # METADATA
-# title: The namespace refuses this pod
+# title: Pod Security admission rejects this pod
 # description: |
-#   The namespace enforces the level restricted of the Pod Security Standards. Kubernetes
-#   accepts the StatefulSet or Deployment, but refuses its pods.
+#   The namespace enforces the restricted Pod Security Standard. Kubernetes accepts the
+#   StatefulSet or Deployment but rejects its pods.
 # custom:
 #   rule: security/refused-by-pod-security
 #   severity: error
@@ -14,18 +14,18 @@ package sluice.security
 #   signs:
 #     - 'is forbidden: violates PodSecurity'
 #   cause: |
-#     restricted demands of each container, also of init containers: runAsNonRoot: true,
-#     allowPrivilegeEscalation: false, capabilities that drop ALL, and a seccompProfile. The
-#     label pod-security.kubernetes.io/enforce of the namespace sets the level.
+#     The restricted level requires runAsNonRoot: true, allowPrivilegeEscalation: false,
+#     dropping ALL capabilities, and a seccompProfile for every container, including init
+#     containers. The level is set by the namespace label pod-security.kubernetes.io/enforce.
 #   fix: |
-#     Write all four into the securityContext of each container. runAsNonRoot and
-#     seccompProfile may stand in that of the pod.
-#   versions: Kubernetes since 1.25.
+#     Set all four in each container's securityContext. runAsNonRoot and seccompProfile can also
+#     be set in the pod's securityContext.
+#   versions: Kubernetes 1.25 and later.
 #   source: https://kubernetes.io/docs/concepts/security/pod-security-standards/#restricted
 findings contains {
 	"rule": "security/refused-by-pod-security",
 	"fact": "pod_security_breach",
-	"message": sprintf("the namespace refuses this pod: %s", [input.pod_security_breach]),
+	"message": sprintf("Pod Security admission rejects this pod: %s", [input.pod_security_breach]),
 } if {
 	input.pod_security == "restricted"
 	input.pod_security_breach != ""

@@ -8,15 +8,15 @@ forbidden(facts) := {finding |
 	finding.rule == "security/refused-by-pod-security"
 }
 
-test_a_pod_that_is_refused_is_found if {
+test_refused_by_pod_security_reports_violation if {
 	some finding in forbidden({"pod_security": "restricted", "pod_security_breach": "container kafka does not say runAsNonRoot: true"})
 	endswith(finding.message, "runAsNonRoot: true")
 }
 
-test_a_pod_that_is_up_to_it_is_fine if {
+test_refused_by_pod_security_ignores_compliant_pod if {
 	count(forbidden({"pod_security": "restricted"})) == 0
 }
 
-test_other_levels_are_fine if {
+test_refused_by_pod_security_ignores_other_levels if {
 	count(forbidden({"pod_security": "baseline"})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.security
 
 # METADATA
-# title: Anybody can attach a debugger
+# title: A Java debug port is open to the network
 # description: |
-#   Whoever attaches a debugger to a process can run any code in it. This one listens on
-#   more than localhost, and asks for no password.
+#   A debugger can run arbitrary code in the process. This debug port is not limited to
+#   localhost and has no authentication.
 # custom:
 #   rule: security/remote-debugger
 #   severity: error
@@ -14,17 +14,17 @@ package sluice.security
 #   signs:
 #     - 'Listening for transport dt_socket at address:'
 #   cause: |
-#     An option with jdwp, or KAFKA_DEBUG with JAVA_DEBUG_PORT, names an address for all
-#     interfaces. istio-proxy lets everybody in the mesh connect.
+#     A jdwp option, or KAFKA_DEBUG with JAVA_DEBUG_PORT, binds to all interfaces. By default,
+#     istio-proxy lets any workload in the mesh connect.
 #   fix: |
-#     Take the option out. To debug, use kubectl port-forward and a port without an address,
-#     which means localhost since Java 9.
+#     Remove the option. To debug, specify a port without an address, which binds to localhost
+#     since Java 9, and use kubectl port-forward.
 #   versions: All versions.
 #   source: https://docs.oracle.com/en/java/javase/17/docs/specs/jpda/conninv.html
 findings contains {
 	"rule": "security/remote-debugger",
 	"fact": "debugger",
-	"message": sprintf("anybody can attach a debugger to %s at %s, and run code in it", [input.container, input.debugger]),
+	"message": sprintf("anyone can attach a debugger to %s at %s and run arbitrary code", [input.container, input.debugger]),
 } if {
 	input.debugger_open == true
 }

@@ -8,11 +8,11 @@ debugged(facts) := {finding |
 	finding.rule == "security/remote-debugger"
 }
 
-test_an_open_debugger_is_found if {
+test_remote_debugger_reports_open_port if {
 	some finding in debugged({"debugger_open": true, "debugger": "*:5005"})
 	contains(finding.message, "at *:5005")
 }
 
-test_no_debugger_is_fine if {
+test_remote_debugger_ignores_no_debugger if {
 	count(debugged({})) == 0
 }

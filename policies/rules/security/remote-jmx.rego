@@ -1,10 +1,9 @@
 package sluice.security
 
 # METADATA
-# title: Anybody can run code in the process by JMX
+# title: Remote JMX is enabled without authentication
 # description: |
-#   JMX over the network asks for no password here. Whoever reaches the port can change the
-#   running process, and load code into it.
+#   Anyone who can reach the JMX port can modify the running process and load code into it.
 # custom:
 #   rule: security/remote-jmx
 #   severity: warning
@@ -16,23 +15,23 @@ package sluice.security
 #     - 'ZooKeeper remote JMX authenticate set to false'
 #     - 'java.rmi.server.ExportException: Port already in use'
 #   cause: |
-#     The start scripts turn JMX_PORT, KAFKA_JMX_PORT or JMXPORT into a port on all addresses,
-#     without a password unless the options say otherwise. It is often there for a metrics
-#     exporter in the same pod, which needs only localhost. The second line comes when
-#     somebody runs one of Kafka's tools in the pod, which then tries to open the same port.
+#     The start scripts turn JMX_PORT, KAFKA_JMX_PORT or JMXPORT into a port on all interfaces,
+#     without authentication by default. It is often enabled for a metrics exporter in the same
+#     pod, which only needs localhost. The second log line appears when a Kafka CLI tool runs in
+#     the pod and tries to open the same port.
 #   fix: |
-#     If only the pod itself uses JMX, add -Dcom.sun.management.jmxremote.host=127.0.0.1: for
-#     ZooKeeper to SERVER_JVMFLAGS (Confluent's image: KAFKA_JMX_OPTS); for Kafka to
-#     KAFKA_JMX_OPTS, together with -Dcom.sun.management.jmxremote.authenticate=false and
-#     -Dcom.sun.management.jmxremote.ssl=false, which the script then no longer sets. Or run
-#     the exporter as a Java agent, without a port. Otherwise require a password and TLS; in
-#     Strimzi's resources that is jmxOptions.authentication.
+#     If JMX is only used within the pod, add -Dcom.sun.management.jmxremote.host=127.0.0.1. For
+#     ZooKeeper, add it to SERVER_JVMFLAGS (KAFKA_JMX_OPTS in the Confluent image). For Kafka,
+#     add it to KAFKA_JMX_OPTS along with -Dcom.sun.management.jmxremote.authenticate=false and
+#     -Dcom.sun.management.jmxremote.ssl=false, which the script then no longer sets. You can
+#     also run the exporter as a Java agent, which needs no JMX port. Otherwise require a
+#     password and TLS; with Strimzi, set jmxOptions.authentication.
 #   versions: All versions.
 #   source: https://docs.oracle.com/en/java/javase/17/management/monitoring-and-management-using-jmx-technology.html
 findings contains {
 	"rule": "security/remote-jmx",
 	"fact": "jmx",
-	"message": sprintf("anybody who reaches the JMX port of %s can run code in it: it asks for no password", [input.container]),
+	"message": sprintf("the JMX port of %s has no authentication: anyone who can reach it can run arbitrary code", [input.container]),
 } if {
 	input.jmx == "open"
 }

@@ -8,19 +8,19 @@ managed(facts) := {finding |
 	finding.rule == "security/remote-jmx"
 }
 
-test_an_open_port_is_found if {
+test_remote_jmx_reports_open_port if {
 	count(managed({"jmx": "open"})) == 1
 }
 
-test_localhost_and_passwords_are_fine if {
+test_remote_jmx_ignores_localhost_or_authenticated if {
 	count(managed({"jmx": "local"})) == 0
 	count(managed({"jmx": "authenticated"})) == 0
 }
 
-test_options_that_cannot_be_seen_are_not_guessed if {
+test_remote_jmx_ignores_unknown_options if {
 	count(managed({"jmx": "unknown"})) == 0
 }
 
-test_no_port_is_fine if {
+test_remote_jmx_ignores_no_port if {
 	count(managed({})) == 0
 }

@@ -3,8 +3,8 @@ package sluice.security
 # METADATA
 # title: The container runs as root
 # description: |
-#   The server runs as user 0, although its image has a user of its own. Whoever takes it
-#   over can do more harm, and the files on its volumes belong to root.
+#   The server runs as UID 0, although its image has a non-root user. This increases the
+#   impact of a compromise, and files on its volumes are owned by root.
 # custom:
 #   rule: security/runs-as-root
 #   severity: warning
@@ -14,13 +14,12 @@ package sluice.security
 #   signs:
 #     - 'violates PodSecurity ...runAsUser=0'
 #   cause: |
-#     runAsUser is 0 in the container or the pod. That is often there to make a volume
-#     writable, for which there is fsGroup. Images that start as root and change the user
-#     themselves are not found.
+#     runAsUser is 0 in the container or the pod. This is often done to make a volume writable,
+#     which fsGroup solves. The rule ignores images that start as root and then switch users.
 #   fix: |
-#     Set runAsNonRoot: true and the user of the image (1000 for Apache's, Confluent's and the
-#     official ZooKeeper's, 1001 for Bitnami's and Strimzi's), and fsGroup for the volumes.
-#     Files that are there already need a new owner once.
+#     Set runAsNonRoot: true, the image's UID (1000 for the Apache, Confluent and official
+#     ZooKeeper images, 1001 for Bitnami and Strimzi), and fsGroup for the volumes. Existing
+#     files need a one-time ownership change.
 #   versions: All versions.
 #   source: https://kubernetes.io/docs/concepts/security/pod-security-standards/
 findings contains {

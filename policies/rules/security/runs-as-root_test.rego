@@ -8,14 +8,14 @@ root(facts) := {finding |
 	finding.rule == "security/runs-as-root"
 }
 
-test_user_zero_is_found if {
+test_runs_as_root_reports_uid_zero if {
 	count(root({"runs_as_root": true})) == 1
 }
 
-test_a_privileged_container_is_said_elsewhere if {
+test_runs_as_root_ignores_privileged_container if {
 	count(root({"runs_as_root": true, "privileged": true})) == 0
 }
 
-test_others_are_fine if {
+test_runs_as_root_ignores_other_containers if {
 	count(root({})) == 0
 }

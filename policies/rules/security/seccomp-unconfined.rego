@@ -1,9 +1,8 @@
 package sluice.security
 
 # METADATA
-# title: Seccomp is off
-# description: |
-#   With the profile Unconfined the container may make every system call of the kernel.
+# title: Seccomp is disabled
+# description: With the Unconfined profile, the container can make any system call.
 # custom:
 #   rule: security/seccomp-unconfined
 #   severity: warning
@@ -13,14 +12,15 @@ package sluice.security
 #   signs:
 #     - 'violates PodSecurity ...seccompProfile'
 #   cause: |
-#     It is written out in the pod or the container. Java runs well with the default profile.
+#     The profile is set explicitly in the pod or the container. The JVM works with the default
+#     profile.
 #   fix: Set seccompProfile.type to RuntimeDefault.
 #   versions: All versions.
 #   source: https://kubernetes.io/docs/tutorials/security/seccomp/
 findings contains {
 	"rule": "security/seccomp-unconfined",
 	"fact": "seccomp",
-	"message": sprintf("%s may make every system call: seccomp is off", [input.container]),
+	"message": sprintf("%s can make any system call: seccomp is disabled", [input.container]),
 	"fix": {"set": "RuntimeDefault"},
 } if {
 	input.seccomp == "Unconfined"

@@ -8,15 +8,15 @@ unconfined(facts) := {finding |
 	finding.rule == "security/seccomp-unconfined"
 }
 
-test_unconfined_is_found if {
+test_seccomp_unconfined_reports_unconfined if {
 	count(unconfined({"seccomp": "Unconfined"})) == 1
 }
 
-test_a_privileged_container_is_said_elsewhere if {
+test_seccomp_unconfined_ignores_privileged_container if {
 	count(unconfined({"seccomp": "Unconfined", "privileged": true})) == 0
 }
 
-test_a_profile_and_nothing_are_fine if {
+test_seccomp_unconfined_ignores_other_or_unset_profile if {
 	count(unconfined({})) == 0
 	count(unconfined({"seccomp": ""})) == 0
 }

@@ -1,9 +1,9 @@
 package sluice.security
 
 # METADATA
-# title: Every pod in the mesh can connect to Kafka and ZooKeeper
+# title: Any pod in the mesh can connect to Kafka and ZooKeeper
 # description: |
-#   No AuthorizationPolicy says who may connect. Every pod in the mesh reaches ports that
+#   No AuthorizationPolicy restricts access, so every pod in the mesh can reach ports that
 #   only a few need.
 # custom:
 #   rule: security/servers-open-to-mesh
@@ -14,21 +14,21 @@ package sluice.security
 #   signs:
 #     - 'Invalid receive (size = 1195725856 larger than'
 #   cause: |
-#     mTLS proves who connects, but lets everybody in the mesh connect. Kafka's ACLs work only
-#     for clients that a broker knows. The line comes when something that speaks HTTP connects
-#     to Kafka ("GET " is the number); the access log of istio-proxy names it as
-#     source.principal. This is found only where the files show all there is, as `sluice check
-#     --complete` says, and name those who connect.
+#     mTLS authenticates connections, but by default allows every workload in the mesh. Kafka
+#     ACLs only distinguish clients that the broker authenticates. The log line appears when an
+#     HTTP client connects to Kafka (the size is "GET " read as an integer); the sidecar's
+#     access log identifies it by source.principal. Only `sluice check --complete` reports this,
+#     and only if the manifests include the clients.
 #   fix: |
-#     Add an AuthorizationPolicy that denies the ports to all but the service accounts that
-#     need them. `sluice companions` writes it as a trial that denies nobody: once Istio's log
-#     shows that nobody is missing, take its annotation istio.io/dry-run away.
-#   versions: All versions of Istio.
+#     Add an AuthorizationPolicy that restricts the ports to the service accounts that need
+#     them. `sluice companions` generates it in dry-run mode. Once Istio's log shows that no
+#     legitimate client would be denied, remove the annotation istio.io/dry-run.
+#   versions: All Istio versions.
 #   source: https://istio.io/latest/docs/tasks/security/authorization/authz-dry-run/
 findings contains {
 	"rule": "security/servers-open-to-mesh",
 	"fact": "lacks_client_policy",
-	"message": sprintf("every pod in the mesh can connect to %s: no AuthorizationPolicy says who may", [input.container]),
+	"message": sprintf("any pod in the mesh can connect to %s: no AuthorizationPolicy restricts access", [input.container]),
 	"fix": {"set": false},
 } if {
 	input.lacks_client_policy == true

@@ -8,9 +8,9 @@ open_servers(facts) := {finding |
 	finding.rule == "security/servers-open-to-mesh"
 }
 
-test_servers_without_a_policy_are_found if {
+test_servers_open_to_mesh_reports_missing_policy if {
 	some finding in open_servers({"lacks_client_policy": true})
 	contains(finding.message, "kafka")
 }
 
-test_servers_that_have_one_or_may_are_fine if count(open_servers({})) == 0
+test_servers_open_to_mesh_ignores_existing_or_unknown_policy if count(open_servers({})) == 0

@@ -1,10 +1,10 @@
 package sluice.security
 
 # METADATA
-# title: The pod can see into other processes on its node
+# title: The pod shares the node's PID or IPC namespace
 # description: |
-#   With hostPID or hostIPC a pod sees what else runs on its node, and can disturb it, also
-#   the istio-proxies of other pods with their keys.
+#   With hostPID or hostIPC, a pod can inspect and interfere with other processes on its node,
+#   including other pods' sidecars and their keys.
 # custom:
 #   rule: security/shared-host-namespace
 #   severity: warning
@@ -13,8 +13,8 @@ package sluice.security
 #     violates PodSecurity "baseline:latest": host namespaces (hostPID=true)
 #   signs:
 #     - 'violates PodSecurity ...host namespaces'
-#   cause: Kafka and ZooKeeper need neither.
-#   fix: Take hostPID and hostIPC out of the pod.
+#   cause: Kafka and ZooKeeper need neither setting.
+#   fix: Remove hostPID and hostIPC from the pod spec.
 #   versions: All versions.
 #   source: https://kubernetes.io/docs/concepts/security/pod-security-standards/
 findings contains {
@@ -29,7 +29,7 @@ findings contains {
 findings contains {
 	"rule": "security/shared-host-namespace",
 	"fact": "host_namespace",
-	"message": sprintf("%s lets this pod use the shared memory of its node", [input.host_namespace]),
+	"message": sprintf("%s lets this pod access the node's shared memory", [input.host_namespace]),
 	"fix": {"set": null},
 } if {
 	input.host_namespace == "hostIPC"

@@ -8,16 +8,16 @@ shared(facts) := {finding |
 	finding.rule == "security/shared-host-namespace"
 }
 
-test_the_processes_of_the_node_are_found if {
+test_shared_host_namespace_reports_host_pid if {
 	some finding in shared({"host_namespace": "hostPID"})
 	contains(finding.message, "processes")
 }
 
-test_the_memory_of_the_node_is_found if {
+test_shared_host_namespace_reports_host_ipc if {
 	some finding in shared({"host_namespace": "hostIPC"})
 	contains(finding.message, "memory")
 }
 
-test_neither_is_fine if {
+test_shared_host_namespace_ignores_neither if {
 	count(shared({})) == 0
 }

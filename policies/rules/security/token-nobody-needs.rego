@@ -1,10 +1,10 @@
 package sluice.security
 
 # METADATA
-# title: The pod gets a Kubernetes token that it does not need
+# title: The pod mounts a service account token that it does not need
 # description: |
-#   Kafka and ZooKeeper do not talk to the API server. With the token in
-#   /var/run/secrets/kubernetes.io/serviceaccount/token, whoever takes one of them over can.
+#   Kafka and ZooKeeper do not call the Kubernetes API. An attacker who compromises them can,
+#   using the token in /var/run/secrets/kubernetes.io/serviceaccount/token.
 # custom:
 #   rule: security/token-nobody-needs
 #   severity: info
@@ -14,17 +14,18 @@ package sluice.security
 #   signs:
 #     - 'Auto-mounting of Service Account tokens is not allowed'
 #   cause: |
-#     automountServiceAccountToken is true in the pod, whatever the service account says.
-#     istio-proxy has a token of its own. The line is that of a policy of Kyverno's, which
-#     refuses such pods. The rule is silent where another container, a config provider or the
-#     command line may use the token, and where nothing is written.
-#   fix: Set automountServiceAccountToken to false in the pod.
+#     The pod sets automountServiceAccountToken: true, which overrides the service account's
+#     setting. istio-proxy uses a separate token. The log line is from a Kyverno policy that
+#     rejects such pods. The rule does not apply if the field is unset, or if another container,
+#     a config provider or the command may use the token.
+#   fix: |
+#     Set automountServiceAccountToken: false in the pod spec.
 #   versions: All versions.
 #   source: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/#opt-out-of-api-credential-automounting
 findings contains {
 	"rule": "security/token-nobody-needs",
 	"fact": "token",
-	"message": sprintf("the pod asks for a Kubernetes token, which %s does not need", [input.container]),
+	"message": sprintf("the pod mounts a service account token, which %s does not need", [input.container]),
 	"fix": {"set": false},
 } if {
 	input.token == "asked-for"

@@ -8,15 +8,15 @@ token(facts) := {finding |
 	finding.rule == "security/token-nobody-needs"
 }
 
-test_a_token_for_nobody_is_found if {
+test_token_nobody_needs_reports_unused_token if {
 	count(token({"token": "asked-for"})) == 1
 }
 
-test_somebody_may_use_it if {
+test_token_nobody_needs_ignores_possibly_used_token if {
 	count(token({"token": "asked-for", "asks_api_server": true})) == 0
 }
 
-test_not_asking_is_fine if {
+test_token_nobody_needs_ignores_unset_field if {
 	count(token({})) == 0
 	count(token({"token": "default"})) == 0
 }

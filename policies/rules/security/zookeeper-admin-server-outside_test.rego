@@ -8,11 +8,11 @@ outside(facts) := {finding |
 	finding.rule == "security/zookeeper-admin-server-outside"
 }
 
-test_an_admin_server_outside_is_found if {
+test_zookeeper_admin_server_outside_reports_exposed_port if {
 	some finding in outside({"admin_server_way": "hostPort 8080"})
 	endswith(finding.message, "through hostPort 8080")
 }
 
-test_within_the_cluster_is_fine if {
+test_zookeeper_admin_server_outside_ignores_internal_port if {
 	count(outside({})) == 0
 }

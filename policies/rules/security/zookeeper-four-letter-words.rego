@@ -1,10 +1,10 @@
 package sluice.security
 
 # METADATA
-# title: ZooKeeper answers all four-letter words
+# title: ZooKeeper allows all four-letter commands
 # description: |
-#   Four-letter words need no password. conf and envi show the configuration, wchp and wchc
-#   can bring a server to a halt, and crst and srst reset its statistics.
+#   Four-letter commands are unauthenticated. conf and envi expose the config, wchp and wchc
+#   can overload a server, and crst and srst reset its statistics.
 # custom:
 #   rule: security/zookeeper-four-letter-words
 #   severity: warning
@@ -14,17 +14,17 @@ package sluice.security
 #   signs:
 #     - 'The list of enabled four letter word commands is : [[...dump'
 #   cause: |
-#     4lw.commands.whitelist=* allows all of them. Since 3.5.3 only srvr is allowed by
-#     default, because the others were used for attacks (CVE-2017-5637).
+#     4lw.commands.whitelist=* enables all of them. Since 3.5.3, only srvr is enabled by
+#     default, because the others were used in attacks (CVE-2017-5637).
 #   fix: |
-#     List only what your probes and exporters use, as in
+#     List only the commands that your probes and exporters use, as in
 #     4lw.commands.whitelist=srvr,ruok,mntr.
-#   versions: ZooKeeper since 3.4.10 and 3.5.3.
+#   versions: ZooKeeper 3.4.10, 3.5.3 and later.
 #   source: https://zookeeper.apache.org/doc/current/zookeeperAdmin.html#sc_4lw
 findings contains {
 	"rule": "security/zookeeper-four-letter-words",
 	"fact": "four_letter_words",
-	"message": sprintf("%s answers all four-letter words, to anybody", [input.container]),
+	"message": sprintf("%s allows all four-letter commands without authentication", [input.container]),
 } if {
 	input.four_letter_words == "*"
 }

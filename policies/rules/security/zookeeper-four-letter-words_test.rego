@@ -8,15 +8,15 @@ wordy(facts) := {finding |
 	finding.rule == "security/zookeeper-four-letter-words"
 }
 
-test_all_words_are_found if {
+test_zookeeper_four_letter_words_reports_wildcard if {
 	count(wordy({"four_letter_words": "*"})) == 1
 }
 
-test_a_list_is_fine if {
+test_zookeeper_four_letter_words_ignores_explicit_list if {
 	count(wordy({"four_letter_words": "srvr, ruok"})) == 0
 }
 
-test_so_are_the_defaults_and_what_is_not_known if {
+test_zookeeper_four_letter_words_ignores_default_or_unknown if {
 	count(wordy({})) == 0
 	count(wordy({"four_letter_words": "unknown"})) == 0
 }

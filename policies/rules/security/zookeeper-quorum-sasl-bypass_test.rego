@@ -8,11 +8,11 @@ bypassed(facts) := {finding |
 	finding.rule == "security/zookeeper-quorum-sasl-bypass"
 }
 
-test_versions_before_the_mend_are_found if {
+test_zookeeper_quorum_sasl_bypass_reports_affected_versions if {
 	some finding in bypassed({"quorum_sasl": true, "quorum_ignores_sasl": true, "zookeeper_version": "3.7.1"})
 	contains(finding.message, "ZooKeeper 3.7.1")
 }
 
-test_mended_versions_are_fine if count(bypassed({"quorum_sasl": true})) == 0
+test_zookeeper_quorum_sasl_bypass_ignores_fixed_versions if count(bypassed({"quorum_sasl": true})) == 0
 
-test_without_sasl_there_is_nothing_to_bypass if count(bypassed({"quorum_ignores_sasl": true})) == 0
+test_zookeeper_quorum_sasl_bypass_ignores_no_sasl if count(bypassed({"quorum_ignores_sasl": true})) == 0

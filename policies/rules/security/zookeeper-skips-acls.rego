@@ -3,8 +3,8 @@ package sluice.security
 # METADATA
 # title: ZooKeeper ignores its ACLs
 # description: |
-#   With skipACL=yes every client may read, change and delete everything in ZooKeeper, also
-#   what Kafka keeps there: topics, ACLs and users.
+#   With skipACL=yes, any client can read, modify and delete everything in ZooKeeper,
+#   including Kafka's topics, ACLs and users.
 # custom:
 #   rule: security/zookeeper-skips-acls
 #   severity: error
@@ -14,18 +14,18 @@ package sluice.security
 #   signs:
 #     - 'zookeeper.skipACL=="yes", ACL checks will be skipped'
 #   cause: |
-#     skipACL is a switch for repairs. It stands in zoo.cfg or among the options of Java.
-#     Pravega's operator writes it for every cluster, behind all that you can set.
+#     skipACL is meant for recovery, and is set in zoo.cfg or as a JVM option. Pravega's
+#     operator sets it for every cluster, after any user-supplied config.
 #   fix: |
-#     Take skipACL out. With Pravega's operator you cannot: add an AuthorizationPolicy that
-#     denies port 2181 to all but the service accounts that need ZooKeeper, the operator's
-#     among them, and then waive this.
-#   versions: All versions of ZooKeeper.
+#     Remove skipACL. That is not possible with Pravega's operator. There, add an
+#     AuthorizationPolicy that restricts port 2181 to the service accounts that need ZooKeeper,
+#     including the operator's, and then waive this finding.
+#   versions: All ZooKeeper versions.
 #   source: https://zookeeper.apache.org/doc/current/zookeeperAdmin.html#sc_authOptions
 findings contains {
 	"rule": "security/zookeeper-skips-acls",
 	"fact": "skips_acls",
-	"message": sprintf("%s ignores ZooKeeper's ACLs: every client may read, change and delete everything", [input.container]),
+	"message": sprintf("%s ignores ZooKeeper ACLs: any client can read, modify and delete all data", [input.container]),
 } if {
 	input.skips_acls == true
 	input.operator_skips_acls == false
@@ -35,7 +35,7 @@ findings contains {
 	"rule": "security/zookeeper-skips-acls",
 	"fact": "skips_acls",
 	"severity": "warning",
-	"message": "Pravega's operator turns ZooKeeper's ACLs off: every client that can connect may read, change and delete everything",
+	"message": "Pravega's operator disables ZooKeeper ACLs: any client that can connect can read, modify and delete all data",
 } if {
 	input.skips_acls == true
 	input.operator_skips_acls == true

@@ -8,17 +8,17 @@ skipping(facts) := {finding |
 	finding.rule == "security/zookeeper-skips-acls"
 }
 
-test_skipping_is_found if {
+test_zookeeper_skips_acls_reports_skip_acl if {
 	some finding in skipping({"skips_acls": true})
 	startswith(finding.message, "zookeeper")
 }
 
-test_what_an_operator_always_writes_is_a_warning if {
+test_zookeeper_skips_acls_warns_when_set_by_operator if {
 	some finding in skipping({"skips_acls": true, "operator_skips_acls": true})
 	finding.severity == "warning"
 }
 
-test_checking_is_fine if {
+test_zookeeper_skips_acls_ignores_enforced_acls if {
 	count(skipping({})) == 0
 	count(skipping({"operator_skips_acls": true})) == 0
 }

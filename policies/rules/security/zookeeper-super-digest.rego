@@ -1,10 +1,10 @@
 package sluice.security
 
 # METADATA
-# title: The hash of ZooKeeper's superuser password is readable
+# title: The manifest contains ZooKeeper's superuser password hash
 # description: |
-#   Whoever knows this password may do everything in ZooKeeper, whatever the ACLs say. The
-#   hash is a plain SHA-1, from which a short password is found in no time.
+#   The superuser password bypasses all ZooKeeper ACLs. The digest is a plain SHA-1 hash, so a
+#   short password is easy to recover.
 # custom:
 #   rule: security/zookeeper-super-digest
 #   severity: warning
@@ -15,17 +15,16 @@ package sluice.security
 #   signs:
 #     - 'zookeeper.DigestAuthenticationProvider.superDigest='
 #   cause: |
-#     The option stands in a variable or in the command line, where everybody reads it who may
-#     read the pod. It is meant for repairs.
-#   fix: |
-#     Take it out once the repair is done. If it has to stay, take the variable from a Secret.
-#   unwaivable: Many people can read this hash already. The password has to be changed, and that cannot wait.
-#   versions: All versions of ZooKeeper.
+#     The option is set in an environment variable or on the command line, where anyone who can
+#     read the pod can see it. It is meant for recovery.
+#   fix: Remove the option after the recovery. If it must stay, load the variable from a Secret.
+#   unwaivable: The hash is already exposed, so the password must be rotated immediately.
+#   versions: All ZooKeeper versions.
 #   source: https://zookeeper.apache.org/doc/current/zookeeperAdmin.html#sc_authOptions
 findings contains {
 	"rule": "security/zookeeper-super-digest",
 	"fact": "super_digest",
-	"message": sprintf("%s shows the hash of ZooKeeper's superuser password", [input.container]),
+	"message": sprintf("%s exposes the hash of ZooKeeper's superuser password", [input.container]),
 } if {
 	input.super_digest == true
 }

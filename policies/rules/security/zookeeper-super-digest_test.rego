@@ -8,10 +8,10 @@ digest(facts) := {finding |
 	finding.rule == "security/zookeeper-super-digest"
 }
 
-test_a_digest_is_found if {
+test_zookeeper_super_digest_reports_digest if {
 	count(digest({"super_digest": true})) == 1
 }
 
-test_none_is_fine if {
+test_zookeeper_super_digest_ignores_no_digest if {
 	count(digest({})) == 0
 }

@@ -1,10 +1,10 @@
 package sluice.versions
 
 # METADATA
-# title: A setting keeps brokers from moving to Kafka 4
+# title: A broker setting blocks the upgrade to Kafka 4
 # description: |
-#   Kafka 4 has no ZooKeeper. A cluster moves to KRaft first, for which its brokers have to
-#   speak the protocol of Kafka 3.4 or later with each other.
+#   Kafka 4 does not support ZooKeeper. The cluster must first migrate to KRaft, which
+#   requires inter-broker protocol version 3.4 or later.
 # custom:
 #   rule: versions/old-broker-protocol
 #   severity: info
@@ -14,21 +14,20 @@ package sluice.versions
 #   signs:
 #     - "Cannot enable ZooKeeper migration without setting 'inter.broker.protocol.version'"
 #   cause: |
-#     inter.broker.protocol.version is set for the time of an upgrade, and stays behind. With
-#     zookeeper.metadata.migration.enable the broker does not start, which is an error.
-#     log.message.format.version was set for consumers from before 0.11: if there are any,
-#     Kafka 4 refuses them.
+#     inter.broker.protocol.version is pinned during an upgrade and often left in place. With
+#     zookeeper.metadata.migration.enable, the broker then fails to start, which is an error.
+#     log.message.format.version was set for consumers older than 0.11, which Kafka 4 rejects.
 #   fix: |
-#     Once all brokers are of the new version, set inter.broker.protocol.version to it, or take
-#     it out, and restart them one after the other. There is no way back to an earlier
-#     version of Kafka then. Take log.message.format.version out when all consumers are newer.
+#     Once all brokers run the new version, update or remove inter.broker.protocol.version and
+#     do a rolling restart. You cannot downgrade Kafka after that. Remove
+#     log.message.format.version once all consumers are upgraded.
 #   versions: Kafka 3.4 to 3.9 with ZooKeeper.
 #   source: https://kafka.apache.org/39/documentation.html#kraft_zk_migration
 findings contains {
 	"rule": "versions/old-broker-protocol",
 	"fact": "old_protocol",
 	"severity": "error",
-	"message": sprintf("the broker does not start: it is to move to KRaft, and speaks the protocol of Kafka %s with the others", [input.old_protocol_version]),
+	"message": sprintf("the broker fails to start: KRaft migration is enabled, but inter.broker.protocol.version is %s", [input.old_protocol_version]),
 } if {
 	input.old_protocol == "start"
 }
@@ -36,7 +35,7 @@ findings contains {
 findings contains {
 	"rule": "versions/old-broker-protocol",
 	"fact": "old_protocol",
-	"message": sprintf("the cluster cannot move to KRaft, and so not to Kafka 4, while its brokers speak the protocol of Kafka %s with each other", [input.old_protocol_version]),
+	"message": sprintf("the cluster cannot migrate to KRaft or upgrade to Kafka 4 while inter.broker.protocol.version is %s", [input.old_protocol_version]),
 } if {
 	input.old_protocol == "migration"
 }
@@ -44,7 +43,7 @@ findings contains {
 findings contains {
 	"rule": "versions/old-broker-protocol",
 	"fact": "old_protocol",
-	"message": sprintf("messages in the format of Kafka %s are for clients that Kafka 4 refuses: see that there are none left", [input.old_protocol_version]),
+	"message": sprintf("message format %s is only needed for clients that Kafka 4 rejects; make sure that none remain", [input.old_protocol_version]),
 } if {
 	input.old_protocol == "clients"
 }

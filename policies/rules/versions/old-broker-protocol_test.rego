@@ -8,21 +8,21 @@ held_back(why) := {finding |
 	finding.rule == "versions/old-broker-protocol"
 }
 
-test_a_broker_that_cannot_migrate_does_not_start if {
+test_old_broker_protocol_is_error_during_migration if {
 	some finding in held_back("start")
 	finding.severity == "error"
 }
 
-test_an_old_protocol_is_in_the_way_of_kraft if {
+test_old_broker_protocol_reports_old_protocol if {
 	some finding in held_back("migration")
 	contains(finding.message, "KRaft")
 }
 
-test_an_old_format_is_for_old_clients if {
+test_old_broker_protocol_reports_old_message_format if {
 	some finding in held_back("clients")
-	contains(finding.message, "clients that Kafka 4 refuses")
+	contains(finding.message, "clients that Kafka 4 rejects")
 }
 
-test_todays_protocol_is_fine if {
+test_old_broker_protocol_ignores_current_protocol if {
 	count(held_back("")) == 0
 }

@@ -3,8 +3,8 @@ package sluice.versions
 # METADATA
 # title: A client is too old for Kafka 4
 # description: |
-#   The image has a Kafka client from before 2.1. Kafka 4 has dropped requests that such
-#   clients send.
+#   The image contains a Kafka client older than 2.1. Kafka 4 removed request versions that
+#   such clients use.
 # custom:
 #   rule: versions/refused-client
 #   severity: warning
@@ -13,20 +13,19 @@ package sluice.versions
 #     org.apache.kafka.common.errors.NetworkException: The server disconnected before a response was received.
 #     org.apache.kafka.common.errors.UnsupportedVersionException: Received request for api with key 0 (Produce) and unsupported version 2
 #   cause: |
-#     A client from before 0.11 writes and reads only by requests that are gone: a producer is
-#     cut off, and a consumer reads nothing, without a word in its log. One from before 2.1
-#     still writes and reads, but cannot ask for ACLs, for one, and nobody promises that the
-#     rest works: that is an info. Where documents show that the brokers are of Kafka 4
-#     already, a client that cannot write and read is an error.
-#   fix: |
-#     Update the client before the brokers. Kafka 2.1 and later work with both.
-#   versions: Clients before 2.1, with brokers of Kafka 4.0 and later.
+#     Clients before 0.11 can only produce and fetch with removed versions: producers are
+#     disconnected, and consumers silently receive nothing. This is an error if the manifests
+#     show that the brokers already run Kafka 4. Clients from 0.11 to 2.0 can still produce and
+#     fetch, but are unsupported and some requests fail, such as describing ACLs. For those, the
+#     severity is info.
+#   fix: Upgrade the client before the brokers. Clients from 2.1 on work with both broker versions.
+#   versions: Clients before 2.1, connecting to Kafka 4.0 or later.
 #   source: https://kafka.apache.org/40/getting-started/compatibility
 findings contains {
 	"rule": "versions/refused-client",
 	"fact": "client_version",
 	"severity": "error",
-	"message": sprintf("the brokers refuse %s, whose Kafka client is of version %s: they no longer know the requests by which it writes and reads", [input.container, input.client_version]),
+	"message": sprintf("the brokers reject %s, which uses Kafka client %s: they no longer support its produce and fetch requests", [input.container, input.client_version]),
 } if {
 	input.client_support == "refused"
 	input.dials_new_kafka == true
@@ -35,7 +34,7 @@ findings contains {
 findings contains {
 	"rule": "versions/refused-client",
 	"fact": "client_version",
-	"message": sprintf("Kafka 4 refuses %s, whose Kafka client is of version %s: update it before the brokers", [input.container, input.client_version]),
+	"message": sprintf("Kafka 4 rejects %s, which uses Kafka client %s; upgrade it before the brokers", [input.container, input.client_version]),
 } if {
 	input.client_support == "refused"
 	input.dials_new_kafka == false
@@ -45,7 +44,7 @@ findings contains {
 	"rule": "versions/refused-client",
 	"fact": "client_version",
 	"severity": "info",
-	"message": sprintf("Kafka 4 does not support %s, whose Kafka client is of version %s: some of its requests are gone", [input.container, input.client_version]),
+	"message": sprintf("Kafka 4 does not support %s, which uses Kafka client %s: some of its request versions were removed", [input.container, input.client_version]),
 } if {
 	input.client_support == "partial"
 }

@@ -8,21 +8,21 @@ refused(facts) := {finding |
 	finding.rule == "versions/refused-client"
 }
 
-test_a_client_that_the_next_kafka_refuses_is_found if {
+test_refused_client_warns_before_upgrade if {
 	some finding in refused({"client_support": "refused", "client_version": "0.10.2"})
 	not finding.severity
 }
 
-test_a_client_that_its_brokers_refuse_is_an_error if {
+test_refused_client_is_error_on_kafka_four if {
 	some finding in refused({"client_support": "refused", "client_version": "0.10.2", "dials_new_kafka": true})
 	finding.severity == "error"
 }
 
-test_a_client_without_support_is_an_info if {
+test_refused_client_is_info_for_partial_support if {
 	some finding in refused({"client_support": "partial", "client_version": "2.0", "dials_new_kafka": true})
 	finding.severity == "info"
 }
 
-test_other_clients_are_fine if {
+test_refused_client_ignores_other_clients if {
 	count(refused({})) == 0
 }
