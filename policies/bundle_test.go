@@ -15,9 +15,8 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// ownRule is a team's rule that uses a helper of its package, a library, data and the whole
-// object.
-const ownRule = `package acme
+// customRule uses a helper from its package, a library, data and input.object.
+const customRule = `package acme
 
 import data.lib
 
@@ -35,9 +34,9 @@ findings contains {
 }
 `
 
-func ownFiles() map[string]string {
+func customFiles() map[string]string {
 	return map[string]string{
-		"rules/owner.rego":      ownRule,
+		"rules/owner.rego":      customRule,
 		"rules/helper.rego":     "package acme\n\nowned if input.object.metadata.labels.owner in data.teams\n",
 		"lib.rego":              "package lib\n\ncalled(object) := object.metadata.name\n",
 		"data.json":             `{"teams": ["shop", "search"]}`,
@@ -86,8 +85,8 @@ func archiveOf(t *testing.T, files map[string]string) string {
 	return path
 }
 
-func TestATeamsRulesJudgeBesideOurs(t *testing.T) {
-	for name, path := range map[string]string{"a directory": directoryOf(t, ownFiles()), "a bundle": archiveOf(t, ownFiles())} {
+func TestCustomRulesRunWithBuiltInRules(t *testing.T) {
+	for name, path := range map[string]string{"a directory": directoryOf(t, customFiles()), "a bundle": archiveOf(t, customFiles())} {
 		t.Run(name, func(t *testing.T) {
 			loaded, err := Load(path)
 			if err != nil {
@@ -104,33 +103,33 @@ func TestATeamsRulesJudgeBesideOurs(t *testing.T) {
 				t.Errorf("got %+v", own)
 			}
 			if rule, ok := engine.Lookup("acme/owner"); !ok || rule.Title != "Brokers have an owner" {
-				t.Errorf("got the page %+v, %t", rule, ok)
+				t.Errorf("Lookup = %+v, %t", rule, ok)
 			}
 			engine.Use()
 			if _, ok := engine.Lookup("acme/owner"); ok {
-				t.Error("the rule is there although no bundle is in use")
+				t.Error("the rule is still found after its bundle was removed")
 			}
 		})
 	}
 }
 
-func TestBrokenBundlesSayWhatIsWrong(t *testing.T) {
+func TestLoadRejectsInvalidBundles(t *testing.T) {
 	tests := []struct{ name, from, to, mention string }{
-		{"no Rego", "findings contains {", "findings contains", "rego_parse_error"},
-		{"no such fact", `input.subject == "broker"`, `input.colour == "blue"`, `there is no fact called "colour"`},
-		{"no name", "rule: acme/owner", "rule: owner", `custom.rule is "owner": write group/kebab-name`},
-		{"a name of ours", "rule: acme/owner", "rule: mesh/host-port", "is a rule of Sluice"},
+		{"invalid Rego", "findings contains {", "findings contains", "rego_parse_error"},
+		{"unknown fact", `input.subject == "broker"`, `input.colour == "blue"`, `unknown fact "colour"`},
+		{"invalid ID", "rule: acme/owner", "rule: owner", `invalid custom.rule "owner": use the form group/kebab-name`},
+		{"built-in ID", "rule: acme/owner", "rule: mesh/host-port", "is a built-in rule"},
 		{"no subject", ", subjects: [broker]", "", "custom.subjects is missing"},
 		{"an unknown subject", "[broker]", "[registrar]", `"registrar"`},
 		{"an unknown severity", "severity: error", "severity: fatal", `unknown severity "fatal"`},
-		{"a misspelt key", "severity: error", "sevirity: error", "sevirity"},
-		{"the network", "not owned", `http.send({"method": "get", "url": "http://example.com"}).status_code == 200`, "http.send"},
-		{"a helper that is nowhere", "not owned", "not disowned", "disowned"},
+		{"misspelled key", "severity: error", "sevirity: error", "sevirity"},
+		{"network access", "not owned", `http.send({"method": "get", "url": "http://example.com"}).status_code == 200`, "http.send"},
+		{"undefined helper", "not owned", "not disowned", "disowned"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
-			files := ownFiles()
-			files["rules/owner.rego"] = strings.Replace(ownRule, test.from, test.to, 1)
+			files := customFiles()
+			files["rules/owner.rego"] = strings.Replace(customRule, test.from, test.to, 1)
 			if _, err := Load(directoryOf(t, files)); err == nil || !strings.Contains(err.Error(), test.mention) {
 				t.Errorf("got the error %v, which should mention %q", err, test.mention)
 			}
@@ -143,8 +142,8 @@ func TestBrokenBundlesSayWhatIsWrong(t *testing.T) {
 	}
 }
 
-func TestTestsOfATeamStartFromCleanFacts(t *testing.T) {
-	files := ownFiles()
+func TestCustomTestsCanUseCleanFacts(t *testing.T) {
+	files := customFiles()
 	files["rules/clean_test.rego"] = "package acme_test\n\nimport data.sluice.clean\nimport data.acme\n\ntest_clean if count(acme.findings) == 2 with input as clean.broker with data.teams as []\n"
 	report, err := Test(t.Context(), directoryOf(t, files))
 	if err != nil || report.Passed != 1 || len(report.Failed) != 1 || report.Failed[0].Name != "test_clean" || report.Coverage < 50 {
@@ -152,7 +151,7 @@ func TestTestsOfATeamStartFromCleanFacts(t *testing.T) {
 	}
 }
 
-func TestRuleThatTakesTooMuchMemoryIsStoppedAndRests(t *testing.T) {
+func TestRuleOverMemoryLimitIsStoppedAndPaused(t *testing.T) {
 	before := maxRuleMemory
 	maxRuleMemory = func() uint64 { return 16 << 20 }
 	t.Cleanup(func() { maxRuleMemory = before })
@@ -168,14 +167,14 @@ func TestRuleThatTakesTooMuchMemoryIsStoppedAndRests(t *testing.T) {
 	greedy.limit = time.Hour
 	for range 2 {
 		findings, err := engine.Judge(t.Context(), broker(t), factstest.Modern)
-		if len(findings) != 1 || err == nil || !strings.Contains(err.Error(), "rule mesh/rule-b: it took too much memory, and is not tried again for 1m0s") {
+		if len(findings) != 1 || err == nil || !strings.Contains(err.Error(), "rule mesh/rule-b: evaluation exceeded the memory limit; the rule is skipped for 1m0s") {
 			t.Errorf("got %+v, %v", findings, err)
 		}
-		// Now it rests, or this would find something.
+		// The rule is now paused, or this would produce a finding.
 		greedy.compile = func() (*program, error) { return query.rules[0].compile() }
 	}
 	greedy.paused.until.Store(0)
 	if findings, err := engine.Judge(t.Context(), broker(t), factstest.Modern); err != nil || len(findings) != 2 {
-		t.Errorf("after the rest: got %+v, %v", findings, err)
+		t.Errorf("after the pause: got %+v, %v", findings, err)
 	}
 }

@@ -18,8 +18,8 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// engineOf makes an engine of rules for brokers, of which only the code is given. The
-// first one is called mesh/rule-a; ID stands for that name.
+// engineOf builds an engine from the bodies of broker rules. The first is named mesh/rule-a, and
+// "ID" in a body is replaced with the rule's ID.
 func engineOf(t *testing.T, bodies ...string) *Engine {
 	t.Helper()
 	files := fstest.MapFS{}
@@ -30,15 +30,15 @@ func engineOf(t *testing.T, bodies ...string) *Engine {
 		files["rules/mesh/"+name+".rego"] = &fstest.MapFile{Data: []byte(text)}
 	}
 	return newEngine(func() (*ruleSet, error) {
-		rules, _, err := readBook(fs.FS(files))
+		rules, _, err := readRuleSet(fs.FS(files))
 		return rules, err
 	})
 }
 
 const (
-	// always finds something about every broker.
+	// always reports every broker.
 	always = `findings contains {"rule": "ID", "fact": "hold", "message": "found"} if input.subject == "broker"`
-	// endless does not end within the life of a test.
+	// endless runs longer than any test.
 	endless = `findings contains {"rule": "ID", "fact": "hold", "message": "found"} if {
 	some i in numbers.range(1, 100000)
 	some j in numbers.range(1, 100000)
@@ -52,7 +52,7 @@ func broker(t testing.TB) *workload.Workload {
 	return w
 }
 
-func TestFindingHasTheSeverityOfItsRuleUnlessItSaysOtherwise(t *testing.T) {
+func TestFindingSeverityDefaultsToRule(t *testing.T) {
 	engine := engineOf(t, always, strings.Replace(always, `"message"`, `"severity": "info", "message"`, 1))
 	findings, err := engine.Judge(t.Context(), broker(t), factstest.Modern)
 	if err != nil {
@@ -63,13 +63,13 @@ func TestFindingHasTheSeverityOfItsRuleUnlessItSaysOtherwise(t *testing.T) {
 	}
 }
 
-func TestRulesThatCannotBeAppliedAreNamed(t *testing.T) {
+func TestErrorsNameTheFailingRule(t *testing.T) {
 	tests := []struct{ name, rule, mention string }{
-		{"an unknown fact", `findings contains {"rule": "ID"} if input.colour == "blue"`, `rule mesh/rule-a: there is no fact called "colour"`},
+		{"an unknown fact", `findings contains {"rule": "ID"} if input.colour == "blue"`, `rule mesh/rule-a: unknown fact "colour"`},
 		{"a rule that does not compile", `findings contains {"rule": "ID"} if nothing.there == 1`, "rules/mesh/rule-a.rego"},
-		{"a rule that is no Rego", `findings contains`, "rules/mesh/rule-a.rego"},
-		{"a finding that is no object", `findings contains "text" if input.subject == "broker"`, `a finding is an object, not "text"`},
-		{"a finding about nothing", `findings contains {"rule": "ID", "fact": "colour"} if input.subject == "broker"`, "a fact that does not exist"},
+		{"invalid Rego", `findings contains`, "rules/mesh/rule-a.rego"},
+		{"finding is not an object", `findings contains "text" if input.subject == "broker"`, `a finding must be an object, got "text"`},
+		{"finding refers to an unknown fact", `findings contains {"rule": "ID", "fact": "colour"} if input.subject == "broker"`, "refers to an unknown fact"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -78,17 +78,17 @@ func TestRulesThatCannotBeAppliedAreNamed(t *testing.T) {
 				t.Errorf("got the error %v, which should mention %q and the container", err, test.mention)
 			}
 			if len(findings) > 0 {
-				t.Errorf("got findings, too: %+v", findings)
+				t.Errorf("got unexpected findings: %+v", findings)
 			}
 		})
 	}
 }
 
-func TestProcessThatCannotBeJudgedLeavesTheOthersTheirFindings(t *testing.T) {
+func TestFailingProcessKeepsOtherFindings(t *testing.T) {
 	w, _ := factstest.Recognised(t, factstest.PodOf("", `containers: [{name: odd, image: "apache/kafka:4.1.0"}, `+factstest.Kafka+`]`))
 	w.Processes[0].Role = "registrar"
 	findings, err := engineOf(t, always).Judge(t.Context(), w, factstest.Modern)
-	if err == nil || !strings.Contains(err.Error(), "for container odd were applied: there are no rules for the role \"registrar\"") {
+	if err == nil || !strings.Contains(err.Error(), "for container odd could not be evaluated: no rules exist for the subject \"registrar\"") {
 		t.Errorf("got the error %v", err)
 	}
 	if len(findings) != 1 {
@@ -96,7 +96,7 @@ func TestProcessThatCannotBeJudgedLeavesTheOthersTheirFindings(t *testing.T) {
 	}
 }
 
-func TestRuleThatCannotBeAppliedLeavesTheOthersTheirFindings(t *testing.T) {
+func TestFailingRuleKeepsOtherFindings(t *testing.T) {
 	const unknown = `findings contains {"rule": "ID"} if input.colour == "blue"`
 	const broken = `findings contains {"rule": "ID"} if nothing.there == 1`
 	engine := engineOf(t, unknown, always, endless, always, broken)
@@ -109,29 +109,29 @@ func TestRuleThatCannotBeAppliedLeavesTheOthersTheirFindings(t *testing.T) {
 	if len(findings) != 2 || findings[0].Rule != "mesh/rule-b" || findings[1].Rule != "mesh/rule-d" {
 		t.Errorf("got the findings %+v", findings)
 	}
-	for _, name := range []string{"rule mesh/rule-a: there is no fact", "rule mesh/rule-c: it does not end", "rule mesh/rule-e: "} {
+	for _, name := range []string{"rule mesh/rule-a: unknown fact", "rule mesh/rule-c: evaluation timed out", "rule mesh/rule-e: "} {
 		if err == nil || !strings.Contains(err.Error(), name) {
 			t.Errorf("got the error %v, which should mention %q", err, name)
 		}
 	}
 }
 
-func TestEvaluationEndsWithItsContext(t *testing.T) {
+func TestEvaluationStopsOnCancel(t *testing.T) {
 	ctx, cancel := context.WithCancelCause(t.Context())
-	gone := errors.New("the client has gone")
+	gone := errors.New("the client disconnected")
 	cancel(gone)
 	if _, err := engineOf(t, endless).Judge(ctx, broker(t), factstest.Modern); !errors.Is(err, gone) {
 		t.Errorf("got the error %v", err)
 	}
 }
 
-func TestEvaluationEndsAtItsLimit(t *testing.T) {
+func TestEvaluationTimesOut(t *testing.T) {
 	query, err := engineOf(t, endless).queries[facts.Subject(catalogue.Broker)]()
 	if err != nil {
 		t.Fatal(err)
 	}
 	query.rules[0].limit = time.Millisecond
-	if _, err := query.evaluate(t.Context(), observe(t.Context(), broker(t), factstest.Modern, nil)[0]); err == nil || !strings.Contains(err.Error(), "does not end") {
+	if _, err := query.evaluate(t.Context(), observe(t.Context(), broker(t), factstest.Modern, nil)[0]); err == nil || !strings.Contains(err.Error(), "timed out") {
 		t.Errorf("got the error %v", err)
 	}
 }
@@ -164,7 +164,7 @@ func TestLookupFindsEachRule(t *testing.T) {
 		}
 	}
 	if _, ok := Lookup("mesh/no-such-rule"); ok {
-		t.Error("there is a rule that does not exist")
+		t.Error("Lookup found a rule that does not exist")
 	}
 }
 
@@ -191,7 +191,7 @@ func BenchmarkJudge(b *testing.B) {
 
 func BenchmarkPrepare(b *testing.B) {
 	for b.Loop() {
-		rules, _, err := readBook(ruleFiles)
+		rules, _, err := readRuleSet(ruleFiles)
 		if err != nil {
 			b.Fatal(err)
 		}

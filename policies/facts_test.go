@@ -8,7 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-func TestFactsKeepToTheirDefinitions(t *testing.T) {
+func TestFactsMatchDefinitions(t *testing.T) {
 	manifests := map[string]string{
 		"broker":    factstest.PodOf(factstest.Held, "containers: ["+factstest.Kafka+"]"),
 		"bare":      "apiVersion: v1\nkind: Pod\nspec: {containers: [" + factstest.Kafka + "]}",
@@ -29,7 +29,7 @@ func TestFactsKeepToTheirDefinitions(t *testing.T) {
 		doc := factstest.Read(t, object)
 		sheets := ObjectFacts(t.Context(), doc.Root, "kafka", surroundings.None{})
 		if len(sheets) == 0 {
-			t.Errorf("%s: nothing is known of it", name)
+			t.Errorf("%s: no facts", name)
 		}
 		for _, sheet := range sheets {
 			factstest.KeepsToDefinitions(t, classes, name, sheet, doc)
@@ -37,19 +37,19 @@ func TestFactsKeepToTheirDefinitions(t *testing.T) {
 	}
 }
 
-func TestDefinitionsAreUniqueAndSayWhatTheyMean(t *testing.T) {
+func TestDefinitionsAreUniqueAndDocumented(t *testing.T) {
 	subjects := make(map[facts.Subject]bool)
 	for _, class := range Classes() {
 		for _, subject := range class.Subjects {
 			if subjects[subject] || class.Meaning == "" {
-				t.Errorf("%s is there twice, or means nothing", subject)
+				t.Errorf("%s is duplicated or undocumented", subject)
 			}
 			subjects[subject] = true
 		}
 		seen := make(map[string]bool)
 		for _, definition := range class.Definitions() {
 			if seen[definition.Name] || definition.Meaning == "" {
-				t.Errorf("%s of %s is there twice, or means nothing", definition.Name, class.Subjects)
+				t.Errorf("%s in %s is duplicated or undocumented", definition.Name, class.Subjects)
 			}
 			seen[definition.Name] = true
 		}

@@ -31,9 +31,9 @@ func (q *query) guardsOf(rule outline) (guards []guard) {
 }
 
 // passes reports whether all comparisons hold for a subject.
-func (g guard) passes(seen *factValues) bool {
+func (g guard) passes(values *factValues) bool {
 	for i := range g {
-		if c := &g[i]; (seen.value(c.fact) == c.value) != c.equal {
+		if c := &g[i]; (values.value(c.fact) == c.value) != c.equal {
 			return false
 		}
 	}

@@ -7,12 +7,12 @@ import (
 	"github.com/sluice-dev/sluice/facts/factstest"
 )
 
-// TestGuardsLetThroughWhatTheRuleMayFind compares guards with what the rules say.
-func TestGuardsLetThroughWhatTheRuleMayFind(t *testing.T) {
+// TestGuardsAgreeWithRules checks that a guard never skips a rule that would report a finding.
+func TestGuardsAgreeWithRules(t *testing.T) {
 	const rule = `findings contains {"rule": "ID", "fact": "hold", "message": "found"} if {
 	BODY
 }`
-	// The broker is called kafka, in a mesh, not held back, and has no quorum.
+	// The broker is named kafka, is in the mesh, does not wait for its sidecar and has no quorum.
 	tests := []struct {
 		body             string
 		evaluated, found bool
@@ -60,7 +60,7 @@ func TestGuardsLetThroughWhatTheRuleMayFind(t *testing.T) {
 	}
 }
 
-func TestAnElseIsEvaluatedWhereTheBodyDoesNotHold(t *testing.T) {
+func TestGuardsDoNotSkipElse(t *testing.T) {
 	engine := engineOf(t, `findings contains {"rule": "ID", "fact": "hold", "message": said} if {
 	input.subject == "broker"
 	said := word

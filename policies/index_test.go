@@ -13,11 +13,11 @@ import (
 	"github.com/open-policy-agent/opa/v1/ast"
 )
 
-var update = flag.Bool("update", false, "write index.json anew")
+var update = flag.Bool("update", false, "regenerate index.json")
 
-// The index says of each rule what its file does.
-func TestTheIndexIsThatOfTheRules(t *testing.T) {
-	read, _, err := readBook(ruleFiles)
+// index.json must match the rule files.
+func TestTheIndexIsUpToDate(t *testing.T) {
+	read, _, err := readRuleSet(ruleFiles)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -41,8 +41,8 @@ func TestTheIndexIsThatOfTheRules(t *testing.T) {
 	}
 }
 
-// readBook reads rules/GROUP/NAME.rego; their tests stay aside.
-func readBook(files fs.FS) (*ruleSet, []*ast.Module, error) {
+// readRuleSet parses rules/GROUP/NAME.rego, skipping test files.
+func readRuleSet(files fs.FS) (*ruleSet, []*ast.Module, error) {
 	names, err := fs.Glob(files, "rules/*/*.rego")
 	if err != nil {
 		return nil, nil, err

@@ -17,8 +17,8 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-func TestRulesKeepTheFormat(t *testing.T) {
-	read, modules, err := readBook(ruleFiles)
+func TestRulesPassLint(t *testing.T) {
+	read, modules, err := readRuleSet(ruleFiles)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,17 +39,17 @@ func TestRulesAreSortedAndUnique(t *testing.T) {
 	}
 	for i := 1; i < len(rules); i++ {
 		if rules[i-1].ID == rules[i].ID {
-			t.Errorf("two rules are called %s", rules[i].ID)
+			t.Errorf("duplicate rule %s", rules[i].ID)
 		}
 	}
 }
 
-// lint says what is wrong with a rule, for its author.
+// lint returns a rule's violations of the conventions in rules/README.md.
 func lint(rule Rule, module *ast.Module) []string {
 	l := linter{rule: rule, name: module.Package.Location.File}
 	l.metadata()
 	if want := "data.sluice." + rule.Group; module.Package.Path.String() != want {
-		l.complain(module.Package.Location, "the package must be %s, after the directory", strings.TrimPrefix(want, "data."))
+		l.complain(module.Package.Location, "the package must be %s, to match the directory", strings.TrimPrefix(want, "data."))
 	}
 	for _, rule := range module.Rules {
 		l.finding(rule)
@@ -73,7 +73,7 @@ var kebabPath = regexp.MustCompile(`^[a-z]+/[a-z]+(-[a-z]+)*$`)
 func (l *linter) metadata() {
 	top := &ast.Location{File: l.name, Row: 1}
 	if want := strings.TrimSuffix(strings.TrimPrefix(l.name, "rules/"), ".rego"); l.rule.ID != want {
-		l.complain(top, "custom.rule is %q, but the file says %q", l.rule.ID, want)
+		l.complain(top, "custom.rule is %q, but the file name implies %q", l.rule.ID, want)
 	}
 	if !kebabPath.MatchString(l.rule.ID) {
 		l.complain(top, "%q is not group/kebab-name", l.rule.ID)
@@ -92,57 +92,58 @@ func (l *linter) metadata() {
 		}
 	}
 	if strings.HasSuffix(l.rule.Title, ".") {
-		l.complain(top, "the title ends in a full stop")
+		l.complain(top, "the title ends with a period")
 	}
 	if _, err := verdict.ParseSeverity(string(l.rule.Severity)); err != nil {
 		l.complain(top, "custom.severity: %v", err)
 	}
 	if since := l.rule.Since; since != "" && !released(since) {
-		l.complain(top, "custom.since is %q: it is a minor version behind the first one, 0.1, up to %s", since, Release)
+		l.complain(top, "custom.since is %q: it must be a minor version after 0.1, up to %s", since, Release)
 	}
 	if len(l.rule.Subjects) == 0 {
 		l.complain(top, "custom.subjects is missing")
 	}
 	for _, subject := range l.rule.Subjects {
 		if !slices.Contains(Subjects(), subject) {
-			l.complain(top, "custom.subjects: there are no rules for %q", subject)
+			l.complain(top, "custom.subjects: unknown subject %q", subject)
 		}
 	}
 	if source, err := url.Parse(l.rule.Source); err != nil || source.Scheme != "https" {
-		l.complain(top, "custom.source must be an https address")
+		l.complain(top, "custom.source must be an https URL")
 	}
 }
 
-// released reports whether a minor version, as in 0.2, came after the first one.
+// released reports whether a minor version, such as 0.2, is after the first release and not after
+// the current one.
 func released(version string) bool {
 	v, err := semver.ParseMajorMinor(version)
 	return err == nil && v.GreaterThan(semver.MustParseMajorMinor("0.1")) && !v.GreaterThan(semver.MustParseMajorMinor(Release))
 }
 
-// pattern is what a sign stands for.
+// pattern compiles a sign to a regular expression.
 func pattern(sign string) *regexp.Regexp {
 	return regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(sign), `\.\.\.`, ".*"))
 }
 
-// finding checks the head, which must be a literal: what a function builds costs
-// more than twice as much when it fires.
+// finding checks the rule head. It must be a literal, because building it with a function more than
+// doubles the cost of a finding.
 func (l *linter) finding(rule *ast.Rule) {
 	if rule.Head.Name != "findings" || rule.Head.Key == nil {
-		l.complain(rule.Location, "a file has only rules of the form `findings contains {...} if {...}`: all rules of a role share one package")
+		l.complain(rule.Location, "a file must only have rules of the form `findings contains {...} if {...}`: all rules of a role share one package")
 		return
 	}
 	object, ok := rule.Head.Key.Value.(ast.Object)
 	if !ok {
-		l.complain(rule.Location, "what findings contains must be an object literal")
+		l.complain(rule.Location, "a finding must be an object literal")
 		return
 	}
 	for _, key := range object.Keys() {
 		if !slices.Contains([]string{"rule", "fact", "message", "advice", "severity", "fix"}, textOf(key)) {
-			l.complain(rule.Location, "a finding has no %v", key)
+			l.complain(rule.Location, "unknown key %v in a finding", key)
 		}
 	}
 	if id := textOf(object.Get(ast.StringTerm("rule"))); id != l.rule.ID {
-		l.complain(rule.Location, "the finding's rule is %q, but the metadata says %q", id, l.rule.ID)
+		l.complain(rule.Location, "the finding's rule is %q, but the metadata has %q", id, l.rule.ID)
 	}
 	if !l.known(textOf(object.Get(ast.StringTerm("fact")))) {
 		l.complain(rule.Location, "the finding's fact must be the name of a fact")
@@ -154,15 +155,15 @@ func (l *linter) finding(rule *ast.Rule) {
 	if term := object.Get(ast.StringTerm("severity")); term != nil {
 		severity, err := verdict.ParseSeverity(textOf(term))
 		if err != nil || severity == l.rule.Severity {
-			l.complain(rule.Location, "the finding's severity is %v: give one that differs from the rule's, or none", term)
+			l.complain(rule.Location, "the finding's severity is %v: omit it unless it differs from the rule's", term)
 		}
 	}
 	if fact, value := compared(rule.Body[0]); fact == "" || value == nil || !isEquality(rule.Body[0]) {
-		l.complain(rule.Body[0].Location, "the first expression must be `input.FACT == CONSTANT`, so that OPA's index can pass over the rule")
+		l.complain(rule.Body[0].Location, "the first expression must be `input.FACT == CONSTANT`, so that OPA's index can skip the rule")
 	}
 }
 
-// fix checks what is known of a fix before the rule finds anything.
+// fix statically checks a finding's fix.
 func (l *linter) fix(rule *ast.Rule, raw *ast.Term) {
 	if raw == nil {
 		return
@@ -174,12 +175,12 @@ func (l *linter) fix(rule *ast.Rule, raw *ast.Term) {
 	}
 	for _, key := range object.Keys() {
 		if !slices.Contains([]string{"fact", "set", "add", "remove"}, textOf(key)) {
-			l.complain(rule.Location, "a fix has no %v", key)
+			l.complain(rule.Location, "unknown key %v in a fix", key)
 		}
 	}
 	set, listed := object.Get(ast.StringTerm("set")), object.Get(ast.StringTerm("add")) != nil || object.Get(ast.StringTerm("remove")) != nil
 	if (set != nil) == listed {
-		l.complain(rule.Location, "a fix says either set, or add and remove")
+		l.complain(rule.Location, "a fix must have either set, or add and/or remove")
 	}
 	if fact := object.Get(ast.StringTerm("fact")); fact != nil && !l.known(textOf(fact)) {
 		l.complain(rule.Location, "the fix's fact must be the name of a fact")
@@ -202,8 +203,7 @@ func (l *linter) row(fact string) (*facts.Row, bool) {
 	return classOf(l.rule.Subjects[0]).Row(fact)
 }
 
-// comparisons checks that facts exist, and that what they are compared with can be
-// their value.
+// comparisons checks that facts exist and are compared with values that they can have.
 func (l *linter) comparisons(rule *ast.Rule) {
 	ast.WalkRefs(rule, func(ref ast.Ref) bool {
 		if !ref[0].Equal(ast.InputRootDocument) {
@@ -212,7 +212,7 @@ func (l *linter) comparisons(rule *ast.Rule) {
 		if len(ref) != 2 {
 			l.complain(rule.Location, "%v: facts are scalars, written as input.FACT", ref)
 		} else if !l.known(textOf(ref[1])) {
-			l.complain(rule.Location, "there is no fact called %v", ref[1])
+			l.complain(rule.Location, "unknown fact %v", ref[1])
 		}
 		return false
 	})
@@ -225,7 +225,7 @@ func (l *linter) comparisons(rule *ast.Rule) {
 		if kind := facts.Kind(ast.ValueName(value)); kind != row.Kind {
 			l.complain(expr.Location, "the fact %s is a %s, and can never be %v", fact, row.Kind, value)
 		} else if row.Values != nil && !slices.Contains(row.Values, textOf(ast.NewTerm(value))) {
-			l.complain(expr.Location, "the fact %s can never be %v, but one of %q", fact, value, row.Values)
+			l.complain(expr.Location, "the fact %s can never be %v; valid values are %q", fact, value, row.Values)
 		}
 		return false
 	})
@@ -235,8 +235,8 @@ func isEquality(expr *ast.Expr) bool {
 	return !expr.Negated && expr.Operator().Equal(ast.Equal.Ref())
 }
 
-// TestLintFindsWhatBreaksTheFormat changes one thing of a good rule at a time.
-func TestLintFindsWhatBreaksTheFormat(t *testing.T) {
+// TestLintReportsViolations breaks one thing in a valid rule at a time.
+func TestLintReportsViolations(t *testing.T) {
 	const good = `package sluice.mesh
 
 # METADATA
@@ -260,41 +260,41 @@ findings contains {"rule": "mesh/some-rule", "fact": "hold", "message": "text"} 
 		{"nothing", "", "", ""},
 		{"another package", "package sluice.mesh", "package sluice.other", "the package must be sluice.mesh"},
 		{"another id", "rule: mesh/some-rule", "rule: mesh/rule", `custom.rule is "mesh/rule"`},
-		{"a sign of nothing", "#   cause: why\n", "#   signs: [a line ... book]\n#   cause: why\n", `no line of the symptom has "a line ... book"`},
+		{"sign not in the symptom", "#   cause: why\n", "#   signs: [a line ... book]\n#   cause: why\n", `no line of the symptom has "a line ... book"`},
 		{"no cause", "#   cause: why\n", "", "custom.cause is missing"},
-		{"a sentence for a title", "title: A title", "title: A title.", "full stop"},
+		{"title ends with a period", "title: A title", "title: A title.", "ends with a period"},
 		{"an unknown severity", "severity: error", "severity: fatal", `unknown severity "fatal"`},
 		{"an unknown subject", "[broker]", "[registrar]", `"registrar"`},
 		{"no subject", "[broker]", "[]", "custom.subjects is missing"},
-		{"a plain source", "https://", "http://", "https address"},
+		{"source without https", "https://", "http://", "https URL"},
 		{"a helper", "findings contains {", "helper contains {", "findings contains"},
 		{"no literal", `{"rule": "mesh/some-rule", "fact": "hold", "message": "text"}`, `sprintf("%s", ["x"])`, "object literal"},
-		{"an unknown key", `"message"`, `"text": "", "message"`, `a finding has no "text"`},
+		{"an unknown key", `"message"`, `"text": "", "message"`, `unknown key "text" in a finding`},
 		{"another rule's finding", `{"rule": "mesh/some-rule"`, `{"rule": "mesh/other"`, `the finding's rule is "mesh/other"`},
 		{"an unknown fact in the finding", `"fact": "hold"`, `"fact": "held"`, "must be the name of a fact"},
 		{"no message", `, "message": "text"`, "", "no message"},
 		{"a fix", `"message": "text"`, `"message": "text", "fix": {"fact": "service_links", "set": true}`, ""},
-		{"a fix that is none", `"message": "text"`, `"message": "text", "fix": "true"`, "a fix must be an object literal"},
-		{"a fix with an unknown verb", `"message": "text"`, `"message": "text", "fix": {"delete": true}`, `a fix has no "delete"`},
-		{"a fix that does two things", `"message": "text"`, `"message": "text", "fix": {"set": 1, "add": 2}`, "either set, or add and remove"},
+		{"fix is not an object", `"message": "text"`, `"message": "text", "fix": "true"`, "a fix must be an object literal"},
+		{"a fix with an unknown verb", `"message": "text"`, `"message": "text", "fix": {"delete": true}`, `unknown key "delete" in a fix`},
+		{"fix with set and add", `"message": "text"`, `"message": "text", "fix": {"set": 1, "add": 2}`, "either set, or add and/or remove"},
 		{"a fix of an unknown fact", `"message": "text"`, `"message": "text", "fix": {"fact": "links", "set": 1}`, "the fix's fact"},
-		{"the rule's own severity", `"message": "text"`, `"message": "text", "severity": "error"`, "differs from the rule's"},
+		{"redundant severity", `"message": "text"`, `"message": "text", "severity": "error"`, "differs from the rule's"},
 		{"a comparison that is not indexed", "input.hold == false", "not input.hold", "the first expression must be"},
 		{"an inequality first", "input.hold == false", "input.hold != true", "the first expression must be"},
 		{"two facts compared", "input.hold == false", "input.hold == input.service_links", "the first expression must be"},
-		{"an unknown fact", `input.in_mesh != "no"`, `input.in_messh != "no"`, `no fact called "in_messh"`},
-		{"a fact's part", `input.in_mesh != "no"`, `input.in_mesh.x != "no"`, "facts are scalars"},
+		{"an unknown fact", `input.in_mesh != "no"`, `input.in_messh != "no"`, `unknown fact "in_messh"`},
+		{"nested fact reference", `input.in_mesh != "no"`, `input.in_mesh.x != "no"`, "facts are scalars"},
 		{"an impossible value", `input.in_mesh != "no"`, `input.in_mesh != "nope"`, `can never be "nope"`},
-		{"a release that is none", "#   cause: why\n", "#   since: v0.2\n#   cause: why\n", `custom.since is "v0.2"`},
+		{"malformed release", "#   cause: why\n", "#   since: v0.2\n#   cause: why\n", `custom.since is "v0.2"`},
 		{"the first release", "#   cause: why\n", "#   since: \"0.1\"\n#   cause: why\n", `custom.since is "0.1"`},
-		{"a release to come", "#   cause: why\n", "#   since: \"999.1\"\n#   cause: why\n", `custom.since is "999.1"`},
+		{"future release", "#   cause: why\n", "#   since: \"999.1\"\n#   cause: why\n", `custom.since is "999.1"`},
 		{"an impossible type", "input.hold == false", `input.hold == "false"`, "is a boolean"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			text := strings.Replace(good, test.from, test.to, 1)
 			if test.from != "" && text == good {
-				t.Fatal("the case changes nothing")
+				t.Fatal("the test case changes nothing")
 			}
 			rule, module, err := readRule(path.Join("rules", "mesh", "some-rule.rego"), []byte(text))
 			if err != nil {
@@ -302,13 +302,13 @@ findings contains {"rule": "mesh/some-rule", "fact": "hold", "message": "text"} 
 			}
 			complaints := strings.Join(lint(rule, module), "\n")
 			if !strings.Contains(complaints, test.complaint) || test.complaint == "" && complaints != "" {
-				t.Errorf("got %q, want something on %q", complaints, test.complaint)
+				t.Errorf("got %q, want it to contain %q", complaints, test.complaint)
 			}
 		})
 	}
 }
 
-func TestExampleForAuthorsKeepsTheFormat(t *testing.T) {
+func TestReadmeExamplePassesLint(t *testing.T) {
 	text, err := os.ReadFile("rules/README.md")
 	if err != nil {
 		t.Fatal(err)
@@ -327,7 +327,7 @@ func TestExampleForAuthorsKeepsTheFormat(t *testing.T) {
 	}
 }
 
-func TestMetadataThatCannotBeReadIsAnError(t *testing.T) {
+func TestInvalidMetadataIsRejected(t *testing.T) {
 	tests := []struct{ name, text, mention string }{
 		{"none", "package sluice.mesh\n", "METADATA"},
 		{"a key that does not exist", "package sluice.mesh\n\n# METADATA\n# custom: {sevirity: error}\nfindings contains 1 if true\n", "sevirity"},

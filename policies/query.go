@@ -182,8 +182,8 @@ func factsOf(module *ast.Module) []string {
 // evaluate returns the findings for a subject. If some rules fail, it returns an error that names
 // each of them, along with the findings of the others.
 func (q *query) evaluate(ctx context.Context, s facts.Instance) (findings []Finding, err error) {
-	seen := q.acquire(s)
-	defer q.release(seen)
+	values := q.acquire(s)
+	defer q.release(values)
 	described := facts.IsDescribed(s)
 	var failed []error
 	for i := range q.rules {
@@ -191,10 +191,10 @@ func (q *query) evaluate(ctx context.Context, s facts.Instance) (findings []Find
 		if described && !rule.resources {
 			continue
 		}
-		if !slices.ContainsFunc(rule.guards, func(g guard) bool { return g.passes(seen) }) {
+		if !slices.ContainsFunc(rule.guards, func(g guard) bool { return g.passes(values) }) {
 			continue
 		}
-		found, err := q.apply(ctx, rule, seen)
+		found, err := q.apply(ctx, rule, values)
 		switch {
 		case ctx.Err() != nil:
 			return findings, context.Cause(ctx)
@@ -208,7 +208,7 @@ func (q *query) evaluate(ctx context.Context, s facts.Instance) (findings []Find
 }
 
 // apply evaluates one rule unless it is paused.
-func (q *query) apply(ctx context.Context, rule *boundRule, seen *factValues) ([]Finding, error) {
+func (q *query) apply(ctx context.Context, rule *boundRule, values *factValues) ([]Finding, error) {
 	if why := rule.paused.active(); why != nil {
 		return nil, why
 	}
@@ -216,10 +216,10 @@ func (q *query) apply(ctx context.Context, rule *boundRule, seen *factValues) ([
 	if err != nil {
 		return nil, err
 	}
-	findings, err := q.run(ctx, rule, program, seen)
+	findings, err := q.run(ctx, rule, program, values)
 	if errors.Is(err, errMemory) {
 		// Retry once, because another goroutine may have caused the heap growth.
-		findings, err = q.run(ctx, rule, program, seen)
+		findings, err = q.run(ctx, rule, program, values)
 	}
 	if errors.Is(err, errMemory) || errors.Is(err, errTime) {
 		return nil, rule.paused.begin(err)
@@ -227,31 +227,31 @@ func (q *query) apply(ctx context.Context, rule *boundRule, seen *factValues) ([
 	return findings, err
 }
 
-func (q *query) run(ctx context.Context, rule *boundRule, program *program, seen *factValues) ([]Finding, error) {
+func (q *query) run(ctx context.Context, rule *boundRule, program *program, values *factValues) ([]Finding, error) {
 	if rule.cache == nil {
-		found, err := q.eval(ctx, rule, program, seen)
-		return q.findings(rule, seen, found, err)
+		found, err := q.eval(ctx, rule, program, values)
+		return q.findings(rule, values, found, err)
 	}
-	facts := seen.cacheKey(rule)
+	facts := values.cacheKey(rule)
 	found, known := rule.cache.get(facts)
 	if known {
-		return q.findings(rule, seen, found, nil)
+		return q.findings(rule, values, found, nil)
 	}
-	found, err := q.eval(ctx, rule, program, seen)
+	found, err := q.eval(ctx, rule, program, values)
 	if err == nil {
 		rule.cache.put(facts, found)
 	}
-	return q.findings(rule, seen, found, err)
+	return q.findings(rule, values, found, err)
 }
 
 // findings converts a rule's results to findings.
-func (q *query) findings(rule *boundRule, seen *factValues, raw []*ast.Term, failed error) ([]Finding, error) {
+func (q *query) findings(rule *boundRule, values *factValues, raw []*ast.Term, failed error) ([]Finding, error) {
 	if failed != nil {
 		return nil, failed
 	}
 	var findings []Finding
 	for _, one := range raw {
-		finding, err := q.finding(&rule.Rule, seen.subject, one)
+		finding, err := q.finding(&rule.Rule, values.subject, one)
 		if err != nil {
 			return nil, err
 		}
@@ -261,9 +261,9 @@ func (q *query) findings(rule *boundRule, seen *factValues, raw []*ast.Term, fai
 }
 
 // eval runs a rule in OPA and returns its results.
-func (q *query) eval(ctx context.Context, rule *boundRule, program *program, seen *factValues) (raw []*ast.Term, err error) {
+func (q *query) eval(ctx context.Context, rule *boundRule, program *program, values *factValues) (raw []*ast.Term, err error) {
 	cancel := topdown.NewCancel()
-	input := seen.input(rule)
+	input := values.input(rule)
 	watch := newWatchdog(cancel, rule.limit)
 	if ctx.Done() != nil {
 		defer context.AfterFunc(ctx, cancel.Cancel)()

@@ -14,8 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/factstest"
 )
 
-// TestRegoTests runs the tests beside the rules, and demands that they reach every line of
-// the rules.
+// TestRegoTests runs the rules' Rego tests and requires full line coverage.
 func TestRegoTests(t *testing.T) {
 	report, err := Test(t.Context(), "rules")
 	if err != nil {
@@ -28,7 +27,7 @@ func TestRegoTests(t *testing.T) {
 		t.Errorf("%s: %s", failed.At, failed.Said)
 	}
 	for _, line := range report.Uncovered {
-		t.Errorf("%s: no test reaches this line", line)
+		t.Errorf("%s: line is not covered by a test", line)
 	}
 }
 
@@ -53,9 +52,9 @@ func TestRegoIsFormatted(t *testing.T) {
 	}
 }
 
-// TestCleanFactsAreAllFacts keeps the facts that the Rego tests start from in step
-// with the tables: a comparison with a fact that is missing there is never true.
-func TestCleanFactsAreAllFacts(t *testing.T) {
+// TestCleanFactsMatchTables keeps clean_test.rego in sync with the fact tables, because a
+// comparison with a missing fact is never true.
+func TestCleanFactsMatchTables(t *testing.T) {
 	results, err := rego.New(rego.Query("data.sluice.clean"), rego.Load([]string{"rules"}, nil)).Eval(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -66,7 +65,7 @@ func TestCleanFactsAreAllFacts(t *testing.T) {
 		subject, _ := clean["subject"].(string)
 		class := classOf(facts.Subject(subject))
 		if class == nil {
-			continue // a part of others
+			continue // a fragment that other subjects include
 		}
 		seen[class] = true
 		for _, definition := range class.Definitions() {
@@ -79,12 +78,12 @@ func TestCleanFactsAreAllFacts(t *testing.T) {
 			delete(clean, definition.Name)
 		}
 		for fact := range clean {
-			t.Errorf("%s: there is no fact called %s", name, fact)
+			t.Errorf("%s: unknown fact %s", name, fact)
 		}
 	}
 	for i := range classes {
 		if class := &classes[i]; !seen[class] {
-			t.Errorf("there are no facts of %s", class.Subjects)
+			t.Errorf("no clean facts for %s", class.Subjects)
 		}
 	}
 }

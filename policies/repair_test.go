@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-func TestTheFixIsTheCompanionAndNothingWhereNoneIsMissing(t *testing.T) {
+func TestFixWritesOnlyMissingCompanions(t *testing.T) {
 	w, doc := factstest.Recognised(t, factstest.QuorumOf(factstest.Kafka))
 	missing := facts.Companion{Reason: verdict.CompanionBudget, Object: verdict.Object{Kind: "PodDisruptionBudget", Name: "kafka"}, Text: "kind: PodDisruptionBudget\n"}
 	engine := engineOf(t, strings.Replace(always, `"message"`, `"fix": {"fact": "lacks_disruption_budget", "set": false}, "message"`, 1))
@@ -25,11 +25,11 @@ func TestTheFixIsTheCompanionAndNothingWhereNoneIsMissing(t *testing.T) {
 	}
 	findings, err = engine.Judge(t.Context(), w, factstest.Described(t, factstest.Surrounded))
 	if err != nil || len(findings) != 1 || findings[0].Repair != nil {
-		t.Errorf("%v, %v: there is nothing to fix", findings, err)
+		t.Errorf("got %v, %v, want no fix", findings, err)
 	}
 }
 
-func TestARuleJudgesResourcesWhereTheseTellAllThatItAsksFor(t *testing.T) {
+func TestRulesCheckResourcesOnlyWithAvailableFacts(t *testing.T) {
 	rules, err := builtIn()
 	if err != nil {
 		t.Fatal(err)
@@ -40,10 +40,10 @@ func TestARuleJudgesResourcesWhereTheseTellAllThatItAsksFor(t *testing.T) {
 			judging++
 		}
 		if rule.resources && slices.Contains([]string{"mesh/app-before-proxy", "quorum/disruption-budget", "quorum/not-spread"}, rule.ID) {
-			t.Errorf("%s judges what the operator adds by itself", rule.ID)
+			t.Errorf("%s checks resources for something that the operator adds", rule.ID)
 		}
 	}
 	if judging < 15 {
-		t.Errorf("only %d rules judge resources", judging)
+		t.Errorf("only %d rules check resources", judging)
 	}
 }

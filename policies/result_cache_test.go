@@ -6,8 +6,8 @@ import (
 	"github.com/open-policy-agent/opa/v1/ast"
 )
 
-// A rule is asked once about the same facts, and again about others.
-func TestEqualFactsAreAskedForOnce(t *testing.T) {
+// A rule is evaluated once per distinct set of facts.
+func TestResultCache(t *testing.T) {
 	one := &resultCache{}
 	a := &factValues{values: []any{"kafka", true, 1}}
 	b := &factValues{values: []any{"kafka", true, 1}}
@@ -15,15 +15,15 @@ func TestEqualFactsAreAskedForOnce(t *testing.T) {
 	rule := &boundRule{facts: []int{0, 1, 2}}
 	one.put(a.cacheKey(rule), []*ast.Term{ast.StringTerm("found")})
 	if found, known := one.get(b.cacheKey(rule)); !known || len(found) != 1 {
-		t.Errorf("equal facts are answered by %v", found)
+		t.Errorf("cached result for equal facts is %v", found)
 	}
 	if _, known := one.get(c.cacheKey(rule)); known {
-		t.Error("other facts have the answer of these")
+		t.Error("got a cached result for different facts")
 	}
 	for i := range 2 * maxCachedResults {
 		one.put([]byte{byte(i), byte(i >> 8)}, nil)
 	}
 	if len(one.entries) > maxCachedResults {
-		t.Errorf("%d answers are kept", len(one.entries))
+		t.Errorf("the cache has %d entries", len(one.entries))
 	}
 }

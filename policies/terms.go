@@ -36,19 +36,19 @@ type factValues struct {
 // acquire returns a factValues for s. They are pooled, because each has a slot for every fact and
 // most slots stay unused.
 func (q *query) acquire(s facts.Instance) *factValues {
-	seen, ok := q.pool.Get().(*factValues)
+	values, ok := q.pool.Get().(*factValues)
 	if !ok {
-		seen = &factValues{query: q, values: make([]any, len(q.facts))}
+		values = &factValues{query: q, values: make([]any, len(q.facts))}
 	}
-	seen.subject = s
-	return seen
+	values.subject = s
+	return values
 }
 
 // release returns values to the pool.
-func (q *query) release(seen *factValues) {
-	clear(seen.values)
-	seen.subject, seen.whole = nil, nil
-	q.pool.Put(seen)
+func (q *query) release(values *factValues) {
+	clear(values.values)
+	values.subject, values.whole = nil, nil
+	q.pool.Put(values)
 }
 
 func (o *factValues) value(i int) any {

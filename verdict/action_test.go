@@ -6,7 +6,7 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-func TestAnActionIsLimitedToTheLessStrictOne(t *testing.T) {
+func TestActionOrdering(t *testing.T) {
 	strict := verdict.Actions()
 	for i, a := range strict {
 		for j, b := range strict {
@@ -20,17 +20,17 @@ func TestAnActionIsLimitedToTheLessStrictOne(t *testing.T) {
 	}
 }
 
-func TestAFindingCountsIfItIsRefusedOrUrgent(t *testing.T) {
+func TestFindingCounts(t *testing.T) {
 	for _, test := range []struct {
 		name    string
 		finding verdict.Finding
 		counts  bool
 	}{
-		{"urgent enough", verdict.Finding{Severity: verdict.Error, Asked: verdict.ActionWarn, Action: verdict.ActionWarn}, true},
-		{"not urgent", verdict.Finding{Severity: verdict.Warning, Asked: verdict.ActionWarn, Action: verdict.ActionWarn}, false},
-		{"not urgent, but refused", verdict.Finding{Severity: verdict.Warning, Asked: verdict.ActionDeny, Action: verdict.ActionDeny}, true},
-		{"urgent, of a rule that is recorded", verdict.Finding{Severity: verdict.Error, Asked: verdict.ActionAudit, Action: verdict.ActionAudit}, false},
-		{"urgent, of a pod that a controller made", verdict.Finding{Severity: verdict.Error, Asked: verdict.ActionWarn, Action: verdict.ActionAudit}, true},
+		{"at the threshold", verdict.Finding{Severity: verdict.Error, Asked: verdict.ActionWarn, Action: verdict.ActionWarn}, true},
+		{"below the threshold", verdict.Finding{Severity: verdict.Warning, Asked: verdict.ActionWarn, Action: verdict.ActionWarn}, false},
+		{"below the threshold but denied", verdict.Finding{Severity: verdict.Warning, Asked: verdict.ActionDeny, Action: verdict.ActionDeny}, true},
+		{"audit-only rule", verdict.Finding{Severity: verdict.Error, Asked: verdict.ActionAudit, Action: verdict.ActionAudit}, false},
+		{"pod created by a controller", verdict.Finding{Severity: verdict.Error, Asked: verdict.ActionWarn, Action: verdict.ActionAudit}, true},
 	} {
 		if test.finding.Counts(verdict.Error) != test.counts {
 			t.Errorf("%s: %v", test.name, !test.counts)

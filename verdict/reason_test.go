@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestReasonsAreSortedUniqueAndWhole(t *testing.T) {
+func TestReasonsAreSortedUniqueAndComplete(t *testing.T) {
 	code := regexp.MustCompile(`^[a-z]+(-[a-z]+)*/[a-z]+(-[a-z]+)*$`)
 	all := Reasons()
 	if !slices.IsSortedFunc(all, func(a, b Reason) int { return strings.Compare(string(a.Code), string(b.Code)) }) {
@@ -16,7 +16,7 @@ func TestReasonsAreSortedUniqueAndWhole(t *testing.T) {
 	seen := map[Code]bool{}
 	for _, reason := range all {
 		if seen[reason.Code] {
-			t.Errorf("%s stands in the table twice", reason.Code)
+			t.Errorf("duplicate code %s", reason.Code)
 		}
 		seen[reason.Code] = true
 		if !code.MatchString(string(reason.Code)) {
@@ -26,11 +26,11 @@ func TestReasonsAreSortedUniqueAndWhole(t *testing.T) {
 			t.Errorf("%s has the outcome %q", reason.Code, reason.Outcome)
 		}
 		if reason.Title == "" || strings.HasSuffix(reason.Title, ".") {
-			t.Errorf("%s: the title %q must be a line without a full stop", reason.Code, reason.Title)
+			t.Errorf("%s: the title %q must be non-empty and have no trailing period", reason.Code, reason.Title)
 		}
 		for _, text := range []string{reason.Why, reason.Do} {
 			if !strings.HasSuffix(text, ".") {
-				t.Errorf("%s: %q must end with a full stop", reason.Code, text)
+				t.Errorf("%s: %q must end with a period", reason.Code, text)
 			}
 		}
 	}
@@ -63,7 +63,7 @@ func TestSeveritiesAreOrdered(t *testing.T) {
 	}
 }
 
-func TestObjectReadsLikeKubectl(t *testing.T) {
+func TestObjectString(t *testing.T) {
 	for want, object := range map[string]Object{
 		"Pod kafka/broker-0":    {Kind: "Pod", Namespace: "kafka", Name: "broker-0"},
 		"StatefulSet zookeeper": {Kind: "StatefulSet", Name: "zookeeper"},

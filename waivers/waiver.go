@@ -163,9 +163,9 @@ func readOne(item *yaml.Node, inSettings bool, known func(rule string) bool) (w 
 
 // truncate shortens user input for use in error messages.
 func truncate(text string) string {
-	const most = 64
-	if len(text) <= most {
+	const maxLen = 64
+	if len(text) <= maxLen {
 		return text
 	}
-	return strings.ToValidUTF8(text[:most], "") + "..."
+	return strings.ToValidUTF8(text[:maxLen], "") + "..."
 }

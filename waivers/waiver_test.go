@@ -9,7 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/waivers"
 )
 
-const whole = `- rule: mesh/host-port
+const valid = `- rule: mesh/host-port
   container: kafka
   reason: the old clients, until they have moved
   expires: 2027-01-31
@@ -17,8 +17,8 @@ const whole = `- rule: mesh/host-port
 
 func known(rule string) bool { return rule == "mesh/host-port" }
 
-func TestAWholeWaiverIsRead(t *testing.T) {
-	for _, text := range []string{whole, `[{"rule": "mesh/host-port", "container": "kafka", "reason": "the old clients, until they have moved", "expires": "2027-01-31"}]`} {
+func TestParseValidWaiver(t *testing.T) {
+	for _, text := range []string{valid, `[{"rule": "mesh/host-port", "container": "kafka", "reason": "the old clients, until they have moved", "expires": "2027-01-31"}]`} {
 		read, errs := waivers.Parse(text, known)
 		want := waivers.Waiver{Rule: "mesh/host-port", Container: "kafka", Reason: "the old clients, until they have moved", Expires: "2027-01-31"}
 		if len(errs) > 0 || len(read) != 1 || read[0] != want {
@@ -27,31 +27,31 @@ func TestAWholeWaiverIsRead(t *testing.T) {
 	}
 }
 
-func TestWhatIsNotWholeIsNoWaiver(t *testing.T) {
+func TestParseRejectsInvalidWaivers(t *testing.T) {
 	for _, test := range []struct{ name, from, to, want string }{
-		{"no reason", "  reason: the old clients, until they have moved\n", "", "1:3: reason is missing: a waiver says which rule, why, and until when"},
-		{"an empty reason", "the old clients, until they have moved", "' '", "3:11: reason needs a text"},
-		{"no end", "  expires: 2027-01-31\n", "", "1:3: expires is missing"},
-		{"a day that does not exist", "2027-01-31", "2027-02-31", `4:12: "2027-02-31" is no day: write it as 2027-01-31`},
-		{"a period", "2027-01-31", "90d", `4:12: "90d" is no day`},
-		{"no rule", "rule: mesh/host-port", "rules: mesh/host-port", `1:3: unknown key "rules": a waiver has rule, container, reason and expires`},
-		{"an unknown rule", "host-port", "host-prot", `1:9: there is no rule called "mesh/host-prot"`},
-		{"a group", "mesh/host-port", "mesh", `1:9: there is no rule called "mesh"; groups cannot be waived`},
-		{"a key twice", "  reason", "  rule: mesh/host-port\n  reason", "3:3: rule stands here a second time"},
-		{"a namespace, in an object", "container: kafka", "namespace: kafka", `2:3: unknown key "namespace"`},
-		{"no list", "- rule", "  rule", "1:3: it is a list"},
-		{"a list of texts", whole, "[mesh/host-port]", "1:2: a waiver is a mapping of rule,"},
-		{"a null", "container: kafka", "container:", "2:13: container needs a text"},
-		{"no YAML", whole, "[", "1:"},
-		{"nothing", whole, "", "1:1: it is a list"},
-		{"two documents", whole, whole + "---\n" + whole, "1:1: it is a list"},
-		{"an alias that grows", whole, "- &a [*a]\n", "1:"},
-		{"a long reason", "the old clients", strings.Repeat("x", waivers.MaxReason), "the reason may have 500 bytes at most"},
-		{"too many", whole, strings.Repeat(whole, waivers.MaxCount+1), "1:1: 65 waivers are too many: there may be 64"},
-		{"a huge text", whole, strings.Repeat("#", 1<<20), "1:1: it may have 32768 bytes at most"},
+		{"no reason", "  reason: the old clients, until they have moved\n", "", "1:3: reason is missing: a waiver requires rule, reason and expires"},
+		{"an empty reason", "the old clients, until they have moved", "' '", "3:11: reason must be a non-empty string"},
+		{"no expiry date", "  expires: 2027-01-31\n", "", "1:3: expires is missing"},
+		{"invalid date", "2027-01-31", "2027-02-31", `4:12: invalid date "2027-02-31": use YYYY-MM-DD, such as 2027-01-31`},
+		{"duration instead of a date", "2027-01-31", "90d", `4:12: invalid date "90d"`},
+		{"no rule", "rule: mesh/host-port", "rules: mesh/host-port", `1:3: unknown key "rules": valid keys are rule, container, reason and expires`},
+		{"an unknown rule", "host-port", "host-prot", `1:9: unknown rule "mesh/host-prot"`},
+		{"a group", "mesh/host-port", "mesh", `1:9: unknown rule "mesh"; rule groups cannot be waived`},
+		{"duplicate key", "  reason", "  rule: mesh/host-port\n  reason", "3:3: duplicate key rule"},
+		{"namespace in an annotation", "container: kafka", "namespace: kafka", `2:3: unknown key "namespace"`},
+		{"not a list", "- rule", "  rule", "1:3: expected a list"},
+		{"list of strings", valid, "[mesh/host-port]", "1:2: a waiver must be a mapping with the keys rule,"},
+		{"a null", "container: kafka", "container:", "2:13: container must be a non-empty string"},
+		{"invalid YAML", valid, "[", "1:"},
+		{"empty", valid, "", "1:1: expected a list"},
+		{"two documents", valid, valid + "---\n" + valid, "1:1: expected a list"},
+		{"recursive alias", valid, "- &a [*a]\n", "1:"},
+		{"a long reason", "the old clients", strings.Repeat("x", waivers.MaxReason), "the reason must not exceed 500 bytes"},
+		{"too many", valid, strings.Repeat(valid, waivers.MaxCount+1), "1:1: too many waivers: found 65, the maximum is 64"},
+		{"oversized annotation", valid, strings.Repeat("#", 1<<20), "1:1: the annotation must not exceed 32768 bytes"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			read, errs := waivers.Parse(strings.Replace(whole, test.from, test.to, 1), known)
+			read, errs := waivers.Parse(strings.Replace(valid, test.from, test.to, 1), known)
 			if len(read) > 0 || len(errs) == 0 {
 				t.Fatalf("read as %+v", read)
 			}
@@ -62,14 +62,14 @@ func TestWhatIsNotWholeIsNoWaiver(t *testing.T) {
 	}
 }
 
-func TestOneMistakeLeavesTheOtherWaivers(t *testing.T) {
-	read, errs := waivers.Parse(whole+"- rule: mesh/host-port\n", known)
+func TestParseKeepsValidEntries(t *testing.T) {
+	read, errs := waivers.Parse(valid+"- rule: mesh/host-port\n", known)
 	if len(read) != 1 || len(errs) != 2 {
 		t.Errorf("%+v, %v", read, errs)
 	}
 }
 
-func TestTheLastDayCounts(t *testing.T) {
+func TestExpiryIncludesLastDay(t *testing.T) {
 	w := waivers.Waiver{Expires: "2027-01-31"}
 	for at, expired := range map[string]bool{
 		"2027-01-01T00:00:00Z": false, "2027-01-31T23:59:59Z": false, "2027-02-01T00:00:00Z": true,
@@ -84,12 +84,12 @@ func TestTheLastDayCounts(t *testing.T) {
 		}
 	}
 	if !new(waivers.Waiver).Expired(time.Time{}) {
-		t.Error("a waiver without an end holds")
+		t.Error("a waiver without an expiry date is not expired")
 	}
 }
 
 func FuzzParse(f *testing.F) {
-	f.Add(whole)
+	f.Add(valid)
 	f.Add("[{rule: mesh/host-port, reason: x, expires: 2027-01-31}]")
 	f.Add("- &a {rule: *a}")
 	f.Fuzz(func(t *testing.T, text string) {

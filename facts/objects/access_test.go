@@ -9,7 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-func TestWaysIntoPods(t *testing.T) {
+func TestPodAccess(t *testing.T) {
 	const (
 		role    = "apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: r, namespace: kafka}\nrules: [{apiGroups: [%], resources: ["
 		binding = "apiVersion: rbac.authorization.k8s.io/v1\nkind: RoleBinding\nmetadata: {name: b, namespace: kafka}\nroleRef: "
@@ -20,20 +20,20 @@ func TestWaysIntoPods(t *testing.T) {
 		{"exec over a WebSocket", core + "pods/exec], verbs: [get]}]", "pods/exec"},
 		{"attach", core + "pods/attach], verbs: ['*']}]", "pods/attach"},
 		{"an ephemeral container", core + "pods/ephemeralcontainers], verbs: [patch]}]", "pods/ephemeralcontainers"},
-		{"everything of pods", core + "pods/*], verbs: [update]}]", "pods/ephemeralcontainers"},
+		{"all pod subresources", core + "pods/*], verbs: [update]}]", "pods/ephemeralcontainers"},
 		{"everything", core + "'*'], verbs: [create]}]", "pods/exec"},
-		{"a look", core + "pods, pods/log], verbs: [get, list, watch]}]", ""},
-		{"a look at ephemeral containers", core + "pods/ephemeralcontainers], verbs: [get]}]", ""},
-		{"of another group", role[:len(role)-len("%], resources: [")] + "apps], resources: [pods/exec], verbs: [create]}]", ""},
+		{"read-only access", core + "pods, pods/log], verbs: [get, list, watch]}]", ""},
+		{"read-only access to ephemeral containers", core + "pods/ephemeralcontainers], verbs: [get]}]", ""},
+		{"another API group", role[:len(role)-len("%], resources: [")] + "apps], resources: [pods/exec], verbs: [create]}]", ""},
 		{"the role edit", binding + "{kind: ClusterRole, name: edit}", "ClusterRole edit"},
 		{"the role view", binding + "{kind: ClusterRole, name: view}", ""},
-		{"a Role that is called so", binding + "{kind: Role, name: edit}", ""},
+		{"Role named like a ClusterRole", binding + "{kind: Role, name: edit}", ""},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			facts := accessFacts(t, test.manifest, surroundings.None{})
 			if facts["way"] != test.way || facts["enters_pods"] != (test.way != "") || facts["pods_are_trusted"] != "unknown" {
-				t.Errorf("the facts are %v, want the way %q", facts, test.way)
+				t.Errorf("got %v, want way %q", facts, test.way)
 			}
 		})
 	}
@@ -56,7 +56,7 @@ func accessFacts(t *testing.T, manifest string, state surroundings.Surroundings)
 	return facts
 }
 
-func TestGatewaysAreKnownByTheirNames(t *testing.T) {
+func TestGatewayNames(t *testing.T) {
 	for id, gateway := range map[string]bool{
 		"istio-system/sa/istio-ingressgateway":                 true,
 		"istio-system/sa/istio-ingressgateway-service-account": true,
@@ -69,7 +69,7 @@ func TestGatewaysAreKnownByTheirNames(t *testing.T) {
 		"istio-system/sa/prometheus":                           false,
 	} {
 		if mesh.IsGateway("User:spiffe://cluster.local/ns/"+id) != gateway {
-			t.Errorf("that %s is a gateway: %t", id, !gateway)
+			t.Errorf("IsGateway(%s) = %t", id, !gateway)
 		}
 	}
 }

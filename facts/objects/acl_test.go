@@ -12,7 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// aclsOf writes what is known of the ACLs of an object, a line each.
+// aclsIn describes an object's ACLs, one per line.
 func aclsIn(t *testing.T, manifest string, state surroundings.Surroundings) []string {
 	t.Helper()
 	doc := factstest.Read(t, manifest)
@@ -28,7 +28,7 @@ func aclsIn(t *testing.T, manifest string, state surroundings.Surroundings) []st
 	return all
 }
 
-func TestACLsOfStrimzisUsers(t *testing.T) {
+func TestStrimziUserACLs(t *testing.T) {
 	const user = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaUser\nmetadata: {name: alice, namespace: kafka}\nspec: {authentication: {type: %s}, authorization: {type: simple, acls: [%s]}}\n"
 	tests := []struct {
 		name, authentication, acls string
@@ -38,28 +38,28 @@ func TestACLsOfStrimzisUsers(t *testing.T) {
 			"allow User:CN=alice named Read topic:literal:t(narrow) from *", "allow User:CN=alice named Describe topic:literal:t(narrow) from *"}},
 		{"with SCRAM", "scram-sha-512", "{type: deny, resource: {type: group, name: g, patternType: prefix}, operation: All, host: 10.0.0.1}",
 			[]string{"deny User:alice named All group:prefixed:g(broad) from 10.0.0.1"}},
-		{"on all", "tls", `{resource: {type: transactionalId, name: "*"}, operation: Write}, {resource: {type: topic, patternType: prefix}, operation: Write}`, []string{
+		{"all resources", "tls", `{resource: {type: transactionalId, name: "*"}, operation: Write}, {resource: {type: topic, patternType: prefix}, operation: Write}`, []string{
 			"allow User:CN=alice named Write transactional-id:literal:*(all) from *", "allow User:CN=alice named Write topic:prefixed:(all) from *"}},
 		{"on the cluster", "tls", "{resource: {type: cluster}, operations: [AlterConfigs, Unheard]}", []string{
 			"allow User:CN=alice named AlterConfigs cluster:literal:kafka-cluster(narrow) from *", "allow User:CN=alice named Unheard cluster:literal:kafka-cluster(narrow) from *"}},
-		{"on what nobody knows", "tls", "{resource: {type: galaxy}, operation: Read}", []string{"allow User:CN=alice named Read other:literal:(narrow) from *"}},
+		{"unknown resource type", "tls", "{resource: {type: galaxy}, operation: Read}", []string{"allow User:CN=alice named Read other:literal:(narrow) from *"}},
 		{"without an operation", "tls", "{resource: {type: topic, name: t}}", nil},
 		{"a deny", "tls", "{resource: {type: topic, name: t}, operation: Read}, {type: deny, resource: {type: topic, name: '*'}, operation: All}", []string{
 			"allow User:CN=alice named Read topic:literal:t(narrow) from * void by deny", "deny User:CN=alice named All topic:literal:*(all) from *"}},
 		{"a deny of something else", "tls", "{resource: {type: topic, name: t}, operation: Read}, {type: deny, resource: {type: topic, name: u}, operation: Read}, {type: deny, resource: {type: topic, name: t}, operation: Write}, {type: deny, resource: {type: topic, name: t}, operation: Read, host: 10.0.0.1}", []string{
 			"allow User:CN=alice named Read topic:literal:t(narrow) from *", "deny User:CN=alice named Read topic:literal:u(narrow) from *",
 			"deny User:CN=alice named Write topic:literal:t(narrow) from *", "deny User:CN=alice named Read topic:literal:t(narrow) from 10.0.0.1"}},
-		{"the same twice", "tls", "{resource: {type: topic, name: t}, operation: Read}, {resource: {type: topic, name: t}, operation: Read}", []string{
+		{"duplicate", "tls", "{resource: {type: topic, name: t}, operation: Read}, {resource: {type: topic, name: t}, operation: Read}", []string{
 			"allow User:CN=alice named Read topic:literal:t(narrow) from *", "allow User:CN=alice named Read topic:literal:t(narrow) from * void by allow"}},
-		{"a prefix of another", "tls", "{resource: {type: topic, name: abcd, patternType: prefix}, operation: Read}, {resource: {type: topic, name: abc, patternType: prefix}, operation: Read}, {resource: {type: topic, name: abc}, operation: Read}", []string{
+		{"covered by a prefix", "tls", "{resource: {type: topic, name: abcd, patternType: prefix}, operation: Read}, {resource: {type: topic, name: abc, patternType: prefix}, operation: Read}, {resource: {type: topic, name: abc}, operation: Read}", []string{
 			"allow User:CN=alice named Read topic:prefixed:abcd(narrow) from * void by allow", "allow User:CN=alice named Read topic:prefixed:abc(narrow) from *",
 			"allow User:CN=alice named Read topic:literal:abc(narrow) from * void by allow"}},
-		{"everything is not within a prefix", "tls", "{resource: {type: topic, name: '*'}, operation: Read}, {resource: {type: topic, name: '*', patternType: prefix}, operation: Read}", []string{
+		{"wildcard is not covered by a prefix", "tls", "{resource: {type: topic, name: '*'}, operation: Read}, {resource: {type: topic, name: '*', patternType: prefix}, operation: Read}", []string{
 			"allow User:CN=alice named Read topic:literal:*(all) from *", "allow User:CN=alice named Read topic:prefixed:*(broad) from *"}},
-		{"what a broader one implies", "tls", "{resource: {type: topic, name: '*'}, operation: Read}, {resource: {type: topic, name: t}, operations: [Describe, Write]}", []string{
+		{"implied by a broader ACL", "tls", "{resource: {type: topic, name: '*'}, operation: Read}, {resource: {type: topic, name: t}, operations: [Describe, Write]}", []string{
 			"allow User:CN=alice named Read topic:literal:*(all) from *", "allow User:CN=alice named Describe topic:literal:t(narrow) from * void by allow",
 			"allow User:CN=alice named Write topic:literal:t(narrow) from *"}},
-		{"what the same one implies", "tls", "{resource: {type: topic, name: t}, operations: [Read, Describe]}", []string{
+		{"implied by the same ACL", "tls", "{resource: {type: topic, name: t}, operations: [Read, Describe]}", []string{
 			"allow User:CN=alice named Read topic:literal:t(narrow) from *", "allow User:CN=alice named Describe topic:literal:t(narrow) from *"}},
 	}
 	for _, test := range tests {
@@ -71,19 +71,19 @@ func TestACLsOfStrimzisUsers(t *testing.T) {
 	}
 }
 
-func TestACLsOfCommands(t *testing.T) {
+func TestCommandACLs(t *testing.T) {
 	const job = "apiVersion: batch/v1\nkind: Job\nmetadata: {name: j, namespace: kafka}\nspec: {template: {spec: {containers: [{name: a, image: x, command: [sh, -c, %q]}]}}}\n"
 	tests := []struct {
 		name, script string
 		want         []string
 	}{
-		{"a right", "kafka-acls.sh --bootstrap-server k:9092 --add --allow-principal User:a --operation Read --topic t",
+		{"one permission", "kafka-acls.sh --bootstrap-server k:9092 --add --allow-principal User:a --operation Read --topic t",
 			[]string{"allow User:a named Read topic:literal:t(narrow) from *"}},
 		{"with equals signs", "/opt/kafka/bin/kafka-acls --add --allow-principal=User:a --operation=describe_configs --topic='*'",
 			[]string{"allow User:a named DescribeConfigs topic:literal:*(all) from *"}},
 		{"all operations by default", "kafka-acls.sh --add --deny-principal User:a --deny-host 10.0.0.1 --cluster",
 			[]string{"deny User:a named All cluster:literal:kafka-cluster(narrow) from 10.0.0.1"}},
-		{"everybody, on a prefix", "kafka-acls.sh --add --allow-principal 'User:*' --operation Write --topic t --resource-pattern-type prefixed",
+		{"all principals on a prefix", "kafka-acls.sh --add --allow-principal 'User:*' --operation Write --topic t --resource-pattern-type prefixed",
 			[]string{"allow User:* everyone Write topic:prefixed:t(broad) from *"}},
 		{"a producer", "kafka-acls.sh --add --allow-principal User:ANONYMOUS --producer --topic t --transactional-id i --idempotent", []string{
 			"allow User:ANONYMOUS anonymous Write topic:literal:t(narrow) from *", "allow User:ANONYMOUS anonymous Describe topic:literal:t(narrow) from *",
@@ -94,16 +94,16 @@ func TestACLsOfCommands(t *testing.T) {
 		{"two users and two resources", "kafka-acls.sh --add --allow-principal User:a --allow-principal User:b --operation Read --topic t --delegation-token d", []string{
 			"allow User:a named Read topic:literal:t(narrow) from *", "allow User:a named Read other:literal:d(narrow) from *",
 			"allow User:b named Read topic:literal:t(narrow) from *", "allow User:b named Read other:literal:d(narrow) from *"}},
-		{"what cannot be known", "kafka-acls.sh --add --allow-principal User:$USER --operation Read --topic $TOPIC",
+		{"unresolved variables", "kafka-acls.sh --add --allow-principal User:$USER --operation Read --topic $TOPIC",
 			[]string{"allow User:$USER unknown Read topic:literal:$TOPIC(unknown) from *"}},
 		{"a filter", "kafka-acls.sh --add --allow-principal User:a --operation Read --topic t --resource-pattern-type match",
 			[]string{"allow User:a named Read topic:filter:t(narrow) from *"}},
-		{"a deny for everybody", "kafka-acls.sh --add --allow-principal User:a --operation Read --topic t && kafka-acls.sh --add --deny-principal 'User:*' --operation Read --topic t", []string{
+		{"deny for all principals", "kafka-acls.sh --add --allow-principal User:a --operation Read --topic t && kafka-acls.sh --add --deny-principal 'User:*' --operation Read --topic t", []string{
 			"allow User:a named Read topic:literal:t(narrow) from * void by deny", "deny User:* everyone Read topic:literal:t(narrow) from *"}},
 		{"two commands", "kafka-acls.sh --add --allow-principal User:a --operation Read --topic t && kafka-acls.sh --add --deny-principal User:a --operation Read --topic t", []string{
 			"allow User:a named Read topic:literal:t(narrow) from * void by deny", "deny User:a named Read topic:literal:t(narrow) from *"}},
-		{"what takes rights away", "kafka-acls.sh --remove --allow-principal User:a --operation Read --topic t; kafka-acls.sh --list", nil},
-		{"nobody", "kafka-acls.sh --add --operation Read --topic t", nil},
+		{"remove command", "kafka-acls.sh --remove --allow-principal User:a --operation Read --topic t; kafka-acls.sh --list", nil},
+		{"no principal", "kafka-acls.sh --add --operation Read --topic t", nil},
 		{"another program", "kafka-topics.sh --list", nil},
 	}
 	for _, test := range tests {
@@ -115,10 +115,10 @@ func TestACLsOfCommands(t *testing.T) {
 	}
 }
 
-func TestACLCommandsOfABrokersPodAreFound(t *testing.T) {
+func TestACLCommandsInBrokerPod(t *testing.T) {
 	w, _ := factstest.Recognised(t, factstest.PodOf(factstest.Held, `initContainers: [{name: i, image: x, command: [kafka-acls.sh, --add, --allow-principal, User:a, --cluster]}], containers: [`+factstest.Kafka+`]`))
 	if !slices.ContainsFunc(policies.Facts(t.Context(), w, factstest.Modern), func(s facts.Sheet) bool { return s.Subject == facts.ACL }) {
-		t.Error("nothing is known of the ACL")
+		t.Error("the ACL has no facts")
 	}
 }
 
@@ -130,7 +130,7 @@ func TestACLsAreBounded(t *testing.T) {
 	}
 }
 
-func TestACLsOfKoperatorsUsers(t *testing.T) {
+func TestKoperatorUserACLs(t *testing.T) {
 	const user = "apiVersion: kafka.banzaicloud.io/v1alpha1\nkind: KafkaUser\nmetadata: {name: team-a-b, namespace: kafka}\nspec: {topicGrants: [{topicName: t, accessType: read}, {topicName: u, accessType: write, patternType: any}]}\n"
 	want := []string{"allow User:CN=team-a-b named Read topic:literal:t(narrow) from *", "allow User:CN=team-a-b named Write topic:filter:u(narrow) from *"}
 	if got := aclsIn(t, user, surroundings.None{}); !slices.Equal(got, want) {
@@ -148,7 +148,7 @@ func TestACLsOfKoperatorsUsers(t *testing.T) {
 	}
 }
 
-func TestUsersOfStrimzi(t *testing.T) {
+func TestStrimziUserFacts(t *testing.T) {
 	const user = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaUser\nmetadata: {name: alice, namespace: kafka, labels: {strimzi.io/cluster: events}}\nspec: {authorization: {type: simple, acls: [%s]}}\n"
 	const reading, write = "{resource: {type: topic, name: t}, operations: [Read]}", "{resource: {type: topic, name: t}, operations: [Write]}"
 	tests := []struct{ name, acls, fact, want string }{
@@ -158,14 +158,14 @@ func TestUsersOfStrimzi(t *testing.T) {
 		{"reading that is denied", "{type: deny, resource: {type: topic, name: t}, operations: [Read]}", "reads_without_group", "false"},
 		{"all", "{resource: {type: topic, name: t}, operations: [All]}", "reads_without_group", "true"},
 		{"a transaction", "{resource: {type: transactionalId, name: x}, operations: [Describe]}", "transaction_without_write", "x"},
-		{"a transaction with its right", "{resource: {type: transactionalId, name: x}, operations: [Describe, Write]}", "transaction_without_write", ""},
-		{"a transaction with the right of another", "{resource: {type: transactionalId, name: x}, operations: [Describe]}, {resource: {type: transactionalId, name: z}, operations: [Write]}", "transaction_without_write", "x"},
-		{"transactions that are only watched", "{resource: {type: transactionalId, name: '*'}, operations: [Describe]}, {resource: {type: transactionalId, name: z}, operations: [Write]}", "transaction_without_write", ""},
+		{"transaction with Write", "{resource: {type: transactionalId, name: x}, operations: [Describe, Write]}", "transaction_without_write", ""},
+		{"Write on another transactional ID", "{resource: {type: transactionalId, name: x}, operations: [Describe]}, {resource: {type: transactionalId, name: z}, operations: [Write]}", "transaction_without_write", "x"},
+		{"describe-only transactions", "{resource: {type: transactionalId, name: '*'}, operations: [Describe]}, {resource: {type: transactionalId, name: z}, operations: [Write]}", "transaction_without_write", ""},
 		{"a group that is denied", reading + ", {resource: {type: group, name: g}, operations: [Read]}, {type: deny, resource: {type: group, name: '*'}, operations: [All]}", "reads_without_group", "true"},
 		{"writing", write, "writes_without_idempotence", "true"},
 		{"writing idempotently", write + ", {resource: {type: cluster}, operations: [IdempotentWrite]}", "writes_without_idempotence", "false"},
 		{"no ACLs", "", "has_acls", "false"},
-		{"no cluster that is known", "", "cluster_authorizes", "unknown"},
+		{"unknown cluster", "", "cluster_authorizes", "unknown"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -184,7 +184,7 @@ func TestUsersOfStrimzi(t *testing.T) {
 	}
 }
 
-func TestUsersOfOneNameAreOneToTheCluster(t *testing.T) {
+func TestKoperatorUserNameCollision(t *testing.T) {
 	const user = `{apiVersion: kafka.banzaicloud.io/v1alpha1, kind: KafkaUser, metadata: {name: checkout, namespace: NAMESPACE}, spec: {clusterRef: {name: CLUSTER, namespace: kafka}, topicGrants: [{topicName: orders, accessType: read}]}}`
 	in := func(namespace, cluster string) string {
 		return strings.NewReplacer("NAMESPACE", namespace, "CLUSTER", cluster).Replace(user)
@@ -197,7 +197,7 @@ func TestUsersOfOneNameAreOneToTheCluster(t *testing.T) {
 	} {
 		facts := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, test.manifest).Root, "", factstest.Described(t, test.state))[1])
 		if facts["other_user"] != test.want {
-			t.Errorf("beside %s %s is one with %q, want %q", test.state, test.manifest, facts["other_user"], test.want)
+			t.Errorf("with %s, %s collides with %q, want %q", test.state, test.manifest, facts["other_user"], test.want)
 		}
 	}
 }

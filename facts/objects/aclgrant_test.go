@@ -12,23 +12,23 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-func TestAVoidGrantIsNamedOnce(t *testing.T) {
+func TestIneffectiveGrantIsReportedOnce(t *testing.T) {
 	const user = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaUser\nmetadata: {name: alice, namespace: kafka}\nspec: {authorization: {type: simple, acls: [%s]}}\n"
 	const all = "{resource: {type: topic, name: '*'}, operations: [Read, Describe]}"
 	tests := []struct {
 		name, acls string
 		want       []string
 	}{
-		{"within a broader one", all + ", {resource: {type: topic, name: t}, operations: [Describe, Write, Read]}", []string{"Describe, Read of t, twice false"}},
-		{"the same twice", all + ", " + all, []string{"Read, Describe of *, twice true"}},
+		{"covered by a broader grant", all + ", {resource: {type: topic, name: t}, operations: [Describe, Write, Read]}", []string{"Describe, Read of t, twice false"}},
+		{"duplicate", all + ", " + all, []string{"Read, Describe of *, twice true"}},
 		{"two grants", all + ", {resource: {type: topic, name: t}, operation: Read}, {resource: {type: topic, name: u}, operation: Read}", []string{"Read of t, twice false", "Read of u, twice false"}},
-		{"the same twice, and a broader one", "{resource: {type: topic, name: t}, operation: Read}, {resource: {type: topic, name: t}, operation: Read}, " + all,
+		{"duplicate and a broader grant", "{resource: {type: topic, name: t}, operation: Read}, {resource: {type: topic, name: t}, operation: Read}, " + all,
 			[]string{"Read of t, twice false", "Read of t, twice false"}},
 		{"a deny", "{type: deny, resource: {type: topic, name: t}, operation: All}, {resource: {type: topic, name: t}, operations: [Read, Write]}", []string{"Read, Write of t, twice false"}},
-		{"a part of it twice", "{resource: {type: topic, name: t}, operations: [Read, Describe]}, {resource: {type: topic, name: t}, operations: [Write, Describe]}", nil},
-		{"what a broader one implies", "{resource: {type: topic, name: '*'}, operation: Read}, {resource: {type: topic, name: t}, operation: Describe}", []string{"Describe of t, twice false"}},
-		{"the same beside something else", "{resource: {type: topic, name: '*'}, operation: Read}, {resource: {type: topic, name: t}, operations: [Describe, Write]}", nil},
-		{"nothing void", all, nil},
+		{"partial duplicate", "{resource: {type: topic, name: t}, operations: [Read, Describe]}, {resource: {type: topic, name: t}, operations: [Write, Describe]}", nil},
+		{"implied by a broader grant", "{resource: {type: topic, name: '*'}, operation: Read}, {resource: {type: topic, name: t}, operation: Describe}", []string{"Describe of t, twice false"}},
+		{"duplicate next to another operation", "{resource: {type: topic, name: '*'}, operation: Read}, {resource: {type: topic, name: t}, operations: [Describe, Write]}", nil},
+		{"no redundancy", all, nil},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -45,7 +45,7 @@ func TestAVoidGrantIsNamedOnce(t *testing.T) {
 	}
 }
 
-func TestWhatAGrantChanges(t *testing.T) {
+func TestMutatingOperations(t *testing.T) {
 	const user = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaUser\nmetadata: {name: alice, namespace: kafka}\nspec: {authorization: {type: simple, acls: [{resource: {type: %s, name: '*'}, operations: [%s]}]}}\n"
 	for _, test := range []struct{ resource, operations, want string }{
 		{"topic", "Read, Write, Describe, Delete", "Write, Delete"},

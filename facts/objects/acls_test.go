@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-func TestWhatObjectsGrant(t *testing.T) {
+func TestGrants(t *testing.T) {
 	const (
 		strimzi   = "{apiVersion: kafka.strimzi.io/v1, kind: KafkaUser, metadata: {name: alice, namespace: kafka, labels: {strimzi.io/cluster: events}}, spec: {authentication: {type: %s}, authorization: {type: simple, acls: [%s]}}}"
 		koperator = "{apiVersion: kafka.banzaicloud.io/v1alpha1, kind: KafkaUser, metadata: {name: alice, namespace: shop}, spec: {clusterRef: {name: events, namespace: kafka}, topicGrants: [{topicName: orders, accessType: %s, patternType: prefixed}]}}"
@@ -19,17 +19,17 @@ func TestWhatObjectsGrant(t *testing.T) {
 	tests := []struct{ name, manifest, want string }{
 		{"a user with a certificate", fmt.Sprintf(strimzi, "tls", "{resource: {type: topic, name: t}, operations: [Read, Write]}"), "kafka/events User:CN=alice: may Read topic t; may Write topic t"},
 		{"a deny for one address", fmt.Sprintf(strimzi, "scram-sha-512", "{type: deny, resource: {type: group, name: g, patternType: prefix}, operation: All, host: 10.0.0.1}"), "kafka/events User:alice: may not All groups g* from 10.0.0.1"},
-		{"an operation that nobody knows", fmt.Sprintf(strimzi, "tls", "{resource: {type: topic, name: t}, operations: [Fly]}"), `"Fly" is no operation`},
-		{"a resource that nobody knows", fmt.Sprintf(strimzi, "tls", "{resource: {type: galaxy, name: t}, operations: [Read]}"), "what this ACL is about is not known"},
-		{"a grant to read", fmt.Sprintf(koperator, "read"), "kafka/events User:CN=alice: may Read topics orders*; may Describe topics orders*; may DescribeConfigs topics orders*; may Read all groups"},
-		{"a grant to write", fmt.Sprintf(koperator, "write"), "kafka/events User:CN=alice: may Write topics orders*; may Create topics orders*; may Describe topics orders*; may DescribeConfigs topics orders*"},
-		{"a grant of something else", fmt.Sprintf(koperator, "delete"), "grants of Koperator are to read and to write, and not for Delete"},
+		{"unknown operation", fmt.Sprintf(strimzi, "tls", "{resource: {type: topic, name: t}, operations: [Fly]}"), `"Fly" is no operation`},
+		{"unknown resource", fmt.Sprintf(strimzi, "tls", "{resource: {type: galaxy, name: t}, operations: [Read]}"), "this ACL has an unknown resource, pattern or permission type"},
+		{"read grant", fmt.Sprintf(koperator, "read"), "kafka/events User:CN=alice: may Read topics orders*; may Describe topics orders*; may DescribeConfigs topics orders*; may Read all groups"},
+		{"write grant", fmt.Sprintf(koperator, "write"), "kafka/events User:CN=alice: may Write topics orders*; may Create topics orders*; may Describe topics orders*; may DescribeConfigs topics orders*"},
+		{"invalid grant", fmt.Sprintf(koperator, "delete"), "a Koperator grant must be read or write, not Delete"},
 		{"a command", fmt.Sprintf(job, "kafka-acls.sh --add --allow-principal User:a --operation Read --topic t"), " : User:a may Read topic t"},
-		{"a command that says where", fmt.Sprintf(job, "kafka-acls.sh --bootstrap-server kafka.shop.svc:9092 --add --allow-principal User:a --operation Read --topic t"), "shop/ : User:a may Read topic t"},
-		{"a command with a variable", fmt.Sprintf(job, "kafka-acls.sh --add --allow-principal User:a --operation Read --topic $TOPIC"), "what $TOPIC stands for is not known"},
-		{"a command that takes away", fmt.Sprintf(job, "kafka-acls.sh --remove --allow-principal User:a --topic t"), "this takes ACLs away"},
-		{"a role of Supertubes'", "{apiVersion: kafka.banzaicloud.io/v1beta1, kind: KafkaACL, metadata: {name: a, namespace: kafka}, spec: {clusterRef: {name: events}}}", "what the roles of a KafkaACL allow is not known"},
-		{"something else", "{apiVersion: v1, kind: Service, metadata: {name: a}}", "nothing"},
+		{"command with a namespace", fmt.Sprintf(job, "kafka-acls.sh --bootstrap-server kafka.shop.svc:9092 --add --allow-principal User:a --operation Read --topic t"), "shop/ : User:a may Read topic t"},
+		{"a command with a variable", fmt.Sprintf(job, "kafka-acls.sh --add --allow-principal User:a --operation Read --topic $TOPIC"), "the value of $TOPIC is unknown"},
+		{"remove command", fmt.Sprintf(job, "kafka-acls.sh --remove --allow-principal User:a --topic t"), "this command removes ACLs"},
+		{"Supertubes role", "{apiVersion: kafka.banzaicloud.io/v1beta1, kind: KafkaACL, metadata: {name: a, namespace: kafka}, spec: {clusterRef: {name: events}}}", "the permissions of a KafkaACL's roles are unknown"},
+		{"unrelated object", "{apiVersion: v1, kind: Service, metadata: {name: a}}", "nothing"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// strictKafka is a Service of Kafka's in a namespace that demands mTLS.
+// strictKafka is a Kafka Service in a namespace with STRICT mTLS.
 const strictKafka = `
 apiVersion: v1
 kind: Namespace
@@ -31,7 +31,7 @@ metadata: {name: default, namespace: events}
 spec: {mtls: {mode: STRICT}}
 `
 
-func TestWhomCommandsConnectTo(t *testing.T) {
+func TestDialTargets(t *testing.T) {
 	for line, want := range map[string]string{
 		"until nc -z kafka 9092; do sleep 1; done":                         "nc opens kafka:9092",
 		"while ! nc -zvw 5 kafka-0.kafka 9092 >/dev/null 2>&1; do :; done": "nc opens kafka-0.kafka:9092",
@@ -68,7 +68,7 @@ func TestWhomCommandsConnectTo(t *testing.T) {
 	}
 }
 
-func TestWhichProxyTakesTheConnection(t *testing.T) {
+func TestDialSidecarFacts(t *testing.T) {
 	const (
 		download = "{name: plugins, command: [curl, 'http://registry.events:8081/subjects']}"
 		check    = "{name: wait, command: [nc, -z, registry.events, '8081']}"
@@ -77,20 +77,20 @@ func TestWhichProxyTakesTheConnection(t *testing.T) {
 	native := strings.Replace(proxy, "}", ", restartPolicy: Always}", 1)
 	for _, test := range []struct{ name, annotation, inits, containers, proxy, refused string }{
 		{"an application", "", "", download, "there", ""},
-		{"an application that keeps the port from its proxy", `traffic.sidecar.istio.io/excludeOutboundPorts: "8081"`, "", download, "absent", ""},
-		{"an application that keeps addresses from it", `traffic.sidecar.istio.io/excludeOutboundIPRanges: 10.0.0.0/8`, "", download, "absent", ""},
-		{"an application that keeps all addresses from it", `traffic.sidecar.istio.io/includeOutboundIPRanges: ""`, "", download, "absent", ""},
-		{"an application that keeps one from it, which is no Service's", `traffic.sidecar.istio.io/excludeOutboundIPRanges: 169.254.169.254/32`, "", download, "there", ""},
-		{"an init container of whatever sidecar", "", download, "", "unknown", "unless-native"},
-		{"a check in one", "", check, "", "unknown", ""},
-		{"of a native sidecar to be", `sidecar.istio.io/nativeSidecar: "true"`, download, "", "there", ""},
-		{"behind a native sidecar", "", native + ", " + download, "", "there", ""},
-		{"in front of a native sidecar", "", download + ", " + native, "", "absent", ""},
-		{"of a classic sidecar to be", `sidecar.istio.io/nativeSidecar: "false"`, download, "", "absent", "plaintext"},
-		{"of a classic sidecar", "", download + ", {name: istio-init}", proxy, "absent", "plaintext"},
-		{"a check in front of a classic sidecar", "", check + ", {name: istio-init}", proxy, "absent", ""},
-		{"behind the CNI plug-in", "", "{name: istio-validation}, " + check, proxy, "absent", "no-network"},
-		{"behind it as the proxy's user", "", "{name: istio-validation}, " + strings.Replace(download, "{", "{securityContext: {runAsUser: 1337}, ", 1), proxy, "absent", "plaintext"},
+		{"application with the port excluded", `traffic.sidecar.istio.io/excludeOutboundPorts: "8081"`, "", download, "absent", ""},
+		{"application with IP ranges excluded", `traffic.sidecar.istio.io/excludeOutboundIPRanges: 10.0.0.0/8`, "", download, "absent", ""},
+		{"application with all IPs excluded", `traffic.sidecar.istio.io/includeOutboundIPRanges: ""`, "", download, "absent", ""},
+		{"application with a non-Service IP excluded", `traffic.sidecar.istio.io/excludeOutboundIPRanges: 169.254.169.254/32`, "", download, "there", ""},
+		{"init container with an unknown sidecar type", "", download, "", "unknown", "unless-native"},
+		{"port check in an init container", "", check, "", "unknown", ""},
+		{"native sidecar requested", `sidecar.istio.io/nativeSidecar: "true"`, download, "", "there", ""},
+		{"after a native sidecar", "", native + ", " + download, "", "there", ""},
+		{"before a native sidecar", "", download + ", " + native, "", "absent", ""},
+		{"classic sidecar requested", `sidecar.istio.io/nativeSidecar: "false"`, download, "", "absent", "plaintext"},
+		{"classic sidecar injected", "", download + ", {name: istio-init}", proxy, "absent", "plaintext"},
+		{"port check before a classic sidecar", "", check + ", {name: istio-init}", proxy, "absent", ""},
+		{"with the CNI plugin", "", "{name: istio-validation}, " + check, proxy, "absent", "no-network"},
+		{"with the CNI plugin as the proxy user", "", "{name: istio-validation}, " + strings.Replace(download, "{", "{securityContext: {runAsUser: 1337}, ", 1), proxy, "absent", "plaintext"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			spec := "initContainers: [" + test.inits + "], containers: [" + factstest.Kafka
@@ -105,23 +105,23 @@ func TestWhichProxyTakesTheConnection(t *testing.T) {
 				}
 				found++
 				if values := factstest.Named(sheet); values["proxy"] != test.proxy || values["refused"] != test.refused {
-					t.Errorf("the proxy is %v and it is refused for %q", values["proxy"], values["refused"])
+					t.Errorf("proxy is %v, refused is %q", values["proxy"], values["refused"])
 				}
 			}
 			if found != 1 {
-				t.Errorf("%d commands connect to others, want 1", found)
+				t.Errorf("got %d network commands, want 1", found)
 			}
 		})
 	}
 }
 
-func TestNobodyIsRefusedWhereMTLSIsNotCertain(t *testing.T) {
+func TestDialIsNotRefusedWithoutKnownStrictMTLS(t *testing.T) {
 	manifest := factstest.PodOf(`sidecar.istio.io/nativeSidecar: "false"`, "initContainers: [{name: x, command: [curl, 'http://registry.events:8081/']}], containers: ["+factstest.Kafka+"]")
 	for name, change := range map[string][2]string{
-		"permissive":                      {"mode: STRICT", "mode: PERMISSIVE"},
-		"no sidecars":                     {"{name: events, labels: {istio-injection: enabled}}", "{name: events}"},
-		"another Service":                 {"name: registry, namespace", "name: registrar, namespace"},
-		"a policy for pods of some label": {"spec: {mtls", "spec: {selector: {matchLabels: {tier: front}}, mtls"},
+		"permissive":             {"mode: STRICT", "mode: PERMISSIVE"},
+		"no sidecars":            {"{name: events, labels: {istio-injection: enabled}}", "{name: events}"},
+		"another Service":        {"name: registry, namespace", "name: registrar, namespace"},
+		"policy with a selector": {"spec: {mtls", "spec: {selector: {matchLabels: {tier: front}}, mtls"},
 	} {
 		state := strings.Replace(strictKafka, change[0], change[1], 1)
 		if state == strictKafka {
@@ -130,13 +130,13 @@ func TestNobodyIsRefusedWhereMTLSIsNotCertain(t *testing.T) {
 		w, _ := factstest.Recognised(t, manifest)
 		for _, sheet := range policies.Facts(t.Context(), w, factstest.Described(t, state)) {
 			if refused := factstest.Named(sheet)["refused"]; sheet.Subject == facts.Dial && refused != "" {
-				t.Errorf("%s: refused for %v", name, refused)
+				t.Errorf("%s: refused is %v", name, refused)
 			}
 		}
 	}
 }
 
-func TestPodsOfJobs(t *testing.T) {
+func TestJobFacts(t *testing.T) {
 	const (
 		job    = "apiVersion: batch/v1\nkind: Job\nmetadata: {name: j}\nspec: {template: {spec: {containers: [%]}}}"
 		topics = "{name: topics, command: [/opt/kafka/bin/kafka-topics.sh, --list]}"
@@ -145,16 +145,16 @@ func TestPodsOfJobs(t *testing.T) {
 	quits := "{name: topics, command: [sh, -c, 'kafka-topics.sh --list; curl -X POST localhost:15020/quitquitquit']}"
 	for _, test := range []struct {
 		name, manifest string
-		quits          any // nil where there is no Job
+		quits          any // nil if the pod is not a Job
 	}{
 		{"a server", strings.Replace(job, "%", factstest.Kafka, 1), false},
 		{"a tool", strings.Replace(job, "%", topics, 1), false},
 		{"something else", strings.Replace(job, "%", "{name: x, command: [backup]}", 1), nil},
-		{"one that tells its proxy", strings.Replace(job, "%", quits, 1), true},
+		{"stops its sidecar", strings.Replace(job, "%", quits, 1), true},
 		{"the pod of a Job", strings.Replace(owned, "OWNER", "Job", 1), false},
-		{"the pod of another", strings.Replace(owned, "OWNER", "ReplicaSet", 1), nil},
+		{"pod of another controller", strings.Replace(owned, "OWNER", "ReplicaSet", 1), nil},
 	} {
-		var told any
+		var quits any
 		root := factstest.Read(t, test.manifest).Root
 		sheets := policies.ObjectFacts(t.Context(), root, "kafka", factstest.Modern)
 		if w := workload.Recognise(t.Context(), root, "kafka", factstest.Modern); w != nil {
@@ -162,11 +162,11 @@ func TestPodsOfJobs(t *testing.T) {
 		}
 		for _, sheet := range sheets {
 			if sheet.Subject == facts.Job {
-				told = factstest.Named(sheet)["quits_proxy"]
+				quits = factstest.Named(sheet)["quits_proxy"]
 			}
 		}
-		if told != test.quits {
-			t.Errorf("%s: quits_proxy is %v, want %v", test.name, told, test.quits)
+		if quits != test.quits {
+			t.Errorf("%s: quits_proxy is %v, want %v", test.name, quits, test.quits)
 		}
 	}
 }

@@ -9,23 +9,23 @@ import (
 	"github.com/sluice-dev/sluice/policies"
 )
 
-func TestAMirrorReadsWhatItWrites(t *testing.T) {
+func TestMirrorLoops(t *testing.T) {
 	services := factstest.ServiceOf("kafka", "selector: {app: kafka}, ports: [{port: 9092}]") +
 		factstest.ServiceOf("kafka-headless", "clusterIP: None, selector: {app: kafka}, ports: [{port: 9092}]") +
 		factstest.ServiceOf("other", "selector: {app: other}, ports: [{port: 9092}]")
 	const identity = "replication.policy.class: org.apache.kafka.connect.mirror.IdentityReplicationPolicy"
 	for _, test := range []struct{ name, source, target, topics, config, want string }{
 		{"one address", "kafka.example.com:9092", "KAFKA.example.com:9092", "", "", "topics"},
-		{"another port outside, which may be another cluster", "kafka.example.com:9092", "kafka.example.com:9093", "", "", ""},
+		{"external host with another port", "kafka.example.com:9092", "kafka.example.com:9093", "", "", ""},
 		{"one Service by two names", "kafka:9092", "kafka.kafka.svc:9093", "", "", "topics"},
-		{"two Services before the same pods", "kafka:9092", "kafka-0.kafka-headless:9092", "", "", "topics"},
+		{"two Services with the same selector", "kafka:9092", "kafka-0.kafka-headless:9092", "", "", "topics"},
 		{"two Services", "kafka:9092", "other:9092", "", "", ""},
-		{"one of several", "a.example.com:9092,kafka:9092", "kafka-headless:9092", "", "", "topics"},
-		{"copies that keep their names", "kafka:9092", "kafka:9092", "orders", identity, "records"},
-		{"topics whose copies are not chosen", "kafka:9092", "kafka:9092", "orders", "", ""},
+		{"one shared address", "a.example.com:9092,kafka:9092", "kafka-headless:9092", "", "", "topics"},
+		{"identity replication policy", "kafka:9092", "kafka:9092", "orders", identity, "records"},
+		{"remote topics do not match the filter", "kafka:9092", "kafka:9092", "orders", "", ""},
 		{"a prefix", "kafka:9092", "kafka:9092", "orders.*|payments", "", ""},
 		{"a suffix", "kafka:9092", "kafka:9092", "payments,.*orders", "", "topics"},
-		{"no expression", "kafka:9092", "kafka:9092", "(", "", ""},
+		{"invalid pattern", "kafka:9092", "kafka:9092", "(", "", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			state := factstest.Described(t, services)

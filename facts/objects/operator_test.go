@@ -9,7 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/policies"
 )
 
-func TestOperatorsAndTheirBrokers(t *testing.T) {
+func TestStrimziOperatorStrictCluster(t *testing.T) {
 	const (
 		deployed = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: operator, namespace: operators}, spec: {template: {spec: {containers: [{name: o, args: [/opt/strimzi/bin/cluster_operator_run.sh], env: [{name: STRIMZI_NAMESPACE, value: "other,streams"}]}]}}}}`
 		state    = `
@@ -40,12 +40,12 @@ spec: {mtls: {mode: STRICT}}
 	)
 	for _, test := range []struct{ name, old, new, want string }{
 		{"strict brokers", "", "", "streams/events"},
-		{"brokers that take plaintext", "STRICT", "PERMISSIVE", ""},
-		{"one port that takes plaintext", "spec: {mtls: {mode: STRICT}}", permissive + "9091: {mode: PERMISSIVE}}}", "streams/events"},
+		{"permissive brokers", "STRICT", "PERMISSIVE", ""},
+		{"one permissive port", "spec: {mtls: {mode: STRICT}}", permissive + "9091: {mode: PERMISSIVE}}}", "streams/events"},
 		{"all but the agent's port", "spec: {mtls: {mode: STRICT}}", permissive + "9090: {mode: PERMISSIVE}, 9091: {mode: PERMISSIVE}}}", "streams/events"},
 		{"all three ports", "spec: {mtls: {mode: STRICT}}", permissive + "8443: {mode: PERMISSIVE}, 9090: {mode: PERMISSIVE}, 9091: {mode: PERMISSIVE}}}", ""},
-		{"brokers outside of the mesh", ", labels: {istio-injection: enabled}", "", ""},
-		{"brokers that refuse a sidecar", "labels: {tier: data}", "labels: {sidecar.istio.io/inject: 'false'}", ""},
+		{"brokers outside the mesh", ", labels: {istio-injection: enabled}", "", ""},
+		{"brokers with injection disabled", "labels: {tier: data}", "labels: {sidecar.istio.io/inject: 'false'}", ""},
 		{"ports that bypass the proxy", "labels: {tier: data}", `annotations: {traffic.sidecar.istio.io/excludeInboundPorts: "9090,9091,8443"}`, ""},
 		{"a bypass that the pool's template replaces", "example.com/team: events", `traffic.sidecar.istio.io/excludeInboundPorts: "9090,9091,8443"`, "streams/events"},
 	} {
@@ -58,7 +58,7 @@ spec: {mtls: {mode: STRICT}}
 	for watched, want := range map[string]string{
 		`value: "*"`: "streams/events",
 		`value: ""`:  "streams/events",
-		// As Strimzi is installed.
+		// The default Strimzi installation.
 		"valueFrom: {fieldRef: {fieldPath: metadata.namespace}}":          "",
 		"valueFrom: {configMapKeyRef: {name: operator, key: namespaces}}": "",
 	} {
@@ -69,18 +69,18 @@ spec: {mtls: {mode: STRICT}}
 	}
 }
 
-func TestWhoWaitsForAnOperatorIsNone(t *testing.T) {
+func TestMentioningAnOperatorIsNotAnOperator(t *testing.T) {
 	for _, command := range []string{"[kubectl, wait, deployment/zookeeper-operator]", "[/manager, --leader-elect]"} {
 		manifest := "{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, namespace: operators}, spec: {template: {spec: {containers: [{name: c, command: " + command + "}]}}}}"
 		for _, sheet := range policies.ObjectFacts(t.Context(), factstest.Read(t, manifest).Root, "", factstest.Described(t, "")) {
 			if sheet.Subject == facts.Operator {
-				t.Errorf("%s is taken for an operator", command)
+				t.Errorf("%s was recognized as an operator", command)
 			}
 		}
 	}
 }
 
-func TestOperatorsOfOthersAndTheirServers(t *testing.T) {
+func TestOtherOperatorsStrictCluster(t *testing.T) {
 	const (
 		koperator = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: operator, namespace: operators}, spec: {template: {spec: {containers: [{name: o, command: [/manager], args: [--cert-manager-namespace=certificates, "--namespaces=streams"]}]}}}}`
 		pravega   = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: operator, namespace: operators}, spec: {template: {spec: {containers: [{name: o, command: [zookeeper-operator], env: [{name: WATCH_NAMESPACE, value: streams}]}]}}}}`
@@ -115,17 +115,17 @@ spec: {selector: {matchLabels: {LABEL}}, portLevelMtls: {PORT: {mode: PERMISSIVE
 		return state + strings.NewReplacer("LABEL", label, "PORT", port).Replace(open)
 	}
 	for _, test := range []struct{ name, operator, state, want string }{
-		{"brokers of Koperator", koperator, state, "streams/events"},
-		{"another port that takes plaintext", koperator, opened("kafka_cr: events", "29093"), "streams/events"},
-		{"the port that takes plaintext", koperator, opened("kafka_cr: events", "29092"), ""},
-		{"the same by a label of the brokers' own", koperator, opened("tier: data", "29092"), ""},
-		{"a port that is kept from the proxy", koperator, strings.Replace(state, "brokerAnnotations: {}", "brokerAnnotations: {traffic.sidecar.istio.io/excludeInboundPorts: '29092'}", 1), ""},
+		{"Koperator brokers", koperator, state, "streams/events"},
+		{"another port is permissive", koperator, opened("kafka_cr: events", "29093"), "streams/events"},
+		{"the operator's port is permissive", koperator, opened("kafka_cr: events", "29092"), ""},
+		{"permissive by a custom broker label", koperator, opened("tier: data", "29092"), ""},
+		{"port excluded from the sidecar", koperator, strings.Replace(state, "brokerAnnotations: {}", "brokerAnnotations: {traffic.sidecar.istio.io/excludeInboundPorts: '29092'}", 1), ""},
 		{"a cluster without listeners", koperator, strings.Replace(state, "listenersConfig", "listeners", 1), ""},
 		{"an external listener for brokers", koperator, strings.Replace(opened("kafka_cr: events", "29093"), "internalListeners", "externalListeners", 1), "streams/events"},
 		{"a cluster without brokers", koperator, strings.Replace(state, "brokers:", "groups:", 1), ""},
-		{"servers of pravega's operator", pravega, state, "streams/zk"},
-		{"its port that takes plaintext", pravega, opened("kind: ZookeeperMember", "2182"), ""},
-		{"the usual port", pravega, strings.Replace(opened("kind: ZookeeperMember", "2181"), "ports: ", "containers: ", 1), ""},
+		{"Pravega servers", pravega, state, "streams/zk"},
+		{"Pravega port is permissive", pravega, opened("kind: ZookeeperMember", "2182"), ""},
+		{"default port", pravega, strings.Replace(opened("kind: ZookeeperMember", "2181"), "ports: ", "containers: ", 1), ""},
 	} {
 		facts := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, test.operator).Root, "", factstest.Described(t, test.state))[0])
 		if facts["strict_cluster"] != test.want {

@@ -31,7 +31,7 @@ func (k migratingKafka) facts(t *testing.T, subject facts.Subject) map[string]an
 	return factstest.SheetOf(t, policies.ObjectFacts(t.Context(), factstest.Read(t, manifest).Root, "bus", surroundings.None{}), subject)
 }
 
-func TestTheRiskToACLsIsKnownBeforeAndAfterAMigration(t *testing.T) {
+func TestACLRiskDuringMigration(t *testing.T) {
 	const all = "value: 'spiffe://.*'"
 	for kafka, want := range map[migratingKafka]string{
 		{listeners: plainListener}: "",

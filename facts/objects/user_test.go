@@ -18,51 +18,51 @@ const (
 	topicOfKoperator   = "{apiVersion: kafka.banzaicloud.io/v1alpha1, kind: KafkaTopic, metadata: {name: orders, namespace: shop}, spec: {clusterRef: {name: events}, name: orders, partitions: 1, replicationFactor: 1}}"
 )
 
-func TestUsersAndTopicsFarFromTheirCluster(t *testing.T) {
+func TestClusterInAnotherNamespace(t *testing.T) {
 	elsewhere := func(manifest, from, to string) string {
 		if !strings.Contains(manifest, from) {
-			t.Fatalf("%q is not there", from)
+			t.Fatalf("%q not found", from)
 		}
 		return strings.Replace(manifest, from, to, 1)
 	}
 	topicOfStrimzi := elsewhere(userOfStrimzi, "KafkaUser", "KafkaTopic")
 	for _, test := range []struct{ name, manifest, state, want string }{
-		{"a user of Strimzi's", userOfStrimzi, kafkaOfStrimzi, "streams"},
-		{"a topic of Strimzi's", topicOfStrimzi, kafkaOfStrimzi, "streams"},
-		{"one beside its cluster", userOfStrimzi, elsewhere(kafkaOfStrimzi, "streams", "shop"), ""},
-		{"one beside a cluster, while there is another", userOfStrimzi, kafkaOfStrimzi + "\n---\n" + elsewhere(kafkaOfStrimzi, "streams", "shop"), ""},
+		{"Strimzi user", userOfStrimzi, kafkaOfStrimzi, "streams"},
+		{"Strimzi topic", topicOfStrimzi, kafkaOfStrimzi, "streams"},
+		{"same namespace as its cluster", userOfStrimzi, elsewhere(kafkaOfStrimzi, "streams", "shop"), ""},
+		{"same namespace, with a second cluster elsewhere", userOfStrimzi, kafkaOfStrimzi + "\n---\n" + elsewhere(kafkaOfStrimzi, "streams", "shop"), ""},
 		{"the namespace that the operator watches", userOfStrimzi, elsewhere(kafkaOfStrimzi, "userOperator: {}", "userOperator: {watchedNamespace: shop}"), ""},
 		{"the namespace that the other operator watches", topicOfStrimzi, elsewhere(kafkaOfStrimzi, "userOperator: {}", "userOperator: {watchedNamespace: shop}"), "streams"},
-		{"an operator that is deployed by itself", userOfStrimzi, elsewhere(kafkaOfStrimzi, ", userOperator: {}", ""), ""},
+		{"standalone operator", userOfStrimzi, elsewhere(kafkaOfStrimzi, ", userOperator: {}", ""), ""},
 		{"another cluster", userOfStrimzi, elsewhere(kafkaOfStrimzi, "events", "logs"), ""},
-		{"a cluster whose namespace somebody else sets", userOfStrimzi, elsewhere(kafkaOfStrimzi, ", namespace: streams", ""), ""},
-		{"a user whose namespace somebody else sets", elsewhere(userOfStrimzi, ", namespace: shop", ""), kafkaOfStrimzi, ""},
-		{"a topic of Koperator's", topicOfKoperator, clusterOfKoperator, "streams"},
+		{"cluster without a namespace", userOfStrimzi, elsewhere(kafkaOfStrimzi, ", namespace: streams", ""), ""},
+		{"user without a namespace", elsewhere(userOfStrimzi, ", namespace: shop", ""), kafkaOfStrimzi, ""},
+		{"Koperator topic", topicOfKoperator, clusterOfKoperator, "streams"},
 		{"a topic that names the namespace", elsewhere(topicOfKoperator, "{name: events}", "{name: events, namespace: streams}"), clusterOfKoperator, ""},
-		{"a topic that names the wrong one", elsewhere(topicOfKoperator, "{name: events}", "{name: events, namespace: kafka}"), clusterOfKoperator, "streams"},
-		{"a cluster that is described in two ways beside it", userOfStrimzi, kafkaOfStrimzi + "\n---\n" + elsewhere(kafkaOfStrimzi, "streams", "shop") + "\n---\n" + elsewhere(elsewhere(kafkaOfStrimzi, "streams", "shop"), "kafka: {}", "kafka: {version: 4.1.0}"), ""},
+		{"topic that names the wrong namespace", elsewhere(topicOfKoperator, "{name: events}", "{name: events, namespace: kafka}"), clusterOfKoperator, "streams"},
+		{"conflicting cluster definitions in its namespace", userOfStrimzi, kafkaOfStrimzi + "\n---\n" + elsewhere(kafkaOfStrimzi, "streams", "shop") + "\n---\n" + elsewhere(elsewhere(kafkaOfStrimzi, "streams", "shop"), "kafka: {}", "kafka: {version: 4.1.0}"), ""},
 		{"a topic without a cluster", elsewhere(topicOfKoperator, "{name: events}", "{}"), clusterOfKoperator, ""},
 	} {
 		sheet := policies.ObjectFacts(t.Context(), factstest.Read(t, test.manifest).Root, "shop", factstest.Described(t, test.state))[0]
 		if facts := factstest.Named(sheet); facts["cluster_namespace"] != test.want || facts["cluster_out_of_reach"] != (test.want != "") {
-			t.Errorf("%s: the cluster is out of reach in %q, want %q", test.name, facts["cluster_namespace"], test.want)
+			t.Errorf("%s: cluster_namespace is %q, want %q", test.name, facts["cluster_namespace"], test.want)
 		}
 	}
 }
 
-func TestVersionsOfKoperatorsClusters(t *testing.T) {
+func TestKoperatorKafkaVersion(t *testing.T) {
 	for image, want := range map[string]string{
 		"ghcr.io/adobe/koperator/kafka:2.13-3.9.2": "3.9.2", "registry.example.com:5000/kafka:2.12-2.7.0@sha256:0": "2.7.0", "kafka:latest": "",
 	} {
 		state := factstest.Described(t, strings.Replace(clusterOfKoperator, "spec: {}", "spec: {clusterImage: '"+image+"'}", 1))
 		topic := strings.Replace(topicOfKoperator, "shop", "streams", 1)
 		if got := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, topic).Root, "", state)[0])["broker_version"]; got != want {
-			t.Errorf("%s is of Kafka %q, want %q", image, got, want)
+			t.Errorf("%s: Kafka version is %q, want %q", image, got, want)
 		}
 	}
 }
 
-func TestAuthorizersOfKoperatorsClusters(t *testing.T) {
+func TestKoperatorAuthorizer(t *testing.T) {
 	user := strings.Replace(strings.Replace(topicOfKoperator, "KafkaTopic", "KafkaUser", 1), "shop", "streams", 1)
 	for spec, want := range map[string]string{
 		"{}": "no",
@@ -77,7 +77,7 @@ func TestAuthorizersOfKoperatorsClusters(t *testing.T) {
 	}
 }
 
-func TestACLsOfSupertubes(t *testing.T) {
+func TestSupertubesACLs(t *testing.T) {
 	const (
 		kafkaACL = "{apiVersion: kafka.banzaicloud.io/v1beta1, kind: KafkaACL, metadata: {name: a, namespace: kafka}, spec: {kind: User, name: CN=shop-checkout, roles: [{name: consumer, resourceSelectors: [{name: s}, {name: s, namespace: other}]}, {name: auditor, resourceSelectors: [{name: s}]}, {name: idle}]}}"
 		selector = "{apiVersion: kafka.banzaicloud.io/v1beta1, kind: KafkaResourceSelector, metadata: {name: s, namespace: kafka}, spec: %s}"
@@ -99,15 +99,15 @@ func TestACLsOfSupertubes(t *testing.T) {
 	}
 }
 
-func TestConsumersOfSupertubesWithoutAGroup(t *testing.T) {
+func TestSupertubesConsumerWithoutGroup(t *testing.T) {
 	const state = "{apiVersion: kafka.banzaicloud.io/v1beta1, kind: KafkaResourceSelector, metadata: {name: orders, namespace: kafka}, spec: {type: topic, name: orders, pattern: literal}}"
 	consumer := strings.Replace(grantOfSupertubes, "NAME", "team-checkout", 1)
 	for _, test := range []struct {
 		name, manifest string
 		want           bool
 	}{
-		{"a topic alone", consumer, true},
-		{"a selector that nobody describes, which may be one of groups", strings.Replace(consumer, "[{name: orders}]", "[{name: orders}, {name: checkout}]", 1), false},
+		{"topic only", consumer, true},
+		{"unknown selector may select groups", strings.Replace(consumer, "[{name: orders}]", "[{name: orders}, {name: checkout}]", 1), false},
 		{"a producer", strings.Replace(consumer, "consumer", "producer", 1), false},
 	} {
 		if got := factstest.Named(policies.ObjectFacts(t.Context(), factstest.Read(t, test.manifest).Root, "", factstest.Described(t, state))[0])["reads_without_group"]; got != test.want {

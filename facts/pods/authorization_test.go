@@ -12,7 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-func TestWhatBrokersSayOfRights(t *testing.T) {
+func TestAuthorization(t *testing.T) {
 	const (
 		kafka   = "{apiVersion: kafka.strimzi.io/v1, kind: Kafka, metadata: {name: events, namespace: kafka}, spec: {kafka: {%s}, entityOperator: {userOperator: {}%s}}}"
 		pod     = "{apiVersion: v1, kind: Pod, metadata: {name: kafka-0, namespace: kafka%s}, spec: {containers: [{name: kafka, image: 'apache/kafka:4.1.0', env: [{name: KAFKA_PROCESS_ROLES, value: broker}%s]}]}}"
@@ -22,17 +22,17 @@ func TestWhatBrokersSayOfRights(t *testing.T) {
 	)
 	for _, test := range []struct{ name, manifest, want string }{
 		{"a resource", fmt.Sprintf(kafka, "authorization: {type: simple, superUsers: [CN=root]}, config: {allow.everyone.if.no.acl.found: true}", ""), "kafka/events {[User:CN=root] true}, keeps them"},
-		{"one whose operator leaves some alone", fmt.Sprintf(kafka, "authorization: {type: simple}", ignores), "kafka/events {[] false}"},
-		{"one without authorization", fmt.Sprintf(kafka, "", ""), "this cluster has no authorization"},
-		{"one with another authorization", fmt.Sprintf(kafka, "authorization: {type: opa}", ""), "of the type opa"},
+		{"resource with ignored users", fmt.Sprintf(kafka, "authorization: {type: simple}", ignores), "kafka/events {[] false}"},
+		{"resource without authorization", fmt.Sprintf(kafka, "", ""), "this cluster has no authorizer"},
+		{"resource with another authorization type", fmt.Sprintf(kafka, "authorization: {type: opa}", ""), "authorization type is opa"},
 		{"the counting authorizer", fmt.Sprintf(kafka, "authorization: {type: custom, authorizerClass: dev.sluice.kafka.CountingAuthorizer, supportsAdminApi: true}", ""), "kafka/events {[] false}, keeps them"},
 		{"the counting authorizer without managed ACLs", fmt.Sprintf(kafka, "authorization: {type: custom, authorizerClass: dev.sluice.kafka.CountingAuthorizer}", ""), "supportsAdminApi"},
 		{"a third-party authorizer", fmt.Sprintf(kafka, "authorization: {type: custom, authorizerClass: org.example.Own, supportsAdminApi: true}", ""), "authorizer is org.example.Own"},
 		{"a custom type without a class", fmt.Sprintf(kafka, "authorization: {type: custom}", ""), "no authorizerClass"},
 		{"a pod", fmt.Sprintf(pod, owner, acls+", {name: KAFKA_SUPER_USERS, value: 'User:a; User:CN=b'}, {name: KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND, value: 'TRUE'}"), "kafka/kafka {[User:a User:CN=b] true}"},
 		{"a pod with a secret", fmt.Sprintf(pod, "", acls+", {name: KAFKA_SUPER_USERS, valueFrom: {secretKeyRef: {name: s, key: k}}}"), "kafka/kafka-0 {[] false}, unseen [super.users]"},
-		{"a pod without an authorizer", fmt.Sprintf(pod, "", ""), "this cluster has no authorization"},
-		{"a pod with another one", fmt.Sprintf(pod, "", ", {name: KAFKA_AUTHORIZER_CLASS_NAME, value: org.example.Own}"), "authorizer is org.example.Own"},
+		{"a pod without an authorizer", fmt.Sprintf(pod, "", ""), "this cluster has no authorizer"},
+		{"pod with another authorizer", fmt.Sprintf(pod, "", ", {name: KAFKA_AUTHORIZER_CLASS_NAME, value: org.example.Own}"), "authorizer is org.example.Own"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			root := factstest.Read(t, test.manifest).Root

@@ -8,7 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/policies"
 )
 
-func TestCertificatesOfAProcess(t *testing.T) {
+func TestCertificateFacts(t *testing.T) {
 	pod := func(annotations, image, env, mount string) string {
 		return `apiVersion: v1
 kind: Pod
@@ -22,16 +22,16 @@ spec: {containers: [{name: k, image: "` + image + `", env: [` + env + `], volume
 	)
 	tests := []struct{ name, pod, certificate, fact, want string }{
 		{"nothing restarts it", pod("", kafkaImage, "", ""), "", "renewal_arrives", "no"},
-		{"something restarts it", pod(`reloader.stakater.com/auto: "true"`, kafkaImage, "", ""), "", "renewal_arrives", "yes"},
-		{"something restarts it for that Secret", pod("secret.reloader.stakater.com/reload: tls", kafkaImage, "", ""), "", "renewal_arrives", "yes"},
-		{"it reads it again", pod("", zkImage, `{name: ZOO_CFG_EXTRA, value: "sslQuorumReloadCertFiles=true"}`, ""), "", "renewal_arrives", "yes"},
-		{"it reads again a file that never changes", pod("", zkImage, `{name: ZOO_CFG_EXTRA, value: "sslQuorumReloadCertFiles=true"}`, ", subPath: k"), "", "renewal_arrives", "no"},
-		{"it reads it for clients again", pod("", zkImage, `{name: JVMFLAGS, value: "-Dzookeeper.client.certReload=true"}`, ""), "", "renewal_arrives", "yes"},
-		{"ZooKeeper as it comes", pod("", zkImage, "", ""), "", "renewal_arrives", "no"},
-		{"the name is there", pod("", kafkaImage, listeners, ""), "dnsNames: [a.example.com]", "lacking_name", ""},
+		{"Reloader restarts it", pod(`reloader.stakater.com/auto: "true"`, kafkaImage, "", ""), "", "renewal_arrives", "yes"},
+		{"Reloader watches that Secret", pod("secret.reloader.stakater.com/reload: tls", kafkaImage, "", ""), "", "renewal_arrives", "yes"},
+		{"reloads", pod("", zkImage, `{name: ZOO_CFG_EXTRA, value: "sslQuorumReloadCertFiles=true"}`, ""), "", "renewal_arrives", "yes"},
+		{"reloads a subPath mount", pod("", zkImage, `{name: ZOO_CFG_EXTRA, value: "sslQuorumReloadCertFiles=true"}`, ", subPath: k"), "", "renewal_arrives", "no"},
+		{"reloads the client certificate", pod("", zkImage, `{name: JVMFLAGS, value: "-Dzookeeper.client.certReload=true"}`, ""), "", "renewal_arrives", "yes"},
+		{"default ZooKeeper", pod("", zkImage, "", ""), "", "renewal_arrives", "no"},
+		{"name is covered", pod("", kafkaImage, listeners, ""), "dnsNames: [a.example.com]", "lacking_name", ""},
 		{"the name is missing", pod("", kafkaImage, listeners, ""), "dnsNames: [b.example.com]", "lacking_name", "a.example.com"},
-		{"the common name alone", pod("", kafkaImage, listeners, ""), "commonName: a.example.com", "lacking_name", ""},
-		{"the common name beside others", pod("", kafkaImage, listeners, ""), "commonName: a.example.com, dnsNames: [b.example.com]", "lacking_name", "a.example.com"},
+		{"common name only", pod("", kafkaImage, listeners, ""), "commonName: a.example.com", "lacking_name", ""},
+		{"common name with DNS names", pod("", kafkaImage, listeners, ""), "commonName: a.example.com, dnsNames: [b.example.com]", "lacking_name", "a.example.com"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -50,7 +50,7 @@ spec: {containers: [{name: k, image: "` + image + `", env: [` + env + `], volume
 	}
 }
 
-func TestCertificatesForServersAlone(t *testing.T) {
+func TestServerOnlyCertificates(t *testing.T) {
 	for _, test := range []struct {
 		usages, asked string
 		want          bool
@@ -74,7 +74,7 @@ spec: {containers: [{name: k, image: "apache/kafka:4.1.0", env: [{name: KAFKA_PR
 	}
 }
 
-func TestAListenerShowsItsOwnCertificate(t *testing.T) {
+func TestCertificatePerListener(t *testing.T) {
 	const (
 		public   = "---\napiVersion: cert-manager.io/v1\nkind: Certificate\nmetadata: {name: public, namespace: kafka}\nspec: {secretName: public, usages: [server auth], dnsNames: [kafka.example.com]}\n"
 		internal = "---\napiVersion: cert-manager.io/v1\nkind: Certificate\nmetadata: {name: internal, namespace: kafka}\nspec: {secretName: internal, usages: [server auth], dnsNames: [other.kafka.svc]}\n"
@@ -86,11 +86,11 @@ func TestAListenerShowsItsOwnCertificate(t *testing.T) {
 		lacking                                 string
 		lacksUsage                              bool
 	}{
-		{"the public one", stores, public + internal, "public", "", false},
-		{"the internal one", stores, public + internal, "internal", "kafka-0.kafka.svc", true},
-		{"nobody knows which of two", made, public + internal, "public", "", false},
-		{"the only one", made, public, "public", "kafka-0.kafka.svc", true},
-		{"another is in a Secret of somebody's", stores, public, "public", "", false},
+		{"public certificate", stores, public + internal, "public", "", false},
+		{"internal certificate", stores, public + internal, "internal", "kafka-0.kafka.svc", true},
+		{"ambiguous between two", made, public + internal, "public", "", false},
+		{"only certificate", made, public, "public", "kafka-0.kafka.svc", true},
+		{"keystore in an unrelated Secret", stores, public, "public", "", false},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -104,7 +104,7 @@ spec:
   volumes: [{name: public, secret: {secretName: public}}, {name: internal, secret: {secretName: internal}}]`)
 			facts := factstest.SheetOf(t, policies.Facts(t.Context(), w, factstest.Described(t, test.certificates)), facts.Certificate, "certificate="+test.certificate)
 			if facts["lacking_name"] != test.lacking || facts["lacks_client_usage"] != test.lacksUsage {
-				t.Errorf("lacks the name %q and the usage %v", facts["lacking_name"], facts["lacks_client_usage"])
+				t.Errorf("lacking_name is %q, lacks_client_usage is %v", facts["lacking_name"], facts["lacks_client_usage"])
 			}
 		})
 	}

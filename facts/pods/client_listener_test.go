@@ -7,7 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/pods"
 )
 
-func TestAKafkaResourceSaysWhomItsListenersKnow(t *testing.T) {
+func TestStrimziListenerAuthMethods(t *testing.T) {
 	const authentication = "{type: custom, sasl: false, listenerConfig: {ssl.engine.factory.class: dev.sluice.kafka.MeshIdentitySslEngineFactory, principal.builder.class: dev.sluice.kafka.MeshPrincipalBuilder}}"
 	for config, want := range map[string]string{
 		"sluice.identity.trust.domains: cluster.local":                                                                  "User:spiffe://cluster.local/ns/shop/sa/checkout",
@@ -17,7 +17,7 @@ func TestAKafkaResourceSaysWhomItsListenersKnow(t *testing.T) {
 		listeners, _ := pods.Described(documenttest.Parse(t, "{apiVersion: kafka.strimzi.io/v1, kind: Kafka, metadata: {name: events}, spec: {kafka: {config: {"+config+"}, "+
 			"listeners: [{name: mesh, port: 9092, type: internal, tls: true, authentication: "+authentication+"}]}}}"), "kafka")
 		if len(listeners) != 1 {
-			t.Fatalf("%s: the doors are %+v", config, listeners)
+			t.Fatalf("%s: got listeners %+v", config, listeners)
 		}
 		got := ""
 		if listeners[0].By == pods.KnownByMesh {

@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-func TestWhatIsMissingBesideAWorkloadIsAFact(t *testing.T) {
+func TestMissingCompanionFacts(t *testing.T) {
 	w, _ := factstest.Recognised(t, factstest.QuorumOf(factstest.Kafka))
 	state := factstest.Described(t, factstest.Surrounded)
 	missing := []facts.Companion{
@@ -31,7 +31,7 @@ func TestWhatIsMissingBesideAWorkloadIsAFact(t *testing.T) {
 	for _, sheet := range policies.Facts(t.Context(), w, state) {
 		for _, fact := range sheet.Facts {
 			if strings.HasPrefix(fact.Name, "lacks_") && fact.Value != false {
-				t.Errorf("%s of %s is %v, and nobody has looked", fact.Name, sheet.Object, fact.Value)
+				t.Errorf("%s of %s is %v without any missing companions", fact.Name, sheet.Object, fact.Value)
 			}
 		}
 	}

@@ -2,7 +2,7 @@ package pods
 
 import "testing"
 
-func TestNamesOfCertificates(t *testing.T) {
+func TestCovers(t *testing.T) {
 	tests := []struct {
 		name, host string
 		want       bool

@@ -11,7 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/policies"
 )
 
-func TestCredentialsOfAPod(t *testing.T) {
+func TestCredentials(t *testing.T) {
 	const secret = `valueFrom: {secretKeyRef: {name: s, key: k}}`
 	tests := []struct {
 		name, spec string
@@ -20,21 +20,21 @@ func TestCredentialsOfAPod(t *testing.T) {
 		{"in a variable", `containers: [{name: k, image: "apache/kafka:4.1.0", env: [{name: KAFKA_SSL_KEY_PASSWORD, value: hunter2}]}]`,
 			[]string{"password KAFKA_SSL_KEY_PASSWORD k spec.containers[0].env[0].value"}},
 		{"in a Secret", `containers: [{name: k, image: "apache/kafka:4.1.0", env: [{name: KAFKA_SSL_KEY_PASSWORD, ` + secret + `}]}]`, nil},
-		{"in a variable that refers to one in a Secret", `containers: [{name: k, image: "apache/kafka:4.1.0", env: [{name: P, ` + secret + `}, {name: KAFKA_SSL_KEY_PASSWORD, value: $(P)}]}]`, nil},
-		{"in a variable that refers to one in the open", `containers: [{name: k, image: "apache/kafka:4.1.0", env: [{name: MY_PASSWORD, value: hunter2}, {name: KAFKA_SSL_KEY_PASSWORD, value: $(MY_PASSWORD)}]}]`,
+		{"variable that refers to a Secret", `containers: [{name: k, image: "apache/kafka:4.1.0", env: [{name: P, ` + secret + `}, {name: KAFKA_SSL_KEY_PASSWORD, value: $(P)}]}]`, nil},
+		{"variable that refers to a literal", `containers: [{name: k, image: "apache/kafka:4.1.0", env: [{name: MY_PASSWORD, value: hunter2}, {name: KAFKA_SSL_KEY_PASSWORD, value: $(MY_PASSWORD)}]}]`,
 			[]string{"password MY_PASSWORD k spec.containers[0].env[0].value"}},
 		{"in a script", `containers: [{name: k, image: "apache/kafka:4.1.0", command: [sh, -c, "export KAFKA_SSL_KEY_PASSWORD=hunter2; exec /etc/kafka/docker/run"]}]`,
 			[]string{"password KAFKA_SSL_KEY_PASSWORD k spec.containers[0].command[2]"}},
 		{"read from a file by a script", `containers: [{name: k, image: "apache/kafka:4.1.0", command: [sh, -c, "export KAFKA_SSL_KEY_PASSWORD=$(cat /run/p); exec /etc/kafka/docker/run"]}]`, nil},
 		{"in an override", `containers: [{name: k, image: x, command: [kafka-server-start.sh, /c, --override, ssl.key.password=hunter2]}]`,
 			[]string{"password ssl.key.password k spec.containers[0].command[3]"}},
-		{"in an option of Java", `containers: [{name: k, image: "apache/kafka:4.1.0", env: [{name: KAFKA_OPTS, value: "-Da=b -Djavax.net.ssl.keyStorePassword=hunter2"}]}]`,
+		{"in a JVM option", `containers: [{name: k, image: "apache/kafka:4.1.0", env: [{name: KAFKA_OPTS, value: "-Da=b -Djavax.net.ssl.keyStorePassword=hunter2"}]}]`,
 			[]string{"password javax.net.ssl.keyStorePassword k spec.containers[0].env[0].value"}},
-		{"in an argument of an exporter", `containers: [` + factstest.Kafka + `, {name: exporter, image: e, args: [--kafka.server=k, --sasl.password=hunter2]}]`,
+		{"in an exporter argument", `containers: [` + factstest.Kafka + `, {name: exporter, image: e, args: [--kafka.server=k, --sasl.password=hunter2]}]`,
 			[]string{"password sasl.password exporter spec.containers[1].args[1]"}},
 		{"in an init container", `initContainers: [{name: i, image: e, env: [{name: ADMIN_PASSWORD, value: hunter2}]}], containers: [` + factstest.Kafka + `]`,
 			[]string{"password ADMIN_PASSWORD i spec.initContainers[0].env[0].value"}},
-		{"of the proxy", `containers: [` + factstest.Kafka + `, {name: istio-proxy, env: [{name: ADMIN_PASSWORD, value: hunter2}]}]`, nil},
+		{"in the sidecar", `containers: [` + factstest.Kafka + `, {name: istio-proxy, env: [{name: ADMIN_PASSWORD, value: hunter2}]}]`, nil},
 		{"in a JAAS configuration", `containers: [{name: k, image: "apache/kafka:4.1.0", env: [{name: KAFKA_SASL_JAAS_CONFIG, value: 'a.PlainLoginModule required password="hunter2";'}]}]`,
 			[]string{"jaas KAFKA_SASL_JAAS_CONFIG k spec.containers[0].env[0].value"}},
 		{"in a JAAS file that a script writes", `containers: [{name: k, image: "apache/kafka:4.1.0", command: [sh, -c, "echo 'K { a.PlainLoginModule required password=\"hunter2\"; };' > /j; exec /etc/kafka/docker/run"]}]`,

@@ -7,8 +7,8 @@ import (
 	"github.com/sluice-dev/sluice/facts/factstest"
 )
 
-// apart are brokers and controllers in StatefulSets of their own.
-const apart = `
+// separateRoles runs brokers and controllers in separate StatefulSets.
+const separateRoles = `
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: controller}
@@ -23,18 +23,18 @@ spec: {template: {spec: {serviceAccountName: kafka, containers: [{name: kafka, i
   {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "0@controller-0.controller:9093"}]}]}}}
 `
 
-func TestBrokersThatDisagreeWithTheirControllers(t *testing.T) {
+func TestControllersDisagree(t *testing.T) {
 	for _, test := range []struct{ name, old, new, want string }{
-		{"all the same, as far as brokers care", "", "", ""},
-		{"a super user of the brokers alone", `value: "User:b"`, `value: "User:b; User:c"`, "super.users"},
+		{"equivalent settings", "", "", ""},
+		{"super user only on brokers", `value: "User:b"`, `value: "User:b; User:c"`, "super.users"},
 		{"controllers without an authorizer", "{name: KAFKA_AUTHORIZER_CLASS_NAME, value: a.B}, {name: KAFKA_SUPER_USERS, value: \"User:a", "{name: KAFKA_SUPER_USERS, value: \"User:a", "authorizer.class.name"},
-		{"a principal builder of the brokers alone", `value: "User:b"`, `value: "User:b"}, {name: KAFKA_PRINCIPAL_BUILDER_CLASS, value: c.D`, "principal.builder.class"},
-		{"brokers that let everybody", `value: "User:b"`, `value: "User:b"}, {name: KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND, value: "true"`, "allow.everyone.if.no.acl.found"},
-		{"super users that nobody sees", `value: "User:a;User:b"`, `valueFrom: {secretKeyRef: {name: a, key: b}}`, ""},
+		{"principal builder only on brokers", `value: "User:b"`, `value: "User:b"}, {name: KAFKA_PRINCIPAL_BUILDER_CLASS, value: c.D`, "principal.builder.class"},
+		{"allow.everyone only on brokers", `value: "User:b"`, `value: "User:b"}, {name: KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND, value: "true"`, "allow.everyone.if.no.acl.found"},
+		{"unknown super users", `value: "User:a;User:b"`, `valueFrom: {secretKeyRef: {name: a, key: b}}`, ""},
 		{"controllers of another cluster", "0@controller-0.controller", "0@other-0.other", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			manifests := strings.Replace(apart, test.old, test.new, 1)
+			manifests := strings.Replace(separateRoles, test.old, test.new, 1)
 			_, broker, _ := strings.Cut(manifests, "---\n")
 			facts := valuesOf(t, broker, factstest.Described(t, manifests))
 			if facts["disagreement"] != test.want || facts["controllers_disagree"] != (test.want != "") {
@@ -44,9 +44,9 @@ func TestBrokersThatDisagreeWithTheirControllers(t *testing.T) {
 	}
 }
 
-// Those who count ask Kafka's own class, so that all decide alike.
-func TestNodesThatCountAgreeWithThoseThatDoNot(t *testing.T) {
-	manifests := strings.Replace(apart, "a.B", "org.apache.kafka.metadata.authorizer.StandardAuthorizer", 1)
+// The counting authorizer delegates to Kafka's, so the two are equivalent.
+func TestCountingAuthorizerMatchesBuiltIn(t *testing.T) {
+	manifests := strings.Replace(separateRoles, "a.B", "org.apache.kafka.metadata.authorizer.StandardAuthorizer", 1)
 	manifests = strings.Replace(manifests, "a.B", "dev.sluice.kafka.CountingAuthorizer", 1)
 	_, broker, _ := strings.Cut(manifests, "---\n")
 	if differs := valuesOf(t, broker, factstest.Described(t, manifests))["disagreement"]; differs != "" {
@@ -54,18 +54,18 @@ func TestNodesThatCountAgreeWithThoseThatDoNot(t *testing.T) {
 	}
 }
 
-func TestWhoHasTheAccountOfBrokers(t *testing.T) {
+func TestSharesSuperUser(t *testing.T) {
 	worker := strings.Replace(factstest.PodOf("", "serviceAccountName: kafka, containers: [{name: c, image: 'x:1', command: [connect-distributed.sh, /c]}]"), "{name: p", "{name: p, namespace: kafka", 1)
-	super := strings.Replace(apart, "User:b\"", "User:spiffe://cluster.local/ns/kafka/sa/kafka\"", 2)
+	super := strings.Replace(separateRoles, "User:b\"", "User:spiffe://cluster.local/ns/kafka/sa/kafka\"", 2)
 	for name, test := range map[string]struct {
 		manifest, state string
 		want            bool
 	}{
-		"a worker":                           {worker, super, true},
-		"one with an account of its own":     {strings.Replace(worker, "serviceAccountName: kafka", "serviceAccountName: connect", 1), super, false},
-		"one of another namespace":           {strings.Replace(worker, "namespace: kafka", "namespace: other", 1), super, false},
-		"where the account is no super user": {worker, apart, false},
-		"a broker":                           {strings.Replace(worker, "connect-distributed.sh", "kafka-server-start.sh", 1), super, false},
+		"a worker":                    {worker, super, true},
+		"worker with its own account": {strings.Replace(worker, "serviceAccountName: kafka", "serviceAccountName: connect", 1), super, false},
+		"worker in another namespace": {strings.Replace(worker, "namespace: kafka", "namespace: other", 1), super, false},
+		"account is not a super user": {worker, separateRoles, false},
+		"a broker":                    {strings.Replace(worker, "connect-distributed.sh", "kafka-server-start.sh", 1), super, false},
 	} {
 		if got := valuesOf(t, test.manifest, factstest.Described(t, test.state))["shares_super_user"]; got != test.want {
 			t.Errorf("%s: shares_super_user is %v", name, got)
@@ -73,7 +73,7 @@ func TestWhoHasTheAccountOfBrokers(t *testing.T) {
 	}
 }
 
-func TestACLsForAccountsThatBrokersCannotKnow(t *testing.T) {
+func TestACLForUnauthenticatedAccount(t *testing.T) {
 	const state = `
 apiVersion: v1
 kind: Service
@@ -98,10 +98,10 @@ spec: {template: {spec: {containers: [{name: acls, command: [kafka-acls.sh, --bo
 		"TLS without certificates": {broker("SSL", ""), state, account},
 		"a principal builder":      {broker("PLAINTEXT", ", {name: KAFKA_PRINCIPAL_BUILDER_CLASS, value: a.B}"), state, ""},
 		"another cluster":          {broker("PLAINTEXT", ""), strings.Replace(state, "{app: kafka}", "{app: other}", 1), ""},
-		"a cluster that is nobody": {broker("PLAINTEXT", ""), strings.Replace(state, `"kafka:9092"`, `"other:9092"`, 1), ""},
+		"unknown cluster":          {broker("PLAINTEXT", ""), strings.Replace(state, `"kafka:9092"`, `"other:9092"`, 1), ""},
 	} {
 		if got := valuesOf(t, test.manifest, factstest.Described(t, test.state))["unknowable_account"]; got != test.want {
-			t.Errorf("%s: the account that nobody is, is %q, want %q", name, got, test.want)
+			t.Errorf("%s: unknowable_account is %q, want %q", name, got, test.want)
 		}
 	}
 }

@@ -14,13 +14,13 @@ func TestSuperUsers(t *testing.T) {
 		{"no type", "User:a;b", "super_user_malformed", "b"},
 		{"a name with a colon", "User:spiffe://t/ns/a/sa/b", "super_user_malformed", ""},
 		{"a distinguished name", "User:CN=a,OU=b,O=c;User:CN=d", "super_users_joined", ""},
-		{"a comma for a semicolon", "User:a, User:b", "super_users_joined", "User:a, User:b"},
-		{"distinguished names with a comma for a semicolon", "User:CN=a,O=b,User:CN=c", "super_users_joined", "User:CN=a,O=b,User:CN=c"},
-		{"a SPIFFE id", "User:a;User:spiffe://t/ns/a/sa/b", "super_user_spiffe", "User:spiffe://t/ns/a/sa/b"},
-		{"the account of everybody", "User:spiffe://t/ns/a/sa/default", "super_user_default_account", "User:spiffe://t/ns/a/sa/default"},
-		{"the same in one word", "User:kafka-default", "super_user_default_account", "User:kafka-default"},
-		{"the same as a common name", "User:CN=kafka-default", "super_user_default_account", "User:CN=kafka-default"},
-		{"one word that may be anything", "User:shop-default", "super_user_default_account", ""},
+		{"comma instead of a semicolon", "User:a, User:b", "super_users_joined", "User:a, User:b"},
+		{"distinguished names joined by a comma", "User:CN=a,O=b,User:CN=c", "super_users_joined", "User:CN=a,O=b,User:CN=c"},
+		{"SPIFFE ID", "User:a;User:spiffe://t/ns/a/sa/b", "super_user_spiffe", "User:spiffe://t/ns/a/sa/b"},
+		{"default account", "User:spiffe://t/ns/a/sa/default", "super_user_default_account", "User:spiffe://t/ns/a/sa/default"},
+		{"default account as NAMESPACE-ACCOUNT", "User:kafka-default", "super_user_default_account", "User:kafka-default"},
+		{"default account as a common name", "User:CN=kafka-default", "super_user_default_account", "User:CN=kafka-default"},
+		{"ambiguous name", "User:shop-default", "super_user_default_account", ""},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -33,7 +33,7 @@ func TestSuperUsers(t *testing.T) {
 	}
 }
 
-func TestWhoKeepsTheMetadata(t *testing.T) {
+func TestMetadataMode(t *testing.T) {
 	for name, test := range map[string]struct {
 		container, want string
 		number          int
@@ -41,7 +41,7 @@ func TestWhoKeepsTheMetadata(t *testing.T) {
 		"KRaft by the version": {factstest.Kafka, "kraft", 40100},
 		"ZooKeeper":            {`{name: k, image: "confluentinc/cp-kafka:7.3.0", env: [{name: KAFKA_ZOOKEEPER_CONNECT, value: "z:2181"}]}`, "zookeeper", 30300},
 		"a migration":          {`{name: k, image: "confluentinc/cp-kafka:7.3.0", env: [{name: KAFKA_ZOOKEEPER_CONNECT, value: "z:2181"}, {name: KAFKA_PROCESS_ROLES, value: controller}]}`, "kraft", 30300},
-		"out of sight":         {`{name: k, image: "quay.io/strimzi/kafka:0.40.0-kafka-3.7.0", command: [/opt/kafka/kafka_run.sh]}`, "unknown", 30700},
+		"unknown config":       {`{name: k, image: "quay.io/strimzi/kafka:0.40.0-kafka-3.7.0", command: [/opt/kafka/kafka_run.sh]}`, "unknown", 30700},
 		"no version":           {`{name: k, image: "my/kafka:1", command: [kafka-server-start.sh, /c]}`, "unknown", 0},
 	} {
 		values := valuesOf(t, factstest.PodOf(factstest.Held, "containers: ["+test.container+"]"), factstest.Modern)

@@ -7,7 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/factstest"
 )
 
-// javaPod is a broker of an image with variables, each NAME=value.
+// javaPod returns a broker pod with the given image and NAME=value variables.
 func javaPod(image, more string, variables ...string) string {
 	var env strings.Builder
 	for _, variable := range variables {
@@ -17,7 +17,7 @@ func javaPod(image, more string, variables ...string) string {
 	return factstest.PodOf(factstest.Held, "containers: [{name: k, image: '"+image+"', env: ["+env.String()+"]"+more+"}]")
 }
 
-func TestWhoCanManageByJMX(t *testing.T) {
+func TestJMXAccess(t *testing.T) {
 	const (
 		plain     = "-Dcom.sun.management.jmxremote -Dcom.sun.management.jmxremote.ssl=false"
 		noAccess  = plain + " -Dcom.sun.management.jmxremote.authenticate=false"
@@ -31,24 +31,24 @@ func TestWhoCanManageByJMX(t *testing.T) {
 		want              string
 	}{
 		{"no port", apache, "", nil, ""},
-		{"options without a port are for the same machine", apache, "", []string{"KAFKA_JMX_OPTS=" + noAccess}, ""},
+		{"options without a port are local", apache, "", []string{"KAFKA_JMX_OPTS=" + noAccess}, ""},
 		{"the default of the start script", apache, "", []string{"JMX_PORT=9999"}, "open"},
 		{"the variable of the image", "confluentinc/cp-kafka:7.9.0", "", []string{"KAFKA_JMX_PORT=9999"}, "open"},
-		{"of an image that does not read it", bitnami, "", []string{"KAFKA_JMX_PORT=9999"}, ""},
+		{"image that ignores the variable", bitnami, "", []string{"KAFKA_JMX_PORT=9999"}, ""},
 		{"an empty port", apache, "", []string{"JMX_PORT="}, ""},
-		{"options that let everybody in", bitnami, "", []string{"JMX_PORT=5555", "KAFKA_JMX_OPTS=" + noAccess}, "open"},
-		{"options that leave it to Java", bitnami, "", []string{"JMX_PORT=5555", "KAFKA_JMX_OPTS=" + plain}, "authenticated"},
+		{"authentication disabled", bitnami, "", []string{"JMX_PORT=5555", "KAFKA_JMX_OPTS=" + noAccess}, "open"},
+		{"JVM default", bitnami, "", []string{"JMX_PORT=5555", "KAFKA_JMX_OPTS=" + plain}, "authenticated"},
 		{"options with a password", bitnami, "", []string{"JMX_PORT=5555", "KAFKA_JMX_OPTS=" + plain + " -Dcom.sun.management.jmxremote.authenticate=true"}, "authenticated"},
-		{"localhost alone", bitnami, "", []string{"JMX_PORT=5555", "KAFKA_JMX_OPTS=" + noAccess + " -Dcom.sun.management.jmxremote.host=127.0.0.1"}, "local"},
+		{"localhost only", bitnami, "", []string{"JMX_PORT=5555", "KAFKA_JMX_OPTS=" + noAccess + " -Dcom.sun.management.jmxremote.host=127.0.0.1"}, "local"},
 		{"a port by an option", apache, "", []string{"KAFKA_OPTS=" + noAccess + " -Dcom.sun.management.jmxremote.port=9010"}, "open"},
-		{"a port by an option, and Java's own default", apache, "", []string{"KAFKA_OPTS=-Dcom.sun.management.jmxremote.port=9010"}, "authenticated"},
+		{"port option with the JVM default", apache, "", []string{"KAFKA_OPTS=-Dcom.sun.management.jmxremote.port=9010"}, "authenticated"},
 		{"options that may come from a Secret", apache, ", envFrom: [{secretRef: {name: s}}]", []string{"JMX_PORT=9999"}, "unknown"},
 		{"ZooKeeper's script", zookeeper, "", []string{"JMXPORT=9999"}, "open"},
 		{"ZooKeeper's script with a password", zookeeper, "", []string{"JMXPORT=9999", "JMXAUTH=true"}, "authenticated"},
 		{"ZooKeeper's script does not read Kafka's variable", zookeeper, "", []string{"JMX_PORT=9999"}, ""},
-		{"Strimzi's without a user", "quay.io/strimzi/kafka:1.0.0-kafka-4.1.0", ", command: [/opt/kafka/kafka_run.sh]", []string{"KAFKA_JMX_ENABLED=true"}, "open"},
-		{"Strimzi's with a user", "quay.io/strimzi/kafka:1.0.0-kafka-4.1.0", ", command: [/opt/kafka/kafka_run.sh]", []string{"KAFKA_JMX_ENABLED=true", "KAFKA_JMX_USERNAME=u"}, "authenticated"},
-		{"Strimzi's as it comes", "quay.io/strimzi/kafka:1.0.0-kafka-4.1.0", ", command: [/opt/kafka/kafka_run.sh]", []string{"KAFKA_JMX_ENABLED=false"}, ""},
+		{"Strimzi without a user", "quay.io/strimzi/kafka:1.0.0-kafka-4.1.0", ", command: [/opt/kafka/kafka_run.sh]", []string{"KAFKA_JMX_ENABLED=true"}, "open"},
+		{"Strimzi with a user", "quay.io/strimzi/kafka:1.0.0-kafka-4.1.0", ", command: [/opt/kafka/kafka_run.sh]", []string{"KAFKA_JMX_ENABLED=true", "KAFKA_JMX_USERNAME=u"}, "authenticated"},
+		{"Strimzi default", "quay.io/strimzi/kafka:1.0.0-kafka-4.1.0", ", command: [/opt/kafka/kafka_run.sh]", []string{"KAFKA_JMX_ENABLED=false"}, ""},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -59,7 +59,7 @@ func TestWhoCanManageByJMX(t *testing.T) {
 	}
 }
 
-func TestWhereADebuggerCanAttach(t *testing.T) {
+func TestDebuggerAddress(t *testing.T) {
 	tests := []struct {
 		name      string
 		variables []string
@@ -74,8 +74,8 @@ func TestWhereADebuggerCanAttach(t *testing.T) {
 		{"the script's port", []string{"KAFKA_DEBUG=y", "JAVA_DEBUG_PORT=*:5005"}, "*:5005"},
 		{"the script's options", []string{"KAFKA_DEBUG=y", "JAVA_DEBUG_OPTS=-agentlib:jdwp=address=*:7777"}, "*:7777"},
 		{"the script's options for localhost", []string{"KAFKA_DEBUG=y", "JAVA_DEBUG_OPTS=-agentlib:jdwp=address=7777"}, ""},
-		{"a script that is not asked", []string{"JAVA_DEBUG_PORT=*:5005"}, ""},
-		{"a script that is not asked, by an empty variable", []string{"KAFKA_DEBUG=", "JAVA_DEBUG_PORT=*:5005"}, ""},
+		{"KAFKA_DEBUG unset", []string{"JAVA_DEBUG_PORT=*:5005"}, ""},
+		{"KAFKA_DEBUG empty", []string{"KAFKA_DEBUG=", "JAVA_DEBUG_PORT=*:5005"}, ""},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -96,7 +96,7 @@ func TestHeapAndMemory(t *testing.T) {
 		fits       string
 		share      bool
 	}{
-		{"nothing said", limited, nil, 0, "unknown", false},
+		{"unset", limited, nil, 0, "unknown", false},
 		{"within the limit", limited, []string{"KAFKA_HEAP_OPTS=-Xms512m -Xmx1024m"}, 1024, "yes", false},
 		{"as large as the limit", limited, []string{"KAFKA_HEAP_OPTS=-Xmx2g"}, 2048, "no", false},
 		{"in bytes", limited, []string{"KAFKA_HEAP_OPTS=-Xmx4294967296"}, 4096, "no", false},
@@ -104,11 +104,11 @@ func TestHeapAndMemory(t *testing.T) {
 		{"in terabytes", limited, []string{"KAFKA_HEAP_OPTS=-Xmx1T"}, 1 << 20, "no", false},
 		{"by the long option", limited, []string{"KAFKA_HEAP_OPTS=-XX:MaxHeapSize=3g"}, 3072, "no", false},
 		{"no size", limited, []string{"KAFKA_HEAP_OPTS=-Xmx"}, 0, "unknown", false},
-		{"a size that is none", limited, []string{"KAFKA_HEAP_OPTS=-Xmxlots"}, 0, "unknown", false},
+		{"invalid size", limited, []string{"KAFKA_HEAP_OPTS=-Xmxlots"}, 0, "unknown", false},
 		{"without a limit", "", []string{"KAFKA_HEAP_OPTS=-Xmx2g"}, 2048, "unknown", false},
-		{"a limit that is none", ", resources: {limits: {memory: lots}}", []string{"KAFKA_HEAP_OPTS=-Xmx2g"}, 2048, "unknown", false},
-		{"a share", limited, []string{"KAFKA_HEAP_OPTS=-XX:MaxRAMPercentage=50"}, 0, "unknown", true},
-		{"a size counts more than a share", limited, []string{"KAFKA_HEAP_OPTS=-Xmx1g -XX:MaxRAMPercentage=50"}, 1024, "yes", false},
+		{"invalid limit", ", resources: {limits: {memory: lots}}", []string{"KAFKA_HEAP_OPTS=-Xmx2g"}, 2048, "unknown", false},
+		{"percentage", limited, []string{"KAFKA_HEAP_OPTS=-XX:MaxRAMPercentage=50"}, 0, "unknown", true},
+		{"size overrides a percentage", limited, []string{"KAFKA_HEAP_OPTS=-Xmx1g -XX:MaxRAMPercentage=50"}, 1024, "yes", false},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -120,7 +120,7 @@ func TestHeapAndMemory(t *testing.T) {
 	}
 }
 
-func TestMemoryLimitOfALimitRangeCounts(t *testing.T) {
+func TestLimitRangeProvidesMemoryLimit(t *testing.T) {
 	const manifest = "apiVersion: v1\nkind: Pod\nmetadata: {name: p, namespace: kafka}\nspec: {containers: [" + factstest.Kafka + "]}"
 	for limits, want := range map[string]string{
 		"[{type: Container, default: {memory: 1Gi}}]": "yes",
@@ -134,7 +134,7 @@ func TestMemoryLimitOfALimitRangeCounts(t *testing.T) {
 	}
 }
 
-func TestWhereNothingLimitsTheMemory(t *testing.T) {
+func TestMemoryUnbounded(t *testing.T) {
 	for resources, want := range map[string]bool{
 		"{}":                              false,
 		"{requests: {memory: 2Gi}}":       true,

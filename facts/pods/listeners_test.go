@@ -7,8 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/factstest"
 )
 
-// listening is a KRaft node that is broker and controller, with properties as
-// name=value.
+// listeningPod returns a combined KRaft node with the given name=value properties.
 func listeningPod(properties ...string) string {
 	words := []string{"kafka-server-start.sh", "/etc/kafka/server.properties"}
 	script := "cat > /etc/kafka/server.properties <<EOF\n" + strings.Join(properties, "\n") + "\nEOF\nexec " + strings.Join(words, " ")
@@ -19,7 +18,7 @@ func quoted(text string) string {
 	return `"` + strings.NewReplacer("\n", `\n`, `"`, `\"`).Replace(text) + `"`
 }
 
-func TestWhatListenersKnow(t *testing.T) {
+func TestListenerAuthentication(t *testing.T) {
 	const (
 		combined   = "process.roles=broker,controller"
 		controller = "controller.listener.names=CONTROLLER"
@@ -41,39 +40,39 @@ func TestWhatListenersKnow(t *testing.T) {
 		{"the controllers in plaintext", []string{combined, controller, both, between, protocols("SASL_PLAINTEXT", "PLAINTEXT")}, "password", "no"},
 		{"the brokers in plaintext", []string{combined, controller, both, between, protocols("PLAINTEXT", "SSL"), required}, "certificate", "no"},
 		{"none in plaintext", []string{combined, controller, both, between, protocols("SASL_SSL", "SSL"), required}, "certificate", "yes"},
-		{"TLS that asks for no certificate", []string{combined, controller, both, between, protocols("SSL", "SSL")}, "nothing", "no"},
-		{"TLS that says so", []string{combined, controller, both, between, protocols("SSL", "SASL_SSL"), "ssl.client.auth=none"}, "password", "no"},
-		{"TLS that leaves it to the client", []string{combined, controller, both, between, protocols("SSL", "SSL"), "ssl.client.auth=requested"}, "unknown", "unknown"},
-		{"TLS of which one listener asks", []string{combined, controller, both, between, protocols("SSL", "SSL"), "listener.name.controller." + required}, "certificate", "no"},
-		{"TLS that ends at the proxy", []string{combined, controller, both, between, protocols("SSL", "SSL"), "ssl.engine.factory.class=dev.sluice.kafka.MeshIdentitySslEngineFactory"}, "certificate", "yes"},
+		{"TLS without client auth", []string{combined, controller, both, between, protocols("SSL", "SSL")}, "nothing", "no"},
+		{"client auth none", []string{combined, controller, both, between, protocols("SSL", "SASL_SSL"), "ssl.client.auth=none"}, "password", "no"},
+		{"client auth requested", []string{combined, controller, both, between, protocols("SSL", "SSL"), "ssl.client.auth=requested"}, "unknown", "unknown"},
+		{"client auth on one listener", []string{combined, controller, both, between, protocols("SSL", "SSL"), "listener.name.controller." + required}, "certificate", "no"},
+		{"TLS terminated by the sidecar", []string{combined, controller, both, between, protocols("SSL", "SSL"), "ssl.engine.factory.class=dev.sluice.kafka.MeshIdentitySslEngineFactory"}, "certificate", "yes"},
 		{"the defaults of Kafka", []string{"process.roles=broker,controller", controller, "listeners=PLAINTEXT://:9092,CONTROLLER://:9093"}, "nothing", "no"},
 		{"the protocol between brokers by its name", []string{combined, controller, "listeners=SASL_SSL://:9092,CONTROLLER://:9093", "security.inter.broker.protocol=SASL_SSL",
 			"listener.security.protocol.map=SASL_SSL:SASL_SSL,CONTROLLER:SASL_SSL"}, "password", "yes"},
 		{"a listener without a protocol", []string{combined, controller, both, between, "listener.security.protocol.map=CLIENTS:PLAINTEXT"}, "unknown", "unknown"},
-		{"a controller alone", []string{"process.roles=controller", controller, "listeners=CONTROLLER://:9093", "listener.security.protocol.map=CONTROLLER:SSL", required}, "certificate", "yes"},
-		{"a broker alone", []string{"process.roles=broker", controller, "listeners=CLIENTS://:9092", between, protocols("SASL_PLAINTEXT", "PLAINTEXT")}, "password", "no"},
-		{"a broker of controllers with TLS", []string{"process.roles=broker", controller, "listeners=CLIENTS://:9092", between, protocols("SASL_PLAINTEXT", "SSL")}, "password", "unknown"},
-		{"a builder that nobody knows", []string{combined, controller, both, between, protocols("PLAINTEXT", "PLAINTEXT"), builder + "a.B"}, "nothing", "unknown"},
-		{"a builder that waits for certificates", []string{combined, controller, both, between, protocols("PLAINTEXT", "PLAINTEXT"), builder + "io.okro.kafka.SpiffePrincipalBuilder"}, "nothing", "no"},
-		{"Kafka's own builder by its name", []string{combined, controller, both, between, protocols("PLAINTEXT", "PLAINTEXT"),
+		{"dedicated controller", []string{"process.roles=controller", controller, "listeners=CONTROLLER://:9093", "listener.security.protocol.map=CONTROLLER:SSL", required}, "certificate", "yes"},
+		{"dedicated broker", []string{"process.roles=broker", controller, "listeners=CLIENTS://:9092", between, protocols("SASL_PLAINTEXT", "PLAINTEXT")}, "password", "no"},
+		{"broker with TLS controllers", []string{"process.roles=broker", controller, "listeners=CLIENTS://:9092", between, protocols("SASL_PLAINTEXT", "SSL")}, "password", "unknown"},
+		{"unknown builder", []string{combined, controller, both, between, protocols("PLAINTEXT", "PLAINTEXT"), builder + "a.B"}, "nothing", "unknown"},
+		{"certificate-based builder", []string{combined, controller, both, between, protocols("PLAINTEXT", "PLAINTEXT"), builder + "io.okro.kafka.SpiffePrincipalBuilder"}, "nothing", "no"},
+		{"explicit built-in builder", []string{combined, controller, both, between, protocols("PLAINTEXT", "PLAINTEXT"),
 			builder + "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder"}, "nothing", "no"},
-		{"a builder of one listener", []string{combined, controller, both, between, protocols("PLAINTEXT", "SSL"), required, "listener.name.clients." + builder + "a.B"}, "certificate", "unknown"},
+		{"per-listener builder", []string{combined, controller, both, between, protocols("PLAINTEXT", "SSL"), required, "listener.name.clients." + builder + "a.B"}, "certificate", "unknown"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			values := valuesOf(t, listeningPod(test.properties...), factstest.Modern)
 			if values["clients_known_by"] != test.clients || values["nodes_known"] != test.nodes {
-				t.Errorf("clients are known by %q, nodes %q", values["clients_known_by"], values["nodes_known"])
+				t.Errorf("clients_known_by is %q, nodes_known is %q", values["clients_known_by"], values["nodes_known"])
 			}
 		})
 	}
 }
 
-func TestControllersKnowEachOther(t *testing.T) {
+func TestControllerAuthentication(t *testing.T) {
 	for name, test := range map[string]struct{ protocols, want string }{
-		"by passwords":     {"CLIENTS:PLAINTEXT,CONTROLLER:SASL_PLAINTEXT", "yes"},
-		"not in plaintext": {"CLIENTS:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT", "no"},
-		"not in TLS that asks for no certificate": {"CLIENTS:SASL_PLAINTEXT,CONTROLLER:SSL", "no"},
+		"by passwords":                     {"CLIENTS:PLAINTEXT,CONTROLLER:SASL_PLAINTEXT", "yes"},
+		"not in plaintext":                 {"CLIENTS:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT", "no"},
+		"not with TLS without client auth": {"CLIENTS:SASL_PLAINTEXT,CONTROLLER:SSL", "no"},
 	} {
 		pod := listeningPod("process.roles=broker,controller", "controller.listener.names=CONTROLLER", "listeners=CLIENTS://:9092,CONTROLLER://:9093",
 			"inter.broker.listener.name=CLIENTS", "listener.security.protocol.map="+test.protocols)
@@ -83,8 +82,8 @@ func TestControllersKnowEachOther(t *testing.T) {
 	}
 }
 
-// TestBitnamisScriptsAskForCertificates is about a default that the image has and Kafka has not.
-func TestBitnamisScriptsAskForCertificates(t *testing.T) {
+// Bitnami's scripts require client certificates by default, unlike Kafka.
+func TestBitnamiClientAuthDefault(t *testing.T) {
 	const listeners = `{name: KAFKA_CFG_LISTENERS, value: "A://:9092"}, {name: KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP, value: "A:SSL"}`
 	for env, unwanted := range map[string]string{listeners: "nothing", listeners + `, {name: KAFKA_CFG_SSL_CLIENT_AUTH, value: none}`: "certificate"} {
 		if got := valuesOf(t, factstest.PodOf(factstest.Held, `containers: [{name: k, image: "bitnamilegacy/kafka:3.9.0", env: [`+env+`]}]`), factstest.Modern)["clients_known_by"]; got == unwanted {
@@ -93,11 +92,11 @@ func TestBitnamisScriptsAskForCertificates(t *testing.T) {
 	}
 }
 
-func TestListenersOutOfSightAreUnknown(t *testing.T) {
+func TestUnknownListeners(t *testing.T) {
 	for name, manifest := range map[string]string{
-		"Strimzi's":  factstest.PodOf(factstest.Held, `containers: [{name: kafka, image: "quay.io/strimzi/kafka:1.0.0-kafka-4.1.0", command: [/opt/kafka/kafka_run.sh]}]`),
-		"a Secret's": factstest.PodOf(factstest.Held, `containers: [{name: k, image: "apache/kafka:4.1.0", env: [{name: KAFKA_LISTENERS, value: "A://:9092"}, {name: KAFKA_LISTENER_SECURITY_PROTOCOL_MAP, valueFrom: {secretKeyRef: {name: s, key: k}}}]}]`),
-		"a fork's":   factstest.PodOf(factstest.Held, `containers: [{name: kafka, image: "ghcr.io/banzaicloud/kafka:2.13-2.7.0", command: [bash, -c, "kafka-server-start.sh /config/broker-config"]}]`),
+		"Strimzi":       factstest.PodOf(factstest.Held, `containers: [{name: kafka, image: "quay.io/strimzi/kafka:1.0.0-kafka-4.1.0", command: [/opt/kafka/kafka_run.sh]}]`),
+		"from a Secret": factstest.PodOf(factstest.Held, `containers: [{name: k, image: "apache/kafka:4.1.0", env: [{name: KAFKA_LISTENERS, value: "A://:9092"}, {name: KAFKA_LISTENER_SECURITY_PROTOCOL_MAP, valueFrom: {secretKeyRef: {name: s, key: k}}}]}]`),
+		"Banzai fork":   factstest.PodOf(factstest.Held, `containers: [{name: kafka, image: "ghcr.io/banzaicloud/kafka:2.13-2.7.0", command: [bash, -c, "kafka-server-start.sh /config/broker-config"]}]`),
 	} {
 		values := valuesOf(t, manifest, factstest.Modern)
 		for _, fact := range []string{"clients_known_by", "nodes_known", "authorizer", "allow_everyone", "super_users"} {
@@ -118,16 +117,16 @@ func TestPrincipalBuilders(t *testing.T) {
 		found           string
 	}{
 		{"none", `{name: k, image: "apache/kafka:4.1.0"}`, ""},
-		{"a foreign one in a published image", `{name: k, image: "docker.io/apache/kafka:4.1.0@sha256:ab", env: [` + foreign + `]}`, "no"},
-		{"in somebody's image", `{name: k, image: "registry.example.com/apache/kafka:4.1.0", env: [` + foreign + `]}`, "unknown"},
+		{"custom class in a published image", `{name: k, image: "docker.io/apache/kafka:4.1.0@sha256:ab", env: [` + foreign + `]}`, "no"},
+		{"custom image", `{name: k, image: "registry.example.com/apache/kafka:4.1.0", env: [` + foreign + `]}`, "unknown"},
 		{"with a class path", `{name: k, image: "apache/kafka:4.1.0", env: [` + foreign + `, {name: CLASSPATH, value: /x.jar}]}`, "unknown"},
 		{"with variables from a Secret", `{name: k, image: "apache/kafka:4.1.0", env: [` + foreign + `], envFrom: [{secretRef: {name: s}}]}`, "unknown"},
 		{"with an agent", `{name: k, image: "apache/kafka:4.1.0", env: [` + foreign + `, {name: KAFKA_OPTS, value: "-javaagent:/x"}]}`, "unknown"},
 		{"with a mount among the libraries", `{name: k, image: "apache/kafka:4.1.0", env: [` + foreign + `], volumeMounts: [{name: v, mountPath: /opt/kafka/libs/x.jar}]}`, "unknown"},
 		{"with a mount for data", `{name: k, image: "apache/kafka:4.1.0", env: [` + foreign + `], volumeMounts: [{name: v, mountPath: /var/lib/kafka/data}]}`, "no"},
-		{"with a script that fetches", `{name: k, image: "apache/kafka:4.1.0", command: [sh, -c, "wget x; exec /etc/kafka/docker/run"], env: [` + foreign + `]}`, "unknown"},
+		{"with a download script", `{name: k, image: "apache/kafka:4.1.0", command: [sh, -c, "wget x; exec /etc/kafka/docker/run"], env: [` + foreign + `]}`, "unknown"},
 		{"from a Secret", `{name: k, image: "apache/kafka:4.1.0", env: [{name: KAFKA_PRINCIPAL_BUILDER_CLASS, valueFrom: {secretKeyRef: {name: s, key: k}}}]}`, "unknown"},
-		{"Confluent's in its image", `{name: k, image: "confluentinc/cp-server:7.9.0", env: [{name: KAFKA_PRINCIPAL_BUILDER_CLASS, value: io.confluent.X}]}`, "yes"},
+		{"Confluent class in its image", `{name: k, image: "confluentinc/cp-server:7.9.0", env: [{name: KAFKA_PRINCIPAL_BUILDER_CLASS, value: io.confluent.X}]}`, "yes"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -138,7 +137,7 @@ func TestPrincipalBuilders(t *testing.T) {
 	}
 }
 
-func TestKeyStoresOfTheMesh(t *testing.T) {
+func TestMeshKeystore(t *testing.T) {
 	for file, want := range map[string]bool{"/etc/istio-output-certs/key.pem": true, "/etc/certs/cert.jks": true, "/etc/kafka/secrets/k.jks": false} {
 		pod := listeningPod("process.roles=broker", "listeners=TLS://:9092", "listener.security.protocol.map=TLS:SSL", "listener.name.tls.ssl.keystore.location="+file)
 		if got := valuesOf(t, pod, factstest.Modern)["key_store_from_mesh"]; got != want {
@@ -147,7 +146,7 @@ func TestKeyStoresOfTheMesh(t *testing.T) {
 	}
 }
 
-func TestListenersThatAreOfferedOutside(t *testing.T) {
+func TestExposedListeners(t *testing.T) {
 	const pod = `apiVersion: v1
 kind: Pod
 metadata: {name: p, namespace: kafka, labels: {app: kafka}}
@@ -174,18 +173,18 @@ spec: {containers: [{name: k, image: "apache/kafka:4.1.0", ports: [{name: tcp-ou
 	}
 }
 
-func TestWhoGetsInFromOutside(t *testing.T) {
+func TestExposedListenerAuthentication(t *testing.T) {
 	const strict = "---\napiVersion: security.istio.io/v1\nkind: PeerAuthentication\nmetadata: {name: p, namespace: kafka}\nspec: {mtls: {mode: STRICT}}\n"
 	const service = "apiVersion: v1\nkind: Service\nmetadata: {name: out, namespace: kafka}\nspec: {type: NodePort, selector: {app: kafka}, ports: [{port: 9092}]}\n"
 	tests := []struct {
 		name, protocol, more, state string
 		offered, refuses            bool
 	}{
-		{"everybody in plaintext", "PLAINTEXT", "", service, true, false},
-		{"everybody in TLS", "SSL", "", service, true, false},
-		{"who has a certificate", "SSL", ", {name: KAFKA_SSL_CLIENT_AUTH, value: required}", service, false, false},
-		{"who logs in", "SASL_SSL", "", service, false, false},
-		{"nobody in a strict mesh", "PLAINTEXT", "", service + strict, true, true},
+		{"plaintext", "PLAINTEXT", "", service, true, false},
+		{"TLS without client auth", "SSL", "", service, true, false},
+		{"client certificates", "SSL", ", {name: KAFKA_SSL_CLIENT_AUTH, value: required}", service, false, false},
+		{"SASL", "SASL_SSL", "", service, false, false},
+		{"strict mesh", "PLAINTEXT", "", service + strict, true, true},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {

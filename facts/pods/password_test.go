@@ -5,13 +5,13 @@ import (
 	"testing"
 )
 
-func TestNamesOfPasswords(t *testing.T) {
+func TestIsPasswordName(t *testing.T) {
 	for _, name := range []string{
 		"KAFKA_SSL_KEYSTORE_PASSWORD", "ssl.key.password", "KAFKA_CLIENT_PASSWORDS", "javax.net.ssl.keyStorePassword",
 		"AWS_SECRET_ACCESS_KEY", "password.encoder.secret", "OAUTH_CLIENT_SECRET", "password",
 	} {
 		if !isPasswordName(name) {
-			t.Errorf("%s is not taken for a password", name)
+			t.Errorf("%s is not recognized as a password", name)
 		}
 	}
 	for _, name := range []string{
@@ -19,28 +19,28 @@ func TestNamesOfPasswords(t *testing.T) {
 		"javax.net.ssl.trustStorePassword", "ALLOW_EMPTY_PASSWORD", "SLUICE_IDENTITY_SECRET", "KAFKA_PASSWORD_ENCODER_ITERATIONS", "",
 	} {
 		if isPasswordName(name) {
-			t.Errorf("%s is taken for a password", name)
+			t.Errorf("%s is recognized as a password", name)
 		}
 	}
 }
 
-func TestTextsThatSayWhereASecretIs(t *testing.T) {
+func TestIsLiteralSecret(t *testing.T) {
 	for _, text := range []string{
 		"", " ", "$(PASSWORD)", "${file:/mnt/p.properties:key}", "prefix-${env:P}", "/run/secrets/p", "$PASSWORD", "`cat /p`",
 		"yes", "False", "<password>", "{{ .Values.password }}", `"$P"`,
 	} {
 		if isLiteralSecret(text) {
-			t.Errorf("%q is taken for a secret", text)
+			t.Errorf("%q is recognized as a secret", text)
 		}
 	}
 	for _, text := range []string{"hunter2", "a$b", `"quoted"`} {
 		if !isLiteralSecret(text) {
-			t.Errorf("%q is not taken for a secret", text)
+			t.Errorf("%q is not recognized as a secret", text)
 		}
 	}
 }
 
-func TestPasswordsInJAASTexts(t *testing.T) {
+func TestJAASPassword(t *testing.T) {
 	tests := map[string]string{
 		`x.PlainLoginModule required username="a" password="hunter2";`:         "hunter2",
 		`x.PlainLoginModule required username=\"a\" password=\"hunter2\";`:     "hunter2",

@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-func TestATemplateDoesNotLackThePluginThatTheWebhookAdds(t *testing.T) {
+func TestTemplateAwaitsPlugin(t *testing.T) {
 	const (
 		podSet = `{apiVersion: core.strimzi.io/v1, kind: StrimziPodSet, metadata: {name: shop-a}, spec: {pods: [{apiVersion: v1, kind: Pod,
   metadata: {name: shop-a-0, labels: {strimzi.io/cluster: shop, sidecar.istio.io/inject: "true"}, annotations: {sluice.dev/principal-builder: enforce}},
@@ -30,7 +30,7 @@ func TestATemplateDoesNotLackThePluginThatTheWebhookAdds(t *testing.T) {
 		{"a controller needs no request", "sluice.dev/principal-builder: enforce", "", counting + "process.roles=controller", "unknown", 0},
 		{"the mutator is off", "enforce", `"off"`, broker, "no", 9092},
 		{"no sidecar will be injected", `inject: "true"`, `inject: "false"`, broker, "no", 9092},
-		{"the sidecar is there without the plugin", "spec: {volumes", "spec: {initContainers: [{name: istio-proxy, restartPolicy: Always}], volumes", broker, "no", 9092},
+		{"sidecar injected without the plugin", "spec: {volumes", "spec: {initContainers: [{name: istio-proxy, restartPolicy: Always}], volumes", broker, "no", 9092},
 	} {
 		state := factstest.Described(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: shop-a-0}, data: {server.config: "`+test.config+`"}}`)
 		w := workload.Recognise(t.Context(), documenttest.Parse(t, strings.Replace(podSet, test.from, test.to, 1)), "kafka", state)

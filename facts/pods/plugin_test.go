@@ -12,9 +12,9 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// limiting is a broker that reads limits out of a ConfigMap, with these variables, fields of the
-// mount and fields of the container.
-func limiting(variables, mount, container string) string {
+// brokerWithLimits returns a broker that reads limits from a ConfigMap, with extra variables, mount
+// fields and container fields.
+func brokerWithLimits(variables, mount, container string) string {
 	return factstest.PodOf("", fmt.Sprintf(`containers: [{name: kafka, image: "apache/kafka:4.1.0", %s env: [
 		{name: KAFKA_SLUICE_CLIENTS_LIMITS, value: /etc/limits/limits.properties}, %s],
 		volumeMounts: [{name: limits, mountPath: /etc/limits, %s}]}], volumes: [{name: limits, configMap: {name: limits}}]`, container, variables, mount))
@@ -23,21 +23,21 @@ func limiting(variables, mount, container string) string {
 const (
 	quotas = "{name: KAFKA_CLIENT_QUOTA_CALLBACK_CLASS, value: dev.sluice.kafka.MeshQuotaCallback}"
 	limits = "{apiVersion: v1, kind: ConfigMap, metadata: {name: limits}, data: {KEY: \"payments.producer_byte_rate = 5\\n\\npayments/chekout.producer_byte_rate = 5\\nnobody.request_percentage = 5\\npayments = 5\"}}"
-	// accounts are all those of a cluster with two namespaces.
+	// accounts lists all service accounts of a cluster with two namespaces.
 	accounts = `{apiVersion: v1, kind: List, items: [{apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: kube-system, uid: a}},
 		{apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: payments, uid: b}}, {apiVersion: v1, kind: ServiceAccount, metadata: {name: checkout, namespace: payments, uid: c}}]}`
 )
 
-func TestWhatBecomesOfTheFileWithLimits(t *testing.T) {
+func TestLimitsFileState(t *testing.T) {
 	there := strings.Replace(limits, "KEY", "limits.properties", 1)
 	for _, test := range []struct{ name, manifest, state, want string }{
-		{"it is read", limiting(quotas, "", ""), there, "read"},
-		{"nobody can see it", limiting(quotas, "", ""), "", "unknown"},
-		{"the key has another name", limiting(quotas, "", ""), strings.Replace(limits, "KEY", "limits", 1), "missing"},
-		{"it is mounted by itself", strings.Replace(limiting(quotas, "subPath: limits.properties", ""), "mountPath: /etc/limits,", "mountPath: /etc/limits/limits.properties,", 1), there, "frozen"},
-		{"Kafka's own quotas", limiting("", "", ""), there, "unused"},
-		{"somebody else's quotas", limiting("{name: KAFKA_CLIENT_QUOTA_CALLBACK_CLASS, value: a.B}", "", ""), there, "unused"},
-		{"quotas out of sight", limiting("{name: KAFKA_CLIENT_QUOTA_CALLBACK_CLASS, valueFrom: {secretKeyRef: {name: a, key: b}}}", "", ""), there, "read"},
+		{"file is read", brokerWithLimits(quotas, "", ""), there, "read"},
+		{"unknown ConfigMap", brokerWithLimits(quotas, "", ""), "", "unknown"},
+		{"the key has another name", brokerWithLimits(quotas, "", ""), strings.Replace(limits, "KEY", "limits", 1), "missing"},
+		{"subPath mount", strings.Replace(brokerWithLimits(quotas, "subPath: limits.properties", ""), "mountPath: /etc/limits,", "mountPath: /etc/limits/limits.properties,", 1), there, "frozen"},
+		{"built-in quotas", brokerWithLimits("", "", ""), there, "unused"},
+		{"third-party quota callback", brokerWithLimits("{name: KAFKA_CLIENT_QUOTA_CALLBACK_CLASS, value: a.B}", "", ""), there, "unused"},
+		{"unknown quota callback", brokerWithLimits("{name: KAFKA_CLIENT_QUOTA_CALLBACK_CLASS, valueFrom: {secretKeyRef: {name: a, key: b}}}", "", ""), there, "read"},
 		{"no such file", factstest.PodOf("", "containers: ["+factstest.Kafka+"]"), there, ""},
 	} {
 		if got := valuesOf(t, test.manifest, factstest.Described(t, test.state))["limits_file"]; got != test.want {
@@ -46,19 +46,19 @@ func TestWhatBecomesOfTheFileWithLimits(t *testing.T) {
 	}
 }
 
-// unmade has no ConfigMaps.
-type unmade struct{ surroundings.Surroundings }
+// noConfigMaps is cluster state without ConfigMaps.
+type noConfigMaps struct{ surroundings.Surroundings }
 
-func (unmade) ConfigMap(context.Context, string, string) (surroundings.ConfigMap, surroundings.Knowledge) {
+func (noConfigMaps) ConfigMap(context.Context, string, string) (surroundings.ConfigMap, surroundings.Knowledge) {
 	return surroundings.ConfigMap{}, surroundings.Absent
 }
 
-func TestLimitsThatNobodyHasMadeYet(t *testing.T) {
-	state := unmade{factstest.Described(t, "")}
-	optional := strings.Replace(limiting(quotas, "", ""), "configMap: {name: limits}", "configMap: {name: limits, optional: true}", 1)
+func TestLimitsConfigMapNotCreatedYet(t *testing.T) {
+	state := noConfigMaps{factstest.Described(t, "")}
+	optional := strings.Replace(brokerWithLimits(quotas, "", ""), "configMap: {name: limits}", "configMap: {name: limits, optional: true}", 1)
 	for manifest, want := range map[string]string{
 		optional: "awaited",
-		// A file that is mounted by itself does not come later.
+		// A subPath mount does not pick up a ConfigMap that is created later.
 		strings.Replace(optional, "mountPath: /etc/limits,", "mountPath: /etc/limits, subPath: limits,", 1): "missing",
 	} {
 		if got := valuesOf(t, manifest, state)["limits_file"]; got != want {
@@ -67,25 +67,25 @@ func TestLimitsThatNobodyHasMadeYet(t *testing.T) {
 	}
 }
 
-func TestClassesOfThePlugInThatNobodyBrings(t *testing.T) {
+func TestMissingPluginClass(t *testing.T) {
 	const authorizer = "{name: KAFKA_AUTHORIZER_CLASS_NAME, value: dev.sluice.kafka.CountingAuthorizer}"
 	for _, test := range []struct{ name, manifest, property, found string }{
-		{"a published image", limiting(quotas+", "+authorizer, "", ""), "client.quota.callback.class", "no"},
-		{"with the jar on the class path", limiting(authorizer+", {name: CLASSPATH, value: /opt/sluice/sluice-principal.jar}", "", ""), "authorizer.class.name", "unknown"},
-		{"Kafka's own", factstest.PodOf("", "containers: ["+factstest.Kafka+"]"), "", ""},
+		{"a published image", brokerWithLimits(quotas+", "+authorizer, "", ""), "client.quota.callback.class", "no"},
+		{"jar on the classpath", brokerWithLimits(authorizer+", {name: CLASSPATH, value: /opt/sluice/sluice-principal.jar}", "", ""), "authorizer.class.name", "unknown"},
+		{"built-in class", factstest.PodOf("", "containers: ["+factstest.Kafka+"]"), "", ""},
 	} {
 		values := valuesOf(t, test.manifest, factstest.Modern)
 		if values["plug_in_property"] != test.property || values["plug_in_found"] != test.found {
-			t.Errorf("%s: %q names a class, and found is %q", test.name, values["plug_in_property"], values["plug_in_found"])
+			t.Errorf("%s: plug_in_property is %q, plug_in_found is %q", test.name, values["plug_in_property"], values["plug_in_found"])
 		}
 	}
-	if got := valuesOf(t, limiting(authorizer, "", ""), factstest.Modern)["authorizer"]; got != "org.apache.kafka.metadata.authorizer.StandardAuthorizer" {
-		t.Errorf("the authorizer that decides is %q", got)
+	if got := valuesOf(t, brokerWithLimits(authorizer, "", ""), factstest.Modern)["authorizer"]; got != "org.apache.kafka.metadata.authorizer.StandardAuthorizer" {
+		t.Errorf("authorizer is %q", got)
 	}
 }
 
-func TestLinesOfTheFileWithLimits(t *testing.T) {
-	w, _ := factstest.Recognised(t, limiting(quotas, "", ""))
+func TestClientLimitFacts(t *testing.T) {
+	w, _ := factstest.Recognised(t, brokerWithLimits(quotas, "", ""))
 	state := factstest.Described(t, strings.Replace(limits, "KEY", "limits.properties", 1)+"\n---\n"+accounts)
 	var got []string
 	for _, sheet := range policies.Facts(t.Context(), w, state) {
@@ -112,7 +112,7 @@ func TestPluginFactsFollowTheKafkaVersion(t *testing.T) {
 		{"4.3.1", "{name: KAFKA_CLIENT_QUOTA_CALLBACK_CLASS, value: a.B}", "", "yes"},
 		{"4.3.1", "{name: KAFKA_CLIENT_QUOTA_CALLBACK_CLASS, valueFrom: {secretKeyRef: {name: a, key: b}}}", "", "unknown"},
 	} {
-		values := valuesOf(t, strings.Replace(limiting(test.variables, "", ""), "4.1.0", test.tag, 1), factstest.Modern)
+		values := valuesOf(t, strings.Replace(brokerWithLimits(test.variables, "", ""), "4.1.0", test.tag, 1), factstest.Modern)
 		if values["plugin_tested"] != test.tested || values["quota_callback_faults"] != test.faults {
 			t.Errorf("%+v: tested %q, faults %q", test, values["plugin_tested"], values["quota_callback_faults"])
 		}
@@ -128,7 +128,7 @@ func TestAConsumerLimitStallsBelowOneBatchPerQuotaWindow(t *testing.T) {
 		{"consumer_byte_rate = 51200", "{name: KAFKA_QUOTA_WINDOW_SIZE_SECONDS, value: '10'}", "false 10486"},
 		{"consumer_byte_rate = 51200", "{name: KAFKA_QUOTA_WINDOW_NUM, value: '1'}", "true 1048588"},
 	} {
-		w, _ := factstest.Recognised(t, limiting(quotas+", "+test.variables, "", ""))
+		w, _ := factstest.Recognised(t, brokerWithLimits(quotas+", "+test.variables, "", ""))
 		state := factstest.Described(t, "{apiVersion: v1, kind: ConfigMap, metadata: {name: limits}, data: {limits.properties: shop."+test.limit+"}}")
 		var got string
 		for _, sheet := range policies.Facts(t.Context(), w, state) {

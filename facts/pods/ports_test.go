@@ -9,12 +9,12 @@ import (
 	"github.com/sluice-dev/sluice/policies"
 )
 
-// kafkaWith is a broker with these variables beside its listeners, and ports.
+// kafkaWith returns a broker with the given listeners, extra variables and container fields.
 func kafkaWith(listeners, env, more string) string {
 	return fmt.Sprintf(`containers: [{name: kafka, image: "apache/kafka:3.9.1", env: [{name: KAFKA_ZOOKEEPER_CONNECT, value: zk}, {name: KAFKA_LISTENERS, value: %q}%s]%s}]`, listeners, env, more)
 }
 
-func TestFactsOfPorts(t *testing.T) {
+func TestPortFacts(t *testing.T) {
 	const (
 		podIP    = `, {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}, {name: HOST_IP, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}`
 		strict   = "mtls: {mode: STRICT}"
@@ -34,61 +34,61 @@ func TestFactsOfPorts(t *testing.T) {
 	}{
 		{"strict", "", kafkaWith(two, protocol, ""), strict, "plain_mtls", "strict"},
 		{"permissive", "", kafkaWith(two, protocol, ""), "mtls: {mode: PERMISSIVE}", "plain_mtls", "permissive"},
-		{"off on the port in plaintext", "", kafkaWith(two, protocol, ""), strict + ", portLevelMtls: {9092: {mode: DISABLE}}", "plain_mtls", "disable"},
-		{"off on the port with TLS", "", kafkaWith(two, protocol, ""), strict + ", portLevelMtls: {9093: {mode: DISABLE}}", "plain_mtls", "strict"},
-		{"the port", "", kafkaWith("A://:9092,C://:9093,B://:9094", protocol, ""), strict, "plain_port", 9092},
-		{"nothing in plaintext", "", kafkaWith("B://:9093,C://:9094", protocol, ""), "mtls: {mode: DISABLE}", "plain_mtls", ""},
-		{"a protocol that cannot be seen", "", kafkaWith("D://:9093", protocol, ""), "mtls: {mode: DISABLE}", "plain_mtls", ""},
+		{"disabled on the plaintext port", "", kafkaWith(two, protocol, ""), strict + ", portLevelMtls: {9092: {mode: DISABLE}}", "plain_mtls", "disable"},
+		{"disabled on the TLS port", "", kafkaWith(two, protocol, ""), strict + ", portLevelMtls: {9093: {mode: DISABLE}}", "plain_mtls", "strict"},
+		{"plaintext port number", "", kafkaWith("A://:9092,C://:9093,B://:9094", protocol, ""), strict, "plain_port", 9092},
+		{"no plaintext port", "", kafkaWith("B://:9093,C://:9094", protocol, ""), "mtls: {mode: DISABLE}", "plain_mtls", ""},
+		{"unknown protocol", "", kafkaWith("D://:9093", protocol, ""), "mtls: {mode: DISABLE}", "plain_mtls", ""},
 		{"ZooKeeper", "", ensemble(""), "mtls: {mode: STRICT}, portLevelMtls: {3888: {mode: PERMISSIVE}}", "plain_mtls", "permissive"},
-		{"its admin server", "", ensemble(""), "mtls: {mode: STRICT}, portLevelMtls: {8080: {mode: DISABLE}}", "plain_mtls", "strict"},
+		{"ZooKeeper AdminServer", "", ensemble(""), "mtls: {mode: STRICT}, portLevelMtls: {8080: {mode: DISABLE}}", "plain_mtls", "strict"},
 
 		{"excluded", "traffic.sidecar.istio.io/excludeInboundPorts: '1, 9092'", kafkaWith(two, protocol, ""), strict, "excluded_port", 9092},
-		{"how", "traffic.sidecar.istio.io/excludeInboundPorts: '1, 9092'", kafkaWith(two, protocol, ""), strict, "excluded_way", "inbound"},
+		{"exclusion direction", "traffic.sidecar.istio.io/excludeInboundPorts: '1, 9092'", kafkaWith(two, protocol, ""), strict, "excluded_way", "inbound"},
 		{"a port that is not included", "traffic.sidecar.istio.io/includeInboundPorts: '9093'", kafkaWith(two, protocol, ""), strict, "excluded_port", 9092},
 		{"all are included", "traffic.sidecar.istio.io/includeInboundPorts: '*'", kafkaWith(two, protocol, ""), strict, "excluded_port", 0},
 		{"none is included", "traffic.sidecar.istio.io/includeInboundPorts: ''", kafkaWith(two, protocol, ""), strict, "excluded_port", 9092},
-		{"to others", "traffic.sidecar.istio.io/excludeOutboundPorts: '9092'", kafkaWith(two, protocol, ""), strict, "excluded_way", "outbound"},
-		{"TLS that asks nobody", "traffic.sidecar.istio.io/excludeInboundPorts: '9093'", kafkaWith(two, protocol, ""), strict, "excluded_port", 9093},
-		{"which encrypts", "traffic.sidecar.istio.io/excludeInboundPorts: '9093'", kafkaWith(two, protocol, ""), strict, "excluded_tls", true},
-		{"plaintext does not", "traffic.sidecar.istio.io/excludeInboundPorts: '9092'", kafkaWith(two, protocol, ""), strict, "excluded_tls", false},
-		{"TLS that asks for certificates", "traffic.sidecar.istio.io/excludeInboundPorts: '9093'", kafkaWith(two, protocol+`, {name: KAFKA_SSL_CLIENT_AUTH, value: required}`, ""), strict, "excluded_port", 0},
+		{"outbound exclusion", "traffic.sidecar.istio.io/excludeOutboundPorts: '9092'", kafkaWith(two, protocol, ""), strict, "excluded_way", "outbound"},
+		{"TLS without client auth", "traffic.sidecar.istio.io/excludeInboundPorts: '9093'", kafkaWith(two, protocol, ""), strict, "excluded_port", 9093},
+		{"excluded port with TLS", "traffic.sidecar.istio.io/excludeInboundPorts: '9093'", kafkaWith(two, protocol, ""), strict, "excluded_tls", true},
+		{"excluded port without TLS", "traffic.sidecar.istio.io/excludeInboundPorts: '9092'", kafkaWith(two, protocol, ""), strict, "excluded_tls", false},
+		{"TLS with client certificates", "traffic.sidecar.istio.io/excludeInboundPorts: '9093'", kafkaWith(two, protocol+`, {name: KAFKA_SSL_CLIENT_AUTH, value: required}`, ""), strict, "excluded_port", 0},
 		{"TLS with passwords", "traffic.sidecar.istio.io/excludeInboundPorts: '9094'", kafkaWith("C://:9094", protocol, ""), strict, "excluded_port", 0},
-		{"ZooKeeper's", "traffic.sidecar.istio.io/excludeInboundPorts: '2888,3888'", ensemble(""), strict, "excluded_way", "inbound"},
-		{"the first of ZooKeeper's", "traffic.sidecar.istio.io/excludeInboundPorts: '3888,2888'", ensemble(""), strict, "excluded_port", 2888},
-		{"ZooKeeper's with TLS", "traffic.sidecar.istio.io/excludeInboundPorts: '2888,3888'", ensemble(`, {name: ZOO_CFG_EXTRA, value: "sslQuorum=true"}`), strict, "excluded_way", ""},
+		{"excluded ZooKeeper port", "traffic.sidecar.istio.io/excludeInboundPorts: '2888,3888'", ensemble(""), strict, "excluded_way", "inbound"},
+		{"first excluded ZooKeeper port", "traffic.sidecar.istio.io/excludeInboundPorts: '3888,2888'", ensemble(""), strict, "excluded_port", 2888},
+		{"excluded ZooKeeper port with TLS", "traffic.sidecar.istio.io/excludeInboundPorts: '2888,3888'", ensemble(`, {name: ZOO_CFG_EXTRA, value: "sslQuorum=true"}`), strict, "excluded_way", ""},
 		{"another port", "traffic.sidecar.istio.io/excludeInboundPorts: '7071'", kafkaWith(two, protocol, ""), strict, "excluded_way", ""},
 
-		{"TLS inside", "", kafkaWith(two, protocol, ""), "", "tls_inside", 9093},
-		{"TLS beside", "traffic.sidecar.istio.io/excludeInboundPorts: '9093'", kafkaWith(two, protocol, ""), "", "tls_inside", 0},
-		{"TLS that is none", "", kafkaWith(two, protocol+`, {name: KAFKA_SSL_ENGINE_FACTORY_CLASS, value: dev.sluice.kafka.MeshIdentitySslEngineFactory}`, ""), "", "tls_inside", 0},
+		{"TLS through the sidecar", "", kafkaWith(two, protocol, ""), "", "tls_inside", 9093},
+		{"TLS on an excluded port", "traffic.sidecar.istio.io/excludeInboundPorts: '9093'", kafkaWith(two, protocol, ""), "", "tls_inside", 0},
+		{"SSL listener without real TLS", "", kafkaWith(two, protocol+`, {name: KAFKA_SSL_ENGINE_FACTORY_CLASS, value: dev.sluice.kafka.MeshIdentitySslEngineFactory}`, ""), "", "tls_inside", 0},
 
 		{"reserved", "", kafkaWith("A://:15090", protocol, ""), "", "reserved_port", 15090},
 		{"reserved by another", "", kafkaWith(two, protocol, ", ports: [{containerPort: 15021}]"), "", "reserved_port", 15021},
 		{"free", "", kafkaWith(two, protocol, ", ports: [{containerPort: 15022}]"), "", "takes_reserved_port", false},
 
-		{"a port of the node", "", kafkaWith(two, protocol, ", ports: [{containerPort: 9092, hostPort: 31092}]"), strict, "host_port", 31092},
-		{"what it meets", "", kafkaWith(two, protocol, ", ports: [{containerPort: 9092, hostPort: 31092}]"), strict, "host_port_mtls", "strict"},
-		{"what it meets beside the proxy", "traffic.sidecar.istio.io/excludeInboundPorts: '9092'", kafkaWith(two, protocol, ", ports: [{containerPort: 9092, hostPort: 31092}]"), strict, "host_port_mtls", "unknown"},
-		{"one for something else", "", kafkaWith(two, protocol, ", ports: [{containerPort: 7071, hostPort: 7071}]"), strict, "host_port", 0},
-		{"with the node's network", "", "hostNetwork: true, " + kafkaWith(two, protocol, ", ports: [{containerPort: 9092, hostPort: 9092}]"), strict, "host_port_mtls", ""},
+		{"hostPort", "", kafkaWith(two, protocol, ", ports: [{containerPort: 9092, hostPort: 31092}]"), strict, "host_port", 31092},
+		{"hostPort mTLS mode", "", kafkaWith(two, protocol, ", ports: [{containerPort: 9092, hostPort: 31092}]"), strict, "host_port_mtls", "strict"},
+		{"hostPort on an excluded port", "traffic.sidecar.istio.io/excludeInboundPorts: '9092'", kafkaWith(two, protocol, ", ports: [{containerPort: 9092, hostPort: 31092}]"), strict, "host_port_mtls", "unknown"},
+		{"hostPort for another service", "", kafkaWith(two, protocol, ", ports: [{containerPort: 7071, hostPort: 7071}]"), strict, "host_port", 0},
+		{"hostNetwork", "", "hostNetwork: true, " + kafkaWith(two, protocol, ", ports: [{containerPort: 9092, hostPort: 9092}]"), strict, "host_port_mtls", ""},
 
-		{"the pod's address", "", kafkaWith(two, advertise("A://$(POD_IP):9092"), ""), strict, "advertised", "pod-ip"},
-		{"as a shell writes it", "", kafkaWith(two, advertise("A://${POD_IP}:9092"), ""), strict, "advertised", "pod-ip"},
-		{"the node's", "", kafkaWith(two, advertise("B://$(HOST_IP):31093"), ""), strict, "advertised", "host-ip"},
+		{"pod IP", "", kafkaWith(two, advertise("A://$(POD_IP):9092"), ""), strict, "advertised", "pod-ip"},
+		{"pod IP in shell syntax", "", kafkaWith(two, advertise("A://${POD_IP}:9092"), ""), strict, "advertised", "pod-ip"},
+		{"node IP", "", kafkaWith(two, advertise("B://$(HOST_IP):31093"), ""), strict, "advertised", "host-ip"},
 		{"any", "", kafkaWith(two, advertise("A://10.0.0.7:9092"), ""), strict, "advertised", "ip"},
-		{"version 6", "", kafkaWith(two, advertise("A://[fd00::7]:9092"), ""), strict, "advertised", "ip"},
+		{"IPv6", "", kafkaWith(two, advertise("A://[fd00::7]:9092"), ""), strict, "advertised", "ip"},
 		{"localhost", "", kafkaWith(two, advertise("A://127.0.0.1:9092"), ""), strict, "advertised", ""},
 		{"a name", "", kafkaWith(two, advertise("A://kafka-0.kafka:9092"), ""), strict, "advertised", ""},
 		{"a name with a variable", "", kafkaWith(two, advertise("A://$(POD_NAME).kafka:9092"), ""), strict, "advertised", ""},
-		{"which listener", "", kafkaWith(two, advertise("B://kafka-0.kafka:9093,A://$(POD_IP):9092"), ""), strict, "advertised_name", "A"},
-		{"what its port demands", "", kafkaWith(two, advertise("A://$(POD_IP):9092"), ""), strict, "advertised_mtls", "strict"},
-		{"the one that matters", "", kafkaWith(two, advertise("A://$(HOST_IP):31092,B://$(POD_IP):9093"), ""), strict + ", portLevelMtls: {9092: {mode: PERMISSIVE}}", "advertised_name", "B"},
+		{"advertised listener name", "", kafkaWith(two, advertise("B://kafka-0.kafka:9093,A://$(POD_IP):9092"), ""), strict, "advertised_name", "A"},
+		{"advertised port mTLS mode", "", kafkaWith(two, advertise("A://$(POD_IP):9092"), ""), strict, "advertised_mtls", "strict"},
+		{"strict port takes precedence", "", kafkaWith(two, advertise("A://$(HOST_IP):31092,B://$(POD_IP):9093"), ""), strict + ", portLevelMtls: {9092: {mode: PERMISSIVE}}", "advertised_name", "B"},
 		{"a port that is excluded", "traffic.sidecar.istio.io/excludeInboundPorts: '9092'", kafkaWith(two, advertise("A://$(POD_IP):9092"), ""), strict, "advertised_mtls", "unknown"},
 		{"another number", "", kafkaWith(two, advertise("A://$(HOST_IP):$(PORT)"), ""), strict, "advertised_mtls", "strict"},
 		{"nothing advertised", "", kafkaWith(two, "", ""), strict, "advertised", ""},
-		{"by the shell itself", "", `containers: [{name: kafka, image: "apache/kafka:3.9.1", env: [{name: KAFKA_LISTENERS, value: "A://:9092"}], command: [sh, -c, "export KAFKA_ADVERTISED_LISTENERS=A://$(hostname -i):9092; exec /etc/kafka/docker/run"]}]`, strict, "advertised", "pod-ip"},
+		{"shell command substitution", "", `containers: [{name: kafka, image: "apache/kafka:3.9.1", env: [{name: KAFKA_LISTENERS, value: "A://:9092"}], command: [sh, -c, "export KAFKA_ADVERTISED_LISTENERS=A://$(hostname -i):9092; exec /etc/kafka/docker/run"]}]`, strict, "advertised", "pod-ip"},
 		{"a worker", "", `containers: [{name: c, image: "confluentinc/cp-kafka-connect:7.9.2", env: [{name: CONNECT_REST_ADVERTISED_HOST_NAME, valueFrom: {fieldRef: {fieldPath: status.podIP}}}]}]`, strict, "advertised_name", "rest.advertised.host.name"},
-		{"what it demands", "", `containers: [{name: c, image: "confluentinc/cp-kafka-connect:7.9.2", env: [{name: CONNECT_REST_ADVERTISED_HOST_NAME, valueFrom: {fieldRef: {fieldPath: status.podIP}}}]}]`, strict, "advertised_mtls", "strict"},
+		{"worker port mTLS mode", "", `containers: [{name: c, image: "confluentinc/cp-kafka-connect:7.9.2", env: [{name: CONNECT_REST_ADVERTISED_HOST_NAME, valueFrom: {fieldRef: {fieldPath: status.podIP}}}]}]`, strict, "advertised_mtls", "strict"},
 		{"a client", "", `containers: [{name: c, image: "confluentinc/cp-ksqldb-server:7.9.2", env: [{name: KSQL_HOST_NAME, value: 10.0.0.1}]}]`, strict, "advertised", ""},
 	}
 	for _, test := range tests {
@@ -105,7 +105,7 @@ func TestFactsOfPorts(t *testing.T) {
 	}
 }
 
-func TestFactsOfAProxy(t *testing.T) {
+func TestProxyFacts(t *testing.T) {
 	injected := func(tag string) string {
 		return factstest.PodOf("", "containers: ["+factstest.Kafka+`, {name: istio-proxy, image: "docker.io/istio/proxyv2:`+tag+`"}]`)
 	}
@@ -117,35 +117,35 @@ func TestFactsOfAProxy(t *testing.T) {
 		fact           string
 		want           any
 	}{
-		{"nobody knows", factstest.PodOf("", "containers: ["+factstest.Kafka+"]"), "sidecar", "unknown"},
-		{"asked for", factstest.PodOf(`sidecar.istio.io/nativeSidecar: "true"`, "containers: ["+factstest.Kafka+"]"), "sidecar", "native"},
-		{"refused", factstest.PodOf(`sidecar.istio.io/nativeSidecar: "false"`, "containers: ["+factstest.Kafka+"]"), "sidecar", "classic"},
-		{"that is there", injected("1.30.1"), "sidecar", "classic"},
-		{"its version", injected("1.30.1"), "istio_version", "1.30.1"},
-		{"of a flavour", injected("1.30.1-distroless"), "istio_version", "1.30.1"},
-		{"that moves", injected("1.30"), "istio_version", "1.30.0"},
-		{"that says nothing", injected("latest"), "istio_version", ""},
-		{"that is somebody's", injected("1.30.1beta"), "istio_version", ""},
+		{"unknown sidecar type", factstest.PodOf("", "containers: ["+factstest.Kafka+"]"), "sidecar", "unknown"},
+		{"native requested", factstest.PodOf(`sidecar.istio.io/nativeSidecar: "true"`, "containers: ["+factstest.Kafka+"]"), "sidecar", "native"},
+		{"native declined", factstest.PodOf(`sidecar.istio.io/nativeSidecar: "false"`, "containers: ["+factstest.Kafka+"]"), "sidecar", "classic"},
+		{"injected sidecar", injected("1.30.1"), "sidecar", "classic"},
+		{"sidecar version", injected("1.30.1"), "istio_version", "1.30.1"},
+		{"image variant", injected("1.30.1-distroless"), "istio_version", "1.30.1"},
+		{"floating tag", injected("1.30"), "istio_version", "1.30.0"},
+		{"tag without a version", injected("latest"), "istio_version", ""},
+		{"custom tag", injected("1.30.1beta"), "istio_version", ""},
 		{"without a tag", injected(""), "istio_age", "unknown"},
 		{"very old", injected("1.4.2"), "istio_age", "resets"},
 		{"old", injected("1.4.3"), "istio_age", "ended"},
 		{"new", injected("1.99.0"), "istio_age", "supported"},
-		{"delivers to localhost", injected("1.9.9"), "inbound_delivery", "localhost"},
-		{"delivers to the pod", injected("1.10.0"), "inbound_delivery", "pod-ip"},
+		{"forwards to localhost", injected("1.9.9"), "inbound_delivery", "localhost"},
+		{"forwards to the pod IP", injected("1.10.0"), "inbound_delivery", "pod-ip"},
 		{"opted out", "apiVersion: v1\nkind: Pod\nmetadata: {name: p, labels: {sidecar.istio.io/inject: 'false'}}\nspec: {containers: [" + factstest.Kafka + "]}", "opted_out", true},
 		{"not opted out", factstest.PodOf("", "hostNetwork: true, containers: ["+factstest.Kafka+"]"), "opted_out", false},
-		{"the node's network", factstest.PodOf("", "hostNetwork: true, containers: ["+factstest.Kafka+"]"), "host_network", true},
-		{"asked by the namespace", factstest.PodOf("", "containers: ["+factstest.Kafka+"]"), "injection_asked", true},
+		{"hostNetwork", factstest.PodOf("", "hostNetwork: true, containers: ["+factstest.Kafka+"]"), "host_network", true},
+		{"injection enabled by the namespace", factstest.PodOf("", "containers: ["+factstest.Kafka+"]"), "injection_asked", true},
 		{"user", with("securityContext: {runAsUser: 1337}"), "runs_as_proxy", true},
 		{"group", with("securityContext: {runAsGroup: 1337}"), "runs_as_proxy", true},
 		{"user of the pod", factstest.PodOf("", "securityContext: {runAsUser: 1337}, containers: ["+factstest.Kafka+"]"), "runs_as_proxy", true},
 		{"another user than the pod", factstest.PodOf("", strings.Replace("securityContext: {runAsUser: 1337}, containers: ["+factstest.Kafka+"]", "4.1.0\"", "4.1.0\", securityContext: {runAsUser: 1000}", 1)), "runs_as_proxy", false},
-		{"probed", with("livenessProbe: {tcpSocket: {port: 9092}}"), "tcp_probe", "livenessProbe"},
-		{"probed otherwise", with("readinessProbe: {exec: {command: [x]}}"), "tcp_probe", ""},
+		{"TCP probe", with("livenessProbe: {tcpSocket: {port: 9092}}"), "tcp_probe", "livenessProbe"},
+		{"other probe type", with("readinessProbe: {exec: {command: [x]}}"), "tcp_probe", ""},
 		{"rewritten", factstest.PodOf("", "containers: ["+factstest.Kafka+"]"), "rewrites_probes", true},
 		{"not rewritten", factstest.PodOf(`sidecar.istio.io/rewriteAppHTTPProbers: "false"`, "containers: ["+factstest.Kafka+"]"), "rewrites_probes", false},
-		{"not rewritten in other words", factstest.PodOf(`sidecar.istio.io/rewriteAppHTTPProbers: "F"`, "containers: ["+factstest.Kafka+"]"), "rewrites_probes", false},
-		{"rewritten, since that is no boolean", factstest.PodOf(`sidecar.istio.io/rewriteAppHTTPProbers: "off"`, "containers: ["+factstest.Kafka+"]"), "rewrites_probes", true},
+		{"not rewritten, alternative spelling", factstest.PodOf(`sidecar.istio.io/rewriteAppHTTPProbers: "F"`, "containers: ["+factstest.Kafka+"]"), "rewrites_probes", false},
+		{"rewritten because the annotation is not a boolean", factstest.PodOf(`sidecar.istio.io/rewriteAppHTTPProbers: "off"`, "containers: ["+factstest.Kafka+"]"), "rewrites_probes", true},
 		{"default grace", factstest.PodOf("", "containers: ["+factstest.Kafka+"]"), "grace", "default"},
 		{"in seconds", factstest.PodOf("", "containers: ["+factstest.Kafka+"]"), "grace_seconds", 30},
 		{"short grace", factstest.PodOf("", "terminationGracePeriodSeconds: 29, containers: ["+factstest.Kafka+"]"), "grace", "short"},
@@ -153,8 +153,8 @@ func TestFactsOfAProxy(t *testing.T) {
 		{"spent", with("lifecycle: {preStop: {exec: {command: [/bin/sh, -c, 'sleep 30; kill 1']}}}"), "grace", "spent"},
 		{"spent by sleeping", with("lifecycle: {preStop: {sleep: {seconds: 31}}}"), "grace", "spent"},
 		{"not spent", with("lifecycle: {preStop: {exec: {command: [/bin/sleep, '10']}}}"), "grace", "default"},
-		{"how long", with("lifecycle: {preStop: {exec: {command: [/bin/sleep, '10']}}}"), "pre_stop_seconds", 10},
-		{"nobody knows how long", with("lifecycle: {preStop: {exec: {command: [sh, -c, 'sleep $N']}}}"), "pre_stop_seconds", 0},
+		{"preStop duration", with("lifecycle: {preStop: {exec: {command: [/bin/sleep, '10']}}}"), "pre_stop_seconds", 10},
+		{"unknown preStop duration", with("lifecycle: {preStop: {exec: {command: [sh, -c, 'sleep $N']}}}"), "pre_stop_seconds", 0},
 		{"no hook", with("lifecycle: {postStart: {exec: {command: [sleep, '10']}}}"), "pre_stop_seconds", 0},
 	}
 	for _, test := range tests {
@@ -166,7 +166,7 @@ func TestFactsOfAProxy(t *testing.T) {
 	}
 }
 
-func TestAPodBehindAHeadlessServiceIsKnownByItsAddress(t *testing.T) {
+func TestPodIPBehindHeadlessService(t *testing.T) {
 	for _, test := range []struct{ service, want string }{
 		{"", "pod-ip"},
 		{"clusterIP: None, selector: {app: kafka}, ports: [{name: tcp-kafka, port: 9092}]", ""},
@@ -187,7 +187,7 @@ func TestAPodBehindAHeadlessServiceIsKnownByItsAddress(t *testing.T) {
 	}
 }
 
-func TestSoIsAWorkerOfKafkaConnect(t *testing.T) {
+func TestConnectPodIPBehindHeadlessService(t *testing.T) {
 	const worker = `containers: [{name: c, image: "confluentinc/cp-kafka-connect:7.9.2", env: [{name: CONNECT_REST_ADVERTISED_HOST_NAME, valueFrom: {fieldRef: {fieldPath: status.podIP}}}]}]`
 	for port, want := range map[string]string{"tcp-rest": "", "http-rest": "pod-ip"} {
 		state := factstest.PeerPolicy("mtls: {mode: STRICT}") + factstest.ServiceOf("workers", "clusterIP: None, selector: {app: kafka}, ports: [{name: "+port+", port: 8083}]")

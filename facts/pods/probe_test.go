@@ -7,7 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/policies"
 )
 
-func TestTheKubeletIsRefusedWhereNobodyRewritesItsProbes(t *testing.T) {
+func TestUnrewrittenProbesAreRejected(t *testing.T) {
 	const (
 		off      = `sidecar.istio.io/rewriteAppHTTPProbers: "false"`
 		strict   = "mtls: {mode: STRICT}"
@@ -21,14 +21,14 @@ func TestTheKubeletIsRefusedWhereNobodyRewritesItsProbes(t *testing.T) {
 	}{
 		{"by the name of a port", off, health, "", strict, "livenessProbe", 8080},
 		{"by a hook", off, "lifecycle: {preStop: {httpGet: {port: 8081}}}", "", strict, "preStop", 8081},
-		{"in a container beside it", off, "stdin: false", exporter, strict, "readinessProbe", 7000},
-		{"not where Istio rewrites them", "", health, exporter, strict, "", 0},
-		{"not where plaintext is taken", off, health, exporter, "mtls: {mode: PERMISSIVE}", "", 0},
-		{"not where one port takes it", off, health, "", "mtls: {mode: STRICT}, portLevelMtls: {8080: {mode: PERMISSIVE}}", "", 0},
-		{"not beside the proxy", off + `, traffic.sidecar.istio.io/excludeInboundPorts: "8080"`, health, "", strict, "", 0},
-		{"not on a port of Istio's", off, "livenessProbe: {httpGet: {port: 15020}}", "", strict, "", 0},
-		{"not by opening a connection", off, "livenessProbe: {tcpSocket: {port: 9092}}", "", strict, "", 0},
-		{"not on a port that nobody declares", off, "livenessProbe: {httpGet: {port: nothing}}", "", strict, "", 0},
+		{"in another container", off, "stdin: false", exporter, strict, "readinessProbe", 7000},
+		{"not if Istio rewrites probes", "", health, exporter, strict, "", 0},
+		{"not in permissive mode", off, health, exporter, "mtls: {mode: PERMISSIVE}", "", 0},
+		{"not on a permissive port", off, health, "", "mtls: {mode: STRICT}, portLevelMtls: {8080: {mode: PERMISSIVE}}", "", 0},
+		{"not on an excluded port", off + `, traffic.sidecar.istio.io/excludeInboundPorts: "8080"`, health, "", strict, "", 0},
+		{"not on an Istio port", off, "livenessProbe: {httpGet: {port: 15020}}", "", strict, "", 0},
+		{"not for a TCP probe", off, "livenessProbe: {tcpSocket: {port: 9092}}", "", strict, "", 0},
+		{"not on an undeclared port", off, "livenessProbe: {httpGet: {port: nothing}}", "", strict, "", 0},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			w, _ := factstest.Recognised(t, factstest.PodOf(test.annotations, `containers: [{name: kafka, image: "apache/kafka:4.1.0", `+test.container+"}"+test.others+"]"))

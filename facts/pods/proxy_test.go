@@ -9,7 +9,7 @@ func day(year int, month time.Month, number int) time.Time {
 	return time.Date(year, month, number, 0, 0, 0, 0, time.UTC)
 }
 
-func TestAProxyGetsFixesUntilTheDayOnWhichItsReleaseEnds(t *testing.T) {
+func TestIstioAge(t *testing.T) {
 	for _, test := range []struct {
 		version string
 		today   time.Time

@@ -7,7 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/factstest"
 )
 
-// inZones are brokers of one cluster in two workloads.
+// inZones splits the brokers of one cluster across two workloads.
 const inZones = `
 apiVersion: apps/v1
 kind: KIND
@@ -20,14 +20,14 @@ metadata: {name: b, namespace: kafka}
 spec: {template: {spec: {containers: [{name: kafka, image: "apache/kafka:3.9.0", env: [{name: KAFKA_ZOOKEEPER_CONNECT, value: "zookeeper:2181"}]}]}}}
 `
 
-func TestBrokersWithoutARackBesideOthers(t *testing.T) {
+func TestPartialRackAwareness(t *testing.T) {
 	for _, test := range []struct{ name, kind, old, new, want string }{
 		{"in StatefulSets", "StatefulSet", "", "", "StatefulSet a"},
 		{"in Deployments", "Deployment", "", "", "Deployment a"},
-		{"beside those that ask Sluice", "StatefulSet", `team: x}}, spec: {containers: [{name: kafka, image: "apache/kafka:3.9.0", env: [{name: KAFKA_ZOOKEEPER_CONNECT, value: "zookeeper:2181"}, {name: KAFKA_BROKER_RACK, value: a}`,
+		{"others request a rack by annotation", "StatefulSet", `team: x}}, spec: {containers: [{name: kafka, image: "apache/kafka:3.9.0", env: [{name: KAFKA_ZOOKEEPER_CONNECT, value: "zookeeper:2181"}, {name: KAFKA_BROKER_RACK, value: a}`,
 			`sluice.dev/rack: enforce}}, spec: {containers: [{name: kafka, image: "apache/kafka:3.9.0", env: [{name: KAFKA_ZOOKEEPER_CONNECT, value: "zookeeper:2181"}`, "StatefulSet a"},
-		{"none has one", "StatefulSet", ", {name: KAFKA_BROKER_RACK, value: a}", "", ""},
-		{"of another cluster", "StatefulSet", "zookeeper:2181", "other:2181", ""},
+		{"no broker has a rack", "StatefulSet", ", {name: KAFKA_BROKER_RACK, value: a}", "", ""},
+		{"another cluster", "StatefulSet", "zookeeper:2181", "other:2181", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			manifests := strings.Replace(strings.ReplaceAll(inZones, "KIND", test.kind), test.old, test.new, 1)

@@ -7,7 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// nodes are brokers with controllers of their own, of an image that starts with Kafka's own defaults.
+// nodes returns combined KRaft nodes whose image uses Kafka's defaults.
 func nodes(replicas, voters, more string) string {
 	return `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: kafka}, spec: {replicas: ` + replicas + `, template: {spec: {containers: [
 		{name: kafka, image: "apache/kafka:4.1.0", env: [{name: KAFKA_PROCESS_ROLES, value: "broker,controller"}, {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "` + voters + `"}` + more + `]}]}}}}`
@@ -15,7 +15,7 @@ func nodes(replicas, voters, more string) string {
 
 const three = "0@kafka-0.kafka:9093,1@kafka-1.kafka:9093,2@kafka-2.kafka:9093"
 
-func TestCopiesOfWhatBrokersKeep(t *testing.T) {
+func TestReplicationFacts(t *testing.T) {
 	set := func(name, value string) string { return `, {name: KAFKA_` + name + `, value: "` + value + `"}` }
 	for _, test := range []struct {
 		name, manifest       string
@@ -24,16 +24,16 @@ func TestCopiesOfWhatBrokersKeep(t *testing.T) {
 	}{
 		{"new topics by default", nodes("3", three, ""), "single", "new topics", 1, 1, 3},
 		{"enough", nodes("3", three, set("DEFAULT_REPLICATION_FACTOR", "3")+set("MIN_INSYNC_REPLICAS", "2")), "", "", 0, 0, 0},
-		{"one that nobody can see", nodes("3", three, `, {name: KAFKA_DEFAULT_REPLICATION_FACTOR, valueFrom: {secretKeyRef: {name: a, key: b}}}`), "", "", 0, 0, 0},
-		{"all single", nodes("3", three, set("OFFSETS_TOPIC_REPLICATION_FACTOR", "1")+set("TRANSACTION_STATE_LOG_REPLICATION_FACTOR", "1")+set("TRANSACTION_STATE_LOG_MIN_ISR", "1")),
-			"single", "the offsets of groups, transactions and new topics", 1, 1, 3},
-		{"nothing can be written", nodes("3", three, set("MIN_INSYNC_REPLICAS", "2")), "unwritable", "new topics", 1, 2, 3},
-		{"a restart stops writing", nodes("3", three, set("DEFAULT_REPLICATION_FACTOR", "2")+set("MIN_INSYNC_REPLICAS", "2")), "barely", "new topics", 2, 2, 3},
-		{"where only a decision helps", nodes("3", three, set("DEFAULT_REPLICATION_FACTOR", "3")+set("MIN_INSYNC_REPLICAS", "3")), "barely", "the offsets of groups and new topics", 3, 3, 0},
-		{"one broker alone", nodes("1", "0@kafka-0.kafka:9093", ""), "unplaceable", "the offsets of groups and transactions", 3, 1, 1},
-		{"one broker that has them in one copy", nodes("1", "0@kafka-0.kafka:9093", set("OFFSETS_TOPIC_REPLICATION_FACTOR", "1")+set("TRANSACTION_STATE_LOG_REPLICATION_FACTOR", "1")),
+		{"unknown replication factor", nodes("3", three, `, {name: KAFKA_DEFAULT_REPLICATION_FACTOR, valueFrom: {secretKeyRef: {name: a, key: b}}}`), "", "", 0, 0, 0},
+		{"one replica everywhere", nodes("3", three, set("OFFSETS_TOPIC_REPLICATION_FACTOR", "1")+set("TRANSACTION_STATE_LOG_REPLICATION_FACTOR", "1")+set("TRANSACTION_STATE_LOG_MIN_ISR", "1")),
+			"single", "consumer offsets, transactions and new topics", 1, 1, 3},
+		{"factor below min ISR", nodes("3", three, set("MIN_INSYNC_REPLICAS", "2")), "unwritable", "new topics", 1, 2, 3},
+		{"factor equal to min ISR", nodes("3", three, set("DEFAULT_REPLICATION_FACTOR", "2")+set("MIN_INSYNC_REPLICAS", "2")), "barely", "new topics", 2, 2, 3},
+		{"no automatic fix", nodes("3", three, set("DEFAULT_REPLICATION_FACTOR", "3")+set("MIN_INSYNC_REPLICAS", "3")), "barely", "consumer offsets and new topics", 3, 3, 0},
+		{"single broker", nodes("1", "0@kafka-0.kafka:9093", ""), "unplaceable", "consumer offsets and transactions", 3, 1, 1},
+		{"single broker with one replica", nodes("1", "0@kafka-0.kafka:9093", set("OFFSETS_TOPIC_REPLICATION_FACTOR", "1")+set("TRANSACTION_STATE_LOG_REPLICATION_FACTOR", "1")),
 			"unwritable", "transactions", 1, 2, 0},
-		{"the configuration of the image", factstest.PodOf("", `containers: [{name: kafka, image: "apache/kafka:4.1.0"}]`), "", "", 0, 0, 0},
+		{"image defaults", factstest.PodOf("", `containers: [{name: kafka, image: "apache/kafka:4.1.0"}]`), "", "", 0, 0, 0},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			facts := valuesOf(t, test.manifest, surroundings.None{})
@@ -48,7 +48,7 @@ func TestCopiesOfWhatBrokersKeep(t *testing.T) {
 	}
 }
 
-func TestBrokersElsewhereMayHoldTheCopies(t *testing.T) {
+func TestReplicationCountsOtherWorkloads(t *testing.T) {
 	alone := nodes("1", "0@kafka-0.kafka:9093", "")
 	more := `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: more}, spec: {replicas: 3, template: {spec: {containers: [
 		{name: kafka, image: "apache/kafka:4.1.0", env: [{name: KAFKA_PROCESS_ROLES, value: broker}, {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "0@kafka-0.kafka:9093"}]}]}}}}`

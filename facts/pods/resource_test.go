@@ -11,7 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// resources are what operators make pods of; spec comes behind them.
+// Headers of operator resources. Tests append the spec.
 const (
 	poolWith               = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaNodePool\nmetadata: {name: first, labels: {strimzi.io/cluster: events}}\nspec: "
 	strimziWith            = "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: events}\nspec: "
@@ -22,16 +22,16 @@ const (
 	confluentZooKeeperWith = "apiVersion: platform.confluent.io/v1beta1\nkind: Zookeeper\nmetadata: {name: events}\nspec: "
 )
 
-func TestOperatorsResourcesAreJudgedByWhatTheySayOfTheirPods(t *testing.T) {
+func TestOperatorResourceFindings(t *testing.T) {
 	tests := []struct {
 		name, manifest string
 		want           []string
 	}{
 		{"a pool of controllers", poolWith + "{replicas: 3, roles: [controller], storage: {type: persistent-claim, size: 1Gi}}", nil},
 		{"with an even number", poolWith + "{replicas: 4, roles: [controller]}", []string{"quorum/even-number-of-voters spec.replicas"}},
-		{"of brokers alone", poolWith + "{replicas: 4, roles: [broker]}", nil},
-		{"of more than anybody has", poolWith + "{replicas: 4000000000, roles: [controller]}", nil},
-		{"with data that is temporary", poolWith + "{replicas: 3, roles: [broker], storage: {type: jbod, volumes: [{id: 0, type: persistent-claim}, {id: 1, type: ephemeral}]}}",
+		{"broker-only pool", poolWith + "{replicas: 4, roles: [broker]}", nil},
+		{"huge replica count", poolWith + "{replicas: 4000000000, roles: [controller]}", nil},
+		{"ephemeral storage", poolWith + "{replicas: 3, roles: [broker], storage: {type: jbod, volumes: [{id: 0, type: persistent-claim}, {id: 1, type: ephemeral}]}}",
 			[]string{"quorum/data-on-empty-dir spec.storage.volumes[1].type"}},
 		{"with a heap as large as the memory", poolWith + "{replicas: 3, roles: [broker], jvmOptions: {-Xms: 1g, -Xmx: 4g}, resources: {limits: {memory: 4Gi}}}",
 			[]string{"security/heap-exceeds-memory-limit spec.jvmOptions.-Xmx"}},
@@ -39,32 +39,32 @@ func TestOperatorsResourcesAreJudgedByWhatTheySayOfTheirPods(t *testing.T) {
 			[]string{"security/remote-debugger spec.template.kafkaContainer.env[1].value"}},
 
 		{"Strimzi's brokers", strimziWith + "{kafka: {config: {min.insync.replicas: 2}}, cruiseControl: {}}", nil},
-		{"with JMX for everybody", strimziWith + "{kafka: {jmxOptions: {}}}", []string{"security/remote-jmx spec.kafka.jmxOptions"}},
-		{"with JMX for who has the password", strimziWith + "{kafka: {jmxOptions: {authentication: {type: password}}}}", nil},
-		{"with a limit for the proxy", strimziWith + "{kafka: {config: {max.connections.per.ip: 50}}}", []string{`mesh/limit-per-address spec.kafka.config["max.connections.per.ip"]`}},
-		{"with ACLs for some", strimziWith + "{kafka: {authorization: {type: simple}, config: {allow.everyone.if.no.acl.found: true}}}",
+		{"unauthenticated JMX", strimziWith + "{kafka: {jmxOptions: {}}}", []string{"security/remote-jmx spec.kafka.jmxOptions"}},
+		{"authenticated JMX", strimziWith + "{kafka: {jmxOptions: {authentication: {type: password}}}}", nil},
+		{"per-IP limit", strimziWith + "{kafka: {config: {max.connections.per.ip: 50}}}", []string{`mesh/limit-per-address spec.kafka.config["max.connections.per.ip"]`}},
+		{"authorization settings", strimziWith + "{kafka: {authorization: {type: simple}, config: {allow.everyone.if.no.acl.found: true}}}",
 			[]string{`identity/everyone-without-acl spec.kafka.config["allow.everyone.if.no.acl.found"]`}},
-		{"with the servers of ZooKeeper", strimziWith + "{kafka: {}, zookeeper: {replicas: 2, storage: {type: ephemeral}, config: {autopurge.purgeInterval: 0}}}",
+		{"ZooKeeper servers", strimziWith + "{kafka: {}, zookeeper: {replicas: 2, storage: {type: ephemeral}, config: {autopurge.purgeInterval: 0}}}",
 			[]string{"quorum/data-on-empty-dir spec.zookeeper.storage.type", "quorum/even-number-of-voters spec.zookeeper.replicas", `quorum/snapshots-never-purged spec.zookeeper.config["autopurge.purgeInterval"]`}},
 		{"privileged", strimziWith + "{kafka: {template: {kafkaContainer: {securityContext: {privileged: true}}}}}", []string{"security/privileged-container spec.kafka.template.kafkaContainer.securityContext.privileged"}},
-		{"that run as root", strimziWith + "{kafka: {template: {pod: {securityContext: {runAsUser: 0}}}}}", []string{"security/runs-as-root spec.kafka.template.pod.securityContext.runAsUser"}},
+		{"running as root", strimziWith + "{kafka: {template: {pod: {securityContext: {runAsUser: 0}}}}}", []string{"security/runs-as-root spec.kafka.template.pod.securityContext.runAsUser"}},
 		{"Strimzi's workers", connectWith + "{image: 'me/connect:latest', template: {pod: {terminationGracePeriodSeconds: 5}}}", []string{"security/moving-image spec.image"}},
 
 		{"Koperator's brokers", koperatorWith + "{readOnlyConfig: 'auto.create.topics.enable=false', brokerConfigGroups: {default: {kafkaHeapOpts: -Xmx4g}}, brokers: [{id: 0, brokerConfigGroup: default}]}", nil},
-		{"with a broken version of TLS for all", koperatorWith + "{readOnlyConfig: 'ssl.enabled.protocols=TLSv1', brokerConfigGroups: {a: {}, b: {}}}", []string{"security/broken-tls-version spec.readOnlyConfig"}},
+		{"insecure TLS version", koperatorWith + "{readOnlyConfig: 'ssl.enabled.protocols=TLSv1', brokerConfigGroups: {a: {}, b: {}}}", []string{"security/broken-tls-version spec.readOnlyConfig"}},
 		{"with a password", koperatorWith + "{brokers: [{id: 0, readOnlyConfig: 'ssl.keystore.password=changeit'}]}", []string{"security/password-in-the-open spec.brokers[0].readOnlyConfig"}},
-		{"and data that is temporary", koperatorWith + "{brokers: [{id: 0, brokerConfig: {storageConfigs: [{mountPath: /kafka-logs, emptyDir: {}}]}}]}", []string{"quorum/data-on-empty-dir spec.brokers[0].brokerConfig.storageConfigs[0].emptyDir"}},
+		{"Koperator with ephemeral storage", koperatorWith + "{brokers: [{id: 0, brokerConfig: {storageConfigs: [{mountPath: /kafka-logs, emptyDir: {}}]}}]}", []string{"quorum/data-on-empty-dir spec.brokers[0].brokerConfig.storageConfigs[0].emptyDir"}},
 
-		{"pravega's servers", pravegaWith + "{replicas: 3, config: {initLimit: 10}}", nil},
-		{"that give up", pravegaWith + "{replicas: 3, config: {initLimit: 2, tickTime: 2000}}", []string{"quorum/gives-up-before-proxies spec.config.initLimit"}},
-		{"that forget", pravegaWith + "{replicas: 3, storageType: ephemeral}", []string{"quorum/data-on-empty-dir spec.storageType"}},
+		{"Pravega servers", pravegaWith + "{replicas: 3, config: {initLimit: 10}}", nil},
+		{"Pravega with a short timeout", pravegaWith + "{replicas: 3, config: {initLimit: 2, tickTime: 2000}}", []string{"quorum/gives-up-before-proxies spec.config.initLimit"}},
+		{"Pravega with ephemeral storage", pravegaWith + "{replicas: 3, storageType: ephemeral}", []string{"quorum/data-on-empty-dir spec.storageType"}},
 
 		{"Confluent's controllers", controllersWith + "{replicas: 3, authorization: {type: simple, superUsers: ['User:kafka']}}", nil},
-		{"of a quorum over three regions", controllersWith + "{replicas: 2, controllerQuorumVoters: [{nodeId: 100}, {nodeId: 101}, {nodeId: 200}, {nodeId: 201}, {nodeId: 300}]}", nil},
-		{"of one over two", controllersWith + "{replicas: 1, controllerQuorumVoters: [{nodeId: 100}, {nodeId: 200}]}", []string{"quorum/even-number-of-voters spec.replicas"}},
-		{"with everybody above them", controllersWith + "{replicas: 3, authorization: {type: simple, superUsers: ['User:kafka', 'User:ANONYMOUS']}}", []string{"identity/anonymous-super-user spec.authorization.superUsers"}},
+		{"quorum across three regions", controllersWith + "{replicas: 2, controllerQuorumVoters: [{nodeId: 100}, {nodeId: 101}, {nodeId: 200}, {nodeId: 201}, {nodeId: 300}]}", nil},
+		{"quorum across two regions", controllersWith + "{replicas: 1, controllerQuorumVoters: [{nodeId: 100}, {nodeId: 200}]}", []string{"quorum/even-number-of-voters spec.replicas"}},
+		{"open authorization settings", controllersWith + "{replicas: 3, authorization: {type: simple, superUsers: ['User:kafka', 'User:ANONYMOUS']}}", []string{"identity/anonymous-super-user spec.authorization.superUsers"}},
 		{"with options", controllersWith + "{replicas: 3, podTemplate: {resources: {limits: {memory: 1Gi}}}, configOverrides: {jvm: [-Xmx2g]}}", []string{"security/heap-exceeds-memory-limit spec.configOverrides.jvm[0]"}},
-		{"ZooKeeper that tells all", confluentZooKeeperWith + "{replicas: 3, configOverrides: {server: ['4lw.commands.whitelist=*']}}", []string{"security/zookeeper-four-letter-words spec.configOverrides.server[0]"}},
+		{"ZooKeeper with all four-letter words", confluentZooKeeperWith + "{replicas: 3, configOverrides: {server: ['4lw.commands.whitelist=*']}}", []string{"security/zookeeper-four-letter-words spec.configOverrides.server[0]"}},
 		{"ZooKeeper over two regions", confluentZooKeeperWith + "{replicas: 2, peers: ['server.0=a:2888:3888', 'server.1=b:2888:3888', 'server.10=c:2888:3888']}", nil},
 	}
 	state := factstest.Described(t, "apiVersion: v1\nkind: Namespace\nmetadata: {name: kafka, labels: {istio-injection: enabled}}")
@@ -90,7 +90,7 @@ func TestOperatorsResourcesAreJudgedByWhatTheySayOfTheirPods(t *testing.T) {
 	}
 }
 
-func TestAllControllersOfAClusterVote(t *testing.T) {
+func TestVotersSpanNodePools(t *testing.T) {
 	pool := func(name, cluster, role string, replicas int) string {
 		return fmt.Sprintf("apiVersion: kafka.strimzi.io/v1\nkind: KafkaNodePool\nmetadata: {name: %s, labels: {strimzi.io/cluster: %s}}\nspec: {replicas: %d, roles: [%s]}\n", name, cluster, replicas, role)
 	}
@@ -103,19 +103,19 @@ func TestAllControllersOfAClusterVote(t *testing.T) {
 	} {
 		findings, _, err := policies.New().JudgeObject(t.Context(), factstest.Read(t, first).Root, "kafka", factstest.Described(t, first+"---\n"+others))
 		if err != nil || len(findings) != want {
-			t.Errorf("beside %q: %v, %v", others, findings, err)
+			t.Errorf("with %q: %v, %v", others, findings, err)
 		}
 	}
 }
 
-func TestARuleThatAsksForMoreLeavesResourcesAlone(t *testing.T) {
+func TestResourceSheetHasOnlyAvailableFacts(t *testing.T) {
 	sheets := policies.ObjectFacts(t.Context(), factstest.Read(t, poolWith+"{replicas: 3, roles: [broker]}").Root, "kafka", surroundings.None{})
 	if len(sheets) != 1 || len(sheets[0].Facts) < 40 {
-		t.Fatalf("%d sheets, %d facts are told", len(sheets), len(sheets[0].Facts))
+		t.Fatalf("got %d sheets with %d facts", len(sheets), len(sheets[0].Facts))
 	}
 	for _, fact := range sheets[0].Facts {
 		if fact.Place.Node == nil {
-			t.Errorf("%s is nowhere", fact.Name)
+			t.Errorf("%s has no location", fact.Name)
 		}
 	}
 }

@@ -26,35 +26,35 @@ func TestProbesThatNeedAQuorum(t *testing.T) {
 		{"a port of ZooKeeper", server + "readinessProbe: {tcpSocket: {port: 2181}}}", false},
 		{"zkServer.sh status", server + "readinessProbe: {exec: {command: [zkServer.sh, status]}}}", true},
 		{"zkServer.sh status, at the start", server + "startupProbe: {exec: {command: [/opt/zookeeper/bin/zkServer.sh, status]}}}", true},
-		{"zkServer.sh status in a live server", server + "livenessProbe: {exec: {command: [zkServer.sh, status]}}}", false},
+		{"zkServer.sh status as a liveness probe", server + "livenessProbe: {exec: {command: [zkServer.sh, status]}}}", false},
 		{"zkServer.sh print-cmd", server + "readinessProbe: {exec: {command: [zkServer.sh, print-cmd]}}}", false},
 		{"the mode", server + exec("echo srvr | nc localhost 2181 | grep -q Mode"), true},
 		{"the mode of zkServer.sh", server + exec("zkServer.sh status | grep -E 'leader|follower' || exit 1"), true},
-		{"the mode, by a text that is read", server + `readinessProbe: {exec: {command: [bash, -c, 'nc localhost 2181 <<< "stat" | grep Mode']}}}`, true},
+		{"mode from captured output", server + `readinessProbe: {exec: {command: [bash, -c, 'nc localhost 2181 <<< "stat" | grep Mode']}}}`, true},
 		{"no mode", server + exec("echo srvr | nc localhost 2181 | grep -v Mode"), false},
-		{"whatever srvr says", server + exec("echo srvr | nc localhost 2181"), false},
-		{"whether it lives", server + exec("echo ruok | nc localhost 2181 | grep imok"), false},
-		{"whether it lives, and the mode", server + exec("echo ruok | nc localhost 2181 | grep imok && echo mntr | nc localhost 2181 | grep zk_server_state"), true},
-		{"the tutorial's script, which asks whether it lives", server + exec("zookeeper-ready 2181"), false},
-		{"a server that is alone", alone + "readinessProbe: {exec: {command: [zkServer.sh, status]}}}", false},
-		{"a server of which nobody knows the others", hidden + "readinessProbe: {exec: {command: [zkServer.sh, status]}}}", true},
+		{"any srvr response", server + exec("echo srvr | nc localhost 2181"), false},
+		{"ruok", server + exec("echo ruok | nc localhost 2181 | grep imok"), false},
+		{"ruok and the mode", server + exec("echo ruok | nc localhost 2181 | grep imok && echo mntr | nc localhost 2181 | grep zk_server_state"), true},
+		{"tutorial script that sends ruok", server + exec("zookeeper-ready 2181"), false},
+		{"standalone server", alone + "readinessProbe: {exec: {command: [zkServer.sh, status]}}}", false},
+		{"server with unknown peers", hidden + "readinessProbe: {exec: {command: [zkServer.sh, status]}}}", true},
 
 		{"a port of a combined node's broker", combined + "readinessProbe: {tcpSocket: {port: 9092}}}", true},
 		{"a port of a combined node's controller", combined + "readinessProbe: {tcpSocket: {port: 9093}}}", false},
-		{"a port that nobody knows", combined + "readinessProbe: {tcpSocket: {port: 9999}}}", false},
+		{"unknown port", combined + "readinessProbe: {tcpSocket: {port: 9999}}}", false},
 		{"a broker's versions", combined + exec("kafka-broker-api-versions.sh --bootstrap-server localhost:9092"), true},
 		{"a broker's topics", combined + exec("timeout 5 /opt/kafka/bin/kafka-topics.sh --bootstrap-server=localhost:9092 --list > /dev/null"), true},
-		{"some topic", combined + exec("kafka-topics --list --bootstrap-server localhost:9092 | grep orders"), true},
-		{"some topic's absence", combined + exec("kafka-topics --list --bootstrap-server localhost:9092 | grep -v orders"), false},
+		{"grep for a topic", combined + exec("kafka-topics --list --bootstrap-server localhost:9092 | grep orders"), true},
+		{"inverted grep for a topic", combined + exec("kafka-topics --list --bootstrap-server localhost:9092 | grep -v orders"), false},
 		{"a controller's versions", combined + exec("kafka-broker-api-versions.sh --bootstrap-controller localhost:9093"), false},
 		{"the quorum", controller + exec("kafka-metadata-quorum.sh --bootstrap-controller localhost:9093 describe --status"), true},
 		{"the quorum of a combined node", combined + exec("kafka-metadata-quorum.sh --bootstrap-server localhost:9092 describe --status"), true},
-		{"a broker alone", broker + exec("kafka-topics.sh --bootstrap-server localhost:9092 --list"), false},
-		{"a controller that asks brokers", controller + exec("kafka-topics.sh --bootstrap-server kafka:9092 --list"), false},
+		{"dedicated broker", broker + exec("kafka-topics.sh --bootstrap-server localhost:9092 --list"), false},
+		{"controller that queries brokers", controller + exec("kafka-topics.sh --bootstrap-server kafka:9092 --list"), false},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
-			if got := valuesOf(t, threeOf("", "containers: ["+test.container+"]"), factstest.Modern)["ready_needs_quorum"]; got != test.want {
+			if got := valuesOf(t, threeReplicas("", "containers: ["+test.container+"]"), factstest.Modern)["ready_needs_quorum"]; got != test.want {
 				t.Errorf("ready_needs_quorum is %v, want %v", got, test.want)
 			}
 		})

@@ -7,7 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/policies"
 )
 
-func TestBrokenEncryption(t *testing.T) {
+func TestInsecureTLSSettings(t *testing.T) {
 	const tls = "listener.security.protocol.map=TLS:SSL"
 	tests := []struct {
 		name       string
@@ -15,14 +15,14 @@ func TestBrokenEncryption(t *testing.T) {
 		version    string
 		cipher     string
 	}{
-		{"nothing said", []string{"listeners=TLS://:9092", tls}, "", ""},
-		{"good ones", []string{"ssl.enabled.protocols=TLSv1.3, TLSv1.2", "ssl.cipher.suites=TLS_AES_256_GCM_SHA384"}, "", ""},
+		{"unset", []string{"listeners=TLS://:9092", tls}, "", ""},
+		{"secure values", []string{"ssl.enabled.protocols=TLSv1.3, TLSv1.2", "ssl.cipher.suites=TLS_AES_256_GCM_SHA384"}, "", ""},
 		{"an old version", []string{"ssl.enabled.protocols=TLSv1.2,TLSv1"}, "TLSv1", ""},
 		{"an old version of a listener", []string{"listeners=TLS://:9092", tls, "listener.name.tls.ssl.enabled.protocols=SSLv3"}, "SSLv3", ""},
 		{"an old default", []string{"ssl.protocol=TLSv1.1"}, "TLSv1.1", ""},
 		{"no encryption", []string{"ssl.cipher.suites=TLS_AES_256_GCM_SHA384,TLS_RSA_WITH_NULL_SHA256"}, "", "TLS_RSA_WITH_NULL_SHA256"},
 		{"no authentication", []string{"ssl.cipher.suites=TLS_DH_anon_WITH_AES_128_GCM_SHA256"}, "", "TLS_DH_anon_WITH_AES_128_GCM_SHA256"},
-		{"a broken cipher of a listener", []string{"listeners=TLS://:9092", tls, "listener.name.tls.ssl.cipher.suites=SSL_RSA_WITH_RC4_128_MD5"}, "", "SSL_RSA_WITH_RC4_128_MD5"},
+		{"insecure cipher on a listener", []string{"listeners=TLS://:9092", tls, "listener.name.tls.ssl.cipher.suites=SSL_RSA_WITH_RC4_128_MD5"}, "", "SSL_RSA_WITH_RC4_128_MD5"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -34,7 +34,7 @@ func TestBrokenEncryption(t *testing.T) {
 	}
 }
 
-func TestListenersThatTakePasswordsInTheClear(t *testing.T) {
+func TestPlaintextPasswordListener(t *testing.T) {
 	const (
 		listeners = "listeners=A://:9092,B://:9093"
 		protocols = "listener.security.protocol.map=A:SASL_SSL,B:SASL_PLAINTEXT"
@@ -49,7 +49,7 @@ func TestListenersThatTakePasswordsInTheClear(t *testing.T) {
 		{"for the other listener", []string{listeners, protocols, "listener.name.a.sasl.enabled.mechanisms=PLAIN"}, ""},
 		{"for all but that listener", []string{listeners, protocols, "sasl.enabled.mechanisms=PLAIN", "listener.name.b.sasl.enabled.mechanisms=SCRAM-SHA-512"}, ""},
 		{"no passwords", []string{listeners, protocols, "sasl.enabled.mechanisms=SCRAM-SHA-512"}, ""},
-		{"protocols that are not told", []string{listeners, "sasl.enabled.mechanisms=PLAIN"}, ""},
+		{"unknown protocols", []string{listeners, "sasl.enabled.mechanisms=PLAIN"}, ""},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -60,7 +60,7 @@ func TestListenersThatTakePasswordsInTheClear(t *testing.T) {
 	}
 }
 
-func TestTheProxyOfTheNodeEncryptsPasswords(t *testing.T) {
+func TestAmbientModeEncryptsPasswords(t *testing.T) {
 	pod := listeningPod("process.roles=broker", "listeners=B://:9093", "listener.security.protocol.map=B:SASL_PLAINTEXT", "sasl.enabled.mechanisms=PLAIN")
 	for mode, want := range map[string]string{"ambient": "", "none": "B"} {
 		w, _ := factstest.Recognised(t, pod)

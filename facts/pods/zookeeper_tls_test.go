@@ -6,7 +6,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/factstest"
 )
 
-func TestWhetherServersCheckTheNamesOfTheirPeers(t *testing.T) {
+func TestQuorumHostnameVerification(t *testing.T) {
 	const (
 		excluded = `traffic.sidecar.istio.io/excludeInboundPorts: "2888,3888"`
 		oneLeft  = `traffic.sidecar.istio.io/excludeInboundPorts: "3888"`
@@ -19,21 +19,21 @@ func TestWhetherServersCheckTheNamesOfTheirPeers(t *testing.T) {
 		{"without TLS", factstest.Held, "zookeeper:3.8.4", factstest.ThreeServers, ""},
 		{"before fips-mode", factstest.Held, "zookeeper:3.8.4", lines("sslQuorum=true"), "yes"},
 		{"since fips-mode", factstest.Held, "zookeeper:3.9.4", lines("sslQuorum=true"), "no"},
-		{"in a version that nobody knows", factstest.Held, "zookeeper:latest", lines("sslQuorum=true"), "unknown"},
-		{"in a version of two parts", factstest.Held, "zookeeper:3.7", lines("sslQuorum=true"), "yes"},
-		{"in a version of one part", factstest.Held, "zookeeper:3", lines("sslQuorum=true"), "unknown"},
+		{"unknown version", factstest.Held, "zookeeper:latest", lines("sslQuorum=true"), "unknown"},
+		{"two-part version", factstest.Held, "zookeeper:3.7", lines("sslQuorum=true"), "yes"},
+		{"one-part version", factstest.Held, "zookeeper:3", lines("sslQuorum=true"), "unknown"},
 		{"with fips-mode", factstest.Held, "zookeeper:3.8.4", lines("sslQuorum=true fips-mode=true"), "no"},
 		{"without fips-mode", factstest.Held, "zookeeper:3.9.4", lines("sslQuorum=true fips-mode=false"), "yes"},
 		{"without fips-mode, by an option", factstest.Held, "zookeeper:3.9.4", lines("sslQuorum=true") + `, {name: JVMFLAGS, value: "-Dzookeeper.fips-mode=false"}`, "yes"},
 		{"switched off", factstest.Held, "zookeeper:3.8.4", lines("sslQuorum=true ssl.quorum.hostnameVerification=false"), "no"},
 		{"switched on", factstest.Held, "zookeeper:3.8.4", lines("sslQuorum=true ssl.quorum.hostnameVerification=true"), "yes"},
-		{"switched off for those who dial", factstest.Held, "zookeeper:3.9.4", lines("sslQuorum=true fips-mode=false ssl.quorum.clientHostnameVerification=false"), "no"},
+		{"disabled for inbound peers", factstest.Held, "zookeeper:3.9.4", lines("sslQuorum=true fips-mode=false ssl.quorum.clientHostnameVerification=false"), "no"},
 		{"switched off by an option", factstest.Held, "zookeeper:3.8.4", lines("sslQuorum=true") + `, {name: SERVER_JVMFLAGS, value: "-Dzookeeper.ssl.quorum.hostnameVerification=false"}`, "no"},
-		{"perhaps switched off by an option", factstest.Held, "zookeeper:3.8.4", lines("sslQuorum=true") + `, {name: JVMFLAGS, valueFrom: {secretKeyRef: {name: s, key: k}}}`, "unknown"},
-		{"with the ports kept from the proxy", excluded, "zookeeper:3.8.4", lines("sslQuorum=true"), ""},
-		{"with one port kept from the proxy", oneLeft, "zookeeper:3.8.4", lines("sslQuorum=true"), "yes"},
-		{"where the proxy keeps the address", tproxy, "zookeeper:3.8.4", lines("sslQuorum=true"), ""},
-		{"where nothing is redirected to the proxy", "sidecar.istio.io/interceptionMode: NONE", "zookeeper:3.8.4", lines("sslQuorum=true"), ""},
+		{"possibly disabled by an option", factstest.Held, "zookeeper:3.8.4", lines("sslQuorum=true") + `, {name: JVMFLAGS, valueFrom: {secretKeyRef: {name: s, key: k}}}`, "unknown"},
+		{"ports excluded from the sidecar", excluded, "zookeeper:3.8.4", lines("sslQuorum=true"), ""},
+		{"one port excluded from the sidecar", oneLeft, "zookeeper:3.8.4", lines("sslQuorum=true"), "yes"},
+		{"TPROXY interception", tproxy, "zookeeper:3.8.4", lines("sslQuorum=true"), ""},
+		{"no interception", "sidecar.istio.io/interceptionMode: NONE", "zookeeper:3.8.4", lines("sslQuorum=true"), ""},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {

@@ -1,5 +1,5 @@
-# The facts of subjects with which no rule finds fault. Tests change one or two of them
-# at a time. A part is what one table of facts holds.
+# Facts for each subject that trigger no rule. Tests override one or two at a time.
+# Each part corresponds to one fact table.
 package sluice.clean
 
 broker := object.union(

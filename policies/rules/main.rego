@@ -1,11 +1,11 @@
-# Runs the rules over what `sluice facts -o json` prints, for those who have OPA or conftest
-# and not Sluice:
+# Evaluates the rules against the output of `sluice facts -o json`, using OPA or conftest
+# instead of Sluice:
 #
 #   opa eval -d policies/rules -i facts.json data.main.findings
 #   conftest test -p policies/rules facts.json
 package main
 
-# sheets are those of the subjects. conftest gives each of them alone.
+# sheets has one entry per subject. conftest passes each entry as a separate input.
 sheets := input if is_array(input)
 
 sheets := [input] if is_object(input)
@@ -13,9 +13,9 @@ sheets := [input] if is_object(input)
 findings contains finding if {
 	some sheet in sheets
 	some group
-	some said in data.sluice[group].findings with input as sheet.input
-	severity := object.get(said, "severity", sheet.rules[said.rule])
-	finding := object.union(said, {"object": sheet.object, "severity": severity})
+	some result in data.sluice[group].findings with input as sheet.input
+	severity := object.get(result, "severity", sheet.rules[result.rule])
+	finding := object.union(result, {"object": sheet.object, "severity": severity})
 }
 
 deny contains {"msg": message(finding)} if {

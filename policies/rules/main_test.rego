@@ -9,20 +9,20 @@ sheet(facts) := {
 	"input": object.union(clean.broker, facts),
 }
 
-test_errors_deny if {
-	main.deny == {{"msg": "StatefulSet kafka: kafka is privileged: whoever takes it over has the whole node [security/privileged-container]"}} with input as [sheet({"privileged": true})]
+test_errors_are_denials if {
+	main.deny == {{"msg": "StatefulSet kafka: kafka is privileged: compromising it gives access to the whole node [security/privileged-container]"}} with input as [sheet({"privileged": true})]
 	count(main.warn) == 0 with input as [sheet({"privileged": true})]
 }
 
-test_one_subject_alone if {
+test_accepts_a_single_subject if {
 	count(main.deny) == 1 with input as sheet({"privileged": true})
 }
 
-test_others_warn if {
+test_other_severities_are_warnings if {
 	count(main.warn) == 1 with input as [sheet({"privilege_escalation": true})]
 	count(main.deny) == 0 with input as [sheet({"privilege_escalation": true})]
 }
 
-test_rules_for_others_are_silent if {
+test_ignores_rules_for_other_subjects if {
 	count(main.findings) == 0 with input as [object.union(object.remove(sheet({"privileged": true}), ["rules"]), {"rules": {}})]
 }

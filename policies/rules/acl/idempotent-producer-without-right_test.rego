@@ -3,17 +3,17 @@ package sluice.acl_test
 import data.sluice.acl
 import data.sluice.clean
 
-refused_producer(facts) := {finding |
+idempotent_producer_without_right_findings(facts) := {finding |
 	some finding in acl.findings with input as object.union(clean.strimzi_user, facts)
 	finding.rule == "acl/idempotent-producer-without-right"
 }
 
 test_idempotent_producer_without_right_reports_old_broker if {
-	some finding in refused_producer({"writes_without_idempotence": true, "broker_version": "2.7.0", "idempotence_needs_right": true})
+	some finding in idempotent_producer_without_right_findings({"writes_without_idempotence": true, "broker_version": "2.7.0", "idempotence_needs_right": true})
 	contains(finding.message, "Kafka 2.7.0")
 }
 
-test_idempotent_producer_without_right_ignores_newer_broker if count(refused_producer({"writes_without_idempotence": true})) == 0
+test_idempotent_producer_without_right_ignores_newer_broker if count(idempotent_producer_without_right_findings({"writes_without_idempotence": true})) == 0
 
 test_idempotent_producer_without_right_ignores_cluster_without_authorizer if {
 	old := {"writes_without_idempotence": true, "idempotence_needs_right": true, "cluster_authorizes": "no"}
@@ -24,5 +24,5 @@ test_idempotent_producer_without_right_ignores_cluster_without_authorizer if {
 }
 
 test_idempotent_producer_without_right_ignores_user_with_permission if {
-	count(refused_producer({"idempotence_needs_right": true})) == 0
+	count(idempotent_producer_without_right_findings({"idempotence_needs_right": true})) == 0
 }

@@ -3,16 +3,16 @@ package sluice.acl_test
 import data.sluice.acl
 import data.sluice.clean
 
-lame(facts) := {finding |
+transaction_without_write_findings(facts) := {finding |
 	some finding in acl.findings with input as object.union(clean.strimzi_user, facts)
 	finding.rule == "acl/transaction-without-write"
 }
 
 test_transaction_without_write_reports_missing_write if {
-	some finding in lame({"transaction_without_write": "orders"})
+	some finding in transaction_without_write_findings({"transaction_without_write": "orders"})
 	contains(finding.message, "ID orders")
 }
 
 test_transaction_without_write_ignores_other_users if {
-	count(lame({})) == 0
+	count(transaction_without_write_findings({})) == 0
 }

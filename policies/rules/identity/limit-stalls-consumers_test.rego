@@ -3,16 +3,16 @@ package sluice.identity_test
 import data.sluice.clean
 import data.sluice.identity
 
-stalling_limits(facts) := {finding |
+limit_stalls_consumers_findings(facts) := {finding |
 	some finding in identity.findings with input as object.union(clean.client_limit, facts)
 	finding.rule == "identity/limit-stalls-consumers"
 }
 
 test_a_low_consumer_limit_is_found if {
-	some finding in stalling_limits({"stalls_consumers": true})
+	some finding in limit_stalls_consumers_findings({"stalls_consumers": true})
 	contains(finding.message, "at least 104859")
 }
 
 test_a_sufficient_consumer_limit_is_fine if {
-	count(stalling_limits({})) == 0
+	count(limit_stalls_consumers_findings({})) == 0
 }

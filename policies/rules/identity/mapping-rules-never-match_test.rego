@@ -3,30 +3,30 @@ package sluice.identity_test
 import data.sluice.clean
 import data.sluice.identity
 
-unmapped(facts) := {finding |
+mapping_rules_never_match_findings(facts) := {finding |
 	some finding in identity.findings with input as object.union(clean.broker, facts)
 	finding.rule == "identity/mapping-rules-never-match"
 }
 
 test_mapping_rules_never_match_reports_no_tls_listener if {
-	count(unmapped({"mapping_rules": true, "clients_known_by": "nothing"})) == 1
-	count(unmapped({"mapping_rules": true, "clients_known_by": "password"})) == 1
+	count(mapping_rules_never_match_findings({"mapping_rules": true, "clients_known_by": "nothing"})) == 1
+	count(mapping_rules_never_match_findings({"mapping_rules": true, "clients_known_by": "password"})) == 1
 }
 
 test_mapping_rules_never_match_reports_mesh_certificates if {
-	some finding in unmapped({"mapping_rules": true, "key_store_from_mesh": true, "clients_known_by": "certificate"})
+	some finding in mapping_rules_never_match_findings({"mapping_rules": true, "key_store_from_mesh": true, "clients_known_by": "certificate"})
 	contains(finding.message, "empty subject")
 }
 
 test_mapping_rules_never_match_ignores_certificates_with_subjects if {
-	count(unmapped({"mapping_rules": true, "clients_known_by": "certificate"})) == 0
+	count(mapping_rules_never_match_findings({"mapping_rules": true, "clients_known_by": "certificate"})) == 0
 }
 
 test_mapping_rules_never_match_ignores_unknown_listeners if {
-	count(unmapped({"mapping_rules": true, "clients_known_by": "unknown"})) == 0
+	count(mapping_rules_never_match_findings({"mapping_rules": true, "clients_known_by": "unknown"})) == 0
 }
 
 test_mapping_rules_never_match_ignores_unset_rules if {
-	count(unmapped({"clients_known_by": "nothing"})) == 0
-	count(unmapped({"key_store_from_mesh": true, "clients_known_by": "certificate"})) == 0
+	count(mapping_rules_never_match_findings({"clients_known_by": "nothing"})) == 0
+	count(mapping_rules_never_match_findings({"key_store_from_mesh": true, "clients_known_by": "certificate"})) == 0
 }

@@ -3,13 +3,13 @@ package sluice.identity_test
 import data.sluice.clean
 import data.sluice.identity
 
-missing_plug_in(facts) := {finding |
+plug_in_missing_findings(facts) := {finding |
 	some finding in identity.findings with input as object.union(clean.broker, facts)
 	finding.rule == "identity/plug-in-missing"
 }
 
 test_plug_in_missing_reports_missing_class if {
-	some finding in missing_plug_in({
+	some finding in plug_in_missing_findings({
 		"plug_in_found": "no",
 		"plug_in_class": "dev.sluice.kafka.CountingAuthorizer",
 		"plug_in_property": "authorizer.class.name",
@@ -18,5 +18,5 @@ test_plug_in_missing_reports_missing_class if {
 }
 
 test_plug_in_missing_ignores_node_without_plugin if {
-	count(missing_plug_in({})) == 0
+	count(plug_in_missing_findings({})) == 0
 }

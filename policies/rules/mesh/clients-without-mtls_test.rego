@@ -3,7 +3,7 @@ package sluice.mesh_test
 import data.sluice.clean
 import data.sluice.mesh
 
-refused(facts) := {finding |
+clients_without_mtls_findings(facts) := {finding |
 	some finding in mesh.findings with input as object.union(
 		clean.service,
 		object.union({"clients_refused": true, "plain_by": "PeerAuthentication default", "client_tls": "none"}, facts),
@@ -12,7 +12,7 @@ refused(facts) := {finding |
 }
 
 test_clients_without_mtls_reports_plaintext_clients if {
-	found := refused({})
+	found := clients_without_mtls_findings({})
 	count(found) == 1
 	some finding in found
 	not finding.severity
@@ -20,14 +20,14 @@ test_clients_without_mtls_reports_plaintext_clients if {
 }
 
 test_clients_without_mtls_warns_when_rule_may_exist if {
-	found := refused({"client_tls": "unknown"})
+	found := clients_without_mtls_findings({"client_tls": "unknown"})
 	count(found) == 1
 	some finding in found
 	finding.severity == "warning"
 }
 
 test_clients_without_mtls_fixes_missing_rule if {
-	found := refused({"client_tls": "unknown", "lacks_destination_rule": true})
+	found := clients_without_mtls_findings({"client_tls": "unknown", "lacks_destination_rule": true})
 	count(found) == 1
 	some finding in found
 	not finding.severity
@@ -35,11 +35,11 @@ test_clients_without_mtls_fixes_missing_rule if {
 }
 
 test_clients_without_mtls_ignores_mtls_clients if {
-	count(refused({"clients_refused": false})) == 0
-	count(refused({"clients_refused": false, "client_tls": "unknown", "lacks_destination_rule": true})) == 0
+	count(clients_without_mtls_findings({"clients_refused": false})) == 0
+	count(clients_without_mtls_findings({"clients_refused": false, "client_tls": "unknown", "lacks_destination_rule": true})) == 0
 }
 
 test_clients_without_mtls_ignores_pods_outside_mesh if {
-	count(refused({"in_mesh": "no"})) == 0
-	count(refused({"in_mesh": "no", "client_tls": "unknown"})) == 0
+	count(clients_without_mtls_findings({"in_mesh": "no"})) == 0
+	count(clients_without_mtls_findings({"in_mesh": "no", "client_tls": "unknown"})) == 0
 }

@@ -3,12 +3,12 @@ package sluice.mesh_test
 import data.sluice.clean
 import data.sluice.mesh
 
-numbered(facts) := {finding |
+pod_ip_advertised_findings(facts) := {finding |
 	some finding in mesh.findings with input as object.union(clean.broker, facts)
 	finding.rule == "mesh/pod-ip-advertised"
 }
 
-told(facts) := numbered(object.union({"advertised": "pod-ip", "advertised_mtls": "strict", "advertised_name": "PLAINTEXT"}, facts))
+told(facts) := pod_ip_advertised_findings(object.union({"advertised": "pod-ip", "advertised_mtls": "strict", "advertised_name": "PLAINTEXT"}, facts))
 
 test_pod_ip_advertised_reports_pod_ip if {
 	some finding in told({})
@@ -31,7 +31,7 @@ test_pod_ip_advertised_warns_on_node_ip if {
 	finding.severity == "warning"
 }
 
-test_pod_ip_advertised_ignores_hostnames if count(numbered({})) == 0
+test_pod_ip_advertised_ignores_hostnames if count(pod_ip_advertised_findings({})) == 0
 
 test_pod_ip_advertised_ignores_permissive_port if {
 	every address in {"pod-ip", "ip", "host-ip"} {

@@ -3,7 +3,7 @@ package sluice.mesh_test
 import data.sluice.clean
 import data.sluice.mesh
 
-unproven(facts) := {finding |
+probe_without_mtls_findings(facts) := {finding |
 	some finding in mesh.findings with input as object.union(
 		clean.broker,
 		object.union({"rewrites_probes": false, "refused_probe": "livenessProbe", "refused_probe_port": 8080}, facts),
@@ -12,10 +12,10 @@ unproven(facts) := {finding |
 }
 
 test_probe_without_mtls_reports_rejected_probe if {
-	some finding in unproven({})
+	some finding in probe_without_mtls_findings({})
 	finding.message == "this livenessProbe always fails: port 8080 accepts only mTLS, and the kubelet has no certificate"
 }
 
-test_probe_without_mtls_ignores_accepted_probe if count(unproven({"refused_probe": ""})) == 0
+test_probe_without_mtls_ignores_accepted_probe if count(probe_without_mtls_findings({"refused_probe": ""})) == 0
 
-test_probe_without_mtls_ignores_pod_outside_mesh if count(unproven({"in_mesh": "no"})) == 0
+test_probe_without_mtls_ignores_pod_outside_mesh if count(probe_without_mtls_findings({"in_mesh": "no"})) == 0

@@ -3,31 +3,31 @@ package sluice.mesh_test
 import data.sluice.clean
 import data.sluice.mesh
 
-uncommitted(facts) := {finding |
+proxy_exits_before_worker_findings(facts) := {finding |
 	some finding in mesh.findings with input as object.union(clean.broker, object.union({"subject": "connect", "container": "worker"}, facts))
 	finding.rule == "mesh/proxy-exits-before-worker"
 }
 
 test_proxy_exits_before_worker_reports_early_exit if {
-	some finding in uncommitted({"proxy_outlives_app": false, "sidecar": "classic"})
+	some finding in proxy_exits_before_worker_findings({"proxy_outlives_app": false, "sidecar": "classic"})
 	finding.message == "istio-proxy exits 5 s after SIGTERM, but worker may still have offsets to commit"
 }
 
 test_proxy_exits_before_worker_is_info_for_unknown_sidecar if {
-	some finding in uncommitted({"proxy_outlives_app": false, "sidecar": "unknown"})
+	some finding in proxy_exits_before_worker_findings({"proxy_outlives_app": false, "sidecar": "unknown"})
 	finding.severity == "info"
 }
 
 test_proxy_exits_before_worker_is_info_for_unknown_mesh if {
-	count(uncommitted({"proxy_outlives_app": false, "in_mesh": "unknown"})) == 1
+	count(proxy_exits_before_worker_findings({"proxy_outlives_app": false, "in_mesh": "unknown"})) == 1
 }
 
-test_proxy_exits_before_worker_ignores_long_lived_proxy if count(uncommitted({})) == 0
+test_proxy_exits_before_worker_ignores_long_lived_proxy if count(proxy_exits_before_worker_findings({})) == 0
 
 test_proxy_exits_before_worker_ignores_malformed_annotation if {
-	count(uncommitted({"proxy_outlives_app": false, "proxy_config": "malformed"})) == 0
+	count(proxy_exits_before_worker_findings({"proxy_outlives_app": false, "proxy_config": "malformed"})) == 0
 }
 
 test_proxy_exits_before_worker_ignores_pod_outside_mesh if {
-	count(uncommitted({"proxy_outlives_app": false, "in_mesh": "no"})) == 0
+	count(proxy_exits_before_worker_findings({"proxy_outlives_app": false, "in_mesh": "no"})) == 0
 }

@@ -3,12 +3,12 @@ package sluice.mesh_test
 import data.sluice.clean
 import data.sluice.mesh
 
-unnamed(facts) := {finding |
+service_port_without_protocol_findings(facts) := {finding |
 	some finding in mesh.findings with input as object.union(clean.service_port, facts)
 	finding.rule == "mesh/service-port-without-protocol"
 }
 
-unsaid(facts) := unnamed(object.union({"protocol": "sniffed", "protocol_kind": "sniffed", "protocol_word": "broker"}, facts))
+unsaid(facts) := service_port_without_protocol_findings(object.union({"protocol": "sniffed", "protocol_kind": "sniffed", "protocol_word": "broker"}, facts))
 
 test_service_port_without_protocol_reports_undeclared_protocol if {
 	some finding in unsaid({})
@@ -17,7 +17,7 @@ test_service_port_without_protocol_reports_undeclared_protocol if {
 	count(unsaid({"serves": "zookeeper", "mtls": "unknown"})) == 1
 }
 
-test_service_port_without_protocol_ignores_declared_protocol if count(unnamed({})) == 0
+test_service_port_without_protocol_ignores_declared_protocol if count(service_port_without_protocol_findings({})) == 0
 
 test_service_port_without_protocol_ignores_other_services if {
 	count(unsaid({"serves": ""})) == 0

@@ -3,12 +3,12 @@ package sluice.mesh_test
 import data.sluice.clean
 import data.sluice.mesh
 
-quarrel(facts) := {finding |
+services_disagree_on_protocol_findings(facts) := {finding |
 	some finding in mesh.findings with input as object.union(clean.service_port, facts)
 	finding.rule == "mesh/services-disagree-on-protocol"
 }
 
-apart(facts) := quarrel(object.union({"serves": "http", "protocol": "http", "disagrees_with": "rest", "other_protocol": "tcp"}, facts))
+apart(facts) := services_disagree_on_protocol_findings(object.union({"serves": "http", "protocol": "http", "disagrees_with": "rest", "other_protocol": "tcp"}, facts))
 
 test_services_disagree_on_protocol_reports_conflict if {
 	some finding in apart({})

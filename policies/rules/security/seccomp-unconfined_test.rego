@@ -3,20 +3,20 @@ package sluice.security_test
 import data.sluice.clean
 import data.sluice.security
 
-unconfined(facts) := {finding |
+seccomp_unconfined_findings(facts) := {finding |
 	some finding in security.findings with input as object.union(clean.broker, facts)
 	finding.rule == "security/seccomp-unconfined"
 }
 
 test_seccomp_unconfined_reports_unconfined if {
-	count(unconfined({"seccomp": "Unconfined"})) == 1
+	count(seccomp_unconfined_findings({"seccomp": "Unconfined"})) == 1
 }
 
 test_seccomp_unconfined_ignores_privileged_container if {
-	count(unconfined({"seccomp": "Unconfined", "privileged": true})) == 0
+	count(seccomp_unconfined_findings({"seccomp": "Unconfined", "privileged": true})) == 0
 }
 
 test_seccomp_unconfined_ignores_other_or_unset_profile if {
-	count(unconfined({})) == 0
-	count(unconfined({"seccomp": ""})) == 0
+	count(seccomp_unconfined_findings({})) == 0
+	count(seccomp_unconfined_findings({"seccomp": ""})) == 0
 }
