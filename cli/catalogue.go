@@ -20,25 +20,27 @@ func catalogueCommand(a *app.App) *cobra.Command {
 	var output string
 	command := &cobra.Command{
 		Use:   "catalogue [NAME]",
-		Short: "List the distributions that are recognised",
-		Long: `Catalogue lists the distributions of Kafka and ZooKeeper that Sluice recognises: the
-roles of their processes, what tells them, and by what they are given properties. With a
-name it tells all that is known of one.
+		Short: "List the supported Kafka and ZooKeeper distributions",
+		Long: `List the Kafka and ZooKeeper distributions that Sluice recognizes, with their
+process roles, how they are detected, and how their properties are set. With a
+name, show the details of one distribution.
 
-What is told by its command is recognised in an image of any name. An image alone does
-not suffice: it may run a client.
+Distributions that are detected by their command are recognized in any image.
+The image name alone is never enough, because the same image may run a client.
 
-With --settings the rows of the settings file are among them.`,
-		Example: `  # Is this packaging of Kafka known?
+With --settings, the list includes the distributions defined in the settings
+file.`,
+		Example: `  # List all distributions
   sluice catalogue
 
-  # How are its pods told, and how can a property be set?
+  # Show how a distribution is detected and configured
   sluice catalogue bitnami-kafka
 
-  # For a program: what can be set by a variable of the pod
-  sluice catalogue -o json | jq -r '.[] | select(any(.carriers[]; .kind == "env")).name'`,
+  # List the distributions that are configured through environment variables
+  sluice catalogue -o json |
+    jq -r '.[] | select(any(.carriers[]; .kind == "env")).name'`,
 		Args: cobra.MaximumNArgs(1),
-		ValidArgsFunction: func(_ *cobra.Command, arguments []string, begun string) ([]string, cobra.ShellCompDirective) {
+		ValidArgsFunction: func(_ *cobra.Command, arguments []string, prefix string) ([]string, cobra.ShellCompDirective) {
 			if len(arguments) > 0 {
 				return nil, cobra.ShellCompDirectiveNoFileComp
 			}
@@ -48,7 +50,7 @@ With --settings the rows of the settings file are among them.`,
 			}
 			var offered []string
 			for _, d := range read.Catalogue().Distributions() {
-				if strings.HasPrefix(d.Name, begun) {
+				if strings.HasPrefix(d.Name, prefix) {
 					offered = append(offered, d.Name+"\t"+d.Title)
 				}
 			}
@@ -59,7 +61,7 @@ With --settings the rows of the settings file are among them.`,
 		}),
 	}
 	a.SettingsFlag(command)
-	app.Choose(command, &output, "output", "o", "format: `text|json`; JSON is always an array", "text", "json")
+	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command
 }
 
@@ -86,7 +88,7 @@ func printCatalogue(a *app.App, arguments []string, output string) error {
 	}
 }
 
-// distribution finds a row by its name.
+// distribution returns the catalogue entry with the given name.
 func distribution(name string, rows []*catalogue.Distribution) (*catalogue.Distribution, error) {
 	names := make([]string, len(rows))
 	for i, d := range rows {
@@ -101,9 +103,9 @@ func distribution(name string, rows []*catalogue.Distribution) (*catalogue.Distr
 func listDistributions(a *app.App, rows []*catalogue.Distribution) error {
 	var table [][]string
 	for _, d := range rows {
-		table = append(table, []string{d.Name, d.Title, roles(d), toldBy(d), setBy(d)})
+		table = append(table, []string{d.Name, d.Title, roles(d), detectedBy(d), configuredBy(d)})
 	}
-	return a.WriteTable([]string{"NAME", "TITLE", "ROLE", "TOLD BY", "SET BY"}, table)
+	return a.WriteTable([]string{"NAME", "TITLE", "ROLE", "DETECTED BY", "CONFIGURED BY"}, table)
 }
 
 func roles(d *catalogue.Distribution) string {
@@ -115,11 +117,11 @@ func roles(d *catalogue.Distribution) string {
 	return strings.Join(names, ",")
 }
 
-// toldBy names the first image, or the first command where the image has any name, and
-// how many more there are.
-func toldBy(d *catalogue.Distribution) string {
+// detectedBy returns the first image of a distribution, or its first command if it matches any
+// image, followed by the number of alternatives.
+func detectedBy(d *catalogue.Distribution) string {
 	if d.Product == catalogue.AnyProduct {
-		return "annotation " + workload.RoleAnnotation + more(2) // WaitForAnnotation is the other one
+		return "annotation " + workload.RoleAnnotation + more(2) // the second one is WaitForAnnotation
 	}
 	if count := len(d.Images); count > 0 {
 		return "image " + strings.TrimPrefix(d.Images[0].Repository, "/") + more(count)
@@ -134,8 +136,8 @@ func more(count int) string {
 	return fmt.Sprintf(" (+%d)", count-1)
 }
 
-// setBy names the kinds of what carries properties.
-func setBy(d *catalogue.Distribution) string {
+// configuredBy lists the config mechanisms of a distribution.
+func configuredBy(d *catalogue.Distribution) string {
 	var kinds []string
 	for _, c := range d.Carriers() {
 		kind := string(c.Kind)
@@ -162,17 +164,17 @@ func printDistribution(a *app.App, d *catalogue.Distribution) error {
 			text.WriteString(indent + line + "\n")
 		}
 	}
-	carried(&text, d.Carriers())
+	writeVariables(&text, d.Carriers())
 	_, err := fmt.Fprint(a.Stdout, text.String())
 	return err
 }
 
-// carried lists what variables and options are good for that carry one property each.
-func carried(text *strings.Builder, carriers []catalogue.Carrier) {
+// writeVariables lists the variables and options that each set a single property.
+func writeVariables(text *strings.Builder, carriers []catalogue.Carrier) {
 	table := tabwriter.NewWriter(text, 0, 0, 2, ' ', 0)
 	heading := "\n  Each of these sets one property:\n"
 	if slices.ContainsFunc(carriers, func(c catalogue.Carrier) bool { return len(c.Variables) == 0 }) {
-		heading = "\n  Each of these sets one property; what else is named above takes any:\n"
+		heading = "\n  Each of these sets one property; the other mechanisms above can set any:\n"
 	}
 	for _, c := range carriers {
 		for _, name := range slices.Sorted(maps.Keys(c.Variables)) {
@@ -181,10 +183,10 @@ func carried(text *strings.Builder, carriers []catalogue.Carrier) {
 			fmt.Fprintf(table, "    %s\t%s\n", name, c.Variables[name])
 		}
 	}
-	_ = table.Flush() // a Builder takes everything
+	_ = table.Flush() // writing to a strings.Builder cannot fail
 }
 
-// reference says where to read on; a row of one's own need not say it.
+// reference returns the "See ..." line, or nil for a custom entry without a reference.
 func reference(d *catalogue.Distribution) []string {
 	if d.Reference == "" {
 		return nil
@@ -192,8 +194,8 @@ func reference(d *catalogue.Distribution) []string {
 	return []string{"See " + d.Reference}
 }
 
-// cataloguedDistribution is one item of the JSON output.
-type cataloguedDistribution struct {
+// distributionJSON is one item of the JSON output.
+type distributionJSON struct {
 	Name      string              `json:"name"`
 	Title     string              `json:"title"`
 	Roles     []catalogue.Role    `json:"roles"`
@@ -209,7 +211,7 @@ type cataloguedDistribution struct {
 func printDistributions(a *app.App, rows []*catalogue.Distribution) error {
 	items := app.Array{To: a.Stdout, Opening: "[", Closing: "]\n"}
 	for _, d := range rows {
-		item := cataloguedDistribution{
+		item := distributionJSON{
 			Name: d.Name, Title: d.Title, Roles: d.Product.Roles(), Reference: d.Reference,
 			Images: d.Images, Starts: d.Starts, Owner: d.Owner, Carriers: d.Carriers(),
 			Defaults: d.Defaults, Ports: d.Ports,

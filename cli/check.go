@@ -13,83 +13,88 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// checking is one run of check: its flags.
-type checking struct {
+// checkOptions holds the flags of the check command.
+type checkOptions struct {
 	*app.App
 	asWritten bool
 	fix       bool
 	failOn    string
 	istio     string
 	outputs   outputFlag
-	// baselineFile is the report of an earlier run, known what is in it.
+	// baselineFile is the report of an earlier run, and known is its content.
 	baselineFile string
 	known        *baseline
 }
 
 func checkCommand(a *app.App) *cobra.Command {
-	c := &checking{App: a}
+	c := &checkOptions{App: a}
 	command := &cobra.Command{
 		Use:   "check FILE|DIR|-...",
-		Short: "Judge what would run once admitted",
-		Long: `Check applies to each manifest, in memory, what Sluice's webhook would change, and
-judges the result by rules. With --as-written it judges the manifest as it is.
+		Short: "Check manifests for Kafka and Istio misconfigurations",
+		Long: `Check manifests for Kafka and Istio misconfigurations. The webhook's changes are
+applied in memory first, so the rules evaluate what would actually run. Use
+--as-written to check the unpatched manifests.
 
-A directory stands for the files below it with the extension yaml, yml or json; hidden
-ones are left out, and links to directories are not followed. "-" is standard input.
+Directories are searched recursively for .yaml, .yml and .json files. Hidden
+files and symbolic links to directories are skipped. Use "-" for standard input.
 
-Reports (-o), of which several may be written in one run, one of them to standard
-output:
-  text      for people, with the source line
-  json      all that is known: findings, changes and skips
-  sarif     for code scanning, with the page of each rule
-  junit     for CI servers; what is at or above --fail-on is a test that failed
-  github    workflow commands, which GitHub Actions shows in the pull request
-  gitlab    GitLab's code quality report
-  markdown  for a comment or the summary of a job; it shows 100 findings at most
+Repeat -o to write several reports. Only one of them can go to standard output.
+  text      human-readable, with source excerpts
+  json      all findings, changes and skips
+  sarif     for code scanning, with the documentation of each rule
+  junit     for CI servers; findings at or above --fail-on are failed tests
+  github    workflow commands that GitHub Actions shows in the pull request
+  gitlab    a GitLab code quality report
+  markdown  for a comment or job summary; limited to 100 findings
 
-The settings say what becomes of findings at admission: deny, warn, audit or off. What
-would be refused fails the run whatever its severity; what is only recorded (audit) is
-shown, and does not.
+The settings assign each rule an admission action: deny, warn, audit or off. A
+finding that would be denied fails the run regardless of its severity. A finding
+with the audit action is reported but never fails the run.
 
-Mesh identity that is requested and would be skipped is a finding. Pass the webhook's
-settings with --settings. Without --istio-version, the proxies are assumed to support it.
-With running pods in --context, check also finds a change that takes identity from them.
+If a workload requests mesh identity and the webhook would skip it, that is a
+finding. Pass the webhook's settings with --settings. Without --istio-version,
+the proxies are assumed to support mesh identity. If --context-file includes
+running pods, check also detects changes that would remove their mesh identity.
 
-With --fix, what is mechanical is written into the files first: what they do not change
-stays byte for byte. The report is about what is left, and standard error says what was
-fixed. What inject does is no fix, and what takes a decision is left to you.
+With --fix, automatic fixes are written to the files first, and everything else
+is preserved byte for byte. The fixes are listed on standard error, and the
+report covers the remaining findings. --fix does not apply the changes that
+inject makes, or fixes that need a decision.
 
-A manifest that nobody gave may be in the cluster. With --complete you say that there is no
-other: what sluice companions would write beside brokers, controllers and ZooKeeper is then
-found missing, and --fix puts it behind their manifests.
+By default, an object that is missing from the manifests is assumed to possibly
+exist in the cluster. With --complete, check reports the missing companion
+objects of brokers, controllers and ZooKeeper (see "sluice companions"), and
+--fix appends them to the manifests.
 
-Exit code: 0 nothing found at or above --fail-on; 1 findings at or above it; 2 wrong
-usage, or input that could not be read. What could be read is judged all the same.`,
-		Example: `  # What a chart would run with
+Exit codes:
+  0  no findings at or above --fail-on
+  1  findings at or above --fail-on
+  2  invalid usage or unreadable input; readable input is still checked`,
+		Example: `  # Check a Helm chart
   helm template my-kafka ./chart | sluice check -
 
-  # The manifests as they are, without Sluice in the cluster
+  # Check manifests for a cluster that does not run the webhook
   sluice check --as-written manifests/
 
-  # Put right what is mechanical, and see what is left
+  # Apply automatic fixes and report the remaining findings
   sluice check --fix manifests/
 
-  # Find and write what is missing beside them, too
+  # Also add missing companion objects
   sluice check --complete --fix manifests/
 
-  # Only what is new since an earlier run
+  # Record a baseline, then report only new findings
   sluice check -o json=baseline.json --fail-on never manifests/
   sluice check --baseline baseline.json manifests/
 
-  # For a program; warnings fail it, too
+  # Write a JSON report and fail on warnings too
   sluice check -o json --fail-on warning manifests/ > report.json
 
-  # With rules of your own
+  # Include custom rules
   sluice check --policy policies/ manifests/
 
-  # In CI: for the log, and for code scanning
+  # In CI, print text to the log and write SARIF for code scanning
   sluice check -o text -o sarif=sluice.sarif manifests/`,
-		Args:              c.arguments,
+		Args:              c.validateArgs,
 		ValidArgsFunction: app.CompleteManifests,
 		RunE:              app.Running(c.run),
 	}
@@ -97,20 +102,20 @@ usage, or input that could not be read. What could be read is judged all the sam
 	a.PolicyFlag(command)
 	a.CompleteFlag(command)
 	flags := command.Flags()
-	flags.BoolVar(&c.asWritten, "as-written", false, "judge the manifests as they are, without Sluice's changes")
-	flags.StringVar(&c.istio, "istio-version", "", "`VERSION` of the mesh's proxies, such as 1.29: check brokers as inject writes them for that version")
-	flags.BoolVar(&c.fix, "fix", false, "write what is mechanical into the files")
-	flags.StringVar(&c.baselineFile, "baseline", "", "report only what is not in `FILE`, which an earlier run wrote with -o json=FILE")
+	flags.BoolVar(&c.asWritten, "as-written", false, "check the manifests as written, without the webhook's changes")
+	flags.StringVar(&c.istio, "istio-version", "", "Istio proxy `VERSION`, such as 1.29; brokers are checked as inject would write them for that version")
+	flags.BoolVar(&c.fix, "fix", false, "write automatic fixes to the files")
+	flags.StringVar(&c.baselineFile, "baseline", "", "report only findings that are not in `FILE`, a report written earlier with -o json=FILE")
 	_ = command.MarkFlagFilename("baseline", "json")
 	severities := []string{string(verdict.Error), string(verdict.Warning), string(verdict.Info), app.Never}
-	app.Choose(command, &c.failOn, "fail-on", "", "least severity that makes the exit code 1: `error|warning|info|never`", severities...)
-	flags.VarP(&c.outputs, "output", "o", "report to write, text by default: `FORMAT` or FORMAT=FILE; repeatable")
+	app.Choose(command, &c.failOn, "fail-on", "", "lowest severity that causes exit code 1: `error|warning|info|never`", severities...)
+	flags.VarP(&c.outputs, "output", "o", "report `FORMAT`, or FORMAT=FILE to write it to a file (repeatable; default text)")
 	app.Complete(command, "output", formatNames()...)
 	return command
 }
 
-// arguments checks the arguments before anything runs.
-func (c *checking) arguments(command *cobra.Command, arguments []string) error {
+// validateArgs validates the arguments and flags before any file is read.
+func (c *checkOptions) validateArgs(command *cobra.Command, arguments []string) error {
 	if err := checkIstioVersion(c.istio); err != nil {
 		return err
 	}
@@ -120,15 +125,15 @@ func (c *checking) arguments(command *cobra.Command, arguments []string) error {
 	for _, in := range c.Inputs(arguments) {
 		switch {
 		case in.IsStandard():
-			return errors.New("--fix cannot write into standard input")
+			return errors.New("--fix cannot modify standard input")
 		case in.Failed == nil && in.ReadsOnce():
-			return fmt.Errorf("--fix cannot write into %s, which is no regular file: write it to one first", in.Name)
+			return fmt.Errorf("--fix cannot modify %s because it is not a regular file; save it to a file first", in.Name)
 		}
 	}
 	return app.AtLeastOneFile(command, arguments)
 }
 
-func (c *checking) run(ctx context.Context, arguments []string) (failed error) {
+func (c *checkOptions) run(ctx context.Context, arguments []string) (failed error) {
 	c.Judges = true
 	var err error
 	if c.known, err = readBaseline(c.baselineFile); err != nil {
@@ -144,57 +149,58 @@ func (c *checking) run(ctx context.Context, arguments []string) (failed error) {
 	if err != nil {
 		return err
 	}
-	said, err := c.openReports(inputs)
+	reporter, err := c.openReports(inputs)
 	if err != nil {
 		return err
 	}
-	defer func() { failed = errors.Join(failed, said.close()) }()
-	outcome, sources := app.Tally{App: c.App, Hints: c.outputs.forPeople()}, sources{app: c.App}
+	defer func() { failed = errors.Join(failed, reporter.close()) }()
+	outcome, sources := app.Tally{App: c.App, Hints: c.outputs.includesText()}, sources{app: c.App}
 	outcome.Count(problems)
-	err = c.judge(ctx, review, inputs, func(result *app.ReviewedInput) error {
+	err = c.evaluate(ctx, review, inputs, func(result *app.ReviewedInput) error {
 		outcome.Take(result)
 		outcome.Failed = outcome.Failed || c.fails(result.Report)
 		result.Report.Line = sources.of(result)
-		return said.Write(result.Report)
+		return reporter.Write(result.Report)
 	})
 	if err != nil {
 		return err
 	}
-	// What could not be written goes before what was found.
-	if err := errors.Join(said.Flush(), said.close()); err != nil {
+	// A write error takes precedence over findings.
+	if err := errors.Join(reporter.Flush(), reporter.close()); err != nil {
 		return err
 	}
 	return outcome.Exit()
 }
 
-// judge reviews the inputs, and hands what is to be reported of each to emit.
-func (c *checking) judge(ctx context.Context, review *app.Review, inputs []*app.Input, emit func(*app.ReviewedInput) error) error {
+// evaluate reviews the inputs and calls emit with each result, after removing duplicate and
+// baseline findings.
+func (c *checkOptions) evaluate(ctx context.Context, review *app.Review, inputs []*app.Input, emit func(*app.ReviewedInput) error) error {
 	review.Request.Namespace = c.Namespace
 	review.Request.SkipMutators, review.Request.Istio = c.asWritten, c.istio
-	review.Request.Predict = c.istio != "" // the webhook's settings need not name its image
-	shared, known, names := shared{}, c.known.again(), map[string]bool{}
+	review.Request.Predict = c.istio != "" // the webhook's settings may omit its image
+	shared, known, names := sharedFindings{}, c.known.clone(), map[string]bool{}
 	for _, in := range inputs {
 		names[in.Name] = true
 	}
 	return review.Run(ctx, inputs, func(result *app.ReviewedInput) error {
-		shared.sayOnce(result.Report)
-		known.leaveOut(result.Report)
-		confine(result, names)
+		shared.deduplicate(result.Report)
+		known.suppress(result.Report)
+		restrictFixes(result, names)
 		return emit(result)
 	})
 }
 
-// shared are the findings about what surrounds workloads, such as a Service for two of
-// them.
-type shared map[verdict.Finding]bool
+// sharedFindings records the findings on objects that several workloads may share, such as a
+// Service.
+type sharedFindings map[verdict.Finding]bool
 
-// sayOnce leaves out those that another workload had.
-func (s shared) sayOnce(file report.File) {
+// deduplicate removes the findings that were already reported for another workload.
+func (s sharedFindings) deduplicate(file report.File) {
 	for i := range file.Objects {
 		own := file.Objects[i].Object
-		said := &file.Objects[i].Verdict
-		said.Findings = slices.DeleteFunc(said.Findings, func(finding verdict.Finding) bool {
-			finding.Fix = nil // it is another one each time
+		result := &file.Objects[i].Verdict
+		result.Findings = slices.DeleteFunc(result.Findings, func(finding verdict.Finding) bool {
+			finding.Fix = nil // the pointer differs between equal findings
 			known := s[finding]
 			if finding.Object != own {
 				s[finding] = true
@@ -204,8 +210,8 @@ func (s shared) sayOnce(file report.File) {
 	}
 }
 
-// fails reports whether a file has a finding that makes the exit code 1.
-func (c *checking) fails(file report.File) bool {
+// fails reports whether a file has a finding that causes exit code 1.
+func (c *checkOptions) fails(file report.File) bool {
 	for i := range file.Objects {
 		findings := file.Objects[i].Verdict.Findings
 		for j := range findings {

@@ -24,86 +24,93 @@ func companionsCommand(a *app.App) *cobra.Command {
 	var allClients bool
 	command := &cobra.Command{
 		Use:   "companions FILE|DIR|-...",
-		Short: "Write the objects that a pod cannot carry: policies of the mesh, budgets, Services",
-		Long: `Companions writes, as YAML to commit, the objects that brokers, controllers and ZooKeeper
-need beside them in a mesh and that the manifests do not have:
+		Short: "Generate Istio policies, disruption budgets and Services",
+		Long: `Generate the companion objects that brokers, controllers and ZooKeeper need in a
+mesh and that are missing from the manifests. The output is YAML to commit.
 
-  DestinationRule      mTLS to a headless Service, also before its pods are there; none to servers
-                       without a sidecar, where a rule for all hosts demands it
-  PeerAuthentication   STRICT mTLS to the pods
-  PodDisruptionBudget  one pod at a time when nodes are drained
-  AuthorizationPolicy  ZooKeeper's quorum for its members only, and each other port of brokers,
-                       controllers and ZooKeeper for the service accounts that dial it
-  EnvoyFilter          short elections of ZooKeeper
-  Service              the headless one that a StatefulSet names, with protocols
+  DestinationRule      mTLS to a headless Service, even before its pods exist;
+                       no mTLS to servers without a sidecar, if a rule for all
+                       hosts would require it
+  PeerAuthentication   STRICT mTLS for the pods
+  PodDisruptionBudget  evicts one pod at a time when nodes are drained
+  AuthorizationPolicy  limits ZooKeeper's quorum ports to its members, and every
+                       other server port to the service accounts that use it
+  EnvoyFilter          keeps ZooKeeper elections short
+  Service              the StatefulSet's headless Service, with port protocols
 
-For a Strimzi Kafka resource it writes the first two and the AuthorizationPolicy. Ports 9090, 9091
-and 8443 are left open unless the Cluster Operator is among the files and has a sidecar.
+A Strimzi Kafka resource gets the first two and the AuthorizationPolicy. Ports
+9090, 9091 and 8443 are left open unless the Cluster Operator is in the
+manifests and has a sidecar.
 
-With --expose HOST, or for pods with the annotation sluice.dev/expose: HOST, it also writes what clients
-outside of the mesh need, who then find the pod kafka-0 by kafka-0.HOST:
+With --expose HOST, or for pods annotated with sluice.dev/expose: HOST, the
+output also includes the objects for external access. Clients outside the mesh
+then reach pod kafka-0 at kafka-0.HOST.
 
-  Gateway              takes them in, and passes their TLS on
-  VirtualService       leads the name of each broker to that broker
-  Service              one for each broker, and one for all
-  AuthorizationPolicy  nobody but the gateway on that listener of the brokers
+  Gateway              accepts external clients with TLS passthrough
+  VirtualService       routes each broker's hostname to that broker
+  Service              one for each broker, and one for bootstrapping
+  AuthorizationPolicy  allows only the gateway on the external listener
 
-Each has a comment that says for what it is, and why. What is not written, and why, is said
-on standard error, with a code that sluice explain explains. What is among the manifests
-or in the context is not written again: give all files of a workload, and with --context
-what else is in the cluster, as sluice context export writes it.
+Each object has a comment that explains its purpose. Skipped objects are listed
+on standard error with a reason code for "sluice explain". Objects that already
+exist in the manifests or context files are not generated again, so pass all
+files of a workload, and pass the output of "sluice context export" with
+--context-file.
 
-Clients are workloads that name the address of a Service. The files may not show all of them,
-so that Istio only tries the policy for them, and denies nobody, until you take its annotation
-istio.io/dry-run away.
+Any workload that refers to a Service's address counts as a client. The
+manifests may not include every client, so the client policy has the annotation
+istio.io/dry-run. Istio denies nothing until you remove it.
 
-A directory stands for the files below it with the extension yaml, yml or json; hidden
-ones are left out, and links to directories are not followed. "-" is standard input.
+Directories are searched recursively for .yaml, .yml and .json files. Hidden
+files and symbolic links to directories are skipped. Use "-" for standard input.
 
-Exit code: 0 all is written, or nothing is missing; 2 wrong usage, or input that could not
-be read.`,
-		Example: `  # What is missing beside these manifests
-  sluice companions --context namespaces.yaml manifests/
+Exit codes:
+  0  all objects were written, or none are missing
+  2  invalid usage or unreadable input`,
+		Example: `  # Print the objects that are missing from the manifests
+  sluice companions --context-file namespaces.yaml manifests/
 
-  # Into a file beside them; a second run finds nothing to write
-  sluice companions --context namespaces.yaml -o manifests/mesh.yaml manifests/
+  # Add them to the manifests; a second run has nothing to write
+  sluice companions --context-file namespaces.yaml \
+    --output-file manifests/mesh.yaml manifests/
 
-  # Let clients outside of the mesh reach each broker, by the gateway whose Deployment is in the context
-  sluice companions --expose kafka.example.com --context namespaces.yaml --context gateway.yaml manifests/
+  # Expose each broker through the gateway Deployment in gateway.yaml
+  sluice companions --expose kafka.example.com \
+    --context-file namespaces.yaml --context-file gateway.yaml manifests/
 
-  # With what is in the cluster
+  # Take the cluster's objects and clients into account
   sluice context export > cluster.yaml
   kubectl get -o yaml deployment,statefulset,cronjob -A > clients.yaml
   helm template my-kafka ./chart -n kafka | sluice companions -n kafka \
-    --context cluster.yaml --context clients.yaml -`,
+    --context-file cluster.yaml --context-file clients.yaml -`,
 		Args:              app.AtLeastOneFile,
 		ValidArgsFunction: app.CompleteManifests,
 		RunE: app.Running(func(ctx context.Context, arguments []string) error {
-			asked := &pipeline.Files{AllClients: allClients}
+			files := &pipeline.Files{AllClients: allClients}
 			if expose != "" {
 				to, err := workload.ReadExposure(expose)
 				if err != nil {
 					return fmt.Errorf("--expose: %w", err)
 				}
-				asked.Expose = &to
+				files.Expose = &to
 			}
-			return writeCompanions(ctx, a, arguments, output, asked)
+			return writeCompanions(ctx, a, arguments, output, files)
 		}),
 	}
 	a.ReviewFlags(command)
-	command.Flags().StringVarP(&output, "output", "o", app.StandardInput, "`FILE` to write, a new one; - is standard output")
-	_ = command.MarkFlagFilename("output", app.ManifestExtensions...)
-	command.Flags().BoolVar(&allClients, "all-clients", false, "the files show all clients: have the policy for them deny others at once")
-	command.Flags().StringVar(&expose, "expose", "", "`HOST` or HOST:PORT of a gateway: write what leads clients outside of the mesh to each broker, as POD.HOST")
+	outputFileFlag(command, &output)
+	command.Flags().BoolVar(&allClients, "all-clients", false, "assume the manifests include every client, and enforce the client policy instead of a dry run")
+	command.Flags().StringVar(&expose, "expose", "", "`HOST` or HOST:PORT of a gateway; generate the objects that expose each broker as POD.HOST")
 	return command
 }
 
-// create writes a file that is not there yet, and leaves none of which a part is missing.
+// create writes content to a new file. It fails if the file exists, and removes the file if the
+// write fails.
 func create(name string, content []byte) error {
 	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644) //nolint:gosec // others may read a manifest
 	switch {
 	case errors.Is(err, fs.ErrExist):
-		return fmt.Errorf("%s: is there already; give it as a manifest and write what else is missing to another file, or remove it", name)
+		return fmt.Errorf("%s already exists; remove it, or pass it as a manifest and choose another --output-file for the remaining objects", name)
 	case err != nil:
 		return app.Readable(name, err)
 	}
@@ -115,19 +122,19 @@ func create(name string, content []byte) error {
 	return nil
 }
 
-// beside gathers the companions of one run.
-type beside struct {
+// companionWriter collects the companion objects of one run.
+type companionWriter struct {
 	*app.App
 	out bytes.Buffer
-	// written are the documents by the objects that they describe.
+	// written maps each generated object to its YAML.
 	written map[verdict.Object][]byte
-	// files are what the inputs and the context tell of the surroundings.
+	// files describes what the inputs and context files contain.
 	files pipeline.Files
-	// workloads counts those that were recognised.
+	// workloads counts the recognized workloads.
 	workloads int
 }
 
-func writeCompanions(ctx context.Context, a *app.App, arguments []string, output string, asked *pipeline.Files) error {
+func writeCompanions(ctx context.Context, a *app.App, arguments []string, output string, files *pipeline.Files) error {
 	inputs := a.Inputs(arguments)
 	review, problems, err := a.Prepare(ctx, inputs)
 	if err != nil {
@@ -139,7 +146,7 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 	if err != nil {
 		return err
 	}
-	all := &beside{App: a, written: map[verdict.Object][]byte{}, files: *asked}
+	all := &companionWriter{App: a, written: map[verdict.Object][]byte{}, files: *files}
 	all.files.Described, all.files.Clients = review.Described, clients
 	for _, in := range inputs {
 		failed, err := all.input(ctx, review, in)
@@ -148,10 +155,7 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 		}
 		outcome.Count(failed)
 	}
-	if err := all.unruled(ctx, review, inputs); err != nil {
-		return err
-	}
-	if err := all.say("%s", all.summary()); err != nil {
+	if err := all.addPlaintextRules(ctx, review, inputs); err != nil {
 		return err
 	}
 	switch {
@@ -165,11 +169,14 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 			return err
 		}
 	}
+	if err := all.logf("%s", all.summary()); err != nil {
+		return err
+	}
 	return outcome.Exit()
 }
 
-// input looks at the objects of one input. An error ends the run; problems do not.
-func (b *beside) input(ctx context.Context, r *app.Review, in *app.Input) (problems []error, err error) {
+// input generates the companions of one input. An error aborts the run; problems do not.
+func (b *companionWriter) input(ctx context.Context, r *app.Review, in *app.Input) (problems []error, err error) {
 	file, err := b.Read(ctx, in)
 	if err != nil {
 		return []error{err}, ctx.Err()
@@ -198,10 +205,10 @@ func (b *beside) input(ctx context.Context, r *app.Review, in *app.Input) (probl
 	return problems, nil
 }
 
-// unruled adds what clients need to reach servers outside of the mesh.
-func (b *beside) unruled(ctx context.Context, r *app.Review, inputs []*app.Input) error {
+// addPlaintextRules adds the DestinationRules that clients need to reach servers outside the mesh.
+func (b *companionWriter) addPlaintextRules(ctx context.Context, r *app.Review, inputs []*app.Input) error {
 	if !r.Has(surroundings.DestinationRule) {
-		return nil // none is in their way
+		return nil // no rule can force mTLS on them
 	}
 	network, _, err := r.Network(ctx, inputs, pipeline.Part)
 	if err != nil {
@@ -216,11 +223,11 @@ func (b *beside) unruled(ctx context.Context, r *app.Review, inputs []*app.Input
 	return nil
 }
 
-// add takes the companions of one workload, and says what is left.
-func (b *beside) add(found *pipeline.ObjectCompanions) error {
+// add collects the companions of one workload and reports the omitted ones.
+func (b *companionWriter) add(found *pipeline.ObjectCompanions) error {
 	for i := range found.Left {
 		left := &found.Left[i]
-		if err := b.say("%s:%d:%d: %s: %s [%s]", left.File, left.Line, left.Column, left.Object, left.Message, left.Reason); err != nil {
+		if err := b.logf("%s:%d:%d: %s: %s [%s]", left.File, left.Line, left.Column, left.Object, left.Message, left.Reason); err != nil {
 			return err
 		}
 	}
@@ -240,9 +247,9 @@ func (b *beside) add(found *pipeline.ObjectCompanions) error {
 			b.out.Write(text)
 			b.written[missing.Object] = content
 		case bytes.Equal(before, content):
-			err = b.say("%s: %s is written for another workload, too [%s]", found.Object, missing.Object, verdict.CompanionAlready)
+			err = b.logf("%s: %s was already generated for another workload [%s]", found.Object, missing.Object, verdict.CompanionAlready)
 		default:
-			err = b.say("%s: %s is written for another workload of the name, with other pods [%s]", found.Object, missing.Object, verdict.CompanionNameTaken)
+			err = b.logf("%s: %s was already generated for another workload with the same name but different pods [%s]", found.Object, missing.Object, verdict.CompanionNameTaken)
 		}
 		if err != nil {
 			return err
@@ -251,19 +258,19 @@ func (b *beside) add(found *pipeline.ObjectCompanions) error {
 	return nil
 }
 
-func (b *beside) say(format string, arguments ...any) error {
+func (b *companionWriter) logf(format string, arguments ...any) error {
 	_, err := fmt.Fprintf(b.Stderr, format+"\n", arguments...)
 	return err
 }
 
-// summary says in a line what came of the run.
-func (b *beside) summary() string {
+// summary returns the one-line result of the run.
+func (b *companionWriter) summary() string {
 	switch {
 	case b.workloads == 0:
-		return "nothing to write: no Kafka or ZooKeeper pods were recognised"
+		return "nothing to write: no Kafka or ZooKeeper pods were recognized"
 	case len(b.written) == 0:
-		return "nothing to write beside " + report.Count(b.workloads, "workload")
+		return "nothing to write for " + report.Count(b.workloads, "workload")
 	default:
-		return fmt.Sprintf("%s written beside %s", report.Count(len(b.written), "object"), report.Count(b.workloads, "workload"))
+		return fmt.Sprintf("%s written for %s", report.Count(len(b.written), "object"), report.Count(b.workloads, "workload"))
 	}
 }

@@ -12,12 +12,11 @@ import (
 	"github.com/sluice-dev/sluice/report"
 )
 
-// contextLines is how many lines the diff shows around a change. What Sluice writes is
-// short, and with the usual three most of a diff would be context.
+// contextLines is the number of context lines in a diff. Sluice's changes are short, so the usual
+// three would make up most of the output.
 const contextLines = 2
 
-// diff writes the changes of each file as a unified diff that patch and git apply
-// understand.
+// diff writes each file's changes as a unified diff for patch or git apply.
 type diff struct {
 	to    io.Writer
 	style report.Style
@@ -29,7 +28,7 @@ func (d *diff) write(result *app.ReviewedInput) error {
 	}
 	var edits []udiff.Edit
 	for _, s := range result.Spliced {
-		// Document by document: comparing a large file as a whole takes long.
+		// Diff each document separately; diffing a large file as a whole is slow.
 		for _, edit := range udiff.Lines(string(result.File.Data[s.Start:s.End]), string(s.Data)) {
 			edit.Start += s.Start
 			edit.End += s.Start
@@ -41,14 +40,14 @@ func (d *diff) write(result *app.ReviewedInput) error {
 	if err != nil {
 		return err
 	}
-	_, err = d.to.Write(d.paint(text))
+	_, err = d.to.Write(d.colorize(text))
 	return err
 }
 
 func (d *diff) End() error { return nil }
 
-// labels name a file before and after the change, in the way of git where that
-// makes sense.
+// labels returns the old and new file names for the diff header, with git's a/ and b/ prefixes for
+// relative paths.
 func labels(name string) (before, after string) {
 	if filepath.IsAbs(name) || name == app.StandardInput {
 		return name, name
@@ -57,7 +56,7 @@ func labels(name string) (before, after string) {
 	return "a/" + name, "b/" + name
 }
 
-func (d *diff) paint(text string) []byte {
+func (d *diff) colorize(text string) []byte {
 	var out bytes.Buffer
 	for line := range strings.Lines(text) {
 		bare := strings.TrimSuffix(line, "\n")

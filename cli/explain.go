@@ -18,25 +18,26 @@ import (
 func explainCommand(a *app.App) *cobra.Command {
 	return &cobra.Command{
 		Use:   "explain [CODE]",
-		Short: "Explain a reason code or a rule",
-		Long: `Explain prints the page of a code that a report shows in brackets: the reason of a
-change or of a skip, or the rule of a finding. Without a code it lists them all.`,
-		Example: `  # Why was the quorum made to listen on all addresses?
+		Short: "Show the documentation of a rule or reason code",
+		Long: `Show the documentation of a code that a report prints in brackets: the rule
+behind a finding, or the reason for a change or skip. Without an argument, list
+all codes.`,
+		Example: `  # Explain why the quorum was changed to listen on all addresses
   sluice explain quorum-listen/set
 
-  # What does this rule want, and how is it fixed?
+  # Show what a rule checks and how to fix a violation
   sluice explain mesh/app-before-proxy
 
-  # Every code there is
+  # List all codes
   sluice explain`,
 		Args: cobra.MaximumNArgs(1),
-		ValidArgsFunction: func(_ *cobra.Command, arguments []string, begun string) ([]string, cobra.ShellCompDirective) {
+		ValidArgsFunction: func(_ *cobra.Command, arguments []string, prefix string) ([]string, cobra.ShellCompDirective) {
 			if len(arguments) > 0 {
 				return nil, cobra.ShellCompDirectiveNoFileComp
 			}
 			var offered []string
 			for _, page := range pages() {
-				if !strings.HasPrefix(page.code, begun) {
+				if !strings.HasPrefix(page.code, prefix) {
 					continue
 				}
 				offered = append(offered, page.code+"\t"+page.title)
@@ -52,46 +53,46 @@ change or of a skip, or the rule of a finding. Without a code it lists them all.
 	}
 }
 
-// page is what explain knows of one code.
+// page is the documentation of one code.
 type page struct {
 	code, kind, title string
 	sections          []section
 }
 
-// section is a part of a page. Verbatim text is not filled into lines.
+// section is one part of a page. Verbatim text is not wrapped.
 type section struct {
 	heading, text string
 	verbatim      bool
 }
 
-// pages returns the pages of all reasons and rules, sorted by code within each.
+// pages returns the pages of all reason codes and then all rules, each sorted by code.
 func pages() []page {
 	var all []page
 	for _, reason := range verdict.Reasons() {
 		all = append(all, page{
-			code: string(reason.Code), kind: "reason of a " + string(reason.Outcome), title: reason.Title,
+			code: string(reason.Code), kind: "reason for a " + string(reason.Outcome), title: reason.Title,
 			sections: []section{{heading: "Why", text: reason.Why}, {heading: "What to do", text: reason.Do}},
 		})
 	}
 	for _, rule := range policies.Rules() {
 		fix := rule.Fix
 		if rule.Mechanical {
-			fix += " sluice check --fix writes it into the file where that takes no decision."
+			fix += " sluice check --fix applies this fix when it is unambiguous."
 		}
 		subjects := make([]string, len(rule.Subjects))
 		for i, subject := range rule.Subjects {
 			subjects[i] = string(subject)
 		}
 		all = append(all, page{
-			code: rule.ID, kind: fmt.Sprintf("rule, severity %s, for %s", rule.Severity, strings.Join(subjects, ", ")), title: rule.Title,
+			code: rule.ID, kind: fmt.Sprintf("rule, severity %s, applies to %s", rule.Severity, strings.Join(subjects, ", ")), title: rule.Title,
 			sections: []section{
 				{text: rule.Description},
-				{heading: "What one sees", text: rule.Symptom, verbatim: true},
+				{heading: "Symptom", text: rule.Symptom, verbatim: true},
 				{heading: "Cause", text: rule.Cause},
 				{heading: "Fix", text: fix},
 				{heading: "Waivers", text: rule.Unwaivable},
 				{heading: "Versions", text: rule.Versions},
-				{heading: "Read on", text: rule.Source, verbatim: true},
+				{heading: "Reference", text: rule.Source, verbatim: true},
 			},
 		})
 	}
@@ -107,7 +108,7 @@ func listPages(a *app.App) error {
 }
 
 func printPage(a *app.App, code string) error {
-	// Reports show codes in brackets, and that is how they are copied.
+	// Accept a code copied from a report with its brackets.
 	code = strings.Trim(code, "[] ")
 	all := pages()
 	at := slices.IndexFunc(all, func(p page) bool { return p.code == code })
@@ -146,11 +147,11 @@ func printPage(a *app.App, code string) error {
 	return err
 }
 
-// suggestions is how many names are offered in place of an unknown one.
+// suggestions is the maximum number of alternatives offered for an unknown name.
 const suggestions = 3
 
-// unknown says that there is no such thing of a kind, and what may have been meant.
-// lister is the command that lists them all.
+// unknown returns the error for an unknown name, with similar names as suggestions. lister is the
+// command that lists all names.
 func unknown(kind, name string, all []string, lister string) error {
 	wanted := words(name)
 	shared := func(other string) int {
@@ -165,12 +166,12 @@ func unknown(kind, name string, all []string, lister string) error {
 	near := slices.DeleteFunc(slices.Clone(all), func(other string) bool { return shared(other) == 0 })
 	slices.SortStableFunc(near, func(a, b string) int { return cmp.Compare(shared(b), shared(a)) })
 	if len(near) == 0 {
-		return fmt.Errorf("there is no %s %q; %s lists all", kind, name, lister)
+		return fmt.Errorf("unknown %s %q; run %s to list all", kind, name, lister)
 	}
-	return fmt.Errorf("there is no %s %q; did you mean %s?", kind, name, strings.Join(near[:min(len(near), suggestions)], " or "))
+	return fmt.Errorf("unknown %s %q; did you mean %s?", kind, name, strings.Join(near[:min(len(near), suggestions)], " or "))
 }
 
-// words are the parts by which names are compared: a typing error spoils one of them.
+// words splits a name for comparison. A typo usually affects only one part.
 func words(name string) []string {
 	return strings.FieldsFunc(name, func(r rune) bool { return r == '/' || r == '-' })
 }

@@ -15,13 +15,13 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// sheet is what rules read of one subject, as the JSON of the command has it.
+// sheet is the JSON output for one subject.
 type sheet struct {
 	Object  verdict.Object `json:"object"`
 	Subject facts.Subject  `json:"subject"`
-	// Rules are those that judge such a subject, with their severities.
+	// Rules maps the rules that apply to this kind of subject to their severities.
 	Rules map[string]verdict.Severity `json:"rules"`
-	// Input is what they see as input: the facts, and the whole object beside them.
+	// Input is the rules' input document: the facts and the whole object.
 	Input map[string]any `json:"input"`
 }
 
@@ -30,16 +30,17 @@ func factsCommand(a *app.App) *cobra.Command {
 	var asWritten bool
 	command := &cobra.Command{
 		Use:   "facts FILE|DIR|-...",
-		Short: "Print what the rules read of manifests",
-		Long: `Facts prints what rules know of each Kafka or ZooKeeper process and of what surrounds it,
-as it would be once admitted. docs/facts.md says what each fact means.
+		Short: "Print the facts that rules evaluate",
+		Long: `Print the facts that rules evaluate for each Kafka or ZooKeeper process and its
+related objects, after the webhook's changes. See docs/facts.md for the meaning
+of each fact.
 
-In JSON each subject has an input, which is what a rule sees, so that OPA and conftest
-can run rules over it.`,
-		Example: `  # Why does a rule find something, or nothing?
+In JSON output, the "input" field of each subject is the document that a rule
+receives, so you can run the rules with OPA or conftest.`,
+		Example: `  # See why a rule does or does not report a finding
   sluice facts kafka.yaml
 
-  # Sluice's rules without Sluice
+  # Run Sluice's rules with OPA or conftest
   sluice facts -o json kafka.yaml > facts.json
   opa eval -d policies/rules -i facts.json data.main.findings
   conftest test -p policies/rules facts.json`,
@@ -53,8 +54,8 @@ can run rules over it.`,
 	a.ReviewFlags(command)
 	a.PolicyFlag(command)
 	a.CompleteFlag(command)
-	command.Flags().BoolVar(&asWritten, "as-written", false, "look at the manifests as they are, without Sluice's changes")
-	app.Choose(command, &output, "output", "o", "format: `text|json`; JSON is always an array", "text", "json")
+	command.Flags().BoolVar(&asWritten, "as-written", false, "use the manifests as written, without the webhook's changes")
+	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command
 }
 
@@ -91,7 +92,7 @@ func printFacts(ctx context.Context, a *app.App, arguments []string, asWritten, 
 	return outcome.Exit()
 }
 
-// sheetOf makes what rules see of one subject.
+// sheetOf builds the JSON output for one subject.
 func sheetOf(a *app.App, from *facts.Sheet) sheet {
 	made := sheet{Object: from.Object, Subject: from.Subject, Rules: map[string]verdict.Severity{}, Input: map[string]any{}}
 	for _, id := range a.RuleNames() {
@@ -106,7 +107,7 @@ func sheetOf(a *app.App, from *facts.Sheet) sheet {
 	return made
 }
 
-// printSheet writes the facts of a subject for people, each with its place.
+// printSheet prints a subject's facts as text, each with its source position.
 func printSheet(a *app.App, from *app.SubjectFacts) error {
 	if _, err := fmt.Fprintf(a.Stdout, "%s, %s\n", from.Object, from.Subject); err != nil {
 		return err
@@ -119,7 +120,7 @@ func printSheet(a *app.App, from *app.SubjectFacts) error {
 	return table.Flush()
 }
 
-// quoted shows a text as one, so that an empty one can be seen.
+// quoted quotes strings so that an empty one is visible. Other values are returned unchanged.
 func quoted(value any) any {
 	if text, ok := value.(string); ok {
 		return fmt.Sprintf("%q", text)

@@ -13,14 +13,13 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// maxPasses bounds how often the files are judged and changed. Fixes that touch each
-// other wait for the next pass; two or three passes are usual.
+// maxPasses limits the check-and-fix passes. Overlapping fixes are deferred to the next pass; two
+// or three passes are typical.
 const maxPasses = 10
 
-// fixFiles writes the fixes of all findings that are reported into the inputs, until none
-// is left, and says on standard error what it fixed. An error says what could not be
-// written; that file is as it was.
-func (c *checking) fixFiles(ctx context.Context, arguments []string) error {
+// fixFiles applies the fixes of all reported findings until none remain, and lists them on standard
+// error. A file that cannot be written is left unchanged and included in the error.
+func (c *checkOptions) fixFiles(ctx context.Context, arguments []string) error {
 	var failed []error
 	unwritable := map[string]bool{}
 	for range maxPasses {
@@ -30,7 +29,8 @@ func (c *checking) fixFiles(ctx context.Context, arguments []string) error {
 		}
 		written := map[string]bool{}
 		for _, file := range files {
-			// Another name of a file that was just written waits until it is read again.
+			// If this is a link to a file written in this pass, defer it until the file is read
+			// again.
 			target, err := filepath.EvalSymlinks(file.name)
 			if unwritable[file.name] || err == nil && written[target] {
 				continue
@@ -51,14 +51,14 @@ func (c *checking) fixFiles(ctx context.Context, arguments []string) error {
 	return errors.Join(failed...)
 }
 
-// fixable is a file with the findings that have a fix in it.
+// fixable is a file and the findings whose fixes edit it.
 type fixable struct {
 	name     string
 	findings []verdict.Finding
 }
 
-// fixable judges the inputs, and returns the files that have something to fix.
-func (c *checking) fixable(ctx context.Context, arguments []string) ([]*fixable, error) {
+// fixable checks the inputs and returns the files that have fixes.
+func (c *checkOptions) fixable(ctx context.Context, arguments []string) ([]*fixable, error) {
 	inputs := c.Inputs(arguments)
 	review, _, err := c.Prepare(ctx, inputs)
 	if err != nil {
@@ -66,7 +66,7 @@ func (c *checking) fixable(ctx context.Context, arguments []string) ([]*fixable,
 	}
 	var files []*fixable
 	created := map[verdict.Object]bool{}
-	err = c.judge(ctx, review, inputs, func(result *app.ReviewedInput) error {
+	err = c.evaluate(ctx, review, inputs, func(result *app.ReviewedInput) error {
 		for i := range result.Report.Objects {
 			for _, finding := range result.Report.Objects[i].Verdict.Findings {
 				if finding.Fix == nil || finding.Fix.Refused != "" {
@@ -74,7 +74,7 @@ func (c *checking) fixable(ctx context.Context, arguments []string) ([]*fixable,
 				}
 				if object := finding.Fix.Creates; object != nil {
 					if created[*object] {
-						continue // another workload gets it, and this one is judged beside it
+						continue // already created for another workload; the next pass checks this one against it
 					}
 					created[*object] = true
 				}
@@ -91,8 +91,8 @@ func (c *checking) fixable(ctx context.Context, arguments []string) ([]*fixable,
 	return files, err
 }
 
-// fixFile writes those fixes of one file that do not touch each other.
-func (c *checking) fixFile(in *fixable) error {
+// fixFile applies the non-overlapping fixes of one file.
+func (c *checkOptions) fixFile(in *fixable) error {
 	data, err := app.ReadFile(in.name)
 	if err != nil {
 		return err
@@ -103,9 +103,9 @@ func (c *checking) fixFile(in *fixable) error {
 		edits := editsOf(file, finding.Fix)
 		switch {
 		case finding.Fix.Creates != nil:
-			continue // this is a new document
+			continue // handled by newDocuments
 		case !slices.ContainsFunc(edits, func(edit document.Edit) bool { return !slices.Contains(chosen, edit) }):
-			// The fix of another finding does it.
+			// Another finding's fix makes the same edits.
 		case slices.ContainsFunc(edits, func(edit document.Edit) bool { return touches(edit, chosen) }):
 			continue
 		default:
@@ -115,7 +115,7 @@ func (c *checking) fixFile(in *fixable) error {
 	}
 	content, ok := document.Apply(file.Data, chosen)
 	if !ok {
-		return fmt.Errorf("%s: two fixes meet in one place: make them by hand", in.name)
+		return fmt.Errorf("%s: two fixes overlap; apply them manually", in.name)
 	}
 	if err := rewrite(file, content); err != nil {
 		return err
@@ -134,8 +134,8 @@ func (c *checking) fixFile(in *fixable) error {
 	return nil
 }
 
-// newDocuments returns the edits by which fixes create objects, with their findings. Several
-// in one place stand behind one another.
+// newDocuments returns the edits that create new objects, and their findings. Edits at the same
+// offset are concatenated.
 func newDocuments(file *document.File, findings []verdict.Finding) (edits []document.Edit, fixed []verdict.Finding) {
 	for _, finding := range findings {
 		if finding.Fix.Creates == nil {
@@ -153,7 +153,7 @@ func newDocuments(file *document.File, findings []verdict.Finding) (edits []docu
 	return edits, fixed
 }
 
-// editsOf returns the edits of a fix by their offsets.
+// editsOf converts the edits of a fix to byte offsets.
 func editsOf(file *document.File, fix *verdict.Fix) []document.Edit {
 	edits := make([]document.Edit, len(fix.Edits))
 	for i, edit := range fix.Edits {
@@ -162,19 +162,18 @@ func editsOf(file *document.File, fix *verdict.Fix) []document.Edit {
 	return edits
 }
 
-// touches reports whether an edit has a place in common with others.
+// touches reports whether edit overlaps or is adjacent to any of others.
 func touches(edit document.Edit, others []document.Edit) bool {
 	return slices.ContainsFunc(others, func(other document.Edit) bool { return edit.Start <= other.End && other.Start <= edit.End })
 }
 
-// confine refuses fixes in files that are not among the inputs, such as those that
-// --context names.
-func confine(result *app.ReviewedInput, inputs map[string]bool) {
+// restrictFixes disables fixes that would edit a file outside the inputs, such as a context file.
+func restrictFixes(result *app.ReviewedInput, inputs map[string]bool) {
 	for i := range result.Report.Objects {
 		findings := result.Report.Objects[i].Verdict.Findings
 		for j := range findings {
 			if fix := findings[j].Fix; fix != nil && !inputs[fix.File] {
-				findings[j].Fix = &verdict.Fix{File: fix.File, Refused: "it is written in " + fix.File + ", which is no manifest of this run: change it there"}
+				findings[j].Fix = &verdict.Fix{File: fix.File, Refused: "it is defined in " + fix.File + ", which is not one of the checked manifests; change it there"}
 			}
 		}
 	}

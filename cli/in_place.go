@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// inPlace writes the changes into the files.
+// inPlace writes the changes back to the input files.
 type inPlace struct{}
 
 func (inPlace) write(result *app.ReviewedInput) error {
@@ -22,9 +22,8 @@ func (inPlace) write(result *app.ReviewedInput) error {
 
 func (inPlace) End() error { return nil }
 
-// rewrite gives a file another text, in its own encoding: a new file with the permissions
-// of the old one takes its name, so that nobody ever reads half of it. A symbolic link
-// stays one.
+// rewrite atomically replaces a file's content, keeping its encoding and permissions. For a
+// symbolic link, it replaces the target.
 func rewrite(file *document.File, text []byte) (err error) {
 	name := file.Name
 	content, err := file.Encode(text)
@@ -40,7 +39,7 @@ func rewrite(file *document.File, text []byte) (err error) {
 		return app.Readable(name, err)
 	}
 	if !info.Mode().IsRegular() {
-		return fmt.Errorf("%s: only regular files can be written into", name)
+		return fmt.Errorf("%s: cannot modify a file that is not a regular file", name)
 	}
 	fresh, err := os.CreateTemp(filepath.Dir(target), "."+filepath.Base(target)+".*")
 	if err != nil {
@@ -49,7 +48,7 @@ func rewrite(file *document.File, text []byte) (err error) {
 	defer func() {
 		if err != nil {
 			_ = os.Remove(fresh.Name())
-			err = fmt.Errorf("%s: %w; the file is as it was", name, err)
+			err = fmt.Errorf("%s: %w; the file was not changed", name, err)
 		}
 	}()
 	_, err = fresh.Write(content)

@@ -14,8 +14,8 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// injection is one run of inject: its flags.
-type injection struct {
+// injectOptions holds the flags of the inject command.
+type injectOptions struct {
 	*app.App
 	inPlace, diff, quiet bool
 	output, report       string
@@ -23,56 +23,61 @@ type injection struct {
 }
 
 func injectCommand(a *app.App) *cobra.Command {
-	in := &injection{App: a}
+	in := &injectOptions{App: a}
 	command := &cobra.Command{
 		Use:   "inject FILE|DIR|-...",
-		Short: "Write manifests as they would be admitted",
-		Long: `Inject writes the manifests as Sluice's webhook would admit their pods: to standard
-output, or into the files. What it does not change stays byte for byte as it was.
-A report on standard error says what changed and what was left alone, and why.
+		Short: "Apply the webhook's changes to manifests",
+		Long: `Apply the changes that the webhook would make at admission to manifests, and
+write the result to standard output or back to the files. Everything else is
+preserved byte for byte. A report on standard error explains each change and
+skip.
 
-A directory stands for the files below it with the extension yaml, yml or json; hidden
-ones are left out, and links to directories are not followed. "-" is standard input.
+Directories are searched recursively for .yaml, .yml and .json files. Hidden
+files and symbolic links to directories are skipped. Use "-" for standard input.
 
-Output (-o):
-  yaml   the files in their own format, YAML or JSON, as one stream
+Output formats (-o):
+  yaml   one stream of all files, each in its original format (YAML or JSON)
   json   one List of all objects
-  patch  an array of {"file", "object", "patch"}, each patch in RFC 6902
+  patch  an array of {"file", "object", "patch"} with RFC 6902 patches
 
-A broker that is to take the mesh's identity gets it in the cluster, once its proxy is
-there. With --istio-version all of it is written into the files, so that such brokers
-start without the webhook, too. The settings name identity.ports and identity.image.
+Mesh identity is normally added to a broker in the cluster, after its sidecar is
+injected. With --istio-version, the complete configuration is written to the
+manifests, so the brokers can start without the webhook. This requires
+identity.ports and identity.image in the settings.
 
-Exit code: 0 all is written; 1 a change could not be written into its file, which
-the report shows as sluice/not-spliced, or identity.trustDomain contradicts the mesh; 2
-wrong usage, or input that could not be read. What could be read is written all the
-same.`,
-		Example: `  # Look first: a diff, and the reasons
+Exit codes:
+  0  all changes were written
+  1  a change could not be written to its file (sluice/not-spliced), or
+     identity.trustDomain does not match the mesh
+  2  invalid usage or unreadable input; readable input is still written`,
+		Example: `  # Preview the changes and their reasons
   sluice inject --diff manifests/
 
-  # Change the files
+  # Modify the files
   sluice inject --in-place manifests/
 
-  # Brokers with the mesh's identity, which need no webhook
-  sluice inject --settings identity.yaml -n kafka --istio-version 1.29 kafka.yaml
+  # Configure mesh identity so that the brokers do not need the webhook
+  sluice inject --settings identity.yaml -n kafka --istio-version 1.29 \
+    kafka.yaml
 
-  # In a pipe, with what the cluster says of its namespaces and its mesh
+  # Patch a Helm chart, using the cluster's namespaces and mesh config
   kubectl get namespaces -o yaml > namespaces.yaml
   kubectl -n istio-system get configmap istio -o yaml > mesh.yaml
   helm template my-kafka ./chart |
-    sluice inject --context namespaces.yaml --context mesh.yaml - | kubectl apply -f -`,
-		Args:              in.arguments,
+    sluice inject --context-file namespaces.yaml --context-file mesh.yaml - |
+    kubectl apply -f -`,
+		Args:              in.validateArgs,
 		ValidArgsFunction: app.CompleteManifests,
 		RunE:              app.Running(in.run),
 	}
 	a.ReviewFlags(command)
 	flags := command.Flags()
-	flags.BoolVar(&in.inPlace, "in-place", false, "write the changes into the files")
-	flags.BoolVar(&in.diff, "diff", false, "write a unified diff instead of the manifests")
-	app.Choose(command, &in.output, "output", "o", "what to write: `yaml|json|patch`", "yaml", "json", "patch")
-	app.Choose(command, &in.report, "report", "", "format of the report: `text|json`; json is as in check -o json, without findings", "text", "json")
-	flags.StringVar(&in.istio, "istio-version", "", "`VERSION` of the mesh's proxies, such as 1.29, with which brokers get the whole identity of the mesh in the files")
-	flags.BoolVarP(&in.quiet, "quiet", "q", false, "write no report")
+	flags.BoolVar(&in.inPlace, "in-place", false, "modify the files in place")
+	flags.BoolVar(&in.diff, "diff", false, "print a unified diff instead of the manifests")
+	app.Choose(command, &in.output, "output", "o", "output format: `yaml|json|patch`", "yaml", "json", "patch")
+	app.Choose(command, &in.report, "report", "", "report format: `text|json`; json matches check -o json, without findings", "text", "json")
+	flags.StringVar(&in.istio, "istio-version", "", "Istio proxy `VERSION`, such as 1.29; writes the complete mesh identity configuration to broker manifests")
+	flags.BoolVarP(&in.quiet, "quiet", "q", false, "do not print the report")
 	command.MarkFlagsMutuallyExclusive("in-place", "diff", "output")
 	return command
 }
@@ -81,15 +86,15 @@ var istioVersion = regexp.MustCompile(`^1\.\d{1,3}(\.\d{1,3})?$`)
 
 func checkIstioVersion(version string) error {
 	if version != "" && !istioVersion.MatchString(version) {
-		return fmt.Errorf("--istio-version %q: write a version such as 1.29 or 1.29.1", version)
+		return fmt.Errorf("invalid --istio-version %q: expected a version such as 1.29 or 1.29.1", version)
 	}
 	return nil
 }
 
-// arguments checks the arguments before anything runs.
-func (in *injection) arguments(command *cobra.Command, arguments []string) error {
+// validateArgs validates the arguments and flags before any file is read.
+func (in *injectOptions) validateArgs(command *cobra.Command, arguments []string) error {
 	if in.inPlace && slices.Contains(arguments, app.StandardInput) {
-		return errors.New("--in-place cannot write into standard input")
+		return errors.New("--in-place cannot modify standard input")
 	}
 	if err := checkIstioVersion(in.istio); err != nil {
 		return err
@@ -97,14 +102,14 @@ func (in *injection) arguments(command *cobra.Command, arguments []string) error
 	return app.AtLeastOneFile(command, arguments)
 }
 
-// sink writes what inject makes of the inputs.
+// sink writes the patched inputs in one output format.
 type sink interface {
 	write(*app.ReviewedInput) error
 	// End is called once, after the last write.
 	End() error
 }
 
-func (in *injection) sink(inputs []*app.Input) sink {
+func (in *injectOptions) sink(inputs []*app.Input) sink {
 	switch {
 	case in.inPlace:
 		return inPlace{}
@@ -119,7 +124,7 @@ func (in *injection) sink(inputs []*app.Input) sink {
 	}
 }
 
-func (in *injection) reporter() report.Writer {
+func (in *injectOptions) reporter() report.Writer {
 	switch {
 	case in.quiet:
 		return report.Nothing{}
@@ -130,7 +135,7 @@ func (in *injection) reporter() report.Writer {
 	}
 }
 
-func (in *injection) run(ctx context.Context, arguments []string) error {
+func (in *injectOptions) run(ctx context.Context, arguments []string) error {
 	inputs := in.Inputs(arguments)
 	review, problems, err := in.Prepare(ctx, inputs)
 	if err != nil {
@@ -141,7 +146,7 @@ func (in *injection) run(ctx context.Context, arguments []string) error {
 	review.Objects = in.output != "yaml"
 	review.Splice = !review.Objects
 
-	said := in.reporter()
+	reporter := in.reporter()
 	outcome := app.Tally{App: in.App, Hints: !in.quiet && in.report != "json"}
 	outcome.Count(problems)
 	to := in.sink(inputs)
@@ -149,7 +154,7 @@ func (in *injection) run(ctx context.Context, arguments []string) error {
 		outcome.Take(result)
 		err := to.write(result)
 		if err != nil && in.inPlace {
-			// The other files can still be written. Nothing was changed in this one.
+			// This file is unchanged. Continue with the others.
 			outcome.Count([]error{err})
 			return nil
 		}
@@ -159,7 +164,7 @@ func (in *injection) run(ctx context.Context, arguments []string) error {
 		if result.Unspliced > 0 || contradictsMesh(result.Report) {
 			outcome.Failed = true
 		}
-		return said.Write(result.Report)
+		return reporter.Write(result.Report)
 	})
 	if err != nil {
 		return err
@@ -167,7 +172,7 @@ func (in *injection) run(ctx context.Context, arguments []string) error {
 	if err := to.End(); err != nil {
 		return err
 	}
-	if err := said.Flush(); err != nil {
+	if err := reporter.Flush(); err != nil {
 		return err
 	}
 	return outcome.Exit()

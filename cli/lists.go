@@ -27,7 +27,7 @@ func (l *listOutput) write(result *app.ReviewedInput) error {
 
 func (l *listOutput) End() error { return l.items.End() }
 
-// patchOutput writes the patches of all objects that have one.
+// patchOutput writes the JSON patch of every changed object.
 type patchOutput struct{ items app.Array }
 
 func newPatchOutput(to io.Writer) *patchOutput {

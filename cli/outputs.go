@@ -15,26 +15,28 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// format is a format of the report of check.
+// format is a report format of the check command.
 type format struct {
 	name string
-	open func(c *checking, to io.Writer, style report.Style) report.Writer
+	open func(c *checkOptions, to io.Writer, style report.Style) report.Writer
 }
 
 var formats = []format{
-	{"text", func(c *checking, to io.Writer, style report.Style) report.Writer {
+	{"text", func(c *checkOptions, to io.Writer, style report.Style) report.Writer {
 		return report.NewFindings(to, style, c.PageOf)
 	}},
-	{"json", func(_ *checking, to io.Writer, _ report.Style) report.Writer { return report.NewJSON(to) }},
-	{"sarif", func(c *checking, to io.Writer, _ report.Style) report.Writer {
+	{"json", func(_ *checkOptions, to io.Writer, _ report.Style) report.Writer { return report.NewJSON(to) }},
+	{"sarif", func(c *checkOptions, to io.Writer, _ report.Style) report.Writer {
 		return report.NewSARIF(to, readBuild().Version, c.PageOf)
 	}},
-	{"junit", func(c *checking, to io.Writer, _ report.Style) report.Writer {
+	{"junit", func(c *checkOptions, to io.Writer, _ report.Style) report.Writer {
 		return report.NewJUnit(to, c.PageOf, c.counts)
 	}},
-	{"github", func(c *checking, to io.Writer, _ report.Style) report.Writer { return report.NewGitHub(to, c.PageOf) }},
-	{"gitlab", func(_ *checking, to io.Writer, _ report.Style) report.Writer { return report.NewGitLab(to) }},
-	{"markdown", func(c *checking, to io.Writer, _ report.Style) report.Writer {
+	{"github", func(c *checkOptions, to io.Writer, _ report.Style) report.Writer {
+		return report.NewGitHub(to, c.PageOf)
+	}},
+	{"gitlab", func(_ *checkOptions, to io.Writer, _ report.Style) report.Writer { return report.NewGitLab(to) }},
+	{"markdown", func(c *checkOptions, to io.Writer, _ report.Style) report.Writer {
 		return report.NewMarkdown(to, c.PageOf)
 	}},
 }
@@ -47,10 +49,10 @@ func formatNames() []string {
 	return names
 }
 
-// outputFlag is the value of a flag that takes FORMAT or FORMAT=FILE, several times.
+// outputFlag is the value of the repeatable -o flag: FORMAT or FORMAT=FILE.
 type outputFlag struct{ outputs []output }
 
-// output is one report to write; file is empty for standard output.
+// output is one requested report. An empty file means standard output.
 type output struct {
 	format
 	file string
@@ -59,8 +61,8 @@ type output struct {
 func (o *outputFlag) String() string { return "" }
 func (o *outputFlag) Type() string   { return "string" }
 
-// forPeople reports whether one of the reports is text, as it is by default.
-func (o *outputFlag) forPeople() bool {
+// includesText reports whether a text report is written, which is the default.
+func (o *outputFlag) includesText() bool {
 	return len(o.outputs) == 0 || slices.ContainsFunc(o.outputs, func(one output) bool { return one.name == "text" })
 }
 
@@ -70,37 +72,37 @@ func (o *outputFlag) Set(text string) error {
 	at := slices.IndexFunc(formats, func(f format) bool { return f.name == name })
 	switch {
 	case at < 0:
-		return fmt.Errorf("use %s, or one of them with =FILE", strings.Join(formatNames(), ", "))
+		return fmt.Errorf("must be FORMAT or FORMAT=FILE, where FORMAT is one of: %s", strings.Join(formatNames(), ", "))
 	case toFile && file == "":
-		return fmt.Errorf("name a file behind %s=", name)
+		return fmt.Errorf("missing file name after %s=", name)
 	}
 	for _, other := range o.outputs {
 		switch {
 		case file == "" && other.file == "":
-			return fmt.Errorf("%s and %s cannot both go to standard output: write one to a file, as in %s=FILE", other.name, name, name)
+			return fmt.Errorf("cannot write both %s and %s to standard output; write one to a file with %s=FILE", other.name, name, name)
 		case file != "" && filepath.Clean(other.file) == filepath.Clean(file):
-			return fmt.Errorf("%s and %s cannot both go to %s", other.name, name, file)
+			return fmt.Errorf("cannot write both %s and %s to %s", other.name, name, file)
 		}
 	}
 	o.outputs = append(o.outputs, output{formats[at], file})
 	return nil
 }
 
-// reports writes several reports of one run.
+// reports fans results out to all requested reports.
 type reports struct {
 	writers []report.Writer
 	files   []*reportFile
 }
 
-// reportFile is a file that holds a report.
+// reportFile is a buffered report file.
 type reportFile struct {
 	buffer *bufio.Writer
 	file   *os.File
 }
 
-// openReports opens the reports that were asked for, text if none was. A report is never
-// written over a file that the run reads.
-func (c *checking) openReports(inputs []*app.Input) (*reports, error) {
+// openReports opens the requested reports, or a text report by default. It never overwrites a file
+// that the run reads.
+func (c *checkOptions) openReports(inputs []*app.Input) (*reports, error) {
 	all := &reports{}
 	outputs := c.outputs.outputs
 	if len(outputs) == 0 {
@@ -111,12 +113,12 @@ func (c *checking) openReports(inputs []*app.Input) (*reports, error) {
 			all.writers = append(all.writers, wanted.open(c, c.Stdout, c.OutputStyle()))
 			continue
 		}
-		if read := fileAt(c.reads(inputs), wanted.file); read != "" {
-			return nil, errors.Join(fmt.Errorf("%s is read in this run: write the %s report somewhere else", read, wanted.name), all.close())
+		if read := sameFile(c.reads(inputs), wanted.file); read != "" {
+			return nil, errors.Join(fmt.Errorf("%s is an input of this run; write the %s report to another file", read, wanted.name), all.close())
 		}
 		file, err := os.Create(wanted.file)
 		if err != nil {
-			return nil, errors.Join(fmt.Errorf("the %s report: %w", wanted.name, app.Readable(wanted.file, err)), all.close())
+			return nil, errors.Join(fmt.Errorf("creating the %s report: %w", wanted.name, app.Readable(wanted.file, err)), all.close())
 		}
 		to := &reportFile{bufio.NewWriter(file), file}
 		all.files = append(all.files, to)
@@ -125,17 +127,17 @@ func (c *checking) openReports(inputs []*app.Input) (*reports, error) {
 	return all, nil
 }
 
-// reads names all files that the run reads.
-func (c *checking) reads(inputs []*app.Input) []string {
-	names := append([]string{c.baselineFile, c.SettingsFile}, c.ContextFiles...)
-	for _, in := range inputs {
+// reads returns the names of all files that the run reads.
+func (c *checkOptions) reads(inputs []*app.Input) []string {
+	names := []string{c.baselineFile, c.SettingsFile}
+	for _, in := range slices.Concat(c.Inputs(c.ContextFiles), inputs) {
 		names = append(names, in.Name)
 	}
 	return names
 }
 
-// fileAt returns which of the names is the file that is called name, or "".
-func fileAt(names []string, name string) string {
+// sameFile returns the element of names that refers to the same regular file as name, or "".
+func sameFile(names []string, name string) string {
 	file, err := os.Stat(name)
 	if err != nil || !file.Mode().IsRegular() {
 		return ""
@@ -158,7 +160,7 @@ func (r *reports) Write(file report.File) error {
 	return nil
 }
 
-// Flush ends all reports.
+// Flush completes all reports.
 func (r *reports) Flush() error {
 	for _, to := range r.writers {
 		if err := to.Flush(); err != nil {
@@ -168,7 +170,7 @@ func (r *reports) Flush() error {
 	return nil
 }
 
-// close closes the files; a second time does nothing.
+// close flushes and closes the report files. It is safe to call more than once.
 func (r *reports) close() error {
 	var failed []error
 	for _, to := range r.files {
@@ -180,7 +182,7 @@ func (r *reports) close() error {
 	return errors.Join(failed...)
 }
 
-// counts reports whether a finding makes the exit code 1.
-func (c *checking) counts(finding *verdict.Finding) bool {
+// counts reports whether a finding causes exit code 1.
+func (c *checkOptions) counts(finding *verdict.Finding) bool {
 	return c.failOn != app.Never && finding.Counts(verdict.Severity(c.failOn))
 }

@@ -4,5 +4,5 @@ package cli
 
 import "os"
 
-// keepOwner has nothing to do: a new file inherits its permissions here.
+// keepOwner does nothing on this platform, where a new file inherits its permissions.
 func keepOwner(*os.File, os.FileInfo) error { return nil }

@@ -7,8 +7,8 @@ import (
 	"syscall"
 )
 
-// keepOwner gives a file the owner of another one. Only root may do so for files of
-// others; anybody else's new file belongs to who runs the command, as with any editor.
+// keepOwner copies the owner of old to fresh when running as root. Other users cannot change
+// ownership, so they own the new file, as with an editor.
 func keepOwner(fresh *os.File, old os.FileInfo) error {
 	owner, ok := old.Sys().(*syscall.Stat_t)
 	if ok && os.Geteuid() == 0 {

@@ -17,22 +17,29 @@ import (
 func policiesCommand(a *app.App) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "policies",
-		Short: "List the rules, and test those of your own",
-		Args:  cobra.NoArgs,
+		Short: "List rules and test custom rules",
+		Long: `List the rules that check and the webhook evaluate, and run the Rego tests of
+custom rules.`,
+		Example: `  # List the built-in rules
+  sluice policies list
+
+  # Test custom rules
+  sluice policies test policies/`,
+		Args: cobra.NoArgs,
 	}
 	command.AddCommand(policiesList(a), policiesTest(a))
 	return command
 }
 
-// listedRule is a rule as the JSON of policies list has it.
+// listedRule is one item of the JSON output of policies list.
 type listedRule struct {
 	Rule     string           `json:"rule"`
 	Title    string           `json:"title"`
 	Severity verdict.Severity `json:"severity"`
 	Subjects []facts.Subject  `json:"subjects"`
-	// Fixable says that check --fix may put right what it finds.
+	// Fixable is true if check --fix may be able to fix the rule's findings.
 	Fixable bool `json:"fixable"`
-	// Policy is the path of --policy that has the rule; empty for Sluice's own.
+	// Policy is the --policy path that defines the rule, or empty for a built-in rule.
 	Policy string `json:"policy,omitempty"`
 }
 
@@ -40,14 +47,15 @@ func policiesList(a *app.App) *cobra.Command {
 	var output string
 	command := &cobra.Command{
 		Use:   "list",
-		Short: "List all rules that judge",
-		Long: `List lists Sluice's rules and, with --policy, those of your own: the name by which
-settings and waivers call each, its severity, and whether check --fix may mend what it
-finds. sluice explain RULE has the whole page of one of Sluice's.`,
-		Example: `  # Are our rules read as they are meant?
+		Short: "List built-in and custom rules",
+		Long: `List the built-in rules and, with --policy, your custom rules. Each line shows
+the ID to use in settings and waivers, the severity, and whether "check --fix"
+supports the rule. Run "sluice explain RULE" for the documentation of a built-in
+rule.`,
+		Example: `  # Verify that custom rules load correctly
   sluice policies list --policy policies/
 
-  # For a program
+  # List the rules with severity error
   sluice policies list -o json | jq -r '.[] | select(.severity == "error").rule'`,
 		Args: cobra.NoArgs,
 		RunE: app.Running(func(context.Context, []string) error {
@@ -86,22 +94,24 @@ finds. sluice explain RULE has the whole page of one of Sluice's.`,
 		}),
 	}
 	a.PolicyFlag(command)
-	app.Choose(command, &output, "output", "o", "format: `text|json`; JSON is always an array", "text", "json")
+	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command
 }
 
 func policiesTest(a *app.App) *cobra.Command {
-	var least float64
+	var minimum float64
 	command := &cobra.Command{
 		Use:   "test [DIR|BUNDLE]",
-		Short: "Run the Rego tests of rules",
-		Long: `Test runs the rules whose names begin with test_, as opa test does, and says which lines
-of the rules no test reaches. Tests may start from data.sluice.clean, the facts with
-which no rule finds fault. Without an argument it tests Sluice's own rules.
+		Short: "Run the Rego tests of a set of rules",
+		Long: `Run the Rego rules whose names start with test_, like "opa test", and report the
+lines that no test covers. Tests can start from data.sluice.clean, a set of
+facts that violates no rule. Without an argument, test the built-in rules.
 
-Exit code: 0 all passed; 1 some did not, or fewer lines than --coverage asks for were
-reached; 2 wrong usage, or rules that could not be read.`,
-		Example: `  # In the CI of the rules
+Exit codes:
+  0  all tests passed
+  1  a test failed, or coverage is below --coverage
+  2  invalid usage or unreadable rules`,
+		Example: `  # Test custom rules in CI and require full coverage
   sluice policies test --coverage 100 policies/`,
 		Args: cobra.MaximumNArgs(1),
 		RunE: app.Running(func(ctx context.Context, arguments []string) error {
@@ -114,23 +124,23 @@ reached; 2 wrong usage, or rules that could not be read.`,
 				return err
 			}
 			if report.Passed+len(report.Failed) == 0 {
-				return errors.New("there are no tests: rules whose names begin with test_")
+				return errors.New("no tests found; the name of a test rule must start with test_")
 			}
-			var said bytes.Buffer
+			var out bytes.Buffer
 			for _, failed := range report.Failed {
-				fmt.Fprintf(&said, "%s: %s\n", failed.At, failed.Said)
+				fmt.Fprintf(&out, "%s: %s\n", failed.At, failed.Said)
 			}
 			for _, line := range report.Uncovered {
-				fmt.Fprintf(&said, "%s: no test reaches this line\n", line)
+				fmt.Fprintf(&out, "%s: line not covered by any test\n", line)
 			}
-			fmt.Fprintf(&said, "%d passed, %d failed; the tests reach %.1f %% of the rules\n", report.Passed, len(report.Failed), report.Coverage)
-			_, err = said.WriteTo(a.Stdout)
-			if err == nil && (len(report.Failed) > 0 || report.Coverage < least) {
+			fmt.Fprintf(&out, "%d passed, %d failed; coverage: %.1f%%\n", report.Passed, len(report.Failed), report.Coverage)
+			_, err = out.WriteTo(a.Stdout)
+			if err == nil && (len(report.Failed) > 0 || report.Coverage < minimum) {
 				return app.Exit(app.ExitFindings, nil)
 			}
 			return err
 		}),
 	}
-	command.Flags().Float64Var(&least, "coverage", 0, "least share of the lines that tests have to reach, in `PERCENT`")
+	command.Flags().Float64Var(&minimum, "coverage", 0, "minimum line coverage in `PERCENT`")
 	return command
 }

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"slices"
+
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/cli/app"
@@ -9,32 +11,54 @@ import (
 	"github.com/sluice-dev/sluice/cli/rights"
 )
 
-func command(a *app.App) *cobra.Command {
+// commandGroups lists the top-level commands by the help section they appear in.
+var commandGroups = []struct {
+	id, title string
+	commands  []string
+}{
+	{"manifests", "Work with manifests:", []string{"check", "companions", "facts", "inject", "waivers"}},
+	{"troubleshoot", "Inspect and troubleshoot:", []string{"audit", "can-connect", "context", "diagnose", "plan"}},
+	{"access", "Kafka identity and ACLs:", []string{"acl", "can-i", "identity", "principal", "who-can"}},
+	{"webhook", "Manage the webhook:", []string{"install", "serve", "uninstall", "verify"}},
+	{"reference", "Rules and reference:", []string{"catalogue", "explain", "policies"}},
+}
+
+func rootCommand(a *app.App) *cobra.Command {
 	root := &cobra.Command{
 		Use:   "sluice",
-		Short: "Make Kafka and ZooKeeper pods work in an Istio mesh",
+		Short: "Run Kafka and ZooKeeper in an Istio mesh",
 		Long: `Sluice patches Kafka and ZooKeeper pods so that they work in an Istio mesh, and
-judges them. The same code runs here, over files, and as an admission webhook.`,
-		Example: `  # What would change, as a diff, and why
+checks them for misconfigurations. The CLI runs the same code on manifest files
+that the admission webhook runs in the cluster.`,
+		Example: `  # Preview the changes to your manifests
   sluice inject --diff manifests/
 
-  # Judge what would run once admitted
+  # Check a Helm chart for misconfigurations
   helm template my-kafka ./chart | sluice check -
 
-  # What a reason code or a rule means
+  # Look up a rule or reason code
   sluice explain hold-application/set`,
 		SilenceUsage:  true,
 		SilenceErrors: true,
 	}
-	root.PersistentFlags().Var(app.NewChoice(&a.Colours, "auto", "always", "never"), "color", "when to use colours: `auto|always|never`")
+	root.PersistentFlags().Var(app.NewChoice(&a.Colours, "auto", "always", "never"), "color", "when to use color: `auto|always|never`")
 	app.Complete(root, "color", "auto", "always", "never")
 	for _, command := range []*cobra.Command{injectCommand(a), checkCommand(a), companionsCommand(a), diagnoseCommand(a), factsCommand(a), waiversCommand(a)} {
-		root.AddCommand(alsoByFlag(command))
+		root.AddCommand(withFilenameFlag(command))
 	}
 	root.AddCommand(serveCommand(a), explainCommand(a), policiesCommand(a), catalogueCommand(a), versionCommand(a))
 	root.AddCommand(cluster.Commands(a)...)
 	root.AddCommand(rights.Commands(a)...)
 	root.AddCommand(connections.Commands(a)...)
-	habits(root)
+	for _, group := range commandGroups {
+		root.AddGroup(&cobra.Group{ID: group.id, Title: group.title})
+		for _, command := range root.Commands() {
+			if slices.Contains(group.commands, command.Name()) {
+				command.GroupID = group.id
+			}
+		}
+	}
+	root.SetUsageFunc(func(command *cobra.Command) error { return printUsage(command, a.Stdout.Width()) })
+	addConventions(root)
 	return root
 }

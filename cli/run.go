@@ -1,5 +1,5 @@
-// Package cli is the command line: one file a command. It reads manifests from
-// files, takes them through the pipeline and writes what came of them.
+// Package cli implements the sluice command line, with one file per command. It reads manifests,
+// runs them through the pipeline and writes the results.
 package cli
 
 import (
@@ -15,23 +15,24 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// Run runs a command line, without the program's name, and returns the exit code.
-// It touches nothing but what it is given and the files that the arguments name, so
-// that tests can call it.
+// Run executes a command line, given without the program name, and returns the exit code. It uses
+// only the given streams and the files named in the arguments, so tests can call it.
 func Run(ctx context.Context, arguments []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	a := &app.App{Released: releasedVersion(), ImageTag: imageTag(readBuild().Version), Stdin: stdin, Stdout: &app.Screen{Writer: stdout}, Stderr: &app.Screen{Writer: stderr}, ContextRead: map[string]*document.File{}, Warned: map[string]bool{}}
-	root := command(a)
+	root := rootCommand(a)
 	root.SetArgs(arguments)
 	root.SetIn(stdin)
 	root.SetOut(a.Stdout)
 	root.SetErr(a.Stderr)
 	command, err := root.ExecuteContextC(ctx)
-	return finish(ctx, a, command, err)
+	code := finish(ctx, a, command, err)
+	printHints(a, command)
+	return code
 }
 
-// finish says what is left to say about an error and turns it into an exit code.
+// finish prints err, unless it was already reported, and returns the exit code.
 func finish(ctx context.Context, a *app.App, command *cobra.Command, err error) int {
-	asked, ok := errors.AsType[*app.ExitError](err)
+	exitErr, ok := errors.AsType[*app.ExitError](err)
 	switch {
 	case err == nil:
 		return app.ExitOK
@@ -39,13 +40,13 @@ func finish(ctx context.Context, a *app.App, command *cobra.Command, err error) 
 		return app.ExitBrokenPipe
 	case ctx.Err() != nil:
 		return app.ExitInterrupted
-	case ok && asked.Cause == nil:
-		return asked.Code
+	case ok && exitErr.Cause == nil:
+		return exitErr.Code
 	case ok:
-		a.Complain(asked.Cause)
-		return asked.Code
+		a.Complain(exitErr.Cause)
+		return exitErr.Code
 	default:
-		// What commands return is wrapped by running; the rest is about usage.
+		// app.Running wraps all runtime errors, so this is a usage error.
 		a.Complain(err)
 		_, _ = fmt.Fprintf(a.Stderr, "See \"%s --help\".\n", command.CommandPath())
 		return app.ExitUnusable

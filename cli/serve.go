@@ -16,8 +16,8 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// defaultDrain is longer than API servers take to hear that a server is no longer
-// ready, and shorter than the default grace period of a pod.
+// defaultDrain is long enough for API servers to notice that a replica is no longer ready, and
+// shorter than the default termination grace period.
 const defaultDrain = 10 * time.Second
 
 func serveCommand(a *app.App) *cobra.Command {
@@ -27,29 +27,30 @@ func serveCommand(a *app.App) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "serve",
 		Short: "Run the admission webhook",
-		Long: `Serve runs the admission webhook: /mutate patches pods when they are created and
-/validate judges workloads, over TLS; /healthz, /readyz and /metrics are plain HTTP
-on ports of their own. It stops on SIGINT and SIGTERM, after it has drained.
+		Long: `Run the admission webhook. /mutate patches pods on creation and /validate checks
+workloads; both use TLS. /healthz, /readyz and /metrics use plain HTTP on
+separate ports. On SIGINT or SIGTERM, the webhook drains and then exits.
 
-It looks after its certificates itself: they are in a Secret of its namespace, which
-all replicas share and renew, and it tells the API server to trust them, in the
-caBundle of its webhook configurations. With --cert and --key somebody else does.`,
-		Example: `  # In a pod whose namespace is in $POD_NAMESPACE
+By default, the webhook manages its own certificates. All replicas share and
+renew them through a Secret in their namespace, and keep the caBundle of the
+webhook configurations up to date. Use --cert and --key to provide externally
+managed certificates instead.`,
+		Example: `  # Run in a pod that has its namespace in $POD_NAMESPACE
   sluice serve --settings /config/settings.yaml
 
-  # In a pod, with a certificate that cert-manager renews
+  # Run in a pod with a certificate from cert-manager
   sluice serve --cert /certs/tls.crt --key /certs/tls.key
 
-  # Outside the cluster of the current kubeconfig, with readable logs
+  # Run outside the cluster, using the current kubeconfig and text logs
   sluice serve --namespace sluice-system --host 192.0.2.1 --log-format text`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		PreRunE: func(*cobra.Command, []string) error {
 			switch files := options.CertificateFile != "" || options.KeyFile != ""; {
 			case files && (options.CertificateFile == "" || options.KeyFile == ""):
-				return errors.New("a certificate is of no use without its key: name both, --cert and --key, or neither")
+				return errors.New("--cert and --key must be used together")
 			case !files && options.Namespace == "":
-				return errors.New("name the namespace that keeps the certificates with --namespace or $POD_NAMESPACE, or a certificate of your own with --cert and --key")
+				return errors.New("set --namespace or $POD_NAMESPACE to the namespace of the certificate Secret, or provide a certificate with --cert and --key")
 			}
 			return nil
 		},
@@ -60,34 +61,34 @@ caBundle of its webhook configurations. With --cert and --key somebody else does
 			options.Certificates.Names = append(options.Certificates.Names, service+"."+options.Namespace+".svc")
 			options.Certificates.Lifetimes = certs.LifetimesOf(authorityLife, leafLife)
 			options.Logger = logger(a, format, level)
-			zone, told := os.LookupEnv("POD_ZONE")
-			options.Zoneless = told && zone == ""
+			zone, isSet := os.LookupEnv("POD_ZONE")
+			options.Zoneless = isSet && zone == ""
 			return webhook.Run(ctx, &options)
 		}),
 	}
 	flags := command.Flags()
-	flags.StringVar(&options.Listen, "listen", ":9443", "`ADDRESS` of the webhook")
-	flags.StringVar(&options.CertificateFile, "cert", "", "`FILE` with the certificate, PEM; read again when it changes; without it the server looks after its own")
-	flags.StringVar(&options.KeyFile, "key", "", "`FILE` with the certificate's key, PEM; read again when it changes")
+	flags.StringVar(&options.Listen, "listen", ":9443", "`ADDRESS` that the webhook listens on")
+	flags.StringVar(&options.CertificateFile, "cert", "", "PEM certificate `FILE`, reloaded on change; if omitted, the webhook manages its own certificates")
+	flags.StringVar(&options.KeyFile, "key", "", "PEM private key `FILE`, reloaded on change")
 	kept := &options.Certificates
-	flags.StringVar(&kept.Secret.Name, "certificate-secret", "sluice-certificates", "`NAME` of the Secret with the server's own certificates")
-	flags.StringVar(&service, "service", "sluice", "`NAME` of the Service by which API servers call, for which the server's own certificate is")
-	flags.StringArrayVar(&kept.Names, "host", nil, "another `NAME` or address for which the server's own certificate is; repeatable")
-	flags.StringVar(&kept.MutatingConfiguration, "mutating-configuration", webhook.MutatingName, "`NAME` of the MutatingWebhookConfiguration whose caBundle the server keeps")
-	flags.StringVar(&kept.ValidatingConfiguration, "validating-configuration", webhook.ValidatingName, "`NAME` of the ValidatingWebhookConfiguration whose caBundle the server keeps")
+	flags.StringVar(&kept.Secret.Name, "certificate-secret", "sluice-certificates", "`NAME` of the Secret that stores the self-managed certificates")
+	flags.StringVar(&service, "service", "sluice", "`NAME` of the webhook's Service, used in the self-managed certificate")
+	flags.StringArrayVar(&kept.Names, "host", nil, "additional DNS `NAME` or IP address for the self-managed certificate (repeatable)")
+	flags.StringVar(&kept.MutatingConfiguration, "mutating-configuration", webhook.MutatingName, "`NAME` of the MutatingWebhookConfiguration whose caBundle is managed")
+	flags.StringVar(&kept.ValidatingConfiguration, "validating-configuration", webhook.ValidatingName, "`NAME` of the ValidatingWebhookConfiguration whose caBundle is managed")
 	lives := certs.DefaultLifetimes
-	flags.DurationVar(&authorityLife, "ca-lifetime", lives.Authority, "how long the server's own authorities are valid; renewed after two thirds")
-	flags.DurationVar(&leafLife, "cert-lifetime", lives.Leaf, "how long the server's own certificates are valid; renewed after two thirds")
-	flags.StringVar(&options.MetricsListen, "metrics", ":8080", "`ADDRESS` of /metrics; empty for none")
-	flags.StringVar(&options.HealthListen, "health", ":8081", "`ADDRESS` of /healthz and /readyz; empty for none")
-	flags.StringVar(&options.Namespace, "namespace", os.Getenv("POD_NAMESPACE"), "`NAMESPACE` of the server itself, which it leaves alone; default $POD_NAMESPACE")
-	flags.DurationVar(&options.Drain, "drain", defaultDrain, "how long to go on answering after being told to stop")
-	app.Choose(command, &format, "log-format", "", "format of the logs: `json|text`", "json", "text")
-	app.Choose(command, &level, "log-level", "", "least level to log: `debug|info|warn|error`", "info", "debug", "warn", "error")
-	flags.StringVar(&options.Image, "image", "", "`IMAGE` of the server itself, which holds what is brought to pods, where the settings name none")
-	flags.StringArrayVar(&options.IdentityNamespaces, "identity-namespace", nil, "`NAMESPACE` of brokers in which the server keeps the Secret "+identity.SecretName+"; repeatable")
+	flags.DurationVar(&authorityLife, "ca-lifetime", lives.Authority, "validity of self-managed CA certificates, which are renewed after two thirds of it")
+	flags.DurationVar(&leafLife, "cert-lifetime", lives.Leaf, "validity of self-managed serving certificates, which are renewed after two thirds of it")
+	flags.StringVar(&options.MetricsListen, "metrics", ":8080", "`ADDRESS` for /metrics; empty to disable")
+	flags.StringVar(&options.HealthListen, "health", ":8081", "`ADDRESS` for /healthz and /readyz; empty to disable")
+	flags.StringVar(&options.Namespace, "namespace", os.Getenv("POD_NAMESPACE"), "`NAMESPACE` of the webhook, which is exempt from admission (default $POD_NAMESPACE)")
+	flags.DurationVar(&options.Drain, "drain", defaultDrain, "how long to keep serving after a termination signal")
+	app.Choose(command, &format, "log-format", "", "log format: `json|text`", "json", "text")
+	app.Choose(command, &level, "log-level", "", "minimum log level: `debug|info|warn|error`", "info", "debug", "warn", "error")
+	flags.StringVar(&options.Image, "image", "", "the webhook's own `IMAGE`, used for what it adds to pods unless the settings specify an image")
+	flags.StringArrayVar(&options.IdentityNamespaces, "identity-namespace", nil, "broker `NAMESPACE` in which to manage the Secret "+identity.SecretName+" (repeatable)")
 	a.SettingsFlag(command)
-	flags.StringVar(&options.SettingsConfigMap, "settings-configmap", "", "`NAME` of the ConfigMap from which --settings is mounted: it gets an event when they are wrong, and NAME-last-settings beside it keeps the last ones that were right")
+	flags.StringVar(&options.SettingsConfigMap, "settings-configmap", "", "`NAME` of the ConfigMap that --settings is mounted from; invalid settings raise an Event on it, and NAME-last-settings stores the last valid ones")
 	a.PolicyFlag(command)
 	_ = command.MarkFlagFilename("cert")
 	_ = command.MarkFlagFilename("key")
@@ -95,12 +96,12 @@ caBundle of its webhook configurations. With --cert and --key somebody else does
 	return command
 }
 
-// logger writes to standard error.
+// logger returns a logger that writes to standard error.
 func logger(a *app.App, format, level string) *slog.Logger {
-	var least slog.Level
-	// The flag accepts the names of levels only.
-	_ = least.UnmarshalText([]byte(level))
-	options := &slog.HandlerOptions{Level: least}
+	var minimum slog.Level
+	// The flag only accepts valid level names.
+	_ = minimum.UnmarshalText([]byte(level))
+	options := &slog.HandlerOptions{Level: minimum}
 	if format == "text" {
 		return slog.New(slog.NewTextHandler(a.Stderr, options))
 	}

@@ -8,12 +8,12 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 )
 
-// stream writes files one after the other as one YAML stream.
+// stream concatenates files into one YAML stream.
 type stream struct {
 	to io.Writer
-	// several says that there is more than one file.
+	// several is true if there is more than one file.
 	several bool
-	// last is the last byte that was written; zero for none.
+	// last is the last byte written, or zero before the first write.
 	last byte
 }
 
@@ -28,10 +28,10 @@ func (s *stream) write(result *app.ReviewedInput) error {
 		return nil
 	}
 	if s.several {
-		content = parted(content)
+		content = separateJSON(content)
 	}
 	if s.last != 0 {
-		// A mark is only that at the very beginning.
+		// A byte order mark is only valid at the start of the stream.
 		content = bytes.TrimPrefix(content, byteOrderMark)
 		var between []byte
 		if s.last != '\n' {
@@ -53,9 +53,9 @@ func (s *stream) write(result *app.ReviewedInput) error {
 
 func (s *stream) End() error { return nil }
 
-// parted puts separators between JSON objects that follow each other. Beside another file
-// they are YAML, and of several objects in one document kubectl takes the first.
-func parted(content []byte) []byte {
+// separateJSON inserts document separators between concatenated JSON objects. Combined with another
+// file they are parsed as YAML, and kubectl reads only the first object of a document.
+func separateJSON(content []byte) []byte {
 	var all []byte
 	decoder := json.NewDecoder(bytes.NewReader(content))
 	for at := 0; ; {

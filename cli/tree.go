@@ -9,9 +9,8 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 )
 
-// Command returns the tree of all commands, for the pages in docs/cli. To run one,
-// call Run.
+// Command returns the command tree, for generating docs/cli. Use Run to execute a command.
 func Command() *cobra.Command {
 	a := &app.App{Stdin: strings.NewReader(""), Stdout: &app.Screen{Writer: io.Discard}, Stderr: &app.Screen{Writer: io.Discard}}
-	return command(a)
+	return rootCommand(a)
 }

@@ -10,11 +10,12 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// habits gives the program what people expect of any command line.
-func habits(root *cobra.Command) {
-	version := root.Flags().BoolP("version", "v", false, "version for sluice")
+// addConventions adds --version, suggestions for misspelled flags, and an error for unknown help
+// topics.
+func addConventions(root *cobra.Command) {
+	version := root.Flags().BoolP("version", "v", false, "print the version")
 	help := root.HelpFunc()
-	// A template for the version would keep all methods of the program's types in it.
+	// cobra's version template would disable the linker's removal of unused methods.
 	root.SetHelpFunc(func(command *cobra.Command, arguments []string) {
 		if *version {
 			_, _ = fmt.Fprintln(command.OutOrStdout(), readBuild())
@@ -22,10 +23,10 @@ func habits(root *cobra.Command) {
 		}
 		help(command, arguments)
 	})
-	root.SetFlagErrorFunc(meantFlag)
+	root.SetFlagErrorFunc(suggestFlag)
 	root.InitDefaultHelpCmd()
 	if help, _, err := root.Find([]string{"help"}); err == nil {
-		// By itself the command is content with a topic that does not exist.
+		// By default, cobra's help command succeeds for an unknown topic.
 		help.Args = func(_ *cobra.Command, topic []string) error {
 			_, _, err := root.Find(topic)
 			return err
@@ -33,32 +34,34 @@ func habits(root *cobra.Command) {
 	}
 }
 
-// farthest is how many letters a flag may differ from one that was meant.
-const farthest = 2
+// maxEditDistance is the largest edit distance at which a flag is suggested.
+const maxEditDistance = 2
 
-// meantFlag says which flag was probably meant by one that does not exist.
-func meantFlag(command *cobra.Command, err error) error {
+// suggestFlag adds the most similar flag to an unknown flag error.
+func suggestFlag(command *cobra.Command, err error) error {
 	missing, ok := errors.AsType[*pflag.NotExistError](err)
 	if !ok {
 		return err
 	}
-	near, distance := "", farthest+1
+	if missing.GetSpecifiedName() == "context" && command.Flags().Lookup("kube-context") != nil {
+		return fmt.Errorf("%w; did you mean --kube-context?", err)
+	}
+	near, distance := "", maxEditDistance+1
 	command.Flags().VisitAll(func(flag *pflag.Flag) {
 		if away := levenshtein.ComputeDistance(missing.GetSpecifiedName(), flag.Name); away < distance && !flag.Hidden {
 			near, distance = flag.Name, away
 		}
 	})
-	if near == "" || len(missing.GetSpecifiedName()) <= farthest {
+	if near == "" || len(missing.GetSpecifiedName()) <= maxEditDistance {
 		return err
 	}
 	return fmt.Errorf("%w; did you mean --%s?", err, near)
 }
 
-// alsoByFlag lets a command that takes files as its arguments take them by -f, too, as kubectl
-// does.
-func alsoByFlag(command *cobra.Command) *cobra.Command {
+// withFilenameFlag lets a command accept its file arguments through -f as well, like kubectl.
+func withFilenameFlag(command *cobra.Command) *cobra.Command {
 	var named []string
-	command.Flags().StringArrayVarP(&named, "filename", "f", nil, "`FILE`, directory or -, as the arguments name them; repeatable")
+	command.Flags().StringArrayVarP(&named, "filename", "f", nil, "`FILE`, directory or - to read, like a positional argument (repeatable)")
 	_ = command.MarkFlagFilename("filename")
 	check, run := command.Args, command.RunE
 	command.Args = func(command *cobra.Command, arguments []string) error {

@@ -13,14 +13,14 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 )
 
-// version is set by the linker in a release; see the Makefile.
+// version is set by the linker for releases; see the Makefile.
 var version string
 
-// released is what a version is called for which there is an image.
+// released matches the versions that have a published image.
 var released = regexp.MustCompile(`^v?\d+\.\d+\.\d+(-(alpha|beta|rc)[.\d]*)?$`)
 
-// releasedVersion is that of the program, from an archive or by go install, and empty for one
-// that somebody has built in between.
+// releasedVersion returns the version of a release archive or go install build, or "" for a
+// development build.
 func releasedVersion() string {
 	if known := readBuild().Version; released.MatchString(known) {
 		return known
@@ -35,7 +35,7 @@ func imageTag(version string) string {
 	return strings.Trim(invalidInTag.ReplaceAllString(version, "-"), "-.")
 }
 
-// build is what is known of the program itself.
+// build describes the running binary.
 type build struct {
 	Version  string `json:"version"`
 	Commit   string `json:"commit,omitempty"`
@@ -50,7 +50,12 @@ func versionCommand(a *app.App) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "version",
 		Short: "Print the version",
-		Example: `  sluice version
+		Long: `Print the version of Sluice, the commit it was built from, the Go version and
+the platform.`,
+		Example: `  # Print the version
+  sluice version
+
+  # Print the build information as JSON
   sluice version -o json`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
@@ -63,11 +68,12 @@ func versionCommand(a *app.App) *cobra.Command {
 			return err
 		}),
 	}
-	app.Choose(command, &output, "output", "o", "format: `text|json`", "text", "json")
+	app.Choose(command, &output, "output", "o", "output format: `text|json`", "text", "json")
 	return command
 }
 
-// String writes the build in a line: "sluice v0.3.0 (1a2b3c4d, 2026-11-23T15:04:05Z, go1.26.0 linux/amd64)".
+// String formats the build on one line: "sluice v0.3.0 (1a2b3c4d, 2026-11-23T15:04:05Z, go1.26.0
+// linux/amd64)".
 func (b build) String() string {
 	text := "sluice " + b.Version + " ("
 	if b.Commit != "" {

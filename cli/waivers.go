@@ -14,12 +14,12 @@ import (
 	"github.com/sluice-dev/sluice/waivers"
 )
 
-// listed is a waiver as the JSON of the command has it.
-type listed struct {
+// waiverJSON is one item of the JSON output.
+type waiverJSON struct {
 	waivers.Waiver
-	// State is holds, idle (it hides nothing), expired, refused or malformed.
+	// State is holds, idle (suppresses nothing), expired, refused or malformed.
 	State string `json:"state"`
-	// Problem says what is wrong with one that is refused, expired or malformed.
+	// Problem explains why a waiver is refused, expired or malformed.
 	Problem string            `json:"problem,omitempty"`
 	File    string            `json:"file"`
 	Line    int               `json:"line,omitempty"`
@@ -31,22 +31,25 @@ func waiversCommand(a *app.App) *cobra.Command {
 	var output string
 	command := &cobra.Command{
 		Use:   "waivers FILE|DIR|-...",
-		Short: "List who has waived which rule, until when, and what that hides",
-		Long: `Waivers lists the waivers in manifests, by the annotation sluice.dev/waive of an object
-or of its pod, and those of the settings. Of each it says what it hides, or would hide:
+		Short: "List waivers and the findings they suppress",
+		Long: `List the waivers in the settings and in the sluice.dev/waive annotations of
+objects and pod templates. Each waiver is shown with its state and the findings
+that it suppresses or would suppress.
 
-  holds      the findings below it are hidden
-  idle       there is nothing for it to hide: remove it
-  expired    its last day is over, and the findings count
-  refused    the rule cannot be waived, and the findings count
-  malformed  it is not whole, and hides nothing
+  holds      the listed findings are suppressed
+  idle       no finding matches; the waiver can be removed
+  expired    the expiry date has passed, so the findings are reported
+  refused    the rule cannot be waived, so the findings are reported
+  malformed  the waiver is incomplete and suppresses nothing
 
-Exit code: 0 all hold or are idle; 1 some are expired, refused or malformed; 2 wrong
-usage, or input that could not be read.`,
-		Example: `  # What is hidden in these manifests
+Exit codes:
+  0  all waivers hold or are idle
+  1  a waiver is expired, refused or malformed
+  2  invalid usage or unreadable input`,
+		Example: `  # List the waivers in the manifests
   sluice waivers manifests/
 
-  # With those of the settings, for a program
+  # Include the waivers in the settings, as JSON
   sluice waivers --settings settings.yaml -o json manifests/`,
 		Args:              app.AtLeastOneFile,
 		ValidArgsFunction: app.CompleteManifests,
@@ -57,7 +60,7 @@ usage, or input that could not be read.`,
 	a.ReviewFlags(command)
 	a.PolicyFlag(command)
 	a.CompleteFlag(command)
-	app.Choose(command, &output, "output", "o", "format: `text|json`", "text", "json")
+	app.Choose(command, &output, "output", "o", "output format: `text|json`", "text", "json")
 	return command
 }
 
@@ -70,12 +73,12 @@ func listWaivers(ctx context.Context, a *app.App, arguments []string, asJSON boo
 	review.Request.Namespace = a.Namespace
 	outcome, now := app.Tally{App: a}, time.Now()
 	outcome.Count(problems)
-	var all []listed
+	var all []waiverJSON
 	used := map[waivers.Waiver]bool{}
 	if err := review.Run(ctx, inputs, func(result *app.ReviewedInput) error {
 		outcome.Take(result)
 		for _, one := range result.Waivers {
-			// Those of the settings are looked at with every object.
+			// Waivers from the settings are evaluated for every object; list only the matches.
 			if one.BySettings && len(one.Hides) == 0 {
 				continue
 			}
@@ -101,8 +104,8 @@ func listWaivers(ctx context.Context, a *app.App, arguments []string, asJSON boo
 	return outcome.Exit()
 }
 
-func listing(a *app.App, one app.AppliedWaiver, now time.Time) listed {
-	l := listed{
+func listing(a *app.App, one app.AppliedWaiver, now time.Time) waiverJSON {
+	l := waiverJSON{
 		Waiver: one.Waiver, State: one.State(now), Problem: one.Why, File: one.Location.File, Line: one.Location.Line,
 		Hides: append([]verdict.Finding{}, one.Hides...),
 	}
@@ -115,7 +118,7 @@ func listing(a *app.App, one app.AppliedWaiver, now time.Time) listed {
 	return l
 }
 
-func writeWaivers(a *app.App, all []listed, asJSON bool) error {
+func writeWaivers(a *app.App, all []waiverJSON, asJSON bool) error {
 	if asJSON {
 		list := app.Array{To: a.Stdout, Opening: "[", Closing: "]\n"}
 		for i := range all {
@@ -149,8 +152,8 @@ func writeWaivers(a *app.App, all []listed, asJSON bool) error {
 	return err
 }
 
-// place says where a waiver is written, and for what.
-func place(l *listed) string {
+// place formats the position of a waiver and the object it applies to.
+func place(l *waiverJSON) string {
 	at := l.File
 	if l.Line > 0 {
 		at = fmt.Sprintf("%s:%d", at, l.Line)

@@ -6,13 +6,13 @@ import (
 	"strconv"
 )
 
-// Address is a flag or an argument with an address of brokers; the zero value is none.
+// Address is a broker address given as a flag or an argument. The zero value means unset.
 type Address struct {
 	Host string
 	Port int
 }
 
-// Type is what help calls it.
+// Type returns the placeholder shown in help.
 func (a *Address) Type() string { return "HOST:PORT" }
 
 func (a *Address) String() string {
@@ -22,12 +22,12 @@ func (a *Address) String() string {
 	return net.JoinHostPort(a.Host, strconv.Itoa(a.Port))
 }
 
-// Set reads the address.
+// Set parses HOST:PORT.
 func (a *Address) Set(text string) error {
 	host, port, err := net.SplitHostPort(text)
-	number, wrong := strconv.ParseUint(port, 10, 16)
-	if err != nil || wrong != nil || host == "" || number == 0 {
-		return errors.New("write HOST:PORT, as in kafka.events:9092")
+	number, portErr := strconv.ParseUint(port, 10, 16)
+	if err != nil || portErr != nil || host == "" || number == 0 {
+		return errors.New("expected HOST:PORT, for example kafka.events:9092")
 	}
 	a.Host, a.Port = host, int(number)
 	return nil

@@ -1,5 +1,5 @@
-// Package app is what all commands have in common: the streams, inputs and flags of a run, how files
-// are reviewed, and how the program ends.
+// Package app holds what the commands share: I/O streams, common flags, input handling, the review
+// of manifest files, and exit codes.
 package app
 
 import (
@@ -13,68 +13,72 @@ import (
 	"github.com/sluice-dev/sluice/settings"
 )
 
-// App is one run of the program: its streams, and the flags that several commands
-// have.
+// App is the state of one invocation: its streams and the flags that several commands share.
 type App struct {
 	Stdin          io.Reader
 	Stdout, Stderr *Screen
 
-	// Released is the version of the program, empty for one that somebody has built in between.
+	// Released is the program version, or empty for a development build.
 	Released string
-	// ImageTag is the version of the program, released or not, as an image tag.
+	// ImageTag is the program version, released or not, in the form of an image tag.
 	ImageTag string
 
 	SettingsFile string
-	// decided are the settings, once they were read: check --fix needs them several times, and
-	// the file may be a pipe.
-	decided      *settings.Settings
-	ContextFiles []string
-	// excluded is what is left out of directories.
+	// cachedSettings holds the parsed settings file. check --fix needs it several times, and the
+	// file may be a pipe.
+	cachedSettings *settings.Settings
+	ContextFiles   []string
+	// excluded holds the --exclude patterns.
 	excluded patterns
-	// PolicyPaths name rules beside Sluice's own, and teams are those that were read.
+	// PolicyPaths are the values of --policy. customRules holds the bundles loaded from them so
+	// far.
 	PolicyPaths []string
-	teams       []*policies.Bundle
-	// ContextRead are those that can be read only once.
+	customRules []*policies.Bundle
+	// ContextRead caches context files that can be read only once, such as pipes.
 	ContextRead map[string]*document.File
-	// Warned are the files of which was said what is odd about them: check --fix reads them
+	// Warned records the files already checked for warnings, because check --fix reads files
 	// several times.
 	Warned    map[string]bool
 	Namespace string
-	// complete says that the manifests and the context show all there is.
+	// complete is the --complete flag: the manifests and context files contain every object.
 	complete bool
-	// Judges says that the connections between manifests are judged, too.
+	// Judges enables checking the connections between workloads as well.
 	Judges  bool
 	Colours string
 }
 
-// SettingsFlag adds the flag of the commands that need settings.
+// SettingsFlag adds --settings to command.
 func (a *App) SettingsFlag(command *cobra.Command) {
-	command.Flags().StringVar(&a.SettingsFile, "settings", "", "settings `FILE`; without it everything has its default")
+	command.Flags().StringVar(&a.SettingsFile, "settings", "", "path to the settings `FILE`; if omitted, the default settings apply")
 	_ = command.MarkFlagFilename("settings", ManifestExtensions...)
 }
 
-// ContextFlag adds the flag with what lies around the objects.
+// ContextFlag adds --context-file and its older name, --context, to command.
 func (a *App) ContextFlag(command *cobra.Command) {
-	command.Flags().StringArrayVar(&a.ContextFiles, "context", nil,
-		"`FILE` with what lies around the objects: namespaces, ConfigMaps, Istio's among them; repeatable")
+	flags := command.Flags()
+	flags.StringArrayVar(&a.ContextFiles, "context-file", nil,
+		"`FILE` or directory with cluster state, such as namespaces and the Istio mesh ConfigMap (repeatable)")
+	flags.Var(flags.Lookup("context-file").Value, "context", "same as --context-file `FILE`; not a kubeconfig context")
+	_ = command.MarkFlagFilename("context-file", ManifestExtensions...)
 	_ = command.MarkFlagFilename("context", ManifestExtensions...)
 }
 
-// ReviewFlags adds the flags of the commands that review files.
+// ReviewFlags adds the flags shared by all commands that read manifests.
 func (a *App) ReviewFlags(command *cobra.Command) {
 	a.SettingsFlag(command)
 	a.ContextFlag(command)
-	command.Flags().StringVarP(&a.Namespace, "namespace", "n", "", "`NAMESPACE` of the objects that name none")
+	command.Flags().StringVarP(&a.Namespace, "namespace", "n", "", "`NAMESPACE` for objects that do not specify one")
 	a.ExcludeFlag(command)
 }
 
-// CompleteFlag adds the flag of the commands that judge what is missing, too.
+// CompleteFlag adds --complete to command.
 func (a *App) CompleteFlag(command *cobra.Command) {
 	command.Flags().BoolVar(&a.complete, "complete", false,
-		"the manifests and --context show all there is: judge as missing what sluice companions would write")
+		"assume the manifests and --context-file contain every object, and report missing companion objects")
 }
 
-// Settings reads the settings file, if there is one.
+// Settings loads the custom rules and the settings file. Without --settings it returns the
+// defaults.
 func (a *App) Settings() (settings.Settings, error) {
 	if _, err := a.TeamRules(); err != nil {
 		return settings.Settings{}, err
@@ -82,8 +86,8 @@ func (a *App) Settings() (settings.Settings, error) {
 	if a.SettingsFile == "" {
 		return settings.Default(), nil
 	}
-	if a.decided != nil {
-		return *a.decided, nil
+	if a.cachedSettings != nil {
+		return *a.cachedSettings, nil
 	}
 	names := pipeline.Names()
 	names.Rules = a.RuleNames
@@ -91,34 +95,36 @@ func (a *App) Settings() (settings.Settings, error) {
 	if err != nil {
 		return settings.Settings{}, Exit(ExitUnusable, err)
 	}
-	a.decided = &read
+	a.cachedSettings = &read
 	return read, nil
 }
 
-// PolicyFlag adds the flag of the commands that judge.
+// PolicyFlag adds --policy to command.
 func (a *App) PolicyFlag(command *cobra.Command) {
-	command.Flags().StringArrayVar(&a.PolicyPaths, "policy", nil, "`PATH` of a directory or OPA bundle with rules of your own; repeatable")
+	command.Flags().StringArrayVar(&a.PolicyPaths, "policy", nil, "`PATH` to a directory or OPA bundle with custom rules (repeatable)")
 	_ = command.MarkFlagDirname("policy")
 }
 
-// TeamRules reads the rules of --policy, once.
+// TeamRules returns the custom rule bundles named by --policy. Each is loaded only once.
 func (a *App) TeamRules() ([]*policies.Bundle, error) {
-	for _, path := range a.PolicyPaths[len(a.teams):] {
+	for _, path := range a.PolicyPaths[len(a.customRules):] {
 		read, err := policies.Load(path)
 		if err != nil {
 			return nil, Exit(ExitUnusable, err)
 		}
-		a.teams = append(a.teams, read)
+		a.customRules = append(a.customRules, read)
 	}
-	return a.teams, nil
+	return a.customRules, nil
 }
 
-// RuleNames are the IDs of all rules that settings and waivers may name.
-func (a *App) RuleNames() []string { return policies.NamesWith(a.teams) }
+// RuleNames returns the IDs of all built-in and custom rules, which settings and waivers may refer
+// to.
+func (a *App) RuleNames() []string { return policies.NamesWith(a.customRules) }
 
-// PageOf returns the page of a rule, also of one of --policy.
+// PageOf returns the documentation of a built-in or custom rule, or the zero Rule if the ID is
+// unknown.
 func (a *App) PageOf(id string) policies.Rule {
-	for _, team := range a.teams {
+	for _, team := range a.customRules {
 		for _, rule := range team.Rules() {
 			if rule.ID == id {
 				return rule

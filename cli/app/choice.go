@@ -8,16 +8,16 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// Never is the value of --fail-on that makes no finding fail the command.
+// Never is the --fail-on value that keeps findings from failing the command.
 const Never = "never"
 
-// Choice is the value of a flag that takes one of several words.
+// Choice is a flag value restricted to a fixed set of strings.
 type Choice struct {
 	value   *string
 	allowed []string
 }
 
-// NewChoice makes the first of the allowed words the default.
+// NewChoice returns a Choice stored in value. The first allowed string is the default.
 func NewChoice(value *string, allowed ...string) *Choice {
 	*value = allowed[0]
 	return &Choice{value, allowed}
@@ -25,27 +25,28 @@ func NewChoice(value *string, allowed ...string) *Choice {
 
 func (c *Choice) String() string { return *c.value }
 
-// Set takes one of the words.
+// Set stores text, or returns an error that lists the allowed values.
 func (c *Choice) Set(text string) error {
 	if !slices.Contains(c.allowed, text) {
-		return fmt.Errorf("use %s", strings.Join(c.allowed, ", "))
+		return fmt.Errorf("must be one of: %s", strings.Join(c.allowed, ", "))
 	}
 	*c.value = text
 	return nil
 }
 
-// Type is what cobra calls it.
+// Type implements pflag.Value.
 func (c *Choice) Type() string { return "string" }
 
-// Choose adds a flag that takes one of several words, and offers them to the shell.
+// Choose adds a flag that accepts one of words, with shell completion. The first word is the
+// default.
 func Choose(command *cobra.Command, value *string, flag, shorthand, usage string, words ...string) {
 	command.Flags().VarP(NewChoice(value, words...), flag, shorthand, usage)
 	Complete(command, flag, words...)
 }
 
-// Complete offers words for a flag to the shell.
+// Complete registers words as the shell completions of a flag.
 func Complete(command *cobra.Command, flag string, words ...string) {
-	// The error says that there is no such flag or that it is completed already;
-	// both are mistakes that the tests of completion find.
+	// Registration only fails for an unknown or already registered flag. The completion tests catch
+	// both.
 	_ = command.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp))
 }

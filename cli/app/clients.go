@@ -11,8 +11,8 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Clients finds the workloads that may dial others, in the inputs and in their context. What
-// cannot be read is reported elsewhere.
+// Clients returns the workloads in the inputs and context files that may open connections. It
+// ignores unreadable documents, which the review reports.
 func (r *Review) Clients(ctx context.Context, inputs []*Input) ([]*pipeline.Client, error) {
 	var all []*pipeline.Client
 	r.EachObject(ctx, inputs, func(object pipeline.Request, _ bool) {
@@ -23,13 +23,14 @@ func (r *Review) Clients(ctx context.Context, inputs []*Input) ([]*pipeline.Clie
 	return all, ctx.Err()
 }
 
-// Network reads who speaks to whom in the inputs and their context.
+// Network builds the connection graph of the inputs and context files. It also returns the errors
+// for inputs that could not be read.
 func (r *Review) Network(ctx context.Context, inputs []*Input, extent pipeline.Extent) (*pipeline.Network, []error, error) {
-	var judged, others []pipeline.Request
+	var checked, others []pipeline.Request
 	unread := r.EachObject(ctx, inputs, func(object pipeline.Request, own bool) {
-		object.SkipMutators = extent == pipeline.Part // what ends there, admission does not mend
+		object.SkipMutators = extent == pipeline.Part // admission cannot fix the connections blocked in this mode
 		if own {
-			judged = append(judged, object)
+			checked = append(checked, object)
 		} else {
 			others = append(others, object)
 		}
@@ -37,34 +38,35 @@ func (r *Review) Network(ctx context.Context, inputs []*Input, extent pipeline.E
 	if ctx.Err() != nil {
 		return nil, nil, ctx.Err()
 	}
-	network, err := r.Pipeline.Network(ctx, judged, others, extent)
+	network, err := r.Pipeline.Network(ctx, checked, others, extent)
 	return network, unread, err
 }
 
-// Has reports whether there are objects of one of these kinds in the inputs or their context.
+// Has reports whether the inputs or context files contain an object of any of the given kinds.
 func (r *Review) Has(kinds ...surroundings.Kind) bool {
-	return slices.ContainsFunc(kinds, func(kind surroundings.Kind) bool { return len(r.around.NamespacesWith(kind, "")) > 0 })
+	return slices.ContainsFunc(kinds, func(kind surroundings.Kind) bool { return len(r.state.NamespacesWith(kind, "")) > 0 })
 }
 
-// guesses reports whether proxies of clients may have to guess the protocol of servers that have none: a Service
-// outside of the mesh does not say it, and somebody is in the mesh.
-func (r *Review) guesses(ctx context.Context) bool {
+// mayDetectProtocol reports whether client sidecars may have to detect the protocol of servers
+// without a sidecar: some namespace is in the mesh, and a Service exists outside it.
+func (r *Review) mayDetectProtocol(ctx context.Context) bool {
 	inMesh := func(answer mesh.Answer) func(string) bool {
-		return func(namespace string) bool { return mesh.OfNamespace(ctx, namespace, r.around) == answer }
+		return func(namespace string) bool { return mesh.OfNamespace(ctx, namespace, r.state) == answer }
 	}
-	return slices.ContainsFunc(r.around.NamespacesWith(surroundings.NamespaceKind, ""), inMesh(mesh.Yes)) &&
-		slices.ContainsFunc(r.around.NamespacesWith(surroundings.Service, ""), inMesh(mesh.No))
+	return slices.ContainsFunc(r.state.NamespacesWith(surroundings.NamespaceKind, ""), inMesh(mesh.Yes)) &&
+		slices.ContainsFunc(r.state.NamespacesWith(surroundings.Service, ""), inMesh(mesh.No))
 }
 
-// hasEndings reports whether connections may end, or be guessed at: there are policies of the mesh, a
-// Strimzi cluster, whose Services are not among the files, or addresses at which nobody answers.
-func (r *Review) hasEndings(ctx context.Context, seen addresses) bool {
+// mayBlockConnections reports whether connections are worth tracing: there are mesh policies, a
+// Strimzi cluster (whose Services are not in the manifests), possible protocol detection, or
+// addresses with an unknown port.
+func (r *Review) mayBlockConnections(ctx context.Context, seen addresses) bool {
 	return r.Has(surroundings.AuthorizationPolicy, surroundings.DestinationRule, surroundings.PeerAuthentication, surroundings.Sidecar, surroundings.VirtualService) ||
-		r.Has(surroundings.StrimziKafka) || r.guesses(ctx) || seen.strays(r.around)
+		r.Has(surroundings.StrimziKafka) || r.mayDetectProtocol(ctx) || seen.hasUnknownPort(r.state)
 }
 
-// endings finds the connections that certainly end.
-func (r *Review) endings(ctx context.Context, inputs []*Input) (pipeline.BlockedConnections, error) {
+// blockedConnections returns the connections that are certain to fail.
+func (r *Review) blockedConnections(ctx context.Context, inputs []*Input) (pipeline.BlockedConnections, error) {
 	extent := pipeline.Part
 	if r.app.complete {
 		extent = pipeline.Whole
@@ -76,10 +78,10 @@ func (r *Review) endings(ctx context.Context, inputs []*Input) (pipeline.Blocked
 	return network.Endings(ctx), nil
 }
 
-// EachObject hands over the objects of the context and those of the inputs, which it calls own, and
-// returns what cannot be read of the inputs.
-func (r *Review) EachObject(ctx context.Context, inputs []*Input, see func(object pipeline.Request, own bool)) (problems []error) {
-	look := func(file *document.File, own bool) (failed []error) {
+// EachObject calls visit for every object in the context files (own is false) and then in the
+// inputs (own is true). It returns the errors for inputs that could not be read.
+func (r *Review) EachObject(ctx context.Context, inputs []*Input, visit func(object pipeline.Request, own bool)) (problems []error) {
+	visitFile := func(file *document.File, own bool) (failed []error) {
 		for doc, err := range document.ReadObjects(file, nil) {
 			switch {
 			case ctx.Err() != nil:
@@ -89,14 +91,14 @@ func (r *Review) EachObject(ctx context.Context, inputs []*Input, see func(objec
 				continue
 			}
 			for root := range workload.Objects(doc.Root) {
-				see(pipeline.Request{Root: root, Document: doc, Namespace: r.app.Namespace}, own)
+				visit(pipeline.Request{Root: root, Document: doc, Namespace: r.app.Namespace}, own)
 			}
 		}
 		return failed
 	}
-	for _, name := range r.app.ContextFiles {
-		if file, err := r.app.readContext(ctx, name); err == nil {
-			look(file, false)
+	for _, in := range r.contextInputs {
+		if file, err := r.app.readContext(ctx, in); err == nil {
+			visitFile(file, false)
 		}
 	}
 	for _, in := range inputs {
@@ -107,8 +109,8 @@ func (r *Review) EachObject(ctx context.Context, inputs []*Input, see func(objec
 			problems = append(problems, err)
 			continue
 		}
-		in.Kept = kept // for the review
-		if failed := look(file, true); !in.IsForeign(file) && in.Chart() == "" {
+		in.Kept = kept // Read released it, but the review still needs it
+		if failed := visitFile(file, true); !in.IsForeign(file) && in.Chart() == "" {
 			problems = append(problems, failed...)
 		}
 	}

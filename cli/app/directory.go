@@ -16,12 +16,12 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// ManifestExtensions are the extensions of the files that a directory is searched for.
+// ManifestExtensions lists the file extensions that are read from a directory.
 var ManifestExtensions = []string{"yaml", "yml", "json"}
 
-// Inputs expands the arguments: a directory becomes the manifests below it, sorted
-// by name. A file that is named twice is read once. What cannot be read becomes an
-// input too, which fails in its turn.
+// Inputs expands arguments into files. A directory expands recursively to its manifests, sorted by
+// name, and duplicates are dropped. An unreadable path still yields an Input, which fails when it
+// is read.
 func (a *App) Inputs(arguments []string) []*Input {
 	var all []*Input
 	seen := map[string]bool{}
@@ -40,24 +40,24 @@ func (a *App) Inputs(arguments []string) []*Input {
 		before := len(all)
 		a.walk(argument, argument, add)
 		if len(all) == before {
-			add(&Input{Name: argument, Failed: a.nothingIn(argument)})
+			add(&Input{Name: argument, Failed: a.emptyDirectoryError(argument)})
 		}
 	}
 	return all
 }
 
-// nothingIn says that a directory has nothing to read.
-func (a *App) nothingIn(directory string) error {
+// emptyDirectoryError returns the error for a directory without manifests.
+func (a *App) emptyDirectoryError(directory string) error {
 	left := ""
 	if len(a.excluded) > 0 {
-		left = " that --exclude leaves"
+		left = " after applying --exclude"
 	}
-	return fmt.Errorf("%s: no file with the extension yaml, yml or json in this directory%s", directory, left)
+	return fmt.Errorf("%s: no .yaml, .yml or .json files found in this directory%s", directory, left)
 }
 
-// walk finds the manifests below a directory, in one below the argument top. What is hidden or
-// excluded is left out. Symbolic links to files are followed, those to directories are not: they
-// may lead in a circle, or out of what was meant.
+// walk calls found for each manifest under directory, which is top or a descendant of it. It skips
+// hidden and excluded entries. It follows symbolic links to files but not to directories, which
+// could form a cycle or leave the tree.
 func (a *App) walk(top, directory string, found func(*Input)) {
 	entries, err := os.ReadDir(directory)
 	if err != nil {
@@ -69,7 +69,7 @@ func (a *App) walk(top, directory string, found func(*Input)) {
 		case strings.HasPrefix(entry.Name(), "."), a.excluded.match(top, path):
 		case entry.IsDir():
 			a.walk(top, path, found)
-		case isManifest(entry.Name()) && !leadsToDirectory(path, entry):
+		case isManifest(entry.Name()) && !linksToDirectory(path, entry):
 			found(&Input{Name: path, Found: true, regular: entry.Type().IsRegular()})
 		}
 	}
@@ -79,7 +79,7 @@ func isManifest(name string) bool {
 	return slices.Contains(ManifestExtensions, strings.TrimPrefix(filepath.Ext(name), "."))
 }
 
-func leadsToDirectory(path string, entry fs.DirEntry) bool {
+func linksToDirectory(path string, entry fs.DirEntry) bool {
 	if entry.Type()&fs.ModeSymlink == 0 {
 		return false
 	}
@@ -87,14 +87,14 @@ func leadsToDirectory(path string, entry fs.DirEntry) bool {
 	return err == nil && info.IsDir()
 }
 
-// IsForeign reports whether a file that cannot be read is none of ours to read: it stands in a
-// directory beside manifests, as a playbook or the settings of an editor do, and no line of it
-// speaks of an object.
+// IsForeign reports whether an unparsable file can be skipped because it is not a manifest, such as
+// a playbook or editor settings: it was found in a directory and does not contain "apiVersion".
 func (in *Input) IsForeign(file *document.File) bool {
 	return in.Found && !bytes.Contains(file.Data, []byte("apiVersion"))
 }
 
-// Chart returns the directory of the Helm chart of which a file is a template; empty for none.
+// Chart returns the Helm chart directory if the input is a chart template found in a directory, or
+// "" otherwise.
 func (in *Input) Chart() string {
 	const templates = "templates"
 	if !in.Found {
@@ -111,17 +111,17 @@ func (in *Input) Chart() string {
 	return ""
 }
 
-// patterns are the values of --exclude.
+// patterns is the flag value of --exclude.
 type patterns []*glob.Pattern
 
-// ExcludeFlag adds the flag that leaves out a part of the directories.
+// ExcludeFlag adds --exclude to command.
 func (a *App) ExcludeFlag(command *cobra.Command) {
 	command.Flags().Var(&a.excluded, "exclude",
-		"leave out what is called like `GLOB` below the directories: a name such as node_modules, or a path such as charts/*/templates, where ** stands for several directories; repeatable")
+		"skip directory entries that match `GLOB`: a name such as node_modules or a path such as charts/*/templates; ** matches across directories (repeatable)")
 }
 
-// match reports whether a path below the argument top is excluded: by its last name, or as a
-// whole, written as the arguments are or from top on.
+// match reports whether a path under the argument top is excluded. A pattern may match the base
+// name, the full path, or the path relative to top.
 func (p *patterns) match(top, path string) bool {
 	if len(*p) == 0 {
 		return false
@@ -134,11 +134,11 @@ func (p *patterns) match(top, path string) bool {
 func (p *patterns) Set(text string) error {
 	text = strings.TrimSuffix(strings.TrimPrefix(filepath.ToSlash(text), "./"), "/")
 	if text == "" {
-		return errors.New("it is empty")
+		return errors.New("the pattern is empty")
 	}
 	compiled, err := glob.Compile(text, '/')
 	if err != nil {
-		return fmt.Errorf("it is no pattern: %w", err)
+		return fmt.Errorf("invalid glob pattern: %w", err)
 	}
 	*p = append(*p, compiled)
 	return nil

@@ -9,27 +9,27 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// The exit codes of every command.
+// Exit codes shared by all commands.
 const (
 	ExitOK = 0
-	// ExitFindings: check found something at or above --fail-on, or inject could not
-	// write a change into a file.
+	// ExitFindings is a negative result: for example, check found something at or above --fail-on,
+	// or inject could not write a change to a file.
 	ExitFindings = 1
-	// ExitUnusable: wrong usage, or input that could not be read.
+	// ExitUnusable means invalid usage or unreadable input.
 	ExitUnusable = 2
-	// ExitInterrupted is what shells report for SIGINT.
+	// ExitInterrupted is the shell's exit code for SIGINT.
 	ExitInterrupted = 128 + int(syscall.SIGINT)
-	// ExitBrokenPipe is what shells report for SIGPIPE: nobody reads on.
+	// ExitBrokenPipe is the shell's exit code for SIGPIPE, when the reader closes the output early.
 	ExitBrokenPipe = 128 + int(syscall.SIGPIPE)
 )
 
-// ExitError is an error that asks for an exit code. Without a cause all was said before.
+// ExitError carries an exit code. A nil Cause means the problem has already been reported.
 type ExitError struct {
 	Code  int
 	Cause error
 }
 
-// Exit is an error that asks for an exit code.
+// Exit returns an *ExitError with the given code. cause may be nil.
 func Exit(code int, cause error) error { return &ExitError{code, cause} }
 
 func (e *ExitError) Error() string {
@@ -41,15 +41,16 @@ func (e *ExitError) Error() string {
 
 func (e *ExitError) Unwrap() error { return e.Cause }
 
-// Running wraps the errors of a command that was called as it should be.
+// Running adapts run to cobra's RunE. It wraps errors in an *ExitError, so that they are not
+// reported as usage errors.
 func Running(run func(ctx context.Context, arguments []string) error) func(*cobra.Command, []string) error {
 	return func(command *cobra.Command, arguments []string) error {
 		err := run(command.Context(), arguments)
 		if err == nil {
 			return nil
 		}
-		if asked, ok := errors.AsType[*ExitError](err); ok {
-			return asked
+		if exitErr, ok := errors.AsType[*ExitError](err); ok {
+			return exitErr
 		}
 		return Exit(ExitUnusable, err)
 	}

@@ -12,38 +12,37 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// maxFileSize bounds one input, in bytes. A cluster's whole dump is smaller; a
-// mistaken argument, such as a disk image, is often not.
+// maxFileSize is the size limit for one input, in bytes. It fits a dump of a whole cluster but
+// rejects most accidental arguments, such as disk images.
 const maxFileSize = 64 << 20
 
-// keptSize bounds how much of the inputs is kept between the look around them and
-// their review, in bytes, rather than read twice, and keptLists the same where there are
-// Lists, which would be parsed twice.
+// Limits, in bytes, on the inputs cached between collecting cluster state and the review. Files
+// beyond the limit are read twice. Lists have a higher limit because they would also be parsed
+// twice.
 const (
-	keptSize  = 2 << 20
-	keptLists = 64 << 20
+	maxCachedSize     = 2 << 20
+	maxCachedListSize = 64 << 20
 )
 
-// StandardInput is the argument that stands for standard input, and its name in
-// messages.
+// StandardInput is the argument that selects standard input, and its name in messages.
 const StandardInput = "-"
 
 // Input is one file to read.
 type Input struct {
 	Name string
-	// Failed says why the file cannot be read, when that is known beforehand.
+	// Failed is set if the file is already known to be unreadable.
 	Failed error
-	// Kept is the file, where it was read already.
+	// Kept caches the file if it has already been read.
 	Kept *document.File
-	// known is what was kept of a file that is read again.
+	// known holds the parse results retained for a file that will be read again.
 	known *document.Kept
-	// Found says that it stands below a directory, and was not named itself.
+	// Found is true if the file was found in a directory rather than named as an argument.
 	Found bool
-	// regular says that it is known to be a file that can be read again.
+	// regular is true if the file is known to be a regular file, which can be read again.
 	regular bool
 }
 
-// Read reads an input. Reading an input that is kept frees it.
+// Read returns the content of an input. A cached file is returned once and then released.
 func (a *App) Read(ctx context.Context, in *Input) (*document.File, error) {
 	if kept := in.Kept; kept != nil {
 		in.Kept = nil
@@ -58,18 +57,18 @@ func (a *App) Read(ctx context.Context, in *Input) (*document.File, error) {
 	return file, nil
 }
 
-// Doubt warns once of what a file can be read with, but should not stay so. needed says that
-// one without content is odd.
-func (a *App) Doubt(file *document.File, needed bool) {
+// Doubt warns, once per file, about invalid characters in it and, if required is true, about an
+// empty file.
+func (a *App) Doubt(file *document.File, required bool) {
 	if a.Warned[file.Name] {
 		return
 	}
 	a.Warned[file.Name] = true
 	if stray := file.Stray(); stray != nil {
-		a.Warn(fmt.Errorf("%w; until then the cluster gets U+FFFD in its place", stray))
+		a.Warn(fmt.Errorf("%w; otherwise the cluster receives U+FFFD instead", stray))
 	}
-	if needed && len(bytes.TrimSpace(file.Data)) == 0 {
-		a.Warn(fmt.Errorf("%s: there is nothing in it: has the command failed that should have written it?", file.Name))
+	if required && len(bytes.TrimSpace(file.Data)) == 0 {
+		a.Warn(fmt.Errorf("%s: the input is empty; check whether the command that produced it failed", file.Name))
 	}
 }
 
@@ -86,23 +85,22 @@ func (a *App) readData(ctx context.Context, in *Input) ([]byte, error) {
 	}
 }
 
-// readContext reads a context file, and keeps it when it can be read only once: check
-// --fix looks around several times.
-func (a *App) readContext(ctx context.Context, name string) (*document.File, error) {
-	if file, ok := a.ContextRead[name]; ok {
+// readContext reads a context file. It caches files that can be read only once, because
+// check --fix loads the cluster state several times.
+func (a *App) readContext(ctx context.Context, in *Input) (*document.File, error) {
+	if file, ok := a.ContextRead[in.Name]; ok {
 		return file, nil
 	}
-	in := &Input{Name: name}
 	once := in.ReadsOnce()
 	file, err := a.Read(ctx, in)
 	if err == nil && once {
-		a.ContextRead[name] = file
+		a.ContextRead[in.Name] = file
 	}
 	return file, err
 }
 
-// Interruptible stops waiting for a terminal or a pipe, from which nothing may ever
-// come, when the context ends. The read itself ends with the program.
+// Interruptible runs read and returns early if ctx is done, since a terminal or pipe may block
+// forever. An abandoned read continues until the program exits.
 func Interruptible[T any](ctx context.Context, read func() (T, error)) (T, error) {
 	type result struct {
 		value T
@@ -122,7 +120,7 @@ func Interruptible[T any](ctx context.Context, read func() (T, error)) (T, error
 	}
 }
 
-// ReadFile reads a file of a bounded size.
+// ReadFile reads a file of at most 64 MiB.
 func ReadFile(name string) ([]byte, error) {
 	file, err := os.Open(name)
 	if err != nil {
@@ -132,10 +130,10 @@ func ReadFile(name string) ([]byte, error) {
 	return readAll(name, file)
 }
 
-// IsStandard reports whether an input is standard input.
+// IsStandard reports whether the input is standard input.
 func (in *Input) IsStandard() bool { return in.Name == StandardInput }
 
-// ReadsOnce reports whether an input is a pipe or the like.
+// ReadsOnce reports whether the input can be read only once, like standard input or a pipe.
 func (in *Input) ReadsOnce() bool {
 	if in.regular {
 		return false
@@ -158,16 +156,16 @@ func readAll(name string, from io.Reader) ([]byte, error) {
 		return nil, Readable(name, err)
 	}
 	if data.Len() > maxFileSize {
-		return nil, fmt.Errorf("%s: larger than %d MiB, which is more than Sluice reads from one file; split it", name, maxFileSize>>20)
+		return nil, fmt.Errorf("%s: file exceeds the limit of %d MiB; split it into smaller files", name, maxFileSize>>20)
 	}
 	return data.Bytes(), nil
 }
 
-// Readable puts the file's name in front of an error, without the system call that
-// failed: "manifest.yaml: no such file or directory".
+// Readable prefixes err with the file name and drops the name of the failed system call:
+// "manifest.yaml: no such file or directory".
 func Readable(name string, err error) error {
 	if name == "" {
-		return errors.New("the name of a file is empty: has a variable of the shell no value?")
+		return errors.New("empty file name; check for an unset shell variable")
 	}
 	if path, ok := errors.AsType[*fs.PathError](err); ok {
 		err = path.Err

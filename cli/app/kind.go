@@ -5,13 +5,13 @@ import (
 	"strings"
 )
 
-// short are the names that kubectl takes for kinds, beside the kinds themselves.
-var short = map[string]string{
+// shortNames maps kubectl's short names to kinds.
+var shortNames = map[string]string{
 	"po": "pod", "deploy": "deployment", "sts": "statefulset", "ds": "daemonset", "rs": "replicaset", "cj": "cronjob", "k": "kafka",
 }
 
-// Kind reads a kind as kubectl takes it, also in the plural: the answer is the singular in small letters.
+// Kind normalizes a kubectl-style kind (any case, plural or short name) to its lowercase singular.
 func Kind(text string) string {
 	text = strings.ToLower(text)
-	return cmp.Or(short[text], strings.TrimSuffix(text, "s"))
+	return cmp.Or(shortNames[text], strings.TrimSuffix(text, "s"))
 }

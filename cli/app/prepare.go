@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"path/filepath"
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
@@ -12,29 +13,30 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Prepare reads the settings and what lies around the inputs, and returns how to
-// review them. Without all of the context, which may say to leave objects alone, nothing is
-// reviewed. Problems with what the inputs say of each other spoil no review; they are returned.
+// Prepare loads the settings and cluster state and returns a Review for the inputs. It fails if any
+// context file is unreadable, because that file might exempt objects from changes. Invalid cluster
+// state in the inputs themselves does not stop the review and is returned as a list of problems.
 func (a *App) Prepare(ctx context.Context, inputs []*Input) (*Review, []error, error) {
-	decided, err := a.Settings()
+	config, err := a.Settings()
 	if err != nil {
 		return nil, nil, err
 	}
 	if slices.Contains(a.ContextFiles, StandardInput) && slices.ContainsFunc(inputs, (*Input).IsStandard) {
-		return nil, nil, errors.New("standard input can be read only once: give it as a manifest or as --context")
+		return nil, nil, errors.New("standard input can be read only once; use it for either the manifests or --context-file")
 	}
-	around := surroundings.NewFiles(decided.Mesh.RootNamespace, a.Namespace)
-	if err := a.readContexts(ctx, around); err != nil {
+	state := surroundings.NewFiles(config.Mesh.RootNamespace, a.Namespace)
+	contextInputs := a.contextInputs(inputs)
+	if err := a.readContexts(ctx, state, contextInputs); err != nil {
 		return nil, nil, err
 	}
 	seen := addresses{}
-	problems := a.lookAround(ctx, around, inputs, seen)
+	problems := a.scanInputs(ctx, state, inputs, seen)
 	if ctx.Err() != nil {
 		return nil, nil, ctx.Err()
 	}
-	line := pipeline.New(decided, surroundings.WithSettings(around, decided.Mesh))
-	line.Use(a.teams...)
-	r := &Review{app: a, Pipeline: line, Settings: decided, Described: around.Described, around: around}
+	pipe := pipeline.New(config, surroundings.WithSettings(state, config.Mesh))
+	pipe.Use(a.customRules...)
+	r := &Review{app: a, Pipeline: pipe, Settings: config, Described: state.Described, state: state, contextInputs: contextInputs}
 	if a.complete {
 		clients, err := r.Clients(ctx, inputs)
 		if err != nil {
@@ -42,35 +44,63 @@ func (a *App) Prepare(ctx context.Context, inputs []*Input) (*Review, []error, e
 		}
 		r.Request.Complete = &pipeline.Files{Described: r.Described, Clients: clients}
 	}
-	if a.Judges && r.hasEndings(ctx, seen) {
-		if r.Request.Endings, err = r.endings(ctx, inputs); err != nil {
+	if a.Judges && r.mayBlockConnections(ctx, seen) {
+		if r.Request.Endings, err = r.blockedConnections(ctx, inputs); err != nil {
 			return nil, nil, err
 		}
 	}
 	return r, problems, nil
 }
 
-// readContexts takes what the context files say. An error names all that cannot be read of
-// them.
-func (a *App) readContexts(ctx context.Context, around *surroundings.Files) error {
+// contextInputs expands the values of --context-file. It omits files found in a directory that
+// are also among the inputs, so that a context directory may contain the manifests.
+func (a *App) contextInputs(inputs []*Input) []*Input {
+	all := a.Inputs(a.ContextFiles)
+	if !slices.ContainsFunc(all, func(in *Input) bool { return in.Found }) {
+		return all
+	}
+	isInput := map[string]bool{}
+	for _, in := range inputs {
+		isInput[absolute(in.Name)] = true
+	}
+	return slices.DeleteFunc(all, func(in *Input) bool { return in.Found && isInput[absolute(in.Name)] })
+}
+
+// absolute returns the absolute form of path, or path itself if that fails.
+func absolute(path string) string {
+	if abs, err := filepath.Abs(path); err == nil {
+		return abs
+	}
+	return path
+}
+
+// readContexts adds the context files to state. The error joins all read and parse failures.
+// Helm templates and other files in a directory that are not manifests only cause a warning.
+func (a *App) readContexts(ctx context.Context, state *surroundings.Files, inputs []*Input) error {
 	var problems []error
-	for _, name := range a.ContextFiles {
-		file, err := a.readContext(ctx, name)
+	for _, in := range inputs {
+		file, err := a.readContext(ctx, in)
 		if err != nil {
-			problems = append(problems, fmt.Errorf("the context: %w", err))
+			problems = append(problems, fmt.Errorf("--context-file: %w", err))
 			continue
 		}
-		a.Doubt(file, true)
-		syntax, failed := addAll(ctx, around.AddContext, document.ReadObjects(file, nil))
+		syntax, failed := addAll(ctx, state.AddContext, document.ReadObjects(file, nil))
+		if len(syntax) > 0 && (in.IsForeign(file) || in.Chart() != "") {
+			syntax = nil
+			if !a.Warned[in.Name] {
+				a.Warn(fmt.Errorf("--context-file: skipped %s: not a Kubernetes manifest", in.Name))
+			}
+		}
+		a.Doubt(file, !in.Found)
 		for _, err := range append(syntax, failed...) {
-			problems = append(problems, fmt.Errorf("the context: %w", err))
+			problems = append(problems, fmt.Errorf("--context-file: %w", err))
 		}
 	}
 	return errors.Join(problems...)
 }
 
-// lookAround takes what it can from the inputs, and the addresses in them.
-func (a *App) lookAround(ctx context.Context, around *surroundings.Files, inputs []*Input, seen addresses) (problems []error) {
+// scanInputs adds the cluster state found in the inputs to state, and their addresses to seen.
+func (a *App) scanInputs(ctx context.Context, state *surroundings.Files, inputs []*Input, seen addresses) (problems []error) {
 	kept := 0
 	for _, in := range inputs {
 		file, err := a.Read(ctx, in)
@@ -82,13 +112,13 @@ func (a *App) lookAround(ctx context.Context, around *surroundings.Files, inputs
 		seen.read(file.Data)
 		add := func(doc *document.Document) error {
 			file.Keep(doc)
-			return around.Add(doc)
+			return state.Add(doc)
 		}
-		// The syntax errors are left to the review.
+		// The review reports syntax errors.
 		_, failed := addAll(ctx, add, document.ReadObjects(file, surroundings.Relevant))
 		problems = append(problems, failed...)
 		size := kept + len(file.Data)
-		if size <= keptSize || size <= keptLists && file.KeepsItems() || in.ReadsOnce() {
+		if size <= maxCachedSize || size <= maxCachedListSize && file.KeepsItems() || in.ReadsOnce() {
 			kept, in.Kept = size, file
 		} else {
 			in.known = file.Kept()
@@ -97,8 +127,8 @@ func (a *App) lookAround(ctx context.Context, around *surroundings.Files, inputs
 	return problems
 }
 
-// addAll adds documents. It returns what could not be read and what could be read but
-// says nothing that makes sense.
+// addAll calls add for each document. It returns syntax errors separately from errors for documents
+// that parse but are invalid.
 func addAll(ctx context.Context, add func(*document.Document) error, documents iter.Seq2[*document.Document, error]) (syntax, failed []error) {
 	for doc, err := range documents {
 		switch {

@@ -8,26 +8,25 @@ import (
 	"github.com/schollz/progressbar/v3"
 )
 
-// A run of more files than manyFiles, or of more bytes than manyBytes, takes long enough for a
-// person to wonder whether anything happens.
+// A run shows a progress bar if it exceeds either threshold.
 const (
 	manyFiles = 200
 	manyBytes = 4 << 20
 )
 
-// progressInterval is how often the bar is drawn, which costs more than most files.
+// progressInterval throttles redrawing, which costs more than reviewing a typical file.
 const progressInterval = 100 * time.Millisecond
 
-// bar shows how far a long run is: in files if there are many, in bytes if they are large. The
-// zero value shows nothing.
+// bar shows progress in files if there are many, or in bytes if they are large. The zero value
+// shows nothing.
 type bar struct {
 	sync.Mutex
 	*progressbar.ProgressBar
 	files bool
 }
 
-// showProgress shows how far a run over the inputs is, if it is a long one and standard error is
-// a terminal. end takes the bar away.
+// showProgress starts a progress bar if the run is long and standard error is a terminal. end
+// removes it.
 func (a *App) showProgress(inputs []*Input) (shown *bar, end func()) {
 	if !a.Stderr.terminal() {
 		return &bar{}, func() {}
@@ -61,7 +60,7 @@ func (a *App) showProgress(inputs []*Input) (shown *bar, end func()) {
 	}
 }
 
-// size returns how many bytes an input has, 0 if that is not known beforehand.
+// size returns the input's size in bytes, or 0 if it is unknown.
 func (in *Input) size() int64 {
 	if in.Kept != nil {
 		return int64(len(in.Kept.Data))
@@ -72,10 +71,10 @@ func (in *Input) size() int64 {
 	return 0
 }
 
-// file counts one more file.
+// file advances the bar by one file.
 func (b *bar) file() { b.advance(1, true) }
 
-// read counts so many bytes more. It may be called from any goroutine.
+// read advances the bar by the given number of bytes. It is safe for concurrent use.
 func (b *bar) read(bytes int) { b.advance(bytes, false) }
 
 func (b *bar) advance(by int, files bool) {

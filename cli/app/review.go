@@ -18,77 +18,80 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Review is how the inputs of one run are reviewed.
+// Review runs the inputs of one invocation through the pipeline.
 type Review struct {
 	app      *App
 	Pipeline *pipeline.Pipeline
 	Settings settings.Settings
-	// Described knows of which objects the files speak.
+	// Described looks up the objects defined in the files.
 	Described pipeline.ObjectLookup
-	around    *surroundings.Files
-	// Request is what all requests have in common.
+	state     *surroundings.Files
+	// contextInputs are the context files, with directories expanded.
+	contextInputs []*Input
+	// Request is the template for every pipeline request.
 	Request pipeline.Request
-	// Splice writes the changes into the bytes of the file.
+	// Splice enables writing changes into the file's original bytes.
 	Splice bool
-	// Objects keeps the objects and their patches.
-	Objects bool
-	// progress shows how far a long run is.
+	// Objects enables collecting the patched objects and their patches.
+	Objects  bool
 	progress *bar
 }
 
-// ReviewedInput is what came of one input.
+// ReviewedInput is the result of reviewing one input.
 type ReviewedInput struct {
 	Input *Input
-	// File is nil when it could not be read.
+	// File is nil if the input could not be read.
 	File *document.File
-	// Spliced are the documents whose bytes change, in their order.
+	// Spliced lists the changed documents in file order.
 	Spliced []spliced
-	// Unspliced counts documents whose changes could not be written.
+	// Unspliced counts the documents whose changes could not be written.
 	Unspliced int
-	// Objects are the objects as they would be admitted.
+	// Objects holds the objects as they would be admitted, if Review.Objects is set.
 	Objects []object
-	// Waivers are those of all objects that were judged.
+	// Waivers lists the waivers of all checked objects.
 	Waivers []AppliedWaiver
-	// Sheets are what the rules read, if that was asked for.
+	// Sheets holds the facts that rules read, if the request asked for them.
 	Sheets []SubjectFacts
 	Report report.File
-	// problems say what could not be read or judged, doubts what was read and is odd.
-	problems, doubts []error
-	// overlooked are objects that are not recognised, though something speaks of Kafka or ZooKeeper.
+	// problems are read or evaluation errors. warnings concern input that is readable but
+	// suspicious.
+	problems, warnings []error
+	// overlooked lists unrecognized objects that mention Kafka or ZooKeeper.
 	overlooked []overlooked
-	// foreign says that the file is no manifest, and chart of which chart it is a template.
+	// foreign is true if the file is not a manifest. chart is the Helm chart it is a template of,
+	// if any.
 	foreign bool
 	chart   string
-	// seen is how many bytes of the file are behind the review.
+	// seen is the number of bytes reviewed so far.
 	seen int
 }
 
-// AppliedWaiver is a waiver for an object.
+// AppliedWaiver pairs a waiver with the object it applies to.
 type AppliedWaiver struct {
 	Object verdict.Object
 	*pipeline.Waived
 }
 
-// SubjectFacts are the facts of a subject, and the document in which it was looked at.
+// SubjectFacts pairs the facts of a subject with the document they came from.
 type SubjectFacts struct {
 	facts.Sheet
 	Document *document.Document
 }
 
-// spliced is a document of a file, [start, end), and the bytes that take its place.
+// spliced replaces the byte range [Start, End) of a file with Data.
 type spliced struct {
 	Start, End int
 	Data       []byte
 }
 
-// object is one object as it would be admitted.
+// object is an object as it would be admitted, with its patch.
 type object struct {
 	Name       verdict.Object
 	Root       *document.Node
 	Operations []jsonpatch.Operation
 }
 
-// Content returns the whole file with the changes in it.
+// Content returns the whole file with the changes applied, or nil if it could not be read.
 func (r *ReviewedInput) Content() []byte {
 	if r.File == nil {
 		return nil
@@ -106,7 +109,7 @@ func (r *ReviewedInput) Content() []byte {
 	return append(all, data[at:]...)
 }
 
-// Run reviews all inputs and hands what came of each to emit, in their order.
+// Run reviews the inputs in parallel and calls emit with each result, in input order.
 func (r *Review) Run(ctx context.Context, inputs []*Input, emit func(*ReviewedInput) error) error {
 	progress, end := r.app.showProgress(inputs)
 	defer end()
@@ -140,7 +143,7 @@ func (r *Review) review(ctx context.Context, in *Input) *ReviewedInput {
 			}
 		default:
 			for _, repeated := range doc.Repeated {
-				result.doubts = append(result.doubts, fmt.Errorf("%w; the last one counts", repeated))
+				result.warnings = append(result.warnings, fmt.Errorf("%w; using the last value", repeated))
 			}
 			r.document(ctx, doc, result)
 		}
@@ -148,56 +151,57 @@ func (r *Review) review(ctx context.Context, in *Input) *ReviewedInput {
 	return result
 }
 
-// unusable notes that a document, or the file, could not be read.
+// unusable records that the file, or a document in it, could not be read.
 func (r *ReviewedInput) unusable(err error) {
 	r.problems = append(r.problems, err)
 	r.Report.Unusable++
 }
 
-// errOwnFault says of an object that Sluice itself fails on it.
-var errOwnFault = errors.New("a mistake in Sluice: it fails on this object, and leaves the document alone; please report it, with the object")
+// errInternal wraps a panic that occurred while reviewing an object.
+var errInternal = errors.New("internal error in Sluice; the document was left unchanged; please report this bug and include the object")
 
-// guarded reviews an object. A mistake in Sluice ends that of one document, and not the run.
-func (r *Review) guarded(ctx context.Context, request pipeline.Request) (came pipeline.Result, err error) {
+// reviewObject reviews one object. It recovers from panics, so that a bug affects one document and
+// not the whole run.
+func (r *Review) reviewObject(ctx context.Context, request pipeline.Request) (reviewed pipeline.Result, err error) {
 	defer func() {
 		if reason := recover(); reason != nil {
-			came, err = pipeline.Result{}, fmt.Errorf("%w (%v)", errOwnFault, reason)
+			reviewed, err = pipeline.Result{}, fmt.Errorf("%w (%v)", errInternal, reason)
 		}
 	}()
 	return r.Pipeline.Review(ctx, request)
 }
 
-// document reviews the objects of one document and writes their changes into it.
+// document reviews the objects in one document and splices their changes into it.
 func (r *Review) document(ctx context.Context, doc *document.Document, result *ReviewedInput) {
 	first := len(result.Report.Objects)
 	patched := false
 	for root := range workload.Objects(doc.Root) {
 		request := r.Request
 		request.Root, request.Document = root, doc
-		came, err := r.guarded(ctx, request)
+		reviewed, err := r.reviewObject(ctx, request)
 		if err != nil {
 			result.problems = append(result.problems, fmt.Errorf("%s: %w", doc.Position(root), err))
 		}
-		if errors.Is(err, errOwnFault) {
+		if errors.Is(err, errInternal) {
 			result.Report.Unusable++
-			declare(result.Report.Objects[first:], doc, err)
-			return // the object may be changed in part
+			markUnspliced(result.Report.Objects[first:], doc, err)
+			return // the object may be partially patched
 		}
 		result.Report.Objects = append(result.Report.Objects, report.Object{
-			Object: came.Object, Recognised: came.Recognised, Verdict: came.Verdict,
+			Object: reviewed.Object, Recognised: reviewed.Recognised, Verdict: reviewed.Verdict,
 		})
-		if came.Overlooked != nil {
-			result.overlooked = append(result.overlooked, overlooked{came.Object, came.Overlooked})
+		if reviewed.Overlooked != nil {
+			result.overlooked = append(result.overlooked, overlooked{reviewed.Object, reviewed.Overlooked})
 		}
-		for _, waiver := range came.Waivers {
-			result.Waivers = append(result.Waivers, AppliedWaiver{came.Object, waiver})
+		for _, waiver := range reviewed.Waivers {
+			result.Waivers = append(result.Waivers, AppliedWaiver{reviewed.Object, waiver})
 		}
-		patched = patched || len(came.Operations) > 0
-		for _, sheet := range came.Sheets {
+		patched = patched || len(reviewed.Operations) > 0
+		for _, sheet := range reviewed.Sheets {
 			result.Sheets = append(result.Sheets, SubjectFacts{sheet, doc})
 		}
 		if r.Objects {
-			result.Objects = append(result.Objects, object{came.Object, root, came.Operations})
+			result.Objects = append(result.Objects, object{reviewed.Object, root, reviewed.Operations})
 		}
 		if end := root.Source.End; end > result.seen {
 			r.progress.read(end - result.seen)
@@ -210,29 +214,29 @@ func (r *Review) document(ctx context.Context, doc *document.Document, result *R
 	data, err := document.Splice(doc)
 	if err != nil {
 		result.Unspliced++
-		declare(result.Report.Objects[first:], doc, err)
+		markUnspliced(result.Report.Objects[first:], doc, err)
 		return
 	}
 	result.Spliced = append(result.Spliced, spliced{doc.Start, doc.End, data})
 }
 
-// declare takes back what was said to be changed in a document into which it could
-// not be written.
-func declare(objects []report.Object, doc *document.Document, cause error) {
+// markUnspliced replaces the reported changes of a document that could not be rewritten with a
+// sluice/not-spliced skip.
+func markUnspliced(objects []report.Object, doc *document.Document, cause error) {
 	at, message := doc.Position(doc.Root), cause.Error()
-	if refused, ok := errors.AsType[*document.SpliceError](cause); ok {
-		at, message = refused.Position, refused.Message
-		if refused.Path != "" {
-			message = refused.Path + ": " + message
+	if spliceErr, ok := errors.AsType[*document.SpliceError](cause); ok {
+		at, message = spliceErr.Position, spliceErr.Message
+		if spliceErr.Path != "" {
+			message = spliceErr.Path + ": " + message
 		}
 	}
 	for i := range objects {
-		said := &objects[i].Verdict
-		if !said.Changed() {
+		outcome := &objects[i].Verdict
+		if !outcome.Changed() {
 			continue
 		}
-		said.Changes = slices.DeleteFunc(said.Changes, func(c verdict.Change) bool { return !c.Shadow })
-		said.Skips = append(said.Skips, verdict.Skip{
+		outcome.Changes = slices.DeleteFunc(outcome.Changes, func(c verdict.Change) bool { return !c.Shadow })
+		outcome.Skips = append(outcome.Skips, verdict.Skip{
 			Reason:   verdict.NotSpliced,
 			Message:  message,
 			Location: verdict.Location{File: at.File, Line: at.Line, Column: at.Column},

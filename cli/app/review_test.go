@@ -14,7 +14,7 @@ func TestAMistakeInSluiceEndsTheReviewOfOneDocument(t *testing.T) {
 		}
 		result := &ReviewedInput{}
 		(&Review{}).document(t.Context(), doc, result) // without a pipeline
-		if len(result.problems) != 1 || !errors.Is(result.problems[0], errOwnFault) || result.Report.Unusable != 1 {
+		if len(result.problems) != 1 || !errors.Is(result.problems[0], errInternal) || result.Report.Unusable != 1 {
 			t.Errorf("got %v, %d unusable", result.problems, result.Report.Unusable)
 		}
 	}

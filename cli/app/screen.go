@@ -9,38 +9,38 @@ import (
 	"golang.org/x/term"
 )
 
-// Screen is an output stream. On a terminal it shares the lines with a progress bar,
-// which it takes away before it writes.
+// Screen is an output stream that may share a terminal with a progress bar.
 type Screen struct {
 	io.Writer
 	bar *bar
 }
 
-// Write writes where the progress bar was.
+// Write clears the progress bar, if any, and writes text.
 func (s *Screen) Write(text []byte) (int, error) {
 	if s.bar != nil {
 		s.bar.Lock()
 		defer s.bar.Unlock()
-		// A bar that stays in sight is no reason to fail.
+		// Failing to clear the bar is only cosmetic.
 		_ = s.bar.Clear()
 	}
 	return s.Writer.Write(text)
 }
 
-// terminal reports whether a person looks at the stream.
+// terminal reports whether the stream is a terminal.
 func (s *Screen) terminal() bool {
 	file, ok := s.Writer.(*os.File)
 	return ok && isatty.IsTerminal(file.Fd())
 }
 
-// Width returns how many characters fit into a line of the terminal; 0 is any number.
+// Width returns the terminal width in columns, preferring $COLUMNS. It returns 0 if the stream is
+// not a terminal or the width is unknown.
 func (s *Screen) Width() int {
 	file, ok := s.Writer.(*os.File)
 	if !ok || !s.terminal() {
 		return 0
 	}
-	if asked, err := strconv.Atoi(os.Getenv("COLUMNS")); err == nil && asked > 0 {
-		return asked
+	if override, err := strconv.Atoi(os.Getenv("COLUMNS")); err == nil && override > 0 {
+		return override
 	}
 	columns, _, err := term.GetSize(int(file.Fd()))
 	if err != nil {

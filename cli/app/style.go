@@ -7,17 +7,17 @@ import (
 	"github.com/sluice-dev/sluice/report"
 )
 
-// OutputStyle tells how to write on standard output.
+// OutputStyle returns the colors and width for standard output.
 func (a *App) OutputStyle() report.Style { return a.style(a.Stdout) }
 
-// ErrorStyle tells how to write on standard error.
+// ErrorStyle returns the colors and width for standard error.
 func (a *App) ErrorStyle() report.Style { return a.style(a.Stderr) }
 
 func (a *App) style(stream *Screen) report.Style {
-	return report.NewStyle(a.paints(stream)).Within(stream.Width())
+	return report.NewStyle(a.usesColor(stream)).Within(stream.Width())
 }
 
-func (a *App) paints(stream *Screen) bool {
+func (a *App) usesColor(stream *Screen) bool {
 	switch a.Colours {
 	case "always":
 		return true
@@ -28,13 +28,12 @@ func (a *App) paints(stream *Screen) bool {
 	}
 }
 
-// Complain writes an error the way all errors are written. Where that fails there is
-// nobody left to tell.
+// Complain prints err to standard error with the "error:" prefix. Write errors are ignored.
 func (a *App) Complain(err error) {
 	_, _ = fmt.Fprintf(a.Stderr, "%s %v\n", a.ErrorStyle().Bad("error:"), err)
 }
 
-// Warn says what a file is read with, but should not stay so.
-func (a *App) Warn(doubt error) {
-	_, _ = fmt.Fprintf(a.Stderr, "%s %v\n", a.ErrorStyle().Doubt("warning:"), doubt)
+// Warn prints a warning to standard error with the "warning:" prefix.
+func (a *App) Warn(warning error) {
+	_, _ = fmt.Fprintf(a.Stderr, "%s %v\n", a.ErrorStyle().Doubt("warning:"), warning)
 }

@@ -8,13 +8,12 @@ import (
 	"github.com/sluice-dev/sluice/report"
 )
 
-// gap stands between two columns of a table, and below the first cell of a row that takes
-// several lines.
+// gap is the space between columns, and the indent of rows printed as paragraphs.
 const gap = 2
 
-// WriteTable writes rows in columns. On a terminal that is too narrow for them the widest cells
-// go on in the next line of their column; where their words are too long for that, each row
-// becomes a paragraph, without a heading. There need be none.
+// WriteTable prints rows as aligned columns; heading may be nil. If the terminal is too narrow, the
+// widest cells wrap within their columns. If the words still do not fit, each row is printed as a
+// paragraph and the heading is omitted.
 func (a *App) WriteTable(heading []string, rows [][]string) error {
 	terminal := a.Stdout.Width()
 	all := rows
@@ -63,8 +62,8 @@ func writeRow(out *strings.Builder, row []string, widths []int) {
 	}
 }
 
-// columnWidths returns how wide each column is. fits is false if the longest words of the columns
-// are too long for a line of the terminal; 0 is one that takes any.
+// columnWidths returns the width of each column. fits is false if the longest words of the columns
+// exceed the terminal width. A terminal width of 0 means unlimited.
 func columnWidths(rows [][]string, terminal int) (widths []int, fits bool) {
 	var words []int
 	for _, row := range rows {
@@ -97,5 +96,5 @@ func columnWidths(rows [][]string, terminal int) (widths []int, fits bool) {
 	return widths, true
 }
 
-// breakable lets a list break behind its commas.
+// breakable adds a space after each comma so that lists can wrap.
 func breakable(cell string) string { return strings.ReplaceAll(cell, ",", ", ") }

@@ -18,29 +18,37 @@ func auditCommand(a *app.App) *cobra.Command {
 	var output, failOn string
 	command := &cobra.Command{
 		Use:   "audit",
-		Short: "Judge the Kafka and ZooKeeper pods that run in a cluster",
-		Long: `Audit looks at what runs in a cluster and judges it by the same rules as check: pods
-that should have a sidecar and have none, pods that were created while the webhook was
-away or that its configuration leaves out, other webhooks that may undo what it did, the
-sum of all time-outs, and Istio's version and mode for each namespace. It tells who speaks to
-Kafka and ZooKeeper, as whom, and who does not come through; -o dot draws that with Graphviz.
+		Short: "Check the Kafka and ZooKeeper pods running in a cluster",
+		Long: `Check the running pods of a cluster with the same rules as "sluice check". The
+report also covers:
 
-With mesh identity it lists each broker's identity listeners, its plugin version, and whether
-its proxy holds the current secret. Blocked clients, crashing servers and workloads whose
-next pod would be denied are errors.
+  - pods that should have a sidecar but do not
+  - pods created during a webhook outage, or excluded by its configuration
+  - other webhooks that may undo Sluice's changes, and their total timeout
+  - the Istio version and mode of each namespace
+  - Kafka and ZooKeeper clients, their principals, and blocked connections
 
-Audit writes nothing. It needs permission to list pods, namespaces, webhook configurations
-and, where istiod runs, Deployments and ConfigMaps, and to get Sluice's settings and the
-ConfigMaps that pods name. It also lists StatefulSets, Deployments and DaemonSets and gets
-the metadata of the Secret sluice-identity; without these permissions it reports "unknown".
-As kubectl-sluice on $PATH the program is a plugin: kubectl sluice audit.`,
-		Example: `  # What is wrong in the cluster of the current kubeconfig
+Use -o dot to draw the connections with Graphviz.
+
+With mesh identity, the report lists each broker's identity listeners, its
+plugin version, and whether its proxy holds the current secret. Blocked clients,
+crashing servers and workloads whose next pod would be denied are errors.
+
+The audit is read-only. It needs permission to list pods, namespaces and webhook
+configurations, to list Deployments and ConfigMaps in istiod's namespace, and to
+get Sluice's settings and the ConfigMaps that pods refer to. It also lists
+StatefulSets, Deployments and DaemonSets and gets the metadata of the Secret
+sluice-identity; without these permissions it reports "unknown".
+
+To run it as "kubectl sluice audit", install the binary as kubectl-sluice on
+your $PATH.`,
+		Example: `  # Audit the cluster of the current kubeconfig context
   sluice audit
 
-  # A page for the people who run Kafka in two namespaces
+  # Write an HTML report for two namespaces
   sluice audit -n streams -n events -o html > audit.html
 
-  # Two clusters on one page
+  # Write one report for two clusters
   sluice audit --kube-context east --kube-context west -o html > audit.html`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
@@ -62,16 +70,17 @@ As kubectl-sluice on $PATH the program is a plugin: kubectl sluice audit.`,
 			return nil
 		}),
 	}
-	lookingFlags(a, command, &l)
-	clustersFlags(command, &l.Cluster, &contexts)
+	installationFlags(a, command, &l)
+	multiClusterFlags(command, &l.Cluster, &contexts)
 	l.podsFlag(command)
-	app.Choose(command, &output, "output", "o", "format of the report: `text|json|html|dot`", "text", "json", "html", "dot")
+	app.Choose(command, &output, "output", "o", "output format: `text|json|html|dot`", "text", "json", "html", "dot")
 	severities := []string{string(verdict.Error), string(verdict.Warning), string(verdict.Info), app.Never}
-	app.Choose(command, &failOn, "fail-on", "", "least severity that makes the exit code 1: `error|warning|info|never`", severities...)
+	app.Choose(command, &failOn, "fail-on", "", "lowest severity that causes exit code 1: `error|warning|info|never`", severities...)
 	return command
 }
 
-// auditAll looks at one cluster after the other. One that does not answer is left out, and said.
+// auditAll audits the clusters in turn. A cluster that fails is omitted from the reports and
+// included in the error.
 func auditAll(ctx context.Context, a *app.App, l ConnectionFlags, contexts []string) (reports []*audit.Report, failed error) {
 	if len(contexts) == 0 {
 		contexts = []string{""}
@@ -88,7 +97,7 @@ func auditAll(ctx context.Context, a *app.App, l ConnectionFlags, contexts []str
 			report.Context = name
 			reports = append(reports, report)
 		case len(contexts) > 1:
-			failed = errors.Join(failed, fmt.Errorf("cluster of the context %s: %w", name, err))
+			failed = errors.Join(failed, fmt.Errorf("kubeconfig context %s: %w", name, err))
 		default:
 			failed = err
 		}
@@ -96,7 +105,7 @@ func auditAll(ctx context.Context, a *app.App, l ConnectionFlags, contexts []str
 	return reports, failed
 }
 
-// writeAudit writes reports. JSON of one cluster is an object, that of several an array.
+// writeAudit writes the reports. JSON output is an object for one cluster and an array for several.
 func writeAudit(a *app.App, reports []*audit.Report, several bool, output string) error {
 	switch output {
 	case "json":

@@ -1,4 +1,4 @@
-// Package cluster has the commands that ask or change a cluster: one file a command.
+// Package cluster implements the commands that read or modify a cluster, with one file per command.
 package cluster
 
 import (
@@ -7,7 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 )
 
-// Commands returns them all.
+// Commands returns the package's top-level commands.
 func Commands(a *app.App) []*cobra.Command {
 	return []*cobra.Command{auditCommand(a), contextCommand(a), identityCommand(a), installCommand(a), planCommand(a), uninstallCommand(a), verifyCommand(a)}
 }

@@ -11,8 +11,12 @@ import (
 func contextCommand(a *app.App) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "context",
-		Short: "Look at what lies around objects",
-		Args:  cobra.NoArgs,
+		Short: "Export cluster state for offline checks",
+		Long: `Work with the cluster state that commands such as check and inject read from
+--context-file. This command is unrelated to kubeconfig contexts.`,
+		Example: `  # Save the cluster state to a file
+  sluice context export > context.yaml`,
+		Args: cobra.NoArgs,
 	}
 	command.AddCommand(contextExport(a))
 	return command
@@ -22,13 +26,17 @@ func contextExport(a *app.App) *cobra.Command {
 	var l ConnectionFlags
 	command := &cobra.Command{
 		Use:   "export",
-		Short: "Write what reviews of files have to know of a cluster",
-		Long: `Export writes, as YAML for --context, what a review of files has to know of a cluster:
-the labels and annotations of its namespaces that Istio or Sluice read, the mesh
-configuration, the mesh's policies, Services, PodDisruptionBudgets and LimitRanges, and the
-names of service accounts. Commit it, and pull requests are judged as the cluster would.`,
-		Example: `  sluice context export > context.yaml
-  sluice check --context context.yaml manifests/`,
+		Short: "Print the cluster state as YAML for --context-file",
+		Long: `Print the cluster state that offline checks need, as YAML for --context-file:
+the namespace labels and annotations that Istio and Sluice read, the mesh
+config, Istio policies, Services, PodDisruptionBudgets, LimitRanges, and service
+account names.
+
+Commit the file so that checks on pull requests give the same results as the
+webhook in the cluster.`,
+		Example: `  # Check manifests against the state of the current cluster
+  sluice context export > context.yaml
+  sluice check --context-file context.yaml manifests/`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: app.Running(func(ctx context.Context, _ []string) error {
@@ -39,7 +47,7 @@ names of service accounts. Commit it, and pull requests are judged as the cluste
 			return cluster.Export(ctx, a.Stdout)
 		}),
 	}
-	lookingFlags(a, command, &l)
+	installationFlags(a, command, &l)
 	Flags(command, &l.Cluster)
 	return command
 }

@@ -26,21 +26,22 @@ import (
 func identityCommand(a *app.App) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "identity",
-		Short: "Print what lets brokers know the identity that the mesh proved",
-		Long: `Identity prints the objects by which a broker's proxy tells it who a client is, to be
-committed or applied. docs/identity.md says how they work together.`,
-		Example: `  # Let the proxies of labelled pods write their header on port 9092
+		Short: "Generate the objects for mesh identity",
+		Long: `Generate the objects that let a broker's sidecar pass each client's mesh
+identity to the broker. Commit or apply the output. See docs/identity.md for how
+the objects work together.`,
+		Example: `  # Make the sidecars of labeled pods send the PROXY header on port 9092
   sluice identity filter --port 9092 | kubectl apply -f -
 
-  # The first secret of a namespace
+  # Create the initial secret for a namespace
   sluice identity secret --namespace kafka | kubectl create -f -
 
-  # Keep labels, filters and secrets while pods rely on them
+  # Protect the labels, filters and secrets that pods depend on
   sluice identity policy | kubectl apply -f -`,
 		Args: cobra.NoArgs,
 		RunE: func(command *cobra.Command, _ []string) error { return command.Help() },
 	}
-	command.AddCommand(identityFilter(a), identitySecret(a), identityPolicy(a), identityPlugIn())
+	command.AddCommand(identityFilter(a), identitySecret(a), identityPolicy(a), identityPlugin())
 	return command
 }
 
@@ -49,19 +50,20 @@ func identityFilter(a *app.App) *cobra.Command {
 	var namespace string
 	command := &cobra.Command{
 		Use:   "filter --port PORT",
-		Short: "Print the EnvoyFilter of a port",
-		Long: `Filter prints an EnvoyFilter for each port. It is for the proxies of pods that have the
-port's label, sluice.dev/identity-PORT: mesh, and needs Envoy 1.37.
+		Short: "Print the EnvoyFilter for a broker port",
+		Long: `Print one EnvoyFilter per port. Each filter applies to the sidecars of pods
+labeled sluice.dev/identity-PORT: mesh, and requires Envoy 1.37.
 
-Ports have filters of their own, which are never edited: a filter that changes, changes
-the listeners of running brokers at once.`,
-		Example: `  # Clients on 9092, brokers among themselves on 9094, controllers on 9093
-  sluice identity filter --port 9092 --port 9093 --port 9094 | kubectl apply -f -`,
+Each port has its own filter so that filters never need to be edited. Editing a
+filter changes the listeners of running brokers immediately.`,
+		Example: `  # Cover the client (9092), controller (9093) and inter-broker (9094) ports
+  sluice identity filter --port 9092 --port 9093 --port 9094 |
+    kubectl apply -f -`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: app.Running(func(context.Context, []string) error {
 			if len(ports) == 0 {
-				return app.Exit(app.ExitUnusable, errors.New("say which port, as in --port 9092"))
+				return app.Exit(app.ExitUnusable, errors.New("--port is required, for example --port 9092"))
 			}
 			for i, port := range ports {
 				text, err := identity.Filter(port, namespace)
@@ -78,9 +80,9 @@ the listeners of running brokers at once.`,
 			return nil
 		}),
 	}
-	command.Flags().IntSliceVar(&ports, "port", nil, "`PORT` on which a broker listens; repeatable")
+	command.Flags().IntSliceVar(&ports, "port", nil, "broker listener `PORT` (repeatable)")
 	command.Flags().StringVarP(&namespace, "namespace", "n", settings.Default().Mesh.RootNamespace,
-		"`NAMESPACE` of the filter; in the mesh's root namespace it is for all namespaces")
+		"`NAMESPACE` of the filter; a filter in the mesh root namespace applies to all namespaces")
 	_ = command.RegisterFlagCompletionFunc("port", cobra.NoFileCompletions)
 	return command
 }
@@ -92,27 +94,29 @@ func identitySecret(a *app.App) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "secret --namespace NAMESPACE",
 		Short: "Print a Secret with a new random value",
-		Long: `Secret prints the Secret that the brokers of a namespace and their proxies share. With
---rotate it reads the value that is in use from standard input, and keeps it as the previous
-one.
+		Long: `Print the Secret that the brokers of a namespace share with their sidecars. With
+--rotate, the current value is read from standard input and kept as the previous
+value.
 
-A proxy keeps the value it started with, and brokers accept only the last two. Restart the
-brokers between two rotations. --rotate reads the Secret and the pods from the cluster, and
-warns if a proxy may still hold the value that this rotation drops, or if it cannot check.
-It prints the Secret either way, so do a dry run first.`,
-		Example: `  # The first. With apply it would take the place of one that is in use
+A proxy keeps the value it started with, and brokers accept only the last two.
+Restart the brokers between two rotations. --rotate reads the Secret and the
+pods from the cluster, and warns if a proxy may still hold the value that this
+rotation drops, or if it cannot check. It prints the Secret either way, so do a
+dry run first.`,
+		Example: `  # Create the initial Secret ("kubectl apply" would overwrite one in use)
   sluice identity secret --namespace kafka | kubectl create -f -
 
   # Rotate; first add --dry-run=server to kubectl apply to see any warning
-  kubectl get secret sluice-identity -n kafka -o jsonpath='{.data.current}' | base64 -d |
-    sluice identity secret --namespace kafka --rotate | kubectl apply -f -`,
+  kubectl get secret sluice-identity -n kafka -o jsonpath='{.data.current}' |
+    base64 -d | sluice identity secret --namespace kafka --rotate |
+    kubectl apply -f -`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: app.Running(func(ctx context.Context, _ []string) error {
 			previous := ""
 			if rotate {
 				var err error
-				if previous, err = firstLine(a); err != nil {
+				if previous, err = readSecret(a); err != nil {
 					return app.Exit(app.ExitUnusable, err)
 				}
 			}
@@ -131,7 +135,7 @@ It prints the Secret either way, so do a dry run first.`,
 		}),
 	}
 	command.Flags().StringVarP(&namespace, "namespace", "n", "", "`NAMESPACE` of the brokers")
-	command.Flags().BoolVar(&rotate, "rotate", false, "read the present value from standard input, and keep it as the previous one")
+	command.Flags().BoolVar(&rotate, "rotate", false, "read the current value from standard input and keep it as the previous value")
 	Flags(command, &cluster)
 	return command
 }
@@ -165,17 +169,18 @@ func checkRotation(ctx context.Context, cluster webhook.Cluster, namespace, reta
 	return rotation.HistoryOf(secret).Check(ctx, reader, namespace)
 }
 
-// longestSecret bounds what is read as one, in bytes; the plug-in takes fewer.
-const longestSecret = 4096
+// maxSecretLength limits the secret read from standard input, in bytes. The plugin's own limit is
+// lower.
+const maxSecretLength = 4096
 
-// firstLine reads a secret from standard input. An error does not say it.
-func firstLine(a *app.App) (string, error) {
-	line, err := bufio.NewReader(io.LimitReader(a.Stdin, longestSecret)).ReadString('\n')
+// readSecret reads a secret from the first line of standard input. Errors never include the secret.
+func readSecret(a *app.App) (string, error) {
+	line, err := bufio.NewReader(io.LimitReader(a.Stdin, maxSecretLength)).ReadString('\n')
 	if err != nil && !errors.Is(err, io.EOF) {
-		return "", fmt.Errorf("cannot read the present value from standard input: %w", err)
+		return "", fmt.Errorf("cannot read the current value from standard input: %w", err)
 	}
 	if line = strings.TrimSpace(line); line == "" {
-		return "", errors.New("standard input is empty, and should be the present value of the secret")
+		return "", errors.New("standard input is empty; --rotate expects the current value of the secret")
 	}
 	return line, nil
 }
@@ -183,11 +188,13 @@ func firstLine(a *app.App) (string, error) {
 func identityPolicy(a *app.App) *cobra.Command {
 	return &cobra.Command{
 		Use:   "policy",
-		Short: "Print the policies that protect labels, filters and secrets",
-		Long: `Policy prints ValidatingAdmissionPolicies, which need no server of ours. They keep the
-labels of running pods, filters from being edited, and filters and the Secrets of brokers
-from being deleted unless they are annotated as unused.`,
-		Example:           `  sluice identity policy | kubectl apply -f -`,
+		Short: "Print the admission policies that protect mesh identity",
+		Long: `Print the ValidatingAdmissionPolicies that protect mesh identity. They do not
+depend on the webhook. They deny changes to the identity labels of running pods
+and to the EnvoyFilters, and deny deleting a filter or a broker Secret unless it
+is annotated as unused.`,
+		Example: `  # Install the policies
+  sluice identity policy | kubectl apply -f -`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: app.Running(func(context.Context, []string) error {
@@ -197,31 +204,31 @@ from being deleted unless they are annotated as unused.`,
 	}
 }
 
-func identityPlugIn() *cobra.Command {
+func identityPlugin() *cobra.Command {
 	var source string
 	command := &cobra.Command{
 		Use:   "plug-in DIRECTORY",
-		Short: "Copy the Kafka plug-in out of Sluice's image",
-		Long: `Plug-in copies the jar into a directory. The init container does so that brings it to a
-broker.`,
-		Example: `  sluice identity plug-in /opt/sluice`,
-		Args:    cobra.ExactArgs(1),
+		Short: "Copy the broker plugin out of the Sluice image",
+		Long: `Copy the broker plugin's JAR file to a directory. The init container that
+installs the plugin in a broker pod runs this command.`,
+		Example: `  # Copy the plugin to a volume shared with the broker
+  sluice identity plug-in /opt/sluice`,
+		Args: cobra.ExactArgs(1),
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 			return nil, cobra.ShellCompDirectiveFilterDirs
 		},
 		RunE: app.Running(func(_ context.Context, arguments []string) error {
 			if err := copyFile(source, filepath.Join(arguments[0], identity.PlugInFile)); err != nil {
-				return app.Exit(app.ExitUnusable, fmt.Errorf("copying the plug-in: %w", err))
+				return app.Exit(app.ExitUnusable, fmt.Errorf("copying the plugin: %w", err))
 			}
 			return nil
 		}),
 	}
-	command.Flags().StringVar(&source, "from", identity.PlugInInImage, "the plug-in's jar `FILE`")
+	command.Flags().StringVar(&source, "from", identity.PlugInInImage, "path to the plugin's JAR `FILE`")
 	return command
 }
 
-// copyFile puts a copy of a file in place at once, so that a broker that looks already
-// finds none or a whole one.
+// copyFile copies a file atomically, so that a running broker never sees a partial copy.
 func copyFile(from, to string) error {
 	in, err := os.Open(from)
 	if err != nil {

@@ -57,8 +57,8 @@ func (u *upgrade) checkImage(given map[string]any) (values map[string]any, warni
 	return given, []error{fmt.Errorf("%s is still %s: %s", key, pin, advice)}, nil
 }
 
-// podImageWarnings reports problems with the images that the webhook adds to pods. Stale pins are
-// no error: pods keep getting the image that they run with today.
+// podImageWarnings reports problems with the images that the webhook adds to pods. A stale pin is
+// not an error, because pods keep the image that they already run.
 func (u *upgrade) podImageWarnings(next charts.Installed) (warnings []error) {
 	if next.Image == "" {
 		return nil

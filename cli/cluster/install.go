@@ -20,46 +20,48 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// installing is one run of install.
-type installing struct {
+// installOptions holds the flags of the install command.
+type installOptions struct {
 	release charts.Release
 	values  []string
 	set     []string
 	dryRun  bool
-	// kubernetes is the version that a dry run writes for.
+	// kubernetes is the Kubernetes version that a dry run renders for.
 	kubernetes string
 	cluster    webhook.Cluster
 }
 
 func installCommand(a *app.App) *cobra.Command {
-	i := installing{release: charts.Release{Name: "sluice", Service: "sluice", Program: a.Released, Build: a.ImageTag}}
+	i := installOptions{release: charts.Release{Name: "sluice", Service: "sluice", Program: a.Released, Build: a.ImageTag}}
 	command := &cobra.Command{
 		Use:   "install",
-		Short: "Install the webhook in a cluster, or print what would be",
-		Long: `Install applies the objects of the Helm chart, which is part of this program, to a
-cluster: a namespace, the server with its rights, and the webhook configurations. With
---dry-run it prints them and asks no cluster: they are for Kubernetes 1.36 then, unless
---kube-version says otherwise.
+		Short: "Install or upgrade the webhook",
+		Long: `Install the webhook from the built-in Helm chart: a namespace, the webhook
+Deployment with its RBAC objects, and the webhook configurations. See
+docs/values.md for the chart values.
 
-Installing again is an upgrade, and forgets nothing: the values that were given are stored in
-the cluster, and --set adds to them. -f replaces them all. What changes is printed, and what
-the new values leave out is removed. Before the first write it looks whether something is in
-the way. --dry-run goes by its flags alone, since it asks no cluster.
+Run the command again to upgrade. Your values are stored in the cluster: --set
+adds to them, and -f replaces them. An upgrade checks for conflicts before its
+first write, prints what changes, and deletes the objects that the new values no
+longer render.
 
-The default image tag is the version of this program. If another version pinned image.tag or
-image.digest, the upgrade stops until you select an image; see docs/upgrades.md.
+The default image tag is the version of this program. If another version pinned
+image.tag or image.digest, the upgrade stops until you select an image; see
+docs/upgrades.md.
 
-Values are those of the chart; docs/values.md lists them.`,
-		Example: `  # Print the objects, and apply them with kubectl
+With --dry-run, the objects are printed without contacting a cluster, so stored
+values are not used. They are rendered for Kubernetes 1.36 unless you set
+--kube-version.`,
+		Example: `  # Render the objects and apply them with kubectl
   sluice install --dry-run | kubectl apply -f -
 
-  # Install in shadow mode: see what would change
+  # Install in shadow mode, which reports changes without making them
   sluice install --set settings.mode=shadow
 
-  # Do without servers: a policy makes the simple changes
+  # Install without webhook pods; an admission policy makes the simple changes
   sluice install --set replicas=0
 
-  # Upgrade to the version of this program, with the values that it has
+  # Upgrade to this version, keeping the stored values
   sluice install`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
@@ -68,18 +70,18 @@ Values are those of the chart; docs/values.md lists them.`,
 		}),
 	}
 	flags := command.Flags()
-	flags.BoolVar(&i.dryRun, "dry-run", false, "print the objects for the values of the flags, and ask no cluster")
-	flags.StringVar(&i.kubernetes, "kube-version", "", "`VERSION` of Kubernetes that --dry-run writes for; without it 1.36")
-	flags.StringVarP(&i.release.Namespace, "namespace", "n", "sluice-system", "`NAMESPACE` of the server")
-	flags.StringVar(&i.release.Name, "name", i.release.Name, "`NAME` of the objects")
-	flags.StringArrayVarP(&i.values, "values", "f", nil, "`FILE` with values of the chart, - for standard input; repeatable, the last one counts most")
-	flags.StringArrayVar(&i.set, "set", nil, "one value, as `KEY=VALUE` such as settings.mode=shadow, read as YAML; repeatable")
+	flags.BoolVar(&i.dryRun, "dry-run", false, "print the objects without contacting a cluster; ignores stored values")
+	flags.StringVar(&i.kubernetes, "kube-version", "", "Kubernetes `VERSION` that --dry-run renders for (default 1.36)")
+	flags.StringVarP(&i.release.Namespace, "namespace", "n", "sluice-system", "`NAMESPACE` to install the webhook in")
+	flags.StringVar(&i.release.Name, "name", i.release.Name, "`NAME` of the installation and its objects")
+	flags.StringArrayVarP(&i.values, "values", "f", nil, "`FILE` with chart values, or - for standard input (repeatable; later files take precedence)")
+	flags.StringArrayVar(&i.set, "set", nil, "set a chart value as `KEY=VALUE`, such as settings.mode=shadow; VALUE is parsed as YAML (repeatable)")
 	_ = command.MarkFlagFilename("values", "yaml", "yml", "json")
 	Flags(command, &i.cluster)
 	return command
 }
 
-func runInstall(ctx context.Context, a *app.App, i *installing) error {
+func runInstall(ctx context.Context, a *app.App, i *installOptions) error {
 	if err := errors.Join(checkName("--namespace", i.release.Namespace), checkName("--name", i.release.Name)); err != nil {
 		return err
 	}
@@ -89,54 +91,54 @@ func runInstall(ctx context.Context, a *app.App, i *installing) error {
 	}
 	given := charts.Overlay(values...)
 	if i.kubernetes != "" && !i.dryRun {
-		return errors.New("--kube-version is for --dry-run; a cluster says itself what it has")
+		return errors.New("--kube-version requires --dry-run; otherwise the available APIs are detected from the cluster")
 	}
 	if i.dryRun {
 		if i.release.Lacked, err = charts.LackedBy(i.kubernetes); err != nil {
 			return fmt.Errorf("--kube-version: %w", err)
 		}
-		doubtImage(a, i.release, given)
-		text, err := rendered(i.release, given)
+		warnUnreleasedImage(a, i.release, given)
+		text, err := renderAll(i.release, given)
 		if err == nil {
 			_, err = a.Stdout.Write(text)
 		}
 		return err
 	}
-	applying, err := installer(ctx, a, i.cluster)
+	installer, err := newInstaller(ctx, a, i.cluster)
 	if err != nil {
 		return err
 	}
-	if i.release.Lacked, err = lacked(applying); err != nil {
+	if i.release.Lacked, err = unsupportedKinds(installer); err != nil {
 		return err
 	}
-	u := &upgrade{app: a, release: i.release, cluster: i.cluster, applying: applying, flags: values[len(values)-1], fromFile: len(i.values) > 0}
-	if err := u.look(ctx, given); err != nil {
+	u := &upgrade{app: a, release: i.release, cluster: i.cluster, installer: installer, flags: values[len(values)-1], fromFile: len(i.values) > 0}
+	if err := u.load(ctx, given); err != nil {
 		return err
 	}
 	if !u.fromFile {
-		before, err := u.given()
+		before, err := u.userValues()
 		if err != nil {
 			return err
 		}
 		given = charts.Overlay(before, given)
 	}
-	doubtImage(a, i.release, given)
+	warnUnreleasedImage(a, i.release, given)
 	return u.run(ctx, given)
 }
 
-// doubtImage says that there may be no image for a program that was not released, unless the
-// values name one.
-func doubtImage(a *app.App, release charts.Release, given map[string]any) {
+// warnUnreleasedImage warns that a development build may have no published image, unless the values
+// select one.
+func warnUnreleasedImage(a *app.App, release charts.Release, given map[string]any) {
 	image, _ := given["image"].(map[string]any)
 	if release.Program == "" && fmt.Sprint(given["replicas"]) != "0" && image["repository"] == nil && image["tag"] == nil && image["digest"] == nil {
-		a.Warn(fmt.Errorf("this program was not released, so its image may not exist; "+
-			"build it with make image PUSH=REGISTRY/sluice:%s and add --set image.repository=REGISTRY/sluice", release.Build))
+		a.Warn(fmt.Errorf("this is a development build, so its image may not exist; build it with make image PUSH=REGISTRY/sluice:%s and "+
+			"add --set image.repository=REGISTRY/sluice", release.Build))
 	}
 }
 
-// rendered returns all objects of an installation: its namespace, what remembers its values,
-// and the chart's.
-func rendered(release charts.Release, given map[string]any) ([]byte, error) {
+// renderAll returns all objects of an installation: the namespace, the ConfigMap that stores the
+// values, and the chart's objects.
+func renderAll(release charts.Release, given map[string]any) ([]byte, error) {
 	objects, err := charts.Render(release, given)
 	if err != nil {
 		return nil, err
@@ -149,10 +151,10 @@ func rendered(release charts.Release, given map[string]any) ([]byte, error) {
 	return slices.Concat(namespace, stored, objects), err
 }
 
-// lacked asks a cluster for the kinds without which the chart can do.
-func lacked(applying *install.Installer) (kinds []charts.Kind, err error) {
+// unsupportedKinds returns the chart's optional kinds that the cluster does not serve.
+func unsupportedKinds(installer *install.Installer) (kinds []charts.Kind, err error) {
 	for kind := range charts.Optional {
-		known, err := applying.Knows(schema.FromAPIVersionAndKind(kind.APIVersion, kind.Name))
+		known, err := installer.Knows(schema.FromAPIVersionAndKind(kind.APIVersion, kind.Name))
 		if err != nil {
 			return nil, err
 		}
@@ -163,16 +165,17 @@ func lacked(applying *install.Installer) (kinds []charts.Kind, err error) {
 	return kinds, nil
 }
 
-// checkName says what is wrong with the name that a flag gives.
+// checkName returns an error if the flag's value is not a valid DNS label.
 func checkName(flag, name string) error {
-	if wrong := validation.IsDNS1123Label(name); len(wrong) > 0 {
-		return fmt.Errorf("%s %q: %s", flag, name, strings.Join(wrong, "; "))
+	if problems := validation.IsDNS1123Label(name); len(problems) > 0 {
+		return fmt.Errorf("%s %q: %s", flag, name, strings.Join(problems, "; "))
 	}
 	return nil
 }
 
-// installer reaches a cluster to install or uninstall, and prints what becomes of each object.
-func installer(ctx context.Context, a *app.App, cluster webhook.Cluster) (*install.Installer, error) {
+// newInstaller connects to the cluster and returns an Installer that prints the outcome for each
+// object.
+func newInstaller(ctx context.Context, a *app.App, cluster webhook.Cluster) (*install.Installer, error) {
 	rendered, err := charts.Kinds()
 	if err != nil {
 		return nil, err
@@ -187,8 +190,9 @@ func installer(ctx context.Context, a *app.App, cluster webhook.Cluster) (*insta
 	})
 }
 
-// chartValues reads the values that were given, lowest precedence first. The last are those of --set.
-func chartValues(a *app.App, i *installing) ([]map[string]any, error) {
+// chartValues returns the user-supplied values, lowest precedence first. The last element holds the
+// --set values.
+func chartValues(a *app.App, i *installOptions) ([]map[string]any, error) {
 	var all []map[string]any
 	for _, name := range i.values {
 		text, err := readValues(a, name)
@@ -205,7 +209,7 @@ func chartValues(a *app.App, i *installing) ([]map[string]any, error) {
 	for _, each := range i.set {
 		key, text, ok := strings.Cut(each, "=")
 		if !ok {
-			return nil, fmt.Errorf("--set %s: write KEY=VALUE", each)
+			return nil, fmt.Errorf("--set %s: expected KEY=VALUE", each)
 		}
 		var value any
 		if err := yaml.Unmarshal([]byte(text), &value); err != nil {
@@ -221,7 +225,7 @@ func chartValues(a *app.App, i *installing) ([]map[string]any, error) {
 	return append(all, set), nil
 }
 
-// maxValues bounds a file with values, in bytes.
+// maxValues is the size limit for a values file, in bytes.
 const maxValues = 1 << 20
 
 func readValues(a *app.App, name string) ([]byte, error) {
@@ -231,12 +235,12 @@ func readValues(a *app.App, name string) ([]byte, error) {
 		if err != nil {
 			return nil, fmt.Errorf("reading values: %w", err)
 		}
-		defer func() { _ = file.Close() }() // it was only read
+		defer func() { _ = file.Close() }() // read-only file
 		in = file
 	}
 	text, err := io.ReadAll(io.LimitReader(in, maxValues+1))
 	if err == nil && len(text) > maxValues {
-		err = errors.New("they are larger than 1 MiB")
+		err = errors.New("file exceeds the limit of 1 MiB")
 	}
 	if err != nil {
 		return nil, fmt.Errorf("reading values from %s: %w", name, err)

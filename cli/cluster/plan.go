@@ -14,23 +14,24 @@ func planCommand(a *app.App) *cobra.Command {
 	var output string
 	command := &cobra.Command{
 		Use:   "plan",
-		Short: "Say which running pods a restart would change, and in which order to restart",
-		Long: `Plan compares the pods that run with what the webhook would make of their templates,
-and lists the workloads to restart in a safe order: ZooKeeper first, then controllers,
-then brokers, one voter at a time. It restarts nothing, and says how to go back.
+		Short: "List the workloads to restart, in a safe order",
+		Long: `Compare the running pods with what the webhook would create from their
+templates, and list the workloads to restart in a safe order: ZooKeeper, then
+controllers, then brokers, one voter at a time. The plan includes rollback
+instructions. Nothing is restarted.
 
-Changes that shadow mode holds back are in the plan too, and marked. In the end it says what
-somebody asked for and no restart brings, such as the mesh's identity on a port that bypasses
-the proxy.
+Changes in shadow mode are included and marked. The plan ends with requested
+changes that a restart would not apply, such as mesh identity on a port that
+bypasses the sidecar.
 
-For brokers with mesh identity, the plan includes a new phase, plugin version or Secret value.
-A workload whose next pod would be denied, or would lack its Secret, is listed first, without
-restart commands. Comparing Secret values needs permission to get the Secret sluice-identity;
-only its metadata is read.`,
-		Example: `  # Before and after enforcing
+For brokers with mesh identity, the plan includes a new phase, plugin version or
+Secret value. A workload whose next pod would be denied, or would lack its
+Secret, is listed first, without restart commands. Comparing Secret values needs
+permission to get the Secret sluice-identity; only its metadata is read.`,
+		Example: `  # Show pending restarts, for example before and after enabling enforce mode
   sluice plan
 
-  # For a script, of one namespace
+  # Print the plan for one namespace as JSON
   sluice plan -n streams -o json`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
@@ -49,9 +50,9 @@ only its metadata is read.`,
 			return plan.WriteText(a.Stdout, a.OutputStyle())
 		}),
 	}
-	lookingFlags(a, command, &l)
+	installationFlags(a, command, &l)
 	Flags(command, &l.Cluster)
 	l.podsFlag(command)
-	app.Choose(command, &output, "output", "o", "format of the plan: `text|json`", "text", "json")
+	app.Choose(command, &output, "output", "o", "output format: `text|json`", "text", "json")
 	return command
 }

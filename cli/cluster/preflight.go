@@ -18,9 +18,9 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// checkIdentity returns an error if the new installation contradicts the mesh, or takes mesh identity
-// from Kafka nodes. Problems that exist already, and failed lookups, are only warnings: this
-// installation may be the repair.
+// checkIdentity returns an error if the new installation contradicts the mesh, or removes mesh
+// identity from Kafka nodes. Existing problems and failed lookups are only warnings, because this
+// installation may be the fix.
 func (u *upgrade) checkIdentity(ctx context.Context, next charts.Installed, manifests []byte) error {
 	names := pipeline.Names()
 	names.Unread = true
@@ -37,7 +37,7 @@ func (u *upgrade) checkIdentity(ctx context.Context, next charts.Installed, mani
 	}
 	conflicts, err := u.identityConflicts(ctx, before, after, manifests)
 	if err != nil {
-		u.app.Warn(fmt.Errorf("whether running brokers keep their mesh identity is unknown; run sluice plan before restarting them: %w", err))
+		u.app.Warn(fmt.Errorf("cannot determine whether running brokers keep their mesh identity; run sluice plan before restarting them: %w", err))
 	}
 	return errors.Join(conflicts...)
 }
@@ -81,7 +81,7 @@ func (u *upgrade) identityConflicts(ctx context.Context, before, after settings.
 	return conflicts, nil
 }
 
-// mutatingConfiguration returns the one among the rendered manifests, or nil.
+// mutatingConfiguration returns the MutatingWebhookConfiguration in the rendered manifests, or nil.
 func mutatingConfiguration(manifests []byte) *admissionregistrationv1.MutatingWebhookConfiguration {
 	for text := range strings.SplitSeq(string(manifests), "\n---\n") {
 		var configuration admissionregistrationv1.MutatingWebhookConfiguration

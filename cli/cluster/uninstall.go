@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// identityPage says how brokers move to the mesh's identity, and back.
+// identityPage documents how to migrate brokers to mesh identity and back.
 const identityPage = "https://github.com/sluice-dev/sluice/blob/main/docs/identity.md#move-a-running-cluster"
 
 func uninstallCommand(a *app.App) *cobra.Command {
@@ -20,16 +20,19 @@ func uninstallCommand(a *app.App) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "uninstall",
 		Short: "Remove the webhook from a cluster",
-		Long: `Uninstall removes what install has applied, whatever the values were: what calls the
-server first, and the server after it. Running pods stay as they are.
+		Long: `Remove the objects that "sluice install" created, regardless of the values used.
+The webhook configurations are deleted before the webhook itself. Running pods
+are not changed.
 
-The namespace stays, and what brokers with the mesh's identity rely on: filters of their
-proxies, and the policies that keep these. While there are such brokers, uninstall says which.
-They run on, but one that is created anew needs Sluice, or its identity in the manifest: so move
-them back to plaintext first, as docs/identity.md says.`,
-		Example: `  # Look first: what would go, and who relies on it
+The namespace is kept. So are the EnvoyFilters that brokers with mesh identity
+depend on, and the policies that protect them; uninstall lists any such brokers.
+They keep running, but a replacement pod needs either the webhook or mesh
+identity in its manifest. Migrate them back to plaintext first, as described in
+docs/identity.md.`,
+		Example: `  # Preview what would be removed, and which brokers depend on it
   sluice uninstall --dry-run
 
+  # Remove the webhook and its namespace
   sluice uninstall && kubectl delete namespace sluice-system`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
@@ -37,26 +40,26 @@ them back to plaintext first, as docs/identity.md says.`,
 			if err := checkName("--name", name); err != nil {
 				return err
 			}
-			removing, err := installer(ctx, a, cluster)
+			installer, err := newInstaller(ctx, a, cluster)
 			if err != nil {
 				return err
 			}
-			relying, err := removing.Relying(ctx, "", 0)
+			dependents, err := installer.Relying(ctx, "", 0)
 			if err != nil {
 				return err
 			}
-			if relying != "" {
-				a.Warn(fmt.Errorf("the mesh's identity is with %s; they run on, but one that is created without Sluice is refused, "+
-					"unless its manifest has the identity; how to move them back to plaintext, which comes first: %s", relying, identityPage))
+			if dependents != "" {
+				a.Warn(fmt.Errorf("mesh identity is in use by %s; running pods are not affected, but without Sluice a new pod is denied unless "+
+					"its manifest includes mesh identity; migrate them back to plaintext first: %s", dependents, identityPage))
 			}
 			if dryRun {
-				removing = removing.Trying()
+				installer = installer.Trying()
 			}
-			return removing.Remove(ctx, name)
+			return installer.Remove(ctx, name)
 		}),
 	}
-	command.Flags().BoolVar(&dryRun, "dry-run", false, "only say what would be removed")
-	command.Flags().StringVar(&name, "name", "sluice", "`NAME` of the objects")
+	command.Flags().BoolVar(&dryRun, "dry-run", false, "print what would be removed without removing it")
+	command.Flags().StringVar(&name, "name", "sluice", "`NAME` of the installation and its objects")
 	Flags(command, &cluster)
 	return command
 }

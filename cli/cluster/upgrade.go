@@ -15,42 +15,43 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// upgrade is what a cluster has of an installation, and what it is to have.
+// upgrade holds the current and desired state of an installation. A first install is an upgrade
+// from nothing.
 type upgrade struct {
-	app      *app.App
-	release  charts.Release
-	cluster  webhook.Cluster
-	applying *install.Installer
+	app       *app.App
+	release   charts.Release
+	cluster   webhook.Cluster
+	installer *install.Installer
 	// flags are the values of --set. fromFile reports that -f replaces the stored values.
 	flags    map[string]any
 	fromFile bool
-	// installed is what the objects tell, and stored what was remembered of the last time.
+	// installed is inferred from the live objects. stored is what the last install saved, or nil.
 	installed charts.Installed
 	stored    *charts.Stored
 }
 
-// look reads what is installed. Another name than the release's may be given, or remembered. What
-// was remembered need not be legible if all of it is to be replaced.
-func (u *upgrade) look(ctx context.Context, given map[string]any) error {
-	data, err := u.applying.ConfigMap(ctx, u.release.Namespace, charts.StoredName(u.release))
+// load reads the current installation. Its name may be overridden by the given or stored values.
+// Unreadable stored values are tolerated if -f replaces them.
+func (u *upgrade) load(ctx context.Context, given map[string]any) error {
+	data, err := u.installer.ConfigMap(ctx, u.release.Namespace, charts.StoredName(u.release))
 	if err != nil {
 		return err
 	}
 	if data != nil {
 		if u.stored, err = charts.ReadStored(data); err != nil && !u.fromFile {
-			return fmt.Errorf("the values of this installation, in configmap %s in %s: %w; or give all values with -f", charts.StoredName(u.release), u.release.Namespace, err)
+			return fmt.Errorf("cannot read the stored values in configmap %s in %s: %w; alternatively, pass all values with -f", charts.StoredName(u.release), u.release.Namespace, err)
 		}
 	}
 	name := u.release.Name
-	if other := named(given); other != "" {
+	if other := fullnameOverride(given); other != "" {
 		name = other
 	}
 	if u.stored != nil {
-		if name = named(u.stored.Given); name == "" {
+		if name = fullnameOverride(u.stored.Given); name == "" {
 			name = u.release.Name
 		}
 	}
-	objects, err := u.applying.Objects(ctx, name)
+	objects, err := u.installer.Objects(ctx, name)
 	if err != nil {
 		return err
 	}
@@ -58,59 +59,59 @@ func (u *upgrade) look(ctx context.Context, given map[string]any) error {
 		return err
 	}
 	if u.installed.Service == "Helm" {
-		u.stored = nil // Helm has taken over since
+		u.stored = nil // Helm has since taken over the installation
 		return nil
 	}
 	u.installed, err = charts.Read(u.release, objects, u.stored.Given)
 	return err
 }
 
-func named(values map[string]any) string {
+func fullnameOverride(values map[string]any) string {
 	name, _ := values["fullnameOverride"].(string)
 	return name
 }
 
-// given returns the values that a person gave for what is installed, with what somebody has
-// changed in the settings since.
-func (u *upgrade) given() (map[string]any, error) {
+// userValues returns the user-supplied values of the current installation, including later edits to
+// the settings ConfigMap.
+func (u *upgrade) userValues() (map[string]any, error) {
 	configMap := fmt.Sprintf("configmap %s in %s", u.installed.Name, u.release.Namespace)
-	_, wrong := settings.Parse([]byte(u.installed.Settings), configMap, pipeline.Names())
+	_, parseErr := settings.Parse([]byte(u.installed.Settings), configMap, pipeline.Names())
 	live, _ := u.installed.Values["settings"].(map[string]any)
 	if u.stored != nil {
 		if u.installed.Settings == "" {
 			return u.stored.Given, nil
 		}
-		if wrong == nil {
+		if parseErr == nil {
 			edited := u.stored.Edit(live)
-			if wrong = charts.Fit(edited); wrong == nil {
+			if parseErr = charts.Fit(edited); parseErr == nil {
 				return edited, nil
 			}
 		}
-		u.app.Warn(fmt.Errorf("the settings were changed to what no server can read, and those that were installed take their place: %w", wrong))
+		u.app.Warn(fmt.Errorf("the settings ConfigMap was edited and is now invalid; restoring the last installed settings: %w", parseErr))
 		return u.stored.Given, nil
 	}
 	if u.installed.Name == "" {
 		return nil, nil
 	}
 	if live == nil {
-		return nil, fmt.Errorf("nobody can read the settings that are installed: %w; mend them with kubectl edit, or give all values with -f", wrong)
+		return nil, fmt.Errorf("cannot parse the installed settings: %w; fix them with kubectl edit, or pass all values with -f", parseErr)
 	}
-	if wrong != nil {
-		u.app.Warn(fmt.Errorf("no server can read the settings that are installed: %w; give what is right with --set", wrong))
+	if parseErr != nil {
+		u.app.Warn(fmt.Errorf("the installed settings are invalid: %w; correct them with --set", parseErr))
 	}
 	if len(u.installed.Untold) > 0 {
-		u.app.Warn(fmt.Errorf("this installation has stored no values; its objects tell them, but for %s, which have their defaults", strings.Join(u.installed.Untold, ", ")))
+		u.app.Warn(fmt.Errorf("this installation has no stored values, so they were inferred from its objects; using defaults for %s", strings.Join(u.installed.Untold, ", ")))
 	}
 	return u.installed.Given()
 }
 
-// run installs with these values, once it is known that nothing is in the way.
+// run checks for conflicts and then installs with the given values.
 func (u *upgrade) run(ctx context.Context, given map[string]any) error {
 	given, warnings, err := u.checkImage(given)
 	if err != nil {
 		return err
 	}
-	text, err := rendered(u.release, given)
+	text, err := renderAll(u.release, given)
 	if err != nil {
 		return err
 	}
@@ -123,11 +124,11 @@ func (u *upgrade) run(ctx context.Context, given map[string]any) error {
 		return err
 	}
 	if at := slices.IndexFunc(changes, func(change charts.Change) bool { return change.Path == "fullnameOverride" }); at >= 0 {
-		return fmt.Errorf("%s: nothing was changed, since that makes a second installation beside %s; remove this one first: sluice uninstall --name %[2]s", changes[at], u.installed.Name)
+		return fmt.Errorf("%s: nothing was changed, because this would create a second installation alongside %s; remove the existing one first: sluice uninstall --name %[2]s", changes[at], u.installed.Name)
 	}
-	prepared, err := u.applying.Prepare(ctx, text, namespaces(given))
-	if err := errors.Join(u.refuse(ctx, changes), u.checkIdentity(ctx, next, text), err); err != nil {
-		return fmt.Errorf("nothing was changed, since this is in the way:\n%w", err)
+	prepared, err := u.installer.Prepare(ctx, text, brokerNamespaces(given))
+	if err := errors.Join(u.checkRemovals(ctx, changes), u.checkIdentity(ctx, next, text), err); err != nil {
+		return fmt.Errorf("nothing was changed, because the preflight checks failed:\n%w", err)
 	}
 	for _, change := range changes {
 		if _, err := fmt.Fprintln(u.app.Stdout, change); err != nil {
@@ -135,20 +136,20 @@ func (u *upgrade) run(ctx context.Context, given map[string]any) error {
 		}
 	}
 	for _, taken := range prepared.Taken {
-		if _, err := fmt.Fprintln(u.app.Stdout, "set back "+taken); err != nil {
+		if _, err := fmt.Fprintln(u.app.Stdout, "reverted "+taken); err != nil {
 			return err
 		}
 	}
-	for _, left := range append(prepared.LeftOut, u.lacked(given)...) {
-		if _, err := fmt.Fprintln(u.app.Stdout, "left out "+left); err != nil {
+	for _, left := range append(prepared.LeftOut, u.skippedKinds(given)...) {
+		if _, err := fmt.Fprintln(u.app.Stdout, "skipped "+left); err != nil {
 			return err
 		}
 	}
-	if err := u.applying.Apply(ctx, prepared.Text); err != nil {
+	if err := u.installer.Apply(ctx, prepared.Text); err != nil {
 		return err
 	}
 	if u.installed.Service == "Helm" {
-		u.app.Warn(fmt.Errorf("a release of Helm has these objects, too, and helm uninstall would remove them; let Helm forget it: kubectl -n %s delete secret -l owner=helm,name=%s", u.release.Namespace, u.release.Name))
+		u.app.Warn(fmt.Errorf("these objects also belong to a Helm release, and helm uninstall would delete them; to remove the release record, run: kubectl -n %s delete secret -l owner=helm,name=%s", u.release.Namespace, u.release.Name))
 	}
 	for _, warning := range append(warnings, u.podImageWarnings(next)...) {
 		u.app.Warn(warning)
@@ -157,19 +158,21 @@ func (u *upgrade) run(ctx context.Context, given map[string]any) error {
 	return err
 }
 
-// lacked says what is left out because the cluster has no such kind.
-func (u *upgrade) lacked(given map[string]any) (lines []string) {
+// skippedKinds describes the objects that are skipped because the cluster does not serve their
+// kind.
+func (u *upgrade) skippedKinds(given map[string]any) (lines []string) {
 	if policy, _ := given["admissionPolicy"].(map[string]any); policy["enabled"] == false {
 		return nil
 	}
 	for _, kind := range u.release.Lacked {
-		lines = append(lines, fmt.Sprintf("the %s, which takes Kubernetes 1.%d or later: while no server answers, no pod is changed", kind.Name, charts.Optional[kind]))
+		lines = append(lines, fmt.Sprintf("the %s, which requires Kubernetes 1.%d or later: pods are not patched while the webhook is unavailable", kind.Name, charts.Optional[kind]))
 	}
 	return lines
 }
 
-// namespaces are those of brokers: one may be gone, and its objects with it.
-func namespaces(given map[string]any) (names []string) {
+// brokerNamespaces returns identity.namespaces. Any of them may have been deleted along with its
+// objects.
+func brokerNamespaces(given map[string]any) (names []string) {
 	identity, _ := given["identity"].(map[string]any)
 	list, _ := identity["namespaces"].([]any)
 	for _, each := range list {
@@ -178,8 +181,7 @@ func namespaces(given map[string]any) (names []string) {
 	return names
 }
 
-// changes compares what is installed with the objects that are to be, in which given values
-// have resulted.
+// changes compares the current installation with next, which was rendered from the given values.
 func (u *upgrade) changes(given map[string]any, next charts.Installed) ([]charts.Change, error) {
 	if u.installed.Name == "" {
 		return nil, nil
@@ -207,31 +209,31 @@ func (u *upgrade) changes(given map[string]any, next charts.Installed) ([]charts
 	return changes, nil
 }
 
-// refuse says which changes take away what running brokers rely on.
-func (u *upgrade) refuse(ctx context.Context, changes []charts.Change) error {
-	var wrong []error
+// checkRemovals returns an error for each change that removes something running brokers depend on.
+func (u *upgrade) checkRemovals(ctx context.Context, changes []charts.Change) error {
+	var errs []error
 	for _, change := range changes {
-		for _, gone := range change.Gone() {
-			var namespace, then string
+		for _, removed := range change.Gone() {
+			var namespace, consequence string
 			var port int
 			switch change.Path {
 			case "settings.identity.ports":
-				number, _ := gone.(float64)
-				port, then = int(number), "the next pods would come without the mesh's identity, and the others refuse them"
+				number, _ := removed.(float64)
+				port, consequence = int(number), "new pods would start without mesh identity, and the other brokers would reject them"
 			case "identity.namespaces":
-				namespace, _ = gone.(string)
-				then = "nobody would look after the Secret that they share with their proxies"
+				namespace, _ = removed.(string)
+				consequence = "the Secret that they share with their sidecars would no longer be managed"
 			default:
 				continue
 			}
-			relying, err := u.applying.Relying(ctx, namespace, port)
+			dependents, err := u.installer.Relying(ctx, namespace, port)
 			if err != nil {
 				return err
 			}
-			if relying != "" {
-				wrong = append(wrong, fmt.Errorf("%s: %v has to stay for %s; without it %s; docs/identity.md says how brokers go back", change.Path, gone, relying, then))
+			if dependents != "" {
+				errs = append(errs, fmt.Errorf("%s: %v is still needed by %s; without it, %s; see docs/identity.md for how to roll back", change.Path, removed, dependents, consequence))
 			}
 		}
 	}
-	return errors.Join(wrong...)
+	return errors.Join(errs...)
 }

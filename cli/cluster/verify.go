@@ -21,16 +21,18 @@ func verifyCommand(a *app.App) *cobra.Command {
 	var wait time.Duration
 	command := &cobra.Command{
 		Use:   "verify",
-		Short: "Ask a cluster whether the webhook answers",
-		Long: `Verify asks the API server for a ZooKeeper pod, in a dry run that creates nothing, and
-says what the webhook did with it. It exits with 1 if the webhook did not see the pod, or
-does not use the settings that are written for it, because they are wrong. With --wait it
-also waits until an upgrade has replaced all servers. Where Sluice is installed without
-servers, its policy has to have changed the pod.`,
-		Example: `  # In the namespace that is to have Kafka
+		Short: "Verify that the webhook is working",
+		Long: `Create a ZooKeeper pod as a server-side dry run and report what the webhook did
+with it. Nothing is stored. With --wait, also wait until an upgrade has replaced
+all webhook pods. If Sluice is installed without webhook pods, its admission
+policy must patch the pod instead.
+
+The exit code is 1 if the webhook did not receive the pod, or if it is ignoring
+its configured settings because they are invalid.`,
+		Example: `  # Verify admission in the namespace where Kafka will run
   sluice verify --namespace kafka
 
-  # Right after the installation
+  # Wait for the webhook after installing or upgrading
   sluice verify --wait 60s`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
@@ -38,10 +40,10 @@ servers, its policy has to have changed the pod.`,
 			begin := time.Now()
 			verified, err := install.Verify(ctx, cluster, namespace, wait)
 			if err != nil {
-				return app.Exit(app.ExitFindings, errors.Join(err, failingServers(ctx, cluster, configuration)))
+				return app.Exit(app.ExitFindings, errors.Join(err, failingWebhookPods(ctx, cluster, configuration)))
 			}
-			old, replaced := oldServers(ctx, cluster, configuration, wait-time.Since(begin))
-			if replaced { // what the first answer said may be of before
+			old, replaced := oldWebhookPods(ctx, cluster, configuration, wait-time.Since(begin))
+			if replaced { // the first response may have come from an old pod
 				if verified, err = install.Verify(ctx, cluster, namespace, wait-time.Since(begin)); err != nil {
 					return app.Exit(app.ExitFindings, err)
 				}
@@ -50,7 +52,7 @@ servers, its policy has to have changed the pod.`,
 				return err
 			}
 			if old != "" && wait > 0 {
-				return app.Exit(app.ExitFindings, errors.Join(errors.New(old), failingServers(ctx, cluster, configuration)))
+				return app.Exit(app.ExitFindings, errors.Join(errors.New(old), failingWebhookPods(ctx, cluster, configuration)))
 			} else if old != "" {
 				a.Warn(errors.New(old))
 			}
@@ -58,19 +60,19 @@ servers, its policy has to have changed the pod.`,
 		}),
 	}
 	flags := command.Flags()
-	flags.StringVarP(&namespace, "namespace", "n", "default", "`NAMESPACE` of the pod; one that is not excluded")
-	flags.DurationVar(&wait, "wait", 0, "how long to try again while nobody answers, or old servers do")
-	flags.StringVar(&configuration, "mutating-configuration", webhook.MutatingName, "`NAME` of Sluice's MutatingWebhookConfiguration, which leads to its settings")
+	flags.StringVarP(&namespace, "namespace", "n", "default", "`NAMESPACE` for the test pod; must not be excluded from the webhook")
+	flags.DurationVar(&wait, "wait", 0, "how long to retry while the webhook is unavailable or old pods are still serving")
+	flags.StringVar(&configuration, "mutating-configuration", webhook.MutatingName, "`NAME` of Sluice's MutatingWebhookConfiguration, used to locate its settings")
 	Flags(command, &cluster)
 	return command
 }
 
 func showVerified(a *app.App, namespace string, verified *install.Verified) error {
-	said := "Sluice sees the pods of namespace " + namespace
+	message := "the webhook receives pods in namespace " + namespace
 	if verified.ByPolicy != "" {
-		said = "Sluice has no servers here, and its policy changes the pods of namespace " + namespace
+		message = "Sluice runs without webhook pods; its admission policy patches pods in namespace " + namespace
 	}
-	_, err := fmt.Fprintf(a.Stdout, "%s %s.\n", a.OutputStyle().Good("ok:"), said)
+	_, err := fmt.Fprintf(a.Stdout, "%s %s.\n", a.OutputStyle().Good("ok:"), message)
 	for code := range strings.SplitSeq(verified.Summary+verified.ByPolicy, ",") {
 		if err == nil && code != "" {
 			_, err = fmt.Fprintln(a.Stdout, "  "+code)
@@ -84,9 +86,10 @@ func showVerified(a *app.App, namespace string, verified *install.Verified) erro
 	return err
 }
 
-// oldServers says whether servers from before an upgrade answer, and whether they were replaced
-// while it waited. Who may create pods need not be allowed to see the servers.
-func oldServers(ctx context.Context, cluster webhook.Cluster, configuration string, wait time.Duration) (old string, replaced bool) {
+// oldWebhookPods returns a message if pods from before an upgrade are still serving, and reports
+// whether they were replaced during the wait. Errors are ignored, because a user who can create
+// pods may not be allowed to read the webhook's pods.
+func oldWebhookPods(ctx context.Context, cluster webhook.Cluster, configuration string, wait time.Duration) (old string, replaced bool) {
 	config, err := cluster.Config()
 	if err == nil {
 		old, replaced, err = audit.OldServers(ctx, config, configuration, wait)
@@ -94,33 +97,34 @@ func oldServers(ctx context.Context, cluster webhook.Cluster, configuration stri
 	return old, replaced && err == nil && old == ""
 }
 
-// failingServers says why servers do not run, if that can be seen.
-func failingServers(ctx context.Context, cluster webhook.Cluster, configuration string) error {
+// failingWebhookPods returns an error that explains why webhook pods are not running, or nil if
+// that is unknown.
+func failingWebhookPods(ctx context.Context, cluster webhook.Cluster, configuration string) error {
 	config, err := cluster.Config()
 	if err != nil {
 		return err
 	}
 	failing, err := audit.FailingServers(ctx, config, configuration)
 	if err != nil || len(failing) == 0 {
-		return nil //nolint:nilerr // who may create pods need not be allowed to see the servers
+		return nil //nolint:nilerr // the user may not be allowed to read the webhook pods
 	}
 	return errors.New(strings.Join(failing, "\n"))
 }
 
-// verifySettings says whether the servers use the settings that are written for them.
+// verifySettings returns an error if the webhook is not using its configured settings.
 func verifySettings(ctx context.Context, a *app.App, cluster webhook.Cluster, configuration string) error {
 	config, err := cluster.Config()
 	if err != nil {
 		return err
 	}
-	wrong, err := audit.WrongSettings(ctx, config, configuration)
+	problems, err := audit.WrongSettings(ctx, config, configuration)
 	if err != nil {
-		// Who may create pods need not be allowed to see how Sluice is installed.
-		_, err = fmt.Fprintf(a.Stdout, "  The settings of its servers were not looked at: %v.\n", err)
+		// A user who can create pods may not be allowed to read the installation.
+		_, err = fmt.Fprintf(a.Stdout, "  Could not check the webhook's settings: %v.\n", err)
 		return err
 	}
-	if len(wrong) > 0 {
-		return app.Exit(app.ExitFindings, fmt.Errorf("the servers do not use the settings that are written, but the last ones that were right:\n  %s", strings.Join(wrong, "\n  ")))
+	if len(problems) > 0 {
+		return app.Exit(app.ExitFindings, fmt.Errorf("the configured settings are invalid, so the webhook is using the last valid ones:\n  %s", strings.Join(problems, "\n  ")))
 	}
 	return nil
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// answered is an item of the JSON: a connection.
-type answered struct {
+// connectionJSON is one item of the JSON output.
+type connectionJSON struct {
 	From      verdict.Object `json:"from"`
 	To        string         `json:"to"`
 	Answer    mesh.Answer    `json:"answer"`
@@ -23,7 +23,7 @@ type answered struct {
 	Hops      []hop          `json:"hops"`
 }
 
-// hop is a step of it. One that is not reached has no answer.
+// hop is one step of a connection. Answer is empty if the step is not reached.
 type hop struct {
 	Name    string       `json:"name"`
 	Answer  mesh.Answer  `json:"answer,omitempty"`
@@ -42,13 +42,13 @@ func newHop(from links.Hop) hop {
 	return to
 }
 
-// write tells the connections; single says that somebody has asked for one.
-func (q *asking) write(all []*pipeline.Connection, single bool) error {
+// write prints the connections. single selects the step-by-step view of one connection.
+func (q *options) write(all []*pipeline.Connection, single bool) error {
 	switch {
 	case q.output == "json":
 		list := app.Array{To: q.Stdout, Opening: "[", Closing: "]\n"}
 		for _, one := range all {
-			item := answered{one.From.Object, one.To, one.Answer, one.Because, one.Principal, one.Fix, nil}
+			item := connectionJSON{one.From.Object, one.To, one.Answer, one.Because, one.Principal, one.Fix, nil}
 			for _, step := range one.Hops {
 				item.Hops = append(item.Hops, newHop(step))
 			}
@@ -62,24 +62,24 @@ func (q *asking) write(all []*pipeline.Connection, single bool) error {
 	}
 	rows := make([][]string, len(all))
 	for i, one := range all {
-		rows[i] = []string{string(one.Answer), one.From.Object.String(), one.To, cmp.Or(one.Because, knownAs(one))}
+		rows[i] = []string{string(one.Answer), one.From.Object.String(), one.To, cmp.Or(one.Because, principalSuffix(one))}
 	}
-	return q.WriteTable([]string{"ANSWER", "FROM", "TO", "BECAUSE"}, rows)
+	return q.WriteTable([]string{"ANSWER", "FROM", "TO", "REASON"}, rows)
 }
 
-// knownAs says whom Kafka takes the client for.
-func knownAs(one *pipeline.Connection) string {
+// principalSuffix returns "as PRINCIPAL", or "" if the principal is unknown.
+func principalSuffix(one *pipeline.Connection) string {
 	if one.Principal == "" {
 		return ""
 	}
 	return "as " + one.Principal
 }
 
-// marks stand in front of the steps.
+// marks maps a step's answer to its prefix in the output.
 var marks = map[mesh.Answer]string{mesh.Yes: " ok", mesh.No: " NO", mesh.Unknown: " ??", "": " --"}
 
-// explain tells one connection step by step.
-func (q *asking) explain(one *pipeline.Connection) error {
+// explain prints one connection step by step.
+func (q *options) explain(one *pipeline.Connection) error {
 	style := q.OutputStyle()
 	lead := string(one.Answer) + ":"
 	switch one.Answer {
@@ -91,9 +91,9 @@ func (q *asking) explain(one *pipeline.Connection) error {
 	}
 	who := one.From.Object.Name
 	if one.From.Object == links.Outside {
-		who = "a client outside"
+		who = "an external client"
 	}
-	if _, err := fmt.Fprintf(q.Stdout, "%s %s\n", lead, cmp.Or(one.Because, strings.TrimSpace(who+" comes through "+knownAs(one)))); err != nil {
+	if _, err := fmt.Fprintf(q.Stdout, "%s %s\n", lead, cmp.Or(one.Because, strings.TrimSpace(who+" can connect "+principalSuffix(one)))); err != nil {
 		return err
 	}
 	rows := make([][]string, len(one.Hops))

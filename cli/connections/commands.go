@@ -1,4 +1,4 @@
-// Package connections has the command that says who can connect to whom.
+// Package connections implements the can-connect command.
 package connections
 
 import (
@@ -13,56 +13,66 @@ import (
 	"github.com/sluice-dev/sluice/pipeline"
 )
 
-// Commands returns it.
+// Commands returns the package's top-level commands.
 func Commands(a *app.App) []*cobra.Command { return []*cobra.Command{canConnectCommand(a)} }
 
-// asking is one run of the command: its flags.
-type asking struct {
+// options holds the flags of the can-connect command.
+type options struct {
 	*app.App
-	files  []string
-	looks  cluster.ConnectionFlags
-	output string
+	files      []string
+	connection cluster.ConnectionFlags
+	output     string
 }
 
 func canConnectCommand(a *app.App) *cobra.Command {
-	q := &asking{App: a}
+	q := &options{App: a}
 	command := &cobra.Command{
 		Use:   "can-connect [FROM HOST:PORT]",
-		Short: "Say whether a workload comes through to Kafka in the mesh, and where it ends",
-		Long: `Can-connect follows a connection step by step, as Istio decides it: the name, the port of the
-Service, the TLS that the client's proxy adds and the one that the server's proxy demands, the
-AuthorizationPolicies, the listener that answers, and the address that it tells clients. It says
-where the connection ends, and what mends it.
+		Short: "Check whether a workload can reach Kafka through the mesh",
+		Long: `Trace a connection through the mesh step by step: name resolution, the Service
+port, the TLS that the client's sidecar sends and the server's sidecar requires,
+AuthorizationPolicies, the Kafka listener, and its advertised address. The
+output shows where the connection fails and how to fix it.
 
-FROM is a workload: NAME, KIND/NAME or NAMESPACE/NAME; or "outside", for a client outside of the
-cluster, who comes by an Istio Gateway and the tcp and tls routes of VirtualServices. HOST:PORT is
-what the client has in its configuration. Without them all connections are told that workloads name in variables, commands and
-ConfigMaps, broken ones first. These include the connections of Strimzi's nodes and operators, and
-a KafkaConnect, KafkaMirrorMaker2 or KafkaBridge counts as a workload.
+FROM is a workload (NAME, KIND/NAME or NAMESPACE/NAME), or "outside" for an
+external client that connects through an Istio Gateway and the tcp and tls
+routes of VirtualServices. KafkaConnect, KafkaMirrorMaker2 and KafkaBridge
+resources count as workloads. HOST:PORT is the address in the client's
+configuration.
 
-It asks the cluster, for which one may have to list pods, namespaces, Services and the mesh's
-policies; with -f manifests. These, with --context, count as all policies and DestinationRules that
-there are, and have to have the namespaces with their labels. sluice context export writes these.
-Of a cluster KEDA's scalers are followed where one may list them.
+Without arguments, list all connections found in environment variables, commands
+and ConfigMaps, failing ones first. This includes the connections of Strimzi's
+nodes and operators.
 
-To a host outside of the cluster it says whether the mesh lets the client out, and no more. Not
-followed are NetworkPolicies, policies with the action CUSTOM, ambient mode, and VirtualServices for clients inside.
+By default, the command reads the cluster and needs permission to list pods,
+namespaces, Services and Istio policies. KEDA scalers are included if you can
+list them. With -f, it reads manifests instead. The manifests and --context-file
+must then contain all policies and DestinationRules, and the namespaces with
+their labels; "sluice context export" prints these.
 
-Exit code: 0 yes; 1 no; 2 it is not known, wrong usage, or input that could not be read.`,
-		Example: `  # Does this deployment reach the brokers?
+For a host outside the cluster, only egress from the mesh is checked.
+NetworkPolicies, policies with the CUSTOM action, ambient mode, and
+VirtualServices for in-cluster clients are not evaluated.
+
+Exit codes:
+  0  yes
+  1  no
+  2  unknown, invalid usage or unreadable input`,
+		Example: `  # Check whether a Deployment can reach the brokers
   sluice can-connect -n shop deploy/checkout kafka.events:9092
 
-  # Will it, once these manifests are applied?
-  sluice can-connect shop/checkout kafka.events:9092 -f manifests/ --context context.yaml
+  # Check manifests before applying them
+  sluice can-connect shop/checkout kafka.events:9092 \
+    -f manifests/ --context-file context.yaml
 
-  # Do clients outside reach the brokers, and what these then tell them to dial?
+  # Check external access, including the advertised addresses
   sluice can-connect outside kafka.example.org:9094
 
-  # All connections of a cluster, broken ones first
+  # List all connections in the cluster, failing ones first
   sluice can-connect`,
 		Args: func(_ *cobra.Command, arguments []string) error {
 			if len(arguments) != 0 && len(arguments) != 2 {
-				return errors.New("name both, a workload and the HOST:PORT that it dials; or neither, for all connections")
+				return errors.New("specify both a workload and HOST:PORT, or no arguments to list all connections")
 			}
 			return nil
 		},
@@ -70,18 +80,18 @@ Exit code: 0 yes; 1 no; 2 it is not known, wrong usage, or input that could not 
 		RunE:              app.Running(q.run),
 	}
 	flags := command.Flags()
-	flags.StringArrayVarP(&q.files, "filename", "f", nil, "`FILE`, directory or - with manifests, in place of the cluster; repeatable")
+	flags.StringArrayVarP(&q.files, "filename", "f", nil, "read manifests from `FILE`, a directory or - instead of the cluster (repeatable)")
 	_ = command.MarkFlagFilename("filename", app.ManifestExtensions...)
 	a.ReviewFlags(command)
-	flags.Lookup("namespace").Usage = "`NAMESPACE` of FROM, and of objects in files that name none"
-	cluster.Flags(command, &q.looks.Cluster)
-	app.Choose(command, &q.output, "output", "o", "format: `text|json`; JSON is always an array", "text", "json")
+	flags.Lookup("namespace").Usage = "`NAMESPACE` of FROM, and for objects that do not specify one"
+	cluster.Flags(command, &q.connection.Cluster)
+	app.Choose(command, &q.output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command
 }
 
-func (q *asking) run(ctx context.Context, arguments []string) error {
+func (q *options) run(ctx context.Context, arguments []string) error {
 	if len(q.files) == 0 && len(q.ContextFiles) > 0 {
-		return errors.New("--context belongs to manifests: name these with -f")
+		return errors.New("--context-file can only be used with manifests; pass them with -f")
 	}
 	var to app.Address
 	if len(arguments) > 0 {
@@ -116,17 +126,17 @@ func (q *asking) run(ctx context.Context, arguments []string) error {
 	}
 	all = append(all, network.Entering(ctx)...)
 	if len(all) == 0 && !outcome.Unusable {
-		return errors.New("no workload here names a Service that is here, too: add the others with --context, or ask for one connection by FROM and HOST:PORT")
+		return errors.New("no workload refers to a known Service; add the missing objects with --context-file, or specify FROM and HOST:PORT")
 	}
-	sorted(all)
+	sortConnections(all)
 	return q.exit(all, &outcome, q.write(all, false))
 }
 
-// outside is what FROM is for a client outside of the cluster.
+// outside is the FROM argument for a client outside the cluster.
 const outside = "outside"
 
-// connect follows the connection that somebody asks for.
-func (q *asking) connect(ctx context.Context, network *pipeline.Network, named string, to app.Address) (*pipeline.Connection, error) {
+// connect traces the connection given on the command line.
+func (q *options) connect(ctx context.Context, network *pipeline.Network, named string, to app.Address) (*pipeline.Connection, error) {
 	if named == outside {
 		return network.Enter(ctx, to.Host, to.Port), nil
 	}
@@ -137,8 +147,9 @@ func (q *asking) connect(ctx context.Context, network *pipeline.Network, named s
 	return network.Connect(ctx, from, to.Host, to.Port)
 }
 
-// exit says how the program ends.
-func (q *asking) exit(all []*pipeline.Connection, outcome *app.Tally, err error) error {
+// exit returns err if it is set, or else the exit status. A failed connection takes precedence over
+// an unknown one.
+func (q *options) exit(all []*pipeline.Connection, outcome *app.Tally, err error) error {
 	if err != nil {
 		return err
 	}
@@ -153,14 +164,14 @@ func (q *asking) exit(all []*pipeline.Connection, outcome *app.Tally, err error)
 	return outcome.Exit()
 }
 
-// network reads the cluster, or the manifests and what lies around them.
-func (q *asking) network(ctx context.Context) (*pipeline.Network, []error, error) {
+// network builds the connection graph from the cluster, or from the manifests and context files.
+func (q *options) network(ctx context.Context) (*pipeline.Network, []error, error) {
 	if len(q.files) == 0 {
-		running, settings, err := q.looks.Look(ctx, q.App)
+		live, settings, err := q.connection.Look(ctx, q.App)
 		if err != nil {
 			return nil, nil, err
 		}
-		network, err := running.Network(ctx, settings)
+		network, err := live.Network(ctx, settings)
 		return network, nil, err
 	}
 	inputs := q.Inputs(q.files)

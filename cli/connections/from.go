@@ -12,26 +12,27 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// find returns the workload that somebody names as NAME, KIND/NAME or NAMESPACE/NAME.
+// find returns the workload that matches NAME, KIND/NAME or NAMESPACE/NAME. It fails unless there
+// is exactly one.
 func find(members []*pipeline.Member, named, namespace string) (*pipeline.Member, error) {
 	first, name, both := strings.Cut(named, "/")
 	if !both {
 		first, name = "", named
 	}
 	kind := app.Kind(first)
-	meant := func(object verdict.Object) bool {
+	matches := func(object verdict.Object) bool {
 		fits := strings.EqualFold(object.Kind, kind) && (namespace == "" || object.Namespace == namespace) || first == object.Namespace && first != ""
 		return object.Name == name && (fits || first == "" && (namespace == "" || object.Namespace == namespace))
 	}
 	var found []*pipeline.Member
 	for _, member := range members {
-		if slices.ContainsFunc(member.Names(), meant) {
+		if slices.ContainsFunc(member.Names(), matches) {
 			found = append(found, member)
 		}
 	}
 	switch len(found) {
 	case 0:
-		return nil, fmt.Errorf("there is no workload %s here", named)
+		return nil, fmt.Errorf("workload %s not found", named)
 	case 1:
 		return found[0], nil
 	}
@@ -39,11 +40,11 @@ func find(members []*pipeline.Member, named, namespace string) (*pipeline.Member
 	for i, member := range found {
 		names[i] = member.Named().String()
 	}
-	return nil, fmt.Errorf("%s may be %s: say which, by KIND/NAME and --namespace", named, strings.Join(names, " or "))
+	return nil, fmt.Errorf("%s is ambiguous: it matches %s; use KIND/NAME and --namespace", named, strings.Join(names, " or "))
 }
 
-// sorted puts the broken ones first, and those of which too little is known behind them.
-func sorted(all []*pipeline.Connection) {
+// sortConnections sorts failing connections first, then unknown ones, then by client and address.
+func sortConnections(all []*pipeline.Connection) {
 	slices.SortStableFunc(all, func(a, b *pipeline.Connection) int {
 		return cmp.Or(links.Compare(a.Answer, b.Answer), cmp.Compare(a.From.Object.Namespace, b.From.Object.Namespace),
 			cmp.Compare(a.From.Object.Name, b.From.Object.Name), cmp.Compare(a.To, b.To))

@@ -13,34 +13,46 @@ import (
 func aclCommand(a *app.App) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "acl",
-		Short: "Compare, convert and translate Kafka's ACLs",
-		Args:  cobra.NoArgs,
+		Short: "Compare, convert and translate Kafka ACLs",
+		Long: `Compare sets of Kafka ACLs, convert them between formats, and copy them to new
+principals. These commands never modify a broker's ACLs.`,
+		Example: `  # Compare KafkaUser manifests with a broker's ACLs
+  sluice acl diff users --bootstrap kafka.kafka:9092
+
+  # Convert an ACL listing to kafka-acls.sh commands
+  sluice acl convert --to commands acls`,
+		Args: cobra.NoArgs,
 	}
 	command.AddCommand(aclDiff(a), aclConvert(a), aclTranslate(a))
 	return command
 }
 
 func aclDiff(a *app.App) *cobra.Command {
-	r := &rights{App: a}
+	r := &aclOptions{App: a}
 	var output string
 	command := &cobra.Command{
 		Use:   "diff OLD NEW | FILE --bootstrap HOST:PORT",
-		Short: "Say who gains and who loses which rights, whatever the lines are",
-		Long: `Diff compares two sets of ACLs by what they let people do. Each is what kafka-acls.sh --list
-prints, or manifests with KafkaUsers, or with Roles as sluice acl convert writes them: a file, a
-directory, or - for standard input. With --bootstrap the second one is what a broker has. What says the same in other words is no difference.
+		Short: "Compare the effective permissions of two sets of ACLs",
+		Long: `Compare two sets of ACLs by the permissions they grant. Equivalent ACLs that are
+written differently are not a difference.
 
-A line is about all names that it speaks of, but for those of another line with a longer
-beginning. User:* stands for everybody who has no lines of his own. Some of them may have had before
-what it gains.
+Each set is a file, a directory, or "-" for standard input. It contains the
+output of kafka-acls.sh --list, KafkaUser manifests, or Roles written by "sluice
+acl convert". With --bootstrap, the second set is read from a broker.
 
-Exit code: 0 everybody may do what he could; 1 somebody may do more or less; 2 wrong usage, or input
-that could not be read.`,
-		Example: `  # What does this pull request give away?
+Each output line covers all matching resource names, except those covered by a
+line with a longer prefix. User:* stands for every principal that is not listed
+separately; some of them may already have had the permissions it gains.
+
+Exit codes:
+  0  the permissions are the same
+  1  a principal gains or loses permissions
+  2  invalid usage or unreadable input`,
+		Example: `  # Review the permissions that a pull request changes
   git worktree add ../main main
   sluice acl diff ../main/users users
 
-  # Has somebody changed the cluster by hand?
+  # Detect manual changes to a cluster's ACLs
   kafka-acls.sh --bootstrap-server "$BOOTSTRAP" --list | sluice acl diff users -
   sluice acl diff users --bootstrap kafka.kafka:9092`,
 		ValidArgsFunction: app.CompleteManifests,
@@ -51,18 +63,18 @@ that could not be read.`,
 	r.clusterFlags(command)
 	r.bootstrapFlag(command)
 	r.rolesFlag(command)
-	app.Choose(command, &output, "output", "o", "format: `text|json`; JSON is always an array", "text", "json")
+	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command
 }
 
-func (r *rights) diff(ctx context.Context, arguments []string, asJSON bool) error {
+func (r *aclOptions) diff(ctx context.Context, arguments []string, asJSON bool) error {
 	switch live := r.bootstrap.Host != ""; {
 	case live && len(arguments) != 1:
-		return errors.New("name one set of ACLs, with which those of the broker are compared")
+		return errors.New("with --bootstrap, specify exactly one set of ACLs to compare with the broker's")
 	case !live && len(arguments) != 2:
-		return errors.New("name two sets of ACLs: the old one, and the new one behind it")
+		return errors.New("specify two sets of ACLs: OLD and NEW")
 	case !live && arguments[0] == app.StandardInput && arguments[1] == app.StandardInput:
-		return errors.New("standard input can be read only once: write one of the two into a file")
+		return errors.New("standard input can be read only once; save one of the two sets to a file")
 	}
 	before, err := r.read(ctx, arguments[:1], app.Address{})
 	if err != nil {
@@ -72,7 +84,7 @@ func (r *rights) diff(ctx context.Context, arguments []string, asJSON bool) erro
 	if err != nil {
 		return err
 	}
-	// A list of ACLs does not tell of the brokers' configuration, which is the same then.
+	// An ACL listing has no broker config, so assume that it is unchanged.
 	if !before.configured {
 		before.config = after.config
 	} else if !after.configured {

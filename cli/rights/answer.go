@@ -18,23 +18,24 @@ const (
 	no  = "no"
 )
 
-// answered is the JSON of can-i.
-type answered struct {
+// canIResult is the JSON output of can-i.
+type canIResult struct {
 	Answer string `json:"answer"`
-	// Principal is empty for the client itself, to which brokers do not tell it.
+	// Principal is empty when the broker answers for the calling client, because it does not reveal
+	// the principal.
 	Principal string   `json:"principal"`
 	Because   []reason `json:"because"`
-	// Fix is what to add, and what to take away, so that the answer becomes yes.
+	// Fix lists the ACLs to add or remove so that the answer becomes yes.
 	Fix string `json:"fix,omitempty"`
 }
 
-// reason is the answer for one operation.
+// reason is the decision for one operation.
 type reason struct {
 	Operation string `json:"operation"`
 	pattern
 	Allowed bool   `json:"allowed"`
 	Reason  string `json:"reason"`
-	// need is the same for people.
+	// need is used for the text output.
 	need access.Requirement
 }
 
@@ -42,51 +43,52 @@ func reasonFor(need access.Requirement, allowed bool, text string) reason {
 	return reason{need.Operation.String(), patternOf(need.Pattern), allowed, text, need}
 }
 
-// answer decides for the address that is given, or from which brokers behind a proxy see everybody come.
-func (q *asking) answer(all *granted, principal string, needs []access.Requirement) (answered, error) {
+// answer evaluates the requirements for a principal. If the result depends on the client address,
+// it uses --host, or the sidecar's address for brokers behind a sidecar.
+func (q *canIOptions) answer(all *aclSet, principal string, needs []access.Requirement) (canIResult, error) {
 	index, who := all.index(), access.Requester{Principal: principal, Host: q.host}
 	if other := index.Elsewhere(principal, needs); other != "" && q.host == "" {
 		if !all.proxied {
-			return answered{}, fmt.Errorf("the answer depends on where %s comes from, since from %s it is another one than from elsewhere: say the address with --host", principal, other)
+			return canIResult{}, fmt.Errorf("the answer depends on the address of %s, because it is different from %s; specify the client address with --host", principal, other)
 		}
 		who.Host = pods.ProxyAddress
 	}
-	said := answered{Answer: yes, Principal: who.Principal}
+	result := canIResult{Answer: yes, Principal: who.Principal}
 	for _, need := range needs {
 		decision := index.Answer(who, need)
 		if !decision.Allowed {
-			said.Answer = no
+			result.Answer = no
 		}
-		text := why(decision)
+		text := explainDecision(decision)
 		if decision.By != nil && decision.By.Host != access.Anywhere {
 			text += ", from " + decision.By.Host
 		}
-		said.Because = append(said.Because, reasonFor(need, decision.Allowed, text))
+		result.Because = append(result.Because, reasonFor(need, decision.Allowed, text))
 	}
-	if said.Answer == no {
-		said.Fix = all.remedy(index, who, needs)
+	if result.Answer == no {
+		result.Fix = all.remedy(index, who, needs)
 	}
-	return said, nil
+	return result, nil
 }
 
-// why says in a few words what decides.
-func why(decision access.Decision) string {
+// explainDecision returns a short description of what decided.
+func explainDecision(decision access.Decision) string {
 	switch by := decision.By; {
 	case decision.Why == access.SuperUser:
 		return "super user"
 	case by == nil && decision.Allowed:
-		return "nobody has an ACL on it"
+		return "no ACLs on this resource"
 	case by == nil:
 		return "no ACL"
 	case by.Deny:
-		return "denied: " + what(by)
+		return "denied: " + describeACL(by)
 	default:
-		return what(by)
+		return describeACL(by)
 	}
 }
 
-// what says of what an ACL speaks.
-func what(by *access.Binding) string {
+// describeACL describes the resource pattern of an ACL.
+func describeACL(by *access.Binding) string {
 	text := fmt.Sprintf("name %q", by.Name)
 	if by.Prefixed {
 		text = fmt.Sprintf("prefix %q", by.Name)
@@ -94,25 +96,25 @@ func what(by *access.Binding) string {
 		text = by.Pattern.String()
 	}
 	if by.Principal == access.Everybody {
-		text += ", for everybody"
+		text += ", for all principals"
 	}
 	return text
 }
 
-func (q *asking) write(said answered) error {
+func (q *canIOptions) write(result canIResult) error {
 	if q.output == "json" {
-		return app.WriteJSON(q.Stdout, said)
+		return app.WriteJSON(q.Stdout, result)
 	}
 	style := q.OutputStyle()
-	lead := style.Good(said.Answer + ":")
-	if said.Answer == no {
-		lead = style.Bad(said.Answer + ":")
+	lead := style.Good(result.Answer + ":")
+	if result.Answer == no {
+		lead = style.Bad(result.Answer + ":")
 	}
-	if _, err := fmt.Fprintf(q.Stdout, "%s %s\n", lead, cmp.Or(said.Principal, "this client")); err != nil {
+	if _, err := fmt.Fprintf(q.Stdout, "%s %s\n", lead, cmp.Or(result.Principal, "this client")); err != nil {
 		return err
 	}
-	rows := make([][]string, len(said.Because))
-	for i, one := range said.Because {
+	rows := make([][]string, len(result.Because))
+	for i, one := range result.Because {
 		mark := " ok"
 		if !one.Allowed {
 			mark = " NO"
@@ -122,19 +124,20 @@ func (q *asking) write(said answered) error {
 	if err := q.WriteTable(nil, rows); err != nil {
 		return err
 	}
-	if said.Fix == "" {
+	if result.Fix == "" {
 		return nil
 	}
-	_, err := fmt.Fprintf(q.Stdout, "fix: %s\n", said.Fix)
+	_, err := fmt.Fprintf(q.Stdout, "fix: %s\n", result.Fix)
 	return err
 }
 
-// remedy says how somebody gets what he needs, in the form in which his ACLs are written.
-func (g *granted) remedy(index *access.Index, who access.Requester, needs []access.Requirement) string {
+// remedy returns instructions for granting the requirements, in the form in which the principal's
+// ACLs are defined.
+func (g *aclSet) remedy(index *access.Index, who access.Requester, needs []access.Requirement) string {
 	add, remove := index.Remedy(who, needs)
 	var steps, lines []string
 	for _, b := range remove {
-		steps, lines = g.step(steps, lines, b, "remove", "take away what denies it", func(o *objects.ACLSource) bool { return slices.Contains(o.ACLs, b) })
+		steps, lines = g.step(steps, lines, b, "remove", "remove the Deny ACL", func(o *objects.ACLSource) bool { return slices.Contains(o.ACLs, b) })
 	}
 	for _, b := range access.Merge(add) {
 		steps, lines = g.step(steps, lines, b, "add", "add", func(o *objects.ACLSource) bool { return o.Principal == who.Principal })
@@ -149,17 +152,17 @@ func (g *granted) remedy(index *access.Index, who access.Requester, needs []acce
 	return strings.TrimSpace(out.String())
 }
 
-// step adds a line to a remedy, and where it belongs: into the KafkaUser of Strimzi's, which would
-// undo what anybody else changes, or into a shell.
-func (g *granted) step(steps, lines []string, b access.Binding, verb, does string, writes func(*objects.ACLSource) bool) (where, what []string) {
+// step appends one line of a remedy and its heading. A Strimzi KafkaUser gets a rule, because the
+// operator would revert any other change. Otherwise the line is a kafka-acls.sh command.
+func (g *aclSet) step(steps, lines []string, b access.Binding, verb, action string, writes func(*objects.ACLSource) bool) (where, what []string) {
 	if i := slices.IndexFunc(g.objects, writes); i >= 0 && strings.HasPrefix(g.objects[i].Object.APIVersion, "kafka.strimzi.io/") {
 		if rule, err := access.UserRule(b); err == nil {
-			return append(steps, fmt.Sprintf("in %s, %s", g.objects[i].Object, does)), append(lines, rule)
+			return append(steps, fmt.Sprintf("in %s, %s", g.objects[i].Object, action)), append(lines, rule)
 		}
 	}
 	command, err := access.Command(b, verb)
 	if err != nil {
 		command = "# " + err.Error()
 	}
-	return append(steps, does+", by"), append(lines, command)
+	return append(steps, action+" with"), append(lines, command)
 }

@@ -70,7 +70,7 @@ func TestCommandsAskABroker(t *testing.T) {
 	if err := os.WriteFile(same, []byte(list), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	hidden := "warning: " + broker + " has super.users, and does not show it: say it with --super-users and --allow-if-none\n"
+	hiddenConfig := "warning: " + broker + " has super.users, and does not show it: say it with --super-users and --allow-if-none\n"
 	for _, test := range []struct {
 		arguments string
 		code      int
@@ -88,7 +88,7 @@ func TestCommandsAskABroker(t *testing.T) {
 		code := cli.Run(t.Context(), append(strings.Fields(test.arguments), "--bootstrap", broker), strings.NewReader(""), &out, &failed)
 		warned := ""
 		if strings.HasPrefix(test.arguments, "who-can") {
-			warned = hidden
+			warned = hiddenConfig
 		}
 		if code != test.code || out.String() != test.want || failed.String() != warned {
 			t.Errorf("%s: exit code %d\n%s%s", test.arguments, code, out.String(), failed.String())

@@ -9,21 +9,21 @@ import (
 	"github.com/sluice-dev/sluice/report"
 )
 
-// changed is an item of the JSON of who-can --all and of acl diff: what some have, or have more or
-// less, all of them the same.
-type changed struct {
+// changeJSON is one item of the JSON output of who-can --all and acl diff: a group of principals
+// with identical permissions, or identical changes to them.
+type changeJSON struct {
 	Principals []string `json:"principals"`
 	addresses
-	Rights []right `json:"rights"`
+	Rights []permissionJSON `json:"rights"`
 }
 
-type right struct {
+type permissionJSON struct {
 	pattern
-	// Operations are those of who-can, and the others those of acl diff.
+	// Operations is set by who-can. Gained and Lost are set by acl diff.
 	Operations []string `json:"operations,omitempty"`
 	Gained     []string `json:"gained,omitempty"`
 	Lost       []string `json:"lost,omitempty"`
-	// But are those of which it does not hold.
+	// But lists the patterns that are excluded.
 	But []pattern `json:"but,omitempty"`
 }
 
@@ -40,7 +40,7 @@ func patternOf(p access.Pattern) pattern {
 	return pattern{p.Resource.Word(), p.Name, "literal"}
 }
 
-// namesOf lists operations one by one.
+// namesOf returns the name of each operation in the set.
 func namesOf(operations access.Operations) (names []string) {
 	for one := range operations.Each() {
 		names = append(names, one.String())
@@ -48,8 +48,9 @@ func namesOf(operations access.Operations) (names []string) {
 	return names
 }
 
-// writeChanges writes whose rights have changed, or, since they had none, whole rights.
-func (r *rights) writeChanges(changes []access.Change, asJSON, whole bool) error {
+// writeChanges prints permission changes. If whole is true, the changes are relative to no
+// permissions and are printed as a plain list.
+func (r *aclOptions) writeChanges(changes []access.Change, asJSON, whole bool) error {
 	list := app.Array{To: r.Stdout, Opening: "[", Closing: "]\n"}
 	for _, change := range changes {
 		from := addresses{change.From.Only, change.From.But}
@@ -59,9 +60,9 @@ func (r *rights) writeChanges(changes []access.Change, asJSON, whole bool) error
 			}
 			continue
 		}
-		item := changed{Principals: change.Principals, addresses: from, Rights: []right{}}
+		item := changeJSON{Principals: change.Principals, addresses: from, Rights: []permissionJSON{}}
 		for _, one := range change.Rights {
-			right := right{pattern: patternOf(one.On), Gained: namesOf(one.Gained), Lost: namesOf(one.Lost)}
+			right := permissionJSON{pattern: patternOf(one.On), Gained: namesOf(one.Gained), Lost: namesOf(one.Lost)}
 			if whole {
 				right.Operations, right.Gained = right.Gained, nil
 			}
@@ -80,8 +81,8 @@ func (r *rights) writeChanges(changes []access.Change, asJSON, whole bool) error
 	return nil
 }
 
-func (r *rights) printChange(change access.Change, from addresses, whole bool) error {
-	style, who := r.OutputStyle(), few(change.Principals)
+func (r *aclOptions) printChange(change access.Change, from addresses, whole bool) error {
+	style, who := r.OutputStyle(), abbreviate(change.Principals)
 	if where := from.String(); where != "" {
 		who += ", " + where
 	}
@@ -99,7 +100,7 @@ func (r *rights) printChange(change access.Change, from addresses, whole bool) e
 			for i := range but {
 				but[i] = one.But[i].String()
 			}
-			on += ", but not " + few(but)
+			on += ", except " + abbreviate(but)
 		}
 		switch {
 		case whole:
@@ -115,7 +116,7 @@ func (r *rights) printChange(change access.Change, from addresses, whole bool) e
 	return r.WriteTable(nil, rows)
 }
 
-// operationsOn names operations, or says that they are all there are.
+// operationsOn formats operations, using All if they are all that the resource type supports.
 func operationsOn(on access.Pattern, operations access.Operations) string {
 	if operations == on.Resource.Operations() {
 		return access.All.String()
@@ -123,13 +124,13 @@ func operationsOn(on access.Pattern, operations access.Operations) string {
 	return operations.String()
 }
 
-// most is how many names a line has.
-const most = 5
+// maxNames is the maximum number of names on one line.
+const maxNames = 5
 
-// few lists names, and counts those that are too many.
-func few(names []string) string {
-	if len(names) <= most {
+// abbreviate joins names, replacing the excess with a count.
+func abbreviate(names []string) string {
+	if len(names) <= maxNames {
 		return strings.Join(names, ", ")
 	}
-	return strings.Join(names[:most-1], ", ") + " and " + report.Count(len(names)-most+1, "other")
+	return strings.Join(names[:maxNames-1], ", ") + " and " + report.Count(len(names)-maxNames+1, "other")
 }

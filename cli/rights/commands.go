@@ -1,4 +1,4 @@
-// Package rights has the commands that answer who may do what in Kafka: one file a command.
+// Package rights implements the commands that evaluate Kafka ACLs and principals.
 package rights
 
 import (
@@ -7,7 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 )
 
-// Commands returns them all.
+// Commands returns the package's top-level commands.
 func Commands(a *app.App) []*cobra.Command {
 	return []*cobra.Command{aclCommand(a), canICommand(a), principalCommand(a), whoCanCommand(a)}
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 )
 
-// The forms in which ACLs are written.
+// Output formats for ACLs.
 const (
 	asList       = "list"
 	asCommands   = "commands"
@@ -20,46 +20,52 @@ const (
 	asRoles      = "roles"
 )
 
-// beyond says of a form what it does not know.
-var beyond = map[string]string{asCommands: "kafka-acls.sh cannot add that", asKafkaUsers: "no KafkaUser can have that"}
+// unsupported holds, per format, the message for an ACL that the format cannot express.
+var unsupported = map[string]string{asCommands: "kafka-acls.sh cannot add this ACL", asKafkaUsers: "a KafkaUser cannot express this ACL"}
 
-// writing is how ACLs are written.
-type writing struct {
-	rights
+// aclWriter holds the flags of the commands that print ACLs.
+type aclWriter struct {
+	aclOptions
 	form string
 }
 
-// formFlag adds the flag for the form, of which the first is the default.
-func (w *writing) formFlag(command *cobra.Command, forms ...string) {
-	app.Choose(command, &w.form, "to", "", "form: `"+strings.Join(forms, "|")+"`", forms...)
+// formFlag adds --to. The first format is the default.
+func (w *aclWriter) formFlag(command *cobra.Command, forms ...string) {
+	app.Choose(command, &w.form, "to", "", "output format: `"+strings.Join(forms, "|")+"`", forms...)
 }
 
 func aclConvert(a *app.App) *cobra.Command {
-	w := &writing{rights: rights{App: a}}
+	w := &aclWriter{aclOptions: aclOptions{App: a}}
 	command := &cobra.Command{
 		Use:   "convert FILE|DIR|-... | --bootstrap HOST:PORT",
-		Short: "Write ACLs in another form",
-		Long: `Convert reads ACLs as can-i does, from files and from a broker, and writes them:
+		Short: "Convert ACLs to another format",
+		Long: `Read ACLs from files or a broker, as can-i does, and print them in one of these
+formats:
 
-  list        as kafka-acls.sh --list prints them today
-  commands    as calls of kafka-acls.sh that add them; BOOTSTRAP is the address of a broker
-  kafkausers  as KafkaUsers of Strimzi's, for the Kafka resource that --cluster names
-  roles       as Roles and RoleBindings of Kubernetes, in the namespace of --cluster; convert and
-              diff read them, and Kafka does not
+  list        the current output format of kafka-acls.sh --list
+  commands    kafka-acls.sh commands that add them to the broker at $BOOTSTRAP
+  kafkausers  Strimzi KafkaUsers for the Kafka resource named by --cluster
+  roles       Kubernetes Roles and RoleBindings in the namespace of --cluster;
+              convert and diff read these, but Kafka does not
 
-What a form cannot say is named on standard error. If that is an ACL that denies, nothing is
-written, since the rest would allow more than before.
+ACLs that the format cannot express are listed on standard error. If one of them
+is a Deny ACL, nothing is written, because the rest would allow more than the
+original.
 
-Exit code: 0 all is written; 1 all but some that allow; 2 nothing is.`,
-		Example: `  # From a cluster into Git
-  kafka-acls.sh --bootstrap-server "$BOOTSTRAP" --list | sluice acl convert --to kafkausers --cluster events - > users.yaml
+Exit codes:
+  0  all ACLs were written
+  1  some Allow ACLs were omitted
+  2  nothing was written`,
+		Example: `  # Export a cluster's ACLs as KafkaUsers
+  kafka-acls.sh --bootstrap-server "$BOOTSTRAP" --list |
+    sluice acl convert --to kafkausers --cluster events - > users.yaml
 
-  # From one cluster into another
+  # Copy ACLs to another cluster
   sluice acl convert --to commands acls | BOOTSTRAP=other:9092 sh -e`,
 		ValidArgsFunction: app.CompleteManifests,
 		RunE: app.Running(func(ctx context.Context, arguments []string) error {
 			if len(arguments) == 0 && w.bootstrap.Host == "" {
-				return errors.New("name at least one file or directory, or - for standard input, or a broker with --bootstrap")
+				return errors.New("specify at least one file or directory, - for standard input, or a broker with --bootstrap")
 			}
 			all, err := w.read(ctx, arguments, w.bootstrap)
 			if err != nil {
@@ -75,19 +81,19 @@ Exit code: 0 all is written; 1 all but some that allow; 2 nothing is.`,
 	return command
 }
 
-// write writes sorted ACLs, if none that denies is lost by that.
-func (w *writing) write(bindings []access.Binding) error {
+// write prints sorted ACLs. It prints nothing if the format would lose a Deny ACL.
+func (w *aclWriter) write(bindings []access.Binding) error {
 	if w.form == asKafkaUsers && w.cluster == "" {
-		return errors.New("name the Kafka resource that the KafkaUsers belong to, with --cluster")
+		return errors.New("specify the Kafka resource for the KafkaUsers with --cluster")
 	}
 	text, rest := w.text(bindings)
 	denies := false
 	for _, b := range rest {
 		denies = denies || b.Deny
-		w.Complain(fmt.Errorf("%s: %s", b, beyond[w.form]))
+		w.Complain(fmt.Errorf("%s: %s", b, unsupported[w.form]))
 	}
 	if denies {
-		return errors.New("nothing is written: without what denies, the rest would allow more than before")
+		return errors.New("nothing was written: without the Deny ACLs, the rest would allow more than the original")
 	}
 	if _, err := w.Stdout.Write([]byte(text)); err != nil {
 		return err
@@ -98,8 +104,8 @@ func (w *writing) write(bindings []access.Binding) error {
 	return nil
 }
 
-// text returns what is written, and the ACLs that this form has no words for.
-func (w *writing) text(bindings []access.Binding) (text string, rest []access.Binding) {
+// text returns the formatted ACLs, and those that the format cannot express.
+func (w *aclWriter) text(bindings []access.Binding) (text string, rest []access.Binding) {
 	namespace, name, found := strings.Cut(w.cluster, "/")
 	if !found {
 		namespace, name = "", w.cluster

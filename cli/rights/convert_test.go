@@ -24,7 +24,7 @@ func readBack(t *testing.T, text string) []access.Binding {
 		t.Fatal(err)
 	}
 	a := &app.App{Stderr: &app.Screen{Writer: io.Discard}, Stdout: &app.Screen{Writer: io.Discard}, ContextRead: map[string]*document.File{}, Warned: map[string]bool{}}
-	all, err := (&rights{App: a, trustDomain: "cluster.local"}).read(t.Context(), []string{file}, app.Address{})
+	all, err := (&aclOptions{App: a, trustDomain: "cluster.local"}).read(t.Context(), []string{file}, app.Address{})
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}
@@ -53,7 +53,7 @@ func TestEveryFormLeadsBack(t *testing.T) {
 				t.Fatal("nothing was read")
 			}
 			for _, form := range []string{asList, asCommands, asKafkaUsers, asRoles} {
-				w := &writing{form: form}
+				w := &aclWriter{form: form}
 				w.cluster, w.trustDomain = "events", "cluster.local"
 				text, rest := w.text(listed)
 				if form == asCommands {

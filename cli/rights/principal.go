@@ -17,35 +17,43 @@ import (
 
 func principalCommand(a *app.App) *cobra.Command {
 	var to app.Address
-	var looks cluster.ConnectionFlags
+	var connection cluster.ConnectionFlags
 	var output string
 	command := &cobra.Command{
 		Use:   "principal FILE|DIRECTORY|-... | KIND/NAME...",
-		Short: "Say as whom a workload is known to Kafka's brokers, and what makes it so",
-		Long: `Principal says by which name brokers know the workloads of manifests, as ACLs, quotas and
-super.users have it. It depends on the listener: on one that takes the mesh's identity a client is
-its service account, on others the subject of its certificate, the user as whom it logs in, or
-User:ANONYMOUS.
+		Short: "Show the Kafka principal a workload authenticates as",
+		Long: `Show the Kafka principal that a workload authenticates as, for use in ACLs,
+quotas and super.users. The principal depends on the listener. With mesh
+identity it is the client's service account. Otherwise it is the certificate
+subject, the SASL user, or User:ANONYMOUS.
 
-KIND/NAME is a workload of the cluster, as its newest pod runs, or pod/NAME. A KafkaConnect,
-KafkaMirrorMaker2 or KafkaBridge counts as a workload. With files the brokers are those among the manifests and in --context, as they are once admitted: pods with their
-Services, or a Kafka resource of Strimzi's. The listeners are those whose addresses a workload
-names, or the one of --to.
+KIND/NAME selects a workload in the cluster, represented by its newest pod, or a
+single pod with pod/NAME. KafkaConnect, KafkaMirrorMaker2 and KafkaBridge
+resources count as workloads.
 
-Exit code: 0 each has a name; 1 one is refused, or its name cannot be known; 2 wrong usage, or input
-that could not be read.`,
-		Example: `  # Whom does this deployment have to be in ACLs?
-  sluice principal --context kafka.yaml checkout.yaml
+With files, the brokers come from the manifests and --context-file, after the
+webhook's changes: either pods and their Services, or a Strimzi Kafka resource.
 
-  # Whom do the brokers take it for, as it runs?
+The output covers the listeners that the workload's configuration refers to, or
+the one selected with --to.
+
+Exit codes:
+  0  every workload has a principal
+  1  a workload is rejected, or its principal is unknown
+  2  invalid usage or unreadable input`,
+		Example: `  # Show the principal to use in ACLs for a Deployment
+  sluice principal --context-file kafka.yaml checkout.yaml
+
+  # Show the principal of a running Deployment
   sluice principal -n shop deployment/checkout
 
-  # Whom would it be on another listener?
-  sluice principal --context kafka.yaml --to kafka.events:9093 checkout.yaml`,
+  # Show the principal on another listener
+  sluice principal --context-file kafka.yaml --to kafka.events:9093 \
+    checkout.yaml`,
 		Args:              app.AtLeastOneFile,
 		ValidArgsFunction: app.CompleteManifests,
 		RunE: app.Running(func(ctx context.Context, arguments []string) error {
-			m, problems, err := meet(ctx, a, &looks, arguments)
+			m, problems, err := loadInventory(ctx, a, &connection, arguments)
 			if err != nil {
 				return err
 			}
@@ -53,14 +61,14 @@ that could not be read.`,
 		}),
 	}
 	a.ReviewFlags(command)
-	cluster.Flags(command, &looks.Cluster)
-	command.Flags().Var(&to, "to", "`HOST:PORT` of the brokers, as the client would dial it")
-	app.Choose(command, &output, "output", "o", "format: `text|json`; JSON is always an array", "text", "json")
+	cluster.Flags(command, &connection.Cluster)
+	command.Flags().Var(&to, "to", "broker `HOST:PORT`, as the client would configure it")
+	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command
 }
 
-// known is an item of the JSON of principal: a workload at a listener.
-type known struct {
+// principalJSON is one item of the JSON output: a workload's principal on one listener.
+type principalJSON struct {
 	Object    verdict.Object `json:"object"`
 	To        string         `json:"to"`
 	Listener  string         `json:"listener"`
@@ -69,12 +77,12 @@ type known struct {
 	Because   string         `json:"because"`
 }
 
-// meet reads files, or asks the cluster for workloads.
-func meet(ctx context.Context, a *app.App, looks *cluster.ConnectionFlags, arguments []string) (m *meeting, problems []error, err error) {
-	m = &meeting{}
-	var wanted []named
+// loadInventory reads files, or the named workloads from the cluster.
+func loadInventory(ctx context.Context, a *app.App, connection *cluster.ConnectionFlags, arguments []string) (m *inventory, problems []error, err error) {
+	m = &inventory{}
+	var wanted []objectRef
 	for _, argument := range arguments {
-		if object, ok := readNamed(argument); ok && !isThere(argument) {
+		if object, ok := parseRef(argument); ok && !exists(argument) {
 			wanted = append(wanted, object)
 		}
 	}
@@ -82,24 +90,24 @@ func meet(ctx context.Context, a *app.App, looks *cluster.ConnectionFlags, argum
 	case 0:
 		problems, err = m.read(ctx, a, a.Inputs(arguments))
 	case len(arguments):
-		if err = m.running(ctx, a, looks, wanted...); err == nil {
+		if err = m.loadCluster(ctx, a, connection, wanted...); err == nil {
 			err = m.only(wanted, a.Namespace)
 		}
 	default:
-		err = errors.New("name either files or workloads of the cluster")
+		err = errors.New("specify either files or workloads in the cluster, not both")
 	}
 	return m, problems, err
 }
 
-func writePrincipals(a *app.App, m *meeting, problems []error, to app.Address, asJSON bool) error {
+func writePrincipals(a *app.App, m *inventory, problems []error, to app.Address, asJSON bool) error {
 	outcome := app.Tally{App: a}
 	outcome.Count(problems)
-	var all []known
+	var all []principalJSON
 	for _, client := range m.clients {
-		all = append(all, m.known(client, to)...)
+		all = append(all, m.principals(client, to)...)
 	}
 	if len(all) == 0 && !outcome.Unusable {
-		return m.nobody(to)
+		return m.emptyResultError(to)
 	}
 	list := app.Array{To: a.Stdout, Opening: "[", Closing: "]\n"}
 	var err error
@@ -122,7 +130,7 @@ func writePrincipals(a *app.App, m *meeting, problems []error, to app.Address, a
 	if asJSON {
 		err = list.End()
 	} else if len(rows) > 0 {
-		err = a.WriteTable([]string{"WORKLOAD", "TO", "KNOWN AS", "BECAUSE"}, rows)
+		err = a.WriteTable([]string{"WORKLOAD", "TO", "PRINCIPAL", "REASON"}, rows)
 	}
 	if err != nil {
 		return err
@@ -130,21 +138,22 @@ func writePrincipals(a *app.App, m *meeting, problems []error, to app.Address, a
 	return outcome.Exit()
 }
 
-// known says whom brokers take a client for, where it dials them or at one address. Brokers are no
-// clients of themselves.
-func (m *meeting) known(client *pipeline.Client, to app.Address) (all []known) {
-	ways := m.ways(client)
+// principals returns the client's principal on each listener it uses, or only at to if that is set.
+// A broker is not listed as its own client.
+func (m *inventory) principals(client *pipeline.Client, to app.Address) (all []principalJSON) {
+	endpoints := m.endpoints(client)
 	if to.Host != "" {
-		ways = m.waysTo(to.Host, to.Port, client.Object.Namespace)
+		endpoints = m.endpointsAt(to.Host, to.Port, client.Object.Namespace)
 	}
-	for _, way := range ways {
-		if way.door.Brokers == client.Object {
+	for _, endpoint := range endpoints {
+		if endpoint.listener.Brokers == client.Object {
 			continue
 		}
-		came := pipeline.Arrive(client, way.door, m.users())
-		one := known{client.Object, way.to.String(), way.door.Listener, came.Principal, came.Refused, came.Because}
-		// Several StatefulSets may be behind one Service, and Strimzi's pods spell listener names their own way.
-		if !slices.ContainsFunc(all, func(other known) bool {
+		identity := pipeline.Arrive(client, endpoint.listener, m.users())
+		one := principalJSON{client.Object, endpoint.to.String(), endpoint.listener.Listener, identity.Principal, identity.Refused, identity.Because}
+		// Several StatefulSets may share a Service, and Strimzi pods spell listener names
+		// differently.
+		if !slices.ContainsFunc(all, func(other principalJSON) bool {
 			return other == one || other.To == one.To && one.Principal != "" && other.Principal == one.Principal
 		}) {
 			all = append(all, one)
@@ -153,16 +162,16 @@ func (m *meeting) known(client *pipeline.Client, to app.Address) (all []known) {
 	return all
 }
 
-// nobody says why there is no answer.
-func (m *meeting) nobody(to app.Address) error {
+// emptyResultError explains why no principal was found.
+func (m *inventory) emptyResultError(to app.Address) error {
 	switch {
 	case len(m.clients) == 0:
-		return errors.New("there is no workload in these files")
-	case len(m.doors) == 0:
-		return errors.New("there are no brokers in these files whose listeners can be seen: add their manifests with --context")
+		return errors.New("no workloads found in the manifests")
+	case len(m.listeners) == 0:
+		return errors.New("no brokers with known listeners found; add their manifests with --context-file")
 	case to.Host != "":
-		return fmt.Errorf("--to: no listener of the brokers in these files is at %s: add the manifests of the brokers and of their Service with --context", to.String())
+		return fmt.Errorf("--to: no broker listener found at %s; add the manifests of the brokers and their Service with --context-file", to.String())
 	default:
-		return errors.New("no workload in these files names an address of the brokers: say it with --to")
+		return errors.New("no workload refers to a broker address; specify one with --to")
 	}
 }

@@ -11,15 +11,15 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// aclRoles are the Roles that write ACLs down, and who has them.
+// aclRoles holds the Roles that define ACLs, and their bindings.
 type aclRoles struct {
-	// rules are those of each Role, by its namespace and name.
+	// rules maps each Role to its rules.
 	rules  map[roleKey][]access.RoleRule
 	bound  []boundRole
 	listed []listedACLs
 }
 
-// newRoles returns none where nobody reads Roles.
+// newRoles returns nil if trustDomain is empty, which means that the command ignores Roles.
 func newRoles(trustDomain string) *aclRoles {
 	if trustDomain == "" {
 		return nil
@@ -29,20 +29,20 @@ func newRoles(trustDomain string) *aclRoles {
 
 type roleKey struct{ namespace, name string }
 
-// boundRole is the subject of a RoleBinding.
+// boundRole is one subject of a RoleBinding.
 type boundRole struct {
 	roleKey
 	access.RoleSubject
 	at document.Position
 }
 
-// listedACLs are those of a Role that no rule can say.
+// listedACLs holds the ACLs in a Role's annotation, which RBAC rules cannot express.
 type listedACLs struct {
 	namespace string
 	bindings  []access.Binding
 }
 
-// add takes what an object says, if it is a Role or a RoleBinding.
+// add records an object if it is a Role or RoleBinding.
 func (r *aclRoles) add(doc *document.Document, root *document.Node, namespace string) error {
 	if r == nil || !strings.HasPrefix(root.Get("apiVersion").Text(), "rbac.authorization.k8s.io/") {
 		return nil
@@ -59,12 +59,12 @@ func (r *aclRoles) add(doc *document.Document, root *document.Node, namespace st
 		return nil
 	}
 	for _, rule := range root.Get("rules").Items() {
-		// Who has a star for all groups is no ruler of Kafka.
+		// A wildcard API group does not grant Kafka permissions.
 		if !slices.Contains(textsOf(rule.Get("apiGroups")), access.RoleGroup) {
 			continue
 		}
 		if root.Get("kind").Text() != "Role" {
-			return fmt.Errorf("%s: ACLs are written into Roles, in the namespace of the cluster, and into no %s", doc.Position(rule), root.Get("kind").Text())
+			return fmt.Errorf("%s: ACLs must be defined in a Role in the Kafka cluster's namespace, not in a %s", doc.Position(rule), root.Get("kind").Text())
 		}
 		one := access.RoleRule{Resources: textsOf(rule.Get("resources")), Names: textsOf(rule.Get("resourceNames")), Verbs: textsOf(rule.Get("verbs"))}
 		if _, err := one.Bindings(access.Everybody); err != nil {
@@ -87,7 +87,7 @@ func textsOf(list *document.Node) (texts []string) {
 	return texts
 }
 
-// bindings are the ACLs that Roles write down for a cluster: those of one namespace.
+// bindings returns the ACLs that Roles define for a cluster. All of them must be in one namespace.
 func (r *aclRoles) bindings(cluster, trustDomain string) (all []access.Binding, err error) {
 	if r == nil {
 		return nil, nil
@@ -124,7 +124,7 @@ func (r *aclRoles) bindings(cluster, trustDomain string) (all []access.Binding, 
 	}
 	slices.Sort(namespaces)
 	if namespaces = slices.Compact(namespaces); len(namespaces) > 1 {
-		errs = append(errs, fmt.Errorf("there are Roles with ACLs in several namespaces, %s: choose the one of the cluster with --cluster NAMESPACE/NAME", strings.Join(namespaces, ", ")))
+		errs = append(errs, fmt.Errorf("found Roles with ACLs in several namespaces (%s); select one with --cluster NAMESPACE/NAME", strings.Join(namespaces, ", ")))
 	}
 	return all, errors.Join(errs...)
 }

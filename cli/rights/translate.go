@@ -13,21 +13,25 @@ import (
 )
 
 func aclTranslate(a *app.App) *cobra.Command {
-	w := &writing{rights: rights{App: a}}
+	w := &aclWriter{aclOptions: aclOptions{App: a}}
 	command := &cobra.Command{
 		Use:   "translate OLD NEW...",
-		Short: "Copy ACLs to new names of principals, and prove that their rights are the same",
-		Long: `Translate writes the ACLs that have to be added, beside those that are there, so that clients
-may do under their new names just what they may do under the old ones. What denies is copied, too.
-Several pairs of names may follow each other. The way back is the same with the names exchanged.
+		Short: "Copy ACLs to new principals and verify that they are equivalent",
+		Long: `Print the ACLs to add so that each NEW principal has exactly the permissions of
+the corresponding OLD one, including Deny ACLs. Existing ACLs are kept. You can
+pass several pairs. To roll back, swap the names.
 
-If a new name would have other rights even then, because it has ACLs already or the old one is a super
-user, standard error says which, and nothing is written.
+If a new principal would still have different permissions, because it already
+has ACLs or the old one is a super user, the differences are printed on standard
+error and nothing is written.
 
-Exit code: 0 the rights are the same once this is added; 1 they would not be; 2 wrong usage, or
-input that could not be read.`,
-		Example: `  # From passwords to certificates, while clients go over one by one
-  sluice acl translate --acls acls User:checkout User:CN=checkout User:mail User:CN=mail > add.sh`,
+Exit codes:
+  0  the permissions match once the ACLs are added
+  1  the permissions would differ
+  2  invalid usage or unreadable input`,
+		Example: `  # Migrate clients from passwords to certificates, one at a time
+  sluice acl translate --acls acls \
+    User:checkout User:CN=checkout User:mail User:CN=mail > add.sh`,
 		RunE: app.Running(w.translate),
 	}
 	w.aclsFlag(command)
@@ -37,7 +41,7 @@ input that could not be read.`,
 	return command
 }
 
-func (w *writing) translate(ctx context.Context, arguments []string) error {
+func (w *aclWriter) translate(ctx context.Context, arguments []string) error {
 	names, err := pairs(arguments)
 	if err != nil {
 		return err
@@ -48,12 +52,12 @@ func (w *writing) translate(ctx context.Context, arguments []string) error {
 	}
 	for old := range names {
 		if !slices.ContainsFunc(index.Bindings(), func(b access.Binding) bool { return b.Principal == old }) {
-			return fmt.Errorf("there is no ACL of %s", old)
+			return fmt.Errorf("no ACLs found for %s", old)
 		}
 	}
 	added, changes := index.Translate(names)
 	if len(changes) > 0 {
-		w.Complain(errors.New("the new names would not have the rights of the old ones: + they would have more, - less"))
+		w.Complain(errors.New("the new principals would have different permissions than the old ones (+ gained, - lost)"))
 		w.Stdout = w.Stderr
 		if err := w.writeChanges(changes, false, false); err != nil {
 			return err
@@ -63,10 +67,10 @@ func (w *writing) translate(ctx context.Context, arguments []string) error {
 	return w.write(added)
 }
 
-// pairs reads old names, each with its new one behind it.
+// pairs parses OLD NEW argument pairs into a map from old to new principal.
 func pairs(arguments []string) (map[string]string, error) {
 	if len(arguments) == 0 || len(arguments)%2 != 0 {
-		return nil, errors.New("name pairs of principals: the old name, and the new one behind it")
+		return nil, errors.New("specify principals in pairs: OLD NEW")
 	}
 	names := map[string]string{}
 	var all []string
@@ -75,11 +79,11 @@ func pairs(arguments []string) (map[string]string, error) {
 		all = append(all, arguments[i], arguments[i+1])
 	}
 	for i, name := range all {
-		if err := isSomebody(name); err != nil {
+		if err := validatePrincipal(name); err != nil {
 			return nil, err
 		}
 		if slices.Contains(all[:i], name) {
-			return nil, fmt.Errorf("%s is named twice", name)
+			return nil, fmt.Errorf("%s is specified twice", name)
 		}
 	}
 	return names, nil

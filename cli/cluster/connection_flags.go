@@ -13,28 +13,28 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// ConnectionFlags is how commands that look at a cluster reach it.
+// ConnectionFlags holds the flags that select a cluster and the Sluice installation in it.
 type ConnectionFlags struct {
 	Cluster webhook.Cluster
 	Names   audit.Names
 }
 
-// lookingFlags adds the flags of the commands that look at a cluster.
-func lookingFlags(a *app.App, command *cobra.Command, l *ConnectionFlags) {
+// installationFlags adds the flags that locate the Sluice installation and its settings.
+func installationFlags(a *app.App, command *cobra.Command, l *ConnectionFlags) {
 	a.SettingsFlag(command)
-	command.Flags().Lookup("settings").Usage = "settings `FILE`; without it those of Sluice's servers in the cluster"
+	command.Flags().Lookup("settings").Usage = "path to the settings `FILE` (default: the settings of the webhook in the cluster)"
 	flags := command.Flags()
 	flags.StringVar(&l.Names.MutatingConfiguration, "mutating-configuration", webhook.MutatingName, "`NAME` of Sluice's MutatingWebhookConfiguration")
 	flags.StringVar(&l.Names.ValidatingConfiguration, "validating-configuration", webhook.ValidatingName, "`NAME` of Sluice's ValidatingWebhookConfiguration")
 }
 
-// podsFlag adds the flag of those that look at pods.
+// podsFlag adds --namespace for commands that inspect pods.
 func (l *ConnectionFlags) podsFlag(command *cobra.Command) {
-	command.Flags().StringSliceVarP(&l.Names.Namespaces, "namespace", "n", nil, "look at the pods of this `NAMESPACE` only; may be repeated")
+	command.Flags().StringSliceVarP(&l.Names.Namespaces, "namespace", "n", nil, "only include pods in this `NAMESPACE` (repeatable)")
 }
 
-// Look reads the settings, which are the servers' own unless a file is named, and then the
-// cluster, for which they name the mesh's root namespace.
+// Look loads the settings and then the cluster state, which depends on the mesh root namespace in
+// the settings. Without --settings it uses the settings of the installed webhook.
 func (l *ConnectionFlags) Look(ctx context.Context, a *app.App) (*audit.Cluster, settings.Settings, error) {
 	read, err := a.Settings()
 	if err != nil {
@@ -50,7 +50,7 @@ func (l *ConnectionFlags) Look(ctx context.Context, a *app.App) (*audit.Cluster,
 		used, ok, err := audit.ServersSettings(ctx, config, l.Names.MutatingConfiguration)
 		switch {
 		case err != nil:
-			a.Warn(fmt.Errorf("the settings of Sluice's servers were not read, and everything has its default; name them with --settings: %w", err))
+			a.Warn(fmt.Errorf("cannot read the webhook's settings, so the defaults apply; pass them with --settings: %w", err))
 		case ok:
 			read = used
 		}

@@ -6,13 +6,12 @@ import (
 	"sync"
 )
 
-// windowPerWorker is how many results may wait for one before them that takes
-// longer, per worker. It bounds the memory of a run.
+// windowPerWorker is the number of results per worker that may queue behind a slow item. It bounds
+// memory use.
 const windowPerWorker = 4
 
-// inOrder works on the items in parallel and hands the results on one by one, in
-// the order of the items. It ends at the first error of emit, or when the context
-// does, and leaves nothing running.
+// inOrder runs work on the items in parallel and calls emit sequentially, in item order. It stops
+// at the first error from emit or when ctx is done, and waits for its goroutines before returning.
 func inOrder[Item, Result any](ctx context.Context, items []Item, work func(Item) Result, emit func(Result) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	var running sync.WaitGroup
@@ -26,7 +25,7 @@ func inOrder[Item, Result any](ctx context.Context, items []Item, work func(Item
 	jobs := make(chan job)
 	workers := min(runtime.GOMAXPROCS(0), len(items))
 	for range workers {
-		// One goroutine takes many items: its stack has to grow for the first one only.
+		// Reuse goroutines across items so that each stack grows only once.
 		running.Go(func() {
 			for next := range jobs {
 				next.result <- work(next.item)
@@ -54,7 +53,7 @@ func inOrder[Item, Result any](ctx context.Context, items []Item, work func(Item
 	for result := range waiting {
 		select {
 		case done := <-result:
-			// What was worked on while the context ended may be half of a result.
+			// A result may be incomplete if the context was canceled meanwhile.
 			if ctx.Err() != nil {
 				return ctx.Err()
 			}

@@ -17,63 +17,63 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// named is an object that somebody names by KIND/NAME.
-type named struct{ kind, name string }
+// objectRef is a KIND/NAME argument.
+type objectRef struct{ kind, name string }
 
-func (n named) String() string { return n.kind + "/" + n.name }
+func (n objectRef) String() string { return n.kind + "/" + n.name }
 
-// readNamed reads KIND/NAME of a workload, or of a resource that describes one; ok is false for anything
-// else.
-func readNamed(text string) (n named, ok bool) {
+// parseRef parses the KIND/NAME of a workload or of an operator resource that defines one. ok is
+// false for anything else.
+func parseRef(text string) (n objectRef, ok bool) {
 	kind, name, both := strings.Cut(text, "/")
-	n = named{app.Kind(kind), name}
+	n = objectRef{app.Kind(kind), name}
 	return n, both && name != "" && !strings.Contains(name, "/") && (slices.Contains(workloadKinds, n.kind) || clientKind(n.kind).Name != "")
 }
 
-// running reads a cluster in place of manifests: what writes ACLs, brokers as they run, and those of
-// the workloads that somebody names.
-func (m *meeting) running(ctx context.Context, a *app.App, looks *cluster.ConnectionFlags, wanted ...named) error {
+// loadCluster reads the ACL sources, the running brokers and the wanted workloads from the
+// Kubernetes cluster.
+func (m *inventory) loadCluster(ctx context.Context, a *app.App, connection *cluster.ConnectionFlags, wanted ...objectRef) error {
 	if len(a.ContextFiles) > 0 {
-		return errors.New("--context belongs to files, and the cluster is asked")
+		return errors.New("--context-file can only be used with manifests, not when reading from the cluster")
 	}
-	there, decided, err := looks.Look(ctx, a)
+	live, config, err := connection.Look(ctx, a)
 	if err != nil {
 		return err
 	}
-	p := pipeline.New(decided, surroundings.WithSettings(there, decided.Mesh))
+	p := pipeline.New(config, surroundings.WithSettings(live, config.Mesh))
 	kinds := slices.Clone(objects.Granters)
 	for _, one := range wanted {
-		if isDescribed(one.kind) {
-			kinds = append(kinds, describedKinds[one.kind])
+		if isOperatorClient(one.kind) {
+			kinds = append(kinds, operatorClientKinds[one.kind])
 		}
 	}
 	var problems []error
 	for _, kind := range kinds {
-		found, err := there.ObjectsOf(ctx, kind)
+		found, err := live.ObjectsOf(ctx, kind)
 		problems = append(problems, err)
 		for _, object := range found {
-			problems = append(problems, m.see(ctx, p, pipeline.Request{Root: object.Root, SkipMutators: true}, true))
+			problems = append(problems, m.add(ctx, p, pipeline.Request{Root: object.Root, SkipMutators: true}, true))
 		}
 	}
-	pods, err := there.Running(ctx)
+	pods, err := live.Running(ctx)
 	problems = append(problems, err)
 	for _, pod := range pods {
-		problems = append(problems, m.see(ctx, p, pod, true))
+		problems = append(problems, m.add(ctx, p, pod, true))
 	}
-	m.forget()
+	m.dropDuplicateListeners()
 	for _, one := range wanted {
-		problems = append(problems, m.meet(ctx, p, there, pods, one))
+		problems = append(problems, m.addRunningClient(ctx, p, live, pods, one))
 	}
 	return errors.Join(problems...)
 }
 
-// meet takes the clients of that name as they run: a pod, or the newest one of a workload.
-func (m *meeting) meet(ctx context.Context, p *pipeline.Pipeline, there *audit.Cluster, running []pipeline.Request, wanted named) error {
+// addRunningClient adds the named pod, or the newest pod of the named workload, as a client.
+func (m *inventory) addRunningClient(ctx context.Context, p *pipeline.Pipeline, live *audit.Cluster, running []pipeline.Request, wanted objectRef) error {
 	if kind := clientKind(wanted.kind); kind.Name != "" {
-		return m.meetResources(ctx, p, there, running, kind, wanted.name)
+		return m.addStrimziClients(ctx, p, live, running, kind, wanted.name)
 	}
 	if wanted.kind == "pod" {
-		all, err := there.ObjectsOf(ctx, surroundings.Kind{Name: "Pod"})
+		all, err := live.ObjectsOf(ctx, surroundings.Kind{Name: "Pod"})
 		if err != nil {
 			return err
 		}
@@ -110,15 +110,16 @@ func clientKind(name string) surroundings.Kind {
 	return surroundings.Kind{}
 }
 
-// meetResources takes the clients that Strimzi runs for the resources of that kind and name.
-func (m *meeting) meetResources(ctx context.Context, p *pipeline.Pipeline, there *audit.Cluster, running []pipeline.Request, kind surroundings.Kind, name string) error {
-	resources, err := there.ObjectsOf(ctx, kind)
+// addStrimziClients adds the clients that Strimzi runs for the resources with the given kind and
+// name.
+func (m *inventory) addStrimziClients(ctx context.Context, p *pipeline.Pipeline, live *audit.Cluster, running []pipeline.Request, kind surroundings.Kind, name string) error {
+	resources, err := live.ObjectsOf(ctx, kind)
 	for _, resource := range resources {
 		client := p.Client(ctx, pipeline.Request{Root: resource.Root})
 		if client == nil || client.Object.Name != name {
 			continue
 		}
-		model := strimzi.Describe(ctx, resource, "", there)
+		model := strimzi.Describe(ctx, resource, "", live)
 		for _, pod := range running {
 			if model.Adopt(surroundings.Object{Root: pod.Root}, pod.Root, workload.Identify(pod.Root).Namespace) != nil {
 				client.End = p.Client(ctx, pod).End
@@ -131,34 +132,35 @@ func (m *meeting) meetResources(ctx context.Context, p *pipeline.Pipeline, there
 	return err
 }
 
-// only leaves the clients of one namespace. Each that is wanted has to be there.
-func (m *meeting) only(all []named, namespace string) error {
+// only drops the clients outside namespace, if it is set. It fails if a wanted workload is then
+// missing.
+func (m *inventory) only(all []objectRef, namespace string) error {
 	m.clients = slices.DeleteFunc(m.clients, func(client *pipeline.Client) bool { return namespace != "" && client.Object.Namespace != namespace })
 	for _, one := range all {
 		if !slices.ContainsFunc(m.clients, func(client *pipeline.Client) bool {
 			return client.Object.Name == one.name && strings.EqualFold(client.Object.Kind, one.kind)
 		}) {
-			return fmt.Errorf("no pod of %s runs", one)
+			return fmt.Errorf("%s has no running pods", one)
 		}
 	}
 	return nil
 }
 
-// askCluster answers from what the objects of a cluster say.
-func (r *rights) askCluster(ctx context.Context, wanted ...named) (*granted, error) {
-	all := &granted{meeting: &meeting{}}
-	if err := all.meeting.running(ctx, r.App, &r.looks, wanted...); err != nil {
-		return nil, fmt.Errorf("%w; --acls and --bootstrap take the ACLs from elsewhere", err)
+// loadFromCluster reads the ACLs from the objects in the Kubernetes cluster.
+func (r *aclOptions) loadFromCluster(ctx context.Context, wanted ...objectRef) (*aclSet, error) {
+	all := &aclSet{inventory: &inventory{}}
+	if err := all.inventory.loadCluster(ctx, r.App, &r.connection, wanted...); err != nil {
+		return nil, fmt.Errorf("%w; to read the ACLs from another source, use --acls or --bootstrap", err)
 	}
 	if err := r.choose(all); err != nil {
 		return nil, err
 	}
 	switch {
-	case all.undecided != nil || all.kept:
+	case all.undecided != nil || all.managed:
 	case len(all.objects) == 0:
-		return nil, errors.New("no object of this cluster writes ACLs: give what kafka-acls.sh --list prints with --acls, or ask a broker with --bootstrap")
+		return nil, errors.New("no objects in this cluster define ACLs; pass the output of kafka-acls.sh --list with --acls, or query a broker with --bootstrap")
 	default:
-		r.Warn(errors.New("ACLs that somebody wrote by hand are not among the objects of the cluster: --bootstrap and --acls have all"))
+		r.Warn(errors.New("manually created ACLs are not visible in the cluster's objects; use --bootstrap or --acls to include them"))
 	}
 	return all, all.undecided
 }

@@ -12,26 +12,26 @@ import (
 )
 
 func whoCanCommand(a *app.App) *cobra.Command {
-	r := &rights{App: a}
+	r := &aclOptions{App: a}
 	var all bool
 	var output string
 	command := &cobra.Command{
 		Use:   "who-can OPERATION RESOURCE NAME",
-		Short: "Say who may do something in Kafka, and by which ACL",
-		Long: `Who-can lists the principals that ACLs on a resource name, and the super users, and says of each
-whether he may do the operation. User:* stands for all others. The arguments and the input are
-those of can-i.
+		Short: "List the principals that Kafka ACLs allow to do something",
+		Long: `List the super users and every principal that has an ACL on a resource, and show
+whether each may perform the operation. User:* stands for all other principals.
+Arguments and ACL sources are the same as for can-i.
 
-With --all it lists what everybody may do with everything. Of several lines that speak of a name
-the one with the longest beginning of it counts, and User:* stands for everybody who has no lines
-of his own.`,
-		Example: `  # Who may read this topic, as the cluster's KafkaUsers say?
+With --all, list the permissions of all principals on all resources. If several
+lines match a name, the one with the longest prefix applies. User:* stands for
+every principal that is not listed separately.`,
+		Example: `  # List who can read a topic, according to the cluster's KafkaUsers
   sluice who-can read topic orders
 
-  # And by what the brokers have?
+  # Use the output of kafka-acls.sh --list instead
   sluice who-can read topic orders --acls acls
 
-  # Everybody's rights, once these manifests are applied
+  # List all permissions that the manifests would grant
   sluice who-can --all --acls manifests/`,
 		RunE: app.Running(func(ctx context.Context, arguments []string) error {
 			if all {
@@ -44,34 +44,34 @@ of his own.`,
 	r.bootstrapFlag(command)
 	r.inClusterFlags(command)
 	r.clusterFlags(command)
-	command.Flags().BoolVar(&all, "all", false, "list all rights of everybody")
-	app.Choose(command, &output, "output", "o", "format: `text|json`; JSON is always an array", "text", "json")
+	command.Flags().BoolVar(&all, "all", false, "list all permissions of all principals")
+	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command
 }
 
-// index reads what --acls names.
-func (r *rights) index(ctx context.Context) (*access.Index, error) {
-	all, err := r.ask(ctx)
+// index loads the ACLs, prints any warnings, and returns their index.
+func (r *aclOptions) index(ctx context.Context) (*access.Index, error) {
+	all, err := r.load(ctx)
 	if err != nil {
 		return nil, err
 	}
-	r.doubt(all)
+	r.printWarnings(all)
 	return all.index(), nil
 }
 
-func (r *rights) listAll(ctx context.Context, arguments []string, asJSON bool) error {
+func (r *aclOptions) listAll(ctx context.Context, arguments []string, asJSON bool) error {
 	if len(arguments) > 0 {
-		return errors.New("--all takes no operation and no resource")
+		return errors.New("--all takes no operation or resource")
 	}
 	index, err := r.index(ctx)
 	if err != nil {
 		return err
 	}
-	nobody := access.New(nil, access.Config{})
-	return r.writeChanges(access.Compare(nobody, index), asJSON, true)
+	empty := access.New(nil, access.Config{})
+	return r.writeChanges(access.Compare(empty, index), asJSON, true)
 }
 
-// holder is an item of the JSON of who-can.
+// holder is one item of the JSON output of who-can.
 type holder struct {
 	Principal string `json:"principal"`
 	Allowed   bool   `json:"allowed"`
@@ -79,7 +79,7 @@ type holder struct {
 	addresses
 }
 
-// addresses are those from which something holds; all if neither is there.
+// addresses restricts an entry to client addresses. If both fields are empty, it applies to all.
 type addresses struct {
 	From    []string `json:"from,omitempty"`
 	NotFrom []string `json:"notFrom,omitempty"`
@@ -96,7 +96,7 @@ func (a addresses) String() string {
 	}
 }
 
-func (r *rights) listHolders(ctx context.Context, arguments []string, asJSON bool) error {
+func (r *aclOptions) listHolders(ctx context.Context, arguments []string, asJSON bool) error {
 	need, err := readNeed(arguments)
 	if err != nil {
 		return err
@@ -108,7 +108,7 @@ func (r *rights) listHolders(ctx context.Context, arguments []string, asJSON boo
 	list := app.Array{To: r.Stdout, Opening: "[", Closing: "]\n"}
 	var rows [][]string
 	for _, one := range index.Holders(need) {
-		item := holder{one.Principal, one.Allowed, why(one.Decision), addresses{one.From.Only, one.From.But}}
+		item := holder{one.Principal, one.Allowed, explainDecision(one.Decision), addresses{one.From.Only, one.From.But}}
 		if asJSON {
 			if err := list.Add(item); err != nil {
 				return err

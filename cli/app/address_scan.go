@@ -10,11 +10,11 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// addresses are the texts of files that look like HOST:PORT, each once. They tell at the price of a glance
-// whether it is worth the while to follow the connections of all objects.
+// addresses is the set of strings in the inputs that look like HOST:PORT. It is a cheap test for
+// whether tracing all connections is worthwhile.
 type addresses map[string]struct{}
 
-// read takes those of a file.
+// read adds the addresses found in data.
 func (a addresses) read(data []byte) {
 	for at := 0; ; at++ {
 		next := bytes.IndexByte(data[at:], ':')
@@ -27,10 +27,10 @@ func (a addresses) read(data []byte) {
 			end++
 		}
 		if end < at+3 || end > at+6 {
-			continue // as most colons, which stand behind a key
+			continue // not a port; most colons follow a YAML key
 		}
 		start := at
-		for start > 0 && inHost(data[start-1]) {
+		for start > 0 && isHostChar(data[start-1]) {
 			start--
 		}
 		if start == at {
@@ -42,21 +42,21 @@ func (a addresses) read(data []byte) {
 	}
 }
 
-func inHost(c byte) bool {
+func isHostChar(c byte) bool {
 	return isDigit(c) || 'a' <= c|0x20 && c|0x20 <= 'z' || c == '.' || c == '-'
 }
 
 func isDigit(c byte) bool { return '0' <= c && c <= '9' }
 
-// strays reports whether one of them is that of a Service which does not have the port: who dials it does not come
-// through, whatever policies say.
-func (a addresses) strays(around *surroundings.Files) bool {
+// hasUnknownPort reports whether an address names a Service that does not expose that port. Such a
+// connection fails regardless of policies.
+func (a addresses) hasUnknownPort(state *surroundings.Files) bool {
 	for address := range a {
 		host, number, _ := net.SplitHostPort(address)
 		port, _ := strconv.Atoi(number)
-		for _, meant := range mesh.Meanings(host, "") {
-			if slices.ContainsFunc(around.Offers(meant.Name), func(service surroundings.ServicePorts) bool {
-				return (meant.Namespace == "" || meant.Namespace == service.Namespace) && !service.Headless && !slices.Contains(service.Ports, port)
+		for _, candidate := range mesh.Meanings(host, "") {
+			if slices.ContainsFunc(state.Offers(candidate.Name), func(service surroundings.ServicePorts) bool {
+				return (candidate.Namespace == "" || candidate.Namespace == service.Namespace) && !service.Headless && !slices.Contains(service.Ports, port)
 			}) {
 				return true
 			}

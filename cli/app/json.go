@@ -6,14 +6,14 @@ import (
 	"io"
 )
 
-// Array writes a JSON array, and what stands around it, item by item.
+// Array streams a JSON array one item at a time, between Opening and Closing.
 type Array struct {
 	To               io.Writer
 	Opening, Closing string
 	items            int
 }
 
-// Add writes one more item.
+// Add writes one item.
 func (a *Array) Add(item any) error {
 	var out bytes.Buffer
 	if a.items++; a.items == 1 {
@@ -33,7 +33,7 @@ func (a *Array) Add(item any) error {
 	return err
 }
 
-// End closes the array, also an empty one.
+// End closes the array. It writes an empty array if no item was added.
 func (a *Array) End() error {
 	opening := a.Opening
 	if a.items > 0 {
@@ -43,7 +43,7 @@ func (a *Array) End() error {
 	return err
 }
 
-// WriteJSON writes a value for people and programs.
+// WriteJSON writes value as indented JSON without HTML escaping.
 func WriteJSON(to io.Writer, value any) error {
 	encoder := json.NewEncoder(to)
 	encoder.SetEscapeHTML(false)

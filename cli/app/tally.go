@@ -1,0 +1,93 @@
+package app
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/report"
+	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// Tally collects the warnings and errors of a run and determines its exit code.
+type Tally struct {
+	App *App
+	// Failed selects exit code 1.
+	Failed bool
+	// Unusable selects exit code 2 and takes precedence over Failed.
+	Unusable bool
+	// foreign lists the skipped files that are not manifests; charts lists the Helm charts whose
+	// unrendered templates were skipped.
+	foreign, charts []string
+	// Hints enables warnings about objects that may need a role annotation. Set it for
+	// human-readable output.
+	Hints bool
+	// clients lists unrecognized objects that appear to be Kafka clients.
+	clients []overlooked
+}
+
+// overlooked is an unrecognized object together with its likely role.
+type overlooked struct {
+	object verdict.Object
+	*workload.Overlooked
+}
+
+// Take records the result for one input and prints its warnings and errors.
+func (t *Tally) Take(result *ReviewedInput) {
+	for _, warning := range result.warnings {
+		t.App.Warn(warning)
+	}
+	if result.foreign {
+		t.foreign = append(t.foreign, result.Input.Name)
+	}
+	if result.chart != "" && !slices.Contains(t.charts, result.chart) {
+		t.charts = append(t.charts, result.chart)
+	}
+	for _, one := range result.overlooked {
+		switch {
+		case !t.Hints:
+		case one.Role == catalogue.Client:
+			t.clients = append(t.clients, one)
+		default:
+			t.App.Warn(fmt.Errorf("%s was not recognized, but %s starts Kafka or ZooKeeper; annotate its pods with %s: %s", one.object, one.By, workload.RoleAnnotation, one.Role))
+		}
+	}
+	t.Count(result.problems)
+}
+
+// Count prints problems to standard error. Any problem makes the exit code 2.
+func (t *Tally) Count(problems []error) {
+	for _, problem := range problems {
+		t.Unusable = true
+		t.App.Complain(problem)
+	}
+}
+
+// Exit prints the remaining warnings and returns the *ExitError for the run, or nil on success.
+func (t *Tally) Exit() error {
+	if others := len(t.foreign) - 1; others == 0 {
+		t.App.Warn(fmt.Errorf("skipped %s: not a Kubernetes manifest", t.foreign[0]))
+	} else if others > 0 {
+		t.App.Warn(fmt.Errorf("skipped %s and %s: not Kubernetes manifests", t.foreign[0], report.Count(others, "other file")))
+	}
+	if len(t.clients) > 0 {
+		first, others := t.clients[0], ""
+		if more := len(t.clients) - 1; more > 0 {
+			others = " (and " + report.Count(more, "other object") + ")"
+		}
+		t.App.Warn(fmt.Errorf("%[1]s%[3]s was not recognized, but its variable %[2]s suggests a Kafka client; annotate client pods with %[4]s: %[5]s so that they start after istio-proxy",
+			first.object, first.By, others, workload.RoleAnnotation, catalogue.Client))
+	}
+	for _, chart := range t.charts {
+		t.App.Warn(fmt.Errorf("skipped the templates of Helm chart %s; pass the output of helm template %[1]s instead", chart))
+	}
+	switch {
+	case t.Unusable:
+		return Exit(ExitUnusable, nil)
+	case t.Failed:
+		return Exit(ExitFindings, nil)
+	default:
+		return nil
+	}
+}

@@ -1,0 +1,28 @@
+package cluster
+
+import (
+	"github.com/spf13/cobra"
+
+	"github.com/sluice-dev/sluice/webhook"
+)
+
+// Flags adds --kubeconfig and --kube-context to command. The latter follows Helm's naming, because
+// --context already names files with cluster state.
+func Flags(command *cobra.Command, cluster *webhook.Cluster) {
+	command.Flags().StringVar(&cluster.Context, "kube-context", "", "`NAME` of the kubeconfig context (default: the current context)")
+	kubeconfigFlag(command, cluster)
+}
+
+// multiClusterFlags is like Flags, but --kube-context is repeatable.
+func multiClusterFlags(command *cobra.Command, cluster *webhook.Cluster, contexts *[]string) {
+	command.Flags().StringArrayVar(contexts, "kube-context", nil, "`NAME` of the kubeconfig context (repeatable; default: the current context)")
+	kubeconfigFlag(command, cluster)
+}
+
+func kubeconfigFlag(command *cobra.Command, cluster *webhook.Cluster) {
+	command.Flags().StringVar(&cluster.Kubeconfig, "kubeconfig", "", "path to the kubeconfig `FILE` (in a pod, defaults to the in-cluster config)")
+	_ = command.MarkFlagFilename("kubeconfig")
+	_ = command.RegisterFlagCompletionFunc("kube-context", func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
+		return cluster.Contexts(), cobra.ShellCompDirectiveNoFileComp
+	})
+}

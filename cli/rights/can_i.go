@@ -1,0 +1,189 @@
+package rights
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/cli/app"
+)
+
+// canIOptions holds the flags of the can-i command.
+type canIOptions struct {
+	aclOptions
+	clientFlags
+	principal, as, host string
+	to                  app.Address
+	output              string
+}
+
+func canICommand(a *app.App) *cobra.Command {
+	q := &canIOptions{aclOptions: aclOptions{App: a}}
+	command := &cobra.Command{
+		Use:   "can-i produce|consume TOPIC | run CLIENT | OPERATION RESOURCE NAME",
+		Short: "Check whether Kafka ACLs allow a client to do something",
+		Long: `Check whether Kafka ACLs allow a client to do something, and show the deciding
+ACL or the missing one. ACLs are evaluated as in Kafka's authorizer: Deny always
+overrides Allow.
+
+OPERATION is a Kafka operation such as read, write, describe or alter-configs.
+RESOURCE is topic, group, transactional-id, delegation-token, user, or cluster
+(which takes no NAME). "produce" and "consume" check all permissions that a
+producer or consumer needs.
+
+"run" checks all permissions that a client's configuration requires, for Kafka
+Connect workers, MirrorMaker 2, Kafka Streams applications and plain clients.
+CLIENT is a properties file, or the KIND/NAME of a workload, KafkaConnect or
+KafkaMirrorMaker2 in the manifests, which also becomes the default for --as. Add
+topics that are not in the configuration with --consume and --produce. Without
+CLIENT, only those are checked.
+
+--acls takes the complete output of kafka-acls.sh --list, or KafkaUser
+manifests. An unparsable line is an error, because it might be a Deny ACL.
+
+--bootstrap reads the ACLs from a broker, which requires Describe on the
+cluster. They are combined with any from --acls. Without --principal and --as,
+the broker reports what the calling client may do with a topic or the cluster,
+which requires no permission.
+
+Without --acls and --bootstrap, ACLs are read from the KafkaUsers, KafkaACLs and
+kafka-acls Jobs in the Kubernetes cluster, and principals from its pods. You
+need permission to list those, namespaces, Services, and whatever else "sluice
+audit" reads. Missing permissions are reported.
+
+Identify the client with --principal, or with --as and a KafkaUser, a workload
+such as deployment/checkout, or a service account. With --acls, the last two
+also need the brokers' manifests, in --acls or --context-file, because the
+listener determines the principal. See "sluice principal".
+
+The output starts with "yes" or "no".
+
+Exit codes:
+  0  yes
+  1  no
+  2  unknown, invalid usage or unreadable input`,
+		Example: `  # Check whether a KafkaUser in the cluster can consume a topic in a group
+  sluice can-i consume orders --group billing --as kafkauser/checkout -n kafka
+
+  # Check whether a running Deployment can produce
+  sluice can-i produce payments --as deployment/checkout -n shop
+
+  # Use the ACLs stored on the brokers
+  kubectl exec kafka-0 -- \
+    kafka-acls.sh --bootstrap-server localhost:9092 --list > acls
+  sluice can-i consume orders --group billing \
+    --principal User:CN=checkout --acls acls
+
+  # Use manifests that are not applied yet
+  sluice can-i produce payments --as kafkauser/checkout --acls manifests/
+
+  # Check a service account on brokers with mesh identity
+  sluice can-i produce payments --as shop/checkout \
+    --acls acls --context-file kafka.yaml
+
+  # Check a Kafka Connect worker with a sink connector for orders
+  sluice can-i run connect-distributed.properties --consume orders \
+    --group connect-archive --principal User:CN=connect --acls acls
+
+  # Check a Kafka Streams application
+  sluice can-i run --application-id totals --consume orders --produce totals \
+    --as kafkauser/totals --acls manifests/
+
+  # Ask a broker what the current pod may do
+  sluice can-i write topic orders --bootstrap kafka.kafka:9092
+
+  # Use the exit code in a script
+  sluice can-i alter-configs topic orders --principal User:admin \
+    --acls acls > /dev/null && echo yes`,
+		Args: cobra.MinimumNArgs(1),
+		RunE: app.Running(q.run),
+	}
+	q.aclsFlag(command)
+	q.bootstrapFlag(command)
+	q.inClusterFlags(command)
+	q.clusterFlags(command)
+	q.ContextFlag(command)
+	q.SettingsFlag(command)
+	flags := command.Flags()
+	flags.StringVar(&q.principal, "principal", "", "the client's Kafka `PRINCIPAL`, such as User:CN=checkout")
+	flags.StringVar(&q.as, "as", "", "identify the client by an object in the manifests or a service account: `KIND/NAME|NAMESPACE/ACCOUNT`")
+	flags.Var(&q.to, "to", "broker `HOST:PORT`, if the principal for --as depends on the listener")
+	flags.StringVar(&q.host, "host", "", "client IP `ADDRESS` as seen by the broker; 127.0.0.6 behind istio-proxy")
+	q.addClientFlags(command)
+	app.Choose(command, &q.output, "output", "o", "output format: `text|json`", "text", "json")
+	return command
+}
+
+func (q *canIOptions) run(ctx context.Context, arguments []string) error {
+	want, err := q.parseQuery(arguments)
+	if err != nil {
+		return err
+	}
+	if want.name != "" && q.principal == "" && q.as == "" {
+		q.as = want.String()
+	}
+	if q.host != "" {
+		if q.host, err = access.Host(q.host); err != nil {
+			return fmt.Errorf("--host: %w", err)
+		}
+	}
+	switch {
+	case q.principal == "" && q.as == "" && q.bootstrap.Host != "":
+		result, err := q.queryBroker(ctx, want.needs)
+		if err != nil {
+			return err
+		}
+		return q.finish(result)
+	case (q.principal == "") == (q.as == ""):
+		return errors.New("specify the client with either --principal or --as")
+	}
+	all, err := q.load(ctx, q.workloads(want)...)
+	if err != nil {
+		return err
+	}
+	principal, err := q.resolvePrincipal(all)
+	if err != nil {
+		return err
+	}
+	needs, err := q.needsOf(all.inventory, want)
+	if err != nil {
+		return err
+	}
+	result, err := q.answer(all, principal, needs)
+	if err != nil {
+		return err
+	}
+	if result.Answer == no {
+		q.printWarnings(all)
+	}
+	return q.finish(result)
+}
+
+// workloads returns the workloads named in the query. If --as names a KafkaUser, it also records
+// that user for selecting the Kafka cluster.
+func (q *canIOptions) workloads(want query) (all []objectRef) {
+	if want.name != "" {
+		all = append(all, want.objectRef)
+	}
+	if as, ok := parseRef(q.as); ok && as != want.objectRef {
+		all = append(all, as)
+	}
+	if kind, name, _ := strings.Cut(q.as, "/"); strings.EqualFold(kind, "kafkauser") {
+		q.user = name
+	}
+	return all
+}
+
+func (q *canIOptions) finish(result canIResult) error {
+	if err := q.write(result); err != nil {
+		return err
+	}
+	if result.Answer != yes {
+		return app.Exit(app.ExitFindings, nil)
+	}
+	return nil
+}

@@ -1,0 +1,153 @@
+package rights
+
+import (
+	"context"
+	"slices"
+
+	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/operators"
+	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// inventory holds the brokers, clients and ACL sources found in manifests or a cluster.
+type inventory struct {
+	// clients come from the inputs, others from the context files.
+	clients, others []*pipeline.Client
+	listeners       []pods.ClientListener
+	brokers         []*brokerConfig
+	grants          []aclObject
+	operatorClients []operatorClient
+	// roles is nil if the command does not read Roles.
+	roles *aclRoles
+}
+
+// origin records where an object came from. own is true for inputs and live objects, and false for
+// context files.
+type origin struct {
+	object   verdict.Object
+	document *document.Document
+	own      bool
+}
+
+// place returns the file position of a node, or the object's name if it came from the cluster.
+func (o *origin) place(at *document.Node) string {
+	if o.document == nil {
+		return o.object.String()
+	}
+	return o.document.Position(at).String()
+}
+
+// aclObject is an object that defines ACLs. brokerConfig is the authorizer config of a set of
+// brokers.
+type (
+	aclObject struct {
+		*objects.ACLSource
+		origin
+	}
+	brokerConfig struct {
+		*pods.Authorization
+		origin
+	}
+)
+
+// isResource reports whether the config comes from an operator's resource rather than a pod.
+func (s *brokerConfig) isResource() bool { return s.Operated && s.Brokers.Name == s.Cluster.Name }
+
+// read loads the inputs and context files. It returns problems with individual documents separately
+// from a fatal error.
+func (m *inventory) read(ctx context.Context, a *app.App, inputs []*app.Input) ([]error, error) {
+	review, problems, err := a.Prepare(ctx, inputs)
+	if err != nil {
+		return nil, err
+	}
+	var failed []error
+	unread := review.EachObject(ctx, inputs, func(object pipeline.Request, own bool) {
+		if client := review.Pipeline.Client(ctx, object); client != nil && own {
+			m.clients = append(m.clients, client)
+		} else if client != nil {
+			m.others = append(m.others, client)
+		}
+		if err := m.add(ctx, review.Pipeline, object, own); err != nil {
+			failed = append(failed, err)
+		}
+	})
+	m.dropDuplicateListeners()
+	return slices.Concat(problems, unread, failed), ctx.Err()
+}
+
+// add records the listeners, authorizer config and ACLs that an object defines.
+func (m *inventory) add(ctx context.Context, p *pipeline.Pipeline, object pipeline.Request, own bool) error {
+	from := origin{workload.Identify(object.Root), object.Document, own}
+	if found := p.Grants(ctx, object); found != nil {
+		m.grants = append(m.grants, aclObject{found, from})
+	}
+	m.addOperatorClient(operators.ReadClient(object.Root), from.object, object.Namespace)
+	if own {
+		if err := m.roles.add(object.Document, object.Root, object.Namespace); err != nil {
+			return err
+		}
+	}
+	listeners, authorization, err := p.Doors(ctx, object)
+	if authorization != nil {
+		m.brokers = append(m.brokers, &brokerConfig{authorization, from})
+	}
+	m.listeners = append(m.listeners, listeners...)
+	return err
+}
+
+// users returns the KafkaUsers.
+func (m *inventory) users() (users []*objects.ACLSource) {
+	for _, grant := range m.grants {
+		if grant.Principal != "" {
+			users = append(users, grant.ACLSource)
+		}
+	}
+	return users
+}
+
+// dropDuplicateListeners removes pod listeners with unknown authentication that an operator's
+// resource also describes.
+func (m *inventory) dropDuplicateListeners() {
+	all := slices.Clone(m.listeners)
+	m.listeners = slices.DeleteFunc(m.listeners, func(listener pods.ClientListener) bool {
+		return listener.By == pods.KnownUnseen && slices.ContainsFunc(all, func(other pods.ClientListener) bool {
+			return other.By != pods.KnownUnseen && slices.ContainsFunc(listener.Addresses, func(at pods.Address) bool { return slices.Contains(other.Addresses, at) })
+		})
+	})
+}
+
+// endpoint is a listener and an address that reaches it.
+type endpoint struct {
+	to       pods.Address
+	listener *pods.ClientListener
+}
+
+// endpoints returns the endpoints that a client's configuration refers to, one per listener.
+func (m *inventory) endpoints(client *pipeline.Client) []endpoint {
+	return m.endpointsMatching(func(at pods.Address) bool { return client.Names(at.Namespace, at.Service, at.Port) })
+}
+
+// endpointsAt returns the endpoints that host and port resolve to from a namespace.
+func (m *inventory) endpointsAt(host string, port int, namespace string) []endpoint {
+	meanings := mesh.Meanings(host, namespace)
+	return m.endpointsMatching(func(at pods.Address) bool {
+		return at.Port == port && slices.ContainsFunc(meanings, func(meant mesh.Host) bool {
+			return meant.Namespace == at.Namespace && meant.Name == at.Service
+		})
+	})
+}
+
+func (m *inventory) endpointsMatching(fits func(pods.Address) bool) (all []endpoint) {
+	for i := range m.listeners {
+		if at := slices.IndexFunc(m.listeners[i].Addresses, fits); at >= 0 {
+			all = append(all, endpoint{m.listeners[i].Addresses[at], &m.listeners[i]})
+		}
+	}
+	return all
+}

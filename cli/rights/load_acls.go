@@ -1,0 +1,177 @@
+package rights
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/access/broker"
+	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/cli/cluster"
+	"github.com/sluice-dev/sluice/facts/objects"
+)
+
+// aclOptions holds the flags shared by the commands that evaluate ACLs.
+type aclOptions struct {
+	*app.App
+	acls       []string
+	bootstrap  app.Address
+	cluster    string
+	superUsers string
+	openToAll  bool
+	// connection selects the Kubernetes cluster to query when neither --acls nor --bootstrap is
+	// set. queriesCluster is true for the commands that support this.
+	connection     cluster.ConnectionFlags
+	queriesCluster bool
+	// user is the KafkaUser named by --as. It selects the Kafka cluster.
+	user string
+	// trustDomain is the mesh trust domain. Only commands that set it read ACLs from Roles, which
+	// brokers ignore.
+	trustDomain string
+}
+
+// aclSet holds the loaded ACLs and the related configuration.
+type aclSet struct {
+	bindings []access.Binding
+	config   access.Config
+	// configured is true if an object provides the broker config. managed is true if an operator
+	// manages all ACLs.
+	configured, managed bool
+	// proxied is true if all brokers see clients connect from their own sidecar.
+	proxied bool
+	// objects lists the objects that define the cluster's ACLs.
+	objects []*objects.ACLSource
+	// undecided is set if ACLs do not determine access. warnings lists unknown settings that may
+	// allow more.
+	undecided error
+	warnings  []error
+	inventory *inventory
+}
+
+func (g *aclSet) index() *access.Index { return access.New(g.bindings, g.config) }
+
+// aclsFlag adds --acls.
+func (r *aclOptions) aclsFlag(command *cobra.Command) {
+	command.Flags().StringArrayVar(&r.acls, "acls", nil,
+		"`FILE`, directory or - with ACLs: the output of kafka-acls.sh --list, or KafkaUser manifests (repeatable)")
+	_ = command.MarkFlagFilename("acls")
+}
+
+// bootstrapFlag adds --bootstrap.
+func (r *aclOptions) bootstrapFlag(command *cobra.Command) {
+	command.Flags().Var(&r.bootstrap, "bootstrap", "`HOST:PORT` of a broker to read ACLs from; the listener must be plaintext without authentication")
+}
+
+// clusterFlags adds the flags that select a Kafka cluster and describe its authorizer config.
+func (r *aclOptions) clusterFlags(command *cobra.Command) {
+	flags := command.Flags()
+	flags.StringVar(&r.cluster, "cluster", "", "`NAME` or NAMESPACE/NAME of the Kafka cluster resource, if the manifests contain several")
+	flags.StringVar(&r.superUsers, "super-users", "", "value of the brokers' super.users: `PRINCIPAL;...`")
+	flags.BoolVar(&r.openToAll, "allow-if-none", false, "assume the brokers set allow.everyone.if.no.acl.found=true")
+	flags.StringVarP(&r.Namespace, "namespace", "n", "", "`NAMESPACE` for objects that do not specify one")
+	r.ExcludeFlag(command)
+}
+
+// rolesFlag adds --trust-domain and enables reading ACLs from Roles.
+func (r *aclOptions) rolesFlag(command *cobra.Command) {
+	command.Flags().StringVar(&r.trustDomain, "trust-domain", "cluster.local", "mesh trust `DOMAIN`, used for Roles bound to service accounts")
+}
+
+// inClusterFlags adds the kubeconfig flags and enables reading ACLs from the Kubernetes cluster.
+func (r *aclOptions) inClusterFlags(command *cobra.Command) {
+	cluster.Flags(command, &r.connection.Cluster)
+	r.queriesCluster = true
+}
+
+// load reads the ACLs from --acls and --bootstrap, or else from the Kubernetes cluster. wanted
+// lists the workloads to load from that cluster as well.
+func (r *aclOptions) load(ctx context.Context, wanted ...objectRef) (*aclSet, error) {
+	switch fromFiles := len(r.acls) > 0 || r.bootstrap.Host != ""; {
+	case !fromFiles && r.queriesCluster:
+		return r.loadFromCluster(ctx, wanted...)
+	case !fromFiles:
+		return nil, errors.New("specify the source of the ACLs with --acls or --bootstrap")
+	}
+	all, err := r.read(ctx, r.acls, r.bootstrap)
+	if err != nil {
+		return nil, err
+	}
+	return all, all.undecided
+}
+
+// printWarnings prints the unknown settings that may allow more than the ACLs do.
+func (r *aclOptions) printWarnings(all *aclSet) {
+	for _, warning := range all.warnings {
+		r.Warn(warning)
+	}
+}
+
+// hiddenConfig warns if the broker sets properties that allow more than its ACLs. A broker reports
+// that they are set to clients that may describe its config, but hides their values.
+func (r *aclOptions) hiddenConfig(ctx context.Context, address string, failed error) (warnings []error) {
+	if failed != nil || r.superUsers != "" || r.openToAll {
+		return nil
+	}
+	set, err := broker.Set(ctx, address, "super.users", "allow.everyone.if.no.acl.found")
+	if err != nil || len(set) == 0 {
+		return nil
+	}
+	return []error{fmt.Errorf("%s sets %s but hides the value; pass it with --super-users and --allow-if-none", address, strings.Join(set, " and "))}
+}
+
+// read loads ACLs from the named files and, if from is set, from a broker. Any unreadable source is
+// an error, because it might contain a Deny ACL.
+func (r *aclOptions) read(ctx context.Context, names []string, from app.Address) (*aclSet, error) {
+	all := &aclSet{inventory: &inventory{roles: newRoles(r.trustDomain)}}
+	var problems []error
+	var manifests []*app.Input
+	for _, in := range r.Inputs(names) {
+		file, err := r.Read(ctx, in)
+		if err != nil {
+			problems = append(problems, err)
+			continue
+		}
+		r.Doubt(file, false)
+		text := string(file.Data)
+		switch isManifest := strings.Contains(text, "apiVersion"); {
+		case access.IsList(text), !isManifest && !in.Found:
+			listed, err := access.ReadList(in.Name, text)
+			problems, all.bindings = append(problems, err), append(all.bindings, listed...)
+		case isManifest:
+			// Treat the file as named explicitly, so that a parse error is never skipped.
+			again := &app.Input{Name: in.Name}
+			if in.ReadsOnce() {
+				again.Kept = file
+			}
+			manifests = append(manifests, again)
+		}
+	}
+	if len(manifests)+len(r.ContextFiles) > 0 {
+		unread, err := all.inventory.read(ctx, r.App, manifests)
+		if err != nil {
+			return nil, errors.Join(append(problems, err)...)
+		}
+		problems = append(problems, unread...)
+	}
+	problems = append(problems, r.choose(all))
+	byRoles, err := all.inventory.roles.bindings(r.cluster, r.trustDomain)
+	problems, all.bindings = append(problems, err), append(all.bindings, byRoles...)
+	if from.Host != "" {
+		live, err := broker.ACLs(ctx, from.String())
+		problems, all.bindings = append(problems, err), append(all.bindings, live...)
+		all.warnings = append(all.warnings, r.hiddenConfig(ctx, from.String(), err)...)
+		names = append(slices.Clone(names), from.String())
+	}
+	if err := errors.Join(problems...); err != nil {
+		return nil, err
+	}
+	if len(all.bindings) == 0 {
+		r.Warn(fmt.Errorf("no ACLs found in %s; check whether the command that produced it failed", strings.Join(names, ", ")))
+	}
+	return all, nil
+}

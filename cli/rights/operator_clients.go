@@ -1,0 +1,91 @@
+package rights
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/sluice-dev/sluice/operators"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// operatorClient is a Kafka client defined by an operator's resource.
+type operatorClient struct {
+	object verdict.Object
+	*operators.Client
+}
+
+// operatorClientKinds maps the lowercase names of those resources to their kinds.
+var operatorClientKinds = map[string]surroundings.Kind{
+	"kafkaconnect": operators.StrimziConnect, "kafkamirrormaker2": operators.StrimziMirrorMaker,
+}
+
+func isOperatorClient(kind string) bool { return operatorClientKinds[strings.ToLower(kind)].Name != "" }
+
+// addOperatorClient records the client defined by a resource. A nil client is ignored.
+func (m *inventory) addOperatorClient(client *operators.Client, object verdict.Object, namespace string) {
+	if client != nil {
+		object.Namespace = cmp.Or(object.Namespace, namespace)
+		m.operatorClients = append(m.operatorClients, operatorClient{object, client})
+	}
+}
+
+// findOperatorClient returns the resource with the given kind and name. It fails unless there is
+// exactly one.
+func (q *canIOptions) findOperatorClient(m *inventory, kind, name string) (found *operatorClient, err error) {
+	for i := range m.operatorClients {
+		object := m.operatorClients[i].object
+		if !strings.EqualFold(object.Kind, kind) || object.Name != name || q.Namespace != "" && object.Namespace != q.Namespace {
+			continue
+		}
+		if found != nil {
+			return nil, ambiguousError(kind, name)
+		}
+		found = &m.operatorClients[i]
+	}
+	if found == nil {
+		return nil, notFoundError(kind, name)
+	}
+	return found, nil
+}
+
+func ambiguousError(kind, name string) error {
+	return fmt.Errorf("found several objects named %s/%s; select one with --namespace", kind, name)
+}
+
+func notFoundError(kind, name string) error {
+	return fmt.Errorf("%s %s not found in the manifests; add it with --context-file", kind, name)
+}
+
+// operatorClientPrincipal returns the principal of an operator-defined client in the selected Kafka
+// cluster.
+func (q *canIOptions) operatorClientPrincipal(all *aclSet, kind, name string) (string, error) {
+	found, err := q.findOperatorClient(all.inventory, kind, name)
+	if err != nil {
+		return "", err
+	}
+	user, secret := found.Login(q.alias)
+	switch {
+	case user != "":
+		return "User:" + user, nil
+	case secret != "":
+		return q.kafkaUser(all, secret)
+	default:
+		return q.unauthenticated(all.inventory, found)
+	}
+}
+
+// unauthenticated returns the principal of a client without credentials, which depends on the
+// listener.
+func (q *canIOptions) unauthenticated(m *inventory, found *operatorClient) (string, error) {
+	at := *q
+	if first, _, _ := strings.Cut(found.Bootstrap(q.alias), ","); q.to.Host == "" && at.to.Set(strings.TrimSpace(first)) != nil {
+		return "", fmt.Errorf("%s has neither credentials nor bootstrap servers for this cluster; specify its principal with --principal, or MirrorMaker's cluster with --alias", found.object)
+	}
+	principal, err := at.workload(m, found.object.Kind, found.object.Name)
+	if err != nil {
+		return "", fmt.Errorf("%s has no credentials, so the listener decides its principal; --principal overrides it: %w", found.object, err)
+	}
+	return principal, nil
+}

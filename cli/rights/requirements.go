@@ -1,0 +1,174 @@
+package rights
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/script"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// clientFlags holds the flags that describe what a client does, in addition to its configuration.
+type clientFlags struct {
+	reads, writes, groups        []string
+	transactionalID, application string
+	alias                        string
+}
+
+func (d *clientFlags) addClientFlags(command *cobra.Command) {
+	flags := command.Flags()
+	flags.StringArrayVar(&d.groups, "group", nil, "consumer `GROUP`, or connect-NAME for a sink connector (repeatable with run)")
+	flags.StringVar(&d.transactionalID, "transactional-id", "", "the producer's transactional `ID`, if any")
+	flags.StringArrayVar(&d.reads, "consume", nil, "with run: a `TOPIC` that the client reads (repeatable)")
+	flags.StringArrayVar(&d.writes, "produce", nil, "with run: a `TOPIC` that the client writes (repeatable)")
+	flags.StringVar(&d.application, "application-id", "", "with run: the Kafka Streams application `ID` (application.id)")
+	flags.StringVar(&d.alias, "alias", "", "with run: `NAME` of the cluster to check, as aliased in the MirrorMaker configuration")
+}
+
+// client returns a client with the given configuration. Flags take precedence over it.
+func (d *clientFlags) client(configured func(name string) string) *access.Client {
+	overrides := map[string]string{"transactional.id": d.transactionalID, "application.id": d.application}
+	return &access.Client{Reads: d.reads, Writes: d.writes, Groups: d.groups, Cluster: d.alias, Setting: func(name string) string {
+		if overrides[name] != "" {
+			return overrides[name]
+		}
+		return configured(name)
+	}}
+}
+
+// query is the parsed can-i question: either explicit requirements, or a workload whose
+// configuration determines them.
+type query struct {
+	needs []access.Requirement
+	objectRef
+}
+
+func nothingSet(string) string { return "" }
+
+// parseQuery parses the positional arguments.
+func (q *canIOptions) parseQuery(arguments []string) (query, error) {
+	d, what := &q.clientFlags, arguments[0]
+	runs, produces, consumes := what == "run", what == "produce", what == "consume"
+	switch {
+	case !runs && (len(d.reads)+len(d.writes) > 0 || d.application != "" || d.alias != ""):
+		return query{}, errors.New("--consume, --produce, --application-id and --alias can only be used with run")
+	case len(d.groups) > 0 && !runs && !consumes, d.transactionalID != "" && !runs && !produces:
+		return query{}, errors.New("--group can only be used with consume and run, and --transactional-id with produce and run")
+	case (produces || consumes) && len(arguments) != 2:
+		return query{}, fmt.Errorf("%s takes exactly one topic", what)
+	case produces:
+		d.writes = arguments[1:]
+	case consumes && len(d.groups) != 1:
+		return query{}, errors.New("specify the consumer group with --group; for a consumer without a group, use: read topic " + arguments[1])
+	case consumes:
+		d.reads = arguments[1:]
+	case runs && len(arguments) > 2:
+		return query{}, errors.New("run takes one workload or one properties file")
+	case runs && len(arguments) == 2:
+		return q.queryForClient(arguments[1])
+	case !runs:
+		need, err := readNeed(arguments)
+		return query{needs: []access.Requirement{need}}, err
+	}
+	needs, err := q.needsBy(nothingSet)
+	return query{needs: needs}, err
+}
+
+// queryForClient interprets the argument of run as a workload, or as a properties file if such a
+// file exists.
+func (q *canIOptions) queryForClient(client string) (query, error) {
+	if object, ok := parseRef(client); ok && !exists(client) {
+		return query{objectRef: object}, nil
+	}
+	text, err := app.ReadFile(client)
+	if err != nil {
+		return query{}, err
+	}
+	settings := workload.ReadSettings(script.ContentOf(&script.ConfigText{Text: document.Text{Value: string(text)}}, nil))
+	needs, err := q.needsBy(func(name string) string { return settings[name].Value })
+	return query{needs: needs}, err
+}
+
+// exists reports whether a file or directory exists.
+func exists(file string) bool {
+	_, err := os.Stat(file)
+	return err == nil
+}
+
+// needsBy returns the requirements of a client with the given configuration.
+func (q *canIOptions) needsBy(configured func(name string) string) ([]access.Requirement, error) {
+	needs, err := q.client(configured).Needs()
+	if err != nil {
+		return nil, fmt.Errorf("%w; use --consume, --produce, --group and --alias for what the configuration does not specify", err)
+	}
+	return needs, nil
+}
+
+// needsOf returns the query's explicit requirements, or derives them from the workload's
+// properties.
+func (q *canIOptions) needsOf(m *inventory, want query) ([]access.Requirement, error) {
+	switch {
+	case want.name == "":
+		return want.needs, nil
+	case isOperatorClient(want.kind):
+		found, err := q.findOperatorClient(m, want.kind, want.name)
+		if err != nil {
+			return nil, err
+		}
+		return q.needsBy(func(name string) string { return found.Settings[name] })
+	}
+	client, err := q.find(m, want.kind, want.name)
+	if err != nil {
+		return nil, err
+	}
+	var unseen []string
+	needs, err := q.needsBy(func(name string) string {
+		for _, process := range client.Processes {
+			setting, ok := process.Property(name)
+			if ok && !setting.Known {
+				unseen = append(unseen, name)
+			}
+			if setting.Value != "" {
+				return setting.Value
+			}
+		}
+		return ""
+	})
+	if len(unseen) > 0 {
+		slices.Sort(unseen)
+		return nil, fmt.Errorf("cannot determine %s of %s; pass its properties file instead", strings.Join(slices.Compact(unseen), ", "), client.Object)
+	}
+	return needs, err
+}
+
+// readNeed parses OPERATION RESOURCE NAME.
+func readNeed(arguments []string) (need access.Requirement, err error) {
+	if len(arguments) < 2 {
+		return need, errors.New("specify an operation, a resource type and a name, for example: read topic orders")
+	}
+	if need.Operation, err = access.OperationNamed(arguments[0]); err != nil {
+		return need, err
+	}
+	if need.Resource, err = access.ResourceNamed(arguments[1]); err != nil {
+		return need, err
+	}
+	switch possible := need.Resource.Operations(); {
+	case possible&need.Operation == 0:
+		return need, fmt.Errorf("operation %s does not apply to a %s; valid operations: %s", need.Operation, arguments[1], possible)
+	case need.Resource == access.Cluster && len(arguments) == 2:
+		need.Name = access.ClusterName
+	case len(arguments) != 3 || need.Resource == access.Cluster && arguments[2] != access.ClusterName:
+		return need, fmt.Errorf("specify exactly one %s name; only the cluster resource takes no name", arguments[1])
+	default:
+		need.Name = arguments[2]
+	}
+	return need, nil
+}

@@ -1,0 +1,147 @@
+package rights
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/pipeline"
+)
+
+// workloadKinds lists the lowercase workload kinds that --as accepts.
+var workloadKinds = []string{"pod", "deployment", "statefulset", "daemonset", "replicaset", "job", "cronjob"}
+
+// resolvePrincipal returns the principal selected by --principal or --as.
+func (q *canIOptions) resolvePrincipal(all *aclSet) (string, error) {
+	if q.principal != "" {
+		return q.principal, validatePrincipal(q.principal)
+	}
+	kind, name, ok := strings.Cut(q.as, "/")
+	if !ok || kind == "" || name == "" || strings.Contains(name, "/") {
+		return "", errors.New("--as: expected KIND/NAME, such as kafkauser/checkout or deployment/checkout, or NAMESPACE/ACCOUNT; for other clients, use --principal")
+	}
+	if strings.EqualFold(kind, "kafkauser") {
+		return q.kafkaUser(all, name)
+	}
+	if isOperatorClient(kind) {
+		return q.operatorClientPrincipal(all, kind, name)
+	}
+	principalOf := q.account
+	if as, ok := parseRef(q.as); ok {
+		kind, principalOf = as.kind, q.workload
+	}
+	principal, err := principalOf(all.inventory, kind, name)
+	if err != nil {
+		return "", fmt.Errorf("--as: %w", err)
+	}
+	return principal, nil
+}
+
+func (q *canIOptions) kafkaUser(all *aclSet, name string) (string, error) {
+	var found []*objects.ACLSource
+	for _, object := range all.objects {
+		if object.Principal != "" && object.Object.Name == name && (q.Namespace == "" || object.Object.Namespace == q.Namespace) {
+			found = append(found, object)
+		}
+	}
+	switch len(found) {
+	case 1:
+		return found[0].Principal, nil
+	case 0:
+		return "", fmt.Errorf("--as: KafkaUser %s not found in the manifests; use --principal User:CN=%[1]s for a TLS user, or User:%[1]s for a user with a password", name)
+	default:
+		return "", fmt.Errorf("--as: found several KafkaUsers named %s; select one with --namespace", name)
+	}
+}
+
+// find returns the workload with the given kind and name. It fails unless there is exactly one.
+func (q *canIOptions) find(m *inventory, kind, name string) (*pipeline.Client, error) {
+	var found []*pipeline.Client
+	for _, clients := range [][]*pipeline.Client{m.clients, m.others} {
+		for _, client := range clients {
+			object := client.Object
+			if strings.EqualFold(object.Kind, kind) && object.Name == name && (q.Namespace == "" || object.Namespace == q.Namespace) {
+				found = append(found, client)
+			}
+		}
+	}
+	switch len(found) {
+	case 0:
+		return nil, notFoundError(kind, name)
+	case 1:
+		return found[0], nil
+	default:
+		return nil, ambiguousError(kind, name)
+	}
+}
+
+// workload returns the principal of a workload's pods.
+func (q *canIOptions) workload(m *inventory, kind, name string) (string, error) {
+	client, err := q.find(m, kind, name)
+	if err != nil {
+		return "", err
+	}
+	var principals []string
+	for _, one := range m.principals(client, q.to) {
+		if one.Principal == "" {
+			return "", fmt.Errorf("cannot determine the principal of %[2]s at %[1]s: %[3]s", one.To, one.Object, one.Because)
+		}
+		principals = append(principals, one.Principal)
+	}
+	if len(principals) == 0 {
+		return "", m.emptyResultError(q.to)
+	}
+	return only(principals)
+}
+
+// account returns the principal of a service account. Only listeners with mesh identity have one.
+func (q *canIOptions) account(m *inventory, namespace, name string) (string, error) {
+	var principals []string
+	var other *pods.ClientListener
+	for i := range m.listeners {
+		listener := &m.listeners[i]
+		if q.to.Host != "" && !slices.ContainsFunc(m.endpointsAt(q.to.Host, q.to.Port, namespace), func(w endpoint) bool { return w.listener == listener }) {
+			continue
+		}
+		if listener.By == pods.KnownByMesh {
+			principals = append(principals, listener.Account(namespace, name))
+		} else {
+			other = listener
+		}
+	}
+	switch {
+	case len(principals) > 0:
+		return only(principals)
+	case other == nil:
+		return "", fmt.Errorf("the principal of service account %s/%s depends on the brokers' manifests; add them with --context-file", namespace, name)
+	case other.By == pods.KnownUnseen:
+		return "", fmt.Errorf("cannot determine how %s authenticates clients; specify the service account's principal with --principal", other.Brokers)
+	default:
+		return "", fmt.Errorf("%s does not use mesh identity, so service accounts have no principal; specify the client's principal with --principal", other.Brokers)
+	}
+}
+
+// only returns the single distinct principal, or an error if the listeners disagree.
+func only(principals []string) (string, error) {
+	slices.Sort(principals)
+	if principals = slices.Compact(principals); len(principals) > 1 {
+		return "", fmt.Errorf("the principal is %s, depending on the listener; select one with --to", strings.Join(principals, " or "))
+	}
+	return principals[0], nil
+}
+
+// validatePrincipal returns an error unless principal has a type and names a single client.
+func validatePrincipal(principal string) error {
+	switch {
+	case principal == access.Everybody:
+		return errors.New("User:* is a wildcard, not a client; use sluice who-can to see what all principals may do")
+	case !strings.Contains(principal, ":"):
+		return fmt.Errorf("principal %s has no type; use User:%[1]s", principal)
+	default:
+		return nil
+	}
+}
