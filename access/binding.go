@@ -1,5 +1,5 @@
-// Package access answers who may do what in Kafka: it holds ACLs and decides as Kafka's
-// StandardAuthorizer does. A test in test/servers compares it with that class.
+// Package access evaluates Kafka ACLs in the same way as Kafka's StandardAuthorizer. A test in
+// test/servers compares the two.
 package access
 
 import (
@@ -9,26 +9,24 @@ import (
 	"strings"
 )
 
-// Everybody is the principal of an ACL that speaks of all, and Anything the name of a literal
-// one that does; Anywhere is the host of one for all addresses.
+// The wildcards for an ACL's principal, literal resource name and host.
 const (
 	Everybody = "User:*"
 	Anything  = "*"
 	Anywhere  = "*"
 )
 
-// ClusterName is the name of the only resource of the type Cluster.
+// ClusterName is the name of the only resource of type Cluster.
 const ClusterName = "kafka-cluster"
 
-// Pattern is the resources that an ACL speaks of: one by its name, all whose names begin with
-// it, or, literally "*", all.
+// Pattern selects resources by exact name, by prefix, or with the literal wildcard "*".
 type Pattern struct {
 	Resource Resource
 	Name     string
 	Prefixed bool
 }
 
-// Binding is an ACL. To Kafka each has one operation, which may be All.
+// Binding is an ACL. In Kafka, each ACL has a single operation, which may be All.
 type Binding struct {
 	Pattern
 	Principal string
@@ -37,13 +35,13 @@ type Binding struct {
 	Deny      bool
 }
 
-// Compare sorts bindings by what they speak of, and then by whom.
+// Compare orders bindings by pattern and then by principal.
 func (b Binding) Compare(other Binding) int {
 	return cmp.Or(b.compare(other.Pattern), strings.Compare(b.Principal, other.Principal), strings.Compare(b.Host, other.Host),
 		compareBool(b.Deny, other.Deny), cmp.Compare(b.Operation, other.Operation))
 }
 
-// compare has a pattern stand before all that are a part of it.
+// compare orders a pattern before all patterns that it contains.
 func (p Pattern) compare(other Pattern) int {
 	return cmp.Or(cmp.Compare(p.Resource, other.Resource), compareBool(other.everything(), p.everything()),
 		strings.Compare(p.Name, other.Name), compareBool(other.Prefixed, p.Prefixed))
@@ -60,23 +58,23 @@ func compareBool(a, b bool) int {
 	}
 }
 
-// Validate says why Kafka would not take a binding.
+// Validate returns an error if Kafka would reject the binding.
 func (b Binding) Validate() error {
 	kind, _, typed := strings.Cut(b.Principal, ":")
 	switch {
 	case !typed || kind == "":
-		return fmt.Errorf("the principal %q has no type: write User:%[1]s", b.Principal)
+		return fmt.Errorf("principal %q has no type; use User:%[1]s", b.Principal)
 	case b.Name == "":
-		return errors.New("the name of the resource is empty")
+		return errors.New("the resource name is empty")
 	case b.Host == "":
-		return errors.New("the host is empty: write * for all")
+		return errors.New("the host is empty; use * for all hosts")
 	}
 	return nil
 }
 
-// speaksOf are the operations that a binding allows or denies. Only what allows one implies
-// others.
-func (b Binding) speaksOf() Operations {
+// effectiveOperations returns the operations that a binding allows or denies. Only Allow ACLs imply
+// other operations.
+func (b Binding) effectiveOperations() Operations {
 	switch {
 	case b.Operation == All:
 		return every
@@ -91,7 +89,7 @@ func (b Binding) speaksOf() Operations {
 	}
 }
 
-// String says what it lets somebody do, or not: "User:a may not Read topics x*".
+// String describes the binding: "User:a may not Read topics x*".
 func (b Binding) String() string {
 	may, from := "may", ""
 	if b.Deny {
@@ -103,10 +101,10 @@ func (b Binding) String() string {
 	return fmt.Sprintf("%s %s %s %s%s", b.Principal, may, b.Operation, b.Pattern, from)
 }
 
-// everything reports whether it is about all resources of its type.
+// everything reports whether the pattern matches all resources of its type.
 func (p Pattern) everything() bool { return !p.Prefixed && p.Name == Anything }
 
-// String says it in words: topic orders, topics ord*, all topics.
+// String describes the pattern: "topic orders", "topics ord*" or "all topics".
 func (p Pattern) String() string {
 	kind := p.Resource.Word()
 	switch {

@@ -21,8 +21,8 @@ func configured(properties string) Client {
 
 // A test in test/servers shows that this is what brokers ask for.
 func TestWhatClientsNeed(t *testing.T) {
-	const mirrors = "clusters=A, B\nA->B.enabled=true\nemit.heartbeats.enabled=false\nemit.checkpoints.enabled=false\n"
-	const quiet = mirrors + "sync.topic.acls.enabled=false\nsync.topic.configs.enabled=false\n"
+	const mirrorMaker = "clusters=A, B\nA->B.enabled=true\nemit.heartbeats.enabled=false\nemit.checkpoints.enabled=false\n"
+	const quiet = mirrorMaker + "sync.topic.acls.enabled=false\nsync.topic.configs.enabled=false\n"
 	own := func(topic string) string {
 		return strings.ReplaceAll("Read %, Write %, Create %, ", "%", "topic "+topic)
 	}
@@ -38,11 +38,11 @@ func TestWhatClientsNeed(t *testing.T) {
 		{name: "a client that says nothing", properties: "group.id=g", want: ErrNoTopic.Error()},
 		{name: "Streams", properties: "application.id=a", reads: []string{"in"}, want: "Read topic in, Read group a, Read topics a-*, Write topics a-*, Create topics a-*, Delete topics a-*"},
 		{name: "a worker", properties: "group.id=g\nconfig.storage.topic=c\noffset.storage.topic=o\nstatus.storage.topic=s", want: "Read topic c, Write topic c, Read topic o, Write topic o, Read topic s, Write topic s, Read group g"},
-		{name: "MirrorMaker nowhere", properties: mirrors, want: "MirrorMaker has other rights in each of its clusters: say which of A, B is meant"},
+		{name: "MirrorMaker nowhere", properties: mirrorMaker, want: "MirrorMaker has other rights in each of its clusters: say which of A, B is meant"},
 		{name: "MirrorMaker at the source", properties: quiet + "topics=x,y.*", cluster: "A", want: "Read topic x, Read topics y*, " + own("mm2-offset-syncs.B.internal") + "Describe all groups"},
-		{name: "with all topics", properties: mirrors, cluster: "A", want: "Read all topics, DescribeConfigs all topics, Describe the cluster, " + own("mm2-offset-syncs.B.internal") + "Describe all groups"},
+		{name: "with all topics", properties: mirrorMaker, cluster: "A", want: "Read all topics, DescribeConfigs all topics, Describe the cluster, " + own("mm2-offset-syncs.B.internal") + "Describe all groups"},
 		{name: "with topics that somebody says", properties: quiet + "topics=x|y", cluster: "A", reads: []string{"x", "y"}, groups: []string{"g"}, want: "Read topic x, Read topic y, " + own("mm2-offset-syncs.B.internal") + "Describe group g"},
-		{name: "with topics that nobody can say", properties: mirrors + "A->B.topics=x|y", cluster: "A", want: "which topics A->B.topics means is not known: x|y"},
+		{name: "with topics that nobody can say", properties: mirrorMaker + "A->B.topics=x|y", cluster: "A", want: "which topics A->B.topics means is not known: x|y"},
 		{name: "MirrorMaker at the target", properties: quiet, cluster: "B", want: worker + "Alter topics A.*, Write topics A.*, Create topics A.*"},
 		{name: "with other names", properties: quiet + "replication.policy.class=x.IdentityReplicationPolicy\ntopics=x", cluster: "B", want: worker + "Alter topic x, Write topic x, Create topic x"},
 		{name: "with names that nobody knows", properties: quiet + "replication.policy.class=Own", cluster: "B", want: "how Own calls copied topics is not known"},

@@ -7,37 +7,38 @@ import (
 	"strings"
 )
 
-// Change is what some principals may do more, or less, than before: all of them the same.
+// Change is a set of permission changes that is identical for a group of principals.
 type Change struct {
-	// Principals has Everybody for all who are in no Change themselves. Some of them may have had
-	// before what everybody gains.
+	// Principals lists the group. Everybody stands for all principals that are in no other Change;
+	// some of them may already have had what it gains.
 	Principals []string
 	From       Addresses
-	// Rights are empty for those who are not concerned by what changes for everybody.
+	// Rights is empty for principals that the change to Everybody does not affect.
 	Rights []Permission
 }
 
-// Addresses are those from which clients come: only some, all but some, or, with neither, all.
+// Addresses is a set of client addresses: only those listed, all but those listed, or all if both
+// are empty.
 type Addresses struct{ Only, But []string }
 
-// Permission is what changes with resources. A Right with a longer name counts more than one with the
-// beginning of it.
+// Permission is a change to the operations on a pattern. A Permission with a longer name takes
+// precedence over one with a prefix of it.
 type Permission struct {
 	On           Pattern
 	Gained, Lost Operations
-	// But are those of the pattern with which nothing changes.
+	// But lists the patterns within On for which nothing changes.
 	But []Pattern
 }
 
-// Compare says whose rights differ between two clusters, and how. It is exact, since the names
-// that ACLs have stand for all others: which ACLs match a name depends on whether it is one
-// of theirs, and else on the longest prefix that it begins with.
+// Compare returns the differences in effective permissions between two sets of ACLs. The result is
+// exact, because the names in the ACLs represent all others: the ACLs that match a name depend only
+// on whether it is one of those names, and otherwise on its longest matching prefix.
 func Compare(before, after *Index) []Change {
 	c := newComparison(before, after)
 	alike := map[string]*Change{}
 	var order []string
 	for _, principal := range c.principals() {
-		if principal != Everybody && c.isAnybody(principal) {
+		if principal != Everybody && c.followsWildcard(principal) {
 			continue
 		}
 		changes := c.between(principal, principal)
@@ -60,10 +61,10 @@ func Compare(before, after *Index) []Change {
 	return changes
 }
 
-// comparison is of two clusters, or of one before and after a change.
+// comparison holds the two indexes being compared.
 type comparison struct {
 	before, after *Index
-	// patterns are those that ACLs of a principal have, in either.
+	// patterns maps each principal to the patterns of its ACLs in either index.
 	patterns map[string][]Pattern
 	hosts    map[string][]string
 }
@@ -87,7 +88,8 @@ func (c *comparison) principals() []string {
 	return slices.Compact(all)
 }
 
-// between compares what one principal might do before with what another one, or he, may do after.
+// between compares the permissions of principal was in the old index with those of principal is in
+// the new one.
 func (c *comparison) between(was, is string) (changes []Change) {
 	patterns := c.patternsOf(was, is)
 	hosts := slices.Concat(c.hosts[was], c.hosts[is], c.hosts[Everybody])
@@ -112,9 +114,9 @@ func (c *comparison) between(was, is string) (changes []Change) {
 	return changes
 }
 
-// isAnybody reports whether what is said of everybody is true of a principal, too: he gains no more
-// and loses the same, and has in the end what everybody gains.
-func (c *comparison) isAnybody(principal string) bool {
+// followsWildcard reports whether the change to Everybody also describes a principal: it gains
+// nothing more, loses the same, and ends up with everything that Everybody gains.
+func (c *comparison) followsWildcard(principal string) bool {
 	patterns := c.patternsOf(principal, Everybody)
 	for _, host := range slices.Concat([]string{""}, c.hosts[principal], c.hosts[Everybody]) {
 		for _, p := range patterns {
@@ -128,14 +130,14 @@ func (c *comparison) isAnybody(principal string) bool {
 	return true
 }
 
-// at returns what changes with the resources of a pattern.
+// at returns the operations gained and lost on a pattern.
 func (c *comparison) at(was, is Requester, p Pattern) (gained, lost Operations) {
 	before, after := c.before.Rights(was, p.Resource, p.example()), c.after.Rights(is, p.Resource, p.example())
 	return after &^ before, before &^ after
 }
 
-// patternsOf are those of the ACLs that decide about two principals, and what there is beside them.
-// Where a resource without ACLs is open, the ACLs of everybody decide.
+// patternsOf returns the patterns that can affect two principals, plus a catch-all for each
+// resource type. With allow.everyone.if.no.acl.found, the ACLs of all principals are relevant.
 func (c *comparison) patternsOf(was, is string) []Pattern {
 	all := slices.Concat(c.patterns[was], c.patterns[is], c.patterns[Everybody])
 	if c.before.config.AllowIfNone || c.after.config.AllowIfNone {
@@ -152,8 +154,8 @@ func (c *comparison) patternsOf(was, is string) []Pattern {
 	return slices.Compact(all)
 }
 
-// level is a pattern among those that it is a part of, with what changes there and the item of the
-// result that says so; -1 if nothing changes.
+// level is an entry in the stack of nested patterns. item is the index of the Permission that
+// describes it, or -1 if nothing changes.
 type level struct {
 	Pattern
 	gained, lost Operations
@@ -183,10 +185,10 @@ func (c *comparison) rights(was, is Requester, patterns []Pattern) (rights []Per
 	return rights
 }
 
-// unused is a letter that no name has.
+// unused is a character that occurs in no resource name.
 const unused = "\U0010FFFF"
 
-// example is a name that stands for those which the pattern matches and no longer one does.
+// example returns a representative name that matches the pattern and no more specific one.
 func (p Pattern) example() string {
 	switch {
 	case p.everything():

@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// said writes changes a line each.
-func said(changes []Change) string {
+// explicit writes changes a line each.
+func explicit(changes []Change) string {
 	var out strings.Builder
 	for _, change := range changes {
 		if len(change.Rights) == 0 {
@@ -41,7 +41,7 @@ func TestRightsAreComparedAndNotLines(t *testing.T) {
 		{"for two alike", nil, []Binding{allow("User:b", Alter, Cluster, ClusterName), allow("User:a", Alter, Cluster, "*")}, "User:a User:b {[] []} the cluster +[Alter, Describe] -[] but []\n"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := said(Compare(New(test.before, Config{}), New(test.after, Config{}))); got != test.want {
+			if got := explicit(Compare(New(test.before, Config{}), New(test.after, Config{}))); got != test.want {
 				t.Errorf("got\n%swant\n%s", got, test.want)
 			}
 		})
@@ -119,17 +119,17 @@ func TestAComparisonForetellsEveryName(t *testing.T) {
 		before, after := New(random(r), Config{AllowIfNone: r.IntN(4) == 0}), New(random(r), Config{AllowIfNone: r.IntN(4) == 0})
 		changes := Compare(before, after)
 		for range 50 {
-			who, name := Requester{[]string{"User:a", "User:b"}[r.IntN(2)], []string{"10.0.0.1", "10.0.0.2"}[r.IntN(2)]}, randomName(r)
-			is, was := after.Rights(who, Topic, name), before.Rights(who, Topic, name)
-			gained, lost := foretold(changes, who.Principal, who.Host, name)
+			requester, name := Requester{[]string{"User:a", "User:b"}[r.IntN(2)], []string{"10.0.0.1", "10.0.0.2"}[r.IntN(2)]}, randomName(r)
+			is, was := after.Rights(requester, Topic, name), before.Rights(requester, Topic, name)
+			gained, lost := foretold(changes, requester.Principal, requester.Host, name)
 			right := gained == is&^was && lost == was&^is
-			if !strings.Contains(said(changes), who.Principal+" ") {
-				gained, lost = foretold(changes, Everybody, who.Host, name)
+			if !strings.Contains(explicit(changes), requester.Principal+" ") {
+				gained, lost = foretold(changes, Everybody, requester.Host, name)
 				right = is&^was&^gained == 0 && gained&^is == 0 && lost == was&^is
 			}
 			if !right {
-				t.Fatalf("%v with %s gains [%s] and loses [%s]; the comparison says [%s] and [%s]:\n%sbefore\n%safter\n%s", who, name, is&^was, was&^is, gained, lost,
-					said(changes), WriteList(before.Bindings()), WriteList(after.Bindings()))
+				t.Fatalf("%v with %s gains [%s] and loses [%s]; the comparison says [%s] and [%s]:\n%sbefore\n%safter\n%s", requester, name, is&^was, was&^is, gained, lost,
+					explicit(changes), WriteList(before.Bindings()), WriteList(after.Bindings()))
 			}
 		}
 	}

@@ -5,14 +5,14 @@ import (
 	"slices"
 )
 
-// Requester is a client as a broker sees it. A host that no ACL names may be left empty.
+// Requester is a client as seen by a broker. Host may be empty if no ACL names it.
 type Requester struct{ Principal, Host string }
 
-// DecisionReason says what decides.
+// DecisionReason is the basis of a Decision.
 type DecisionReason string
 
-// What decides: the principal is a super user, an ACL, that no ACL says anything about him, or
-// that nobody has an ACL on the resource, so that the brokers' configuration does.
+// The reasons for a decision: the principal is a super user, an ACL matches, the resource has ACLs
+// but none matches, or the resource has no ACLs and allow.everyone.if.no.acl.found decides.
 const (
 	SuperUser DecisionReason = "super user"
 	ByACL     DecisionReason = "acl"
@@ -20,27 +20,27 @@ const (
 	NoneAtAll DecisionReason = "no acl of anybody"
 )
 
-// Decision is whether somebody may do something, and why.
+// Decision is the result of an authorization check.
 type Decision struct {
 	Allowed bool
 	Why     DecisionReason
-	// By is the ACL that decides; nil if none does.
+	// By is the deciding ACL, or nil.
 	By *Binding
 }
 
-// Decide says whether somebody may do one operation with a resource, as Kafka's
-// StandardAuthorizer decides: any ACL that denies counts more than all that allow.
-func (x *Index) Decide(who Requester, operation Operations, resource Resource, name string) Decision {
-	if slices.Contains(x.config.SuperUsers, who.Principal) {
+// Decide authorizes one operation on a resource, as Kafka's StandardAuthorizer does. Deny always
+// overrides Allow.
+func (x *Index) Decide(requester Requester, operation Operations, resource Resource, name string) Decision {
+	if slices.Contains(x.config.SuperUsers, requester.Principal) {
 		return Decision{Allowed: true, Why: SuperUser}
 	}
 	var allows *Binding
 	others := false
 	for found := range x.matching(resource, name) {
 		others = true
-		for b := range about(found, who.Principal, who.Host) {
+		for b := range forRequester(found, requester.Principal, requester.Host) {
 			switch {
-			case b.speaksOf()&operation == 0:
+			case b.effectiveOperations()&operation == 0:
 			case b.Deny:
 				return Decision{Why: ByACL, By: b}
 			default:
@@ -58,20 +58,20 @@ func (x *Index) Decide(who Requester, operation Operations, resource Resource, n
 	}
 }
 
-// Rights are all operations that somebody may do with a resource.
-func (x *Index) Rights(who Requester, resource Resource, name string) Operations {
-	if slices.Contains(x.config.SuperUsers, who.Principal) {
+// Rights returns all operations that a requester may perform on a resource.
+func (x *Index) Rights(requester Requester, resource Resource, name string) Operations {
+	if slices.Contains(x.config.SuperUsers, requester.Principal) {
 		return resource.Operations()
 	}
 	var allowed, denied Operations
 	others := false
 	for found := range x.matching(resource, name) {
 		others = true
-		for b := range about(found, who.Principal, who.Host) {
+		for b := range forRequester(found, requester.Principal, requester.Host) {
 			if b.Deny {
-				denied |= b.speaksOf()
+				denied |= b.effectiveOperations()
 			} else {
-				allowed |= b.speaksOf()
+				allowed |= b.effectiveOperations()
 			}
 		}
 	}

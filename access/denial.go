@@ -2,15 +2,15 @@ package access
 
 import "regexp"
 
-// What the authorizers of Kafka log of somebody whom they refuse: that of KRaft, and the one before.
+// Patterns for the denials logged by the KRaft authorizer and its ZooKeeper-based predecessor.
 var (
 	denial  = regexp.MustCompile(`Principal = (.+?) is Denied [Oo]peration = (\w+) from host = \S+(?: via listener \S+)? on resource = (\w+):(?:(?:LITERAL|PREFIXED):)?(.+?)(?: for request = .*| \(kafka\.authorizer.*)?$`)
 	matched = regexp.MustCompile(`MatchingAcl\(acl=StandardAcl\(resourceType=(\w+), resourceName=(.*), patternType=(\w+), principal=(.*), host=([^,]*), operation=(\w+), permissionType=DENY\)`)
 )
 
-// ReadDenial reads a line of an authorizer's log, and returns the ACL that somebody lacked, or else,
-// with Deny, the one that refused him. ok is false for other lines, and where no ACL is the answer:
-// whom brokers do not know has to log in, and nodes have to be super users.
+// ReadDenial parses an authorizer log line and returns the missing Allow ACL, or the Deny ACL that
+// matched. ok is false for other lines and where an ACL is not the fix: anonymous clients must
+// authenticate, and nodes must be super users.
 func ReadDenial(line string) (b Binding, ok bool) {
 	found := denial.FindStringSubmatch(line)
 	if len(found) == 0 || found[1] == "User:ANONYMOUS" {

@@ -6,12 +6,12 @@ import (
 	"strings"
 )
 
-// Host spells an address as brokers do when they compare it with those of ACLs: one of IPv6 with
-// all its zeros.
+// Host formats an IP address as brokers do when they compare it with ACL hosts. IPv6 addresses are
+// not compressed.
 func Host(text string) (string, error) {
 	address, err := netip.ParseAddr(text)
 	if err != nil {
-		return "", fmt.Errorf("%q is no IP address, by which brokers know clients", text)
+		return "", fmt.Errorf("%q is not an IP address; ACLs match clients by IP address", text)
 	}
 	address = address.Unmap()
 	if address.Is4() {

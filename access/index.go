@@ -7,40 +7,40 @@ import (
 	"strings"
 )
 
-// Config is what the configuration of brokers adds to the ACLs.
+// Config holds the broker settings that affect authorization.
 type Config struct {
 	// SuperUsers may do everything (super.users).
 	SuperUsers []string
-	// AllowIfNone lets everybody do everything with a resource that nobody has an ACL on
+	// AllowIfNone allows all operations on a resource that has no ACLs
 	// (allow.everyone.if.no.acl.found).
 	AllowIfNone bool
 }
 
-// SuperUsers reads the value of super.users: principals with semicolons between them.
+// SuperUsers parses the value of super.users, a semicolon-separated list of principals.
 func SuperUsers(value string) (users []string, err error) {
 	for user := range strings.SplitSeq(value, ";") {
 		if user = strings.TrimSpace(user); user == "" {
 			continue
 		}
 		if !strings.Contains(user, ":") {
-			return nil, errors.New("the super user " + user + " has no type: write User:" + user)
+			return nil, errors.New("super user " + user + " has no type; use User:" + user)
 		}
 		users = append(users, user)
 	}
 	return users, nil
 }
 
-// Index is the ACLs of a cluster, made to be asked.
+// Index holds a cluster's ACLs for fast lookup.
 type Index struct {
 	config Config
-	// bindings are sorted, and each of them is there once.
+	// bindings is sorted and has no duplicates.
 	bindings []Binding
 	at       map[Pattern][]Binding
-	// lengths are those of the names of prefixed ACLs, the longest first.
+	// lengths holds the distinct prefix lengths per resource type, longest first.
 	lengths [User + 1][]int
 }
 
-// New indexes ACLs. Their order does not matter, as it does not to Kafka.
+// New returns an Index of the bindings. As in Kafka, their order is irrelevant.
 func New(bindings []Binding, config Config) *Index {
 	x := &Index{config: config, bindings: slices.Clone(bindings), at: map[Pattern][]Binding{}}
 	slices.SortFunc(x.bindings, Binding.Compare)
@@ -62,11 +62,10 @@ func New(bindings []Binding, config Config) *Index {
 	return x
 }
 
-// Bindings are the ACLs, sorted.
+// Bindings returns the sorted ACLs.
 func (x *Index) Bindings() []Binding { return x.bindings }
 
-// matching goes through the ACLs of each pattern that a resource matches, what is closest to
-// its name first.
+// matching yields the ACLs of each pattern that matches a resource, most specific first.
 func (x *Index) matching(resource Resource, name string) iter.Seq[[]Binding] {
 	return func(yield func([]Binding) bool) {
 		is := func(literal string, prefixed bool) bool {
@@ -81,20 +80,20 @@ func (x *Index) matching(resource Resource, name string) iter.Seq[[]Binding] {
 				return
 			}
 		}
-		// Kafka's own search does not find it for a name that only begins with a star.
+		// Kafka's lookup misses the wildcard ACL for a name that merely starts with "*".
 		if name == Anything || !strings.HasPrefix(name, Anything) {
 			is(Anything, false)
 		}
 	}
 }
 
-// about goes through those of one pattern's ACLs that speak of a principal at an address, his own
-// first.
-func about(found []Binding, principal, host string) iter.Seq[*Binding] {
+// forRequester yields the ACLs of one pattern that apply to a principal and host, the principal's
+// own before the wildcard's.
+func forRequester(found []Binding, principal, host string) iter.Seq[*Binding] {
 	return func(yield func(*Binding) bool) {
-		for _, who := range []string{principal, Everybody} {
-			from, _ := slices.BinarySearchFunc(found, who, func(b Binding, who string) int { return strings.Compare(b.Principal, who) })
-			for i := from; i < len(found) && found[i].Principal == who; i++ {
+		for _, requester := range []string{principal, Everybody} {
+			from, _ := slices.BinarySearchFunc(found, requester, func(b Binding, requester string) int { return strings.Compare(b.Principal, requester) })
+			for i := from; i < len(found) && found[i].Principal == requester; i++ {
 				if b := &found[i]; (b.Host == Anywhere || b.Host == host) && !yield(b) {
 					return
 				}

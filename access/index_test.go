@@ -26,7 +26,7 @@ func TestWhatDecides(t *testing.T) {
 	}
 	x := New(append(bindings, bindings...), Config{SuperUsers: []string{"User:root"}})
 	for _, test := range []struct {
-		who       Requester
+		requester Requester
 		operation Operations
 		topic     string
 		want      string
@@ -44,13 +44,13 @@ func TestWhatDecides(t *testing.T) {
 		{Requester{"User:root", ""}, Delete, "pay.secret", "true super user"},
 		{Requester{"User:carol", ""}, Read, "orders", "false no acl"},
 	} {
-		decision := x.Decide(test.who, test.operation, Topic, test.topic)
+		decision := x.Decide(test.requester, test.operation, Topic, test.topic)
 		got := fmt.Sprint(decision.Allowed, " ", decision.Why)
 		if decision.By != nil {
 			got += " " + decision.By.Pattern.String()
 		}
 		if got != test.want {
-			t.Errorf("%v, %s of %s: got %s, want %s", test.who, test.operation, test.topic, got, test.want)
+			t.Errorf("%v, %s of %s: got %s, want %s", test.requester, test.operation, test.topic, got, test.want)
 		}
 	}
 	if got := x.Rights(Requester{"User:alice", ""}, Topic, "payments"); got != Write|Describe {

@@ -8,16 +8,17 @@ import (
 	"strings"
 )
 
-// userResources are the types that a KafkaUser of Strimzi's knows, and userOperations the operations.
+// userResources and userOperations are the resource types and operations that a Strimzi KafkaUser
+// supports.
 var userResources = map[Resource]string{Topic: "topic", Group: "group", Cluster: "cluster", TransactionalID: "transactionalId"}
 
 const userOperations = every &^ (CreateTokens | DescribeTokens | TwoPhaseCommit)
 
-// UserRule writes an ACL as an item of spec.authorization.acls of a KafkaUser of Strimzi's.
+// UserRule formats an ACL as an item of a Strimzi KafkaUser's spec.authorization.acls.
 func UserRule(b Binding) (string, error) {
 	kind := userResources[b.Resource]
-	if beyond := b.Operation &^ userOperations; kind == "" || beyond != 0 || b.Resource == Cluster && (b.Prefixed || b.Name != ClusterName) {
-		return "", fmt.Errorf("a KafkaUser has no ACL for %s on %s", b.Operation, b.Pattern)
+	if unsupported := b.Operation &^ userOperations; kind == "" || unsupported != 0 || b.Resource == Cluster && (b.Prefixed || b.Name != ClusterName) {
+		return "", fmt.Errorf("a KafkaUser does not support %s on %s", b.Operation, b.Pattern)
 	}
 	var fields []string
 	if b.Deny {
@@ -37,24 +38,24 @@ func UserRule(b Binding) (string, error) {
 	return "- {" + strings.Join(fields, ", ") + "}", nil
 }
 
-// notTexts are words that YAML takes for something else than a text.
-var notTexts = []string{"true", "false", "yes", "no", "on", "off", "y", "n", "null"}
+// yamlKeywords are plain scalars that YAML does not parse as strings.
+var yamlKeywords = []string{"true", "false", "yes", "no", "on", "off", "y", "n", "null"}
 
-// plainText is what YAML reads as itself, but for these.
+// plainText matches strings that need no YAML quoting, except for yamlKeywords.
 var plainText = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9._/-]*$`)
 
 func quoteYAML(text string) string {
-	if plainText.MatchString(text) && !slices.Contains(notTexts, strings.ToLower(text)) {
+	if plainText.MatchString(text) && !slices.Contains(yamlKeywords, strings.ToLower(text)) {
 		return text
 	}
 	return "'" + strings.ReplaceAll(text, "'", "''") + "'"
 }
 
-// userName is what a KafkaUser can be called, as an object of Kubernetes.
+// userName matches a valid Kubernetes name for a KafkaUser.
 var userName = regexp.MustCompile(`^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$`)
 
-// KafkaUsers writes sorted ACLs as KafkaUsers of Strimzi's for a cluster, whose namespace may be
-// left empty, and returns those that none can have.
+// KafkaUsers formats sorted ACLs as Strimzi KafkaUsers for a cluster; namespace may be empty. rest
+// holds the ACLs that a KafkaUser cannot express.
 func KafkaUsers(bindings []Binding, namespace, cluster string) (manifest string, rest []Binding) {
 	type user struct{ authentication, rules string }
 	users := map[string]*user{}
@@ -65,7 +66,7 @@ func KafkaUsers(bindings []Binding, namespace, cluster string) (manifest string,
 		}
 		rule, err := UserRule(b)
 		known := users[name]
-		// The same name cannot stand for two principals.
+		// One KafkaUser cannot represent two principals.
 		if err != nil || !userName.MatchString(name) || known != nil && known.authentication != authentication {
 			rest = append(rest, b)
 			continue
@@ -86,7 +87,7 @@ func KafkaUsers(bindings []Binding, namespace, cluster string) (manifest string,
 		}
 		fmt.Fprintf(&out, "apiVersion: kafka.strimzi.io/v1\nkind: KafkaUser\nmetadata:\n  name: %s\n%s  labels: {strimzi.io/cluster: %s}\nspec:\n", quoteYAML(name), namespace, quoteYAML(cluster))
 		if users[name].authentication != "tls-external" {
-			out.WriteString("  # Makes a new password, unless authentication.password names a Secret with today's.\n")
+			out.WriteString("  # Generates a new password unless authentication.password refers to a Secret with the current one.\n")
 		}
 		fmt.Fprintf(&out, "  authentication: {type: %s}\n  authorization:\n    type: simple\n    acls:\n%s", users[name].authentication, users[name].rules)
 	}

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// What kafka-acls.sh --list prints: of each resource a heading and its ACLs. Older versions spelled
-// both otherwise, and the oldest had no patterns.
+// The output of kafka-acls.sh --list has a heading and ACL entries for each resource. Older
+// versions use a different format, and the oldest have no pattern types.
 var (
 	heading    = regexp.MustCompile("^Current ACLs for resource `ResourcePattern\\(resourceType=(\\w+), name=(.*), patternType=(\\w+)\\)`:?$")
 	oldHeading = regexp.MustCompile("^Current ACLs for resource `(\\w+):(?:(LITERAL|PREFIXED):)?(.*)`:?$")
@@ -16,13 +16,13 @@ var (
 	oldEntry   = regexp.MustCompile(`^(.*) has (Allow|Deny) permission for operations: (\w+) from hosts: (\S+)$`)
 )
 
-// listStarts are how lines begin that nothing but such a list has.
+// listStarts holds line prefixes that occur only in such a listing.
 var listStarts = []string{"Current ACLs for resource ", onePrincipal}
 
-// onePrincipal begins the list of what --principal names.
+// onePrincipal starts a listing made with --principal.
 const onePrincipal = "ACLs for principal "
 
-// IsList reports whether a text is what kafka-acls.sh --list prints.
+// IsList reports whether text is the output of kafka-acls.sh --list.
 func IsList(text string) bool {
 	for _, start := range listStarts {
 		if strings.HasPrefix(text, start) || strings.Contains(text, "\n"+start) {
@@ -32,12 +32,11 @@ func IsList(text string) bool {
 	return false
 }
 
-// maxListErrors is how many lines are complained of: a file that is something else has as many
-// as it has lines.
+// maxListErrors limits the reported errors, since every line of an unrelated file would be one.
 const maxListErrors = 5
 
-// ReadList reads what kafka-acls.sh --list prints, of the file that is called name. A line that it
-// does not know is an error: it may be one that denies.
+// ReadList parses the output of kafka-acls.sh --list; name is the file name for errors. An
+// unrecognized line is an error, because it might be a Deny ACL.
 func ReadList(name, text string) ([]Binding, error) {
 	var all []Binding
 	var errs []error
@@ -52,7 +51,7 @@ func ReadList(name, text string) ([]Binding, error) {
 		pattern, isHeading, err := readHeading(line)
 		if isHeading {
 			at = &pattern
-		} else if err == nil && (at != nil || errs == nil) { // what follows an unread heading is no news
+		} else if err == nil && (at != nil || errs == nil) { // do not report the entries of an unparsable heading
 			var b Binding
 			if b, err = readEntry(line, at); err == nil {
 				all = append(all, b)
@@ -72,7 +71,7 @@ func ReadList(name, text string) ([]Binding, error) {
 
 func readHeading(line string) (pattern Pattern, isHeading bool, err error) {
 	if strings.HasPrefix(line, onePrincipal) {
-		return pattern, false, errors.New("this is the list of one principal, which lacks what others are denied and allowed: list all ACLs, without --principal")
+		return pattern, false, errors.New("this listing covers one principal and omits the ACLs of all others; list all ACLs without --principal")
 	}
 	var kind, form string
 	if h := heading.FindStringSubmatch(line); h != nil {
@@ -88,7 +87,7 @@ func readHeading(line string) (pattern Pattern, isHeading bool, err error) {
 		pattern.Prefixed = true
 	case "LITERAL", "":
 	default:
-		err = errors.Join(err, fmt.Errorf("%q is no type of patterns that ACLs have", form))
+		err = errors.Join(err, fmt.Errorf("unknown pattern type %q", form))
 	}
 	return pattern, true, err
 }
@@ -100,10 +99,10 @@ func readEntry(line string, at *Pattern) (b Binding, err error) {
 	} else if e := oldEntry.FindStringSubmatch(line); e != nil {
 		b.Principal, permission, operation, b.Host = e[1], e[2], e[3], e[4]
 	} else {
-		return b, fmt.Errorf("%.80q is no line of what kafka-acls.sh --list prints: it may be one that denies, so that nothing is answered without it", line)
+		return b, fmt.Errorf("%.80q is not valid kafka-acls.sh --list output; it cannot be skipped because it might be a Deny ACL", line)
 	}
 	if at == nil {
-		return b, errors.New("an ACL stands before the first resource")
+		return b, errors.New("ACL entry before the first resource heading")
 	}
 	b.Pattern = *at
 	switch strings.ToUpper(permission) {
@@ -111,7 +110,7 @@ func readEntry(line string, at *Pattern) (b Binding, err error) {
 	case "DENY":
 		b.Deny = true
 	default:
-		return b, fmt.Errorf("%q neither allows nor denies", permission)
+		return b, fmt.Errorf("unknown permission type %q", permission)
 	}
 	if b.Operation, err = OperationNamed(operation); err != nil {
 		return b, err
@@ -119,7 +118,7 @@ func readEntry(line string, at *Pattern) (b Binding, err error) {
 	return b, b.Validate()
 }
 
-// WriteList writes sorted bindings as kafka-acls.sh --list prints them today.
+// WriteList formats sorted bindings in the current output format of kafka-acls.sh --list.
 func WriteList(bindings []Binding) string {
 	var out strings.Builder
 	for i, b := range bindings {

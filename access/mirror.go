@@ -9,27 +9,27 @@ import (
 	"strings"
 )
 
-// heartbeats is the topic by which MirrorMakers show that they are there.
+// heartbeats is MirrorMaker's heartbeat topic.
 const heartbeats = "heartbeats"
 
-// mirroring is what a MirrorMaker does from one cluster to another.
-type mirroring struct {
+// flow is a MirrorMaker replication flow from one cluster to another.
+type flow struct {
 	*Client
 	from, to string
 }
 
-// mirrors are the needs of MirrorMaker 2 in one of its clusters. What it makes there it needs to
-// make, and what its configuration does not turn off it tries.
-func (c *Client) mirrors() (needs []Requirement, err error) {
+// mirrorMaker returns the requirements of MirrorMaker 2 in one of its clusters. It assumes that
+// MirrorMaker creates its own topics and uses every feature that is not disabled.
+func (c *Client) mirrorMaker() (needs []Requirement, err error) {
 	clusters := strings.FieldsFunc(c.Setting("clusters"), func(r rune) bool { return r == ',' || r == ' ' })
 	if !slices.Contains(clusters, c.Cluster) {
-		return nil, fmt.Errorf("MirrorMaker has other rights in each of its clusters: say which of %s is meant", strings.Join(clusters, ", "))
+		return nil, fmt.Errorf("MirrorMaker needs different permissions in each cluster; select one of %s", strings.Join(clusters, ", "))
 	}
 	for _, other := range clusters {
 		if other == c.Cluster {
 			continue
 		}
-		for _, m := range []mirroring{{c, other, c.Cluster}, {c, c.Cluster, other}} {
+		for _, m := range []flow{{c, other, c.Cluster}, {c, c.Cluster, other}} {
 			more, err := m.needs()
 			if err != nil {
 				return nil, err
@@ -45,21 +45,22 @@ func (c *Client) mirrors() (needs []Requirement, err error) {
 	}), nil
 }
 
-func (m mirroring) setting(name, otherwise string) string {
+func (m flow) setting(name, otherwise string) string {
 	return cmp.Or(m.Setting(m.from+"->"+m.to+"."+name), m.Setting(name), otherwise)
 }
 
-func (m mirroring) is(name, otherwise string) bool { return m.setting(name, otherwise) == "true" }
+func (m flow) is(name, otherwise string) bool { return m.setting(name, otherwise) == "true" }
 
-func (m mirroring) copies() bool { return m.Setting(m.from+"->"+m.to+".enabled") == "true" }
-func (m mirroring) beats() bool  { return m.is("emit.heartbeats.enabled", "true") }
+func (m flow) replicates() bool      { return m.Setting(m.from+"->"+m.to+".enabled") == "true" }
+func (m flow) emitsHeartbeats() bool { return m.is("emit.heartbeats.enabled", "true") }
 
-// isShown says whether there are heartbeats in the cluster from which it copies, and which it copies, too.
-func (m mirroring) isShown() bool { return mirroring{m.Client, m.to, m.from}.beats() }
+// sourceHasHeartbeats reports whether the source cluster has a heartbeat topic, which is then
+// replicated too.
+func (m flow) sourceHasHeartbeats() bool { return flow{m.Client, m.to, m.from}.emitsHeartbeats() }
 
-func (m mirroring) needs() ([]Requirement, error) {
+func (m flow) needs() ([]Requirement, error) {
 	var topics, groups []Pattern
-	if m.copies() {
+	if m.replicates() {
 		var unread, unknown error
 		topics, unread = m.patterns(Topic, "topics", m.Reads)
 		groups, unknown = m.patterns(Group, "groups", m.Groups)
@@ -73,58 +74,58 @@ func (m mirroring) needs() ([]Requirement, error) {
 	return m.atTarget(topics, groups)
 }
 
-func (m mirroring) atSource(topics, groups []Pattern) (needs []Requirement) {
-	if !m.copies() {
+func (m flow) atSource(topics, groups []Pattern) (needs []Requirement) {
+	if !m.replicates() {
 		return nil
 	}
-	if m.isShown() {
-		topics = append(topics, called(Topic, heartbeats)...)
+	if m.sourceHasHeartbeats() {
+		topics = append(topics, literals(Topic, heartbeats)...)
 	}
 	needs = needed(Read, topics...)
 	if m.is("sync.topic.configs.enabled", "true") {
 		needs = append(needs, needed(DescribeConfigs, topics...)...)
 	}
 	if m.is("sync.topic.acls.enabled", "true") {
-		needs = append(needs, needed(Describe, called(Cluster, ClusterName)...)...)
+		needs = append(needs, needed(Describe, literals(Cluster, ClusterName)...)...)
 	}
 	if m.setting("offset-syncs.topic.location", "source") == "source" {
-		needs = append(needs, m.own(m.inner("mm2-offset-syncs", m.to))...)
+		needs = append(needs, m.own(m.internalTopic("mm2-offset-syncs", m.to))...)
 	}
 	return append(needs, needed(Describe, groups...)...)
 }
 
-func (m mirroring) atTarget(topics, groups []Pattern) (needs []Requirement, err error) {
-	if !m.copies() && !m.beats() {
+func (m flow) atTarget(topics, groups []Pattern) (needs []Requirement, err error) {
+	if !m.replicates() && !m.emitsHeartbeats() {
 		return nil, nil
 	}
-	needs = append(needed(Read, called(Group, m.setting("group.id", m.from+"-mm2"))...), m.own(m.store("config"), m.store("offset"), m.store("status"))...)
-	if m.beats() {
-		needs = append(needs, needed(Write|Create, called(Topic, heartbeats)...)...)
+	needs = append(needed(Read, literals(Group, m.setting("group.id", m.from+"-mm2"))...), m.own(m.store("config"), m.store("offset"), m.store("status"))...)
+	if m.emitsHeartbeats() {
+		needs = append(needs, needed(Write|Create, literals(Topic, heartbeats)...)...)
 	}
-	if !m.copies() {
+	if !m.replicates() {
 		return needs, nil
 	}
-	copied, err := m.copied(topics)
+	copied, err := m.remoteTopics(topics)
 	if err != nil {
 		return nil, err
 	}
-	needs = append(needs, needed(Alter, copied...)...) // when there are more partitions
+	needs = append(needs, needed(Alter, copied...)...) // to add partitions
 	made := copied
-	if m.isShown() {
-		made = append(slices.Clone(made), called(Topic, m.from+m.separator()+heartbeats)...)
+	if m.sourceHasHeartbeats() {
+		made = append(slices.Clone(made), literals(Topic, m.from+m.separator()+heartbeats)...)
 	}
 	needs = append(needs, needed(Write|Create, made...)...)
 	if m.is("sync.topic.configs.enabled", "true") {
 		needs = append(needs, needed(AlterConfigs, made...)...)
 	}
 	if m.is("sync.topic.acls.enabled", "true") {
-		needs = append(needs, needed(Alter, called(Cluster, ClusterName)...)...)
+		needs = append(needs, needed(Alter, literals(Cluster, ClusterName)...)...)
 	}
 	if m.setting("offset-syncs.topic.location", "source") == "target" {
-		needs = append(needs, m.own(m.inner("mm2-offset-syncs", m.from))...)
+		needs = append(needs, m.own(m.internalTopic("mm2-offset-syncs", m.from))...)
 	}
 	if m.is("emit.checkpoints.enabled", "true") {
-		needs = append(needs, m.own(m.inner(m.from, "checkpoints"))...)
+		needs = append(needs, m.own(m.internalTopic(m.from, "checkpoints"))...)
 	}
 	if m.is("sync.group.offsets.enabled", "false") {
 		needs = append(needs, needed(Read, slices.Concat(copied, groups)...)...)
@@ -132,19 +133,19 @@ func (m mirroring) atTarget(topics, groups []Pattern) (needs []Requirement, err 
 	return needs, nil
 }
 
-// own are the needs of topics that MirrorMaker has for itself.
-func (m mirroring) own(names ...string) []Requirement {
-	return needed(Read|Write|Create, called(Topic, names...)...)
+// own returns the requirements for MirrorMaker's internal topics.
+func (m flow) own(names ...string) []Requirement {
+	return needed(Read|Write|Create, literals(Topic, names...)...)
 }
 
-// store is the topic in which its worker of Connect keeps something.
-func (m mirroring) store(of string) string {
+// store returns the name of one of the Connect worker's storage topics.
+func (m flow) store(of string) string {
 	names := map[string]string{"config": "mm2-configs", "offset": "mm2-offsets", "status": "mm2-status"}
 	return m.setting(of+".storage.topic", names[of]+"."+m.from+".internal")
 }
 
-// inner is the name of such a topic that the replication policy makes.
-func (m mirroring) inner(words ...string) string {
+// internalTopic returns the name that the replication policy gives an internal topic.
+func (m flow) internalTopic(words ...string) string {
 	separator := m.separator()
 	if !m.is("replication.policy.internal.topic.separator.enabled", "true") {
 		separator = "."
@@ -152,10 +153,10 @@ func (m mirroring) inner(words ...string) string {
 	return strings.Join(append(words, "internal"), separator)
 }
 
-func (m mirroring) separator() string { return m.setting("replication.policy.separator", ".") }
+func (m flow) separator() string { return m.setting("replication.policy.separator", ".") }
 
-// copied are topics by the names that they have in the other cluster.
-func (m mirroring) copied(topics []Pattern) (copied []Pattern, err error) {
+// remoteTopics maps source topics to their names in the target cluster.
+func (m flow) remoteTopics(topics []Pattern) (copied []Pattern, err error) {
 	prefix := m.from + m.separator()
 	policy := m.setting("replication.policy.class", "DefaultReplicationPolicy")
 	switch policy[strings.LastIndexByte(policy, '.')+1:] {
@@ -163,7 +164,7 @@ func (m mirroring) copied(topics []Pattern) (copied []Pattern, err error) {
 	case "IdentityReplicationPolicy":
 		prefix = ""
 	default:
-		return nil, fmt.Errorf("how %s calls copied topics is not known", policy)
+		return nil, fmt.Errorf("cannot determine how %s names replicated topics", policy)
 	}
 	for _, topic := range topics {
 		if topic.everything() && prefix != "" {
@@ -176,21 +177,22 @@ func (m mirroring) copied(topics []Pattern) (copied []Pattern, err error) {
 	return copied, nil
 }
 
-// expression is what a regular expression of topics or groups has to be to say the same as an ACL: a
-// name, or the beginning of one.
+// expression matches the topic and group regular expressions that an ACL can express: an exact name
+// or a prefix.
 var expression = regexp.MustCompile(`^([a-zA-Z0-9._-]*?)(\.\*)?$`)
 
-// patterns are what a list of regular expressions speaks of, unless a person says it.
-func (m mirroring) patterns(resource Resource, property string, said []string) (patterns []Pattern, err error) {
-	if len(said) > 0 {
-		return called(resource, said...), nil
+// patterns converts a property's list of regular expressions to patterns. explicit names take
+// precedence.
+func (m flow) patterns(resource Resource, property string, explicit []string) (patterns []Pattern, err error) {
+	if len(explicit) > 0 {
+		return literals(resource, explicit...), nil
 	}
 	for text := range strings.SplitSeq(m.setting(property, ".*"), ",") {
 		text = strings.TrimSpace(text)
 		parts := expression.FindStringSubmatch(strings.ReplaceAll(text, `\.`, "."))
 		switch {
 		case parts == nil:
-			return nil, fmt.Errorf("which %s %s->%s.%s means is not known: %s", property, m.from, m.to, property, text)
+			return nil, fmt.Errorf("cannot determine which %s match %s->%s.%s: %s", property, m.from, m.to, property, text)
 		case parts[1] == "" && parts[2] != "":
 			patterns = append(patterns, Pattern{Resource: resource, Name: Anything})
 		case text != "":

@@ -7,7 +7,8 @@ import (
 	"strings"
 )
 
-// Operations is a set of operations, each the bit of its code in Kafka's protocol.
+// Operations is a set of operations. Each bit position is the operation's code in the Kafka
+// protocol.
 type Operations uint16
 
 // Kafka's operations.
@@ -30,16 +31,16 @@ const (
 
 const every = ^Operations(0)
 
-// operationNames are in the order of the codes, as Kafka spells them.
+// operationNames holds Kafka's names for the operations, in code order.
 var operationNames = []string{
 	"All", "Read", "Write", "Create", "Delete", "Alter", "Describe", "ClusterAction", "DescribeConfigs", "AlterConfigs", "IdempotentWrite",
 	"CreateTokens", "DescribeTokens", "TwoPhaseCommit",
 }
 
-// Resource is a type of resources, by its code in Kafka's protocol.
+// Resource is a resource type, represented by its code in the Kafka protocol.
 type Resource uint8
 
-// Kafka's types of resources.
+// Kafka's resource types.
 const (
 	Topic Resource = iota + 2
 	Group
@@ -51,7 +52,7 @@ const (
 
 var resourceNames = []string{"Topic", "Group", "Cluster", "TransactionalId", "DelegationToken", "User"}
 
-// supported are the operations that requests ask for, by the type of the resource.
+// supported maps each resource type to the operations that brokers check on it.
 var supported = map[Resource]Operations{
 	Topic:           Read | Write | Create | Describe | Delete | Alter | DescribeConfigs | AlterConfigs,
 	Group:           Read | Describe | Delete | DescribeConfigs | AlterConfigs,
@@ -61,10 +62,10 @@ var supported = map[Resource]Operations{
 	User:            CreateTokens | DescribeTokens,
 }
 
-// Operations are those that Kafka asks for with such a resource.
+// Operations returns the operations that apply to the resource type.
 func (r Resource) Operations() Operations { return supported[r] }
 
-// Resources are all types, in the order of their codes.
+// Resources yields all resource types in code order.
 func Resources() iter.Seq[Resource] {
 	return func(yield func(Resource) bool) {
 		for r := Topic; r <= User && yield(r); r++ {
@@ -72,7 +73,7 @@ func Resources() iter.Seq[Resource] {
 	}
 }
 
-// Each goes through the operations of a set.
+// Each yields the individual operations in the set.
 func (o Operations) Each() iter.Seq[Operations] {
 	return func(yield func(Operations) bool) {
 		for rest := o &^ (All - 1); rest != 0; rest &= rest - 1 {
@@ -83,7 +84,7 @@ func (o Operations) Each() iter.Seq[Operations] {
 	}
 }
 
-// String names them as Kafka does: "Read, AlterConfigs".
+// String returns Kafka's names for the operations: "Read, AlterConfigs".
 func (o Operations) String() string {
 	var names []string
 	for one := range o.Each() {
@@ -94,15 +95,15 @@ func (o Operations) String() string {
 
 func (r Resource) String() string { return resourceNames[r-Topic] }
 
-// Word spells it as the command line takes it: topic, transactional-id.
+// Word returns the command-line spelling: topic, transactional-id.
 func (r Resource) Word() string { return r.word("-", strings.ToLower) }
 
-// word spells a name with something between its words.
+// word joins the words of the name with a separator and applies spell.
 func (r Resource) word(between string, spell func(string) string) string {
 	return spell(split(r.String(), between))
 }
 
-// split puts something before each capital letter but the first.
+// split inserts a separator before each capital letter except the first.
 func split(name, between string) string {
 	var out strings.Builder
 	for i, letter := range name {
@@ -114,21 +115,21 @@ func split(name, between string) string {
 	return out.String()
 }
 
-// OperationNamed reads an operation as Kafka's tools and resources spell it: AlterConfigs,
-// ALTER_CONFIGS, alter-configs.
+// OperationNamed parses an operation in any common spelling: AlterConfigs, ALTER_CONFIGS or
+// alter-configs.
 func OperationNamed(text string) (Operations, error) {
 	if i := find(operationNames, text); i >= 0 {
 		return All << i, nil
 	}
-	return 0, fmt.Errorf("%q is no operation of Kafka's", text)
+	return 0, fmt.Errorf("unknown Kafka operation %q", text)
 }
 
-// ResourceNamed reads a type of resources in any of these spellings.
+// ResourceNamed parses a resource type in the same spellings as OperationNamed.
 func ResourceNamed(text string) (Resource, error) {
 	if i := find(resourceNames, text); i >= 0 {
 		return Topic + Resource(i), nil
 	}
-	return 0, fmt.Errorf("%q is no type of resources that ACLs know", text)
+	return 0, fmt.Errorf("unknown ACL resource type %q", text)
 }
 
 func find(names []string, text string) int {

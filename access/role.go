@@ -8,17 +8,18 @@ import (
 )
 
 const (
-	// RoleGroup is the API group of the rules by which Kubernetes' Roles write ACLs down.
+	// RoleGroup is the API group of the Kubernetes Role rules that represent ACLs.
 	RoleGroup = "kafka.sluice.dev"
-	// RoleAnnotation of a Role has the ACLs for which a rule has no words, as kafka-acls.sh lists them.
+	// RoleAnnotation holds a Role's ACLs that rules cannot express, in the format of kafka-acls.sh
+	// --list.
 	RoleAnnotation = RoleGroup + "/acls"
 )
 
-// RoleRule is a rule of a Role in that group.
+// RoleRule is a Role rule in RoleGroup.
 type RoleRule struct{ Resources, Names, Verbs []string }
 
-// Bindings are the ACLs that a rule stands for. A name with a star at its end is the beginning of
-// others; without names it is about all.
+// Bindings returns the ACLs that the rule represents. A trailing "*" makes a name a prefix, and a
+// rule without names matches all resources.
 func (r RoleRule) Bindings(principal string) (bindings []Binding, err error) {
 	operations, err := readWords(r.Verbs, []Operations{All}, OperationNamed)
 	if err != nil {
@@ -48,7 +49,7 @@ func (r RoleRule) Bindings(principal string) (bindings []Binding, err error) {
 	return bindings, nil
 }
 
-// readWords reads the words of a rule, of which a star is all.
+// readWords parses the words of a rule, expanding "*" to all.
 func readWords[T any](words []string, all []T, read func(string) (T, error)) (values []T, err error) {
 	for _, word := range words {
 		if word == "*" {
@@ -64,16 +65,18 @@ func readWords[T any](words []string, all []T, read func(string) (T, error)) (va
 	return values, nil
 }
 
-// RoleSubject is whom a RoleBinding is about.
+// RoleSubject is a subject of a RoleBinding.
 type RoleSubject struct{ Kind, Namespace, Name string }
 
-// authenticated is the group that everybody belongs to.
+// authenticated is the Kubernetes group that represents User:*.
 const authenticated = "system:authenticated"
 
-// serviceAccount is what a mesh calls one, with its trust domain, its namespace and its name.
+// serviceAccount matches a mesh identity principal and captures its trust domain, namespace and
+// name.
 var serviceAccount = regexp.MustCompile(`^User:spiffe://([^/]+)/ns/([a-z0-9-]+)/sa/([a-z0-9.-]+)$`)
 
-// subjectOf is the subject for a principal. Whom Kubernetes does not know is a user by that name.
+// subjectOf returns the subject for a principal. A principal without a Kubernetes equivalent
+// becomes a User of the same name.
 func subjectOf(principal, trustDomain string) RoleSubject {
 	if principal == Everybody {
 		return RoleSubject{Kind: "Group", Name: authenticated}
@@ -84,7 +87,7 @@ func subjectOf(principal, trustDomain string) RoleSubject {
 	return RoleSubject{Kind: "User", Name: principal}
 }
 
-// Principal is whom brokers know as the subject.
+// Principal returns the subject's Kafka principal.
 func (s RoleSubject) Principal(trustDomain string) (string, error) {
 	switch {
 	case s.Kind == "ServiceAccount":
@@ -94,16 +97,16 @@ func (s RoleSubject) Principal(trustDomain string) (string, error) {
 	case s.Kind == "User" && strings.Contains(s.Name, ":"):
 		return s.Name, nil
 	default:
-		return "", fmt.Errorf("the %s %s is no principal of Kafka's: a User has the whole of it as his name, as in User:CN=alice", s.Kind, s.Name)
+		return "", fmt.Errorf("%s %s is not a Kafka principal; a User's name must be the full principal, as in User:CN=alice", s.Kind, s.Name)
 	}
 }
 
-// sayable reports whether a rule has words for an ACL.
-func (b Binding) sayable() bool {
+// fitsRule reports whether a Role rule can express the ACL.
+func (b Binding) fitsRule() bool {
 	return !b.Deny && b.Host == Anywhere && (b.everything() || !strings.Contains(b.Name, "*"))
 }
 
-// Roles writes ACLs as a Role and a RoleBinding for each principal.
+// Roles formats ACLs as a Role and a RoleBinding for each principal.
 func Roles(bindings []Binding, namespace, trustDomain string) string {
 	own := map[string][]Binding{}
 	var principals []string
@@ -126,7 +129,7 @@ func Roles(bindings []Binding, namespace, trustDomain string) string {
 		subject := subjectOf(principal, trustDomain)
 		metadata := "name: " + roleName(subject, taken) + namespace
 		out.WriteString(role(own[principal], metadata))
-		if !slices.ContainsFunc(own[principal], Binding.sayable) {
+		if !slices.ContainsFunc(own[principal], Binding.fitsRule) {
 			continue
 		}
 		place := "apiGroup: rbac.authorization.k8s.io"
@@ -140,8 +143,8 @@ func Roles(bindings []Binding, namespace, trustDomain string) string {
 	return out.String()
 }
 
-// role writes the ACLs of one principal: names with the same operations in one rule, and what no rule
-// can say in the annotation.
+// role formats the ACLs of one principal. Names with the same operations share a rule, and ACLs
+// that rules cannot express go in the annotation.
 func role(bindings []Binding, metadata string) string {
 	type kind struct {
 		resource   Resource
@@ -151,7 +154,7 @@ func role(bindings []Binding, metadata string) string {
 	var kinds []kind
 	names, rest := map[kind][]string{}, []Binding{}
 	for _, b := range Merge(bindings) {
-		if !b.sayable() {
+		if !b.fitsRule() {
 			for operation := range b.Operation.Each() {
 				b.Operation = operation
 				rest = append(rest, b)
@@ -192,13 +195,13 @@ func verbs(operations Operations) string {
 	return strings.ReplaceAll(strings.ToLower(operations.String()), "all", "'*'")
 }
 
-// notInNames is what names of objects do not have.
-var notInNames = regexp.MustCompile(`[^a-z0-9.]+`)
+// invalidInName matches the characters to replace in an object name.
+var invalidInName = regexp.MustCompile(`[^a-z0-9.]+`)
 
-// roleName makes a name of a subject's that no other has.
+// roleName derives a unique Role name from a subject.
 func roleName(subject RoleSubject, taken map[string]bool) string {
 	plain := strings.TrimPrefix(strings.ToLower(subject.Namespace+"-"+subject.Name), "-user:")
-	base := "kafka-" + strings.Trim(notInNames.ReplaceAllString(plain, "-"), "-.")
+	base := "kafka-" + strings.Trim(invalidInName.ReplaceAllString(plain, "-"), "-.")
 	name := base
 	for i := 2; taken[name]; i++ {
 		name = fmt.Sprintf("%s-%d", base, i)

@@ -5,9 +5,9 @@ import (
 	"slices"
 )
 
-// Translate returns the ACLs that have to be added so that principals may do under new names what
-// they may do now. changes is what is not so even then: a new name may have ACLs already, and a
-// super user has none.
+// Translate returns the ACLs to add so that each new principal has the permissions of its old one.
+// changes lists the remaining differences, which arise if a new principal already has ACLs or an
+// old one is a super user.
 func (x *Index) Translate(names map[string]string) (added []Binding, changes []Change) {
 	for _, b := range x.bindings {
 		if name := names[b.Principal]; name != "" {

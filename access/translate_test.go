@@ -13,7 +13,7 @@ func TestANewNameHasTheRightsOfTheOldOne(t *testing.T) {
 		added, changes := x.Translate(map[string]string{"User:a": "User:new"})
 		after := New(append(slices.Clone(x.Bindings()), added...), x.config)
 		if len(changes) > 0 {
-			t.Fatalf("a translation changes\n%sof\n%s", said(changes), WriteList(x.Bindings()))
+			t.Fatalf("a translation changes\n%sof\n%s", explicit(changes), WriteList(x.Bindings()))
 		}
 		for range 20 {
 			name, host := randomName(r), []string{"10.0.0.1", "10.0.0.2"}[r.IntN(2)]
@@ -35,8 +35,8 @@ func TestATranslationSaysWhatItCannotGive(t *testing.T) {
 		allow("User:a", Read, Topic, "orders"),
 		allow("User:new", Read, Topic, "orders").denied(),
 	}, Config{SuperUsers: []string{"User:root"}})
-	if _, changes := x.Translate(map[string]string{"User:a": "User:new"}); said(changes) != "User:new {[] []} topic orders +[] -[Read] but []\n" {
-		t.Errorf("of a new name with a deny it says %q", said(changes))
+	if _, changes := x.Translate(map[string]string{"User:a": "User:new"}); explicit(changes) != "User:new {[] []} topic orders +[] -[Read] but []\n" {
+		t.Errorf("of a new name with a deny it says %q", explicit(changes))
 	}
 	if _, changes := x.Translate(map[string]string{"User:root": "User:other"}); len(changes) == 0 {
 		t.Error("a super user is taken for somebody with ACLs")

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// Merge puts sorted ACLs that differ only in their operations into one, which is how people and
-// operators write them.
+// Merge combines sorted ACLs that differ only in their operation, as kafka-acls.sh commands and
+// KafkaUsers do.
 func Merge(bindings []Binding) (merged []Binding) {
 	for _, b := range bindings {
 		operation := b.Operation
@@ -24,16 +24,17 @@ func Merge(bindings []Binding) (merged []Binding) {
 	return merged
 }
 
-// resourceOptions are how kafka-acls.sh names resources.
+// resourceOptions maps resource types to kafka-acls.sh options.
 var resourceOptions = map[Resource]string{
 	Topic: "--topic", Group: "--group", TransactionalID: "--transactional-id", DelegationToken: "--delegation-token", User: "--user-principal",
 }
 
-// Command writes the call of kafka-acls.sh that adds an ACL, or removes it. The address of a broker
-// is in the variable BOOTSTRAP. Some ACLs other programs can make, and this one cannot.
+// Command returns the kafka-acls.sh command for an ACL; verb is "add" or "remove". The command
+// reads the broker address from $BOOTSTRAP. It fails for ACLs that Kafka accepts but kafka-acls.sh
+// cannot create.
 func Command(b Binding, verb string) (string, error) {
-	if beyond := b.Operation &^ (b.Resource.Operations() | All); beyond != 0 {
-		return "", fmt.Errorf("kafka-acls.sh takes no ACL for %s on a %s", beyond, b.Resource.Word())
+	if unsupported := b.Operation &^ (b.Resource.Operations() | All); unsupported != 0 {
+		return "", fmt.Errorf("kafka-acls.sh does not support %s on a %s", unsupported, b.Resource.Word())
 	}
 	permission := "allow"
 	if b.Deny {
@@ -50,7 +51,7 @@ func Command(b Binding, verb string) (string, error) {
 	case b.Resource != Cluster:
 		words = append(words, resourceOptions[b.Resource], quote(b.Name))
 	case b.Prefixed || b.Name != ClusterName:
-		return "", fmt.Errorf("kafka-acls.sh knows the cluster by no other name than %s", ClusterName)
+		return "", fmt.Errorf("kafka-acls.sh only supports the cluster name %s", ClusterName)
 	default:
 		words = append(words, "--cluster")
 	}
@@ -60,7 +61,7 @@ func Command(b Binding, verb string) (string, error) {
 	return strings.Join(words, " "), nil
 }
 
-// shellWord is what a shell reads as itself.
+// shellWord matches a word that needs no shell quoting.
 var shellWord = regexp.MustCompile(`^[A-Za-z0-9._/:=@,-]+$`)
 
 func quote(word string) string {

@@ -1,5 +1,6 @@
-// Package audit is a third door: it looks at what runs in a cluster, takes it through
-// the same pipeline, and says what a person should know. It only reads.
+// Package audit inspects a running cluster. It runs the live Kafka and ZooKeeper pods through the
+// same pipeline as the webhook and the CLI, and reports problems and pending restarts. It never
+// writes to the cluster.
 package audit
 
 import (
@@ -20,49 +21,49 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Report is what an audit found.
+// Report is the result of auditing one cluster.
 type Report struct {
 	// Cluster is the address of the API server.
 	Cluster string `json:"cluster"`
 	// Context is the kubeconfig context, if one was named.
 	Context string `json:"context,omitempty"`
-	// Time is when the cluster was looked at.
+	// Time is when the audit ran.
 	Time time.Time `json:"time"`
-	// Issues are what there is to mend, the worst first.
+	// Issues groups all problems and findings by code, most severe first.
 	Issues []Issue `json:"issues"`
-	// Meshes are the control planes of Istio.
+	// Meshes lists the Istio control planes.
 	Meshes []Mesh `json:"meshes"`
-	// Namespaces are those with Kafka or ZooKeeper, by their names.
+	// Namespaces lists the namespaces that run Kafka or ZooKeeper, sorted by name.
 	Namespaces []Namespace `json:"namespaces"`
-	// Pods are those that run Kafka or ZooKeeper, by namespace and name.
+	// Pods lists the Kafka and ZooKeeper pods, sorted by namespace and name.
 	Pods []Pod `json:"pods"`
 	// Resources are the operators' pods and Strimzi's Kafka resources that have findings of their own.
 	Resources []Resource `json:"resources,omitempty"`
-	// Zones says how brokers and voters lie in zones.
+	// Zones shows how brokers and voters are spread across zones.
 	Zones []ZoneSpread `json:"zones"`
-	// Connections are those to Kafka and ZooKeeper, by their servers, broken ones first.
-	// ConnectionsUnread says why they are not known.
+	// Connections lists the connections to Kafka and ZooKeeper, grouped by server, failing ones
+	// first. ConnectionsUnread holds the error if they could not be determined.
 	Connections       []Connection `json:"connections"`
 	ConnectionsUnread string       `json:"connectionsUnread,omitempty"`
-	// Webhooks are the mutating webhooks that see these pods, in the order in which the
-	// API server calls them, and after them the validating ones.
+	// Webhooks lists the webhooks that receive these pods: the mutating ones in call order, then
+	// the validating ones.
 	Webhooks []Webhook `json:"webhooks"`
-	// Problems are those of the cluster as a whole.
+	// Problems lists the cluster-wide problems.
 	Problems []Problem `json:"problems"`
 }
 
-// Mesh is a control plane of Istio.
+// Mesh is an Istio control plane.
 type Mesh struct {
 	Revision string `json:"revision"`
 	Version  string `json:"version"`
 }
 
-// Namespace says how a namespace stands to the mesh and to Sluice.
+// Namespace describes a namespace's mesh membership and Sluice mode.
 type Namespace struct {
 	Name string `json:"name"`
-	// Mesh is what its labels ask for: a sidecar, ambient, or nothing.
+	// Mesh is the data plane mode that its labels select: sidecar, ambient or none.
 	Mesh string `json:"mesh"`
-	// Mode is Sluice's mode there.
+	// Mode is the Sluice mode in effect.
 	Mode string `json:"mode"`
 	Pods int    `json:"pods"`
 }
@@ -70,13 +71,13 @@ type Namespace struct {
 // Pod is a pod that runs Kafka or ZooKeeper.
 type Pod struct {
 	Object verdict.Object `json:"object"`
-	// Owner is who made it, as in "StatefulSet kafka"; empty for nobody.
+	// Owner is the pod's controller, such as "StatefulSet kafka", or empty.
 	Owner string `json:"owner,omitempty"`
-	// Runs are its processes, as in "broker (bitnami-kafka)".
+	// Runs lists its processes, such as "broker (bitnami-kafka)".
 	Runs []string `json:"runs"`
-	// Sidecar is how it carries Istio's proxy: native, classic or none.
+	// Sidecar is the kind of Istio sidecar: native, classic or none.
 	Sidecar string `json:"sidecar"`
-	// Summary are the codes that Sluice left on it.
+	// Summary holds the reason codes from the pod's summary annotation.
 	Summary  string            `json:"summary,omitempty"`
 	Problems []Problem         `json:"problems"`
 	Findings []verdict.Finding `json:"findings"`
@@ -87,19 +88,20 @@ type Pod struct {
 	member member
 }
 
-// Problem is something that is no matter of a pod's own configuration.
+// Problem is something that the audit itself detects, as opposed to a rule's finding on a pod's
+// configuration.
 type Problem struct {
 	Code     verdict.Code     `json:"code"`
 	Severity verdict.Severity `json:"severity"`
 	Message  string           `json:"message"`
 }
 
-// Audit judges a cluster by the settings that Sluice has there.
+// Audit checks a cluster against the given Sluice settings.
 func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error) {
 	report := &Report{Cluster: c.Address, Time: time.Now().UTC().Truncate(time.Second), Meshes: c.meshes(), Namespaces: []Namespace{}, Pods: []Pod{}, Zones: []ZoneSpread{}, Connections: []Connection{}, Webhooks: []Webhook{}, Problems: []Problem{}}
 	s = c.effective(s)
-	around := surroundings.WithSettings(c, s.Mesh)
-	review := pipeline.New(s, around)
+	state := surroundings.WithSettings(c, s.Mesh)
+	review := pipeline.New(s, state)
 	catalogue := workload.By(s.Catalogue())
 	counts := map[string]int{}
 	var operators []surroundings.Object
@@ -108,8 +110,8 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 		if err != nil {
 			return err
 		}
-		w := catalogue.Recognise(ctx, root, "", around)
-		if gone(root) {
+		w := catalogue.Recognise(ctx, root, "", state)
+		if isTerminated(root) {
 			return nil
 		}
 		if w == nil {
@@ -129,7 +131,7 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 		if pod.Findings == nil {
 			pod.Findings = []verdict.Finding{}
 		}
-		c.judge(ctx, &pod, w, s, around)
+		c.checkAdmission(ctx, &pod, w, s, state)
 		c.checkIdentity(ctx, &pod, w, &s)
 		pod.checkContainers(w)
 		counts[w.Object.Namespace]++
@@ -142,7 +144,7 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 	slices.SortFunc(report.Pods, func(a, b Pod) int {
 		return cmp.Or(cmp.Compare(a.Object.Namespace, b.Object.Namespace), cmp.Compare(a.Object.Name, b.Object.Name))
 	})
-	report.spread()
+	report.checkZones()
 	for name, pods := range counts {
 		report.Namespaces = append(report.Namespaces, c.namespace(name, pods, s))
 	}
@@ -151,78 +153,77 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 		return nil, err
 	}
 	if len(report.Pods) > 0 {
-		report.connect(ctx, c, s)
+		report.checkConnections(ctx, c, s)
 	}
 	report.checkBlocked(ctx, c, s)
-	report.checkReplicas(ctx, c, catalogue, around)
-	report.judgeWebhooks(c)
-	report.judgeServers(ctx, c)
-	report.judgeSettings(ctx, c)
+	report.checkReplicas(ctx, c, catalogue, state)
+	report.checkWebhooks(c)
+	report.checkInstallation(ctx, c)
 	if err := c.CheckTrustDomain(ctx, &s); err != nil {
 		report.Problems = append(report.Problems, Problem{verdict.PrincipalTrustDomain, verdict.Error, err.Error()})
 	}
-	report.judgePolicy(c, &s)
+	report.checkPolicy(c, &s)
 	report.Conclude()
 	return report, nil
 }
 
-// judge looks at what became of a pod when it was created.
-func (c *Cluster) judge(ctx context.Context, pod *Pod, w *workload.Workload, s settings.Settings, around surroundings.Surroundings) {
+// checkAdmission reports a pod that missed sidecar injection or the webhook when it was created.
+func (c *Cluster) checkAdmission(ctx context.Context, pod *Pod, w *workload.Workload, s settings.Settings, state surroundings.Surroundings) {
 	add := func(code verdict.Code, severity verdict.Severity, message string) {
 		pod.Problems = append(pod.Problems, Problem{code, severity, message})
 	}
-	if member := w.InMesh(ctx, around); member.Answer == mesh.Yes && w.Sidecar.Container == nil {
-		add(verdict.AuditNotInjected, verdict.Error, "should have been injected and was not: "+member.Reason)
+	if member := w.InMesh(ctx, state); member.Answer == mesh.Yes && w.Sidecar.Container == nil {
+		add(verdict.AuditNotInjected, verdict.Error, "has no sidecar although injection is enabled: "+member.Reason)
 	}
 	if !c.installed() {
 		return
 	}
-	if why := c.leftOut(w); why != "" {
+	if why := c.exclusionReason(w); why != "" {
 		add(verdict.AuditNotSent, verdict.Warning, why)
 		return
 	}
-	if pod.Summary == "" && mutators.ModeOf(ctx, w, &s, around) == settings.Enforce {
-		add(verdict.AuditNotSeen, verdict.Warning, "was created without Sluice")
+	if pod.Summary == "" && mutators.ModeOf(ctx, w, &s, state) == settings.Enforce {
+		add(verdict.AuditNotSeen, verdict.Warning, "was created without being patched by Sluice")
 	}
 }
 
-// Worst is the severity of the worst finding or problem; ok is false without any. What the
-// settings only want recorded does not count.
+// Worst returns the highest severity of all findings and problems; ok is false if there are none.
+// Findings with the audit action are ignored.
 func (r *Report) Worst() (worst verdict.Severity, ok bool) {
-	see := func(severity verdict.Severity) {
+	include := func(severity verdict.Severity) {
 		if !ok || severity.AtLeast(worst) {
 			worst, ok = severity, true
 		}
 	}
 	for _, problem := range r.Problems {
-		see(problem.Severity)
+		include(problem.Severity)
 	}
-	seeAll := func(findings []verdict.Finding) {
+	includeFindings := func(findings []verdict.Finding) {
 		for i := range findings {
 			if findings[i].Asked != verdict.ActionAudit {
-				see(findings[i].Severity)
+				include(findings[i].Severity)
 			}
 		}
 	}
 	for i := range r.Pods {
 		for _, problem := range r.Pods[i].Problems {
-			see(problem.Severity)
+			include(problem.Severity)
 		}
-		seeAll(r.Pods[i].Findings)
+		includeFindings(r.Pods[i].Findings)
 	}
 	for i := range r.Resources {
-		seeAll(r.Resources[i].Findings)
+		includeFindings(r.Resources[i].Findings)
 	}
 	return worst, ok
 }
 
-// gone says whether a pod runs no more.
-func gone(pod *document.Node) bool {
+// isTerminated reports whether a pod has finished or is being deleted.
+func isTerminated(pod *document.Node) bool {
 	phase := pod.At("status", "phase").Text()
 	return phase == "Succeeded" || phase == "Failed" || pod.At("metadata", "deletionTimestamp") != nil
 }
 
-// owner names the controller of a pod.
+// owner returns the kind and name of a pod's controller, or "".
 func owner(pod *document.Node) string {
 	if controller := workload.ControllerOf(pod); controller != nil {
 		return controller.Get("kind").Text() + " " + controller.Get("name").Text()

@@ -28,22 +28,22 @@ type BlockedWorkload struct {
 type blockedSearch struct {
 	cluster  *Cluster
 	settings settings.Settings
-	around   surroundings.Surroundings
+	state    surroundings.Surroundings
 	review   *pipeline.Pipeline
 	blocked  []BlockedWorkload
-	// templates are those of Kafka workloads, as they are written.
+	// templates holds the Kafka workloads before admission.
 	templates map[verdict.Object]*workload.Workload
 }
 
 // FindBlocked predicts the next pod of every Kafka workload under the given settings.
 func FindBlocked(ctx context.Context, c *Cluster, s settings.Settings) ([]BlockedWorkload, error) {
 	s = c.effective(s)
-	around, catalogue := surroundings.WithSettings(c, s.Mesh), workload.By(s.Catalogue())
-	search := &blockedSearch{c, s, around, pipeline.New(s, around), []BlockedWorkload{}, map[verdict.Object]*workload.Workload{}}
+	state, catalogue := surroundings.WithSettings(c, s.Mesh), workload.By(s.Catalogue())
+	search := &blockedSearch{c, s, state, pipeline.New(s, state), []BlockedWorkload{}, map[verdict.Object]*workload.Workload{}}
 	err := c.eachTemplate(ctx, func(root *document.Node) error {
 		w := workload.Outline(root, "")
-		// A StatefulSet may be Kafka's although its new template is not recognised.
-		if w == nil || surroundings.KindOf(root) != surroundings.StatefulSet && catalogue.Recognise(ctx, root, "", around) == nil {
+		// A StatefulSet may run Kafka even if its new template is not recognized.
+		if w == nil || surroundings.KindOf(root) != surroundings.StatefulSet && catalogue.Recognise(ctx, root, "", state) == nil {
 			return nil
 		}
 		if search.templates[w.Object] = w; c.bypassed(w) != "" {
@@ -56,7 +56,7 @@ func FindBlocked(ctx context.Context, c *Cluster, s settings.Settings) ([]Blocke
 	}
 	err = c.eachPod(ctx, func(raw []byte) error {
 		pod, err := document.ParseJSON(raw)
-		if err != nil || gone(pod) || workload.ControllerOf(pod) == nil || pod.At("metadata", "annotations", mutators.IdentityAnnotation).Text() != identity.LabelValue {
+		if err != nil || isTerminated(pod) || workload.ControllerOf(pod) == nil || pod.At("metadata", "annotations", mutators.IdentityAnnotation).Text() != identity.LabelValue {
 			return err
 		}
 		return search.checkPod(ctx, pod)
@@ -75,7 +75,7 @@ func (b *blockedSearch) checkPod(ctx context.Context, pod *document.Node) error 
 	if why == "" && !hasTemplate {
 		return b.predict(ctx, owner, next.Root)
 	}
-	if why != "" && len(nodeidentity.Ports(next.Pod)) == 0 && !mutators.NewReview(next, nil, &b.settings, b.around, owner.Namespace).IdentityRequest(ctx).LossAllowed {
+	if why != "" && len(nodeidentity.Ports(next.Pod)) == 0 && !mutators.NewReview(next, nil, &b.settings, b.state, owner.Namespace).IdentityRequest(ctx).LossAllowed {
 		b.add(BlockedWorkload{owner, verdict.AuditNotSent, "its pods get mesh identity from the webhook, but " + why})
 	}
 	return nil
@@ -98,12 +98,12 @@ func (b *blockedSearch) add(blocked BlockedWorkload) {
 	}
 }
 
-// bypassed says why the webhook does not receive a workload's pods, or returns "".
+// bypassed returns the reason why the webhook does not receive a workload's pods, or "".
 func (c *Cluster) bypassed(w *workload.Workload) string {
 	if c.WithoutServers() {
 		return "the installation has no webhook (replicas: 0)"
 	}
-	return c.leftOut(w)
+	return c.exclusionReason(w)
 }
 
 // eachTemplate calls do with every object of the planned kinds.
@@ -140,7 +140,7 @@ func beforeAdmission(pod *document.Node) *document.Node {
 func (r *Report) checkBlocked(ctx context.Context, c *Cluster, s settings.Settings) {
 	blocked, err := FindBlocked(ctx, c, s)
 	if err != nil {
-		r.Problems = append(r.Problems, Problem{verdict.AuditNextPodDenied, verdict.Info, "whether Kafka pods can be replaced is unknown: " + err.Error()})
+		r.Problems = append(r.Problems, Problem{verdict.AuditNextPodDenied, verdict.Info, "cannot determine whether Kafka pods can be replaced: " + err.Error()})
 	}
 	for _, each := range blocked {
 		r.Problems = append(r.Problems, Problem{each.Code, verdict.Error, each.Object.String() + ": " + each.Message})

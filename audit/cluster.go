@@ -23,35 +23,36 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// pageSize is how many objects are asked for at a time. A cluster has many pods, few of
-// which matter.
+// pageSize is the number of objects per list request. A cluster has many pods, and few of them are
+// relevant.
 const pageSize = 500
 
-// patience is how long an audit waits for one answer. Nobody waits for the audit but the person
-// who started it, who may be far from the cluster.
-const patience = 10 * time.Second
+// lookupTimeout is the timeout for one lookup. It is longer than the webhook's, because an audit
+// does not block admission and may run far from the cluster.
+const lookupTimeout = 10 * time.Second
 
-// Cluster is what an audit reads of a cluster before it looks at pods. It answers as
-// surroundings, in the way of the server.
+// Cluster holds the state that an audit reads before it lists pods. It provides cluster state to
+// the pipeline in the same way as in the webhook.
 type Cluster struct {
 	*surroundings.Cluster
-	// Address is that of the API server.
+	// Address is the URL of the API server.
 	Address string
 
-	reader     client.Client
-	names      Names
-	namespaces map[string]labelled
-	planes     []appsv1.Deployment
-	mutating   []admissionregistrationv1.MutatingWebhookConfiguration
-	validating []admissionregistrationv1.ValidatingWebhookConfiguration
-	// policy is the one that changes pods, nil where there is none.
+	reader        client.Client
+	names         Names
+	namespaces    map[string]namespaceMetadata
+	controlPlanes []appsv1.Deployment
+	mutating      []admissionregistrationv1.MutatingWebhookConfiguration
+	validating    []admissionregistrationv1.ValidatingWebhookConfiguration
+	// policy is Sluice's MutatingAdmissionPolicy, or nil.
 	policy  *admissionregistrationv1.MutatingAdmissionPolicy
 	webhook deployedWebhook
-	// secrets and podLists cache the answers of identitySecret and PodsWith.
+	// secrets and podLists cache the results of identitySecret and PodsWith.
 	secrets, podLists sync.Map
 }
 
-// PodsWith caches the lists of surroundings.Cluster, which every broker of a namespace asks for.
+// PodsWith caches the pod lists of surroundings.Cluster, because every broker in a namespace
+// requests the same list.
 func (c *Cluster) PodsWith(ctx context.Context, namespace string, labels []string) (pods []surroundings.Object, complete bool) {
 	key := namespace + " " + strings.Join(labels, " ")
 	if known, ok := c.podLists.Load(key); ok {
@@ -63,33 +64,33 @@ func (c *Cluster) PodsWith(ctx context.Context, namespace string, labels []strin
 	return pods, complete
 }
 
-// labelled is what is read of a namespace.
-type labelled struct{ labels, annotations map[string]string }
+// namespaceMetadata holds a namespace's labels and annotations.
+type namespaceMetadata struct{ labels, annotations map[string]string }
 
-// Names are those of what Sluice has in a cluster, and of what is looked at.
+// Names identifies the Sluice installation and the scope of an audit.
 type Names struct {
 	MutatingConfiguration, ValidatingConfiguration, RootNamespace string
-	// Namespaces are those whose pods are looked at; without any it is all of them.
+	// Namespaces limits the audited pods. Empty means all namespaces.
 	Namespaces []string
 }
 
-// Read reads a cluster.
+// Read loads the state of a cluster and keeps watching it until ctx is done.
 func Read(ctx context.Context, config *rest.Config, names Names) (*Cluster, error) {
 	reader, err := kube.NewClient(config)
 	if err != nil {
 		return nil, err
 	}
-	around, err := surroundings.NewCluster(config, names.RootNamespace, patience, slog.New(slog.DiscardHandler))
+	state, err := surroundings.NewCluster(config, names.RootNamespace, lookupTimeout, slog.New(slog.DiscardHandler))
 	if err != nil {
 		return nil, err
 	}
-	c := &Cluster{Cluster: around, Address: config.Host, reader: reader, names: names, namespaces: map[string]labelled{}}
+	c := &Cluster{Cluster: state, Address: config.Host, reader: reader, names: names, namespaces: map[string]namespaceMetadata{}}
 	for _, step := range []struct {
 		what string
 		read func(context.Context) error
 	}{
 		{"namespaces", c.readNamespaces},
-		{"istiod", c.readPlanes},
+		{"istiod", c.readControlPlanes},
 		{"webhook configurations", c.readWebhooks},
 	} {
 		if err := step.read(ctx); err != nil {
@@ -98,7 +99,7 @@ func Read(ctx context.Context, config *rest.Config, names Names) (*Cluster, erro
 	}
 	for _, name := range names.Namespaces {
 		if _, ok := c.namespaces[name]; !ok {
-			return nil, fmt.Errorf("the cluster at %s has no namespace %s", config.Host, name)
+			return nil, fmt.Errorf("namespace %[2]s not found in the cluster at %[1]s", config.Host, name)
 		}
 	}
 	c.webhook = c.readDeployedWebhook(ctx)
@@ -108,13 +109,13 @@ func Read(ctx context.Context, config *rest.Config, names Names) (*Cluster, erro
 	return c, nil
 }
 
-// readTimeout bounds how long the surroundings are read. What a person may not read
-// stays unknown, and the audit goes on without it.
+// readTimeout limits the wait for the initial sync. Kinds that the user may not read remain
+// unknown, and the audit continues without them.
 const readTimeout = 20 * time.Second
 
-// watch reads the surroundings, and keeps them until the context ends.
+// watch starts the informers, which run until ctx is done, and waits for them to sync.
 func (c *Cluster) watch(ctx context.Context) error {
-	go func() { _ = c.Start(ctx) }() // there is nobody to tell, and the answers say it
+	go func() { _ = c.Start(ctx) }() // a failure shows up as unknown lookups
 	ticker := time.NewTicker(50 * time.Millisecond)
 	defer ticker.Stop()
 	for end := time.Now().Add(readTimeout); !c.Complete() && time.Now().Before(end); {
@@ -125,24 +126,24 @@ func (c *Cluster) watch(ctx context.Context) error {
 		}
 	}
 	if !c.Synced() {
-		return errors.New("the namespaces could not be watched; listing and watching them is what an audit needs first")
+		return errors.New("cannot watch namespaces; an audit requires permission to list and watch them")
 	}
 	return nil
 }
 
 func (c *Cluster) readNamespaces(ctx context.Context) error {
 	return c.each(ctx, corev1.SchemeGroupVersion.WithKind("Namespace"), metav1.NamespaceAll, func(object *unstructured.Unstructured) error {
-		c.namespaces[object.GetName()] = labelled{object.GetLabels(), object.GetAnnotations()}
+		c.namespaces[object.GetName()] = namespaceMetadata{object.GetLabels(), object.GetAnnotations()}
 		return nil
 	})
 }
 
-func (c *Cluster) readPlanes(ctx context.Context) error {
+func (c *Cluster) readControlPlanes(ctx context.Context) error {
 	var list appsv1.DeploymentList
 	if err := c.reader.List(ctx, &list, client.InNamespace(c.names.RootNamespace), client.MatchingLabels{"app": "istiod"}); err != nil {
 		return err
 	}
-	c.planes = list.Items
+	c.controlPlanes = list.Items
 	return nil
 }
 
@@ -160,7 +161,7 @@ func (c *Cluster) readWebhooks(ctx context.Context) error {
 		return err
 	}
 	c.mutating, c.validating, c.policy = mutating.Items, validating.Items, policy
-	// The order in which the API server calls them.
+	// The API server calls webhooks in order of their configuration's name.
 	slices.SortFunc(c.mutating, func(a, b admissionregistrationv1.MutatingWebhookConfiguration) int {
 		return strings.Compare(a.Name, b.Name)
 	})
@@ -170,7 +171,8 @@ func (c *Cluster) readWebhooks(ctx context.Context) error {
 	return nil
 }
 
-// each lists objects, page by page; all of them where no namespace is named.
+// each calls do for every object of a kind, with pagination. An empty namespace means all
+// namespaces.
 func (c *Cluster) each(ctx context.Context, kind schema.GroupVersionKind, namespace string, do func(*unstructured.Unstructured) error, options ...client.ListOption) error {
 	for next := ""; ; {
 		list := &unstructured.UnstructuredList{}
@@ -189,28 +191,28 @@ func (c *Cluster) each(ctx context.Context, kind schema.GroupVersionKind, namesp
 	}
 }
 
-// eachPod calls with the JSON of every pod.
+// eachPod calls do with the JSON of every audited pod.
 func (c *Cluster) eachPod(ctx context.Context, do func(raw []byte) error) error {
 	return c.eachObject(ctx, corev1.SchemeGroupVersion.WithKind("Pod"), do)
 }
 
-// eachObject calls with the JSON of every object of a kind in the namespaces that are
-// looked at.
+// eachObject calls do with the JSON of every object of a kind in the audited namespaces.
 func (c *Cluster) eachObject(ctx context.Context, kind schema.GroupVersionKind, do func(raw []byte) error) error {
 	namespaces := c.names.Namespaces
 	if len(namespaces) == 0 {
 		namespaces = []string{metav1.NamespaceAll}
 	}
 	for _, namespace := range namespaces {
-		if err := c.each(ctx, kind, namespace, marshalled(do)); err != nil {
+		if err := c.each(ctx, kind, namespace, withJSON(do)); err != nil {
 			return fmt.Errorf("reading objects of kind %s: %w", kind.Kind, err)
 		}
 	}
 	return nil
 }
 
-// marshalled turns what wants the JSON of an object into what takes the object.
-func marshalled(do func(raw []byte) error) func(*unstructured.Unstructured) error {
+// withJSON adapts a callback that takes JSON to one that takes an object. Managed fields are
+// dropped.
+func withJSON(do func(raw []byte) error) func(*unstructured.Unstructured) error {
 	return func(object *unstructured.Unstructured) error {
 		object.SetManagedFields(nil)
 		raw, err := object.MarshalJSON()

@@ -18,26 +18,27 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// Connection is one from a workload to Kafka or ZooKeeper.
+// Connection is a connection from a workload to Kafka or ZooKeeper.
 type Connection struct {
 	From verdict.Object `json:"from"`
-	// To is the address as the client has it, and Server what is behind it.
+	// To is the address in the client's configuration, and Server is the workload behind it.
 	To     string         `json:"to"`
 	Server verdict.Object `json:"server"`
 	Answer mesh.Answer    `json:"answer"`
-	// Because says where it ends, or what is not known; Fix what mends it.
+	// Because explains why the connection fails or is unknown. Fix suggests a remedy.
 	Because string `json:"because,omitempty"`
 	Fix     string `json:"fix,omitempty"`
-	// Principal is whom Kafka takes the client for.
+	// Principal is the client's Kafka principal.
 	Principal string `json:"principal,omitempty"`
 
-	// rule reports one of Strimzi's own connections; empty for others.
+	// rule is the ID of the rule that covers one of Strimzi's internal connections; empty for other
+	// connections.
 	rule string
 }
 
-// connect finds who speaks to the servers of the cluster. Who may not read the policies of the mesh
-// gets the rest of the report.
-func (r *Report) connect(ctx context.Context, c *Cluster, s settings.Settings) {
+// checkConnections traces the connections to the cluster's servers. A failure, such as missing
+// permission to read Istio policies, is recorded and does not abort the audit.
+func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Settings) {
 	network, err := c.Network(ctx, s)
 	if err != nil {
 		r.ConnectionsUnread = err.Error()
@@ -74,8 +75,8 @@ func (r *Report) addConnection(c *pipeline.Connection) {
 	r.Connections = append(r.Connections, Connection{c.From.Object, c.To, c.Server.Object, c.Answer, c.Because, c.Fix, c.Principal, c.Rule})
 }
 
-// reportConnections makes problems of the failed connections. Strimzi's own connections between two
-// workloads are reported once per fix.
+// reportConnections adds a problem for each failed connection. Strimzi's internal connections
+// between two workloads are reported once per fix.
 func (r *Report) reportConnections() {
 	type cause struct {
 		from, server verdict.Object
@@ -99,14 +100,14 @@ func (r *Report) reportConnections() {
 	}
 }
 
-// ServerClients is a server with those who speak to it.
+// ServerClients is a server and the connections to it.
 type ServerClients struct {
 	Server verdict.Object
-	// Ending do not come through, or nobody knows whether they do; Through do.
+	// Ending holds the failing and unknown connections, Through the working ones.
 	Ending, Through []Connection
 }
 
-// Served are all servers that somebody speaks to.
+// Served groups the connections by server.
 func (r *Report) Served() (all []ServerClients) {
 	for _, one := range r.Connections {
 		if len(all) == 0 || all[len(all)-1].Server != one.Server {
@@ -122,27 +123,27 @@ func (r *Report) Served() (all []ServerClients) {
 	return all
 }
 
-// writeConnections writes those that end on their way.
+// writeConnections writes the failing connections.
 func (r *Report) writeConnections(out *strings.Builder, style report.Style) {
 	if r.ConnectionsUnread != "" {
-		fmt.Fprintf(out, "\nWho speaks to whom is not known: %s\n", r.ConnectionsUnread)
+		fmt.Fprintf(out, "\nCannot determine the connections: %s\n", r.ConnectionsUnread)
 	}
 	broken := slices.DeleteFunc(slices.Clone(r.Connections), func(one Connection) bool { return one.Answer != mesh.No })
 	if len(broken) == 0 {
 		return
 	}
-	fmt.Fprintf(out, "\n%s\n", style.Heading("Clients that do not come through"))
+	fmt.Fprintf(out, "\n%s\n", style.Heading("Blocked connections"))
 	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	for _, one := range broken {
 		fmt.Fprintf(table, "  %s\t%s\t%s\n", one.From, one.To, one.Because)
 	}
-	_ = table.Flush() // a strings.Builder takes everything
+	_ = table.Flush() // writing to a strings.Builder cannot fail
 }
 
-// colours are those of the lines in a graph.
-var colours = map[mesh.Answer]string{mesh.Yes: "darkgreen", mesh.No: "red", mesh.Unknown: "gray"}
+// edgeColors maps an answer to the color of its edge in the graph.
+var edgeColors = map[mesh.Answer]string{mesh.Yes: "darkgreen", mesh.No: "red", mesh.Unknown: "gray"}
 
-// WriteDOT writes who speaks to whom as a graph for Graphviz.
+// WriteDOT writes the connections as a Graphviz graph.
 func WriteDOT(to io.Writer, reports ...*Report) error {
 	var out strings.Builder
 	out.WriteString("digraph connections {\n\trankdir=LR;\n\tnode [shape=box];\n")
@@ -155,7 +156,7 @@ func WriteDOT(to io.Writer, reports ...*Report) error {
 			if one.Answer != mesh.Yes {
 				label += "\n" + one.Because
 			}
-			fmt.Fprintf(&out, "\t%q -> %q [label=%q, color=%s];\n", one.From, one.Server, label, colours[one.Answer])
+			fmt.Fprintf(&out, "\t%q -> %q [label=%q, color=%s];\n", one.From, one.Server, label, edgeColors[one.Answer])
 		}
 	}
 	out.WriteString("}\n")

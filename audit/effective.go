@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -14,23 +13,17 @@ import (
 	"github.com/sluice-dev/sluice/settings"
 )
 
-// deployedWebhook holds what the webhook decides by in addition to its settings.
+// deployedWebhook holds the inputs to the webhook's decisions other than its settings.
 type deployedWebhook struct {
 	image    string
 	zoneless bool
-	// unread says why the other fields are unknown.
+	// unread is the error that left the other fields unknown.
 	unread error
 }
 
 // readDeployedWebhook returns the zero value if no webhook runs in the cluster.
 func (c *Cluster) readDeployedWebhook(ctx context.Context) (deployed deployedWebhook) {
-	at := slices.IndexFunc(c.mutating, func(each admissionregistrationv1.MutatingWebhookConfiguration) bool {
-		return each.Name == c.names.MutatingConfiguration
-	})
-	if at < 0 {
-		return deployed
-	}
-	key, ok := serversOf(&c.mutating[at])
+	key, ok := c.webhookService()
 	if !ok {
 		return deployed
 	}
@@ -47,7 +40,7 @@ func (c *Cluster) readDeployedWebhook(ctx context.Context) (deployed deployedWeb
 	}
 	pods, err := webhookPods(ctx, c.reader, key)
 	if err != nil {
-		deployed.unread = fmt.Errorf("whether pods get zone labels is unknown: %w", err)
+		deployed.unread = fmt.Errorf("cannot determine whether pods get zone labels: %w", err)
 	}
 	deployed.zoneless = slices.ContainsFunc(pods, func(pod corev1.Pod) bool {
 		return pod.Spec.NodeName != "" && pod.Labels[corev1.LabelTopologyZone] == ""
@@ -61,7 +54,8 @@ func webhookPods(ctx context.Context, reader client.Reader, key client.ObjectKey
 	return pods.Items, err
 }
 
-// effective returns the settings that admission in this cluster decides by, given the written ones.
+// effective returns the settings that actually govern admission in this cluster, given the
+// configured ones.
 func (c *Cluster) effective(written settings.Settings) settings.Settings {
 	if c.WithoutServers() {
 		return byPolicyAlone(written)

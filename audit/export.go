@@ -18,17 +18,16 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Export writes what a review of files has to know of the cluster, as YAML documents
-// for --context: the labels and annotations of namespaces, of which only those that
-// matter, the mesh configuration, the names of service accounts, and name and spec of the
-// kinds that Sluice watches, of AuthorizationPolicies, and of what says where connections go,
-// without which files are not complete. Nothing else leaves the cluster.
+// Export writes the cluster state for offline checks as YAML documents for --context-file: the
+// relevant labels and annotations of namespaces, the mesh config, service account names, and the
+// name and spec of the kinds that Sluice watches, AuthorizationPolicies and Istio's routing kinds.
+// Nothing else leaves the cluster.
 func (c *Cluster) Export(ctx context.Context, to io.Writer) error {
 	for _, name := range slices.Sorted(maps.Keys(c.namespaces)) {
 		namespace := c.namespaces[name]
 		err := write(to, map[string]any{
 			"apiVersion": "v1", "kind": "Namespace",
-			"metadata": map[string]any{"name": name, "labels": matters(namespace.labels), "annotations": matters(namespace.annotations)},
+			"metadata": map[string]any{"name": name, "labels": relevant(namespace.labels), "annotations": relevant(namespace.annotations)},
 		})
 		if err != nil {
 			return err
@@ -51,17 +50,17 @@ func (c *Cluster) Export(ctx context.Context, to io.Writer) error {
 	return c.exportObjects(ctx, to)
 }
 
-// exportObjects writes the objects of all other kinds.
+// exportObjects writes everything except namespaces and the mesh config.
 func (c *Cluster) exportObjects(ctx context.Context, to io.Writer) error {
 	policies := schema.GroupResource{Group: surroundings.AuthorizationPolicy.Group, Resource: "authorizationpolicies"}
 	all := append(surroundings.Watched(), policies, schema.GroupResource{Resource: "serviceaccounts"})
-	for _, resource := range append(all, ways...) {
+	for _, resource := range append(all, routingResources...) {
 		if resource.Resource == "namespaces" {
 			continue
 		}
 		kind, err := c.reader.RESTMapper().KindFor(resource.WithVersion(""))
 		if meta.IsNoMatchError(err) {
-			continue // a cluster without a mesh has no kinds of one
+			continue // Istio's CRDs are not installed
 		}
 		if err != nil {
 			return fmt.Errorf("reading %s: %w", resource, err)
@@ -70,14 +69,14 @@ func (c *Cluster) exportObjects(ctx context.Context, to io.Writer) error {
 			metadata := map[string]any{"name": object.GetName(), "namespace": object.GetNamespace()}
 			written := map[string]any{"apiVersion": kind.GroupVersion().String(), "kind": kind.Kind, "metadata": metadata}
 			if kind.Kind == surroundings.ServiceAccount.Name {
-				metadata["uid"] = object.GetUID() // by which rules know that all of a namespace are there
+				metadata["uid"] = object.GetUID() // tells rules that the namespace's list is complete
 			} else {
 				written["spec"] = object.Object["spec"]
 			}
 			return write(to, written)
 		})
-		if apierrors.IsForbidden(err) && slices.Contains(ways, resource) {
-			_, err = fmt.Fprintf(to, "---\n# %s are not here: this account may not list them\n", resource)
+		if apierrors.IsForbidden(err) && slices.Contains(routingResources, resource) {
+			_, err = fmt.Fprintf(to, "---\n# %s omitted: no permission to list them\n", resource)
 		}
 		if err != nil {
 			return fmt.Errorf("reading %s: %w", resource, err)
@@ -86,17 +85,17 @@ func (c *Cluster) exportObjects(ctx context.Context, to io.Writer) error {
 	return nil
 }
 
-// ways are the kinds that say where connections go in the mesh. Only can-connect asks for them, so that
-// an export does without those that its account may not read.
-var ways = []schema.GroupResource{
+// routingResources are Istio's routing kinds. Only can-connect needs them, so an export omits those
+// that the user may not list.
+var routingResources = []schema.GroupResource{
 	{Group: surroundings.Sidecar.Group, Resource: "sidecars"},
 	{Group: surroundings.ServiceEntry.Group, Resource: "serviceentries"},
 	{Group: surroundings.Gateway.Group, Resource: "gateways"},
 	{Group: surroundings.VirtualService.Group, Resource: "virtualservices"},
 }
 
-// matters leaves the labels or annotations that Sluice or Istio read.
-func matters(all map[string]string) map[string]string {
+// relevant returns the labels or annotations that Sluice or Istio read.
+func relevant(all map[string]string) map[string]string {
 	kept := map[string]string{}
 	for key, value := range all {
 		if surroundings.Matters(key) {
@@ -107,7 +106,7 @@ func matters(all map[string]string) map[string]string {
 }
 
 func write(to io.Writer, object any) error {
-	// By way of JSON, which sorts keys, so that two exports can be compared.
+	// Going through JSON sorts the keys, which keeps exports comparable.
 	text, err := json.Marshal(object)
 	if err != nil {
 		return err

@@ -36,16 +36,16 @@ func (p *Pod) checkContainers(w *workload.Workload) {
 
 // checkReplicas reports StatefulSets of servers that lack pods. It is a warning, because every rolling
 // restart looks like this for a moment.
-func (r *Report) checkReplicas(ctx context.Context, c *Cluster, catalogue workload.Recogniser, around surroundings.Surroundings) {
+func (r *Report) checkReplicas(ctx context.Context, c *Cluster, catalogue workload.Recogniser, state surroundings.Surroundings) {
 	err := c.eachObject(ctx, appsv1.SchemeGroupVersion.WithKind("StatefulSet"), func(raw []byte) error {
 		root, err := document.ParseJSON(raw)
 		wanted, _ := root.At("spec", "replicas").Int()
-		if created, _ := root.At("status", "replicas").Int(); created < wanted && isServer(catalogue.Recognise(ctx, root, "", around)) {
+		if created, _ := root.At("status", "replicas").Int(); created < wanted && isServer(catalogue.Recognise(ctx, root, "", state)) {
 			r.Problems = append(r.Problems, Problem{verdict.AuditNodeDown, verdict.Warning, fmt.Sprintf("%s has %d of %d pods", workload.Identify(root), created, wanted)})
 		}
 		return err
 	})
 	if err != nil {
-		r.Problems = append(r.Problems, Problem{verdict.AuditNodeDown, verdict.Info, "whether pods are missing is unknown: " + err.Error()})
+		r.Problems = append(r.Problems, Problem{verdict.AuditNodeDown, verdict.Info, "cannot determine whether pods are missing: " + err.Error()})
 	}
 }

@@ -16,19 +16,19 @@ import (
 //go:embed page.html
 var page string
 
-// pageTemplate is parsed when it is needed, which is seldom. Its engine calls functions, and no
-// methods.
+// pageTemplate is parsed on first use, since few runs need it. The template engine cannot call
+// methods, so they are registered as functions.
 var pageTemplate = sync.OnceValues(func() (*template.Template, error) {
 	return template.New("page").Funcs(template.FuncMap{
 		"count": (*Place).Count, "date": (*Report).Date, "first": GroupedMessage.First, "more": GroupedMessage.More,
-		"noZones": (*Report).NoZones, "rows": (*Report).Rows, "said": (*Issue).Said,
+		"noZones": (*Report).NoZones, "rows": (*Report).Rows, "messages": (*Issue).Said,
 		"sentence": (*Report).Sentence, "served": (*Report).Served, "spread": (*ZoneSpread).Sentence,
 		"urgent": (*Issue).Urgent, "zonesUnknown": (*Report).ZonesUnknown,
 		"identityRows": (*Report).identityRows, "spans": spans, "hostAndPort": hostAndPort,
 	}).Parse(page)
 })
 
-// WriteHTML writes the reports of one or more clusters as one page that needs nothing else.
+// WriteHTML writes the reports of one or more clusters as a self-contained page.
 func WriteHTML(to io.Writer, reports ...*Report) error {
 	parsed, err := pageTemplate()
 	if err != nil {
@@ -63,28 +63,28 @@ func hostAndPort(address string) []string {
 	return []string{address, ""}
 }
 
-// shownPlaces is how many places of one message a page shows before a reader asks for the rest.
+// shownPlaces is the number of places per message that the page shows before collapsing the rest.
 const shownPlaces = 8
 
-// First are the places that a page shows at once.
+// First returns the places that the page shows initially.
 func (s GroupedMessage) First() []Place { return s.Places[:min(len(s.Places), shownPlaces)] }
 
-// More are the other ones.
+// More returns the places after First.
 func (s GroupedMessage) More() []Place { return s.Places[len(s.First()):] }
 
-// Urgent says whether somebody has to do something about an issue.
+// Urgent reports whether the issue is a warning or an error.
 func (i *Issue) Urgent() bool { return i.Severity.AtLeast(verdict.Warning) }
 
-// Row is a workload in the table of all of them.
+// Row is one row of the workload table.
 type Row struct {
 	Workload, Namespace, Sidecar string
 	Runs                         []string
 	Pods                         int
-	// Worst is the severity of its worst issue; empty without any.
+	// Worst is the highest severity of its issues, or empty if it has none.
 	Worst verdict.Severity
 }
 
-// Rows are all workloads, by namespace and name.
+// Rows returns all workloads, sorted by namespace and name.
 func (r *Report) Rows() []Row {
 	var rows []Row
 	for i := range r.Pods {

@@ -52,7 +52,7 @@ func (c *Cluster) identitySecret(ctx context.Context, namespace string) secretMe
 	case apierrors.IsNotFound(err):
 		read.missing = true
 	case err != nil:
-		read.unread = fmt.Errorf("whether the identity Secret exists and the proxies hold its current value is unknown: %w", err)
+		read.unread = fmt.Errorf("cannot determine whether the identity Secret exists and the proxies hold its current value: %w", err)
 	default:
 		read.history = rotation.HistoryOf(secret)
 	}

@@ -9,33 +9,33 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// Issue is one thing to mend, wherever it was found.
+// Issue groups all occurrences of one code and severity.
 type Issue struct {
 	Code     verdict.Code     `json:"code"`
 	Severity verdict.Severity `json:"severity"`
 	Title    string           `json:"title"`
-	// Fix says what to do, and Page is the address of where one can read more.
+	// Fix describes the remedy, and Page is the URL of the documentation.
 	Fix  string `json:"fix"`
 	Page string `json:"page"`
-	// Places are the workloads that it concerns; a matter of the cluster has one without any.
+	// Places lists the affected workloads. A cluster-wide issue has a place without a workload.
 	Places []Place `json:"places"`
 }
 
-// Place is where an issue is: a workload, with those of its pods that show it.
+// Place is one occurrence of an issue: a workload and its affected pods.
 type Place struct {
-	// Workload is who made the pods, as in "StatefulSet streams/kafka", or the pod itself.
+	// Workload is the pods' owner, such as "StatefulSet streams/kafka", or the pod itself.
 	Workload string   `json:"workload,omitempty"`
 	Pods     []string `json:"pods,omitempty"`
 	Message  string   `json:"message"`
-	// At is the object and the field that it is about.
+	// At is the affected object and field.
 	At string `json:"at,omitempty"`
 }
 
-// pages is where the pages of codes are.
-const pages = "https://github.com/sluice-dev/sluice/blob/main/docs/"
+// docsURL is the base URL of the documentation.
+const docsURL = "https://github.com/sluice-dev/sluice/blob/main/docs/"
 
-// Conclude tells each thing once: what all pods of a workload share, and what several
-// workloads do.
+// Conclude fills Issues from the problems and findings. It merges duplicates across the pods of a
+// workload, and groups workloads by code.
 func (r *Report) Conclude() {
 	issues := issues{}
 	for _, problem := range r.Problems {
@@ -67,7 +67,7 @@ func (r *Report) Conclude() {
 	})
 }
 
-// Pods is how many pods show an issue.
+// Pods returns the number of affected pods.
 func (i *Issue) Pods() int {
 	count := 0
 	for j := range i.Places {
@@ -76,16 +76,16 @@ func (i *Issue) Pods() int {
 	return count
 }
 
-// GroupedMessage is a message with all the places that it is about.
+// GroupedMessage is a message and all places it applies to.
 type GroupedMessage struct {
 	Message string
 	Places  []Place
 }
 
-// Said says each message of an issue once.
+// Said groups the issue's places by message.
 func (i *Issue) Said() (all []GroupedMessage) {
 	for _, place := range i.Places {
-		at := slices.IndexFunc(all, func(said GroupedMessage) bool { return said.Message == place.Message })
+		at := slices.IndexFunc(all, func(group GroupedMessage) bool { return group.Message == place.Message })
 		if at < 0 {
 			at = len(all)
 			all = append(all, GroupedMessage{Message: place.Message})
@@ -95,7 +95,7 @@ func (i *Issue) Said() (all []GroupedMessage) {
 	return all
 }
 
-// issues are told apart by their codes and severities.
+// issues holds one Issue per code and severity.
 type issues []Issue
 
 func (all *issues) add(code string, severity verdict.Severity, place Place) {
@@ -107,7 +107,7 @@ func (all *issues) add(code string, severity verdict.Severity, place Place) {
 	issue := &(*all)[at]
 	same := slices.IndexFunc(issue.Places, func(p Place) bool {
 		return p.Workload == place.Workload && p.At == place.At && len(p.Pods) > 0 && len(place.Pods) > 0 &&
-			// A message may name the pod.
+			// Ignore the pod's name in the message.
 			strings.ReplaceAll(p.Message, p.Pods[0], "") == strings.ReplaceAll(place.Message, place.Pods[0], "")
 	})
 	if same < 0 {
@@ -119,25 +119,26 @@ func (all *issues) add(code string, severity verdict.Severity, place Place) {
 	}
 }
 
-// describe says what the pages say of a code. A rule of somebody's own has none here.
+// describe returns an Issue with the documentation of a code. A custom rule gets only its code as
+// the title.
 func describe(code string, severity verdict.Severity) Issue {
 	issue := Issue{Code: verdict.Code(code), Severity: severity, Title: code}
 	if reason, ok := verdict.Lookup(issue.Code); ok {
-		issue.Title, issue.Fix, issue.Page = reason.Title, reason.Do, pages+"reasons/"+code+".md"
+		issue.Title, issue.Fix, issue.Page = reason.Title, reason.Do, docsURL+"reasons/"+code+".md"
 	}
 	rules := policies.Rules()
 	if at := slices.IndexFunc(rules, func(rule policies.Rule) bool { return rule.ID == code }); at >= 0 {
-		issue.Title, issue.Fix, issue.Page = rules[at].Title, strings.Join(strings.Fields(rules[at].Fix), " "), pages+"rules/"+code+".md"
+		issue.Title, issue.Fix, issue.Page = rules[at].Title, strings.Join(strings.Fields(rules[at].Fix), " "), docsURL+"rules/"+code+".md"
 	}
 	return issue
 }
 
-// place is where a pod shows an issue.
+// place returns the Place for a message about this pod.
 func (p *Pod) place(message, at string) Place {
 	return Place{Workload: p.workload(), Pods: []string{p.Object.Name}, Message: message, At: at}
 }
 
-// workload names who made a pod: for one of a Deployment's, the Deployment.
+// workload returns the name of the pod's owner, resolving a ReplicaSet to its Deployment.
 func (p *Pod) workload() string {
 	kind, name, made := strings.Cut(p.Owner, " ")
 	if !made {

@@ -14,7 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// meshConfigMaps are the ConfigMaps that may hold a mesh configuration.
+// meshConfigMaps returns the ConfigMaps that may hold a mesh config.
 func (c *Cluster) meshConfigMaps(ctx context.Context) ([]corev1.ConfigMap, error) {
 	var list corev1.ConfigMapList
 	if err := c.reader.List(ctx, &list, client.InNamespace(c.names.RootNamespace)); err != nil {
@@ -26,15 +26,15 @@ func (c *Cluster) meshConfigMaps(ctx context.Context) ([]corev1.ConfigMap, error
 	}), nil
 }
 
-// meshes tells the control planes by the Deployments of istiod: the label of its
-// revision, and the tag of its image for its version.
+// meshes derives the control planes from the istiod Deployments: the revision from their label, and
+// the version from the image tag.
 func (c *Cluster) meshes() []Mesh {
 	list := []Mesh{}
-	for i := range c.planes {
-		mesh := Mesh{Revision: cmp.Or(c.planes[i].Labels["istio.io/rev"], "default"), Version: "unknown"}
-		for _, container := range c.planes[i].Spec.Template.Spec.Containers {
+	for i := range c.controlPlanes {
+		mesh := Mesh{Revision: cmp.Or(c.controlPlanes[i].Labels["istio.io/rev"], "default"), Version: "unknown"}
+		for _, container := range c.controlPlanes[i].Spec.Template.Spec.Containers {
 			image, _, _ := strings.Cut(container.Image, "@")
-			// A colon before the last slash is that of a registry's port.
+			// A colon before the last slash belongs to the registry port.
 			if at := strings.LastIndexByte(image, ':'); container.Name == "discovery" && at > strings.LastIndexByte(image, '/') {
 				mesh.Version = image[at+1:]
 			}
@@ -45,7 +45,7 @@ func (c *Cluster) meshes() []Mesh {
 	return list
 }
 
-// namespace says how a namespace stands to the mesh and to Sluice.
+// namespace describes a namespace's mesh membership and Sluice mode.
 func (c *Cluster) namespace(name string, pods int, s settings.Settings) Namespace {
 	labels, annotations := c.namespaces[name].labels, c.namespaces[name].annotations
 	described := Namespace{Name: name, Mesh: "none", Mode: cmp.Or(annotations[mutators.ModeAnnotation], string(s.Mode)), Pods: pods}

@@ -33,20 +33,20 @@ var operatedKinds = []surroundings.Kind{
 	surroundings.KoperatorCluster, surroundings.PravegaCluster,
 }
 
-// covers reports whether the audit looks at a namespace.
+// covers reports whether a namespace is audited.
 func (c *Cluster) covers(namespace string) bool {
 	return len(c.names.Namespaces) == 0 || slices.Contains(c.names.Namespaces, namespace)
 }
 
-// operatorsElsewhere returns the pods of Strimzi's Cluster Operator in namespaces that the audit does
-// not look at. If they cannot be listed, the operator is reported as unknown.
+// operatorsElsewhere returns the pods of Strimzi's Cluster Operator outside the audited namespaces.
+// If they cannot be listed, the operator is reported as unknown.
 func (c *Cluster) operatorsElsewhere(ctx context.Context) (all []surroundings.Object) {
 	if len(c.names.Namespaces) == 0 {
 		return nil
 	}
-	_ = c.each(ctx, corev1.SchemeGroupVersion.WithKind("Pod"), metav1.NamespaceAll, marshalled(func(raw []byte) error {
+	_ = c.each(ctx, corev1.SchemeGroupVersion.WithKind("Pod"), metav1.NamespaceAll, withJSON(func(raw []byte) error {
 		root, err := document.ParseJSON(raw)
-		if err == nil && !gone(root) && !c.covers(workload.Identify(root).Namespace) {
+		if err == nil && !isTerminated(root) && !c.covers(workload.Identify(root).Namespace) {
 			all = append(all, surroundings.Object{Root: root})
 		}
 		return err
@@ -89,8 +89,8 @@ func (r *Report) checkOperators(ctx context.Context, c *Cluster, s settings.Sett
 	return nil
 }
 
-// asInjected marks a pod that runs without a sidecar, since rules would otherwise go by the labels of
-// its namespace, which may have been added after the pod was created.
+// asInjected disables injection on a copy of a pod that runs without a sidecar. Rules would
+// otherwise use the namespace's labels, which may have been added after the pod was created.
 func asInjected(pod *document.Node) *document.Node {
 	if mesh.FindSidecar(pod).Container != nil {
 		return pod
@@ -104,8 +104,8 @@ func asInjected(pod *document.Node) *document.Node {
 	return pod
 }
 
-// podsReport reports whether a resource's finding is left to its pods: either they have it already, or
-// the rule is about processes, which the pods show as they run.
+// podsReport reports whether a resource's finding is left to its pods: either they already have it,
+// or the rule checks processes, for which the running pods are authoritative.
 func (r *Report) podsReport(resource verdict.Object, rule string) bool {
 	rules := policies.Rules()
 	at := slices.IndexFunc(rules, func(known policies.Rule) bool { return known.ID == rule })

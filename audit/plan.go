@@ -17,12 +17,12 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Plan says what restarting would change, in a safe order.
+// Plan lists what restarts would change, in a safe order.
 type Plan struct {
-	// WithoutServers says that no more comes than a policy can do.
+	// WithoutServers is true if no webhook runs, so only the admission policy's changes apply.
 	WithoutServers bool   `json:"withoutServers,omitempty"`
 	Steps          []Step `json:"steps"`
-	// Left is what somebody asked for, and no restart brings.
+	// Left lists requested changes that a restart would not apply.
 	Left []verdict.Skip `json:"left"`
 	// Blocked are workloads that must not be restarted. They have no step.
 	Blocked []BlockedWorkload `json:"blocked"`
@@ -36,50 +36,49 @@ func (p *Plan) addUnknown(what string) {
 	}
 }
 
-// Step is one workload to restart. The next one waits until all pods of this one are
-// ready again.
+// Step is one workload to restart. All its pods must be ready again before the next step.
 type Step struct {
 	Object verdict.Object `json:"object"`
 	Runs   []string       `json:"runs"`
-	// Pods are those that would change, in the order in which they are restarted.
+	// Pods lists the pods that would change, in restart order.
 	Pods []string `json:"pods"`
-	// Changes are what would change in them.
+	// Changes lists what would change in those pods.
 	Changes []verdict.Change `json:"changes"`
-	// AtInjection is what may change besides: that is decided once a pod has Istio's proxy,
-	// which no template has.
+	// AtInjection lists further possible changes. They depend on the injected sidecar, which a
+	// template does not have.
 	AtInjection []verdict.Skip `json:"atInjection"`
-	// Commands restart the workload, and wait; Back undoes the step.
+	// Commands restart the workload and wait for it. Back rolls the step back.
 	Commands []string `json:"commands"`
 	Back     []string `json:"back"`
 
 	rank int
 }
 
-// planned are the kinds whose pods are restarted by a change of their template.
+// planned lists the kinds whose pods are created from a template and can be restarted.
 var planned = []schema.GroupVersionKind{
 	appsv1.SchemeGroupVersion.WithKind("StatefulSet"),
 	appsv1.SchemeGroupVersion.WithKind("Deployment"),
 	appsv1.SchemeGroupVersion.WithKind("DaemonSet"),
 }
 
-// rank orders roles: who is needed by others comes first, so that nobody starts
-// against something that is about to restart.
+// rank orders roles with dependencies first, so that no pod starts against a server that is about
+// to restart.
 var rank = map[catalogue.Role]int{catalogue.ZooKeeper: 0, catalogue.Controller: 1, catalogue.Broker: 2}
 
 // planner holds the state of one MakePlan.
 type planner struct {
 	cluster   *Cluster
 	settings  settings.Settings
-	around    surroundings.Surroundings
+	state     surroundings.Surroundings
 	review    *pipeline.Pipeline
 	catalogue workload.Recogniser
 	plan      *Plan
-	// running are the pods with a recognised process, and compared those of them that have a template.
+	// running lists the pods with a recognized process. compared marks those that have a template.
 	running  []*workload.Workload
 	compared map[*workload.Workload]bool
 }
 
-// MakePlan compares running pods with what Sluice would make of their templates.
+// MakePlan compares the running pods with their templates after admission.
 func MakePlan(ctx context.Context, c *Cluster, s settings.Settings) (*Plan, error) {
 	blocked, err := FindBlocked(ctx, c, s)
 	if err != nil {
@@ -90,17 +89,17 @@ func MakePlan(ctx context.Context, c *Cluster, s settings.Settings) (*Plan, erro
 		plan.addUnknown(c.webhook.unread.Error())
 	}
 	s = c.effective(s)
-	around := surroundings.WithSettings(c, s.Mesh)
+	state := surroundings.WithSettings(c, s.Mesh)
 	p := &planner{
-		cluster: c, settings: s, around: around, review: pipeline.New(s, around), catalogue: workload.By(s.Catalogue()), plan: plan,
+		cluster: c, settings: s, state: state, review: pipeline.New(s, state), catalogue: workload.By(s.Catalogue()), plan: plan,
 		compared: map[*workload.Workload]bool{},
 	}
 	err = c.eachPod(ctx, func(raw []byte) error {
 		root, err := document.ParseJSON(raw)
-		if err != nil || gone(root) {
+		if err != nil || isTerminated(root) {
 			return err
 		}
-		if w := p.catalogue.Recognise(ctx, root, "", around); w != nil {
+		if w := p.catalogue.Recognise(ctx, root, "", state); w != nil {
 			p.running = append(p.running, w)
 		}
 		return nil
@@ -122,7 +121,7 @@ func MakePlan(ctx context.Context, c *Cluster, s settings.Settings) (*Plan, erro
 	return plan, nil
 }
 
-// skipped returns the skips with reasons of a kind.
+// skipped returns the skips whose reason satisfies kind.
 func skipped(all []verdict.Skip, kind func(verdict.Code) bool) (some []verdict.Skip) {
 	for _, skip := range all {
 		if kind(skip.Reason) {

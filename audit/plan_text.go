@@ -10,11 +10,11 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// WriteText writes a plan for people.
+// WriteText writes the plan as human-readable text.
 func (p *Plan) WriteText(to io.Writer, style report.Style) error {
 	var out strings.Builder
 	if p.WithoutServers {
-		out.WriteString("Sluice has no servers here. Its policy makes these changes where one look at a pod can tell, and leaves others out.\n\n")
+		out.WriteString("Sluice runs without the webhook. Its admission policy makes the changes below only where the pod alone determines them, and skips the rest.\n\n")
 	}
 	p.writeBlocked(&out, style)
 	switch {
@@ -22,21 +22,21 @@ func (p *Plan) WriteText(to io.Writer, style report.Style) error {
 	case len(p.Unknown) > 0:
 		out.WriteString("No change was found, but the plan is incomplete.\n")
 	default:
-		out.WriteString("Nothing would change: every running pod has what Sluice would give it.\n")
+		out.WriteString("No restarts needed: all running pods are up to date.\n")
 	}
 	for i := range p.Steps {
 		p.Steps[i].write(&out, style, i+1)
 	}
 	if len(p.Steps) > 0 {
-		out.WriteString("\nOne step after the other, and the next one only when all pods are ready and the quorum is whole:\ntwo voters that restart at the same time may be the majority.\n")
+		out.WriteString("\nRun one step at a time, and wait until all pods are ready and the quorum is complete.\nRestarting two voters at once can take down the majority.\n")
 	}
 	if slices.ContainsFunc(p.Steps, func(step Step) bool {
 		return slices.ContainsFunc(step.Changes, func(change verdict.Change) bool { return change.Reason == verdict.RackSet })
 	}) {
-		out.WriteString("\nCreate no topics until the last broker has its rack: while only some have one, new partitions pile up on these.\n")
+		out.WriteString("\nDo not create topics until every broker has a rack. Until then, new partitions pile up on the brokers that have one.\n")
 	}
 	if len(p.Left) > 0 {
-		fmt.Fprintf(&out, "\n%s\n", style.Heading("Asked for, and left alone"))
+		fmt.Fprintf(&out, "\n%s\n", style.Heading("Requested but skipped"))
 	}
 	for i := range p.Left {
 		left := &p.Left[i]
@@ -51,12 +51,12 @@ func (p *Plan) WriteText(to io.Writer, style report.Style) error {
 
 func (s *Step) write(out *strings.Builder, style report.Style, number int) {
 	fmt.Fprintf(out, "%s %s\n", style.Heading(fmt.Sprintf("%d. %s", number, s.Object)), style.Faint(strings.Join(s.Runs, ", ")))
-	fmt.Fprintf(out, "   pods, in this order: %s\n", strings.Join(s.Pods, ", "))
+	fmt.Fprintf(out, "   restart order: %s\n", strings.Join(s.Pods, ", "))
 	for j := range s.Changes {
 		change := &s.Changes[j]
 		what := "would change"
 		if change.Shadow {
-			what = "would change, but for shadow mode"
+			what = "would change if not in shadow mode"
 		}
 		fmt.Fprintf(out, "   %s: %s %s\n", what, change.Message, style.Faint("["+string(change.Reason)+"]"))
 	}
@@ -68,10 +68,10 @@ func (s *Step) write(out *strings.Builder, style report.Style, number int) {
 		fmt.Fprintf(out, "   $ %s\n", command)
 	}
 	if !slices.Equal(s.Back, s.Commands) {
-		fmt.Fprintf(out, "   %s\n", style.Faint("back: "+strings.Join(s.Back, " && ")))
+		fmt.Fprintf(out, "   %s\n", style.Faint("roll back: "+strings.Join(s.Back, " && ")))
 	}
 	if slices.ContainsFunc(s.Changes, func(change verdict.Change) bool { return isIdentity(change.Reason) && !change.Shadow }) {
-		fmt.Fprintf(out, "   %s\n", style.Faint("back, for mesh identity: restore the previous phase or setting, then restart. Leave it only through the phases moving and plaintext."))
+		fmt.Fprintf(out, "   %s\n", style.Faint("roll back mesh identity: restore the previous phase or setting, then restart. To turn it off, go through the moving and plaintext phases."))
 	}
 }
 

@@ -17,7 +17,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// podTemplate is a workload whose running pods are compared with what would come of it now.
+// podTemplate is a workload whose running pods are compared with the pod it would create now.
 type podTemplate struct {
 	step Step
 	// next is the template after admission, or nil if that cannot be predicted. updates are the values
@@ -25,18 +25,18 @@ type podTemplate struct {
 	next     *workload.Workload
 	updates  []verdict.Change
 	onDelete bool
-	// changes and atInjection are what Sluice would do to its next pod, lacked which of that a
-	// running pod is without.
+	// changes and atInjection are what Sluice would do to the next pod. missing marks the codes
+	// that some running pod lacks.
 	changes     []verdict.Change
 	atInjection []verdict.Skip
-	lacked      map[verdict.Code]bool
-	// running is how many pods it has.
+	missing     map[verdict.Code]bool
+	// running is the number of running pods.
 	running int
 }
 
 // addTemplate adds a step for a workload if a restart would change any of its pods.
 func (p *planner) addTemplate(ctx context.Context, root *document.Node) error {
-	w := p.catalogue.Recognise(ctx, root, "", p.around)
+	w := p.catalogue.Recognise(ctx, root, "", p.state)
 	if w == nil {
 		return nil
 	}
@@ -44,14 +44,14 @@ func (p *planner) addTemplate(ctx context.Context, root *document.Node) error {
 	for _, pod := range pods {
 		p.compared[pod] = true
 	}
-	if why := p.cluster.leftOut(w); why != "" {
+	if why := p.cluster.exclusionReason(w); why != "" {
 		p.plan.Left = append(p.plan.Left, verdict.Skip{Reason: verdict.AuditNotSent, Message: why, Object: w.Object})
 		return nil
 	}
 	t := &podTemplate{
 		step:     Step{Object: w.Object, Runs: runs(w), rank: rankOf(w)},
 		onDelete: root.At("spec", "updateStrategy", "type").Text() == "OnDelete",
-		lacked:   map[verdict.Code]bool{}, running: len(pods),
+		missing:  map[verdict.Code]bool{}, running: len(pods),
 	}
 	result, err := p.reviewFor(ctx, pods).Review(ctx, pipeline.Request{Root: root, SkipRules: true, Predict: true, Zoneless: p.cluster.webhook.zoneless})
 	if err != nil {
@@ -64,7 +64,7 @@ func (p *planner) addTemplate(ctx context.Context, root *document.Node) error {
 			return !slices.Contains(mutators.InPolicy(), change.Reason.Subject())
 		})
 	case w.WrittenBy() == nil: // the review leaves an operator's object unpatched
-		t.next = p.catalogue.Recognise(ctx, root, "", p.around)
+		t.next = p.catalogue.Recognise(ctx, root, "", p.state)
 	}
 	p.plan.Left = append(p.plan.Left, skipped(result.Verdict.Skips, verdict.Code.Unmet)...)
 	if mountsIdentitySecret(w.Pod) {
@@ -88,13 +88,14 @@ func (p *planner) addTemplate(ctx context.Context, root *document.Node) error {
 func (p *planner) reviewFor(ctx context.Context, pods []*workload.Workload) *pipeline.Pipeline {
 	for _, pod := range pods {
 		if domain, known := mesh.TrustDomain(ctx, pod.Sidecar, surroundings.None{}); known {
-			return p.review.With(p.settings, surroundings.WithTrustDomain(p.around, domain))
+			return p.review.With(p.settings, surroundings.WithTrustDomain(p.state, domain))
 		}
 	}
 	return p.review
 }
 
-// owns goes by labels only for a pod without a controller: pools of one cluster often share labels.
+// owns reports whether a pod belongs to a template. It uses labels only for a pod without a
+// controller, because the pools of one cluster often share labels.
 func owns(template, pod *workload.Workload) bool {
 	if workload.ControllerOf(pod.Root) != nil {
 		return workload.OwnerOf(pod.Root) == template.Object
@@ -121,7 +122,7 @@ func (p *planner) compare(ctx context.Context, t *podTemplate, pod *workload.Wor
 		})
 	}
 	for _, code := range lacking {
-		t.lacked[code] = true
+		t.missing[code] = true
 	}
 	changed := p.identityChanges(ctx, pod, t.next)
 	for _, change := range changed {
@@ -137,7 +138,7 @@ func (p *planner) compare(ctx context.Context, t *podTemplate, pod *workload.Wor
 
 func isIdentity(code verdict.Code) bool { return code.Subject() == mutators.PrincipalBuilder{}.Name() }
 
-// codes are those of all that Sluice would do to the next pod.
+// codes returns the reason codes of everything Sluice would do to the next pod.
 func (t *podTemplate) codes() []verdict.Code {
 	var codes []verdict.Code
 	for i := range t.changes {
@@ -149,8 +150,9 @@ func (t *podTemplate) codes() []verdict.Code {
 	return codes
 }
 
-// misses says whether a running pod, reviewed as it is, is without what a code stands for. A
-// template does not show which sidecar its pods get, and a native one needs less.
+// misses reports whether the review of a running pod shows that it still needs the change for code.
+// A template does not show which kind of sidecar its pods get, and a native sidecar needs fewer
+// changes.
 func misses(pod *verdict.Verdict, code verdict.Code) bool {
 	return slices.ContainsFunc(pod.Changes, func(change verdict.Change) bool { return change.Reason.Subject() == code.Subject() }) ||
 		slices.ContainsFunc(pod.Skips, func(skip verdict.Skip) bool { return skip.Reason == code && code.AwaitsProxy() })
@@ -168,13 +170,13 @@ func includes(all, wanted map[string]string) bool {
 	return true
 }
 
-// finish returns the step, with what its pods lack and what a person types.
+// finish returns the step, with the missing changes and the kubectl commands.
 func (t *podTemplate) finish() Step {
 	step := t.step
-	step.Changes = slices.DeleteFunc(append([]verdict.Change{}, t.changes...), func(change verdict.Change) bool { return !t.lacked[change.Reason] })
+	step.Changes = slices.DeleteFunc(append([]verdict.Change{}, t.changes...), func(change verdict.Change) bool { return !t.missing[change.Reason] })
 	step.Changes = append(step.Changes, t.updates...)
-	step.AtInjection = slices.DeleteFunc(append([]verdict.Skip{}, t.atInjection...), func(skip verdict.Skip) bool { return !t.lacked[skip.Reason] })
-	// The last ordinal comes first, as a StatefulSet restarts its own.
+	step.AtInjection = slices.DeleteFunc(append([]verdict.Skip{}, t.atInjection...), func(skip verdict.Skip) bool { return !t.missing[skip.Reason] })
+	// Restart the highest ordinal first, as a StatefulSet does.
 	slices.SortFunc(step.Pods, func(a, b string) int { return cmp.Or(cmp.Compare(len(b), len(a)), cmp.Compare(b, a)) })
 	step.Commands = t.commands(step.Pods)
 	if step.Back = step.Commands; !slices.ContainsFunc(step.Changes, func(change verdict.Change) bool { return !isIdentity(change.Reason) }) && len(step.AtInjection) == 0 {
@@ -184,8 +186,9 @@ func (t *podTemplate) finish() Step {
 	return step
 }
 
-// commands restart these pods, and wait. The others of the workload are left alone.
-func (t *podTemplate) commands(pods []string) (typed []string) {
+// commands returns the commands that restart the given pods and wait for them, leaving the
+// workload's other pods running.
+func (t *podTemplate) commands(pods []string) (commands []string) {
 	kubectl := "kubectl -n " + t.step.Object.Namespace + " "
 	name := strings.ToLower(t.step.Object.Kind) + "/" + t.step.Object.Name
 	status := kubectl + "rollout status " + name + " --timeout=30m"
@@ -193,13 +196,13 @@ func (t *podTemplate) commands(pods []string) (typed []string) {
 		return []string{kubectl + "rollout restart " + name, status}
 	}
 	for _, pod := range pods {
-		typed = append(typed, kubectl+"delete pod "+pod)
+		commands = append(commands, kubectl+"delete pod "+pod)
 		switch {
 		case t.step.Object.Kind == "StatefulSet":
-			typed = append(typed, kubectl+"wait --for=create --timeout=10m pod/"+pod, kubectl+"wait --for=condition=Ready --timeout=10m pod/"+pod)
-		case !t.onDelete: // the next pod has another name
-			typed = append(typed, status)
+			commands = append(commands, kubectl+"wait --for=create --timeout=10m pod/"+pod, kubectl+"wait --for=condition=Ready --timeout=10m pod/"+pod)
+		case !t.onDelete: // the replacement pod has a different name
+			commands = append(commands, status)
 		}
 	}
-	return typed
+	return commands
 }

@@ -20,14 +20,14 @@ import (
 // instanceLabel names the installation that an object belongs to.
 const instanceLabel = "app.kubernetes.io/instance"
 
-// readPolicy finds the MutatingAdmissionPolicy of an installation: that of a webhook
-// configuration, or else one that has no webhooks. Older clusters have no such kind, and who may
-// not see policies is told nothing of them.
+// readPolicy returns the MutatingAdmissionPolicy of the installation with the given webhook
+// configuration or, if that does not exist, of an installation without webhooks. It returns nil if
+// there is none, the cluster does not serve the kind, or listing it is forbidden.
 func readPolicy(ctx context.Context, reader client.Reader, configuration string) (*admissionregistrationv1.MutatingAdmissionPolicy, error) {
 	var policies admissionregistrationv1.MutatingAdmissionPolicyList
 	err := reader.List(ctx, &policies, client.MatchingLabels{"app.kubernetes.io/name": "sluice"})
 	if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) || apierrors.IsForbidden(err) || err == nil && len(policies.Items) == 0 {
-		return nil, nil //nolint:nilnil // there is none, and that is no error
+		return nil, nil //nolint:nilnil // absence is not an error
 	}
 	var webhooks admissionregistrationv1.MutatingWebhookConfigurationList
 	if err == nil {
@@ -36,7 +36,7 @@ func readPolicy(ctx context.Context, reader client.Reader, configuration string)
 	if err != nil {
 		return nil, err
 	}
-	// with says whether an installation has webhooks: the ones that are meant, or others.
+	// with has a key for each installation with webhooks. The value is true for the requested one.
 	with := map[string]bool{}
 	named := false
 	for i := range webhooks.Items {
@@ -54,12 +54,12 @@ func readPolicy(ctx context.Context, reader client.Reader, configuration string)
 	return &policies.Items[at], nil
 }
 
-// WithoutServers says whether a policy of Sluice is all that changes pods.
+// WithoutServers reports whether Sluice is installed with only its admission policy and no webhook.
 func (c *Cluster) WithoutServers() bool { return c.policy != nil && !c.installed() }
 
-// judgePolicy says whether the policy goes by the settings: an edit reaches it with the next
-// installation only.
-func (r *Report) judgePolicy(c *Cluster, s *settings.Settings) {
+// checkPolicy reports a policy that differs from the settings. Edits to the settings only reach the
+// policy with the next install.
+func (r *Report) checkPolicy(c *Cluster, s *settings.Settings) {
 	if c.policy == nil {
 		return
 	}
@@ -70,16 +70,17 @@ func (r *Report) judgePolicy(c *Cluster, s *settings.Settings) {
 			mode = s.Mode
 		}
 		if has := c.policy.Annotations[mutators.Annotation(name)]; has != "" && has != string(mode) {
-			differ = append(differ, fmt.Sprintf("%s is %s and not %s", name, has, mode))
+			differ = append(differ, fmt.Sprintf("%s is %s instead of %s", name, has, mode))
 		}
 	}
 	if len(differ) > 0 {
 		r.Problems = append(r.Problems, Problem{verdict.AuditPolicyDiffers, verdict.Warning,
-			fmt.Sprintf("in the MutatingAdmissionPolicy %s %s", c.policy.Name, strings.Join(differ, ", "))})
+			fmt.Sprintf("in MutatingAdmissionPolicy %s, %s", c.policy.Name, strings.Join(differ, ", "))})
 	}
 }
 
-// byPolicyAlone are settings with which the mutators do no more than a policy can.
+// byPolicyAlone returns s with all mutators turned off that the admission policy does not
+// implement.
 func byPolicyAlone(s settings.Settings) settings.Settings {
 	s.Mutators = maps.Clone(s.Mutators)
 	if s.Mutators == nil {

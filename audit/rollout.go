@@ -5,36 +5,25 @@ import (
 	"fmt"
 	"time"
 
-	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/sluice-dev/sluice/internal/kube"
 )
 
-// OldServers says whether servers from before an upgrade still answer, behind a
-// MutatingWebhookConfiguration: they go on with the settings that they have. It asks again for as
-// long as the person waits, says whether it did, and is empty when all are new.
+// OldServers returns a message if webhook pods from before an upgrade are still serving, with
+// their old settings, behind the named MutatingWebhookConfiguration. It polls for up to wait, and
+// waited reports whether it had to. The message is empty once all pods are replaced.
 func OldServers(ctx context.Context, config *rest.Config, configuration string, wait time.Duration) (old string, waited bool, err error) {
-	reader, err := kube.NewClient(config)
-	if err != nil {
-		return "", waited, err
-	}
-	var sends admissionregistrationv1.MutatingWebhookConfiguration
-	if err := reader.Get(ctx, client.ObjectKey{Name: configuration}, &sends); err != nil {
-		return "", waited, client.IgnoreNotFound(err)
-	}
-	key, ok := serversOf(&sends)
+	reader, key, ok, err := connectToWebhook(ctx, config, configuration)
 	if !ok {
-		return "", false, nil
+		return "", false, err
 	}
 	for end := time.Now().Add(wait); ; {
-		var servers appsv1.Deployment
-		if err := reader.Get(ctx, key, &servers); err != nil {
+		var deployment appsv1.Deployment
+		if err := reader.Get(ctx, key, &deployment); err != nil {
 			return "", waited, client.IgnoreNotFound(err)
 		}
-		old = oldServers(&servers)
+		old = rolloutMessage(&deployment)
 		if old == "" || time.Now().After(end) {
 			return old, waited, nil
 		}
@@ -47,10 +36,10 @@ func OldServers(ctx context.Context, config *rest.Config, configuration string, 
 	}
 }
 
-func oldServers(servers *appsv1.Deployment) string {
-	now := &servers.Status
-	if now.ObservedGeneration >= servers.Generation && now.UpdatedReplicas >= now.Replicas {
+func rolloutMessage(deployment *appsv1.Deployment) string {
+	now := &deployment.Status
+	if now.ObservedGeneration >= deployment.Generation && now.UpdatedReplicas >= now.Replicas {
 		return ""
 	}
-	return fmt.Sprintf("servers from before the last change still answer: kubectl -n %s rollout status deployment/%s says when they are replaced", servers.Namespace, servers.Name)
+	return fmt.Sprintf("old webhook pods are still serving; wait for the rollout with: kubectl -n %s rollout status deployment/%s", deployment.Namespace, deployment.Name)
 }

@@ -19,8 +19,8 @@ func TestServersFromBeforeAnUpgradeAreToldFromNewOnes(t *testing.T) {
 		{"new ones alone", appsv1.DeploymentStatus{ObservedGeneration: 2, Replicas: 2, UpdatedReplicas: 2}, false},
 		{"none yet", appsv1.DeploymentStatus{ObservedGeneration: 2}, false},
 	} {
-		servers := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: "sluice-system", Name: "sluice", Generation: 2}, Status: test.status}
-		if got := oldServers(servers); (got != "") != test.old || test.old && !strings.Contains(got, "-n sluice-system rollout status deployment/sluice") {
+		deployment := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: "sluice-system", Name: "sluice", Generation: 2}, Status: test.status}
+		if got := rolloutMessage(deployment); (got != "") != test.old || test.old && !strings.Contains(got, "-n sluice-system rollout status deployment/sluice") {
 			t.Errorf("%s: %q", test.name, got)
 		}
 	}

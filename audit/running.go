@@ -20,13 +20,13 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Running returns each workload once, by the newest of its pods as it runs.
+// Running returns a request for the newest running pod of each workload.
 func (c *Cluster) Running(ctx context.Context) ([]pipeline.Request, error) {
 	return c.newestPods(ctx, func(*document.Node) string { return "" })
 }
 
-// meshVariant tells apart the pods of a Strimzi node pool that the mesh treats differently. Strimzi
-// restarts them one at a time, and stops if the mesh cuts it off.
+// meshVariant distinguishes the pods of a Strimzi node pool that the mesh treats differently.
+// Strimzi restarts them one at a time, and stops if the mesh cuts it off.
 func meshVariant(pod *document.Node) string {
 	if workload.OwnerOf(pod).Kind != "StrimziPodSet" {
 		return ""
@@ -45,7 +45,7 @@ func (c *Cluster) newestPods(ctx context.Context, variant func(pod *document.Nod
 	newest := map[string]*document.Node{}
 	err := c.eachPod(ctx, func(raw []byte) error {
 		root, err := document.ParseJSON(raw)
-		if err != nil || gone(root) {
+		if err != nil || isTerminated(root) {
 			return err
 		}
 		name := workload.OwnerOf(root).String() + " " + variant(root)
@@ -61,14 +61,15 @@ func (c *Cluster) newestPods(ctx context.Context, variant func(pod *document.Nod
 	return all, err
 }
 
-// ObjectsOf returns all objects of a kind, none where the cluster does not know it.
+// ObjectsOf lists the objects of a kind in all namespaces. It returns none if the cluster does not
+// serve the kind.
 func (c *Cluster) ObjectsOf(ctx context.Context, kind surroundings.Kind) (all []surroundings.Object, err error) {
 	mapping, err := c.reader.RESTMapper().RESTMapping(schema.GroupKind{Group: kind.Group, Kind: kind.Name})
 	if meta.IsNoMatchError(err) {
 		return nil, nil
 	}
 	if err == nil {
-		err = c.each(ctx, mapping.GroupVersionKind, metav1.NamespaceAll, marshalled(func(raw []byte) error {
+		err = c.each(ctx, mapping.GroupVersionKind, metav1.NamespaceAll, withJSON(func(raw []byte) error {
 			root, err := document.ParseJSON(raw)
 			all = append(all, surroundings.Object{Root: root})
 			return err
@@ -80,7 +81,7 @@ func (c *Cluster) ObjectsOf(ctx context.Context, kind surroundings.Kind) (all []
 	return all, nil
 }
 
-// Network reads who speaks to whom in the cluster.
+// Network builds the connection graph of the running cluster.
 func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.Network, error) {
 	requests, err := c.newestPods(ctx, meshVariant)
 	if err != nil {
@@ -91,7 +92,7 @@ func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.N
 	}
 	resources, err := c.objectsOfKinds(ctx,
 		[]surroundings.Kind{surroundings.StrimziKafka, surroundings.StrimziUser, surroundings.ServiceEntry, surroundings.VirtualService},
-		// Without Strimzi's other resources, its pods show enough.
+		// These are optional: the pods of Strimzi's other resources show enough.
 		[]surroundings.Kind{surroundings.ScaledObject, surroundings.ScaledJob, surroundings.StrimziConnect, surroundings.StrimziMirrorMaker, surroundings.StrimziBridge})
 	if err != nil {
 		return nil, err
@@ -104,8 +105,8 @@ func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.N
 	if err != nil {
 		return nil, err
 	}
-	around := surroundings.With(surroundings.WithSettings(c, s.Mesh), policies...)
-	return pipeline.New(s, around).Network(ctx, requests, nil, pipeline.Running)
+	state := surroundings.With(surroundings.WithSettings(c, s.Mesh), policies...)
+	return pipeline.New(s, state).Network(ctx, requests, nil, pipeline.Running)
 }
 
 // objectsOfKinds lists the objects of several kinds. It leaves out an optional kind that is forbidden.

@@ -10,7 +10,8 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// WriteText writes a report for people. Issues follow the tables, errors first.
+// WriteText writes the report as human-readable text: the tables, then the issues with errors
+// first.
 func (r *Report) WriteText(to io.Writer, style report.Style) error {
 	var out strings.Builder
 	fmt.Fprintf(&out, "%s %s, %s\n", style.Heading("Cluster"), r.Cluster, r.Date())
@@ -18,7 +19,7 @@ func (r *Report) WriteText(to io.Writer, style report.Style) error {
 		fmt.Fprintf(&out, "Istio %s, revision %s\n", mesh.Version, mesh.Revision)
 	}
 	if len(r.Meshes) == 0 {
-		out.WriteString("No control plane of Istio was found.\n")
+		out.WriteString("No Istio control plane found.\n")
 	}
 	r.writeTables(&out, style)
 	r.writeIdentity(&out, style)
@@ -32,15 +33,15 @@ func (r *Report) WriteText(to io.Writer, style report.Style) error {
 	return err
 }
 
-// Date is when the cluster was looked at, for people.
+// Date formats the time of the audit for display.
 func (r *Report) Date() string { return r.Time.Format("2 January 2006, 15:04 MST") }
 
 func (i *Issue) write(out *strings.Builder, style report.Style) {
-	fmt.Fprintf(out, "\n%s: %s %s\n", paint(style, i.Severity), style.Heading(i.Title), style.Faint("["+string(i.Code)+"]"))
-	for _, said := range i.Said() {
-		fmt.Fprintf(out, "  %s\n", said.Message)
+	fmt.Fprintf(out, "\n%s: %s %s\n", colorSeverity(style, i.Severity), style.Heading(i.Title), style.Faint("["+string(i.Code)+"]"))
+	for _, group := range i.Said() {
+		fmt.Fprintf(out, "  %s\n", group.Message)
 		var where []string
-		for _, place := range said.Places {
+		for _, place := range group.Places {
 			if place.Workload != "" {
 				where = append(where, place.Workload+place.Count())
 			}
@@ -54,18 +55,18 @@ func (i *Issue) write(out *strings.Builder, style report.Style) {
 	}
 }
 
-// indented fills a text, whose later lines begin with an indentation.
+// indented wraps text and indents every line after the first.
 func indented(text string, style report.Style, indentation string) string {
 	return strings.ReplaceAll(report.Fill(text, style.PageWidth()-len(indentation)), "\n", "\n"+indentation)
 }
 
-// Count says how many pods of a workload a place has, or which one.
+// Count returns a suffix with the number of affected pods, or with the name if there is only one.
 func (p *Place) Count() string {
 	switch {
 	case len(p.Pods) == 0:
 		return ""
 	case len(p.Pods) != 1:
-		return " (" + many(len(p.Pods), "pod") + ")"
+		return " (" + plural(len(p.Pods), "pod") + ")"
 	case strings.HasSuffix(p.Workload, "/"+p.Pods[0]):
 		return ""
 	default:
@@ -80,10 +81,10 @@ func (r *Report) writeTables(out *strings.Builder, style report.Style) {
 		for _, namespace := range r.Namespaces {
 			fmt.Fprintf(table, "  %s\tmesh: %s\tSluice: %s\tpods: %d\n", namespace.Name, namespace.Mesh, namespace.Mode, namespace.Pods)
 		}
-		_ = table.Flush() // a strings.Builder takes everything
+		_ = table.Flush() // writing to a strings.Builder cannot fail
 	}
 	if len(r.Webhooks) > 0 {
-		fmt.Fprintf(out, "\n%s\n", style.Heading("Webhooks that see these pods, in their order"))
+		fmt.Fprintf(out, "\n%s\n", style.Heading("Webhooks that receive these pods, in call order"))
 		table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 		for _, webhook := range r.Webhooks {
 			fmt.Fprintf(table, "  %s\t%s\t%s\t%ds\t%s\n", webhook.Kind, webhook.Configuration, webhook.Name, webhook.TimeoutSeconds, webhook.FailurePolicy)
@@ -92,7 +93,7 @@ func (r *Report) writeTables(out *strings.Builder, style report.Style) {
 	}
 }
 
-func paint(style report.Style, severity verdict.Severity) string {
+func colorSeverity(style report.Style, severity verdict.Severity) string {
 	switch severity {
 	case verdict.Error:
 		return style.Bad(string(severity))
@@ -103,7 +104,7 @@ func paint(style report.Style, severity verdict.Severity) string {
 	}
 }
 
-// Counts counts the issues by severity, each once for a workload.
+// Counts returns the number of issues by severity. An issue counts once for each of its places.
 func (r *Report) Counts() map[verdict.Severity]int {
 	counts := map[verdict.Severity]int{}
 	for i := range r.Issues {
@@ -112,14 +113,14 @@ func (r *Report) Counts() map[verdict.Severity]int {
 	return counts
 }
 
-// Sentence sums a report up.
+// Sentence returns the report's summary line.
 func (r *Report) Sentence() string {
 	counts := r.Counts()
-	return fmt.Sprintf("%s with Kafka or ZooKeeper in %s: %s, %s, %s", many(len(r.Pods), "pod"), many(len(r.Namespaces), "namespace"),
-		many(counts[verdict.Error], "error"), many(counts[verdict.Warning], "warning"), many(counts[verdict.Info], "info"))
+	return fmt.Sprintf("%s with Kafka or ZooKeeper in %s: %s, %s, %s", plural(len(r.Pods), "pod"), plural(len(r.Namespaces), "namespace"),
+		plural(counts[verdict.Error], "error"), plural(counts[verdict.Warning], "warning"), plural(counts[verdict.Info], "info"))
 }
 
-func many(count int, what string) string {
+func plural(count int, what string) string {
 	if count != 1 {
 		what += "s"
 	}

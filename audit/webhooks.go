@@ -14,7 +14,8 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Webhook is one that the API server may call when a Kafka or ZooKeeper pod is created.
+// Webhook is an admission webhook that the API server may call when a Kafka or ZooKeeper pod is
+// created.
 type Webhook struct {
 	Configuration string `json:"configuration"`
 	Name          string `json:"name"`
@@ -22,32 +23,32 @@ type Webhook struct {
 	Kind           string `json:"kind"`
 	TimeoutSeconds int    `json:"timeoutSeconds"`
 	FailurePolicy  string `json:"failurePolicy"`
-	// Ours is true for Sluice's own.
+	// Ours is true for Sluice's webhooks.
 	Ours bool `json:"ours"`
 }
 
-// requestSeconds is how long the API server works on a request, whatever the client
-// says (k8s.io/apiserver/pkg/endpoints/handlers, requestTimeoutUpperBound).
+// requestSeconds is the API server's upper limit for a request, regardless of the client's timeout
+// (k8s.io/apiserver/pkg/endpoints/handlers, requestTimeoutUpperBound).
 const requestSeconds = 34
 
-// defaultTimeout is timeoutSeconds of a webhook that does not say.
+// defaultTimeout is the default for a webhook's timeoutSeconds.
 const defaultTimeout = 10
 
-// istioConfigurations begin the names of the configurations of Istio's injector: of each
-// revision, and of each tag that stands for one.
+// istioConfigurations are the name prefixes of the Istio injector's configurations, for revisions
+// and for revision tags.
 var istioConfigurations = []string{"istio-sidecar-injector", "istio-revision-tag-"}
 
-// hook is one webhook of either kind.
+// hook is a mutating or validating webhook.
 type hook struct {
 	Webhook
 	rules               []admissionregistrationv1.RuleWithOperations
 	namespaces, objects *metav1.LabelSelector
 	bundle              []byte
-	// needsBundle is true for a server that only a caBundle makes trusted.
+	// needsBundle is true if the API server cannot trust the webhook without a caBundle.
 	needsBundle bool
 }
 
-// hooks lists all webhooks in the order in which the API server calls them.
+// hooks returns the webhooks for pod creation, in the order in which the API server calls them.
 func (c *Cluster) hooks() []hook {
 	var list []hook
 	for i := range c.mutating {
@@ -79,12 +80,12 @@ func newHook(kind, configuration, name string, timeout *int32, policy *admission
 	if policy != nil {
 		h.FailurePolicy = string(*policy)
 	}
-	// A URL may lead to a server that everybody trusts.
+	// A webhook addressed by URL may have a publicly trusted certificate.
 	h.bundle, h.needsBundle = client.CABundle, client.Service != nil
 	return h
 }
 
-// createsPods says whether a rule selects the creation of pods.
+// createsPods reports whether a rule matches pod creation.
 func createsPods(rule admissionregistrationv1.RuleWithOperations) bool {
 	has := func(list []string, wanted ...string) bool {
 		return slices.ContainsFunc(list, func(each string) bool { return slices.Contains(wanted, each) })
@@ -95,8 +96,8 @@ func createsPods(rule admissionregistrationv1.RuleWithOperations) bool {
 		})
 }
 
-// selects says whether selectors let a pod through, and otherwise which does not.
-func (h *hook) selects(namespace, pod map[string]string) string {
+// excludedBy returns the name of the selector that excludes a pod, or "" if both match.
+func (h *hook) excludedBy(namespace, pod map[string]string) string {
 	for _, each := range []struct {
 		what     string
 		selector *metav1.LabelSelector
@@ -113,41 +114,41 @@ func (h *hook) selects(namespace, pod map[string]string) string {
 	return ""
 }
 
-// installed says whether there is a webhook of ours at all.
+// installed reports whether Sluice's MutatingWebhookConfiguration exists.
 func (c *Cluster) installed() bool {
 	return slices.ContainsFunc(c.mutating, func(m admissionregistrationv1.MutatingWebhookConfiguration) bool {
 		return m.Name == c.names.MutatingConfiguration
 	})
 }
 
-// leftOut says why pods such as this one are not sent to Sluice, or "".
-func (c *Cluster) leftOut(w *workload.Workload) string {
+// exclusionReason returns the reason why the webhook does not receive a workload's pods, or "".
+func (c *Cluster) exclusionReason(w *workload.Workload) string {
 	for _, h := range c.hooks() {
 		if !h.Ours || h.Kind != "mutating" {
 			continue
 		}
-		if selector := h.selects(c.namespaces[w.Object.Namespace].labels, surroundings.Labels(w.Pod.At("metadata", "labels"))); selector != "" {
-			return fmt.Sprintf("the %s of %s leaves it out", selector, h.Configuration)
+		if selector := h.excludedBy(c.namespaces[w.Object.Namespace].labels, surroundings.Labels(w.Pod.At("metadata", "labels"))); selector != "" {
+			return fmt.Sprintf("excluded by the %s of %s", selector, h.Configuration)
 		}
 	}
 	return ""
 }
 
-// judgeWebhooks looks at all webhooks that see the pods of the report. Their match
-// conditions are not evaluated: each may see a pod of another kind.
-func (r *Report) judgeWebhooks(c *Cluster) {
+// checkWebhooks checks the order, CA bundles and timeouts of the webhooks that receive the report's
+// pods. It does not evaluate matchConditions, so a listed webhook may skip these pods.
+func (r *Report) checkWebhooks(c *Cluster) {
 	add := func(code verdict.Code, severity verdict.Severity, format string, arguments ...any) {
 		r.Problems = append(r.Problems, Problem{code, severity, fmt.Sprintf(format, arguments...)})
 	}
 	if c.WithoutServers() {
-		add(verdict.AuditWithoutServers, verdict.Info, "the MutatingAdmissionPolicy %s is all that changes pods", c.policy.Name)
+		add(verdict.AuditWithoutServers, verdict.Info, "no webhook runs; only MutatingAdmissionPolicy %s patches pods", c.policy.Name)
 	} else if !c.installed() {
-		add(verdict.AuditNotInstalled, verdict.Warning, "there is no MutatingWebhookConfiguration %s", c.names.MutatingConfiguration)
+		add(verdict.AuditNotInstalled, verdict.Warning, "MutatingWebhookConfiguration %s not found", c.names.MutatingConfiguration)
 	}
 	oursSeen := false
 	budget, validating := 0, 0
 	for _, h := range c.hooks() {
-		if !c.sees(&h, r.Pods) {
+		if !c.receivesAny(&h, r.Pods) {
 			continue
 		}
 		r.Webhooks = append(r.Webhooks, h.Webhook)
@@ -161,7 +162,7 @@ func (r *Report) judgeWebhooks(c *Cluster) {
 			oursSeen = true
 		case slices.ContainsFunc(istioConfigurations, func(name string) bool { return strings.HasPrefix(h.Configuration, name) }):
 			if !oursSeen && c.installed() {
-				add(verdict.AuditLate, verdict.Error, "%s comes before %s", h.Configuration, c.names.MutatingConfiguration)
+				add(verdict.AuditLate, verdict.Error, "%s is called before %s", h.Configuration, c.names.MutatingConfiguration)
 			}
 		case oursSeen:
 			add(verdict.AuditComesLater, verdict.Info, "%s (%s) is called after Sluice and may change the same pods", h.Name, h.Configuration)
@@ -173,13 +174,13 @@ func (r *Report) judgeWebhooks(c *Cluster) {
 		}
 	}
 	if budget+validating > requestSeconds {
-		add(verdict.AuditTimeouts, verdict.Warning, "mutating webhooks may take %d seconds, validating ones %d: more than the %d of a request", budget, validating, requestSeconds)
+		add(verdict.AuditTimeouts, verdict.Warning, "mutating webhooks may take %d seconds and validating webhooks %d, which exceeds the request limit of %d seconds", budget, validating, requestSeconds)
 	}
 }
 
-// sees says whether a webhook is sent any of the pods, or would be.
-func (c *Cluster) sees(h *hook, pods []Pod) bool {
+// receivesAny reports whether a webhook's selectors match any of the pods.
+func (c *Cluster) receivesAny(h *hook, pods []Pod) bool {
 	return slices.ContainsFunc(pods, func(pod Pod) bool {
-		return h.selects(c.namespaces[pod.Object.Namespace].labels, pod.labels) == ""
+		return h.excludedBy(c.namespaces[pod.Object.Namespace].labels, pod.labels) == ""
 	})
 }

@@ -14,32 +14,32 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// ZoneSpread says how the brokers, or the voters, of a cluster lie in zones.
+// ZoneSpread shows how the brokers or voters of one cluster are spread across zones.
 type ZoneSpread struct {
-	// Workloads made them, as in "StatefulSet streams/kafka".
+	// Workloads lists the pods' owners, such as "StatefulSet streams/kafka".
 	Workloads []string `json:"workloads"`
-	// Serve is what they are: brokers, voters, or brokers and voters.
+	// Serve is the pods' role: "brokers", "voters" or "brokers and voters".
 	Serve string `json:"serve"`
-	// Zones are those with one of them, by name.
+	// Zones lists the zones with at least one pod, sorted by name.
 	Zones []Zone `json:"zones"`
-	// Zoneless are the pods that say no zone.
+	// Zoneless lists the pods without a zone label.
 	Zoneless []string `json:"zoneless"`
 }
 
-// Zone is a zone with some of the pods.
+// Zone is a zone and the pods in it.
 type Zone struct {
 	Name string   `json:"name"`
 	Pods []string `json:"pods"`
 }
 
-// zoneLabel is on pods since Kubernetes 1.35, from the time when they are bound to a node that has it.
+// zoneLabel is copied from the node to a pod at binding time, since Kubernetes 1.35.
 const zoneLabel = "topology.kubernetes.io/zone"
 
-// member is what a pod is in its cluster.
+// member describes a pod's role in its Kafka or ZooKeeper cluster.
 type member struct {
-	// serve is as in a Spread; empty for all others.
+	// serve is as in ZoneSpread.Serve, or empty for other pods.
 	serve string
-	// cluster is the text by which the nodes find each other; empty where it cannot be seen.
+	// cluster is the configured address by which the nodes find each other, or empty if unknown.
 	cluster string
 	rack    mesh.Answer
 }
@@ -66,13 +66,14 @@ func memberOf(w *workload.Workload) (m member) {
 	return m
 }
 
-// home is the cluster of a pod: where that cannot be seen, the workload.
-func (p *Pod) home() string {
+// clusterKey identifies a pod's cluster, falling back to its workload if the cluster is unknown.
+func (p *Pod) clusterKey() string {
 	return p.Object.Namespace + "/" + cmp.Or(p.member.cluster, p.workload())
 }
 
-// spread looks at the zones of all pods that keep data, and at their racks.
-func (r *Report) spread() {
+// checkZones fills Zones and reports brokers that lack a rack while others in their cluster have
+// one.
+func (r *Report) checkZones() {
 	at := map[string]int{}
 	racked := map[string]string{}
 	for i := range r.Pods {
@@ -80,10 +81,10 @@ func (r *Report) spread() {
 		if pod.member.serve == "" {
 			continue
 		}
-		if pod.member.rack == mesh.Yes && racked[pod.home()] == "" {
-			racked[pod.home()] = pod.Object.Name
+		if pod.member.rack == mesh.Yes && racked[pod.clusterKey()] == "" {
+			racked[pod.clusterKey()] = pod.Object.Name
 		}
-		key := pod.home() + " " + pod.member.serve
+		key := pod.clusterKey() + " " + pod.member.serve
 		if _, known := at[key]; !known {
 			at[key] = len(r.Zones)
 			r.Zones = append(r.Zones, ZoneSpread{Serve: pod.member.serve, Zones: []Zone{}, Zoneless: []string{}})
@@ -91,9 +92,9 @@ func (r *Report) spread() {
 		r.Zones[at[key]].add(pod)
 	}
 	for i := range r.Pods {
-		if pod := &r.Pods[i]; pod.member.rack == mesh.No && racked[pod.home()] != "" {
+		if pod := &r.Pods[i]; pod.member.rack == mesh.No && racked[pod.clusterKey()] != "" {
 			pod.Problems = append(pod.Problems, Problem{verdict.AuditWithoutRack, verdict.Warning,
-				"has no rack, while other brokers of its cluster have one, such as " + racked[pod.home()]})
+				"has no rack, while other brokers of its cluster have one, such as " + racked[pod.clusterKey()]})
 		}
 	}
 }
@@ -114,7 +115,7 @@ func (s *ZoneSpread) add(pod *Pod) {
 	s.Zones[at].Pods = append(s.Zones[at].Pods, pod.Object.Name)
 }
 
-// Sentence says it for people: "3 in 2 zones (a: 2, b: 1), kafka-2 in none".
+// Sentence formats the spread: "3 in 2 zones (a: 2, b: 1), kafka-2 without a zone".
 func (s *ZoneSpread) Sentence() string {
 	var each []string
 	count := 0
@@ -122,26 +123,27 @@ func (s *ZoneSpread) Sentence() string {
 		each = append(each, fmt.Sprintf("%s: %d", zone.Name, len(zone.Pods)))
 		count += len(zone.Pods)
 	}
-	without := strings.Join(s.Zoneless, ", ") + " in none"
+	without := strings.Join(s.Zoneless, ", ") + " without a zone"
 	switch {
 	case count == 0:
-		return many(len(s.Zoneless), "pod") + " without a zone"
+		return plural(len(s.Zoneless), "pod") + " without a zone"
 	case len(s.Zoneless) == 0:
 		without = ""
 	default:
 		without = ", " + without
 	}
-	return fmt.Sprintf("%d in %s (%s)%s", count, many(len(s.Zones), "zone"), strings.Join(each, ", "), without)
+	return fmt.Sprintf("%d in %s (%s)%s", count, plural(len(s.Zones), "zone"), strings.Join(each, ", "), without)
 }
 
-// ZonesUnknown reports whether no pod at all says its zone, which is one thing to say, and no list.
+// ZonesUnknown reports whether no pod has a zone label. The report then prints NoZones instead of a
+// table.
 func (r *Report) ZonesUnknown() bool {
 	return len(r.Zones) > 0 && !slices.ContainsFunc(r.Zones, func(s ZoneSpread) bool { return len(s.Zones) > 0 })
 }
 
-// NoZones is what to say then.
+// NoZones returns the message for a report in which no pod has a zone label.
 func (*Report) NoZones() string {
-	return "No pod says its zone: the nodes have no label " + zoneLabel + ", or Kubernetes is older than 1.35, which copies it."
+	return "No pod has a zone label. Either the nodes lack " + zoneLabel + ", or Kubernetes is older than 1.35 and does not copy it to pods."
 }
 
 func (r *Report) writeZones(out *strings.Builder, style report.Style) {
@@ -158,5 +160,5 @@ func (r *Report) writeZones(out *strings.Builder, style report.Style) {
 		one := &r.Zones[i]
 		fmt.Fprintf(table, "  %s\t%s\t%s\n", strings.Join(one.Workloads, ", "), one.Serve, one.Sentence())
 	}
-	_ = table.Flush() // a strings.Builder takes everything
+	_ = table.Flush() // writing to a strings.Builder cannot fail
 }

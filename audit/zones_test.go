@@ -23,7 +23,7 @@ func TestAnAuditSaysWhereBrokersAndVotersAre(t *testing.T) {
 		node("controller-0", "controller", "a", "voters", ""), node("controller-1", "controller", "a", "voters", ""),
 		{Object: verdict.Object{Kind: "Pod", Namespace: "streams", Name: "connect"}},
 	}}
-	r.spread()
+	r.checkZones()
 	var text strings.Builder
 	r.writeZones(&text, report.NewStyle(false))
 	for _, want := range []string{"StatefulSet streams/kafka, StatefulSet streams/more", "3 in 2 zones (a: 2, b: 1), kafka-2 in none", "2 in 1 zone (a: 2)"} {
@@ -40,7 +40,7 @@ func TestAnAuditSaysWhereBrokersAndVotersAre(t *testing.T) {
 
 func TestWithoutAnyZoneItIsSaidOnce(t *testing.T) {
 	r := &Report{Pods: []Pod{node("kafka-0", "kafka", "", "brokers", mesh.No), node("controller-0", "controller", "", "voters", "")}}
-	r.spread()
+	r.checkZones()
 	var text strings.Builder
 	r.writeZones(&text, report.NewStyle(false))
 	if strings.Count(text.String(), "\n") > 5 || !strings.Contains(text.String(), "No pod says its zone") {

@@ -32,10 +32,10 @@ type operation struct {
 	Ports []string `yaml:"ports"`
 }
 
-// authorization looks for what keeps everybody but its members from the ports of a quorum
-// of ZooKeeper, which itself asks nobody who they are. The policy denies rather than allows:
-// what it does not name stays as it is.
-func (s *search) authorization(ctx context.Context) {
+// authorization generates the AuthorizationPolicy that limits ZooKeeper's quorum ports to its
+// members, since ZooKeeper does not authenticate them. It is a DENY policy so that other ports are
+// unaffected.
+func (s *generator) authorization(ctx context.Context) {
 	var ports []string
 	var members []string
 	for i := range s.surface.Ports {
@@ -47,16 +47,16 @@ func (s *search) authorization(ctx context.Context) {
 	if len(ports) == 0 {
 		return
 	}
-	if s.decided(ctx, ports) {
+	if s.hasPolicy(ctx, ports) {
 		return
 	}
 	account, quorum := s.account(), "port "+strings.Join(ports, ", ")
 	switch {
-	case !s.proven(ports):
+	case !s.usesMTLS(ports):
 	case account == "":
-		s.leave(verdict.CompanionAccount, s.workload.Pod.Get("spec"), "no AuthorizationPolicy is written for %s: the pods have no service account of their own", quorum)
-	case !s.names(members):
-		s.leave(verdict.CompanionMembers, s.workload.Root, "no AuthorizationPolicy is written for %s: whether all members of the quorum are pods of this workload cannot be seen", quorum)
+		s.omit(verdict.CompanionAccount, s.workload.Pod.Get("spec"), "AuthorizationPolicy skipped for %s: the pods have no dedicated service account", quorum)
+	case !s.areOwnPods(members):
+		s.omit(verdict.CompanionMembers, s.workload.Root, "AuthorizationPolicy skipped for %s: cannot determine whether all quorum members are pods of this workload", quorum)
 	default:
 		s.write(surroundings.AuthorizationPolicy, verdict.CompanionAuthorization,
 			s.newManifest("security.istio.io/v1", "AuthorizationPolicy", s.workload.Object.Name+"-quorum", authorizationSpec{
@@ -65,14 +65,14 @@ func (s *search) authorization(ctx context.Context) {
 					[]map[string]operation{{"operation": {ports}}},
 				}},
 			}),
-			"on %s ZooKeeper takes whoever comes for a member of its quorum. Only the service account of the members may. Istio takes cluster.local for the mesh's trust domain, whichever that is", quorum)
+			"ZooKeeper treats any client on %s as a quorum member, so only the members' service account is allowed. Istio reads cluster.local as the mesh's own trust domain", quorum)
 	}
 }
 
-// proven reports whether members come to the ports by the mesh's mTLS, without which the
-// policy would deny them, too. It says so if not.
-func (s *search) proven(ports []string) bool {
-	demanded := true
+// usesMTLS reports whether members reach the ports over Istio mTLS; without it, the policy would
+// deny them too. If not, it records an omission.
+func (s *generator) usesMTLS(ports []string) bool {
+	required := true
 	for i := range s.surface.Ports {
 		port := &s.surface.Ports[i]
 		number := strconv.Itoa(port.Number)
@@ -82,38 +82,39 @@ func (s *search) proven(ports []string) bool {
 		bypass := cmp.Or(port.Bypass, mesh.PeerBypass(s.workload.Pod, port.Number))
 		switch {
 		case bypass != nil:
-			s.leave(verdict.CompanionBypass, bypass, "no AuthorizationPolicy is written: port %s does not pass the proxy of all members", number)
+			s.omit(verdict.CompanionBypass, bypass, "AuthorizationPolicy skipped: port %s bypasses the proxy on some members", number)
 			return false
-		case s.dialledInPlaintext(port):
-			s.leave(verdict.CompanionPortUnserved, port.Process.Container, "no AuthorizationPolicy is written: no headless Service has port %s, so that proxies send plaintext there to a pod that is dialled by its name", number)
+		case s.undeclaredPort(port):
+			s.omit(verdict.CompanionPortUnserved, port.Process.Container, "AuthorizationPolicy skipped: no headless Service declares port %s, so proxies send plaintext when they connect to a pod by name", number)
 			return false
 		case port.Peer == "disable":
-			s.leave(verdict.CompanionOwnPolicy, port.Process.Container, "no AuthorizationPolicy is written: a PeerAuthentication turns mTLS off on port %s", number)
+			s.omit(verdict.CompanionOwnPolicy, port.Process.Container, "AuthorizationPolicy skipped: a PeerAuthentication disables mTLS on port %s", number)
 			return false
 		}
-		demanded = demanded && port.Peer == "strict"
+		required = required && port.Peer == "strict"
 	}
-	leading := slices.DeleteFunc(slices.Clone(s.surface.Services), func(reach pods.SelectingService) bool { return len(reach.Ports) == 0 })
-	// Where mTLS is demanded, who sends plaintext is refused already.
-	return !s.withoutMTLS("AuthorizationPolicy", leading) && (demanded || !s.inPlaintext("AuthorizationPolicy", leading))
+	leading := slices.DeleteFunc(slices.Clone(s.surface.Services), func(svc pods.SelectingService) bool { return len(svc.Ports) == 0 })
+	// With STRICT mTLS, plaintext clients are already rejected.
+	return !s.withoutMTLS("AuthorizationPolicy", leading) && (required || !s.inPlaintext("AuthorizationPolicy", leading))
 }
 
-// decided reports whether there is a policy that names one of the ports, and says so.
-func (s *search) decided(ctx context.Context, ports []string) bool {
-	own, _ := s.around.Objects(ctx, surroundings.AuthorizationPolicy, s.namespace())
-	mesh, _ := s.around.Objects(ctx, surroundings.AuthorizationPolicy, s.around.Mesh(ctx).RootNamespace)
+// hasPolicy reports whether an existing AuthorizationPolicy covers one of the ports, and records an
+// omission if so.
+func (s *generator) hasPolicy(ctx context.Context, ports []string) bool {
+	own, _ := s.inputs.Objects(ctx, surroundings.AuthorizationPolicy, s.namespace())
+	mesh, _ := s.inputs.Objects(ctx, surroundings.AuthorizationPolicy, s.inputs.Mesh(ctx).RootNamespace)
 	for _, one := range slices.Concat(own, mesh) {
-		if s.decides(one, ports) {
-			s.leaveTo(verdict.CompanionAlready, one, nil, "AuthorizationPolicy %s decides who may dial port %s", one.Root.At("metadata", "name").Text(), strings.Join(ports, ", "))
+		if s.covers(one, ports) {
+			s.omitFor(verdict.CompanionAlready, one, nil, "AuthorizationPolicy %s already controls access to port %s", one.Root.At("metadata", "name").Text(), strings.Join(ports, ", "))
 			return true
 		}
 	}
 	return false
 }
 
-// account is the service account of the pods, as policies name it; empty for the one that
-// all pods have which name none.
-func (s *search) account() string {
+// account returns the pods' service account as it appears in a principal, or "" for the default
+// service account.
+func (s *generator) account() string {
 	account := s.workload.Pod.At("spec", "serviceAccountName").Text()
 	if account == "" || account == "default" {
 		return ""
@@ -121,22 +122,22 @@ func (s *search) account() string {
 	return "ns/" + s.namespace() + "/sa/" + account
 }
 
-// principal is a service account as policies name it. Sidecars read the default, cluster.local, as
+// principal prefixes an account with the trust domain. Sidecars read the default, cluster.local, as
 // the mesh's own trust domain, but ztunnel takes it literally.
-func (s *search) principal(ctx context.Context, account string) string {
-	domain, _ := mesh.TrustDomain(ctx, s.workload.Sidecar, s.around)
+func (s *generator) principal(ctx context.Context, account string) string {
+	domain, _ := mesh.TrustDomain(ctx, s.workload.Sidecar, s.inputs)
 	return domain + "/" + account
 }
 
-// decides reports whether an AuthorizationPolicy is for these pods, and says who may dial
-// one of the ports. One that allows does so for all of them: Istio denies the rest.
-func (s *search) decides(policy surroundings.Object, ports []string) bool {
+// covers reports whether an AuthorizationPolicy applies to these pods and one of the ports. An
+// ALLOW policy covers all ports, because Istio denies whatever it does not match.
+func (s *generator) covers(policy surroundings.Object, ports []string) bool {
 	spec := policy.Root.Get("spec")
 	if selector := spec.Get("selector"); selector != nil && !surroundings.Selects(selector, s.workload.Pod.At("metadata", "labels")) {
 		return false
 	}
 	if cmp.Or(spec.Get("action").Text(), "ALLOW") == "ALLOW" {
-		return spec.Get("targetRefs") == nil // which are gateways and the like
+		return spec.Get("targetRefs") == nil // targetRefs select gateways and waypoints
 	}
 	for _, rule := range spec.Get("rules").Items() {
 		for _, to := range rule.Get("to").Items() {
@@ -150,8 +151,8 @@ func (s *search) decides(policy surroundings.Object, ports []string) bool {
 	return false
 }
 
-// names reports whether hosts are all names of pods of the StatefulSet, and all of them.
-func (s *search) names(hosts []string) bool {
+// areOwnPods reports whether hosts are exactly the DNS names of the StatefulSet's pods.
+func (s *generator) areOwnPods(hosts []string) bool {
 	replicas, _ := s.workload.Root.At("spec", "replicas").Int()
 	if s.workload.Object.Kind != "StatefulSet" || len(hosts) == 0 || int64(len(hosts)) != replicas {
 		return false

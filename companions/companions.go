@@ -1,5 +1,5 @@
-// Package companions writes the objects that belong beside a workload and that no pod can
-// carry: what the mesh and the eviction of pods have to be told of Kafka and ZooKeeper.
+// Package companions generates the objects that Kafka and ZooKeeper workloads need but that cannot
+// be expressed in a pod spec: Istio policies and routes, Services and PodDisruptionBudgets.
 package companions
 
 import (
@@ -18,74 +18,73 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Companion is an object that a workload needs and does not have.
+// Companion is an object that a workload needs but lacks.
 type Companion struct {
 	Reason verdict.Code
 	Object verdict.Object
-	// Why is for the person who commits it: half a sentence without a full stop.
+	// Why explains the object's purpose, as a clause without a final period.
 	Why string
 
 	manifest any
 }
 
-// Omission is an object that is not written.
+// Omission explains why an object is not generated.
 type Omission struct {
 	Reason  verdict.Code
 	Message string
-	// Near is where that is decided, and In the object that it is written in; the zero
-	// Object for the workload's own.
+	// Near is the deciding field, and In is the object that contains it. The zero Object means the
+	// workload itself.
 	Near *document.Node
 	In   surroundings.Object
 }
 
-// Companions are what belongs beside one workload.
+// Companions holds the generated and omitted objects of one workload.
 type Companions struct {
 	Missing []Companion
 	Left    []Omission
 }
 
-// Inputs is what lies around a workload.
+// Inputs provides the cluster state and options for generating companions.
 type Inputs interface {
 	surroundings.Surroundings
-	// Described reports whether there is an object of that kind and name at all, also one
-	// that is described in several ways, which is unknown to all other questions.
+	// Described reports whether an object with that kind and name exists, even if conflicting
+	// definitions make it unknown to the other lookups.
 	Described(kind surroundings.Kind, namespace, name string) bool
-	// Clients are all workloads that may dial others.
+	// Clients returns all workloads that may open connections.
 	Clients() []*links.Client
-	// AllClients says that there are no others, so that policies may deny others.
+	// AllClients reports whether that list is complete, so that policies can deny other clients.
 	AllClients() bool
-	// Expose is where clients outside of the mesh are to find brokers whose pods do not say it; nil where
-	// nobody has asked for that.
+	// Expose returns the external address for brokers without an expose annotation, or nil.
 	Expose() *workload.Exposure
 }
 
-// search is the search for the companions of one workload.
-type search struct {
+// generator holds the state for generating the companions of one workload.
+type generator struct {
 	Companions
 	workload *workload.Workload
-	around   Inputs
+	inputs   Inputs
 	surface  pods.Surface
-	// plain says whether clients send plaintext where no DestinationRule decides, and plainBy
-	// by which policy.
+	// plain is whether clients send plaintext in the absence of a DestinationRule, and plainBy is
+	// the policy that causes it.
 	plain   surroundings.Knowledge
 	plainBy mesh.PeerTLS
-	// labels select the pods; selector is the whole selector of the workload.
+	// labels select the pods. selector is the workload's complete selector.
 	labels, selector *document.Node
-	// outside is how clients outside of the mesh are to reach the pods.
+	// outside describes the requested external access.
 	outside exposed
 	// withheld are ports that get neither STRICT nor an AuthorizationPolicy, because an operator needs them.
 	withheld []int
 }
 
-// Of finds the companions of a workload. Each kind of them is either missing or left, for
+// Of returns the companions of a workload. Each kind of object is either generated or omitted with
 // a reason.
-func Of(ctx context.Context, w *workload.Workload, around Inputs) Companions {
-	s := &search{workload: w, around: around}
+func Of(ctx context.Context, w *workload.Workload, inputs Inputs) Companions {
+	s := &generator{workload: w, inputs: inputs}
 	if !s.applicable() {
 		return s.Companions
 	}
 	s.budget(ctx)
-	s.surface = pods.Look(ctx, w, around)
+	s.surface = pods.Look(ctx, w, inputs)
 	if !s.inMesh(ctx) {
 		return s.Companions
 	}
@@ -97,49 +96,52 @@ func Of(ctx context.Context, w *workload.Workload, around Inputs) Companions {
 		s.authorization(ctx)
 		s.access(ctx)
 	}
-	s.lead(ctx)
+	s.externalAccess(ctx)
 	s.services()
 	return s.Companions
 }
 
-// inMesh reports whether mesh objects can be written for the pods, and says why not.
-func (s *search) inMesh(ctx context.Context) bool {
+// inMesh reports whether mesh objects can be generated for the pods, and records an omission if
+// not.
+func (s *generator) inMesh(ctx context.Context) bool {
 	switch member := s.surface.Membership; {
 	case member.Answer == mesh.No:
-		s.leave(verdict.CompanionOutside, member.Node, "nothing is written for the mesh: %s", member.Reason)
+		s.omit(verdict.CompanionOutside, member.Node, "mesh objects skipped: %s", member.Reason)
 	case s.namespace() == "":
-		// Policies name service accounts by it.
-		s.leave(verdict.CompanionMeshUnknown, s.workload.Root, "nothing is written for the mesh: the pod's namespace is not known; name it with --namespace")
+		// Principals include the namespace.
+		s.omit(verdict.CompanionMeshUnknown, s.workload.Root, "mesh objects skipped: the pod's namespace is unknown; set --namespace")
 	case member.Answer == mesh.Unknown:
-		s.leave(verdict.CompanionMeshUnknown, member.Node, "nothing is written for the mesh: %s; give the Namespace with --context", member.Reason)
+		s.omit(verdict.CompanionMeshUnknown, member.Node, "mesh objects skipped: %s; add the Namespace with --context-file", member.Reason)
 	default:
-		s.plainBy, s.plain = mesh.PlainClients(ctx, s.around, s.namespace())
+		s.plainBy, s.plain = mesh.PlainClients(ctx, s.inputs, s.namespace())
 		return true
 	}
 	return false
 }
 
-// inRootNamespace reports, and says, that policies cannot be limited to the pods.
-func (s *search) inRootNamespace(ctx context.Context) bool {
-	if s.namespace() != s.around.Mesh(ctx).RootNamespace {
+// inRootNamespace reports whether the pods are in the mesh root namespace, where policies cannot be
+// scoped to them, and records an omission if so.
+func (s *generator) inRootNamespace(ctx context.Context) bool {
+	if s.namespace() != s.inputs.Mesh(ctx).RootNamespace {
 		return false
 	}
-	s.leave(verdict.CompanionRootNamespace, s.workload.Root, "no policy and no EnvoyFilter is written: in %s, the root namespace of the mesh, one for certain pods is ignored, or is for all namespaces", s.namespace())
+	s.omit(verdict.CompanionRootNamespace, s.workload.Root, "policies and EnvoyFilters skipped: in the mesh root namespace %s, they would either be ignored or apply to all namespaces", s.namespace())
 	return true
 }
 
-// services looks at the Services that select the pods.
-func (s *search) services() {
+// services generates DestinationRules for the Services that select the pods, and checks their port
+// protocols.
+func (s *generator) services() {
 	for i := range s.surface.Services {
-		if reach := &s.surface.Services[i]; reach.Headless && len(reach.Ports) > 0 || reach.Refused {
-			s.destinationRule(reach)
+		if svc := &s.surface.Services[i]; svc.Headless && len(svc.Ports) > 0 || svc.Refused {
+			s.destinationRule(svc)
 		}
 		s.protocols(&s.surface.Services[i])
 	}
 }
 
-// applicable finds how to select the pods, and whether anything is to be written at all.
-func (s *search) applicable() bool {
+// applicable determines the pod selector and reports whether the workload gets companions at all.
+func (s *generator) applicable() bool {
 	w := s.workload
 	root := w.Root
 	s.selector = root.At("spec", "selector")
@@ -153,28 +155,28 @@ func (s *search) applicable() bool {
 	operated := slices.ContainsFunc(w.Processes, func(p *workload.Process) bool { return p.Owner != nil })
 	switch {
 	case !slices.ContainsFunc(w.Processes, func(p *workload.Process) bool { return p.Role.Serves() }):
-		s.leave(verdict.CompanionNoServer, root, "nothing is written: the pods run neither brokers, controllers nor ZooKeeper")
+		s.omit(verdict.CompanionNoServer, root, "skipped: the pods do not run brokers, controllers or ZooKeeper")
 	case operated && strimzi.ClusterOf(w.Pod) != "":
-		s.leave(verdict.CompanionOperator, root, "nothing is written for pods that Strimzi creates: pass the Kafka resource %s and its KafkaNodePools instead", strimzi.ClusterOf(w.Pod))
+		s.omit(verdict.CompanionOperator, root, "skipped: Strimzi creates these pods; pass the Kafka resource %s and its KafkaNodePools instead", strimzi.ClusterOf(w.Pod))
 	case operated:
-		s.leave(verdict.CompanionOperator, root, "nothing is written: an operator makes these pods and what belongs beside them")
+		s.omit(verdict.CompanionOperator, root, "skipped: an operator manages these pods and their companion objects")
 	case workload.ControllerOf(root) != nil:
-		s.leave(verdict.CompanionControlled, workload.ControllerOf(root), "nothing is written: a controller made this object")
+		s.omit(verdict.CompanionControlled, workload.ControllerOf(root), "skipped: a controller created this object")
 	case len(s.labels.Entries()) == 0 || root.At("metadata", "name").Text() == "":
-		s.leave(verdict.CompanionNoSelector, cmp.Or(s.labels, root), "nothing is written: there is no name, or no label to select the pods by")
+		s.omit(verdict.CompanionNoSelector, cmp.Or(s.labels, root), "skipped: the workload has no name, or no labels to select its pods")
 	default:
 		return true
 	}
 	return false
 }
 
-func (s *search) leave(reason verdict.Code, near *document.Node, format string, arguments ...any) {
-	s.leaveTo(reason, surroundings.Object{}, near, format, arguments...)
+func (s *generator) omit(reason verdict.Code, near *document.Node, format string, arguments ...any) {
+	s.omitFor(reason, surroundings.Object{}, near, format, arguments...)
 }
 
-// leaveTo is leave for what another object decides. What is said of one port is not said again
-// of the next.
-func (s *search) leaveTo(reason verdict.Code, in surroundings.Object, near *document.Node, format string, arguments ...any) {
+// omitFor records an omission caused by another object. Duplicates, such as the same message for
+// several ports, are dropped.
+func (s *generator) omitFor(reason verdict.Code, in surroundings.Object, near *document.Node, format string, arguments ...any) {
 	if near == nil {
 		near = in.Root
 	}
@@ -183,10 +185,10 @@ func (s *search) leaveTo(reason verdict.Code, in surroundings.Object, near *docu
 	}
 }
 
-// write adds a companion, unless its name is taken.
-func (s *search) write(kind surroundings.Kind, reason verdict.Code, m manifest, why string, arguments ...any) bool {
-	if namespace, name := m.Metadata.Namespace, m.Metadata.Name; s.around.Described(kind, namespace, name) {
-		s.leave(verdict.CompanionNameTaken, s.workload.Root, "no %s is written (%s): there is one called %s, which is for something else or written in several ways", kind.Name, reason, name)
+// write adds a companion and reports whether it did. If the name is taken, it records an omission.
+func (s *generator) write(kind surroundings.Kind, reason verdict.Code, m manifest, why string, arguments ...any) bool {
+	if namespace, name := m.Metadata.Namespace, m.Metadata.Name; s.inputs.Described(kind, namespace, name) {
+		s.omit(verdict.CompanionNameTaken, s.workload.Root, "%s skipped (%s): the name %s is taken by an unrelated object, or by one with conflicting definitions", kind.Name, reason, name)
 		return false
 	}
 	s.Missing = append(s.Missing, Companion{
@@ -195,14 +197,14 @@ func (s *search) write(kind surroundings.Kind, reason verdict.Code, m manifest, 
 	return true
 }
 
-// ForPlaintext is the DestinationRule of a Service whose pods have no sidecar, where a rule for all
-// hosts has clients send them mTLS.
+// ForPlaintext returns the DestinationRule that disables mTLS for a Service whose pods have no
+// sidecar. It overrides a wildcard rule that enables mTLS.
 func ForPlaintext(service mesh.Host) Companion {
 	m := newManifest(service.Namespace, "networking.istio.io/v1", "DestinationRule", service.Name, destinationRuleSpec{service.Name, trafficPolicy{mtls{"DISABLE"}}})
 	return Companion{
 		Reason: verdict.CompanionPlainServer, manifest: m, Object: m.object(),
-		Why: "its pods have no sidecar, and a rule for all hosts has clients in the mesh send them mTLS, which they cannot read",
+		Why: "its pods have no sidecar, so they cannot terminate the mTLS that a wildcard rule makes mesh clients send",
 	}
 }
 
-func (s *search) namespace() string { return s.workload.Object.Namespace }
+func (s *generator) namespace() string { return s.workload.Object.Namespace }

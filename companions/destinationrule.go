@@ -9,8 +9,8 @@ import (
 )
 
 type destinationRuleSpec struct {
-	// Host is the short name, so that it holds whatever the cluster's domain is: Istio
-	// completes it with the rule's namespace.
+	// Host is the short Service name, which works with any cluster domain. Istio qualifies it with
+	// the rule's namespace.
 	Host          string        `yaml:"host"`
 	TrafficPolicy trafficPolicy `yaml:"trafficPolicy"`
 }
@@ -19,110 +19,109 @@ type trafficPolicy struct {
 	TLS mtls `yaml:"tls"`
 }
 
-// destinationRule looks for what makes clients of a Service use mTLS: of a headless one, and of
-// any whose clients send plaintext to pods that refuse it.
-func (s *search) destinationRule(reach *pods.SelectingService) {
-	name, called := reach.Name.Name, "Service "+reach.Name.Name
-	if reach.Headless {
-		called = "headless " + called
+// destinationRule generates the rule that makes a Service's clients use mTLS. It applies to
+// headless Services, and to any Service whose clients send plaintext to pods that reject it.
+func (s *generator) destinationRule(svc *pods.SelectingService) {
+	name, label := svc.Name.Name, "Service "+svc.Name.Name
+	if svc.Headless {
+		label = "headless " + label
 	}
-	if reach.ClientTLS == "istio-mutual" {
-		s.leaveTo(verdict.CompanionAlready, reach.Object, nil, "a DestinationRule makes clients of the %s use mTLS", called)
+	if svc.ClientTLS == "istio-mutual" {
+		s.omitFor(verdict.CompanionAlready, svc.Object, nil, "a DestinationRule already makes clients of %s use mTLS", label)
 		return
 	}
-	if rule := reach.Rule; rule.Root != nil {
-		s.leaveTo(verdict.CompanionOwnRule, rule, rule.Root.At("spec", "host"),
-			"no DestinationRule is written for the %s: %s governs it, and does not say ISTIO_MUTUAL for all of its ports", called, rule.Root.At("metadata", "name").Text())
+	if rule := svc.Rule; rule.Root != nil {
+		s.omitFor(verdict.CompanionOwnRule, rule, rule.Root.At("spec", "host"),
+			"DestinationRule skipped for %s: rule %s applies to it and does not set ISTIO_MUTUAL for all ports", label, rule.Root.At("metadata", "name").Text())
 		return
 	}
-	demanded := false
-	for _, port := range reach.Ports {
-		if !s.takesMTLS(called, port.Target) {
+	required := false
+	for _, port := range svc.Ports {
+		if !s.acceptsMTLS(label, port.Target) {
 			return
 		}
-		demanded = demanded || s.demandsMTLS(port.Target)
+		required = required || s.requiresMTLS(port.Target)
 	}
-	why := "a client whose proxy learns of the " + called + " before its pods are there would go on in plaintext, and be reset"
+	why := "a client whose proxy discovers " + label + " before its pods exist would keep sending plaintext and get connection resets"
 	switch {
-	case reach.Closed != 0:
-		s.leaveTo(verdict.CompanionBypass, reach.Object, nil, "no DestinationRule is written for the %s: it leads to port %d, too, which takes no mTLS", called, reach.Closed)
+	case svc.Closed != 0:
+		s.omitFor(verdict.CompanionBypass, svc.Object, nil, "DestinationRule skipped for %s: it also routes to port %d, which does not accept mTLS", label, svc.Closed)
 		return
-	case s.plain != surroundings.Absent && !demanded && !reach.Refused:
-		s.leavePlaintext("no DestinationRule is written for the "+called, "its pods take it")
+	case s.plain != surroundings.Absent && !required && !svc.Refused:
+		s.omitForPlaintext("DestinationRule skipped for "+label, "its pods accept that")
 		return
 	case s.plain == surroundings.Found:
-		why = "its pods demand mTLS, and without the rule clients in the mesh send plaintext to the " + called + ", and are reset"
+		why = "its pods require mTLS; without this rule, mesh clients send plaintext to " + label + " and get connection resets"
 	}
 	s.write(surroundings.DestinationRule, verdict.CompanionDestinationRule,
 		s.newManifest("networking.istio.io/v1", "DestinationRule", name, destinationRuleSpec{name, trafficPolicy{mtls{"ISTIO_MUTUAL"}}}), "%s", why)
 }
 
-// doesWithoutMTLS reports whether a DestinationRule makes clients of a Service do without the
-// mesh's mTLS, or may do so.
-func doesWithoutMTLS(reach *pods.SelectingService) bool {
-	return reach.ClientTLS == "disable" || reach.ClientTLS == "other" || reach.ClientTLS == "unknown" && reach.Rule.Root != nil
+// disablesMTLS reports whether a DestinationRule turns off, or may turn off, Istio mTLS for a
+// Service's clients.
+func disablesMTLS(svc *pods.SelectingService) bool {
+	return svc.ClientTLS == "disable" || svc.ClientTLS == "other" || svc.ClientTLS == "unknown" && svc.Rule.Root != nil
 }
 
-// withoutMTLS looks for such a Service, and says that a policy which would cut its clients off
-// is not written.
-func (s *search) withoutMTLS(policy string, services []pods.SelectingService) bool {
+// withoutMTLS reports whether any of the Services has such a rule. If so, it records that the
+// policy, which would block their clients, is omitted.
+func (s *generator) withoutMTLS(policy string, services []pods.SelectingService) bool {
 	for i := range services {
-		reach := &services[i]
-		if !doesWithoutMTLS(reach) {
+		svc := &services[i]
+		if !disablesMTLS(svc) {
 			continue
 		}
-		why := "this rule makes clients of Service %s do without the mesh's mTLS"
-		if reach.ClientTLS == "unknown" {
-			why = "this rule and another one for Service %s disagree about the mesh's mTLS, and nothing tells which one counts"
+		why := "this rule turns off Istio mTLS for clients of Service %s"
+		if svc.ClientTLS == "unknown" {
+			why = "this rule conflicts with another about Istio mTLS for Service %s, and their precedence is unknown"
 		}
-		s.leaveTo(verdict.CompanionOwnRule, reach.Rule, reach.Rule.Root.At("spec", "host"), "no %s is written: "+why, policy, reach.Name.Name)
+		s.omitFor(verdict.CompanionOwnRule, svc.Rule, svc.Rule.Root.At("spec", "host"), "%s skipped: "+why, policy, svc.Name.Name)
 		return true
 	}
 	return false
 }
 
-// inPlaintext reports whether clients send plaintext to the pods, since not all Services have a
-// DestinationRule that says otherwise. It says that a policy which would cut them off is not
-// written.
-func (s *search) inPlaintext(policy string, services []pods.SelectingService) bool {
-	ruled := len(services) > 0 && !slices.ContainsFunc(services, func(reach pods.SelectingService) bool { return reach.ClientTLS != "istio-mutual" })
+// inPlaintext reports whether clients send plaintext to the pods because not every Service has a
+// DestinationRule for mTLS. If so, it records that the policy, which would block them, is omitted.
+func (s *generator) inPlaintext(policy string, services []pods.SelectingService) bool {
+	ruled := len(services) > 0 && !slices.ContainsFunc(services, func(svc pods.SelectingService) bool { return svc.ClientTLS != "istio-mutual" })
 	if s.plain == surroundings.Absent || ruled {
 		return false
 	}
-	s.leavePlaintext("no "+policy+" is written", "would be cut off")
+	s.omitForPlaintext(policy+" skipped", "the new policy would block them")
 	return true
 }
 
-// leavePlaintext says what is not written because clients send plaintext.
-func (s *search) leavePlaintext(what, then string) {
-	why := "clients send plaintext by this policy, whatever one for certain pods says"
+// omitForPlaintext records an omission caused by clients that send plaintext.
+func (s *generator) omitForPlaintext(what, then string) {
+	why := "this policy makes clients send plaintext, regardless of workload-level policies"
 	switch {
 	case s.plainBy.Policy.Root == nil:
-		s.leave(verdict.CompanionPlaintext, s.workload.Root, "%s: clients send plaintext, since the mesh has enableAutoMtls: false, and %s", what, then)
+		s.omit(verdict.CompanionPlaintext, s.workload.Root, "%s: clients send plaintext because the mesh has enableAutoMtls: false, and %s", what, then)
 		return
 	case s.plain == surroundings.Unknown:
-		why = "clients may send plaintext, since this policy and another one for the same pods disagree"
+		why = "clients may send plaintext because this policy conflicts with another for the same pods"
 	}
-	s.leaveTo(verdict.CompanionPlaintext, s.plainBy.Policy, s.plainBy.Node, "%s: %s, and %s", what, why, then)
+	s.omitFor(verdict.CompanionPlaintext, s.plainBy.Policy, s.plainBy.Node, "%s: %s, and %s", what, why, then)
 }
 
-// demandsMTLS reports whether the proxy answers nothing else on a port.
-func (s *search) demandsMTLS(target int) bool {
+// requiresMTLS reports whether the proxy accepts only mTLS on a port.
+func (s *generator) requiresMTLS(target int) bool {
 	return slices.ContainsFunc(s.surface.Ports, func(port pods.Port) bool {
 		return port.Number == target && port.Bypass == nil && port.Peer == "strict"
 	})
 }
 
-// takesMTLS reports whether the proxy answers mTLS on a port, and says so if not.
-func (s *search) takesMTLS(service string, target int) bool {
+// acceptsMTLS reports whether the proxy accepts mTLS on a port, and records an omission if not.
+func (s *generator) acceptsMTLS(service string, target int) bool {
 	for i := range s.surface.Ports {
 		switch port := &s.surface.Ports[i]; {
 		case port.Number != target:
 		case port.Bypass != nil:
-			s.leave(verdict.CompanionBypass, port.Bypass, "no DestinationRule is written for the %s: port %d does not pass the proxy", service, target)
+			s.omit(verdict.CompanionBypass, port.Bypass, "DestinationRule skipped for %s: port %d bypasses the proxy", service, target)
 			return false
 		case port.Peer == "disable":
-			s.leave(verdict.CompanionOwnPolicy, port.Process.Container, "no DestinationRule is written for the %s: a PeerAuthentication turns mTLS off on port %d", service, target)
+			s.omit(verdict.CompanionOwnPolicy, port.Process.Container, "DestinationRule skipped for %s: a PeerAuthentication disables mTLS on port %d", service, target)
 			return false
 		}
 	}

@@ -23,18 +23,18 @@ type configPatch struct {
 	Patch   map[string]any `yaml:"patch"`
 }
 
-// tcpProxy is the filter that connects to the server.
+// tcpProxy is the Envoy filter that connects to the server.
 const tcpProxy = "envoy.filters.network.tcp_proxy"
 
-// waiting are the proxies that can wait between attempts to connect, those of Istio 1.28
-// and later. An older one would refuse the whole listener.
-const waiting = `^1\.(2[89]|[3-9][0-9])([^0-9]|$)`
+// backoffVersions matches the proxies that support a backoff between connection attempts: Istio
+// 1.28 and later. An older proxy would reject the whole listener.
+const backoffVersions = `^1\.(2[89]|[3-9][0-9])([^0-9]|$)`
 
-// electionRetry looks for what makes the proxy try again while ZooKeeper does not listen
-// yet for its followers. Without a mesh they are refused, and try again themselves within a
-// second. The proxy accepts them, and then ends the connection, which they take for the end
-// of the election: they vote again, while the leader waits for them out of initLimit.
-func (s *search) electionRetry(ctx context.Context) {
+// electionRetry generates an EnvoyFilter that makes the proxy retry until the ZooKeeper leader
+// listens for followers. Without a mesh, followers get "connection refused" and retry within a
+// second. The proxy instead accepts and then closes the connection, which followers treat as a
+// failed election: they vote again while the leader waits for them until initLimit expires.
+func (s *generator) electionRetry(ctx context.Context) {
 	port := 0
 	for i := range s.surface.Ports {
 		if one := &s.surface.Ports[i]; one.Followers && one.Certain && one.Bypass == nil {
@@ -44,11 +44,11 @@ func (s *search) electionRetry(ctx context.Context) {
 	if port == 0 {
 		return
 	}
-	for _, namespace := range []string{s.namespace(), s.around.Mesh(ctx).RootNamespace} {
-		all, _ := s.around.Objects(ctx, surroundings.EnvoyFilter, namespace)
+	for _, namespace := range []string{s.namespace(), s.inputs.Mesh(ctx).RootNamespace} {
+		all, _ := s.inputs.Objects(ctx, surroundings.EnvoyFilter, namespace)
 		for _, one := range all {
 			if retries := s.retries(one, port); retries != nil {
-				s.leaveTo(verdict.CompanionAlready, one, retries, "EnvoyFilter %s makes the proxy try again to connect to port %d", one.Root.At("metadata", "name").Text(), port)
+				s.omitFor(verdict.CompanionAlready, one, retries, "EnvoyFilter %s already makes the proxy retry connections to port %d", one.Root.At("metadata", "name").Text(), port)
 				return
 			}
 		}
@@ -59,7 +59,7 @@ func (s *search) electionRetry(ctx context.Context) {
 			ApplyTo: "NETWORK_FILTER",
 			Match: map[string]any{
 				"context":  "SIDECAR_INBOUND",
-				"proxy":    map[string]any{"proxyVersion": waiting},
+				"proxy":    map[string]any{"proxyVersion": backoffVersions},
 				"listener": map[string]any{"filterChain": map[string]any{"destinationPort": port, "filter": map[string]any{"name": tcpProxy}}},
 			},
 			Patch: map[string]any{
@@ -74,13 +74,14 @@ func (s *search) electionRetry(ctx context.Context) {
 				},
 			},
 		}}}),
-		"a follower that comes before the leader listens on port %d is accepted by the proxy and then cut off, and an election takes half a minute instead of five seconds. "+
-			"For proxies of Istio 1.28 and later, which can wait between attempts", port)
+		"if a follower connects before the leader listens on port %d, the proxy accepts and then closes the connection, "+
+			"and the election takes half a minute instead of five seconds. Applies to Istio 1.28 and later, whose proxies "+
+			"can back off between attempts", port)
 }
 
-// retries returns where an EnvoyFilter that is for these pods says how often the proxy tries
-// to connect to a port, or nil.
-func (s *search) retries(filter surroundings.Object, port int) *document.Node {
+// retries returns the max_connect_attempts field that an EnvoyFilter sets for these pods and the
+// port, or nil.
+func (s *generator) retries(filter surroundings.Object, port int) *document.Node {
 	if !surroundings.HasLabels(s.workload.Pod.At("metadata", "labels"), filter.Root.At("spec", "workloadSelector", "labels")) {
 		return nil
 	}

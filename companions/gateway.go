@@ -1,6 +1,6 @@
 package companions
 
-// What Istio's Gateway and VirtualService, and a Service with an address of its own, say.
+// The specs of the Service, Gateway and VirtualService for external access.
 
 type outsideServiceSpec struct {
 	Selector map[string]string `yaml:"selector"`
@@ -53,8 +53,9 @@ type destinationPort struct {
 	Number int `yaml:"number"`
 }
 
-// routeTo leads clients who ask for a name to a Service, by its short name: Istio completes it.
-func (s *search) routeTo(name, service string) tlsRoute {
+// routeTo returns a route from an SNI name to a Service. It uses the short name, which Istio
+// qualifies.
+func (s *generator) routeTo(name, service string) tlsRoute {
 	return tlsRoute{
 		[]tlsMatch{{s.outside.Port, []string{name}}},
 		[]routeDestination{{destination{service, destinationPort{s.outside.port()}}}},

@@ -23,7 +23,7 @@ const (
 	input   = "input.yaml"
 	context = "context.yaml"
 	written = "written.yaml"
-	said    = "said.txt"
+	set     = "said.txt"
 )
 
 // archive is a case: manifests, what lies around them, and what comes of them.
@@ -105,7 +105,7 @@ func TestCompanionsAreWrittenAsTheGoldenFilesSay(t *testing.T) {
 			out, messages := a.run(t, []string{"companions"}, map[string]string{input: a.get(input), context: a.get(context)})
 			if *update {
 				a.set(written, out)
-				a.set(said, messages)
+				a.set(set, messages)
 				if err := os.WriteFile(filepath.Join(directory, a.file), txtar.Format(a.txtar), 0o644); err != nil {
 					t.Fatal(err)
 				}
@@ -114,7 +114,7 @@ func TestCompanionsAreWrittenAsTheGoldenFilesSay(t *testing.T) {
 			if want := a.get(written); out != want {
 				t.Errorf("written:\n%s\nwant:\n%s", out, want)
 			}
-			if want := a.get(said); messages != want {
+			if want := a.get(set); messages != want {
 				t.Errorf("said:\n%s\nwant:\n%s", messages, want)
 			}
 		})
@@ -202,7 +202,7 @@ func TestWhatIsWrittenEndsTheFindingsThatAskForItAndMakesNone(t *testing.T) {
 func TestEachCodeOfCompanionsOccurs(t *testing.T) {
 	var all strings.Builder
 	for _, a := range archives(t) {
-		all.WriteString(strings.Join(strings.Fields(strings.ReplaceAll(a.get(written), "\n#", "")), " ") + a.get(said))
+		all.WriteString(strings.Join(strings.Fields(strings.ReplaceAll(a.get(written), "\n#", "")), " ") + a.get(set))
 	}
 	for _, reason := range verdict.Reasons() {
 		if reason.Outcome == verdict.OutcomeCompanion && !strings.Contains(all.String(), "["+string(reason.Code)+"]") {

@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// manifest is an object as it is written.
+// manifest is the YAML form of a generated object.
 type manifest struct {
 	APIVersion string   `yaml:"apiVersion"`
 	Kind       string   `yaml:"kind"`
@@ -25,8 +25,8 @@ type metadata struct {
 	Annotations map[string]string `yaml:"annotations,omitempty"`
 }
 
-// newManifest begins an object of the workload's namespace.
-func (s *search) newManifest(apiVersion, kind, name string, spec any) manifest {
+// newManifest returns an object in the workload's namespace.
+func (s *generator) newManifest(apiVersion, kind, name string, spec any) manifest {
 	return newManifest(s.namespace(), apiVersion, kind, name, spec)
 }
 
@@ -40,7 +40,7 @@ func (m *manifest) object() verdict.Object {
 	return verdict.Object{APIVersion: m.APIVersion, Kind: m.Kind, Namespace: m.Metadata.Namespace, Name: m.Metadata.Name}
 }
 
-// mtls says what is demanded, or done.
+// mtls is the TLS mode block of a policy, rule or Gateway server.
 type mtls struct {
 	Mode string `yaml:"mode"`
 }
@@ -49,11 +49,10 @@ type labelSelector struct {
 	MatchLabels map[string]string `yaml:"matchLabels"`
 }
 
-// commentWidth is how long a line of a comment gets, in characters.
+// commentWidth is the maximum length of a comment line.
 const commentWidth = 100
 
-// YAML writes the object as a document of its own, behind a comment that says for which
-// workload it is, and why.
+// YAML returns the object as one document, preceded by a comment with its owner and purpose.
 func (c *Companion) YAML(owner verdict.Object) ([]byte, error) {
 	var out bytes.Buffer
 	line := "#"

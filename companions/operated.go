@@ -13,23 +13,23 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// OfResource finds the companions of an operator's resource: the mesh policies of a Strimzi cluster,
-// and the routes for external clients where they are requested.
-func OfResource(ctx context.Context, resource *operators.Resource, object verdict.Object, around Inputs) Companions {
-	policies, routes := ofStrimzi(ctx, resource, object, around), routesOf(ctx, resource, object, around)
+// OfResource returns the companions of an operator's resource: the mesh policies of a Strimzi
+// cluster, and the routes for external clients if they are requested.
+func OfResource(ctx context.Context, resource *operators.Resource, object verdict.Object, inputs Inputs) Companions {
+	policies, routes := ofStrimzi(ctx, resource, object, inputs), routesOf(ctx, resource, object, inputs)
 	return Companions{append(policies.Missing, routes.Missing...), append(policies.Left, routes.Left...)}
 }
 
-// routesOf finds the objects that route clients outside the mesh to the brokers.
-func routesOf(ctx context.Context, resource *operators.Resource, object verdict.Object, around Inputs) Companions {
+// routesOf generates the objects that route external clients to the brokers.
+func routesOf(ctx context.Context, resource *operators.Resource, object verdict.Object, inputs Inputs) Companions {
 	at := slices.IndexFunc(resource.Parts, func(part operators.Part) bool { return part.Role == catalogue.Broker && part.Owner() != nil })
-	if at < 0 || surroundings.KindOf(resource.Root) == surroundings.StrimziNodePool { // whose Kafka has the listeners
+	if at < 0 || surroundings.KindOf(resource.Root) == surroundings.StrimziNodePool { // the listeners are in the Kafka resource
 		return Companions{}
 	}
 	part := &resource.Parts[at]
-	s := &search{workload: &workload.Workload{Object: object, Root: resource.Root}, around: around}
+	s := &generator{workload: &workload.Workload{Object: object, Root: resource.Root}, inputs: inputs}
 	annotation := part.Node.At(part.Annotations...).Get(workload.ExposeAnnotation)
-	to, ok := s.asked(annotation)
+	to, ok := s.requestedExposure(annotation)
 	if !ok {
 		return s.Companions
 	}
@@ -40,47 +40,47 @@ func routesOf(ctx context.Context, resource *operators.Resource, object verdict.
 	listener := operators.FindExposed(resource.Root, to.Host)
 	switch {
 	case listener == nil && operators.TakesListener(resource.Root):
-		s.leave(verdict.CompanionNotExposed, near, "nothing is written for clients outside: the brokers have no listener for them yet. Write %s: %s into %s, and sluice inject adds one",
+		s.omit(verdict.CompanionNotExposed, near, "external access skipped: the brokers have no external listener yet. Add %s: %s to %s, and sluice inject will add one",
 			workload.ExposeAnnotation, to, part.Owner().Annotations)
 	case listener == nil:
-		s.leave(verdict.CompanionOperator, near, "nothing is written for clients outside: %s", workload.OperatorListens(part.Owner()))
+		s.omit(verdict.CompanionOperator, near, "external access skipped: %s", workload.OperatorListens(part.Owner()))
 	case !listener.TLS:
-		s.notByName(listener.Node, listener.Name)
+		s.omitWithoutTLS(listener.Node, listener.Name)
 	case !listener.Asks:
-		s.forStrangers(listener.Node, listener.Name)
+		s.omitUnauthenticated(listener.Node, listener.Name)
 	case object.Namespace == "":
-		s.leave(verdict.CompanionMeshUnknown, resource.Root, "nothing is written for clients outside: the namespace of the brokers is not known; name it with --namespace")
+		s.omit(verdict.CompanionMeshUnknown, resource.Root, "external access skipped: the brokers' namespace is unknown; set --namespace")
 	default:
 		s.outside = exposed{to, &workload.OutsideListener{Name: listener.Name, Port: listener.Port}}
-		s.operated(ctx, listener)
+		s.routeOperated(ctx, listener)
 	}
 	return s.Companions
 }
 
-// operated writes the way to the brokers behind a listener.
-func (s *search) operated(ctx context.Context, listener *operators.ExternalListener) {
+// routeOperated generates the routes to an operator's external listener.
+func (s *generator) routeOperated(ctx context.Context, listener *operators.ExternalListener) {
 	s.labels = listener.Selector(s.namespace())
 	s.workload.Pod = document.View(document.View(s.labels.WithKey("labels")).WithKey("metadata"))
-	brokers, service, settled := listener.Brokers(ctx, s.namespace(), s.around)
+	brokers, service, settled := listener.Brokers(ctx, s.namespace(), s.inputs)
 	if len(brokers) == 0 {
-		s.leave(verdict.CompanionNotExposed, listener.Node, "nothing is written for clients outside: the files do not show which brokers there are; give the KafkaNodePools with --context")
+		s.omit(verdict.CompanionNotExposed, listener.Node, "external access skipped: the manifests do not show which brokers exist; add the KafkaNodePools with --context-file")
 		return
 	}
-	to := ends{any: service, each: brokers, made: service != ""}
+	to := backends{any: service, each: brokers, made: service != ""}
 	if !to.made {
 		to.any = s.workload.Object.Name + "-outside"
 		for i := range to.each {
 			to.each[i].Service = to.each[i].Pod + "-outside"
 		}
 	}
-	if _, led := s.route(ctx, to); !led {
+	if _, routed := s.route(ctx, to); !routed {
 		return
 	}
 	if !settled {
-		s.leave(verdict.CompanionOperator, listener.Node, "the routes are for brokers with the numbers that Strimzi gives those of a new cluster. If it runs already, give its KafkaNodePools with --context as kubectl get -o yaml writes them")
+		s.omit(verdict.CompanionOperator, listener.Node, "the routes assume the node IDs that Strimzi assigns in a new cluster. For a running cluster, pass its KafkaNodePools from kubectl get -o yaml with --context-file")
 	}
 	port := strconv.Itoa(s.outside.port())
-	if surroundings.KindOf(s.workload.Root) != surroundings.StrimziKafka && !s.decided(ctx, []string{port}) { // ofStrimzi covers its ports
-		s.leave(verdict.CompanionOperator, listener.Node, "no AuthorizationPolicy is written for port %s: Sluice cannot see whether the gateway reaches an operator's pods by the mesh's mTLS. The listener itself asks clients who they are", port)
+	if surroundings.KindOf(s.workload.Root) != surroundings.StrimziKafka && !s.hasPolicy(ctx, []string{port}) { // ofStrimzi covers its ports
+		s.omit(verdict.CompanionOperator, listener.Node, "AuthorizationPolicy skipped for port %s: cannot determine whether the gateway reaches an operator's pods over Istio mTLS. The listener itself authenticates clients", port)
 	}
 }

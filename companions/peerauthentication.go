@@ -19,71 +19,71 @@ type peerSpec struct {
 	PortLevelMTLS map[int]mtls  `yaml:"portLevelMtls,omitempty"`
 }
 
-// peerAuthentication looks for a policy that demands mTLS of whoever connects to the
-// pods. Of those that select a pod Istio takes one, so that there is one at most.
-func (s *search) peerAuthentication(ctx context.Context) {
+// peerAuthentication generates a policy that requires mTLS for connections to the pods. Istio
+// applies only one workload-level policy to a pod, so an existing one is never duplicated.
+func (s *generator) peerAuthentication(ctx context.Context) {
 	lax, exceptions, withheld := s.portModes()
 	numbers := make([]int, len(lax))
 	for i := range lax {
 		numbers[i] = lax[i].Number
 	}
 	if len(lax) == 0 && len(s.surface.Ports) > 0 && !withheld {
-		s.leave(verdict.CompanionAlready, s.workload.Root, "PeerAuthentications demand mTLS on all ports of Kafka and ZooKeeper")
+		s.omit(verdict.CompanionAlready, s.workload.Root, "PeerAuthentications already require mTLS on all Kafka and ZooKeeper ports")
 		return
 	}
 	if len(s.surface.Ports) == 0 && s.surface.Peer == "strict" {
-		s.leave(verdict.CompanionAlready, s.workload.Root, "PeerAuthentications demand mTLS of whoever connects to the pods")
+		s.omit(verdict.CompanionAlready, s.workload.Root, "PeerAuthentications already require mTLS for connections to the pods")
 		return
 	}
 	if s.inPlaintext("PeerAuthentication", s.surface.Services) {
 		return
 	}
 	if own, ok := s.ownPolicy(ctx); ok {
-		s.leaveTo(verdict.CompanionOwnPolicy, own, own.Root.At("spec", "mtls", "mode"),
-			"no PeerAuthentication is written: %s selects these pods, and does not demand mTLS%s", own.Root.At("metadata", "name").Text(), onPort(numbers))
+		s.omitFor(verdict.CompanionOwnPolicy, own, own.Root.At("spec", "mtls", "mode"),
+			"PeerAuthentication skipped: %s already selects these pods and does not require mTLS%s", own.Root.At("metadata", "name").Text(), onPort(numbers))
 		return
 	}
-	dialled := s.dialled()
+	found := s.findCallers()
 	for i := range lax {
 		port := &lax[i]
 		if port.Bypass != nil {
 			continue
 		}
-		client, bypass := dialled.outside(port.Number), mesh.PeerBypass(s.workload.Pod, port.Number)
+		client, bypass := found.outside(port.Number), mesh.PeerBypass(s.workload.Pod, port.Number)
 		switch {
 		case bypass != nil:
-			s.leave(verdict.CompanionBypass, bypass,
-				"no PeerAuthentication is written: what these pods send each other on port %d bypasses their proxies, and would be refused without mTLS", port.Number)
+			s.omit(verdict.CompanionBypass, bypass,
+				"PeerAuthentication skipped: traffic between these pods on port %d bypasses their proxies, and would be rejected without mTLS", port.Number)
 			return
 		case port.Outside != "":
-			s.leaveOffered(port.Process.Container, pods.ExternalPort{Number: port.Number, Outside: port.Outside})
+			s.omitForExternalPort(port.Process.Container, pods.ExternalPort{Number: port.Number, Outside: port.Outside})
 			return
-		case s.dialledInPlaintext(port):
-			s.leave(verdict.CompanionPortUnserved, port.Process.Container,
-				"no PeerAuthentication is written: no headless Service has port %d, so that proxies send plaintext there to a pod that is dialled by its name", port.Number)
+		case s.undeclaredPort(port):
+			s.omit(verdict.CompanionPortUnserved, port.Process.Container,
+				"PeerAuthentication skipped: no headless Service declares port %d, so proxies send plaintext when they connect to a pod by name", port.Number)
 			return
 		case client != nil:
-			s.leaveTo(verdict.CompanionClientOutside, client.In, nil,
-				"no PeerAuthentication is written: %s dials port %d, and has no sidecar that could do mTLS", client.Object, port.Number)
+			s.omitFor(verdict.CompanionClientOutside, client.In, nil,
+				"PeerAuthentication skipped: %s connects to port %d and has no sidecar for mTLS", client.Object, port.Number)
 			return
 		}
 	}
 	if offered := s.surface.Offered; len(s.surface.Ports) == 0 && len(offered) > 0 {
-		s.leaveOffered(s.workload.Processes[0].Container, offered[0])
+		s.omitForExternalPort(s.workload.Processes[0].Container, offered[0])
 		return
 	}
 	if s.withoutMTLS("PeerAuthentication", s.surface.Services) {
 		return
 	}
-	why := "without it the proxy takes plaintext from anybody, and nobody knows who that is. What connects without a sidecar, such as a Prometheus, needs a port in portLevelMtls"
+	why := "without it, the proxy accepts unauthenticated plaintext from any client. A client without a sidecar, such as Prometheus, needs its port in portLevelMtls"
 	if withheld {
 		why += ". Strimzi's operators may connect without mTLS" + onPort(s.withheld) + ", where Strimzi checks their certificates"
 	}
 	if slices.ContainsFunc(s.surface.Ports, func(port pods.Port) bool { return port.Outside != "" && exceptions[port.Number].Mode != "" }) {
-		why += ". The exceptions are for clients outside of the cluster, which reach TLS of the server's own"
+		why += ". The exceptions are for clients outside the cluster, which use the server's own TLS"
 	}
 	if probed := s.surface.Probed; len(probed) > 0 {
-		why += ". The kubelet, which has no certificate, probes the pods" + onPort(probed)
+		why += ". The kubelet has no mesh certificate and probes the pods" + onPort(probed)
 		for _, port := range probed {
 			exceptions[port] = mtls{"PERMISSIVE"}
 		}
@@ -94,7 +94,7 @@ func (s *search) peerAuthentication(ctx context.Context) {
 			ports = append(ports, port.Number)
 			exceptions[port.Number] = mtls{"PERMISSIVE"}
 		}
-		why += ". Clients outside of the cluster, which have no certificate, reach the pods" + onPort(ports)
+		why += ". Clients outside the cluster have no mesh certificate and reach the pods" + onPort(ports)
 	}
 	s.write(surroundings.PeerAuthentication, verdict.CompanionPeerPolicy,
 		s.newManifest("security.istio.io/v1", "PeerAuthentication", s.workload.Object.Name,
@@ -103,7 +103,7 @@ func (s *search) peerAuthentication(ctx context.Context) {
 
 // portModes returns the ports that are not STRICT yet and should be, and the modes of those that must
 // not be. withheld is true if an operator's port is among the latter.
-func (s *search) portModes() (lax []pods.Port, exceptions map[int]mtls, withheld bool) {
+func (s *generator) portModes() (lax []pods.Port, exceptions map[int]mtls, withheld bool) {
 	exceptions = map[int]mtls{}
 	for _, port := range s.surface.Ports {
 		switch {
@@ -121,16 +121,15 @@ func (s *search) portModes() (lax []pods.Port, exceptions map[int]mtls, withheld
 	return lax, exceptions, withheld
 }
 
-// leaveOffered says that a policy would cut off clients outside of the cluster.
-func (s *search) leaveOffered(container *document.Node, port pods.ExternalPort) {
-	s.leave(verdict.CompanionOffered, container,
-		"no PeerAuthentication is written: %s offers port %d outside of the cluster, which has no TLS of its own as far as can be seen", port.Outside, port.Number)
+// omitForExternalPort records that a policy would block clients outside the cluster.
+func (s *generator) omitForExternalPort(container *document.Node, port pods.ExternalPort) {
+	s.omit(verdict.CompanionOffered, container,
+		"PeerAuthentication skipped: %s exposes port %d outside the cluster, and the port does not appear to use TLS", port.Outside, port.Number)
 }
 
-// ownPolicy returns a PeerAuthentication that selects these pods rather than all of a
-// namespace.
-func (s *search) ownPolicy(ctx context.Context) (surroundings.Object, bool) {
-	all, _ := s.around.Objects(ctx, surroundings.PeerAuthentication, s.namespace())
+// ownPolicy returns an existing workload-level PeerAuthentication that selects these pods.
+func (s *generator) ownPolicy(ctx context.Context) (surroundings.Object, bool) {
+	all, _ := s.inputs.Objects(ctx, surroundings.PeerAuthentication, s.namespace())
 	i := slices.IndexFunc(all, func(one surroundings.Object) bool {
 		selector := one.Root.At("spec", "selector")
 		return len(selector.Get("matchLabels").Entries()) > 0 && surroundings.Selects(selector, s.workload.Pod.At("metadata", "labels"))
@@ -141,7 +140,7 @@ func (s *search) ownPolicy(ctx context.Context) (surroundings.Object, bool) {
 	return all[i], true
 }
 
-// onPort names ports, if there are any.
+// onPort returns " on port 1, 2", or "" if there are no ports.
 func onPort(ports []int) string {
 	if len(ports) == 0 {
 		return ""

@@ -19,10 +19,10 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// ofStrimzi finds the Istio objects for a Kafka resource. Strimzi creates the Services and the
+// ofStrimzi generates the Istio objects for a Kafka resource. Strimzi creates the Services and the
 // PodDisruptionBudget, but nothing for the mesh.
-func ofStrimzi(ctx context.Context, resource *operators.Resource, object verdict.Object, around Inputs) (all Companions) {
-	m := strimzi.Describe(ctx, surroundings.Object{Root: resource.Root}, object.Namespace, around)
+func ofStrimzi(ctx context.Context, resource *operators.Resource, object verdict.Object, inputs Inputs) (all Companions) {
+	m := strimzi.Describe(ctx, surroundings.Object{Root: resource.Root}, object.Namespace, inputs)
 	if m == nil {
 		return all
 	}
@@ -31,20 +31,20 @@ func ofStrimzi(ctx context.Context, resource *operators.Resource, object verdict
 		if !serves {
 			continue
 		}
-		c := &strimziSearch{model: m, component: component, around: around}
-		c.process = resource.Describe(ctx, &resource.Parts[i], object.Namespace, around).Processes[0]
+		c := &strimziGenerator{model: m, component: component, inputs: inputs}
+		c.process = resource.Describe(ctx, &resource.Parts[i], object.Namespace, inputs).Processes[0]
 		found := c.companions(ctx)
 		all.Missing, all.Left = append(all.Missing, found.Missing...), append(all.Left, found.Left...)
 	}
 	return all
 }
 
-// strimziSearch is the search for the companions of a cluster's nodes, or of its ZooKeeper servers.
-type strimziSearch struct {
+// strimziGenerator generates the companions of a cluster's Kafka nodes or ZooKeeper servers.
+type strimziGenerator struct {
 	model     *strimzi.Model
 	component strimzi.Component
 	process   *workload.Process
-	around    Inputs
+	inputs    Inputs
 }
 
 // withClients adds Strimzi's own components to the clients.
@@ -55,14 +55,14 @@ type withClients struct {
 
 func (a withClients) Clients() []*links.Client { return slices.Concat(a.own, a.Inputs.Clients()) }
 
-// companions selects all node pools with one set of objects, so that a pool that is added later is
-// covered. Pools can have different templates: an object is only written if it is right for each.
-func (c *strimziSearch) companions(ctx context.Context) (all Companions) {
-	own, doubt := c.ownClients(ctx)
+// companions selects all node pools with one set of objects, so that a pool added later is covered.
+// Pools can have different templates, so an object is only generated if it suits all of them.
+func (c *strimziGenerator) companions(ctx context.Context) (all Companions) {
+	own, uncertainty := c.ownClients(ctx)
 	for i, g := range c.model.Of(c.component) {
-		s := c.search(ctx, g, own)
+		s := c.generatorFor(ctx, g, own)
 		if c.applies(ctx, s, g) {
-			c.policies(ctx, s, doubt)
+			c.policies(ctx, s, uncertainty)
 			s.services()
 		}
 		if i == 0 {
@@ -80,8 +80,8 @@ func (c *strimziSearch) companions(ctx context.Context) (all Companions) {
 	return all
 }
 
-// search prepares the general search for one group, with the ports and Services of all groups.
-func (c *strimziSearch) search(ctx context.Context, g *strimzi.Group, own []*links.Client) *search {
+// generatorFor returns a generator for one group, with the ports and Services of all groups.
+func (c *strimziGenerator) generatorFor(ctx context.Context, g *strimzi.Group, own []*links.Client) *generator {
 	object := c.model.Object
 	object.Name = g.Pod.At("spec", "serviceAccountName").Text()
 	w := &workload.Workload{Object: object, Root: c.model.Resource.Root, Pod: g.Pod, Sidecar: mesh.FindSidecar(g.Pod), Processes: []*workload.Process{c.process}}
@@ -90,20 +90,20 @@ func (c *strimziSearch) search(ctx context.Context, g *strimzi.Group, own []*lin
 	for _, user := range w.Root.At("spec", "kafka", "authorization", "superUsers").Items() {
 		superUsers = append(superUsers, user.Text())
 	}
-	self := links.NewAsking(ctx, &links.End{Object: object}, strings.Join(superUsers, " "), c.around)
-	s := &search{workload: w, around: withClients{c.around, append(slices.Clone(own), self)}, labels: c.model.Selector(c.component)}
+	self := links.NewAsking(ctx, &links.End{Object: object}, strings.Join(superUsers, " "), c.inputs)
+	s := &generator{workload: w, inputs: withClients{c.inputs, append(slices.Clone(own), self)}, labels: c.model.Selector(c.component)}
 
 	all := c.model.AllPorts(c.component)
 	ports := make([]pods.Port, len(all))
 	for i, port := range all {
 		ports[i] = pods.Port{Number: port.Number, Listener: port.Listener, TLS: port.TLS}
 	}
-	s.surface = pods.LookAt(ctx, w, c.around, ports)
+	s.surface = pods.LookAt(ctx, w, c.inputs, ports)
 	if brokers := c.model.Brokers(); c.component == strimzi.Node && !g.Broker {
 		// Clients bootstrap through Services that do not select controllers.
 		broker := *w
 		broker.Pod = brokers[0].Pod
-		s.surface.Services = pods.LookAt(ctx, &broker, c.around, ports).Services
+		s.surface.Services = pods.LookAt(ctx, &broker, c.inputs, ports).Services
 	}
 	for i := range s.surface.Ports {
 		port := &s.surface.Ports[i]
@@ -115,41 +115,42 @@ func (c *strimziSearch) search(ctx context.Context, g *strimzi.Group, own []*lin
 	return s
 }
 
-// applies reports whether enough is known of a group to write objects for it, and says why not.
-func (c *strimziSearch) applies(ctx context.Context, s *search, g *strimzi.Group) bool {
-	if server := strimzinet.Server(ctx, c.model, g, &links.End{Pod: g.Pod}, c.around); server.Unknown != "" {
-		s.leave(verdict.CompanionMeshUnknown, s.workload.Root, "nothing is written for the mesh: %s", server.Unknown)
+// applies reports whether enough is known about a group to generate objects, and records an
+// omission if not.
+func (c *strimziGenerator) applies(ctx context.Context, s *generator, g *strimzi.Group) bool {
+	if server := strimzinet.Server(ctx, c.model, g, &links.End{Pod: g.Pod}, c.inputs); server.Unknown != "" {
+		s.omit(verdict.CompanionMeshUnknown, s.workload.Root, "mesh objects skipped: %s", server.Unknown)
 		return false
 	}
 	return s.inMesh(ctx)
 }
 
-// policies writes the PeerAuthentication and the AuthorizationPolicy. doubt says why Strimzi's own
-// ports are withheld from them, and is empty if they are not.
-func (c *strimziSearch) policies(ctx context.Context, s *search, doubt string) {
+// policies generates the PeerAuthentication and the AuthorizationPolicy. If uncertainty is not
+// empty, it explains why Strimzi's internal ports are excluded from them.
+func (c *strimziGenerator) policies(ctx context.Context, s *generator, uncertainty string) {
 	if s.inRootNamespace(ctx) {
 		return
 	}
-	if doubt != "" {
+	if uncertainty != "" {
 		s.withheld = strimzi.OperatorPorts(c.component)
-		s.leave(verdict.CompanionWithheld, s.workload.Root, "neither STRICT nor an AuthorizationPolicy is written for %s: %s", strimzinet.PortList(s.withheld), doubt)
+		s.omit(verdict.CompanionWithheld, s.workload.Root, "STRICT mTLS and AuthorizationPolicy skipped for %s: %s", strimzinet.PortList(s.withheld), uncertainty)
 	}
 	s.peerAuthentication(ctx)
 	s.access(ctx)
 }
 
-// ownClients returns Strimzi's components and operators as clients. doubt is empty if all that use the
-// operator's ports are known to arrive with the mesh's mTLS.
-func (c *strimziSearch) ownClients(ctx context.Context) (all []*links.Client, doubt string) {
+// ownClients returns Strimzi's components and operators as clients. uncertainty is empty if all
+// clients of the operator's ports are known to use Istio mTLS.
+func (c *strimziGenerator) ownClients(ctx context.Context) (all []*links.Client, uncertainty string) {
 	m := c.model
 	add := func(end *links.End, targets []strimzi.Target) {
-		all = append(all, strimzinet.Dialling(ctx, end, targets, c.around))
-		if doubt == "" {
-			doubt = c.withoutMTLS(ctx, end, targets)
+		all = append(all, strimzinet.Dialling(ctx, end, targets, c.inputs))
+		if uncertainty == "" {
+			uncertainty = c.withoutMTLS(ctx, end, targets)
 		}
 	}
 	operated := false
-	for _, client := range c.around.Clients() {
+	for _, client := range c.inputs.Clients() {
 		operator := strimzi.ReadOperator(client.In, client.Object.Namespace)
 		if operator == nil || !operator.Manages(m.Resource.Root, m.Object.Namespace) {
 			continue
@@ -158,26 +159,27 @@ func (c *strimziSearch) ownClients(ctx context.Context) (all []*links.Client, do
 		add(client.End, m.CurrentOperatorTargets()) // so that the policies survive an upgrade
 	}
 	if !operated {
-		doubt = "the Cluster Operator that manages this resource is not among the files; pass its Deployment and its Namespace with --context"
+		uncertainty = "the Cluster Operator that manages this resource is not in the manifests; pass its Deployment and its Namespace with --context-file"
 	}
 	for _, g := range m.Groups {
-		add(strimzinet.End(ctx, m, g, c.around), m.Targets(g))
+		add(strimzinet.End(ctx, m, g, c.inputs), m.Targets(g))
 	}
-	return all, doubt
+	return all, uncertainty
 }
 
-// withoutMTLS says why a client may not use the mesh's mTLS on the operator's ports, or returns "".
-func (c *strimziSearch) withoutMTLS(ctx context.Context, from *links.End, targets []strimzi.Target) string {
-	whole := surroundings.Whole(c.around, surroundings.Unknown)
+// withoutMTLS returns the reason why a client might not use Istio mTLS on the operator's ports, or
+// "".
+func (c *strimziGenerator) withoutMTLS(ctx context.Context, from *links.End, targets []strimzi.Target) string {
+	whole := surroundings.Whole(c.inputs, surroundings.Unknown)
 	for _, to := range targets {
 		if to.Group.Component != c.component || !slices.Contains(strimzi.OperatorPorts(c.component), to.Port) {
 			continue
 		}
 		if from.Object.Namespace == "" {
-			return fmt.Sprintf("the namespace of %s is not known", from.Object)
+			return fmt.Sprintf("the namespace of %s is unknown", from.Object)
 		}
 		service, _ := mesh.ResolveHost(ctx, whole, to.Host, from.Object.Namespace)
-		server := strimzinet.End(ctx, c.model, to.Group, c.around)
+		server := strimzinet.End(ctx, c.model, to.Group, c.inputs)
 		target := &links.Target{Service: service, Port: to.Port, Number: to.Port, Pods: []*links.End{server}}
 		if sending := links.Sends(ctx, whole, from, target, server); sending.Wire != links.Mutual {
 			return sending.Because
@@ -186,8 +188,8 @@ func (c *strimziSearch) withoutMTLS(ctx context.Context, from *links.End, target
 	return ""
 }
 
-// located points a message at the manifests, where the model's own nodes are not written.
-func (c *strimziSearch) located(left Omission, g *strimzi.Group) Omission {
+// located points an omission at the manifests, since the model's own nodes have no position.
+func (c *strimziGenerator) located(left Omission, g *strimzi.Group) Omission {
 	if left.In.Root != nil && left.In.Document == nil {
 		left.In, left.Near = surroundings.Object{}, nil
 	}

@@ -82,9 +82,9 @@ func TestStrimzisCompanionsCutOffNoConnection(t *testing.T) {
 		if shown {
 			arguments = append(arguments, "--context", "operator.yaml")
 		}
-		var out, said bytes.Buffer
-		if code := cli.Run(t.Context(), arguments, strings.NewReader(""), &out, &said); code != 0 {
-			t.Fatalf("exit code %d: %s\n%s", code, said.String(), cluster)
+		var out, set bytes.Buffer
+		if code := cli.Run(t.Context(), arguments, strings.NewReader(""), &out, &set); code != 0 {
+			t.Fatalf("exit code %d: %s\n%s", code, set.String(), cluster)
 		}
 		if strings.Contains(out.String(), "- '8443'") {
 			locked++

@@ -12,59 +12,59 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// Decision says whether the AuthorizationPolicies of a pod let a client in.
+// Decision is the result of evaluating a pod's AuthorizationPolicies for a client.
 type Decision struct {
 	Answer mesh.Answer
 	Code   verdict.Code
-	// Because is half a sentence, and Node in In is what decides.
+	// Because is a clause that gives the reason. Node is the deciding field in the object In.
 	Because string
 	In      surroundings.Object
 	Node    *document.Node
 }
 
-// caller is a client as policies see it.
+// caller holds the client attributes that policies match on.
 type caller struct {
-	// proven says that it came with the mesh's mTLS; otherwise it has no identity.
-	proven             bool
+	// authenticated is true if the client uses Istio mTLS. Otherwise it has no identity.
+	authenticated      bool
 	namespace, account string
-	// domains are the trust domain of the mesh and its aliases; none where they are not known.
+	// domains holds the mesh trust domain and its aliases, or is empty if they are unknown.
 	domains []string
 	port    int
 }
 
-// Admits says whether the policies of a pod let a client in to a port. wire is how it comes.
+// Admits evaluates a pod's AuthorizationPolicies for a client that connects to port over wire.
 //
-// A DENY that fits counts before all; then, if there is an ALLOW for the pod, one has to fit
-// (pilot/pkg/security/authz/builder). What CUSTOM asks somebody else is unknown.
-func Admits(ctx context.Context, around surroundings.Surroundings, wire Wire, from, pod *End, port int) Decision {
-	who := &caller{wire == Mutual, from.Object.Namespace, from.account(), domainsOf(around.Mesh(ctx)), port}
-	policies, complete := policiesOf(ctx, around, pod)
+// A matching DENY policy takes precedence. Then, if any ALLOW policy applies to the pod, one must
+// match (pilot/pkg/security/authz/builder). A matching CUSTOM policy makes the result unknown.
+func Admits(ctx context.Context, state surroundings.Surroundings, wire Wire, from, pod *End, port int) Decision {
+	client := &caller{wire == Mutual, from.Object.Namespace, from.account(), domainsOf(state.Mesh(ctx)), port}
+	policies, complete := policiesOf(ctx, state, pod)
 	for _, policy := range policies["CUSTOM"] {
-		if fits, node := policy.fits(who, true); fits != mesh.No {
-			return Decision{mesh.Unknown, "", fmt.Sprintf("AuthorizationPolicy %s asks somebody else", nameOf(policy.Object)), policy.Object, node}
+		if fits, node := policy.matches(client, true); fits != mesh.No {
+			return Decision{mesh.Unknown, "", fmt.Sprintf("AuthorizationPolicy %s delegates to an external authorizer", nameOf(policy.Object)), policy.Object, node}
 		}
 	}
-	var doubt *Decision
+	var possibleDeny *Decision
 	for _, policy := range policies["DENY"] {
-		switch fits, node := policy.fits(who, true); fits {
+		switch fits, node := policy.matches(client, true); fits {
 		case mesh.Yes:
-			return Decision{mesh.No, verdict.LinkDenied, fmt.Sprintf("AuthorizationPolicy %s denies %s%s", nameOf(policy.Object), from.called(), surprise(node)), policy.Object, node}
+			return Decision{mesh.No, verdict.LinkDenied, fmt.Sprintf("AuthorizationPolicy %s denies %s%s", nameOf(policy.Object), from.displayName(), httpConditionNote(node)), policy.Object, node}
 		case mesh.Unknown:
-			doubt = &Decision{mesh.Unknown, "", fmt.Sprintf("AuthorizationPolicy %s may deny it, by what is not known of it", nameOf(policy.Object)), policy.Object, node}
+			possibleDeny = &Decision{mesh.Unknown, "", fmt.Sprintf("AuthorizationPolicy %s may deny the client, depending on attributes that are unknown", nameOf(policy.Object)), policy.Object, node}
 		case mesh.No:
 		}
 	}
-	allowed := Decision{Answer: mesh.Yes, Because: "no AuthorizationPolicy is in the way"}
+	allowed := Decision{Answer: mesh.Yes, Because: "no AuthorizationPolicy blocks the client"}
 	if allows := policies["ALLOW"]; len(allows) > 0 {
-		allowed = Decision{mesh.No, verdict.LinkNotAllowed, notAllowed(allows, who, from), allows[0].Object, allows[0].Root.Get("spec")}
+		allowed = Decision{mesh.No, verdict.LinkNotAllowed, notAllowed(allows, client, from), allows[0].Object, allows[0].Root.Get("spec")}
 		for _, policy := range allows {
-			fits, node := policy.fits(who, false)
+			fits, node := policy.matches(client, false)
 			if fits == mesh.Yes {
-				allowed = Decision{Answer: mesh.Yes, Because: fmt.Sprintf("AuthorizationPolicy %s lets it in", nameOf(policy.Object)), In: policy.Object, Node: node}
+				allowed = Decision{Answer: mesh.Yes, Because: fmt.Sprintf("AuthorizationPolicy %s allows the client", nameOf(policy.Object)), In: policy.Object, Node: node}
 				break
 			}
 			if fits == mesh.Unknown {
-				allowed = Decision{mesh.Unknown, "", fmt.Sprintf("AuthorizationPolicy %s may let it in, by what is not known of it", nameOf(policy.Object)), policy.Object, node}
+				allowed = Decision{mesh.Unknown, "", fmt.Sprintf("AuthorizationPolicy %s may allow the client, depending on attributes that are unknown", nameOf(policy.Object)), policy.Object, node}
 			}
 		}
 	}
@@ -72,41 +72,41 @@ func Admits(ctx context.Context, around surroundings.Surroundings, wire Wire, fr
 	case allowed.Answer == mesh.No && complete:
 		return allowed
 	case allowed.Answer == mesh.No:
-		return Decision{mesh.Unknown, "", allowed.Because + "; there may be one that does, and is not seen", allowed.In, allowed.Node}
-	case doubt != nil:
-		return *doubt
+		return Decision{mesh.Unknown, "", allowed.Because + "; another policy that is not visible may allow it", allowed.In, allowed.Node}
+	case possibleDeny != nil:
+		return *possibleDeny
 	case allowed.Answer == mesh.Yes && !complete:
-		return Decision{Answer: mesh.Unknown, Because: "there may be an AuthorizationPolicy that is not seen"}
+		return Decision{Answer: mesh.Unknown, Because: "not all AuthorizationPolicies are visible"}
 	default:
 		return allowed
 	}
 }
 
-// notAllowed says why no ALLOW fits.
-func notAllowed(allows []policy, who *caller, from *End) string {
-	because := fmt.Sprintf("AuthorizationPolicy %s lets others in, and not %s", nameOf(allows[0].Object), from.called())
-	if !who.proven {
-		because += ": without the mesh's mTLS it has no identity"
+// notAllowed explains that no ALLOW policy matches.
+func notAllowed(allows []policy, client *caller, from *End) string {
+	because := fmt.Sprintf("AuthorizationPolicy %s does not allow %s", nameOf(allows[0].Object), from.displayName())
+	if !client.authenticated {
+		because += ", which has no identity without Istio mTLS"
 	}
 	return because
 }
 
-// policy is an AuthorizationPolicy that counts for a pod.
+// policy is an AuthorizationPolicy that applies to a pod.
 type policy struct {
 	surroundings.Object
 	namespace string
 }
 
-// policiesOf returns the policies for a pod by their actions. Those for gateways and waypoints
-// are none of a sidecar's.
-func policiesOf(ctx context.Context, around surroundings.Surroundings, pod *End) (by map[string][]policy, complete bool) {
-	namespaces := []string{pod.Object.Namespace, around.Mesh(ctx).RootNamespace}
+// policiesOf returns the policies that apply to a pod, keyed by action. It skips dry-run policies
+// and those that target gateways or waypoints.
+func policiesOf(ctx context.Context, state surroundings.Surroundings, pod *End) (by map[string][]policy, complete bool) {
+	namespaces := []string{pod.Object.Namespace, state.Mesh(ctx).RootNamespace}
 	by, complete = map[string][]policy{}, !slices.Contains(namespaces, "")
 	for i, namespace := range namespaces {
 		if namespace == "" || slices.Contains(namespaces[:i], namespace) {
 			continue
 		}
-		all, known := around.Objects(ctx, surroundings.AuthorizationPolicy, namespace)
+		all, known := state.Objects(ctx, surroundings.AuthorizationPolicy, namespace)
 		complete = complete && known
 		for _, object := range all {
 			spec := object.Root.Get("spec")
@@ -125,11 +125,11 @@ func policiesOf(ctx context.Context, around surroundings.Surroundings, pod *End)
 	return by, complete
 }
 
-// fits reports whether a rule of the policy is about a client, and which.
-func (p policy) fits(who *caller, denies bool) (answer mesh.Answer, node *document.Node) {
+// matches reports whether any rule of the policy matches the client, and returns that rule.
+func (p policy) matches(client *caller, denies bool) (answer mesh.Answer, node *document.Node) {
 	answer, node = mesh.No, p.Root.Get("spec")
 	for _, rule := range p.Root.At("spec", "rules").Items() {
-		switch fits := p.rule(rule, who, denies); fits {
+		switch fits := p.matchRule(rule, client, denies); fits {
 		case mesh.Yes:
 			return mesh.Yes, rule
 		case mesh.Unknown:
@@ -140,15 +140,16 @@ func (p policy) fits(who *caller, denies bool) (answer mesh.Answer, node *docume
 	return answer, node
 }
 
-// surprise says what people overlook about a rule that denies connections of Kafka.
-func surprise(rule *document.Node) string {
-	if asksHTTP(rule) {
-		return ": Istio leaves out conditions for HTTP on this port, and the rest of the rule fits"
+// httpConditionNote explains why a DENY rule with HTTP conditions matches a Kafka connection. It
+// returns "" for other rules.
+func httpConditionNote(rule *document.Node) string {
+	if hasHTTPConditions(rule) {
+		return ": Istio ignores HTTP conditions on this port, and the rest of the rule matches"
 	}
 	return ""
 }
 
-// asksHTTP reports whether a rule has conditions that connections of TCP cannot meet.
-func asksHTTP(rule *document.Node) bool {
+// hasHTTPConditions reports whether a rule has conditions that a TCP connection cannot meet.
+func hasHTTPConditions(rule *document.Node) bool {
 	return slices.ContainsFunc(conditionsOf(rule), func(c condition) bool { return c.forHTTP })
 }

@@ -74,7 +74,7 @@ func TestPoliciesLetInWhomIstioDoes(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			c := clusterOf(t, shop, meshConfig("{}"), test.policies)
-			got := links.Admits(t.Context(), c.around, links.Mutual, c.ends["orders"], c.ends["kafka"], 9092)
+			got := links.Admits(t.Context(), c.state, links.Mutual, c.ends["orders"], c.ends["kafka"], 9092)
 			if got.Answer != test.want || !strings.Contains(got.Because, test.because) {
 				t.Errorf("got %s: %s", got.Answer, got.Because)
 			}
@@ -93,7 +93,7 @@ func TestOnlyTheMeshsMTLSProvesWhoSomebodyIs(t *testing.T) {
 		allow("from: [{source: {serviceAccounts: [shop/orders]}}]"):                  mesh.No,
 	} {
 		c := clusterOf(t, shop, policy)
-		if got := links.Admits(t.Context(), c.around, links.Plain, c.ends["orders"], c.ends["kafka"], 9092); got.Answer != want {
+		if got := links.Admits(t.Context(), c.state, links.Plain, c.ends["orders"], c.ends["kafka"], 9092); got.Answer != want {
 			t.Errorf("got %s: %s\n%s", got.Answer, got.Because, policy)
 		}
 	}
@@ -107,7 +107,7 @@ metadata: {name: local, namespace: events}
 spec: {serviceAccountName: orders, containers: [{name: local, image: "local:1"}]}
 `
 	c := clusterOf(t, shop, local, allow("from: [{source: {serviceAccounts: [orders]}}]"))
-	if got := links.Admits(t.Context(), c.around, links.Mutual, c.ends["local"], c.ends["kafka"], 9092); got.Answer != mesh.Yes {
+	if got := links.Admits(t.Context(), c.state, links.Mutual, c.ends["local"], c.ends["kafka"], 9092); got.Answer != mesh.Yes {
 		t.Errorf("got %s: %s", got.Answer, got.Because)
 	}
 }
@@ -115,7 +115,7 @@ spec: {serviceAccountName: orders, containers: [{name: local, image: "local:1"}]
 func TestAPolicyOfTheRootNamespaceCountsOnceForItsPods(t *testing.T) {
 	const istiod = "apiVersion: v1\nkind: Pod\nmetadata: {name: istiod, namespace: istio-system}\nspec: {containers: [{name: discovery, image: 'pilot:1'}]}\n"
 	c := clusterOf(t, shop, istiod, strings.Replace(deny("{}"), "namespace: events", "namespace: istio-system", 1))
-	if got := links.Admits(t.Context(), c.around, links.Mutual, c.ends["orders"], c.ends["istiod"], 15012); got.Answer != mesh.No {
+	if got := links.Admits(t.Context(), c.state, links.Mutual, c.ends["orders"], c.ends["istiod"], 15012); got.Answer != mesh.No {
 		t.Errorf("got %s: %s", got.Answer, got.Because)
 	}
 }
@@ -149,7 +149,7 @@ func TestTrustDomainsAreThoseOfTheMesh(t *testing.T) {
 			manifests = append(manifests, meshConfig(test.mesh))
 		}
 		c := clusterOf(t, manifests...)
-		if got := links.Admits(t.Context(), c.around, links.Mutual, c.ends["orders"], c.ends["kafka"], 9092); got.Answer != test.want {
+		if got := links.Admits(t.Context(), c.state, links.Mutual, c.ends["orders"], c.ends["kafka"], 9092); got.Answer != test.want {
 			t.Errorf("mesh %q, %s: got %s: %s", test.mesh, test.rule, got.Answer, got.Because)
 		}
 	}
@@ -167,7 +167,7 @@ func TestPoliciesThatAreNotSeenMayRefuse(t *testing.T) {
 		{"homeless", allow("from: [{source: {namespaces: [shop]}}]"), mesh.Unknown},
 	} {
 		c := clusterOf(t, shop, homeless, test.policy).inPart()
-		if got := links.Admits(t.Context(), c.around, links.Mutual, c.ends[test.from], c.ends["kafka"], 9092); got.Answer != test.want {
+		if got := links.Admits(t.Context(), c.state, links.Mutual, c.ends[test.from], c.ends["kafka"], 9092); got.Answer != test.want {
 			t.Errorf("%s: got %s: %s\n%s", test.from, got.Answer, got.Because, test.policy)
 		}
 	}

@@ -14,57 +14,62 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Client is a workload that may dial others, whatever it runs.
+// Client is any workload that may open connections.
 type Client struct {
 	*End
-	// Processes are those that are recognised in its pods.
+	// Processes lists the recognized processes in its pods.
 	Processes []*workload.Process
-	// Logins are the user names in its JAAS configurations, and Secrets the names of those that
-	// its pods have.
+	// Logins lists the usernames in its JAAS configurations. Secrets holds the names of the Secrets
+	// that its pods use.
 	Logins  []string
 	Secrets map[string]bool
-	// Dials are the addresses that it names, as they are written. Some are none of others.
+	// Dials lists the addresses in its configuration, as written. Some may not be outgoing
+	// connections.
 	Dials []Address
-	// Accounts are those that its configuration names, as one does that writes ACLs.
+	// Accounts lists the service accounts that its configuration refers to, for example in a job
+	// that creates ACLs.
 	Accounts []string
 
-	// targets are the ports of Services that it names, as NAMESPACE/NAME:PORT.
+	// targets holds the Service ports that it refers to, as NAMESPACE/NAME:PORT.
 	targets map[string]bool
-	// unseen are those of Services that are not there, or not yet: all that a name can mean.
-	unseen map[string]bool
+	// unresolved holds every possible target of the addresses whose Service does not exist, or not
+	// yet.
+	unresolved map[string]bool
 }
 
-// Address is a host and its port.
+// Address is a host and port.
 type Address struct {
 	Host string
 	Port int
 }
 
-// maxAddresses bounds those of one text.
+// maxAddresses limits the addresses extracted from one text.
 const maxAddresses = 1000
 
 var (
-	// addressForm takes hosts with a port from URLs, lists and properties.
+	// addressForm matches HOST:PORT in URLs, lists and properties.
 	addressForm = regexp.MustCompile(`([A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?):([0-9]{2,5})\b`)
-	// identityForm takes the account from an identity of the mesh.
+	// identityForm captures the service account of a SPIFFE ID.
 	identityForm = regexp.MustCompile(`spiffe://[^/\s"']+/(ns/[a-z0-9-]+/sa/[a-z0-9.-]+)`)
-	// loginForm takes the user from a client's JAAS configuration, unless a variable says it.
+	// loginForm captures the username in a client's JAAS configuration, unless it comes from a
+	// variable.
 	loginForm = regexp.MustCompile(`(?:Plain|Scram)LoginModule\s+required[^;]*?\busername\s*=\s*\\?["']([^"'\\$]+)\\?["']`)
 )
 
-// NewClient reads whom the pods of an end may dial: every address in the variables and command lines of
-// its containers, and in the ConfigMaps that it names. w is what was recognised of it, or nil.
-func NewClient(ctx context.Context, end *End, w *workload.Workload, around surroundings.Surroundings) *Client {
-	client := &Client{End: end, targets: map[string]bool{}, unseen: map[string]bool{}}
+// NewClient collects the addresses that an end's pods may connect to, from the environment
+// variables and command lines of its containers and from the ConfigMaps it uses. w is the
+// recognized workload, or nil.
+func NewClient(ctx context.Context, end *End, w *workload.Workload, state surroundings.Surroundings) *Client {
+	client := &Client{End: end, targets: map[string]bool{}, unresolved: map[string]bool{}}
 	if w != nil {
 		client.Processes = w.Processes
 	}
 	spec := end.Pod.Get("spec")
-	read := func(text string) { client.read(ctx, text, around) }
+	read := func(text string) { client.read(ctx, text, state) }
 	eachText(spec, read)
-	client.Secrets = named(spec, secretReferences)
-	for _, name := range slices.Sorted(maps.Keys(named(spec, configMapReferences))) {
-		found, _ := around.ConfigMap(ctx, end.Object.Namespace, name)
+	client.Secrets = referencedNames(spec, secretReferences)
+	for _, name := range slices.Sorted(maps.Keys(referencedNames(spec, configMapReferences))) {
+		found, _ := state.ConfigMap(ctx, end.Object.Namespace, name)
 		for _, key := range slices.Sorted(maps.Keys(found.Data)) {
 			read(found.Data[key].Value)
 		}
@@ -72,20 +77,20 @@ func NewClient(ctx context.Context, end *End, w *workload.Workload, around surro
 	return client
 }
 
-// NewAsking is a client whose servers are those that a text names.
-func NewAsking(ctx context.Context, end *End, text string, around surroundings.Surroundings) *Client {
-	client := &Client{End: end, targets: map[string]bool{}, unseen: map[string]bool{}}
-	client.read(ctx, text, around)
+// NewAsking returns a client that connects to the addresses in text.
+func NewAsking(ctx context.Context, end *End, text string, state surroundings.Surroundings) *Client {
+	client := &Client{End: end, targets: map[string]bool{}, unresolved: map[string]bool{}}
+	client.read(ctx, text, state)
 	return client
 }
 
-// ServesKafka reports whether it runs brokers or controllers.
+// ServesKafka reports whether the workload runs brokers or controllers.
 func (c *Client) ServesKafka() bool {
 	return slices.ContainsFunc(c.Processes, func(p *workload.Process) bool { return p.Role.ServesKafka() })
 }
 
-// eachText calls read with all texts below a node. It leaves out images, which the node pulls, and the
-// sidecar, whose connection to istiod does not go through the mesh.
+// eachText calls read with every string under node. It skips images, which the kubelet pulls, and
+// the sidecar, whose connection to istiod does not go through the mesh.
 func eachText(node *document.Node, read func(text string)) {
 	if node != nil && node.Key == "image" || node.Get("name").Text() == "istio-proxy" && node.Get("image") != nil {
 		return
@@ -100,11 +105,11 @@ func eachText(node *document.Node, read func(text string)) {
 	}
 }
 
-// commentForm takes lines that say nothing to whoever reads a configuration.
+// commentForm matches comment lines in a configuration file.
 var commentForm = regexp.MustCompile(`(?m)^[ \t]*#.*$`)
 
-// read takes addresses of Services and identities from a text.
-func (c *Client) read(ctx context.Context, text string, around surroundings.Surroundings) {
+// read extracts addresses, SPIFFE IDs and usernames from text.
+func (c *Client) read(ctx context.Context, text string, state surroundings.Surroundings) {
 	if strings.Contains(text, "#") {
 		text = commentForm.ReplaceAllString(text, "")
 	}
@@ -114,12 +119,12 @@ func (c *Client) read(ctx context.Context, text string, around surroundings.Surr
 				c.Dials = append(c.Dials, at)
 			}
 		}
-		if host, known := mesh.ResolveHost(ctx, around, found[1], c.Object.Namespace); known == surroundings.Found {
+		if host, known := mesh.ResolveHost(ctx, state, found[1], c.Object.Namespace); known == surroundings.Found {
 			c.targets[targetOf(host.Namespace, host.Name, found[2])] = true
 			continue
 		}
 		for _, host := range mesh.Meanings(found[1], c.Object.Namespace) {
-			c.unseen[targetOf(host.Namespace, host.Name, found[2])] = true
+			c.unresolved[targetOf(host.Namespace, host.Name, found[2])] = true
 		}
 	}
 	for _, found := range identityForm.FindAllStringSubmatch(text, maxAddresses) {
@@ -134,13 +139,13 @@ func (c *Client) read(ctx context.Context, text string, around surroundings.Surr
 	}
 }
 
-// Names reports whether it names a port of a Service, which need not be there yet.
+// Names reports whether the client refers to a Service port. The Service does not have to exist.
 func (c *Client) Names(namespace, service string, port int) bool {
 	target := targetOf(namespace, service, strconv.Itoa(port))
-	return c.targets[target] || c.unseen[target]
+	return c.targets[target] || c.unresolved[target]
 }
 
-// Shares reports whether both name the same port of a Service.
+// Shares reports whether both clients refer to the same Service port.
 func (c *Client) Shares(other *Client) bool {
 	for target := range c.targets {
 		if other.targets[target] {
@@ -152,8 +157,8 @@ func (c *Client) Shares(other *Client) bool {
 
 func targetOf(namespace, service, port string) string { return namespace + "/" + service + ":" + port }
 
-// references are the fields by which a pod names objects of a kind: in a volume, and in a source
-// of a projected one, from envFrom and from a variable.
+// references holds the field paths by which a pod refers to objects of one kind: in a volume, a
+// projected volume source, envFrom and env.
 type references struct{ volume, source, from, variable []string }
 
 var (
@@ -161,8 +166,8 @@ var (
 	secretReferences    = references{[]string{"secret", "secretName"}, []string{"secret", "name"}, []string{"secretRef", "name"}, []string{"valueFrom", "secretKeyRef", "name"}}
 )
 
-// named are the names of the ConfigMaps, or of the Secrets, from which a pod takes something.
-func named(spec *document.Node, by references) map[string]bool {
+// referencedNames returns the names of the ConfigMaps or Secrets that a pod uses.
+func referencedNames(spec *document.Node, by references) map[string]bool {
 	names := map[string]bool{}
 	for _, volume := range spec.Get("volumes").Items() {
 		names[volume.At(by.volume...).Text()] = true

@@ -76,22 +76,22 @@ spec: {template: {spec: {containers: [{name: stranger, image: "stranger:1"}]}}}
 
 // cluster is what manifests show, and the workloads among them by their names.
 type cluster struct {
-	t      *testing.T
-	around surroundings.Surroundings
-	ends   map[string]*links.End
-	all    []*links.End
+	t     *testing.T
+	state surroundings.Surroundings
+	ends  map[string]*links.End
+	all   []*links.End
 }
 
 // clusterOf reads manifests that show all there is.
 func clusterOf(t *testing.T, manifests ...string) *cluster {
 	t.Helper()
-	c := &cluster{t: t, around: surroundingstest.Whole{Files: surroundingstest.Files(t, manifests...)}, ends: map[string]*links.End{}}
+	c := &cluster{t: t, state: surroundingstest.Whole{Files: surroundingstest.Files(t, manifests...)}, ends: map[string]*links.End{}}
 	for _, text := range manifests {
 		for doc, err := range document.Read(document.NewFile("cluster.yaml", []byte(text))) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if end := links.NewEnd(t.Context(), surroundings.Object{Root: doc.Root, Document: doc}, "", c.around); end != nil {
+			if end := links.NewEnd(t.Context(), surroundings.Object{Root: doc.Root, Document: doc}, "", c.state); end != nil {
 				c.ends[end.Object.Name] = end
 				c.all = append(c.all, end)
 			}
@@ -102,14 +102,14 @@ func clusterOf(t *testing.T, manifests ...string) *cluster {
 
 // inPart lets the manifests show only a part.
 func (c *cluster) inPart() *cluster {
-	c.around = c.around.(surroundingstest.Whole).Files
+	c.state = c.state.(surroundingstest.Whole).Files
 	return c
 }
 
 // target is a port of a Service of the namespace events.
 func (c *cluster) target(service string, port int) *links.Target {
 	c.t.Helper()
-	found, _ := c.around.Object(c.t.Context(), surroundings.Service, "events", service)
+	found, _ := c.state.Object(c.t.Context(), surroundings.Service, "events", service)
 	if found.Root == nil {
 		c.t.Fatalf("there is no Service %s", service)
 	}

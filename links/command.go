@@ -17,20 +17,19 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Destination is whom a command connects to.
+// Destination is the address that a command connects to.
 type Destination struct {
 	Address
-	// Opens is true when the command only opens a connection, to see whether that works.
+	// Opens is true if the command only tests whether the port is open.
 	Opens bool
-	// At is where the command says whom.
+	// At is the position of the address in the command.
 	At script.Place
 }
 
-// dialPrograms are the programs that are known to connect to others, with what reads
-// their arguments.
-var dialPrograms = readersOfDials()
+// dialPrograms maps programs that are known to open connections to their argument parsers.
+var dialPrograms = dialParsers()
 
-func readersOfDials() map[string]func([]script.Word) Destination {
+func dialParsers() map[string]func([]script.Word) Destination {
 	readers := map[string]func([]script.Word) Destination{
 		"nc": readNetcat, "ncat": readNetcat, "netcat": readNetcat, "wait-for-port": readWaitForPort,
 		"wait-for-it.sh": readWaitFor, "wait-for-it": readWaitFor, "wait-for.sh": readWaitFor, "wait-for": readWaitFor,
@@ -42,14 +41,15 @@ func readersOfDials() map[string]func([]script.Word) Destination {
 	return readers
 }
 
-// DialNames are the names of these programs.
+// DialNames lists the programs that ReadDialled recognizes.
 var DialNames = slices.Sorted(maps.Keys(dialPrograms))
 
-// DialHints are texts of which one stands in each command line with such a program.
+// DialHints lists substrings for a quick prefilter: a command line that runs one of these programs
+// contains at least one.
 var DialHints = []string{"nc -", "ncat", "netcat", "wait-for", "dockerize", "curl", "wget", "--bootstrap-server"}
 
-// ReadDialled reads whom a command connects to. ok is false where that is nobody, cannot
-// be seen, or is the pod itself, whose proxy then stands aside.
+// ReadDialled returns the address that a command connects to. ok is false if there is none, if it
+// is unknown, or if it is the pod itself, which bypasses the proxy.
 func ReadDialled(words []script.Word) (to Destination, ok bool) {
 	read := dialPrograms[path.Base(words[0].Text)]
 	if read == nil {
@@ -61,20 +61,20 @@ func ReadDialled(words []script.Word) (to Destination, ok bool) {
 	return to, to.Host != "" && !strings.ContainsAny(to.Host, "$`") && to.Port > 0 && !here
 }
 
-// String writes whom as host:port.
+// String formats the destination as host:port.
 func (d Destination) String() string { return net.JoinHostPort(d.Host, strconv.Itoa(d.Port)) }
 
-// ReadAddress reads host:port.
+// ReadAddress parses text as host:port. word provides the position.
 func ReadAddress(word script.Word, text string) (to Destination, ok bool) {
 	host, port, err := net.SplitHostPort(text)
-	number, wrong := strconv.Atoi(port)
-	return Destination{Address: Address{host, number}, At: word.Place}, err == nil && wrong == nil
+	number, portErr := strconv.Atoi(port)
+	return Destination{Address: Address{host, number}, At: word.Place}, err == nil && portErr == nil
 }
 
-// netcatValued are the letters of netcat's options that take a value, in all its kinds.
+// netcatValued lists the options that take a value in any netcat variant.
 const netcatValued = "ceGIiMmOPpqsTVwXx"
 
-// readNetcat reads the options, a host and a port. With -z nothing is said.
+// readNetcat parses netcat's options, host and port. With -z, netcat sends no data.
 func readNetcat(words []script.Word) (to Destination) {
 	var operands []script.Word
 	for i := 0; i < len(words); i++ {
@@ -88,7 +88,7 @@ func readNetcat(words []script.Word) (to Destination) {
 			continue
 		}
 		if valued == len(letters)-1 {
-			i++ // the value is a word of its own
+			i++ // the value is the next argument
 		}
 		if valued >= 0 {
 			letters = letters[:valued]
@@ -103,7 +103,7 @@ func readNetcat(words []script.Word) (to Destination) {
 	return to
 }
 
-// readWaitForPort reads the program of Bitnami's images.
+// readWaitForPort parses the arguments of Bitnami's wait-for-port.
 func readWaitForPort(words []script.Word) Destination {
 	host := script.ReadOptions(words).First("--host")
 	if host == nil || slices.ContainsFunc(words, func(word script.Word) bool { return strings.Contains(word.Text, "free") }) {
@@ -113,7 +113,7 @@ func readWaitForPort(words []script.Word) Destination {
 	return Destination{Address: Address{host.Text, port}, Opens: true, At: host.Place}
 }
 
-// readWaitFor reads the scripts of that name, which are given host:port.
+// readWaitFor parses the arguments of the wait-for scripts, which take host:port.
 func readWaitFor(words []script.Word) Destination {
 	for _, word := range words {
 		if to, ok := ReadAddress(word, word.Text); ok {
@@ -124,7 +124,7 @@ func readWaitFor(words []script.Word) Destination {
 	return Destination{}
 }
 
-// readDockerize reads -wait tcp://host:port.
+// readDockerize parses -wait tcp://host:port.
 func readDockerize(words []script.Word) Destination {
 	for _, word := range words {
 		if _, address, isTCP := strings.Cut(word.Text, "tcp://"); isTCP {
@@ -136,7 +136,7 @@ func readDockerize(words []script.Word) Destination {
 	return Destination{}
 }
 
-// readDownload reads the first URL.
+// readDownload parses the first URL argument.
 func readDownload(words []script.Word) Destination {
 	for _, word := range words {
 		if !strings.Contains(word.Text, "://") {
@@ -155,7 +155,7 @@ func readDownload(words []script.Word) Destination {
 	return Destination{}
 }
 
-// ReadKafkaTool reads the first of the brokers that a tool of Kafka is given.
+// ReadKafkaTool returns the first broker in a Kafka tool's --bootstrap-server.
 func ReadKafkaTool(words []script.Word) Destination {
 	servers := script.ReadOptions(words).First("--bootstrap-server")
 	if servers == nil {
@@ -166,18 +166,18 @@ func ReadKafkaTool(words []script.Word) Destination {
 	return to
 }
 
-// DemandsMTLS reports whether the pods of a Service certainly refuse plaintext on the port
-// that is dialled. They are known by the labels that the Service selects, so that a policy
-// for others of their labels leaves it open.
-func DemandsMTLS(ctx context.Context, around surroundings.Surroundings, dialled, namespace string) bool {
-	host, known := mesh.ResolveHost(ctx, around, dialled, namespace)
-	if known != surroundings.Found || mesh.OfNamespace(ctx, host.Namespace, around) != mesh.Yes {
+// DemandsMTLS reports whether the pods behind an address are certain to reject plaintext. The pods'
+// full labels are unknown, so it returns false if any PeerAuthentication in their namespace has a
+// selector.
+func DemandsMTLS(ctx context.Context, state surroundings.Surroundings, address, namespace string) bool {
+	host, known := mesh.ResolveHost(ctx, state, address, namespace)
+	if known != surroundings.Found || mesh.OfNamespace(ctx, host.Namespace, state) != mesh.Yes {
 		return false
 	}
-	policies, _ := around.Objects(ctx, surroundings.PeerAuthentication, host.Namespace)
+	policies, _ := state.Objects(ctx, surroundings.PeerAuthentication, host.Namespace)
 	if slices.ContainsFunc(policies, func(policy surroundings.Object) bool { return policy.Root.At("spec", "selector", "matchLabels") != nil }) {
 		return false
 	}
-	demanded, known := mesh.PeerMode(ctx, around, mesh.Inbound{Namespace: host.Namespace})
+	demanded, known := mesh.PeerMode(ctx, state, mesh.Inbound{Namespace: host.Namespace})
 	return known == surroundings.Found && demanded.Mode == "STRICT"
 }

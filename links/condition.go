@@ -9,16 +9,16 @@ import (
 	"github.com/sluice-dev/sluice/mesh"
 )
 
-// condition is one attribute that a rule of an AuthorizationPolicy asks for.
+// condition is one attribute that an AuthorizationPolicy rule matches on.
 type condition struct {
 	key             string
 	values, without []string
-	// forHTTP says that connections of TCP do not have it.
+	// forHTTP is true for attributes that TCP connections do not have.
 	forHTTP bool
 }
 
-// sources and operations are the fields of a rule's from and to, by the attributes that they
-// stand for (pilot/pkg/security/authz/model).
+// sources and operations map the fields of a rule's from and to sections to attribute keys
+// (pilot/pkg/security/authz/model).
 var (
 	sources = map[string]string{
 		"principals": "source.principal", "namespaces": "source.namespace", "serviceAccounts": "source.serviceAccount",
@@ -27,7 +27,8 @@ var (
 	operations = map[string]string{"ports": "destination.port", "hosts": "request.host", "paths": "request.path", "methods": "request.method"}
 )
 
-// conditionsIn reads the fields of a source or an operation; "notPorts" is the opposite of "ports".
+// conditionsIn parses the fields of a source or operation. A field such as "notPorts" negates
+// "ports".
 func conditionsIn(node *document.Node, fields map[string]string) (all []condition) {
 	for _, field := range node.Entries() {
 		name, negated := strings.CutPrefix(field.Key, "not")
@@ -53,7 +54,7 @@ func newCondition(key string) condition {
 	return condition{key: key, forHTTP: strings.HasPrefix(key, "request.")}
 }
 
-// conditionsOf are all conditions of a rule.
+// conditionsOf returns all conditions of a rule.
 func conditionsOf(rule *document.Node) (all []condition) {
 	for _, from := range rule.Get("from").Items() {
 		all = append(all, conditionsIn(from.Get("source"), sources)...)
@@ -80,23 +81,24 @@ func textsOf(list *document.Node) (texts []string) {
 	return texts
 }
 
-// rule reports whether a rule of the policy is about a client. On a port of TCP a rule that allows
-// falls with the first condition for HTTP; one that denies goes on without it, and so denies more.
-func (p policy) rule(rule *document.Node, who *caller, denies bool) mesh.Answer {
+// matchRule reports whether a rule matches the client. On a TCP port, an ALLOW rule with an HTTP
+// condition never matches. A DENY rule ignores that condition and therefore denies more.
+func (p policy) matchRule(rule *document.Node, client *caller, denies bool) mesh.Answer {
 	if !denies && slices.ContainsFunc(conditionsOf(rule), func(c condition) bool { return c.forHTTP && len(c.values)+len(c.without) > 0 }) {
 		return mesh.No
 	}
-	return all(p.one(rule.Get("from").Items(), "source", sources, who), p.one(rule.Get("to").Items(), "operation", operations, who), p.all(when(rule), who))
+	return all(p.matchAny(rule.Get("from").Items(), "source", sources, client), p.matchAny(rule.Get("to").Items(), "operation", operations, client), p.matchAll(when(rule), client))
 }
 
-// one reports whether one of a rule's sources or operations fits; without any all do.
-func (p policy) one(items []*document.Node, field string, fields map[string]string, who *caller) mesh.Answer {
+// matchAny reports whether any of a rule's sources or operations matches. An empty list matches
+// everything.
+func (p policy) matchAny(items []*document.Node, field string, fields map[string]string, client *caller) mesh.Answer {
 	if len(items) == 0 {
 		return mesh.Yes
 	}
 	answer := mesh.No
 	for _, item := range items {
-		switch p.all(conditionsIn(item.Get(field), fields), who) {
+		switch p.matchAll(conditionsIn(item.Get(field), fields), client) {
 		case mesh.Yes:
 			return mesh.Yes
 		case mesh.Unknown:
@@ -107,7 +109,7 @@ func (p policy) one(items []*document.Node, field string, fields map[string]stri
 	return answer
 }
 
-// all is yes if all answers are, and no if one is.
+// all is the three-valued AND of answers.
 func all(answers ...mesh.Answer) mesh.Answer {
 	switch {
 	case slices.Contains(answers, mesh.No):
@@ -119,18 +121,18 @@ func all(answers ...mesh.Answer) mesh.Answer {
 	}
 }
 
-// all reports whether the client meets all conditions.
-func (p policy) all(conditions []condition, who *caller) mesh.Answer {
+// matchAll reports whether the client meets all conditions.
+func (p policy) matchAll(conditions []condition, client *caller) mesh.Answer {
 	answer := mesh.Yes
 	for _, one := range conditions {
 		if one.forHTTP {
 			continue
 		}
 		if len(one.values) > 0 {
-			answer = all(answer, who.has(one.key, one.values, p.namespace))
+			answer = all(answer, client.has(one.key, one.values, p.namespace))
 		}
 		if len(one.without) > 0 {
-			answer = all(answer, opposite(who.has(one.key, one.without, p.namespace)))
+			answer = all(answer, opposite(client.has(one.key, one.without, p.namespace)))
 		}
 	}
 	return answer
@@ -147,9 +149,9 @@ func opposite(answer mesh.Answer) mesh.Answer {
 	}
 }
 
-// has reports whether the client has one of the values of an attribute. home is the namespace of the
-// policy. The client's address is not known.
-func (c *caller) has(key string, values []string, home string) mesh.Answer {
+// has reports whether the client's attribute key matches one of values. policyNamespace is the
+// policy's namespace. The client's IP address is always unknown.
+func (c *caller) has(key string, values []string, policyNamespace string) mesh.Answer {
 	fits := func(fits func(value string) bool) mesh.Answer {
 		if slices.ContainsFunc(values, fits) {
 			return mesh.Yes
@@ -162,7 +164,7 @@ func (c *caller) has(key string, values []string, home string) mesh.Answer {
 	if !strings.HasPrefix(key, "source.") || key == "source.ip" {
 		return mesh.Unknown
 	}
-	if !c.proven {
+	if !c.authenticated {
 		return mesh.No
 	}
 	if c.namespace == "" {
@@ -170,10 +172,10 @@ func (c *caller) has(key string, values []string, home string) mesh.Answer {
 	}
 	switch key {
 	case "source.namespace":
-		return fits(c.isIn)
+		return fits(c.inNamespace)
 	case "source.serviceAccount":
 		return fits(func(value string) bool {
-			return value == c.namespace+"/"+c.account || value == c.account && c.namespace == home
+			return value == c.namespace+"/"+c.account || value == c.account && c.namespace == policyNamespace
 		})
 	case "source.trustDomain":
 		return c.inEachDomain(values, inTrustDomain)

@@ -17,18 +17,18 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Server is a workload that others dial.
+// Server is a workload that accepts connections.
 type Server struct {
 	*End
-	// Ports are those on which it listens, as far as they are known; Complete says that they are
-	// all.
+	// Ports lists its known listening ports. Complete is true if there are no others.
 	Ports    []ListeningPort
 	Complete bool
 	// Config is the object that declares the listeners, if that is not In.
 	Config surroundings.Object
-	// HasPod reports whether a pod of that name belongs to the server; nil if its pods' names are not modelled.
+	// HasPod reports whether a pod of that name belongs to the server; nil if its pod names are not
+	// modeled.
 	HasPod func(name string) bool
-	// Unknown says why connections to the server cannot be evaluated; empty if they can.
+	// Unknown explains why connections to the server cannot be evaluated; empty if they can.
 	Unknown string
 }
 
@@ -43,34 +43,36 @@ func (s *Server) config() surroundings.Object {
 // ListeningPort is a port on which a process listens.
 type ListeningPort struct {
 	Number int
-	// Name is that of Kafka's listener, if it is one.
+	// Name is the Kafka listener name, or empty for other ports.
 	Name string
-	// TLS says whether the process itself does TLS there.
+	// TLS is whether the process itself terminates TLS on this port.
 	TLS mesh.Answer
-	// Advertised is the address that clients are told, HOST:PORT; empty where that is not seen.
+	// Advertised is the HOST:PORT from advertised.listeners, or empty if it is unknown.
 	Advertised string
-	// AdvertisedAt is where that is written. Inside says that it is names of pods, whichever they are.
+	// AdvertisedAt is the position of that value. Inside is true if the listener advertises
+	// in-cluster pod names, even if they are unknown.
 	AdvertisedAt script.Place
 	Inside       bool
-	// Missed says that the process listens on an address to which the proxy does not deliver.
+	// Missed is true if the process binds to an address that the proxy does not forward to.
 	Missed bool
 }
 
 // Hop is one step of a connection.
 type Hop struct {
-	// Name is what the step is about: name, port, TLS, policy, listener, address.
+	// Name identifies the step: name, port, TLS, policy, listener or address.
 	Name string
 	// Answer is empty for a step that is not reached.
 	Answer  mesh.Answer
 	Code    verdict.Code
 	Message string
-	// Node in In is where that is written; there may be none. At says it closer, where it has a node.
+	// Node is the deciding field in the object In, if any. At is a more precise position, if its
+	// Node is set.
 	In   surroundings.Object
 	Node *document.Node
 	At   script.Place
 }
 
-// Place is where it is written, as close as that is known.
+// Place returns the most precise known position of the deciding field.
 func (h *Hop) Place() script.Place {
 	if h.At.Node != nil {
 		return h.At
@@ -78,50 +80,50 @@ func (h *Hop) Place() script.Place {
 	return script.At(cmp.Or(h.Node, h.In.Root))
 }
 
-// Connection is whether a client comes through to an address.
+// Connection is the result of tracing a connection from a client to an address.
 type Connection struct {
 	From   *End
 	To     string
 	Answer mesh.Answer
-	// Because says where it ends, or what is not known, in half a sentence; empty for yes.
+	// Because is a clause that explains a failure or an unknown result. It is empty on success.
 	Because string
 	Hops    []Hop
-	// Fix says what mends it; empty where it takes a decision, or none.
+	// Fix suggests a remedy. It is empty if none is needed, or if the remedy requires a decision.
 	Fix string
-	// Unruled are the Services that need a DestinationRule with tls.mode DISABLE each: their pods have
-	// no sidecar, and a rule for all hosts has clients send mTLS.
+	// Unruled lists the Services that each need a DestinationRule with tls.mode DISABLE: their pods
+	// have no sidecar, and a wildcard rule makes clients send mTLS.
 	Unruled []mesh.Host
-	// Server is the first workload behind the address, and Port that of its pods.
+	// Server is the first workload behind the address, and Port is the port on its pods.
 	Server *Server
 	Port   int
-	// Next is the connection that the client makes then, to the address that it is told; nil where that is not
-	// known.
+	// Next is the client's follow-up connection to the advertised address, or nil if that is
+	// unknown.
 	Next *Connection
-	// way is the one by which a client outside comes; nil for those inside.
-	way *IngressPath
-	// sentOn says that it is such a next one, after which there is no other.
-	sentOn bool
+	// ingress is the path of an external client, or nil for a client in the cluster.
+	path *IngressPath
+	// isFollowUp is true for a Next connection, which has no follow-up itself.
+	isFollowUp bool
 }
 
-// steps returns the names of all hops, in their order.
+// steps returns the names of all hops in order.
 func (c *Connection) steps() []string {
 	all := []string{"gateway", "route", "name", "port", "TLS", "policy", "listener", "address"}
-	if c.way == nil {
+	if c.path == nil {
 		return all[2:]
 	}
 	return all
 }
 
-// Judge follows a connection that a client makes to HOST:PORT, as it writes the host. servers are
-// the workloads that may be behind it.
-func Judge(ctx context.Context, around surroundings.Surroundings, from *End, host string, port int, servers []*Server) *Connection {
+// Judge traces a connection from a client to host and port, with host as the client writes it.
+// servers lists the workloads that may be behind the address.
+func Judge(ctx context.Context, state surroundings.Surroundings, from *End, host string, port int, servers []*Server) *Connection {
 	c := &Connection{From: from, To: net.JoinHostPort(host, strconv.Itoa(port))}
-	c.follow(ctx, around, host, port, servers)
+	c.follow(ctx, state, host, port, servers)
 	c.conclude()
 	return c
 }
 
-// conclude sums the hops up, and names those that were not reached.
+// conclude sets the overall answer and appends the hops that were not reached.
 func (c *Connection) conclude() {
 	c.Answer = mesh.Yes
 	for _, hop := range c.Hops {
@@ -151,28 +153,28 @@ func (c *Connection) Overrule(because, fix string, hop Hop) {
 	c.Answer = hop.Answer
 }
 
-// add notes a hop, and reports whether the connection goes on behind it.
+// add appends a hop and reports whether the connection continues past it.
 func (c *Connection) add(hop Hop) bool {
 	hop.Name = c.steps()[len(c.Hops)]
 	c.Hops = append(c.Hops, hop)
 	return hop.Answer != mesh.No
 }
 
-// end notes the hop at which the connection ends, and why.
-func (c *Connection) end(because, fix string, hop Hop) {
+// fail appends the hop at which the connection fails, with the reason and fix.
+func (c *Connection) fail(because, fix string, hop Hop) {
 	hop.Answer, c.Because, c.Fix = mesh.No, because, fix
 	c.add(hop)
 }
 
-func (c *Connection) follow(ctx context.Context, around surroundings.Surroundings, host string, port int, servers []*Server) {
-	found, known := mesh.ResolveHost(ctx, around, host, c.From.Object.Namespace)
+func (c *Connection) follow(ctx context.Context, state surroundings.Surroundings, host string, port int, servers []*Server) {
+	found, known := mesh.ResolveHost(ctx, state, host, c.From.Object.Namespace)
 	switch known {
 	case surroundings.Absent:
-		c.end(fmt.Sprintf("to a pod in the namespace %s, %s is no Service", c.From.Object.Namespace, host),
-			"write SERVICE.NAMESPACE as it is in the cluster", Hop{Code: verdict.LinkNoService, Message: host})
+		c.fail(fmt.Sprintf("%[2]s does not resolve to a Service from namespace %[1]s", c.From.Object.Namespace, host),
+			"use the SERVICE.NAMESPACE name of an existing Service", Hop{Code: verdict.LinkNoService, Message: host})
 		return
 	case surroundings.Unknown:
-		c.add(Hop{Answer: mesh.Unknown, Message: host + " may be a Service, and its manifest is not here"})
+		c.add(Hop{Answer: mesh.Unknown, Message: host + " may be a Service, but its manifest was not provided"})
 		return
 	case surroundings.Found:
 	}
@@ -188,21 +190,21 @@ func (c *Connection) follow(ctx context.Context, around surroundings.Surrounding
 		return
 	}
 	c.Port = target.Number
-	sent, ok := c.transport(ctx, around, target, behind)
-	if !ok || !c.policy(ctx, around, sent, target, behind) {
+	sent, ok := c.transport(ctx, state, target, behind)
+	if !ok || !c.policy(ctx, state, sent, target, behind) {
 		return
 	}
 	listening := c.listener(target, behind)
 	switch {
 	case listening == nil:
-	case c.way == nil:
-		c.address(ctx, around, listening, servers)
-	case c.unwrapped(sent, listening) && c.alone(ctx, around):
-		c.told(ctx, around, listening)
+	case c.path == nil:
+		c.address(ctx, state, listening, servers)
+	case c.checkGatewayTLS(sent, listening) && c.checkSingleRoute(ctx, state):
+		c.externalAddress(ctx, state, listening)
 	}
 }
 
-// port finds the port of the pods to which the one that is dialled leads.
+// port resolves the Service port to the target port on the pods.
 func (c *Connection) port(found mesh.Host, port int, all, behind []*Server) (*Target, bool) {
 	target := &Target{Service: found, Port: port, Number: port}
 	for _, server := range all {
@@ -212,42 +214,42 @@ func (c *Connection) port(found mesh.Host, port int, all, behind []*Server) (*Ta
 	at := slices.IndexFunc(ports, func(each *document.Node) bool { number, _ := each.Get("port").Int(); return int(number) == port })
 	switch {
 	case at < 0 && c.From.dialsPods(found.Service):
-		return target, c.add(Hop{Answer: mesh.Yes, Message: fmt.Sprintf("%d is dialled at the pods themselves", port)})
+		return target, c.add(Hop{Answer: mesh.Yes, Message: fmt.Sprintf("the client connects directly to port %d of the pods", port)})
 	case at < 0:
-		c.end(fmt.Sprintf("Service %s has no port %d", found.Name, port), fmt.Sprintf("dial a port of Service %s, or add %d to it", found.Name, port), Hop{
-			Code: verdict.LinkNoPort, Message: "its ports are " + numbers(ports, func(each *document.Node) string { return each.Get("port").Value }),
+		c.fail(fmt.Sprintf("Service %s has no port %d", found.Name, port), fmt.Sprintf("use a port of Service %s, or add port %d to it", found.Name, port), Hop{
+			Code: verdict.LinkNoPort, Message: "its ports are " + joinFunc(ports, func(each *document.Node) string { return each.Get("port").Value }),
 			In: found.Service, Node: found.Service.Root.At("spec", "ports"),
 		})
 		return target, false
 	}
-	target.offered = ports[at]
+	target.servicePort = ports[at]
 	if !c.From.dialsPods(found.Service) && len(behind) > 0 {
 		target.Number = workload.TargetPort(behind[0].Pod, ports[at])
 	}
 	protocol, _ := mesh.ProtocolOf(ports[at])
 	passes := c.From.Proxy.Answer == mesh.Yes && !c.From.gateway || slices.ContainsFunc(behind, func(server *Server) bool { return server.Proxy.Answer == mesh.Yes })
 	if mesh.KindOfProtocol(protocol) == "http" && passes && slices.ContainsFunc(behind, func(server *Server) bool { return server.SpeaksKafka(target.Number) }) {
-		c.end(fmt.Sprintf("Istio takes port %d of Service %s for %s", port, found.Name, protocol), fmt.Sprintf("set appProtocol: tcp for port %d of Service %s", port, found.Name),
+		c.fail(fmt.Sprintf("Istio treats port %d of Service %s as %s", port, found.Name, protocol), fmt.Sprintf("set appProtocol: tcp for port %d of Service %s", port, found.Name),
 			Hop{Code: verdict.LinkHTTP, Message: cmp.Or(ports[at].Get("appProtocol").Text(), ports[at].Get("name").Text()), In: found.Service, Node: ports[at]})
 		return target, false
 	}
 	message := strconv.Itoa(port)
 	if target.Number != port {
-		message += fmt.Sprintf(" leads to %d of the pods", target.Number)
+		message += fmt.Sprintf(" maps to target port %d", target.Number)
 	}
 	return target, c.add(Hop{Answer: mesh.Yes, Message: message, In: found.Service, Node: ports[at]})
 }
 
-// numbers lists what one says of each item.
-func numbers[T any](items []T, says func(T) string) string {
+// joinFunc formats each item and joins the results with commas.
+func joinFunc[T any](items []T, format func(T) string) string {
 	all := make([]string, len(items))
 	for i, item := range items {
-		all[i] = says(item)
+		all[i] = format(item)
 	}
 	return strings.Join(all, ", ")
 }
 
-// SpeaksKafka reports whether a port is a listener of Kafka.
+// SpeaksKafka reports whether a port is a Kafka listener.
 func (s *Server) SpeaksKafka(number int) bool {
 	listening := s.on(number)
 	return listening != nil && listening.Name != ""

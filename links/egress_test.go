@@ -46,7 +46,7 @@ func TestASidecarResourceDecidesWhatAClientKnows(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			c := clusterOf(t, shop, test.manifests)
-			if got := links.Sends(t.Context(), c.around, c.ends["orders"], c.target("kafka", 9092), c.ends["kafka"]); got.Wire != test.want || got.Blocked != test.blocked {
+			if got := links.Sends(t.Context(), c.state, c.ends["orders"], c.target("kafka", 9092), c.ends["kafka"]); got.Wire != test.want || got.Blocked != test.blocked {
 				t.Errorf("got %q: %s", got.Wire, got.Because)
 			}
 		})

@@ -10,121 +10,123 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Routes is a VirtualService, and the namespace in which it is.
+// Routes is a VirtualService and its namespace.
 type Routes struct {
 	surroundings.Object
 	Namespace string
 }
 
-// Routes is the VirtualService by which a client outside comes; nil for those inside.
+// Routes returns the VirtualService that routes an external client, or nil for a client in the
+// cluster.
 func (c *Connection) Routes() *document.Node {
-	if c.way == nil {
+	if c.path == nil {
 		return nil
 	}
-	return c.way.routes.Root
+	return c.path.routes.Root
 }
 
-// IngressPath is one by which somebody outside of the cluster comes to a Service: a server of a Gateway, and
-// the route of a VirtualService that leads on from there.
+// IngressPath is a path from outside the cluster to a Service: a Gateway server and a
+// VirtualService route bound to it.
 type IngressPath struct {
-	// Host is a name that clients dial, which may be a wildcard, and Port that of the gateway.
+	// Host is a hostname that clients use, possibly a wildcard. Port is the gateway's port.
 	Host string
 	Port int
 
 	gateway surroundings.Object
-	// called is NAMESPACE/NAME of the Gateway.
-	called string
-	server *document.Node
-	routes Routes
-	// to is the destination of the route.
+	// gatewayName is the Gateway's NAMESPACE/NAME.
+	gatewayName string
+	server      *document.Node
+	routes      Routes
+	// to is the route's destination.
 	to *document.Node
-	// names are those by which clients of TLS ask for the server; nil for one that takes all that
-	// comes to the port.
+	// names lists the SNI names that select the server. It is nil if the server accepts all traffic
+	// on the port.
 	names []string
-	// passed are those of other VirtualServices for the same server, which get nothing. unclear says that
-	// it may be this one that gets nothing.
-	passed  []*IngressPath
-	unclear bool
+	// shadowed lists the paths of other VirtualServices on the same server, which receive no
+	// traffic. orderUnknown is true if this path may be the shadowed one instead.
+	shadowed     []*IngressPath
+	orderUnknown bool
 }
 
-// Gateway is the one through which it leads.
+// Gateway returns the path's Gateway.
 func (w *IngressPath) Gateway() surroundings.Object { return w.gateway }
 
-// The modes of a server's TLS in which the gateway does not take it off.
+// The TLS modes in which a gateway does not terminate TLS.
 const (
 	passthrough     = "PASSTHROUGH"
 	autoPassthrough = "AUTO_PASSTHROUGH"
 )
 
-// WaysBy finds the ways that VirtualServices open, as istiod does (createGatewayTCPFilterChainOpts in
-// pilot/pkg/networking/core). A server that passes no TLS on has one route, that of the oldest
-// VirtualService. Where several want it and do not tell their age, there is none here, unless it is certain
-// that some of them are passed over.
-func WaysBy(ctx context.Context, around surroundings.Surroundings, all []Routes) (ways []*IngressPath) {
+// WaysBy returns the ingress paths that the VirtualServices define, following istiod
+// (createGatewayTCPFilterChainOpts in pilot/pkg/networking/core). A server without TLS passthrough
+// uses only the route of the oldest VirtualService. If several compete and have no creation
+// timestamps, the server gets a path only if some clients are certain to be misrouted.
+func WaysBy(ctx context.Context, state surroundings.Surroundings, all []Routes) (paths []*IngressPath) {
 	age := func(routes Routes) string { return routes.Root.At("metadata", "creationTimestamp").Text() }
 	all = slices.Clone(all)
 	slices.SortStableFunc(all, func(a, b Routes) int { return cmp.Compare(age(a), age(b)) })
 	claims := map[*document.Node][]*IngressPath{}
 	for _, routes := range all {
 		for _, name := range routes.Root.At("spec", "gateways").Items() {
-			namespace, name := gatewayNamed(name.Text(), routes.Namespace)
-			gateway, _ := around.Object(ctx, surroundings.Gateway, namespace, name)
+			namespace, name := parseGatewayRef(name.Text(), routes.Namespace)
+			gateway, _ := state.Object(ctx, surroundings.Gateway, namespace, name)
 			for _, server := range gateway.Root.At("spec", "servers").Items() {
-				found := waysThrough(IngressPath{gateway: gateway, called: namespace + "/" + name, server: server, routes: routes})
+				found := pathsThrough(IngressPath{gateway: gateway, gatewayName: namespace + "/" + name, server: server, routes: routes})
 				if len(found) > 0 && found[0].tls() != passthrough {
 					claims[server] = append(claims[server], found[0])
 				}
-				ways = append(ways, found...)
+				paths = append(paths, found...)
 			}
 		}
 	}
-	return slices.DeleteFunc(ways, func(way *IngressPath) bool {
-		claim := claims[way.server]
+	return slices.DeleteFunc(paths, func(path *IngressPath) bool {
+		claim := claims[path.server]
 		if len(claim) < 2 {
 			return false
 		}
-		way.passed, way.unclear = claim[1:], age(all[0]) == ""
-		return claim[0] != way || way.unclear && !slices.ContainsFunc(way.passed, func(other *IngressPath) bool { return way.misleads(ctx, around, other) })
+		path.shadowed, path.orderUnknown = claim[1:], age(all[0]) == ""
+		return claim[0] != path || path.orderUnknown && !slices.ContainsFunc(path.shadowed, func(other *IngressPath) bool { return path.misroutes(ctx, state, other) })
 	})
 }
 
-// misleads reports whether clients who dial a name of another VirtualService come where this one leads.
-func (w *IngressPath) misleads(ctx context.Context, around surroundings.Surroundings, other *IngressPath) bool {
-	host, port := w.Leads(ctx, around)
-	otherHost, otherPort := other.Leads(ctx, around)
+// misroutes reports whether clients of other's hostname would reach the wrong destination through
+// this path.
+func (w *IngressPath) misroutes(ctx context.Context, state surroundings.Surroundings, other *IngressPath) bool {
+	host, port := w.Leads(ctx, state)
+	otherHost, otherPort := other.Leads(ctx, state)
 	return w.Host != other.Host && (host != otherHost || port != otherPort)
 }
 
-// Hosts are the names that clients dial who come this way: the own one, and those of VirtualServices that
-// are passed over.
+// Hosts returns the hostnames whose clients take this path: its own, and those of shadowed
+// VirtualServices.
 func (w *IngressPath) Hosts() []string {
 	all := []string{w.Host}
-	for _, other := range w.passed {
+	for _, other := range w.shadowed {
 		all = append(all, other.Host)
 	}
 	return all
 }
 
-// Instead returns the way that a client wants who dials a name, where the gateway passes it over and leads him
-// elsewhere; nil where it does not.
-func (w *IngressPath) Instead(ctx context.Context, around surroundings.Surroundings, host string) *IngressPath {
-	wanted, longest := w, w.owns(host)
-	for _, other := range w.passed {
-		if length := other.owns(host); length > longest {
+// Instead returns the shadowed path that a client of host intends to take, if the gateway routes it
+// to another destination. Otherwise it returns nil.
+func (w *IngressPath) Instead(ctx context.Context, state surroundings.Surroundings, host string) *IngressPath {
+	wanted, longest := w, w.matchLength(host)
+	for _, other := range w.shadowed {
+		if length := other.matchLength(host); length > longest {
 			wanted, longest = other, length
 		}
 	}
-	if wanted == w && w.unclear {
-		wanted = w.passed[slices.IndexFunc(w.passed, func(other *IngressPath) bool { return w.misleads(ctx, around, other) })]
+	if wanted == w && w.orderUnknown {
+		wanted = w.shadowed[slices.IndexFunc(w.shadowed, func(other *IngressPath) bool { return w.misroutes(ctx, state, other) })]
 	}
-	if wanted == w || !w.misleads(ctx, around, wanted) {
+	if wanted == w || !w.misroutes(ctx, state, wanted) {
 		return nil
 	}
 	return wanted
 }
 
-// owns is how long the name is by which the VirtualService of a way is for a host; 0 where it is not.
-func (w *IngressPath) owns(host string) (longest int) {
+// matchLength returns the length of the path's longest hostname that matches host, or 0.
+func (w *IngressPath) matchLength(host string) (longest int) {
 	for _, name := range w.hosts() {
 		if covers(name, host) {
 			longest = max(longest, len(name))
@@ -133,31 +135,32 @@ func (w *IngressPath) owns(host string) (longest int) {
 	return longest
 }
 
-// Choose returns the way that a client takes who dials an address, or nil. Of several names the longest
-// counts.
-func Choose(ways []*IngressPath, host string, port int) (chosen *IngressPath) {
+// Choose returns the path that a connection to host and port takes, or nil. The longest matching
+// name wins.
+func Choose(paths []*IngressPath, host string, port int) (chosen *IngressPath) {
 	longest := -1
-	for _, way := range ways {
-		if way.Port != port {
+	for _, path := range paths {
+		if path.Port != port {
 			continue
 		}
-		if way.names == nil && longest < 0 {
-			chosen, longest = way, 0
+		if path.names == nil && longest < 0 {
+			chosen, longest = path, 0
 		}
-		for _, name := range way.names {
+		for _, name := range path.names {
 			if covers(name, host) && len(name) > longest {
-				chosen, longest = way, len(name)
+				chosen, longest = path, len(name)
 			}
 		}
 	}
 	return chosen
 }
 
-// gatewayNamed reads how a VirtualService names a Gateway (resolveGatewayName in pilot/pkg/model).
-func gatewayNamed(written, own string) (namespace, name string) {
+// parseGatewayRef parses a Gateway reference in a VirtualService (resolveGatewayName in
+// pilot/pkg/model).
+func parseGatewayRef(written, own string) (namespace, name string) {
 	namespace, name, both := strings.Cut(written, "/")
 	switch {
-	case !both && strings.Contains(written, "."): // as it was once written: NAME.NAMESPACE.svc
+	case !both && strings.Contains(written, "."): // legacy form: NAME.NAMESPACE.svc
 		labels := strings.Split(written, ".")
 		return labels[1], labels[0]
 	case !both:
@@ -169,7 +172,7 @@ func gatewayNamed(written, own string) (namespace, name string) {
 	}
 }
 
-// tls is the mode of the server's TLS; empty for one without.
+// tls returns the server's TLS mode, or "" if it has no TLS.
 func (w *IngressPath) tls() string {
 	tls := w.server.Get("tls")
 	if tls == nil {
@@ -181,53 +184,54 @@ func (w *IngressPath) tls() string {
 	return passthrough
 }
 
-// speaksHTTP reports whether a gateway reads what comes to the server as HTTP.
+// speaksHTTP reports whether the gateway parses the server's traffic as HTTP.
 func (w *IngressPath) speaksHTTP() bool {
 	protocol := strings.ToUpper(w.server.At("port", "protocol").Text())
 	return strings.HasPrefix(protocol, "HTTP") && (protocol != "HTTPS" || w.tls() != passthrough) || strings.HasPrefix(protocol, "GRPC")
 }
 
-// waysThrough are those through the server of a way by the routes of its VirtualService.
-func waysThrough(way IngressPath) (ways []*IngressPath) {
-	number, _ := way.server.At("port", "number").Int()
-	way.Port = int(number)
-	hosts := way.hosts()
-	if len(hosts) == 0 || way.speaksHTTP() || way.tls() == autoPassthrough {
+// pathsThrough returns one path for each route of the VirtualService that applies to the given
+// path's server.
+func pathsThrough(path IngressPath) (paths []*IngressPath) {
+	number, _ := path.server.At("port", "number").Int()
+	path.Port = int(number)
+	hosts := path.hosts()
+	if len(hosts) == 0 || path.speaksHTTP() || path.tls() == autoPassthrough {
 		return nil
 	}
 	add := func(route *document.Node, host string, names []string) {
-		one := way
+		one := path
 		one.Host, one.names, one.to = host, names, route.Get("route").Items()[0].Get("destination")
-		ways = append(ways, &one)
+		paths = append(paths, &one)
 	}
-	if way.tls() == passthrough {
-		for _, route := range way.routes.Root.At("spec", "tls").Items() {
+	if path.tls() == passthrough {
+		for _, route := range path.routes.Root.At("spec", "tls").Items() {
 			for _, match := range route.Get("match").Items() {
-				if names := textsOf(match.Get("sniHosts")); len(names) > 0 && len(route.Get("route").Items()) > 0 && way.fits(match) {
+				if names := textsOf(match.Get("sniHosts")); len(names) > 0 && len(route.Get("route").Items()) > 0 && path.matches(match) {
 					add(route, names[0], names)
 				}
 			}
 		}
-		return ways
+		return paths
 	}
-	for _, route := range way.routes.Root.At("spec", "tcp").Items() {
+	for _, route := range path.routes.Root.At("spec", "tcp").Items() {
 		matches := route.Get("match").Items()
-		if len(route.Get("route").Items()) == 0 || len(matches) > 0 && !slices.ContainsFunc(matches, way.fits) {
+		if len(route.Get("route").Items()) == 0 || len(matches) > 0 && !slices.ContainsFunc(matches, path.matches) {
 			continue
 		}
 		var names []string
-		if way.tls() != "" {
-			for _, written := range textsOf(way.server.Get("hosts")) {
+		if path.tls() != "" {
+			for _, written := range textsOf(path.server.Get("hosts")) {
 				names = append(names, written[strings.LastIndexByte(written, '/')+1:])
 			}
 		}
 		add(route, hosts[0], names)
-		break // the first counts
+		break // the first matching route wins
 	}
-	return ways
+	return paths
 }
 
-// hosts are the names of the server that its VirtualService is for, those without a wildcard first.
+// hosts returns the hostnames that the server and the VirtualService share, with wildcards last.
 func (w *IngressPath) hosts() (names []string) {
 	for _, written := range textsOf(w.server.Get("hosts")) {
 		from, name, scoped := strings.Cut(written, "/")
@@ -235,7 +239,7 @@ func (w *IngressPath) hosts() (names []string) {
 			from, name = "*", written
 		}
 		if from == "." {
-			from, _, _ = strings.Cut(w.called, "/")
+			from, _, _ = strings.Cut(w.gatewayName, "/")
 		}
 		if from != "*" && from != w.routes.Namespace {
 			continue
@@ -253,17 +257,17 @@ func (w *IngressPath) hosts() (names []string) {
 	return names
 }
 
-// fits reports whether a route's match is for the server.
-func (w *IngressPath) fits(match *document.Node) bool {
+// matches reports whether a route's match applies to the server.
+func (w *IngressPath) matches(match *document.Node) bool {
 	port, limited := match.Get("port").Int()
 	gateways := textsOf(match.Get("gateways"))
 	return (!limited || int(port) == w.Port) && (len(gateways) == 0 || slices.ContainsFunc(gateways, func(written string) bool {
-		namespace, name := gatewayNamed(written, w.routes.Namespace)
-		return namespace+"/"+name == w.called
+		namespace, name := parseGatewayRef(written, w.routes.Namespace)
+		return namespace+"/"+name == w.gatewayName
 	}))
 }
 
-// covers reports whether a name, which may begin with a wildcard, stands for another one.
+// covers reports whether name, which may start with a wildcard, matches other.
 func covers(name, other string) bool {
 	if end, wild := strings.CutPrefix(name, "*"); wild {
 		return strings.HasSuffix(other, end)

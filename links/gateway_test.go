@@ -27,13 +27,13 @@ func to(host string) string {
 	return "route: [{destination: {host: " + host + ", port: {number: 9092}}}]"
 }
 
-func (c *cluster) ways() []*links.IngressPath {
-	found, _ := c.around.Objects(c.t.Context(), surroundings.VirtualService, "events")
+func (c *cluster) paths() []*links.IngressPath {
+	found, _ := c.state.Objects(c.t.Context(), surroundings.VirtualService, "events")
 	var all []links.Routes
 	for _, object := range found {
 		all = append(all, links.Routes{Object: object, Namespace: "events"})
 	}
-	return links.WaysBy(c.t.Context(), c.around, all)
+	return links.WaysBy(c.t.Context(), c.state, all)
 }
 
 const (
@@ -63,8 +63,8 @@ func TestVirtualServicesOpenWays(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			var got []string
-			for _, way := range clusterOf(t, shop, test.manifests).ways() {
-				got = append(got, fmt.Sprintf("%s:%d", way.Host, way.Port))
+			for _, path := range clusterOf(t, shop, test.manifests).paths() {
+				got = append(got, fmt.Sprintf("%s:%d", path.Host, path.Port))
 			}
 			if strings.Join(got, " ") != test.want {
 				t.Errorf("got %q", got)
@@ -83,8 +83,8 @@ func TestClientsOutsideAreToldWhatTheyCanReach(t *testing.T) {
 		ports                 []links.ListeningPort
 		want                  mesh.Answer
 		code                  verdict.Code
-		// says is in the reason or the fix.
-		says string
+		// format is in the reason or the fix.
+		format string
 	}{
 		{"names of pods", openServer, "kafka", inside, mesh.No, verdict.LinkAdvertised, "a listener for clients outside"},
 		{"the name of a Service, beside a listener for them", openServer, "kafka", own, mesh.No, verdict.LinkAdvertised, "lead to port 9095 of the pods, whose listener OUTSIDE"},
@@ -103,9 +103,9 @@ func TestClientsOutsideAreToldWhatTheyCanReach(t *testing.T) {
 			routes := "tcp: [{" + to(test.service) + "}], tls: [{match: [{sniHosts: [kafka.example.org]}], " + to(test.service) + "}]"
 			const secure = "apiVersion: v1\nkind: Service\nmetadata: {name: secure, namespace: events}\nspec: {selector: {app: kafka}, ports: [{name: tcp-kafka, port: 9092, targetPort: 9095}]}\n"
 			c := clusterOf(t, shop, secure, gateway(test.server), virtualService("kafka", "kafka.example.org", routes))
-			way := c.ways()[0]
-			got := way.Follow(t.Context(), c.around, "kafka.example.org", c.all, []*links.Server{{End: c.ends["kafka"], Ports: test.ports, Complete: true}})
-			if got.Answer != test.want || !strings.Contains(got.Because+got.Fix, test.says) {
+			path := c.paths()[0]
+			got := path.Follow(t.Context(), c.state, "kafka.example.org", c.all, []*links.Server{{End: c.ends["kafka"], Ports: test.ports, Complete: true}})
+			if got.Answer != test.want || !strings.Contains(got.Because+got.Fix, test.format) {
 				t.Errorf("got %s: %s; %s", got.Answer, got.Because, got.Fix)
 			}
 			if test.code != "" && !slices.ContainsFunc(got.Hops, func(hop links.Hop) bool { return hop.Answer == mesh.No && hop.Code == test.code }) {
@@ -141,7 +141,7 @@ func TestAGatewayLeadsAllNamesToTheOldest(t *testing.T) {
 			}
 			c := clusterOf(t, shop, gateway(test.server), test.first, test.second)
 			servers := []*links.Server{{End: c.ends["kafka"], Ports: []links.ListeningPort{{Number: 9092, Name: "OUTSIDE", TLS: tls, Advertised: "kafka-0.example.org:9094"}}}}
-			got := links.Choose(c.ways(), test.host, 9094).Follow(t.Context(), c.around, test.host, c.all, servers)
+			got := links.Choose(c.paths(), test.host, 9094).Follow(t.Context(), c.state, test.host, c.all, servers)
 			ended := slices.ContainsFunc(got.Hops, func(hop links.Hop) bool { return hop.Code == verdict.LinkOneRoute && hop.Answer == mesh.No })
 			if ended != (test.fix != "") || !strings.HasPrefix(got.Fix, test.fix) {
 				t.Errorf("got %s: %s; %s", got.Answer, got.Because, got.Fix)
@@ -161,7 +161,7 @@ spec: {template: {metadata: {labels: {istio: edge}}, spec: {serviceAccountName: 
 	for account, want := range map[string]mesh.Answer{"edge": mesh.Yes, "orders": mesh.No} {
 		c := clusterOf(t, shop, pods, gateway(openServer), virtualService("kafka", "'*'", "tcp: [{"+to("kafka")+"}]"), allow("from: [{source: {principals: [cluster.local/ns/shop/sa/"+account+"]}}]"))
 		servers := []*links.Server{{End: c.ends["kafka"], Ports: []links.ListeningPort{{Number: 9092, Name: "CLIENTS", TLS: mesh.No, Advertised: "kafka-0.example.org:9094"}}}}
-		if got := c.ways()[0].Follow(t.Context(), c.around, "kafka.example.org", c.all, servers); got.Answer != want {
+		if got := c.paths()[0].Follow(t.Context(), c.state, "kafka.example.org", c.all, servers); got.Answer != want {
 			t.Errorf("a policy for %s: got %s, %s", account, got.Answer, got.Because)
 		}
 	}

@@ -9,10 +9,10 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// localDomain stands for the trust domain of the mesh, whatever that is.
+// localDomain is an alias for the mesh's own trust domain in principals.
 const localDomain = surroundings.DefaultTrustDomain
 
-// domainsOf returns the trust domain of a mesh, and then its aliases; none where it is not known.
+// domainsOf returns the mesh trust domain followed by its aliases, or nil if it is unknown.
 func domainsOf(m surroundings.Mesh) []string {
 	if m.TrustDomain == "" {
 		return nil
@@ -20,8 +20,8 @@ func domainsOf(m surroundings.Mesh) []string {
 	return append([]string{m.TrustDomain}, textsOf(m.TrustDomainAliases)...)
 }
 
-// inEachDomain reports whether one of the values fits the client. Where the trust domain is not known
-// it asks for all that can make a difference.
+// inEachDomain reports whether any of values matches the client. If the trust domain is unknown, it
+// tries every domain that could affect the result, and returns unknown if they disagree.
 func (c *caller) inEachDomain(values []string, fits func(value string, domains []string) bool) mesh.Answer {
 	possible := [][]string{c.domains}
 	if len(c.domains) == 0 {
@@ -46,8 +46,8 @@ func (c *caller) inEachDomain(values []string, fits func(value string, domains [
 	return answers[0]
 }
 
-// inTrustDomain compares a trust domain with a pattern, which may have a "*" anywhere. An alias means
-// the mesh's own, too; cluster.local does not, other than in a principal.
+// inTrustDomain matches the trust domain against a pattern with an optional "*" in any position. An
+// alias also matches. Unlike in a principal, cluster.local has no special meaning.
 func inTrustDomain(value string, domains []string) bool {
 	begin, end, wild := strings.Cut(value, "*")
 	if !wild {
@@ -56,10 +56,12 @@ func inTrustDomain(value string, domains []string) bool {
 	return len(domains[0]) >= len(begin+end) && strings.HasPrefix(domains[0], begin) && strings.HasSuffix(domains[0], end)
 }
 
-// isPrincipal compares TRUST-DOMAIN/ns/NAMESPACE/sa/ACCOUNT with a pattern, which has "*" at one end.
+// isPrincipal matches TRUST-DOMAIN/ns/NAMESPACE/sa/ACCOUNT against a pattern with an optional "*"
+// at either end.
 //
-// Only where the pattern has all five parts does cluster.local, or an alias, stand for the trust domain
-// (pilot/pkg/security/trustdomain): "cluster.local/ns/events/*" fits nobody in another one.
+// cluster.local or an alias only stands for the trust domain if the pattern has all five parts
+// (pilot/pkg/security/trustdomain). "cluster.local/ns/events/*" matches no client in another trust
+// domain.
 func (c *caller) isPrincipal(value string, domains []string) bool {
 	rest := "/ns/" + c.namespace + "/sa/" + c.account
 	domain, path, _ := strings.Cut(value, "/")
@@ -69,9 +71,9 @@ func (c *caller) isPrincipal(value string, domains []string) bool {
 	return wildcard(value, domains[0]+rest) || wildcard(domains[0]+"/"+path, domains[0]+rest)
 }
 
-// isIn compares the client's namespace with a pattern, which may have a "*" anywhere. It stands for
-// anything, even for what follows the namespace in an identity, as it does in Istio.
-func (c *caller) isIn(value string) bool {
+// inNamespace matches the client's namespace against a pattern with "*" in any position. As in
+// Istio, the wildcard can also match the rest of the SPIFFE ID.
+func (c *caller) inNamespace(value string) bool {
 	if !strings.Contains(value, "*") {
 		return value == c.namespace
 	}
@@ -79,7 +81,7 @@ func (c *caller) isIn(value string) bool {
 	return regexp.MustCompile("^/ns/" + pattern + "/").MatchString("/ns/" + c.namespace + "/sa/" + c.account)
 }
 
-// wildcard compares a text with a pattern that may have a "*" at its beginning or its end.
+// wildcard matches text against a pattern with an optional leading or trailing "*".
 func wildcard(pattern, text string) bool {
 	if end, ok := strings.CutPrefix(pattern, "*"); ok {
 		return strings.HasSuffix(text, end)

@@ -86,7 +86,7 @@ func TestClientsSendAsIstioTellsThem(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			c := clusterOf(t, shop, test.manifests)
-			if got := links.Sends(t.Context(), c.around, c.ends[test.from], c.target(test.service, 9092), c.ends[test.to]); got.Wire != test.want || !strings.Contains(got.Because, test.because) {
+			if got := links.Sends(t.Context(), c.state, c.ends[test.from], c.target(test.service, 9092), c.ends[test.to]); got.Wire != test.want || !strings.Contains(got.Because, test.because) {
 				t.Errorf("got %q: %s", got.Wire, got.Because)
 			}
 		})
@@ -119,10 +119,10 @@ metadata: {name: past, namespace: shop, annotations: {traffic.sidecar.istio.io/e
 spec: {containers: [{name: past, image: "past:1"}]}
 `
 	c := clusterOf(t, shop, past)
-	if got := links.Sends(t.Context(), c.around, c.ends["past"], c.target("kafka", 9092), c.ends["kafka"]); got.Wire != links.Plain || !got.Passed {
+	if got := links.Sends(t.Context(), c.state, c.ends["past"], c.target("kafka", 9092), c.ends["kafka"]); got.Wire != links.Plain || !got.Passed {
 		t.Errorf("past the proxy: %+v", got)
 	}
-	if got := links.Sends(t.Context(), c.around, c.ends["orders"], c.target("brokers", 9093), c.ends["kafka"]); got.Wire != links.Plain || !got.Passed {
+	if got := links.Sends(t.Context(), c.state, c.ends["orders"], c.target("brokers", 9093), c.ends["kafka"]); got.Wire != links.Plain || !got.Passed {
 		t.Errorf("to a port that a headless Service does not have: %+v", got)
 	}
 }
@@ -135,23 +135,23 @@ metadata: {name: homeless}
 spec: {containers: [{name: homeless, image: "homeless:1"}, {name: istio-proxy, image: "istio/proxyv2:1.31.0"}]}
 `
 	c := clusterOf(t, shop, homeless, strings.Replace(destinationRule("plain", "trafficPolicy: {tls: {mode: DISABLE}}"), ", namespace: events", "", 1))
-	if got := links.Sends(t.Context(), c.around, c.ends["homeless"], c.target("kafka", 9092), c.ends["kafka"]); got.Because != "DestinationRule plain: DISABLE" {
+	if got := links.Sends(t.Context(), c.state, c.ends["homeless"], c.target("kafka", 9092), c.ends["kafka"]); got.Because != "DestinationRule plain: DISABLE" {
 		t.Errorf("got %q: %s", got.Wire, got.Because)
 	}
 }
 
 func TestWhatIsNotSeenLeavesOpenHowClientsSend(t *testing.T) {
 	c := clusterOf(t, shop).inPart()
-	if got := links.Sends(t.Context(), c.around, c.ends["orders"], c.target("kafka", 9092), c.ends["kafka"]); got.Wire != links.Unseen {
+	if got := links.Sends(t.Context(), c.state, c.ends["orders"], c.target("kafka", 9092), c.ends["kafka"]); got.Wire != links.Unseen {
 		t.Errorf("with rules that are not seen: %+v", got)
 	}
 	c = clusterOf(t, shop, elsewhere)
-	if got := links.Sends(t.Context(), c.around, c.ends["orders"], c.target("kafka", 9092), c.ends["stranger"]); got.Wire != links.Unseen {
+	if got := links.Sends(t.Context(), c.state, c.ends["orders"], c.target("kafka", 9092), c.ends["stranger"]); got.Wire != links.Unseen {
 		t.Errorf("to a pod that may have a sidecar: %+v", got)
 	}
 	brokers := c.target("brokers", 9092)
 	brokers.Pods = nil
-	if got := links.Sends(t.Context(), c.around, c.ends["orders"], brokers, c.ends["kafka"]); got.Wire != links.Plain {
+	if got := links.Sends(t.Context(), c.state, c.ends["orders"], brokers, c.ends["kafka"]); got.Wire != links.Plain {
 		t.Errorf("to a headless Service without pods: %+v", got)
 	}
 }
@@ -190,14 +190,14 @@ spec: {containers: [{name: kafka, image: "apache/kafka:4.1.0"}]}
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			c := clusterOf(t, shop, test.manifests)
-			if got := links.Takes(t.Context(), c.around, test.wire, c.ends[test.to], 9092, test.tls); got.Answer != test.want || got.Code != test.code {
+			if got := links.Takes(t.Context(), c.state, test.wire, c.ends[test.to], 9092, test.tls); got.Answer != test.want || got.Code != test.code {
 				t.Errorf("got %s, %s: %s", got.Answer, got.Code, got.Because)
 			}
 		})
 	}
 	c := clusterOf(t, shop).inPart()
 	for wire, want := range map[links.Wire]mesh.Answer{links.Mutual: mesh.Yes, links.Plain: mesh.Unknown} {
-		if got := links.Takes(t.Context(), c.around, wire, c.ends["kafka"], 9092, mesh.No); got.Answer != want {
+		if got := links.Takes(t.Context(), c.state, wire, c.ends["kafka"], 9092, mesh.No); got.Answer != want {
 			t.Errorf("%s where policies are not seen: %+v", wire, got)
 		}
 	}

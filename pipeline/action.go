@@ -11,24 +11,24 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// judged adds findings in an object to the result, each with what becomes of it. Those of
-// rules that are off and those that are waived are left out, with a skip for each.
-func (p *Pipeline) judged(result *Result, findings []policies.Finding, root *document.Node, w *workload.Workload, statement writer) {
+// addFindings adds an object's findings to the result, each with its admission action. Findings
+// that are waived or whose rule is off become skips.
+func (p *Pipeline) addFindings(result *Result, findings []policies.Finding, root *document.Node, w *workload.Workload, locations locator) {
 	var pod *document.Node
 	var operator *catalogue.Owner
 	if w != nil {
 		pod, operator = w.Pod, w.MadeBy()
 	}
 	result.Controlled = workload.ControllerOf(root) != nil
-	most, namespace, v := mostFor(root), result.Object.Namespace, &result.Verdict
-	said, now := statement.findings(findings), time.Now()
-	result.Waivers = p.waiversFor(root, pod, result.Object, statement)
-	for i := range said {
-		finding := said[i]
+	limit, namespace, v := maxAction(root), result.Object.Namespace, &result.Verdict
+	located, now := locations.findings(findings), time.Now()
+	result.Waivers = p.waiversFor(root, pod, result.Object, locations)
+	for i := range located {
+		finding := located[i]
 		action, key := p.settings.Actions.Of(finding.Rule, namespace, findings[i].Recent)
 		if action == verdict.ActionOff {
 			v.Skips = append(v.Skips, verdict.Skip{
-				Reason: verdict.RuleOff, Message: finding.Rule + " is off, which would have found something: the settings say " + key + ": off",
+				Reason: verdict.RuleOff, Message: finding.Rule + " would have reported a finding, but the settings turn it off with " + key + ": off",
 				Location: finding.Location, Object: finding.Object,
 			})
 			continue
@@ -36,23 +36,23 @@ func (p *Pipeline) judged(result *Result, findings []policies.Finding, root *doc
 		if waive(result.Waivers, &finding, &findings[i], now) {
 			continue
 		}
-		finding.Asked, finding.Action = action, action.AtMost(most)
+		finding.Asked, finding.Action = action, action.AtMost(limit)
 		if finding.Severity == verdict.Info {
 			finding.Action = action.AtMost(verdict.ActionAudit)
 		}
-		finding.Fix = statement.fix(findings[i].Repair)
-		if operator != nil && statement.document != nil && finding.Object == result.Object {
-			finding.Fix = &verdict.Fix{File: finding.File, Refused: fmt.Sprintf("%s would undo it here; make the change in its %s", operator.Operator, operator.Resource)}
+		finding.Fix = locations.fix(findings[i].Repair)
+		if operator != nil && locations.document != nil && finding.Object == result.Object {
+			finding.Fix = &verdict.Fix{File: finding.File, Refused: fmt.Sprintf("%s would revert a change here; make it in the %s", operator.Operator, operator.Resource)}
 		}
 		v.Findings = append(v.Findings, finding)
 	}
-	v.Skips = append(v.Skips, statement.waived(result.Waivers)...)
+	v.Skips = append(v.Skips, locations.waived(result.Waivers)...)
 }
 
-// mostFor is the strictest action that an object may get. What a controller makes can only
-// be recorded: to refuse a pod that is rescheduled would be an outage, and a controller
-// reads no warnings. What is being deleted has to be let go.
-func mostFor(root *document.Node) verdict.Action {
+// maxAction returns the strictest action allowed for an object. Objects created by a controller are
+// only audited: denying a rescheduled pod would cause an outage, and controllers do not read
+// warnings. Objects being deleted are never blocked.
+func maxAction(root *document.Node) verdict.Action {
 	if workload.ControllerOf(root) != nil || root.At("metadata", "deletionTimestamp") != nil {
 		return verdict.ActionAudit
 	}

@@ -40,7 +40,7 @@ func TestWhatBecomesOfFindings(t *testing.T) {
 	}
 	for _, test := range []struct {
 		name, spec, settings string
-		action, asked        verdict.Action
+		action, requested    verdict.Action
 	}{
 		{"by default", "spec:", "", verdict.ActionWarn, verdict.ActionWarn},
 		{"where the rule is denied", "spec:", "actions: {rules: {mesh/proxy-exits-before-broker: deny}}", verdict.ActionDeny, verdict.ActionDeny},
@@ -53,15 +53,15 @@ func TestWhatBecomesOfFindings(t *testing.T) {
 		{"in a pod that is being deleted", "  deletionTimestamp: \"2026-01-01T00:00:00Z\"\nspec:", "actions: {default: deny}", verdict.ActionAudit, verdict.ActionDeny},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			said := actionsOf(t, strings.Replace(early, "spec:", test.spec, 1), test.settings)
-			at := slices.IndexFunc(said.Findings, func(f verdict.Finding) bool { return f.Rule == "mesh/proxy-exits-before-broker" })
+			located := actionsOf(t, strings.Replace(early, "spec:", test.spec, 1), test.settings)
+			at := slices.IndexFunc(located.Findings, func(f verdict.Finding) bool { return f.Rule == "mesh/proxy-exits-before-broker" })
 			if at < 0 {
-				t.Fatalf("found %+v", said.Findings)
+				t.Fatalf("found %+v", located.Findings)
 			}
-			if found := said.Findings[at]; found.Action != test.action || found.Asked != test.asked {
-				t.Errorf("%s, asked for %s; want %s, asked for %s", found.Action, found.Asked, test.action, test.asked)
+			if found := located.Findings[at]; found.Action != test.action || found.Asked != test.requested {
+				t.Errorf("%s, asked for %s; want %s, asked for %s", found.Action, found.Asked, test.action, test.requested)
 			}
-			for _, found := range said.Findings {
+			for _, found := range located.Findings {
 				if found.Severity == verdict.Info && found.Action.AtLeast(verdict.ActionWarn) {
 					t.Errorf("%s is info, and gets %s", found.Rule, found.Action)
 				}
@@ -71,20 +71,20 @@ func TestWhatBecomesOfFindings(t *testing.T) {
 }
 
 func TestARuleThatIsOffLeavesASkip(t *testing.T) {
-	said := actionsOf(t, early, "actions: {namespaces: {kafka: {rules: {mesh/proxy-exits-before-broker: off}}}}")
-	for _, finding := range said.Findings {
+	located := actionsOf(t, early, "actions: {namespaces: {kafka: {rules: {mesh/proxy-exits-before-broker: off}}}}")
+	for _, finding := range located.Findings {
 		if finding.Rule == "mesh/proxy-exits-before-broker" {
 			t.Errorf("found %+v", finding)
 		}
 	}
-	at := slices.IndexFunc(said.Skips, func(s verdict.Skip) bool { return s.Reason == verdict.RuleOff })
+	at := slices.IndexFunc(located.Skips, func(s verdict.Skip) bool { return s.Reason == verdict.RuleOff })
 	if at < 0 {
-		t.Fatalf("skipped %+v", said.Skips)
+		t.Fatalf("skipped %+v", located.Skips)
 	}
-	if want := "mesh/proxy-exits-before-broker is off, which would have found something: the settings say actions.namespaces.kafka.rules.mesh/proxy-exits-before-broker: off"; said.Skips[at].Message != want {
-		t.Errorf("said %q", said.Skips[at].Message)
+	if want := "mesh/proxy-exits-before-broker is off, which would have found something: the settings say actions.namespaces.kafka.rules.mesh/proxy-exits-before-broker: off"; located.Skips[at].Message != want {
+		t.Errorf("said %q", located.Skips[at].Message)
 	}
-	if len(said.Findings) == 0 {
+	if len(located.Findings) == 0 {
 		t.Error("other rules found nothing any more")
 	}
 }

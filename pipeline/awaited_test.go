@@ -30,12 +30,12 @@ func TestBrokersThatWillTakeTheIdentityAreNotSaidToHaveNone(t *testing.T) {
 	decided := settings.Default()
 	decided.Identity.Ports = []int{9092, 9093}
 	for mode, found := range map[string]bool{"enforce": false, "off": true} {
-		around := surroundings.NewFiles(decided.Mesh.RootNamespace, "")
+		state := surroundings.NewFiles(decided.Mesh.RootNamespace, "")
 		for doc, err := range document.Read(document.NewFile("context.yaml", []byte(context))) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if err := around.AddContext(doc); err != nil {
+			if err := state.AddContext(doc); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -43,7 +43,7 @@ func TestBrokersThatWillTakeTheIdentityAreNotSaidToHaveNone(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			result, err := pipeline.New(decided, around).Review(t.Context(), pipeline.Request{Root: doc.Root, Document: doc})
+			result, err := pipeline.New(decided, state).Review(t.Context(), pipeline.Request{Root: doc.Root, Document: doc})
 			if err != nil {
 				t.Fatal(err)
 			}

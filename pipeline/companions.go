@@ -18,54 +18,54 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// ObjectLookup reports whether there is an object of that kind and name, even if it is
-// described in several ways, so that nothing else is known of it.
+// ObjectLookup reports whether an object with that kind and name exists, even if it has conflicting
+// definitions that make its content unknown.
 type ObjectLookup func(kind surroundings.Kind, namespace, name string) bool
 
-// ObjectCompanions is what belongs beside an object.
+// ObjectCompanions holds the companion objects of one object.
 type ObjectCompanions struct {
-	// Object names the object.
+	// Object identifies the object.
 	Object verdict.Object
-	// Recognised is false when the object is none of Sluice's business; all else is
-	// empty then.
+	// Recognised is false if the object is unrelated to Kafka and ZooKeeper. The fields below are
+	// then empty.
 	Recognised bool
-	// Missing are the objects that are to be written, and Left says of the others why not.
+	// Missing lists the objects to generate. Left explains why the others are skipped.
 	Missing []companions.Companion
 	Left    []verdict.Skip
 }
 
-// Client is a workload that may dial others.
+// Client is a workload that may open connections.
 type Client = links.Client
 
-// Address is whom it dials.
+// Address is a host and port that a client connects to.
 type Address = links.Address
 
-// Files is what documents tell beyond the surroundings.
+// Files holds what the manifests provide in addition to cluster state.
 type Files struct {
 	Described ObjectLookup
-	// Clients are the workloads among them, and AllClients says that there are no others.
+	// Clients lists the workloads in the manifests. AllClients asserts that there are no others.
 	Clients    []*Client
 	AllClients bool
-	// Expose is where clients outside of the mesh are to find brokers, if somebody has asked for it.
+	// Expose is the external address requested for the brokers, or nil.
 	Expose *workload.Exposure
 }
 
-// described is what lies around a workload, and what documents tell beyond that.
-type described struct {
+// companionInputs implements companions.Inputs.
+type companionInputs struct {
 	surroundings.Surroundings
 	files *Files
 }
 
-func (a described) Described(kind surroundings.Kind, namespace, name string) bool {
+func (a companionInputs) Described(kind surroundings.Kind, namespace, name string) bool {
 	return a.files.Described(kind, namespace, name)
 }
 
-func (a described) Clients() []*Client { return a.files.Clients }
-func (a described) AllClients() bool   { return a.files.AllClients }
+func (a companionInputs) Clients() []*Client { return a.files.Clients }
+func (a companionInputs) AllClients() bool   { return a.files.AllClients }
 
-func (a described) Expose() *workload.Exposure { return a.files.Expose }
+func (a companionInputs) Expose() *workload.Exposure { return a.files.Expose }
 
-// Client reads whom the pods of an object may dial; nil for one without pods. A KafkaConnect,
+// Client returns an object's pods as a client, or nil if it has none. A KafkaConnect,
 // KafkaMirrorMaker2 or KafkaBridge has the pods that Strimzi creates for it.
 func (p *Pipeline) Client(ctx context.Context, request Request) *Client {
 	object := surroundings.Object{Root: request.Root, Document: request.Document}
@@ -79,35 +79,35 @@ func (p *Pipeline) Client(ctx context.Context, request Request) *Client {
 	return links.NewClient(ctx, end, p.catalogue.Recognise(ctx, request.Root, request.Namespace, p.surroundings), p.surroundings)
 }
 
-// ObjectCompanions finds the companions of an object, as it is written.
+// Beside returns the companion objects of an object, before any mutation.
 func (p *Pipeline) Beside(ctx context.Context, request Request, files *Files) ObjectCompanions {
 	w := p.catalogue.Recognise(ctx, request.Root, request.Namespace, p.surroundings)
 	if w == nil {
-		return p.besideResource(ctx, request, files)
+		return p.resourceCompanions(ctx, request, files)
 	}
-	return besideOf(w.Object, companions.Of(ctx, w, described{p.around(ctx, w), files}), request.Document)
+	return locateCompanions(w.Object, companions.Of(ctx, w, companionInputs{p.stateFor(ctx, w), files}), request.Document)
 }
 
-// besideResource finds the companions of an operator's resource.
-func (p *Pipeline) besideResource(ctx context.Context, request Request, files *Files) ObjectCompanions {
+// resourceCompanions returns the companion objects of an operator's resource.
+func (p *Pipeline) resourceCompanions(ctx context.Context, request Request, files *Files) ObjectCompanions {
 	object := workload.Identify(request.Root)
 	resource := operators.ReadResource(request.Root)
 	if resource == nil {
 		return ObjectCompanions{Object: object}
 	}
 	object.Namespace = cmp.Or(object.Namespace, request.Namespace)
-	around := p.surroundings
-	if m := strimzi.Describe(ctx, surroundings.Object{Root: request.Root}, request.Namespace, around); m != nil {
-		around = surroundings.With(around, missingServices(ctx, m, around)...)
+	state := p.surroundings
+	if m := strimzi.Describe(ctx, surroundings.Object{Root: request.Root}, request.Namespace, state); m != nil {
+		state = surroundings.With(state, missingServices(ctx, m, state)...)
 	}
-	beside := besideOf(object, companions.OfResource(ctx, resource, object, described{around, files}), request.Document)
-	beside.Recognised = len(beside.Missing)+len(beside.Left) > 0
-	return beside
+	result := locateCompanions(object, companions.OfResource(ctx, resource, object, companionInputs{state, files}), request.Document)
+	result.Recognised = len(result.Missing)+len(result.Left) > 0
+	return result
 }
 
-// besideOf says where what is left is written.
-func besideOf(object verdict.Object, found companions.Companions, in *document.Document) ObjectCompanions {
-	beside := ObjectCompanions{Object: object, Recognised: true, Missing: found.Missing}
+// locateCompanions converts omissions to skips with file locations.
+func locateCompanions(object verdict.Object, found companions.Companions, in *document.Document) ObjectCompanions {
+	result := ObjectCompanions{Object: object, Recognised: true, Missing: found.Missing}
 	for _, left := range found.Left {
 		skip := verdict.Skip{
 			Reason: left.Reason, Message: left.Message, Object: object,
@@ -117,32 +117,31 @@ func besideOf(object verdict.Object, found companions.Companions, in *document.D
 			skip.Object = workload.Identify(left.In.Root)
 			skip.Object.Namespace = cmp.Or(skip.Object.Namespace, object.Namespace)
 		}
-		beside.Left = append(beside.Left, skip)
+		result.Left = append(result.Left, skip)
 	}
-	return beside
+	return result
 }
 
-// missing finds the same for the rules, as it is to be written. It is asked of the workload
-// before the mutators, so that the fix of a finding is what sluice companions writes. The
-// DestinationRule of a Service that is missing, too, comes with the Service: there is nothing
-// else yet of which it could be missed.
-func (p *Pipeline) missing(ctx context.Context, w *workload.Workload, around surroundings.Surroundings, files *Files) ([]facts.Companion, error) {
+// missing returns the missing companions as facts for the rules, or nil if files is nil. It must
+// run before the mutators, so that a finding's fix matches the output of sluice companions.
+func (p *Pipeline) missing(ctx context.Context, w *workload.Workload, state surroundings.Surroundings, files *Files) ([]facts.Companion, error) {
 	if files == nil {
 		return nil, nil
 	}
-	return factsOf(w.Object, companions.Of(ctx, w, described{around, files}).Missing)
+	return factsOf(w.Object, companions.Of(ctx, w, companionInputs{state, files}).Missing)
 }
 
-// missingBeside is missing for an operator's resource.
-func (p *Pipeline) missingBeside(ctx context.Context, request *Request) ([]facts.Companion, error) {
+// missingForResource is like missing, for an operator's resource.
+func (p *Pipeline) missingForResource(ctx context.Context, request *Request) ([]facts.Companion, error) {
 	if request.Complete == nil {
 		return nil, nil
 	}
-	beside := p.besideResource(ctx, *request, request.Complete)
-	return factsOf(beside.Object, beside.Missing)
+	result := p.resourceCompanions(ctx, *request, request.Complete)
+	return factsOf(result.Object, result.Missing)
 }
 
-// factsOf is what rules know of missing companions.
+// factsOf converts missing companions to facts. The DestinationRule of a missing Service is merged
+// into the Service's fact, because there is no Service yet to report it on.
 func factsOf(owner verdict.Object, found []companions.Companion) ([]facts.Companion, error) {
 	all := make([]facts.Companion, 0, len(found))
 	for i := range found {
@@ -158,10 +157,10 @@ func factsOf(owner verdict.Object, found []companions.Companion) ([]facts.Compan
 			all[service].Text += "---\n" + one.Text
 			continue
 		}
-		// What leads clients outside to the brokers is of use as a whole.
-		way := slices.IndexFunc(all, func(other facts.Companion) bool { return other.Reason == verdict.CompanionExposed })
-		if way >= 0 && one.Reason == verdict.CompanionExposed {
-			all[way].Text += "---\n" + one.Text
+		// The objects for external access only work together, so they form one fact.
+		path := slices.IndexFunc(all, func(other facts.Companion) bool { return other.Reason == verdict.CompanionExposed })
+		if path >= 0 && one.Reason == verdict.CompanionExposed {
+			all[path].Text += "---\n" + one.Text
 			continue
 		}
 		all = append(all, one)

@@ -29,23 +29,23 @@ func (n *Network) ends() []*links.End {
 	return all
 }
 
-// Enter follows a connection from outside of the cluster to HOST:PORT of a gateway.
+// Enter traces a connection from outside the cluster to a gateway's host and port.
 func (n *Network) Enter(ctx context.Context, host string, port int) *Connection {
-	if way := links.Choose(links.WaysBy(ctx, n.around, n.routes), host, port); way != nil {
-		return &Connection{Connection: way.Follow(ctx, n.around, host, n.ends(), n.servers)}
+	if path := links.Choose(links.WaysBy(ctx, n.state, n.routes), host, port); path != nil {
+		return &Connection{Connection: path.Follow(ctx, n.state, host, n.ends(), n.servers)}
 	}
 	return &Connection{Connection: links.Astray(host, port)}
 }
 
-// Entering follows all ways from outside of the cluster to the servers.
+// Entering traces all ingress paths that lead to the servers.
 func (n *Network) Entering(ctx context.Context) (all []*Connection) {
-	ends, ways := n.ends(), links.WaysBy(ctx, n.around, n.routes)
-	for _, way := range ways {
-		for i, host := range way.Hosts() {
-			if i > 0 && links.Choose(ways, host, way.Port) != way {
-				continue // another server has that name
+	ends, paths := n.ends(), links.WaysBy(ctx, n.state, n.routes)
+	for _, path := range paths {
+		for i, host := range path.Hosts() {
+			if i > 0 && links.Choose(paths, host, path.Port) != path {
+				continue // another Gateway server handles this hostname
 			}
-			if one := way.Follow(ctx, n.around, host, ends, n.servers); one.Server != nil && len(one.Server.Ports) > 0 {
+			if one := path.Follow(ctx, n.state, host, ends, n.servers); one.Server != nil && len(one.Server.Ports) > 0 {
 				all = append(all, &Connection{Connection: one})
 			}
 		}
@@ -53,42 +53,41 @@ func (n *Network) Entering(ctx context.Context) (all []*Connection) {
 	return all
 }
 
-// byGateway are the codes of connections that end by what a gateway does with those who come to it.
+// byGateway lists the failures that a gateway's configuration causes.
 var byGateway = []verdict.Code{verdict.LinkAdvertised, verdict.LinkGatewayTLS, verdict.LinkOneRoute}
 
-// endOutside adds the connections from outside that certainly end: to the servers where these are under
-// review, and else to the VirtualServices.
-func (n *Network) endOutside(ctx context.Context, all BlockedConnections) {
-	type ending struct {
+// addBlockedIngress adds the external connections that are certain to fail.
+func (n *Network) addBlockedIngress(ctx context.Context, all BlockedConnections) {
+	type failed struct {
 		code verdict.Code
 		at   script.Place
 	}
-	var seen []ending
+	var seen []failed
 	for _, one := range n.Entering(ctx) {
 		hop := objects.Ending(one.Connection)
 		if hop == nil || !slices.Contains(byPolicy, hop.Code) && !slices.Contains(byTLS, hop.Code) && !slices.Contains(byGateway, hop.Code) {
 			continue
 		}
 		place := hop.Place()
-		if slices.Contains(seen, ending{hop.Code, place}) {
+		if slices.Contains(seen, failed{hop.Code, place}) {
 			continue
 		}
-		seen = append(seen, ending{hop.Code, place})
-		if home, ok := n.homeOf(one.Connection, hop); ok {
+		seen = append(seen, failed{hop.Code, place})
+		if home, ok := n.ownerOf(one.Connection, hop); ok {
 			all[home.Name] = append(all[home.Name], &objects.Connection{Home: home, Connection: one.Connection})
 		}
 	}
 }
 
-// homeOf is the object under review to which the end of a connection from outside belongs: its
-// VirtualService where that is written there, or else the servers.
-func (n *Network) homeOf(c *links.Connection, ends *links.Hop) (home facts.Home, ok bool) {
-	for _, routes := range n.routes[:n.led] {
+// ownerOf returns the object under review on which to report a failed external connection: the
+// VirtualService if the cause is there or the server is not under review, and otherwise the server.
+func (n *Network) ownerOf(c *links.Connection, ends *links.Hop) (home facts.Home, ok bool) {
+	for _, routes := range n.routes[:n.reviewedRoutes] {
 		if routes.Root == c.Routes() {
 			home, ok = facts.HomeOf(routes.Object, routes.Namespace), true
 		}
 	}
-	if written := ok && ends.In.Root == c.Routes(); !written && n.judges(c.Server.End) {
+	if written := ok && ends.In.Root == c.Routes(); !written && n.isReviewed(c.Server.End) {
 		return facts.Home{Object: surroundings.Object{Root: n.sources[c.Server].Root}, Name: c.Server.Object}, true
 	}
 	return home, ok

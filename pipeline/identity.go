@@ -13,13 +13,13 @@ import (
 // IdentityLossRule reports a Kafka node that admission denies for losing mesh identity.
 const IdentityLossRule = "identity/would-be-lost"
 
-func (p *Pipeline) identityChecker(request *Request, around surroundings.Surroundings) *nodeidentity.Checker {
-	return &nodeidentity.Checker{Settings: &p.settings, Around: around, Recogniser: p.catalogue, Complete: request.Complete != nil, Istio: request.Istio}
+func (p *Pipeline) identityChecker(request *Request, state surroundings.Surroundings) *nodeidentity.Checker {
+	return &nodeidentity.Checker{Settings: &p.settings, Around: state, Recogniser: p.catalogue, Complete: request.Complete != nil, Istio: request.Istio}
 }
 
 // checkIdentity checks the mesh identity of a pod or pod template.
-func (p *Pipeline) checkIdentity(ctx context.Context, request *Request, w *workload.Workload, around surroundings.Surroundings) nodeidentity.Report {
-	checker := p.identityChecker(request, around)
+func (p *Pipeline) checkIdentity(ctx context.Context, request *Request, w *workload.Workload, state surroundings.Surroundings) nodeidentity.Report {
+	checker := p.identityChecker(request, state)
 	// A pod in a file has been through admission only if it was exported from a cluster.
 	if w.Pod == w.Root && request.SkipMutators && (request.Document == nil || w.Root.At("metadata", "uid") != nil) {
 		return checker.Pod(ctx, w)
@@ -27,16 +27,17 @@ func (p *Pipeline) checkIdentity(ctx context.Context, request *Request, w *workl
 	return checker.Template(ctx, w)
 }
 
-// widening has to see a workload before the mutators do. Admission validates a pod only after that, so
-// pods are left out in files too: identity/anonymous-super-user reports them in both places.
-func (p *Pipeline) widening(ctx context.Context, request *Request, w *workload.Workload, around surroundings.Surroundings) []facts.Instance {
+// widening reports phase changes that widen access. It must see a workload before the mutators do.
+// Admission only validates a pod after mutation, so pods in files are skipped too:
+// identity/anonymous-super-user reports them in both places.
+func (p *Pipeline) widening(ctx context.Context, request *Request, w *workload.Workload, state surroundings.Surroundings) []facts.Instance {
 	if request.SkipRules || w.Pod == w.Root {
 		return nil
 	}
-	return p.identityChecker(request, around).Widening(ctx, w)
+	return p.identityChecker(request, state).Widening(ctx, w)
 }
 
-// resourceWidening is widening for an operator's resource.
+// resourceWidening is like widening, for an operator's resource.
 func (p *Pipeline) resourceWidening(ctx context.Context, request *Request, namespace string) []facts.Instance {
 	if request.SkipRules {
 		return nil
@@ -44,7 +45,7 @@ func (p *Pipeline) resourceWidening(ctx context.Context, request *Request, names
 	return p.identityChecker(request, p.surroundings).ResourceWidening(ctx, request.Root, namespace)
 }
 
-// checkObjectIdentity checks an object in which no process is recognised.
+// checkObjectIdentity checks an object in which no process is recognized.
 func (p *Pipeline) checkObjectIdentity(ctx context.Context, request *Request, namespace string) nodeidentity.Report {
 	if w := workload.Outline(request.Root, namespace); w != nil {
 		w.Creating = request.Creating

@@ -183,10 +183,10 @@ func TestShadowModeReportsTheSameChangesAndMakesNone(t *testing.T) {
 		if after := root.AppendJSON(nil); !bytes.Equal(after, before) || len(shadow.Operations) != 0 {
 			t.Errorf("shadow mode changed the object: %s", after)
 		}
-		said := map[string]int{}
+		located := map[string]int{}
 		for _, change := range enforced.Verdict.Changes {
 			if !change.Shadow {
-				said[string(change.Reason)]++
+				located[string(change.Reason)]++
 			}
 		}
 		for _, change := range shadow.Verdict.Changes {
@@ -194,7 +194,7 @@ func TestShadowModeReportsTheSameChangesAndMakesNone(t *testing.T) {
 				t.Errorf("%s is not marked as shadow", change.Reason)
 			}
 		}
-		for reason := range said {
+		for reason := range located {
 			if !reported(shadow, reason) {
 				t.Errorf("shadow mode does not report %s", reason)
 			}

@@ -12,19 +12,19 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// server reads on which ports the pods of an object listen, as they will be once they have been
-// admitted, or as they are. It is nil for an object without pods.
+// server returns an object's pods with their listening ports, after admission unless SkipMutators
+// is set. It returns nil for an object without pods.
 func (p *Pipeline) server(ctx context.Context, request Request) (server *links.Server, err error) {
 	end := links.NewEnd(ctx, surroundings.Object{Root: request.Root, Document: request.Document}, request.Namespace, p.surroundings)
 	if end == nil {
 		return nil, nil
 	}
 	server = &links.Server{End: end}
-	w, around, err := p.admitted(ctx, request)
+	w, state, err := p.admitted(ctx, request)
 	if w == nil || err != nil {
 		return server, err
 	}
-	surface := pods.Look(ctx, w, around)
+	surface := pods.Look(ctx, w, state)
 	for _, port := range surface.Ports {
 		listening := links.ListeningPort{Number: port.Number, Name: port.Listener, TLS: mesh.Unknown, Advertised: port.Advertised, AdvertisedAt: port.AdvertisedAt, Missed: port.Missed}
 		if port.TLSKnown {
@@ -40,22 +40,22 @@ func (p *Pipeline) server(ctx context.Context, request Request) (server *links.S
 	return server, nil
 }
 
-// admitted returns the workload of an object as its pods will be once they have been admitted into
-// a mesh; nil for one that runs neither Kafka nor ZooKeeper.
+// admitted returns an object's workload after admission into a mesh, or nil if it runs neither
+// Kafka nor ZooKeeper.
 func (p *Pipeline) admitted(ctx context.Context, request Request) (*workload.Workload, surroundings.Surroundings, error) {
 	w := p.catalogue.Recognise(ctx, request.Root, request.Namespace, p.surroundings)
 	if w == nil {
 		return nil, nil, nil
 	}
-	around := p.around(ctx, w)
+	state := p.stateFor(ctx, w)
 	if request.SkipMutators {
-		return w, around, nil
+		return w, state, nil
 	}
 	admitted := Request{Root: request.Root.Copy(), Namespace: request.Namespace, SkipRules: true, Predict: true}
 	if _, err := p.Review(ctx, admitted); err != nil {
 		return nil, nil, err
 	}
-	return p.catalogue.Recognise(ctx, admitted.Root, request.Namespace, around), around, nil
+	return p.catalogue.Recognise(ctx, admitted.Root, request.Namespace, state), state, nil
 }
 
 func runsBroker(w *workload.Workload) bool {

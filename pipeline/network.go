@@ -15,45 +15,47 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Network is who speaks to whom among objects.
+// Network is the graph of clients and servers in a set of objects.
 type Network struct {
 	Members []*Member
 
-	// reviewed are the objects under review; the others lie around them.
+	// reviewed marks the objects under review. The others are only context.
 	reviewed map[verdict.Object]bool
 	extent   Extent
 	managed  []*managed
-	around   surroundings.Surroundings
+	state    surroundings.Surroundings
 	pipeline *Pipeline
 	servers  []*links.Server
-	// sources are the objects of the servers.
+	// sources maps each server to the object it came from.
 	sources map[*links.Server]Request
 	users   []*objects.ACLSource
-	// routes are the VirtualServices, of which the first, led of them, are under review.
-	routes []links.Routes
-	led    int
-	// entries are the ServiceEntry resources.
+	// routes lists the VirtualServices. The first reviewedRoutes of them are under review.
+	routes         []links.Routes
+	reviewedRoutes int
+	// entries lists the ServiceEntries.
 	entries []surroundings.Object
 }
 
-// Member is a workload of a network.
+// Member is a workload in a Network.
 type Member struct {
 	*links.End
 	client *Client
-	// scales is the resource for which it is KEDA's operator that dials; empty for all others.
+	// scales is the KEDA resource on whose behalf KEDA's operator connects, or the zero Object.
 	scales verdict.Object
-	// judged is true if it is under review. absent is true for pods that an operator has not created yet.
-	judged, absent bool
-	// aliases are its other names, duties its connections for Strimzi resources, and kind its part in them.
-	aliases []verdict.Object
-	duties  []duty
-	kind    objects.ClientKind
+	// underReview is false for context. absent is true for pods that an operator has not created
+	// yet.
+	underReview, absent bool
+	// aliases are its other names, strimziLinks its connections for Strimzi resources, and kind its
+	// role in them.
+	aliases      []verdict.Object
+	strimziLinks []strimziLink
+	kind         objects.ClientKind
 }
 
-// Names are all objects by which a user may refer to the member.
+// Names returns all objects by which a user may refer to the member.
 func (m *Member) Names() []verdict.Object { return append([]verdict.Object{m.Named()}, m.aliases...) }
 
-// Named is the object by which somebody knows it.
+// Named returns the member's primary name: the KEDA resource for a scaler, otherwise the workload.
 func (m *Member) Named() verdict.Object {
 	if m.scales.Kind != "" {
 		return m.scales
@@ -61,30 +63,31 @@ func (m *Member) Named() verdict.Object {
 	return m.Object
 }
 
-// Connection is one between members.
+// Connection is a traced connection with the client's Kafka principal.
 type Connection struct {
 	*links.Connection
-	// Principal is whom Kafka takes the client for; empty where that is not known.
+	// Principal is the client's Kafka principal, or empty if it is unknown.
 	Principal string
-	// Rule is the rule that reports the connection if it is one of Strimzi's own and fails; empty for others.
+	// Rule is the rule that reports a failure of one of Strimzi's internal connections; empty for
+	// other connections.
 	Rule string
 }
 
-// Extent is how much of a mesh objects show.
+// Extent is how completely a set of objects describes the mesh.
 type Extent uint8
 
-// The extents.
+// The values of Extent.
 const (
-	// Part: there may be other policies, so that only what is written is certain.
+	// Part means that other policies may exist, so only the visible ones are certain.
 	Part Extent = iota
-	// Whole: there are no other policies; Services may be missing.
+	// Whole means that no other policies exist. Services may still be missing.
 	Whole
-	// Running: these are all pods and resources of a cluster, as they are.
+	// Running means that the objects are all the live pods and resources of a cluster.
 	Running
 )
 
-// Network reads who is among objects and whom they dial. others are objects that lie around those
-// under review.
+// Network builds the graph of clients and servers. requests are the objects under review, and
+// others are their context.
 func (p *Pipeline) Network(ctx context.Context, requests, others []Request, extent Extent) (*Network, error) {
 	n := &Network{pipeline: p, extent: extent, sources: map[*links.Server]Request{}, reviewed: map[verdict.Object]bool{}}
 	for i, request := range slices.Concat(requests, others) {
@@ -97,42 +100,42 @@ func (p *Pipeline) Network(ctx context.Context, requests, others []Request, exte
 		made = append(made, n.addManaged(ctx, m)...)
 	}
 	n.addOperators(ctx)
-	n.employ()
-	n.around = p.surroundings
+	n.bindScalers()
+	n.state = p.surroundings
 	switch extent {
 	case Part:
 	case Whole:
-		n.around = surroundings.Whole(n.around, surroundings.Unknown)
+		n.state = surroundings.Whole(n.state, surroundings.Unknown)
 	case Running:
-		n.around = surroundings.Whole(n.around, surroundings.Absent)
+		n.state = surroundings.Whole(n.state, surroundings.Absent)
 	}
-	n.around = surroundings.Replacing(n.around, made...)
+	n.state = surroundings.Replacing(n.state, made...)
 	return n, nil
 }
 
-// add reads one object. judged says that it is under review.
-func (n *Network) add(ctx context.Context, request Request, judged bool) error {
+// add adds one object to the network.
+func (n *Network) add(ctx context.Context, request Request, underReview bool) error {
 	p, object := n.pipeline, surroundings.Object{Root: request.Root, Document: request.Document}
-	if judged {
+	if underReview {
 		n.reviewed[nameIn(object, request.Namespace)] = true
 	}
 	switch surroundings.KindOf(request.Root) {
 	case surroundings.ServiceEntry:
 		n.entries = append(n.entries, object)
 	case surroundings.VirtualService:
-		if n.routes = append(n.routes, routesOf(request)); judged {
-			n.led++
+		if n.routes = append(n.routes, routesOf(request)); underReview {
+			n.reviewedRoutes++
 		}
 	}
 	if scaler := p.scaler(ctx, request); scaler != nil {
-		scaler.judged, n.Members = judged, append(n.Members, scaler)
+		scaler.underReview, n.Members = underReview, append(n.Members, scaler)
 		return nil
 	}
-	if granting := p.Grants(ctx, request); granting != nil {
-		n.users = append(n.users, granting)
+	if source := p.Grants(ctx, request); source != nil {
+		n.users = append(n.users, source)
 	}
 	if m := strimzi.Describe(ctx, object, request.Namespace, p.surroundings); m != nil {
-		n.addModel(m, request, judged)
+		n.addModel(m, request, underReview)
 		return nil
 	}
 	server, err := p.server(ctx, request)
@@ -144,54 +147,56 @@ func (n *Network) add(ctx context.Context, request Request, judged bool) error {
 	}
 	client := links.NewClient(ctx, server.End, p.catalogue.Recognise(ctx, request.Root, request.Namespace, p.surroundings), p.surroundings)
 	n.servers, n.sources[server] = append(n.servers, server), request
-	n.Members = append(n.Members, &Member{End: server.End, client: client, judged: judged})
+	n.Members = append(n.Members, &Member{End: server.End, client: client, underReview: underReview})
 	return nil
 }
 
-// nameIn names an object with the namespace that it will be in.
+// nameIn identifies an object, defaulting its namespace to the given one.
 func nameIn(object surroundings.Object, namespace string) verdict.Object {
 	name := workload.Identify(object.Root)
 	name.Namespace = cmp.Or(name.Namespace, namespace)
 	return name
 }
 
-// Connect follows a connection from a member to HOST:PORT, and says whom Kafka takes the client for.
+// Connect traces a connection from a member to host and port, and determines the client's
+// principal.
 func (n *Network) Connect(ctx context.Context, from *Member, host string, port int) (*Connection, error) {
 	c := &Connection{Connection: n.follow(ctx, from, Address{Host: host, Port: port})}
-	if from.dutyTo(c.Connection) != nil {
+	if from.linkTo(c.Connection) != nil {
 		c.Rule = from.kind.Rule()
 	}
-	return c, n.introduce(ctx, from, c)
+	return c, n.authenticate(ctx, from, c)
 }
 
 func (n *Network) follow(ctx context.Context, from *Member, to Address) *links.Connection {
-	if beyond := links.Beyond(ctx, n.around, from.End, to.Host, to.Port, n.entries); beyond != nil {
+	if beyond := links.Beyond(ctx, n.state, from.End, to.Host, to.Port, n.entries); beyond != nil {
 		return beyond
 	}
-	c := links.Judge(ctx, n.around, from.End, to.Host, to.Port, n.servers)
+	c := links.Judge(ctx, n.state, from.End, to.Host, to.Port, n.servers)
 	n.applyStrimzi(ctx, from, c)
 	return c
 }
 
-// introduce finds the principal of a client that comes through.
-func (n *Network) introduce(ctx context.Context, from *Member, c *Connection) error {
+// authenticate sets the principal of a client that reaches the listener, or fails the connection if
+// the broker rejects it.
+func (n *Network) authenticate(ctx context.Context, from *Member, c *Connection) error {
 	if c.Server == nil || from.client == nil || c.Answer == mesh.No {
 		return nil
 	}
-	doors, _, err := n.pipeline.Doors(ctx, n.sources[c.Server])
-	at := slices.IndexFunc(doors, func(door pods.ClientListener) bool { return door.Port == c.Port })
+	listeners, _, err := n.pipeline.Doors(ctx, n.sources[c.Server])
+	at := slices.IndexFunc(listeners, func(listener pods.ClientListener) bool { return listener.Port == c.Port })
 	if at < 0 {
 		return err
 	}
-	arrival := Arrive(from.client, &doors[at], n.users)
-	if c.Principal = arrival.Principal; arrival.Refused {
-		c.RejectAtListener(arrival.Because, arrival.Fix)
+	clientIdentity := Arrive(from.client, &listeners[at], n.users)
+	if c.Principal = clientIdentity.Principal; clientIdentity.Refused {
+		c.RejectAtListener(clientIdentity.Because, clientIdentity.Fix)
 	}
 	return nil
 }
 
-// Connections follows those from a member to all Services that its configuration names, and those
-// that it makes for Strimzi resources.
+// Connections traces a member's connections to all Services in its configuration, and those that it
+// makes for Strimzi resources.
 func (n *Network) Connections(ctx context.Context, from *Member) (all []*Connection, err error) {
 	for _, to := range n.targets(ctx, from) {
 		one, err := n.Connect(ctx, from, to.Host, to.Port)
@@ -203,23 +208,24 @@ func (n *Network) Connections(ctx context.Context, from *Member) (all []*Connect
 	return all, nil
 }
 
-// targets are the addresses of a member's connections. Strimzi's own are left out if both sides are only context.
+// targets returns the addresses that a member connects to. Strimzi's internal connections are
+// omitted if both sides are only context.
 func (n *Network) targets(ctx context.Context, from *Member) []Address {
 	if from.absent {
 		return nil
 	}
-	all := n.dialled(ctx, from)
-	for i := range from.duties {
-		if d := &from.duties[i]; from.judged || n.reviewed[d.of.Object] {
+	all := n.configuredAddresses(ctx, from)
+	for i := range from.strimziLinks {
+		if d := &from.strimziLinks[i]; from.underReview || n.reviewed[d.of.Object] {
 			all = append(all, d.Address)
 		}
 	}
 	return all
 }
 
-// dialled are the addresses of Services that the configuration of a member names, each Service and
-// port once.
-func (n *Network) dialled(ctx context.Context, from *Member) (all []Address) {
+// configuredAddresses returns the Service addresses in a member's configuration, once per Service
+// and port.
+func (n *Network) configuredAddresses(ctx context.Context, from *Member) (all []Address) {
 	if from.client == nil {
 		return nil
 	}
@@ -229,7 +235,7 @@ func (n *Network) dialled(ctx context.Context, from *Member) (all []Address) {
 	}
 	seen := map[target]bool{}
 	for _, address := range from.client.Dials {
-		host, known := mesh.ResolveHost(ctx, n.around, address.Host, from.Object.Namespace)
+		host, known := mesh.ResolveHost(ctx, n.state, address.Host, from.Object.Namespace)
 		to := target{host.Namespace, host.Name, address.Port}
 		if known != surroundings.Found || seen[to] {
 			continue

@@ -1,6 +1,5 @@
-// Package pipeline is the one way through Sluice: recognise, mutate, recognise
-// again, judge. The webhook and the command line both go through it, which is why
-// they agree.
+// Package pipeline reviews an object in four steps: recognize, mutate, recognize again, and
+// evaluate the rules. The webhook and the CLI both use it, so they give the same results.
 package pipeline
 
 import (
@@ -34,101 +33,97 @@ type Pipeline struct {
 	engine       *policies.Engine
 }
 
-// New returns a pipeline that asks around for what lies outside the objects.
-func New(s settings.Settings, around surroundings.Surroundings) *Pipeline {
-	return (&Pipeline{mutators: mutators.All(), engine: policies.New()}).With(s, around)
+// New returns a pipeline that looks up related objects in state.
+func New(s settings.Settings, state surroundings.Surroundings) *Pipeline {
+	return (&Pipeline{mutators: mutators.All(), engine: policies.New()}).With(s, state)
 }
 
-// With returns a pipeline that decides by other settings, and judges by the same rules.
-func (p *Pipeline) With(s settings.Settings, around surroundings.Surroundings) *Pipeline {
-	around = surroundings.WithTrustDomain(around, s.Identity.TrustDomain)
-	return &Pipeline{settings: s, catalogue: workload.By(s.Catalogue()), surroundings: around, mutators: p.mutators, engine: p.engine}
+// With returns a pipeline with the same rules but different settings and cluster state.
+func (p *Pipeline) With(s settings.Settings, state surroundings.Surroundings) *Pipeline {
+	state = surroundings.WithTrustDomain(state, s.Identity.TrustDomain)
+	return &Pipeline{settings: s, catalogue: workload.By(s.Catalogue()), surroundings: state, mutators: p.mutators, engine: p.engine}
 }
 
-// Use judges by the rules of bundles, too, in the place of those that were used before.
+// Use sets the custom rule bundles, replacing any previous ones.
 func (p *Pipeline) Use(bundles ...*policies.Bundle) { p.engine.Use(bundles...) }
 
-// around answers what lies around a workload, by the mesh that its pods belong to.
-func (p *Pipeline) around(ctx context.Context, w *workload.Workload) surroundings.Surroundings {
+// stateFor returns the cluster state for the Istio revision that a workload's pods belong to.
+func (p *Pipeline) stateFor(ctx context.Context, w *workload.Workload) surroundings.Surroundings {
 	namespace, known := p.surroundings.Namespace(ctx, w.Object.Namespace)
 	revision := mesh.RevisionOf(w.Pod, namespace.Labels)
 	if revision == "" && known != surroundings.Found {
-		return p.surroundings // it may be any
+		return p.surroundings // the revision is unknown
 	}
 	return surroundings.OfRevision(ctx, p.surroundings, revision)
 }
 
-// Names are what settings may name.
+// Names returns the mutator and rule names that settings may refer to.
 func Names() settings.Names {
 	return settings.Names{Mutators: mutators.InSettings(), Templates: mutators.OfTemplatesAlone(), Rules: policies.Names}
 }
 
 // Request is one object to review.
 type Request struct {
-	// Root is the object. The mutators change it in place, unless an operator writes it:
-	// then what will become of its pods is only computed.
+	// Root is the object. The mutators modify it in place, unless an operator manages it, in which
+	// case the changes are only computed.
 	Root *document.Node
-	// Document is where the object is written; nil for one that came through the
-	// API server, whose statements then carry no location.
+	// Document is the object's source. It is nil for an object from the API server, whose results
+	// have no location.
 	Document *document.Document
-	// Namespace is the namespace that the object will be in when its metadata does
-	// not say, as in an admission review.
+	// Namespace is used if the object's metadata has none, as can happen in an AdmissionReview.
 	Namespace string
-	// SkipMutators leaves the object as it is written.
+	// SkipMutators leaves the object unpatched.
 	SkipMutators bool
-	// SkipRules leaves the object unjudged.
+	// SkipRules disables rule evaluation.
 	SkipRules bool
-	// Facts asks for what the rules read.
+	// Facts requests the rules' inputs in Result.Sheets.
 	Facts bool
-	// Complete are the documents under review, if somebody says that with their context they
-	// show all there is. What sluice companions would write is then missing, and rules say so.
-	// It is nil in a cluster, where objects are created one after the other.
+	// Complete is set if the manifests and their context contain every object. Rules then report
+	// missing companion objects. It is nil in a cluster, where objects are created one at a time.
 	Complete *Files
-	// Endings are the connections between the documents that certainly end, if somebody has looked
-	// for them.
+	// Endings holds the blocked connections between the manifests, if they were traced.
 	Endings BlockedConnections
-	// Creating says that a cluster is only creating the object: what belongs beside it may come
-	// next, so that it is not missing yet.
+	// Creating is true if the cluster is creating the object. Its related objects may follow, so
+	// they do not count as missing yet.
 	Creating bool
-	// Istio is the version of the proxies that pods will get, such as 1.29, if somebody says
-	// so: what only they decide is then written before they are there.
+	// Istio is the proxy version that pods will get, such as 1.29. If it is set, changes that
+	// depend on the proxy are made before it is injected.
 	Istio string
 	// Predict applies mesh identity as the webhook will after sidecar injection. The patched tree is
 	// for inspection only.
 	Predict bool
-	// Zoneless says that the cluster has written no zone onto Sluice's own pod.
+	// Zoneless is true if the webhook's own pod has no zone label.
 	Zoneless bool
-	// Summarise leaves an annotation with the codes on the object, which has to be a
-	// pod.
+	// Summarise records the reason codes in an annotation. The object must be a pod.
 	Summarise bool
 }
 
-// editor edits the object, or a copy of it.
+// editor returns an editor for root, which is the request's object or a copy of it.
 func (r *Request) editor(root *document.Node) *document.Editor {
 	if root != r.Root || r.Document == nil || r.SkipRules {
 		return document.NewEditor(root)
 	}
-	return r.Document.Editor(root) // the fixes of findings are about what is written
+	return r.Document.Editor(root) // fixes must refer to the original source
 }
 
-// Result is what came of a request.
+// Result is the outcome of a review.
 type Result struct {
-	// Object names the object.
+	// Object identifies the object.
 	Object verdict.Object
-	// Recognised is false when the object is none of Sluice's business; all else is
-	// empty then.
+	// Recognised is false if the object is unrelated to Kafka and ZooKeeper. The result then has no
+	// changes or findings.
 	Recognised bool
-	// Overlooked is what an object of a file may be that is not recognised; nil without a sign.
+	// Overlooked is set if an unrecognized object in a file appears to involve Kafka or ZooKeeper.
 	Overlooked *workload.Overlooked
-	// Verdict is all that is to be said.
+	// Verdict holds the changes, skips and findings.
 	Verdict verdict.Verdict
-	// Controlled says that a controller made the object, and nobody reads its warnings.
+	// Controlled is true if a controller created the object, so no user sees its warnings.
 	Controlled bool
-	// Waivers are those that the object has, or that the settings have for it.
+	// Waivers lists the waivers from the object's annotations and the settings.
 	Waivers []*Waived
-	// Sheets are what the rules read, if somebody asked for it.
+	// Sheets holds the rules' inputs, if Request.Facts is set.
 	Sheets []facts.Sheet
-	// Operations are the patch, in order; empty when nothing was changed.
+	// Operations is the JSON patch. It is empty if nothing changed.
 	Operations []jsonpatch.Operation
 	// IdentityLoss explains why admission denies the object's pods for lack of mesh identity. It is
 	// empty if it admits them, and with SkipRules.
@@ -137,37 +132,37 @@ type Result struct {
 	DeniedForIdentity bool
 }
 
-// Review takes one object through. An error means that the rules could not be
-// evaluated; the result then holds everything else, and the object is patched.
+// Review patches one object and evaluates the rules on it. An error means that the rules could not
+// be evaluated; the object is still patched, and the result holds everything else.
 func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) {
 	w := p.catalogue.Recognise(ctx, request.Root, request.Namespace, p.surroundings)
 	if w == nil {
 		return p.withoutProcess(ctx, &request)
 	}
-	around := p.around(ctx, w)
-	statement := writer{object: w.Object, document: request.Document}
+	state := p.stateFor(ctx, w)
+	locations := locator{object: w.Object, document: request.Document}
 	result := Result{Object: w.Object, Recognised: true}
 	misdeclared := misdeclared(request.Root, w)
-	result.Verdict.Skips = statement.skips(misdeclared)
-	missing, err := p.missing(ctx, w, around, request.Complete)
+	result.Verdict.Skips = locations.skips(misdeclared)
+	missing, err := p.missing(ctx, w, state, request.Complete)
 	if err != nil {
 		return result, err
 	}
 
-	widening := p.widening(ctx, &request, w, around)
+	widening := p.widening(ctx, &request, w, state)
 	root, patched, awaitsIdentity := request.Root, false, false
 	if !request.SkipMutators {
 		owner := w.WrittenBy()
 		if owner != nil {
 			root = root.Copy()
-			w = p.catalogue.Recognise(ctx, root, request.Namespace, around)
+			w = p.catalogue.Recognise(ctx, root, request.Namespace, state)
 		}
 		editor := request.editor(root)
-		review := mutators.NewReview(w, editor, &p.settings, around, w.Object.Namespace)
+		review := mutators.NewReview(w, editor, &p.settings, state, w.Object.Namespace)
 		review.Skips, review.Complete, w.Creating = misdeclared, request.Complete != nil, request.Creating
 		review.Istio, review.Zoneless = request.Istio, request.Zoneless
 		if request.Predict {
-			review.Predict(p.identityChecker(&request, around).ProxyImage(ctx, w))
+			review.Predict(p.identityChecker(&request, state).ProxyImage(ctx, w))
 		}
 		p.mutators.Mutate(ctx, review)
 		if request.Summarise {
@@ -180,48 +175,48 @@ func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) 
 		}
 		patched = len(editor.Operations()) > 0
 		awaitsIdentity = slices.ContainsFunc(review.Skips, func(skip mutators.Skip) bool { return skip.Reason == verdict.PrincipalNoProxy })
-		result.Verdict.Changes = statement.changes(review.Changes)
-		result.Verdict.Skips = statement.skips(review.Skips)
+		result.Verdict.Changes = locations.changes(review.Changes)
+		result.Verdict.Skips = locations.skips(review.Skips)
 	}
 	if request.SkipRules {
 		return result, nil
 	}
 	if patched {
-		// The rules judge what will run, so they see the patched tree.
-		if w = p.catalogue.Recognise(ctx, root, request.Namespace, around); w == nil {
-			return result, fmt.Errorf("%s is no longer recognised after its own patch", result.Object)
+		// The rules check what will run, so they see the patched tree.
+		if w = p.catalogue.Recognise(ctx, root, request.Namespace, state); w == nil {
+			return result, fmt.Errorf("%s is no longer recognized after being patched", result.Object)
 		}
 	}
-	if membership := w.InMesh(ctx, around); request.SkipMutators && membership.Answer == mesh.No {
-		result.Verdict.Skips = append(result.Verdict.Skips, statement.skips([]mutators.Skip{mutators.OutsideMesh(membership)})...)
+	if membership := w.InMesh(ctx, state); request.SkipMutators && membership.Answer == mesh.No {
+		result.Verdict.Skips = append(result.Verdict.Skips, locations.skips([]mutators.Skip{mutators.OutsideMesh(membership)})...)
 	}
 	w.Creating, w.AwaitsIdentity = request.Creating, awaitsIdentity
-	identity := p.checkIdentity(ctx, &request, w, around)
+	identity := p.checkIdentity(ctx, &request, w, state)
 	problems := slices.Concat(request.Endings.of(request.Root, w.Object), identity.Problems, widening)
 	if request.Facts {
-		result.Sheets = append(policies.Facts(ctx, w, around, missing...), policies.FactsOf(problems)...)
+		result.Sheets = append(policies.Facts(ctx, w, state, missing...), policies.FactsOf(problems)...)
 	}
-	findings, err := p.engine.Judge(ctx, w, around, missing...)
+	findings, err := p.engine.Judge(ctx, w, state, missing...)
 	more, failed := p.engine.JudgeEach(ctx, problems)
 	findings, err = append(findings, more...), errors.Join(err, failed)
-	p.judged(&result, findings, request.Root, w, statement)
+	p.addFindings(&result, findings, request.Root, w, locations)
 	result.recordIdentity(identity)
 	if err != nil {
-		result.Verdict.Skips = append(result.Verdict.Skips, statement.failed(err, request.Root))
-		return result, fmt.Errorf("judging %s: %w", result.Object, err)
+		result.Verdict.Skips = append(result.Verdict.Skips, locations.failed(err, request.Root))
+		return result, fmt.Errorf("evaluating rules for %s: %w", result.Object, err)
 	}
 	return result, nil
 }
 
-// withoutProcess is what comes of an object that runs neither Kafka nor ZooKeeper: rules
-// may judge its kind all the same.
+// withoutProcess reviews an object that runs neither Kafka nor ZooKeeper. Rules may still apply to
+// its kind.
 func (p *Pipeline) withoutProcess(ctx context.Context, request *Request) (Result, error) {
 	result := Result{Object: workload.Identify(request.Root)}
 	misdeclared := misdeclared(request.Root, nil)
 	if misdeclared != nil {
 		result.Recognised = true
 		result.Object.Namespace = cmp.Or(result.Object.Namespace, request.Namespace)
-		result.Verdict.Skips = writer{result.Object, request.Document}.skips(misdeclared)
+		result.Verdict.Skips = locator{result.Object, request.Document}.skips(misdeclared)
 	} else if request.Document != nil {
 		result.Overlooked = p.catalogue.Overlooked(ctx, request.Root, request.Namespace, p.surroundings)
 	}
@@ -242,41 +237,41 @@ func (p *Pipeline) withoutProcess(ctx context.Context, request *Request) (Result
 	named.Namespace = cmp.Or(named.Namespace, request.Namespace)
 	identity := p.checkObjectIdentity(ctx, request, named.Namespace)
 	problems := slices.Concat(request.Endings.of(request.Root, named), identity.Problems, widening)
-	missing, err := p.missingBeside(ctx, request)
+	missing, err := p.missingForResource(ctx, request)
 	if err != nil {
 		return result, err
 	}
 	if request.Facts {
 		result.Sheets = append(policies.ObjectFacts(ctx, request.Root, request.Namespace, p.surroundings, missing...), policies.FactsOf(problems)...)
 	}
-	findings, judged, err := p.engine.JudgeObject(ctx, request.Root, request.Namespace, p.surroundings, missing...)
-	if !judged && len(problems) == 0 {
+	findings, evaluated, err := p.engine.JudgeObject(ctx, request.Root, request.Namespace, p.surroundings, missing...)
+	if !evaluated && len(problems) == 0 {
 		return result, nil
 	}
 	more, failed := p.engine.JudgeEach(ctx, problems)
 	findings, err = append(findings, more...), errors.Join(err, failed)
 	result.Object = named
-	statement := writer{result.Object, request.Document}
-	p.judged(&result, findings, request.Root, nil, statement)
+	locations := locator{result.Object, request.Document}
+	p.addFindings(&result, findings, request.Root, nil, locations)
 	result.recordIdentity(identity)
 	if err != nil {
-		result.Verdict.Skips = append(result.Verdict.Skips, statement.failed(err, request.Root))
-		err = fmt.Errorf("judging %s: %w", result.Object, err)
+		result.Verdict.Skips = append(result.Verdict.Skips, locations.failed(err, request.Root))
+		err = fmt.Errorf("evaluating rules for %s: %w", result.Object, err)
 	}
-	said := len(result.Verdict.Findings)+len(result.Verdict.Skips) > 0
-	result.Recognised = result.Recognised || said || configures(request.Root)
+	hasResults := len(result.Verdict.Findings)+len(result.Verdict.Skips) > 0
+	result.Recognised = result.Recognised || hasResults || configures(request.Root)
 	return result, err
 }
 
-// configures reports whether an object that is judged is about Kafka or ZooKeeper by its kind.
-// Roles, and pods that run neither, are looked at for what they may do to them, and are
-// Sluice's business when there is something to say.
+// configures reports whether a checked object counts as recognized by its kind alone. Roles and
+// unrelated pods are only checked for their effect on Kafka and ZooKeeper, and count only if they
+// have a finding or skip.
 func configures(root *document.Node) bool {
 	return workload.Outline(root, "") == nil && surroundings.KindOf(root).Group != "rbac.authorization.k8s.io"
 }
 
-// resource changes an operator's resource, which only files have: the webhook is not sent
-// any.
+// resource patches an operator's resource. This only happens for files; the webhook does not patch
+// them.
 func (p *Pipeline) resource(ctx context.Context, request *Request, result *Result) {
 	if request.SkipMutators || request.Summarise {
 		return
@@ -289,13 +284,13 @@ func (p *Pipeline) resource(ctx context.Context, request *Request, result *Resul
 	result.Object.Namespace = cmp.Or(result.Object.Namespace, request.Namespace)
 	editor := request.editor(request.Root)
 	changes, skips := mutators.Resource(ctx, resource, request.Root, editor, &p.settings, p.surroundings, result.Object.Namespace, request.Istio)
-	statement := writer{result.Object, request.Document}
+	locations := locator{result.Object, request.Document}
 	result.Operations = editor.Operations()
-	result.Verdict.Changes = append(result.Verdict.Changes, statement.changes(changes)...)
-	result.Verdict.Skips = append(result.Verdict.Skips, statement.skips(skips)...)
+	result.Verdict.Changes = append(result.Verdict.Changes, locations.changes(changes)...)
+	result.Verdict.Skips = append(result.Verdict.Skips, locations.skips(skips)...)
 }
 
-// misdeclared says what is wrong with what the pod of an object says of itself.
+// misdeclared returns a skip if a pod's Sluice annotations declare it incorrectly.
 func misdeclared(root *document.Node, w *workload.Workload) []mutators.Skip {
 	m := workload.Misdeclared(root, w)
 	if m == nil {

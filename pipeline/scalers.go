@@ -13,12 +13,12 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// kedaOperator is the name of the Deployment that asks Kafka for all resources of KEDA's, of its namespace and
-// of the label app that its pods have, as KEDA's chart writes them.
+// kedaOperator and kedaNamespace are the defaults of KEDA's chart for the Deployment that queries
+// Kafka for all KEDA resources. kedaOperator is also the app label of its pods.
 const kedaOperator, kedaNamespace = "keda-operator", "keda"
 
-// scaler reads whom KEDA's operator asks for a ScaledObject or a ScaledJob; nil for all other objects, and for
-// those that ask no Kafka.
+// scaler returns KEDA's operator as a client of the Kafka triggers in a ScaledObject or ScaledJob.
+// It returns nil for other objects, and if there is no Kafka trigger.
 func (p *Pipeline) scaler(ctx context.Context, request Request) *Member {
 	kind := surroundings.KindOf(request.Root)
 	if kind != surroundings.ScaledObject && kind != surroundings.ScaledJob {
@@ -42,13 +42,13 @@ func (p *Pipeline) scaler(ctx context.Context, request Request) *Member {
 	end := &links.End{
 		Object: verdict.Object{APIVersion: "apps/v1", Kind: "Deployment", Namespace: kedaNamespace, Name: kedaOperator},
 		In:     surroundings.Object{Root: request.Root, Document: request.Document},
-		Proxy:  mesh.Membership{Answer: mesh.Unknown, Reason: "its Deployment is not here", Node: at},
+		Proxy:  mesh.Membership{Answer: mesh.Unknown, Reason: "its Deployment was not found", Node: at},
 	}
 	return &Member{End: end, scales: named, client: links.NewAsking(ctx, end, strings.Join(servers, ","), p.surroundings)}
 }
 
-// employ lets KEDA's operator dial for its resources, where it is among the members.
-func (n *Network) employ() {
+// bindScalers gives each scaler the pod of KEDA's operator, if that is a member.
+func (n *Network) bindScalers() {
 	at := slices.IndexFunc(n.Members, func(member *Member) bool {
 		return member.scales.Kind == "" && member.Pod.At("metadata", "labels", "app").Text() == kedaOperator
 	})

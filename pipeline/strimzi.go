@@ -20,20 +20,21 @@ type managed struct {
 	running *strimzi.Model
 	// operated is true if its Cluster Operator is a member of the network.
 	operated bool
-	// ambiguous is true if the files describe it with different listeners, as overlays can.
+	// ambiguous is true if the manifests define it more than once with different listeners, as
+	// overlays can.
 	ambiguous bool
 }
 
-// duty is one connection that a member makes for a Strimzi resource.
-type duty struct {
+// strimziLink is one connection that a member makes for a Strimzi resource.
+type strimziLink struct {
 	Address
 	of *managed
-	// ports are all ports of the target's component that the member needs.
+	// ports lists all ports of the target's component that the member needs.
 	ports []int
 }
 
 // addModel adds a resource once. One under review comes first, and replaces its copy in the context.
-func (n *Network) addModel(m *strimzi.Model, request Request, judged bool) {
+func (n *Network) addModel(m *strimzi.Model, request Request, underReview bool) {
 	at := slices.IndexFunc(n.managed, func(other *managed) bool {
 		name := other.Object
 		name.APIVersion = m.Object.APIVersion
@@ -44,7 +45,7 @@ func (n *Network) addModel(m *strimzi.Model, request Request, judged bool) {
 		return
 	}
 	samePort := func(a, b strimzi.Listener) bool { return a.Name == b.Name && a.Type == b.Type && a.Port == b.Port }
-	if first := n.managed[at]; judged == n.reviewed[first.Object] && !slices.EqualFunc(first.Listeners, m.Listeners, samePort) {
+	if first := n.managed[at]; underReview == n.reviewed[first.Object] && !slices.EqualFunc(first.Listeners, m.Listeners, samePort) {
 		first.ambiguous = true
 	}
 }
@@ -52,7 +53,7 @@ func (n *Network) addModel(m *strimzi.Model, request Request, judged bool) {
 // addManaged adds the pods of a Strimzi resource, and returns the Services that it gets. Visible pods
 // show whether they have a sidecar, and the resource shows what they listen on and connect to.
 func (n *Network) addManaged(ctx context.Context, m *managed) (services []surroundings.Object) {
-	around := n.pipeline.surroundings
+	state := n.pipeline.surroundings
 	var adopted []*strimzi.Group
 	var members []*Member
 	for _, member := range n.Members {
@@ -73,44 +74,44 @@ func (n *Network) addManaged(ctx context.Context, m *managed) (services []surrou
 		if slices.Contains(adopted, g) {
 			continue
 		}
-		end := strimzinet.End(ctx, m.Model, g, around)
-		member := &Member{End: end, client: links.NewAsking(ctx, end, "", around), judged: n.reviewed[m.Object], absent: n.extent == Running}
+		end := strimzinet.End(ctx, m.Model, g, state)
+		member := &Member{End: end, client: links.NewAsking(ctx, end, "", state), underReview: n.reviewed[m.Object], absent: n.extent == Running}
 		groups, members, n.Members = append(groups, g), append(members, member), append(n.Members, member)
 	}
 	for i, g := range groups {
-		n.enrol(ctx, m, g, members[i])
+		n.enroll(ctx, m, g, members[i])
 	}
 	if at := slices.IndexFunc(groups, func(g *strimzi.Group) bool { return g.Broker || len(m.Nodes()) == 0 }); at >= 0 {
 		members[at].aliases = append(members[at].aliases, m.Object)
 	}
 	switch {
-	case m.ambiguous, n.extent == Running && len(adopted) > 0: // unknown, or the cluster shows its own
+	case m.ambiguous, n.extent == Running && len(adopted) > 0: // unknown, or the live Services are visible
 		return nil
 	case n.extent != Running && n.reviewed[m.Object]:
 		// The operator will update the Services that the context still shows.
 		return slices.DeleteFunc(append(m.Services(), m.BrokerServices()...), func(service surroundings.Object) bool { return n.reviewed[nameIn(service, "")] })
 	default:
-		return missingServices(ctx, m.Model, around)
+		return missingServices(ctx, m.Model, state)
 	}
 }
 
 // missingServices returns the Services of a Strimzi resource that are not visible yet.
-func missingServices(ctx context.Context, m *strimzi.Model, around surroundings.Surroundings) []surroundings.Object {
+func missingServices(ctx context.Context, m *strimzi.Model, state surroundings.Surroundings) []surroundings.Object {
 	return slices.DeleteFunc(append(m.Services(), m.BrokerServices()...), func(service surroundings.Object) bool {
-		_, known := around.Object(ctx, surroundings.Service, m.Object.Namespace, service.Root.At("metadata", "name").Text())
+		_, known := state.Object(ctx, surroundings.Service, m.Object.Namespace, service.Root.At("metadata", "name").Text())
 		return known == surroundings.Found
 	})
 }
 
-// enrol gives a member the ports and connections of its group.
-func (n *Network) enrol(ctx context.Context, m *managed, g *strimzi.Group, member *Member) {
-	around := n.pipeline.surroundings
+// enroll gives a member the ports and connections of its group.
+func (n *Network) enroll(ctx context.Context, m *managed, g *strimzi.Group, member *Member) {
+	state := n.pipeline.surroundings
 	member.aliases = append(member.aliases, g.Workload)
-	if server := strimzinet.Server(ctx, m.running, g, member.End, around); server != nil {
+	if server := strimzinet.Server(ctx, m.running, g, member.End, state); server != nil {
 		n.servers, n.sources[server] = append(n.servers, server), m.request
 	}
 	if len(m.Nodes()) == 0 {
-		member.client = strimzinet.Client(ctx, m.Model, member.End, around)
+		member.client = strimzinet.Client(ctx, m.Model, member.End, state)
 		return
 	}
 	// The addresses in a node's config are mostly those that it advertises, not those that it connects to.
@@ -153,7 +154,8 @@ func (n *Network) addOperators(ctx context.Context) {
 	}
 }
 
-// superseded is true for a ReplicaSet that an export still lists after a rollout.
+// superseded reports whether the member is a scaled-down ReplicaSet that an export still lists
+// after a rollout.
 func (m *Member) superseded() bool {
 	replicas, set := m.In.Root.At("spec", "replicas").Int()
 	return m.Object.Kind == "ReplicaSet" && set && replicas == 0
@@ -162,28 +164,28 @@ func (m *Member) superseded() bool {
 func (m *Member) assign(of *managed, targets []strimzi.Target, ports func(strimzi.Component) []int) {
 	for _, to := range targets {
 		if to.Host != "" {
-			m.duties = append(m.duties, duty{Address{Host: to.Host, Port: to.Port}, of, ports(to.Group.Component)})
+			m.strimziLinks = append(m.strimziLinks, strimziLink{Address{Host: to.Host, Port: to.Port}, of, ports(to.Group.Component)})
 		}
 	}
 }
 
-// dutyTo returns the member's duty for the server and port of a connection; nil if it has none.
-func (m *Member) dutyTo(c *links.Connection) *duty {
-	at := slices.IndexFunc(m.duties, func(d duty) bool { return c.Server != nil && d.of.Object == c.Server.Object && d.Port == c.Port })
+// linkTo returns the member's strimziLink for a connection's server and port, or nil.
+func (m *Member) linkTo(c *links.Connection) *strimziLink {
+	at := slices.IndexFunc(m.strimziLinks, func(d strimziLink) bool { return c.Server != nil && d.of.Object == c.Server.Object && d.Port == c.Port })
 	if at < 0 {
 		return nil
 	}
-	return &m.duties[at]
+	return &m.strimziLinks[at]
 }
 
-// applyStrimzi adds what links does not know: the fix for one of Strimzi's own connections, and that
-// other clients cannot use its ports.
+// applyStrimzi adds Strimzi-specific results to a connection: the fix for an internal connection,
+// or the rejection of another client on an internal port.
 func (n *Network) applyStrimzi(ctx context.Context, from *Member, c *links.Connection) {
 	at := slices.IndexFunc(n.managed, func(m *managed) bool { return c.Server != nil && m.Object == c.Server.Object })
-	switch d, ending := from.dutyTo(c), objects.Ending(c); {
-	case d != nil && ending != nil:
-		c.Fix = strimzinet.Fix(ctx, c, ending, d.ports, n.around)
-	case at >= 0 && ending == nil && from.kind == objects.OtherClient && len(from.duties) == 0 && from.client != nil:
+	switch d, failed := from.linkTo(c), objects.Ending(c); {
+	case d != nil && failed != nil:
+		c.Fix = strimzinet.Fix(ctx, c, failed, d.ports, n.state)
+	case at >= 0 && failed == nil && from.kind == objects.OtherClient && len(from.strimziLinks) == 0 && from.client != nil:
 		strimzinet.RejectForeign(n.managed[at].Model, from.client, c)
 	}
 }

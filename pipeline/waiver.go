@@ -18,19 +18,19 @@ import (
 // of it.
 type Waived struct {
 	waivers.Waiver
-	// Code is that of the skip: of one that holds, expired, may not be, or is malformed.
+	// Code is the reason code of its skip: waived, expired, refused or malformed. It is empty for
+	// an idle waiver.
 	Code verdict.Code
-	// Why says what is wrong; empty for one that holds.
+	// Why describes the problem, or is empty for a valid waiver.
 	Why string
-	// Location is where it is written; zero for one of the settings, whose key is BySettings.
+	// Location is the annotation's position. It is zero if BySettings is true.
 	Location   verdict.Location
 	BySettings bool
-	// Hides are the findings of its rule that it hides, or would hide.
+	// Hides lists the findings that the waiver suppresses or would suppress.
 	Hides []verdict.Finding
 }
 
-// State says in a word what a waiver does: it holds, is idle because it has nothing to hide,
-// or is expired, refused or malformed.
+// State returns "holds", "idle" (no finding matches), "expired", "refused" or "malformed".
 func (w *Waived) State(now time.Time) string {
 	switch {
 	case w.Code == verdict.WaiverMalformed:
@@ -46,23 +46,22 @@ func (w *Waived) State(now time.Time) string {
 	}
 }
 
-// waiversFor reads the waivers for an object: its own, those of its pod, which may be nil,
-// and those of the settings.
-func (p *Pipeline) waiversFor(root, pod *document.Node, object verdict.Object, statement writer) []*Waived {
+// waiversFor returns the waivers from the object, its pod (which may be nil) and the settings.
+func (p *Pipeline) waiversFor(root, pod *document.Node, object verdict.Object, locations locator) []*Waived {
 	var all []*Waived
-	for _, at := range annotated(root, pod) {
-		location := statement.location(script.At(at))
-		read, wrong := waivers.Parse(at.Text(), p.hasRule)
+	for _, at := range waiverAnnotations(root, pod) {
+		location := locations.location(script.At(at))
+		read, errs := waivers.Parse(at.Text(), p.hasRule)
 		if at.Kind != document.String {
-			wrong = []*waivers.Error{{Line: 1, Column: 1, Err: errors.New("it is no text: write the list as a block, behind |")}}
+			errs = []*waivers.Error{{Line: 1, Column: 1, Err: errors.New("the value must be a string; write the list as a block scalar with |")}}
 		}
 		for _, waiver := range read {
 			all = append(all, &Waived{Waiver: waiver, Location: location})
 		}
-		for _, problem := range wrong {
+		for _, problem := range errs {
 			all = append(all, &Waived{
 				Code: verdict.WaiverMalformed, Location: location,
-				Why: fmt.Sprintf("a waiver that is not whole hides nothing: %s, line %d: %v", waivers.Annotation, problem.Line, problem),
+				Why: fmt.Sprintf("ignoring a malformed waiver: %s, line %d: %v", waivers.Annotation, problem.Line, problem),
 			})
 		}
 	}
@@ -77,8 +76,8 @@ func (p *Pipeline) waiversFor(root, pod *document.Node, object verdict.Object, s
 	return all
 }
 
-// namesOf are the names by which the settings may call an object: its own, and that of the
-// controller which made it.
+// namesOf returns the names by which the settings may refer to an object: its own and its
+// controller's.
 func namesOf(root *document.Node) []string {
 	names := []string{root.At("metadata", "name").Text()}
 	if controller := workload.ControllerOf(root); controller != nil {
@@ -87,8 +86,8 @@ func namesOf(root *document.Node) []string {
 	return names
 }
 
-// annotated returns the waiving annotations of an object and of the pod that it makes.
-func annotated(root, pod *document.Node) []*document.Node {
+// waiverAnnotations returns the waiver annotations of an object and its pod template.
+func waiverAnnotations(root, pod *document.Node) []*document.Node {
 	var all []*document.Node
 	for _, holder := range []*document.Node{root, pod} {
 		if at := holder.At("metadata", "annotations", waivers.Annotation); at != nil && !slices.Contains(all, at) {
@@ -103,19 +102,19 @@ func (p *Pipeline) hasRule(id string) bool {
 	return ok
 }
 
-// waive reports whether a finding is hidden, and says so, or why it is not although
-// somebody wants it to be.
-func waive(all []*Waived, said *verdict.Finding, found *policies.Finding, now time.Time) (hidden bool) {
+// waive records a finding on the waivers that cover it, and reports whether one of them suppresses
+// it.
+func waive(all []*Waived, finding *verdict.Finding, found *policies.Finding, now time.Time) (hidden bool) {
 	for _, w := range all {
 		if w.Code == verdict.WaiverMalformed || !w.Covers(found.Rule, found.Container) {
 			continue
 		}
-		w.Hides = append(w.Hides, *said)
+		w.Hides = append(w.Hides, *finding)
 		switch {
 		case found.Unwaivable != "":
 			w.Code, w.Why = verdict.WaiverRefused, w.Rule+" cannot be waived: "+found.Unwaivable
 		case w.Expired(now):
-			w.Code, w.Why = verdict.WaiverExpired, "the waiver of "+w.Rule+" expired on "+w.Expires+" and hides nothing any more"
+			w.Code, w.Why = verdict.WaiverExpired, "the waiver for "+w.Rule+" expired on "+w.Expires+" and no longer applies"
 		default:
 			w.Code = verdict.RuleWaived
 			hidden = true
@@ -124,8 +123,8 @@ func waive(all []*Waived, said *verdict.Finding, found *policies.Finding, now ti
 	return hidden
 }
 
-// waived says what came of waivers, those aside that are about nothing that was found.
-func (w writer) waived(all []*Waived) []verdict.Skip {
+// waived returns a skip for each waiver, except idle ones.
+func (w locator) waived(all []*Waived) []verdict.Skip {
 	var skips []verdict.Skip
 	for _, waiver := range all {
 		if waiver.Code == "" {
@@ -133,7 +132,7 @@ func (w writer) waived(all []*Waived) []verdict.Skip {
 		}
 		skip := verdict.Skip{Reason: waiver.Code, Message: waiver.Why, Location: waiver.Location, Object: w.object}
 		if waiver.Code == verdict.RuleWaived {
-			skip.Message = fmt.Sprintf("%s is waived until %s: %s. It hides: %s", waiver.Rule, waiver.Expires, waiver.Reason, waiver.Hides[0].Message)
+			skip.Message = fmt.Sprintf("%s is waived until %s: %s. Suppressed: %s", waiver.Rule, waiver.Expires, waiver.Reason, waiver.Hides[0].Message)
 			if more := len(waiver.Hides) - 1; more > 0 {
 				skip.Message += fmt.Sprintf(", and %d more", more)
 			}

@@ -36,15 +36,15 @@ func TestWhatAWaiverHides(t *testing.T) {
 			if test.annotation != "" {
 				manifest = strings.Replace(manifest, `"off"}`, `"off", sluice.dev/waive: `+quoted(test.annotation)+"}", 1)
 			}
-			said := actionsOf(t, manifest, test.settings)
-			if hidden := !slices.ContainsFunc(said.Findings, func(f verdict.Finding) bool { return f.Rule == rule }); hidden != test.hidden {
-				t.Errorf("hidden is %v: %+v", hidden, said.Findings)
+			located := actionsOf(t, manifest, test.settings)
+			if hidden := !slices.ContainsFunc(located.Findings, func(f verdict.Finding) bool { return f.Rule == rule }); hidden != test.hidden {
+				t.Errorf("hidden is %v: %+v", hidden, located.Findings)
 			}
-			if test.code != "" && !slices.ContainsFunc(said.Skips, func(s verdict.Skip) bool { return s.Reason == test.code }) {
-				t.Errorf("no %s among %+v", test.code, said.Skips)
+			if test.code != "" && !slices.ContainsFunc(located.Skips, func(s verdict.Skip) bool { return s.Reason == test.code }) {
+				t.Errorf("no %s among %+v", test.code, located.Skips)
 			}
-			if test.code == "" && slices.ContainsFunc(said.Skips, func(s verdict.Skip) bool { return strings.HasPrefix(string(s.Reason), "rule/") }) {
-				t.Errorf("said %+v", said.Skips)
+			if test.code == "" && slices.ContainsFunc(located.Skips, func(s verdict.Skip) bool { return strings.HasPrefix(string(s.Reason), "rule/") }) {
+				t.Errorf("said %+v", located.Skips)
 			}
 		})
 	}
@@ -58,12 +58,12 @@ func TestSomeRulesCannotBeWaived(t *testing.T) {
 		`sluice.dev/mode: "off"}`, `sluice.dev/waive: "[{rule: identity/anonymous-super-user, reason: why, expires: 2099-12-31}]"}`,
 		"env: [", "env: [{name: KAFKA_CFG_AUTHORIZER_CLASS_NAME, value: org.apache.kafka.metadata.authorizer.StandardAuthorizer}, {name: KAFKA_CFG_SUPER_USERS, value: 'User:ANONYMOUS'}, ",
 	).Replace(early)
-	said := actionsOf(t, manifest, "")
-	if !slices.ContainsFunc(said.Findings, func(f verdict.Finding) bool { return f.Rule == "identity/anonymous-super-user" }) {
-		t.Errorf("found %+v", said.Findings)
+	located := actionsOf(t, manifest, "")
+	if !slices.ContainsFunc(located.Findings, func(f verdict.Finding) bool { return f.Rule == "identity/anonymous-super-user" }) {
+		t.Errorf("found %+v", located.Findings)
 	}
-	if !slices.ContainsFunc(said.Skips, func(s verdict.Skip) bool { return s.Reason == verdict.WaiverRefused }) {
-		t.Errorf("skipped %+v", said.Skips)
+	if !slices.ContainsFunc(located.Skips, func(s verdict.Skip) bool { return s.Reason == verdict.WaiverRefused }) {
+		t.Errorf("skipped %+v", located.Skips)
 	}
 }
 
@@ -73,8 +73,8 @@ func TestAWaiverForOneContainerDoesNotHideWhatSeveralShare(t *testing.T) {
 	second := strings.Replace(early, "  - name: kafka\n", "  - name: second\n    image: bitnami/kafka:3.9.0\n  - name: kafka\n", 1)
 	for container, hidden := range map[string]bool{", container: kafka": false, "": true} {
 		waiver := `, sluice.dev/waive: "[{rule: ` + rule + container + `, reason: why, expires: 2099-12-31}]"}`
-		said := actionsOf(t, strings.Replace(second, `"off"}`, `"off"`+waiver, 1), "")
-		if got := !slices.ContainsFunc(said.Findings, func(f verdict.Finding) bool { return f.Rule == rule }); got != hidden {
+		located := actionsOf(t, strings.Replace(second, `"off"}`, `"off"`+waiver, 1), "")
+		if got := !slices.ContainsFunc(located.Findings, func(f verdict.Finding) bool { return f.Rule == rule }); got != hidden {
 			t.Errorf("%q hides it: %v", container, got)
 		}
 	}

@@ -10,20 +10,20 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// Changes writes for people what was changed and what was left alone, object by
-// object. What needed no change takes one faint line.
+// Changes writes the changes and skips of each object as text. Mutators that had nothing to do
+// share one dimmed line.
 type Changes struct {
 	to      io.Writer
 	style   Style
 	summary Summary
 }
 
-// NewChanges returns a writer of changes.
+// NewChanges returns a Changes.
 func NewChanges(to io.Writer, style Style) *Changes {
 	return &Changes{to: to, style: style, summary: NewSummary()}
 }
 
-// Write writes what is to be said about the objects of one file.
+// Write writes the changes and skips of one file.
 func (c *Changes) Write(file File) error {
 	c.summary.Add(file)
 	var out bytes.Buffer
@@ -41,7 +41,7 @@ func (c *Changes) object(out *bytes.Buffer, name string, object *Object) {
 	for _, change := range object.Verdict.Changes {
 		did, paint := "changed", c.style.good
 		if change.Shadow {
-			did, paint = "shadow", c.style.doubt
+			did, paint = "shadow", c.style.warn
 		}
 		c.line(out, paint(fmt.Sprintf("%-8s", did)), place(name, change.Location), change.Message, change.Reason)
 	}
@@ -51,10 +51,10 @@ func (c *Changes) object(out *bytes.Buffer, name string, object *Object) {
 			settled = append(settled, string(skip.Reason))
 			continue
 		}
-		c.line(out, c.style.doubt("skipped "), place(name, skip.Location), skip.Message, skip.Reason)
+		c.line(out, c.style.warn("skipped "), place(name, skip.Location), skip.Message, skip.Reason)
 	}
 	if len(settled) > 0 {
-		fmt.Fprintf(out, "  %s\n", c.style.faint("settled  "+strings.Join(settled, ", ")))
+		fmt.Fprintf(out, "  %s\n", c.style.faint("no-op    "+strings.Join(settled, ", ")))
 	}
 }
 
@@ -62,7 +62,7 @@ func (c *Changes) line(out *bytes.Buffer, did, place, message string, reason ver
 	fmt.Fprintf(out, "  %s %4s: %s %s\n", did, place, message, c.style.faint("["+string(reason)+"]"))
 }
 
-// place is a line of the file of that name, or of another one.
+// place formats a location as a line number, prefixed with its file if that is not name.
 func place(name string, at verdict.Location) string {
 	if at.File != name {
 		return fmt.Sprintf("%s:%d", at.File, at.Line)

@@ -10,20 +10,20 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// DescribeDistribution says for people what a row of the catalogue says: a sentence for
-// each subject, without a full stop, with what is literal in backquotes.
+// DescribeDistribution describes a catalogue entry as a list of sentences without final periods.
+// Literals are in backticks.
 func DescribeDistribution(d *catalogue.Distribution) []string {
 	var all []string
 	if d.Owner != nil {
 		all = append(all, owner(d.Owner))
 	}
 	if d.Product == catalogue.AnyProduct {
-		all = append(all, "Told by the annotation "+code(workload.RoleAnnotation)+" of the pod or by variables that only a server has, where nothing else tells; a client by "+code(workload.WaitForAnnotation)+" alone")
+		all = append(all, "Detected, if no other entry matches, by the pod annotation "+code(workload.RoleAnnotation)+" or by server-only variables; "+code(workload.WaitForAnnotation)+" alone marks a client")
 	} else {
 		all = append(all, "Image: "+images(d), "Started by "+starts(d))
 	}
 	all = append(all,
-		"Properties are set by "+carriers(d))
+		"Configured through "+carriers(d))
 	if len(d.Configuration) > 0 {
 		all = append(all, configuration(d))
 	}
@@ -31,29 +31,29 @@ func DescribeDistribution(d *catalogue.Distribution) []string {
 		all = append(all, "Defaults: "+properties(d.Defaults))
 	}
 	if d.Owner != nil && d.Owner.Identity != "" {
-		all = append(all, "The mesh's identity: "+d.Owner.Identity)
+		all = append(all, "Mesh identity: "+d.Owner.Identity)
 	}
-	return append(all, "Variables of Services"+example(d)+": "+serviceLinks[d.ServiceLinks])
+	return append(all, "Service link variables"+example(d)+": "+serviceLinks[d.ServiceLinks])
 }
 
-// owner says who makes the pods, and what that means for people.
+// owner describes the operator that manages the pods, and which fields it reconciles.
 func owner(o *catalogue.Owner) string {
 	labels := make([]string, len(o.Labels))
 	for i, label := range o.Labels {
 		labels[i] = code(label)
 	}
-	text := fmt.Sprintf("Made by %s, which is told by the label %s", o.Operator, strings.Join(labels, " or "))
+	text := fmt.Sprintf("Managed by %s, detected by the label %s", o.Operator, strings.Join(labels, " or "))
 	if len(o.Compares) == 0 {
-		return text + ". It does not compare the pods"
+		return text + ". The operator does not reconcile pod fields"
 	}
 	paths := make([]string, len(o.Compares))
 	for i, path := range o.Compares {
 		paths[i] = strings.Join(path, ".")
 	}
-	return text + ". Of the pods it compares what it has set in " + codes(paths)
+	return text + ". The operator reconciles the values it set in " + codes(paths)
 }
 
-// example names the variable that does the harm.
+// example names a harmful service link variable, if the entry has one.
 func example(d *catalogue.Distribution) string {
 	if d.LinkVariable == "" {
 		return ""
@@ -75,7 +75,7 @@ func images(d *catalogue.Distribution) string {
 			all[i] += " with one of the variables " + codes(image.Variables)
 		}
 		if len(image.Mounts) > 0 {
-			all[i] += " with something mounted at " + codes(image.Mounts)
+			all[i] += " with a volume mounted at " + codes(image.Mounts)
 		}
 	}
 	return strings.Join(all, "; ")
@@ -99,10 +99,10 @@ func starts(d *catalogue.Distribution) string {
 	return strings.Join(all, "; ")
 }
 
-// fewNames is how many variables a reader wants to see; the row has them all.
-const fewNames = 6
+// maxListedVariables is the number of variables listed by name before the list is abbreviated.
+const maxListedVariables = 6
 
-// carriers says by what the processes are given properties.
+// carriers describes the config mechanisms of a distribution.
 func carriers(d *catalogue.Distribution) string {
 	all := d.Carriers()
 	texts := make([]string, len(all))
@@ -110,25 +110,25 @@ func carriers(d *catalogue.Distribution) string {
 		names := slices.Sorted(maps.Keys(c.Variables))
 		switch {
 		case c.Kind == catalogue.ByResource:
-			texts[i] = fmt.Sprintf("%s of the resource %s", code(c.Through), c.Resource)
+			texts[i] = fmt.Sprintf("%s in the %s resource", code(c.Through), c.Resource)
 		case c.Kind == catalogue.ByArgument && len(names) > 0:
 			texts[i] = "the options " + codes(names)
 		case c.Kind == catalogue.ByArgument:
 			texts[i] = "the argument " + code(c.Through+" property=value")
 		case c.Kind == catalogue.ByEnvList:
-			texts[i] = fmt.Sprintf("the variable %s, which holds several", code(c.Through))
+			texts[i] = fmt.Sprintf("the variable %s, which holds multiple properties", code(c.Through))
 		case c.Kind == catalogue.ByScript && c.Through != "":
-			texts[i] = fmt.Sprintf("a line that is added to what %s writes", code(c.Through))
+			texts[i] = fmt.Sprintf("a line appended to the output of %s", code(c.Through))
 		case c.Kind == catalogue.ByScript:
-			texts[i] = "a line that is added where a script in the command writes that file"
+			texts[i] = "a line appended to the configuration file, if a script in the command writes it"
 		case c.Kind == catalogue.ByFile && c.Through != "":
-			texts[i] = fmt.Sprintf("the file %s where it is mounted", code(c.Through))
+			texts[i] = fmt.Sprintf("the file %s, if mounted", code(c.Through))
 		case c.Kind == catalogue.ByFile && len(all) == 1:
-			texts[i] = "the configuration file alone"
+			texts[i] = "the configuration file only"
 		case c.Kind == catalogue.ByFile:
 			texts[i] = "the configuration file"
-		case len(names) > fewNames:
-			texts[i] = fmt.Sprintf("%d variables by name, such as %s", len(names), codes(names[:fewNames]))
+		case len(names) > maxListedVariables:
+			texts[i] = fmt.Sprintf("%d named variables, such as %s", len(names), codes(names[:maxListedVariables]))
 		case len(names) == 1:
 			texts[i] = "the variable " + code(names[0])
 		case len(names) > 0:
@@ -140,10 +140,10 @@ func carriers(d *catalogue.Distribution) string {
 	return strings.Join(texts, "; ")
 }
 
-// effects says what a mounted configuration file does.
+// effects describes how a mounted configuration file interacts with the environment.
 var effects = map[catalogue.FileEffect]string{
-	catalogue.Replaces:  "then nothing is read from the environment",
-	catalogue.Underlies: "the environment is put on top of it",
+	catalogue.Replaces:  "the environment is ignored",
+	catalogue.Underlies: "the environment overrides it",
 }
 
 func configuration(d *catalogue.Distribution) string {
@@ -162,16 +162,16 @@ func properties(values map[string]string) string {
 	return codes(names)
 }
 
-// serviceLinks says what the variables of Services do to an image.
+// serviceLinks describes the effect of service link variables on an image.
 var serviceLinks = map[catalogue.ServiceLinks]string{
 	catalogue.LinksIgnored:        "ignored",
-	catalogue.LinksBecomeSettings: "become settings that nobody meant",
-	catalogue.LinksStopStart:      "keep it from starting",
+	catalogue.LinksBecomeSettings: "become unintended settings",
+	catalogue.LinksStopStart:      "prevent startup",
 }
 
 func code(text string) string { return "`" + text + "`" }
 
-// codes writes texts as a list of literals.
+// codes formats texts as a comma-separated list of literals.
 func codes(texts []string) string {
 	quoted := make([]string, len(texts))
 	for i, text := range texts {

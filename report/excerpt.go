@@ -10,11 +10,11 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// excerptWidth is how much of a source line is shown at most, in characters; three fifths of
-// that stand before the place.
+// excerptWidth is the maximum length of a source excerpt, in characters. Three fifths of it precede
+// the position.
 const excerptWidth = 100
 
-// excerpt shows the source line of a finding, and below it a caret at the column.
+// excerpt writes the source line of a finding, with a caret under the column.
 func (f *Findings) excerpt(out *bytes.Buffer, file *File, at verdict.Location) {
 	number := fmt.Sprintf("%6d | ", at.Line)
 	width := excerptWidth
@@ -30,11 +30,11 @@ func (f *Findings) excerpt(out *bytes.Buffer, file *File, at verdict.Location) {
 	put(out, f.style.faint(number), shown, "\n", f.style.faint(margin), strings.Repeat(" ", caret), f.style.bad("^"), "\n")
 }
 
-// omission stands for the rest of a line that is too long.
+// omission marks the clipped part of a long line.
 const omission = "..."
 
-// clipLine returns so many characters of a line around a column, counted from 1, and how many
-// stand before that column in it. Nothing that steers a terminal is left.
+// clipLine returns up to width characters around a 1-based column, and the number of characters
+// before that column in the result. Control characters are replaced.
 func clipLine(line string, column, width int) (shown string, before int) {
 	line = strings.Map(func(r rune) rune {
 		switch {

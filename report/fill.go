@@ -5,15 +5,15 @@ import (
 	"unicode/utf8"
 )
 
-// Fill breaks a text into lines anew, each of so many characters at most if its words allow it.
-func Fill(text string, most int) string {
+// Fill rewraps text into lines of at most limit characters. Longer words are not broken.
+func Fill(text string, limit int) string {
 	var out strings.Builder
 	width := 0
 	for word := range strings.FieldsSeq(text) {
 		length := utf8.RuneCountInString(word)
 		switch {
 		case width == 0:
-		case width+1+length > most:
+		case width+1+length > limit:
 			out.WriteByte('\n')
 			width = 0
 		default:

@@ -11,21 +11,21 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// Findings writes for people what the rules found, one finding after the other.
+// Findings writes findings as human-readable text.
 type Findings struct {
 	to      io.Writer
 	style   Style
 	rules   Rules
 	fixed   map[string]bool
 	summary Summary
-	// outside are the objects about which the mesh's rules say nothing, by the reason; reasons
-	// has these in their order.
+	// outside maps a reason to the objects for which mesh rules were skipped. reasons holds its
+	// keys in order of appearance.
 	outside map[string][]string
 	reasons []string
 }
 
-// NewFindings returns a writer of findings. How what a rule finds is put right is shown
-// with the first finding of each rule.
+// NewFindings returns a Findings. A rule's fix is shown only with its first
+// finding.
 func NewFindings(to io.Writer, style Style, rules Rules) *Findings {
 	return &Findings{to: to, style: style, rules: rules, fixed: map[string]bool{}, summary: NewSummary(), outside: map[string][]string{}}
 }
@@ -41,7 +41,7 @@ func (f *Findings) Write(file File) error {
 			f.finding(&out, &file, &findings[j], hidden)
 		}
 		f.disagreements(&out, file.Objects[i].Verdict.Skips)
-		f.leftOut(&file.Objects[i])
+		f.recordOutsideMesh(&file.Objects[i])
 	}
 	_, err := out.WriteTo(f.to)
 	return err
@@ -53,7 +53,8 @@ type line struct {
 	line int
 }
 
-// secrets are the lines that hold a secret; another rule may find something in them, too.
+// secrets returns the lines that contain a secret, so that no rule's finding prints them as an
+// excerpt.
 func (f *Findings) secrets(file File) map[line]bool {
 	hidden := map[line]bool{}
 	for i := range file.Objects {
@@ -75,7 +76,7 @@ func (f *Findings) finding(out *bytes.Buffer, file *File, finding *verdict.Findi
 	}
 	put(out, "    ", f.style.faint(placeOf(finding)), "\n")
 	if finding.Fix != nil && finding.Fix.Refused != "" {
-		fmt.Fprintf(out, "    --fix leaves this to you: %s\n", finding.Fix.Refused)
+		fmt.Fprintf(out, "    cannot be fixed automatically: %s\n", finding.Fix.Refused)
 	}
 	if f.fixed[finding.Rule] && finding.Advice == "" {
 		return
@@ -91,14 +92,14 @@ func (f *Findings) finding(out *bytes.Buffer, file *File, finding *verdict.Findi
 	}
 }
 
-// put writes texts as they are. A large run has thousands of findings.
+// put writes texts without formatting, which matters for runs with thousands of findings.
 func put(out *bytes.Buffer, texts ...string) {
 	for _, text := range texts {
 		out.WriteString(text)
 	}
 }
 
-// disagreements says what somebody asked for and did not get.
+// disagreements writes the skips for requests that were not honored.
 func (f *Findings) disagreements(out *bytes.Buffer, skips []verdict.Skip) {
 	for _, skip := range skips {
 		if skip.Reason.Disagrees() {
@@ -108,7 +109,7 @@ func (f *Findings) disagreements(out *bytes.Buffer, skips []verdict.Skip) {
 	}
 }
 
-// severity writes how urgent a finding is, and what becomes of it if that is not usual.
+// severity formats a finding's severity, followed by its action if that is deny or audit.
 func (f *Findings) severity(finding *verdict.Finding) string {
 	text := string(finding.Severity)
 	switch {
@@ -121,14 +122,14 @@ func (f *Findings) severity(finding *verdict.Finding) string {
 	case verdict.Error:
 		return f.style.bad(text)
 	case verdict.Warning:
-		return f.style.doubt(text)
+		return f.style.warn(text)
 	default:
 		return text
 	}
 }
 
-// leftOut remembers an object that is outside the mesh.
-func (f *Findings) leftOut(object *Object) {
+// recordOutsideMesh records an object for which mesh rules were skipped.
+func (f *Findings) recordOutsideMesh(object *Object) {
 	at := slices.IndexFunc(object.Verdict.Skips, func(skip verdict.Skip) bool { return skip.Reason == verdict.NotInMesh })
 	if at < 0 {
 		return
@@ -140,8 +141,7 @@ func (f *Findings) leftOut(object *Object) {
 	f.outside[why] = append(f.outside[why], object.Object.String())
 }
 
-// Flush writes which objects were not judged for the mesh, and the summary with how much
-// admission would change beforehand.
+// Flush writes the objects for which mesh rules were skipped, and the summary.
 func (f *Findings) Flush() error {
 	var out bytes.Buffer
 	for _, why := range f.reasons {

@@ -9,8 +9,8 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// GitHub writes findings as workflow commands, which GitHub Actions shows at the lines
-// of a pull request. It shows ten of each kind per step; the log has all.
+// GitHub writes findings as workflow commands, which GitHub Actions shows as annotations on a pull
+// request. It shows ten of each level per step; the log has all of them.
 // https://docs.github.com/actions/reference/workflow-commands-for-github-actions
 type GitHub struct {
 	to    io.Writer
@@ -20,10 +20,10 @@ type GitHub struct {
 // NewGitHub returns a writer of workflow commands.
 func NewGitHub(to io.Writer, rules Rules) *GitHub { return &GitHub{to, rules} }
 
-// gitHubLevels are the commands.
+// gitHubLevels maps severities to workflow commands.
 var gitHubLevels = map[verdict.Severity]string{verdict.Error: "error", verdict.Warning: "warning", verdict.Info: "notice"}
 
-// What is escaped in the text of a command, and in its properties.
+// Escaping for a command's message and for its properties.
 var (
 	gitHubText     = strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A")
 	gitHubProperty = strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A", ":", "%3A", ",", "%2C")
@@ -51,5 +51,5 @@ func (g *GitHub) finding(out *bytes.Buffer, finding *verdict.Finding) {
 		gitHubProperty.Replace(finding.File), finding.Line, finding.Column, gitHubProperty.Replace(finding.Rule), gitHubText.Replace(text))
 }
 
-// Flush does nothing: GitHub counts.
+// Flush does nothing; GitHub summarizes the annotations itself.
 func (g *GitHub) Flush() error { return nil }

@@ -19,7 +19,7 @@ type GitLab struct {
 // NewGitLab returns a writer of a code quality report.
 func NewGitLab(to io.Writer) *GitLab { return &GitLab{to: to, seen: repeats{}} }
 
-// issue is one finding as GitLab reads it.
+// issue is one finding in GitLab's format.
 type issue struct {
 	Description string           `json:"description"`
 	CheckName   string           `json:"check_name"`
@@ -37,14 +37,14 @@ type codeQualityLines struct {
 	Begin int `json:"begin"`
 }
 
-// gitLabSeverities are those of GitLab. The two above major are for what stops a
-// business.
+// gitLabSeverities maps severities to GitLab's. The two levels above major are reserved for
+// business-critical problems.
 var gitLabSeverities = map[verdict.Severity]string{verdict.Error: "major", verdict.Warning: "minor", verdict.Info: "info"}
 
-// repeats tells findings apart that share a fingerprint.
+// repeats counts fingerprints, to make duplicates unique.
 type repeats map[string]int
 
-// unique returns the fingerprint, from the second time on with how often it was there.
+// unique returns the fingerprint, with an occurrence number appended from the second time on.
 func (r repeats) unique(fingerprint string) string {
 	r[fingerprint]++
 	if n := r[fingerprint]; n > 1 {
@@ -59,7 +59,7 @@ func (g *GitLab) Write(file File) error {
 		findings := file.Objects[i].findings()
 		for j := range findings {
 			finding := &findings[j]
-			// GitLab takes one of several with the same fingerprint.
+			// GitLab keeps only one issue per fingerprint.
 			if err := g.issues.add(issue{
 				Description: finding.Message, CheckName: finding.Rule, Fingerprint: g.seen.unique(finding.Fingerprint),
 				Severity: gitLabSeverities[finding.Severity],

@@ -24,11 +24,10 @@ func NewJSON(to io.Writer) *JSON {
 	return &JSON{to: to, findings: inside, changes: inside, skips: inside, summary: NewSummary()}
 }
 
-// list is a JSON array in the making: items, one after the other, each on lines of
-// its own.
+// list incrementally encodes an indented JSON array.
 type list struct {
 	bytes.Buffer
-	// indent stands before the bracket that closes the array.
+	// indent is the indentation of the closing bracket.
 	indent string
 	items  int
 	begun  bool
@@ -47,8 +46,7 @@ func (l *list) add(item any) error {
 	return nil
 }
 
-// drain writes the items that were added since; the first time what opens the array
-// before them.
+// drain writes the items added since the last call. The first call writes opening before them.
 func (l *list) drain(to io.Writer, opening string) error {
 	if !l.begun {
 		l.begun = true
@@ -60,7 +58,7 @@ func (l *list) drain(to io.Writer, opening string) error {
 	return err
 }
 
-// end is what closes the array.
+// end returns the text that closes the array.
 func (l *list) end() string {
 	if l.items == 0 {
 		return "]"
@@ -68,8 +66,7 @@ func (l *list) end() string {
 	return "\n" + l.indent + "]"
 }
 
-// encode writes a value as indented JSON. Unlike json.MarshalIndent it leaves "<"
-// and "&" readable: nobody puts this into HTML.
+// encode returns value as indented JSON. Unlike json.MarshalIndent, it does not escape "<" and "&".
 func encode(value any, prefix string) ([]byte, error) {
 	var text bytes.Buffer
 	encoder := json.NewEncoder(&text)
@@ -81,7 +78,7 @@ func encode(value any, prefix string) ([]byte, error) {
 	return bytes.TrimSuffix(text.Bytes(), []byte("\n")), nil
 }
 
-// Write writes the findings of one file and keeps the rest of it.
+// Write writes the findings of one file and buffers its changes and skips.
 func (j *JSON) Write(file File) error {
 	j.summary.Add(file)
 	for _, object := range file.Objects {
@@ -92,21 +89,21 @@ func (j *JSON) Write(file File) error {
 	return j.findings.drain(j.to, openFindings)
 }
 
-// openFindings is what stands before the first finding.
+// openFindings precedes the first finding.
 const openFindings = "{\n  \"findings\": ["
 
-func (j *JSON) add(said verdict.Verdict) error {
-	for _, finding := range said.Findings {
+func (j *JSON) add(result verdict.Verdict) error {
+	for _, finding := range result.Findings {
 		if err := j.findings.add(finding); err != nil {
 			return err
 		}
 	}
-	for _, change := range said.Changes {
+	for _, change := range result.Changes {
 		if err := j.changes.add(change); err != nil {
 			return err
 		}
 	}
-	for _, skip := range said.Skips {
+	for _, skip := range result.Skips {
 		if err := j.skips.add(skip); err != nil {
 			return err
 		}
@@ -114,7 +111,7 @@ func (j *JSON) add(said verdict.Verdict) error {
 	return nil
 }
 
-// Flush writes what was kept, and the summary.
+// Flush writes the buffered changes and skips, and the summary.
 func (j *JSON) Flush() error {
 	if err := j.findings.drain(j.to, openFindings); err != nil {
 		return err

@@ -13,9 +13,8 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// JUnit writes findings as the XML of JUnit, which CI servers show as tests: a suite for
-// each file, a test that failed for each finding that fails the run, and one that passed
-// for each object of which nothing fails.
+// JUnit writes findings as JUnit XML. Each file is a suite, each finding that fails the run is a
+// failed test, and each object without such a finding is a passed test.
 type JUnit struct {
 	to    io.Writer
 	rules Rules
@@ -23,14 +22,13 @@ type JUnit struct {
 	begun bool
 }
 
-// NewJUnit returns a writer of JUnit's XML. fails tells which finding makes its test
-// fail; what else is found is told in the output of a test that passed.
+// NewJUnit returns a JUnit. fails selects the findings that become failed tests;
+// the others appear in the output of a passed test.
 func NewJUnit(to io.Writer, rules Rules, fails func(*verdict.Finding) bool) *JUnit {
 	return &JUnit{to: to, rules: rules, fails: fails}
 }
 
-// Write writes the suite of one file, if it has objects that were judged or could not
-// be read.
+// Write writes the suite of one file, if it has recognized objects or unreadable documents.
 func (j *JUnit) Write(file File) error {
 	var out bytes.Buffer
 	j.begin(&out)
@@ -42,7 +40,7 @@ func (j *JUnit) Write(file File) error {
 	}
 	for range file.Unusable {
 		suite.AddTestcase(junit.Testcase{Name: "is readable", Classname: suite.Name, Error: &junit.Result{
-			Message: "a document could not be read; standard error says why", Type: "unusable",
+			Message: "a document could not be read; see standard error for details", Type: "unusable",
 		}})
 	}
 	if suite.Tests > 0 {
@@ -66,14 +64,14 @@ func (j *JUnit) begin(out *bytes.Buffer) {
 
 func (j *JUnit) object(suite *junit.Testsuite, object *Object) {
 	failed := false
-	var said strings.Builder
+	var output strings.Builder
 	findings := object.findings()
 	for i := range findings {
 		finding := &findings[i]
 		at := fmt.Sprintf("%s:%d:%d: %s", finding.File, finding.Line, finding.Column, finding.Severity)
 		text := at + ": " + finding.Message + " [" + finding.Rule + "]\n" + placeOf(finding) + "\n"
 		if !j.fails(finding) {
-			said.WriteString(text)
+			output.WriteString(text)
 			continue
 		}
 		failed = true
@@ -85,17 +83,17 @@ func (j *JUnit) object(suite *junit.Testsuite, object *Object) {
 			Failure: &junit.Result{Message: printable(finding.Message), Type: string(finding.Severity), Data: printable(text)},
 		})
 	}
-	if failed && said.Len() == 0 {
+	if failed && output.Len() == 0 {
 		return
 	}
 	test := junit.Testcase{Name: printable(object.Object.String()), Classname: suite.Name}
-	if said.Len() > 0 {
-		test.SystemOut = &junit.Output{Data: printable(said.String())}
+	if output.Len() > 0 {
+		test.SystemOut = &junit.Output{Data: printable(output.String())}
 	}
 	suite.AddTestcase(test)
 }
 
-// printable replaces what XML cannot hold.
+// printable replaces characters that are invalid in XML.
 func printable(text string) string {
 	return strings.Map(func(r rune) rune {
 		if r != '\n' && unicode.IsControl(r) || r == 0xFFFE || r == 0xFFFF {

@@ -9,8 +9,8 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// Markdown writes findings as a page: a comment on a pull request, or the summary of a
-// job. It shows so many findings that the page stays within what GitHub and GitLab take.
+// Markdown writes findings for a pull request comment or a job summary. It limits their number to
+// stay within GitHub's and GitLab's size limits.
 type Markdown struct {
 	to      io.Writer
 	rules   Rules
@@ -21,8 +21,8 @@ type Markdown struct {
 	summary Summary
 }
 
-// markdownFindings bounds how many findings a page shows. GitHub takes comments of
-// 65,536 characters.
+// markdownFindings is the maximum number of findings shown. GitHub limits comments to 65,536
+// characters.
 const markdownFindings = 100
 
 // NewMarkdown returns a writer of Markdown.
@@ -50,7 +50,7 @@ func (m *Markdown) finding(out *bytes.Buffer, finding *verdict.Finding) {
 		return
 	}
 	if m.shown++; m.shown == 1 {
-		out.WriteString("| | where | what |\n|---|---|---|\n")
+		out.WriteString("| Severity | Location | Finding |\n|---|---|---|\n")
 	}
 	fmt.Fprintf(out, "| **%s** | `%s:%d`<br>%s | %s `[%s]` |\n", finding.Severity,
 		literal.Replace(finding.File), finding.Line, cell(placeOf(finding)), cell(finding.Message), finding.Rule)
@@ -61,20 +61,19 @@ func (m *Markdown) finding(out *bytes.Buffer, finding *verdict.Finding) {
 }
 
 var (
-	// cellText keeps text within a cell of a table, and what looks like HTML or Markdown
-	// from being taken for it.
+	// cellText keeps text inside its table cell and escapes HTML and Markdown.
 	cellText = strings.NewReplacer("\r", " ", "\n", " ", "|", `\|`, "<", "&lt;", ">", "&gt;", "*", `\*`, "_", `\_`)
-	// literal does so for what stands in backquotes, where nothing else means anything.
+	// literal does the same for code spans, in which markup has no effect.
 	literal = strings.NewReplacer("\r", " ", "\n", " ", "|", `\|`, "`", "'")
 )
 
 func cell(text string) string { return cellText.Replace(text) }
 
-// Flush writes how what was found is put right, and the summary.
+// Flush writes the fix for each reported rule, and the summary.
 func (m *Markdown) Flush() error {
 	var out bytes.Buffer
 	if m.left > 0 {
-		fmt.Fprintf(&out, "\n%d more are not shown.\n", m.left)
+		fmt.Fprintf(&out, "\n%d more not shown.\n", m.left)
 	}
 	for _, id := range m.fixes {
 		if rule := m.rules(id); rule.Fix != "" {

@@ -1,6 +1,6 @@
 package report
 
-// Nothing is a report that nobody wants to read.
+// Nothing is a Writer that discards everything.
 type Nothing struct{}
 
 // Write drops the results.

@@ -1,5 +1,5 @@
-// Package report writes what Sluice says: one file per format. A writer takes the
-// results of one input file after the other and streams what it can.
+// Package report formats Sluice's results, with one file per output format. A Writer receives the
+// results one input file at a time and streams them where the format allows.
 package report
 
 import (
@@ -12,28 +12,27 @@ import (
 
 // Writer writes the results of a run.
 type Writer interface {
-	// Write takes the results of one input file, in the order of the input.
+	// Write adds the results of one input file. Files arrive in input order.
 	Write(File) error
 	// Flush ends the report. Nothing may be written after it.
 	Flush() error
 }
 
-// File is what came of one input file.
+// File holds the results for one input file.
 type File struct {
-	// Name is how messages call the file.
+	// Name is the file's name in messages.
 	Name string
-	// Line returns the source line of a place in this or another file, without its end, and the
-	// column of the place in it: of a long line it may be what is around the place. It is empty
-	// where that cannot be read. nil reads nothing.
+	// Line returns the source line at a location in any file, without its line ending, and the
+	// location's column in the returned text. A long line may be clipped around the location. The
+	// text is empty if it cannot be read. Line may be nil.
 	Line func(at verdict.Location) (text string, column int)
-	// Objects are the objects of the file, in their order.
+	// Objects lists the file's objects in order.
 	Objects []Object
 	// Unusable counts the documents, or the file itself, that could not be read.
 	Unusable int
 }
 
-// findings returns the findings of an object as a reader meets them who goes through
-// the file from top to bottom.
+// findings returns the object's findings sorted by position.
 func (o *Object) findings() []verdict.Finding {
 	findings := slices.Clone(o.Verdict.Findings)
 	slices.SortStableFunc(findings, func(a, b verdict.Finding) int {
@@ -42,50 +41,49 @@ func (o *Object) findings() []verdict.Finding {
 	return findings
 }
 
-// placeOf says of which object, and of what in it, a finding speaks.
+// placeOf formats the object and field that a finding refers to.
 func placeOf(finding *verdict.Finding) string {
 	return finding.Object.String() + ", " + finding.Where()
 }
 
-// Rules finds the page of a rule; that of an unknown one is empty.
+// Rules returns the documentation of a rule, or the zero Rule for an unknown ID.
 type Rules func(id string) policies.Rule
 
-// fix is what puts a finding right.
+// fix returns the finding's own advice, or else the rule's general fix.
 func (r Rules) fix(finding *verdict.Finding) string {
 	return cmp.Or(finding.Advice, r(finding.Rule).Fix)
 }
 
-// Object is what came of one object.
+// Object holds the results for one object.
 type Object struct {
 	Object verdict.Object
-	// Recognised is false for an object that is none of Sluice's business.
+	// Recognised is false for an object that is unrelated to Kafka and ZooKeeper.
 	Recognised bool
 	Verdict    verdict.Verdict
 }
 
-// Summary counts what a report has said.
+// Summary holds the totals of a report.
 type Summary struct {
 	Files      int `json:"files"`
 	Objects    int `json:"objects"`
 	Recognised int `json:"recognised"`
-	// Changes counts what was changed, Shadow what was only computed.
+	// Changes counts applied changes, and Shadow those computed in shadow mode.
 	Changes int `json:"changes"`
 	Shadow  int `json:"shadow"`
-	// Skips counts all that was left alone, Settled those among them for which
-	// nothing was left to do.
+	// Skips counts all skips, and Settled those where no change was needed.
 	Skips   int `json:"skips"`
 	Settled int `json:"settled"`
-	// Findings are counted by severity; each severity has a number.
+	// Findings counts findings by severity. Every severity has an entry.
 	Findings map[verdict.Severity]int `json:"findings"`
-	// Fixable counts those that check --fix puts right.
+	// Fixable counts the findings that check --fix can fix.
 	Fixable int `json:"fixable"`
-	// Known counts those that are left out, because they were known before.
+	// Known counts the findings suppressed by the baseline.
 	Known int `json:"known"`
 	// Unusable counts the documents and files that could not be read.
 	Unusable int `json:"unusable"`
 }
 
-// NewSummary returns a summary of nothing, in which each severity has its zero.
+// NewSummary returns an empty Summary with a zero count for each severity.
 func NewSummary() Summary {
 	counts := map[verdict.Severity]int{}
 	for _, severity := range verdict.Severities() {
@@ -107,15 +105,15 @@ func (s *Summary) Add(file File) {
 	}
 }
 
-func (s *Summary) add(said *verdict.Verdict) {
-	for _, change := range said.Changes {
+func (s *Summary) add(result *verdict.Verdict) {
+	for _, change := range result.Changes {
 		if change.Shadow {
 			s.Shadow++
 		} else {
 			s.Changes++
 		}
 	}
-	for _, skip := range said.Skips {
+	for _, skip := range result.Skips {
 		s.Skips++
 		if skip.Reason == verdict.RuleKnown {
 			s.Known++
@@ -124,7 +122,7 @@ func (s *Summary) add(said *verdict.Verdict) {
 			s.Settled++
 		}
 	}
-	for _, finding := range said.Findings {
+	for _, finding := range result.Findings {
 		s.Findings[finding.Severity]++
 		if finding.Fix != nil && finding.Fix.Refused == "" {
 			s.Fixable++

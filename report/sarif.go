@@ -15,10 +15,9 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// SARIF writes findings as a log of the Static Analysis Results Interchange Format,
-// version 2.1.0: each rule with its own ID and its page, each finding with its place in
-// the file and in the object. Results are streamed; the pages of the rules that found
-// something come behind them.
+// SARIF writes findings as a SARIF 2.1.0 log. Each rule has its ID and documentation, and each
+// result its location in the file and in the object. Results are streamed, followed by the rules
+// that reported them.
 // https://docs.oasis-open.org/sarif/sarif/v2.1.0/sarif-v2.1.0.html
 type SARIF struct {
 	to       io.Writer
@@ -31,12 +30,12 @@ type SARIF struct {
 	unusable int
 }
 
-// NewSARIF returns a writer of SARIF. version is that of Sluice.
+// NewSARIF returns a SARIF. version is Sluice's version.
 func NewSARIF(to io.Writer, version string, rules Rules) *SARIF {
 	return &SARIF{to: to, version: version, rules: rules, results: list{indent: "      "}, indices: map[string]int{}, seen: repeats{}}
 }
 
-// openSARIF is what stands before the first result.
+// openSARIF precedes the first result.
 const openSARIF = `{
   "$schema": "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json",
   "version": "2.1.0",
@@ -47,10 +46,10 @@ const openSARIF = `{
       "columnKind": "unicodeCodePoints",
       "results": [`
 
-// sarifFingerprint is the name under which a fingerprint stands in a result.
+// sarifFingerprint is the key in a result's partialFingerprints.
 const sarifFingerprint = "sluice/v1"
 
-// sarifLevels are the levels of SARIF.
+// sarifLevels maps severities to SARIF levels.
 var sarifLevels = map[verdict.Severity]string{verdict.Error: sarif.LevelError, verdict.Warning: sarif.LevelWarning, verdict.Info: sarif.LevelNote}
 
 // Write writes the findings of one file.
@@ -89,7 +88,7 @@ func (s *SARIF) result(finding *verdict.Finding) *sarif.Result {
 	return result
 }
 
-// sarifFix writes what check --fix would change.
+// sarifFix converts the edits that check --fix would make.
 func sarifFix(fix *verdict.Fix, description string) *sarif.Fix {
 	replacements := make([]*sarif.Replacement, len(fix.Edits))
 	for i, edit := range fix.Edits {
@@ -104,8 +103,7 @@ func sarifFix(fix *verdict.Fix, description string) *sarif.Fix {
 	return sarif.NewFix().WithDescription(sarif.NewTextMessage(description)).WithArtifactChanges([]*sarif.ArtifactChange{change})
 }
 
-// fileURI writes the name of a file as a URI, relative to where Sluice runs unless it
-// is absolute.
+// fileURI converts a file name to a URI. A relative name stays relative to the working directory.
 func fileURI(name string) string {
 	name = path.Clean(filepath.ToSlash(name))
 	if strings.HasPrefix(name, "/") {
@@ -114,8 +112,7 @@ func fileURI(name string) string {
 	return (&url.URL{Path: name}).String()
 }
 
-// index returns the place of a rule among the pages, to which it adds the page of one
-// that is new.
+// index returns a rule's index in the log's rule list, adding the rule if it is new.
 func (s *SARIF) index(id string) int {
 	at, known := s.indices[id]
 	if !known {
@@ -126,7 +123,7 @@ func (s *SARIF) index(id string) int {
 	return at
 }
 
-// descriptor makes a SARIF rule of a rule's page.
+// descriptor converts a rule's documentation to a SARIF rule.
 func descriptor(id string, rule policies.Rule) *sarif.ReportingDescriptor {
 	configuration := sarif.NewReportingConfiguration().WithLevel(sarifLevels[rule.Severity])
 	page := sarif.NewReportingDescriptor().WithID(id).WithName(camel(id)).WithDefaultConfiguration(configuration)
@@ -154,7 +151,7 @@ func multiformat(text, markdown string) *sarif.MultiformatMessageString {
 	return message
 }
 
-// camel writes an ID as SARIF wants the names of rules: mesh/host-port is MeshHostPort.
+// camel converts an ID to a SARIF rule name: mesh/host-port becomes MeshHostPort.
 func camel(id string) string {
 	var name strings.Builder
 	for word := range strings.FieldsFuncSeq(id, func(r rune) bool { return r == '/' || r == '-' }) {
@@ -163,14 +160,14 @@ func camel(id string) string {
 	return name.String()
 }
 
-// help writes the page of a rule as text, and as Markdown.
+// help formats a rule's documentation as plain text and as Markdown.
 func help(rule *policies.Rule) (text, markdown string) {
 	var plain, marked strings.Builder
 	for _, section := range []struct {
 		heading, body string
 		verbatim      bool
 	}{
-		{"", rule.Description, false}, {"What one sees", rule.Symptom, true}, {"Cause", rule.Cause, false},
+		{"", rule.Description, false}, {"Symptom", rule.Symptom, true}, {"Cause", rule.Cause, false},
 		{"Fix", rule.Fix, false}, {"Versions", rule.Versions, false},
 	} {
 		if section.body == "" {
@@ -190,7 +187,7 @@ func help(rule *policies.Rule) (text, markdown string) {
 	return plain.String(), marked.String()
 }
 
-// Flush writes what the run was, and the pages of the rules.
+// Flush writes the invocation, the tool and its rules.
 func (s *SARIF) Flush() error {
 	if err := s.results.drain(s.to, openSARIF); err != nil {
 		return err

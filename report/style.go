@@ -2,17 +2,17 @@ package report
 
 import "github.com/fatih/color"
 
-// Style paints parts of a text for a terminal, and says how wide that is.
+// Style holds the colors and line width for terminal output.
 type Style struct {
-	good, bad, doubt, faint, strong func(string) string
-	// width is how many characters fit into a line; 0 is any number.
+	good, bad, warn, faint, strong func(string) string
+	// width is the line width in characters; 0 means unlimited.
 	width int
 }
 
-// NewStyle returns a style that paints, or one that leaves all text as it is.
-func NewStyle(colours bool) Style {
+// NewStyle returns a Style. Without colors, it leaves all text unchanged.
+func NewStyle(colors bool) Style {
 	paint := func(attributes ...color.Attribute) func(string) string {
-		if !colours {
+		if !colors {
 			return func(text string) string { return text }
 		}
 		c := color.New(attributes...)
@@ -22,46 +22,46 @@ func NewStyle(colours bool) Style {
 	return Style{
 		good:   paint(color.FgGreen),
 		bad:    paint(color.FgRed, color.Bold),
-		doubt:  paint(color.FgYellow),
+		warn:   paint(color.FgYellow),
 		faint:  paint(color.Faint),
 		strong: paint(color.Bold),
 	}
 }
 
-// Within returns the style for lines of so many characters; 0 is any number.
+// Within returns a copy of the style with the given line width; 0 means unlimited.
 func (s Style) Within(width int) Style {
 	s.width = width
 	return s
 }
 
-// widestPage is how many characters a line of running text has at most, beside its indentation.
-const widestPage = 78
+// maxPageWidth is the maximum width of wrapped prose, excluding its indentation.
+const maxPageWidth = 78
 
-// PageWidth is how many characters a line of running text has.
+// PageWidth returns the width at which to wrap prose.
 func (s Style) PageWidth() int {
 	if s.width > 0 {
-		return min(s.width-2, widestPage)
+		return min(s.width-2, maxPageWidth)
 	}
-	return widestPage
+	return maxPageWidth
 }
 
-// Added paints what a diff adds.
+// Added styles an added line in a diff.
 func (s Style) Added(text string) string { return s.good(text) }
 
-// Removed paints what a diff takes away.
-func (s Style) Removed(text string) string { return s.doubt(text) }
+// Removed styles a removed line in a diff.
+func (s Style) Removed(text string) string { return s.warn(text) }
 
-// Heading paints a heading.
+// Heading styles a heading.
 func (s Style) Heading(text string) string { return s.strong(text) }
 
-// Faint paints what may be passed over.
+// Faint styles secondary information.
 func (s Style) Faint(text string) string { return s.faint(text) }
 
-// Bad paints what went wrong.
+// Bad styles an error.
 func (s Style) Bad(text string) string { return s.bad(text) }
 
-// Good paints what went well.
+// Good styles a success.
 func (s Style) Good(text string) string { return s.good(text) }
 
-// Doubt paints what deserves a look.
-func (s Style) Doubt(text string) string { return s.doubt(text) }
+// Doubt styles a warning.
+func (s Style) Doubt(text string) string { return s.warn(text) }

@@ -8,7 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// sentence writes a summary for people: what was looked at, then what came of it.
+// sentence formats the summary line: the number of files and objects, followed by outcome.
 func (s *Summary) sentence(outcome string) string {
 	seen := Count(s.Files, "file") + ", " + Count(s.Objects, "object")
 	switch s.Recognised {
@@ -27,23 +27,23 @@ func (s *Summary) sentence(outcome string) string {
 	return seen
 }
 
-// changed writes what became of the objects.
+// changed formats the counts of changes and skips.
 func (s *Summary) changed() string {
 	parts := []string{Count(s.Changes, "change")}
 	if s.Shadow > 0 {
-		parts = append(parts, fmt.Sprintf("%d computed, not made", s.Shadow))
+		parts = append(parts, fmt.Sprintf("%d in shadow mode", s.Shadow))
 	}
 	if skipped := s.Skips - s.Settled; skipped > 0 {
 		parts = append(parts, fmt.Sprintf("%d skipped", skipped))
 	}
 	if s.Settled > 0 {
-		parts = append(parts, fmt.Sprintf("%d settled already", s.Settled))
+		parts = append(parts, fmt.Sprintf("%d not needed", s.Settled))
 	}
 	return strings.Join(parts, ", ")
 }
 
-// found writes how many findings there are, the most urgent first, and what was
-// changed before the rules looked.
+// found formats the finding counts, most severe first, and the number of changes applied before the
+// rules ran.
 func (s *Summary) found() string {
 	var parts []string
 	for _, severity := range slices.Backward(verdict.Severities()) {
@@ -53,21 +53,21 @@ func (s *Summary) found() string {
 	}
 	found := strings.Join(parts, ", ")
 	if found == "" {
-		found = "nothing found"
+		found = "no findings"
 	}
 	if s.Known > 0 {
-		found += " beside " + Count(s.Known, "known finding")
+		found += " (" + Count(s.Known, "known finding") + " in the baseline)"
 	}
 	if s.Fixable > 0 {
-		found += fmt.Sprintf(" (--fix puts %d right)", s.Fixable)
+		found += fmt.Sprintf(" (%d fixable with --fix)", s.Fixable)
 	}
 	if s.Changes > 0 {
-		found += ", after " + Count(s.Changes, "change") + " that admission makes"
+		found += ", after " + Count(s.Changes, "change") + " at admission"
 	}
 	return found
 }
 
-// Count writes a number of things: "1 file", "2 files".
+// Count formats a number with a noun: "1 file", "2 files".
 func Count(n int, thing string) string {
 	if n == 1 {
 		return "1 " + thing

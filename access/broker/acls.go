@@ -8,73 +8,75 @@ import (
 	"github.com/sluice-dev/sluice/access"
 )
 
-// Codes of Kafka's protocol: what stands for any, what ACLs have, and the errors that have a cure.
+// Kafka protocol constants: the ANY filter value, permission and pattern types, and the error codes
+// that get specific handling.
 const (
 	anyOf = 1
 
 	deny, allow       = 2, 3
 	literal, prefixed = 3, 4
 
-	unknownTopic     = 3
-	topicRefused     = 29
-	clusterRefused   = 31
-	securityDisabled = 54
+	unknownTopic               = 3
+	topicAuthorizationFailed   = 29
+	clusterAuthorizationFailed = 31
+	securityDisabled           = 54
 )
 
-// known are the operations that ACLs have, by the bits of their codes.
-const known = ^access.Operations(0) &^ (access.All - 1)
+// knownOperations is the set of operation bits that an ACL can have.
+const knownOperations = ^access.Operations(0) &^ (access.All - 1)
 
-// ACLs returns all ACLs of a cluster. It needs Describe on the cluster.
+// ACLs returns all ACLs of a cluster. It requires Describe on the cluster.
 func ACLs(ctx context.Context, address string) ([]access.Binding, error) {
 	var all writer
-	all.int8(anyOf) // type of the resource
-	all.null()      // its name
-	all.int8(anyOf) // pattern
+	all.int8(anyOf) // resource type
+	all.null()      // resource name
+	all.int8(anyOf) // pattern type
 	all.null()      // principal
 	all.null()      // host
 	all.int8(anyOf) // operation
 	all.int8(anyOf) // permission
-	answer, err := ask(ctx, address, describeACLsKey, describeACLsVersion, all.bytes)
+	response, err := roundTrip(ctx, address, describeACLsKey, describeACLsVersion, all.bytes)
 	if err != nil {
 		return nil, err
 	}
-	bindings, err := readACLs(answer)
+	bindings, err := readACLs(response)
 	if err != nil {
-		return nil, fmt.Errorf("the ACLs of %s: %w", address, err)
+		return nil, fmt.Errorf("reading the ACLs from %s: %w", address, err)
 	}
 	return bindings, nil
 }
 
-// readACLs reads the answer. What it does not know is an error: it may be what denies.
+// readACLs parses a DescribeAcls response. An unknown value is an error, because it might belong to
+// a Deny ACL.
 func readACLs(r *reader) (all []access.Binding, failed error) {
 	r.int32() // throttle time
 	code, message := r.int16(), r.text()
 	switch {
 	case r.err != nil:
 		return nil, r.err
-	case code == clusterRefused:
-		return nil, errors.New("whoever asks may not list them, for which he needs Describe on the cluster")
+	case code == clusterAuthorizationFailed:
+		return nil, errors.New("permission denied: listing ACLs requires Describe on the cluster")
 	case code == securityDisabled:
-		return nil, errors.New("there is no authorizer, so that everybody may do everything")
+		return nil, errors.New("the broker has no authorizer, so all operations are allowed")
 	case code != 0:
-		return nil, fmt.Errorf("the broker answers with error %d: %s", code, message)
+		return nil, fmt.Errorf("the broker returned error %d: %s", code, message)
 	}
 	r.each(func() {
 		pattern := access.Pattern{Resource: access.Resource(r.int8()), Name: r.text()}
 		form := r.int8()
 		pattern.Prefixed = form == prefixed
 		if r.err == nil && (pattern.Resource < access.Topic || pattern.Resource > access.User || form != literal && form != prefixed) {
-			failed = fmt.Errorf("resources of type %d and pattern %d are not known", pattern.Resource, form)
+			failed = fmt.Errorf("unknown resource type %d or pattern type %d", pattern.Resource, form)
 		}
 		r.each(func() {
 			b := access.Binding{Pattern: pattern, Principal: r.text(), Host: r.text()}
 			operation, permission := r.int8(), r.int8()
 			b.Deny = permission == deny
 			if operation >= 0 && operation < 16 {
-				b.Operation = access.Operations(1) << operation & known
+				b.Operation = access.Operations(1) << operation & knownOperations
 			}
 			if r.err == nil && (b.Operation == 0 || permission != deny && permission != allow) {
-				failed = fmt.Errorf("an ACL with operation %d and permission %d is not known", operation, permission)
+				failed = fmt.Errorf("unknown ACL operation %d or permission type %d", operation, permission)
 			}
 			all = append(all, b)
 		})
@@ -88,8 +90,9 @@ func readACLs(r *reader) (all []access.Binding, failed error) {
 	return all, nil
 }
 
-// Own returns what whoever asks may do with a topic, or with the cluster where its name is empty.
-// That needs no right. A client that may not even describe a topic is not told more.
+// Own returns the operations that the calling client may perform on a topic, or on the cluster if
+// topic is empty. It requires no permission. A client that may not describe the topic gets the
+// empty set.
 func Own(ctx context.Context, address, topic string) (access.Operations, error) {
 	var request writer
 	if topic == "" {
@@ -98,16 +101,16 @@ func Own(ctx context.Context, address, topic string) (access.Operations, error) 
 		request.int32(1)
 		request.text(topic)
 	}
-	request.int8(0) // create no topic
-	request.int8(1) // the cluster's operations
-	request.int8(1) // the topic's operations
-	answer, err := ask(ctx, address, metadataKey, metadataVersion, request.bytes)
+	request.int8(0) // allow_auto_topic_creation
+	request.int8(1) // include_cluster_authorized_operations
+	request.int8(1) // include_topic_authorized_operations
+	response, err := roundTrip(ctx, address, metadataKey, metadataVersion, request.bytes)
 	if err != nil {
 		return 0, err
 	}
-	operations, err := readOwn(answer, topic)
+	operations, err := readOwn(response, topic)
 	if err != nil {
-		return 0, fmt.Errorf("what %s allows: %w", address, err)
+		return 0, fmt.Errorf("reading the authorized operations from %s: %w", address, err)
 	}
 	return operations, nil
 }
@@ -120,7 +123,7 @@ func readOwn(r *reader, topic string) (access.Operations, error) {
 		r.int32()
 		r.text()
 	})
-	r.text()  // id of the cluster
+	r.text()  // cluster ID
 	r.int32() // controller
 	var own access.Operations
 	var failed error
@@ -130,15 +133,15 @@ func readOwn(r *reader, topic string) (access.Operations, error) {
 		r.each(func() { // partitions
 			r.int16()
 			r.take(3 * 4)
-			for range 3 { // replicas, those in sync, those offline
+			for range 3 { // replicas, in-sync replicas, offline replicas
 				r.each(func() { r.int32() })
 			}
 		})
 		operations := operationsOf(r.int32())
 		switch {
-		case name != topic || code == topicRefused:
+		case name != topic || code == topicAuthorizationFailed:
 		case code != 0 && code != unknownTopic:
-			failed = fmt.Errorf("the broker answers with error %d", code)
+			failed = fmt.Errorf("the broker returned error %d", code)
 		default:
 			own = operations
 		}
@@ -152,10 +155,11 @@ func readOwn(r *reader, topic string) (access.Operations, error) {
 	return own, failed
 }
 
-// operationsOf reads a set of operations. The lowest number stands for one that was not asked for.
+// operationsOf converts an authorized operations field. Kafka sends the minimum int32 if the field
+// was not requested.
 func operationsOf(bits int32) access.Operations {
 	if bits < 0 {
 		return 0
 	}
-	return access.Operations(bits) & known
+	return access.Operations(bits) & knownOperations
 }

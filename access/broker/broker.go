@@ -1,5 +1,5 @@
-// Package broker asks a Kafka broker for its ACLs, and for what one may do oneself, by its own
-// protocol in plaintext: in a mesh the proxies encrypt it.
+// Package broker queries a Kafka broker for its ACLs and for the calling client's permissions. It
+// speaks the Kafka protocol in plaintext and relies on the mesh for encryption.
 package broker
 
 import (
@@ -12,23 +12,23 @@ import (
 	"time"
 )
 
-// patience is how long a broker may take for all that it is asked, and maxAnswer bounds one answer,
-// in bytes: 100,000 ACLs are 10 MiB.
+// requestTimeout limits one request, including the connection. maxResponseSize limits one response,
+// in bytes; 100,000 ACLs take 10 MiB.
 const (
-	patience  = time.Minute
-	maxAnswer = 256 << 20
+	requestTimeout  = time.Minute
+	maxResponseSize = 256 << 20
 )
 
-// The kinds of requests, and the versions that brokers from Kafka 2.3 to 4 take.
+// API keys, and the versions that Kafka 2.3 through 4 support.
 const (
 	metadataKey, metadataVersion               = 3, 8
 	describeACLsKey, describeACLsVersion       = 29, 1
 	describeConfigsKey, describeConfigsVersion = 32, 1
 )
 
-// ask sends a request to a broker and returns the answer behind its header.
-func ask(ctx context.Context, address string, key, version int16, request []byte) (*reader, error) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+// roundTrip sends one request on a new connection and returns the response body.
+func roundTrip(ctx context.Context, address string, key, version int16, request []byte) (*reader, error) {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	connection, err := new(net.Dialer).DialContext(ctx, "tcp", address)
 	if err != nil {
@@ -45,24 +45,24 @@ func ask(ctx context.Context, address string, key, version int16, request []byte
 	head.text("sluice")
 	frame := binary.BigEndian.AppendUint32(nil, uint32(len(head.bytes)+len(request)))
 	if _, err := connection.Write(append(append(frame, head.bytes...), request...)); err != nil {
-		return nil, ended(ctx, address, err)
+		return nil, connectionError(ctx, address, err)
 	}
 	var size [4]byte
 	if _, err := io.ReadFull(connection, size[:]); err != nil {
-		return nil, ended(ctx, address, err)
+		return nil, connectionError(ctx, address, err)
 	}
 	length := binary.BigEndian.Uint32(size[:])
-	if length < 4 || length > maxAnswer {
+	if length < 4 || length > maxResponseSize {
 		return nil, notKafka(address)
 	}
-	answer, err := io.ReadAll(io.LimitReader(connection, int64(length)))
-	if err == nil && len(answer) < int(length) {
+	response, err := io.ReadAll(io.LimitReader(connection, int64(length)))
+	if err == nil && len(response) < int(length) {
 		err = io.ErrUnexpectedEOF
 	}
 	if err != nil {
-		return nil, ended(ctx, address, err)
+		return nil, connectionError(ctx, address, err)
 	}
-	r := &reader{bytes: answer}
+	r := &reader{bytes: response}
 	if r.int32() != correlation {
 		return nil, notKafka(address)
 	}
@@ -70,18 +70,18 @@ func ask(ctx context.Context, address string, key, version int16, request []byte
 }
 
 func notKafka(address string) error {
-	return fmt.Errorf("%s does not answer as a Kafka listener in plaintext does", address)
+	return fmt.Errorf("%s does not appear to be a plaintext Kafka listener", address)
 }
 
-// ended says why a connection gives no answer.
-func ended(ctx context.Context, address string, err error) error {
+// connectionError explains why a connection returned no response.
+func connectionError(ctx context.Context, address string, err error) error {
 	switch {
 	case errors.Is(ctx.Err(), context.DeadlineExceeded):
-		return fmt.Errorf("%s gives no answer within %s", address, patience)
+		return fmt.Errorf("%s did not respond within %s", address, requestTimeout)
 	case ctx.Err() != nil:
 		return ctx.Err()
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
-		return fmt.Errorf("%s ends the connection without an answer: name a listener in plaintext, without a login", address)
+		return fmt.Errorf("%s closed the connection without responding; use a plaintext listener without authentication", address)
 	default:
 		return fmt.Errorf("%s: %w", address, err)
 	}

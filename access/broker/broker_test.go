@@ -15,7 +15,7 @@ import (
 )
 
 // answering listens on this machine's loopback, and gives each request the same answer.
-func answering(t *testing.T, answer []byte) string {
+func answering(t *testing.T, response []byte) string {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -31,7 +31,7 @@ func answering(t *testing.T, answer []byte) string {
 			var size [4]byte
 			if _, err := io.ReadFull(connection, size[:]); err == nil {
 				_, _ = io.CopyN(io.Discard, connection, int64(binary.BigEndian.Uint32(size[:])))
-				_, _ = connection.Write(answer)
+				_, _ = connection.Write(response)
 			}
 			_ = connection.Close()
 		}
@@ -73,8 +73,8 @@ func TestACLsOfABroker(t *testing.T) {
 // What cannot be read may deny, so that there is no answer without it.
 func TestNoACLsWithoutAllOfThem(t *testing.T) {
 	whole := listing(func(*kmsg.DescribeACLsResponse) {})
-	for want, answer := range map[string][]byte{
-		"needs Describe on the cluster": framed(listing(func(r *kmsg.DescribeACLsResponse) { r.ErrorCode = clusterRefused })),
+	for want, response := range map[string][]byte{
+		"needs Describe on the cluster": framed(listing(func(r *kmsg.DescribeACLsResponse) { r.ErrorCode = clusterAuthorizationFailed })),
 		"there is no authorizer":        framed(listing(func(r *kmsg.DescribeACLsResponse) { r.ErrorCode = securityDisabled })),
 		"error 7":                       framed(listing(func(r *kmsg.DescribeACLsResponse) { r.ErrorCode = 7 })),
 		"type 9 and pattern 4":          framed(listing(func(r *kmsg.DescribeACLsResponse) { r.Resources[0].ResourceType = 9 })),
@@ -84,7 +84,7 @@ func TestNoACLsWithoutAllOfThem(t *testing.T) {
 		"does not answer as a Kafka":    []byte("HTTP/1.1 400 Bad Request\r\n\r\n"),
 		"listener in plaintext":         nil,
 	} {
-		if got, err := ACLs(t.Context(), answering(t, answer)); err == nil || !strings.Contains(err.Error(), want) {
+		if got, err := ACLs(t.Context(), answering(t, response)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, %v, want %q", got, err, want)
 		}
 	}
@@ -99,7 +99,7 @@ func TestWhatOneMayDoOneself(t *testing.T) {
 	}{
 		{"orders", 0, int32(access.Read | access.Describe), access.Read | access.Describe},
 		{"orders", unknownTopic, int32(access.Describe), access.Describe},
-		{"orders", topicRefused, -1 << 31, 0},
+		{"orders", topicAuthorizationFailed, -1 << 31, 0},
 		{"", 0, 0, access.Alter},
 	} {
 		response := kmsg.NewPtrMetadataResponse()
@@ -146,9 +146,9 @@ func TestWhatANodeSets(t *testing.T) {
 
 func FuzzAnswers(f *testing.F) {
 	f.Add(listing(func(*kmsg.DescribeACLsResponse) {}))
-	f.Fuzz(func(_ *testing.T, answer []byte) {
-		_, _ = readACLs(&reader{bytes: answer})
-		_, _ = readOwn(&reader{bytes: answer}, "orders")
-		_, _ = readSet(&reader{bytes: answer})
+	f.Fuzz(func(_ *testing.T, response []byte) {
+		_, _ = readACLs(&reader{bytes: response})
+		_, _ = readOwn(&reader{bytes: response}, "orders")
+		_, _ = readSet(&reader{bytes: response})
 	})
 }

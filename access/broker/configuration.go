@@ -7,27 +7,27 @@ import (
 	"strconv"
 )
 
-// ofBroker is the type of the resource that is one node's configuration.
-const ofBroker = 4
+// brokerResource is the DescribeConfigs resource type for a node.
+const brokerResource = 4
 
-// Set returns which of these properties a node sets. Those that Kafka's core does not know, as
-// the ones of its authorizer, it names without their values. It needs DescribeConfigs on the cluster.
+// Set returns which of the properties a node sets. It returns no values, because Kafka hides those
+// of plugin properties such as the authorizer's. It requires DescribeConfigs on the cluster.
 func Set(ctx context.Context, address string, properties ...string) (set []string, err error) {
 	var all writer
 	all.int32(0)
-	all.int8(0) // create no topic
-	all.int8(0) // no operations
+	all.int8(0) // allow_auto_topic_creation
+	all.int8(0) // no authorized operations
 	all.int8(0)
-	answer, err := ask(ctx, address, metadataKey, metadataVersion, all.bytes)
+	response, err := roundTrip(ctx, address, metadataKey, metadataVersion, all.bytes)
 	if err != nil {
 		return nil, err
 	}
-	// Each node tells its own configuration alone, and which one answers is not known.
-	nodes := readNodes(answer)
+	// A node only describes its own config, and the connected node is unknown, so request all.
+	nodes := readNodes(response)
 	var request writer
 	request.int32(int32(len(nodes)))
 	for _, node := range nodes {
-		request.int8(ofBroker)
+		request.int8(brokerResource)
 		request.text(node)
 		request.int32(int32(len(properties)))
 		for _, property := range properties {
@@ -35,16 +35,16 @@ func Set(ctx context.Context, address string, properties ...string) (set []strin
 		}
 	}
 	request.int8(0) // no synonyms
-	if answer, err = ask(ctx, address, describeConfigsKey, describeConfigsVersion, request.bytes); err != nil {
+	if response, err = roundTrip(ctx, address, describeConfigsKey, describeConfigsVersion, request.bytes); err != nil {
 		return nil, err
 	}
-	if set, err = readSet(answer); err != nil {
-		return nil, fmt.Errorf("the configuration of %s: %w", address, err)
+	if set, err = readSet(response); err != nil {
+		return nil, fmt.Errorf("reading the broker config from %s: %w", address, err)
 	}
 	return set, nil
 }
 
-// readNodes reads the ids of the nodes in an answer to Metadata.
+// readNodes returns the node IDs in a Metadata response.
 func readNodes(r *reader) (ids []string) {
 	r.int32() // throttle time
 	r.each(func() {
@@ -57,13 +57,13 @@ func readNodes(r *reader) (ids []string) {
 }
 
 func readSet(r *reader) (set []string, err error) {
-	told := false
+	described := false
 	r.int32() // throttle time
 	r.each(func() {
-		told = r.int16() == 0 || told
-		r.text() // the error in words
+		described = r.int16() == 0 || described
+		r.text() // error message
 		r.int8()
-		r.text() // the node
+		r.text() // node ID
 		r.each(func() {
 			set = append(set, r.text())
 			r.text()  // value
@@ -78,8 +78,8 @@ func readSet(r *reader) (set []string, err error) {
 	switch {
 	case r.err != nil:
 		return nil, r.err
-	case !told:
-		return nil, errors.New("whoever asks may not see it, for which he needs DescribeConfigs on the cluster")
+	case !described:
+		return nil, errors.New("permission denied: this requires DescribeConfigs on the cluster")
 	}
 	return set, nil
 }

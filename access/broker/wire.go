@@ -5,7 +5,7 @@ import (
 	"errors"
 )
 
-// writer writes the types of Kafka's protocol.
+// writer encodes Kafka protocol primitives.
 type writer struct{ bytes []byte }
 
 func (w *writer) int8(v int8)   { w.bytes = append(w.bytes, byte(v)) }
@@ -17,18 +17,18 @@ func (w *writer) text(s string) {
 	w.bytes = append(w.bytes, s...)
 }
 
-// null is a text that is not there.
+// null writes a null string.
 func (w *writer) null() { w.int16(-1) }
 
-var errShort = errors.New("the answer ends too early")
+var errShort = errors.New("truncated response")
 
-// reader reads them. After an error everything is empty.
+// reader decodes Kafka protocol primitives. After an error, all reads return zero values.
 type reader struct {
 	bytes []byte
 	err   error
 }
 
-// take returns the next bytes, as many as are asked for.
+// take consumes the next n bytes.
 func (r *reader) take(n int) []byte {
 	if n < 0 || n > len(r.bytes) {
 		r.bytes, r.err = nil, errShort
@@ -51,7 +51,7 @@ func (r *reader) text() string {
 	return string(r.take(int(n)))
 }
 
-// each calls read for each item of a list, as long as there is something to read.
+// each calls read for each item of an array, stopping at the first error.
 func (r *reader) each(read func()) {
 	for n := r.int32(); n > 0 && r.err == nil; n-- {
 		read()

@@ -14,11 +14,11 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 )
 
-// maxOwners bounds how many owners of pods a message names.
+// maxOwners is the maximum number of pod owners named in a message.
 const maxOwners = 3
 
-// Relying says which running pods take the mesh's identity, on one port or, for 0, on any, in
-// one namespace or, without one, in all. It is empty if there are none.
+// Relying describes the running pods that use mesh identity, or returns "" if there are none. An
+// empty namespace means all namespaces, and port 0 means any port.
 func (i *Installer) Relying(ctx context.Context, namespace string, port int) (string, error) {
 	pods := &metav1.PartialObjectMetadataList{}
 	pods.APIVersion, pods.Kind = "v1", "PodList"
@@ -29,7 +29,7 @@ func (i *Installer) Relying(ctx context.Context, namespace string, port int) (st
 		options = append(options, client.HasLabels{identity.Label(port)})
 	}
 	if err := i.client.List(ctx, pods, options...); err != nil {
-		return "", fmt.Errorf("looking for pods that take the mesh's identity: %w", err)
+		return "", fmt.Errorf("listing the pods that use mesh identity: %w", err)
 	}
 	owners, count := map[string]int{}, 0
 	for at := range pods.Items {
@@ -55,5 +55,5 @@ func (i *Installer) Relying(ctx context.Context, namespace string, port int) (st
 	if count == 1 {
 		pod = "pod"
 	}
-	return fmt.Sprintf("%d running %s: %s", count, pod, strings.Join(names, ", ")), nil
+	return fmt.Sprintf("%d running %s (%s)", count, pod, strings.Join(names, ", ")), nil
 }

@@ -1,5 +1,5 @@
-// Package install applies, removes and verifies an installation of Sluice, for the commands
-// install, uninstall and verify.
+// Package install applies, removes and verifies a Sluice installation. It implements the install,
+// uninstall and verify commands.
 package install
 
 import (
@@ -22,9 +22,9 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube"
 )
 
-// installer is the field manager of what an Installer applies. caBundle, which the servers
-// keep, is theirs.
-const installer = "sluice-install"
+// fieldManager is the field manager for server-side apply. It does not own caBundle, which the
+// webhook manages.
+const fieldManager = "sluice-install"
 
 // instanceLabel names the installation that an object belongs to.
 const instanceLabel = "app.kubernetes.io/instance"
@@ -33,13 +33,12 @@ const instanceLabel = "app.kubernetes.io/instance"
 type Installer struct {
 	client client.Client
 	kinds  []schema.GroupVersionKind
-	say    func(what string) error
+	report func(what string) error
 }
 
-// New reaches the cluster. kinds are those that an installation may have objects
-// of, in the order in which they are installed; say is told of each object what became
-// of it.
-func New(ctx context.Context, cluster kube.Cluster, kinds []schema.GroupVersionKind, say func(what string) error) (*Installer, error) {
+// New connects to the cluster. kinds lists the kinds that an installation may contain, in install
+// order. report is called with the outcome for each object.
+func New(ctx context.Context, cluster kube.Cluster, kinds []schema.GroupVersionKind, report func(what string) error) (*Installer, error) {
 	config, err := cluster.Config()
 	if err != nil {
 		return nil, err
@@ -47,17 +46,17 @@ func New(ctx context.Context, cluster kube.Cluster, kinds []schema.GroupVersionK
 	if err := kube.Ping(ctx, config); err != nil {
 		return nil, err
 	}
-	config.QPS = -1 // the API server has its own ways to be fair
+	config.QPS = -1 // disable client-side throttling; the API server has priority and fairness
 	c, err := kube.NewClient(config)
 	if err != nil {
 		return nil, err
 	}
-	return &Installer{c, kinds, say}, nil
+	return &Installer{c, kinds, report}, nil
 }
 
-// Apply applies the objects of a text of YAML documents, one after the other. What is there
-// already is changed, whoever has written it. What the same installation had before, and has
-// no more, is removed: a policy that nobody asks for any more would go on refusing pods.
+// Apply applies a stream of YAML documents in order, taking over existing objects regardless of who
+// created them. It then prunes the installation's objects that are not in the stream, since a
+// leftover policy would keep denying pods.
 func (i *Installer) Apply(ctx context.Context, text []byte) error {
 	installation, applied := "", map[string]bool{}
 	for document := range strings.SplitSeq(strings.TrimPrefix(string(text), "---\n"), "\n---\n") {
@@ -65,8 +64,8 @@ func (i *Installer) Apply(ctx context.Context, text []byte) error {
 		if err := yaml.Unmarshal([]byte(document), &object.Object); err != nil {
 			return err
 		}
-		name := called(object)
-		err := i.forget(ctx, object)
+		name := displayName(object)
+		err := i.pruneWebhooks(ctx, object)
 		if err == nil {
 			err = i.adopt(ctx, object)
 		}
@@ -75,12 +74,12 @@ func (i *Installer) Apply(ctx context.Context, text []byte) error {
 		}
 		what := "applied " + name
 		if left := (*leftAloneError)(nil); errors.As(err, &left) {
-			what, err = "left "+name+" as it is: "+left.Error(), nil
+			what, err = "left "+name+" unchanged: "+left.Error(), nil
 		}
 		if err != nil {
 			return fmt.Errorf("applying %s: %w", name, err)
 		}
-		if err := i.say(what); err != nil {
+		if err := i.report(what); err != nil {
 			return err
 		}
 		applied[name] = true
@@ -89,25 +88,25 @@ func (i *Installer) Apply(ctx context.Context, text []byte) error {
 		}
 	}
 	if installation == "" {
-		return nil // nothing says what belongs together
+		return nil // without an instance label, nothing can be pruned
 	}
 	return i.remove(ctx, installation, applied)
 }
 
-// Remove removes the objects of an installation, whatever the values were with which they
-// were applied.
+// Remove deletes the objects of an installation, regardless of the values it was installed with.
 func (i *Installer) Remove(ctx context.Context, installation string) error {
 	return i.remove(ctx, installation, nil)
 }
 
-// Trying returns an Installer that changes nothing, and says what it would.
+// Trying returns an Installer that performs dry runs and reports what it would do.
 func (i *Installer) Trying() *Installer {
-	return &Installer{client.NewDryRunClient(i.client), i.kinds, func(what string) error { return i.say("would have " + what) }}
+	return &Installer{client.NewDryRunClient(i.client), i.kinds, func(what string) error { return i.report("would have " + what) }}
 }
 
-// remove removes the objects of an installation but for some: what calls the servers first,
-// and the servers after it. What says that it is to be kept brokers may rely on.
-func (i *Installer) remove(ctx context.Context, installation string, but map[string]bool) error {
+// remove deletes the objects of an installation, except those in keep and those that brokers may
+// depend on. It works in reverse install order, so the webhook configurations go before the
+// webhook.
+func (i *Installer) remove(ctx context.Context, installation string, keep map[string]bool) error {
 	ours := client.MatchingLabels{
 		"app.kubernetes.io/name": "sluice", instanceLabel: installation, "app.kubernetes.io/managed-by": "sluice",
 	}
@@ -116,16 +115,16 @@ func (i *Installer) remove(ctx context.Context, installation string, but map[str
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
 		err := i.client.List(ctx, list, ours)
 		if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
-			continue // the cluster has no such kind
+			continue // the cluster does not serve this kind
 		}
 		if err != nil {
-			return fmt.Errorf("looking for what is left of kind %s: %w", kind.Kind, err)
+			return fmt.Errorf("listing the remaining objects of kind %s: %w", kind.Kind, err)
 		}
 		for at := range list.Items {
 			object := &list.Items[at]
 			object.SetGroupVersionKind(kind)
-			name := called(object)
-			if but[name] {
+			name := displayName(object)
+			if keep[name] {
 				continue
 			}
 			if kept, err := i.kept(ctx, object); err != nil || kept {
@@ -137,7 +136,7 @@ func (i *Installer) remove(ctx context.Context, installation string, but map[str
 			if err := client.IgnoreNotFound(i.client.Delete(ctx, object)); err != nil {
 				return fmt.Errorf("removing %s: %w", name, err)
 			}
-			if err := i.say("removed " + name); err != nil {
+			if err := i.report("removed " + name); err != nil {
 				return err
 			}
 		}
@@ -145,8 +144,8 @@ func (i *Installer) remove(ctx context.Context, installation string, but map[str
 	return nil
 }
 
-// kept reports whether brokers may rely on an object. The policy that refuses those without their
-// identity is of no use once none takes one.
+// kept reports whether an object must be kept because brokers may depend on it. The policy that
+// denies brokers without mesh identity is kept only while some pod uses mesh identity.
 func (i *Installer) kept(ctx context.Context, object *metav1.PartialObjectMetadata) (bool, error) {
 	if object.Annotations["helm.sh/resource-policy"] != "keep" || object.Name != guardpolicy.IdentityRequired {
 		return object.Annotations["helm.sh/resource-policy"] == "keep", nil
@@ -155,10 +154,10 @@ func (i *Installer) kept(ctx context.Context, object *metav1.PartialObjectMetada
 	return relying != "", err
 }
 
-// forget takes out of a webhook configuration the webhooks that its new text does not have.
-// Applying leaves of each what belongs to others, which is the caBundle that the servers
-// wrote, and the API server refuses a webhook that has nothing else.
-func (i *Installer) forget(ctx context.Context, object *unstructured.Unstructured) error {
+// pruneWebhooks removes the webhooks that the new version of a configuration no longer has.
+// Server-side apply would keep their caBundle, which the webhook owns, and the API server rejects a
+// webhook with no other fields.
+func (i *Installer) pruneWebhooks(ctx context.Context, object *unstructured.Unstructured) error {
 	wanted := webhooksOf(object)
 	if wanted == nil {
 		return nil
@@ -170,21 +169,21 @@ func (i *Installer) forget(ctx context.Context, object *unstructured.Unstructure
 			return client.IgnoreNotFound(err)
 		}
 		if live.GetLabels()[instanceLabel] != object.GetLabels()[instanceLabel] {
-			return nil // it is somebody else's
+			return nil // belongs to another installation
 		}
-		there := webhooksOf(live)
-		kept := slices.DeleteFunc(slices.Clone(there), func(webhook any) bool {
+		current := webhooksOf(live)
+		kept := slices.DeleteFunc(slices.Clone(current), func(webhook any) bool {
 			return !slices.ContainsFunc(wanted, func(other any) bool { return nameIn(other) == nameIn(webhook) })
 		})
-		if len(kept) == len(there) {
+		if len(kept) == len(current) {
 			return nil
 		}
 		live.Object["webhooks"] = kept
-		return i.client.Update(ctx, live, client.FieldOwner(installer))
+		return i.client.Update(ctx, live, client.FieldOwner(fieldManager))
 	})
 }
 
-// webhooksOf returns the webhooks of a configuration, and nil of anything else.
+// webhooksOf returns the webhooks of a webhook configuration, or nil for any other object.
 func webhooksOf(object *unstructured.Unstructured) []any {
 	list, _ := object.Object["webhooks"].([]any)
 	return list
@@ -195,8 +194,8 @@ func nameIn(webhook any) any {
 	return fields["name"]
 }
 
-// called names an object for people.
-func called(object client.Object) string {
+// displayName formats an object's kind, name and namespace for messages.
+func displayName(object client.Object) string {
 	name := strings.ToLower(object.GetObjectKind().GroupVersionKind().Kind) + " " + object.GetName()
 	if object.GetNamespace() != "" {
 		name += " in " + object.GetNamespace()

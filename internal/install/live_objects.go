@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// ConfigMap returns the data of a ConfigMap, and nil where there is none.
+// ConfigMap returns the data of a ConfigMap, or nil if it does not exist.
 func (i *Installer) ConfigMap(ctx context.Context, namespace, name string) (map[string]string, error) {
 	found := &corev1.ConfigMap{}
 	err := i.client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, found)
@@ -25,7 +25,7 @@ func (i *Installer) ConfigMap(ctx context.Context, namespace, name string) (map[
 	return found.Data, nil
 }
 
-// Objects returns the objects that the cluster has of an installation, whoever applied them.
+// Objects returns the live objects of an installation, regardless of which tool applied them.
 func (i *Installer) Objects(ctx context.Context, installation string) ([]map[string]any, error) {
 	var all []map[string]any
 	for _, kind := range i.kinds {
@@ -37,14 +37,14 @@ func (i *Installer) Objects(ctx context.Context, installation string) ([]map[str
 		}
 		err := i.client.List(ctx, list, ours...)
 		if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
-			continue // the cluster has no such kind
+			continue // the cluster does not serve this kind
 		}
 		if err != nil {
-			return nil, fmt.Errorf("looking for what is installed of kind %s: %w", kind.Kind, err)
+			return nil, fmt.Errorf("listing the installed objects of kind %s: %w", kind.Kind, err)
 		}
 		for at := range list.Items {
 			object := &list.Items[at]
-			// Policies for the mesh's identity are there for all installations.
+			// The mesh identity policies are shared by all installations.
 			if of := object.GetLabels()[instanceLabel]; of == installation || of == "" && strings.HasPrefix(object.GetName(), "sluice-identity-") {
 				object.SetGroupVersionKind(kind)
 				all = append(all, object.Object)

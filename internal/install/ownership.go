@@ -18,31 +18,30 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// clientSideApply is what kubectl apply calls itself, and helm what Helm does. Both write whole
-// objects, which pass to whoever installs next.
+// The field managers of kubectl apply and Helm. Both write whole objects, so the next install takes
+// over their fields.
 const (
 	clientSideApply = "kubectl-client-side-apply"
 	helm            = "helm"
 )
 
-// podSecurity is the label by which a namespace demands something of its pods.
+// podSecurity is the namespace label that sets the enforced Pod Security level.
 const podSecurity = "pod-security.kubernetes.io/enforce"
 
-// leftAloneError says that a namespace demands less of its pods than it might: that is for others
-// to say. What the servers need it to allow is no such thing.
+// leftAloneError reports that the namespace was not updated because another field manager set its
+// labels. The installer only forces them if the webhook needs the privileged level.
 type leftAloneError struct{ fields []string }
 
 func (l *leftAloneError) Error() string {
-	return "others have set " + strings.Join(l.fields, ", ")
+	return "other field managers own " + strings.Join(l.fields, ", ")
 }
 
-// put applies an object. Its fields are the installation's: what somebody has changed of them
-// is changed back, and returned. Of an object that is none of the installation's nothing is
-// taken from others.
+// put applies an object. If it belongs to the installation, conflicting fields are overwritten and
+// returned. Otherwise a conflict is an error.
 func (i *Installer) put(ctx context.Context, object *unstructured.Unstructured, options ...client.ApplyOption) (taken []string, err error) {
 	apply := func(more ...client.ApplyOption) error {
 		configuration := client.ApplyConfigurationFromUnstructured(object.DeepCopy())
-		return i.client.Apply(ctx, configuration, slices.Concat([]client.ApplyOption{client.FieldOwner(installer)}, options, more)...)
+		return i.client.Apply(ctx, configuration, slices.Concat([]client.ApplyOption{client.FieldOwner(fieldManager)}, options, more)...)
 	}
 	err = apply()
 	conflicts := conflictsOf(err)
@@ -57,25 +56,25 @@ func (i *Installer) put(ctx context.Context, object *unstructured.Unstructured, 
 		return nil, &leftAloneError{conflicts}
 	}
 	if object.GetKind() != "Namespace" && !sameInstallation(live, object) {
-		return nil, fmt.Errorf("it is not part of this installation, and others have set %s", strings.Join(conflicts, ", "))
+		return nil, fmt.Errorf("it is not part of this installation, and other field managers own %s", strings.Join(conflicts, ", "))
 	}
 	return conflicts, apply(client.ForceOwnership)
 }
 
-// live returns an object as the cluster has it, and nil where there is none.
+// live returns the live version of an object, or nil if it does not exist.
 func (i *Installer) live(ctx context.Context, object *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	live := &unstructured.Unstructured{}
 	live.SetGroupVersionKind(object.GroupVersionKind())
 	if err := i.client.Get(ctx, client.ObjectKeyFromObject(object), live); apierrors.IsNotFound(err) {
-		return nil, nil //nolint:nilnil // there is none, and that is no error
+		return nil, nil //nolint:nilnil // absence is not an error
 	} else if err != nil {
 		return nil, err
 	}
 	return live, nil
 }
 
-// sameInstallation says whether two objects belong to one installation. Filters and policies for
-// the mesh's identity belong to all, and outlive them.
+// sameInstallation reports whether two objects belong to the same installation. The filters and
+// policies for mesh identity are shared by all installations and outlive them.
 func sameInstallation(live, object *unstructured.Unstructured) bool {
 	if live == nil {
 		return true
@@ -89,7 +88,7 @@ func sameInstallation(live, object *unstructured.Unstructured) bool {
 
 var conflictWith = regexp.MustCompile(`conflict with "([^"]+)"`)
 
-// conflictsOf lists the fields that others have set otherwise, with who that was.
+// conflictsOf returns the conflicting fields of an apply error, each with its field manager.
 func conflictsOf(err error) (list []string) {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) || status.Status().Details == nil {
@@ -108,8 +107,8 @@ func conflictsOf(err error) (list []string) {
 	return list
 }
 
-// adopt makes ours what kubectl apply or Helm have installed, so that what an upgrade leaves
-// out goes.
+// adopt takes ownership of the fields that kubectl apply or Helm manage, so that an upgrade removes
+// the fields it omits.
 func (i *Installer) adopt(ctx context.Context, object *unstructured.Unstructured) error {
 	return retry.RetryOnConflict(retry.DefaultRetry, func() error {
 		live, err := i.live(ctx, object)
@@ -124,10 +123,10 @@ func (i *Installer) adopt(ctx context.Context, object *unstructured.Unstructured
 			}
 		}
 		live.SetManagedFields(entries)
-		patch, err := csaupgrade.UpgradeManagedFieldsPatch(live, sets.New(clientSideApply, helm), installer)
+		patch, err := csaupgrade.UpgradeManagedFieldsPatch(live, sets.New(clientSideApply, helm), fieldManager)
 		if err != nil || patch == nil {
 			return err
 		}
-		return i.client.Patch(ctx, live, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(installer))
+		return i.client.Patch(ctx, live, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(fieldManager))
 	})
 }

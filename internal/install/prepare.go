@@ -16,66 +16,66 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Prepared is what there is to know before the first object is applied.
+// Prepared is the result of the preflight checks.
 type Prepared struct {
-	// Text are the objects that can be applied.
+	// Text holds the objects to apply, as YAML documents.
 	Text []byte
-	// LeftOut says which ones cannot be and are not needed, by the reason.
+	// LeftOut lists the optional objects that cannot be applied, one line per reason.
 	LeftOut []string
-	// Taken says what others have changed of the installation, and gets back.
+	// Taken lists the fields that others changed and that applying will revert.
 	Taken []string
 }
 
-// Prepare looks whether a cluster takes the objects of a text of YAML documents, and writes
-// nothing. Objects in the spared namespaces are left out where these do not exist. All that is
-// in the way is one error.
-func (i *Installer) Prepare(ctx context.Context, text []byte, spared []string) (*Prepared, error) {
+// Prepare checks, without writing, that the cluster accepts a stream of YAML documents. Objects in
+// the optional namespaces are skipped if the namespace is unavailable. All failures are combined
+// into one error.
+func (i *Installer) Prepare(ctx context.Context, text []byte, optional []string) (*Prepared, error) {
 	prepared, namespaces := &Prepared{}, map[string]error{}
-	var wrong, left reasons
+	var failures, left reasons
 	for document := range strings.SplitSeq(strings.TrimPrefix(string(text), "---\n"), "\n---\n") {
 		object := &unstructured.Unstructured{}
 		if err := yaml.Unmarshal([]byte(document), &object.Object); err != nil {
 			return nil, err
 		}
-		name, namespace := called(object), object.GetNamespace()
+		name, namespace := displayName(object), object.GetNamespace()
 		if _, looked := namespaces[namespace]; !looked {
 			namespaces[namespace] = i.namespace(ctx, namespace)
 		}
 		missing := namespaces[namespace]
-		switch err := i.known(object); {
+		switch err := i.checkKind(object); {
 		case err != nil && object.GroupVersionKind().Group == "monitoring.coreos.com":
 			left.add(name, err.Error())
 			continue
 		case err != nil:
-			wrong.add(name, err.Error()+"; install what brings it, or leave this out of the values")
-		case errors.Is(missing, errToCome):
-		case missing != nil && slices.Contains(spared, namespace):
+			failures.add(name, err.Error()+"; install its CRD, or disable the object in the values")
+		case errors.Is(missing, errPending):
+		case missing != nil && slices.Contains(optional, namespace):
 			left.add(name, missing.Error())
 			continue
 		case missing != nil:
-			wrong.add(name, missing.Error()+"; make it first, or name another one in the values")
+			failures.add(name, missing.Error()+"; create it first, or set another namespace in the values")
 		default:
-			taken, err := i.try(ctx, object)
+			taken, err := i.dryRun(ctx, object)
 			if err != nil {
-				wrong.add(name, err.Error())
+				failures.add(name, err.Error())
 			}
 			if len(taken) > 0 {
 				prepared.Taken = append(prepared.Taken, name+": "+strings.Join(taken, ", "))
 			}
 		}
 		if object.GetKind() == "Namespace" && errors.Is(i.namespace(ctx, object.GetName()), errMissing) {
-			namespaces[object.GetName()] = errToCome
+			namespaces[object.GetName()] = errPending
 		}
 		prepared.Text = append(prepared.Text, "---\n"+strings.TrimSuffix(document, "\n")+"\n"...)
 	}
 	prepared.LeftOut = left.lines()
-	if lines := wrong.lines(); len(lines) > 0 {
+	if lines := failures.lines(); len(lines) > 0 {
 		return nil, errors.New(strings.Join(lines, "\n"))
 	}
 	return prepared, nil
 }
 
-// reasons are why objects cannot be applied, each with all objects that it concerns.
+// reasons groups objects by the reason why they cannot be applied.
 type reasons []reason
 
 type reason struct {
@@ -101,10 +101,11 @@ func (r *reasons) lines() (list []string) {
 
 var (
 	errMissing = errors.New("the namespace does not exist")
-	errToCome  = errors.New("the namespace is made first")
+	errPending = errors.New("the namespace will be created by this installation")
 )
 
-// namespace returns why a namespace takes no objects. None at all is for those of the cluster.
+// namespace returns an error if objects cannot be created in a namespace. It returns nil for the
+// empty name of cluster-scoped objects.
 func (i *Installer) namespace(ctx context.Context, name string) error {
 	if name == "" {
 		return nil
@@ -120,7 +121,7 @@ func (i *Installer) namespace(ctx context.Context, name string) error {
 	return err
 }
 
-// Knows reports whether the cluster has a kind.
+// Knows reports whether the cluster serves a kind.
 func (i *Installer) Knows(kind schema.GroupVersionKind) (bool, error) {
 	_, err := i.client.RESTMapper().RESTMapping(kind.GroupKind(), kind.Version)
 	if meta.IsNoMatchError(err) {
@@ -129,27 +130,28 @@ func (i *Installer) Knows(kind schema.GroupVersionKind) (bool, error) {
 	return err == nil, err
 }
 
-// known returns why the cluster takes no objects of that kind.
-func (i *Installer) known(object *unstructured.Unstructured) error {
+// checkKind returns an error if the cluster does not serve the object's kind.
+func (i *Installer) checkKind(object *unstructured.Unstructured) error {
 	kind := object.GroupVersionKind()
 	known, err := i.Knows(kind)
 	if err == nil && !known {
-		return fmt.Errorf("the cluster has no kind %s of %s", kind.Kind, kind.GroupVersion())
+		return fmt.Errorf("the cluster does not serve kind %s in %s", kind.Kind, kind.GroupVersion())
 	}
 	return err
 }
 
-// try applies an object in a dry run, and returns what that would take back from others.
-func (i *Installer) try(ctx context.Context, object *unstructured.Unstructured) ([]string, error) {
+// dryRun applies an object as a dry run and returns the fields that it would take from other
+// managers.
+func (i *Installer) dryRun(ctx context.Context, object *unstructured.Unstructured) ([]string, error) {
 	live, err := i.live(ctx, object)
 	if err != nil {
 		return nil, err
 	}
 	if live != nil && live.GetLabels()[instanceLabel] != "" && !sameInstallation(live, object) {
-		return nil, fmt.Errorf("it belongs to the installation %s; give it another name in the values, or remove that one: sluice uninstall --name %[1]s", live.GetLabels()[instanceLabel])
+		return nil, fmt.Errorf("it belongs to installation %s; set another name in the values, or remove that installation: sluice uninstall --name %[1]s", live.GetLabels()[instanceLabel])
 	}
 	if len(surplus(live, object)) > 0 {
-		return nil, nil // cannot be tried before these have gone
+		return nil, nil // a dry run fails until these webhooks are pruned
 	}
 	taken, err := i.put(ctx, object, client.DryRunAll)
 	var left *leftAloneError
@@ -157,17 +159,17 @@ func (i *Installer) try(ctx context.Context, object *unstructured.Unstructured) 
 	case errors.As(err, &left):
 		return nil, nil
 	case err != nil && strings.Contains(err.Error(), "does not support dry run"):
-		return nil, nil // says a webhook of others
+		return nil, nil // rejected by a third-party webhook
 	case apierrors.IsNotFound(err) && live == nil:
-		return nil, nil // the role of a binding is not there yet
+		return nil, nil // the binding's role does not exist yet
 	}
-	// What was installed in another way was not changed by somebody.
+	// Fields installed by kubectl or Helm are not manual edits.
 	return slices.DeleteFunc(taken, func(field string) bool {
 		return strings.HasSuffix(field, "("+clientSideApply+")") || strings.HasSuffix(field, "("+helm+")")
 	}), err
 }
 
-// surplus returns the webhooks of a configuration that its next text does not have.
+// surplus returns the webhooks of a live configuration that its new version does not have.
 func surplus(live, object *unstructured.Unstructured) []any {
 	if live == nil {
 		return nil

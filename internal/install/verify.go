@@ -18,34 +18,34 @@ import (
 	"github.com/sluice-dev/sluice/mutators"
 )
 
-// Verified is what came of a dry run.
+// Verified is the result of creating the test pod.
 type Verified struct {
-	// ByPolicy are the codes that the policy left on the pod, where Sluice has no servers; all else
-	// is empty then.
+	// ByPolicy holds the reason codes that the admission policy recorded on the pod, if Sluice runs
+	// without the webhook. The other fields are then empty.
 	ByPolicy string
-	// Summary are the codes that Sluice left on the pod, empty if it left none.
+	// Summary holds the reason codes that the webhook recorded on the pod, if any.
 	Summary string
-	// Warnings are those of Sluice.
+	// Warnings holds the webhook's admission warnings.
 	Warnings []string
 }
 
-// errUnseen says that a pod came back as it was sent.
-var errUnseen = errors.New("the API server was asked for a ZooKeeper pod, and Sluice did not see it: " +
-	"its servers are not ready, the namespace is excluded, or the webhook configuration does not know the server; sluice audit says which")
+// errNotReceived means that the webhook did not process the test pod.
+var errNotReceived = errors.New("the webhook did not receive the test ZooKeeper pod: its pods are not ready, the namespace is excluded, or the " +
+	"webhook configuration does not point to it; run sluice audit for details")
 
-// errUnchanged says the same where nobody but the policy could have changed the pod.
-var errUnchanged = errors.New("the API server was asked for a ZooKeeper pod, and nothing of Sluice changed it: it has no servers here, and its policy " +
-	"is not there, leaves the namespace out, or does not enforce there; sluice audit says more")
+// errUnchanged is the equivalent for an installation with only the admission policy.
+var errUnchanged = errors.New("the test ZooKeeper pod was not patched: no webhook is installed, and the admission policy is missing, excludes " +
+	"the namespace, or is not enforced there; run sluice audit for details")
 
-// Verify creates a ZooKeeper pod in a dry run, and says what Sluice did with it. As
-// long as nobody sees the pod it is tried again, for so long as the person waits.
+// Verify creates a ZooKeeper pod as a dry run and reports what Sluice did with it. It retries for
+// up to wait while Sluice does not process the pod.
 func Verify(ctx context.Context, cluster kube.Cluster, namespace string, wait time.Duration) (Verified, error) {
 	config, err := cluster.Config()
 	if err != nil {
 		return Verified{}, err
 	}
-	heard := &heardWarnings{}
-	config.WarningHandler = heard
+	warnings := &warningRecorder{}
+	config.WarningHandler = warnings
 	if err := kube.Ping(ctx, config); err != nil {
 		return Verified{}, err
 	}
@@ -53,17 +53,18 @@ func Verify(ctx context.Context, cluster kube.Cluster, namespace string, wait ti
 	if err != nil {
 		return Verified{}, err
 	}
-	// Who may create pods need not be allowed to see webhooks: then there may be some.
+	// The user may not be allowed to list webhook configurations. In that case, assume that one
+	// exists.
 	var webhooks admissionregistrationv1.MutatingWebhookConfigurationList
-	alone := c.List(ctx, &webhooks, client.MatchingLabels{"app.kubernetes.io/name": "sluice"}) == nil && len(webhooks.Items) == 0
+	policyOnly := c.List(ctx, &webhooks, client.MatchingLabels{"app.kubernetes.io/name": "sluice"}) == nil && len(webhooks.Items) == 0
 	for end := time.Now().Add(wait); ; {
-		verified, err := verifyOnce(ctx, c, namespace, heard)
-		if alone && errors.Is(err, errUnseen) {
+		verified, err := verifyOnce(ctx, c, namespace, warnings)
+		if policyOnly && errors.Is(err, errNotReceived) {
 			if err = errUnchanged; verified.ByPolicy != "" {
 				err = nil
 			}
 		}
-		if !errors.Is(err, errUnseen) && !errors.Is(err, errUnchanged) || time.Now().After(end) {
+		if !errors.Is(err, errNotReceived) && !errors.Is(err, errUnchanged) || time.Now().After(end) {
 			return verified, err
 		}
 		select {
@@ -74,24 +75,24 @@ func Verify(ctx context.Context, cluster kube.Cluster, namespace string, wait ti
 	}
 }
 
-func verifyOnce(ctx context.Context, c client.Client, namespace string, heard *heardWarnings) (Verified, error) {
-	pod := verifyingPod(namespace)
+func verifyOnce(ctx context.Context, c client.Client, namespace string, warnings *warningRecorder) (Verified, error) {
+	pod := testPod(namespace)
 	if err := c.Create(ctx, pod, client.DryRunAll); err != nil {
 		if strings.Contains(err.Error(), guardpolicy.NotReviewedPrefix) {
-			return Verified{}, errUnseen
+			return Verified{}, errNotReceived
 		}
-		return Verified{}, fmt.Errorf("creating a pod in namespace %s, in a dry run: %w", namespace, err)
+		return Verified{}, fmt.Errorf("creating a pod in namespace %s (dry run): %w", namespace, err)
 	}
-	verified := Verified{Summary: pod.Annotations[mutators.SummaryAnnotation], Warnings: heard.take()}
+	verified := Verified{Summary: pod.Annotations[mutators.SummaryAnnotation], Warnings: warnings.take()}
 	if verified.Summary == "" && len(verified.Warnings) == 0 {
-		return Verified{ByPolicy: pod.Annotations[mutators.PolicyAnnotation]}, errUnseen
+		return Verified{ByPolicy: pod.Annotations[mutators.PolicyAnnotation]}, errNotReceived
 	}
 	return verified, nil
 }
 
-// verifyingPod is a pod that every Sluice has something to say about, and that the
-// strictest pod security admits. No image is ever pulled for it.
-func verifyingPod(namespace string) *corev1.Pod {
+// testPod returns a pod that triggers a change or warning in every Sluice installation and meets
+// the restricted Pod Security level. Its image is never pulled.
+func testPod(namespace string) *corev1.Pod {
 	return &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, GenerateName: "sluice-verify-"},
 		Spec: corev1.PodSpec{
@@ -106,14 +107,14 @@ func verifyingPod(namespace string) *corev1.Pod {
 	}
 }
 
-// heardWarnings keeps the warnings of Sluice.
-type heardWarnings struct {
+// warningRecorder collects Sluice's admission warnings.
+type warningRecorder struct {
 	mutex sync.Mutex
 	list  []string
 }
 
-// HandleWarningHeader keeps a warning.
-func (h *heardWarnings) HandleWarningHeader(_ int, _, text string) {
+// HandleWarningHeader implements rest.WarningHandler.
+func (h *warningRecorder) HandleWarningHeader(_ int, _, text string) {
 	if !strings.HasPrefix(text, "sluice ") {
 		return
 	}
@@ -122,7 +123,7 @@ func (h *heardWarnings) HandleWarningHeader(_ int, _, text string) {
 	h.list = append(h.list, text)
 }
 
-func (h *heardWarnings) take() []string {
+func (h *warningRecorder) take() []string {
 	h.mutex.Lock()
 	defer h.mutex.Unlock()
 	list := h.list

@@ -11,24 +11,24 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 )
 
-// Cluster says which cluster is meant.
+// Cluster selects a Kubernetes cluster.
 type Cluster struct {
-	// Kubeconfig is the file that says how to reach it. Empty stands for $KUBECONFIG,
-	// ~/.kube/config or the service account of a pod.
+	// Kubeconfig is the path to the kubeconfig file. If it is empty, $KUBECONFIG, ~/.kube/config or
+	// the in-cluster config is used.
 	Kubeconfig string
-	// Context is one of those that the file has; empty is the current one.
+	// Context is the kubeconfig context. Empty means the current context.
 	Context string
 }
 
-// Config says how to reach the cluster.
+// Config returns the client configuration for the cluster.
 func (c Cluster) Config() (*rest.Config, error) {
 	overrides := &clientcmd.ConfigOverrides{CurrentContext: c.Context}
 	config, err := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(c.rules(), overrides).ClientConfig()
 	if known := c.Contexts(); err != nil && c.Context != "" && known != nil && !slices.Contains(known, c.Context) {
-		return nil, fmt.Errorf("there is no context %q in the kubeconfig; it has %s", c.Context, strings.Join(known, ", "))
+		return nil, fmt.Errorf("context %q not found in the kubeconfig; available contexts: %s", c.Context, strings.Join(known, ", "))
 	}
 	if clientcmd.IsEmptyConfig(err) {
-		return nil, errors.New("no cluster is known: run inside a pod, or name a kubeconfig with --kubeconfig or $KUBECONFIG")
+		return nil, errors.New("no cluster configured: set --kubeconfig or $KUBECONFIG, or run inside a pod")
 	}
 	if err != nil {
 		return nil, fmt.Errorf("reading the kubeconfig: %w", err)
@@ -36,7 +36,7 @@ func (c Cluster) Config() (*rest.Config, error) {
 	return config, nil
 }
 
-// Contexts are the names of those that the kubeconfig has, sorted; none where it cannot be read.
+// Contexts returns the sorted context names in the kubeconfig, or nil if it cannot be read.
 func (c Cluster) Contexts() []string {
 	read, err := c.rules().Load()
 	if err != nil {

@@ -1,5 +1,5 @@
 // Package strimzinet turns the model of a Strimzi resource into the clients and servers of package
-// links, and knows which fixes work for Strimzi's own connections.
+// links, and suggests fixes for Strimzi's internal connections.
 package strimzinet
 
 import (
@@ -19,8 +19,8 @@ import (
 
 // End returns the pods of a group as one end of a connection. Pods of Connect, MirrorMaker 2 and the
 // bridge are named after their resource, and the others after their workload.
-func End(ctx context.Context, m *strimzi.Model, g *strimzi.Group, around surroundings.Surroundings) *links.End {
-	end := links.NewEnd(ctx, surroundings.Object{Root: g.Pod}, m.Object.Namespace, around)
+func End(ctx context.Context, m *strimzi.Model, g *strimzi.Group, state surroundings.Surroundings) *links.End {
+	end := links.NewEnd(ctx, surroundings.Object{Root: g.Pod}, m.Object.Namespace, state)
 	end.Object, end.In = g.Workload, g.Source
 	if len(m.Nodes()) == 0 {
 		end.Object = m.Object
@@ -33,7 +33,7 @@ func End(ctx context.Context, m *strimzi.Model, g *strimzi.Group, around surroun
 
 // Server returns a group of nodes or ZooKeeper servers as a server, or nil for another group. pods is
 // the group's end. Reports name the server after the Kafka resource.
-func Server(ctx context.Context, m *strimzi.Model, g *strimzi.Group, pods *links.End, around surroundings.Surroundings) *links.Server {
+func Server(ctx context.Context, m *strimzi.Model, g *strimzi.Group, pods *links.End, state surroundings.Surroundings) *links.Server {
 	ports := m.Ports(g)
 	if len(ports) == 0 {
 		return nil
@@ -55,8 +55,8 @@ func Server(ctx context.Context, m *strimzi.Model, g *strimzi.Group, pods *links
 		server.Ports = append(server.Ports, listening)
 	}
 	for _, kind := range []surroundings.Kind{surroundings.PeerAuthentication, surroundings.AuthorizationPolicy} {
-		if policy := m.SelectedByPool(ctx, around, kind); g.Assumed && policy.Root != nil {
-			server.Unknown = fmt.Sprintf("%s %s selects pods by node pool, and not all KafkaNodePools of %s are visible; add them with --context",
+		if policy := m.SelectedByPool(ctx, state, kind); g.Assumed && policy.Root != nil {
+			server.Unknown = fmt.Sprintf("%s %s selects pods by node pool, and not all KafkaNodePools of %s are visible; add them with --context-file",
 				kind.Name, workload.Identify(policy.Root).Name, m.Object.Name)
 		}
 	}
@@ -64,13 +64,13 @@ func Server(ctx context.Context, m *strimzi.Model, g *strimzi.Group, pods *links
 }
 
 // Client returns Connect, MirrorMaker 2 or the bridge as a client of the clusters that its resource names.
-func Client(ctx context.Context, m *strimzi.Model, end *links.End, around surroundings.Surroundings) *links.Client {
+func Client(ctx context.Context, m *strimzi.Model, end *links.End, state surroundings.Surroundings) *links.Client {
 	upstreams := strimzi.Upstreams(m.Resource.Root)
 	servers := make([]string, len(upstreams))
 	for i, upstream := range upstreams {
 		servers[i] = upstream.Bootstrap
 	}
-	client := links.NewAsking(ctx, end, strings.Join(servers, ","), around)
+	client := links.NewAsking(ctx, end, strings.Join(servers, ","), state)
 	client.Secrets = map[string]bool{}
 	for _, upstream := range upstreams {
 		if upstream.User != "" {
@@ -94,10 +94,10 @@ func Addresses(targets []strimzi.Target) (all []links.Address) {
 }
 
 // Dialling returns a client that connects to the targets.
-func Dialling(ctx context.Context, end *links.End, targets []strimzi.Target, around surroundings.Surroundings) *links.Client {
+func Dialling(ctx context.Context, end *links.End, targets []strimzi.Target, state surroundings.Surroundings) *links.Client {
 	var addresses []string
 	for _, to := range Addresses(targets) {
 		addresses = append(addresses, net.JoinHostPort(to.Host, strconv.Itoa(to.Port)))
 	}
-	return links.NewAsking(ctx, end, strings.Join(addresses, ","), around)
+	return links.NewAsking(ctx, end, strings.Join(addresses, ","), state)
 }

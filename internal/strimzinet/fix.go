@@ -18,22 +18,22 @@ import (
 // Fix returns a fix for one of Strimzi's own connections that takes effect without restarting a
 // Kafka node, since the operator may be unable to restart one. ports are all that the client needs:
 // opening only the one that failed leaves the cluster broken. ending is the step that failed.
-func Fix(ctx context.Context, c *links.Connection, ending *links.Hop, ports []int, around surroundings.Surroundings) string {
+func Fix(ctx context.Context, c *links.Connection, failed *links.Hop, ports []int, state surroundings.Surroundings) string {
 	list, selector := PortList(ports), strimzi.NameLabel+"="+c.Server.Pod.At("metadata", "labels", strimzi.NameLabel).Text()
-	policy := workload.Identify(ending.In.Root).Name
-	domain, _ := mesh.TrustDomain(ctx, mesh.FindSidecar(c.From.Pod), around)
-	who := "the principal " + domain + "/" + c.From.Account()
+	policy := workload.Identify(failed.In.Root).Name
+	domain, _ := mesh.TrustDomain(ctx, mesh.FindSidecar(c.From.Pod), state)
+	source := "the principal " + domain + "/" + c.From.Account()
 	switch {
 	case c.From.Object.Namespace == "":
-		who = "its service account"
+		source = "its service account"
 	case c.From.Proxy.Answer == mesh.No:
-		who = "any source (it has no sidecar, and Strimzi checks its certificate)"
+		source = "any source (it has no sidecar, and Strimzi checks its certificate)"
 	}
-	switch ending.Code {
+	switch failed.Code {
 	case verdict.LinkNotAllowed:
-		return fmt.Sprintf("add a rule to AuthorizationPolicy %s that allows %s on %s", policy, who, list)
+		return fmt.Sprintf("add a rule to AuthorizationPolicy %s that allows %s on %s", policy, source, list)
 	case verdict.LinkDenied:
-		return fmt.Sprintf("change AuthorizationPolicy %s so that it does not deny %s on %s", policy, who, list)
+		return fmt.Sprintf("change AuthorizationPolicy %s so that it does not deny %s on %s", policy, source, list)
 	case verdict.LinkPlainToStrict:
 		permissive := fmt.Sprintf("set portLevelMtls to PERMISSIVE for %s in a PeerAuthentication that selects %s", list, selector)
 		if c.From.Proxy.Answer == mesh.No && c.From.Pod.At("metadata", "labels", strimzi.ClusterLabel) == nil {

@@ -11,8 +11,8 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// RejectForeign ends a connection to one of Strimzi's own ports from a client that is none of its
-// components. The answer is unknown if the client mounts one of the cluster's certificates.
+// RejectForeign fails a connection to one of Strimzi's internal ports from a client that is not a
+// Strimzi component. The answer is unknown if the client mounts one of the cluster's certificates.
 func RejectForeign(m *strimzi.Model, client *links.Client, c *links.Connection) {
 	own := slices.ContainsFunc(slices.Concat(m.AllPorts(strimzi.Node), m.AllPorts(strimzi.ZooKeeper)), func(port strimzi.Port) bool {
 		return port.Number == c.Port && port.Declared == nil

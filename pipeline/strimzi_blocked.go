@@ -12,12 +12,13 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// dutyEndings reports Strimzi's own connections that fail, or that a visible policy may block.
-func (n *Network) dutyEndings(ctx context.Context, all *endings) {
+// addBlockedStrimzi reports Strimzi's internal connections that fail, or that a visible policy may
+// block.
+func (n *Network) addBlockedStrimzi(ctx context.Context, all *blockedCollector) {
 	for _, member := range n.Members {
-		for i := range member.duties {
-			if found := n.dutyEnding(ctx, member, &member.duties[i]); found != nil {
-				n.report(ctx, all, member, &member.duties[i], found)
+		for i := range member.strimziLinks {
+			if found := n.blockedLink(ctx, member, &member.strimziLinks[i]); found != nil {
+				n.report(ctx, all, member, &member.strimziLinks[i], found)
 			}
 		}
 	}
@@ -28,18 +29,18 @@ func (n *Network) dutyEndings(ctx context.Context, all *endings) {
 		// The stand-in has a sidecar and any identity, so a policy that denies it denies every operator.
 		standIn := &Member{End: &links.End{Object: verdict.Object{Name: "the Cluster Operator"}, Proxy: mesh.Membership{Answer: mesh.Yes}}, kind: objects.OperatorClient}
 		standIn.assign(m, m.running.OperatorTargets(ctx, n.pipeline.surroundings), strimzi.OperatorPorts)
-		for i := range standIn.duties {
-			if found := n.standInEnding(ctx, standIn, &standIn.duties[i]); found != nil {
-				n.report(ctx, all, standIn, &standIn.duties[i], found)
+		for i := range standIn.strimziLinks {
+			if found := n.blockedStandIn(ctx, standIn, &standIn.strimziLinks[i]); found != nil {
+				n.report(ctx, all, standIn, &standIn.strimziLinks[i], found)
 			}
 		}
 	}
 }
 
-func (n *Network) dutyEnding(ctx context.Context, from *Member, d *duty) *objects.Connection {
+func (n *Network) blockedLink(ctx context.Context, from *Member, d *strimziLink) *objects.Connection {
 	one := n.follow(ctx, from, d.Address)
-	switch hop := telling(from, one); {
-	case hop != nil && hop.Code == verdict.LinkPlainToStrict && from.judged && from.Sidecar() == mesh.No &&
+	switch hop := reportableHop(from, one); {
+	case hop != nil && hop.Code == verdict.LinkPlainToStrict && from.underReview && from.Sidecar() == mesh.No &&
 		strimzi.ReadOperator(from.In, "") != nil && len(d.of.StrictTargets(ctx, n.pipeline.surroundings)) > 0:
 		return nil // the rule finds it in the operator's own facts
 	case hop != nil:
@@ -51,13 +52,13 @@ func (n *Network) dutyEnding(ctx context.Context, from *Member, d *duty) *object
 	case one.Answer != mesh.Unknown || n.extent != Part || from.kind == objects.OtherClient:
 		return nil
 	}
-	if one = n.followWhole(ctx, from, d.Address); objects.Ending(one) != nil && telling(from, one) != nil {
+	if one = n.followWhole(ctx, from, d.Address); objects.Ending(one) != nil && reportableHop(from, one) != nil {
 		return &objects.Connection{Connection: one, DependsOn: objects.OnPolicies}
 	}
 	return nil
 }
 
-func (n *Network) standInEnding(ctx context.Context, from *Member, d *duty) *objects.Connection {
+func (n *Network) blockedStandIn(ctx context.Context, from *Member, d *strimziLink) *objects.Connection {
 	one := n.followWhole(ctx, from, d.Address)
 	at := slices.IndexFunc(one.Hops, func(hop links.Hop) bool { return surroundings.KindOf(hop.In.Root) == surroundings.AuthorizationPolicy })
 	switch {
@@ -74,11 +75,11 @@ func (n *Network) standInEnding(ctx context.Context, from *Member, d *duty) *obj
 }
 
 // withoutSidecar reports STRICT mTLS on a port of an operator that may have no sidecar.
-func (n *Network) withoutSidecar(ctx context.Context, from *Member, d *duty) *objects.Connection {
+func (n *Network) withoutSidecar(ctx context.Context, from *Member, d *strimziLink) *objects.Connection {
 	outside, end := *from, *from.End
 	outside.End, end.Proxy = &end, mesh.Membership{Answer: mesh.No}
 	one := n.follow(ctx, &outside, d.Address)
-	if ending := objects.Ending(one); ending == nil || ending.Code != verdict.LinkPlainToStrict {
+	if failed := objects.Ending(one); failed == nil || failed.Code != verdict.LinkPlainToStrict {
 		return nil
 	}
 	one.Because = "the port requires mTLS, and it is unknown whether the operator has a sidecar"
@@ -86,7 +87,7 @@ func (n *Network) withoutSidecar(ctx context.Context, from *Member, d *duty) *ob
 }
 
 // withSidecars reports a policy that blocks nodes which may have sidecars.
-func (n *Network) withSidecars(ctx context.Context, from *Member, d *duty) *objects.Connection {
+func (n *Network) withSidecars(ctx context.Context, from *Member, d *strimziLink) *objects.Connection {
 	injected := func(end links.End) *links.End {
 		if end.Sidecar() == mesh.Unknown {
 			end.Proxy.Answer = mesh.Yes
@@ -101,34 +102,34 @@ func (n *Network) withSidecars(ctx context.Context, from *Member, d *duty) *obje
 		assumed.servers = append(assumed.servers, &one)
 	}
 	one := assumed.followWhole(ctx, &client, d.Address)
-	if ending := objects.Ending(one); ending == nil || !slices.Contains(byPolicy, ending.Code) {
+	if failed := objects.Ending(one); failed == nil || !slices.Contains(byPolicy, failed.Code) {
 		return nil
 	}
 	return &objects.Connection{Connection: one, DependsOn: objects.OnSidecars}
 }
 
-// followWhole follows a connection as if there were no policies but the visible ones.
+// followWhole traces a connection as if the visible policies were the only ones.
 func (n *Network) followWhole(ctx context.Context, from *Member, to Address) *links.Connection {
 	whole := *n
-	whole.around = surroundings.Whole(n.around, surroundings.Unknown)
+	whole.state = surroundings.Whole(n.state, surroundings.Unknown)
 	return whole.follow(ctx, from, to)
 }
 
 // report attaches a finding to the first object under review that it concerns: the operator's own
 // workload, the Strimzi resource, a pod or node pool at either end, or a policy that decides.
-func (n *Network) report(ctx context.Context, all *endings, from *Member, d *duty, found *objects.Connection) {
+func (n *Network) report(ctx context.Context, all *blockedCollector, from *Member, d *strimziLink, found *objects.Connection) {
 	homes := []verdict.Object{d.of.Object, from.Object}
 	if strimzi.ReadOperator(from.In, "") != nil {
 		slices.Reverse(homes)
 	}
 	hop := found.Hop()
 	server := mesh.Inbound{Namespace: d.of.Object.Namespace, Labels: found.Server.Pod.At("metadata", "labels"), Port: found.Port}
-	peer, _ := mesh.PeerMode(ctx, n.around, server)
+	peer, _ := mesh.PeerMode(ctx, n.state, server)
 	for _, object := range []surroundings.Object{from.In, found.Server.In, hop.In, peer.Policy} {
 		homes = append(homes, nameIn(object, server.Namespace))
 	}
 	if at := slices.IndexFunc(homes, func(home verdict.Object) bool { return n.reviewed[home] }); at >= 0 {
-		found.Name, found.Kind, found.Missing = homes[at], from.kind, n.lacking(ctx, from, d.Address, found.Connection)
+		found.Name, found.Kind, found.Missing = homes[at], from.kind, n.missingRuleFact(ctx, from, d.Address, found.Connection)
 		all.add(found, hop)
 	}
 }

@@ -13,7 +13,7 @@ import (
 // podNameLabels are the labels by which a Service selects a single pod.
 var podNameLabels = []string{workload.PodNameLabel, "strimzi.io/pod-name"}
 
-// selected are the servers whose pods a Service selects.
+// selected returns the servers whose pods a Service selects.
 func selected(service surroundings.Object, servers []*Server) (behind []*Server) {
 	namespace := service.Root.At("metadata", "namespace").Text()
 	for _, server := range servers {
@@ -24,7 +24,7 @@ func selected(service surroundings.Object, servers []*Server) (behind []*Server)
 	return behind
 }
 
-// selectedBy reports whether a Service selects the server's pods, or one of those that it can name.
+// selectedBy reports whether a Service selects the server's pods, or one of them by name.
 func (s *Server) selectedBy(service surroundings.Object) bool {
 	if s.HasPod == nil {
 		return surroundings.Serves(service, s.labels())
@@ -42,9 +42,9 @@ func (s *Server) selectedBy(service surroundings.Object) bool {
 	return len(selector) > 0
 }
 
-// reached narrows the servers behind a Service to those at which a connection can arrive: the owner
-// of the pod that the host names or, among all addresses of a headless Service, those that have the
-// port. Servers that cannot name their pods always stay.
+// reached narrows the servers behind a Service to those that a connection can reach: the owner of
+// the pod that the host names or, for a headless Service, those that listen on the port. Servers
+// with unknown pod names are always kept.
 func reached(host mesh.Host, port int, behind []*Server) []*Server {
 	listens := func(server *Server) bool { return server.on(port) != nil }
 	return slices.DeleteFunc(slices.Clone(behind), func(server *Server) bool {
@@ -59,17 +59,17 @@ func reached(host mesh.Host, port int, behind []*Server) []*Server {
 	})
 }
 
-// resolved is the hop that resolves the name. all are the servers behind the Service, and behind those
-// that the connection can reach.
+// resolved returns the name resolution hop. all holds the servers behind the Service, and behind
+// those that the connection can reach.
 func resolved(found mesh.Host, all, behind []*Server) Hop {
 	name := found.Name + "." + found.Namespace
 	hop := Hop{Answer: mesh.Unknown, In: found.Service, Node: found.Service.Root}
 	unknown := slices.IndexFunc(behind, func(server *Server) bool { return server.Unknown != "" })
 	switch {
 	case len(all) == 0:
-		hop.Message = name + ", and the pods behind it are not here"
+		hop.Message = name + "exists, but its pods were not found"
 	case len(behind) == 0:
-		hop.Message = fmt.Sprintf("no known pod behind %s is called %s; if it runs, add it or its node pool's status with --context", name, found.Pod)
+		hop.Message = fmt.Sprintf("no known pod behind %s is named %s; if it is running, add it or its node pool's status with --context-file", name, found.Pod)
 	case unknown >= 0:
 		hop.Message = behind[unknown].Unknown
 	default:
@@ -79,7 +79,7 @@ func resolved(found mesh.Host, all, behind []*Server) Hop {
 				names = append(names, one)
 			}
 		}
-		hop.Answer, hop.Message = mesh.Yes, name+" leads to "+strings.Join(names, ", ")
+		hop.Answer, hop.Message = mesh.Yes, name+" resolves to "+strings.Join(names, ", ")
 	}
 	return hop
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Requirement is an operation that somebody wants to do with all that a pattern speaks of.
+// Requirement is an operation that a client needs on all resources that match a pattern.
 type Requirement struct {
 	Operation Operations
 	Pattern
@@ -14,7 +14,7 @@ type Requirement struct {
 
 func (n Requirement) String() string { return n.Operation.String() + " " + n.Pattern.String() }
 
-// needed is one Need for each operation on each pattern.
+// needed returns one Requirement for each operation on each pattern.
 func needed(operations Operations, on ...Pattern) (needs []Requirement) {
 	for _, pattern := range on {
 		for operation := range operations.Each() {
@@ -24,15 +24,15 @@ func needed(operations Operations, on ...Pattern) (needs []Requirement) {
 	return needs
 }
 
-// called are the resources of these names.
-func called(resource Resource, names ...string) (patterns []Pattern) {
+// literals returns a literal pattern for each name.
+func literals(resource Resource, names ...string) (patterns []Pattern) {
 	for _, name := range names {
 		patterns = append(patterns, Pattern{Resource: resource, Name: name})
 	}
 	return patterns
 }
 
-// names are those that stand for all of which a pattern speaks.
+// names returns a set of names that represents all resources matching a pattern.
 func (x *Index) names(p Pattern) []string {
 	names := []string{p.example()}
 	if !p.Prefixed && !p.everything() {
@@ -46,12 +46,12 @@ func (x *Index) names(p Pattern) []string {
 	return slices.Compact(names)
 }
 
-// Answer says whether somebody may do what he needs. Of several names it is the answer about the
-// first with which he may not.
-func (x *Index) Answer(who Requester, need Requirement) Decision {
+// Answer decides a requirement. For a pattern that matches several resources, it returns the first
+// denial, if there is one.
+func (x *Index) Answer(requester Requester, need Requirement) Decision {
 	var first Decision
 	for i, name := range x.names(need.Pattern) {
-		decision := x.Decide(who, need.Operation, need.Resource, name)
+		decision := x.Decide(requester, need.Operation, need.Resource, name)
 		if !decision.Allowed {
 			return decision
 		}
@@ -62,8 +62,8 @@ func (x *Index) Answer(who Requester, need Requirement) Decision {
 	return first
 }
 
-// Somewhere are the operations that somebody may do with at least one resource of a pattern, from at
-// least one address.
+// Somewhere returns the operations that a principal may perform on at least one matching resource
+// from at least one address.
 func (x *Index) Somewhere(principal string, p Pattern) (some Operations) {
 	need := Requirement{Pattern: p}
 	for _, host := range append(x.hostsOn(need, principal), "") {
@@ -74,16 +74,16 @@ func (x *Index) Somewhere(principal string, p Pattern) (some Operations) {
 	return some
 }
 
-// Void returns the ACL that leaves one that allows something without effect: because it denies that, or
-// allows it with more resources or from more addresses. nil if there is none. implied says that it
-// allows another operation, which brings this one.
+// Void returns the ACL that makes the Allow ACL b ineffective or redundant, or nil. That ACL either
+// denies the operation, or allows it on more resources or from more addresses. implied is true if
+// it allows a different operation that implies this one.
 func (x *Index) Void(b Binding) (by *Binding, implied bool) {
 	host := strings.TrimPrefix(b.Host, Anywhere)
 	var same, other *Binding
 	for found := range x.matching(b.Resource, b.example()) {
-		for one := range about(found, b.Principal, host) {
+		for one := range forRequester(found, b.Principal, host) {
 			switch {
-			case one.speaksOf()&b.Operation == 0 || *one == b:
+			case one.effectiveOperations()&b.Operation == 0 || *one == b:
 			case one.Deny:
 				return one, false
 			case one.Operation == All || one.Operation == b.Operation:
@@ -96,13 +96,13 @@ func (x *Index) Void(b Binding) (by *Binding, implied bool) {
 	return cmp.Or(same, other), same == nil && other != nil
 }
 
-// May reports whether somebody may do all of that.
-func (x *Index) May(who Requester, needs []Requirement) bool {
-	return !slices.ContainsFunc(needs, func(need Requirement) bool { return !x.Answer(who, need).Allowed })
+// May reports whether a requester meets all requirements.
+func (x *Index) May(requester Requester, needs []Requirement) bool {
+	return !slices.ContainsFunc(needs, func(need Requirement) bool { return !x.Answer(requester, need).Allowed })
 }
 
-// Elsewhere is an address from which the answer is another one than from most; empty if there is
-// none.
+// Elsewhere returns a client address for which the result differs from the default, or "" if there
+// is none.
 func (x *Index) Elsewhere(principal string, needs []Requirement) string {
 	usual := x.May(Requester{Principal: principal}, needs)
 	for _, need := range needs {
@@ -115,12 +115,12 @@ func (x *Index) Elsewhere(principal string, needs []Requirement) string {
 	return ""
 }
 
-// Remedy returns the ACLs that have to be added, and those that deny and have to go, so that
-// somebody may do what he needs.
-func (x *Index) Remedy(who Requester, needs []Requirement) (add, remove []Binding) {
+// Remedy returns the Allow ACLs to add and the Deny ACLs to remove so that a requester meets the
+// requirements.
+func (x *Index) Remedy(requester Requester, needs []Requirement) (add, remove []Binding) {
 	for _, need := range needs {
 		for {
-			decision := x.Answer(who, need)
+			decision := x.Answer(requester, need)
 			if decision.Allowed {
 				break
 			}
@@ -130,7 +130,7 @@ func (x *Index) Remedy(who Requester, needs []Requirement) (add, remove []Bindin
 				x = New(slices.DeleteFunc(slices.Clone(x.bindings), func(b Binding) bool { return b == denies }), x.config)
 				continue
 			}
-			missing := Binding{need.Pattern, who.Principal, Anywhere, need.Operation, false}
+			missing := Binding{need.Pattern, requester.Principal, Anywhere, need.Operation, false}
 			add = append(add, missing)
 			x = New(append(slices.Clone(x.bindings), missing), x.config)
 		}

@@ -2,15 +2,15 @@ package access
 
 import "slices"
 
-// Grantee is somebody whom ACLs name, or a super user, and whether he may do something. Everybody
-// stands for those whom no ACL on the resource names.
+// Grantee is the decision for one super user or principal with an ACL on a resource. Everybody
+// stands for all other principals.
 type Grantee struct {
 	Principal string
 	From      Addresses
 	Decision
 }
 
-// Holders says of each of them whether he may do something, and from where, those who may first.
+// Holders returns the decision and client addresses for each Grantee, allowed ones first.
 func (x *Index) Holders(need Requirement) (holders []Grantee) {
 	principals := append(slices.Clone(x.config.SuperUsers), Everybody)
 	for found := range x.matching(need.Resource, need.example()) {
@@ -33,22 +33,22 @@ func (x *Index) Holders(need Requirement) (holders []Grantee) {
 func (x *Index) holder(principal string, need Requirement) Grantee {
 	holder := Grantee{Principal: principal, Decision: x.Answer(Requester{Principal: principal}, need)}
 	var others []string
-	var there Decision
+	var hostDecision Decision
 	for _, host := range x.hostsOn(need, principal) {
 		if decision := x.Answer(Requester{principal, host}, need); decision.Allowed != holder.Allowed {
-			others, there = append(others, host), decision
+			others, hostDecision = append(others, host), decision
 		}
 	}
 	switch {
 	case holder.Allowed:
 		holder.From.But = others
 	case others != nil:
-		holder.From.Only, holder.Decision = others, there
+		holder.From.Only, holder.Decision = others, hostDecision
 	}
 	return holder
 }
 
-// hostsOn are the addresses that the ACLs on a resource name for a principal.
+// hostsOn returns the hosts that the ACLs on a resource name for a principal.
 func (x *Index) hostsOn(need Requirement, principal string) (hosts []string) {
 	for _, name := range x.names(need.Pattern) {
 		for found := range x.matching(need.Resource, name) {

@@ -13,62 +13,61 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// writer turns what mutators and rules say of nodes into what a person reads: the
-// object's name and the place in the file.
-type writer struct {
+// locator converts the results of mutators and rules, which refer to nodes, into verdicts with an
+// object name and a file location.
+type locator struct {
 	object   verdict.Object
 	document *document.Document
 }
 
-func (w writer) location(place script.Place) verdict.Location { return locate(place, w.document) }
+func (w locator) location(place script.Place) verdict.Location { return locate(place, w.document) }
 
 func locate(place script.Place, doc *document.Document) verdict.Location {
 	at := place.Position(doc)
 	return verdict.Location{File: at.File, Line: at.Line, Column: at.Column, Within: place.Within()}
 }
 
-func (w writer) changes(changes []mutators.Change) []verdict.Change {
-	said := make([]verdict.Change, len(changes))
+func (w locator) changes(changes []mutators.Change) []verdict.Change {
+	located := make([]verdict.Change, len(changes))
 	for i, change := range changes {
-		said[i] = verdict.Change{
+		located[i] = verdict.Change{
 			Reason: change.Reason, Message: change.Message, Location: w.location(script.At(change.Near)),
 			Object: w.object, Path: change.Path, Shadow: change.Shadow,
 		}
 	}
-	return said
+	return located
 }
 
-func (w writer) skips(skips []mutators.Skip) []verdict.Skip {
-	said := make([]verdict.Skip, len(skips))
+func (w locator) skips(skips []mutators.Skip) []verdict.Skip {
+	located := make([]verdict.Skip, len(skips))
 	for i, skip := range skips {
-		said[i] = verdict.Skip{Reason: skip.Reason, Message: skip.Message, Location: w.location(skip.Near), Object: w.object}
+		located[i] = verdict.Skip{Reason: skip.Reason, Message: skip.Message, Location: w.location(skip.Near), Object: w.object}
 	}
-	return said
+	return located
 }
 
-// failed says that rules were not applied to an object. What they would have found is not
-// known.
-func (w writer) failed(cause error, root *document.Node) verdict.Skip {
+// failed returns the skip for an object whose rules could not be evaluated.
+func (w locator) failed(cause error, root *document.Node) verdict.Skip {
 	return verdict.Skip{
 		Reason: verdict.RuleFailed, Message: strings.ReplaceAll(cause.Error(), "\n", "; "), Location: w.location(script.At(root)), Object: w.object,
 	}
 }
 
-func (w writer) findings(findings []policies.Finding) []verdict.Finding {
-	said := make([]verdict.Finding, len(findings))
+func (w locator) findings(findings []policies.Finding) []verdict.Finding {
+	located := make([]verdict.Finding, len(findings))
 	for i := range findings {
 		finding := &findings[i]
-		said[i] = verdict.Finding{
+		located[i] = verdict.Finding{
 			Rule: finding.Rule, Severity: finding.Severity, Message: finding.Message, Advice: finding.Advice,
 			Location: locate(finding.Place, cmp.Or(finding.In.Document, w.document)),
 			Object:   finding.Object, Path: finding.Path, Fingerprint: fingerprint(finding),
 		}
 	}
-	return said
+	return located
 }
 
-// fix says how the file changes; there is none for what came from a cluster.
-func (w writer) fix(repair *policies.Repair) *verdict.Fix {
+// fix converts a repair into file edits. It returns nil for an object from a cluster.
+func (w locator) fix(repair *policies.Repair) *verdict.Fix {
 	if repair == nil {
 		return nil
 	}
@@ -88,8 +87,8 @@ func (w writer) fix(repair *policies.Repair) *verdict.Fix {
 	return fix
 }
 
-// fingerprint sums up which rule finds something of which object, and where in it: by
-// names and keys, not by numbers of lines.
+// fingerprint hashes a finding's rule, object and field. It uses names and keys rather than line
+// numbers, so it survives unrelated edits.
 func fingerprint(f *policies.Finding) string {
 	within := ""
 	if f.Place.Text != nil {
@@ -97,7 +96,7 @@ func fingerprint(f *policies.Finding) string {
 	}
 	text := make([]byte, 0, 256)
 	for _, part := range [...]string{f.Rule, f.Object.APIVersion, f.Object.Kind, f.Object.Namespace, f.Object.Name, f.Named, within} {
-		text = append(append(text, part...), 0) // which no part holds
+		text = append(append(text, part...), 0) // NUL occurs in no part
 	}
 	sum := sha256.Sum256(text)
 	return hex.EncodeToString(sum[:fingerprintSize])

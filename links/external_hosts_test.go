@@ -34,8 +34,8 @@ func TestTheMeshLetsOutWhatItKnows(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			c := clusterOf(t, shop, elsewhere, meshConfig(test.config), test.entry)
-			entries, _ := c.around.Objects(t.Context(), surroundings.ServiceEntry, "events")
-			got := links.Beyond(t.Context(), c.around, c.ends[test.from], test.to, 9092, entries)
+			entries, _ := c.state.Objects(t.Context(), surroundings.ServiceEntry, "events")
+			got := links.Beyond(t.Context(), c.state, c.ends[test.from], test.to, 9092, entries)
 			if got == nil {
 				got = &links.Connection{}
 			}

@@ -12,17 +12,17 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Unruled returns the DestinationRules without which clients do not come through to servers outside
-// of the mesh, by the servers.
+// Unruled returns, per server, the DestinationRules that clients need to reach servers outside the
+// mesh.
 func (n *Network) Unruled(ctx context.Context) (all []ObjectCompanions) {
 	seen := map[*links.Server]bool{}
 	for _, member := range n.Members {
 		for _, to := range n.targets(ctx, member) {
 			one := n.follow(ctx, member, to)
-			if one.Unruled == nil || seen[one.Server] || !n.judges(one.Server.End) && !n.judges(member.End) {
+			if one.Unruled == nil || seen[one.Server] || !n.isReviewed(one.Server.End) && !n.isReviewed(member.End) {
 				continue
 			}
-			if missing := n.unruled(ctx, member, to, one); missing != nil {
+			if missing := n.missingRules(ctx, member, to, one); missing != nil {
 				seen[one.Server] = true
 				all = append(all, ObjectCompanions{Object: one.Server.Object, Recognised: true, Missing: missing})
 			}
@@ -31,20 +31,20 @@ func (n *Network) Unruled(ctx context.Context) (all []ObjectCompanions) {
 	return all
 }
 
-// judges reports whether a workload is one of those under review.
-func (n *Network) judges(end *links.End) bool {
-	return n.reviewed[end.Object] || slices.ContainsFunc(n.Members, func(member *Member) bool { return member.judged && member.End == end })
+// isReviewed reports whether a workload is under review.
+func (n *Network) isReviewed(end *links.End) bool {
+	return n.reviewed[end.Object] || slices.ContainsFunc(n.Members, func(member *Member) bool { return member.underReview && member.End == end })
 }
 
-// unruled returns the DestinationRules with which a connection comes through; nil where it does not,
-// or where one of them could cut somebody else off.
-func (n *Network) unruled(ctx context.Context, from *Member, to Address, c *links.Connection) (missing []companions.Companion) {
+// missingRules returns the DestinationRules that would unblock a connection. It returns nil if they
+// would not, or if one of them could break another client.
+func (n *Network) missingRules(ctx context.Context, from *Member, to Address, c *links.Connection) (missing []companions.Companion) {
 	if len(c.Unruled) == 0 {
 		return nil
 	}
 	var made []surroundings.Object
 	for _, service := range c.Unruled {
-		rules, _ := n.around.Objects(ctx, surroundings.DestinationRule, service.Namespace)
+		rules, _ := n.state.Objects(ctx, surroundings.DestinationRule, service.Namespace)
 		taken := slices.ContainsFunc(rules, func(rule surroundings.Object) bool { return rule.Root.At("metadata", "name").Text() == service.Name })
 		proxied := slices.ContainsFunc(n.servers, func(server *links.Server) bool {
 			return server.Proxy.Answer != mesh.No && server.Object.Namespace == service.Namespace && surroundings.Serves(service.Service, server.Pod.At("metadata", "labels"))
@@ -65,16 +65,16 @@ func (n *Network) unruled(ctx context.Context, from *Member, to Address, c *link
 		}
 		missing = append(missing, one)
 	}
-	if links.Judge(ctx, surroundings.With(n.around, made...), from.End, to.Host, to.Port, n.servers).Answer == mesh.No {
+	if links.Judge(ctx, surroundings.With(n.state, made...), from.End, to.Host, to.Port, n.servers).Answer == mesh.No {
 		return nil
 	}
 	return missing
 }
 
-// lacking returns the same for a rule.
-func (n *Network) lacking(ctx context.Context, from *Member, to Address, c *links.Connection) *facts.Companion {
+// missingRuleFact returns the result of missingRules as a fact for the rules.
+func (n *Network) missingRuleFact(ctx context.Context, from *Member, to Address, c *links.Connection) *facts.Companion {
 	var all *facts.Companion
-	for _, one := range n.unruled(ctx, from, to, c) {
+	for _, one := range n.missingRules(ctx, from, to, c) {
 		text, err := one.YAML(c.Server.Object)
 		switch {
 		case err != nil:
@@ -85,7 +85,7 @@ func (n *Network) lacking(ctx context.Context, from *Member, to Address, c *link
 			all = &facts.Companion{Reason: one.Reason, Object: one.Object, Text: string(text)}
 		}
 	}
-	if all != nil && n.judges(c.Server.End) {
+	if all != nil && n.isReviewed(c.Server.End) {
 		all.Behind = n.sources[c.Server].Document
 	}
 	return all

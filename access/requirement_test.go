@@ -12,16 +12,16 @@ func TestARemedyIsEnoughAndNoMore(t *testing.T) {
 		allow("User:a", All, Group, "bill").denied().prefixed(),
 		allow(Everybody, Read, Group, "billing").denied(),
 	}, Config{})
-	who, needs := Requester{Principal: "User:a"}, needed(Read, append(called(Topic, "orders"), called(Group, "billing")...)...)
-	add, remove := x.Remedy(who, needs)
+	requester, needs := Requester{Principal: "User:a"}, needed(Read, append(literals(Topic, "orders"), literals(Group, "billing")...)...)
+	add, remove := x.Remedy(requester, needs)
 	if got, want := fmt.Sprint(add, remove), "[User:a may Read group billing] [User:* may not Read group billing User:a may not All groups bill*]"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 	kept := slices.DeleteFunc(slices.Clone(x.Bindings()), func(b Binding) bool { return slices.Contains(remove, b) })
-	if !New(append(kept, add...), Config{}).May(who, needs) || New(kept, Config{}).May(who, needs) {
+	if !New(append(kept, add...), Config{}).May(requester, needs) || New(kept, Config{}).May(requester, needs) {
 		t.Error("the remedy is not what is missing")
 	}
-	if x.May(who, needs) {
+	if x.May(requester, needs) {
 		t.Error("the remedy has changed what it was asked of")
 	}
 }
@@ -33,7 +33,7 @@ func TestAnAddressIsNamedWhereItCounts(t *testing.T) {
 		allow(Everybody, Write, Topic, "orders").from("10.0.0.2"),
 	}, Config{})
 	for operation, want := range map[Operations]string{Read: "", Write: "10.0.0.2"} {
-		if got := x.Elsewhere("User:a", needed(operation, called(Topic, "orders")...)); got != want {
+		if got := x.Elsewhere("User:a", needed(operation, literals(Topic, "orders")...)); got != want {
 			t.Errorf("%s: got %q, want %q", operation, got, want)
 		}
 	}

@@ -1,0 +1,133 @@
+package pipeline
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/mutators"
+	"github.com/sluice-dev/sluice/surroundings"
+)
+
+// Doors returns the client listeners and the authorizer config of the brokers that an object runs
+// or describes. Both are nil for other objects. Unless SkipMutators is set, the result reflects the
+// pods after admission into a mesh.
+func (p *Pipeline) Doors(ctx context.Context, request Request) ([]pods.ClientListener, *pods.Authorization, error) {
+	if listeners, authorization := pods.Described(request.Root, request.Namespace); authorization != nil {
+		return inTrustDomain(ctx, listeners, mesh.Sidecar{}, p.surroundings), authorization, nil
+	}
+	w, state, err := p.admitted(ctx, request)
+	if err != nil || !runsBroker(w) {
+		return nil, nil, err
+	}
+	listeners, authorization := pods.Doors(ctx, w, state)
+	if requested := mutators.NewReview(w, nil, &p.settings, state, w.Object.Namespace).IdentityRequest(ctx); !request.SkipMutators && requested.Enforced && !requested.Plaintext {
+		if err := p.settings.CheckTrustDomain(state.Mesh(ctx).TrustDomain); err != nil {
+			return nil, nil, err
+		}
+		for i := range listeners {
+			if listeners[i].By == pods.KnownByNothing && p.settings.Identity.Unconfigured() {
+				listeners[i].By, listeners[i].NeedsSettings = pods.KnownUnseen, true
+			}
+		}
+	}
+	return inTrustDomain(ctx, listeners, w.Sidecar, state), authorization, nil
+}
+
+// inTrustDomain sets the listeners' trust domain to the mesh's, if that is known.
+func inTrustDomain(ctx context.Context, listeners []pods.ClientListener, proxy mesh.Sidecar, state surroundings.Surroundings) []pods.ClientListener {
+	if domain, known := mesh.TrustDomain(ctx, proxy, state); known {
+		for i := range listeners {
+			listeners[i].SetTrustDomain(domain)
+		}
+	}
+	return listeners
+}
+
+// Grants returns the ACLs that an object defines, or nil if it defines none.
+func (p *Pipeline) Grants(ctx context.Context, request Request) *objects.ACLSource {
+	return objects.Grants(ctx, request.Root, request.Namespace, p.surroundings)
+}
+
+// ClientIdentity is the principal that brokers assign to a client.
+type ClientIdentity struct {
+	// Principal is empty if it is unknown, or if Refused is true because the brokers reject the
+	// client.
+	Principal string
+	Refused   bool
+	// Because explains the result.
+	Because string
+	// Fix describes how to make the brokers accept a rejected client.
+	Fix string
+}
+
+// Arrive returns a client's identity on a listener. users lists the known KafkaUsers.
+func Arrive(client *Client, listener *pods.ClientListener, users []*objects.ACLSource) ClientIdentity {
+	switch listener.By {
+	case pods.KnownByMesh:
+		return meshIdentity(client, listener)
+	case pods.KnownByNothing:
+		return ClientIdentity{Principal: "User:ANONYMOUS", Because: fmt.Sprintf("listener %s does not authenticate clients", listener.Listener)}
+	case pods.KnownByCertificate:
+		if user := kafkaUserOf(client, listener, users); user != nil {
+			return ClientIdentity{Principal: user.Principal, Because: "it uses the certificate of " + user.Object.String()}
+		}
+		return ClientIdentity{Because: "the principal depends on its certificate, which is not in the manifests"}
+	case pods.KnownByPassword:
+		if len(client.Logins) == 1 {
+			return ClientIdentity{Principal: "User:" + client.Logins[0], Because: "it authenticates with this SASL username"}
+		}
+		if user := kafkaUserOf(client, listener, users); user != nil {
+			return ClientIdentity{Principal: user.Principal, Because: "it uses the password of " + user.Object.String()}
+		}
+		return ClientIdentity{Because: "the principal depends on its SASL username, which is not in the manifests"}
+	default:
+		if listener.NeedsSettings {
+			return ClientIdentity{Because: "the brokers request mesh identity; pass the webhook's settings with --settings"}
+		}
+		return ClientIdentity{Because: fmt.Sprintf("cannot determine how listener %s authenticates clients", listener.Listener)}
+	}
+}
+
+// meshIdentity returns a client's identity on a listener that uses mesh identity.
+func meshIdentity(client *Client, listener *pods.ClientListener) ClientIdentity {
+	_, account, _ := strings.Cut(client.Account(), "/sa/")
+	because := "the mesh authenticates its service account"
+	switch {
+	case client.Sidecar() == mesh.No:
+		return ClientIdentity{Refused: true, Fix: "inject a sidecar into the client", Because: fmt.Sprintf("listener %s uses mesh identity, but the client has no sidecar", listener.Listener)}
+	case listener.UntrustedDomain != "":
+		return ClientIdentity{
+			Refused: true, Fix: "add " + listener.UntrustedDomain + " to " + identity.TrustDomainsProperty,
+			Because: fmt.Sprintf("listener %s rejects the mesh trust domain %s, which is not in %s", listener.Listener, listener.UntrustedDomain, identity.TrustDomainsProperty),
+		}
+	case client.Object.Namespace == "":
+		return ClientIdentity{Because: "the principal depends on its namespace, which is unknown; set --namespace"}
+	case client.SharesAccount():
+		because += ", which is the namespace's shared default account"
+	case client.Sidecar() == mesh.Unknown:
+		because += ", if it has a sidecar"
+	}
+	return ClientIdentity{Principal: listener.Account(client.Object.Namespace, account), Because: because}
+}
+
+// kafkaUserOf returns the Strimzi KafkaUser whose Secret the client uses, or nil unless there is
+// exactly one. The operator creates that Secret in the user's namespace.
+func kafkaUserOf(client *Client, listener *pods.ClientListener, users []*objects.ACLSource) (found *objects.ACLSource) {
+	for _, user := range users {
+		certified := strings.HasPrefix(user.Principal, "User:CN=")
+		if user.Principal == "" || user.Cluster != listener.Cluster || certified != (listener.By == pods.KnownByCertificate) ||
+			user.Object.Namespace != client.Object.Namespace || !client.Secrets[listener.SecretPrefix+user.Object.Name] {
+			continue
+		}
+		if found != nil {
+			return nil
+		}
+		found = user
+	}
+	return found
+}
