@@ -7,17 +7,19 @@ import (
 	"slices"
 )
 
-// Change is a value that an upgrade changes.
+// Change is a chart value that an upgrade changes.
 type Change struct {
 	Path     string
 	From, To any
 }
 
-// String writes a change in one line.
-func (c Change) String() string { return c.Path + ": " + written(c.From) + " -> " + written(c.To) }
+// String formats the change as "path: from -> to".
+func (c Change) String() string {
+	return c.Path + ": " + formatValue(c.From) + " -> " + formatValue(c.To)
+}
 
-// written writes a value on one line: text as it is, and anything else as JSON.
-func written(value any) string {
+// formatValue formats a value on one line: a string as is, and anything else as JSON.
+func formatValue(value any) string {
 	if empty(value) {
 		return "none"
 	}
@@ -26,12 +28,12 @@ func written(value any) string {
 	}
 	text, err := json.Marshal(value)
 	if err != nil {
-		return "?" // there is no such value in YAML
+		return "?" // unreachable for values parsed from YAML
 	}
 	return string(text)
 }
 
-// empty says whether a value is as good as none.
+// empty reports whether a value is nil or an empty string, list or map.
 func empty(value any) bool {
 	switch value := value.(type) {
 	case nil:
@@ -46,10 +48,10 @@ func empty(value any) bool {
 	return false
 }
 
-// Changes compares all values of an installation with those that it is to have.
+// Changes returns the differences between two sets of values, sorted by path.
 func Changes(before, after map[string]any) []Change { return compare(nil, "", before, after) }
 
-// compare adds what differs between two mappings, in the order of the paths.
+// compare appends the differences between two maps, sorted by path.
 func compare(changes []Change, prefix string, before, after map[string]any) []Change {
 	keys := map[string]any{}
 	maps.Copy(keys, before)
@@ -68,7 +70,7 @@ func compare(changes []Change, prefix string, before, after map[string]any) []Ch
 	return changes
 }
 
-// Gone are the elements of a list that the change takes away.
+// Gone returns the list elements that the change removes.
 func (c Change) Gone() []any {
 	return slices.DeleteFunc(slices.Clone(listOf(c.From)), func(element any) bool {
 		return slices.ContainsFunc(listOf(c.To), func(other any) bool { return reflect.DeepEqual(element, other) })

@@ -1,5 +1,5 @@
-// Package charts holds the Helm chart, and renders it without Helm: sluice install
-// prints what helm template would.
+// Package charts embeds the Helm chart and renders it without Helm. sluice install produces the
+// same objects as helm template.
 package charts
 
 import (
@@ -10,11 +10,11 @@ import (
 //go:embed all:sluice
 var files embed.FS
 
-// Sluice returns the files of the chart.
+// Sluice returns the chart's files.
 func Sluice() fs.FS {
 	chart, err := fs.Sub(files, "sluice")
 	if err != nil {
-		panic(err) // there is no such error for a path that is embedded
+		panic(err) // unreachable for an embedded path
 	}
 	return chart
 }

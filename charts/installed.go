@@ -8,16 +8,16 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Installed is what the objects of an installation tell of the values that it has.
+// Installed describes an installation, with the chart values inferred from its objects.
 type Installed struct {
-	// Values are those that are told, whether they are defaults or not.
+	// Values holds the inferred values, including those equal to the defaults.
 	Values map[string]any
-	// Untold are values that have no effect on these objects, and might be anything.
+	// Untold lists the values that could not be inferred because they do not affect these objects.
 	Untold []string
-	// Name is that of most objects, Version the one of the chart, and Service who manages them;
-	// all are empty where nothing is installed.
+	// Name is the objects' common name, Version the chart's app version, and Service the tool that
+	// manages them. All are empty if nothing is installed.
 	Name, Version, Service string
-	// Settings is the text that the servers read.
+	// Settings is the text of the webhook's settings file.
 	Settings string
 	// Image is the webhook's image; empty without a Deployment.
 	Image string
@@ -26,20 +26,19 @@ type Installed struct {
 	ImageTooOld bool
 }
 
-// Read tells the values of an installation by its objects, with the values that are known to
-// have been given, if any. Where there are some, they count more than what is only there or
-// not there.
+// Read infers an installation's values from its objects. given holds the stored user values, if
+// any. They take precedence over values that are inferred only from the existence of an object.
 func Read(release Release, objects []map[string]any, given map[string]any) (Installed, error) {
-	// Numbers of clients are of several types, and here of one.
+	// A JSON round trip normalizes all numbers to float64.
 	text, err := json.Marshal(objects)
 	if err != nil {
 		return Installed{}, err
 	}
-	f := &found{release: release}
+	f := &liveObjects{release: release}
 	if err := json.Unmarshal(text, &f.objects); err != nil {
 		return Installed{}, err
 	}
-	if f.known, err = over(Sluice(), given); err != nil {
+	if f.known, err = withDefaults(Sluice(), given); err != nil {
 		return Installed{}, err
 	}
 	f.prepare()
@@ -48,7 +47,7 @@ func Read(release Release, objects []map[string]any, given map[string]any) (Inst
 		installed.Name = f.name
 		of := f.deployment
 		if of == nil {
-			of = f.settings // an installation without servers
+			of = f.settings // an installation without the webhook
 		}
 		installed.Version, _ = of.at("metadata", "labels", "app.kubernetes.io/version").(string)
 		installed.Service, _ = of.at("metadata", "labels", "app.kubernetes.io/managed-by").(string)
@@ -56,8 +55,8 @@ func Read(release Release, objects []map[string]any, given map[string]any) (Inst
 	installed.Settings, _ = f.settings.at("data", "settings.yaml").(string)
 	installed.Image, _ = f.container.at("image").(string)
 	installed.ImageTooOld = f.container != nil && f.flag("--settings-configmap") == nil
-	for _, row := range rows {
-		if row.there && given != nil {
+	for _, row := range valueReaders {
+		if row.byPresence && given != nil {
 			continue
 		}
 		value := row.read(f)
@@ -72,7 +71,7 @@ func Read(release Release, objects []map[string]any, given map[string]any) (Inst
 	return installed, nil
 }
 
-// ReadText is Read for objects as Render returns them.
+// ReadText is like Read, for the output of Render.
 func ReadText(release Release, text []byte, given map[string]any) (Installed, error) {
 	var objects []map[string]any
 	for document := range strings.SplitSeq(strings.TrimPrefix(string(text), "---\n"), "\n---\n") {
@@ -85,25 +84,26 @@ func ReadText(release Release, text []byte, given map[string]any) (Installed, er
 	return Read(release, objects, given)
 }
 
-// All returns all values of an installation: those that it tells, and others as they were given.
+// All returns the complete values of an installation: the inferred ones, then the given ones, then
+// the defaults.
 func (i Installed) All(given map[string]any) (map[string]any, error) {
-	values, err := over(Sluice(), given)
+	values, err := withDefaults(Sluice(), given)
 	if err != nil {
 		return nil, err
 	}
-	defaults, err := over(Sluice())
+	defaults, err := withDefaults(Sluice())
 	if err != nil {
 		return nil, err
 	}
-	for _, row := range rows {
+	for _, row := range valueReaders {
 		value := at(i.Values, strings.Split(row.path, ".")...)
 		if value == nil {
 			continue
 		}
 		if row.path == "settings" {
-			// A server has the chart's defaults for settings that are missing.
+			// Missing settings take the chart's defaults.
 			settings := mappingOf(defaults["settings"])
-			lay(settings, copied(mappingOf(value)))
+			mergeInto(settings, cloneMaps(mappingOf(value)))
 			value = settings
 		}
 		if err := Set(values, row.path, value); err != nil {
@@ -113,18 +113,19 @@ func (i Installed) All(given map[string]any) (map[string]any, error) {
 	return values, nil
 }
 
-// Given returns what a person has to give for the chart to have the values that were told.
+// Given returns the minimal user values that reproduce the inferred values.
 func (i Installed) Given() (map[string]any, error) {
-	defaults, err := over(Sluice(), nil)
+	defaults, err := withDefaults(Sluice(), nil)
 	if err != nil {
 		return nil, err
 	}
-	// Earlier charts wrote this default. Carried along, it would contradict a mesh with another trust domain.
+	// Earlier charts wrote this default. Carrying it over would contradict a mesh with another
+	// trust domain.
 	if err := Set(defaults, "settings.identity.trustDomain", "cluster.local"); err != nil {
 		return nil, err
 	}
 	given := map[string]any{}
-	for _, row := range rows {
+	for _, row := range valueReaders {
 		value := at(i.Values, strings.Split(row.path, ".")...)
 		if difference := difference(at(defaults, strings.Split(row.path, ".")...), value, row.path != "settings"); value != nil && difference != nil {
 			if err := Set(given, row.path, difference); err != nil {
@@ -135,9 +136,9 @@ func (i Installed) Given() (map[string]any, error) {
 	return given, nil
 }
 
-// difference returns what has to be laid over a value to make another of it, and nil for
-// nothing. Keys that go become null, if they are to.
-func difference(from, to any, gone bool) any {
+// difference returns the overlay that turns from into to, or nil if they are equal. If nullRemoved
+// is true, removed keys become null.
+func difference(from, to any, nullRemoved bool) any {
 	before, ok := from.(map[string]any)
 	after, both := to.(map[string]any)
 	if !ok || !both {
@@ -148,14 +149,14 @@ func difference(from, to any, gone bool) any {
 	}
 	changed := map[string]any{}
 	for key, value := range after {
-		if _, there := before[key]; !there {
+		if _, exists := before[key]; !exists {
 			changed[key] = value
-		} else if each := difference(before[key], value, gone); each != nil {
+		} else if each := difference(before[key], value, nullRemoved); each != nil {
 			changed[key] = each
 		}
 	}
 	for key := range before {
-		if _, there := after[key]; !there && gone {
+		if _, exists := after[key]; !exists && nullRemoved {
 			changed[key] = nil
 		}
 	}

@@ -6,14 +6,13 @@ import (
 	"slices"
 )
 
-// Kind is a kind of objects.
+// Kind identifies a kind of Kubernetes object.
 type Kind struct{ APIVersion, Name string }
 
-// head begins an object in a template.
-var head = regexp.MustCompile(`(?m)^apiVersion: (\S+)\nkind: (\S+)$`)
+// objectHeader matches the start of an object in a template.
+var objectHeader = regexp.MustCompile(`(?m)^apiVersion: (\S+)\nkind: (\S+)$`)
 
-// Kinds lists the kinds of which the chart may have objects, whatever the values, in the
-// order in which they are installed.
+// Kinds returns every kind that the chart can render with any values, in install order.
 func Kinds() ([]Kind, error) {
 	files := Sluice()
 	names, err := fs.Glob(files, "templates/*.yaml")
@@ -26,7 +25,7 @@ func Kinds() ([]Kind, error) {
 		if err != nil {
 			return nil, err
 		}
-		for _, found := range head.FindAllSubmatch(text, -1) {
+		for _, found := range objectHeader.FindAllSubmatch(text, -1) {
 			if kind := (Kind{string(found[1]), string(found[2])}); !slices.Contains(list, kind) {
 				list = append(list, kind)
 			}

@@ -2,9 +2,9 @@ package charts
 
 import "fmt"
 
-// Namespace returns the namespace of a release as a YAML document, which Helm makes without
-// the chart. It demands of its pods what ours fulfil: on the host's network that is nothing,
-// since every level of the pod security standards but the last one forbids that.
+// Namespace returns the release's namespace as a YAML document; with Helm, it is created outside
+// the chart. It enforces the restricted Pod Security level, or privileged with hostNetwork, which
+// no other level allows.
 func Namespace(release Release, values ...map[string]any) ([]byte, error) {
 	merged, err := merge(Sluice(), values)
 	if err != nil {

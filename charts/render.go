@@ -18,30 +18,29 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Release is what a chart is rendered for.
+// Release describes the installation to render.
 type Release struct {
-	// Name names the objects; Namespace is where they go.
+	// Name and Namespace are the release name and its namespace.
 	Name, Namespace string
-	// Service says who manages the objects, in one of their labels.
+	// Service is the value of the app.kubernetes.io/managed-by label.
 	Service string
-	// Program is the version of the program, if that was released: its image has that tag.
-	// Otherwise it is the chart's appVersion.
+	// Program is the version of a released program, which is also its image tag. If it is empty,
+	// the chart's appVersion is used.
 	Program string
 	// Build is the program's version as an image tag, released or not. If set, it is the default
 	// for image.tag. Labels keep Program, from which the webhook learns the settings' version.
 	Build string
-	// Lacked are those of the Optional kinds that the cluster does not have.
+	// Lacked lists the Optional kinds that the cluster does not serve.
 	Lacked []Kind
 }
 
-// chart is what Chart.yaml says, as far as templates ask.
+// chart holds the fields of Chart.yaml that the templates use.
 type chart struct {
 	Name, Version, AppVersion string
 }
 
-// Render returns the chart's objects as YAML documents, in the order in which Helm
-// installs them. Values replace the chart's own, as Helm's do, and must fit
-// values.schema.json. Templates that are hooks of Helm, its tests, are left out.
+// Render returns the chart's objects as YAML documents, in Helm's install order. values override
+// the chart's defaults as in Helm, and must match values.schema.json. Helm test hooks are omitted.
 func Render(release Release, values ...map[string]any) ([]byte, error) {
 	templates, data, err := load(release, values)
 	if err != nil {
@@ -54,8 +53,8 @@ func Render(release Release, values ...map[string]any) ([]byte, error) {
 		}
 		var text strings.Builder
 		err := templates.ExecuteTemplate(&text, name, data)
-		if refused := refusedError(""); errors.As(err, &refused) {
-			return nil, fmt.Errorf("the values do not fit the chart: %w", refused)
+		if failure := templateFailure(""); errors.As(err, &failure) {
+			return nil, fmt.Errorf("invalid chart values: %w", failure)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("rendering the chart: %w", err)
@@ -66,7 +65,7 @@ func Render(release Release, values ...map[string]any) ([]byte, error) {
 			}
 			var head struct{ Kind string }
 			if err := yaml.Unmarshal([]byte(each), &head); err != nil {
-				return nil, fmt.Errorf("rendering the chart's %s: %w", name, err)
+				return nil, fmt.Errorf("rendering chart template %s: %w", name, err)
 			}
 			documents = append(documents, document{head.Kind, fmt.Sprintf("---\n# Source: sluice/%s\n%s\n", name, strings.TrimSpace(each))})
 		}
@@ -79,7 +78,7 @@ func Render(release Release, values ...map[string]any) ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-// load returns the chart's templates, and what they are rendered with.
+// load returns the chart's templates and the data to render them with.
 func load(release Release, values []map[string]any) (*template.Template, map[string]any, error) {
 	files := Sluice()
 	merged, err := merge(files, values)
@@ -102,18 +101,17 @@ func load(release Release, values []map[string]any) (*template.Template, map[str
 	return templates, map[string]any{"Release": info, "Chart": about, "Values": merged}, err
 }
 
-// document is one object as text.
+// document is one rendered object.
 type document struct{ kind, text string }
 
-// order is Helm's: what others need comes first. Kinds that are not listed come last,
-// and webhook configurations among them, so that nothing is sent to a server that is
-// not there yet.
+// order is Helm's install order, with dependencies first. Unlisted kinds come last. That includes
+// the webhook configurations, so nothing is sent to the webhook before it exists.
 var order = []string{
 	"NetworkPolicy", "PodDisruptionBudget", "ServiceAccount", "ConfigMap", "ClusterRole", "ClusterRoleBinding",
 	"Role", "RoleBinding", "Service", "Deployment",
 }
 
-// compare orders kinds; those that are not listed by their names.
+// compare orders documents by kind. Unlisted kinds are sorted by name.
 func (d document) compare(other document) int {
 	place := func(kind string) int {
 		if i := slices.Index(order, kind); i >= 0 {
@@ -127,7 +125,7 @@ func (d document) compare(other document) int {
 	return cmp.Compare(d.kind, other.kind)
 }
 
-// blank says whether a document holds nothing but comments.
+// blank reports whether a document contains only comments.
 func blank(document string) bool {
 	for line := range strings.Lines(document) {
 		if line = strings.TrimSpace(line); line != "" && line[0] != '#' {
@@ -148,11 +146,11 @@ func names(templates *template.Template) []string {
 	return list
 }
 
-// methods are those of Helm's that the templates call, as the functions that they are here: this
-// engine calls no methods.
+// methods rewrites Helm's method calls to functions, because this template engine cannot call
+// methods.
 var methods = strings.NewReplacer(".Files.Get ", "chartFile ", ".Capabilities.APIVersions.Has ", "served ")
 
-// parse reads the templates. They may use these functions and no others of Helm's.
+// parse parses the templates. They may only use the Helm functions defined here.
 func parse(files fs.FS, lacked []Kind) (*template.Template, error) {
 	root, known := template.New("").Option("missingkey=zero"), map[string]map[string]any{}
 	root.Funcs(template.FuncMap{
@@ -191,7 +189,7 @@ func parse(files fs.FS, lacked []Kind) (*template.Template, error) {
 			return hex.EncodeToString(sum[:])
 		},
 		"omit": func(mapping map[string]any, keys ...string) map[string]any {
-			rest := copied(mapping)
+			rest := cloneMaps(mapping)
 			for _, key := range keys {
 				delete(rest, key)
 			}
@@ -208,7 +206,7 @@ func parse(files fs.FS, lacked []Kind) (*template.Template, error) {
 		"trimPrefix": func(prefix, text string) string { return strings.TrimPrefix(text, prefix) },
 		"trimSuffix": func(suffix, text string) string { return strings.TrimSuffix(text, suffix) },
 		"contains":   func(part, text string) bool { return strings.Contains(text, part) },
-		"fail":       func(message string) (string, error) { return "", refusedError(message) },
+		"fail":       func(message string) (string, error) { return "", templateFailure(message) },
 		"toJson": func(value any) (string, error) {
 			text, err := json.Marshal(value)
 			return string(text), err
@@ -228,23 +226,23 @@ func parse(files fs.FS, lacked []Kind) (*template.Template, error) {
 			return nil, err
 		}
 		if _, err := root.New(name).Parse(methods.Replace(string(text))); err != nil {
-			return nil, fmt.Errorf("the chart: %w", err)
+			return nil, fmt.Errorf("parsing the chart: %w", err)
 		}
 	}
 	return root, nil
 }
 
-// refusedError is why a template takes no such values.
-type refusedError string
+// templateFailure is the error from a template's fail function.
+type templateFailure string
 
-func (r refusedError) Error() string { return string(r) }
+func (r templateFailure) Error() string { return string(r) }
 
 func indent(spaces int, text string) string {
 	margin := strings.Repeat(" ", spaces)
 	return margin + strings.ReplaceAll(text, "\n", "\n"+margin)
 }
 
-// read reads a YAML file of the chart.
+// read parses a YAML file of the chart.
 func read(files fs.FS, name string, into any) error {
 	text, err := fs.ReadFile(files, name)
 	if err != nil {

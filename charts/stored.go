@@ -7,13 +7,13 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// storedFormat is the version of what a stored ConfigMap holds.
+// storedFormat is the format version of the values ConfigMap.
 const storedFormat = "1"
 
-// storedTemplate is the ConfigMap with the values that a person gave. Helm keeps them itself,
-// so that it is not part of the chart.
+// storedTemplate is the ConfigMap that stores the user's values. It is not part of the chart,
+// because Helm stores values itself.
 const storedTemplate = `---
-# The values that were given: sluice install lays others over them.
+# The user-supplied values. The next sluice install merges new values into them.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -31,10 +31,10 @@ data:
     {{- include "sluice.configuredSettings" . | nindent 4 }}
 `
 
-// StoredName is the name of the ConfigMap with the values of a release.
+// StoredName returns the name of a release's values ConfigMap.
 func StoredName(release Release) string { return release.Name + "-values" }
 
-// Store returns a ConfigMap that remembers values as a YAML document.
+// Store returns the values ConfigMap as a YAML document.
 func Store(release Release, given map[string]any) ([]byte, error) {
 	templates, data, err := load(release, []map[string]any{given})
 	if err != nil {
@@ -52,20 +52,20 @@ func Store(release Release, given map[string]any) ([]byte, error) {
 	return []byte(text.String()), nil
 }
 
-// Stored are values that were remembered.
+// Stored is the content of the values ConfigMap.
 type Stored struct {
-	// Given are those that a person gave.
+	// Given holds the user-supplied values.
 	Given map[string]any
-	// Settings are those that came of them, the chart's defaults included.
+	// Settings holds the resulting settings, including the chart's defaults.
 	Settings map[string]any
 	// Build is the Release.Build that stored them; empty if that program did not record it.
 	Build string
 }
 
-// ReadStored reads the data of a ConfigMap that Store has made.
+// ReadStored parses the data of a ConfigMap written by Store.
 func ReadStored(data map[string]string) (*Stored, error) {
 	if format := data["format"]; format != storedFormat {
-		return nil, fmt.Errorf("the format is %q, and this program reads %s; use the version of sluice that wrote it, or a later one", format, storedFormat)
+		return nil, fmt.Errorf("unsupported format %q, expected %s; use the version of sluice that wrote it, or a later one", format, storedFormat)
 	}
 	stored := &Stored{Build: data["build"]}
 	if err := yaml.Unmarshal([]byte(data["values.yaml"]), &stored.Given); err != nil {
@@ -80,10 +80,10 @@ func ReadStored(data map[string]string) (*Stored, error) {
 	return stored, nil
 }
 
-// Edit returns the values with what somebody has changed in the settings since they were
-// installed. A setting that is gone has its default again.
+// Edit returns the stored values, updated with the edits made to the live settings since the
+// install. A removed setting reverts to its default.
 func (s *Stored) Edit(settings map[string]any) map[string]any {
-	given := copied(s.Given)
+	given := cloneMaps(s.Given)
 	edits, ok := difference(s.Settings, settings, true).(map[string]any)
 	if !ok {
 		return given
@@ -92,17 +92,17 @@ func (s *Stored) Edit(settings map[string]any) map[string]any {
 	if before == nil {
 		before = map[string]any{}
 	}
-	lay(before, edits)
+	mergeInto(before, edits)
 	given["settings"] = before
 	return given
 }
 
-// Overlay lays values over others, mapping by mapping, as the chart does, and keeps each null,
-// which takes a default away.
+// Overlay merges values recursively, with later ones taking precedence. It preserves nulls, which
+// remove a default when the chart is rendered.
 func Overlay(values ...map[string]any) map[string]any {
 	all := map[string]any{}
 	for _, each := range values {
-		overlay(all, copied(each))
+		overlay(all, cloneMaps(each))
 	}
 	return all
 }

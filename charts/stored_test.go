@@ -45,8 +45,8 @@ func TestWhatWasChangedInTheSettingsIsLaidOverWhatWasGiven(t *testing.T) {
 		{"{mode: null, mutators: {tls: null}}", "{replicas: 3, settings: {mutators: {service-links: 'off'}}}"},
 		{"{identity: {ports: [9092]}}", "{replicas: 3, settings: {mode: shadow, mutators: {service-links: 'off', tls: 'off'}, identity: {ports: [9092]}}}"},
 	} {
-		live := copied(stored.Settings)
-		lay(live, valuesOf(t, test.change))
+		live := cloneMaps(stored.Settings)
+		mergeInto(live, valuesOf(t, test.change))
 		if got := stored.Edit(live); !reflect.DeepEqual(got, valuesOf(t, test.want)) {
 			t.Errorf("%s made %v", test.change, got)
 		}

@@ -14,16 +14,17 @@ import (
 	"k8s.io/kube-openapi/pkg/validation/validate"
 )
 
-// merge returns the chart's values with others laid over them, the last one on top.
+// merge merges values over the chart's defaults, later ones taking precedence, and validates the
+// result.
 func merge(files fs.FS, values []map[string]any) (map[string]any, error) {
-	merged, err := over(files, values...)
+	merged, err := withDefaults(files, values...)
 	if err != nil {
 		return nil, err
 	}
 	return merged, check(merged)
 }
 
-// check says all that is wrong with values.
+// check validates values against the schema and reports all violations.
 func check(merged map[string]any) error {
 	schema, err := valuesSchema()
 	if err != nil {
@@ -33,46 +34,46 @@ func check(merged map[string]any) error {
 	if result.IsValid() {
 		return nil
 	}
-	var wrong []string
+	var violations []string
 	for _, one := range result.Errors {
-		wrong = append(wrong, "- "+strings.Replace(strings.TrimPrefix(one.Error(), "."), " in body ", " ", 1))
+		violations = append(violations, "- "+strings.Replace(strings.TrimPrefix(one.Error(), "."), " in body ", " ", 1))
 	}
-	slices.Sort(wrong)
-	return errors.New("the values do not fit the chart:\n" + strings.Join(wrong, "\n"))
+	slices.Sort(violations)
+	return errors.New("invalid chart values:\n" + strings.Join(violations, "\n"))
 }
 
-// Fit says whether the chart takes values.
+// Fit returns an error if the values do not match the chart's schema.
 func Fit(values ...map[string]any) error {
 	_, err := merge(Sluice(), values)
 	return err
 }
 
-// over lays values over the chart's, whether they fit it or not.
-func over(files fs.FS, values ...map[string]any) (map[string]any, error) {
+// withDefaults is like merge, without validation.
+func withDefaults(files fs.FS, values ...map[string]any) (map[string]any, error) {
 	var merged map[string]any
 	if err := read(files, "values.yaml", &merged); err != nil {
 		return nil, err
 	}
 	for _, each := range values {
-		lay(merged, copied(each))
+		mergeInto(merged, cloneMaps(each))
 	}
 	return merged, nil
 }
 
-// copied returns a copy of the mappings: what is laid over others changes with them.
-func copied(values map[string]any) map[string]any {
+// cloneMaps copies values and its nested maps, since merging modifies them.
+func cloneMaps(values map[string]any) map[string]any {
 	all := make(map[string]any, len(values))
 	for key, value := range values {
 		if mapping, ok := value.(map[string]any); ok {
-			value = copied(mapping)
+			value = cloneMaps(mapping)
 		}
 		all[key] = value
 	}
 	return all
 }
 
-// lay puts values over others, mapping by mapping. A null takes a value away.
-func lay(below, over map[string]any) {
+// mergeInto merges over into below recursively. A null deletes the key.
+func mergeInto(below, over map[string]any) {
 	for key, value := range over {
 		if value == nil {
 			delete(below, key)
@@ -80,7 +81,7 @@ func lay(below, over map[string]any) {
 		}
 		if mapping, ok := value.(map[string]any); ok {
 			if beneath, ok := below[key].(map[string]any); ok {
-				lay(beneath, mapping)
+				mergeInto(beneath, mapping)
 				continue
 			}
 		}
@@ -88,13 +89,13 @@ func lay(below, over map[string]any) {
 	}
 }
 
-// valuesSchema reads values.schema.json.
+// valuesSchema parses values.schema.json once.
 var valuesSchema = sync.OnceValues(func() (*spec.Schema, error) {
 	var written any
 	if err := read(Sluice(), "values.schema.json", &written); err != nil {
 		return nil, err
 	}
-	text, err := json.Marshal(withNames(written))
+	text, err := json.Marshal(rewritePropertyNames(written))
 	if err != nil {
 		return nil, err
 	}
@@ -102,24 +103,24 @@ var valuesSchema = sync.OnceValues(func() (*spec.Schema, error) {
 	return &schema, json.Unmarshal(text, &schema)
 })
 
-// withNames says in another way which names properties may have: the library knows no propertyNames.
-func withNames(schema any) any {
-	said, ok := schema.(map[string]any)
+// rewritePropertyNames converts propertyNames, which the validator does not support, to
+// patternProperties.
+func rewritePropertyNames(schema any) any {
+	node, ok := schema.(map[string]any)
 	if !ok {
 		return schema
 	}
-	for key, inner := range said {
-		said[key] = withNames(inner)
+	for key, inner := range node {
+		node[key] = rewritePropertyNames(inner)
 	}
-	if names, ok := said["propertyNames"].(map[string]any); ok {
-		said["patternProperties"] = map[string]any{names["pattern"].(string): said["additionalProperties"]}
-		said["additionalProperties"] = false
+	if names, ok := node["propertyNames"].(map[string]any); ok {
+		node["patternProperties"] = map[string]any{names["pattern"].(string): node["additionalProperties"]}
+		node["additionalProperties"] = false
 	}
-	return said
+	return node
 }
 
-// Set lays one value over others: path is the keys, separated by dots, and text the
-// value as YAML.
+// Set sets the value at a dotted path, creating intermediate maps as needed.
 func Set(values map[string]any, path string, value any) error {
 	keys := strings.Split(path, ".")
 	for _, key := range keys[:len(keys)-1] {

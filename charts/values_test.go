@@ -32,11 +32,11 @@ func TestTheSameValuesFitAsWithHelm(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defaults, err := over(Sluice())
+	defaults, err := withDefaults(Sluice())
 	if err != nil {
 		t.Fatal(err)
 	}
-	tried, refused := 0, 0
+	tried, failure := 0, 0
 	eachProperty(read, nil, func(path []string) {
 		for _, other := range strangers {
 			given := other
@@ -48,19 +48,19 @@ func TestTheSameValuesFitAsWithHelm(t *testing.T) {
 				}
 			}
 			values, _ := given.(map[string]any)
-			merged := copied(defaults)
-			lay(merged, values)
+			merged := cloneMaps(defaults)
+			mergeInto(merged, values)
 			want, got := schema.Validate(any(merged)), check(merged)
 			if tried++; want != nil {
-				refused++
+				failure++
 			}
 			if (want == nil) != (got == nil) {
 				t.Errorf("%v as %#v: %v, not %v", path, other, got, want)
 			}
 		}
 	})
-	if refused == 0 || refused == tried {
-		t.Errorf("%d of %d refused", refused, tried)
+	if failure == 0 || failure == tried {
+		t.Errorf("%d of %d refused", failure, tried)
 	}
 }
 

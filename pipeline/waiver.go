@@ -14,8 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Waived is a waiver that an object has, or that the settings have for it, and what came
-// of it.
+// Waived is a waiver from an object's annotation or the settings, together with its effect.
 type Waived struct {
 	waivers.Waiver
 	// Code is the reason code of its skip: waived, expired, refused or malformed. It is empty for

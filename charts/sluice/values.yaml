@@ -1,209 +1,209 @@
-# Every value has its default here. docs/values.md is made from these comments.
+# Default values. docs/values.md is generated from these comments.
 
-# -- Replaces the name of all objects, which is otherwise the release's.
+# -- Overrides the name of all objects, which defaults to the release name.
 fullnameOverride: ""
-# -- Labels for all objects.
+# -- Labels to add to all objects.
 commonLabels: {}
 
 image:
-  # -- Where the image is.
+  # -- Repository of the webhook image.
   repository: ghcr.io/sluice-dev/sluice
-  # -- Its tag. Empty follows upgrades: `sluice install` uses its own version, Helm the chart's appVersion. See [pinned images](upgrades.md#pinned-images).
+  # -- Image tag. If empty, it follows upgrades: `sluice install` uses its own version, and Helm uses the chart's appVersion. See [pinned images](upgrades.md#pinned-images).
   tag: ""
-  # -- Its digest, as in sha256:…; wins over the tag.
+  # -- Image digest, such as `sha256:…`. Takes precedence over the tag.
   digest: ""
-  # -- When nodes pull it.
+  # -- Image pull policy.
   pullPolicy: IfNotPresent
-# -- Names of Secrets with which nodes pull the image.
+# -- Names of the Secrets for pulling the webhook image.
 imagePullSecrets: []
 
-# -- How many servers run. Two survive the loss of a node, and a drain. `0` is an installation without servers and webhooks, from Kubernetes 1.36 on: only what `admissionPolicy` says is left.
+# -- Number of webhook pods. Two replicas survive a node failure or a drain. `0` installs no webhook pods or webhook configurations, only the `admissionPolicy`, and requires Kubernetes 1.36 or later.
 replicas: 2
-# -- How Sluice decides: the settings file, docs/settings.schema.json is its schema. It is in the ConfigMap with the release's name, whose changes the servers take over within a minute or two, without a restart. While it is wrong, the last settings that were right stay in use. Rights, filters and match conditions that follow from settings change with an upgrade only.
+# -- The Sluice settings file; see docs/settings.schema.json for its schema. It is stored in a ConfigMap named after the release. The webhook reloads changes within a minute or two, without a restart, and keeps the last valid settings while the ConfigMap is invalid. RBAC rules, EnvoyFilters and match conditions derived from the settings only change on upgrade.
 settings:
-  # -- `enforce` changes pods, `shadow` only says what it would change, `off` does nothing.
+  # -- Default mutator mode: `enforce` patches pods, `shadow` only reports what would change, and `off` does nothing.
   mode: enforce
-  # -- Modes of single mutators, as in `{service-links: off}`.
+  # -- Modes for individual mutators, such as `{service-links: off}`.
   mutators: {}
   actions:
-    # -- What becomes of findings: `deny` refuses what a person submits, `warn` tells them, `audit` records, `off` drops. No action denies an object that a controller creates: its owner gets an Event.
+    # -- Default action for findings: `deny` rejects the request, `warn` returns a warning, `audit` only records the finding, and `off` drops it. An object created by a controller is never denied; its owner gets an Event instead.
     default: warn
-    # -- Actions of single rules and groups, as in `{mesh: deny, mesh/host-port: audit}`.
+    # -- Actions for individual rules or rule groups, such as `{mesh: deny, mesh/host-port: audit}`.
     rules: {}
-    # -- Actions for single namespaces, as in `{playground: {default: audit, rules: {}}}`. They go before those for all.
+    # -- Per-namespace actions, such as `{playground: {default: audit, rules: {}}}`. They take precedence over the cluster-wide ones.
     namespaces: {}
-  # -- Findings that are hidden, as in `[{rule: mesh/host-port, namespace: legacy, name: kafka, container: broker, reason: …, expires: "2027-01-31"}]`. All but `rule`, `reason` and `expires` may be left out. Pods can have such a list in their annotation `sluice.dev/waive`.
+  # -- Waivers that suppress findings, such as `[{rule: mesh/host-port, namespace: legacy, name: kafka, container: broker, reason: …, expires: "2027-01-31"}]`. Only `rule`, `reason` and `expires` are required. Pods can carry the same list in the `sluice.dev/waive` annotation.
   waivers: []
   mesh:
-    # -- Where istiod runs and its mesh configuration is read.
+    # -- Istio's root namespace, where istiod runs and the mesh config is stored.
     rootNamespace: istio-system
-    # -- Where proxies deliver: `pod-ip`, `localhost`, or `auto` for what the mesh configuration says.
+    # -- Address that sidecars forward inbound traffic to: `pod-ip`, `localhost`, or `auto` to read it from the mesh config.
     inboundDelivery: auto
   identity:
-    # -- Ports on which brokers learn whom the mesh has proved, as in `[9092, 9093]`. [The mesh's identity in Kafka](identity.md) says what that takes. Further keys: `image`, which is otherwise the server's own, `imageVolume` and `assumeProxy`.
+    # -- Broker ports that use mesh identity, such as `[9092, 9093]`. See [Mesh identity](identity.md) for the prerequisites. `settings.identity` also accepts `image` (defaults to the webhook's image), `imageVolume` and `assumeProxy`.
     ports: []
-    # -- The trust domain. Leave it empty to use the one in the mesh config.
+    # -- Mesh trust domain. Leave it empty to use the one in the mesh config.
     trustDomain: ""
-    # -- Whether brokers that take the mesh's identity tell [what their clients do](clients.md), by service account. With `limits: kafka-limits` beside it, or alone, they limit them by the ConfigMap of that name in their own namespace.
+    # -- Export [client metrics](clients.md) per service account from brokers with mesh identity. To enforce quotas, with or without metrics, set `settings.identity.limits` to the name of a ConfigMap in the brokers' namespace, such as `kafka-limits`.
     clients: false
-  # -- Rows of your own for the catalogue, written as those in [catalogue/distributions](../catalogue/distributions/README.md). The match conditions follow from them.
+  # -- Custom catalogue entries, in the format of [catalogue/distributions](../catalogue/distributions/README.md). The webhook's match conditions are extended to cover them.
   distributions: []
-  # -- Images of what is added to pods, as in `{wait: "ghcr.io/sluice-dev/sluice:v1.2.3", registry: mirror.example.com, pullSecrets: [mirror]}`. `wait` turns on init ordering with a pinned image, and takes precedence over `initOrdering.enabled`.
+  # -- Images that Sluice adds to pods, such as `{wait: "ghcr.io/sluice-dev/sluice:v1.2.3", registry: mirror.example.com, pullSecrets: [mirror]}`. `wait` turns on init ordering with a pinned image, and takes precedence over `initOrdering.enabled`.
   images: {}
   initOrdering:
-    # -- How long an application is held back at most, until what it depends on answers.
+    # -- Maximum time that a pod waits for its dependencies before the application starts.
     timeout: 3m
 
 initOrdering:
-  # -- Whether pods [wait for their dependencies](decisions.md#what-starts-after-kafka), using the webhook's own image, which follows upgrades. Pods in every Kafka namespace must be able to pull it; for a private registry set `settings.images.pullSecrets`.
+  # -- Make pods [wait for their dependencies](decisions.md#what-starts-after-kafka), using the webhook's own image, which follows upgrades. Pods in every Kafka namespace must be able to pull it; for a private registry, set `settings.images.pullSecrets`.
   enabled: false
 
 log:
-  # -- `json` or `text`.
+  # -- Log format: `json` or `text`.
   format: json
-  # -- `debug`, `info`, `warn` or `error`. With `debug` there is a line for each review.
+  # -- Log level: `debug`, `info`, `warn` or `error`. `debug` logs every admission review.
   level: info
 
 certificates:
-  # -- Who looks after the server's certificates: `self-managed`, or `cert-manager`, which has to be installed with its cainjector, and leaves its Secrets behind when Sluice goes.
+  # -- Source of the webhook's certificates: `self-managed` or `cert-manager`. cert-manager must be installed with its cainjector, and it leaves its Secrets behind when Sluice is uninstalled.
   provider: self-managed
   selfManaged:
-    # -- The Secret that the servers share. They make it, and no key is ever part of the chart.
+    # -- Name of the Secret that the webhook pods share. They create it themselves, so the chart never contains a private key.
     secretName: sluice-certificates
-    # -- How long an authority is valid. Renewed after two thirds; an old one stays trusted until its last leaf has expired.
+    # -- Validity of the CA certificate. It is renewed after two thirds of this time, and the old CA stays trusted until its last leaf certificate expires.
     caLifetime: 8760h
-    # -- How long a certificate is valid. Renewed after two thirds, so that a week leaves two days to mend what keeps it from being renewed.
+    # -- Validity of the serving certificate. It is renewed after two thirds of this time, so one week leaves two days to fix a failing renewal.
     lifetime: 168h
   certManager:
-    # -- An issuer of your own, as in `{name: …, kind: ClusterIssuer}`. Without one the chart makes an authority of its own.
+    # -- An existing issuer, such as `{name: …, kind: ClusterIssuer}`. If empty, the chart creates its own CA.
     issuerRef: {}
-    # -- How long a certificate is valid.
+    # -- Validity of the serving certificate.
     lifetime: 168h
 
 webhooks:
-  # -- Name of the MutatingWebhookConfiguration. The API server calls in the order of names, and this one has to come before `istio-sidecar-injector`, which reads what Sluice sets.
+  # -- Name of the MutatingWebhookConfiguration. The API server calls webhooks in name order, so it must sort before `istio-sidecar-injector`, which reads what Sluice sets.
   mutatingName: aa-sluice
   # -- Name of the ValidatingWebhookConfiguration.
   validatingName: sluice
-  # -- What the API server does without an answer. `Ignore` lets the pod through as it is: it can be mended later, while a cluster that cannot start Kafka cannot. `Fail` refuses it.
+  # -- Behavior when the webhook is unavailable. `Ignore` admits the pod unpatched, which can be fixed later. `Fail` denies it, so Kafka pods cannot start.
   failurePolicy: Ignore
-  # -- How many seconds the API server waits. A review takes less than a millisecond; each second more is one by which every Kafka pod is late while Sluice is gone, and the time-outs of all webhooks add up.
+  # -- Webhook timeout in seconds. A review takes less than a millisecond. During a webhook outage, every Kafka pod is delayed by this long, and the timeouts of all webhooks add up.
   timeoutSeconds: 2
-  # -- `IfNeeded` asks Sluice again when a later webhook, such as Istio's, has changed the pod: what concerns the proxy can only be placed once it is there.
+  # -- With `IfNeeded`, the API server calls Sluice again after a later webhook, such as Istio's, changes the pod. Changes to the sidecar can only be made after it is injected.
   reinvocationPolicy: IfNeeded
-  # -- Namespaces that are never sent to Sluice. Its own is always among them. Without the system's namespaces a cluster could not be mended while Sluice is down.
+  # -- Namespaces that are never sent to the webhook. Its own namespace is always excluded. Keep the system namespaces here so that the cluster can be repaired while Sluice is down.
   excludedNamespaces: [kube-system, kube-public, kube-node-lease]
-  # -- Further demands on namespaces, to introduce Sluice in one after the other: label selector requirements as in `[{key: sluice.dev/stage, operator: In, values: [one]}]`.
+  # -- Additional label selector requirements for namespaces, for a gradual rollout, such as `[{key: sluice.dev/stage, operator: In, values: [one]}]`.
   namespaceRequirements: []
-  # -- Whether the validating webhook also judges workloads, such as StatefulSets, when they are created or their template changes.
+  # -- Also validate workloads such as StatefulSets when they are created or their pod template changes.
   templates: true
 
 identity:
-  # -- Whether there is an EnvoyFilter for each port in `settings.identity.ports`. Helm leaves them behind when Sluice, or a port, goes: brokers that rely on one would refuse everybody without it.
+  # -- Create an EnvoyFilter for each port in `settings.identity.ports`. Helm keeps a filter when its port is removed or Sluice is uninstalled, because brokers that depend on it would otherwise reject all connections.
   filters: true
-  # -- Whether, with such ports, ValidatingAdmissionPolicies keep filters and labels of running pods from being changed, and filters and the Secrets of brokers from being deleted, and refuse a broker that asks for the identity and was not seen by Sluice. They need no server.
+  # -- Create ValidatingAdmissionPolicies that protect mesh identity, if `settings.identity.ports` is set. They deny changing the filters or the labels of running pods, deleting the filters or broker Secrets, and creating a broker that requests mesh identity but was not patched. They do not depend on the webhook.
   policies: true
-  # -- Namespaces of brokers, as in `[kafka]`, in which the servers keep the Secret that brokers share with their proxies. They have to exist. The servers may read that one Secret there, and create Secrets.
+  # -- Broker namespaces, such as `[kafka]`, in which the webhook manages the Secret that brokers share with their sidecars. They must already exist. The webhook gets permission to read that one Secret and to create Secrets there.
   namespaces: []
 
 policies:
-  # -- Name of a ConfigMap with rules of your own (`.rego`), which the servers read, and read again when it changes. What is broken is reported, and the last rules that worked stay in use.
+  # -- Name of a ConfigMap with custom rules (`.rego` files). The webhook reloads them on change. If they are invalid, it reports the error and keeps the last valid rules.
   configMap: ""
 
 admissionPolicy:
-  # -- Whether, from Kubernetes 1.36 on, a MutatingAdmissionPolicy makes the simple changes where no server answers: an application waits for its proxy, service links are off, ZooKeeper's quorum listens on all addresses. It needs no server. Its modes are those of `settings` when it was installed; a server that answers has the last word.
+  # -- On Kubernetes 1.36 or later, create a MutatingAdmissionPolicy that makes the simple changes while the webhook is unavailable: the application waits for its sidecar, service links are disabled, and ZooKeeper's quorum listens on all addresses. It uses the modes in `settings` at install time. When the webhook is available, its decision takes precedence.
   enabled: true
 
 guard:
-  # -- Whether a ValidatingAdmissionPolicy looks for Kafka pods that Sluice did not see, because it was away. It needs no server. It is only installed while `settings.mode` is `enforce`.
+  # -- Create a ValidatingAdmissionPolicy that detects Kafka pods which missed the webhook during an outage. It does not depend on the webhook, and is only installed if `settings.mode` is `enforce`.
   enabled: true
-  # -- `Warn` tells who creates the pod, and the audit log; `Deny` refuses the pod: then no Kafka pod starts while Sluice is down.
+  # -- `Warn` returns a warning and writes to the audit log. `Deny` rejects the pod, so no Kafka pod can start while Sluice is down.
   action: Warn
 
-# -- Resources of a server. A pod is reviewed within microseconds, so that a small share of a CPU suffices; a CPU limit would only make it late.
+# -- Resources of a webhook pod. A review takes microseconds, so a small CPU request is enough, and a CPU limit would only add latency.
 resources:
   requests:
-    # -- Share of a CPU that is kept free.
+    # -- CPU request.
     cpu: 50m
-    # -- Memory that is kept free.
+    # -- Memory request.
     memory: 64Mi
   limits:
-    # -- Memory beyond which the kernel ends the server.
+    # -- Memory limit.
     memory: 128Mi
-# -- Where Go starts to collect garbage more often; keep it a tenth below the memory limit.
+# -- `GOMEMLIMIT` of the webhook, the soft limit at which Go collects garbage more often. Keep it 10% below the memory limit.
 goMemoryLimit: 115MiB
 
 podDisruptionBudget:
-  # -- Whether a drain has to leave a server. It is only installed with more than one replica, since it would block every drain otherwise.
+  # -- Create a PodDisruptionBudget for the webhook. It is only installed with more than one replica, since it would otherwise block every drain.
   enabled: true
-  # -- How many servers may be away at a time.
+  # -- Maximum number of unavailable webhook pods.
   maxUnavailable: 1
-# -- How servers are spread. The default: over zones and nodes where possible. `labelSelector` is filled in.
+# -- Topology spread constraints for the webhook pods. The default spreads them across zones and nodes where possible. `labelSelector` is added automatically.
 topologySpreadConstraints:
   - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway}
   - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway}
-# -- Priority class of the pods, such as `system-cluster-critical`. Clusters that restrict that one with a quota refuse it outside kube-system.
+# -- Priority class of the webhook pods, such as `system-cluster-critical`. Clusters that restrict that class with a quota reject it outside kube-system.
 priorityClassName: ""
-# -- Node selector of the pods.
+# -- Node selector for the webhook pods.
 nodeSelector: {kubernetes.io/os: linux}
-# -- Tolerations of the pods.
+# -- Tolerations for the webhook pods.
 tolerations: []
-# -- Affinity of the pods.
+# -- Affinity for the webhook pods.
 affinity: {}
-# -- Annotations for the pods.
+# -- Annotations to add to the webhook pods.
 podAnnotations: {}
-# -- Labels for the pods.
+# -- Labels to add to the webhook pods.
 podLabels: {}
-# -- Whether the API server reaches the servers over the host's network, as some managed control planes with a network plugin of their own need. A node then has room for one server, and their namespace may not demand `baseline` or `restricted` pods.
+# -- Run the webhook on the host network, which some managed control planes need with a custom network plugin. Each node can then run only one webhook pod, and the namespace must not enforce the `baseline` or `restricted` Pod Security level.
 hostNetwork: false
-# -- How long a server that was told to stop goes on answering, until every API server has heard of it.
+# -- How long a terminating webhook pod keeps serving, so that every API server notices that it is shutting down.
 drain: 10s
 
 ports:
-  # -- Port of the webhook.
+  # -- Webhook port.
   webhook: 9443
-  # -- Port of `/metrics`.
+  # -- Port for `/metrics`.
   metrics: 8080
-  # -- Port of `/healthz` and `/readyz`.
+  # -- Port for `/healthz` and `/readyz`.
   health: 8081
 
 serviceAccount:
-  # -- Name of the service account; empty for the name of all objects.
+  # -- Name of the service account. Defaults to the name of the other objects.
   name: ""
-  # -- Annotations for the service account.
+  # -- Annotations to add to the service account.
   annotations: {}
 
 networkPolicy:
-  # -- Whether a NetworkPolicy lets in the webhook, probes and metrics only, and out only what goes to the API server.
+  # -- Create a NetworkPolicy that limits ingress to the webhook, probe and metrics ports, and egress to the API server.
   enabled: true
-  # -- Who may read metrics: peers as in a NetworkPolicy. Empty for everybody.
+  # -- NetworkPolicy peers that may scrape metrics. If empty, all sources may.
   metricsFrom: []
-  # -- Ports on which the API server listens.
+  # -- Ports that the API server listens on.
   apiServerPorts: [443, 6443]
 
 istio:
-  # -- Whether the servers have a sidecar of Istio. Without one nothing of theirs depends on the mesh. With one the webhook's port goes past the proxy, because the API server is not in the mesh. In a namespace that demands `restricted` pods, as `sluice install` makes it, that takes Istio's CNI plugin: its init container is not restricted.
+  # -- Inject an Istio sidecar into the webhook pods. Without one, they do not depend on the mesh. With one, the webhook port bypasses the proxy, because the API server is not in the mesh. In a `restricted` namespace, such as the one that `sluice install` creates, this requires the Istio CNI plugin, because Istio's init container does not meet that level.
   sidecar: false
 
 metrics:
   serviceMonitor:
-    # -- Whether the Prometheus Operator is told to read the metrics.
+    # -- Create a ServiceMonitor for the Prometheus Operator.
     enabled: false
-    # -- Labels for the ServiceMonitor.
+    # -- Labels to add to the ServiceMonitor.
     labels: {}
-    # -- How often metrics are read.
+    # -- Scrape interval.
     interval: 30s
   rules:
-    # -- Whether the Prometheus Operator is given alerts. Each has a page in docs/runbooks.md.
+    # -- Create a PrometheusRule with alerts. Each alert has a runbook in docs/runbooks.md.
     enabled: false
-    # -- Labels for the PrometheusRule.
+    # -- Labels to add to the PrometheusRule.
     labels: {}
   dashboards:
-    # -- Whether there are ConfigMaps with dashboards, for Grafana's sidecar.
+    # -- Create ConfigMaps with dashboards for the Grafana sidecar.
     enabled: false
-    # -- Labels by which Grafana's sidecar finds them.
+    # -- Labels that the Grafana sidecar uses to discover the dashboards.
     labels: {grafana_dashboard: "1"}
 
 test:
-  # -- Namespace in which `helm test` makes its dry run of a ZooKeeper pod. It must not be an excluded one.
+  # -- Namespace in which `helm test` creates a ZooKeeper pod as a dry run. It must not be excluded from the webhook.
   namespace: default

@@ -6,7 +6,7 @@
 {{- if .Values.serviceAccount.name }}{{ .Values.serviceAccount.name }}{{ else }}{{ include "sluice.name" . }}{{ end }}
 {{- end }}
 
-{{- /* What tells the pods of this release from all others; never changes. */ -}}
+{{- /* Selector labels for this release's pods. They must never change. */ -}}
 {{- define "sluice.selector" -}}
 app.kubernetes.io/name: sluice
 app.kubernetes.io/instance: {{ include "sluice.name" . }}
@@ -27,7 +27,7 @@ app.kubernetes.io/part-of: sluice
 {{- if .Values.image.digest }}@{{ .Values.image.digest }}{{ else }}:{{ if .Values.image.tag }}{{ .Values.image.tag }}{{ else }}{{ .Chart.AppVersion }}{{ end }}{{ end }}
 {{- end }}
 
-{{- /* Which namespaces are sent to Sluice. The API server gives every namespace this label, and keeps it true. */ -}}
+{{- /* The webhook's namespaceSelector. The API server sets and maintains the name label on every namespace. */ -}}
 {{- define "sluice.namespaces" -}}
 matchExpressions:
   - key: kubernetes.io/metadata.name
@@ -42,12 +42,12 @@ matchExpressions:
 {{- end }}
 {{- end }}
 
-{{- /* The mode of the mutator where no annotation says one. */ -}}
+{{- /* The mutator's mode if no annotation overrides it. */ -}}
 {{- define "sluice.principalBuilder" -}}
 {{- with index .Values.settings.mutators "principal-builder" }}{{ . }}{{ else }}off{{ end }}
 {{- end }}
 
-{{- /* The mode of any other one. */ -}}
+{{- /* The mode of any other mutator. */ -}}
 {{- define "sluice.mode" -}}
 {{- $settings := (index . 0).Values.settings -}}
 {{- with index $settings.mutators (index . 1) }}{{ . }}{{ else }}{{ $settings.mode }}{{ end }}
@@ -60,7 +60,7 @@ matchExpressions:
 {{- end }}
 {{- end }}
 
-{{- /* Match conditions, which let the rows of the settings through as well. workload/match.go asks the same. */ -}}
+{{- /* Match conditions, extended for settings.distributions. Keep them in sync with workload/match.go. */ -}}
 {{- define "sluice.conditions" -}}
 {{- $rows := (index . 0).Values.settings.distributions -}}
 {{- toYaml (index . 1) | replace "@images@" (include "sluice.images" $rows) | replace "@words@" (include "sluice.words" $rows) }}
@@ -74,15 +74,15 @@ matchExpressions:
 {{- range . }}{{ range .starts }}{{ if .anywhere }} || word.contains({{ if .program }}{{ trimSuffix ".sh" .program | quote }}{{ else }}{{ trimSuffix ".sh" .class | quote }}{{ end }}){{ end }}{{ end }}{{ end }}
 {{- end }}
 
-{{- /* What a schema cannot say of all rows together: the server would not start with such settings. */ -}}
+{{- /* Checks across all catalogue entries, which the schema cannot express. The webhook would not start with such settings. */ -}}
 {{- define "sluice.bounds" -}}
 {{- $names := "\n" }}{{ $images := "" }}{{ $starts := "" }}
 {{- range . }}
-{{- if contains (printf "\n%s\n" .name) $names }}{{ fail (printf "settings.distributions: %q is the name of two rows" .name) }}{{ end }}
+{{- if contains (printf "\n%s\n" .name) $names }}{{ fail (printf "settings.distributions: duplicate name %q" .name) }}{{ end }}
 {{- $names = printf "%s%s\n" $names .name }}
 {{- range .images }}{{ $images = printf "%s." $images }}{{ end }}
 {{- range .starts }}{{ $starts = printf "%s." $starts }}{{ end }}
 {{- end }}
-{{- if gt (len $images) 32 }}{{ fail (printf "settings.distributions: all rows together may have 32 images, and have %d" (len $images)) }}{{ end }}
-{{- if gt (len $starts) 64 }}{{ fail (printf "settings.distributions: all rows together may have 64 starts, and have %d" (len $starts)) }}{{ end }}
+{{- if gt (len $images) 32 }}{{ fail (printf "settings.distributions: at most 32 images are allowed across all entries, got %d" (len $images)) }}{{ end }}
+{{- if gt (len $starts) 64 }}{{ fail (printf "settings.distributions: at most 64 starts are allowed across all entries, got %d" (len $starts)) }}{{ end }}
 {{- end }}

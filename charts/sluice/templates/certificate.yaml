@@ -23,8 +23,8 @@ spec:
   commonName: sluice-ca
   secretName: {{ $name }}-ca
   duration: 8760h
-  # cert-manager publishes a renewed authority at once, without an overlap. With the same
-  # key what the old one has signed stays trusted, until the servers have the new leaf.
+  # cert-manager publishes a renewed CA immediately, with no overlap. Reusing the key keeps the old
+  # leaf certificate trusted until the webhook loads the new one.
   privateKey:
     algorithm: ECDSA
     size: 256

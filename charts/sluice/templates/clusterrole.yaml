@@ -7,38 +7,35 @@ metadata:
   labels:
     {{- include "sluice.labels" . | nindent 4 }}
 rules:
-  # Whether Istio injects into a namespace, and which mode it asks for, are labels and
-  # annotations. list and watch keep them in memory, since the API server waits for the
-  # answer; get is for a namespace that is younger than the watch.
+  # Namespace labels and annotations determine sidecar injection and the Sluice mode. list and
+  # watch fill a cache, to keep admission fast; get covers a namespace not yet in the cache.
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [get, list, watch]
-  # Which Service a pod's configuration means, and how its proxy reaches that, decides
-  # whether it can wait for it; what it waits with has to fit the namespace's limits. list
-  # and watch keep them in memory, too; get is for one that is younger than the watch.
+  # Init ordering resolves the Services in a pod's configuration, and its init container must fit
+  # the namespace's LimitRanges. list and watch fill a cache; get covers newer objects.
   - apiGroups: [""]
     resources: [services, limitranges]
     verbs: [get, list, watch]
-  # How a proxy reaches a Service; get, list and watch as above.
+  # DestinationRules determine how a proxy connects to a Service; get, list and watch as above.
   - apiGroups: [networking.istio.io]
     resources: [destinationrules]
     verbs: [get, list, watch]
-  # A broker takes the mesh's identity only on ports whose filter is there; get, list and
-  # watch as above.
+  # A broker only gets mesh identity on ports that have an EnvoyFilter; get, list and watch as
+  # above.
   - apiGroups: [networking.istio.io]
     resources: [envoyfilters]
     verbs: [get, list, watch]
-  # Which of its ports demand mTLS is looked at by rules; get, list and watch as above.
+  # Rules check which ports require mTLS; get, list and watch as above.
   - apiGroups: [security.istio.io]
     resources: [peerauthentications]
     verbs: [get, list, watch]
-  # So is how many pods of a quorum may be taken away at a time; get, list and watch as
-  # above.
+  # Rules check how many quorum members can be evicted at once; get, list and watch as above.
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [get, list, watch]
-  # What a Kafka or ZooKeeper pod is configured with may be in a ConfigMap that the pod
-  # names. get reads that one, when the pod is created; none is listed or kept.
+  # A Kafka or ZooKeeper pod's configuration may be in a ConfigMap that it refers to. get reads
+  # that ConfigMap when the pod is created. ConfigMaps are not listed or cached.
   - apiGroups: [""]
     resources: [configmaps]
     verbs: [get]
@@ -47,19 +44,19 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [list]
-  # Owners of pods are told what was changed or found. create writes an event, patch
-  # counts one that repeats itself.
+  # Changes and findings are reported as Events on a pod's owner. create writes an Event, and patch
+  # counts its repetitions.
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create, patch]
 {{- if eq .Values.certificates.provider "self-managed" }}
-  # The authority that API servers are to trust is caBundle. get and watch see what is
-  # there, patch writes it. Only these two objects, and never created.
+  # The webhook publishes its CA in caBundle. get and watch read it, and patch updates it. Access
+  # is limited to these two objects, which the webhook cannot create.
   - apiGroups: [admissionregistration.k8s.io]
     resources: [mutatingwebhookconfigurations]
     resourceNames: [{{ .Values.webhooks.mutatingName | quote }}]
     verbs: [get, watch, patch]
-  # The same of the other configuration: get and watch see it, patch writes it.
+  # The same for the validating configuration: get and watch read caBundle, and patch updates it.
   - apiGroups: [admissionregistration.k8s.io]
     resources: [validatingwebhookconfigurations]
     resourceNames: [{{ .Values.webhooks.validatingName | quote }}]

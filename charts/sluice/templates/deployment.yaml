@@ -15,11 +15,11 @@ spec:
   strategy:
     rollingUpdate:
 {{- if .Values.hostNetwork }}
-      # Two servers need the same ports, so that a node has room for one: an old one leaves first.
+      # Host ports allow only one pod per node, so an old pod must terminate first.
       maxSurge: 0
       maxUnavailable: 1
 {{- else }}
-      # A new server is ready before an old one leaves.
+      # Wait for a new pod to be ready before terminating an old one.
       maxSurge: 1
       maxUnavailable: 0
 {{- end }}
@@ -32,17 +32,17 @@ spec:
         {{- toYaml . | nindent 8 }}
 {{- end }}
       annotations:
-        # Servers read changed settings by themselves. An upgrade restarts them all the same, since
-        # rights may have changed with the settings.
+        # The webhook reloads changed settings by itself. An upgrade restarts it anyway, because
+        # its RBAC rules may have changed with the settings.
         sluice.dev/settings-checksum: {{ include "sluice.settings" . | sha256sum }}
 {{- with .Release.Build }}
         # Replaces the pods when a new version was pushed under the same tag.
         sluice.dev/installer-version: {{ . | quote }}
 {{- end }}
 {{- if .Values.istio.sidecar }}
-        # The API server is not in the mesh: the webhook has TLS of its own.
+        # The API server is not in the mesh, and the webhook terminates its own TLS.
         traffic.sidecar.istio.io/excludeInboundPorts: {{ printf "%v,%v" .Values.ports.webhook .Values.ports.metrics | quote }}
-        # The first thing that a server does is to ask the API server.
+        # The webhook connects to the API server as soon as it starts.
         proxy.istio.io/config: '{"holdApplicationUntilProxyStarts":true}'
 {{- end }}
 {{- with .Values.podAnnotations }}
@@ -65,7 +65,7 @@ spec:
       hostNetwork: true
       dnsPolicy: ClusterFirstWithHostNet
 {{- end }}
-      # Longer than the drain.
+      # Must be longer than the drain period.
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
@@ -111,7 +111,8 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
-            # Empty where the cluster writes no zones onto pods, so that brokers cannot learn theirs.
+            # Empty if the cluster does not add zone labels to pods, so brokers cannot learn their
+            # zone.
             - name: POD_ZONE
               valueFrom:
                 fieldRef:

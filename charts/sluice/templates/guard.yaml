@@ -1,7 +1,7 @@
 {{- if and .Values.replicas .Values.guard.enabled (eq .Values.settings.mode "enforce") }}
 {{- $webhooks := .Files.Get "files/webhooks.yaml" | fromYaml }}
-# Needs no server: the API server itself looks whether Sluice has seen a pod that it
-# should have. What slipped by is mended by creating the pod again.
+# Detects pods that should have gone through the webhook but did not. It runs in the API server, so
+# it works during a webhook outage. To fix such a pod, recreate it.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

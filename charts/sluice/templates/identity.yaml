@@ -1,6 +1,6 @@
 {{- if and .Values.settings.identity.ports .Values.identity.filters }}
-# What makes the proxies of labelled pods say who connects: identity.Filter is the same.
-# Neither an upgrade nor uninstalling takes one away, since brokers may rely on it.
+# Makes the sidecars of labeled pods send the client's identity. Keep in sync with identity.Filter.
+# Upgrades and uninstalls never delete a filter, because brokers may depend on it.
 {{- range .Values.settings.identity.ports }}
 ---
 apiVersion: networking.istio.io/v1alpha3

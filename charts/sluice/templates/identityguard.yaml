@@ -1,8 +1,8 @@
 {{- if and .Values.settings.identity.ports .Values.identity.policies }}
 {{- $guard := (.Files.Get "files/webhooks.yaml" | fromYaml).identity }}
-# Refuses a broker or controller that is to take the mesh's identity and did not get it,
-# because Sluice was away. Neither Helm nor the namespace takes it along when Sluice goes: such
-# nodes would come back in plaintext, and cut their cluster off.
+# Denies a broker or controller that requests mesh identity but did not get it because the webhook
+# was unavailable. The policy outlives the Helm release and the namespace: such nodes would
+# otherwise restart in plaintext and be cut off from their cluster.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -12,7 +12,7 @@ metadata:
   annotations:
     helm.sh/resource-policy: keep
 spec:
-  # A pod of any kind is worth more than the answer to a question that fails.
+  # An error in the policy must not block unrelated pods.
   failurePolicy: Ignore
   matchConstraints:
     namespaceSelector:

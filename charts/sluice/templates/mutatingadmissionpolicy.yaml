@@ -3,15 +3,15 @@
 {{- $possible := .Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1/MutatingAdmissionPolicy" }}
 {{- if not .Values.replicas }}
 {{- if .Values.settings.identity.ports }}
-{{- fail "replicas: 0 leaves no server, and settings.identity.ports need one: a broker that is to take the mesh's identity is refused without it. Move the brokers back to plaintext and take the ports away first, as docs/identity.md says, or keep a replica" }}
+{{- fail "replicas: 0 removes the webhook, but settings.identity.ports requires it: brokers that request mesh identity would be denied. Keep a replica, or first migrate the brokers back to plaintext and remove the ports, as described in docs/identity.md" }}
 {{- else if not (and $possible $enabled) }}
-{{- fail "replicas: 0 leaves nothing but the MutatingAdmissionPolicy, which takes Kubernetes 1.36 or later and admissionPolicy.enabled; keep a replica" }}
+{{- fail "replicas: 0 installs only the MutatingAdmissionPolicy, which requires Kubernetes 1.36 or later and admissionPolicy.enabled; keep a replica" }}
 {{- end }}
 {{- end }}
 {{- if and $possible $enabled }}
 {{- $policy := (.Files.Get "files/webhooks.yaml" | fromYaml).policy }}
-# Needs no server: the API server itself makes the simple changes. A server that answers takes
-# them back first, and decides alone.
+# Makes the simple changes in the API server, without the webhook. If the webhook is available, it
+# first reverts these changes and then makes its own decision.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata:
@@ -19,13 +19,13 @@ metadata:
   labels:
     {{- include "sluice.labels" . | nindent 4 }}
   annotations:
-    # The modes are those of the settings when this was installed: sluice audit compares them.
+    # The modes in the settings at install time. sluice audit reports any drift.
     sluice.dev/settings: {{ .Release.Namespace }}/{{ include "sluice.name" . }}
 {{- range list "hold-application" "quorum-listen" "service-links" }}
     sluice.dev/{{ . }}: {{ include "sluice.mode" (list $ .) | quote }}
 {{- end }}
 spec:
-  # A pod without the changes can be mended, and one that was refused is an outage.
+  # An unpatched pod can be fixed later, but a denied pod is an outage.
   failurePolicy: Ignore
   matchConstraints:
     namespaceSelector:

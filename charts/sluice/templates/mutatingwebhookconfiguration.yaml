@@ -1,6 +1,6 @@
 {{- if .Values.replicas }}
 {{- $webhooks := .Files.Get "files/webhooks.yaml" | fromYaml }}
-# The servers, or cert-manager, write caBundle, as the owner of that field.
+# caBundle is omitted because the webhook or cert-manager owns that field.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
 metadata:

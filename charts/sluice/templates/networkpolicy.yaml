@@ -12,12 +12,12 @@ spec:
       {{- include "sluice.selector" . | nindent 6 }}
   policyTypes: [Ingress, Egress]
   ingress:
-    # API servers are no pods, and no selector finds them.
+    # No selector can match the API server, so all sources are allowed.
     - ports:
         - port: {{ .Values.ports.webhook }}
         - port: {{ .Values.ports.health }}
 {{- if .Values.istio.sidecar }}
-        # The sidecar answers for itself, and passes the kubelet's questions on.
+        # The sidecar's own health checks, and the kubelet probes that it forwards.
         - port: 15020
         - port: 15021
 {{- end }}
@@ -28,13 +28,13 @@ spec:
         {{- toYaml . | nindent 8 }}
 {{- end }}
   egress:
-    # The API server, by its address: no name is looked up.
+    # The API server. It is reached by IP address, so DNS is not needed.
     - ports:
 {{- range .Values.networkPolicy.apiServerPorts }}
         - port: {{ . }}
 {{- end }}
 {{- if .Values.istio.sidecar }}
-    # The sidecar: istiod, and DNS to find it.
+    # The sidecar needs istiod, and DNS to resolve it.
     - ports:
         - port: 15012
         - port: 53

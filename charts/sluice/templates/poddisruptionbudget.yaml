@@ -8,7 +8,7 @@ metadata:
     {{- include "sluice.labels" . | nindent 4 }}
 spec:
   maxUnavailable: {{ .Values.podDisruptionBudget.maxUnavailable }}
-  # A server that is not ready protects nothing, and must not block a drain.
+  # An unready pod serves no requests and must not block a drain.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:

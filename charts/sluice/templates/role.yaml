@@ -1,5 +1,5 @@
 {{- if .Values.replicas }}
-# What the servers may do in their own namespace.
+# The webhook's permissions in its own namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -8,25 +8,25 @@ metadata:
   labels:
     {{- include "sluice.labels" . | nindent 4 }}
 rules:
-  # The last settings that were right: get reads them when those that are written are wrong,
-  # patch writes them.
+  # The last valid settings: get reads them when the configured ones are invalid, and patch saves
+  # them.
   - apiGroups: [""]
     resources: [configmaps]
     resourceNames: ["{{ include "sluice.name" . }}-last-settings"]
     verbs: [get, patch]
 {{- if eq .Values.certificates.provider "self-managed" }}
-  # The certificates, which all servers share: get and watch see them, update renews
-  # them. No other Secret can be read.
+  # The certificates that all replicas share: get and watch read them, and update renews them. No
+  # other Secret can be read.
   - apiGroups: [""]
     resources: [secrets]
     resourceNames: [{{ .Values.certificates.selfManaged.secretName | quote }}]
     verbs: [get, watch, update]
-  # Makes that Secret where it is missing. create cannot be granted for one name.
+  # Recreates that Secret if it is missing. RBAC cannot limit create to one name.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [create]
-  # The Service owns the Secret, so that it goes when Sluice is uninstalled: get tells
-  # which one it is.
+  # The Service owns the Secret, so that uninstalling Sluice deletes it. get reads the Service for
+  # the owner reference.
   - apiGroups: [""]
     resources: [services]
     resourceNames: [{{ include "sluice.name" . | quote }}]
@@ -49,7 +49,7 @@ subjects:
     name: {{ include "sluice.serviceAccount" . }}
     namespace: {{ .Release.Namespace }}
 ---
-# What the servers may do where istiod runs.
+# The webhook's permissions in the mesh root namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -58,8 +58,8 @@ metadata:
   labels:
     {{- include "sluice.labels" . | nindent 4 }}
 rules:
-  # Where proxies deliver is in the mesh configuration, this one ConfigMap; list and
-  # watch keep it in memory.
+  # The mesh config determines where sidecars forward inbound traffic. list and watch cache this
+  # one ConfigMap.
   - apiGroups: [""]
     resources: [configmaps]
     resourceNames: [istio]
@@ -82,7 +82,7 @@ subjects:
     namespace: {{ .Release.Namespace }}
 {{- range .Values.identity.namespaces }}
 ---
-# What the servers may do where brokers take the mesh's identity.
+# The webhook's permissions in namespaces whose brokers use mesh identity.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -91,13 +91,13 @@ metadata:
   labels:
     {{- include "sluice.labels" $ | nindent 4 }}
 rules:
-  # The secret that brokers share with their proxies: get sees it, update gives it a new
-  # value. No other Secret can be read.
+  # The secret that brokers share with their sidecars: get reads it, and update rotates it. No
+  # other Secret can be read.
   - apiGroups: [""]
     resources: [secrets]
     resourceNames: [sluice-identity]
     verbs: [get, update]
-  # Makes that Secret where it is missing. create cannot be granted for one name.
+  # Creates that Secret if it is missing. RBAC cannot limit create to one name.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [create]

@@ -10,6 +10,6 @@ metadata:
   annotations:
     {{- toYaml . | nindent 4 }}
 {{- end }}
-# The pods ask for their token themselves; nobody else gets one by accident.
+# The webhook pods request the token explicitly, so no other pod gets it by accident.
 automountServiceAccountToken: false
 {{- end }}

@@ -16,7 +16,7 @@ data:
     {{- include "sluice.settings" . | nindent 4 }}
 {{- if .Values.replicas }}
 ---
-# The servers keep here what they have read last that was right, for a start when it is not.
+# The webhook saves the last valid settings here, so that it can start with invalid ones.
 apiVersion: v1
 kind: ConfigMap
 metadata:

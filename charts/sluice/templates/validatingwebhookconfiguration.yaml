@@ -18,8 +18,8 @@ webhooks:
         namespace: {{ $.Release.Namespace }}
         path: {{ .path }}
         port: 443
-    # It refuses only what the settings ask for. What passes while it is away is found by an
-    # audit; a cluster that cannot be changed cannot be mended.
+    # The webhook only denies what the settings require. sluice audit finds what was admitted
+    # during an outage, whereas failing closed could block the fix for that outage.
     failurePolicy: Ignore
     matchConditions:
       {{- include "sluice.conditions" (list $ .matchConditions) | nindent 6 }}
@@ -40,8 +40,8 @@ webhooks:
         namespace: {{ .Release.Namespace }}
         path: /settings
         port: 443
-    # Of this namespace only the settings are sent. Without an answer they are admitted, and the
-    # servers find out what is wrong.
+    # Only the settings are validated in this namespace. If the webhook is unavailable they are
+    # admitted, and it reports any errors when it loads them.
     failurePolicy: Ignore
     matchConditions:
       - name: holds-the-settings

@@ -1,7 +1,7 @@
 {{- if .Values.replicas }}
 {{- $name := printf "%s-test" (include "sluice.name" .) }}
-# helm test: a pod that asks the API server, in a dry run, for a ZooKeeper pod, and
-# looks whether Sluice saw it. Nothing is created.
+# helm test runs a pod that creates a ZooKeeper pod as a dry run and checks that the webhook
+# received it. The ZooKeeper pod is never stored.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -27,8 +27,7 @@ metadata:
     helm.sh/hook-weight: "-2"
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 rules:
-  # A dry run needs the same right as the real thing, create. It goes when the test has
-  # ended.
+  # A dry run requires the create permission too. This Role is deleted after the test.
   - apiGroups: [""]
     resources: [pods]
     verbs: [create]

@@ -7,25 +7,25 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// found are the objects of an installation.
-type found struct {
+// liveObjects holds the objects of an installation, from which its values are inferred.
+type liveObjects struct {
 	release Release
 	objects []object
-	// known are the values that are known, and the defaults below them.
+	// known holds the known user values merged over the chart's defaults.
 	known map[string]any
-	// name is that of most objects.
+	// name is the name that most of the objects share.
 	name                            string
 	deployment, container, settings object
 	labels                          map[string]any
 }
 
-func (f *found) prepare() {
+func (f *liveObjects) prepare() {
 	f.name = f.release.Name
 	if each, ok := f.known["fullnameOverride"].(string); ok && each != "" {
 		f.name = each
 	}
 	if f.deployment = f.one("Deployment", f.name); f.deployment == nil {
-		// There is one Deployment, whatever it is called.
+		// An installation has only one Deployment, whatever its name.
 		if f.deployment = f.one("Deployment", ""); f.deployment != nil {
 			f.name, _ = f.deployment.at("metadata", "name").(string)
 		}
@@ -40,8 +40,9 @@ func (f *found) prepare() {
 	f.labels = f.common()
 }
 
-// one returns the object of that kind and name, the first one without a name, or nil.
-func (f *found) one(kind, name string) object {
+// one returns the object with that kind and name, or nil. An empty name matches the first object of
+// the kind.
+func (f *liveObjects) one(kind, name string) object {
 	for _, each := range f.objects {
 		if each["kind"] == kind && (name == "" || each.at("metadata", "name") == name) {
 			return each
@@ -50,12 +51,13 @@ func (f *found) one(kind, name string) object {
 	return nil
 }
 
-// common are the labels that all objects have, but for those that every installation has.
-func (f *found) common() map[string]any {
+// common returns the labels that all objects share, excluding the chart's standard labels.
+func (f *liveObjects) common() map[string]any {
 	var all map[string]any
 	for _, each := range f.objects {
 		labels, _ := each.at("metadata", "labels").(map[string]any)
-		// A filter may be left of an earlier installation; policies of the mesh's identity are of none.
+		// A filter may remain from an earlier installation, and the mesh identity policies belong
+		// to none.
 		if labels["app.kubernetes.io/instance"] == nil || each["kind"] == "EnvoyFilter" {
 			continue
 		}
@@ -71,7 +73,8 @@ func (f *found) common() map[string]any {
 	return all
 }
 
-// without returns a mapping without the labels of every installation, and without others.
+// without returns a copy of mapping without the chart's standard labels, kubectl and Helm metadata,
+// and the keys of others.
 func without(mapping, others map[string]any) map[string]any {
 	left := map[string]any{}
 	for name, value := range mapping {
@@ -86,9 +89,9 @@ func without(mapping, others map[string]any) map[string]any {
 	return left
 }
 
-// ours takes out of a mapping of an object what only others have added: applying leaves that
-// alone. Who has written the label of the installation has written the object.
-func (f *found) ours(of object, value string, mapping map[string]any, path ...string) map[string]any {
+// ours removes the entries of an object's map that only other field managers added, since apply
+// preserves those. The manager that owns the instance label counts as the installer.
+func (f *liveObjects) ours(of object, value string, mapping map[string]any, path ...string) map[string]any {
 	var written []any
 	entries, _ := of.at("metadata", "managedFields").([]any)
 	for _, entry := range entries {
@@ -110,15 +113,15 @@ func (f *found) ours(of object, value string, mapping map[string]any, path ...st
 	return left
 }
 
-// flag returns the value of an argument of the server, and nil where it has none.
-func (f *found) flag(name string) any {
+// flag returns the value of a webhook argument, or nil if it is not set.
+func (f *liveObjects) flag(name string) any {
 	if all := f.flags(name); len(all) > 0 {
 		return all[0]
 	}
 	return nil
 }
 
-func (f *found) flags(name string) []any {
+func (f *liveObjects) flags(name string) []any {
 	all := []any{}
 	arguments, _ := f.container["args"].([]any)
 	for _, each := range arguments {
@@ -129,8 +132,9 @@ func (f *found) flags(name string) []any {
 	return all
 }
 
-// text returns the settings without the image that the chart added, or nil if they are unreadable.
-func (f *found) text() any {
+// parsedSettings returns the settings without the image that the chart added, or nil if they are
+// unreadable.
+func (f *liveObjects) parsedSettings() any {
 	text, ok := f.settings.at("data", "settings.yaml").(string)
 	var settings map[string]any
 	if !ok || yaml.Unmarshal([]byte(text), &settings) != nil || settings == nil {
@@ -143,27 +147,27 @@ func (f *found) text() any {
 }
 
 // chartWaitImage returns the image that initOrdering.enabled added to the settings, and whether that value is set.
-func (f *found) chartWaitImage() (image string, enabled bool) {
+func (f *liveObjects) chartWaitImage() (image string, enabled bool) {
 	image, enabled = f.settings.at("metadata", "annotations", "sluice.dev/chart-wait-image").(string)
 	return image, enabled
 }
 
-// unless returns a text, which is empty where it is missing or what it is anyway; nil if there
-// is no Deployment that would have it.
-func (f *found) unless(value any, anyway string) any {
+// unless returns a string value, or "" if it is missing or equals fallback. It returns nil if there
+// is no Deployment.
+func (f *liveObjects) unless(value any, fallback string) any {
 	if f.deployment == nil {
 		return nil
 	}
-	if text, ok := value.(string); ok && text != anyway {
+	if text, ok := value.(string); ok && text != fallback {
 		return text
 	}
 	return ""
 }
 
-// image is where the servers' image is, in the parts that the values have.
+// image is the webhook's image, split as in the chart's values.
 type image struct{ repository, tag, digest any }
 
-func (f *found) image() image {
+func (f *liveObjects) image() image {
 	text, ok := f.container.at("image").(string)
 	if !ok {
 		return image{}
@@ -173,19 +177,19 @@ func (f *found) image() image {
 	if colon := strings.LastIndex(repository, ":"); colon > strings.LastIndex(repository, "/") {
 		repository, tag = repository[:colon], repository[colon+1:]
 	}
-	// An upgrade of the program brings its own image.
+	// The default tag is not pinned, so that an upgrade brings its own image.
 	if tag == f.deployment.at("metadata", "labels", "app.kubernetes.io/version") {
 		tag = ""
 	}
 	return image{repository, tag, digest}
 }
 
-func flagged(name string) func(*found) any {
-	return func(f *found) any { return f.flag(name) }
+func flagValue(name string) func(*liveObjects) any {
+	return func(f *liveObjects) any { return f.flag(name) }
 }
 
-func port(flag string) func(*found) any {
-	return func(f *found) any {
+func port(flag string) func(*liveObjects) any {
+	return func(f *liveObjects) any {
 		text, _ := f.flag(flag).(string)
 		number, err := strconv.Atoi(strings.TrimPrefix(text, ":"))
 		if err != nil {
@@ -195,8 +199,8 @@ func port(flag string) func(*found) any {
 	}
 }
 
-// webhook is the mutating one.
-func (f *found) webhook() object {
+// webhook returns the first mutating webhook, or nil.
+func (f *liveObjects) webhook() object {
 	webhooks := listOf(f.one("MutatingWebhookConfiguration", "").at("webhooks"))
 	if len(webhooks) == 0 {
 		return nil
@@ -204,10 +208,10 @@ func (f *found) webhook() object {
 	return mappingOf(webhooks[0])
 }
 
-// protects says whether there are objects of that kind for the mesh's identity, and nil where
-// no port would have one.
-func (f *found) protects(kind string) any {
-	if len(listOf(at(f.text(), "identity", "ports"))) == 0 {
+// hasIdentityObject reports whether a mesh identity object of that kind exists. It returns nil if
+// no identity port is configured.
+func (f *liveObjects) hasIdentityObject(kind string) any {
+	if len(listOf(at(f.parsedSettings(), "identity", "ports"))) == 0 {
 		return nil
 	}
 	for _, each := range f.objects {
@@ -219,12 +223,12 @@ func (f *found) protects(kind string) any {
 	return false
 }
 
-func (f *found) sidecar() bool {
+func (f *liveObjects) sidecar() bool {
 	return f.deployment.at("spec", "template", "metadata", "labels", "sidecar.istio.io/inject") == "true"
 }
 
-// labelled returns the labels that only one object has.
-func (f *found) labelled(kind, name, value string) any {
+// extraLabels returns the labels of one object that the other objects do not share.
+func (f *liveObjects) extraLabels(kind, name, value string) any {
 	one := f.one(kind, name)
 	if one == nil {
 		return nil
@@ -232,15 +236,15 @@ func (f *found) labelled(kind, name, value string) any {
 	return f.ours(one, value, without(mappingOf(one.at("metadata", "labels")), f.labels), "f:metadata", "f:labels")
 }
 
-// pod returns a list of the pods' specification, which is empty where there is none.
-func (f *found) pod(field string, read func(any) any) any {
+// pod maps read over a list in the pod spec. It returns nil if there is no Deployment.
+func (f *liveObjects) pod(field string, read func(any) any) any {
 	if f.deployment == nil {
 		return nil
 	}
 	return mapped(listOf(f.deployment.at("spec", "template", "spec", field)), read)
 }
 
-func (f *found) podMapping(field string) any {
+func (f *liveObjects) podMapping(field string) any {
 	if f.deployment == nil {
 		return nil
 	}

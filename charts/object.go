@@ -6,12 +6,12 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 )
 
-// object is one of an installation, or a part of it.
+// object is a Kubernetes object, or a nested map in one.
 type object map[string]any
 
 func (o object) at(keys ...string) any { return at(o, keys...) }
 
-// at returns what is below some keys, or nil.
+// at returns the value at a path of keys, or nil.
 func at(value any, keys ...string) any {
 	for _, key := range keys {
 		switch mapping := value.(type) {
@@ -51,7 +51,7 @@ func mappingOf(value any) map[string]any {
 	return mapping
 }
 
-// canonical writes quantities as the API server does, to which 0.5 and 500m are one.
+// canonical normalizes quantities as the API server does, for example 0.5 to 500m.
 func canonical(quantities map[string]any) map[string]any {
 	for name, value := range quantities {
 		text, ok := value.(string)
