@@ -10,28 +10,28 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// nonRoot is the user of our containers in a pod that would otherwise run them as root:
-// the one that the image names.
+// nonRoot is the UID of injected containers in a pod that would otherwise run them as root. It
+// matches the user in Sluice's image.
 const nonRoot = 65532
 
-// amounts are what one of our containers takes of a resource. It starts one small
-// program; its limit leaves room for the runtime's own start of it.
-type amounts struct {
+// resourceAmounts is an injected container's request and limit for one resource. The container runs
+// one small program, and the limit leaves headroom for the container runtime to start it.
+type resourceAmounts struct {
 	resource       string
 	request, limit resource.Quantity
 }
 
-func needed() []amounts {
-	return []amounts{
+func defaultAmounts() []resourceAmounts {
+	return []resourceAmounts{
 		{"cpu", resource.MustParse("10m"), resource.MustParse("100m")},
 		{"memory", resource.MustParse("16Mi"), resource.MustParse("64Mi")},
 	}
 }
 
-// pullSecrets gives the pod the Secrets with which the image of what we add is pulled.
-// The list of a service account takes effect only in a pod without one of its own; in a
-// pod that the API server has made it is there by now, in a template it is still to come.
-func (r *Review) pullSecrets(reason verdict.Code, what string) {
+// addPullSecrets adds the configured imagePullSecrets for an injected image. A service account's
+// pull secrets apply only to pods that have none of their own. The API server has already copied
+// them into a Pod, but not into a template, so a template without a list is left unchanged.
+func (r *Review) addPullSecrets(reason verdict.Code, what string) {
 	spec := r.pod().Get("spec")
 	list := spec.Get("imagePullSecrets")
 	if len(list.Items()) == 0 && r.Workload.Object.Kind != "Pod" {
@@ -42,14 +42,14 @@ func (r *Review) pullSecrets(reason verdict.Code, what string) {
 			continue
 		}
 		r.change(reason, nearest(list, spec), r.path(spec, "imagePullSecrets"),
-			"the image of "+what+" can now be pulled with the Secret "+name,
+			"added image pull secret "+name+" for "+what,
 			func(e *document.Editor) {
 				e.AppendSpec(r.pod(), "imagePullSecrets", document.NewMapping(document.NewString(name).WithKey("name")))
 			})
 	}
 }
 
-// nearest is a node, or the one that would hold it.
+// nearest returns node, or holder if node is nil.
 func nearest(node, holder *document.Node) *document.Node {
 	if node != nil {
 		return node
@@ -57,9 +57,9 @@ func nearest(node, holder *document.Node) *document.Node {
 	return holder
 }
 
-// restrictedContext is the securityContext of our containers, and drops all rights. The
-// user is named only where the pod's is root: elsewhere it is the pod's, or the image's
-// own, which some platforms insist on choosing.
+// restrictedContext returns the securityContext of injected containers, which drops all privileges.
+// It sets runAsUser only if the pod runs as root. Otherwise the pod's or the image's user applies,
+// because some platforms insist on assigning the UID.
 func (r *Review) restrictedContext() *document.Node {
 	drop := document.NewMapping(document.NewSequence(document.NewString("ALL")).WithKey("drop"))
 	profile := document.NewMapping(document.NewString("RuntimeDefault").WithKey("type"))
@@ -76,10 +76,10 @@ func (r *Review) restrictedContext() *document.Node {
 	return document.NewMapping(fields...)
 }
 
-// smallResources are the requests and limits of our containers: a quota refuses a pod
-// without them, and an autoscaler cannot count one. They fit the limits of the namespace.
-// Where the pod has an amount of its own for all containers they are left out, since the
-// sum of the containers' must not exceed it.
+// smallResources returns the requests and limits of injected containers, adjusted to the
+// namespace's LimitRanges. Without them a ResourceQuota rejects the pod and autoscalers cannot
+// compute its utilization. It returns nil if the pod has pod-level resources, which the sum over
+// its containers must not exceed.
 func (r *Review) smallResources(ctx context.Context) *document.Node {
 	pod := r.pod()
 	if pod.At("spec", "resources") != nil {
@@ -88,7 +88,7 @@ func (r *Review) smallResources(ctx context.Context) *document.Node {
 	ranges, _ := r.Surroundings.Objects(ctx, surroundings.LimitRange, r.Namespace)
 	guaranteed := isGuaranteed(pod)
 	var requests, limits []*document.Node
-	for _, needed := range needed() {
+	for _, needed := range defaultAmounts() {
 		if guaranteed {
 			needed.request = needed.limit
 		}
@@ -108,9 +108,9 @@ func (r *Review) smallResources(ctx context.Context) *document.Node {
 	)
 }
 
-// fit brings the amounts into one entry of a LimitRange. With a ratio of limit and
-// request in it the two become the same, which satisfies any.
-func (a *amounts) fit(item *document.Node) {
+// fit clamps the amounts to one LimitRange item. If the item has a maxLimitRequestRatio, the
+// request is raised to the limit, which satisfies any ratio.
+func (a *resourceAmounts) fit(item *document.Node) {
 	if least, ok := quantity(item.At("min", a.resource)); ok {
 		a.request, a.limit = larger(a.request, least), larger(a.limit, least)
 	}
@@ -122,7 +122,7 @@ func (a *amounts) fit(item *document.Node) {
 	}
 }
 
-// quantity reads an amount, which YAML may have as a number.
+// quantity parses a resource quantity, which may be a YAML string or number.
 func quantity(node *document.Node) (resource.Quantity, bool) {
 	if node == nil || node.Kind != document.String && node.Kind != document.Number {
 		return resource.Quantity{}, false
@@ -145,8 +145,8 @@ func smaller(a, b resource.Quantity) resource.Quantity {
 	return a
 }
 
-// isGuaranteed reports whether a pod has the quality of service of that name, which one
-// container with a request below its limit would take from it.
+// isGuaranteed reports whether a pod is in the Guaranteed QoS class. Adding a container whose
+// request is below its limit would demote it.
 func isGuaranteed(pod *document.Node) bool {
 	containers := 0
 	for _, list := range []string{"initContainers", "containers"} {

@@ -11,27 +11,28 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Expose gives brokers a listener for clients outside of the mesh, which tells them the name of each broker at a
-// gateway. The annotation of the pod that names the domain asks for it, and nobody else can: it is the same
-// for all pods of a template, as their listeners have to be.
+// Expose adds a listener for external clients that advertises each broker's hostname at a gateway.
+// Only the pod annotation with the external domain enables it, because all pods of a template must
+// have the same listeners.
 type Expose struct{}
 
-// Name is "expose".
+// Name returns "expose".
 func (Expose) Name() string { return "expose" }
 
-// Mutate runs in the mode of all mutators where the pod has the annotation.
+// Mutate runs if the pod has the annotation, in the mode that applies to all mutators.
 func (e Expose) Mutate(ctx context.Context, review *Review) {
 	if asked, _ := review.annotation(workload.ExposeAnnotation); asked != nil {
-		review.mode(ctx, ModeAnnotation).run(ctx, review, exposing{e})
+		review.mode(ctx, ModeAnnotation).run(ctx, review, enabledExpose{e})
 	}
 }
 
-// exposing is Expose where somebody has asked for it.
-type exposing struct{ Expose }
+// enabledExpose is Expose for a pod that has the annotation.
+type enabledExpose struct{ Expose }
 
-// Mutate adds the listener, with all that it takes or not at all: a broker with half of it does not start.
-func (exposing) Mutate(ctx context.Context, review *Review) {
-	review.lookAgain(ctx) // others may have changed the listeners
+// Mutate sets all of the listener's properties or none, because a broker with a partial listener
+// config does not start.
+func (enabledExpose) Mutate(ctx context.Context, review *Review) {
+	review.refresh(ctx) // earlier mutators may have changed the listeners
 	to, near, ok := exposure(review)
 	if !ok {
 		return
@@ -39,16 +40,16 @@ func (exposing) Mutate(ctx context.Context, review *Review) {
 	listener, found := review.Workload.Outside(to)
 	switch {
 	case found != nil:
-		review.skipAt(found.Why, found.Near, "no listener for clients outside was added: "+found.Because)
+		review.skipAt(found.Why, found.Near, "external listener not added: "+found.Because)
 		return
 	case listener == nil:
-		return // no broker
+		return // not a broker
 	case listener.Lists == nil:
-		review.skip(verdict.ExposeAlready, near, fmt.Sprintf("listener %s of container %s is for clients outside already, and advertises names below %s",
+		review.skip(verdict.ExposeAlready, near, fmt.Sprintf("external listener %s of container %s already advertises hostnames under %s",
 			listener.Name, listener.Process.Name(), to.Host))
 		return
 	}
-	message := fmt.Sprintf("container %s now has a listener for clients outside", listener.Process.Name())
+	message := fmt.Sprintf("added an external listener to container %s", listener.Process.Name())
 	var properties []property
 	for _, list := range listener.Lists {
 		properties = append(properties, property{
@@ -56,29 +57,31 @@ func (exposing) Mutate(ctx context.Context, review *Review) {
 			message: message, set: verdict.ExposeAdded, flipped: verdict.ExposeAdded, appended: verdict.ExposeAdded, unknown: verdict.ExposeUnknownValue,
 		})
 	}
-	if at, because := blocks(listener.Process, properties); because != "" {
-		review.skipAt(verdict.ExposeNoRoute, at, fmt.Sprintf("no listener for clients outside was added: %s; add %s", because, entries(listener.Lists)))
+	if at, because := findUnsettable(listener.Process, properties); because != "" {
+		review.skipAt(verdict.ExposeNoRoute, at, fmt.Sprintf("external listener not added: %s; add %s", because, describeEntries(listener.Lists)))
 		return
 	}
-	nameThePod(review, listener)
+	addPodNameEnv(review, listener)
 	for _, p := range properties {
 		p.apply(review)
 	}
-	review.lookAgain(ctx)
+	review.refresh(ctx)
 }
 
-// exposure is where clients outside are to find the brokers, and where that is written.
+// exposure parses the expose annotation and returns it with its node. It records a skip if the
+// value is invalid.
 func exposure(review *Review) (to workload.Exposure, near *document.Node, ok bool) {
 	asked, near := review.annotation(workload.ExposeAnnotation)
 	to, err := workload.ReadExposure(asked.Text())
 	if err != nil {
-		review.skip(verdict.ExposeNoDomain, near, fmt.Sprintf("no listener for clients outside was added, as the annotation %s asks: %v", workload.ExposeAnnotation, err))
+		review.skip(verdict.ExposeNoDomain, near, fmt.Sprintf("external listener not added: invalid annotation %s: %v", workload.ExposeAnnotation, err))
 	}
 	return to, near, err == nil
 }
 
-// blocks finds a property that the pod cannot carry, or not beside the others.
-func blocks(process *workload.Process, properties []property) (at script.Place, because string) {
+// findUnsettable returns the location and cause of the first property that cannot be set on the
+// pod, alone or together with the others. because is empty if all can be set.
+func findUnsettable(process *workload.Process, properties []property) (at script.Place, because string) {
 	replaced := map[*document.Node]bool{}
 	for _, p := range properties {
 		route := p.route()
@@ -86,11 +89,11 @@ func blocks(process *workload.Process, properties []property) (at script.Place, 
 		switch {
 		case route.Kind == workload.RouteNone:
 			because, _, _ = strings.Cut(route.Instead, "; ")
-			return instead(route, process), because
+			return manualEditPlace(route, process), because
 		case route.Env != "" && source != nil && route.From == nil:
-			return script.At(source), fmt.Sprintf("%s of container %s takes its value from elsewhere", route.Env, process.Name())
+			return script.At(source), fmt.Sprintf("%s of container %s is set with valueFrom", route.Env, process.Name())
 		case route.Replace != nil && replaced[route.Replace]:
-			return script.At(route.Replace), fmt.Sprintf("several properties of container %s stand in one script, which Sluice changes once at most", process.Name())
+			return script.At(route.Replace), fmt.Sprintf("several properties of container %s are set in the same script, and Sluice edits a script only once", process.Name())
 		case route.Replace != nil:
 			replaced[route.Replace] = true
 		}
@@ -98,8 +101,8 @@ func blocks(process *workload.Process, properties []property) (at script.Place, 
 	return script.Place{}, ""
 }
 
-// entries says what is new in lists.
-func entries(lists []workload.List) string {
+// describeEntries lists the entries to add, each with its property.
+func describeEntries(lists []workload.List) string {
 	all := make([]string, len(lists))
 	for i, list := range lists {
 		all[i] = list.Entry + " to " + list.Property
@@ -107,8 +110,9 @@ func entries(lists []workload.List) string {
 	return strings.Join(all, ", ")
 }
 
-// nameThePod gives a container the variable with the name of its pod, before those that refer to it.
-func nameThePod(review *Review, listener *workload.OutsideListener) {
+// addPodNameEnv adds the variable that holds the pod's name. It goes first, so that other variables
+// can refer to it.
+func addPodNameEnv(review *Review, listener *workload.OutsideListener) {
 	container, name := listener.Process.Container, listener.PodName
 	if document.EnvEntry(container, name) != nil {
 		return
@@ -116,7 +120,7 @@ func nameThePod(review *Review, listener *workload.OutsideListener) {
 	reference := document.NewMapping(document.NewMapping(document.NewString("metadata.name").WithKey("fieldPath")).WithKey("fieldRef"))
 	entry := document.NewMapping(document.NewString(name).WithKey("name"), reference.WithKey("valueFrom"))
 	env := container.Get("env")
-	review.change(verdict.ExposeAdded, container, review.path(container, "env"), fmt.Sprintf("container %s now knows the name of its pod, by %s", listener.Process.Name(), name),
+	review.change(verdict.ExposeAdded, container, review.path(container, "env"), fmt.Sprintf("container %s now gets its pod name in %s", listener.Process.Name(), name),
 		func(e *document.Editor) {
 			if len(env.Items()) == 0 {
 				e.AppendItem(container, "env", entry)

@@ -11,34 +11,35 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// PrincipalBuilderAnnotation asks for the mutator principal-builder by its name.
+// PrincipalBuilderAnnotation sets the mode of the principal-builder mutator.
 const PrincipalBuilderAnnotation = annotationPrefix + "principal-builder"
 
-// PlugInNeededAnnotation is on pods of an operator whose resource names the plug-in, so that they do not
-// start without it. That they ask for the identity alone does not say so.
+// PlugInNeededAnnotation marks operator-managed pods whose custom resource references the plugin,
+// and which therefore cannot start without it. Requesting mesh identity does not by itself imply
+// that.
 const PlugInNeededAnnotation = annotationPrefix + "plug-in-needed"
 
-// IdentityAnnotation is left on a pod for which the mesh's identity was asked: "mesh" where
-// the pod takes it, the codes of the reasons, separated by commas, where it was left without
-// it, and "none" where nothing in it can take one. It is that of the last call, whatever
-// becomes of the pod otherwise: a policy refuses brokers that Sluice has not seen so far.
+// IdentityAnnotation records the outcome on a pod that requested mesh identity: "mesh" if the pod
+// uses it, comma-separated reason codes if it was skipped, and "none" if no container can use it.
+// Every webhook invocation overwrites it, regardless of other changes to the pod. An admission
+// policy denies brokers that lack it, since the webhook has not seen them.
 const IdentityAnnotation = annotationPrefix + "identity"
 
-// noIdentity is the outcome for a pod without a broker or controller.
+// noIdentity is the IdentityAnnotation value for a pod without a broker or controller.
 const noIdentity = "none"
 
-// sayIdentity leaves the IdentityAnnotation.
-func sayIdentity(ctx context.Context, review *Review) {
+// recordIdentityOutcome sets IdentityAnnotation if principal-builder is enforced for the pod.
+func recordIdentityOutcome(ctx context.Context, review *Review) {
 	chosen, asked := WithMode{PrincipalBuilder{}}.mode(ctx, review)
 	if !asked || chosen.mode != settings.Enforce {
 		return
 	}
 	outcome := noIdentity
 	switch {
-	case takesIdentity(review.pod()):
+	case usesMeshIdentity(review.pod()):
 		outcome = identity.LabelValue
 	case len(review.withoutIdentity) > 0:
-		outcome = joined(review.withoutIdentity)
+		outcome = joinCodes(review.withoutIdentity)
 	case slices.ContainsFunc(review.Skips, func(skip Skip) bool { return skip.Reason == verdict.NotInMesh }):
 		outcome = string(verdict.NotInMesh)
 	}
@@ -47,15 +48,16 @@ func sayIdentity(ctx context.Context, review *Review) {
 	}
 }
 
-// takesIdentity reports whether the proxy of a pod says who connects to one of its ports.
-func takesIdentity(pod *document.Node) bool {
+// usesMeshIdentity reports whether a pod has the label that enables mesh identity on at least one
+// port.
+func usesMeshIdentity(pod *document.Node) bool {
 	return slices.ContainsFunc(pod.At("metadata", "labels").Entries(), func(label *document.Node) bool {
 		return strings.HasPrefix(label.Key, identity.LabelPrefix) && label.Text() == identity.LabelValue
 	})
 }
 
-// joined writes codes, each once.
-func joined(codes []verdict.Code) string {
+// joinCodes joins codes with commas, dropping duplicates.
+func joinCodes(codes []verdict.Code) string {
 	var texts []string
 	for _, code := range codes {
 		if !slices.Contains(texts, string(code)) {

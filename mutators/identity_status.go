@@ -18,9 +18,11 @@ import (
 // It is set to "true" on the pod or its namespace.
 const AllowIdentityLossAnnotation = annotationPrefix + "allow-identity-loss"
 
-// IdentityRequest is what annotations and settings ask of principal-builder for a workload.
+// IdentityRequest is the principal-builder configuration that annotations and settings give a
+// workload.
 type IdentityRequest struct {
-	// Enforced is true if the mutator runs and its changes are applied. Otherwise Disabled says why not.
+	// Enforced is true if the mutator runs and its changes are applied. Otherwise Disabled explains
+	// why not.
 	Enforced bool
 	Disabled string
 	// Plaintext, Moving and Moved are the migration phase. At most one is true.
@@ -52,7 +54,7 @@ func (r *Review) IdentityRequest(ctx context.Context) IdentityRequest {
 	return request
 }
 
-// webhookImage stands for the webhook's own image, which files do not show.
+// webhookImage is a placeholder for the webhook's own image, which manifests do not reveal.
 const webhookImage = "sluice:unknown"
 
 // Predict makes principal-builder decide as the webhook will once the pod has a namespace and a
@@ -71,8 +73,9 @@ func (r *Review) TryIdentity(ctx context.Context) (ports []int, unmet []Skip) {
 	return trial.identityPorts, unmetSkips(trial.Skips)
 }
 
-// TryWidening runs principal-builder without changing the pod. If it would make ANONYMOUS a super
-// user while an authorizer is on, the result says on which listeners. Otherwise it is empty.
+// TryWidening runs principal-builder without changing the pod. If that would make ANONYMOUS a super
+// user while an authorizer is on, it returns a message that names the affected listeners. Otherwise
+// it returns "".
 func (r *Review) TryWidening(ctx context.Context) string {
 	trial := *r
 	trial.shadow, trial.Changes, trial.Skips, trial.widening = true, nil, nil, ""
@@ -93,24 +96,24 @@ type ResourceIdentity struct {
 	TrustDomainsAt *document.Node
 	// Unmet are the reasons why identity is requested and cannot be written.
 	Unmet []Skip
-	// Widening is as the result of TryWidening.
+	// Widening has the same meaning as the result of TryWidening.
 	Widening string
 }
 
 // TryResourceIdentity is TryIdentity for an operator's resource. The arguments are those of Resource.
 func TryResourceIdentity(
-	ctx context.Context, resource *operators.Resource, root *document.Node, s *settings.Settings, around surroundings.Surroundings, namespace, istio string,
+	ctx context.Context, resource *operators.Resource, root *document.Node, s *settings.Settings, state surroundings.Surroundings, namespace, istio string,
 ) (status ResourceIdentity) {
 	at := slices.IndexFunc(resource.Parts, func(part operators.Part) bool { return part.Role == catalogue.Broker && !part.Inherited })
 	if at < 0 {
 		return status
 	}
 	part := &resourcePart{Part: &resource.Parts[at], resource: resource, root: root}
-	review := part.review(s, around, namespace)
-	if words := part.dialect(ctx, review, phaseNone); words != nil {
-		status.TrustDomains, status.TrustDomainsAt, _ = words.setting(identity.TrustDomainsProperty)
-		listeners := words.listeners()
-		if first := slices.IndexFunc(listeners, func(listener describedListener) bool { return listener.takes }); first >= 0 {
+	review := part.review(s, state, namespace)
+	if adapter := part.adapter(ctx, review, phaseNone); adapter != nil {
+		status.TrustDomains, status.TrustDomainsAt, _ = adapter.setting(identity.TrustDomainsProperty)
+		listeners := adapter.listeners()
+		if first := slices.IndexFunc(listeners, func(listener resourceListener) bool { return listener.usesIdentity }); first >= 0 {
 			status.Listener = listeners[first].node
 		}
 	}

@@ -8,11 +8,11 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// InMesh runs a mutator unless the pod is known to stay outside the mesh. Where
-// that is unknown it runs: what it sets is harmless without a proxy.
+// InMesh runs a mutator unless the pod is known to be outside the mesh. If membership is unknown
+// the mutator runs, because its changes are harmless without a sidecar.
 type InMesh struct{ Mutator }
 
-// Mutate runs the mutator, or says that the pod stays outside the mesh.
+// Mutate runs the wrapped mutator, or records a skip if the pod is outside the mesh.
 func (m InMesh) Mutate(ctx context.Context, review *Review) {
 	membership := review.Workload.InMesh(ctx, review.Surroundings)
 	if membership.Answer == mesh.No {
@@ -23,7 +23,7 @@ func (m InMesh) Mutate(ctx context.Context, review *Review) {
 	m.Mutator.Mutate(ctx, review)
 }
 
-// OutsideMesh says why a pod has no sidecar.
+// OutsideMesh returns the skip that explains why a pod has no sidecar.
 func OutsideMesh(membership mesh.Membership) Skip {
 	return Skip{Reason: verdict.NotInMesh, Message: "no sidecar: " + membership.Reason, Near: script.At(membership.Node)}
 }

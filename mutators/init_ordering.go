@@ -15,33 +15,33 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// InitOrdering makes a pod wait until what it depends on answers, through the mesh: a
-// broker for its quorum, Connect and its like for their brokers, and whoever asks for
-// it by annotation.
+// InitOrdering delays a pod's application until its dependencies respond through the mesh. Brokers
+// wait for their metadata quorum, Kafka Connect and similar components wait for brokers, and other
+// clients opt in with an annotation.
 //
-// It cannot deadlock, because waiting goes one way: from brokers to what stores their
-// metadata, and from the rest to brokers. ZooKeeper and controllers wait for nobody, and
-// nobody waits for what runs in the same pod.
+// It cannot deadlock, because dependencies point one way: from brokers to their metadata store, and
+// from everything else to brokers. ZooKeeper and controllers never wait, and no container waits for
+// its own pod.
 type InitOrdering struct{}
 
-// Name is "init-ordering".
+// Name returns "init-ordering".
 func (InitOrdering) Name() string { return "init-ordering" }
 
-// Mutate adds what waits, next to a proxy that is there: an init container behind a
-// native one, a gate behind a classic one. Before Istio's injector has been there
-// nobody can tell which it will be.
+// Mutate adds an init container after a native sidecar, or a gate container after a classic one. It
+// skips pods without a sidecar, because the kind is unknown until Istio has injected it.
 func (m InitOrdering) Mutate(ctx context.Context, review *Review) {
 	ordering := &ordering{review: review}
-	asked, ok := ordering.asked()
+	asked, ok := ordering.readAnnotation()
 	if !ok {
 		return
 	}
 	if review.Settings.Images.Wait == "" {
 		if asked != nil {
-			review.skip(verdict.OrderNoImage, asked, "nothing waits: the settings do not name images.wait, the image with sluice-wait")
+			review.skip(verdict.OrderNoImage, asked, "no wait added: images.wait, the image with sluice-wait, is not set in the settings")
 			return
 		}
-		// A client without the annotation would not wait with an image either, so it misses nothing.
+		// A client without the annotation would not wait even with an image, so it does not get
+		// this skip.
 		if slices.ContainsFunc(review.Workload.Processes, func(p *workload.Process) bool { return p.Role != catalogue.Client }) {
 			review.skip(verdict.OrderUnconfigured, review.pod(), "init ordering is not configured: set the chart value initOrdering.enabled, or images.wait in the settings")
 			return
@@ -49,7 +49,7 @@ func (m InitOrdering) Mutate(ctx context.Context, review *Review) {
 	}
 	groups := ordering.groups(ctx, asked)
 	if len(groups) == 0 {
-		return // and why was said
+		return // the skips are already recorded
 	}
 	switch review.Workload.Sidecar.Kind {
 	case mesh.NativeSidecar:
@@ -57,26 +57,26 @@ func (m InitOrdering) Mutate(ctx context.Context, review *Review) {
 	case mesh.ClassicSidecar:
 		ordering.gate(ctx, groups)
 	default:
-		review.skip(verdict.OrderNoProxy, review.pod(), "nothing waits yet: the wait goes behind istio-proxy, which Istio has still to inject")
+		review.skip(verdict.OrderNoProxy, review.pod(), "no wait added yet: it must run after istio-proxy, which Istio has not injected yet")
 	}
 }
 
-// ordering is the ordering of one pod.
+// ordering holds the state of InitOrdering for one pod.
 type ordering struct {
 	review *Review
-	// gathered are the groups of asked, parsed.
+	// parsed holds the target groups from the wait-for annotation.
 	parsed []target.Group
 }
 
-// asked reads the annotation and returns its node, nil when there is none. ok is false
-// when the pod must not, or cannot, wait.
-func (o *ordering) asked() (node *document.Node, ok bool) {
+// readAnnotation parses the wait-for annotation and returns its node, or nil if it is absent or
+// ignored. ok is false if the pod must not or cannot wait.
+func (o *ordering) readAnnotation() (node *document.Node, ok bool) {
 	review := o.review
 	asked, _ := review.annotation(workload.WaitForAnnotation)
 	for _, process := range review.Workload.Processes {
 		if process.Role == catalogue.ZooKeeper || process.Controller {
 			if asked != nil {
-				review.skip(verdict.OrderFirst, asked, "nothing waits: others wait for container "+process.Name())
+				review.skip(verdict.OrderFirst, asked, "no wait added: other pods wait for container "+process.Name())
 			}
 			return nil, false
 		}
@@ -86,22 +86,23 @@ func (o *ordering) asked() (node *document.Node, ok bool) {
 	}
 	if slices.ContainsFunc(review.Workload.Processes, func(p *workload.Process) bool { return p.Role.Serves() }) {
 		review.skip(verdict.OrderNotForBrokers, asked,
-			"ignored the annotation: a broker waits only for what its configuration names, since brokers that wait for each other never start")
+			"ignored the annotation: a broker waits only for the quorum in its config, because brokers that wait for each other would never start")
 		return nil, true
 	}
 	groups, err := target.ParseGroups(asked.Text())
 	if err != nil {
-		review.skip(verdict.OrderMalformed, asked, fmt.Sprintf("nothing waits: %s is wrong: %s", workload.WaitForAnnotation, oneLine(err)))
+		review.skip(verdict.OrderMalformed, asked, fmt.Sprintf("no wait added: invalid annotation %s: %s", workload.WaitForAnnotation, oneLine(err)))
 		return nil, false
 	}
 	o.parsed = groups
 	return asked, true
 }
 
-// oneLine writes an error of several on one line.
+// oneLine formats a joined error on a single line.
 func oneLine(err error) string { return strings.ReplaceAll(err.Error(), "\n", "; ") }
 
-// groups returns what has to answer, by addresses through which the mesh can be asked.
+// groups returns the deduplicated target groups to wait for, with addresses that are safe to probe
+// through the mesh.
 func (o *ordering) groups(ctx context.Context, asked *document.Node) []target.Group {
 	var all []dependency
 	if asked != nil {

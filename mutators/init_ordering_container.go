@@ -7,11 +7,11 @@ import (
 	"github.com/sluice-dev/sluice/wait/target"
 )
 
-// program is where the image has sluice-wait.
-const program = "/sluice-wait"
+// waitBinary is the path of sluice-wait in its image.
+const waitBinary = "/sluice-wait"
 
-// container is a container that waits, with more fields of its own. It satisfies the
-// pod security standard "restricted" in any pod, and needs no file system.
+// container builds a sluice-wait container with the given extra fields. It meets the "restricted"
+// Pod Security Standard in any pod and needs no writable file system.
 func (o *ordering) container(ctx context.Context, name, mode string, groups []target.Group, more ...*document.Node) *document.Node {
 	arguments := []*document.Node{document.NewString("--timeout=" + o.timeout())}
 	for _, group := range groups {
@@ -22,11 +22,11 @@ func (o *ordering) container(ctx context.Context, name, mode string, groups []ta
 		document.NewString(name).WithKey("name"),
 		document.NewString(images.From(images.Wait)).WithKey("image"),
 		document.NewString("IfNotPresent").WithKey("imagePullPolicy"),
-		document.NewSequence(document.NewString(program), document.NewString(mode)).WithKey("command"),
+		document.NewSequence(document.NewString(waitBinary), document.NewString(mode)).WithKey("command"),
 		document.NewSequence(arguments...).WithKey("args"),
-		podIdentity(),
+		downwardAPIEnv(),
 	}
-	if token := o.token(); token != nil {
+	if token := o.tokenMount(); token != nil {
 		fields = append(fields, document.NewSequence(token).WithKey("volumeMounts"))
 	}
 	fields = append(fields, more...)
@@ -38,8 +38,8 @@ func (o *ordering) container(ctx context.Context, name, mode string, groups []ta
 
 func (o *ordering) timeout() string { return o.review.Settings.InitOrdering.Timeout.String() }
 
-// exec is the handler of a hook or probe that runs a command.
-func exec(words ...string) *document.Node {
+// execHandler builds the exec handler of a lifecycle hook or probe.
+func execHandler(words ...string) *document.Node {
 	nodes := make([]*document.Node, len(words))
 	for i, word := range words {
 		nodes[i] = document.NewString(word)
@@ -47,8 +47,9 @@ func exec(words ...string) *document.Node {
 	return document.NewMapping(document.NewSequence(nodes...).WithKey("command")).WithKey("exec")
 }
 
-// podIdentity are the variables by which what waits can ask the API server about its pod.
-func podIdentity() *document.Node {
+// downwardAPIEnv builds the variables that sluice-wait needs to look up its own pod in the API
+// server.
+func downwardAPIEnv() *document.Node {
 	var entries []*document.Node
 	for _, variable := range [][2]string{{"POD_NAME", "metadata.name"}, {"POD_NAMESPACE", "metadata.namespace"}, {"POD_UID", "metadata.uid"}} {
 		reference := document.NewMapping(document.NewString(variable[1]).WithKey("fieldPath"))
@@ -58,18 +59,19 @@ func podIdentity() *document.Node {
 	return document.NewSequence(entries...).WithKey("env")
 }
 
-// serviceAccount is where containers have the token of the pod's service account.
-const serviceAccount = "/var/run/secrets/kubernetes.io/serviceaccount"
+// serviceAccountPath is the mount path of the pod's service account token.
+const serviceAccountPath = "/var/run/secrets/kubernetes.io/serviceaccount"
 
-// token mounts what the application has of its service account, by which events are made
-// and the pod's deletion is noticed. The API server mounts it into all containers, but before
-// Sluice adds one behind the proxy. It is nil for a pod without, and for a template.
-func (o *ordering) token() *document.Node {
+// tokenMount copies the application's service account mount, which sluice-wait uses to create
+// Events and to detect that the pod is being deleted. The API server adds that mount to all
+// containers, but before Sluice adds its own. It returns nil for a template or a pod without a
+// tokenMount.
+func (o *ordering) tokenMount() *document.Node {
 	for _, mount := range o.review.Workload.Processes[0].Container.Get("volumeMounts").Items() {
-		if mount.Get("mountPath").Text() == serviceAccount {
+		if mount.Get("mountPath").Text() == serviceAccountPath {
 			return document.NewMapping(
 				document.NewString(mount.Get("name").Text()).WithKey("name"),
-				document.NewString(serviceAccount).WithKey("mountPath"),
+				document.NewString(serviceAccountPath).WithKey("mountPath"),
 				document.NewBool(true).WithKey("readOnly"))
 		}
 	}

@@ -13,19 +13,19 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// The default port of an address in zookeeper.connect that gives none.
+// zooKeeperPort is the default port for addresses in zookeeper.connect.
 const zooKeeperPort = "2181"
 
-// dependency is what something in a pod needs: one of the targets has to answer.
+// dependency is a group of targets of which at least one must respond.
 type dependency struct {
-	// near is where that is written, and what is its name.
+	// near is where the dependency is configured, and what is the property or annotation name.
 	near    script.Place
 	what    string
 	targets target.Group
 }
 
-// dependencies reads from the configuration of a process what it depends on. What
-// cannot be seen is reported and left out.
+// dependencies reads a process's dependencies from its config. Any that cannot be determined are
+// recorded as skips and omitted.
 func (o *ordering) dependencies(p *workload.Process) []dependency {
 	switch p.Role {
 	case catalogue.Broker:
@@ -45,12 +45,12 @@ func (o *ordering) dependencies(p *workload.Process) []dependency {
 		return o.mirrored(p)
 	default:
 		o.review.skip(verdict.OrderNotAsked, p.Container, fmt.Sprintf(
-			"container %s does not wait: for a client, the annotation %s says for whom", p.Name(), workload.WaitForAnnotation))
+			"no wait added for container %s: a client waits only for the targets in the annotation %s", p.Name(), workload.WaitForAnnotation))
 		return nil
 	}
 }
 
-// quorum is what a broker stores its metadata in.
+// quorum returns a broker's metadata store: ZooKeeper or the KRaft controllers.
 func (o *ordering) quorum(p *workload.Process) []dependency {
 	if !p.KRaft {
 		return o.read(p, "zookeeper.connect", func(value string) (target.Group, error) {
@@ -58,7 +58,7 @@ func (o *ordering) quorum(p *workload.Process) []dependency {
 			if tls, ok := p.Property("zookeeper.ssl.client.enable"); ok && isTrue(tls.Value) {
 				protocol = target.TLS
 			}
-			servers, _, _ := strings.Cut(value, "/") // the chroot
+			servers, _, _ := strings.Cut(value, "/") // drop the chroot
 			return addresses(servers, protocol, zooKeeperPort)
 		})
 	}
@@ -67,7 +67,7 @@ func (o *ordering) quorum(p *workload.Process) []dependency {
 			continue
 		}
 		return o.read(p, name, func(value string) (target.Group, error) {
-			protocol, err := controllersSpeak(p)
+			protocol, err := controllerProtocol(p)
 			if err != nil {
 				return nil, err
 			}
@@ -77,35 +77,36 @@ func (o *ordering) quorum(p *workload.Process) []dependency {
 	return o.read(p, "controller.quorum.voters", nil)
 }
 
-// controllersSpeak returns the way to ask the controllers of a broker, which dials the
-// first of their listeners.
-func controllersSpeak(p *workload.Process) (target.Protocol, error) {
+// controllerProtocol returns the protocol with which to probe a broker's controllers. A broker
+// connects to the first controller listener.
+func controllerProtocol(p *workload.Process) (target.Protocol, error) {
 	protocols, known := p.Protocols(nil)
 	names := p.ControllerListeners()
 	if !known || len(names) == 0 || protocols.Of(names[0]) == "" {
-		return "", errors.New("the protocol of the controllers' listener cannot be seen")
+		return "", errors.New("the controller listener's security protocol is unknown")
 	}
 	if factory, _ := p.Property(workload.ListenerProperty(names[0], "ssl.engine.factory.class")); factory.Value == engineFactoryClass {
-		return target.Kafka, nil // Kafka calls it SSL, but no byte of TLS comes out of the process
+		return target.Kafka, nil // the listener is SSL in Kafka's config, but the plugin's engine sends plaintext
 	}
 	return protocolOf(protocols.Of(names[0])), nil
 }
 
-// brokers are those whose addresses a property has; security is the property with the
-// protocol in which they are spoken to.
+// brokers returns the brokers listed in property. security names the property that holds their
+// security protocol.
 func (o *ordering) brokers(p *workload.Process, property, security string) []dependency {
 	return o.read(p, property, func(value string) (target.Group, error) {
 		protocol, set := p.Property(security)
 		if set && !protocol.Known || !set && p.Owner != nil {
-			// An operator turns TLS on by means of its own.
-			return nil, fmt.Errorf("whether that is with TLS cannot be seen, for want of %s", security)
+			// Operators enable TLS through their own mechanisms.
+			return nil, fmt.Errorf("cannot determine whether it uses TLS, because %s is unknown", security)
 		}
 		return addresses(value, protocolOf(protocol.Value), "")
 	})
 }
 
-// mirrored are the clusters of a MirrorMaker 2. An operator runs it as a Connect worker, which needs
-// only the cluster that stores its state: connectors for the other clusters start later.
+// mirrored returns the clusters of a MirrorMaker 2. Operators run it as a Connect worker, which
+// needs only the cluster that stores its state, because connectors for the other clusters start
+// later.
 func (o *ordering) mirrored(p *workload.Process) []dependency {
 	clusters, ok := p.Property("clusters")
 	if !ok && p.Distribution.Owner != nil {
@@ -124,27 +125,26 @@ func (o *ordering) mirrored(p *workload.Process) []dependency {
 	return all
 }
 
-// read reads the targets of a property, and reports when it cannot.
+// read parses the targets in a property, and records a skip if it cannot.
 func (o *ordering) read(p *workload.Process, property string, parse func(value string) (target.Group, error)) []dependency {
 	setting, ok := p.Property(property)
 	near := near(setting, p)
 	if !ok || !setting.Known || setting.Value == "" {
 		o.review.skipAt(verdict.OrderUnknown, near, fmt.Sprintf(
-			"container %s does not wait: Sluice cannot see %s", p.Name(), property))
+			"no wait added for container %s: the value of %s is unknown", p.Name(), property))
 		return nil
 	}
 	group, err := parse(setting.Value)
 	if err != nil {
 		o.review.skipAt(verdict.OrderUnknown, near, fmt.Sprintf(
-			"container %s does not wait: Sluice cannot read %s: %s", p.Name(), property, oneLine(err)))
+			"no wait added for container %s: cannot use %s: %s", p.Name(), property, oneLine(err)))
 		return nil
 	}
 	return []dependency{{near: near, what: property, targets: group}}
 }
 
-// addresses reads host:port with commas between them, as Kafka and ZooKeeper write
-// them: with the id of a voter in front, or with the protocol of a listener, which then
-// counts more than the one given.
+// addresses parses a comma-separated host:port list in Kafka or ZooKeeper syntax. An address may be
+// prefixed with a voter ID, or with a security protocol, which overrides the protocol argument.
 func addresses(value string, protocol target.Protocol, port string) (target.Group, error) {
 	var texts []string
 	for address := range strings.SplitSeq(value, ",") {
@@ -166,7 +166,7 @@ func addresses(value string, protocol target.Protocol, port string) (target.Grou
 	return target.ParseGroup(strings.Join(texts, ","))
 }
 
-// protocolOf returns the way to ask whoever speaks one of Kafka's security protocols.
+// protocolOf returns the probe protocol for a Kafka security protocol.
 func protocolOf(security string) target.Protocol {
 	switch strings.ToUpper(security) {
 	case "SSL", "SASL_SSL":

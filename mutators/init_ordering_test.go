@@ -32,17 +32,17 @@ func (c cluster) Objects(ctx context.Context, kind surroundings.Kind, namespace 
 // documents reads a stream of documents around the pods of the namespace streams.
 func documents(t *testing.T, stream string) *surroundings.Files {
 	t.Helper()
-	around := surroundings.NewFiles("istio-system", "streams")
+	state := surroundings.NewFiles("istio-system", "streams")
 	stream += "\n---\napiVersion: v1\nkind: Namespace\nmetadata: {name: streams, labels: {istio-injection: enabled}}\n"
 	for doc, err := range document.Read(document.NewFile("world.yaml", []byte(stream))) {
 		if err == nil {
-			err = around.Add(doc)
+			err = state.Add(doc)
 		}
 		if err != nil {
 			t.Fatal(err)
 		}
 	}
-	return around
+	return state
 }
 
 // ordered are settings with which pods wait.
@@ -181,8 +181,8 @@ func TestABrokerWaitsForItsQuorum(t *testing.T) {
 		{"ZooKeeper", zooKeeperServer, "", "", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			around := cluster{documents(t, servicesOfStreams+test.world)}
-			review, root := mutate(t, manifest("labels: {app: own}", native, "", test.container), ordered(), around)
+			state := cluster{documents(t, servicesOfStreams+test.world)}
+			review, root := mutate(t, manifest("labels: {app: own}", native, "", test.container), ordered(), state)
 			if got := outcomes(review, "init-ordering"); got != test.outcome {
 				t.Errorf("got %q, want %q: %v %v", got, test.outcome, review.Changes, review.Skips)
 			}
@@ -238,10 +238,10 @@ func TestOnlyAClassicProxyThatHoldsBackGetsAGate(t *testing.T) {
 
 func TestWhatWaitsIsAddedOnce(t *testing.T) {
 	for _, text := range []string{manifest("", native, "", broker("zookeeper:12181")), manifest("", classic, proxy, broker("zookeeper:12181"))} {
-		around := cluster{documents(t, servicesOfStreams)}
-		_, root := mutate(t, text, ordered(), around)
+		state := cluster{documents(t, servicesOfStreams)}
+		_, root := mutate(t, text, ordered(), state)
 		before := waits(root)
-		review, root := mutate(t, string(root.AppendJSON(nil)), ordered(), around)
+		review, root := mutate(t, string(root.AppendJSON(nil)), ordered(), state)
 		if got := outcomes(review, "init-ordering"); got != "-already" {
 			t.Errorf("got %q", got)
 		}

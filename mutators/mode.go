@@ -11,122 +11,122 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// annotationPrefix begins every annotation of ours; a mutator's name or "mode"
-// follows.
+// annotationPrefix is the prefix of all Sluice annotations.
 const annotationPrefix = "sluice.dev/"
 
-// Annotation is the one that sets the mode of a mutator, in a pod, its namespace, or a policy.
+// Annotation returns the annotation that sets a mutator's mode on a pod, namespace or admission
+// policy.
 func Annotation(mutator string) string { return annotationPrefix + mutator }
 
-// ModeAnnotation sets the mode of all mutators of a pod or namespace.
+// ModeAnnotation sets the mode of all mutators for a pod or namespace.
 const ModeAnnotation = annotationPrefix + "mode"
 
-// WithMode runs a mutator in the mode that is asked for it. What stands nearest to
-// the pod decides: the pod's annotation for this mutator, the pod's for all, the
-// namespace's for this mutator, the namespace's for all, the settings.
+// WithMode runs a mutator in its configured mode. The order of precedence is: the pod's annotation
+// for this mutator, the pod's ModeAnnotation, the same two annotations on the namespace, and the
+// settings.
 type WithMode struct{ Mutator }
 
-// Mutate runs the mutator, or says why it does not.
+// Mutate runs the mutator, or records why it did not run.
 func (m WithMode) Mutate(ctx context.Context, review *Review) {
 	if chosen, asked := m.mode(ctx, review); asked {
 		chosen.run(ctx, review, m.Mutator)
 	} else {
-		m.askedInVain(ctx, review)
+		m.reportIgnoredNamespace(ctx, review)
 	}
 }
 
-// run runs a mutator in a mode, or says why it does not.
-func (c choice) run(ctx context.Context, review *Review, m Mutator) {
+// run runs a mutator in the chosen mode, or records why it did not run.
+func (c modeChoice) run(ctx context.Context, review *Review, m Mutator) {
 	switch c.mode {
 	case settings.Enforce, settings.Shadow:
-		review.shadow, review.asked = c.mode == settings.Shadow, c.asks(m.Name())
+		review.shadow, review.enabledByName = c.mode == settings.Shadow, c.enablesByName(m.Name())
 		m.Mutate(ctx, review)
-		review.shadow, review.asked = false, false
+		review.shadow, review.enabledByName = false, false
 	case settings.Off:
 		review.skip(verdict.ModeOff, c.near, m.Name()+" is off: "+c.origin(review))
 	default:
 		review.skip(verdict.ModeInvalid, c.near, m.Name()+" did not run: "+c.origin(review)+
-			`, which is no mode; use "enforce", "shadow" or "off", in quotes`)
+			`, which is not a valid mode; use "enforce", "shadow" or "off", in quotes`)
 	}
 }
 
-// askedInVain says that a namespace asks for what only pod templates can.
-func (m WithMode) askedInVain(ctx context.Context, review *Review) {
-	mutator, alone := m.Mutator.(ofTemplates)
+// reportIgnoredNamespace records a skip if a namespace annotation enables a mutator that only pod
+// templates can enable.
+func (m WithMode) reportIgnoredNamespace(ctx context.Context, review *Review) {
+	mutator, alone := m.Mutator.(templateOnlyMutator)
 	if !alone {
 		return
 	}
 	if chosen, ok := review.annotated(ctx, Annotation(m.Name())); ok && chosen.mode != settings.Off {
-		review.skip(mutator.OfTemplates(), chosen.near, m.Name()+" did not run: "+chosen.origin(review)+", and only that of a pod template counts")
+		review.skip(mutator.OfTemplates(), chosen.near, m.Name()+" did not run: "+chosen.origin(review)+", but the annotation only takes effect on a pod template")
 	}
 }
 
-// choice is a mode and who asked for it: the pod or its namespace by the annotation
-// key, or the settings.
-type choice struct {
+// modeChoice is a mode and its source: the pod or namespace annotation named key, or the settings.
+type modeChoice struct {
 	mode settings.Mode
-	by   chooser
+	by   modeSource
 	key  string
 	near *document.Node
 }
 
-// asks reports whether somebody has asked for a mutator by its name, rather than for all
-// or for none.
-func (c choice) asks(name string) bool {
+// enablesByName reports whether the choice enforces this mutator specifically, rather than all
+// mutators.
+func (c modeChoice) enablesByName(name string) bool {
 	return c.mode == settings.Enforce && (c.key == annotationPrefix+name || c.key == "mutators."+name)
 }
 
-type chooser uint8
+type modeSource uint8
 
 const (
-	bySettings chooser = iota
+	bySettings modeSource = iota
 	byNamespace
 	byPod
 )
 
-// origin says who asked for the mode, and in which words.
-func (c choice) origin(review *Review) string {
+// origin describes where the mode is set and to which value.
+func (c modeChoice) origin(review *Review) string {
 	switch c.by {
 	case byPod:
-		// As it is written: an unquoted off is the boolean false to YAML 1.1, and no
-		// annotation at all.
+		// Show the value as written: in YAML 1.1 an unquoted off is the boolean false, which is not
+		// a valid annotation value.
 		return fmt.Sprintf("the pod's annotation %s is %s", c.key, c.near.AppendJSON(nil))
 	case byNamespace:
-		return fmt.Sprintf("the annotation %s of namespace %s is %q", c.key, review.Namespace, c.mode)
+		return fmt.Sprintf("the annotation %s on namespace %s is %q", c.key, review.Namespace, c.mode)
 	default:
-		return fmt.Sprintf("the settings say %s: %s", c.key, c.mode)
+		return fmt.Sprintf("the settings have %s: %s", c.key, c.mode)
 	}
 }
 
-// optional is a mutator that runs only where somebody asks for it by its name. Where
-// nobody does, it has nothing to say either.
-type optional interface {
+// optInMutator runs only if it is enabled by name. Otherwise it reports nothing, not even a skip.
+type optInMutator interface {
 	Mutator
 	OptIn()
 }
 
-// indispensable is an optional mutator without which some pods do not start: those run it as if it were
-// not optional, unless somebody says otherwise.
-type indispensable interface {
-	optional
+// requiredMutator is an opt-in mutator without which some pods cannot start. For those pods it runs
+// by default, unless it is explicitly turned off.
+type requiredMutator interface {
+	optInMutator
 	Needed(review *Review) bool
 }
 
-// ofTemplates is an optional mutator that must do the same to all pods of a template, or to none.
-// Neither a namespace nor the settings have a say, whose change would reach one pod after the other.
-type ofTemplates interface {
-	optional
-	// OfTemplates is the reason code for a namespace that asks all the same.
+// templateOnlyMutator is an opt-in mutator that must treat all pods of a template alike. Namespace
+// annotations and settings cannot enable it, because a change to them would reach the pods one at a
+// time.
+type templateOnlyMutator interface {
+	optInMutator
+	// OfTemplates returns the reason code to report when a namespace tries to enable the mutator.
 	OfTemplates() verdict.Code
 }
 
-func (m WithMode) mode(ctx context.Context, review *Review) (chosen choice, asked bool) {
+func (m WithMode) mode(ctx context.Context, review *Review) (chosen modeChoice, asked bool) {
 	keys := []string{Annotation(m.Name()), ModeAnnotation}
-	if _, alone := m.Mutator.(ofTemplates); alone {
+	if _, alone := m.Mutator.(templateOnlyMutator); alone {
 		value, near := review.annotation(keys[0])
-		return choice{settings.Mode(value.Text()), byPod, keys[0], near}, value != nil
+		return modeChoice{settings.Mode(value.Text()), byPod, keys[0], near}, value != nil
 	}
-	_, optional := m.Mutator.(optional)
+	_, optional := m.Mutator.(optInMutator)
 	if optional {
 		keys = keys[:1]
 	}
@@ -135,45 +135,44 @@ func (m WithMode) mode(ctx context.Context, review *Review) (chosen choice, aske
 		return chosen, true
 	}
 	if mode, ok := review.Settings.Mutators[m.Name()]; ok {
-		return choice{mode, bySettings, "mutators." + m.Name(), review.pod()}, true
+		return modeChoice{mode, bySettings, "mutators." + m.Name(), review.pod()}, true
 	}
-	if mutator, ok := m.Mutator.(indispensable); ok && mutator.Needed(review) {
+	if mutator, ok := m.Mutator.(requiredMutator); ok && mutator.Needed(review) {
 		return review.mode(ctx, ModeAnnotation), true
 	}
 	return chosen, !optional
 }
 
-// mode says which mode is asked for by annotations of the pod or its namespace, of
-// which the first key counts most, or else by the settings.
-func (r *Review) mode(ctx context.Context, keys ...string) choice {
+// mode returns the mode set by the first of keys on the pod or its namespace, falling back to the
+// settings.
+func (r *Review) mode(ctx context.Context, keys ...string) modeChoice {
 	if chosen, ok := r.annotated(ctx, keys...); ok {
 		return chosen
 	}
-	return choice{r.Settings.Mode, bySettings, "mode", r.pod()}
+	return modeChoice{r.Settings.Mode, bySettings, "mode", r.pod()}
 }
 
-// annotated is what annotations of the pod or its namespace say. What stands nearer to
-// the pod counts more, and then the first key.
-func (r *Review) annotated(ctx context.Context, keys ...string) (chosen choice, ok bool) {
+// annotated looks up keys on the pod and then on its namespace. Within each, the first key that is
+// set wins.
+func (r *Review) annotated(ctx context.Context, keys ...string) (chosen modeChoice, ok bool) {
 	for _, key := range keys {
 		if value, near := r.annotation(key); value != nil {
-			return choice{settings.Mode(value.Text()), byPod, key, near}, true
+			return modeChoice{settings.Mode(value.Text()), byPod, key, near}, true
 		}
 	}
 	namespace, known := r.Surroundings.Namespace(ctx, r.Namespace)
 	if known != surroundings.Found {
-		return choice{}, false
+		return modeChoice{}, false
 	}
 	for _, key := range keys {
 		if value, ok := namespace.Annotations[key]; ok {
-			return choice{settings.Mode(value), byNamespace, key, r.pod()}, true
+			return modeChoice{settings.Mode(value), byNamespace, key, r.pod()}, true
 		}
 	}
-	return choice{}, false
+	return modeChoice{}, false
 }
 
-// ModeOf is the mode in which Sluice looks at the pods of a workload, single mutators
-// aside.
-func ModeOf(ctx context.Context, w *workload.Workload, s *settings.Settings, around surroundings.Surroundings) settings.Mode {
-	return NewReview(w, nil, s, around, w.Object.Namespace).mode(ctx, ModeAnnotation).mode
+// ModeOf returns the overall mode for a workload's pods, ignoring per-mutator overrides.
+func ModeOf(ctx context.Context, w *workload.Workload, s *settings.Settings, state surroundings.Surroundings) settings.Mode {
+	return NewReview(w, nil, s, state, w.Object.Namespace).mode(ctx, ModeAnnotation).mode
 }

@@ -1,6 +1,6 @@
-// Package mutators holds what Sluice changes in a pod, one file a mutator, and the
-// chain that runs them in order. A mutator changes nothing where its effect is
-// already there, whoever caused it.
+// Package mutators implements the changes that Sluice makes to pods, and the chain that runs them
+// in order. Mutators are idempotent: they change nothing if their effect is already present,
+// regardless of its origin.
 package mutators
 
 import (
@@ -19,19 +19,17 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Mutator is one kind of change.
+// Mutator makes one kind of change to a pod.
 type Mutator interface {
-	// Name is the mutator's name in settings, annotations and reason codes.
+	// Name returns the mutator's name in settings, annotations and reason codes.
 	Name() string
-	// Mutate looks at the workload of the review and says, through the review, what
-	// it changes and what it leaves alone.
+	// Mutate inspects the review's workload and records changes and skips on the review.
 	Mutate(ctx context.Context, review *Review)
 }
 
-// All returns the mutators in the order in which they run. The order matters: the
-// first two that merge into proxy.istio.io/config build on each other's result, and
-// what waits is placed behind a proxy that holds back what is behind it, and listeners
-// take the identity as those before have left them.
+// All returns the chain of all pod mutators. The order matters: HoldApplication and ShutdownOrder
+// both merge into proxy.istio.io/config, InitOrdering needs a proxy that already delays later
+// containers, and PrincipalBuilder must see the listeners that earlier mutators added or changed.
 func All() Mutator {
 	return Chain{
 		InMesh{Chain{
@@ -47,47 +45,47 @@ func All() Mutator {
 	}
 }
 
-// Names lists the names of the mutators of All to which somebody can give a mode, in their order.
+// Names returns the names of the mutators in All that have their own mode, in execution order.
 func Names() []string {
 	return []string{
 		HoldApplication{}.Name(), QuorumListen{}.Name(), ShutdownOrder{}.Name(), InitOrdering{}.Name(), PrincipalBuilder{}.Name(), Rack{}.Name(), ServiceLinks{}.Name(),
 	}
 }
 
-// OfTemplatesAlone lists those of Names that only annotations of pod templates ask for.
+// OfTemplatesAlone returns the subset of Names that only a pod template annotation can enable.
 func OfTemplatesAlone() []string { return []string{Rack{}.Name()} }
 
-// InSettings lists the others, to which settings can give a mode.
+// InSettings returns the subset of Names whose mode can be set in the settings.
 func InSettings() []string {
 	return slices.DeleteFunc(Names(), func(name string) bool { return slices.Contains(OfTemplatesAlone(), name) })
 }
 
-// Review is one workload under change. Mutators report to it.
+// Review is the state of one workload while mutators run. It collects their changes and skips.
 type Review struct {
 	Workload     *workload.Workload
 	Surroundings surroundings.Surroundings
 	Settings     *settings.Settings
-	// Namespace is the namespace that the pod will run in; empty when unknown.
+	// Namespace is the namespace that the pod will run in, or empty if unknown.
 	Namespace string
-	// Complete says that files show all there is around the pod.
+	// Complete is true if the manifests are known to contain the entire cluster state.
 	Complete bool
-	// Istio is the version of the proxy that the pod will get, such as 1.29; empty when
-	// nobody says it.
+	// Istio is the version of the proxy that the pod will get, such as 1.29, or empty if unknown.
 	Istio string
-	// Zoneless says that the cluster has written no zone onto Sluice's own pod.
+	// Zoneless is true if the cluster did not add a zone label to Sluice's own pod.
 	Zoneless bool
 
-	// Changes and Skips are what was reported so far.
+	// Changes and Skips are the results recorded so far.
 	Changes []Change
 	Skips   []Skip
 
 	editor *document.Editor
 	shadow bool
-	// asked is true while a mutator runs for which somebody has asked by its name.
-	asked bool
-	// withoutIdentity says what principal-builder has left alone, and why; nil until it ran.
+	// enabledByName is true while a mutator runs that was enabled by name.
+	enabledByName bool
+	// withoutIdentity holds the reason codes of principal-builder's skips. It is nil until that
+	// mutator has run.
 	withoutIdentity []verdict.Code
-	// identityPorts are the ports that principal-builder labelled, or would have in shadow mode.
+	// identityPorts are the ports that principal-builder labeled, or would have in shadow mode.
 	identityPorts []int
 	// widening is set if principal-builder makes ANONYMOUS a super user while an authorizer is on.
 	widening string
@@ -96,32 +94,32 @@ type Review struct {
 	proxyImage string
 }
 
-// NewReview starts a review; changes are made through the editor.
-func NewReview(w *workload.Workload, editor *document.Editor, s *settings.Settings, around surroundings.Surroundings, namespace string) *Review {
-	return &Review{Workload: w, Surroundings: around, Settings: s, Namespace: namespace, editor: editor}
+// NewReview returns a Review that applies its changes through editor.
+func NewReview(w *workload.Workload, editor *document.Editor, s *settings.Settings, state surroundings.Surroundings, namespace string) *Review {
+	return &Review{Workload: w, Surroundings: state, Settings: s, Namespace: namespace, editor: editor}
 }
 
-// Change is one change, made or, in shadow mode, only computed.
+// Change describes one change. In shadow mode it is reported but not applied.
 type Change struct {
 	Reason  verdict.Code
 	Message string
-	// Near is the node whose position a reader is shown: what is changed, or the
-	// nearest thing that was there before.
+	// Near is the node whose position is shown to the user: the changed node, or the nearest one
+	// that existed before.
 	Near *document.Node
-	// Path is the place of what changes, below the root of the object.
+	// Path is the path of the changed field, relative to the object's root.
 	Path   string
 	Shadow bool
 }
 
-// Skip is one thing left alone. Near is where a reader should look, which may be in a
-// ConfigMap.
+// Skip describes a change that was not made. Near is the location to show to the user, which may be
+// in a ConfigMap.
 type Skip struct {
 	Reason  verdict.Code
 	Message string
 	Near    script.Place
 }
 
-// change reports a change and makes it, unless the mutator runs in shadow mode.
+// change records a change and applies it, unless the mutator runs in shadow mode.
 func (r *Review) change(reason verdict.Code, near *document.Node, path, message string, edit func(*document.Editor)) {
 	r.Changes = append(r.Changes, Change{Reason: reason, Message: message, Near: near, Path: path, Shadow: r.shadow})
 	if !r.shadow {
@@ -129,18 +127,18 @@ func (r *Review) change(reason verdict.Code, near *document.Node, path, message 
 	}
 }
 
-// skip reports what is left alone.
+// skip records a skip at a node of the object.
 func (r *Review) skip(reason verdict.Code, near *document.Node, message string) {
 	r.skipAt(reason, script.At(near), message)
 }
 
-// skipAt reports what is left alone in a place that may be outside of the object.
+// skipAt records a skip at a location that may be outside the object.
 func (r *Review) skipAt(reason verdict.Code, near script.Place, message string) {
 	r.Skips = append(r.Skips, Skip{Reason: reason, Message: message, Near: near})
 }
 
-// LeaveTo says that an operator writes the object: what the mutators changed was only
-// computed, and is made in its pods when they are created.
+// LeaveTo marks all changes as not applied because an operator manages the object, and records a
+// skip that explains this. The webhook applies the changes to the pods when they are created.
 func (r *Review) LeaveTo(owner *catalogue.Owner) {
 	if len(r.Changes) == 0 {
 		return
@@ -149,33 +147,33 @@ func (r *Review) LeaveTo(owner *catalogue.Owner) {
 		r.Changes[i].Shadow = true
 	}
 	r.skip(verdict.OperatorsObject, r.pod(), fmt.Sprintf(
-		"%s writes this object, so it was left alone: its pods are changed when they are created, and its settings belong in the %s", owner.Operator, owner.Resource))
+		"not changed because %s manages this object: its pods are patched when they are created, and its settings belong in the %s", owner.Operator, owner.Resource))
 }
 
-// proxied reports whether the pod has its proxy, or it is known which one it will get.
+// proxied reports whether the pod has a sidecar, or the sidecar it will get is known.
 func (r *Review) proxied() bool {
-	_, said := r.foreseenIstio()
-	return said || r.predicting || r.Workload.Sidecar.Container != nil
+	_, known := r.expectedIstioMinor()
+	return known || r.predicting || r.Workload.Sidecar.Container != nil
 }
 
-// foreseenIstio is the minor version of Istio 1 of the proxy that the pod will get.
-func (r *Review) foreseenIstio() (minor int, ok bool) {
+// expectedIstioMinor returns the minor version in r.Istio.
+func (r *Review) expectedIstioMinor() (minor int, ok bool) {
 	text, ok := strings.CutPrefix(r.Istio, "1.")
 	text, _, _ = strings.Cut(text, ".")
 	minor, err := strconv.Atoi(text)
 	return minor, ok && err == nil
 }
 
-// pod returns the node with the pod's metadata and spec.
+// pod returns the node that holds the pod's metadata and spec.
 func (r *Review) pod() *document.Node { return r.Workload.Pod }
 
-// path writes the path of a node, or of keys below it that do not exist yet.
+// path returns the path of a node, extended by keys that need not exist yet.
 func (r *Review) path(n *document.Node, keys ...string) string {
 	return n.PathBelow(r.Workload.Root, keys...)
 }
 
-// annotation returns the node of a pod annotation, nil when it is not set, and the
-// nearest node that is there.
+// annotation returns the value of a pod annotation, or nil if it is not set, and the nearest
+// existing node.
 func (r *Review) annotation(name string) (value, near *document.Node) {
 	near = r.pod()
 	for _, key := range []string{"metadata", "annotations"} {
@@ -191,26 +189,26 @@ func (r *Review) annotation(name string) (value, near *document.Node) {
 	return value, near
 }
 
-// annotationPath is the path of a pod annotation, set or not.
+// annotationPath returns the path of a pod annotation, whether or not it is set.
 func (r *Review) annotationPath(name string) string {
 	return r.path(r.pod(), "metadata", "annotations", name)
 }
 
-// Chain runs mutators one after the other; it is a mutator itself.
+// Chain is a Mutator that runs other mutators in order.
 type Chain []Mutator
 
-// Name returns the name under which a chain is known.
+// Name returns "chain".
 func (Chain) Name() string { return "chain" }
 
-// Mutate runs the members in order. Each sees what those before it have changed.
+// Mutate runs the mutators in order. Each sees the changes of the previous ones.
 func (c Chain) Mutate(ctx context.Context, review *Review) {
 	for _, mutator := range c {
 		mutator.Mutate(ctx, review)
 	}
 }
 
-// lookAgain recognises the workload as the mutators have left it.
-func (r *Review) lookAgain(ctx context.Context) {
+// refresh recognizes the workload again if mutators have edited it.
+func (r *Review) refresh(ctx context.Context) {
 	if len(r.editor.Operations()) == 0 {
 		return
 	}

@@ -41,17 +41,17 @@ const (
 	nativeProxy = "  initContainers:\n  - {name: istio-proxy, image: istio/proxyv2, restartPolicy: Always}\n"
 )
 
-// around is a world with one namespace.
-type around struct {
+// state is a world with one namespace.
+type state struct {
 	surroundings.None
 	namespace surroundings.Namespace
 }
 
-func (around) Mesh(context.Context) surroundings.Mesh {
+func (state) Mesh(context.Context) surroundings.Mesh {
 	return surroundings.Mesh{Delivery: surroundings.DeliveryUnknown, RootNamespace: "istio-system"}
 }
 
-func (a around) Namespace(_ context.Context, name string) (surroundings.Namespace, surroundings.Knowledge) {
+func (a state) Namespace(_ context.Context, name string) (surroundings.Namespace, surroundings.Knowledge) {
 	if name != "streams" {
 		return surroundings.Namespace{}, surroundings.Absent
 	}
@@ -64,7 +64,7 @@ func injected(annotations ...string) surroundings.Surroundings {
 	for i := 0; i < len(annotations); i += 2 {
 		namespace.Annotations[annotations[i]] = annotations[i+1]
 	}
-	return around{namespace: namespace}
+	return state{namespace: namespace}
 }
 
 // mutate runs all mutators over a manifest.

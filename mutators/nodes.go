@@ -2,7 +2,7 @@ package mutators
 
 import "github.com/sluice-dev/sluice/document"
 
-// mapping makes a node of keys and their values, which are texts or nodes.
+// mapping builds a mapping node from alternating keys and values. A value is a string or a node.
 func mapping(pairs ...any) *document.Node {
 	children := make([]*document.Node, 0, len(pairs)/2)
 	for i := 0; i+1 < len(pairs); i += 2 {
@@ -15,8 +15,8 @@ func mapping(pairs ...any) *document.Node {
 	return document.NewMapping(children...)
 }
 
-// texts makes a sequence of strings.
-func texts(values ...string) *document.Node {
+// stringList builds a sequence of strings.
+func stringList(values ...string) *document.Node {
 	nodes := make([]*document.Node, len(values))
 	for i, value := range values {
 		nodes[i] = document.NewString(value)
@@ -24,7 +24,7 @@ func texts(values ...string) *document.Node {
 	return document.NewSequence(nodes...)
 }
 
-// named returns the item of a sequence that has a name, or nil.
+// named returns the item of a sequence with the given name field, or nil.
 func named(sequence *document.Node, name string) *document.Node {
 	for _, item := range sequence.Items() {
 		if item.Get("name").Text() == name {

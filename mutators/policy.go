@@ -10,31 +10,33 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// PolicyAnnotation is left on a pod by a MutatingAdmissionPolicy, which needs no server: the codes
-// of what it changed, as in a summary. A server takes that back first (see TakeBack), so that
-// what becomes of a pod is for the server alone to say.
+// PolicyAnnotation lists the reason codes of the changes that the MutatingAdmissionPolicy made to a
+// pod, in the format of SummaryAnnotation. The policy works without the webhook. If the webhook
+// does see the pod, it first reverts those changes (see TakeBack), so that it alone determines the
+// result.
 const PolicyAnnotation = annotationPrefix + "changed-by-policy"
 
-// SettingsAnnotation is on the policy itself, and names the ConfigMap with the settings that it goes
-// by, as in sluice-system/sluice. Its modes are annotations as well.
+// SettingsAnnotation is set on the admission policy and names the settings ConfigMap that the
+// policy reflects, such as sluice-system/sluice. The policy's modes are recorded in annotations
+// too.
 const SettingsAnnotation = annotationPrefix + "settings"
 
-// InPolicy lists the mutators of which a policy does what it can.
+// InPolicy returns the mutators that the admission policy partially implements.
 func InPolicy() []string {
 	return []string{HoldApplication{}.Name(), QuorumListen{}.Name(), ServiceLinks{}.Name()}
 }
 
-// DefaultMode stands in a PolicyVariable for the mode that the settings give a mutator. The chart
-// puts it in.
+// DefaultMode returns the placeholder for a mutator's configured mode in a PolicyVariable. The Helm
+// chart substitutes it.
 func DefaultMode(mutator string) string { return "@" + mutator + "@" }
 
-// PolicyVariable is one of the CEL expressions that decide what a policy changes. Each may name
-// those before it.
+// PolicyVariable is a named CEL expression of the admission policy. It may refer to earlier
+// variables.
 type PolicyVariable struct{ Name, Expression string }
 
-// PolicyVariables decide what a policy does of HoldApplication, QuorumListen and ServiceLinks: the
-// same as they do, where that can be told by one look at the pod and its namespace, and otherwise
-// nothing.
+// PolicyVariables returns the CEL variables that implement HoldApplication, QuorumListen and
+// ServiceLinks. The policy makes the same change as the mutator if the pod and its namespace are
+// enough to decide, and no change otherwise.
 func PolicyVariables() []PolicyVariable {
 	return []PolicyVariable{
 		{"pod", "object.metadata.?annotations.orValue({})"},
@@ -42,21 +44,22 @@ func PolicyVariables() []PolicyVariable {
 		{"around", "namespaceObject.metadata.?annotations.orValue({})"},
 		{"injected", workload.InjectedExpression("variables.pod", "variables.labels", "namespaceObject.metadata.?labels.orValue({})")},
 		{"proxied", workload.ProxiedExpression()},
-		// What each container runs. Images of a user's own rows are left to those.
+		// The catalogue entry of each container. Images that match a user-defined entry are left to
+		// the webhook.
 		{"images", "object.spec.containers.map(container, has(container.image) && (false" + workload.MoreImages + ") ? '' : " + catalogue.RowExpression() + ")"},
 		{"programs", "object.spec.containers.map(container, " + catalogue.StartedExpression() + ")"},
 		{"declared", workload.DeclaredExpression("variables.pod")},
 
 		{"config", "variables.pod[?'" + mesh.ProxyConfigAnnotation + "'].orValue('')"},
 		{"held", heldConfig()},
-		{"holds", enforced(HoldApplication{}) + " && variables.injected && !variables.proxied && variables.held != '' && " +
+		{"holds", enforcedExpression(HoldApplication{}) + " && variables.injected && !variables.proxied && variables.held != '' && " +
 			"(variables.images + variables.programs + [variables.declared]).exists(runs, runs != '')"},
 
 		{"quorum", "variables.images.transformList(at, row, row in " + catalogue.RunningExpression(catalogue.ZooKeeperProduct) + ", at)"},
-		{"listens", enforced(QuorumListen{}) + " && (variables.injected || variables.proxied) && variables.quorum.size() == 1 ? " +
-			"variables.quorum.map(at, [object.spec.containers[at]].map(container, " + listens() + ")[0])[0] : []"},
+		{"listens", enforcedExpression(QuorumListen{}) + " && (variables.injected || variables.proxied) && variables.quorum.size() == 1 ? " +
+			"variables.quorum.map(at, [object.spec.containers[at]].map(container, " + listenExpression() + ")[0])[0] : []"},
 
-		{"unlinks", enforced(ServiceLinks{}) + " && object.spec.?enableServiceLinks.orValue(true) && " +
+		{"unlinks", enforcedExpression(ServiceLinks{}) + " && object.spec.?enableServiceLinks.orValue(true) && " +
 			"((variables.images + variables.programs + [variables.declared]).exists(runs, runs in " + catalogue.RunningExpression(catalogue.KafkaProduct, catalogue.ZooKeeperProduct) + ") || " +
 			workload.HarmedExpression("variables.images") + ") && " +
 			"!(" + workload.PresumedExpression("variables.images", "variables.programs") + ") && !(" + workload.LinksExpression() + ")"},
@@ -66,7 +69,8 @@ func PolicyVariables() []PolicyVariable {
 	}
 }
 
-// PolicyPatch is a CEL expression over the same object and variables: the operations of the patch.
+// PolicyPatch returns the CEL expression that builds the JSON patch from the object and
+// PolicyVariables.
 func PolicyPatch() string {
 	annotation := func(name, value string) string {
 		return "JSONPatch{op: 'add', path: '/metadata/annotations/" + strings.ReplaceAll(name, "/", "~1") + "', value: " + value + "}"
@@ -82,14 +86,16 @@ func PolicyPatch() string {
 		"JSONPatch{op: 'add', path: env, value: [{'name': variables.listens[0], 'value': variables.listens[2]}]}))"
 }
 
-// enforced asks for the mode of a mutator as WithMode does.
-func enforced(mutator Mutator) string {
+// enforcedExpression returns a CEL expression that resolves a mutator's mode as WithMode does and
+// compares it with enforce.
+func enforcedExpression(mutator Mutator) string {
 	return fmt.Sprintf("variables.pod[?'%[1]s'].or(variables.pod[?'%[2]s']).or(variables.around[?'%[1]s']).or(variables.around[?'%[2]s']).orValue('%[3]s') == 'enforce'",
 		Annotation(mutator.Name()), ModeAnnotation, DefaultMode(mutator.Name()))
 }
 
-// listens asks a container that runs ZooKeeper for its variable, and what to make of it.
-func listens() string {
+// listenExpression returns a CEL expression that yields, for a ZooKeeper container, the variable to
+// change, the kind of change and the new value.
+func listenExpression() string {
 	var asked strings.Builder
 	for _, lever := range workload.Levers(catalogue.ZooKeeperProduct, quorumListenOnAllIPs) {
 		fmt.Fprintf(&asked, "variables.images[at] == '%s' ? [%s].map(to, to == [] ? [] : ['%s'] + to)[0] : ", lever.Row, lever.Expression(), lever.Variable)
@@ -97,15 +103,16 @@ func listens() string {
 	return asked.String() + "[]"
 }
 
-// The texts of a proxy's configuration that a regular expression can tell for whole: JSON in one
-// line, with a space behind each colon and comma or without, and YAML of two levels.
+// Patterns for the proxy configs that are simple enough to validate without a parser: single-line
+// JSON, with or without a space after each colon and comma, and YAML with two levels.
 const (
 	jsonConfig = `^\\{"[^"\\\\\\n]+":_("[^"\\\\\\n]*"|[0-9]+|true|false|\\{"[^"\\\\\\n]+":_"[^"\\\\\\n]*"(,_"[^"\\\\\\n]+":_"[^"\\\\\\n]*")*\\})(,_"[^"\\\\\\n]+":_("[^"\\\\\\n]*"|[0-9]+|true|false|\\{"[^"\\\\\\n]+":_"[^"\\\\\\n]*"(,_"[^"\\\\\\n]+":_"[^"\\\\\\n]*")*\\}))*\\}$`
 	yamlConfig = `^(#[^\\n]*\\n)*([A-Za-z]+: ([0-9A-Za-z][0-9A-Za-z._/-]*|"[^"\\\\\\n]*")\\n|[A-Za-z]+:\\n(( {2}[0-9A-Za-z_.-]+: "[^"\\\\\\n]*"\\n)+|( {4}[0-9A-Za-z_.-]+: "[^"\\\\\\n]*"\\n)+))+$`
 )
 
-// heldConfig is the proxy's configuration with the application held back, as HoldApplication
-// writes it, and nothing where that takes a parser, or is somebody else's decision.
+// heldConfig returns a CEL expression for the proxy config as HoldApplication would write it. The
+// expression is empty if the edit needs a parser, or if the user or an operator controls the
+// setting.
 func heldConfig() string {
 	var asked strings.Builder
 	fmt.Fprintf(&asked, "variables.config == '' ? '{\"%s\":true}' : ", mesh.HoldField)

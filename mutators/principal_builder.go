@@ -16,22 +16,22 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// PrincipalBuilder makes a broker or controller know its clients by the identity that
-// the mesh has proved: docs/identity.md. It gives the plug-in to the process, takes
-// plaintext listeners over, and makes the pod's proxy say who connects.
+// PrincipalBuilder makes a broker or controller authenticate clients by their mesh identity (see
+// docs/identity.md). It installs the plugin, converts plaintext listeners, and makes the sidecar
+// pass the client's identity to Kafka.
 //
-// It acts once Istio's proxy is in the pod, for only then is it known whether the
-// proxy can, or where somebody says which proxy will come. It does all of it or nothing:
-// a broker with half of it lets nobody in.
+// It acts only once the sidecar is injected or its version is given, because the version determines
+// whether the proxy supports this. It applies all changes or none, since a partially configured
+// broker rejects every client.
 type PrincipalBuilder struct{}
 
-// Name is "principal-builder".
+// Name returns "principal-builder".
 func (PrincipalBuilder) Name() string { return "principal-builder" }
 
-// OptIn makes it run only where somebody asks for it by its name.
+// OptIn marks the mutator as running only when enabled by name.
 func (PrincipalBuilder) OptIn() {}
 
-// Mutate changes the pod, or says what is in the way.
+// Mutate enables mesh identity on the pod, or records what prevents it.
 func (PrincipalBuilder) Mutate(ctx context.Context, review *Review) {
 	before := len(review.Skips)
 	review.withoutIdentity = []verdict.Code{}
@@ -39,16 +39,16 @@ func (PrincipalBuilder) Mutate(ctx context.Context, review *Review) {
 	if at < 0 {
 		return
 	}
-	takeIdentity(ctx, review, review.Workload.Processes[at])
+	enableIdentity(ctx, review, review.Workload.Processes[at])
 	for i := range review.Skips[before:] {
 		review.withoutIdentity = append(review.withoutIdentity, review.Skips[before+i].Reason)
 	}
-	bringClasses(ctx, review, review.Workload.Processes[at])
+	ensureClientClasses(ctx, review, review.Workload.Processes[at])
 }
 
-func takeIdentity(ctx context.Context, review *Review, process *workload.Process) {
+func enableIdentity(ctx context.Context, review *Review, process *workload.Process) {
 	if process.Owner != nil {
-		equip(ctx, review, process)
+		equipOperatorPod(ctx, review, process)
 		return
 	}
 	now := phaseOf(ctx, review)
@@ -57,12 +57,12 @@ func takeIdentity(ctx context.Context, review *Review, process *workload.Process
 		return
 	}
 	var plan listenerPlan
-	found := obstacle(ctx, review, process)
+	found := findPodBlocker(ctx, review, process)
 	if found == nil {
-		plan, found = planListeners(ctx, review, process, now, newHeader(ctx, review, process))
+		plan, found = planListeners(ctx, review, process, now, newHeaderCheck(ctx, review, process))
 	}
 	proxied := review.proxied()
-	if found == nil && !proxied && plan.open {
+	if found == nil && !proxied && plan.eligible {
 		found = noProxyYet(review)
 	}
 	if found != nil {
@@ -70,7 +70,7 @@ func takeIdentity(ctx context.Context, review *Review, process *workload.Process
 	}
 	if found != nil || !proxied || len(plan.ports) == 0 {
 		if now == phaseMoving && proxied && inPlaintext(process) {
-			admitAnonymous(ctx, review, process, nil) // as whom it knows the nodes that do move
+			admitAnonymous(ctx, review, process, nil) // this node sees the migrated nodes as ANONYMOUS
 		}
 		return
 	}
@@ -79,34 +79,35 @@ func takeIdentity(ctx context.Context, review *Review, process *workload.Process
 	for _, p := range plan.properties {
 		p.apply(review)
 	}
-	placePlugIn(ctx, review, process)
+	installPlugin(ctx, review, process)
 	labelPorts(review, &plan)
-	giveSecret(review)
-	countClients(review, process)
-	if len(review.Changes) == before && !plan.refuses {
-		alreadyTaken(review, process)
+	addProxySecret(review)
+	enableClientMetrics(review, process)
+	if len(review.Changes) == before && !plan.rejectsClients {
+		skipAlreadyEnabled(review, process)
 	}
 }
 
-const noImage = "the settings do not name identity.image, the image with the plug-in"
+const noImage = "identity.image, the image with the plugin, is not set in the settings"
 
-func noProxyYet(review *Review) *hindrance {
-	return &hindrance{verdict.PrincipalNoProxy, script.At(review.pod()), "the broker takes the mesh's identity once Istio has put its proxy into the pod"}
+func noProxyYet(review *Review) *blocker {
+	return &blocker{verdict.PrincipalNoProxy, script.At(review.pod()), "mesh identity is enabled for the broker once Istio has injected the sidecar"}
 }
 
-// hindrance is why nothing is done.
-type hindrance struct {
+// blocker is the reason why a change cannot be made.
+type blocker struct {
 	why     verdict.Code
 	near    script.Place
 	message string
 }
 
-// obstacle looks for what makes it impossible or unsafe, whatever the listeners are. Before
-// the pod has its proxy, that is what no settings and no proxy can change.
-func obstacle(ctx context.Context, review *Review, process *workload.Process) *hindrance {
+// findPodBlocker checks for conditions that make mesh identity impossible or unsafe on any
+// listener. Before sidecar injection, it leaves out the checks that depend on the injected proxy or
+// the plugin image.
+func findPodBlocker(ctx context.Context, review *Review, process *workload.Process) *blocker {
 	pod, proxied := review.pod(), review.proxied()
 	if node := pod.At("spec", "hostNetwork"); node.IsTrue() {
-		return &hindrance{verdict.PrincipalRedirection, script.At(node), "the pod has hostNetwork, so its connections do not pass a proxy"}
+		return &blocker{verdict.PrincipalRedirection, script.At(node), "the pod uses hostNetwork, so its traffic does not pass through a sidecar"}
 	}
 	mode, node := review.Workload.Sidecar.Interception()
 	if mode == "" {
@@ -114,69 +115,70 @@ func obstacle(ctx context.Context, review *Review, process *workload.Process) *h
 		mode, node = defaults.Interception(), pod
 	}
 	if mode != "" && mode != mesh.Redirect {
-		return &hindrance{verdict.PrincipalRedirection, script.At(node), fmt.Sprintf(
-			"the pod's interception mode is %s, and only with %s is the proxy known to write its header", mode, mesh.Redirect)}
+		return &blocker{verdict.PrincipalRedirection, script.At(node), fmt.Sprintf(
+			"the pod's interception mode is %s, but the sidecar is only known to send the PROXY header with %s", mode, mesh.Redirect)}
 	}
 	if node := workload.RunsAsProxy(pod, process.Container); node != nil {
-		return &hindrance{verdict.PrincipalRedirection, script.At(node), fmt.Sprintf(
-			"container %s runs as the proxy's own user or group, so what it sends to other nodes bypasses the proxy", process.Name())}
+		return &blocker{verdict.PrincipalRedirection, script.At(node), fmt.Sprintf(
+			"container %s runs with the sidecar's UID or GID, so its traffic to other nodes bypasses the sidecar", process.Name())}
 	}
 	if found := unsupportedProxy(review); found != nil {
 		return found
 	}
-	// The setting has no effect on an operator's pods: their resource has the trust domain.
+	// The setting has no effect on operator-managed pods, whose trust domain comes from their
+	// custom resource.
 	if found := trustDomainConflict(ctx, review); found != nil && process.Owner == nil {
 		return found
 	}
 	account := pod.At("spec", "serviceAccountName")
-	if process.Owner == nil && (account.Text() == "" || account.Text() == "default") { // an operator's nodes are no super users by it
+	if process.Owner == nil && (account.Text() == "" || account.Text() == "default") { // an operator's nodes do not become super users through their service account
 		near := account
 		if near == nil {
 			near = pod
 		}
-		return &hindrance{verdict.PrincipalAccount, script.At(near),
-			"the pod has no service account of its own: with default as a super user, every pod of the namespace would be one"}
+		return &blocker{verdict.PrincipalAccount, script.At(near),
+			"the pod has no dedicated service account; making default a super user would give that access to every pod in the namespace"}
 	}
 	if proxied && (!review.predicting || review.Istio != "") && review.Namespace == "" {
-		return &hindrance{verdict.PrincipalUnknownValue, script.At(pod), "the pod's namespace is a part of its identity, and is not known"}
+		return &blocker{verdict.PrincipalUnknownValue, script.At(pod), "the pod's namespace is unknown, and it is part of the mesh identity"}
 	}
-	if node := askingProbe(process.Container); node != nil {
-		return &hindrance{verdict.PrincipalProbe, script.At(node), fmt.Sprintf(
-			"a probe or hook of container %s runs a Kafka tool: that connects without the proxy, and would be refused", process.Name())}
+	if node := kafkaToolProbe(process.Container); node != nil {
+		return &blocker{verdict.PrincipalProbe, script.At(node), fmt.Sprintf(
+			"a probe or lifecycle hook of container %s runs a Kafka CLI tool, which bypasses the sidecar and would be rejected", process.Name())}
 	}
 	if proxied && review.Settings.Identity.Image == "" {
-		return &hindrance{verdict.PrincipalNoRoute, script.At(process.Container), noImage}
+		return &blocker{verdict.PrincipalNoRoute, script.At(process.Container), noImage}
 	}
 	return nil
 }
 
-// unsupportedProxy checks the version of the proxy that the pod has, or will get.
-func unsupportedProxy(review *Review) *hindrance {
+// unsupportedProxy checks the version of the pod's current or future sidecar.
+func unsupportedProxy(review *Review) *blocker {
 	proxy := review.Workload.Sidecar.Container
 	if proxy == nil && (review.proxyImage == "" || review.Istio != "") {
-		return outdated(review)
+		return outdatedIstio(review)
 	}
 	if review.Settings.Identity.AssumeProxy || capableProxy(cmp.Or(proxy.Get("image").Text(), review.proxyImage)) {
 		return nil
 	}
-	return &hindrance{verdict.PrincipalProxyVersion, script.At(cmp.Or(proxy, review.pod())), fmt.Sprintf(
+	return &blocker{verdict.PrincipalProxyVersion, script.At(cmp.Or(proxy, review.pod())), fmt.Sprintf(
 		"the image tag of istio-proxy does not show Istio 1.%d or later, and identity.assumeProxy is not set", identity.LeastIstio)}
 }
 
-// outdated says of the proxies that pods will get that they are too old.
-func outdated(review *Review) *hindrance {
-	minor, said := review.foreseenIstio()
-	if !said || minor >= identity.LeastIstio {
+// outdatedIstio returns a blocker if the configured Istio version is too old for mesh identity.
+func outdatedIstio(review *Review) *blocker {
+	minor, known := review.expectedIstioMinor()
+	if !known || minor >= identity.LeastIstio {
 		return nil
 	}
-	return &hindrance{verdict.PrincipalProxyVersion, script.At(review.pod()), fmt.Sprintf(
-		"proxies of Istio 1.%d do not know the client before they connect; those of 1.%d do", minor, identity.LeastIstio)}
+	return &blocker{verdict.PrincipalProxyVersion, script.At(review.pod()), fmt.Sprintf(
+		"Istio 1.%d proxies do not know the client's identity before they connect to the broker; Istio 1.%d or later is required", minor, identity.LeastIstio)}
 }
 
 var istioTag = regexp.MustCompile(`^1\.(\d{1,4})(?:[.-].*)?$`)
 
-// capableProxy reports whether the tag of an image of Istio's proxy tells that it is
-// late enough.
+// capableProxy reports whether the tag of an Istio proxy image shows a version that supports mesh
+// identity.
 func capableProxy(image string) bool {
 	image, _, _ = strings.Cut(image, "@")
 	colon := strings.LastIndexByte(image, ':')
@@ -192,11 +194,12 @@ func capableProxy(image string) bool {
 	return err == nil && minor >= identity.LeastIstio
 }
 
-// kafkaTool is how Kafka's tools are called, or told whom to ask.
+// kafkaTool matches the name of a Kafka CLI tool or its bootstrap flag.
 var kafkaTool = regexp.MustCompile(`\bkafka-[a-z-]+|--bootstrap-(?:server|controller)`)
 
-// askingProbe returns the probe or hook of a container that asks Kafka by a tool.
-func askingProbe(container *document.Node) *document.Node {
+// kafkaToolProbe returns the command of a probe or lifecycle hook that runs a Kafka CLI tool, or
+// nil.
+func kafkaToolProbe(container *document.Node) *document.Node {
 	for _, path := range [][]string{
 		{"startupProbe"}, {"readinessProbe"}, {"livenessProbe"}, {"lifecycle", "postStart"}, {"lifecycle", "preStop"},
 	} {

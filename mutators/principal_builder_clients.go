@@ -14,17 +14,17 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// standIn is a property of Kafka, and which of the plug-in's classes takes the place of which of
-// Kafka's own there. Any other class is somebody's decision, and stays.
-type standIn struct {
+// classOverride maps Kafka's built-in classes for a property to the plugin classes that replace
+// them. Any other class was chosen by the user and is kept.
+type classOverride struct {
 	property string
 	classes  map[string]string
-	// limits says that limits need it, too.
+	// limits is true if client limits need this override too.
 	limits bool
 	of     func(catalogue.Role) bool
 }
 
-var standIns = []standIn{
+var classOverrides = []classOverride{
 	{identity.QuotaProperty, map[string]string{"": identity.QuotaCallback}, true, catalogue.Role.ServesKafka},
 	{identity.AuthorizerProperty, map[string]string{
 		identity.StandardAuthorizer: identity.CountingAuthorizer, identity.ACLAuthorizer: identity.CountingACLAuthorizer,
@@ -32,17 +32,18 @@ var standIns = []standIn{
 	{identity.SelectorProperty, map[string]string{identity.RackSelector: identity.CountingSelector}, false, func(r catalogue.Role) bool { return r == catalogue.Broker }},
 }
 
-// countClients makes a node that takes the identity count and limit its clients by it, where the
-// settings ask for that. Each class answers as Kafka's own does, so that nodes with and without it
-// get on with each other, and one that a node cannot be given keeps nothing else from it.
-func countClients(review *Review, process *workload.Process) {
+// enableClientMetrics enables per-identity client metrics and limits on a node with mesh identity,
+// if the settings request them. Each plugin class behaves like the Kafka class it replaces, so
+// nodes with and without it are compatible, and an override that cannot be applied does not block
+// the others.
+func enableClientMetrics(review *Review, process *workload.Process) {
 	asked := review.Settings.Identity
 	if !asked.Clients && asked.Limits == "" {
 		return
 	}
 	if !catalogue.KafkaSupportsLimits.Of(process.VersionNumber()) {
 		review.skip(verdict.PrincipalClientsLeft, process.Container, fmt.Sprintf(
-			"clients of container %s are neither counted nor limited: the tag of its image does not tell a version of Kafka with which that was tested", process.Name()))
+			"client metrics and limits not enabled for container %s: its image tag does not show a Kafka version that they were tested with", process.Name()))
 		return
 	}
 	counting := asked.Clients && catalogue.KafkaIsCounted.Of(process.VersionNumber())
@@ -51,8 +52,8 @@ func countClients(review *Review, process *workload.Process) {
 			"container %s does not count requests and reads: the plugin was not tested with Kafka %s; rates and limits are unaffected", process.Name(), process.Version))
 	}
 	limiting := false
-	for i := range standIns {
-		if each := &standIns[i]; each.of(process.Role) && (counting || each.limits) {
+	for i := range classOverrides {
+		if each := &classOverrides[i]; each.of(process.Role) && (counting || each.limits) {
 			there := each.apply(review, process)
 			limiting = limiting || there && each.limits
 		}
@@ -62,12 +63,12 @@ func countClients(review *Review, process *workload.Process) {
 	}
 }
 
-// apply puts the plug-in's class in the place of Kafka's own. there reports whether the node has it
-// now.
-func (s *standIn) apply(review *Review, process *workload.Process) (there bool) {
+// apply replaces Kafka's class with the plugin's, and reports whether the node now uses the
+// plugin's class.
+func (s *classOverride) apply(review *Review, process *workload.Process) (there bool) {
 	setting, set := process.Property(s.property)
 	if set && !setting.Known || !set && !process.Complete() {
-		review.skipAt(verdict.PrincipalClientsLeft, near(setting, process), fmt.Sprintf("left %s of container %s as it is, which Sluice cannot see", s.property, process.Name()))
+		review.skipAt(verdict.PrincipalClientsLeft, near(setting, process), fmt.Sprintf("%s of container %s not changed: its value is unknown", s.property, process.Name()))
 		return false
 	}
 	if strings.HasPrefix(setting.Value, identity.PlugInPackage) {
@@ -77,23 +78,23 @@ func (s *standIn) apply(review *Review, process *workload.Process) (there bool) 
 	if !ours {
 		if setting.Value != "" {
 			review.skipAt(verdict.PrincipalClientsLeft, near(setting, process), fmt.Sprintf(
-				"left %s of container %s as it is: %s is none of Kafka's own", s.property, process.Name(), setting.Value))
+				"%s of container %s not changed: %s is not a built-in Kafka class", s.property, process.Name(), setting.Value))
 		}
 		return false
 	}
-	return giveClients(review, process, s.property, class, fmt.Sprintf("container %s now tells what its clients do, by service account", process.Name()))
+	return setClientProperty(review, process, s.property, class, fmt.Sprintf("container %s now reports client activity per service account", process.Name()))
 }
 
-// giveClients sets a property, unless that takes a change of a script: one is changed once at most,
-// which the identity itself may need.
-func giveClients(review *Review, process *workload.Process, name, value, message string) bool {
+// setClientProperty sets a property unless that requires editing a script. A script can be edited
+// only once, and mesh identity itself may need that edit.
+func setClientProperty(review *Review, process *workload.Process, name, value, message string) bool {
 	route := process.Route(name, value)
 	if route.Kind == workload.RouteNone || route.Script {
 		why := route.Instead
 		if route.Script {
-			why = "it stands in a script; add " + name + "=" + value + " there"
+			why = "it is set in a script; add " + name + "=" + value + " there"
 		}
-		review.skipAt(verdict.PrincipalClientsLeft, instead(route, process), fmt.Sprintf("%s of container %s was left alone: %s", name, process.Name(), why))
+		review.skipAt(verdict.PrincipalClientsLeft, manualEditPlace(route, process), fmt.Sprintf("%s of container %s not changed: %s", name, process.Name(), why))
 		return false
 	}
 	property{
@@ -103,34 +104,35 @@ func giveClients(review *Review, process *workload.Process, name, value, message
 	return true
 }
 
-// limitClients mounts the ConfigMap with the limits. The pod starts without it, too, and takes what
-// comes later.
+// limitClients mounts the ConfigMap with the client limits. The volume is optional, so the pod
+// starts without the ConfigMap and picks it up later.
 func limitClients(review *Review, process *workload.Process) {
 	file := identity.LimitsDirectory + "/" + identity.LimitsKey
-	if _, set := process.Property(identity.LimitsProperty); !set && !giveClients(review, process, identity.LimitsProperty, file, fmt.Sprintf("container %s now limits its clients by ConfigMap %s", process.Name(), review.Settings.Identity.Limits)) {
+	if _, set := process.Property(identity.LimitsProperty); !set && !setClientProperty(review, process, identity.LimitsProperty, file, fmt.Sprintf("container %s now applies the client limits in ConfigMap %s", process.Name(), review.Settings.Identity.Limits)) {
 		return
 	}
 	source := mapping("name", review.Settings.Identity.Limits, "optional", document.NewBool(true))
 	mountVolume(review, process, verdict.PrincipalClients, mapping("name", limitsVolume, "configMap", source), identity.LimitsDirectory)
 }
 
-// namesClasses reports whether a node's own configuration names the plug-in's classes for clients.
-func namesClasses(process *workload.Process) bool {
-	return slices.ContainsFunc(standIns, func(each standIn) bool {
+// usesClientClasses reports whether a node's config already references the plugin's client metrics
+// classes.
+func usesClientClasses(process *workload.Process) bool {
+	return slices.ContainsFunc(classOverrides, func(each classOverride) bool {
 		setting, _ := process.Property(each.property)
 		return strings.HasPrefix(setting.Value, identity.PlugInPackage)
 	})
 }
 
-// bringClasses puts the plug-in on the class path of a node that names these classes, whatever becomes
-// of its listeners: it would not start without them.
-func bringClasses(ctx context.Context, review *Review, process *workload.Process) {
-	if !namesClasses(process) || leavesClassPath(review, process) {
+// ensureClientClasses installs the plugin on a node whose config references those classes, even if
+// no listener is converted. The node would not start without them.
+func ensureClientClasses(ctx context.Context, review *Review, process *workload.Process) {
+	if !usesClientClasses(process) || classPathLocked(review, process) {
 		return
 	}
 	if review.Settings.Identity.Image == "" {
 		review.skipAt(verdict.PrincipalNoRoute, script.At(process.Container), noImage)
 		return
 	}
-	placeJar(ctx, review, process)
+	installJar(ctx, review, process)
 }

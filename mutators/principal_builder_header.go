@@ -15,30 +15,31 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// header knows on which ports the pod's proxy writes a header with an identity in front of
-// each connection. Istio and its annotations decide that, not the pod's labels alone.
-type header struct {
+// headerCheck determines on which ports the sidecar prefixes connections with a PROXY header that
+// carries the client's identity. That depends on Istio config and annotations as well as on the
+// pod's labels.
+type headerCheck struct {
 	review *Review
-	around surroundings.Surroundings
-	// nodes are the listeners over which nodes talk to each other; nil when it may be any.
+	state  surroundings.Surroundings
+	// nodes are the listeners used between Kafka nodes, or nil if any of them may be.
 	nodes []string
-	// services are those that select the pod; allServices is false when there may be others.
+	// services are the Services that select the pod. allServices is false if there may be others.
 	services    []surroundings.Object
 	allServices bool
 }
 
-func newHeader(ctx context.Context, review *Review, process *workload.Process) *header {
-	h := &header{review: review, around: review.Surroundings, nodes: process.NodeListeners()}
-	all, complete := h.around.Objects(ctx, surroundings.Service, review.Namespace)
+func newHeaderCheck(ctx context.Context, review *Review, process *workload.Process) *headerCheck {
+	h := &headerCheck{review: review, state: review.Surroundings, nodes: process.NodeListeners()}
+	all, complete := h.state.Objects(ctx, surroundings.Service, review.Namespace)
 	labels := review.pod().At("metadata", "labels")
 	for _, service := range all {
 		if surroundings.Serves(service, labels) {
 			h.services = append(h.services, service)
 		}
 	}
-	// One that is younger than what is in memory is found by the name that it gives the pod.
+	// A new Service may not be in the cache yet, so look it up by the pod's subdomain.
 	if name := review.pod().At("spec", "subdomain").Text(); name != "" && h.services == nil {
-		if service, known := h.around.Object(ctx, surroundings.Service, review.Namespace, name); known == surroundings.Found && surroundings.Serves(service, labels) {
+		if service, known := h.state.Object(ctx, surroundings.Service, review.Namespace, name); known == surroundings.Found && surroundings.Serves(service, labels) {
 			h.services = append(h.services, service)
 		}
 	}
@@ -46,41 +47,41 @@ func newHeader(ctx context.Context, review *Review, process *workload.Process) *
 	return h
 }
 
-// missing says why a listener gets no header with an identity; nil if nothing speaks against
-// it. It has no place where that is not for the pod to say.
-func (h *header) missing(ctx context.Context, listener string, port int) *hindrance {
+// missing returns why a listener would get no identity header, or nil if no cause is found. The
+// result has no location if the cause is outside the pod.
+func (h *headerCheck) missing(ctx context.Context, listener string, port int) *blocker {
 	pod := h.review.pod()
-	missing := func(why verdict.Code, near *document.Node, reason string) *hindrance {
-		return &hindrance{why, script.At(near), reason}
+	missing := func(why verdict.Code, near *document.Node, reason string) *blocker {
+		return &blocker{why, script.At(near), reason}
 	}
 	if !slices.Contains(h.review.Settings.Identity.Ports, port) {
-		return missing(verdict.PrincipalNoFilter, nil, "the settings do not name the port in identity.ports, so the mesh may have no filter for it")
+		return missing(verdict.PrincipalNoFilter, nil, "the port is not listed in the identity.ports setting, so the mesh may have no EnvoyFilter for it")
 	}
 	if at := mesh.InboundBypass(pod, port); at != nil {
-		return missing(verdict.PrincipalExcludedPort, at, said(at)+" keeps what comes to the port from the proxy, which writes no header then")
+		return missing(verdict.PrincipalExcludedPort, at, describeRedirectSource(at)+" excludes inbound traffic on the port from the sidecar, so no PROXY header is sent")
 	}
 	if h.nodes == nil || slices.Contains(h.nodes, listener) {
 		if at := mesh.PeerBypass(h.review.pod(), port); at != nil {
-			return missing(verdict.PrincipalExcludedPort, at, said(at)+" keeps what nodes send each other there from their proxies, so that it may come without an identity")
+			return missing(verdict.PrincipalExcludedPort, at, describeRedirectSource(at)+" makes traffic between nodes on the port bypass their sidecars, so it may arrive without an identity")
 		}
 	}
-	if h.allServices && h.served(port) == nil {
-		return missing(verdict.PrincipalNoService, nil, "no Service that selects the pod has the port, as far as can be seen, and without one the proxy writes no header; add the port to one")
+	if h.allServices && h.servicePorts(port) == nil {
+		return missing(verdict.PrincipalNoService, nil, "no Service was found that selects the pod and exposes the port, and the sidecar sends the PROXY header only on Service ports; add the port to a Service")
 	}
 	if why := h.withoutMTLS(ctx, port); why != "" {
-		return missing(verdict.PrincipalNoMTLS, nil, why+", so that nobody proves who he is")
+		return missing(verdict.PrincipalNoMTLS, nil, why+", so clients are not authenticated")
 	}
-	if why := h.unfiltered(ctx, port); why != "" {
+	if why := h.missingFilter(ctx, port); why != "" {
 		return missing(verdict.PrincipalNoFilter, nil, why)
 	}
 	return nil
 }
 
-// refusedByControllers says that controllers which take the identity refuse a broker, whatever its
-// own listeners do.
-func (h *header) refusedByControllers(process *workload.Process) *hindrance {
+// rejectedByControllers returns a blocker if controllers with mesh identity would reject this
+// broker, regardless of its own listeners.
+func (h *headerCheck) rejectedByControllers(process *workload.Process) *blocker {
 	if process.Controller {
-		return nil // it has such a listener itself
+		return nil // its own controller listener is checked instead
 	}
 	for _, property := range []string{"controller.quorum.bootstrap.servers", "controller.quorum.voters"} {
 		setting, _ := process.Property(property)
@@ -88,24 +89,25 @@ func (h *header) refusedByControllers(process *workload.Process) *hindrance {
 		for _, controller := range controllers {
 			port := int(controller.Port)
 			if at := mesh.PeerBypass(h.review.pod(), port); at != nil && slices.Contains(h.review.Settings.Identity.Ports, port) {
-				return &hindrance{verdict.PrincipalExcludedPort, script.At(at), fmt.Sprintf(
-					"%s keeps what the broker sends to controllers on port %d from its proxy, and one that takes the identity would refuse it", said(at), port)}
+				return &blocker{verdict.PrincipalExcludedPort, script.At(at), fmt.Sprintf(
+					"%s makes the broker's traffic to controllers on port %d bypass its sidecar, so a controller with mesh identity would reject it", describeRedirectSource(at), port)}
 			}
 		}
 	}
 	return nil
 }
 
-// said names what says a setting of the redirection.
-func said(at *document.Node) string {
+// describeRedirectSource names the annotation or container option that holds a traffic redirection
+// setting.
+func describeRedirectSource(at *document.Node) string {
 	if at.Key == "" {
-		return "an option of container " + at.Parent().Parent().Get("name").Text() + ", the mesh's default,"
+		return "a mesh-wide default, passed as an option to container " + at.Parent().Parent().Get("name").Text() + ","
 	}
 	return "the annotation " + at.Key
 }
 
-// served returns the ports of Services that lead to a port of the pod, by what is dialled.
-func (h *header) served(port int) (all []mesh.Outbound) {
+// servicePorts returns the Service ports that route to a pod port, as outbound destinations.
+func (h *headerCheck) servicePorts(port int) (all []mesh.Outbound) {
 	for _, service := range h.services {
 		for _, offered := range service.Root.At("spec", "ports").Items() {
 			if workload.TargetPort(h.review.pod(), offered) != port {
@@ -121,31 +123,31 @@ func (h *header) served(port int) (all []mesh.Outbound) {
 	return all
 }
 
-// withoutMTLS says what keeps nodes from proving to each other who they are on a port; empty
-// if nothing does. Where plaintext is only allowed, proxies use mTLS all the same.
-func (h *header) withoutMTLS(ctx context.Context, port int) string {
+// withoutMTLS returns why nodes would not use mTLS with each other on a port, or "" if they would.
+// Sidecars use mTLS in PERMISSIVE mode too.
+func (h *headerCheck) withoutMTLS(ctx context.Context, port int) string {
 	const disable, mutual = "DISABLE", "ISTIO_MUTUAL"
 	in := mesh.Inbound{Namespace: h.review.Namespace, Labels: h.review.pod().At("metadata", "labels"), Port: port}
-	if found, _ := mesh.PeerMode(ctx, h.around, in); found.Mode == disable {
-		return "the PeerAuthentication " + nameOf(found.Policy) + " turns mTLS off there"
+	if found, _ := mesh.PeerMode(ctx, h.state, in); found.Mode == disable {
+		return "PeerAuthentication " + nameOf(found.Policy) + " disables mTLS on the port"
 	}
 	decided := true
-	dialled := h.served(port)
-	for _, out := range dialled {
-		tls, _ := mesh.TLSOf(ctx, h.around, out)
+	destinations := h.servicePorts(port)
+	for _, out := range destinations {
+		tls, _ := mesh.TLSOf(ctx, h.state, out)
 		if tls.Mode != "" && tls.Mode != mutual {
-			return fmt.Sprintf("the DestinationRule %s makes proxies dial it with tls.mode %s", nameOf(tls.Rule), tls.Mode)
+			return fmt.Sprintf("DestinationRule %s sets tls.mode %s for the port", nameOf(tls.Rule), tls.Mode)
 		}
 		decided = decided && tls.Mode == mutual
 	}
-	by, plain := mesh.PlainClients(ctx, h.around, h.review.Namespace)
+	by, plain := mesh.PlainClients(ctx, h.state, h.review.Namespace)
 	switch {
-	case plain != surroundings.Found || decided && dialled != nil:
+	case plain != surroundings.Found || decided && destinations != nil:
 		return ""
 	case by.Policy.Root == nil:
-		return "the mesh has enableAutoMtls: false, and no DestinationRule makes those who dial it use mTLS"
+		return "the mesh has enableAutoMtls: false, and no DestinationRule enables mTLS for the port's clients"
 	default:
-		return "the PeerAuthentication " + nameOf(by.Policy) + " turns mTLS off for those who dial it"
+		return "PeerAuthentication " + nameOf(by.Policy) + " disables mTLS for the port's clients"
 	}
 }
 
@@ -154,21 +156,21 @@ func nameOf(object surroundings.Object) string {
 	return name.Namespace + "/" + name.Name
 }
 
-// unfiltered says why no filter makes the proxy write its header on a port; empty if nothing
-// speaks against it. One counts in the mesh's root namespace and in the pod's own. Where
-// filters cannot be seen, the settings have the last word.
-func (h *header) unfiltered(ctx context.Context, port int) string {
-	name, root, unseen := identity.FilterName(port), h.around.Mesh(ctx).RootNamespace, false
+// missingFilter returns why no EnvoyFilter adds the PROXY header on a port, or "" if one does. A
+// filter applies if it is in the mesh's root namespace or in the pod's namespace. If EnvoyFilters
+// cannot be read, the identity.ports setting is trusted.
+func (h *headerCheck) missingFilter(ctx context.Context, port int) string {
+	name, root, unseen := identity.FilterName(port), h.state.Mesh(ctx).RootNamespace, false
 	for _, namespace := range []string{root, h.review.Namespace} {
-		filter, knowledge := h.around.Object(ctx, surroundings.EnvoyFilter, namespace, name)
+		filter, knowledge := h.state.Object(ctx, surroundings.EnvoyFilter, namespace, name)
 		if knowledge == surroundings.Found && filter.Root.At("spec", "workloadSelector", "labels", identity.Label(port)).Text() == identity.LabelValue {
 			return ""
 		}
 		unseen = unseen || knowledge == surroundings.Unknown
 	}
 	if istiod := h.review.Settings.Mesh.RootNamespace; istiod != root {
-		if _, knowledge := h.around.Object(ctx, surroundings.EnvoyFilter, istiod, name); knowledge == surroundings.Found {
-			return fmt.Sprintf("the EnvoyFilter %s in %s is for that namespace alone: the mesh's root namespace is %s, and the filter belongs there", name, istiod, root)
+		if _, knowledge := h.state.Object(ctx, surroundings.EnvoyFilter, istiod, name); knowledge == surroundings.Found {
+			return fmt.Sprintf("EnvoyFilter %s in %s applies only to that namespace; move it to the mesh's root namespace, %s", name, istiod, root)
 		}
 	}
 	if unseen {

@@ -151,8 +151,8 @@ func TestAListenerTakesTheIdentityOnlyWhereAHeaderWithOneArrives(t *testing.T) {
 			if test.filters == "" {
 				test.filters = "istio-system"
 			}
-			around := inWorld(t, strings.NewReplacer(test.world...).Replace(world), test.filters)
-			review, pod := mutate(t, strings.NewReplacer(test.pod...).Replace(node), identifiedNode(), around)
+			state := inWorld(t, strings.NewReplacer(test.world...).Replace(world), test.filters)
+			review, pod := mutate(t, strings.NewReplacer(test.pod...).Replace(node), identifiedNode(), state)
 			var skips []string
 			for code := range strings.FieldsSeq(outcomes(review, "principal-builder")) {
 				if strings.HasPrefix(code, "-") {
@@ -167,7 +167,7 @@ func TestAListenerTakesTheIdentityOnlyWhereAHeaderWithOneArrives(t *testing.T) {
 					t.Errorf("nothing is to be taken over, but: %s", change.Message)
 				}
 			}
-			again, _ := mutate(t, string(pod.AppendJSON(nil)), identifiedNode(), around)
+			again, _ := mutate(t, string(pod.AppendJSON(nil)), identifiedNode(), state)
 			if len(again.Changes) > 0 {
 				t.Errorf("a second pass changed %q", again.Changes[0].Message)
 			}
@@ -220,24 +220,24 @@ func TestServicesAreMissedOnlyWhereAllAreKnown(t *testing.T) {
 	unknown, known := inWorld(t, withoutService, "istio-system"), inWorld(t, world, "istio-system")
 	for _, test := range []struct {
 		name               string
-		around             surroundings.Surroundings
+		state              surroundings.Surroundings
 		complete, creating bool
 		taken, doubts      bool
 	}{
-		{name: "files without any", around: unknown, taken: true, doubts: true},
-		{name: "complete files without any", around: unknown, complete: true},
-		{name: "files with it", around: known, taken: true},
-		{name: "a cluster without any", around: whole{unknown, false}},
-		{name: "a cluster that is creating them", around: whole{unknown, false}, creating: true, taken: true, doubts: true},
-		{name: "a cluster with it", around: whole{known, false}, taken: true},
-		{name: "a cluster with a young one", around: whole{known, true}, taken: true},
+		{name: "files without any", state: unknown, taken: true, doubts: true},
+		{name: "complete files without any", state: unknown, complete: true},
+		{name: "files with it", state: known, taken: true},
+		{name: "a cluster without any", state: whole{unknown, false}},
+		{name: "a cluster that is creating them", state: whole{unknown, false}, creating: true, taken: true, doubts: true},
+		{name: "a cluster with it", state: whole{known, false}, taken: true},
+		{name: "a cluster with a young one", state: whole{known, true}, taken: true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
 			for doc := range document.Read(document.NewFile("pod.yaml", []byte(node))) {
-				w, s := workload.Recognise(t.Context(), doc.Root, "", test.around), identifiedNode()
+				w, s := workload.Recognise(t.Context(), doc.Root, "", test.state), identifiedNode()
 				w.Creating = test.creating
-				review := NewReview(w, document.NewEditor(doc.Root), &s, test.around, "streams")
+				review := NewReview(w, document.NewEditor(doc.Root), &s, test.state, "streams")
 				review.Complete = test.complete
 				All().Mutate(t.Context(), review)
 				if taken := labelled(doc.Root) != nil; taken != test.taken {

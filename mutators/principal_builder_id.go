@@ -11,21 +11,22 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// principalOf is what nodes call this one, after User:.
-func principalOf(id identity.ID, process *workload.Process) (string, *hindrance) {
+// principalOf returns the principal name under which other nodes see this one, without the "User:"
+// prefix.
+func principalOf(id identity.ID, process *workload.Process) (string, *blocker) {
 	if _, set := process.Property(identity.NameProperty); !set {
 		return id.String(), nil
 	}
-	form, found := visible(process, identity.NameProperty)
+	form, found := requireKnown(process, identity.NameProperty)
 	if found != nil {
 		return "", found
 	}
 	return id.Name(form.Value), nil
 }
 
-// trusted is its value with the nodes' own trust domain, beside those that are written
-// already: clients of a partner's mesh may come, too.
-func trusted(written, own string) string {
+// withTrustDomain adds the nodes' own trust domain to the configured list. Existing entries are
+// kept, because clients may come from another mesh.
+func withTrustDomain(written, own string) string {
 	if written == "" {
 		return own
 	}
@@ -43,9 +44,9 @@ func (r *Review) trustDomain(ctx context.Context) string {
 
 // trustDomainConflict reports a setting that contradicts the mesh. Neither value is used then: ACLs
 // may have been written for the wrong one.
-func trustDomainConflict(ctx context.Context, review *Review) *hindrance {
+func trustDomainConflict(ctx context.Context, review *Review) *blocker {
 	if err := review.Settings.CheckTrustDomain(review.trustDomain(ctx)); err != nil {
-		return &hindrance{verdict.PrincipalTrustDomain, script.At(review.pod()), err.Error()}
+		return &blocker{verdict.PrincipalTrustDomain, script.At(review.pod()), err.Error()}
 	}
 	return nil
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// The properties of a listener with the classes of the plug-in, in principal/.
+// The per-listener properties that select the plugin's classes.
 const (
 	engineFactoryProperty    = identity.EngineFactoryProperty
 	engineFactoryClass       = "dev.sluice.kafka.MeshIdentitySslEngineFactory"
@@ -23,48 +23,49 @@ const (
 	principalBuilderClass    = "dev.sluice.kafka.MeshPrincipalBuilder"
 )
 
-// listenerPlan is what a process needs so that its listeners take the identity.
+// listenerPlan holds the changes that enable mesh identity on a process's listeners.
 type listenerPlan struct {
 	properties []property
 	ports      []int
-	// open says that a listener takes the identity, or may once the pod has its proxy.
-	open bool
-	// unserved says that nobody can tell whether Services have the ports.
-	unserved bool
-	// refuses says that a listener takes the identity already, and gets none.
-	refuses bool
+	// eligible is true if a listener uses mesh identity, or may once the sidecar is injected.
+	eligible bool
+	// servicesUnknown is true if it is unknown whether Services expose the ports.
+	servicesUnknown bool
+	// rejectsClients is true if a listener already requires mesh identity but gets no identity
+	// header.
+	rejectsClients bool
 	// widening is set if the properties make ANONYMOUS a super user while an authorizer is on.
 	widening string
 }
 
-// planListeners decides which listeners take the identity: those in plaintext that get it in
-// a header, and those that take it already. The others are left alone, each for its reason:
-// nodes reach each other over a listener in plaintext as before.
-func planListeners(ctx context.Context, review *Review, process *workload.Process, now phase, header *header) (listenerPlan, *hindrance) {
-	setting, found := visible(process, "listeners")
+// planListeners selects the listeners for mesh identity: plaintext listeners that get the identity
+// header, and those that already use it. Other plaintext listeners are skipped with a reason, and
+// nodes keep using them in plaintext.
+func planListeners(ctx context.Context, review *Review, process *workload.Process, now phase, header *headerCheck) (listenerPlan, *blocker) {
+	setting, found := requireKnown(process, "listeners")
 	if found != nil {
 		return listenerPlan{}, found
 	}
-	if found := header.refusedByControllers(process); found != nil {
+	if found := header.rejectedByControllers(process); found != nil {
 		return listenerPlan{}, found
 	}
 	protocols, ok := process.Protocols(workload.ReadListeners(setting.Value))
 	if !ok {
-		_, found := visible(process, "listener.security.protocol.map")
+		_, found := requireKnown(process, "listener.security.protocol.map")
 		return listenerPlan{}, found
 	}
-	plan := listenerPlan{unserved: !header.allServices}
+	plan := listenerPlan{servicesUnknown: !header.allServices}
 	names, others := plan.choose(ctx, review, process, setting, protocols, header)
 	if len(names)+len(others) == 0 {
-		return plan, &hindrance{verdict.PrincipalNoFilter, near(setting, process), fmt.Sprintf(
-			"container %s has no plaintext listener: TLS and SASL know their clients already", process.Name())}
+		return plan, &blocker{verdict.PrincipalNoFilter, near(setting, process), fmt.Sprintf(
+			"container %s has no plaintext listener; TLS and SASL listeners already authenticate their clients", process.Name())}
 	}
-	plan.open = len(names) > 0
+	plan.eligible = len(names) > 0
 	if !review.proxied() {
-		// Which filters there are is asked again once the pod has its proxy.
+		// EnvoyFilters are checked again after sidecar injection.
 		known := len(others)
-		others = slices.DeleteFunc(others, func(other *hindrance) bool { return other.why == verdict.PrincipalNoFilter })
-		plan.open = plan.open || len(others) < known
+		others = slices.DeleteFunc(others, func(other *blocker) bool { return other.why == verdict.PrincipalNoFilter })
+		plan.eligible = plan.eligible || len(others) < known
 	}
 	for _, other := range others {
 		review.skipAt(other.why, other.near, other.message)
@@ -75,17 +76,18 @@ func planListeners(ctx context.Context, review *Review, process *workload.Proces
 	if len(others) > 0 {
 		now = now.withPlaintext(review, process)
 	}
-	if found := plan.wants(ctx, review, process, protocols, names, now); found != nil {
+	if found := plan.collectProperties(ctx, review, process, protocols, names, now); found != nil {
 		return listenerPlan{}, found
 	}
 	found = plan.blocked(process)
 	return plan, found
 }
 
-// choose returns the names of the listeners that take the identity, and why others do not.
+// choose returns the names of the listeners that get mesh identity, and a blocker for each that
+// stays in plaintext.
 func (l *listenerPlan) choose(
-	ctx context.Context, review *Review, process *workload.Process, setting workload.Setting, protocols workload.Protocols, header *header,
-) (names []string, others []*hindrance) {
+	ctx context.Context, review *Review, process *workload.Process, setting workload.Setting, protocols workload.Protocols, header *headerCheck,
+) (names []string, others []*blocker) {
 	for _, listener := range workload.ReadListeners(setting.Value) {
 		protocol := protocols.Of(listener.Name)
 		already := protocol == "SSL" && wantsHeader(process, listener.Name)
@@ -97,14 +99,14 @@ func (l *listenerPlan) choose(
 			missing.near = near(setting, process)
 		}
 		if missing != nil && !already {
-			missing.message = fmt.Sprintf("left %s on port %d in plaintext: %s", listener.Name, listener.Port, missing.message)
+			missing.message = fmt.Sprintf("listener %s on port %d stays in plaintext: %s", listener.Name, listener.Port, missing.message)
 			others = append(others, missing)
 			continue
 		}
 		if missing != nil && missing.why != verdict.PrincipalNoFilter {
-			// Whoever did that may know more. It is not undone, and not passed over either.
-			l.refuses = true
-			review.skipAt(missing.why, missing.near, refusing(listener, missing))
+			// The user may have configured this deliberately, so report it without reverting it.
+			l.rejectsClients = true
+			review.skipAt(missing.why, missing.near, rejectionMessage(listener, missing))
 		}
 		names = append(names, listener.Name)
 		l.ports = append(l.ports, listener.Port)
@@ -112,29 +114,29 @@ func (l *listenerPlan) choose(
 	return names, others
 }
 
-// wantsHeader reports whether a listener has the plug-in's engine.
+// wantsHeader reports whether a listener uses the plugin's SSL engine factory.
 func wantsHeader(process *workload.Process, listener string) bool {
 	factory, _ := process.Property(workload.ListenerProperty(listener, engineFactoryProperty))
 	return factory.Value == engineFactoryClass
 }
 
-// refusing says what becomes of clients of a listener with the plug-in's engine that get no header.
-func refusing(listener workload.Listener, missing *hindrance) string {
-	return fmt.Sprintf("%s on port %d takes the identity already, and refuses whoever comes without one: %s", listener.Name, listener.Port, missing.message)
+// rejectionMessage describes a listener that requires the identity header but does not get it.
+func rejectionMessage(listener workload.Listener, missing *blocker) string {
+	return fmt.Sprintf("listener %s on port %d already uses mesh identity and rejects clients without one: %s", listener.Name, listener.Port, missing.message)
 }
 
-// visible returns a property whose value has to be seen.
-func visible(process *workload.Process, name string) (workload.Setting, *hindrance) {
+// requireKnown returns a property, with a blocker if it is unset or its value is unknown.
+func requireKnown(process *workload.Process, name string) (workload.Setting, *blocker) {
 	setting, set := process.Property(name)
 	if !set || !setting.Known {
-		return setting, &hindrance{verdict.PrincipalUnknownValue, near(setting, process), fmt.Sprintf(
-			"Sluice cannot see %s of container %s", name, process.Name())}
+		return setting, &blocker{verdict.PrincipalUnknownValue, near(setting, process), fmt.Sprintf(
+			"cannot determine %s of container %s", name, process.Name())}
 	}
 	return setting, nil
 }
 
-// wants gathers the properties that have another value than they need.
-func (l *listenerPlan) wants(ctx context.Context, review *Review, process *workload.Process, by workload.Protocols, names []string, now phase) *hindrance {
+// collectProperties adds every property that needs a different value to the plan.
+func (l *listenerPlan) collectProperties(ctx context.Context, review *Review, process *workload.Process, by workload.Protocols, names []string, now phase) *blocker {
 	for _, name := range names {
 		by.Set(name, "SSL")
 	}
@@ -150,8 +152,8 @@ func (l *listenerPlan) wants(ctx context.Context, review *Review, process *workl
 	want := [][2]string{{"listener.security.protocol.map", by.String()}}
 	if _, set := process.Property("inter.broker.listener.name"); !set && process.Role == catalogue.Broker {
 		if _, set := process.Property("security.inter.broker.protocol"); set || !slices.Contains(names, "PLAINTEXT") {
-			return &hindrance{verdict.PrincipalUnknownValue, script.At(process.Container), fmt.Sprintf(
-				"container %s does not say which of its listeners is for brokers among themselves; set inter.broker.listener.name", process.Name())}
+			return &blocker{verdict.PrincipalUnknownValue, script.At(process.Container), fmt.Sprintf(
+				"container %s does not specify its inter-broker listener; set inter.broker.listener.name", process.Name())}
 		}
 		want = append(want, [2]string{"inter.broker.listener.name", "PLAINTEXT"})
 	}
@@ -161,17 +163,17 @@ func (l *listenerPlan) wants(ctx context.Context, review *Review, process *workl
 			[2]string{workload.ListenerProperty(name, principalBuilderProperty), principalBuilderClass})
 	}
 	domains, _ := process.Property(identity.TrustDomainsProperty)
-	want = append(want, [2]string{identity.TrustDomainsProperty, trusted(domains.Value, self.TrustDomain)}, [2]string{"sluice.identity.self", self.String()})
+	want = append(want, [2]string{identity.TrustDomainsProperty, withTrustDomain(domains.Value, self.TrustDomain)}, [2]string{"sluice.identity.self", self.String()})
 	for _, each := range want {
-		l.want(process, each[0], each[1], verdict.PrincipalListener, fmt.Sprintf("container %s now takes the mesh's identity", process.Name()))
+		l.addProperty(process, each[0], each[1], verdict.PrincipalListener, fmt.Sprintf("container %s now uses mesh identity", process.Name()))
 	}
 	l.widening = announceWidening(ctx, review, process, now, users, l.ports)
 	l.properties = append(l.properties, users...)
 	return nil
 }
 
-// want adds a property that has another value so far.
-func (l *listenerPlan) want(process *workload.Process, name, value string, reason verdict.Code, message string) {
+// addProperty adds a property to the plan unless it already has the value.
+func (l *listenerPlan) addProperty(process *workload.Process, name, value string, reason verdict.Code, message string) {
 	if current, set := process.Property(name); set && current.Known && current.Value == value {
 		return
 	}
@@ -181,64 +183,63 @@ func (l *listenerPlan) want(process *workload.Process, name, value string, reaso
 	})
 }
 
-// blocked tells what keeps one of the properties from being set. Then none is: a
-// listener without its class would not start, and one without its builder would call
-// everybody ANONYMOUS.
-func (l *listenerPlan) blocked(process *workload.Process) *hindrance {
+// blocked returns why one of the properties cannot be set, or nil. In that case none is set: a
+// listener without the engine factory would not start, and one without the principal builder would
+// treat every client as ANONYMOUS.
+func (l *listenerPlan) blocked(process *workload.Process) *blocker {
 	if len(l.properties) == 0 {
 		return nil
 	}
-	if why := l.untried(process); why != "" {
-		return &hindrance{verdict.PrincipalNoRoute, script.At(process.Container), fmt.Sprintf("the start script of container %s %s", process.Name(), why)}
+	if why := l.startScriptProblem(process); why != "" {
+		return &blocker{verdict.PrincipalNoRoute, script.At(process.Container), fmt.Sprintf("the start script of container %s %s", process.Name(), why)}
 	}
 	replaced := map[*document.Node]bool{}
 	for _, p := range l.properties {
 		route := process.Route(p.name, p.value)
 		if route.Kind == workload.RouteNone {
-			return &hindrance{route.Why, instead(route, process), fmt.Sprintf("%s of container %s was left alone: %s", p.name, process.Name(), route.Instead)}
+			return &blocker{route.Why, manualEditPlace(route, process), fmt.Sprintf("%s of container %s not changed: %s", p.name, process.Name(), route.Instead)}
 		}
 		if source := document.EnvEntry(process.Container, route.Env).Get("valueFrom"); route.Env != "" && source != nil && route.From == nil {
-			return &hindrance{verdict.PrincipalUnknownValue, script.At(source), fmt.Sprintf("%s of container %s takes its value from elsewhere", route.Env, process.Name())}
+			return &blocker{verdict.PrincipalUnknownValue, script.At(source), fmt.Sprintf("%s of container %s is set with valueFrom", route.Env, process.Name())}
 		}
 		if route.Replace == nil {
 			continue
 		}
 		if replaced[route.Replace] {
-			return &hindrance{verdict.PrincipalNoRoute, script.At(route.Replace), fmt.Sprintf(
-				"several properties of container %s stand in one script, which Sluice changes once at most", process.Name())}
+			return &blocker{verdict.PrincipalNoRoute, script.At(route.Replace), fmt.Sprintf(
+				"several properties of container %s are set in the same script, and Sluice edits a script only once", process.Name())}
 		}
 		replaced[route.Replace] = true
 	}
 	return nil
 }
 
-// IdentityDistributions are the rows of the catalogue whose processes can be given the
-// identity.
+// IdentityDistributions returns the names of the catalogue entries that support mesh identity.
 func IdentityDistributions() []string {
 	return []string{"apache-kafka", "confluent-kafka", "plain-kafka"}
 }
 
-// untried says why the image's start script may not take a listener with the protocol SSL
-// that has no key store. Apache's and Confluent's look for one when an advertised listener is
-// called SSL; Bitnami's as soon as the map says SSL. Others have not been tried.
-func (l *listenerPlan) untried(process *workload.Process) string {
+// startScriptProblem returns why the image's start script may reject an SSL listener without a
+// keystore, or "". The Apache and Confluent scripts require a keystore if an advertised listener is
+// named SSL, and Bitnami's if the protocol map contains SSL. Other images are untested.
+func (l *listenerPlan) startScriptProblem(process *workload.Process) string {
 	advertised, _ := process.Property("advertised.listeners")
 	known := slices.Contains(IdentityDistributions(), process.Distribution.Name)
 	if !known || strings.Contains(advertised.Value, "SSL://") {
-		return "wants a key store for a listener with the protocol SSL, or has not been tried"
+		return "requires a keystore for SSL listeners, or is untested"
 	}
 	if isConfluentServer8(process) && slices.ContainsFunc(l.properties, func(p property) bool {
 		return p.name == "listener.security.protocol.map" && strings.Contains(p.value, "CONTROLLER:SSL")
 	}) {
-		return "is that of Confluent Server 8, which wants a key store as soon as listener.security.protocol.map says CONTROLLER:SSL, and ends without one; " +
-			"in a new cluster, give the controllers' listener another name"
+		return "is from Confluent Server 8, which exits without a keystore if listener.security.protocol.map contains " +
+			"CONTROLLER:SSL; in a new cluster, give the controller listener another name"
 	}
 	return ""
 }
 
-// isConfluentServer8 knows the images whose script reads the protocol of the controllers'
-// listener, too: server/ of confluentinc/kafka-images since 8.0, which has Kafka 4. One whose
-// tag does not tell may be one.
+// isConfluentServer8 reports whether the image's start script also checks the controller listener's
+// protocol. That applies to server/ in confluentinc/kafka-images since 8.0, which ships Kafka 4. A
+// tag without a version is assumed to match.
 func isConfluentServer8(process *workload.Process) bool {
 	image := process.Container.Get("image").Text()
 	major, _, _ := strings.Cut(process.Version, ".")

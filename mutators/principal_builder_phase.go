@@ -10,32 +10,31 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// PhaseAnnotation is the annotation of a pod, or of its namespace, that says how far a
-// running cluster has moved to the mesh's identity, or back. It stands outside of the pods,
-// because none of them can know whether the others have been restarted.
+// PhaseAnnotation sets the phase of a running cluster's migration to or from mesh identity, on a
+// pod or its namespace. The user sets it, because a pod cannot know whether the other nodes have
+// been restarted.
 const PhaseAnnotation = annotationPrefix + "identity-phase"
 
-// A phase says what a node makes of its listeners, and whether User:ANONYMOUS is a super
-// user of it: to a node in plaintext everybody is ANONYMOUS, the other nodes too. Nodes of
-// neighbouring phases get on with each other, so a cluster passes through them one
-// restart after the other, in either direction.
+// phase determines whether a node converts its listeners and whether User:ANONYMOUS is a super
+// user. A plaintext node sees every peer as ANONYMOUS, including other nodes. Adjacent phases are
+// compatible, so each step in either direction is a rolling restart.
 type phase string
 
 const (
-	// phaseNone takes the identity, and super.users as they are written.
+	// phaseNone enables mesh identity and leaves ANONYMOUS in super.users as configured.
 	phaseNone phase = ""
-	// phasePlaintext leaves the listeners in plaintext.
+	// phasePlaintext keeps the listeners in plaintext.
 	phasePlaintext phase = "plaintext"
-	// phaseMoving takes the identity, while some nodes are still in plaintext: they
-	// forward requests to the controller in the name of ANONYMOUS.
+	// phaseMoving enables mesh identity while some nodes are still in plaintext. Those forward
+	// requests to the controller as ANONYMOUS.
 	phaseMoving phase = "moving"
-	// phaseMoved takes the identity, and so do all others.
+	// phaseMoved means that all nodes use mesh identity.
 	phaseMoved phase = "moved"
 )
 
 const anonymous = "User:ANONYMOUS"
 
-// phaseOf reads the annotation. What is no phase counts as none, and is reported.
+// phaseOf reads PhaseAnnotation. An invalid value is reported and treated as phaseNone.
 func phaseOf(ctx context.Context, review *Review) phase {
 	chosen, set := review.annotated(ctx, PhaseAnnotation)
 	if !set {
@@ -44,33 +43,34 @@ func phaseOf(ctx context.Context, review *Review) phase {
 	now := phase(chosen.mode)
 	if !slices.Contains([]phase{phasePlaintext, phaseMoving, phaseMoved}, now) {
 		review.skip(verdict.PrincipalNoPhase, chosen.near, fmt.Sprintf(
-			"left User:ANONYMOUS in super.users as it is: %s, which is no phase; use %q, %q or %q", chosen.origin(review), phasePlaintext, phaseMoving, phaseMoved))
+			"User:ANONYMOUS in super.users not changed: %s, which is not a valid phase; use %q, %q or %q", chosen.origin(review), phasePlaintext, phaseMoving, phaseMoved))
 		return phaseNone
 	}
 	return now
 }
 
-// withPlaintext is the phase of a node that has moved, and keeps a listener in plaintext:
-// whoever comes there is ANONYMOUS, and does what it may do.
+// withPlaintext returns the effective phase of a node that keeps a plaintext listener. Clients of
+// that listener are ANONYMOUS and may depend on its permissions, so phaseMoved must not remove the
+// super user.
 func (now phase) withPlaintext(review *Review, process *workload.Process) phase {
 	setting, _ := process.Property("super.users")
 	if now != phaseMoved || !slices.Contains(principals(setting.Value), anonymous) {
 		return now
 	}
 	review.skipAt(verdict.PrincipalAnonymousStays, near(setting, process), fmt.Sprintf(
-		"left User:ANONYMOUS in super.users of container %s: it still has a listener in plaintext, to which everybody is ANONYMOUS", process.Name()))
+		"kept User:ANONYMOUS in super.users of container %s: it still has a plaintext listener, where every client is ANONYMOUS", process.Name()))
 	return phaseNone
 }
 
-// stayInPlaintext makes a node get on with others that are in plaintext, too, or about to be.
+// stayInPlaintext keeps a node compatible with peers that are in plaintext, or about to be.
 func stayInPlaintext(ctx context.Context, review *Review, process *workload.Process) {
 	review.skip(verdict.PrincipalPlaintext, process.Container, fmt.Sprintf(
-		"left the listeners of container %s as they are: the annotation %s is %q", process.Name(), PhaseAnnotation, phasePlaintext))
+		"listeners of container %s not changed: the annotation %s is %q", process.Name(), PhaseAnnotation, phasePlaintext))
 	admitAnonymous(ctx, review, process, review.Settings.Identity.Ports)
 }
 
-// admitAnonymous makes ANONYMOUS a super user of a node in plaintext, to which the other nodes
-// are nobody else. converted are the ports that get mesh identity in a later phase.
+// admitAnonymous makes ANONYMOUS a super user of a plaintext node, which sees the other nodes as
+// ANONYMOUS. converted lists the ports that get mesh identity in a later phase.
 func admitAnonymous(ctx context.Context, review *Review, process *workload.Process, converted []int) {
 	users, found := superUsers(process, phasePlaintext)
 	if found != nil {
@@ -86,7 +86,7 @@ func admitAnonymous(ctx context.Context, review *Review, process *workload.Proce
 	}
 }
 
-// inPlaintext reports whether a node has a listener in plaintext.
+// inPlaintext reports whether a node has a plaintext listener.
 func inPlaintext(process *workload.Process) bool {
 	setting, _ := process.Property("listeners")
 	listeners := workload.ReadListeners(setting.Value)
@@ -94,18 +94,18 @@ func inPlaintext(process *workload.Process) bool {
 	return slices.ContainsFunc(listeners, func(listener workload.Listener) bool { return protocols.Of(listener.Name) == "PLAINTEXT" })
 }
 
-// superUsers is the property of that name, if it has to change: with those of the node's
-// own that have to be there, and with ANONYMOUS or without it, as the phase wants it.
-func superUsers(process *workload.Process, now phase, own ...string) ([]property, *hindrance) {
+// superUsers returns the super.users property if it must change, and nil otherwise. It adds the
+// node's own principals, and adds or removes ANONYMOUS according to the phase.
+func superUsers(process *workload.Process, now phase, own ...string) ([]property, *blocker) {
 	const name = "super.users"
 	setting, set := process.Property(name)
 	if set && !setting.Known {
-		_, found := visible(process, name)
+		_, found := requireKnown(process, name)
 		return nil, found
 	}
 	written := principals(setting.Value)
 	users, was := slices.Clone(written), slices.Contains(written, anonymous)
-	reason, message := verdict.PrincipalListener, fmt.Sprintf("container %s now takes the mesh's identity", process.Name())
+	reason, message := verdict.PrincipalListener, fmt.Sprintf("container %s now uses mesh identity", process.Name())
 	switch {
 	case now == phaseMoved && was:
 		users = slices.DeleteFunc(users, func(user string) bool { return user == anonymous })
@@ -123,11 +123,11 @@ func superUsers(process *workload.Process, now phase, own ...string) ([]property
 		return nil, nil
 	}
 	var plan listenerPlan
-	plan.want(process, name, strings.Join(users, ";"), reason, message)
+	plan.addProperty(process, name, strings.Join(users, ";"), reason, message)
 	return plan.properties, nil
 }
 
-// principals are those that super.users names.
+// principals splits the value of super.users.
 func principals(value string) []string {
 	var all []string
 	for user := range strings.SplitSeq(value, ";") {

@@ -178,9 +178,9 @@ func TestWhatBringsThePlugInFitsThePodAndItsNamespace(t *testing.T) {
 		if named(spec.Get("imagePullSecrets"), "mirror") == nil {
 			t.Errorf("as a volume %t: the image is pulled without the Secret", asVolume)
 		}
-		image := named(spec.Get("volumes"), plugInVolume).At("image", "reference")
+		image := named(spec.Get("volumes"), pluginVolume).At("image", "reference")
 		if !asVolume {
-			container := named(spec.Get("initContainers"), plugInContainer)
+			container := named(spec.Get("initContainers"), pluginContainer)
 			image = container.Get("image")
 			resources := container.Get("resources")
 			if request, limit := resources.At("requests", "cpu").Text(), resources.At("limits", "cpu").Text(); request != "50m" || limit != "100m" {

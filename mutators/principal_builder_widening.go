@@ -15,7 +15,8 @@ import (
 // openListener is a listener on which a client can be User:ANONYMOUS.
 type openListener struct {
 	name string
-	// external is true if it is exposed outside the cluster, and stays if it gets no mesh identity.
+	// external is true if the listener is exposed outside the cluster. stays is true if it does not
+	// get mesh identity.
 	external, stays bool
 }
 

@@ -11,21 +11,21 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// property is a Kafka or ZooKeeper property on its way into a pod, by the route
-// that the distribution of the process offers.
+// property is a Kafka or ZooKeeper property to set on a pod, through the config mechanism of the
+// process's distribution.
 type property struct {
 	process     *workload.Process
 	name, value string
-	// message says what the property does, for the report.
+	// message describes the property's effect in the change report.
 	message string
-	// rewrites is true when a script that starts the server may be rewritten; script is
-	// the reason code for leaving one alone.
+	// rewrites is true if the start script may be edited. script is the reason code to report if
+	// that is necessary but not allowed.
 	rewrites bool
 	script   verdict.Code
-	// refers is true for a value in which $(NAME) stands for a variable of the container.
+	// refers is true if $(NAME) in the value refers to a container environment variable.
 	refers bool
-	// The reason codes: nothing set it before, something set it to another value,
-	// it was added to a list or command line, its value cannot be seen.
+	// Reason codes for the four outcomes: the property was unset, had another value, was appended
+	// to a list or command line, or has an unknown value.
 	set, flipped, appended, unknown verdict.Code
 }
 
@@ -40,7 +40,7 @@ func (p property) apply(review *Review) {
 	route := p.route()
 	if route.Script && !p.rewrites && route.Why == "" {
 		review.skip(p.script, route.Replace, fmt.Sprintf(
-			"%s of container %s was left alone: only the script that starts it could say %s, and scripts are rewritten where the mesh delivers to localhost, or on request",
+			"%s of container %s not changed: only its start script can set %s, and Sluice edits scripts only if the mesh forwards to localhost or the mutator is enabled by name",
 			p.name, p.process.Name(), route.Value))
 		return
 	}
@@ -57,13 +57,13 @@ func (p property) apply(review *Review) {
 	case workload.RouteScript:
 		p.rewrite(review, route)
 	default:
-		review.skipAt(route.Why, instead(route, p.process), fmt.Sprintf("%s of container %s was left alone: %s", p.name, p.process.Name(), route.Instead))
+		review.skipAt(route.Why, manualEditPlace(route, p.process), fmt.Sprintf("%s of container %s not changed: %s", p.name, p.process.Name(), route.Instead))
 	}
 }
 
-// setEnv puts the value into the variable that the image makes a property of.
+// setEnv sets the environment variable that the image converts into the property.
 func (p property) setEnv(review *Review, route workload.Route) {
-	if p.hidden(review, route) {
+	if p.hasUnknownSource(review, route) {
 		return
 	}
 	reason := p.set
@@ -73,9 +73,9 @@ func (p property) setEnv(review *Review, route workload.Route) {
 	p.change(review, reason, route, route.Env+"="+route.Value)
 }
 
-// setEnvList puts property=value into a variable that holds several of them.
+// setEnvList adds property=value to a variable that holds several properties.
 func (p property) setEnvList(review *Review, route workload.Route) {
-	if p.hidden(review, route) {
+	if p.hasUnknownSource(review, route) {
 		return
 	}
 	reason := p.set
@@ -88,22 +88,22 @@ func (p property) setEnvList(review *Review, route workload.Route) {
 	p.change(review, reason, route, route.Value+" in "+route.Env)
 }
 
-// hidden reports, and says so, when the variable takes its value from where nobody can
-// look. Another value in its place might take something else away.
-func (p property) hidden(review *Review, route workload.Route) bool {
+// hasUnknownSource reports whether the variable comes from a valueFrom source that cannot be read,
+// and records a skip if so. Overwriting it could drop other settings.
+func (p property) hasUnknownSource(review *Review, route workload.Route) bool {
 	source := document.EnvEntry(p.process.Container, route.Env).Get("valueFrom")
 	if source == nil || route.From != nil {
 		return false
 	}
-	review.skip(p.unknown, source, fmt.Sprintf("%s of container %s takes its value from %s; make sure that it says %s there",
+	review.skip(p.unknown, source, fmt.Sprintf("%s of container %s comes from %s; make sure that it contains %s",
 		route.Env, p.process.Name(), cmp.Or(script.SourceName(source), "elsewhere"), route.Value))
 	return true
 }
 
-// change sets a variable; setting is how the report calls what that does.
+// change sets a variable. setting is how the change message shows the assignment.
 func (p property) change(review *Review, reason verdict.Code, route workload.Route, setting string) {
 	container := p.process.Container
-	path, near, message := review.path(container, "env"), container, p.message+", by "+setting
+	path, near, message := review.path(container, "env"), container, p.message+", via "+setting
 	if entry := document.EnvEntry(container, route.Env); entry != nil {
 		path, near = review.path(entry, "value"), entry
 		if value := entry.Get("value"); value != nil {
@@ -111,17 +111,17 @@ func (p property) change(review *Review, reason verdict.Code, route workload.Rou
 		}
 	}
 	if route.From != nil {
-		message += ", in place of " + route.From.String()
+		message += ", replacing " + route.From.String()
 	}
 	review.change(reason, near, path, message,
 		func(e *document.Editor) { e.SetEnv(container, route.Env, route.In(route.Current)) })
 }
 
-// appendArgument gives the command line an override, or another value to one that it
-// has. A command line within a shell's script is changed in the script.
+// appendArgument adds an override to the command line or changes an existing one. A command line
+// inside a shell script is edited in the script.
 func (p property) appendArgument(review *Review, route workload.Route) {
 	container := p.process.Container
-	message := fmt.Sprintf("%s, by %s on the command line", p.message, route.Value)
+	message := fmt.Sprintf("%s, via %s on the command line", p.message, route.Value)
 	if route.Replace != nil {
 		reason := p.appended
 		if setting, ok := p.process.Property(p.name); ok && setting.Source == script.FromArgument {
@@ -139,8 +139,7 @@ func (p property) appendArgument(review *Review, route workload.Route) {
 		func(e *document.Editor) { e.AppendArgs(container, route.Words...) })
 }
 
-// rewrite gives the script that starts the server one step more, or puts one around a
-// command line that no shell reads so far.
+// rewrite adds a step to the start script, or wraps a plain command line in a shell script.
 func (p property) rewrite(review *Review, route workload.Route) {
 	value := document.NewString(route.Text)
 	if len(route.Words) > 0 {
@@ -150,11 +149,11 @@ func (p property) rewrite(review *Review, route workload.Route) {
 		}
 		value = document.NewSequence(words...)
 	}
-	review.change(p.appended, route.Replace, review.path(route.Replace), p.message+", by a line that the script writes into the configuration before it starts the server",
+	review.change(p.appended, route.Replace, review.path(route.Replace), p.message+", via a line that the start script adds to the config before it starts the server",
 		func(e *document.Editor) { e.Replace(route.Replace, value) })
 }
 
-// near is where a setting is written, or the container for one that is a default.
+// near returns the location of a setting, or the container if the setting is a default.
 func near(setting workload.Setting, process *workload.Process) script.Place {
 	if setting.Node != nil {
 		return setting.Place
@@ -162,29 +161,30 @@ func near(setting workload.Setting, process *workload.Process) script.Place {
 	return script.At(process.Container)
 }
 
-// instead is where a property has to be written that the pod cannot carry.
-func instead(route workload.Route, process *workload.Process) script.Place {
+// manualEditPlace returns where the user must set a property that cannot be set on the pod.
+func manualEditPlace(route workload.Route, process *workload.Process) script.Place {
 	if route.Near.Node != nil {
 		return route.Near
 	}
 	return script.At(process.Container)
 }
 
-// unseen says where a setting comes from whose value cannot be seen.
-func unseen(setting workload.Setting) string {
+// describeUnknownSource describes the source of a setting whose value is unknown.
+func describeUnknownSource(setting workload.Setting) string {
 	if within := setting.Within(); within != "" {
-		return within + ", with a part that is only known when the container starts"
+		return within + ", and part of it is only known at container startup"
 	}
 	if name := script.SourceName(setting.Node); name != "" {
-		return name + ", where Sluice cannot look"
+		return name + ", which Sluice cannot read"
 	}
-	return "where Sluice cannot look"
+	return "a source that Sluice cannot read"
 }
 
-// by says where a setting comes from, when that is not where the report points anyway.
-func by(setting workload.Setting) string {
+// sourceSuffix returns a message suffix that names the source of a setting, or "" if the reported
+// location already shows it.
+func sourceSuffix(setting workload.Setting) string {
 	if within := setting.Within(); within != "" {
-		return ", by " + within
+		return ", via " + within
 	}
 	return ""
 }

@@ -10,42 +10,42 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// proxySetting is one key of the proxy.istio.io/config annotation, which Istio
-// merges over the mesh-wide proxy configuration when it injects its proxy.
+// proxySetting is one key of the proxy.istio.io/config annotation, which Istio merges over the
+// mesh-wide proxy config during injection.
 type proxySetting struct {
-	// config is what the annotation says so far.
+	// config is the current content of the annotation.
 	config *mesh.ProxyConfig
-	// keys lead to the value from the root of the configuration.
+	// keys is the path of the value from the root of the config.
 	keys  []string
 	value *document.Node
-	// message says what the setting does, for the report.
+	// message describes the setting's effect in the change report.
 	message string
-	// The reason codes of the three outcomes.
+	// Reason codes for the three outcomes.
 	set, merged, malformed verdict.Code
 }
 
-// apply puts the setting into the annotation and keeps all that a person wrote
-// there: other keys, their order, their comments.
+// apply adds the setting to the annotation, preserving the user's other keys, their order and
+// comments.
 func (s proxySetting) apply(review *Review) {
 	name := mesh.ProxyConfigAnnotation
 	current, near := review.annotation(name)
 	if owner := review.Workload.ComparedBy(current); owner != nil {
 		review.skip(verdict.OperatorOwned, near, fmt.Sprintf(
-			"left the annotation %s alone, which %s compares with what its %s says; set %s in it there, in %s",
+			"annotation %s not changed: %s reconciles it with the %s; add %s to the annotation in %s of that resource",
 			name, owner.Operator, owner.Resource, strings.Join(s.keys, "."), owner.Annotations))
 		return
 	}
 	reason, text := s.set, ""
 	switch {
 	case s.config.Root == nil:
-		text = string(s.whole().AppendJSON(nil))
-	case !near.Source.Written: // a mutator before this one has written it, as JSON
+		text = string(s.standalone().AppendJSON(nil))
+	case !near.Source.Written: // an earlier mutator generated it as JSON
 		s.merge(s.config.Root, document.NewEditor(s.config.Root))
 		text = string(s.config.Root.AppendJSON(nil))
 	default:
 		var err error
 		if text, err = document.EditText(current.Text(), s.merge); err != nil {
-			review.skip(s.malformed, near, fmt.Sprintf("left the annotation %s alone: %v", name, err))
+			review.skip(s.malformed, near, fmt.Sprintf("annotation %s not changed: %v", name, err))
 			return
 		}
 		reason = s.merged
@@ -54,8 +54,8 @@ func (s proxySetting) apply(review *Review) {
 		func(e *document.Editor) { e.SetAnnotation(review.pod(), name, text) })
 }
 
-// whole is a configuration with nothing but the setting.
-func (s proxySetting) whole() *document.Node {
+// standalone returns a config that contains only this setting.
+func (s proxySetting) standalone() *document.Node {
 	node := s.value.Clone()
 	for _, key := range slices.Backward(s.keys) {
 		node = document.NewMapping(node.WithKey(key))
@@ -63,8 +63,8 @@ func (s proxySetting) whole() *document.Node {
 	return node
 }
 
-// merge puts the setting into a configuration that is there. A field may be there
-// under its protobuf name; Istio refuses a field that is written under both.
+// merge adds the setting to an existing config. It reuses a field's protobuf name if the config has
+// it, because Istio rejects a field that appears under both names.
 func (s proxySetting) merge(root *document.Node, e *document.Editor) {
 	last := len(s.keys) - 1
 	for _, key := range s.keys[:last] {

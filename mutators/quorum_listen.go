@@ -10,32 +10,30 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// quorumListenOnAllIPs is ZooKeeper's property for the address that the quorum and
-// election ports listen on. It is read from zoo.cfg alone, since 3.4.6
-// (ZOOKEEPER-1096).
+// quorumListenOnAllIPs is the ZooKeeper property that binds the quorum and election ports to all
+// addresses. It exists since 3.4.6 (ZOOKEEPER-1096) and is read only from zoo.cfg.
 const quorumListenOnAllIPs = "quorumListenOnAllIPs"
 
-// QuorumListen makes the quorum's ports listen on all addresses. ZooKeeper binds
-// them to the address that its own server entry resolves to, the pod IP; a proxy
-// that delivers to localhost finds nobody there, and no quorum forms.
+// QuorumListen makes quorum ports listen on all addresses. By default ZooKeeper binds them to the
+// address of its own server entry, the pod IP. A sidecar that forwards to localhost cannot reach
+// them there, so no quorum forms.
 //
-// It never writes server.N=0.0.0.0, which keeps servers of 3.5.0 to 3.5.7 from
-// rejoining (ZOOKEEPER-2164).
+// It never writes server.N=0.0.0.0, which keeps ZooKeeper 3.5.0 to 3.5.7 from rejoining
+// (ZOOKEEPER-2164).
 type QuorumListen struct {
-	// rewrites is true when scripts may be rewritten.
+	// rewrites is true if start scripts may be edited.
 	rewrites bool
 }
 
-// Name is "quorum-listen".
+// Name returns "quorum-listen".
 func (QuorumListen) Name() string { return "quorum-listen" }
 
-// Mutate looks at each ZooKeeper server and each KRaft controller of the pod. A script
-// that starts one is rewritten only where the mesh delivers to localhost, where no quorum
-// would form otherwise, or where somebody asks for this mutator by its name: a variable
-// more is harmless, a line more in somebody's script is not certain to be. A word more
-// on a command line that no shell reads is no rewriting.
+// Mutate handles each ZooKeeper server and KRaft controller in the pod. Adding a variable is
+// harmless, but adding a line to a user's script may not be. Scripts are therefore edited only if
+// the mesh forwards to localhost, where no quorum would form otherwise, or if this mutator is
+// enabled by name. Appending an argument to a plain command line does not count as a script edit.
 func (m QuorumListen) Mutate(ctx context.Context, review *Review) {
-	m.rewrites = review.asked || review.Surroundings.Mesh(ctx).Delivery == surroundings.DeliveryLocalhost
+	m.rewrites = review.enabledByName || review.Surroundings.Mesh(ctx).Delivery == surroundings.DeliveryLocalhost
 	for _, process := range review.Workload.Processes {
 		switch {
 		case process.Role == catalogue.ZooKeeper:
@@ -51,10 +49,10 @@ func (m QuorumListen) listenOnAllIPs(review *Review, process *workload.Process) 
 	switch {
 	case set && !setting.Known:
 		review.skipAt(verdict.ListenUnknownValue, near(setting, process), fmt.Sprintf(
-			"%s of container %s comes from %s: make sure that it is true", quorumListenOnAllIPs, process.Name(), unseen(setting)))
+			"%s of container %s comes from %s; make sure that it is true", quorumListenOnAllIPs, process.Name(), describeUnknownSource(setting)))
 	case set && isTrue(setting.Value):
 		review.skipAt(verdict.ListenAlready, near(setting, process), fmt.Sprintf(
-			"the quorum of container %s already listens on all addresses%s", process.Name(), by(setting)))
+			"the quorum ports of container %s already listen on all addresses%s", process.Name(), sourceSuffix(setting)))
 	default:
 		property{
 			process: process, name: quorumListenOnAllIPs, value: "true", rewrites: m.rewrites, script: verdict.ListenScript,

@@ -9,26 +9,26 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// rebind makes a KRaft controller's listener listen on all addresses, but only if
-// what the other nodes are told to dial stays what it was: a controller without
-// advertised.listeners advertises the host of its listener.
+// rebind binds a KRaft controller listener to all addresses, provided that the address other nodes
+// connect to does not change. A controller without advertised.listeners advertises its listener's
+// host.
 func (m QuorumListen) rebind(review *Review, process *workload.Process) {
 	setting, set := process.Property("listeners")
 	switch {
 	case !set:
 		review.skip(verdict.ListenUnknownValue, process.Container, fmt.Sprintf(
-			"Sluice cannot tell the listeners of container %s: make sure that the controller listener has no host, or 0.0.0.0", process.Name()))
+			"cannot determine the listeners of container %s; make sure that the controller listener's host is empty or 0.0.0.0", process.Name()))
 		return
 	case !setting.Known:
 		review.skipAt(verdict.ListenUnknownValue, near(setting, process), fmt.Sprintf(
-			"the listeners of container %s come from %s: make sure that the controller listener has no host, or 0.0.0.0", process.Name(), unseen(setting)))
+			"the listeners of container %s come from %s; make sure that the controller listener's host is empty or 0.0.0.0", process.Name(), describeUnknownSource(setting)))
 		return
 	}
 	names := process.ControllerListeners()
 	rebound, changed := workload.RebindListeners(setting.Value, names)
 	if !changed {
 		review.skipAt(verdict.ListenAlready, near(setting, process), fmt.Sprintf(
-			"the controller listener of container %s already listens on all addresses%s", process.Name(), by(setting)))
+			"the controller listener of container %s already listens on all addresses%s", process.Name(), sourceSuffix(setting)))
 		return
 	}
 	advertised, _ := process.Property("advertised.listeners")
@@ -36,13 +36,13 @@ func (m QuorumListen) rebind(review *Review, process *workload.Process) {
 	case advertised.Known && workload.NamesListeners(advertised.Value, names):
 	case !hasStaticVoters(process):
 		review.skipAt(verdict.ListenAdvertised, near(setting, process), fmt.Sprintf(
-			"left the controller listener of container %s on its host: without static voters or an entry in advertised.listeners, "+
-				"the host is also what other nodes dial", process.Name()))
+			"controller listener of container %s not changed: without static voters or an entry in advertised.listeners, "+
+				"its host is also the address that other nodes connect to", process.Name()))
 		return
-	case tellsOwnName(process) && !isNamed(review, setting.Value, names):
+	case advertisesHostname(process) && !hasResolvableHostname(review, setting.Value, names):
 		review.skipAt(verdict.ListenAdvertised, near(setting, process), fmt.Sprintf(
-			"left the controller listener of container %s on its host: without it Kafka 3.9 to 4.2 tells the other nodes to dial the pod's own name, "+
-				"which they cannot resolve. A StatefulSet with a serviceName gives its pods names that they can", process.Name()))
+			"controller listener of container %s not changed: without a host, Kafka 3.9 to 4.2 advertises the pod's "+
+				"hostname, which other nodes cannot resolve. A StatefulSet with a serviceName gives its pods resolvable names", process.Name()))
 		return
 	}
 	property{
@@ -53,26 +53,25 @@ func (m QuorumListen) rebind(review *Review, process *workload.Process) {
 	}.apply(review)
 }
 
-// hasStaticVoters reports whether other nodes learn the controller's address from
-// controller.quorum.voters. Where the quorum is dynamic, controller.quorum.bootstrap.servers
-// is only where to ask: what the voters are dialled at is what each of them has said of
-// itself (KIP-853).
+// hasStaticVoters reports whether other nodes get the controller's address from
+// controller.quorum.voters. In a dynamic quorum, controller.quorum.bootstrap.servers is used only
+// for discovery, and each voter advertises its own address (KIP-853).
 func hasStaticVoters(process *workload.Process) bool {
-	return says(process, "controller.quorum.voters") && !says(process, "controller.quorum.bootstrap.servers")
+	return isConfigured(process, "controller.quorum.voters") && !isConfigured(process, "controller.quorum.bootstrap.servers")
 }
 
-// tellsOwnName reports whether a leader tells the other nodes to dial it by the name of its
-// machine when its listener has no host, whatever the static voters say. Later ones tell
-// them what the voters say.
-func tellsOwnName(process *workload.Process) bool {
+// advertisesHostname reports whether a leader whose listener has no host advertises its machine's
+// hostname, regardless of the static voters. Later Kafka versions advertise the address in the
+// voter list. An unknown version is assumed to be affected.
+func advertisesHostname(process *workload.Process) bool {
 	version := process.VersionNumber()
 	return version == 0 || catalogue.KafkaLeaderTellsItsName.Of(version)
 }
 
-// isNamed reports whether the other nodes can dial the pod by the name that it gives itself:
-// that of a StatefulSet's pod, or the host that its controller listeners have now. Who
-// listens on localhost alone has all of them in its pod.
-func isNamed(review *Review, listeners string, controllers []string) bool {
+// hasResolvableHostname reports whether other nodes can reach the pod by its own hostname. That
+// holds for a StatefulSet pod, and if the controller listeners already use that hostname. If they
+// listen only on localhost, all nodes are in the same pod.
+func hasResolvableHostname(review *Review, listeners string, controllers []string) bool {
 	spec := review.pod().Get("spec")
 	hostname := spec.Get("hostname").Text()
 	if review.Workload.Root.At("spec", "serviceName").Text() != "" || hostname != "" && spec.Get("subdomain").Text() != "" {
@@ -84,8 +83,8 @@ func isNamed(review *Review, listeners string, controllers []string) bool {
 	})
 }
 
-// says reports whether something gives a property a value, known or not.
-func says(process *workload.Process, property string) bool {
+// isConfigured reports whether a property has a non-empty or unknown value.
+func isConfigured(process *workload.Process, property string) bool {
 	setting, ok := process.Property(property)
 	return ok && (!setting.Known || setting.Value != "")
 }

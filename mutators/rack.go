@@ -13,121 +13,123 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Rack tells brokers in which zone they run, and lets consumers read from a replica in theirs.
-// Kubernetes writes the zone onto a pod when it is bound to its node, so that no container has to
-// ask for it, and nobody needs the right to read nodes.
+// Rack sets each broker's rack to its zone and lets consumers fetch from a replica in their own
+// zone. Kubernetes copies the zone label to a pod when it is bound to a node, so no container needs
+// to query the API server or have permission to read Nodes.
 //
-// A cluster in which only some brokers have a rack is worse off than one without: KRaft puts most of
-// the new partitions on these, and with ZooKeeper no topic can be created. So only the annotation of
-// the pod template asks for it: to write it there restarts all brokers.
+// A cluster in which only some brokers have a rack is worse off than one with none: KRaft places
+// most new partitions on those brokers, and with ZooKeeper, topic creation fails. Only the pod
+// template annotation enables this mutator, because changing it restarts all brokers.
 type Rack struct{}
 
-// Name is "rack".
+// Name returns "rack".
 func (Rack) Name() string { return "rack" }
 
-// OptIn makes it run only where somebody asks for it by its name.
+// OptIn marks the mutator as running only when enabled by name.
 func (Rack) OptIn() {}
 
-// OfTemplates makes the pods' own annotation count, and nothing else.
+// OfTemplates marks the mutator as enabled only by the pod's own annotation, and returns the reason
+// code for an ignored namespace annotation.
 func (Rack) OfTemplates() verdict.Code { return verdict.RackNamespace }
 
-// The zone, as a pod can read it of itself.
+// The variable and downward API field through which a container reads its zone.
 const (
 	zoneVariable = "SLUICE_ZONE"
 	zoneField    = "metadata.labels['topology.kubernetes.io/zone']"
 )
 
-// clientRackProperty is the rack of the consumers of a worker of Connect.
+// clientRackProperty sets the rack of a Connect worker's consumers.
 const clientRackProperty = "consumer.client.rack"
 
-// Mutate looks at each process of the pod that has a use for a rack.
+// Mutate configures each process in the pod that can use a rack.
 func (Rack) Mutate(ctx context.Context, review *Review) {
 	used := false
 	for at := range review.Workload.Processes {
-		r := racking{review: review, process: review.Workload.Processes[at], at: at}
-		r.recognise(ctx)
+		r := rackSetter{review: review, process: review.Workload.Processes[at], at: at}
+		r.refresh(ctx)
 		owner := r.process.Owner
 		switch role := r.process.Role; {
 		case owner != nil && (role == catalogue.Broker || role == catalogue.Connect || owner.Rack != nil && role != catalogue.Controller):
-			r.byOperator(ctx)
+			r.configureOperatorPod(ctx)
 		case role == catalogue.Broker:
 			r.broker(ctx)
 		case role == catalogue.Connect:
 			r.worker()
 		case role == catalogue.MirrorMaker:
-			r.leave(verdict.RackNoRoute, r.process.Container,
-				"MirrorMaker takes the rack of its consumers from the connector's configuration; set source.consumer.client.rack there")
+			r.skip(verdict.RackNoRoute, r.process.Container,
+				"MirrorMaker reads its consumers' rack from the connector config; set source.consumer.client.rack there")
 		default:
 			continue
 		}
 		used = true
 	}
 	if !used {
-		review.skip(verdict.RackNoUse, review.Workload.Processes[0].Container, "no container of the pod has a use for a rack")
+		review.skip(verdict.RackNoUse, review.Workload.Processes[0].Container, "no container in the pod uses a rack")
 	}
 }
 
-// racking is one process that gets its rack.
-type racking struct {
+// rackSetter configures the rack of one process.
+type rackSetter struct {
 	review  *Review
 	process *workload.Process
-	// at is its place among the processes.
+	// at is the index of the process in the workload.
 	at int
 }
 
-// recognise looks at the process anew where something was changed before: a script is rewritten as it
-// stands then.
-func (r *racking) recognise(ctx context.Context) {
-	r.review.lookAgain(ctx)
+// refresh recognizes the process again after earlier edits, so that a script edit starts from the
+// current text.
+func (r *rackSetter) refresh(ctx context.Context) {
+	r.review.refresh(ctx)
 	if now := r.review.Workload.Processes; r.at < len(now) && now[r.at].Container == r.process.Container {
 		r.process = now[r.at]
 	}
 }
 
-func (r *racking) leave(why verdict.Code, near *document.Node, reason string) {
-	r.review.skip(why, near, fmt.Sprintf("the rack of container %s was left alone: %s", r.process.Name(), reason))
+func (r *rackSetter) skip(why verdict.Code, near *document.Node, reason string) {
+	r.review.skip(why, near, fmt.Sprintf("rack of container %s not set: %s", r.process.Name(), reason))
 }
 
-func (r *racking) broker(ctx context.Context) {
+func (r *rackSetter) broker(ctx context.Context) {
 	setting, _ := r.process.Property(workload.RackProperty)
 	switch {
 	case r.process.HasRack() == mesh.Yes:
 		r.already(setting)
-	case r.scripted(ctx):
+	case r.setByScript(ctx):
 		return
-	case !r.give(workload.RackProperty, fmt.Sprintf("container %s now tells Kafka the zone of its node", r.process.Name())):
+	case !r.setToZone(workload.RackProperty, fmt.Sprintf("container %s now uses its node's zone as broker.rack", r.process.Name())):
 		return
 	default:
-		r.recognise(ctx)
+		r.refresh(ctx)
 	}
-	r.readClosest()
+	r.setReplicaSelector()
 }
 
-func (r *racking) already(setting workload.Setting) {
-	r.review.skipAt(verdict.RackAlready, near(setting, r.process), fmt.Sprintf("container %s has a rack already%s", r.process.Name(), by(setting)))
-	if setting.Node != nil && zoneOf(r.process.Container) {
-		r.warnOfNoZone()
+func (r *rackSetter) already(setting workload.Setting) {
+	r.review.skipAt(verdict.RackAlready, near(setting, r.process), fmt.Sprintf("container %s already has a rack%s", r.process.Name(), sourceSuffix(setting)))
+	if setting.Node != nil && readsZoneLabel(r.process.Container) {
+		r.warnIfNoZone()
 	}
 }
 
-// zoneOf reports whether a container takes its zone from the label of its pod.
-func zoneOf(container *document.Node) bool {
+// readsZoneLabel reports whether a container reads the pod's zone label through the downward API.
+func readsZoneLabel(container *document.Node) bool {
 	return slices.ContainsFunc(container.Get("env").Items(), func(entry *document.Node) bool {
 		return entry.At("valueFrom", "fieldRef", "fieldPath").Text() == zoneField
 	})
 }
 
-// worker lets the sink connectors of a worker read from the closest replica.
-func (r *racking) worker() {
+// worker lets a Connect worker's sink connectors fetch from the closest replica.
+func (r *rackSetter) worker() {
 	if setting, set := r.process.Property(clientRackProperty); set && (!setting.Known || setting.Value != "") {
 		r.already(setting)
 		return
 	}
-	r.give(clientRackProperty, fmt.Sprintf("the consumers of container %s now name the zone of its node", r.process.Name()))
+	r.setToZone(clientRackProperty, fmt.Sprintf("the consumers of container %s now use their node's zone as client.rack", r.process.Name()))
 }
 
-// give sets a property to the zone, by the route of the distribution.
-func (r *racking) give(name, message string) bool {
+// setToZone sets a property to the zone through the distribution's config mechanism, and reports
+// whether it could.
+func (r *rackSetter) setToZone(name, message string) bool {
 	route := r.process.RouteFrom(name, zoneVariable)
 	given := property{
 		process: r.process, name: name, message: message,
@@ -135,7 +137,7 @@ func (r *racking) give(name, message string) bool {
 	}
 	switch {
 	case route.Kind == workload.RouteEnv && route.Value == workload.Reference(zoneVariable):
-		r.setZone(route.Env, message+", by "+route.Env)
+		r.setZone(route.Env, message+", via "+route.Env)
 	case route.Kind == workload.RouteEnv:
 		r.addZone()
 		given.setEnv(r.review, route)
@@ -146,25 +148,25 @@ func (r *racking) give(name, message string) bool {
 		r.addZone()
 		given.rewrite(r.review, route)
 	case route.Kind == workload.RouteEnvList:
-		r.leave(verdict.RackNoRoute, r.process.Container, fmt.Sprintf("%s holds several properties; add %s=$(%s) to it, behind that variable", route.Env, name, zoneVariable))
+		r.skip(verdict.RackNoRoute, r.process.Container, fmt.Sprintf("%s holds several properties; add %s=$(%s) to it, and define the zone variable before it", route.Env, name, zoneVariable))
 		return false
 	default:
-		r.review.skipAt(verdict.RackNoRoute, instead(route, r.process), fmt.Sprintf("%s of container %s was left alone: %s", name, r.process.Name(), route.Instead))
+		r.review.skipAt(verdict.RackNoRoute, manualEditPlace(route, r.process), fmt.Sprintf("%s of container %s not changed: %s", name, r.process.Name(), route.Instead))
 		return false
 	}
-	r.warnOfNoZone()
+	r.warnIfNoZone()
 	return true
 }
 
-// addZone gives the container the variable that its command line or another variable names.
-func (r *racking) addZone() {
+// addZone adds the zone variable for the command line or another variable to refer to.
+func (r *rackSetter) addZone() {
 	if document.EnvEntry(r.process.Container, zoneVariable) == nil {
-		r.setZone(zoneVariable, fmt.Sprintf("container %s now has the zone of its node in %s", r.process.Name(), zoneVariable))
+		r.setZone(zoneVariable, fmt.Sprintf("container %s now gets its node's zone in %s", r.process.Name(), zoneVariable))
 	}
 }
 
-// setZone makes a variable hold the zone.
-func (r *racking) setZone(name, message string) {
+// setZone sets the named variable from the pod's zone label.
+func (r *rackSetter) setZone(name, message string) {
 	container := r.process.Container
 	variable := mapping("name", name, "valueFrom", mapping("fieldRef", mapping("fieldPath", zoneField)))
 	if entry := document.EnvEntry(container, name); entry != nil {
@@ -174,24 +176,24 @@ func (r *racking) setZone(name, message string) {
 	r.review.change(verdict.RackSet, container, r.review.path(container, "env"), message, func(e *document.Editor) { e.AppendItem(container, "env", variable) })
 }
 
-// warnOfNoZone says that the variable may stay empty. It is set all the same: servers may disagree
-// while a cluster is updated, and some brokers would have a rack and others none.
-func (r *racking) warnOfNoZone() {
+// warnIfNoZone records that the variable may be empty. It is set anyway: webhook replicas may
+// disagree during a cluster upgrade, which would leave only some brokers with a rack.
+func (r *rackSetter) warnIfNoZone() {
 	if r.review.Zoneless {
 		r.review.skip(verdict.RackNoZone, r.process.Container, fmt.Sprintf(
-			"the rack of container %s may stay empty: the cluster has written no zone onto Sluice's own pod", r.process.Name()))
+			"the rack of container %s may be empty: the cluster did not add a zone label to Sluice's own pod", r.process.Name()))
 	}
 }
 
-// The property by which brokers send consumers to other replicas than the leader, and the class that
-// goes by racks.
+// The property that lets consumers fetch from followers, and Kafka's rack-aware selector class.
 const (
 	selectorProperty = "replica.selector.class"
 	selectorClass    = "org.apache.kafka.common.replica.RackAwareReplicaSelector"
 )
 
-// readClosest lets consumers read from their own zone, unless somebody has chosen a selector.
-func (r *racking) readClosest() {
+// setReplicaSelector lets consumers fetch from their own zone, unless a selector is already
+// configured.
+func (r *rackSetter) setReplicaSelector() {
 	if setting, set := r.process.Property(selectorProperty); set && (!setting.Known || setting.Value != "") || !set && r.process.Owner != nil && !r.process.Complete() {
 		return
 	}
@@ -201,19 +203,20 @@ func (r *racking) readClosest() {
 		if route.Why == verdict.OperatorOwned {
 			code = route.Why
 		}
-		r.review.skipAt(code, instead(route, r.process), fmt.Sprintf("consumers of container %s read from leaders alone, in whichever zone: %s", r.process.Name(), route.Instead))
+		r.review.skipAt(code, manualEditPlace(route, r.process), fmt.Sprintf("consumers of container %s fetch only from leaders, regardless of zone: %s", r.process.Name(), route.Instead))
 		return
 	}
 	property{
 		process: r.process, name: selectorProperty, value: selectorClass, rewrites: true,
-		message: fmt.Sprintf("consumers that name their zone now read from a replica of container %s there", r.process.Name()),
+		message: fmt.Sprintf("consumers that set client.rack can now fetch from a replica on container %s in their zone", r.process.Name()),
 		set:     verdict.RackSelector, flipped: verdict.RackSelector, appended: verdict.RackSelector, unknown: verdict.RackAlready,
 	}.apply(r.review)
 }
 
-// scripted reports, and says, that a script may set the rack at the start: those that ask for the zone
-// replace a line of a template, which is none of the configuration yet.
-func (r *racking) scripted(ctx context.Context) bool {
+// setByScript reports whether a script may set the rack at startup, and records a skip if so.
+// Scripts that look up the zone typically substitute it into a template, so it does not show up in
+// the parsed config.
+func (r *rackSetter) setByScript(ctx context.Context) bool {
 	if r.process.Complete() {
 		return false
 	}
@@ -221,15 +224,15 @@ func (r *racking) scripted(ctx context.Context) bool {
 	defer see.Close()
 	place, found := workload.Speaks(r.review.pod(), see, workload.RackProperty)
 	if found {
-		r.review.skipAt(verdict.RackScripted, place, fmt.Sprintf("the rack of container %s was left alone: %s speaks of %s, and may set it",
-			r.process.Name(), whose(place), workload.RackProperty))
+		r.review.skipAt(verdict.RackScripted, place, fmt.Sprintf("rack of container %s not set: %s mentions %s and may set it",
+			r.process.Name(), describeScript(place), workload.RackProperty))
 	}
 	return found
 }
 
-func whose(place script.Place) string {
+func describeScript(place script.Place) string {
 	if place.Text != nil {
 		return place.Text.String()
 	}
-	return "the command of a container"
+	return "a container command"
 }

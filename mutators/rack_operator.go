@@ -13,34 +13,35 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// byOperator gives the pod of an operator the variable that the operator's resource names for the rack,
-// which no field of the resource can take from the pod itself. What else there is to say is said there.
-func (r *racking) byOperator(ctx context.Context) {
+// configureOperatorPod adds the variable that the operator's custom resource names for the rack,
+// because no field of the resource can use the downward API. Everything else is configured in the
+// resource.
+func (r *rackSetter) configureOperatorPod(ctx context.Context) {
 	owner := r.process.Owner
-	variable, written, known := r.awaited(ctx, owner.Rack)
+	variable, written, known := r.expectedVariable(ctx, owner.Rack)
 	switch entry := document.EnvEntry(r.process.Container, variable); {
 	case known == surroundings.Unknown:
-		r.leave(verdict.RackNoRoute, r.process.Container, fmt.Sprintf("the ConfigMap in which %s names the variable for it cannot be seen", owner.Operator))
+		r.skip(verdict.RackNoRoute, r.process.Container, fmt.Sprintf("cannot read the ConfigMap in which %s names the rack variable", owner.Operator))
 		return
 	case variable == "" && written.Node == nil:
-		r.leave(verdict.OperatorOwned, r.process.Container, rackOf(owner))
+		r.skip(verdict.OperatorOwned, r.process.Container, operatorRackHint(owner))
 		return
 	case variable == "":
 		r.already(written)
 	case entry != nil:
 		r.already(workload.Setting{Place: script.At(entry)})
 	default:
-		r.setZone(variable, fmt.Sprintf("container %s now has the zone of its node in %s, where its %s looks for the rack", r.process.Name(), variable, owner.Resource))
-		r.warnOfNoZone()
+		r.setZone(variable, fmt.Sprintf("container %s now gets its node's zone in %s, from which its %s reads the rack", r.process.Name(), variable, owner.Resource))
+		r.warnIfNoZone()
 	}
 	if r.process.Role == catalogue.Broker {
-		r.readClosest()
+		r.setReplicaSelector()
 	}
 }
 
-// awaited returns the variable that the operator leaves to somebody else, or what it has written for a
-// rack otherwise. It is unknown where the operator's file cannot be read.
-func (r *racking) awaited(ctx context.Context, rack *catalogue.RackVariable) (variable string, written workload.Setting, known surroundings.Knowledge) {
+// expectedVariable returns the variable that the operator expects to be provided for the rack, and
+// the rack setting in its generated config. known is Unknown if that config cannot be read.
+func (r *rackSetter) expectedVariable(ctx context.Context, rack *catalogue.RackVariable) (variable string, written workload.Setting, known surroundings.Knowledge) {
 	if rack == nil {
 		return "", written, surroundings.Absent
 	}
@@ -53,15 +54,15 @@ func (r *racking) awaited(ctx context.Context, rack *catalogue.RackVariable) (va
 	return rack.Of(written.Shape), written, known
 }
 
-// rackOf says with which field of its resource an operator gives its processes their rack.
-func rackOf(owner *catalogue.Owner) string {
-	if fieldOf(owner) == "" {
-		return fmt.Sprintf("%s makes this pod out of a %s, which has no field for it", owner.Operator, owner.Resource)
+// operatorRackHint explains which field of the custom resource sets the rack.
+func operatorRackHint(owner *catalogue.Owner) string {
+	if rackField(owner) == "" {
+		return fmt.Sprintf("%s generates this pod from a %s, which has no rack field", owner.Operator, owner.Resource)
 	}
-	return fmt.Sprintf("%s makes this pod out of a %s; ask for it in %s of that resource", owner.Operator, owner.Resource, fieldOf(owner))
+	return fmt.Sprintf("%s generates this pod from a %s; configure the rack in %s of that resource", owner.Operator, owner.Resource, rackField(owner))
 }
 
-// fieldOf is that field; empty where there is none.
-func fieldOf(owner *catalogue.Owner) string {
+// rackField returns the custom resource's rack field, or "" if it has none.
+func rackField(owner *catalogue.Owner) string {
 	return cmp.Or(owner.Fields[workload.RackProperty], owner.Fields[clientRackProperty], owner.Fields["kafka."+clientRackProperty])
 }

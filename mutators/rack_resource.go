@@ -24,8 +24,8 @@ func (resourceRack) OfTemplates() verdict.Code { return Rack{}.OfTemplates() }
 
 func (r resourceRack) Mutate(ctx context.Context, review *Review) {
 	owner, node := r.part.Owner(), r.part.Node
-	if owner == nil || r.part.Role == catalogue.Controller || fieldOf(owner) == "" {
-		review.skip(verdict.RackNoUse, node, "the pods of this part have no use for a rack, or their operator has no field for it")
+	if owner == nil || r.part.Role == catalogue.Controller || rackField(owner) == "" {
+		review.skip(verdict.RackNoUse, node, "these pods do not use a rack, or their operator has no rack field")
 		return
 	}
 	spec := r.part.root.Get("spec")
@@ -33,11 +33,11 @@ func (r resourceRack) Mutate(ctx context.Context, review *Review) {
 	switch variable, pool := rack.Get("envVarName"), surroundings.KindOf(r.part.root) == surroundings.StrimziNodePool; {
 	case variable != nil || pool:
 		review.skip(verdict.ResourceCannotSay, cmp.Or(variable, node),
-			"the variable with the rack was not written: no field of the resource takes it from the pod itself. Sluice's webhook gives it to the pods")
+			"rack variable not written: the resource has no field that can read it from the pod's labels. The Sluice webhook adds it to the pods")
 	case len(rack.Entries()) > 0:
 		review.skip(verdict.RackAlready, rack, fmt.Sprintf("%s already sets the rack from %s", owner.Operator, rack.Path(r.part.root)))
 	default:
-		review.skip(verdict.RackNoRoute, node, "nothing gives these pods a rack so far: ask for it in "+fieldOf(owner))
+		review.skip(verdict.RackNoRoute, node, "these pods have no rack yet; configure it in "+rackField(owner))
 		return
 	}
 	if r.part.Role == catalogue.Broker {
@@ -79,11 +79,11 @@ func (r replicaSelector) Mutate(ctx context.Context, review *Review) {
 		cluster := strimzi.ClusterOf(p.root)
 		if _, known := review.Surroundings.Object(ctx, surroundings.StrimziKafka, review.Namespace, cluster); known != surroundings.Found {
 			review.skip(verdict.OperatorOwned, p.Node, fmt.Sprintf(
-				"consumers read from a replica in their zone only with %s in spec.kafka.config; pass the Kafka resource too, and inject writes it", setting))
+				"consumers fetch from a replica in their zone only with %s in spec.kafka.config; pass the Kafka resource to sluice inject too, and it adds the setting", setting))
 		}
 	default:
 		if _, set := p.resource.Describe(ctx, p.Part, review.Namespace, review.Surroundings).Processes[0].Property(selectorProperty); !set {
-			review.skip(verdict.OperatorOwned, p.Node, fmt.Sprintf("consumers read only from leaders, in any zone: set %s in %s", setting, p.Owner().Properties))
+			review.skip(verdict.OperatorOwned, p.Node, fmt.Sprintf("consumers fetch only from leaders, regardless of zone; set %s in %s", setting, p.Owner().Properties))
 		}
 	}
 }
@@ -99,7 +99,7 @@ func (r replicaSelector) write(review *Review) {
 		return
 	}
 	review.change(verdict.RackSelector, p.nearest(config), p.Node.PathBelow(p.root, "config", selectorProperty),
-		"consumers that set client.rack now read from a replica in their zone", func(*document.Editor) {
+		"consumers that set client.rack now fetch from a replica in their zone", func(*document.Editor) {
 			p.set(config, selectorProperty, document.NewString(selectorClass))
 		})
 }

@@ -24,7 +24,7 @@ func rackPool(cluster, role string) string {
 }
 
 func TestAKafkaResourceWithARackGetsTheReplicaSelector(t *testing.T) {
-	for _, test := range []struct{ name, kafka, around, want string }{
+	for _, test := range []struct{ name, kafka, state, want string }{
 		{"rack from a variable", variableRack + rackTemplate, "", selectorClass},
 		{"rack from the node label", topologyRack + "config: {a: b}, " + rackTemplate, "", selectorClass},
 		{"requested by a broker pool", variableRack, rackPool("shop", "broker"), selectorClass},
@@ -38,13 +38,13 @@ func TestAKafkaResourceWithARackGetsTheReplicaSelector(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			root := documenttest.Parse(t, "{apiVersion: kafka.strimzi.io/v1, kind: Kafka, metadata: {name: shop}, spec: {kafka: {"+test.kafka+"}}}")
-			around, s := documents(t, test.around), settings.Default()
-			Resource(t.Context(), operators.ReadResource(root), root, document.NewEditor(root), &s, around, "streams", "")
+			state, s := documents(t, test.state), settings.Default()
+			Resource(t.Context(), operators.ReadResource(root), root, document.NewEditor(root), &s, state, "streams", "")
 			if got := root.At("spec", "kafka", "config", selectorProperty).Text(); got != test.want {
 				t.Errorf("the selector is %q, want %q", got, test.want)
 			}
 			again := document.NewEditor(root)
-			if Resource(t.Context(), operators.ReadResource(root), root, again, &s, around, "streams", ""); len(again.Operations()) > 0 {
+			if Resource(t.Context(), operators.ReadResource(root), root, again, &s, state, "streams", ""); len(again.Operations()) > 0 {
 				t.Errorf("a second run changes %v", again.Operations())
 			}
 		})

@@ -21,17 +21,17 @@ func racked(t *testing.T, annotations string, zoneless bool) (pod string, codes 
 	if err != nil {
 		t.Fatal(err)
 	}
-	around := surroundings.NewFiles("istio-system", "")
+	state := surroundings.NewFiles("istio-system", "")
 	for doc, err := range document.Read(document.NewFile("n.yaml", []byte(`{apiVersion: v1, kind: Namespace, metadata: {name: events, annotations: {sluice.dev/rack: enforce, sluice.dev/mode: "off"}}}`))) {
 		if err == nil {
-			err = around.AddContext(doc)
+			err = state.AddContext(doc)
 		}
 		if err != nil {
 			t.Fatal(err)
 		}
 	}
 	s := settings.Default()
-	review := mutators.NewReview(workload.Recognise(t.Context(), root, "", around), document.NewEditor(root), &s, around, "events")
+	review := mutators.NewReview(workload.Recognise(t.Context(), root, "", state), document.NewEditor(root), &s, state, "events")
 	review.Zoneless = zoneless
 	mutators.WithMode{Mutator: mutators.Rack{}}.Mutate(t.Context(), review)
 	for i := range review.Changes {
@@ -78,8 +78,8 @@ func TestARackStandsBesideWhatOthersHaveChangedInAScript(t *testing.T) {
 	}
 	s := settings.Default()
 	s.Mesh.InboundDelivery = settings.DeliveryLocalhost
-	around := surroundings.WithSettings(surroundings.None{}, s.Mesh)
-	review := mutators.NewReview(workload.Recognise(t.Context(), root, "", around), document.NewEditor(root), &s, around, "events")
+	state := surroundings.WithSettings(surroundings.None{}, s.Mesh)
+	review := mutators.NewReview(workload.Recognise(t.Context(), root, "", state), document.NewEditor(root), &s, state, "events")
 	mutators.All().Mutate(t.Context(), review)
 	script := root.At("spec", "containers").Items()[0].Get("command").Items()[2].Text()
 	for _, want := range []string{"listeners=P://:9092,C://:9093", `--override "broker.rack=$SLUICE_ZONE"`, "--override 'replica.selector.class="} {

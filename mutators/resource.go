@@ -16,12 +16,12 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Resource writes into an operator's resource what its pods can be given through it: the
-// settings of their proxy, and the address of ZooKeeper's quorum. It decides as the
-// mutators of pods do, part by part, and returns what they say. istio is as in a Review.
+// Resource applies the changes that an operator's custom resource can express, such as proxy config
+// and ZooKeeper's quorum address. It runs the same logic as the pod mutators on each part of the
+// resource, and returns their changes and skips. istio has the same meaning as Review.Istio.
 func Resource(
 	ctx context.Context, resource *operators.Resource, root *document.Node, editor *document.Editor,
-	s *settings.Settings, around surroundings.Surroundings, namespace, istio string,
+	s *settings.Settings, state surroundings.Surroundings, namespace, istio string,
 ) (changes []Change, skips []Skip) {
 	identified := false
 	for i := range resource.Parts {
@@ -29,11 +29,11 @@ func Resource(
 		if in.Inherited {
 			skips = append(skips, Skip{
 				Reason: verdict.TemplateInherited, Near: script.At(in.Node),
-				Message: "left the pods' template alone: there is none here, so that the pods have that of the Kafka resource, and one with a single annotation would take the place of all of it",
+				Message: "pod template not changed: the pods inherit the Kafka resource's template, and adding one here for a single annotation would replace all of it",
 			})
 			continue
 		}
-		review := in.review(s, around, namespace)
+		review := in.review(s, state, namespace)
 		review.Istio = istio
 		Chain{InMesh{Chain{WithMode{HoldApplication{}}, WithMode{resourceQuorum{in}}, WithMode{ShutdownOrder{}}, WithMode{resourceOrdering{in}}, resourceExpose{in}, WithMode{resourceIdentity{in, &identified}}}}, WithMode{resourceRack{in}}, poolRack{in}}.Mutate(ctx, review)
 		in.write(review)
@@ -42,18 +42,18 @@ func Resource(
 	return changes, skips
 }
 
-// resourcePart is a part under change.
+// resourcePart is one part of a custom resource that is being edited.
 type resourcePart struct {
 	*operators.Part
 	resource *operators.Resource
 	root     *document.Node
 	editor   *document.Editor
-	// pod is the metadata that the pods will have by the resource, in a tree of its own, of
-	// which the mutators of pods can be asked.
+	// pod is a separate tree with the metadata that the resource gives its pods. The pod mutators
+	// run on it.
 	pod *document.Node
 }
 
-func (p *resourcePart) review(s *settings.Settings, around surroundings.Surroundings, namespace string) *Review {
+func (p *resourcePart) review(s *settings.Settings, state surroundings.Surroundings, namespace string) *Review {
 	var metadata []*document.Node
 	if node := p.Node.At(p.Labels...); len(p.Labels) > 0 && node != nil && node.Kind == document.Mapping {
 		metadata = append(metadata, node.Copy().WithKey("labels"))
@@ -65,11 +65,11 @@ func (p *resourcePart) review(s *settings.Settings, around surroundings.Surround
 	object := workload.Identify(p.root)
 	object.Namespace = namespace
 	w := &workload.Workload{Object: object, Root: p.pod, Pod: p.pod, Sidecar: mesh.FindSidecar(p.pod), Processes: []*workload.Process{{Role: p.Role, Controller: p.Controller}}}
-	return NewReview(w, document.NewEditor(p.pod), s, around, namespace)
+	return NewReview(w, document.NewEditor(p.pod), s, state, namespace)
 }
 
-// annotations copies those that the pods get, and what other parts of the same role say of the identity: it is one
-// for all of them.
+// annotations returns copies of the part's pod annotations. It adds the mesh identity annotations
+// of other parts with the same role, because those apply to all of them.
 func (p *resourcePart) annotations() (all []*document.Node) {
 	own := p.Node.At(p.Annotations...)
 	for _, entry := range own.Entries() {
@@ -78,17 +78,17 @@ func (p *resourcePart) annotations() (all []*document.Node) {
 	for _, key := range []string{PrincipalBuilderAnnotation, PhaseAnnotation} {
 		for i := range p.resource.Parts {
 			other := &p.resource.Parts[i]
-			said := other.Node.At(other.Annotations...).Get(key)
-			if said != nil && other.Role == p.Role && !slices.ContainsFunc(all, func(entry *document.Node) bool { return entry.Key == key }) {
-				all = append(all, said.Copy())
+			shared := other.Node.At(other.Annotations...).Get(key)
+			if shared != nil && other.Role == p.Role && !slices.ContainsFunc(all, func(entry *document.Node) bool { return entry.Key == key }) {
+				all = append(all, shared.Copy())
 			}
 		}
 	}
 	return all
 }
 
-// write puts the annotation that the mutators have made into the resource, and lets what
-// they say point there.
+// write copies the proxy config annotation from the mutators' tree into the resource, and points
+// the locations of changes and skips there.
 func (p *resourcePart) write(review *Review) {
 	name := mesh.ProxyConfigAnnotation
 	made, path := review.annotationPath(name), p.Node.PathBelow(p.root, slices.Concat(p.Annotations, []string{name})...)
@@ -100,7 +100,7 @@ func (p *resourcePart) write(review *Review) {
 				return node
 			case at.Key == "annotations" || at.Key == "labels":
 				if node.Source.Written && node != at {
-					return node // a copy has the place of what it was made of
+					return node // a copy keeps the source position of its original
 				}
 			}
 		}
@@ -124,7 +124,7 @@ func (p *resourcePart) write(review *Review) {
 	p.set(p.Annotations, name, document.NewString(now))
 }
 
-// set puts a value under a key of the mapping at a path, which need not be there.
+// set sets a key in the mapping at path, creating missing mappings.
 func (p *resourcePart) set(path []string, key string, value *document.Node) {
 	p.setBelow(p.Node, path, key, value)
 }
@@ -145,7 +145,7 @@ func (p *resourcePart) setBelow(at *document.Node, path []string, key string, va
 	p.editor.Set(at, key, value)
 }
 
-// nearest returns the deepest node of a path that is there.
+// nearest returns the deepest existing node on a path.
 func (p *resourcePart) nearest(path []string) *document.Node {
 	at := p.Node
 	for _, step := range path {
@@ -158,8 +158,8 @@ func (p *resourcePart) nearest(path []string) *document.Node {
 	return at
 }
 
-// resourceQuorum is QuorumListen for a resource. An operator that nobody tells anything
-// leaves the property false.
+// resourceQuorum is QuorumListen for a custom resource. Operators leave the property false by
+// default.
 type resourceQuorum struct{ part *resourcePart }
 
 func (resourceQuorum) Name() string { return QuorumListen{}.Name() }
@@ -172,7 +172,7 @@ func (q resourceQuorum) Mutate(_ context.Context, review *Review) {
 	where := p.Node.PathBelow(p.root, p.Properties...)
 	node, value := p.Property(quorumListenOnAllIPs)
 	if node != nil && isTrue(value) {
-		review.skip(verdict.ListenAlready, node, "the quorum already listens on all addresses, by "+where)
+		review.skip(verdict.ListenAlready, node, "the quorum ports already listen on all addresses, via "+where)
 		return
 	}
 	reason, near := verdict.ListenSet, p.nearest(p.Properties)
@@ -183,7 +183,7 @@ func (q resourceQuorum) Mutate(_ context.Context, review *Review) {
 	if node != nil {
 		reason, near, path = verdict.ListenFlipped, node, node.Path(p.root)
 	}
-	message := fmt.Sprintf("the quorum and election ports now listen on all addresses, by %s=true in %s", quorumListenOnAllIPs, where)
+	message := fmt.Sprintf("the quorum and election ports now listen on all addresses, via %s=true in %s", quorumListenOnAllIPs, where)
 	review.change(reason, near, path, message, func(*document.Editor) {
 		switch line := document.NewString(quorumListenOnAllIPs + "=true"); {
 		case !p.Lines:
@@ -201,15 +201,15 @@ func (q resourceQuorum) Mutate(_ context.Context, review *Review) {
 	})
 }
 
-// resourceOrdering says that what waits is put into the pods themselves.
+// resourceOrdering reports that init ordering is applied to the pods rather than to the resource.
 type resourceOrdering struct{ part *resourcePart }
 
 func (resourceOrdering) Name() string { return InitOrdering{}.Name() }
 
 func (o resourceOrdering) Mutate(_ context.Context, review *Review) {
 	if review.Settings.Images.Wait == "" || o.part.Role == catalogue.ZooKeeper || o.part.Controller {
-		return // nothing would wait
+		return // these pods would not wait anyway
 	}
 	review.skip(verdict.ResourceCannotSay, o.part.Node, fmt.Sprintf(
-		"nothing that waits was written: %s has no field for it. Sluice's webhook adds it to the pods", o.part.resource.Operator))
+		"wait container not written: %s has no field for it. The Sluice webhook adds it to the pods", o.part.resource.Operator))
 }

@@ -17,53 +17,56 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// resourceIdentity is PrincipalBuilder for an operator's resource: it lets listeners take the
-// identity. The pods get the rest when they are created. Nodes reach each other over listeners of the
-// operator's own, so that nobody but clients is concerned.
+// resourceIdentity is PrincipalBuilder for a custom resource. It converts the listeners, and the
+// webhook adds the rest when pods are created. Nodes communicate over the operator's own listeners,
+// so only clients are affected.
 type resourceIdentity struct {
 	part *resourcePart
-	// settled is true once a part has decided: all brokers of a resource have the same listeners.
+	// settled is set once one part has been processed, because all brokers of a resource share
+	// their listeners.
 	settled *bool
 }
 
-// dialect is how the resource of an operator says what the identity needs.
-type dialect interface {
-	// listeners are those for clients.
-	listeners() []describedListener
-	// take lets one take the identity, and giveBack puts it into plaintext again.
-	take(describedListener)
-	giveBack(describedListener)
-	// consequence is appended to the report of either change.
+// identityAdapter expresses mesh identity in one operator's custom resource.
+type identityAdapter interface {
+	// listeners returns the client listeners.
+	listeners() []resourceListener
+	// convert enables mesh identity on a listener, and revert returns it to plaintext.
+	convert(resourceListener)
+	revert(resourceListener)
+	// consequence is appended to the message of either change.
 	consequence() string
-	// closed says, in a report, that there is no listener for the mesh, and what one looks like.
-	closed() string
-	// complete writes what brokers and the operator need beside the listeners.
+	// noListenerHint explains why no listener is eligible and shows how to add one.
+	noListenerHint() string
+	// complete writes the other settings that the brokers and the operator need.
 	complete(review *Review)
-	// prepare writes what has to be in effect before a listener is converted.
+	// prepare writes the settings that must be in effect before a listener is converted.
 	prepare(review *Review)
-	// superUsers changes them as the phase requires.
+	// superUsers updates the super users for the current phase.
 	superUsers(review *Review)
-	// setting returns a property of all brokers, and where it is written, or would be.
+	// setting returns a cluster-wide broker property and where it is, or would be, written.
 	setting(name string) (value string, near *document.Node, path string)
 	set(name, value string)
 }
 
-// describedListener is a listener of a resource.
-type describedListener struct {
+// resourceListener is a listener in a custom resource.
+type resourceListener struct {
 	node *document.Node
 	name string
 	port int
-	// takes says that it has the identity; plain that it is in plaintext, and asks nobody who he is.
-	takes, plain bool
-	// fixed is why it stays as it is, and hindered why it cannot take the identity.
-	fixed, hindered *hindrance
+	// usesIdentity is true if it uses mesh identity. plain is true if it has neither TLS nor
+	// authentication.
+	usesIdentity, plain bool
+	// immutable is why it cannot change in either direction. ineligible is why it cannot use mesh
+	// identity.
+	immutable, ineligible *blocker
 	// premature is why it cannot be converted yet, if nothing else prevents that.
-	premature *hindrance
+	premature *blocker
 }
 
 func (resourceIdentity) Name() string { return PrincipalBuilder{}.Name() }
 
-// OptIn is that of PrincipalBuilder.
+// OptIn marks the mutator as opt-in, like PrincipalBuilder.
 func (resourceIdentity) OptIn() {}
 
 func (i resourceIdentity) Mutate(ctx context.Context, review *Review) {
@@ -77,9 +80,9 @@ func (i resourceIdentity) Mutate(ctx context.Context, review *Review) {
 		return
 	}
 	now := phaseOf(ctx, review)
-	words := p.dialect(ctx, review, now)
-	if words == nil {
-		review.skip(verdict.PrincipalNoRoute, p.Node, "the brokers cannot take the mesh's identity: "+p.Owner().Identity)
+	adapter := p.adapter(ctx, review, now)
+	if adapter == nil {
+		review.skip(verdict.PrincipalNoRoute, p.Node, "the brokers cannot use mesh identity: "+p.Owner().Identity)
 		return
 	}
 	if found := trustDomainConflict(ctx, review); found != nil && now != phasePlaintext {
@@ -88,19 +91,19 @@ func (i resourceIdentity) Mutate(ctx context.Context, review *Review) {
 	}
 	taken, changed := 0, len(review.Changes)
 	if now == phasePlaintext {
-		i.giveBack(review, words)
-		words.prepare(review)
-	} else if taken = i.take(ctx, review, words); taken > 0 {
-		words.complete(review)
+		i.revert(review, adapter)
+		adapter.prepare(review)
+	} else if taken = i.convert(ctx, review, adapter); taken > 0 {
+		adapter.complete(review)
 	}
-	words.superUsers(review)
+	adapter.superUsers(review)
 	if taken > 0 && len(review.Changes) == changed && !slices.ContainsFunc(review.Skips, isVersionSkip) {
-		review.skip(verdict.PrincipalAlready, p.Node, "the listeners of the resource already take the mesh's identity")
+		review.skip(verdict.PrincipalAlready, p.Node, "the resource's listeners already use mesh identity")
 	}
 }
 
-// dialect returns nil for a resource that cannot express mesh identity.
-func (p *resourcePart) dialect(ctx context.Context, review *Review, now phase) dialect {
+// adapter returns nil for a resource that cannot express mesh identity.
+func (p *resourcePart) adapter(ctx context.Context, review *Review, now phase) identityAdapter {
 	switch surroundings.KindOf(p.root) {
 	case surroundings.StrimziKafka:
 		return newStrimziIdentity(ctx, review, p, now)
@@ -111,12 +114,13 @@ func (p *resourcePart) dialect(ctx context.Context, review *Review, now phase) d
 	}
 }
 
-// take lets listeners in plaintext take the identity that get it, and counts those that do then.
-func (i resourceIdentity) take(ctx context.Context, review *Review, words dialect) (taken int) {
-	missing := i.pods(ctx, review)
+// convert enables mesh identity on the plaintext listeners that would get the identity header. It
+// returns the number of listeners that use mesh identity afterward.
+func (i resourceIdentity) convert(ctx context.Context, review *Review, adapter identityAdapter) (taken int) {
+	missing := i.podChecks(ctx, review)
 	plain := 0
-	for _, listener := range words.listeners() {
-		if listener.takes {
+	for _, listener := range adapter.listeners() {
+		if listener.usesIdentity {
 			taken++
 			continue
 		}
@@ -124,7 +128,7 @@ func (i resourceIdentity) take(ctx context.Context, review *Review, words dialec
 			continue
 		}
 		plain++
-		found := cmp.Or(listener.fixed, listener.hindered)
+		found := cmp.Or(listener.immutable, listener.ineligible)
 		for _, lacks := range missing {
 			if found == nil {
 				found = lacks(listener)
@@ -134,28 +138,29 @@ func (i resourceIdentity) take(ctx context.Context, review *Review, words dialec
 			if found.near.Node == nil {
 				found.near = script.At(listener.node)
 			}
-			review.skipAt(found.why, found.near, fmt.Sprintf("left the listener %s on port %d in plaintext: %s", listener.name, listener.port, found.message))
+			review.skipAt(found.why, found.near, fmt.Sprintf("listener %s on port %d stays in plaintext: %s", listener.name, listener.port, found.message))
 			continue
 		}
 		taken++
 		review.change(verdict.PrincipalListener, listener.node, listener.node.Path(i.part.root),
-			fmt.Sprintf("the listener %s on port %d now takes the mesh's identity%s", listener.name, listener.port, words.consequence()), func(*document.Editor) { words.take(listener) })
+			fmt.Sprintf("listener %s on port %d now uses mesh identity%s", listener.name, listener.port, adapter.consequence()), func(*document.Editor) { adapter.convert(listener) })
 	}
 	if taken+plain == 0 {
-		review.skip(verdict.PrincipalNoFilter, i.part.Node, "no listener of the resource is for the mesh: "+words.closed())
+		review.skip(verdict.PrincipalNoFilter, i.part.Node, "the resource has no listener that can use mesh identity: "+adapter.noListenerHint())
 	}
 	return taken
 }
 
-// pods returns, for each kind of pod that the operator makes, what says why a listener gets no identity there.
-func (i resourceIdentity) pods(ctx context.Context, review *Review) (missing []func(describedListener) *hindrance) {
+// podChecks returns one check for each kind of broker pod that the operator generates. A check
+// returns why a listener would get no identity on those pods.
+func (i resourceIdentity) podChecks(ctx context.Context, review *Review) (missing []func(resourceListener) *blocker) {
 	for _, made := range operators.BrokersIn(ctx, i.part.root, review.Namespace, review.Surroundings) {
 		pod := made.Pod.Root
 		w := &workload.Workload{Object: review.Workload.Object, Root: pod, Pod: pod, Sidecar: mesh.FindSidecar(pod)}
 		pods := NewReview(w, nil, review.Settings, review.Surroundings, review.Namespace)
-		found := i.obstacle(ctx, review, pods)
-		header := &header{review: pods, around: review.Surroundings, nodes: []string{}, services: made.Services, allServices: true}
-		missing = append(missing, func(listener describedListener) *hindrance {
+		found := i.findBlocker(ctx, review, pods)
+		header := &headerCheck{review: pods, state: review.Surroundings, nodes: []string{}, services: made.Services, allServices: true}
+		missing = append(missing, func(listener resourceListener) *blocker {
 			if found != nil {
 				return found
 			}
@@ -165,49 +170,50 @@ func (i resourceIdentity) pods(ctx context.Context, review *Review) (missing []f
 	return missing
 }
 
-// obstacle looks for what is in the way of all listeners. No proxy is there to tell its version, and none will
-// have a say: with one that is too old, a listener refuses everybody.
-func (i resourceIdentity) obstacle(ctx context.Context, review, pods *Review) *hindrance {
+// findBlocker checks for conditions that block all listeners. The Istio version must be given,
+// because there is no sidecar to read it from and the listeners are converted regardless of the
+// sidecar that arrives later. With one that is too old, they would reject every client.
+func (i resourceIdentity) findBlocker(ctx context.Context, review, pods *Review) *blocker {
 	if membership := pods.Workload.InMesh(ctx, review.Surroundings); membership.Answer == mesh.No {
 		outside := OutsideMesh(membership)
-		return &hindrance{outside.Reason, outside.Near, outside.Message}
+		return &blocker{outside.Reason, outside.Near, outside.Message}
 	}
 	process := &workload.Process{Container: mapping("name", "kafka"), Owner: i.part.Owner()}
-	if found := obstacle(ctx, pods, process); found != nil {
+	if found := findPodBlocker(ctx, pods, process); found != nil {
 		return found
 	}
-	if _, said := review.foreseenIstio(); said || review.Settings.Identity.AssumeProxy {
-		return outdated(review)
+	if _, known := review.expectedIstioMinor(); known || review.Settings.Identity.AssumeProxy {
+		return outdatedIstio(review)
 	}
-	return &hindrance{verdict.PrincipalProxyVersion, script.Place{}, fmt.Sprintf(
-		"the version of the mesh's proxies is not known, and with those before Istio 1.%d the brokers would refuse everybody; name it by --istio-version", identity.LeastIstio)}
+	return &blocker{verdict.PrincipalProxyVersion, script.Place{}, fmt.Sprintf(
+		"the Istio version is unknown, and with proxies older than 1.%d the brokers would reject every client; pass --istio-version", identity.LeastIstio)}
 }
 
-// giveBack puts listeners into plaintext again.
-func (i resourceIdentity) giveBack(review *Review, words dialect) {
-	said := len(review.Changes) + len(review.Skips)
-	for _, listener := range words.listeners() {
+// revert returns the mesh identity listeners to plaintext.
+func (i resourceIdentity) revert(review *Review, adapter identityAdapter) {
+	reported := len(review.Changes) + len(review.Skips)
+	for _, listener := range adapter.listeners() {
 		switch {
-		case !listener.takes:
-		case listener.fixed != nil:
-			review.skipAt(listener.fixed.why, listener.fixed.near, fmt.Sprintf("left the listener %s with the mesh's identity: %s", listener.name, listener.fixed.message))
+		case !listener.usesIdentity:
+		case listener.immutable != nil:
+			review.skipAt(listener.immutable.why, listener.immutable.near, fmt.Sprintf("listener %s keeps using mesh identity: %s", listener.name, listener.immutable.message))
 		default:
-			review.change(verdict.PrincipalBack, listener.node, listener.node.Path(i.part.root), fmt.Sprintf("the listener %s is in plaintext again%s", listener.name, words.consequence()),
-				func(*document.Editor) { words.giveBack(listener) })
+			review.change(verdict.PrincipalBack, listener.node, listener.node.Path(i.part.root), fmt.Sprintf("reverted listener %s to plaintext%s", listener.name, adapter.consequence()),
+				func(*document.Editor) { adapter.revert(listener) })
 		}
 	}
-	if len(review.Changes)+len(review.Skips) == said {
-		review.skip(verdict.PrincipalPlaintext, i.part.Node, fmt.Sprintf("left the listeners of the resource as they are: the annotation %s is %q", PhaseAnnotation, phasePlaintext))
+	if len(review.Changes)+len(review.Skips) == reported {
+		review.skip(verdict.PrincipalPlaintext, i.part.Node, fmt.Sprintf("the resource's listeners were not changed: the annotation %s is %q", PhaseAnnotation, phasePlaintext))
 	}
 }
 
-// trust names the trust domain whose clients are let in.
-func trust(review *Review, words dialect, domain string) {
-	written, near, path := words.setting(identity.TrustDomainsProperty)
-	domains := trusted(written, domain)
+// addTrustDomain adds a trust domain to those that the brokers accept.
+func addTrustDomain(review *Review, adapter identityAdapter, domain string) {
+	written, near, path := adapter.setting(identity.TrustDomainsProperty)
+	domains := withTrustDomain(written, domain)
 	if written == domains {
 		return
 	}
-	review.change(verdict.PrincipalListener, near, path, "the brokers now let in clients of the trust domain "+domain,
-		func(*document.Editor) { words.set(identity.TrustDomainsProperty, domains) })
+	review.change(verdict.PrincipalListener, near, path, "the brokers now accept clients from trust domain "+domain,
+		func(*document.Editor) { adapter.set(identity.TrustDomainsProperty, domains) })
 }

@@ -12,8 +12,9 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// koperatorIdentity is the dialect of a KafkaCluster of Koperator's. The operator writes the protocols of listeners by
-// their types, and puts what it writes over readOnlyConfig, in which everything else stays.
+// koperatorIdentity is the identityAdapter for a Koperator KafkaCluster. Koperator derives listener
+// protocols from the listener types and merges its generated properties over readOnlyConfig,
+// keeping all others.
 //
 // Sources: configmap.go, configs.go and kafka.go in pkg/resources/kafka of adobe/koperator.
 type koperatorIdentity struct {
@@ -22,29 +23,30 @@ type koperatorIdentity struct {
 	trustDomain string
 }
 
-// koperatorOwn are the fields of a listener by which nodes, Cruise Control or the operator itself use it.
-var koperatorOwn = []string{"usedForInnerBrokerCommunication", "usedForControllerCommunication", "usedForKafkaAdminCommunication"}
+// koperatorInternalFields mark a listener as used by the nodes, Cruise Control or the operator
+// itself.
+var koperatorInternalFields = []string{"usedForInnerBrokerCommunication", "usedForControllerCommunication", "usedForKafkaAdminCommunication"}
 
-func (k koperatorIdentity) listeners() (all []describedListener) {
-	config, fixed := k.root.At("spec", "listenersConfig"), k.fixed()
+func (k koperatorIdentity) listeners() (all []resourceListener) {
+	config, fixed := k.root.At("spec", "listenersConfig"), k.immutableProtocols()
 	for _, side := range []string{"internalListeners", "externalListeners"} {
 		for _, node := range config.Get(side).Items() {
 			port, ok := node.Get("containerPort").Int()
-			if !ok || slices.ContainsFunc(koperatorOwn, func(field string) bool { return node.Get(field).IsTrue() }) {
+			if !ok || slices.ContainsFunc(koperatorInternalFields, func(field string) bool { return node.Get(field).IsTrue() }) {
 				continue
 			}
-			listener := describedListener{node: node, name: node.Get("name").Text(), port: int(port), plain: node.Get("type").Text() == "plaintext", fixed: fixed}
+			listener := resourceListener{node: node, name: node.Get("name").Text(), port: int(port), plain: node.Get("type").Text() == "plaintext", immutable: fixed}
 			engine, _, _ := k.setting(workload.ListenerProperty(listener.name, engineFactoryProperty))
-			listener.takes = engine == engineFactoryClass && node.Get("type").Text() == "ssl"
+			listener.usesIdentity = engine == engineFactoryClass && node.Get("type").Text() == "ssl"
 			switch {
 			case side == "externalListeners":
-				listener.hindered = &hindrance{verdict.PrincipalOutside, script.At(node), "clients from outside of the mesh have no identity"}
+				listener.ineligible = &blocker{verdict.PrincipalOutside, script.At(node), "clients outside the mesh have no mesh identity"}
 			case config.Get("sslSecrets") == nil && node.At("serverSSLCertSecret", "name").Text() == "":
-				listener.hindered = &hindrance{verdict.PrincipalNoRoute, script.At(node),
-					"Koperator starts no broker with a listener of the type ssl that has no certificate, although this one would not read it; " +
+				listener.ineligible = &blocker{verdict.PrincipalNoRoute, script.At(node),
+					"Koperator does not start a broker with an ssl listener that has no certificate, even though mesh identity does not use it; " +
 						"add sslSecrets: {tlsSecretName: " + k.root.At("metadata", "name").Text() + "-ca, create: true} to spec.listenersConfig"}
 			default:
-				listener.hindered = k.ownUsers()
+				listener.ineligible = k.perBrokerSuperUsers()
 			}
 			all = append(all, listener)
 		}
@@ -52,9 +54,10 @@ func (k koperatorIdentity) listeners() (all []describedListener) {
 	return all
 }
 
-// fixed says why no listener can change its protocol. For a broker with dynamic settings the operator keeps the
-// protocols in Kafka, too, where they count more than the broker's file, and cannot be changed.
-func (k koperatorIdentity) fixed() *hindrance {
+// immutableProtocols returns why no listener can change its protocol, or nil. For a broker with
+// dynamic config, Koperator also stores the protocol map in Kafka, where it overrides the broker's
+// file and cannot be changed.
+func (k koperatorIdentity) immutableProtocols() *blocker {
 	spec := k.root.Get("spec")
 	var settings []*document.Node
 	for _, group := range spec.Get("brokerConfigGroups").Entries() {
@@ -65,43 +68,44 @@ func (k koperatorIdentity) fixed() *hindrance {
 	}
 	for _, dynamic := range settings {
 		if len(operators.Properties(dynamic)) > 0 {
-			return &hindrance{verdict.PrincipalNoRoute, script.At(dynamic), "beside the settings in " + dynamic.Path(k.root) +
-				" Koperator keeps the protocols of listeners in Kafka, which lets nobody change them; add a new listener that has the identity from the beginning"}
+			return &blocker{verdict.PrincipalNoRoute, script.At(dynamic), "because of the dynamic config in " + dynamic.Path(k.root) +
+				", Koperator stores the listener protocols in Kafka, which does not allow changing them; add a new listener that uses mesh identity from the start"}
 		}
 	}
 	return nil
 }
 
-// ownUsers says that a broker has super users of its own, which take the place of those that a phase needs.
-func (k koperatorIdentity) ownUsers() *hindrance {
+// perBrokerSuperUsers returns a blocker if a broker has its own super.users, which would override
+// those that a phase needs.
+func (k koperatorIdentity) perBrokerSuperUsers() *blocker {
 	for _, broker := range k.root.At("spec", "brokers").Items() {
 		own := broker.Get("readOnlyConfig")
 		if _, set := operators.Properties(own)["super.users"]; set && k.now != phaseNone {
-			return &hindrance{verdict.PrincipalNoRoute, script.At(own), own.Path(k.root) + " has super.users of its own; move them to spec.readOnlyConfig"}
+			return &blocker{verdict.PrincipalNoRoute, script.At(own), own.Path(k.root) + " sets its own super.users; move them to spec.readOnlyConfig"}
 		}
 	}
 	return nil
 }
 
-func (k koperatorIdentity) take(listener describedListener) {
+func (k koperatorIdentity) convert(listener resourceListener) {
 	k.editor.Set(listener.node, "type", document.NewString("ssl"))
 	k.set(workload.ListenerProperty(listener.name, engineFactoryProperty), engineFactoryClass)
 	k.set(workload.ListenerProperty(listener.name, principalBuilderProperty), principalBuilderClass)
 }
 
-func (k koperatorIdentity) giveBack(listener describedListener) {
+func (k koperatorIdentity) revert(listener resourceListener) {
 	k.editor.Set(listener.node, "type", document.NewString("plaintext"))
 	k.set(workload.ListenerProperty(listener.name, engineFactoryProperty), "")
 	k.set(workload.ListenerProperty(listener.name, principalBuilderProperty), "")
 }
 
-func (koperatorIdentity) closed() string {
-	return "nodes and Koperator itself need theirs, and TLS and SASL know their clients already; add one such as {name: mesh, type: plaintext, containerPort: 9092} to spec.listenersConfig.internalListeners"
+func (koperatorIdentity) noListenerHint() string {
+	return "the nodes and Koperator need their own listeners, and TLS and SASL listeners already authenticate their clients; add a listener such as {name: mesh, type: plaintext, containerPort: 9092} to spec.listenersConfig.internalListeners"
 }
 
-// complete leaves out what Strimzi needs: the operator replaces a broker that has ended, and deletes no ACLs but
-// those of its own users.
-func (k koperatorIdentity) complete(review *Review) { trust(review, k, k.trustDomain) }
+// complete only sets the trust domain. Unlike Strimzi, Koperator replaces a broker that has exited,
+// and deletes only the ACLs of its own users.
+func (k koperatorIdentity) complete(review *Review) { addTrustDomain(review, k, k.trustDomain) }
 
 func (koperatorIdentity) prepare(*Review) {}
 
@@ -135,7 +139,7 @@ func (k koperatorIdentity) superUsers(review *Review) {
 		review.widening = describeWidening(k.openListeners(review))
 		review.change(verdict.PrincipalAnonymous, near, path, review.widening, write(append(users, anonymous)))
 	case slices.ContainsFunc(k.allListeners(), func(listener *document.Node) bool { return listener.Get("type").Text() == "plaintext" }):
-		review.skip(verdict.PrincipalAnonymousStays, near, "left "+anonymous+" among the super users: the resource still has a listener on which everybody is ANONYMOUS")
+		review.skip(verdict.PrincipalAnonymousStays, near, "kept "+anonymous+" in super.users: the resource still has a plaintext listener, where every client is ANONYMOUS")
 	default:
 		review.change(verdict.PrincipalAnonymous, near, path, anonymous+" is no longer a super user",
 			write(slices.DeleteFunc(users, func(user string) bool { return user == anonymous })))
@@ -147,13 +151,14 @@ func (k koperatorIdentity) allListeners() []*document.Node {
 	return slices.Concat(config.Get("internalListeners").Items(), config.Get("externalListeners").Items())
 }
 
-// openListeners includes those with mesh identity, which admit ANONYMOUS on the brokers that run in
-// plaintext during the phase. Koperator requires client certificates unless sslClientAuth says otherwise.
+// openListeners includes mesh identity listeners, which admit ANONYMOUS on the brokers that still
+// run in plaintext during the phase. Koperator requires client certificates unless sslClientAuth
+// overrides that.
 func (k koperatorIdentity) openListeners(review *Review) (open []openListener) {
 	clients := k.listeners()
 	for _, node := range k.allListeners() {
-		converts := slices.ContainsFunc(clients, func(listener describedListener) bool {
-			return listener.node == node && (listener.takes || convertible(listener) && listener.fixed == nil && slices.Contains(review.Settings.Identity.Ports, listener.port))
+		converts := slices.ContainsFunc(clients, func(listener resourceListener) bool {
+			return listener.node == node && (listener.usesIdentity || convertible(listener) && listener.immutable == nil && slices.Contains(review.Settings.Identity.Ports, listener.port))
 		})
 		kind, clientAuth := node.Get("type").Text(), node.Get("sslClientAuth").Text()
 		if converts || kind == "plaintext" || kind == "ssl" && (clientAuth == "none" || clientAuth == "requested") {

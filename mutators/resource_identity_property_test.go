@@ -32,7 +32,7 @@ type runningStrimzi struct {
 	// visible is true if the operator or the status shows it.
 	visible bool
 	kafka   *document.Node
-	around  surroundings.Surroundings
+	state   surroundings.Surroundings
 	acls    []access.Binding
 	phases  []string
 }
@@ -41,7 +41,7 @@ func pick[T any](r *rand.Rand, choices ...T) T { return choices[r.IntN(len(choic
 
 func randomStrimzi(t *testing.T, r *rand.Rand) runningStrimzi {
 	t.Helper()
-	c := runningStrimzi{minor: pick(r, 44, 45, 46, 47, 48, 48, 49, 51, 51), around: surroundings.None{}}
+	c := runningStrimzi{minor: pick(r, 44, 45, 46, 47, 48, 48, 49, 51, 51), state: surroundings.None{}}
 	c.phases = pick(r, []string{"plaintext", "moving", "moved"}, []string{"plaintext", "moving", "moved"}, []string{"plaintext", "moved"},
 		[]string{"moving", "moved"}, []string{"moved"}, []string{""}, []string{"plaintext", ""}, []string{"moving", "plaintext", "moving", "moved"})
 	api, kafka, spec, status := "v1beta2", "", "", ""
@@ -61,7 +61,7 @@ func randomStrimzi(t *testing.T, r *rand.Rand) runningStrimzi {
 		status, c.visible = fmt.Sprintf("operatorLastSuccessfulVersion: 0.%d.0", c.minor), true
 	}
 	if r.IntN(3) == 0 {
-		c.visible, c.around = true, surroundingstest.Files(t, fmt.Sprintf(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: o, namespace: ops}, spec: {template: {spec: {containers: [
+		c.visible, c.state = true, surroundingstest.Files(t, fmt.Sprintf(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: o, namespace: ops}, spec: {template: {spec: {containers: [
 			{name: o, image: "quay.io/strimzi/operator:0.%d.0", args: [/opt/strimzi/bin/cluster_operator_run.sh], env: [{name: STRIMZI_NAMESPACE, value: "*"}]}]}}}}`, c.minor))
 	}
 	if kind := pick(r, "", "simple", "simple", "simple", "custom, supportsAdminApi: true", "custom"); kind != "" {
@@ -103,7 +103,7 @@ func (c *runningStrimzi) inject(t *testing.T, before *document.Node, phase strin
 	}
 	s := described()
 	s.Identity.Ports = []int{9092, 9093}
-	changes, _ := Resource(t.Context(), operators.ReadResource(after), after, e, &s, c.around, "bus", "")
+	changes, _ := Resource(t.Context(), operators.ReadResource(after), after, e, &s, c.state, "bus", "")
 	lines := make([]string, len(changes))
 	for i := range changes {
 		lines[i] = changes[i].Message

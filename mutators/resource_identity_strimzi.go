@@ -17,8 +17,8 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// strimziIdentity is the dialect of a Strimzi Kafka resource. Its nodes and operators authenticate
-// with certificates, so no phase needs ANONYMOUS as a super user.
+// strimziIdentity is the identityAdapter for a Strimzi Kafka resource. Its nodes and operators
+// authenticate with certificates, so no phase needs ANONYMOUS as a super user.
 type strimziIdentity struct {
 	*resourcePart
 	now         phase
@@ -35,20 +35,20 @@ func newStrimziIdentity(ctx context.Context, review *Review, part *resourcePart,
 	}
 }
 
-func (s *strimziIdentity) listeners() (all []describedListener) {
+func (s *strimziIdentity) listeners() (all []resourceListener) {
 	unsupported, premature := s.warnIfMoved(s.unsupported()), s.warnIfMoved(s.unprotectedACLs())
 	for _, node := range s.root.At("spec", "kafka", "listeners").Items() {
 		port, ok := node.Get("port").Int()
 		if !ok {
 			continue
 		}
-		listener := describedListener{
+		listener := resourceListener{
 			node: node, name: node.Get("name").Text(), port: int(port),
-			takes: strimzi.UsesMeshIdentity(node), plain: node.At("authentication", "type").Text() == "" && !node.Get("tls").IsTrue(),
-			hindered: unsupported, premature: premature,
+			usesIdentity: strimzi.UsesMeshIdentity(node), plain: node.At("authentication", "type").Text() == "" && !node.Get("tls").IsTrue(),
+			ineligible: unsupported, premature: premature,
 		}
 		if kind := node.Get("type").Text(); kind != "internal" && kind != "cluster-ip" {
-			listener.hindered = &hindrance{verdict.PrincipalOutside, script.At(node.Get("type")), "clients from outside of the mesh have no identity; its type is " + kind}
+			listener.ineligible = &blocker{verdict.PrincipalOutside, script.At(node.Get("type")), "clients outside the mesh have no mesh identity, and the listener's type is " + kind}
 		}
 		all = append(all, listener)
 	}
@@ -56,7 +56,7 @@ func (s *strimziIdentity) listeners() (all []describedListener) {
 }
 
 // warnIfMoved adds that the webhook denies brokers that request mesh identity in phase moved and have none.
-func (s *strimziIdentity) warnIfMoved(found *hindrance) *hindrance {
+func (s *strimziIdentity) warnIfMoved(found *blocker) *blocker {
 	if found != nil && s.now == phaseMoved {
 		found.message = strings.TrimSuffix(found.message, ".") + ". Do not apply phase moved yet: the webhook may deny brokers without mesh identity"
 	}
@@ -64,15 +64,15 @@ func (s *strimziIdentity) warnIfMoved(found *hindrance) *hindrance {
 }
 
 // convertible reports whether the resource itself lets a listener be converted, now or after the first step.
-func convertible(listener describedListener) bool { return listener.plain && listener.hindered == nil }
+func convertible(listener resourceListener) bool { return listener.plain && listener.ineligible == nil }
 
-func (s *strimziIdentity) take(listener describedListener) {
-	s.editor.Set(listener.node, "tls", document.NewBool(true)) // which makes its protocol SSL; the engine speaks no TLS
+func (s *strimziIdentity) convert(listener resourceListener) {
+	s.editor.Set(listener.node, "tls", document.NewBool(true)) // sets the protocol to SSL; the plugin's engine does not use TLS
 	s.editor.Set(listener.node, "authentication", mapping("type", "custom", "sasl", document.NewBool(false), "listenerConfig", mapping(
 		engineFactoryProperty, engineFactoryClass, principalBuilderProperty, principalBuilderClass)))
 }
 
-func (s *strimziIdentity) giveBack(listener describedListener) {
+func (s *strimziIdentity) revert(listener resourceListener) {
 	s.editor.Set(listener.node, "tls", document.NewBool(false))
 	s.editor.Remove(listener.node.Get("authentication"))
 }
@@ -92,14 +92,14 @@ func (s *strimziIdentity) consequence() string {
 	}
 }
 
-func (*strimziIdentity) closed() string {
-	return "TLS and authentication know their clients already; add one such as {name: mesh, port: 9092, type: internal, tls: false} to spec.kafka.listeners"
+func (*strimziIdentity) noListenerHint() string {
+	return "listeners with TLS or authentication already identify their clients; add a listener such as {name: mesh, port: 9092, type: internal, tls: false} to spec.kafka.listeners"
 }
 
 // prepare is the first step of a migration.
 func (s *strimziIdentity) prepare(review *Review) {
 	if found := s.unsupported(); found != nil {
-		review.skipAt(found.why, found.near, "the cluster cannot move on to mesh identity: "+found.message)
+		review.skipAt(found.why, found.near, "the cluster cannot migrate to mesh identity: "+found.message)
 		return
 	}
 	s.keepACLs(review)
@@ -113,8 +113,8 @@ func (s *strimziIdentity) complete(review *Review) {
 	if s.version.Engine.Answer == mesh.No {
 		return
 	}
-	s.ask(review)
-	trust(review, s, s.trustDomain)
+	s.requestPlugin(review)
+	addTrustDomain(review, s, s.trustDomain)
 	// With the pattern written here, a second run would convert the listeners that wait for it.
 	if found == nil && (s.unprotectedACLs() == nil || !slices.ContainsFunc(s.listeners(), convertible)) {
 		s.keepACLs(review)
@@ -147,8 +147,8 @@ func (s *strimziIdentity) superUsers(review *Review) {
 	}
 	if open := strimzi.AnonymousListeners(s.root); len(open) > 0 {
 		review.skip(verdict.PrincipalAnonymousStays, entry, fmt.Sprintf(
-			"left ANONYMOUS in superUsers: unauthenticated clients of %s may do everything, and may depend on that. "+
-				"Strimzi does not need the entry; give these clients authentication or ACLs, then remove it", strimzi.ListenerNames(open)))
+			"kept ANONYMOUS in superUsers: unauthenticated clients of %s have full access and may depend on it. Strimzi "+
+				"does not need the entry; give these clients authentication or ACLs, then remove it", strimzi.ListenerNames(open)))
 		return
 	}
 	review.change(verdict.PrincipalAnonymous, entry, s.Node.PathBelow(s.root, "authorization", "superUsers"), anonymous+" is no longer a super user", func(e *document.Editor) {
@@ -164,10 +164,10 @@ func (p *resourcePart) annotatePool(ctx context.Context, review *Review) {
 	found, known := review.Surroundings.Object(ctx, surroundings.StrimziKafka, review.Namespace, strimzi.ClusterOf(p.root))
 	if known != surroundings.Found {
 		if why := engineUnsupported(strimzi.InferVersion(ctx, p.root, review.Namespace, review.Surroundings).Engine); why != nil {
-			review.skip(why.why, p.Node, "left the pool's pods without the plugin: its Kafka resource is not visible, and "+why.message)
+			review.skip(why.why, p.Node, "plugin not added to the pool's pods: its Kafka resource was not found, and "+why.message)
 			return
 		}
-		p.ask(review)
+		p.requestPlugin(review)
 		return
 	}
 	resource := operators.ReadResource(found.Root)
@@ -177,25 +177,26 @@ func (p *resourcePart) annotatePool(ctx context.Context, review *Review) {
 	part := &resourcePart{Part: &resource.Parts[0], resource: resource, root: found.Root}
 	clusterReview := part.review(review.Settings, review.Surroundings, review.Namespace)
 	cluster := newStrimziIdentity(ctx, clusterReview, part, phaseOf(ctx, clusterReview))
-	needed := cluster.now != phasePlaintext && cluster.version.Engine.Answer != mesh.No && slices.ContainsFunc(cluster.listeners(), func(listener describedListener) bool {
-		return listener.takes || convertible(listener) && listener.premature == nil
+	needed := cluster.now != phasePlaintext && cluster.version.Engine.Answer != mesh.No && slices.ContainsFunc(cluster.listeners(), func(listener resourceListener) bool {
+		return listener.usesIdentity || convertible(listener) && listener.premature == nil
 	})
 	if needed {
-		p.ask(review)
+		p.requestPlugin(review)
 	} else if why := cluster.unsupported(); why != nil {
-		review.skip(why.why, p.Node, "left the pool's pods without the plugin: "+why.message)
+		review.skip(why.why, p.Node, "plugin not added to the pool's pods: "+why.message)
 	}
 }
 
-// ask makes the pods request mesh identity themselves, so that none is created without the plugin
-// while the webhook is unavailable. Such a pod would not start, and Strimzi would not replace it.
-func (p *resourcePart) ask(review *Review) {
+// requestPlugin annotates the pods to request mesh identity, so that none is created without the
+// plugin while the webhook is unavailable. Such a pod would not start, and Strimzi would not
+// replace it.
+func (p *resourcePart) requestPlugin(review *Review) {
 	annotations := p.Node.At(p.Annotations...)
 	if annotations.Get(PrincipalBuilderAnnotation).Text() == string(settings.Enforce) && annotations.Get(PlugInNeededAnnotation).Text() == "true" {
 		return
 	}
 	review.change(verdict.PrincipalListener, p.nearest(p.Annotations), p.Node.PathBelow(p.root, slices.Concat(p.Annotations, []string{PrincipalBuilderAnnotation})...),
-		"the brokers now ask for the plug-in when they are created", func(*document.Editor) {
+		"broker pods now request the plugin when they are created", func(*document.Editor) {
 			p.set(p.Annotations, PrincipalBuilderAnnotation, document.NewString(string(settings.Enforce)))
 			p.set(p.Annotations, PlugInNeededAnnotation, document.NewString("true"))
 		})

@@ -13,7 +13,7 @@ import (
 )
 
 // unsupported returns why mesh identity cannot work with this Strimzi version, or may not.
-func (s *strimziIdentity) unsupported() *hindrance {
+func (s *strimziIdentity) unsupported() *blocker {
 	if found := engineUnsupported(s.version.Engine); found != nil {
 		return found
 	}
@@ -21,19 +21,19 @@ func (s *strimziIdentity) unsupported() *hindrance {
 	case !strimzi.ManagesACLs(s.root) || support.Answer == mesh.Yes:
 		return nil
 	case support.Answer == mesh.No:
-		return &hindrance{verdict.PrincipalUserOperatorVersion, script.At(support.Node), fmt.Sprintf(
+		return &blocker{verdict.PrincipalUserOperatorVersion, script.At(support.Node), fmt.Sprintf(
 			"the User Operator is older than Strimzi 0.48 (%s), so it deletes the ACLs of service accounts and has no setting to keep them. Upgrade Strimzi first", support.Evidence)}
 	default:
 		return unknownVersion("the User Operator keeps the ACLs of service accounts only since Strimzi 0.48", support)
 	}
 }
 
-func engineUnsupported(support strimzi.Support) *hindrance {
+func engineUnsupported(support strimzi.Support) *blocker {
 	switch support.Answer {
 	case mesh.Yes:
 		return nil
 	case mesh.No:
-		return &hindrance{verdict.PrincipalStrimziVersion, script.At(support.Node), fmt.Sprintf(
+		return &blocker{verdict.PrincipalStrimziVersion, script.At(support.Node), fmt.Sprintf(
 			"Strimzi is older than 0.46 (%s), so it drops %s and brokers with mesh identity crash-loop. Stay in plaintext until Strimzi is upgraded", support.Evidence, engineFactoryProperty)}
 	default:
 		return unknownVersion("mesh identity needs Strimzi 0.46 or later", support)
@@ -44,14 +44,14 @@ func isVersionSkip(skip Skip) bool {
 	return skip.Reason == verdict.PrincipalStrimziVersion || skip.Reason == verdict.PrincipalUserOperatorVersion || skip.Reason == verdict.PrincipalStrimziUnknown
 }
 
-func unknownVersion(need string, support strimzi.Support) *hindrance {
-	return &hindrance{verdict.PrincipalStrimziUnknown, script.At(support.Node), fmt.Sprintf("%s, and the version is unknown: %s. %s", need, support.Evidence, support.Remedy)}
+func unknownVersion(need string, support strimzi.Support) *blocker {
+	return &blocker{verdict.PrincipalStrimziUnknown, script.At(support.Node), fmt.Sprintf("%s, and the version is unknown: %s. %s", need, support.Evidence, support.Remedy)}
 }
 
 // unprotectedACLs returns why the User Operator may delete the ACLs of service accounts if a listener
 // is converted now. Strimzi restarts it after the brokers, so on a running cluster the pattern has to
 // be applied in an earlier step.
-func (s *strimziIdentity) unprotectedACLs() *hindrance {
+func (s *strimziIdentity) unprotectedACLs() *blocker {
 	if !strimzi.ManagesACLs(s.root) || s.ignored.IgnoresServiceAccounts(s.trustDomain) == mesh.Yes {
 		return nil
 	}
@@ -65,19 +65,19 @@ func (s *strimziIdentity) unprotectedACLs() *hindrance {
 	if slices.ContainsFunc(s.root.At("spec", "kafka", "listeners").Items(), strimzi.UsesMeshIdentity) {
 		step = "Set it with sluice check --fix" // phase plaintext would roll that listener back
 	}
-	return &hindrance{verdict.PrincipalACLsFirst, script.At(s.root.At("spec", "entityOperator", "userOperator")), fmt.Sprintf(
+	return &blocker{verdict.PrincipalACLsFirst, script.At(s.root.At("spec", "entityOperator", "userOperator")), fmt.Sprintf(
 		"the User Operator would delete the ACLs of service accounts while the brokers restart, because %s does not match them yet. "+
 			"%s, apply the resource, wait for the Entity Operator to restart, and write the ACLs; then continue", strimzi.IgnoredUsersVariable, step)}
 }
 
 // uneditablePattern is for a pattern that is not known to match service accounts.
-func (s *strimziIdentity) uneditablePattern() *hindrance {
+func (s *strimziIdentity) uneditablePattern() *blocker {
 	switch near := script.At(s.ignored.Entry); {
 	case s.ignored.Unreadable != "":
-		return &hindrance{verdict.PrincipalACLsUnknown, near, fmt.Sprintf("it is unknown whether %s protects the ACLs of service accounts: %s. %s",
+		return &blocker{verdict.PrincipalACLsUnknown, near, fmt.Sprintf("it is unknown whether %s protects the ACLs of service accounts: %s. %s",
 			strimzi.IgnoredUsersVariable, s.ignored.Unreadable, s.ignored.Remedy())}
 	case s.ignored.External:
-		return &hindrance{verdict.PrincipalACLsFirst, near, fmt.Sprintf(
+		return &blocker{verdict.PrincipalACLsFirst, near, fmt.Sprintf(
 			"%s comes from a ConfigMap and does not match service accounts. Append |%s there and restart the Entity Operator first", strimzi.IgnoredUsersVariable, strimzi.AllServiceAccounts)}
 	default:
 		return nil

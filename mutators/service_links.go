@@ -11,21 +11,19 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// ServiceLinks turns off the environment variables that the kubelet makes of each
-// Service in the namespace: a Service called "kafka" becomes KAFKA_PORT, which
-// Kafka images read as a setting.
+// ServiceLinks disables the environment variables that the kubelet generates for each Service in
+// the namespace. A Service named "kafka" produces KAFKA_PORT, which Kafka images read as a setting.
 //
-// The API server has filled in its default before a webhook sees a pod, so a true
-// that a person wrote cannot be told from one that nobody did. Whoever wants the
-// links says so with the annotation sluice.dev/service-links: "off".
+// The API server applies its default before webhooks run, so an explicit enableServiceLinks: true
+// looks the same as an unset field. To keep the links, use the annotation sluice.dev/service-links:
+// "off".
 //
-// In the pods of brokers and of ZooKeeper hardly anybody looks for them. Elsewhere somebody
-// may, so that they are turned off only where the image would read them as settings. Where
-// the pod is seen to use one they stay: it would start with the variable's name for a value.
-// They also stay where nothing is known of an image but its name.
+// Broker and ZooKeeper pods rarely use service links. Other pods may, so there they are disabled
+// only if the image would read them as settings. They are kept if the pod refers to one, because
+// the reference would be left unexpanded, and if the image was recognized by its name alone.
 type ServiceLinks struct{}
 
-// Name is "service-links".
+// Name returns "service-links".
 func (ServiceLinks) Name() string { return "service-links" }
 
 // Mutate sets enableServiceLinks: false.
@@ -33,28 +31,28 @@ func (ServiceLinks) Mutate(ctx context.Context, review *Review) {
 	spec := review.pod().Get("spec")
 	current := spec.Get("enableServiceLinks")
 	if current.IsFalse() {
-		review.skip(verdict.LinksAlready, current, "service links are already off")
+		review.skip(verdict.LinksAlready, current, "service links are already disabled")
 		return
 	}
 	if !slices.ContainsFunc(review.Workload.Processes, isBetterWithoutLinks) {
 		review.skip(verdict.LinksHarmless, review.Workload.Processes[0].Container,
-			"left the service links on: they do this image no harm, and the application may use them")
+			"service links stay enabled: they are harmless for this image, and the application may use them")
 		return
 	}
 	if i := slices.IndexFunc(review.Workload.Processes, func(p *workload.Process) bool { return p.Presumed }); i >= 0 {
 		process := review.Workload.Processes[i]
 		review.skip(verdict.LinksUnseen, process.Container, fmt.Sprintf(
-			"left the service links on: the image of container %s may look for its servers by them", process.Name()))
+			"service links stay enabled: the image of container %s may use them to find its servers", process.Name()))
 		return
 	}
 	if owner := review.Workload.ComparedBy(current); owner != nil {
 		review.skip(verdict.OperatorOwned, current, fmt.Sprintf(
-			"left the service links on: %s compares enableServiceLinks with what its %s says; turn them off there", owner.Operator, owner.Resource))
+			"service links stay enabled: %s reconciles enableServiceLinks with the %s; disable them there", owner.Operator, owner.Resource))
 		return
 	}
 	if name, used := review.Workload.LinkInUse(ctx, review.Surroundings); name != "" {
 		review.skipAt(verdict.LinksInUse, used, fmt.Sprintf(
-			"left the service links on: the pod uses %s, which only they set. Write the Service's name there, and Sluice turns them off", name))
+			"service links stay enabled: the pod uses %s, which comes from a service link. Replace it with the Service's name, and Sluice will disable them", name))
 		return
 	}
 	near := current
@@ -62,7 +60,7 @@ func (ServiceLinks) Mutate(ctx context.Context, review *Review) {
 		near = spec
 	}
 	review.change(verdict.LinksDisabled, near, review.path(spec, "enableServiceLinks"),
-		"turned service links off: the name of a Service could become a setting of Kafka or ZooKeeper",
+		"disabled service links, whose variables could be read as Kafka or ZooKeeper settings",
 		func(e *document.Editor) { e.SetSpec(review.pod(), "enableServiceLinks", document.NewBool(false)) })
 }
 

@@ -10,36 +10,34 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// exitOnZero makes pilot-agent keep Envoy until the last connection is closed, in
-// place of a fixed five seconds.
+// exitOnZero makes pilot-agent keep Envoy running until the last connection closes, instead of for
+// a fixed five seconds.
 const exitOnZero = mesh.ExitOnZeroVariable
 
-// leaveSlowly are the roles whose processes need the network for longer than a proxy
-// lasts after SIGTERM, and what a person calls them. A worker of Connect, which is also
-// what runs MirrorMaker 2, first gives its tasks five seconds to stop
-// (task.shutdown.graceful.timeout.ms), and then commits and leaves its group. ZooKeeper
-// and the others leave at once.
-var leaveSlowly = map[catalogue.Role]string{
+// slowShutdownRoles maps the roles that need the network for longer than the proxy survives SIGTERM
+// to their names in messages. A Connect worker, which also runs MirrorMaker 2, gives its tasks five
+// seconds to stop (task.shutdown.graceful.timeout.ms) and then commits offsets and leaves its
+// group. ZooKeeper and the other roles exit immediately.
+var slowShutdownRoles = map[catalogue.Role]string{
 	catalogue.Broker: "the broker", catalogue.Controller: "the broker",
 	catalogue.Connect: "the Connect worker", catalogue.MirrorMaker: "MirrorMaker",
 }
 
-// ShutdownOrder makes the proxy outlive a broker's controlled shutdown. A KRaft
-// broker whose proxy has gone waits five minutes for the controller's leave, which
-// no grace period lasts, and is killed: every restart is then an unclean one. A worker
-// of Connect loses its last commits.
+// ShutdownOrder keeps the sidecar running through a broker's controlled shutdown. Without its
+// sidecar, a KRaft broker waits five minutes for the controller's approval and is killed when the
+// grace period ends, so every restart is unclean. A Connect worker loses its last offset commits.
 type ShutdownOrder struct{}
 
-// Name is "shutdown-order".
+// Name returns "shutdown-order".
 func (ShutdownOrder) Name() string { return "shutdown-order" }
 
-// Mutate sets EXIT_ON_ZERO_ACTIVE_CONNECTIONS for the proxy of a process that leaves
-// slowly: in the annotation for one that Istio is still to inject, and in the
-// environment of one that is there.
+// Mutate sets EXIT_ON_ZERO_ACTIVE_CONNECTIONS for the sidecar of a process that shuts down slowly.
+// It sets the annotation for a sidecar that Istio has yet to inject, and the environment of one
+// that is already injected.
 func (m ShutdownOrder) Mutate(ctx context.Context, review *Review) {
 	last := ""
 	for _, process := range review.Workload.Processes {
-		if last = leaveSlowly[process.Role]; last != "" {
+		if last = slowShutdownRoles[process.Role]; last != "" {
 			break
 		}
 	}
@@ -47,7 +45,7 @@ func (m ShutdownOrder) Mutate(ctx context.Context, review *Review) {
 		return
 	}
 	if node := nativeSidecar(review); node != nil {
-		review.skip(verdict.ShutdownNative, node, "istio-proxy is a native sidecar, which stops last by itself")
+		review.skip(verdict.ShutdownNative, node, "istio-proxy is a native sidecar, so it already stops last")
 		return
 	}
 	m.annotate(ctx, review, last)
@@ -64,19 +62,19 @@ func (ShutdownOrder) annotate(ctx context.Context, review *Review, last string) 
 	byDefault, _ := defaults.ExitOnZeroActiveConnections()
 	switch {
 	case err != nil:
-		review.skip(verdict.ShutdownMalformed, near, fmt.Sprintf("left the annotation proxy.istio.io/config alone, which cannot be read: %v", err))
+		review.skip(verdict.ShutdownMalformed, near, fmt.Sprintf("cannot parse the proxy.istio.io/config annotation, so it was not changed: %v", err))
 	case set && waits:
-		review.skip(verdict.ShutdownAlready, near, "istio-proxy already stays until the last connection is closed, by the annotation")
+		review.skip(verdict.ShutdownAlready, near, "the proxy.istio.io/config annotation already keeps istio-proxy running until the last connection closes")
 	case set:
-		review.skip(verdict.ShutdownDeclined, near, fmt.Sprintf("the annotation says %s: \"false\"; remove that key to let Sluice set it", exitOnZero))
+		review.skip(verdict.ShutdownDeclined, near, fmt.Sprintf("the annotation sets %s: \"false\"; remove that key to let Sluice set it", exitOnZero))
 	case byDefault:
-		review.skip(verdict.ShutdownAlready, near, "istio-proxy already stays until the last connection is closed, by the mesh's defaultConfig")
+		review.skip(verdict.ShutdownAlready, near, "the mesh's defaultConfig already keeps istio-proxy running until the last connection closes")
 	default:
 		proxySetting{
 			config:  &config,
 			keys:    []string{mesh.MetadataField, exitOnZero},
 			value:   document.NewString("true"),
-			message: fmt.Sprintf("istio-proxy now stays until %s has closed its last connection", last),
+			message: fmt.Sprintf("istio-proxy now keeps running until %s has closed its last connection", last),
 			set:     verdict.ShutdownSet, merged: verdict.ShutdownMerged, malformed: verdict.ShutdownMalformed,
 		}.apply(review)
 	}
@@ -86,11 +84,11 @@ func (ShutdownOrder) setProxyEnv(review *Review, last string) {
 	proxy := review.Workload.Sidecar.Container
 	if entry := document.EnvEntry(proxy, exitOnZero); entry != nil {
 		if value := entry.Get("value"); value.Text() != "true" {
-			review.skip(verdict.ShutdownDeclined, entry, fmt.Sprintf("istio-proxy has %s already, and it is not \"true\"", exitOnZero))
+			review.skip(verdict.ShutdownDeclined, entry, fmt.Sprintf("istio-proxy already sets %s to a value other than \"true\"", exitOnZero))
 		}
 		return
 	}
 	review.change(verdict.ShutdownProxyEnv, proxy, review.path(proxy, "env"),
-		fmt.Sprintf("istio-proxy now stays until %s has closed its last connection", last),
+		fmt.Sprintf("istio-proxy now keeps running until %s has closed its last connection", last),
 		func(e *document.Editor) { e.SetEnv(proxy, exitOnZero, "true") })
 }

@@ -9,21 +9,19 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// SummaryAnnotation is left on a pod that was reviewed: the codes of what was done and
-// of what was left alone, separated by commas, and nothing else. Without it a pod was
-// created while Sluice was away.
+// SummaryAnnotation lists the comma-separated reason codes of a reviewed pod's changes and skips. A
+// pod without it was created while the webhook was unavailable.
 const SummaryAnnotation = annotationPrefix + "summary"
 
 // nativeCodes replace changes that were made before Istio chose a native sidecar, on which they have no effect.
 var nativeCodes = map[string]verdict.Code{HoldApplication{}.Name(): verdict.HoldNative, ShutdownOrder{}.Name(): verdict.ShutdownNative}
 
-// Summarise leaves the SummaryAnnotation, where Sluice may change the pod at all, and the
-// IdentityAnnotation. A later pass over the same pod only adds what it changed: what the first
-// pass did is there already for the second one, and no news. Whether the pod can take the
-// mesh's identity is decided anew each time. recognised is false for a pod that runs neither
-// Kafka nor ZooKeeper.
-func Summarise(ctx context.Context, review *Review, recognised bool) {
-	sayIdentity(ctx, review)
+// Summarise sets IdentityAnnotation and, in enforce mode, SummaryAnnotation. A later pass over the
+// same pod adds only its changes, because its skips would just restate the first pass's work. The
+// mesh identity outcome is reevaluated on every pass. recognized is false for a pod that runs
+// neither Kafka nor ZooKeeper.
+func Summarise(ctx context.Context, review *Review, recognized bool) {
+	recordIdentityOutcome(ctx, review)
 	if review.mode(ctx, ModeAnnotation).mode != settings.Enforce {
 		return
 	}
@@ -34,14 +32,14 @@ func Summarise(ctx context.Context, review *Review, recognised bool) {
 	for text := range strings.SplitSeq(before, ",") {
 		reason, known := verdict.Lookup(verdict.Code(text))
 		if !known {
-			continue // it was not written by us
+			continue // not one of Sluice's codes
 		}
 		first = false
 		if native, ok := nativeCodes[reason.Code.Subject()]; ok && reason.Outcome == verdict.OutcomeChange && nativeSidecar(review) != nil {
 			codes = append(codes, native)
 			continue
 		}
-		if review.withoutIdentity == nil || reason.Outcome != verdict.OutcomeSkip || !ofPrincipalBuilder(reason.Code) || slices.Contains(review.withoutIdentity, reason.Code) {
+		if review.withoutIdentity == nil || reason.Outcome != verdict.OutcomeSkip || !isPrincipalBuilderCode(reason.Code) || slices.Contains(review.withoutIdentity, reason.Code) {
 			codes = append(codes, reason.Code)
 		}
 	}
@@ -51,18 +49,18 @@ func Summarise(ctx context.Context, review *Review, recognised bool) {
 		}
 	}
 	for i := range review.Skips {
-		if code := review.Skips[i].Reason; first || ofPrincipalBuilder(code) && code != verdict.PrincipalAlready {
+		if code := review.Skips[i].Reason; first || isPrincipalBuilderCode(code) && code != verdict.PrincipalAlready {
 			codes = append(codes, code)
 		}
 	}
-	if first && !recognised {
+	if first && !recognized {
 		codes = append(codes, verdict.NotRecognised)
 	}
-	if summary := joined(codes); summary != before {
+	if summary := joinCodes(codes); summary != before {
 		review.editor.SetAnnotation(review.pod(), SummaryAnnotation, summary)
 	}
 }
 
-func ofPrincipalBuilder(code verdict.Code) bool {
+func isPrincipalBuilderCode(code verdict.Code) bool {
 	return strings.HasPrefix(string(code), PrincipalBuilder{}.Name()+"/")
 }

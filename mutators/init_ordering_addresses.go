@@ -17,22 +17,22 @@ import (
 	"github.com/sluice-dev/sluice/wait/target"
 )
 
-// reachable returns the addresses through which the targets of a dependency can be
-// asked; of those that cannot it reports the first, unless another one can.
+// reachable returns the addresses at which a dependency's targets can be probed. If there are none,
+// it records a skip for the first unusable target.
 func (o *ordering) reachable(ctx context.Context, d dependency) target.Group {
 	var group target.Group
-	var first *hindrance
+	var first *blocker
 	for _, to := range d.targets {
-		reached, inTheWay := o.reach(ctx, d.near, to)
+		reached, blocked := o.reach(ctx, d.near, to)
 		switch {
-		case inTheWay != nil && inTheWay.why == verdict.OrderOwnTarget:
-			// Who is one of those that it would wait for waits for none of them: the
-			// others may be waiting as well.
-			o.review.skipAt(inTheWay.why, d.near, inTheWay.message)
+		case blocked != nil && blocked.why == verdict.OrderOwnTarget:
+			// A pod that is itself one of the targets waits for none of them, because the others
+			// may be waiting too.
+			o.review.skipAt(blocked.why, d.near, blocked.message)
 			return nil
-		case inTheWay != nil && first == nil:
-			first = inTheWay
-		case inTheWay == nil && !slices.Contains(group, reached):
+		case blocked != nil && first == nil:
+			first = blocked
+		case blocked == nil && !slices.Contains(group, reached):
 			group = append(group, reached)
 		}
 	}
@@ -42,33 +42,32 @@ func (o *ordering) reachable(ctx context.Context, d dependency) target.Group {
 	return group
 }
 
-// reach returns the address at which a target can be asked: its own, or another one of
+// reach returns the address at which to probe a target: its own, or that of another Service with
 // the same pods.
-func (o *ordering) reach(ctx context.Context, near script.Place, to target.Target) (target.Target, *hindrance) {
+func (o *ordering) reach(ctx context.Context, near script.Place, to target.Target) (target.Target, *blocker) {
 	if isOwnAddress(to.Host) {
-		return to, &hindrance{verdict.OrderOwnTarget, near, fmt.Sprintf("nothing waits: %s is the pod itself", to)}
+		return to, &blocker{verdict.OrderOwnTarget, near, fmt.Sprintf("no wait added: %s is the pod itself", to)}
 	}
-	around, namespace := o.review.Surroundings, o.review.Namespace
-	host, known := mesh.ResolveHost(ctx, around, to.Host, namespace)
+	state, namespace := o.review.Surroundings, o.review.Namespace
+	host, known := mesh.ResolveHost(ctx, state, to.Host, namespace)
 	switch {
 	case known == surroundings.Found && o.isOwn(host):
-		return to, &hindrance{verdict.OrderOwnTarget, near, fmt.Sprintf("nothing waits: %s may be the pod itself", to)}
+		return to, &blocker{verdict.OrderOwnTarget, near, fmt.Sprintf("no wait added: %s may resolve to the pod itself", to)}
 	case known == surroundings.Found:
-		return o.through(ctx, near, to, host)
+		return o.safeAddress(ctx, near, to, host)
 	case known == surroundings.Absent && !mesh.InCluster(to.Host):
-		return to, nil // outside of the cluster, where no proxy guesses
+		return to, nil // outside the cluster, so auto mTLS does not apply
 	default:
-		return to, &hindrance{verdict.OrderNoService, near, fmt.Sprintf("nothing waits: no Service for %s can be seen", to)}
+		return to, &blocker{verdict.OrderNoService, near, fmt.Sprintf("no wait added: no Service found for %s", to)}
 	}
 }
 
-// through returns the address at which a Service's pods can be asked without keeping
-// the proxy in the trap of headless Services: Istio decides once whether connections to
-// such pods are mTLS, and decides for plaintext when the Service has no pods yet. A
-// proxy that is up by then, which waiting is what makes it, is refused by STRICT peers
-// as long as it lives. Where a DestinationRule decides, nobody guesses; and a Service
-// with an address of its own is decided pod by pod.
-func (o *ordering) through(ctx context.Context, near script.Place, to target.Target, host mesh.Host) (target.Target, *hindrance) {
+// safeAddress returns an address for a Service's pods that avoids Istio's headless Service pitfall.
+// Istio decides once whether to use mTLS for such pods, and picks plaintext if the Service has no
+// endpoints yet. A waiting pod's proxy is up at that point, so STRICT peers would reject it for its
+// whole lifetime. The problem does not occur if a DestinationRule sets the TLS mode, or with a
+// ClusterIP Service, where Istio decides per endpoint.
+func (o *ordering) safeAddress(ctx context.Context, near script.Place, to target.Target, host mesh.Host) (target.Target, *blocker) {
 	if !surroundings.Headless(host.Service) {
 		return to, nil
 	}
@@ -81,7 +80,7 @@ func (o *ordering) through(ctx context.Context, near script.Place, to target.Tar
 	}
 	services, _ := o.review.Surroundings.Objects(ctx, surroundings.Service, host.Namespace)
 	for _, other := range services {
-		port, ok := samePods(host.Service.Root, other.Root, int64(to.Port))
+		port, ok := equivalentPort(host.Service.Root, other.Root, int64(to.Port))
 		if !ok || o.isOwn(mesh.Host{Namespace: host.Namespace, Service: other}) {
 			continue
 		}
@@ -89,14 +88,14 @@ func (o *ordering) through(ctx context.Context, near script.Place, to target.Tar
 		to.Host, to.Port = name+"."+host.Namespace+".svc", port
 		return to, nil
 	}
-	return to, &hindrance{verdict.OrderHeadless, near, fmt.Sprintf(
-		"nothing waits: %s is behind the headless Service %s/%s, for which no DestinationRule says tls.mode ISTIO_MUTUAL, and no other Service has the same pods",
+	return to, &blocker{verdict.OrderHeadless, near, fmt.Sprintf(
+		"no wait added: %s is behind headless Service %s/%s, which has no DestinationRule with tls.mode ISTIO_MUTUAL, and no other Service selects the same pods",
 		to, host.Namespace, host.Name)}
 }
 
-// samePods returns the port of another Service that leads to the same port of the same
-// pods as a port of a headless one. The other one has an address of its own.
-func samePods(headless, other *document.Node, port int64) (uint16, bool) {
+// equivalentPort returns the port of Service other that routes to the same pods and target port as
+// a port of the headless Service. It returns false unless other has a cluster IP.
+func equivalentPort(headless, other *document.Node, port int64) (uint16, bool) {
 	spec, otherSpec := headless.Get("spec"), other.Get("spec")
 	if surroundings.Headless(surroundings.Object{Root: other}) || otherSpec.Get("type").Text() == "ExternalName" ||
 		len(spec.Get("selector").Entries()) == 0 || !document.Equal(spec.Get("selector"), otherSpec.Get("selector")) {
@@ -117,7 +116,7 @@ func samePods(headless, other *document.Node, port int64) (uint16, bool) {
 	return 0, false
 }
 
-// targetPort is the pods' port of a Service's port, by number or by name.
+// targetPort returns the target port of a Service port, as a number or a name.
 func targetPort(port *document.Node) string {
 	behind := port.Get("targetPort")
 	if behind == nil || behind.Kind == document.Null {
@@ -126,7 +125,7 @@ func targetPort(port *document.Node) string {
 	return behind.Value
 }
 
-// isOwnAddress tells the addresses that mean the pod that dials them.
+// isOwnAddress reports whether host is localhost, a loopback address or the unspecified address.
 func isOwnAddress(host string) bool {
 	if address, err := netip.ParseAddr(host); err == nil {
 		return address.IsLoopback() || address.IsUnspecified()
@@ -134,8 +133,8 @@ func isOwnAddress(host string) bool {
 	return strings.EqualFold(strings.TrimSuffix(host, "."), "localhost")
 }
 
-// isOwn reports whether a Service's name, or that of a pod behind it, may be the name of
-// the pod under review.
+// isOwn reports whether a Service name, or the name of a pod behind it, may resolve to the pod
+// under review.
 func (o *ordering) isOwn(host mesh.Host) bool {
 	if host.Namespace != o.review.Namespace {
 		return false
@@ -147,15 +146,14 @@ func (o *ordering) isOwn(host mesh.Host) bool {
 	}) {
 		return false
 	}
-	return host.Pod == "" || o.isNamed(host.Pod)
+	return host.Pod == "" || o.hasHostname(host.Pod)
 }
 
-// ordinal is what a StatefulSet puts behind its own name to name a pod.
+// ordinal matches the suffix that a StatefulSet appends to its name to name a pod.
 var ordinal = regexp.MustCompile(`^-[0-9]+$`)
 
-// isNamed reports whether a pod's host name is, or may become, that of the pod under
-// review.
-func (o *ordering) isNamed(name string) bool {
+// hasHostname reports whether name is, or may become, the hostname of the pod under review.
+func (o *ordering) hasHostname(name string) bool {
 	if hostname := o.review.pod().At("spec", "hostname").Text(); hostname != "" {
 		return hostname == name
 	}
@@ -167,6 +165,6 @@ func (o *ordering) isNamed(name string) bool {
 		number, ok := strings.CutPrefix(name, object.Name)
 		return ok && ordinal.MatchString(number)
 	default:
-		return false // nobody knows the names of a Deployment's pods beforehand
+		return false // a Deployment's pod names are not predictable
 	}
 }

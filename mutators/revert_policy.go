@@ -12,10 +12,9 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// TakeBack undoes in a pod what a policy has changed before a server saw it, by what the policy
-// has left in the PolicyAnnotation, and returns the patch. The server then decides as if there
-// were no policy: by settings that may have been changed since, and by all that an expression
-// cannot see.
+// TakeBack reverts the changes that the admission policy listed in PolicyAnnotation, and returns
+// the patch. The webhook then decides as if there were no policy, using its current settings and
+// the information that CEL expressions cannot access.
 func TakeBack(pod *document.Node) []jsonpatch.Operation {
 	changed := pod.At("metadata", "annotations", PolicyAnnotation)
 	if changed == nil {
@@ -25,20 +24,20 @@ func TakeBack(pod *document.Node) []jsonpatch.Operation {
 	for code := range strings.SplitSeq(changed.Text(), ",") {
 		switch verdict.Code(code) {
 		case verdict.HoldSet, verdict.HoldMerged:
-			release(editor, pod)
+			revertHold(editor, pod)
 		case verdict.ListenSet, verdict.ListenFlipped, verdict.ListenAppended:
-			unlisten(editor, pod, verdict.Code(code))
+			revertQuorumListen(editor, pod, verdict.Code(code))
 		case verdict.LinksDisabled:
 			editor.SetSpec(pod, "enableServiceLinks", document.NewBool(true))
-		default: // it was not written by us
+		default: // not one of Sluice's codes
 		}
 	}
 	editor.Remove(changed)
 	return editor.Operations()
 }
 
-// release takes HoldField out of the proxy's configuration.
-func release(editor *document.Editor, pod *document.Node) {
+// revertHold removes HoldField from the proxy config.
+func revertHold(editor *document.Editor, pod *document.Node) {
 	config := pod.At("metadata", "annotations", mesh.ProxyConfigAnnotation)
 	alone := false
 	text, err := document.EditText(config.Text(), func(root *document.Node, e *document.Editor) {
@@ -55,9 +54,9 @@ func release(editor *document.Editor, pod *document.Node) {
 	}
 }
 
-// unlisten puts the variable back that made ZooKeeper's quorum listen on all addresses, by the
-// code for how it was changed.
-func unlisten(editor *document.Editor, pod *document.Node, how verdict.Code) {
+// revertQuorumListen restores the variable that enabled quorumListenOnAllIPs. how is the reason
+// code of the original change.
+func revertQuorumListen(editor *document.Editor, pod *document.Node, how verdict.Code) {
 	levers := workload.Levers(catalogue.ZooKeeperProduct, quorumListenOnAllIPs)
 	for _, container := range pod.At("spec", "containers").Items() {
 		for i := range levers {

@@ -14,43 +14,43 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// Names in the pod.
+// Names of the injected containers, volumes and variables.
 const (
-	plugInContainer = "sluice-principal"
-	plugInVolume    = "sluice-principal"
+	pluginContainer = "sluice-principal"
+	pluginVolume    = "sluice-principal"
 	secretVolume    = "sluice-identity"
 	limitsVolume    = "sluice-limits"
-	classPath       = "CLASSPATH" // kafka-run-class.sh puts Kafka's own jars behind it
+	classPath       = "CLASSPATH" // kafka-run-class.sh appends Kafka's own jars to it
 )
 
-// placePlugIn puts the jar on the class path of a process, and the secret beside it.
-func placePlugIn(ctx context.Context, review *Review, process *workload.Process) {
-	placeJar(ctx, review, process)
+// installPlugin adds the plugin jar to a process's classpath and mounts the header secret.
+func installPlugin(ctx context.Context, review *Review, process *workload.Process) {
+	installJar(ctx, review, process)
 	mountVolume(review, process, verdict.PrincipalPlugIn, mapping("name", secretVolume, "secret", mapping("secretName", identity.SecretName)), identity.SecretDirectory)
 }
 
-// mountVolume gives the pod a volume, and the process what is on it.
+// mountVolume adds a volume to the pod and mounts it read-only in the process's container.
 func mountVolume(review *Review, process *workload.Process, reason verdict.Code, volume *document.Node, directory string) {
 	container, spec, name := process.Container, review.pod().Get("spec"), volume.Get("name").Text()
 	if named(spec.Get("volumes"), name) == nil {
-		review.change(reason, container, review.path(spec, "volumes"), "the pod now has the volume "+name,
+		review.change(reason, container, review.path(spec, "volumes"), "added volume "+name,
 			func(e *document.Editor) { e.AppendItem(spec, "volumes", volume) })
 	}
 	if named(container.Get("volumeMounts"), name) == nil {
-		review.change(reason, container, review.path(container, "volumeMounts"), "the broker now finds "+name+" at "+directory, func(e *document.Editor) {
+		review.change(reason, container, review.path(container, "volumeMounts"), "mounted volume "+name+" in the broker at "+directory, func(e *document.Editor) {
 			e.AppendItem(container, "volumeMounts", mapping("name", name, "mountPath", directory, "readOnly", document.NewBool(true)))
 		})
 	}
 }
 
-// placeJar puts the jar on the class path of a process: an init container copies it out of our image,
-// or the image itself is a volume. Where an operator compares the class path, the jar goes into a directory that
-// is on it already.
-func placeJar(ctx context.Context, review *Review, process *workload.Process) {
-	container, spec, volume := process.Container, review.pod().Get("spec"), plugInVolume
-	compared := comparesClassPath(review, process) != nil
+// installJar adds the plugin jar to a process's classpath, using an init container that copies it
+// from Sluice's image, or an image volume. If an operator reverts changes to CLASSPATH, the jar
+// goes into a directory that is already on it.
+func installJar(ctx context.Context, review *Review, process *workload.Process) {
+	container, spec, volume := process.Container, review.pod().Get("spec"), pluginVolume
+	compared := classPathOwner(review, process) != nil
 	if compared {
-		volume = jarsOf(review, container)
+		volume = classPathVolume(review, container)
 	}
 	asVolume := review.Settings.Identity.ImageVolume && !compared
 	jar := identity.PlugInDirectory + "/" + identity.PlugInFile
@@ -61,31 +61,33 @@ func placeJar(ctx context.Context, review *Review, process *workload.Process) {
 		review.change(verdict.PrincipalPlugIn, container, path, message, edit)
 	}
 	if !compared {
-		mountVolume(review, process, verdict.PrincipalPlugIn, plugIn(review, asVolume), identity.PlugInDirectory)
+		mountVolume(review, process, verdict.PrincipalPlugIn, newPluginVolume(review, asVolume), identity.PlugInDirectory)
 	}
-	if !asVolume && named(spec.Get("initContainers"), plugInContainer) == nil {
-		report("an init container now brings the plug-in", review.path(spec, "initContainers"),
-			func(e *document.Editor) { e.AppendItem(spec, "initContainers", copier(ctx, review, volume)) })
+	if !asVolume && named(spec.Get("initContainers"), pluginContainer) == nil {
+		report("added an init container that installs the plugin", review.path(spec, "initContainers"),
+			func(e *document.Editor) {
+				e.AppendItem(spec, "initContainers", pluginInitContainer(ctx, review, volume))
+			})
 	}
-	review.pullSecrets(verdict.PrincipalPlugIn, "the plug-in")
+	review.addPullSecrets(verdict.PrincipalPlugIn, "the plugin")
 	current := document.EnvEntry(container, classPath).Get("value").Text()
 	switch {
 	case compared:
 	case current == "":
-		report("the plug-in is now on the class path", review.path(container, "env"),
+		report("added the plugin to the classpath", review.path(container, "env"),
 			func(e *document.Editor) { e.SetEnv(container, classPath, jar) })
 	case !onClassPath(current, jar):
-		report("the plug-in is now on the class path", review.path(document.EnvEntry(container, classPath), "value"),
+		report("added the plugin to the classpath", review.path(document.EnvEntry(container, classPath), "value"),
 			func(e *document.Editor) { e.SetEnv(container, classPath, current+":"+jar) })
 	}
 }
 
-// labelPorts sets the labels that select the filters.
+// labelPorts sets the pod labels that the EnvoyFilters select.
 func labelPorts(review *Review, plan *listenerPlan) {
 	metadata, unless := review.pod().Get("metadata"), ""
 	review.identityPorts = plan.ports
-	if plan.unserved {
-		unless = ", if a Service has the port: none that selects the pod can be seen"
+	if plan.servicesUnknown {
+		unless = ", provided that a Service exposes the port; none that selects the pod was found"
 	}
 	for _, port := range plan.ports {
 		label := identity.Label(port)
@@ -93,14 +95,14 @@ func labelPorts(review *Review, plan *listenerPlan) {
 			continue
 		}
 		review.change(verdict.PrincipalLabel, metadata, review.path(review.pod(), "metadata", "labels", label),
-			"the pod's proxy now says who connects to port "+strconv.Itoa(port)+unless,
+			"the sidecar now passes the client's identity on port "+strconv.Itoa(port)+unless,
 			func(e *document.Editor) { e.SetLabel(review.pod(), label, identity.LabelValue) })
 	}
 }
 
-// giveSecret gives istio-proxy the secret by which its header is believed. Into a proxy that
-// is still to come Istio's injector merges what a container of its name has.
-func giveSecret(review *Review) {
+// addProxySecret gives istio-proxy the secret that authenticates its PROXY header. Before injection
+// it adds a stub container of that name, which Istio's injector merges into the sidecar.
+func addProxySecret(review *Review) {
 	spec, proxy := review.pod().Get("spec"), review.Workload.Sidecar.Container
 	if proxy == nil {
 		proxy = named(spec.Get("containers"), mesh.SidecarName)
@@ -110,10 +112,11 @@ func giveSecret(review *Review) {
 	}
 	variable := mapping("name", identity.SecretVariable, "valueFrom",
 		mapping("secretKeyRef", mapping("name", identity.SecretName, "key", identity.SecretCurrent)))
-	const message = "istio-proxy now has the secret by which the broker trusts it"
+	const message = "istio-proxy now has the secret that authenticates its PROXY header to the broker"
 	if proxy == nil {
 		review.change(verdict.PrincipalProxySecret, spec, review.path(spec, "containers"), message, func(e *document.Editor) {
-			// Without a policy the API server makes it Always for an image without a tag, and the proxy's own would be pulled anew each time.
+			// The API server defaults imagePullPolicy to Always for an untagged image, which would
+			// pull the real proxy image on every start.
 			e.AppendItem(spec, "containers", mapping("name", mesh.SidecarName, "image", mesh.AutoImage, "imagePullPolicy", "IfNotPresent", "env", document.NewSequence(variable)))
 		})
 		return
@@ -121,22 +124,23 @@ func giveSecret(review *Review) {
 	review.change(verdict.PrincipalProxySecret, proxy, review.path(proxy, "env"), message, func(e *document.Editor) { e.AppendItem(proxy, "env", variable) })
 }
 
-func plugIn(review *Review, asVolume bool) *document.Node {
+func newPluginVolume(review *Review, asVolume bool) *document.Node {
 	if asVolume {
-		return mapping("name", plugInVolume, "image", mapping("reference", plugInImage(review), "pullPolicy", "IfNotPresent"))
+		return mapping("name", pluginVolume, "image", mapping("reference", configuredPluginImage(review), "pullPolicy", "IfNotPresent"))
 	}
-	return mapping("name", plugInVolume, "emptyDir", mapping("sizeLimit", "16Mi"))
+	return mapping("name", pluginVolume, "emptyDir", mapping("sizeLimit", "16Mi"))
 }
 
-func plugInImage(review *Review) string {
+func configuredPluginImage(review *Review) string {
 	return review.Settings.Images.From(review.Settings.Identity.Image)
 }
 
-// copier is the init container, which fills a volume. It needs no network and no privilege.
-func copier(ctx context.Context, review *Review, volume string) *document.Node {
+// pluginInitContainer builds the init container that copies the jar into a volume. It needs no
+// network or privileges.
+func pluginInitContainer(ctx context.Context, review *Review, volume string) *document.Node {
 	fields := []any{
-		"name", plugInContainer, "image", plugInImage(review), "imagePullPolicy", "IfNotPresent",
-		"args", texts("identity", "plug-in", identity.PlugInDirectory),
+		"name", pluginContainer, "image", configuredPluginImage(review), "imagePullPolicy", "IfNotPresent",
+		"args", stringList("identity", "plug-in", identity.PlugInDirectory),
 		"securityContext", review.restrictedContext(),
 		"volumeMounts", document.NewSequence(mapping("name", volume, "mountPath", identity.PlugInDirectory)),
 	}
@@ -150,8 +154,8 @@ func onClassPath(path, jar string) bool { return slices.Contains(strings.Split(p
 
 // PluginImage returns the image from which a pod gets the broker plugin, or "" if that is unknown.
 func PluginImage(pod *document.Node) string {
-	image := cmp.Or(named(pod.At("spec", "initContainers"), plugInContainer).Get("image").Text(),
-		named(pod.At("spec", "volumes"), plugInVolume).At("image", "reference").Text())
+	image := cmp.Or(named(pod.At("spec", "initContainers"), pluginContainer).Get("image").Text(),
+		named(pod.At("spec", "volumes"), pluginVolume).At("image", "reference").Text())
 	if strings.HasSuffix(image, webhookImage) {
 		return ""
 	}

@@ -11,73 +11,73 @@ import (
 	"github.com/sluice-dev/sluice/wait/target"
 )
 
-// defaultContainer names the container that kubectl logs and exec mean unless somebody
-// says otherwise.
+// defaultContainer is the annotation that selects the default container for kubectl logs and
+// kubectl exec.
 const defaultContainer = "kubectl.kubernetes.io/default-container"
 
-// The gate's startup probe, which makes an event of a time-out, begins when the hook has
-// ended, and passes at the second time at the latest. A node that is too busy to run it
-// gets two minutes before its kubelet starts the gate again.
+// Timing of the gate's startup probe, which turns a timeout into an Event. The probe begins after
+// the postStart hook returns and succeeds by the second attempt. A node too busy to run it gets two
+// minutes before the kubelet restarts the gate.
 const (
 	probePeriod   = 2  // seconds
 	probeTimeout  = 10 // seconds
 	probeFailures = 60
 )
 
-// initContainer puts the container that waits right behind a native sidecar, so that
-// the pod's other init containers wait as well.
+// initContainer inserts the wait container directly after a native sidecar, so that the pod's other
+// init containers wait too.
 func (o *ordering) initContainer(ctx context.Context, groups []target.Group) {
 	review, proxy := o.review, o.review.Workload.Sidecar.Container
 	if there := named(proxy.Parent(), mesh.WaitContainer); there != nil {
-		review.skip(verdict.OrderAlready, there, "the pod already waits for what it depends on")
+		review.skip(verdict.OrderAlready, there, "the pod already waits for its dependencies")
 		return
 	}
 	index := proxy.Index() + 1
 	container := o.container(ctx, mesh.WaitContainer, "wait", groups)
 	review.change(verdict.OrderInit, proxy, fmt.Sprintf("%s[%d]", review.path(proxy.Parent()), index),
-		"the application now waits for an answer from "+sentence(groups),
+		"the application now waits for "+describeGroups(groups),
 		func(e *document.Editor) { e.Insert(proxy.Parent(), index, container) })
-	review.pullSecrets(verdict.OrderPullSecret, "what waits")
+	review.addPullSecrets(verdict.OrderPullSecret, "sluice-wait")
 }
 
-// gate puts a container behind a classic sidecar whose postStart hook keeps the kubelet
-// from starting the containers behind it. The gate stays, since what ends is started
-// again, or ends the pod.
+// gate inserts a container after a classic sidecar. Its postStart hook keeps the kubelet from
+// starting the containers that follow. The gate keeps running afterward, because a container that
+// exits is restarted or terminates the pod.
 func (o *ordering) gate(ctx context.Context, groups []target.Group) {
 	review, sidecar := o.review, o.review.Workload.Sidecar
 	containers := sidecar.Container.Parent()
 	if there := named(containers, mesh.GateContainer); there != nil {
-		review.skip(verdict.OrderAlready, there, "the pod already has a gate in front of the application")
+		review.skip(verdict.OrderAlready, there, "the pod already has a gate container before the application")
 		return
 	}
 	if policy := review.pod().At("spec", "restartPolicy"); policy.Text() == "Never" || policy.Text() == "OnFailure" {
 		review.skip(verdict.OrderJob, policy, fmt.Sprintf(
-			"nothing waits: with restartPolicy %s and a classic sidecar, a container that waits would keep the pod from ending", policy.Text()))
+			"no wait added: with restartPolicy %s and a classic sidecar, a gate container would keep the pod from completing", policy.Text()))
 		return
 	}
 	if !sidecar.First() || !sidecar.Waits() {
-		review.skip(verdict.OrderNotHeld, sidecar.Container, "nothing waits: istio-proxy does not start first, so what waits would have no network")
+		review.skip(verdict.OrderNotHeld, sidecar.Container, "no wait added: istio-proxy does not start first, so the gate container would have no network")
 		return
 	}
 	const index = 1
-	hook := document.NewMapping(exec(program, "hook", "--timeout="+o.timeout()))
+	hook := document.NewMapping(execHandler(waitBinary, "hook", "--timeout="+o.timeout()))
 	gate := o.container(ctx, mesh.GateContainer, "gate", groups,
 		document.NewMapping(hook.WithKey("postStart")).WithKey("lifecycle"),
 		document.NewMapping(
-			exec(program, "probe"),
+			execHandler(waitBinary, "probe"),
 			document.NewNumber(probePeriod).WithKey("periodSeconds"),
 			document.NewNumber(probeTimeout).WithKey("timeoutSeconds"),
 			document.NewNumber(probeFailures).WithKey("failureThreshold"),
 		).WithKey("startupProbe"))
 	review.change(verdict.OrderGate, sidecar.Container, fmt.Sprintf("%s[%d]", review.path(containers), index),
-		"the application now waits for an answer from "+sentence(groups)+", behind a gate",
+		"a gate container now makes the application wait for "+describeGroups(groups),
 		func(e *document.Editor) { e.Insert(containers, index, gate) })
-	review.pullSecrets(verdict.OrderPullSecret, "what waits")
-	o.nameDefault()
+	review.addPullSecrets(verdict.OrderPullSecret, "sluice-wait")
+	o.setDefaultContainer()
 }
 
-// sentence lists the groups for people.
-func sentence(groups []target.Group) string {
+// describeGroups formats target groups for a message.
+func describeGroups(groups []target.Group) string {
 	texts := make([]string, len(groups))
 	for i, group := range groups {
 		targets := make([]string, len(group))
@@ -86,17 +86,18 @@ func sentence(groups []target.Group) string {
 		}
 		texts[i] = strings.Join(targets, " or ")
 	}
-	return strings.Join(texts, ", and from ")
+	return strings.Join(texts, ", and for ")
 }
 
-// nameDefault makes kubectl mean the application and not the gate in front of it.
-func (o *ordering) nameDefault() {
+// setDefaultContainer keeps the application, rather than the gate before it, as kubectl's default
+// container.
+func (o *ordering) setDefaultContainer() {
 	value, near := o.review.annotation(defaultContainer)
 	if value != nil {
 		return
 	}
 	name := o.review.Workload.Processes[0].Name()
 	o.review.change(verdict.OrderDefaultContainer, near, o.review.annotationPath(defaultContainer),
-		"kubectl still means the container "+name+" unless told otherwise",
+		"container "+name+" remains the default container for kubectl",
 		func(e *document.Editor) { e.SetAnnotation(o.review.pod(), defaultContainer, name) })
 }
