@@ -19,28 +19,28 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube"
 )
 
-// The pauses after a failure, doubled from the shortest to the longest.
+// Bounds of the exponential backoff after a failure.
 const (
-	shortestPause = time.Second
-	longestPause  = time.Minute
+	minBackoff = time.Second
+	maxBackoff = time.Minute
 )
 
-// Authority keeps the certificates. Each replica runs one.
+// Authority manages the webhook's certificates. Each replica runs one.
 type Authority struct {
 	Options
 	client client.WithWatch
 	server *serverClock
 	woken  chan struct{}
 
-	// current is what was last found or written, without the signer's key.
+	// current is the state that was last read or written, without the CA key.
 	current atomic.Pointer[state]
-	// unpublished says why API servers may not trust the leaf; it holds nil if they do.
+	// unpublished holds the reason why API servers may not trust the leaf, or a nil error.
 	unpublished atomic.Pointer[error]
 	metrics     *Metrics
-	trouble     trouble
+	streak      failureStreak
 }
 
-// New returns an Authority that has not asked the cluster anything yet.
+// New returns an Authority. It does not contact the cluster.
 func New(config *rest.Config, options Options) (*Authority, error) {
 	if err := options.complete(); err != nil {
 		return nil, err
@@ -54,33 +54,34 @@ func New(config *rest.Config, options Options) (*Authority, error) {
 	}
 	var err error
 	if a.client, err = kube.NewClient(config); err != nil {
-		return nil, fmt.Errorf("preparing to keep the certificates: %w", err)
+		return nil, fmt.Errorf("creating the client for certificates: %w", err)
 	}
-	notYet := errors.New("no certificate has been made yet")
+	notYet := errors.New("no certificate has been issued yet")
 	a.unpublished.Store(&notYet)
 	a.metrics = newMetrics(a)
 	return a, nil
 }
 
-// Start keeps the certificates until the context ends.
+// Start reconciles the certificates until the context is canceled.
 func (a *Authority) Start(ctx context.Context) error {
 	a.watch(ctx)
-	pause := shortestPause
+	pause := minBackoff
 	for {
-		err := a.look(ctx)
+		err := a.reconcile(ctx)
 		if ctx.Err() != nil {
-			return nil //nolint:nilerr // an end that was asked for is no failure
+			return nil //nolint:nilerr // cancellation is not a failure
 		}
 		a.report(err)
 		until := a.Lifetimes.until(a.now(), a.current.Load())
 		if err == nil {
-			pause = shortestPause
+			pause = minBackoff
 		} else {
-			// However many changes there are, what fails is not tried more often.
-			if !a.rest(ctx) {
+			// Always wait the minimum backoff, so that watch events cannot cause a tight retry
+			// loop.
+			if !a.sleep(ctx) {
 				return nil
 			}
-			until, pause = pause, min(2*pause, longestPause)
+			until, pause = pause, min(2*pause, maxBackoff)
 		}
 		select {
 		case <-ctx.Done():
@@ -91,17 +92,17 @@ func (a *Authority) Start(ctx context.Context) error {
 	}
 }
 
-// rest waits for the shortest pause, and says whether the context goes on.
-func (a *Authority) rest(ctx context.Context) bool {
+// sleep waits for minBackoff and reports whether the context is still active.
+func (a *Authority) sleep(ctx context.Context) bool {
 	select {
 	case <-ctx.Done():
 		return false
-	case <-a.Clock.After(shortestPause):
+	case <-a.Clock.After(minBackoff):
 		return true
 	}
 }
 
-// wake makes Start look at once.
+// wake triggers an immediate reconcile.
 func (a *Authority) wake() {
 	select {
 	case a.woken <- struct{}{}:
@@ -109,7 +110,7 @@ func (a *Authority) wake() {
 	}
 }
 
-// now is the time that counts.
+// now returns the API server's time, or that of the test clock.
 func (a *Authority) now() time.Time {
 	if a.server != nil {
 		return a.server.now()
@@ -117,19 +118,19 @@ func (a *Authority) now() time.Time {
 	return a.Clock.Now()
 }
 
-// look reads the Secret, writes it if something is due, tells the API servers what to
-// trust, and only then serves what is there.
-func (a *Authority) look(ctx context.Context) error {
-	// Whoever loses a race finds the winner's work; to lose many in a row something
-	// else has to be wrong.
+// reconcile reads the Secret, renews what is due, and publishes the CA bundle. Only then does it
+// start serving the resulting certificate.
+func (a *Authority) reconcile(ctx context.Context) error {
+	// A replica that loses a write race finds the winner's result on the next read. Many losses in
+	// a row indicate another problem.
 	const races = 5
 	for range races {
-		s, err := a.settle(ctx)
+		s, err := a.syncSecret(ctx)
 		if apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) {
 			continue
 		}
 		if err != nil {
-			// What is published may have been taken away all the same.
+			// The CA bundle may need restoring even if the Secret is unavailable.
 			if held := a.current.Load(); held != nil {
 				err = errors.Join(err, a.publish(ctx, held))
 			}
@@ -140,19 +141,19 @@ func (a *Authority) look(ctx context.Context) error {
 		a.current.Store(&s)
 		return err
 	}
-	return &failure{step: stepWrite, err: fmt.Errorf("writing the Secret %s: others were quicker %d times in a row", a.Secret, races)}
+	return &failure{step: stepWrite, err: fmt.Errorf("writing Secret %s: %d conflicts in a row", a.Secret, races)}
 }
 
-// settle returns what the Secret holds once everything due is done.
-func (a *Authority) settle(ctx context.Context) (state, error) {
+// syncSecret brings the Secret up to date and returns its state.
+func (a *Authority) syncSecret(ctx context.Context) (state, error) {
 	secret := &corev1.Secret{}
 	err := a.client.Get(ctx, a.Secret, secret)
 	missing := apierrors.IsNotFound(err)
 	if err != nil && !missing {
-		return state{}, &failure{stepRead, fmt.Errorf("reading the Secret %s: %w", a.Secret, err)}
+		return state{}, &failure{stepRead, fmt.Errorf("reading Secret %s: %w", a.Secret, err)}
 	}
 	if !missing && secret.Type != SecretType {
-		return state{}, &failure{stepForeign, fmt.Errorf("the Secret %s is of type %s and not ours, so it is left alone; delete it, or let Sluice use another one", a.Secret, secret.Type)}
+		return state{}, &failure{stepForeign, fmt.Errorf("the Secret %s has type %s and is not managed by Sluice; delete it or configure a different Secret", a.Secret, secret.Type)}
 	}
 	stored, damage := decode(secret.Data)
 	held := a.current.Load()
@@ -161,7 +162,7 @@ func (a *Authority) settle(ctx context.Context) (state, error) {
 	}
 	next, steps, err := a.Lifetimes.next(a.now(), stored, *held, a.Names)
 	if err != nil {
-		return state{}, &failure{stepWrite, fmt.Errorf("making a certificate: %w", err)}
+		return state{}, &failure{stepWrite, fmt.Errorf("issuing a certificate: %w", err)}
 	}
 	if len(steps) == 0 && damage == nil {
 		return next, nil
@@ -170,7 +171,7 @@ func (a *Authority) settle(ctx context.Context) (state, error) {
 	if err != nil {
 		return state{}, &failure{stepWrite, fmt.Errorf("encoding the certificates: %w", err)}
 	}
-	if same(data, secret.Data) {
+	if sameData(data, secret.Data) {
 		return next, nil
 	}
 	if missing {
@@ -183,20 +184,20 @@ func (a *Authority) settle(ctx context.Context) (state, error) {
 		return state{}, err
 	}
 	if err != nil {
-		return state{}, &failure{stepWrite, fmt.Errorf("writing the Secret %s: %w", a.Secret, err)}
+		return state{}, &failure{stepWrite, fmt.Errorf("writing Secret %s: %w", a.Secret, err)}
 	}
 	a.metrics.rotated(&stored, &next)
 	a.Logger.LogAttrs(ctx, slog.LevelInfo, "certificates renewed", slog.String("secret", a.Secret.String()), slog.Bool("secretWasMissing", missing),
 		slog.Any("steps", steps), slog.Time("authorityUntil", next.authorities[0].NotAfter),
 		slog.Time("certificateUntil", next.leaf.Leaf.NotAfter), slog.Int("authorities", len(next.authorities)))
 	if damage != nil {
-		a.Logger.LogAttrs(ctx, slog.LevelWarn, "the Secret with the certificates was damaged", slog.String("secret", a.Secret.String()), slog.Any("error", damage))
-		a.warn("CertificatesDamaged", fmt.Sprintf("The Secret %s held something else than certificates and was put right: %v. Whoever wrote it should not.", a.Secret, damage))
+		a.Logger.LogAttrs(ctx, slog.LevelWarn, "the certificate Secret was corrupt", slog.String("secret", a.Secret.String()), slog.Any("error", damage))
+		a.warn("CertificatesDamaged", fmt.Sprintf("Secret %s had invalid content and was repaired: %v. Only Sluice should write to it.", a.Secret, damage))
 	}
 	return next, nil
 }
 
-// create makes the Secret.
+// create creates the Secret, owned by the Service if that exists.
 func (a *Authority) create(ctx context.Context, data map[string][]byte) error {
 	secret := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: a.Secret.Namespace, Name: a.Secret.Name, Labels: map[string]string{
@@ -205,34 +206,34 @@ func (a *Authority) create(ctx context.Context, data map[string][]byte) error {
 		Type: SecretType, Data: data,
 	}
 	service := &corev1.Service{}
-	// A server outside the cluster has no Service, and a Secret can do without an owner.
+	// Outside the cluster there is no Service, and the owner is optional.
 	if a.Service != "" && a.client.Get(ctx, client.ObjectKey{Namespace: a.Secret.Namespace, Name: a.Service}, service) == nil {
 		secret.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1", Kind: "Service", Name: service.Name, UID: service.UID}}
 	}
 	return a.client.Create(ctx, secret, client.FieldOwner(FieldManager))
 }
 
-// GetCertificate is for a tls.Config.
+// GetCertificate implements tls.Config.GetCertificate.
 func (a *Authority) GetCertificate(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	s := a.current.Load()
 	if s == nil {
-		return nil, errors.New("no certificate has been made yet")
+		return nil, errors.New("no certificate has been issued yet")
 	}
-	// After the machine slept, the first handshake may come before the ticker.
+	// After the machine resumes from suspend, a handshake may arrive before the timer fires.
 	if !valid(s.leaf.Leaf, a.now()) {
 		a.wake()
 	}
 	return s.leaf, nil
 }
 
-// Check says why API servers would not accept what is served now, or nil.
+// Check returns an error if API servers would reject the current certificate.
 func (a *Authority) Check() error {
 	s := a.current.Load()
 	if s == nil {
-		return errors.New("no certificate has been made yet")
+		return errors.New("no certificate has been issued yet")
 	}
 	if leaf := s.leaf.Leaf; !valid(leaf, a.now()) {
-		return fmt.Errorf("the certificate is valid from %s to %s", leaf.NotBefore.UTC().Format(time.RFC3339), leaf.NotAfter.UTC().Format(time.RFC3339))
+		return fmt.Errorf("the certificate is only valid from %s to %s", leaf.NotBefore.UTC().Format(time.RFC3339), leaf.NotAfter.UTC().Format(time.RFC3339))
 	}
 	return *a.unpublished.Load()
 }

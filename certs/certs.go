@@ -1,14 +1,14 @@
-// Package certs keeps the webhook's own certificates: an authority and a short-lived
-// leaf that it signed, both in one Secret that all replicas share, and the caBundle of
-// the webhook configurations, which tells API servers to trust them.
+// Package certs manages the webhook's TLS certificates. It keeps a CA and a short-lived leaf
+// certificate in one Secret that all replicas share, and publishes the CA in the caBundle of the
+// webhook configurations.
 //
-// No replica leads. Each decides by the Secret and the time alone what the Secret
-// should hold, and writes it on the condition that nobody else has meanwhile; who
-// comes too late reads again and finds nothing left to do.
+// There is no leader election. Each replica computes the desired content from the Secret and the
+// current time, and writes it with optimistic concurrency. After a conflict it reads again and
+// finds nothing left to do.
 //
-// A new authority is published first and signs later, and an old one stays published
-// until the last leaf that it could have signed has expired. So an API server that
-// trusts what was published knows every leaf that a replica may still serve.
+// A new CA is published before it signs, and an old CA stays published until every leaf that it
+// could have signed has expired. An API server with the published bundle therefore trusts every
+// leaf that a replica may serve.
 package certs
 
 import (
@@ -24,91 +24,91 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// Options say where the certificates are kept and for whom they are.
+// Options configures an Authority.
 type Options struct {
-	// Secret holds the certificates and their keys. It is made when it is missing.
+	// Secret stores the certificates and keys. It is created if it does not exist.
 	Secret types.NamespacedName
-	// Service is the name of the Service in the same namespace that owns the Secret: who
-	// uninstalls it leaves no keys behind. Empty for none.
+	// Service optionally names a Service in the same namespace to own the Secret, so that
+	// uninstalling leaves no keys behind.
 	Service string
-	// Names are the DNS names and IP addresses under which API servers call.
+	// Names lists the DNS names and IP addresses at which API servers call the webhook.
 	Names []string
-	// MutatingConfiguration and ValidatingConfiguration are the names of the webhook
-	// configurations whose caBundle is kept; empty for none. They are never created.
+	// MutatingConfiguration and ValidatingConfiguration optionally name the webhook configurations
+	// whose caBundle is managed. They are never created.
 	MutatingConfiguration, ValidatingConfiguration string
-	// Lifetimes are how long certificates are valid; the zero value stands for the
-	// defaults.
+	// Lifetimes sets the validity periods. The zero value means DefaultLifetimes.
 	Lifetimes Lifetimes
-	// Clock is for tests. Without one the machine's clock says when to look again, and
-	// the API server's what time it is: it is the one that checks certificates, and
-	// replicas whose own clocks disagree must not.
+	// Clock is for tests. If it is nil, the local clock drives timers and the API server's clock
+	// provides the current time. The API server is what validates the certificates, and replicas
+	// with skewed clocks must agree.
 	Clock clock.Clock
-	// Logger is told of every change and every failure.
+	// Logger receives every change and failure.
 	Logger *slog.Logger
-	// Warn is told, now and then, of what needs a person: a reason in CamelCase and a
-	// sentence. It may be nil.
+	// Warn is called, at a limited rate, for problems that need an administrator, with a CamelCase
+	// reason and a message. It may be nil.
 	Warn func(reason, message string)
 }
 
-// SecretType marks the Secret as ours. The type of a Secret cannot be changed, and
-// one of another type is never written to.
-const SecretType corev1.SecretType = "sluice.dev/webhook-certificates" //nolint:gosec // the name of a type is no secret
+// SecretType marks the Secret as managed by Sluice. A Secret's type is immutable, and Secrets of
+// other types are never modified.
+const SecretType corev1.SecretType = "sluice.dev/webhook-certificates" //nolint:gosec // a type name, not a credential
 
-// FieldManager is the name under which the API server knows the owner of caBundle.
+// FieldManager is the server-side apply field manager that owns caBundle.
 const FieldManager = "sluice-certificates"
 
-// Lifetimes are how long certificates are valid. Each is renewed after two thirds.
+// Lifetimes holds the validity periods of the certificates. Each is renewed after two thirds of its
+// lifetime.
 type Lifetimes struct {
 	Authority, Leaf time.Duration
-	// Settle is how long an authority has to be published before it signs, when there
-	// is another leaf to serve meanwhile; at most a sixth of a leaf's life.
+	// Settle is how long a new CA must be published before it signs, provided that another leaf can
+	// be served in the meantime. It is at most a sixth of Leaf.
 	Settle time.Duration
-	// Skew is by how much clocks may disagree: certificates are valid so much earlier
-	// than now, and old authorities stay so much longer.
+	// Skew is the tolerated clock skew. Certificates are backdated by this much, and old CAs stay
+	// published this much longer.
 	Skew time.Duration
 }
 
-// DefaultLifetimes leave two days and a half to repair what keeps a leaf from being
-// renewed, and renew an authority every eight months.
+// DefaultLifetimes leaves over two days to fix a failing leaf renewal, and rotates the CA every
+// eight months.
 var DefaultLifetimes = Lifetimes{Authority: 365 * 24 * time.Hour, Leaf: 7 * 24 * time.Hour, Settle: time.Hour, Skew: time.Hour}
 
-// LifetimesOf returns the lifetimes of authorities and leaves that live so long.
+// LifetimesOf returns the default Lifetimes adjusted to the given CA and leaf lifetimes.
 func LifetimesOf(authority, leaf time.Duration) Lifetimes {
 	l := DefaultLifetimes
 	l.Authority, l.Leaf, l.Settle = authority, leaf, min(l.Settle, leaf/6)
 	return l
 }
 
-// check says what is wrong with lifetimes.
+// check validates the lifetimes.
 func (l Lifetimes) check() error {
 	switch {
 	case l.Leaf < time.Second || l.Settle < 0 || l.Skew < 0:
-		return fmt.Errorf("certificates cannot live %s only", l.Leaf)
+		return fmt.Errorf("certificate lifetime %s is too short", l.Leaf)
 	case l.Settle > l.Leaf/6:
-		return fmt.Errorf("certificates live %s; they must live %s, six times as long as a new authority is published before it signs", l.Leaf, 6*l.Settle)
+		return fmt.Errorf("certificate lifetime %s is too short: it must be at least %s, six times the delay before a new CA signs", l.Leaf, 6*l.Settle)
 	case l.Authority < 2*l.Leaf:
-		return fmt.Errorf("authorities live %s; they must live %s, twice as long as certificates", l.Authority, 2*l.Leaf)
+		return fmt.Errorf("CA lifetime %s is too short: it must be at least %s, twice the certificate lifetime", l.Authority, 2*l.Leaf)
 	}
 	return nil
 }
 
-// complete checks the options and fills in defaults.
+// complete validates the options and fills in defaults.
 func (o *Options) complete() error {
 	if o.Secret.Namespace == "" || o.Secret.Name == "" {
-		return errors.New("no Secret is named that could keep the certificates: its namespace or its name is missing")
+		return errors.New("the certificate Secret needs a namespace and a name")
 	}
 	if len(o.Names) == 0 || slices.Contains(o.Names, "") {
-		return errors.New("no name is given under which API servers call the webhook")
+		return errors.New("no DNS name or IP address given for the webhook's certificate")
 	}
 	if o.Lifetimes == (Lifetimes{}) {
 		o.Lifetimes = DefaultLifetimes
 	}
-	// The order of names is the same in every replica.
+	// Sort the names so that all replicas agree on their order.
 	o.Names = slices.Compact(slices.Sorted(slices.Values(o.Names)))
 	return o.Lifetimes.check()
 }
 
-// split tells IP addresses from DNS names.
+// split separates DNS names from IP addresses.
 func split(names []string) (hosts []string, addresses []net.IP) {
 	for _, name := range names {
 		if address := net.ParseIP(name); address != nil {

@@ -8,7 +8,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 )
 
-// The steps that can fail; they label a metric.
+// The steps that can fail, used as metric label values.
 const (
 	stepRead    = "read"
 	stepForeign = "foreign"
@@ -27,50 +27,50 @@ type failure struct {
 func (f *failure) Error() string { return f.err.Error() }
 func (f *failure) Unwrap() error { return f.err }
 
-// patience is how long something fails before a person is called for, unless it is
-// clear that only a person can help; again is how long until that is repeated.
+// warnAfter is how long a possibly transient failure must last before Warn is called. warnInterval
+// is the minimum time between calls.
 const (
-	patience = 10 * time.Minute
-	again    = time.Hour
+	warnAfter    = 10 * time.Minute
+	warnInterval = time.Hour
 )
 
-// trouble is what is failing at the moment.
-type trouble struct {
-	since, told time.Time
+// failureStreak tracks the current run of consecutive failures.
+type failureStreak struct {
+	since, warned time.Time
 }
 
-// report logs and counts a failure, and calls for a person when it lasts.
+// report logs and counts a failure, and calls Warn if it persists.
 func (a *Authority) report(err error) {
 	now := a.Clock.Now()
 	if err == nil {
-		if !a.trouble.since.IsZero() {
-			a.Logger.Info("the certificates are in order again", "failedFor", now.Sub(a.trouble.since))
+		if !a.streak.since.IsZero() {
+			a.Logger.Info("certificate management recovered", "failedFor", now.Sub(a.streak.since))
 		}
-		a.trouble = trouble{}
+		a.streak = failureStreak{}
 		return
 	}
-	if a.trouble.since.IsZero() {
-		a.trouble.since = now
+	if a.streak.since.IsZero() {
+		a.streak.since = now
 	}
 	step := stepRead
 	if failed, ok := errors.AsType[*failure](err); ok {
 		step = failed.step
 	}
 	a.metrics.failed(step)
-	a.Logger.Error("the certificates could not be looked after", "step", step, "error", err)
-	if !onlyAPerson(step, err) && now.Sub(a.trouble.since) < patience || !a.trouble.told.IsZero() && now.Sub(a.trouble.told) < again {
+	a.Logger.Error("failed to reconcile certificates", "step", step, "error", err)
+	if !isPermanent(step, err) && now.Sub(a.streak.since) < warnAfter || !a.streak.warned.IsZero() && now.Sub(a.streak.warned) < warnInterval {
 		return
 	}
-	a.trouble.told = now
-	until := "and no certificate is served"
+	a.streak.warned = now
+	until := "and no certificate is being served"
 	if s := a.current.Load(); s != nil {
-		until = "and the certificate that is served expires at " + s.leaf.Leaf.NotAfter.UTC().Format(time.RFC3339)
+		until = "and the serving certificate expires at " + s.leaf.Leaf.NotAfter.UTC().Format(time.RFC3339)
 	}
-	a.warn("CertificatesFailing", fmt.Sprintf("%v; this has failed since %s, %s", err, a.trouble.since.UTC().Format(time.RFC3339), until))
+	a.warn("CertificatesFailing", fmt.Sprintf("%v; failing since %s, %s", err, a.streak.since.UTC().Format(time.RFC3339), until))
 }
 
-// onlyAPerson says whether waiting is of no use.
-func onlyAPerson(step string, err error) bool {
+// isPermanent reports whether a failure needs an administrator, so that retrying will not help.
+func isPermanent(step string, err error) bool {
 	return step == stepForeign || apierrors.IsForbidden(err) || apierrors.IsUnauthorized(err)
 }
 

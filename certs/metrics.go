@@ -8,16 +8,16 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// The values of the label certificate.
+// Values of the certificate label.
 const (
-	theAuthority = "ca"
-	theLeaf      = "leaf"
+	labelCA   = "ca"
+	labelLeaf = "leaf"
 )
 
 var expiry = prometheus.NewDesc("sluice_certificate_expiry_seconds",
-	"Seconds until the certificate expires, of the authority (ca) and of what is served (leaf); negative once it has.", []string{"certificate"}, nil)
+	"Seconds until the CA (ca) or the serving certificate (leaf) expires. Negative after expiry.", []string{"certificate"}, nil)
 
-// Metrics tell of the certificates; it is one prometheus.Collector.
+// Metrics is a prometheus.Collector for the certificates.
 type Metrics struct {
 	authority *Authority
 
@@ -31,33 +31,33 @@ func newMetrics(a *Authority) *Metrics {
 		authority: a,
 		expiry:    expiry,
 		created: prometheus.NewDesc("sluice_certificate_created_timestamp_seconds",
-			"When the certificate was made, in seconds since 1970: the last rotation, whichever replica made it.", []string{"certificate"}, nil),
+			"Unix time at which the certificate was issued, by any replica.", []string{"certificate"}, nil),
 		offset: prometheus.NewDesc("sluice_clock_offset_seconds",
-			"By how much the API server's clock is ahead of this machine's; 0 when they agree within seconds.", nil, nil),
+			"Seconds by which the API server's clock is ahead of the local clock. 0 if they differ by only a few seconds.", nil, nil),
 		rotations: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "sluice_certificate_rotations_total", Help: "Certificates that this replica made.",
+			Name: "sluice_certificate_rotations_total", Help: "Number of certificates issued by this replica.",
 		}, []string{"certificate"}),
 		failures: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "sluice_certificate_failures_total",
-			Help: "Failures to look after the certificates: the Secret could not be read, is foreign, could not be written, or the caBundle could not be published.",
+			Help: "Number of certificate management failures by step: reading the Secret, finding a Secret that Sluice does not manage (foreign), writing it, or publishing the caBundle.",
 		}, []string{"step"}),
 		trusted: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "sluice_certificate_published",
-			Help: "Whether the webhook configuration of that kind, if it exists, has the caBundle that it should.",
+			Help: "1 if the webhook configuration of this kind has the expected caBundle or does not exist, otherwise 0.",
 		}, []string{"kind"}),
 	}
-	m.rotations.WithLabelValues(theAuthority)
-	m.rotations.WithLabelValues(theLeaf)
+	m.rotations.WithLabelValues(labelCA)
+	m.rotations.WithLabelValues(labelLeaf)
 	for _, step := range failureSteps {
 		m.failures.WithLabelValues(step)
 	}
 	return m
 }
 
-// Collector returns the metrics; they are to be registered by the caller.
+// Collector returns the metrics. The caller must register them.
 func (a *Authority) Collector() prometheus.Collector { return a.metrics }
 
-// Describe is for the registry.
+// Describe implements prometheus.Collector.
 func (m *Metrics) Describe(descriptions chan<- *prometheus.Desc) {
 	descriptions <- m.expiry
 	descriptions <- m.created
@@ -67,14 +67,14 @@ func (m *Metrics) Describe(descriptions chan<- *prometheus.Desc) {
 	m.trusted.Describe(descriptions)
 }
 
-// Collect is for the registry.
+// Collect implements prometheus.Collector.
 func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
 	if s := m.authority.current.Load(); s != nil {
 		now := m.authority.now()
 		for _, each := range []struct {
 			name        string
 			certificate *x509.Certificate
-		}{{theAuthority, s.authorities[0]}, {theLeaf, s.leaf.Leaf}} {
+		}{{labelCA, s.authorities[0]}, {labelLeaf, s.leaf.Leaf}} {
 			metrics <- prometheus.MustNewConstMetric(m.expiry, prometheus.GaugeValue, each.certificate.NotAfter.Sub(now).Seconds(), each.name)
 			metrics <- prometheus.MustNewConstMetric(m.created, prometheus.GaugeValue,
 				float64(m.authority.Lifetimes.created(each.certificate).Unix()), each.name)
@@ -88,13 +88,13 @@ func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
 	m.trusted.Collect(metrics)
 }
 
-// rotated counts what a write has replaced.
+// rotated counts the certificates that a write replaced.
 func (m *Metrics) rotated(before, after *state) {
 	if len(before.authorities) == 0 || !bytes.Equal(before.authorities[0].Raw, after.authorities[0].Raw) {
-		m.rotations.WithLabelValues(theAuthority).Inc()
+		m.rotations.WithLabelValues(labelCA).Inc()
 	}
 	if before.leaf == nil || !bytes.Equal(before.leaf.Leaf.Raw, after.leaf.Leaf.Raw) {
-		m.rotations.WithLabelValues(theLeaf).Inc()
+		m.rotations.WithLabelValues(labelLeaf).Inc()
 	}
 }
 
@@ -108,20 +108,20 @@ func (m *Metrics) published(kind string, trusted bool) {
 	m.trusted.WithLabelValues(kind).Set(value)
 }
 
-// LeafExpiry is the metric of a certificate that somebody else renews; ok is false
-// while there is none.
+// LeafExpiry returns the expiry metric for an externally managed certificate. notAfter returns
+// false while no certificate is loaded.
 func LeafExpiry(notAfter func() (end time.Time, ok bool)) prometheus.Collector {
 	return leafExpiry(notAfter)
 }
 
 type leafExpiry func() (time.Time, bool)
 
-// Describe is for the registry.
+// Describe implements prometheus.Collector.
 func (leafExpiry) Describe(descriptions chan<- *prometheus.Desc) { descriptions <- expiry }
 
-// Collect is for the registry.
+// Collect implements prometheus.Collector.
 func (l leafExpiry) Collect(metrics chan<- prometheus.Metric) {
 	if end, ok := l(); ok {
-		metrics <- prometheus.MustNewConstMetric(expiry, prometheus.GaugeValue, time.Until(end).Seconds(), theLeaf)
+		metrics <- prometheus.MustNewConstMetric(expiry, prometheus.GaugeValue, time.Until(end).Seconds(), labelLeaf)
 	}
 }

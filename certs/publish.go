@@ -15,15 +15,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// The kinds of webhook configurations; they label a metric.
+// The kinds of webhook configuration, also used as metric label values.
 const (
 	mutatingKind   = "MutatingWebhookConfiguration"
 	validatingKind = "ValidatingWebhookConfiguration"
 )
 
-// publish writes the bundle into the webhook configurations, and notes whether API
-// servers can trust the leaf. A configuration that does not exist is nobody's failure:
-// no API server calls because of it.
+// publish writes the CA bundle to the webhook configurations and records whether API servers trust
+// the leaf. A missing configuration is not an error, because it causes no webhook calls.
 func (a *Authority) publish(ctx context.Context, s *state) error {
 	var failed, untrusted []error
 	for _, configuration := range []struct{ kind, name string }{
@@ -35,7 +34,7 @@ func (a *Authority) publish(ctx context.Context, s *state) error {
 		trusted, err := a.publishTo(ctx, configuration.kind, configuration.name, s)
 		a.metrics.published(configuration.kind, trusted && err == nil)
 		if err != nil {
-			err = fmt.Errorf("the caBundle of %s %s: %w", configuration.kind, configuration.name, err)
+			err = fmt.Errorf("publishing the caBundle of %s %s: %w", configuration.kind, configuration.name, err)
 			failed = append(failed, err)
 		}
 		if !trusted {
@@ -50,8 +49,8 @@ func (a *Authority) publish(ctx context.Context, s *state) error {
 	return nil
 }
 
-// publishTo writes the bundle into one configuration, unless it is there. When that
-// fails, trusted says whether the leaf is covered by what is there instead.
+// publishTo updates the CA bundle of one configuration if necessary. On failure, trusted reports
+// whether the existing bundle covers the leaf.
 func (a *Authority) publishTo(ctx context.Context, kind, name string, s *state) (trusted bool, err error) {
 	uid, webhooks, err := a.bundles(ctx, kind, name)
 	if apierrors.IsNotFound(err) {
@@ -67,7 +66,7 @@ func (a *Authority) publishTo(ctx context.Context, kind, name string, s *state) 
 			continue
 		}
 		stale = true
-		// What cannot be read as certificates is trusted by nobody.
+		// An unparsable bundle trusts nothing.
 		list, _ := decodeCertificates(webhook.bundle)
 		trusted = trusted && issuer(s.leaf.Leaf, list) >= 0
 	}
@@ -77,7 +76,7 @@ func (a *Authority) publishTo(ctx context.Context, kind, name string, s *state) 
 	if err := a.apply(ctx, kind, name, uid, webhooks, bundle); err != nil {
 		return trusted, err
 	}
-	a.Logger.LogAttrs(ctx, slog.LevelInfo, "published what API servers are to trust",
+	a.Logger.LogAttrs(ctx, slog.LevelInfo, "published the CA bundle",
 		slog.String("kind", kind), slog.String("name", name), slog.Int("authorities", len(s.authorities)))
 	return true, nil
 }
@@ -88,7 +87,7 @@ type published struct {
 	bundle []byte
 }
 
-// bundles reads a configuration.
+// bundles returns the UID of a configuration and the caBundle of each of its webhooks.
 func (a *Authority) bundles(ctx context.Context, kind, name string) (types.UID, []published, error) {
 	key := client.ObjectKey{Name: name}
 	var list []published
@@ -108,9 +107,9 @@ func (a *Authority) bundles(ctx context.Context, kind, name string) (types.UID, 
 	return configuration.UID, list, err
 }
 
-// apply writes the bundle as the owner of caBundle and of nothing else, so that who
-// installed the configuration never sees a difference in what is theirs. With the UID
-// a configuration that has been deleted meanwhile does not come back.
+// apply sets caBundle with server-side apply and owns no other field, so the tool that installed
+// the configuration sees no drift. Including the UID prevents recreating a configuration that was
+// deleted in the meantime.
 func (a *Authority) apply(ctx context.Context, kind, name string, uid types.UID, webhooks []published, bundle []byte) error {
 	list := make([]any, len(webhooks))
 	for i, webhook := range webhooks {

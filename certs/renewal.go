@@ -6,13 +6,12 @@ import (
 	"time"
 )
 
-// step is one decision of next, for the log.
+// step describes one action of next, for the log.
 type step string
 
-// next says what the Secret should hold at that moment. It goes by what the Secret
-// holds, and, for a leaf that is lost, by the one that this replica still serves: its
-// certificate stays in use until a new authority has settled. It keeps what is good:
-// given what it returned it returns the same, until something is due.
+// next returns the desired state of the Secret at the given time. It starts from the stored state.
+// If the stored leaf is unusable, it keeps the one that this replica holds until a new CA has
+// settled. It is idempotent: applied to its own result, it changes nothing until a renewal is due.
 func (l Lifetimes) next(now time.Time, stored, held state, wanted []string) (state, []step, error) {
 	var steps []step
 	s := state{authorities: slices.Clone(stored.authorities), signer: stored.signer, leaf: stored.leaf}
@@ -22,7 +21,7 @@ func (l Lifetimes) next(now time.Time, stored, held state, wanted []string) (sta
 		if issuer(s.leaf.Leaf, s.authorities) < 0 {
 			s.authorities = append(s.authorities, held.authorities[issuer(s.leaf.Leaf, held.authorities)])
 		}
-		steps = append(steps, "kept the certificate that is served, in place of one that is lost or of no use")
+		steps = append(steps, "restored the serving certificate, because the stored one was missing or unusable")
 	}
 	if !s.signs(now) || !now.Before(l.due(s.authorities[0], l.Authority)) {
 		authority, signer, err := l.newAuthority(now)
@@ -30,14 +29,14 @@ func (l Lifetimes) next(now time.Time, stored, held state, wanted []string) (sta
 			return state{}, nil, err
 		}
 		s.authorities, s.signer = slices.Insert(s.authorities, 0, authority), signer
-		steps = append(steps, "made a new authority")
+		steps = append(steps, "created a new CA")
 	}
 	if kept := l.keep(now, &s); len(kept) < len(s.authorities) {
 		s.authorities = kept
-		steps = append(steps, "dropped authorities of which no leaf can be valid any more")
+		steps = append(steps, "removed CAs that have no valid leaf left")
 	}
 	if l.leafDue(now, &s, wanted) {
-		// Replicas of two versions may disagree on the names while one replaces the other.
+		// During a rolling upgrade, replicas of different versions may want different names.
 		if s.leaf != nil && valid(s.leaf.Leaf, now) && !covers(s.leaf.Leaf, wanted) {
 			wanted = slices.Compact(slices.Sorted(slices.Values(append(names(s.leaf.Leaf), wanted...))))
 		}
@@ -46,13 +45,12 @@ func (l Lifetimes) next(now time.Time, stored, held state, wanted []string) (sta
 			return state{}, nil, err
 		}
 		s.leaf = leaf
-		steps = append(steps, "made a new certificate")
+		steps = append(steps, "issued a new certificate")
 	}
 	return s, steps, nil
 }
 
-// serves says whether the leaf is one that API servers accept at that moment, provided
-// that they trust the authorities.
+// serves reports whether API servers that trust the CAs would accept the leaf at the given time.
 func (s *state) serves(now time.Time, wanted []string) bool {
 	if s.leaf == nil || !valid(s.leaf.Leaf, now) || !covers(s.leaf.Leaf, wanted) {
 		return false
@@ -61,13 +59,13 @@ func (s *state) serves(now time.Time, wanted []string) bool {
 	return signedBy >= 0 && valid(s.authorities[signedBy], now)
 }
 
-// signs says whether the first authority can sign at that moment.
+// signs reports whether the newest CA can sign at the given time.
 func (s *state) signs(now time.Time) bool {
-	return s.signer != nil && len(s.authorities) > 0 && valid(s.authorities[0], now) && fits(s.signer, s.authorities[0]) == nil
+	return s.signer != nil && len(s.authorities) > 0 && valid(s.authorities[0], now) && checkKey(s.signer, s.authorities[0]) == nil
 }
 
-// leafDue says whether a new leaf has to be signed. One that serves waits until the
-// authority that would sign the next one has settled.
+// leafDue reports whether a new leaf must be issued. A usable leaf is kept until the CA that would
+// sign its successor has settled.
 func (l Lifetimes) leafDue(now time.Time, s *state, wanted []string) bool {
 	if !s.serves(now, wanted) {
 		return true
@@ -79,9 +77,8 @@ func (l Lifetimes) leafDue(now time.Time, s *state, wanted []string) bool {
 	return issuer(s.leaf.Leaf, s.authorities) != 0 || !now.Before(l.due(s.leaf.Leaf, l.Leaf))
 }
 
-// keep returns the authorities that still matter: the first one, and of the others
-// those whose leaves may still be valid somewhere. Each signed until its successor
-// came, at the latest.
+// keep returns the newest CA and the older ones whose leaves may still be valid. A CA stops signing
+// when its successor is created, at the latest.
 func (l Lifetimes) keep(now time.Time, s *state) []*x509.Certificate {
 	var signedBy *x509.Certificate
 	if s.leaf != nil && valid(s.leaf.Leaf, now) {
@@ -102,15 +99,14 @@ func (l Lifetimes) keep(now time.Time, s *state) []*x509.Certificate {
 	return kept
 }
 
-// lookEvery is how often everything is looked at although nobody reported a change
-// and nothing is due: a timer that is set for a day next week would not notice that
-// the machine was suspended, or its clock set.
-const lookEvery = time.Minute
+// resyncInterval is the longest time between reconciles. A timer set days ahead would miss a
+// suspend or a clock change.
+const resyncInterval = time.Minute
 
-// until returns how long there is nothing to do for next.
+// until returns the time until the next reconcile.
 func (l Lifetimes) until(now time.Time, s *state) time.Duration {
 	if s == nil {
-		return lookEvery
+		return resyncInterval
 	}
 	newest, signedBy := s.authorities[0], issuer(s.leaf.Leaf, s.authorities)
 	first := l.due(s.leaf.Leaf, l.Leaf)
@@ -120,6 +116,6 @@ func (l Lifetimes) until(now time.Time, s *state) time.Duration {
 	if due := l.due(newest, l.Authority); due.Before(first) {
 		first = due
 	}
-	// What has just fallen due is not asked for more often than clocks can tell.
-	return min(max(first.Sub(now), 100*time.Millisecond), lookEvery)
+	// The lower bound avoids a busy loop when a renewal has just become due.
+	return min(max(first.Sub(now), 100*time.Millisecond), resyncInterval)
 }

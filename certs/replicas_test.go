@@ -45,7 +45,7 @@ func (r *replica) commit(t *rapid.T, s *secret) bool {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !same(data, s.data) {
+	if !sameData(data, s.data) {
 		s.data, s.version = data, s.version+1
 	}
 	r.held = r.next

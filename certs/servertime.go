@@ -8,34 +8,34 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// serverClock tells the API server's time by the dates of its answers.
+// serverClock estimates the API server's time from the Date headers of its responses.
 type serverClock struct {
 	clock  clock.PassiveClock
 	offset atomic.Int64
 }
 
-// negligible is what the dates of answers do not tell: they are in full seconds, and
-// the answer was on its way.
-const negligible = 5 * time.Second
+// negligibleOffset is the offset below which the clocks are considered equal. Date headers have
+// one-second resolution and include network latency.
+const negligibleOffset = 5 * time.Second
 
-// wrap reads the date of each answer that passes.
+// wrap returns a RoundTripper that updates the offset from each response.
 func (c *serverClock) wrap(next http.RoundTripper) http.RoundTripper {
 	return roundTripper(func(request *http.Request) (*http.Response, error) {
 		response, err := next.RoundTrip(request)
 		if err == nil {
 			if date, err := http.ParseTime(response.Header.Get("Date")); err == nil {
-				c.offset.Store(int64(c.off(date)))
+				c.offset.Store(int64(c.offsetFrom(date)))
 			}
 		}
 		return response, err
 	})
 }
 
-// off returns by how much the machine's clock is behind, as far as it matters. The
-// wall clock counts, which says something else than a monotonic one after a jump.
-func (c *serverClock) off(date time.Time) time.Duration {
+// offsetFrom returns how far the local clock is behind date, or 0 if that is negligible. It uses
+// the wall clock, which differs from the monotonic clock after a jump.
+func (c *serverClock) offsetFrom(date time.Time) time.Duration {
 	offset := date.Sub(c.clock.Now().Round(0))
-	if -negligible < offset && offset < negligible {
+	if -negligibleOffset < offset && offset < negligibleOffset {
 		return 0
 	}
 	return offset
@@ -43,10 +43,10 @@ func (c *serverClock) off(date time.Time) time.Duration {
 
 func (c *serverClock) now() time.Time { return c.clock.Now().Round(0).Add(c.behind()) }
 
-// behind is by how much the machine's clock is behind, as of the last answer.
+// behind returns how far the local clock was behind at the last response.
 func (c *serverClock) behind() time.Duration { return time.Duration(c.offset.Load()) }
 
 type roundTripper func(*http.Request) (*http.Response, error)
 
-// RoundTrip is for http.Client.
+// RoundTrip implements http.RoundTripper.
 func (f roundTripper) RoundTrip(request *http.Request) (*http.Response, error) { return f(request) }

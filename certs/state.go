@@ -12,7 +12,7 @@ import (
 	"slices"
 )
 
-// The keys of the Secret. tls.crt and tls.key are those of Secrets for servers.
+// The Secret's data keys. tls.crt and tls.key follow the convention for TLS Secrets.
 const (
 	authoritiesKey = "ca.crt"
 	signerKey      = "ca.key"
@@ -20,23 +20,23 @@ const (
 	leafKeyKey     = "tls.key"
 )
 
-// maxAuthorities bounds the bundle. Each time that somebody deletes the Secret adds
-// one for a leaf's life; more than a few are nobody's intention.
+// maxAuthorities limits the size of the bundle. Each deletion of the Secret adds a CA for the
+// lifetime of a leaf, so more than a few indicate a mistake.
 const maxAuthorities = 8
 
-// state is what the Secret holds, or what is known of it: what could not be read is
-// missing.
+// state is the parsed content of the Secret. Parts that could not be parsed are nil.
 type state struct {
-	// authorities may have signed a leaf that is still served. The first one signs.
+	// authorities holds the CAs that may have signed a leaf that is still served. The first is the
+	// signing CA.
 	authorities []*x509.Certificate
-	// signer is the key of the first authority; nil if that is lost.
+	// signer is the key of the first CA, or nil if it is missing.
 	signer crypto.Signer
-	// leaf is what all replicas serve; nil if that is lost.
+	// leaf is the serving certificate of all replicas, or nil if it is missing.
 	leaf *tls.Certificate
 }
 
-// decode reads a Secret's data as far as it can be read. The error says what could
-// not; what is missing altogether is none.
+// decode parses as much of a Secret's data as possible. The error describes the invalid parts.
+// Missing keys are not an error.
 func decode(data map[string][]byte) (state, error) {
 	var s state
 	var failed []error
@@ -53,7 +53,7 @@ func decode(data map[string][]byte) (state, error) {
 		return err != nil
 	})
 	if len(s.authorities) > maxAuthorities {
-		fail(authoritiesKey, fmt.Errorf("it holds %d certificates, more than %d", len(s.authorities), maxAuthorities))
+		fail(authoritiesKey, fmt.Errorf("contains %d certificates, more than the limit of %d", len(s.authorities), maxAuthorities))
 		s.authorities = s.authorities[:maxAuthorities]
 	}
 	if len(data[signerKey]) > 0 {
@@ -62,7 +62,7 @@ func decode(data map[string][]byte) (state, error) {
 		}
 	}
 	if s.signer != nil && len(s.authorities) > 0 {
-		if err := fits(s.signer, s.authorities[0]); err != nil {
+		if err := checkKey(s.signer, s.authorities[0]); err != nil {
 			fail(signerKey, err)
 			s.signer = nil
 		}
@@ -81,7 +81,7 @@ func decodeCertificates(text []byte) ([]*x509.Certificate, error) {
 		var block *pem.Block
 		block, text = pem.Decode(text)
 		if block == nil || block.Type != "CERTIFICATE" {
-			return list, errors.New("what is there is no PEM of certificates")
+			return list, errors.New("not a PEM-encoded certificate list")
 		}
 		certificate, err := x509.ParseCertificate(block.Bytes)
 		if err != nil {
@@ -95,7 +95,7 @@ func decodeCertificates(text []byte) ([]*x509.Certificate, error) {
 func decodeKey(text []byte) (crypto.Signer, error) {
 	block, _ := pem.Decode(text)
 	if block == nil || block.Type != "PRIVATE KEY" {
-		return nil, errors.New("what is there is no PEM of a private key")
+		return nil, errors.New("not a PEM-encoded private key")
 	}
 	key, err := x509.ParsePKCS8PrivateKey(block.Bytes)
 	if err != nil {
@@ -103,7 +103,7 @@ func decodeKey(text []byte) (crypto.Signer, error) {
 	}
 	signer, ok := key.(crypto.Signer)
 	if !ok {
-		return nil, fmt.Errorf("a %T cannot sign", key)
+		return nil, fmt.Errorf("a key of type %T cannot sign", key)
 	}
 	return signer, nil
 }
@@ -116,7 +116,7 @@ func decodeLeaf(certificate, key []byte) (*tls.Certificate, error) {
 	return &leaf, nil
 }
 
-// encode returns the data of a Secret that holds all of the state.
+// encode returns the state as Secret data.
 func (s *state) encode() (map[string][]byte, error) {
 	signer, err := encodeKey(s.signer)
 	if err != nil {
@@ -134,7 +134,7 @@ func (s *state) encode() (map[string][]byte, error) {
 	}, nil
 }
 
-// bundle is what API servers are told to trust.
+// bundle returns the PEM-encoded CAs for caBundle.
 func (s *state) bundle() []byte {
 	var text []byte
 	for _, authority := range s.authorities {
@@ -155,5 +155,5 @@ func encodeBlock(kind string, bytes []byte) []byte {
 	return pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: bytes})
 }
 
-// same says whether two Secrets hold the same.
-func same(a, b map[string][]byte) bool { return maps.EqualFunc(a, b, bytes.Equal) }
+// sameData reports whether two Secrets have the same data.
+func sameData(a, b map[string][]byte) bool { return maps.EqualFunc(a, b, bytes.Equal) }

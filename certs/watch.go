@@ -12,8 +12,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// watch wakes Start when one of the objects changes. What has changed is read anew
-// each time: a watch that breaks, or was never permitted, costs a minute and no more.
+// watch triggers a reconcile when the Secret or a webhook configuration changes. Reconciles always
+// read the objects again, so a broken or forbidden watch only delays them by up to resyncInterval.
 func (a *Authority) watch(ctx context.Context) {
 	for _, object := range []struct {
 		kind            schema.GroupVersionKind
@@ -28,7 +28,7 @@ func (a *Authority) watch(ctx context.Context) {
 		}
 		go func() {
 			for ctx.Err() == nil {
-				a.follow(ctx, object.kind, object.namespace, object.name)
+				a.watchObject(ctx, object.kind, object.namespace, object.name)
 				select {
 				case <-ctx.Done():
 				case <-time.After(time.Second):
@@ -38,15 +38,15 @@ func (a *Authority) watch(ctx context.Context) {
 	}
 }
 
-// follow wakes Start until its watch ends.
-func (a *Authority) follow(ctx context.Context, kind schema.GroupVersionKind, namespace, name string) {
+// watchObject triggers a reconcile for each event until the watch ends.
+func (a *Authority) watchObject(ctx context.Context, kind schema.GroupVersionKind, namespace, name string) {
 	list := &metav1.PartialObjectMetadataList{}
 	list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-	// A watch of one name is one that RBAC can grant for that name.
+	// Select by name, so that RBAC can be limited to that resource name.
 	watcher, err := a.client.Watch(ctx, list, client.InNamespace(namespace),
 		client.MatchingFieldsSelector{Selector: fields.OneTermEqualSelector(metav1.ObjectNameField, name)})
 	if err != nil {
-		// The reads tell whoever has to know.
+		// Reconcile reports access errors.
 		return
 	}
 	defer watcher.Stop()

@@ -15,7 +15,7 @@ import (
 	"time"
 )
 
-// newAuthority makes a certificate that may sign leaves, and nothing else.
+// newAuthority creates a CA that can sign only leaf certificates.
 func (l Lifetimes) newAuthority(now time.Time) (*x509.Certificate, *ecdsa.PrivateKey, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -25,7 +25,7 @@ func (l Lifetimes) newAuthority(now time.Time) (*x509.Certificate, *ecdsa.Privat
 		NotBefore: now.Add(-l.Skew), NotAfter: now.Add(l.Authority),
 		KeyUsage:              x509.KeyUsageCertSign | x509.KeyUsageDigitalSignature,
 		BasicConstraintsValid: true, IsCA: true, MaxPathLenZero: true,
-		// Two authorities of one name would leave it to chance which of them is tried.
+		// Use a unique name, so that verifiers never pick the wrong CA.
 		Subject: pkix.Name{CommonName: "sluice-ca-" + rand.Text()},
 	}
 	der, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
@@ -36,7 +36,7 @@ func (l Lifetimes) newAuthority(now time.Time) (*x509.Certificate, *ecdsa.Privat
 	return certificate, key, err
 }
 
-// newLeaf makes the certificate that replicas serve. It does not outlive its authority.
+// newLeaf issues a serving certificate that expires no later than its CA.
 func (l Lifetimes) newLeaf(now time.Time, authority *x509.Certificate, signer crypto.Signer, names []string) (*tls.Certificate, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -64,24 +64,24 @@ func (l Lifetimes) newLeaf(now time.Time, authority *x509.Certificate, signer cr
 	return &tls.Certificate{Certificate: [][]byte{der}, PrivateKey: key, Leaf: leaf}, nil
 }
 
-// valid says whether a certificate is one at that moment.
+// valid reports whether a certificate is valid at the given time.
 func valid(certificate *x509.Certificate, now time.Time) bool {
 	return !now.Before(certificate.NotBefore) && now.Before(certificate.NotAfter)
 }
 
-// created returns when a certificate was made, which is later than it is valid from.
+// created returns when a certificate was issued. NotBefore is earlier by Skew.
 func (l Lifetimes) created(certificate *x509.Certificate) time.Time {
 	return certificate.NotBefore.Add(l.Skew)
 }
 
-// due returns when a certificate is to be renewed: after two thirds of its life, or
-// of the life that it would be given today if that is shorter.
+// due returns when to renew a certificate: after two thirds of its lifetime, or of the configured
+// lifetime if that is shorter.
 func (l Lifetimes) due(certificate *x509.Certificate, life time.Duration) time.Time {
 	created := l.created(certificate)
 	return created.Add(min(life, certificate.NotAfter.Sub(created)) / 3 * 2)
 }
 
-// names returns the names that a leaf is for.
+// names returns a leaf's DNS and IP subject alternative names.
 func names(leaf *x509.Certificate) []string {
 	list := slices.Clone(leaf.DNSNames)
 	for _, address := range leaf.IPAddresses {
@@ -90,7 +90,7 @@ func names(leaf *x509.Certificate) []string {
 	return list
 }
 
-// covers says whether a leaf is for all of these names.
+// covers reports whether a leaf is valid for all the given names.
 func covers(leaf *x509.Certificate, wanted []string) bool {
 	hosts, addresses := split(wanted)
 	for _, host := range hosts {
@@ -106,9 +106,8 @@ func covers(leaf *x509.Certificate, wanted []string) bool {
 	return true
 }
 
-// issuer returns which of the authorities signed a leaf in a way that API servers accept,
-// or -1. Whether the two are valid now is asked elsewhere: no leaf outlives its authority,
-// so its last moment is one of both.
+// issuer returns the index of the CA that a leaf verifies against, or -1. It does not check current
+// validity. It verifies at the leaf's expiry, when both are valid because no leaf outlives its CA.
 func issuer(leaf *x509.Certificate, authorities []*x509.Certificate) int {
 	return slices.IndexFunc(authorities, func(authority *x509.Certificate) bool {
 		pool := x509.NewCertPool()
@@ -118,30 +117,29 @@ func issuer(leaf *x509.Certificate, authorities []*x509.Certificate) int {
 	})
 }
 
-// nameConstraints is the extension by which an authority may sign for certain names only
-// (RFC 5280, section 4.2.1.10).
+// nameConstraints is the OID of the Name Constraints extension (RFC 5280, section 4.2.1.10).
 var nameConstraints = asn1.ObjectIdentifier{2, 5, 29, 30}
 
-// maySign says why API servers would accept no leaf that a certificate signs.
+// maySign returns an error if API servers would reject leaves signed by this certificate.
 func maySign(authority *x509.Certificate) error {
 	name := authority.Subject.CommonName
 	switch {
 	case !authority.IsCA, authority.KeyUsage != 0 && authority.KeyUsage&x509.KeyUsageCertSign == 0:
-		return fmt.Errorf("the certificate %s may not sign others", name)
+		return fmt.Errorf("certificate %s is not allowed to sign certificates", name)
 	case len(authority.UnhandledCriticalExtensions) > 0:
-		return fmt.Errorf("the certificate %s has a critical extension that is not known here: %v", name, authority.UnhandledCriticalExtensions[0])
+		return fmt.Errorf("certificate %s has an unknown critical extension: %v", name, authority.UnhandledCriticalExtensions[0])
 	case len(authority.ExtKeyUsage)+len(authority.UnknownExtKeyUsage) > 0,
 		slices.ContainsFunc(authority.Extensions, func(e pkix.Extension) bool { return e.Id.Equal(nameConstraints) }):
-		return fmt.Errorf("the certificate %s may sign only for certain purposes or names", name)
+		return fmt.Errorf("certificate %s has extended key usages or name constraints", name)
 	}
 	return nil
 }
 
-// fits says whether a key is that of a certificate.
-func fits(key crypto.Signer, certificate *x509.Certificate) error {
+// checkKey returns an error unless key belongs to the certificate.
+func checkKey(key crypto.Signer, certificate *x509.Certificate) error {
 	public, ok := key.Public().(interface{ Equal(crypto.PublicKey) bool })
 	if !ok || !public.Equal(certificate.PublicKey) {
-		return fmt.Errorf("the key is not that of the certificate %s", certificate.Subject.CommonName)
+		return fmt.Errorf("the key does not match certificate %s", certificate.Subject.CommonName)
 	}
 	return nil
 }

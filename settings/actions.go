@@ -8,30 +8,30 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// RulePattern is the form of the name of a rule or a group of rules.
+// RulePattern matches the name of a rule or rule group.
 const RulePattern = `^[a-z0-9]+(-[a-z0-9]+)*(/[a-z0-9]+(-[a-z0-9]+)*)?$`
 
-// Actions decide what becomes of findings, for all namespaces and for single ones.
+// Actions configures how findings are handled, cluster-wide and per namespace.
 type Actions struct {
 	RuleActions
-	// Namespaces are actions for single namespaces, by their names. They go before those
-	// for all.
+	// Namespaces overrides the cluster-wide actions for individual namespaces, keyed by name.
 	Namespaces map[string]RuleActions `json:"namespaces,omitempty"`
 }
 
-// RuleActions decide what becomes of findings by their rules.
+// RuleActions maps rules to actions.
 type RuleActions struct {
-	// Default is the action of all rules that nothing else names: deny refuses what a
-	// person submits, warn tells them, audit records, and off drops.
+	// Default is the action for rules without a more specific entry: deny rejects objects that a
+	// user submits, warn returns a warning, audit only records the finding, and off discards it.
 	Default verdict.Action `json:"default,omitempty"`
-	// Rules are actions of single rules, as mesh/host-port, and of groups, as mesh.
+	// Rules sets the action for individual rules, such as mesh/host-port, or for groups, such as
+	// mesh.
 	Rules map[string]verdict.Action `json:"rules,omitempty"`
 }
 
-// Of returns the action of a rule in a namespace, and which key of the settings says so.
-// What is nearest counts: the rule, its group, then all rules; of each, and as a whole,
-// the namespace goes before all namespaces. A recent rule is one that its users do not
-// know yet: only what names it makes it stricter than audit.
+// Of returns the action for a rule in a namespace, and the settings key that determines it.
+// Namespace entries take precedence over cluster-wide ones. Within each, a rule takes precedence
+// over its group, and the group over the default. A recent rule is capped at audit unless an entry
+// names that exact rule, because users have not seen it yet.
 func (a *Actions) Of(rule, namespace string, recent bool) (action verdict.Action, key string) {
 	group, _, _ := strings.Cut(rule, "/")
 	places := []struct {
@@ -58,12 +58,12 @@ func limit(action verdict.Action, recent bool) verdict.Action {
 	return action
 }
 
-// actions reads what becomes of findings.
+// actions parses the actions section.
 func (r *reader) actions(n *yaml.Node, into *Actions) {
 	own := r.ruleActions("actions", &into.RuleActions)
 	r.mapping(n, "actions", append(own, field{"namespaces", func(n *yaml.Node) {
 		into.Namespaces = map[string]RuleActions{}
-		r.open(n, "namespaces", func(key, value *yaml.Node) {
+		r.freeMapping(n, "namespaces", func(key, value *yaml.Node) {
 			var inside RuleActions
 			what := "actions.namespaces." + key.Value
 			r.mapping(value, what, r.ruleActions(what, &inside)...)
@@ -77,9 +77,9 @@ func (r *reader) ruleActions(what string, into *RuleActions) []field {
 		choose(r, n, &into.Default, verdict.Actions())
 	}}, {"rules", func(n *yaml.Node) {
 		into.Rules = map[string]verdict.Action{}
-		r.open(n, what+".rules", func(key, value *yaml.Node) {
-			if !r.knows(key.Value) {
-				r.fail(key.Line, key.Column, "there is neither a rule nor a group of rules called %q: sluice explain lists all", key.Value)
+		r.freeMapping(n, what+".rules", func(key, value *yaml.Node) {
+			if !r.isKnownRule(key.Value) {
+				r.fail(key.Line, key.Column, "unknown rule or rule group %q; run sluice explain to list them", key.Value)
 				return
 			}
 			var action verdict.Action

@@ -1,10 +1,10 @@
 package settings
 
-// In a cluster the settings are in a ConfigMap. Beside it another one keeps the last text that
-// servers could use.
+// In a cluster the settings are stored in a ConfigMap. A second ConfigMap holds the last valid
+// settings.
 const (
-	// ConfigMapKey is the key of the text in both.
+	// ConfigMapKey is the data key in both ConfigMaps.
 	ConfigMapKey = "settings.yaml"
-	// LastSuffix follows the name of the first in that of the other.
+	// LastSuffix is appended to the first ConfigMap's name to name the second.
 	LastSuffix = "-last-settings"
 )

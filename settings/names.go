@@ -5,19 +5,19 @@ import (
 	"strings"
 )
 
-// Names are what settings may name beside their own keys.
+// Names lists the mutators and rules that settings may refer to.
 type Names struct {
-	// Mutators are the names of the mutators, but for Templates, which only annotations of pod
-	// templates ask for.
+	// Mutators lists the mutators whose mode can be set. Templates lists those that only a pod
+	// template annotation can enable.
 	Mutators, Templates []string
-	// Rules returns the IDs of all rules. It is only asked when the settings name one.
+	// Rules returns the IDs of all rules. It is called only if the settings refer to a rule.
 	Rules func() []string
-	// Unread says that there are rules whose names nobody could read: any name may be one.
+	// Unread is true if some rules could not be loaded. Any rule name is then accepted.
 	Unread bool
 }
 
-// knows reports whether there is a rule or a group of that name.
-func (r *reader) knows(name string) bool {
+// isKnownRule reports whether a rule or rule group with that name exists.
+func (r *reader) isKnownRule(name string) bool {
 	return r.names.Unread || name != "" && r.names.Rules != nil && slices.ContainsFunc(r.names.Rules(), func(rule string) bool {
 		return rule == name || strings.HasPrefix(rule, name+"/")
 	})

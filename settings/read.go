@@ -13,11 +13,12 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 )
 
-// maxSize bounds a settings file, in bytes; a full one has less than a thousandth.
+// maxSize limits a settings file, in bytes. It is over a thousand times the size of a file with
+// every key.
 const maxSize = 1 << 20
 
-// Load reads a settings file. names are what it may name. An error names all that is
-// wrong in the file, each with its position.
+// Load reads and parses a settings file. The error lists every problem in the file with its
+// position.
 func Load(file string, names Names) (Settings, error) {
 	data, err := ReadFile(file)
 	if err != nil {
@@ -26,7 +27,8 @@ func Load(file string, names Names) (Settings, error) {
 	return Parse(data, file, names)
 }
 
-// ReadFile returns the content of a settings file, or more than Parse takes of a larger one.
+// ReadFile returns the content of a settings file. For an oversized file it returns just enough for
+// Parse to reject it.
 func ReadFile(file string) ([]byte, error) {
 	opened, err := os.Open(file)
 	if err != nil {
@@ -40,16 +42,15 @@ func ReadFile(file string) ([]byte, error) {
 	return data, nil
 }
 
-// Parse reads the content of a settings file; name is how errors call it. What the
-// file leaves out has its default. Unknown keys, keys that stand twice and values
-// that are not allowed are errors.
+// Parse parses the content of a settings file, using name in errors. Omitted settings get their
+// defaults. Unknown keys, duplicate keys and invalid values are errors.
 func Parse(data []byte, name string, names Names) (Settings, error) {
 	if len(data) > maxSize {
-		return Settings{}, fmt.Errorf("%s: a settings file may have %d bytes at most", name, maxSize)
+		return Settings{}, fmt.Errorf("%s: the settings file exceeds the limit of %d bytes", name, maxSize)
 	}
 	settings, r := Default(), reader{name: name, names: names}
 	if root := r.parse(data); root != nil {
-		r.mapping(root, "a settings file", field{"mode", func(n *yaml.Node) {
+		r.mapping(root, "the settings file", field{"mode", func(n *yaml.Node) {
 			choose(&r, n, &settings.Mode, Modes())
 		}}, field{"mutators", func(n *yaml.Node) {
 			settings.Mutators = map[string]Mode{}
@@ -90,14 +91,15 @@ func Parse(data []byte, name string, names Names) (Settings, error) {
 	return settings, nil
 }
 
-// withoutTemplates refuses the mutators that settings cannot name, and returns the rest of the mapping.
+// withoutTemplates reports an error for each template-only mutator in a mapping, and returns the
+// mapping without them.
 func (r *reader) withoutTemplates(n *yaml.Node) *yaml.Node {
 	rest := *resolve(n)
 	rest.Content = nil
 	for pair := range slices.Chunk(resolve(n).Content, 2) {
 		if key := pair[0]; rest.Kind == yaml.MappingNode && slices.Contains(r.names.Templates, key.Value) {
-			r.fail(key.Line, key.Column, "%s has no mode in the settings: they would reach one pod after the other, and all brokers of a cluster need it, or none; "+
-				"annotate their pod template with sluice.dev/%[1]s: enforce", key.Value)
+			r.fail(key.Line, key.Column, "%s cannot be enabled in the settings, because they reach pods one at a time and either all brokers of a "+
+				"cluster need it or none; annotate the pod template with sluice.dev/%[1]s: enforce", key.Value)
 			continue
 		}
 		rest.Content = append(rest.Content, pair...)
@@ -113,29 +115,29 @@ func (r *reader) identity(n *yaml.Node, into *Identity) {
 	}}, field{"image", func(n *yaml.Node) {
 		r.text(n, &into.Image)
 	}}, field{"imageVolume", func(n *yaml.Node) {
-		r.truth(n, &into.ImageVolume)
+		r.boolean(n, &into.ImageVolume)
 	}}, field{"assumeProxy", func(n *yaml.Node) {
-		r.truth(n, &into.AssumeProxy)
+		r.boolean(n, &into.AssumeProxy)
 	}}, field{"clients", func(n *yaml.Node) {
-		r.truth(n, &into.Clients)
+		r.boolean(n, &into.Clients)
 	}}, field{"limits", func(n *yaml.Node) {
-		r.form(n, &into.Limits, nameForm, "the name of a ConfigMap")
+		r.matching(n, &into.Limits, nameRegexp, "a ConfigMap name")
 	}})
 }
 
-// distributions reads rows for the catalogue.
+// distributions parses custom catalogue entries.
 func (r *reader) distributions(n *yaml.Node, into *[]*catalogue.Distribution) {
 	own, err := catalogue.ReadRows(n)
 	*into = own
-	for _, each := range each(err) {
+	for _, each := range flattenErrors(err) {
 		if at, ok := errors.AsType[*catalogue.RowError](each); ok {
 			r.fail(at.Line, at.Column, "%v", at.Err)
 		}
 	}
 }
 
-// each returns the errors that were joined to one, at any depth.
-func each(err error) []error {
+// flattenErrors recursively unwraps joined errors.
+func flattenErrors(err error) []error {
 	if err == nil {
 		return nil
 	}
@@ -145,29 +147,29 @@ func each(err error) []error {
 	}
 	var all []error
 	for _, inner := range joined.Unwrap() {
-		all = append(all, each(inner)...)
+		all = append(all, flattenErrors(inner)...)
 	}
 	return all
 }
 
 func (r *reader) images(n *yaml.Node, into *Images) {
 	r.mapping(n, "images", field{"registry", func(n *yaml.Node) {
-		r.form(n, &into.Registry, registryForm, "a registry such as mirror.example.com:5000/sluice")
+		r.matching(n, &into.Registry, registryRegexp, "a registry such as mirror.example.com:5000/sluice")
 	}}, field{"pullSecrets", func(n *yaml.Node) {
 		n = resolve(n)
 		if n.Kind != yaml.SequenceNode {
-			r.fail(n.Line, n.Column, "pullSecrets is a list of names of Secrets")
+			r.fail(n.Line, n.Column, "pullSecrets must be a list of Secret names")
 			return
 		}
 		for _, item := range n.Content {
 			var name string
-			r.form(item, &name, nameForm, "the name of a Secret")
+			r.matching(item, &name, nameRegexp, "a Secret name")
 			into.PullSecrets = append(into.PullSecrets, name)
 		}
 	}}, field{"wait", func(n *yaml.Node) {
-		r.form(n, &into.Wait, imageForm, "an image with a digest, or with a tag other than latest")
-		if strings.HasSuffix(into.Wait, movingTag) {
-			r.fail(n.Line, n.Column, "%s is not allowed here: the tag latest moves; use one that does not, or a digest", shown(resolve(n)))
+		r.matching(n, &into.Wait, imageRegexp, "an image with a digest, or with a tag other than latest")
+		if strings.HasSuffix(into.Wait, latestTag) {
+			r.fail(n.Line, n.Column, "%s is not allowed here: the tag latest is mutable; use a fixed tag or a digest", describeNode(resolve(n)))
 		}
 	}})
 }

@@ -15,13 +15,13 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// field is a key that a mapping may hold, and what reads its value.
+// field is an allowed mapping key and the function that parses its value.
 type field struct {
 	key  string
 	read func(*yaml.Node)
 }
 
-// reader walks the nodes of a settings file and gathers what is wrong in it.
+// reader walks the nodes of a settings file and collects errors.
 type reader struct {
 	name     string
 	names    Names
@@ -33,7 +33,7 @@ func (r *reader) fail(line, column int, format string, arguments ...any) {
 	r.problems = append(r.problems, fmt.Errorf("%s:%d:%d: %s", r.name, line, column, message))
 }
 
-// parse returns the root of the only document, nil when the file says nothing.
+// parse returns the root of the file's only document, or nil if the file is empty or invalid.
 func (r *reader) parse(data []byte) *yaml.Node {
 	file := document.NewFile(r.name, data)
 	if stray := file.Stray(); stray != nil {
@@ -49,10 +49,10 @@ func (r *reader) parse(data []byte) *yaml.Node {
 		}
 		return nil
 	}
-	documents = slices.DeleteFunc(documents, isEmpty) // such as one behind a closing ---
+	documents = slices.DeleteFunc(documents, isEmpty) // for example after a trailing ---
 	if len(documents) > 1 {
 		second := documents[1]
-		r.fail(second.Line, second.Column, "a settings file holds one document, and this is a second one")
+		r.fail(second.Line, second.Column, "unexpected second document; a settings file must contain only one")
 	}
 	if len(documents) == 0 {
 		return nil
@@ -64,12 +64,12 @@ func isEmpty(doc yaml.Node) bool {
 	return len(doc.Content) == 0 || doc.Content[0].Kind == yaml.ScalarNode && doc.Content[0].Tag == "!!null"
 }
 
-// mapping reads each value of a mapping by the field of that key. what names the
-// mapping in messages.
+// mapping parses each value of a mapping with the field for its key. what names the mapping in
+// errors.
 func (r *reader) mapping(n *yaml.Node, what string, fields ...field) {
 	n = resolve(n)
 	if n.Kind != yaml.MappingNode {
-		r.fail(n.Line, n.Column, "%s is a mapping of %s", what, keys(fields))
+		r.fail(n.Line, n.Column, "%s must be a mapping with the keys %s", what, keys(fields))
 		return
 	}
 	seen := map[string]int{}
@@ -77,11 +77,11 @@ func (r *reader) mapping(n *yaml.Node, what string, fields ...field) {
 		key, value := n.Content[i], n.Content[i+1]
 		at := slices.IndexFunc(fields, func(f field) bool { return f.key == key.Value })
 		if key.Kind != yaml.ScalarNode || at < 0 {
-			r.fail(key.Line, key.Column, "unknown key %q: %s has %s", key.Value, what, keys(fields))
+			r.fail(key.Line, key.Column, "unknown key %q: %s accepts %s", key.Value, what, keys(fields))
 			continue
 		}
 		if line, twice := seen[key.Value]; twice {
-			r.fail(key.Line, key.Column, "%s stands here a second time; the first is in line %d", key.Value, line)
+			r.fail(key.Line, key.Column, "duplicate key %s, first defined on line %d", key.Value, line)
 			continue
 		}
 		seen[key.Value] = key.Line
@@ -89,43 +89,43 @@ func (r *reader) mapping(n *yaml.Node, what string, fields ...field) {
 	}
 }
 
-// choose reads one of the allowed values. An unquoted off is fine, although YAML
-// 1.1 calls it a boolean: no other reading makes sense here.
+// choose parses an enumerated value. An unquoted off is accepted, although YAML 1.1 treats it as a
+// boolean, because no other meaning is possible here.
 func choose[T ~string](r *reader, n *yaml.Node, into *T, allowed []T) {
 	n = resolve(n)
 	value := T(n.Value)
 	if n.Kind != yaml.ScalarNode || !slices.Contains(allowed, value) {
-		r.fail(n.Line, n.Column, "%s is not allowed here: use %s", shown(n), list(allowed, " or "))
+		r.fail(n.Line, n.Column, "%s is not allowed here: use %s", describeNode(n), list(allowed, " or "))
 		return
 	}
 	*into = value
 }
 
-// text reads a string that is not empty.
+// text parses a non-empty string.
 func (r *reader) text(n *yaml.Node, into *string) {
 	n = resolve(n)
 	if n.Kind != yaml.ScalarNode || n.Tag != "!!str" || n.Value == "" {
-		r.fail(n.Line, n.Column, "%s is not allowed here: use a string that is not empty", shown(n))
+		r.fail(n.Line, n.Column, "%s is not allowed here: use a non-empty string", describeNode(n))
 		return
 	}
 	*into = n.Value
 }
 
-// truth reads true or false, as YAML 1.2 writes them.
-func (r *reader) truth(n *yaml.Node, into *bool) {
+// boolean parses a YAML 1.2 boolean.
+func (r *reader) boolean(n *yaml.Node, into *bool) {
 	n = resolve(n)
 	if n.Kind != yaml.ScalarNode || n.Tag != "!!bool" {
-		r.fail(n.Line, n.Column, "%s is not allowed here: use true or false", shown(n))
+		r.fail(n.Line, n.Column, "%s is not allowed here: use true or false", describeNode(n))
 		return
 	}
 	*into = strings.EqualFold(n.Value, "true")
 }
 
-// ports reads a sequence of numbers of ports.
+// ports parses a list of port numbers.
 func (r *reader) ports(n *yaml.Node, into *[]int) {
 	n = resolve(n)
 	if n.Kind != yaml.SequenceNode {
-		r.fail(n.Line, n.Column, "%s is not allowed here: use a sequence of ports, as in [9092, 9093]", shown(n))
+		r.fail(n.Line, n.Column, "%s is not allowed here: use a list of ports, such as [9092, 9093]", describeNode(n))
 		return
 	}
 	ports := make([]int, 0, len(n.Content))
@@ -133,7 +133,7 @@ func (r *reader) ports(n *yaml.Node, into *[]int) {
 		item = resolve(item)
 		port, err := strconv.Atoi(item.Value)
 		if item.Kind != yaml.ScalarNode || item.Tag != "!!int" || err != nil || port < 1 || port > HighestPort {
-			r.fail(item.Line, item.Column, "%s is not allowed here: use a port, from 1 to %d", shown(item), HighestPort)
+			r.fail(item.Line, item.Column, "%s is not allowed here: use a port from 1 to %d", describeNode(item), HighestPort)
 			continue
 		}
 		ports = append(ports, port)
@@ -142,38 +142,39 @@ func (r *reader) ports(n *yaml.Node, into *[]int) {
 }
 
 var (
-	registryForm = formOf(RegistryPattern)
-	nameForm     = formOf(NamePattern)
-	imageForm    = formOf(ImagePattern)
-	timeoutForm  = formOf(TimeoutPattern)
+	registryRegexp = lazyRegexp(RegistryPattern)
+	nameRegexp     = lazyRegexp(NamePattern)
+	imageRegexp    = lazyRegexp(ImagePattern)
+	timeoutRegexp  = lazyRegexp(TimeoutPattern)
 )
 
-// formOf compiles a pattern once a setting needs it, which takes longer than most that the program does.
-func formOf(pattern string) func() *regexp.Regexp {
+// lazyRegexp compiles a pattern on first use, because compiling is slow compared with most
+// commands.
+func lazyRegexp(pattern string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
 }
 
-// form reads a string of a form; what says what is allowed.
-func (r *reader) form(n *yaml.Node, into *string, form func() *regexp.Regexp, what string) {
+// matching parses a string that must match a pattern. what describes the allowed values in errors.
+func (r *reader) matching(n *yaml.Node, into *string, form func() *regexp.Regexp, what string) {
 	n = resolve(n)
 	if n.Kind != yaml.ScalarNode || n.Tag != "!!str" || n.Value == "" || !form().MatchString(n.Value) {
-		r.fail(n.Line, n.Column, "%s is not allowed here: use %s", shown(n), what)
+		r.fail(n.Line, n.Column, "%s is not allowed here: use %s", describeNode(n), what)
 		return
 	}
 	*into = n.Value
 }
 
-// timeout reads a time such as 1m30s.
+// timeout parses a duration such as 1m30s.
 func (r *reader) timeout(n *yaml.Node, into *time.Duration) {
 	var text string
-	r.form(n, &text, timeoutForm, "a time such as 90s or 3m")
+	r.matching(n, &text, timeoutRegexp, "a duration such as 90s or 3m")
 	if duration, err := time.ParseDuration(text); err == nil {
 		*into = duration
 	}
 }
 
-// resolve follows an alias. An anchor cannot stand inside itself here, since no
-// field holds a mapping of its own kind.
+// resolve follows an alias. Recursive anchors are not a concern, because the settings have no
+// recursive fields.
 func resolve(n *yaml.Node) *yaml.Node {
 	if n.Kind == yaml.AliasNode && n.Alias != nil {
 		return n.Alias
@@ -181,14 +182,14 @@ func resolve(n *yaml.Node) *yaml.Node {
 	return n
 }
 
-func shown(n *yaml.Node) string {
+func describeNode(n *yaml.Node) string {
 	switch {
 	case n.Kind == yaml.MappingNode:
 		return "a mapping"
 	case n.Kind == yaml.SequenceNode:
-		return "a sequence"
+		return "a list"
 	case n.Tag == "!!null":
-		return "no value"
+		return "an empty value"
 	default:
 		return fmt.Sprintf("%q", n.Value)
 	}
@@ -202,7 +203,7 @@ func keys(fields []field) string {
 	return list(names, " and ")
 }
 
-// list writes "a, b or c".
+// list joins names as in "a, b or c".
 func list[T ~string](names []T, last string) string {
 	var text strings.Builder
 	for i, name := range names {
@@ -218,11 +219,11 @@ func list[T ~string](names []T, last string) string {
 	return text.String()
 }
 
-// open reads a mapping whose keys are anything that is not empty.
-func (r *reader) open(n *yaml.Node, what string, read func(key, value *yaml.Node)) {
+// freeMapping parses a mapping with arbitrary non-empty keys.
+func (r *reader) freeMapping(n *yaml.Node, what string, read func(key, value *yaml.Node)) {
 	n = resolve(n)
 	if n.Kind != yaml.MappingNode {
-		r.fail(n.Line, n.Column, "%s is a mapping", what)
+		r.fail(n.Line, n.Column, "%s must be a mapping", what)
 		return
 	}
 	seen := map[string]int{}
@@ -230,9 +231,9 @@ func (r *reader) open(n *yaml.Node, what string, read func(key, value *yaml.Node
 		key := resolve(n.Content[i])
 		switch line, twice := seen[key.Value]; {
 		case key.Kind != yaml.ScalarNode || key.Value == "":
-			r.fail(key.Line, key.Column, "%s is not allowed here: use a name", shown(key))
+			r.fail(key.Line, key.Column, "%s is not allowed here: use a name", describeNode(key))
 		case twice:
-			r.fail(key.Line, key.Column, "%s stands here a second time; the first is in line %d", key.Value, line)
+			r.fail(key.Line, key.Column, "duplicate key %s, first defined on line %d", key.Value, line)
 		default:
 			seen[key.Value] = key.Line
 			read(key, n.Content[i+1])

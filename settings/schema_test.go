@@ -38,7 +38,7 @@ func generate(t *testing.T) []byte {
 	}
 	schema := reflector.Reflect(&settings.Settings{})
 	schema.ID = "https://github.com/sluice-dev/sluice/docs/settings.schema.json"
-	schema.Title = "Settings of Sluice"
+	schema.Title = "Sluice settings"
 
 	defaults := settings.Default()
 	mode := property(t, schema, "mode")

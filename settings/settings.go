@@ -1,6 +1,5 @@
-// Package settings holds what a person can decide about Sluice: one struct, its
-// defaults and its reader. The webhook and the command line read the same file.
-// docs/settings.schema.json is generated from the struct.
+// Package settings defines Sluice's configuration, its defaults and its parser. The webhook and the
+// CLI read the same file. docs/settings.schema.json is generated from the Settings struct.
 package settings
 
 import (
@@ -14,93 +13,93 @@ import (
 	"github.com/sluice-dev/sluice/waivers"
 )
 
-// Mode says what becomes of a mutator's changes.
+// Mode determines whether a mutator's changes are applied.
 type Mode string
 
 // The modes.
 const (
 	// Enforce applies the changes.
 	Enforce Mode = "enforce"
-	// Shadow computes and reports the changes and applies none.
+	// Shadow computes and reports the changes without applying them.
 	Shadow Mode = "shadow"
-	// Off does not even compute them.
+	// Off disables the mutator.
 	Off Mode = "off"
 )
 
-// Modes lists all modes.
+// Modes returns all modes.
 func Modes() []Mode { return []Mode{Enforce, Shadow, Off} }
 
-// Valid reports whether m is one of the modes.
+// Valid reports whether m is a known mode.
 func (m Mode) Valid() bool { return slices.Contains(Modes(), m) }
 
-// Delivery says where the proxies of the mesh deliver inbound connections.
+// Delivery is the address to which sidecars forward inbound connections.
 type Delivery string
 
-// The deliveries.
+// The values of Delivery.
 const (
-	// DeliveryAuto leaves the answer to the mesh configuration.
+	// DeliveryAuto detects the address from the mesh config.
 	DeliveryAuto Delivery = "auto"
-	// DeliveryPodIP is Istio's way since 1.10.
+	// DeliveryPodIP is the default since Istio 1.10.
 	DeliveryPodIP Delivery = "pod-ip"
-	// DeliveryLocalhost is Istio's way before 1.10, and of
-	// meshConfig.inboundTrafficPolicy.mode LOCALHOST.
+	// DeliveryLocalhost applies before Istio 1.10, and with meshConfig.inboundTrafficPolicy.mode
+	// LOCALHOST.
 	DeliveryLocalhost Delivery = "localhost"
 )
 
-// Deliveries lists all deliveries.
+// Deliveries returns all values of Delivery.
 func Deliveries() []Delivery {
 	return []Delivery{DeliveryAuto, DeliveryPodIP, DeliveryLocalhost}
 }
 
 // Settings is the content of the settings file.
 type Settings struct {
-	// Mode is the mode of every mutator that mutators does not name.
+	// Mode is the default mode for mutators that have no entry in mutators.
 	Mode Mode `json:"mode"`
-	// Mutators gives single mutators a mode of their own, by name. The mutator rack is none of them:
-	// settings reach one pod after the other, and a cluster in which only some brokers have a rack is
-	// worse off than one without, so that only pod templates ask for it, by sluice.dev/rack.
+	// Mutators sets the mode of individual mutators, by name. The rack mutator can only be enabled
+	// with the pod template annotation sluice.dev/rack, because settings reach pods one at a time,
+	// and a cluster in which only some brokers have a rack is worse off than one with none.
 	Mutators map[string]Mode `json:"mutators,omitempty"`
-	// Actions decide what becomes of findings.
+	// Actions configures how findings are handled.
 	Actions Actions `json:"actions"`
-	// Waivers hide findings for which somebody takes responsibility, as the annotation
-	// sluice.dev/waive does, in one namespace or in objects of one name if they say so.
+	// Waivers suppresses accepted findings, like the annotation sluice.dev/waive. A waiver can be
+	// limited to a namespace or an object name.
 	Waivers []waivers.Waiver `json:"waivers,omitempty"`
-	// Mesh describes the mesh where nothing else tells.
+	// Mesh describes the Istio installation.
 	Mesh Mesh `json:"mesh"`
-	// Identity is what the mutator principal-builder has to be told.
+	// Identity configures mesh identity, which the principal-builder mutator enables.
 	Identity Identity `json:"identity"`
-	// Distributions are rows for the catalogue of one's own, as in catalogue/distributions. The
-	// match conditions of the webhook follow from them.
+	// Distributions adds custom catalogue entries, in the format of catalogue/distributions. The
+	// webhook's match conditions are derived from them.
 	Distributions []*catalogue.Distribution `json:"distributions,omitempty"`
-	// Images are those of what is added to pods.
+	// Images configures the images of injected containers.
 	Images Images `json:"images"`
-	// InitOrdering is how pods wait for what they depend on.
+	// InitOrdering configures how pods wait for their dependencies.
 	InitOrdering InitOrdering `json:"initOrdering"`
 }
 
-// HighestPort is the highest number of a port.
+// HighestPort is the highest valid port number.
 const HighestPort = 65535
 
-// Identity is what Sluice is told of the mesh's identity in Kafka.
+// Identity configures mesh identity for Kafka.
 type Identity struct {
-	// Ports are the ports for which the mesh has Sluice's EnvoyFilter. Listeners on
-	// other ports are left alone.
+	// Ports lists the ports that have Sluice's EnvoyFilter. Listeners on other ports are not
+	// converted.
 	Ports []int `json:"ports,omitempty"`
 	// TrustDomain is only needed if Sluice cannot see the mesh config and the trust domain is not
 	// cluster.local. A value that contradicts the mesh config is an error.
 	TrustDomain string `json:"trustDomain,omitempty"`
-	// Image is Sluice's own image, which holds the plug-in.
+	// Image is the Sluice image that contains the plugin.
 	Image string `json:"image,omitempty"`
-	// ImageVolume mounts the image as a volume, where the cluster has image volumes,
-	// rather than copy the plug-in out of it by an init container.
+	// ImageVolume mounts the image as a volume instead of copying the plugin with an init
+	// container. The cluster must support image volumes.
 	ImageVolume bool `json:"imageVolume,omitempty"`
-	// AssumeProxy says that all proxies are of Envoy 1.37 or later, where the tags of
-	// their images do not tell.
+	// AssumeProxy assumes that all sidecars run Envoy 1.37 or later. Set it if their image tags do
+	// not show the version.
 	AssumeProxy bool `json:"assumeProxy,omitempty"`
-	// Clients makes brokers that take the identity tell what their clients do, by service account.
+	// Clients enables per-service-account client metrics on brokers with mesh identity.
 	Clients bool `json:"clients,omitempty"`
-	// Limits is the ConfigMap with the limits of their clients, in the brokers' own namespace, under
-	// the key limits.properties.
+	// Limits names the ConfigMap with the client limits. It must be in the brokers' namespace and
+	// have the key limits.properties.
 	Limits string `json:"limits,omitempty"`
 }
 
@@ -108,16 +107,16 @@ type Identity struct {
 // itself always has an image.
 func (i *Identity) Unconfigured() bool { return len(i.Ports) == 0 && i.Image == "" }
 
-// Mesh is what Sluice is told of the mesh.
+// Mesh describes the Istio installation.
 type Mesh struct {
-	// RootNamespace is where istiod runs and where its mesh configuration is read.
+	// RootNamespace is the namespace that istiod runs in and that the mesh config is read from.
 	RootNamespace string `json:"rootNamespace"`
-	// InboundDelivery is where proxies deliver inbound connections: pod-ip or
-	// localhost, or auto for what the mesh configuration says.
+	// InboundDelivery is the address to which sidecars forward inbound connections: pod-ip,
+	// localhost, or auto to detect it from the mesh config.
 	InboundDelivery Delivery `json:"inboundDelivery"`
 }
 
-// Delivers returns where proxies deliver, unless the mesh configuration is to say it.
+// Delivers returns the configured inbound delivery. ok is false for auto.
 func (m Mesh) Delivers() (delivery surroundings.Delivery, ok bool) {
 	switch m.InboundDelivery {
 	case DeliveryPodIP:
@@ -129,10 +128,10 @@ func (m Mesh) Delivers() (delivery surroundings.Delivery, ok bool) {
 	}
 }
 
-// Catalogue is the catalogue with the rows of the settings.
+// Catalogue returns the built-in catalogue extended with the custom entries.
 func (s *Settings) Catalogue() *catalogue.Catalogue { return catalogue.BuiltIn().With(s.Distributions) }
 
-// Effective returns the settings that a webhook running the given image decides by. Commands that
+// Effective returns the settings as a webhook running the given image applies them. Commands that
 // predict admission call it too.
 func (s *Settings) Effective(webhookImage string) Settings {
 	effective := *s
@@ -149,7 +148,7 @@ func (s *Settings) CheckTrustDomain(ofMesh string) error {
 	return nil
 }
 
-// Default returns the settings of somebody who has no settings file.
+// Default returns the settings that apply without a settings file.
 func Default() Settings {
 	return Settings{
 		Mode:         Enforce,

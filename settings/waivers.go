@@ -8,7 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/waivers"
 )
 
-// waivers reads which findings are hidden.
+// waivers parses the waivers section.
 func (r *reader) waivers(n *yaml.Node, into *[]waivers.Waiver) {
 	read, wrong := waivers.Read(resolve(n), true, func(rule string) bool {
 		return r.names.Unread || r.names.Rules != nil && slices.Contains(r.names.Rules(), rule)

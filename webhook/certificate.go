@@ -15,20 +15,20 @@ import (
 	"github.com/sluice-dev/sluice/certs"
 )
 
-// certificates are what the server presents, wherever they come from.
-type certificates interface {
-	// GetCertificate is for a tls.Config.
+// certificateSource provides the webhook's serving certificate.
+type certificateSource interface {
+	// GetCertificate implements tls.Config.GetCertificate.
 	GetCertificate(*tls.ClientHelloInfo) (*tls.Certificate, error)
-	// Check says why API servers would not accept what is served now, or nil.
+	// Check returns an error if API servers would reject the current certificate.
 	Check() error
-	// Start keeps the certificates fresh until the context ends.
+	// Start keeps the certificate up to date until the context is canceled.
 	Start(context.Context) error
-	// Collector tells of them.
+	// Collector returns the certificate metrics.
 	Collector() prometheus.Collector
 }
 
-// ownCertificates keeps the certificates of a server that was given no files.
-func ownCertificates(config *rest.Config, options *Options, warn func(reason, message string)) (certificates, error) {
+// managedCertificates returns the self-managed certificates that are used when no files are given.
+func managedCertificates(config *rest.Config, options *Options, warn func(reason, message string)) (certificateSource, error) {
 	kept := options.Certificates
 	kept.Logger, kept.Warn = options.Logger, warn
 	authority, err := certs.New(config, kept)
@@ -38,29 +38,29 @@ func ownCertificates(config *rest.Config, options *Options, warn func(reason, me
 	return authority, nil
 }
 
-// files are certificates that somebody else keeps in files.
-type files struct{ *certwatcher.CertWatcher }
+// fileCertificates serves a certificate from files that are managed externally.
+type fileCertificates struct{ *certwatcher.CertWatcher }
 
-// watchCertificate reads the server's certificate and reads it again when the files
-// change, so that one that is renewed in time never interrupts the service.
-func watchCertificate(certificateFile, keyFile string) (*files, error) {
+// watchCertificate loads the serving certificate and reloads it when the files change, so that a
+// timely renewal causes no downtime.
+func watchCertificate(certificateFile, keyFile string) (*fileCertificates, error) {
 	for _, file := range []struct{ what, path string }{{"certificate", certificateFile}, {"private key", keyFile}} {
 		if file.path == "" {
-			return nil, fmt.Errorf("no file is given for the server's %s; the API server calls webhooks over TLS only", file.what)
+			return nil, fmt.Errorf("no file given for the webhook's %s; the API server calls webhooks only over TLS", file.what)
 		}
 		if _, err := os.Stat(file.path); err != nil {
-			return nil, fmt.Errorf("the server's %s: %w; mount the Secret that holds it, or name another file", file.what, err)
+			return nil, fmt.Errorf("reading the webhook's %s: %w; mount the Secret that contains it, or specify another file", file.what, err)
 		}
 	}
 	watcher, err := certwatcher.New(certificateFile, keyFile)
 	if err != nil {
-		return nil, fmt.Errorf("the server's certificate %s with the key %s: %w", certificateFile, keyFile, err)
+		return nil, fmt.Errorf("loading certificate %s with key %s: %w", certificateFile, keyFile, err)
 	}
-	return &files{watcher}, nil
+	return &fileCertificates{watcher}, nil
 }
 
-// Check says whether the certificate is valid today.
-func (f *files) Check() error {
+// Check returns an error if the certificate is not currently valid.
+func (f *fileCertificates) Check() error {
 	certificate, err := f.GetCertificate(nil)
 	if err != nil {
 		return err
@@ -70,15 +70,15 @@ func (f *files) Check() error {
 	}
 	switch now, leaf := time.Now(), certificate.Leaf; {
 	case now.Before(leaf.NotBefore):
-		return fmt.Errorf("the server's certificate is valid from %s only", leaf.NotBefore.UTC().Format(time.RFC3339))
+		return fmt.Errorf("the serving certificate is not valid before %s", leaf.NotBefore.UTC().Format(time.RFC3339))
 	case now.After(leaf.NotAfter):
-		return fmt.Errorf("the server's certificate expired at %s", leaf.NotAfter.UTC().Format(time.RFC3339))
+		return fmt.Errorf("the serving certificate expired at %s", leaf.NotAfter.UTC().Format(time.RFC3339))
 	}
 	return nil
 }
 
-// Collector tells when the certificate expires.
-func (f *files) Collector() prometheus.Collector {
+// Collector returns the certificate expiry metric.
+func (f *fileCertificates) Collector() prometheus.Collector {
 	return certs.LeafExpiry(func() (time.Time, bool) {
 		certificate, err := f.GetCertificate(nil)
 		if err != nil || certificate == nil || certificate.Leaf == nil {

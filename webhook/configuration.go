@@ -13,51 +13,51 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// MutatingName and ValidatingName are the names of the two configurations. The API
-// server calls mutating webhooks in the order of these names: ours has to sort
-// before istio-sidecar-injector, which reads the annotations that we set.
+// MutatingName and ValidatingName are the names of the webhook configurations. The API server calls
+// mutating webhooks in name order, and Sluice must sort before istio-sidecar-injector, which reads
+// the annotations that Sluice sets.
 const (
 	MutatingName   = "aa-sluice"
 	ValidatingName = "sluice"
 )
 
-// timeoutSeconds is how long the API server waits. A review takes far less than a
-// millisecond; what takes longer is a server that is gone, and each such second is
-// one that the creation of every Kafka pod takes longer.
+// timeoutSeconds is how long the API server waits for the webhook. A review takes well under a
+// millisecond, so a timeout means that the webhook is down, and then it delays the creation of
+// every Kafka pod.
 const timeoutSeconds = 2
 
-// Endpoint says where the API server finds the webhook.
+// Endpoint describes how the API server reaches the webhook.
 type Endpoint struct {
-	// Namespace is where Sluice itself runs; it is left alone.
+	// Namespace is the namespace that Sluice runs in. It is exempt from admission.
 	Namespace string
 	// Service is the name of Sluice's Service in that namespace.
 	Service string
-	// Port is the port of that Service; 0 stands for 443.
+	// Port is the Service port. Zero means 443.
 	Port int32
-	// URL, such as https://192.0.2.1:9443, replaces the Service for a server that
-	// runs outside the cluster.
+	// URL, such as https://192.0.2.1:9443, is used instead of the Service if the webhook runs
+	// outside the cluster.
 	URL string
-	// CABundle is the PEM of the authorities that may have signed the server's
-	// certificate. Empty stands for those that the API server trusts anyway.
+	// CABundle holds the PEM certificates of the CAs that may have signed the serving certificate.
+	// If it is empty, the API server uses its system trust roots.
 	CABundle []byte
-	// Expression is what lets pods through: the MatchExpression of the catalogue that the
-	// server goes by. Empty is that of the built-in one.
+	// Expression is the CEL expression that selects pods, from the MatchExpression of the webhook's
+	// catalogue. If it is empty, the built-in catalogue is used.
 	Expression string
 }
 
-// expression is what lets pods through.
+// expression returns Expression or its default.
 func (e Endpoint) expression() string {
 	return cmp.Or(e.Expression, workload.By(catalogue.BuiltIn()).MatchExpression())
 }
 
-// template is a kind of objects that hold a pod template.
+// template describes a kind that contains a pod template.
 type template struct {
 	group, version, kind, resource string
-	// path leads from the object to the template.
+	// path is the location of the template in the object.
 	path []string
 }
 
-// templates are the kinds whose templates are judged. A pod is judged itself.
+// templates lists the kinds whose pod templates are validated. Pods are validated directly.
 var templates = []template{
 	{"", "v1", "PodTemplate", "podtemplates", []string{"template"}},
 	{"", "v1", "ReplicationController", "replicationcontrollers", []string{"spec", "template"}},
@@ -69,8 +69,8 @@ var templates = []template{
 	{"batch", "v1", "Job", "jobs", []string{"spec", "template"}},
 }
 
-// MutatingConfiguration returns the object that makes the API server send pods to
-// the endpoint's MutatePath.
+// MutatingConfiguration returns the configuration that makes the API server send pods to the
+// endpoint's MutatePath.
 func MutatingConfiguration(endpoint Endpoint) *admissionregistrationv1.MutatingWebhookConfiguration {
 	return &admissionregistrationv1.MutatingWebhookConfiguration{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "admissionregistration.k8s.io/v1", Kind: "MutatingWebhookConfiguration"},
@@ -79,13 +79,13 @@ func MutatingConfiguration(endpoint Endpoint) *admissionregistrationv1.MutatingW
 			Name:         "pods.sluice.dev",
 			ClientConfig: endpoint.client(MutatePath),
 			Rules:        []admissionregistrationv1.RuleWithOperations{rule("", "v1", "pods", admissionregistrationv1.Create)},
-			// Istio's proxy comes after us, and what concerns it can only be placed when
-			// it is there: whenever a later webhook changed the pod, we are asked again.
+			// Istio injects the sidecar after Sluice runs, and some changes need the sidecar, so
+			// the webhook must be called again if a later one changes the pod.
 			ReinvocationPolicy: new(admissionregistrationv1.IfNeededReinvocationPolicy),
-			// A pod without our settings can be put right; a cluster that cannot start
-			// its pods because Sluice is one of them cannot.
+			// Fail open. An unpatched pod can be fixed, but a cluster that needs Sluice to start
+			// its pods, including Sluice's own, cannot recover.
 			FailurePolicy: new(admissionregistrationv1.Ignore),
-			// A review may leave an event at the pod's owner, but never in a dry run.
+			// A review may create an Event on the pod's owner, except in a dry run.
 			SideEffects:             new(admissionregistrationv1.SideEffectClassNoneOnDryRun),
 			TimeoutSeconds:          new(int32(timeoutSeconds)),
 			MatchPolicy:             new(admissionregistrationv1.Equivalent),
@@ -96,17 +96,17 @@ func MutatingConfiguration(endpoint Endpoint) *admissionregistrationv1.MutatingW
 	}
 }
 
-// ValidatingConfiguration returns the object that makes the API server send pods and
-// pod templates to the endpoint's ValidatePath. It differs from
-// MutatingConfiguration where a comment says so.
+// ValidatingConfiguration returns the configuration that makes the API server send pods and pod
+// templates to the endpoint's ValidatePath. Comments mark where it differs from
+// MutatingConfiguration.
 func ValidatingConfiguration(endpoint Endpoint) *admissionregistrationv1.ValidatingWebhookConfiguration {
 	webhook := func(name string, conditions []admissionregistrationv1.MatchCondition, rules ...admissionregistrationv1.RuleWithOperations) admissionregistrationv1.ValidatingWebhook {
 		return admissionregistrationv1.ValidatingWebhook{
 			Name:         name,
 			ClientConfig: endpoint.client(ValidatePath),
 			Rules:        rules,
-			// Sluice refuses only what the settings ask for. What passes while it is away is
-			// found by an audit; a cluster that cannot be changed cannot be mended.
+			// Fail open. An audit finds whatever was admitted while the webhook was unavailable,
+			// whereas a cluster that rejects all changes cannot be fixed.
 			FailurePolicy:           new(admissionregistrationv1.Ignore),
 			SideEffects:             new(admissionregistrationv1.SideEffectClassNoneOnDryRun),
 			TimeoutSeconds:          new(int32(timeoutSeconds)),
@@ -119,8 +119,8 @@ func ValidatingConfiguration(endpoint Endpoint) *admissionregistrationv1.Validat
 	webhooks := []admissionregistrationv1.ValidatingWebhook{
 		webhook("pods.sluice.dev", podConditions(endpoint.expression()), rule("", "v1", "pods", admissionregistrationv1.Create)),
 	}
-	// A match condition reads the template where it is, so each kind has a webhook of
-	// its own. Whoever changes a template is told as well.
+	// Each kind needs its own webhook, because the match condition contains the path of the
+	// template. Updates are validated too.
 	for _, t := range templates {
 		webhooks = append(webhooks, webhook(t.resource+".sluice.dev", t.conditions(endpoint.expression()),
 			rule(t.group, t.version, t.resource, admissionregistrationv1.Create, admissionregistrationv1.Update)))
@@ -135,9 +135,9 @@ func ValidatingConfiguration(endpoint Endpoint) *admissionregistrationv1.Validat
 	}
 }
 
-// settings sends the one ConfigMap with the servers' settings, which has the name of their
-// Service. It is the only object of their namespace that is sent: without an answer it is
-// admitted, and the servers find out.
+// settings returns the webhook for the settings ConfigMap, which has the same name as the Service.
+// It is the only object in Sluice's namespace that is sent. If the call fails, the ConfigMap is
+// admitted, and the replicas detect errors when they load it.
 func (e Endpoint) settings() admissionregistrationv1.ValidatingWebhook {
 	return admissionregistrationv1.ValidatingWebhook{
 		Name:           "settings.sluice.dev",
@@ -155,7 +155,7 @@ func (e Endpoint) settings() admissionregistrationv1.ValidatingWebhook {
 	}
 }
 
-// client says where the handler of that path is.
+// client returns the client config for the handler at path.
 func (e Endpoint) client(path string) admissionregistrationv1.WebhookClientConfig {
 	config := admissionregistrationv1.WebhookClientConfig{CABundle: e.CABundle}
 	if e.URL != "" {
@@ -169,20 +169,20 @@ func (e Endpoint) client(path string) admissionregistrationv1.WebhookClientConfi
 	return config
 }
 
-// namespaces keeps away what the handlers would let through anyway, so that these
-// namespaces do not depend on Sluice at all.
+// namespaces excludes the namespaces that the handlers would exempt anyway, so that they do not
+// depend on Sluice at all.
 func (e Endpoint) namespaces() *metav1.LabelSelector {
 	exempt := slices.Clone(systemNamespaces)
 	if e.Namespace != "" {
 		exempt = append(exempt, e.Namespace)
 	}
 	return &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{{
-		// The API server gives every namespace this label, and keeps it true.
+		// The API server sets this label on every namespace and does not allow changing it.
 		Key: "kubernetes.io/metadata.name", Operator: metav1.LabelSelectorOpNotIn, Values: exempt,
 	}}}
 }
 
-// rule selects one resource; all of ours live in namespaces.
+// rule matches operations on one namespaced resource.
 func rule(group, version, resource string, operations ...admissionregistrationv1.OperationType) admissionregistrationv1.RuleWithOperations {
 	return admissionregistrationv1.RuleWithOperations{
 		Operations: operations,
@@ -193,8 +193,8 @@ func rule(group, version, resource string, operations ...admissionregistrationv1
 	}
 }
 
-// podConditions keep all pods away that neither run Kafka nor ZooKeeper, so that
-// they do not depend on Sluice.
+// podConditions filters out pods that run neither Kafka nor ZooKeeper, so that they do not depend
+// on Sluice.
 func podConditions(expression string) []admissionregistrationv1.MatchCondition {
 	return []admissionregistrationv1.MatchCondition{notMirrored(), {Name: "may-run-kafka-or-zookeeper", Expression: expression}}
 }
@@ -206,8 +206,8 @@ func notMirrored() admissionregistrationv1.MatchCondition {
 	}
 }
 
-// conditions ask of the template what podConditions ask of a pod: inside exists the
-// name object stands for the template.
+// conditions applies the pod expression to a template. The exists macro rebinds the name object to
+// the template.
 func (t template) conditions(expression string) []admissionregistrationv1.MatchCondition {
 	place := "object." + strings.Join(t.path, ".")
 	return []admissionregistrationv1.MatchCondition{{

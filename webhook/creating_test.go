@@ -41,16 +41,16 @@ spec:
 // One kubectl apply creates a StatefulSet and then what belongs beside it, and Helm creates
 // the mesh's objects last.
 func TestWhatMayComeNextIsMissingOnlyLater(t *testing.T) {
-	around := surroundings.NewFiles("istio-system", "kafka")
+	state := surroundings.NewFiles("istio-system", "kafka")
 	for doc, err := range document.Read(document.NewFile("around.yaml", []byte(strictAndHeadless))) {
 		if err == nil {
-			err = around.Add(doc)
+			err = state.Add(doc)
 		}
 		if err != nil {
 			t.Fatal(err)
 		}
 	}
-	d := deskOf(pipeline.New(settings.Default(), whole{around}))
+	d := deskOf(pipeline.New(settings.Default(), whole{state}))
 	created := statefulSetReview(t)
 	changed := created.with("operation", "UPDATE").with("oldObject", created["object"].(json.RawMessage)).edited(t, "3.9.2", "3.9.3")
 	for _, rule := range []string{"quorum/disruption-budget", "mesh/headless-without-destination-rule"} {

@@ -13,27 +13,27 @@ import (
 	"github.com/sluice-dev/sluice/settings"
 )
 
-// teamRules keeps rules in use that are mounted beside Sluice's own.
-type teamRules struct {
+// customRules loads mounted rule bundles and reloads them when they change.
+type customRules struct {
 	paths []string
-	// use takes the bundles, and tell reports one that cannot be used.
+	// use receives the loaded bundles, and warn reports an invalid one.
 	use  func(...*policies.Bundle)
-	tell func(message string)
+	warn func(message string)
 	log  *slog.Logger
-	// broken says whether one of the bundles is not the one that is mounted.
+	// broken is 1 while any mounted bundle is invalid.
 	broken prometheus.Gauge
-	// working are the last ones that could be used, by their paths.
+	// working holds the last valid bundle for each path.
 	working map[string]*policies.Bundle
-	// names are those that settings may name.
+	// names holds the names that settings may refer to.
 	names atomic.Pointer[settings.Names]
 }
 
-func newTeamRules(paths []string, broken prometheus.Gauge, use func(...*policies.Bundle), tell func(string), log *slog.Logger) *teamRules {
-	return &teamRules{paths: paths, broken: broken, use: use, tell: tell, log: log, working: map[string]*policies.Bundle{}}
+func newCustomRules(paths []string, broken prometheus.Gauge, use func(...*policies.Bundle), warn func(string), log *slog.Logger) *customRules {
+	return &customRules{paths: paths, broken: broken, use: use, warn: warn, log: log, working: map[string]*policies.Bundle{}}
 }
 
-// load reads all bundles. One that is broken leaves the one before it in use.
-func (t *teamRules) load() {
+// load reads all bundles. If one is invalid, its last valid version stays in use.
+func (t *customRules) load() {
 	t.broken.Set(0)
 	var all []*policies.Bundle
 	names := pipeline.Names()
@@ -42,11 +42,11 @@ func (t *teamRules) load() {
 		if err != nil {
 			t.broken.Set(1)
 			names.Unread = true
-			t.log.Error("policies not used", "path", path, "error", err, "inUse", t.working[path] != nil)
-			t.tell(err.Error())
+			t.log.Error("failed to load policies", "path", path, "error", err, "inUse", t.working[path] != nil)
+			t.warn(err.Error())
 		} else {
 			t.working[path] = read
-			t.log.Info("policies in use", "path", path, "rules", len(read.Rules()))
+			t.log.Info("loaded policies", "path", path, "rules", len(read.Rules()))
 		}
 		if working := t.working[path]; working != nil {
 			all = append(all, working)
@@ -57,9 +57,9 @@ func (t *teamRules) load() {
 	t.use(all...)
 }
 
-// Start reads the bundles again when they change, until the context ends.
-func (t *teamRules) Start(ctx context.Context) error {
-	return follow(ctx, t.log, t.load, func(watcher *fsnotify.Watcher) error {
+// Start reloads the bundles when they change, until the context is canceled.
+func (t *customRules) Start(ctx context.Context) error {
+	return watchFiles(ctx, t.log, t.load, func(watcher *fsnotify.Watcher) error {
 		for _, path := range t.paths {
 			if err := watchAll(watcher, path); err != nil {
 				return err
@@ -69,5 +69,5 @@ func (t *teamRules) Start(ctx context.Context) error {
 	})
 }
 
-// NeedLeaderElection says that every replica reads them.
-func (t *teamRules) NeedLeaderElection() bool { return false }
+// NeedLeaderElection returns false, because every replica loads the bundles.
+func (t *customRules) NeedLeaderElection() bool { return false }

@@ -47,9 +47,9 @@ func TestMountedRulesAreReplacedByWorkingOnesOnly(t *testing.T) {
 	if err := os.Symlink("..data/rule.rego", filepath.Join(directory, "rule.rego")); err != nil {
 		t.Fatal(err)
 	}
-	used, told := make(chan string, 10), make(chan string, 10)
+	used, reported := make(chan string, 10), make(chan string, 10)
 	broken := NewMetrics().policiesBroken
-	rules := newTeamRules([]string{directory}, broken, func(bundles ...*policies.Bundle) {
+	rules := newCustomRules([]string{directory}, broken, func(bundles ...*policies.Bundle) {
 		var names strings.Builder
 		for _, b := range bundles {
 			for _, rule := range b.Rules() {
@@ -57,7 +57,7 @@ func TestMountedRulesAreReplacedByWorkingOnesOnly(t *testing.T) {
 			}
 		}
 		used <- names.String()
-	}, func(message string) { told <- message }, slog.New(slog.DiscardHandler))
+	}, func(message string) { reported <- message }, slog.New(slog.DiscardHandler))
 	ctx, stop := context.WithCancel(t.Context())
 	ended := make(chan error, 1)
 	go func() { ended <- rules.Start(ctx) }()
@@ -75,7 +75,7 @@ func TestMountedRulesAreReplacedByWorkingOnesOnly(t *testing.T) {
 	}
 	expect(used, "acme/first")
 	mount(t, directory, "2", "rule.rego", "package acme\n\nfindings contains")
-	expect(told, "rego_parse_error")
+	expect(reported, "rego_parse_error")
 	expect(used, "acme/first")
 	if value := testutil.ToFloat64(broken); value != 1 {
 		t.Errorf("the metric is %v while the mounted rules are broken", value)

@@ -17,13 +17,13 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// EventRecorder writes events, without waiting for the API server to take them; an
-// events.EventRecorder of client-go is one.
+// EventRecorder records Events asynchronously. It is implemented by client-go's
+// events.EventRecorder.
 type EventRecorder interface {
 	Eventf(regarding, related runtime.Object, eventtype, reason, action, note string, arguments ...any)
 }
 
-// The reasons of events.
+// Event reasons.
 const (
 	eventPatched = "SluicePatched"
 	eventFound   = "SluiceFound"
@@ -31,32 +31,33 @@ const (
 	eventIdentity = "SluiceMeshIdentity"
 )
 
-// The bounds of events: a StatefulSet that is scaled from one to a hundred tells its
-// owner the same thing once, and ten thousand pods at a time do not fill etcd.
+// Event limits. Scaling a StatefulSet from 1 to 100 replicas produces each Event once, and a burst
+// of ten thousand pods does not flood etcd.
 const (
-	eventsPerSecond = 10
-	eventsAtOnce    = 50
-	eventAgain      = 10 * time.Minute
-	eventsKnown     = 1024
-	// maxNote is what the API server takes (k8s.io/kubernetes/pkg/apis/core/validation).
+	eventsPerSecond     = 10
+	eventBurst          = 50
+	eventRepeatInterval = 10 * time.Minute
+	eventCacheSize      = 1024
+	// maxNote is the API server's limit for a note, in bytes
+	// (k8s.io/kubernetes/pkg/apis/core/validation).
 	maxNote = 1024
 )
 
-// events tells the owners of pods, where people look, what became of the pods. A nil
-// one tells nobody.
-type events struct {
+// ownerEvents records the results of reviews as Events on the objects' owners. A nil *ownerEvents
+// records nothing.
+type ownerEvents struct {
 	recorder EventRecorder
 	limit    *rate.Limiter
 	known    *cache.LRUExpireCache
 }
 
-// TellOwners lets the handlers leave events at the owners of pods.
+// TellOwners makes the handlers record Events on the owners of pods.
 func (a *Admission) TellOwners(recorder EventRecorder) {
-	a.events = &events{recorder, rate.NewLimiter(eventsPerSecond, eventsAtOnce), cache.NewLRUExpireCache(eventsKnown)}
+	a.events = &ownerEvents{recorder, rate.NewLimiter(eventsPerSecond, eventBurst), cache.NewLRUExpireCache(eventCacheSize)}
 }
 
-// changed tells of changes, and of what was left alone although it may matter.
-func (e *events) changed(r *review, v *verdict.Verdict) {
+// changed records the applied changes, along with any skips that may need attention.
+func (e *ownerEvents) changed(r *review, v *verdict.Verdict) {
 	var changes, left codes
 	pod := workload.Outline(r.object, r.namespace)
 	injected := pod != nil && pod.Sidecar.Container != nil
@@ -78,36 +79,36 @@ func (e *events) changed(r *review, v *verdict.Verdict) {
 	if len(changes) == 0 {
 		return
 	}
-	note := "Changed its pods: " + strings.Join(changes, ", ")
+	note := "Patched pods: " + strings.Join(changes, ", ")
 	if len(left) > 0 {
-		note += ". Left alone: " + strings.Join(left, ", ")
+		note += ". Skipped: " + strings.Join(left, ", ")
 	}
-	e.tell(r, corev1.EventTypeNormal, eventPatched, note+". sluice explain CODE says more.")
+	e.record(r, corev1.EventTypeNormal, eventPatched, note+". Run sluice explain CODE for details.")
 	if slices.Contains(changes, string(verdict.PrincipalLabel)) {
-		e.tell(r, corev1.EventTypeNormal, eventIdentity, fmt.Sprintf("Enabled mesh identity on ports %v of its pods.", nodeidentity.Ports(r.object)))
+		e.record(r, corev1.EventTypeNormal, eventIdentity, fmt.Sprintf("Enabled mesh identity on ports %v of its pods.", nodeidentity.Ports(r.object)))
 	}
 }
 
-// found tells of findings that only a controller would hear, since it made the object.
-func (e *events) found(r *review, v *verdict.Verdict) {
-	var rules, said codes
+// found records findings on controller-created objects, whose admission warnings no user would see.
+func (e *ownerEvents) found(r *review, v *verdict.Verdict) {
+	var rules, messages codes
 	for i := range v.Findings {
 		if finding := &v.Findings[i]; finding.Severity.AtLeast(verdict.Warning) && finding.Action != finding.Asked {
-			if !slices.Contains(rules, finding.Rule) { // the first finding of a rule will do
+			if !slices.Contains(rules, finding.Rule) { // report only the first finding of each rule
 				rules.add(finding.Rule)
-				said.add(finding.Message + " [" + finding.Rule + "]")
+				messages.add(finding.Message + " [" + finding.Rule + "]")
 			}
 		}
 	}
 	if len(rules) == 0 {
 		return
 	}
-	e.tell(r, corev1.EventTypeWarning, eventFound, "Found in what it makes: "+strings.Join(said, "; "))
+	e.record(r, corev1.EventTypeWarning, eventFound, "Findings in its pods or templates: "+strings.Join(messages, "; "))
 }
 
-// tell leaves an event at the owner of the review's object. One that nobody owns has no
-// UID yet, and its creator gets warnings.
-func (e *events) tell(r *review, eventType, reason, note string) {
+// record creates an Event on the owner of the reviewed object. An object without an owner gets
+// none: it has no UID yet, and its creator sees the warnings.
+func (e *ownerEvents) record(r *review, eventType, reason, note string) {
 	if e == nil {
 		return
 	}
@@ -115,18 +116,18 @@ func (e *events) tell(r *review, eventType, reason, note string) {
 	if owner == nil {
 		return
 	}
-	note = cut(clean(note), maxNote)
+	note = truncate(stripControl(note), maxNote)
 	key := string(owner.UID) + " " + note
 	if _, known := e.known.Get(key); known || !e.limit.Allow() {
 		return
 	}
-	e.known.Add(key, true, eventAgain)
+	e.known.Add(key, true, eventRepeatInterval)
 	e.recorder.Eventf(owner, nil, eventType, reason, "Review", "%s", note)
 }
 
-// ownerOf returns the controller of an object, or nil. Whoever creates a pod writes there
-// what they like, and events are remembered by it: what is too long to be true names nobody,
-// and the rest is copied, since it is a part of the whole review.
+// ownerOf returns a reference to an object's controller, or nil. The reference is untrusted and
+// becomes a cache key, so oversized values are rejected. The strings are cloned so that they do not
+// keep the whole request in memory.
 func ownerOf(r *review) *corev1.ObjectReference {
 	reference := workload.ControllerOf(r.object)
 	apiVersion, kind := reference.Get("apiVersion").Text(), reference.Get("kind").Text()

@@ -11,13 +11,13 @@ import (
 	"github.com/sluice-dev/sluice/settings"
 )
 
-// told is an EventRecorder that keeps what it is told.
-type told struct {
+// reported is an EventRecorder that keeps what it is told.
+type reported struct {
 	list   []string
 	owners []corev1.ObjectReference
 }
 
-func (t *told) Eventf(regarding, _ runtime.Object, eventType, reason, _, note string, arguments ...any) {
+func (t *reported) Eventf(regarding, _ runtime.Object, eventType, reason, _, note string, arguments ...any) {
 	t.list = append(t.list, eventType+" "+reason+": "+fmt.Sprintf(note, arguments...))
 	t.owners = append(t.owners, *regarding.(*corev1.ObjectReference))
 }
@@ -35,9 +35,9 @@ func orphan(t *testing.T) request {
 	return podReview(t).edited(t, `"ownerReferences"`, `"unknownReferences"`)
 }
 
-func telling(t *testing.T, s settings.Settings) (desk, *told) {
+func telling(t *testing.T, s settings.Settings) (desk, *reported) {
 	t.Helper()
-	d, heard := newDesk(t, s), &told{}
+	d, heard := newDesk(t, s), &reported{}
 	d.TellOwners(heard)
 	return d, heard
 }
@@ -85,10 +85,10 @@ func TestNobodyIsToldOfADryRunOrOfWhatWasNotDone(t *testing.T) {
 
 func TestEventsAreBoundedHoweverManyPodsThereAre(t *testing.T) {
 	d, heard := telling(t, settings.Default())
-	for i := range 10 * eventsAtOnce {
+	for i := range 10 * eventBurst {
 		answered(t, d.MutateHandler(), owned(t, fmt.Sprint("uid-", i)).String())
 	}
-	if len(heard.list) < eventsAtOnce || len(heard.list) > 5*eventsAtOnce {
+	if len(heard.list) < eventBurst || len(heard.list) > 5*eventBurst {
 		t.Errorf("told %d times", len(heard.list))
 	}
 }

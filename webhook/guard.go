@@ -9,14 +9,16 @@ import (
 	"github.com/sluice-dev/sluice/mutators"
 )
 
-// Guard is what a ValidatingAdmissionPolicy asks of a pod, without a server: whether
-// Sluice has seen it. It fits the same matchConstraints as the mutating configuration.
+// Guard is the part of a ValidatingAdmissionPolicy spec that checks whether the webhook has
+// reviewed a pod. It runs in the API server, and uses the same matchConstraints as the mutating
+// configuration.
 type Guard struct {
 	MatchConditions []admissionregistrationv1.MatchCondition `json:"matchConditions"`
 	Validations     []admissionregistrationv1.Validation     `json:"validations"`
 }
 
-// NewGuard returns the questions; expression is that of an Endpoint.
+// NewGuard returns the policy's conditions and validations. expression has the same meaning as
+// Endpoint.Expression.
 func NewGuard(expression string) Guard {
 	declines := func(object string) string {
 		annotations := object + ".metadata.annotations"
@@ -28,12 +30,12 @@ func NewGuard(expression string) Guard {
 		Validations: []admissionregistrationv1.Validation{{
 			Expression: strings.Join([]string{
 				"has(object.metadata.annotations) && '" + mutators.SummaryAnnotation + "' in object.metadata.annotations",
-				// Nothing is left on pods that Sluice may not change.
+				// The webhook does not annotate pods that it may not change.
 				declines("object"),
 				"namespaceObject != null && " + declines("namespaceObject"),
 			}, " || "),
 			MessageExpression: "'" + guardpolicy.NotReviewedPrefix + " ' + (has(object.metadata.name) ? object.metadata.name : object.metadata.generateName) + " +
-				"', because it was away: it may not work in the mesh. Create it again when sluice serve is ready.'",
+				"' because the webhook was unavailable, so the pod may not work in the mesh. Recreate it once the webhook is ready.'",
 		}},
 	}
 }

@@ -60,10 +60,10 @@ func TestFailsOpen(t *testing.T) {
 }
 
 // waiting is a Reviewer that is at work until it is released.
-type waiting struct{ begun, release chan struct{} }
+type waiting struct{ initialSettings, release chan struct{} }
 
 func (w waiting) Review(context.Context, pipeline.Request) (pipeline.Result, error) {
-	w.begun <- struct{}{}
+	w.initialSettings <- struct{}{}
 	<-w.release
 	return pipeline.Result{}, nil
 }
@@ -77,7 +77,7 @@ func TestLargeReviewsWaitForEachOtherAndSmallOnesDoNot(t *testing.T) {
 	send := func(body string) { done <- post(handler, body).Code }
 
 	go send(large)
-	<-reviewer.begun
+	<-reviewer.initialSettings
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	request := httptest.NewRequestWithContext(ctx, http.MethodPost, "/", strings.NewReader(large))
@@ -88,7 +88,7 @@ func TestLargeReviewsWaitForEachOtherAndSmallOnesDoNot(t *testing.T) {
 		t.Errorf("the second large review: status %d", second.Code)
 	}
 	go send(small)
-	<-reviewer.begun
+	<-reviewer.initialSettings
 	close(reviewer.release)
 	for range 2 {
 		if code := <-done; code != http.StatusOK {
@@ -96,7 +96,7 @@ func TestLargeReviewsWaitForEachOtherAndSmallOnesDoNot(t *testing.T) {
 		}
 	}
 	go send(large)
-	<-reviewer.begun
+	<-reviewer.initialSettings
 	if code := <-done; code != http.StatusOK {
 		t.Errorf("after the first large review: status %d", code)
 	}
@@ -111,7 +111,7 @@ func TestOverloadIsAnsweredWhileTheAPIServerStillListens(t *testing.T) {
 		go func() { done <- post(handler, body).Code }()
 	}
 	for range maxReviews {
-		<-reviewer.begun
+		<-reviewer.initialSettings
 	}
 	request := httptest.NewRequestWithContext(t.Context(), http.MethodPost, MutatePath+"?timeout=20ms", strings.NewReader(body))
 	request.Header.Set("Content-Type", "application/json")
@@ -126,7 +126,7 @@ func TestOverloadIsAnsweredWhileTheAPIServerStillListens(t *testing.T) {
 			t.Errorf("status %d for one that had a place", code)
 		}
 	}
-	go func() { <-reviewer.begun }()
+	go func() { <-reviewer.initialSettings }()
 	if code := post(handler, body).Code; code != http.StatusOK {
 		t.Errorf("status %d once there are places again", code)
 	}
@@ -134,9 +134,9 @@ func TestOverloadIsAnsweredWhileTheAPIServerStillListens(t *testing.T) {
 
 func TestAReviewWaitsForHalfOfTheAPIServersPatience(t *testing.T) {
 	for query, want := range map[string]time.Duration{
-		"": longestWait, "timeout=1s": 500 * time.Millisecond, "timeout=30s": longestWait, "timeout=-1s": longestWait, "timeout=soon": longestWait, "a=b": longestWait,
+		"": maxQueueTime, "timeout=1s": 500 * time.Millisecond, "timeout=30s": maxQueueTime, "timeout=-1s": maxQueueTime, "timeout=soon": maxQueueTime, "a=b": maxQueueTime,
 	} {
-		if got := patience(&url.URL{RawQuery: query}); got != want {
+		if got := timeout(&url.URL{RawQuery: query}); got != want {
 			t.Errorf("%q: %s", query, got)
 		}
 	}

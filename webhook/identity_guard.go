@@ -10,24 +10,26 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// DefaultPrincipalBuilder stands in an IdentityGuard for the mode that the settings give the
-// mutator. The chart puts it in.
+// DefaultPrincipalBuilder is the placeholder in an IdentityGuard for the mutator's configured mode.
+// The Helm chart substitutes it.
 const DefaultPrincipalBuilder = "@principal-builder@"
 
-// IdentityGuardName is the name of the policy with an IdentityGuard, and of its binding.
+// IdentityGuardName is the name of the IdentityGuard policy and its binding.
 const IdentityGuardName = guardpolicy.IdentityRequired
 
-// IdentityGuard is what a ValidatingAdmissionPolicy asks of a pod, without a server: whether a
-// broker or controller that is to take the mesh's identity got it, or was left without it for
-// a reason. In plaintext such a node would be Ready, and cut its cluster off.
+// IdentityGuard is the part of a ValidatingAdmissionPolicy spec that checks that a broker or
+// controller that requests mesh identity either has it or was skipped for a recorded reason. It
+// runs in the API server. An unpatched node would become Ready in plaintext and cut off its
+// cluster.
 type IdentityGuard struct {
 	MatchConditions []admissionregistrationv1.MatchCondition `json:"matchConditions"`
 	Variables       []admissionregistrationv1.Variable       `json:"variables"`
 	Validations     []admissionregistrationv1.Validation     `json:"validations"`
 }
 
-// NewIdentityGuard returns the questions. What starts in a pod is looked at last, and only
-// where the identity is asked for and Sluice has left no word: no other pod depends on it.
+// NewIdentityGuard returns the policy's conditions, variables and validations. Container commands
+// are inspected last, and only for pods that request mesh identity and have no recorded outcome, so
+// no other pod depends on that check.
 func NewIdentityGuard() IdentityGuard {
 	annotated := func(key, otherwise string) string {
 		return "variables.pod[?'" + key + "'].or(variables.around[?'" + key + "']).orValue('" + otherwise + "')"
@@ -41,21 +43,21 @@ func NewIdentityGuard() IdentityGuard {
 				annotated(mutators.PhaseAnnotation, "") + " != 'plaintext'"},
 			{Name: "takes", Expression: "object.metadata.?labels.orValue({}).exists(name, name.startsWith('" + identity.LabelPrefix + "'))"},
 			{Name: "outcome", Expression: "variables.pod[?'" + mutators.IdentityAnnotation + "'].orValue('')"},
-			// Istio's webhook came, and the call of ours that follows it did not.
+			// Istio injected the sidecar, but Sluice's webhook was not reinvoked afterward.
 			{Name: "waits", Expression: "variables.outcome.contains('" + string(verdict.PrincipalNoProxy) + "') && " +
 				"(object.spec.containers + object.spec.?initContainers.orValue([])).exists(container, container.name == 'istio-proxy' && container.?image.orValue('') != 'auto')"},
 			{Name: "starts", Expression: workload.StartExpression(mutators.IdentityDistributions()...)},
-			// A broker of Strimzi's does not start without the plug-in where its resource names it, and does where
-			// somebody has only asked for the identity.
+			// A Strimzi broker cannot start without the plugin if its resource references it.
+			// Merely requesting mesh identity does not have that effect.
 			{Name: "described", Expression: "variables.pod[?'" + mutators.PlugInNeededAnnotation + "'].orValue('') == 'true' && " +
 				"object.metadata.?labels.orValue({})[?'strimzi.io/broker-role'].orValue('') == 'true'"},
 		},
 		Validations: []admissionregistrationv1.Validation{{
 			Expression: "!variables.asks || variables.takes || variables.outcome != '' && !variables.waits || !variables.starts && !variables.described",
 			MessageExpression: "(has(object.metadata.name) ? object.metadata.name : object.metadata.generateName) + " +
-				"' is to take the identity of the mesh, and Sluice, which gives it, did not answer: without it the broker would cut its cluster off, or not start. " +
-				"Bring Sluice back. The next try follows by itself, which may take minutes. " +
-				"To do without Sluice: https://github.com/sluice-dev/sluice/blob/main/docs/identity.md#when-sluice-is-away'",
+				"' requests mesh identity, but the Sluice webhook did not respond. Unpatched, the broker would cut off its cluster or fail to start. " +
+				"Restore the webhook. Pod creation is retried automatically, which may take minutes. " +
+				"To run without the webhook, see https://github.com/sluice-dev/sluice/blob/main/docs/identity.md#when-sluice-is-away'",
 		}},
 	}
 }

@@ -15,86 +15,86 @@ import (
 	"github.com/sluice-dev/sluice/settings"
 )
 
-// The keys of that ConfigMap. What has another format is of another version of Sluice, and of
-// no use to this one.
+// The format marker of the last-settings ConfigMap. Content in another format was written by
+// another version of Sluice and is ignored.
 const (
 	formatKey = "format"
 	format    = "1"
 )
 
-// lastAgain is how long a write that failed waits for the next attempt.
-const lastAgain = time.Minute
+// saveRetryInterval is the delay before a failed write is retried.
+const saveRetryInterval = time.Minute
 
-// lastSettings keeps a text in a ConfigMap, which all servers share. It is there from the
-// installation on, so that no server needs the right to create one.
+// lastSettings stores the last valid settings in a ConfigMap shared by all replicas. The
+// installation creates the ConfigMap, so the webhook needs no permission to create one.
 type lastSettings struct {
-	client client.Client
-	key    client.ObjectKey
-	log    *slog.Logger
-	given  chan []byte
+	client  client.Client
+	key     client.ObjectKey
+	log     *slog.Logger
+	pending chan []byte
 }
 
 func newLastSettings(config *rest.Config, key client.ObjectKey, log *slog.Logger) (*lastSettings, error) {
 	c, err := kube.NewClient(config)
 	if err != nil {
-		return nil, fmt.Errorf("preparing to keep the last settings: %w", err)
+		return nil, fmt.Errorf("creating the client for the last valid settings: %w", err)
 	}
-	return &lastSettings{client: c, key: key, log: log, given: make(chan []byte, 1)}, nil
+	return &lastSettings{client: c, key: key, log: log, pending: make(chan []byte, 1)}, nil
 }
 
-// Recall returns the text that is kept.
+// Recall returns the stored settings text.
 func (l *lastSettings) Recall(ctx context.Context) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, kube.RequestTimeout)
 	defer cancel()
 	kept := &corev1.ConfigMap{}
 	if err := l.client.Get(ctx, l.key, kept); err != nil {
-		return nil, fmt.Errorf("reading the ConfigMap %s: %w", l.key, err)
+		return nil, fmt.Errorf("reading ConfigMap %s: %w", l.key, err)
 	}
 	text, ok := kept.Data[settings.ConfigMapKey]
 	switch written := kept.Data[formatKey]; {
 	case !ok:
-		return nil, fmt.Errorf("the ConfigMap %s holds none", l.key)
+		return nil, fmt.Errorf("ConfigMap %s contains no settings", l.key)
 	case written != format:
-		return nil, fmt.Errorf("the ConfigMap %s has format %q, and this version reads %q", l.key, written, format)
+		return nil, fmt.Errorf("ConfigMap %s has format %q, but this version reads format %q", l.key, written, format)
 	}
 	return []byte(text), nil
 }
 
-// Keep replaces the text as soon as the API server takes it. Only one at a time may call.
+// Keep queues text to be written asynchronously. It is not safe for concurrent use.
 func (l *lastSettings) Keep(text []byte) {
 	select {
-	case <-l.given: // it is outdated before it was written
+	case <-l.pending: // drop a pending write that is now outdated
 	default:
 	}
-	l.given <- text
+	l.pending <- text
 }
 
-// Start writes what it is given until the context ends. What fails is tried again, and told
-// once.
+// Start writes queued texts until the context is canceled. It retries failed writes and logs only
+// the first of consecutive failures.
 func (l *lastSettings) Start(ctx context.Context) error {
 	var text []byte
 	var again <-chan time.Time
-	told := false
+	reported := false
 	for {
 		select {
 		case <-ctx.Done():
 			return nil
-		case text = <-l.given:
+		case text = <-l.pending:
 		case <-again:
 		}
 		err := l.write(ctx, text)
 		if again = nil; err != nil && ctx.Err() == nil {
-			again = time.After(lastAgain)
-			if !told {
-				l.log.Warn("the settings are not kept for the next start, which will fail if they are broken then: install Sluice again, which grants the rights",
+			again = time.After(saveRetryInterval)
+			if !reported {
+				l.log.Warn("cannot save the last valid settings, so the next start fails if the settings are invalid then; reinstall Sluice to grant the permissions",
 					"configMap", l.key.String(), "error", err)
 			}
 		}
-		told = err != nil
+		reported = err != nil
 	}
 }
 
-// NeedLeaderElection says that every replica keeps what it uses.
+// NeedLeaderElection returns false, because every replica saves the settings that it uses.
 func (l *lastSettings) NeedLeaderElection() bool { return false }
 
 func (l *lastSettings) write(ctx context.Context, text []byte) error {

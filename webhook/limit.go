@@ -7,59 +7,59 @@ import (
 	"time"
 )
 
-// maxReviews is how many reviews are in work at a time. One takes some tens of
-// microseconds of a CPU, or waits up to 100 ms for a ConfigMap: more at a time would
-// only take memory, some hundreds of KiB each.
+// maxReviews is the maximum number of concurrent reviews. A review takes tens of microseconds of
+// CPU time, or waits up to 100 ms for a ConfigMap, so more concurrency would only add memory use,
+// at a few hundred KiB each.
 const maxReviews = 128
 
-// largeBody is the size of a body, in bytes, from which reviews wait for each other,
-// before they are read whole: as a tree one of MaxBody takes tens of MiB, and whoever
-// reaches the port can send many. Ordinary pods are smaller.
-const largeBody = keepBuffers
+// largeBody is the body size, in bytes, above which reviews are serialized before they are read in
+// full. A parsed body of MaxBody bytes takes tens of MiB, and any client that can reach the port
+// can send many. Typical pods are smaller.
+const largeBody = maxPooledBuffer
 
-// longestWait is how long a review waits at most until others are done.
-const longestWait = time.Second
+// maxQueueTime is the longest that a review waits for a slot.
+const maxQueueTime = time.Second
 
-// errBusy is the answer to a review that waited in vain. The API server goes by the
-// failurePolicy, as without an answer, but at once and knowing why.
-var errBusy = errors.New("too many reviews at a time; this one was not looked at")
+// errBusy is returned for a review that timed out in the queue. The API server applies the
+// failurePolicy as it would after a timeout, but sooner and with a reason.
+var errBusy = errors.New("too many concurrent reviews; request not reviewed")
 
-// limit lets a bounded number of reviews in at a time.
-type limit struct{ places, large chan struct{} }
+// limiter bounds the number of concurrent reviews.
+type limiter struct{ slots, large chan struct{} }
 
-func newLimit() limit {
-	return limit{places: make(chan struct{}, maxReviews), large: make(chan struct{}, 1)}
+func newLimiter() limiter {
+	return limiter{slots: make(chan struct{}, maxReviews), large: make(chan struct{}, 1)}
 }
 
-// enter waits for a place. Without an error it has to be followed by leave.
-func (l limit) enter(ctx context.Context, patience time.Duration) error {
-	return take(ctx, l.places, patience)
+// acquire waits for a slot. On success the caller must call release.
+func (l limiter) acquire(ctx context.Context, timeout time.Duration) error {
+	return acquireSlot(ctx, l.slots, timeout)
 }
 
-// leave gives the place to the next one.
-func (l limit) leave() { <-l.places }
+// release frees a slot.
+func (l limiter) release() { <-l.slots }
 
-// enterLarge waits until no other large body is in work, before a place is asked for:
-// who waits for it must not keep one from small ones. Without an error it has to be
-// followed by leaveLarge.
-func (l limit) enterLarge(ctx context.Context, patience time.Duration) error {
-	return take(ctx, l.large, patience)
+// acquireLarge waits until no other large body is being processed. It is called before acquire, so
+// that queued large requests do not hold slots that small ones could use. On success the caller
+// must call releaseLarge.
+func (l limiter) acquireLarge(ctx context.Context, timeout time.Duration) error {
+	return acquireSlot(ctx, l.large, timeout)
 }
 
-// leaveLarge lets the next large one in.
-func (l limit) leaveLarge() { <-l.large }
+// releaseLarge frees the slot for large bodies.
+func (l limiter) releaseLarge() { <-l.large }
 
-// take waits for one of the places.
-func take(ctx context.Context, places chan<- struct{}, patience time.Duration) error {
+// acquireSlot waits for a slot until the timeout expires or the context is canceled.
+func acquireSlot(ctx context.Context, slots chan<- struct{}, timeout time.Duration) error {
 	select {
-	case places <- struct{}{}:
+	case slots <- struct{}{}:
 		return nil
 	default:
 	}
-	timer := time.NewTimer(patience)
+	timer := time.NewTimer(timeout)
 	defer timer.Stop()
 	select {
-	case places <- struct{}{}:
+	case slots <- struct{}{}:
 		return nil
 	case <-timer.C:
 		return errBusy
@@ -68,15 +68,15 @@ func take(ctx context.Context, places chan<- struct{}, patience time.Duration) e
 	}
 }
 
-// patience is half of what the API server waits for an answer, which is part of the
-// address that it calls: the other half is for the review.
-func patience(address *url.URL) time.Duration {
+// queueTimeout returns half of the timeout that the API server passes in the URL, at most
+// maxQueueTime. The other half is left for the review.
+func timeout(address *url.URL) time.Duration {
 	if address.RawQuery == "" {
-		return longestWait
+		return maxQueueTime
 	}
 	waits, err := time.ParseDuration(address.Query().Get("timeout"))
 	if err != nil || waits <= 0 {
-		return longestWait
+		return maxQueueTime
 	}
-	return min(waits/2, longestWait)
+	return min(waits/2, maxQueueTime)
 }

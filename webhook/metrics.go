@@ -12,9 +12,9 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// Metrics counts what the handlers do; it is one prometheus.Collector. The values of
-// every label are known beforehand, and the series exist from the start: a rate over
-// a series that appears with its first event misses that event.
+// Metrics is a prometheus.Collector for the admission handlers. All label values are known in
+// advance and their series are initialized to zero, because rate() misses the first increment of a
+// new series.
 type Metrics struct {
 	requests *prometheus.CounterVec
 	changes  *prometheus.CounterVec
@@ -23,56 +23,56 @@ type Metrics struct {
 	seconds  *prometheus.HistogramVec
 	bytes    prometheus.Histogram
 	panics   prometheus.Counter
-	// policiesBroken and settingsBroken say whether what is mounted is not what is in use.
+	// policiesBroken and settingsBroken are 1 while the mounted files are invalid and not in use.
 	policiesBroken, settingsBroken prometheus.Gauge
-	// process tells the CPU and the memory of the server.
+	// process reports the webhook's CPU and memory use.
 	process prometheus.Collector
 
 	decode, review, encode prometheus.Observer
 }
 
-// NewMetrics returns metrics at zero. They are to be registered by the caller.
+// NewMetrics returns zeroed metrics. The caller must register them.
 func NewMetrics() *Metrics {
 	m := &Metrics{
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "sluice_admission_requests_total",
-			Help: "Admission reviews by path, outcome and whether they were dry runs.",
+			Help: "Number of admission reviews by path, outcome and dry-run flag.",
 		}, []string{"path", "outcome", "dry_run"}),
 		changes: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "sluice_changes_total",
-			Help: "Changes to pods by reason and mode; those of mode shadow were not applied. Dry runs do not count.",
+			Help: "Number of changes to pods by reason and mode, excluding dry runs. Changes in shadow mode were not applied.",
 		}, []string{"reason", "mode"}),
 		skips: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "sluice_skips_total",
-			Help: "What was left alone in pods, by reason. Dry runs do not count.",
+			Help: "Number of skipped changes to pods by reason, excluding dry runs.",
 		}, []string{"reason"}),
 		findings: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "sluice_findings_total",
-			Help: "Findings in pods and templates by rule and severity. Dry runs do not count.",
+			Help: "Number of findings in pods and pod templates by rule and severity, excluding dry runs.",
 		}, []string{"rule", "severity"}),
 		seconds: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name: "sluice_stage_seconds",
-			Help: "Time spent on a review by stage: decode (with reading the body), review, encode (with sending).",
-			// 10 µs to 1 s: a pod takes some tens of microseconds, and the API server
-			// waits for seconds.
+			Help: "Duration of each review stage in seconds: decode (includes reading the body), review, and encode (includes sending the response).",
+			// 10 µs to 1 s: a review takes tens of microseconds, and the API server's timeout is in
+			// seconds.
 			Buckets: []float64{10e-6, 25e-6, 50e-6, 100e-6, 250e-6, 500e-6, 1e-3, 2.5e-3, 5e-3, 10e-3, 25e-3, 50e-3, 100e-3, 250e-3, 500e-3, 1},
 		}, []string{"stage"}),
 		bytes: prometheus.NewHistogram(prometheus.HistogramOpts{
 			Name:    "sluice_patch_bytes",
-			Help:    "Size of the patches that were sent, in bytes of JSON.",
+			Help:    "Size of the JSON patches sent, in bytes.",
 			Buckets: prometheus.ExponentialBuckets(64, 4, 8),
 		}),
 		panics: prometheus.NewCounter(prometheus.CounterOpts{
 			Name: "sluice_panics_total",
-			Help: "Reviews that ended in a panic; their objects were admitted as they came.",
+			Help: "Number of reviews that panicked. Their objects were admitted unchanged.",
 		}),
 		policiesBroken: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "sluice_policies_broken",
-			Help: "1 while rules that are mounted beside Sluice's own cannot be used; the last ones that could stay in use.",
+			Help: "1 if the mounted custom rules are invalid, otherwise 0. The last valid rules stay in use.",
 		}),
 		settingsBroken: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "sluice_settings_broken",
-			Help: "1 while the settings that are written cannot be used; the last ones that could stay in use.",
+			Help: "1 if the current settings are invalid, otherwise 0. The last valid settings stay in use.",
 		}),
 		process: collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}),
 	}
@@ -90,7 +90,7 @@ func NewMetrics() *Metrics {
 			m.changes.WithLabelValues(string(reason.Code), string(settings.Shadow))
 		case verdict.OutcomeSkip:
 			m.skips.WithLabelValues(string(reason.Code))
-		case verdict.OutcomeProblem, verdict.OutcomeCompanion, verdict.OutcomeLink: // of commands
+		case verdict.OutcomeProblem, verdict.OutcomeCompanion, verdict.OutcomeLink: // only CLI commands report these
 		}
 	}
 	for _, rule := range policies.Rules() {
@@ -105,14 +105,14 @@ func (m *Metrics) collectors() []prometheus.Collector {
 	return []prometheus.Collector{m.requests, m.changes, m.skips, m.findings, m.seconds, m.bytes, m.panics, m.policiesBroken, m.settingsBroken, m.process}
 }
 
-// Describe is for the registry.
+// Describe implements prometheus.Collector.
 func (m *Metrics) Describe(descriptions chan<- *prometheus.Desc) {
 	for _, collector := range m.collectors() {
 		collector.Describe(descriptions)
 	}
 }
 
-// Collect is for the registry.
+// Collect implements prometheus.Collector.
 func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
 	for _, collector := range m.collectors() {
 		collector.Collect(metrics)
@@ -126,8 +126,9 @@ func (m *Metrics) answered(path string, dryRun bool, response *Response) {
 	}
 }
 
-// refused counts what was not looked at, and so did not say whether it was a dry run.
-func (m *Metrics) refused(path string, outcome Outcome) {
+// notReviewed counts a request that was not decoded. Its dry-run flag is unknown and counted as
+// false.
+func (m *Metrics) notReviewed(path string, outcome Outcome) {
 	m.requests.WithLabelValues(path, string(outcome), "false").Inc()
 }
 
@@ -161,17 +162,17 @@ func (m *Metrics) found(v *verdict.Verdict) {
 	}
 }
 
-// both are two collectors as one.
-type both [2]prometheus.Collector
+// collectorPair combines two collectors.
+type collectorPair [2]prometheus.Collector
 
-// Describe is for the registry.
-func (b both) Describe(descriptions chan<- *prometheus.Desc) {
+// Describe implements prometheus.Collector.
+func (b collectorPair) Describe(descriptions chan<- *prometheus.Desc) {
 	b[0].Describe(descriptions)
 	b[1].Describe(descriptions)
 }
 
-// Collect is for the registry.
-func (b both) Collect(metrics chan<- prometheus.Metric) {
+// Collect implements prometheus.Collector.
+func (b collectorPair) Collect(metrics chan<- prometheus.Metric) {
 	b[0].Collect(metrics)
 	b[1].Collect(metrics)
 }

@@ -8,11 +8,10 @@ import (
 	"github.com/sluice-dev/sluice/pipeline"
 )
 
-// mutate patches pods and nothing else: whoever owns a StatefulSet compares it with
-// what it wants, and would undo us for ever. The rules wait for validate, since the
-// webhooks after this one may still change the pod.
+// mutate patches only pods, because the owner of a StatefulSet would keep reverting changes to it.
+// Rules run later, in validate, because subsequent webhooks may still change the pod.
 func (a *Admission) mutate(ctx context.Context, r *review) (Response, error) {
-	if response, ok := a.outside(r, r.isPod()); ok {
+	if response, ok := a.outOfScope(r, r.isPod()); ok {
 		return response, nil
 	}
 	object, err := r.objectOf()
@@ -27,14 +26,14 @@ func (a *Admission) mutate(ctx context.Context, r *review) (Response, error) {
 	patch := slices.Concat(taken, result.Operations)
 	if !result.Recognised {
 		response := Patched(patch)
-		response.Outcome, response.Message = Unrecognised, "neither Kafka nor ZooKeeper"
+		response.Outcome, response.Message = Unrecognised, "not a Kafka or ZooKeeper workload"
 		return response, nil
 	}
 	if !r.dryRun {
 		a.metrics.changed(&result.Verdict)
 		a.events.changed(r, &result.Verdict)
 	}
-	var told warnings
-	told.addShadowed(result.Verdict.Changes)
-	return Patched(patch).WithWarnings(told.all()).WithAnnotations(&result.Verdict), nil
+	var reported warnings
+	reported.addShadowed(result.Verdict.Changes)
+	return Patched(patch).WithWarnings(reported.all()).WithAnnotations(&result.Verdict), nil
 }

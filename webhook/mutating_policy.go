@@ -7,17 +7,17 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// MutatingPolicy is what a MutatingAdmissionPolicy does to a pod, without a server: the simple
-// changes, where an expression can tell that a server would make them. It fits the same
-// matchConstraints as the mutating configuration.
+// MutatingPolicy is the part of a MutatingAdmissionPolicy spec that makes the simple changes in the
+// API server, in cases where CEL can determine that the webhook would make them too. It uses the
+// same matchConstraints as the mutating configuration.
 type MutatingPolicy struct {
 	MatchConditions []admissionregistrationv1.MatchCondition `json:"matchConditions"`
 	Variables       []admissionregistrationv1.Variable       `json:"variables"`
 	Mutations       []admissionregistrationv1.Mutation       `json:"mutations"`
 }
 
-// NewMutatingPolicy returns the changes. Policies come before webhooks, and again after them: what a
-// server has seen is left to it.
+// NewMutatingPolicy returns the policy's conditions, variables and mutations. Policies run before
+// webhooks and again after them, so it skips pods that the webhook has already reviewed.
 func NewMutatingPolicy() MutatingPolicy {
 	policy := MutatingPolicy{
 		MatchConditions: []admissionregistrationv1.MatchCondition{

@@ -76,9 +76,9 @@ func (e *expressions) apply(t testing.TB, pod []byte, namespace string) []byte {
 		t.Fatal(err)
 	}
 	known := map[string]any{}
-	around := map[string]any{"metadata": map[string]any{"name": namespace, "labels": namespaces[namespace].Labels, "annotations": namespaces[namespace].Annotations}}
+	state := map[string]any{"metadata": map[string]any{"name": namespace, "labels": namespaces[namespace].Labels, "annotations": namespaces[namespace].Annotations}}
 	for i, program := range e.programs {
-		value, _, err := program.Eval(map[string]any{"object": object, "namespaceObject": around, "variables": known})
+		value, _, err := program.Eval(map[string]any{"object": object, "namespaceObject": state, "variables": known})
 		if err != nil {
 			t.Fatalf("%s: %v", e.names[i], err)
 		}

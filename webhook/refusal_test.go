@@ -87,8 +87,8 @@ func TestARefusalIsBounded(t *testing.T) {
 	for i := range findings {
 		findings[i] = verdict.Finding{Rule: "mesh/x", Action: verdict.ActionDeny, Message: "much is wrong\nhere", Path: fmt.Sprint("spec.containers[", i, "]")}
 	}
-	why := refusal(verdict.Object{}, findings)
-	if len(why) > maxRefusal+200 || !strings.Contains(why, "much is wrong here (spec.containers[0])") || !strings.Contains(why, " more\nsluice explain") {
+	why := denialMessage(verdict.Object{}, findings)
+	if len(why) > maxDenial+200 || !strings.Contains(why, "much is wrong here (spec.containers[0])") || !strings.Contains(why, " more\nsluice explain") {
 		t.Errorf("%d bytes: %s", len(why), why)
 	}
 }
@@ -124,9 +124,9 @@ func TestAWaiverIsHeardThroughTheHandler(t *testing.T) {
 			if response.Allowed != test.allowed {
 				t.Errorf("allowed is %v: %v", response.Allowed, response.Result)
 			}
-			told := strings.Join(response.Warnings, "\n")
-			if (test.warning == "") == strings.Contains(told, "rule/waiver-") || !strings.Contains(told, test.warning) {
-				t.Errorf("warned %q", told)
+			reported := strings.Join(response.Warnings, "\n")
+			if (test.warning == "") == strings.Contains(reported, "rule/waiver-") || !strings.Contains(reported, test.warning) {
+				t.Errorf("warned %q", reported)
 			}
 			if test.allowed && !strings.Contains(response.AuditAnnotations["skips"], "rule/waived") {
 				t.Errorf("audit annotations: %v", response.AuditAnnotations)

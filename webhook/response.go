@@ -12,66 +12,65 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// Outcome says in one word what became of a review; it is the label of a metric.
+// Outcome is the result of a review. It is used as a metric label.
 type Outcome string
 
-// The outcomes. All but Refused, Rejected and Shed are answers that allow the object.
+// The outcomes. All except Refused, Rejected and Shed admit the object.
 const (
-	// Unhandled: an operation, kind or subresource that is not Sluice's business.
+	// Unhandled means that Sluice does not handle the operation, kind or subresource.
 	Unhandled Outcome = "unhandled"
-	// Exempt: Sluice's business, but in a place that it never touches.
+	// Exempt means that the object is in an exempt namespace or is a mirror pod.
 	Exempt Outcome = "exempt"
-	// Unrecognised: an object that runs no Kafka and no ZooKeeper.
+	// Unrecognised means that the object runs neither Kafka nor ZooKeeper.
 	Unrecognised Outcome = "unrecognised"
-	// Unchanged: looked at, and nothing had to be changed or said.
+	// Unchanged means that the review produced no changes or findings to report.
 	Unchanged Outcome = "unchanged"
-	// PatchSent: the answer carries a patch.
+	// PatchSent means that the response contains a patch.
 	PatchSent Outcome = "patched"
-	// Warned: the answer carries warnings of findings.
+	// Warned means that the response contains warnings about findings.
 	Warned Outcome = "warned"
-	// Refused: the object was denied, as the settings ask for.
+	// Refused means that the object was denied.
 	Refused Outcome = "denied"
-	// Failed: an error or a panic of ours; the object was allowed as it came.
+	// Failed means that the review ended in an error or panic, and the object was admitted
+	// unchanged.
 	Failed Outcome = "failed"
-	// Rejected: no review at all; the client got an HTTP error.
+	// Rejected means that the request was not a valid review and got an HTTP error.
 	Rejected Outcome = "rejected"
-	// Shed: too many reviews at a time; the client got an HTTP error.
+	// Shed means that there were too many concurrent reviews and the request got an HTTP error.
 	Shed Outcome = "shed"
 )
 
-// outcomes lists all outcomes.
 var outcomes = []Outcome{Unhandled, Exempt, Unrecognised, Unchanged, PatchSent, Warned, Refused, Failed, Rejected, Shed}
 
-// Response is the answer to one review. It allows, unless its outcome is Refused.
+// Response is the response to one review. It admits the object unless Outcome is Refused.
 type Response struct {
 	Outcome Outcome
-	// Message says in a sentence what was done or why nothing was. The API server
-	// shows that of a refusal, and ignores all others; people who ask the webhook directly,
-	// and the log, do not.
+	// Message explains the outcome. The API server shows it only for a denial, but it is also
+	// logged and visible to clients that call the webhook directly.
 	Message string
-	// Patch is the JSON of an RFC 6902 patch; empty without changes.
+	// Patch is an RFC 6902 JSON patch, or empty if there are no changes.
 	Patch []byte
-	// Warnings are shown to whoever made the API request.
+	// Warnings are shown to the client that made the API request.
 	Warnings []string
-	// Annotations go into the API server's audit log, under the webhook's name.
+	// Annotations are written to the API server's audit log, prefixed with the webhook's name.
 	Annotations []Annotation
 }
 
-// Annotation is one entry of the audit log: a subject and the codes that were
-// given for it.
+// Annotation is an audit annotation: a category and its comma-separated codes.
 type Annotation struct{ Key, Value string }
 
-// Allowed lets the object through as it is.
+// Allowed returns a response that admits the object unchanged.
 func Allowed(outcome Outcome, message string) Response {
 	return Response{Outcome: outcome, Message: message}
 }
 
-// Denied refuses the object. message says why, and goes to whoever made the request.
+// Denied returns a response that denies the object. The client sees message as the reason.
 func Denied(message string) Response {
 	return Response{Outcome: Refused, Message: message}
 }
 
-// Patched lets the object through with changes. Without operations it is Allowed.
+// Patched returns a response that admits the object with a patch, or unchanged if there are no
+// operations.
 func Patched(operations []jsonpatch.Operation) Response {
 	if len(operations) == 0 {
 		return Allowed(Unchanged, "nothing to change")
@@ -79,25 +78,24 @@ func Patched(operations []jsonpatch.Operation) Response {
 	return Response{Outcome: PatchSent, Message: "patched", Patch: appendPatch(make([]byte, 0, 1024), operations)}
 }
 
-// Errored lets the object through as it is although something of ours failed: a
-// mesh setting that is missing can be put right, a pod that cannot start is an
-// outage. The cause is logged and not told, since it may quote other objects.
+// Errored returns a response that admits the object unchanged after an internal error. A missing
+// mesh setting can be fixed later, whereas a pod that cannot start is an outage. The cause is only
+// logged, because it may quote other objects.
 func Errored(uid string) Response {
 	return Response{
 		Outcome:  Failed,
 		Message:  "internal error",
-		Warnings: []string{"sluice: an internal error; the object was admitted without its review (look for " + clip(uid) + " in Sluice's log)"},
+		Warnings: []string{"sluice: internal error; the object was admitted without review (search the webhook's log for " + clip(uid) + ")"},
 	}
 }
 
-// WithWarnings returns the response with these warnings.
+// WithWarnings returns a copy of the response with the given warnings.
 func (r Response) WithWarnings(warnings []string) Response {
 	r.Warnings = warnings
 	return r
 }
 
-// WithAnnotations returns the response with what the verdict says as audit
-// annotations.
+// WithAnnotations returns a copy of the response with the verdict's codes as audit annotations.
 func (r Response) WithAnnotations(v *verdict.Verdict) Response {
 	var changes, shadows, skips, findings codes
 	for i := range v.Changes {
@@ -124,8 +122,8 @@ func (r Response) WithAnnotations(v *verdict.Verdict) Response {
 	return r
 }
 
-// codes is a list without repetitions, in the order of their first use. The lists
-// are as short as the table of codes.
+// codes is an insertion-ordered set. Linear search is fine, because the number of distinct codes is
+// small.
 type codes []string
 
 func (c *codes) add(code string) {
@@ -134,9 +132,9 @@ func (c *codes) add(code string) {
 	}
 }
 
-// appendReview appends the AdmissionReview that answers the review of this version
-// and UID. It is written by hand: an encoder that reflects costs several times as
-// much as all the rest of an answer.
+// appendReview appends the AdmissionReview response for the given API version and UID. It is
+// hand-written, because a reflection-based encoder costs several times as much as the rest of the
+// response.
 func (r Response) appendReview(dst []byte, apiVersion, uid string) []byte {
 	dst = appendField(append(dst, `{"kind":"AdmissionReview",`...), "apiVersion", apiVersion)
 	dst = appendField(append(dst, `,"response":{`...), "uid", uid)
@@ -173,7 +171,7 @@ func (r Response) appendReview(dst []byte, apiVersion, uid string) []byte {
 	return append(dst, "}}\n"...)
 }
 
-// appendPatch appends the operations as RFC 6902 writes them.
+// appendPatch appends the operations as an RFC 6902 patch.
 func appendPatch(dst []byte, operations []jsonpatch.Operation) []byte {
 	for i := range operations {
 		operation := &operations[i]
@@ -183,7 +181,7 @@ func appendPatch(dst []byte, operations []jsonpatch.Operation) []byte {
 		}
 		dst = appendField(append(dst, separator, '{'), "op", operation.Operation)
 		dst = appendField(append(dst, ','), "path", operation.Path)
-		// An Editor records every value as the JSON that it is; a removal has none.
+		// document.Editor records values as raw JSON. A remove operation has no value.
 		if operation.Value != nil {
 			dst = append(append(dst, `,"value":`...), operation.Value.(json.RawMessage)...)
 		}
@@ -196,7 +194,7 @@ func appendField(dst []byte, name, value string) []byte {
 	return appendText(append(appendText(dst, name), ':'), value)
 }
 
-// appendText quotes text, with U+FFFD for what is no valid UTF-8.
+// appendText appends a JSON string, replacing invalid UTF-8 with U+FFFD.
 func appendText(dst []byte, text string) []byte {
 	dst, _ = jsontext.AppendQuote(dst, text)
 	return dst

@@ -8,49 +8,48 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// review is one AdmissionReview as far as Sluice reads it: views into the tree that
-// the whole review was decoded into, so that nothing is decoded twice.
+// review holds the AdmissionReview fields that Sluice uses. They point into the decoded request
+// tree, so nothing is decoded twice.
 type review struct {
-	// apiVersion is the version in which the API server wants its answer.
+	// apiVersion is the version to use in the response.
 	apiVersion string
 	uid        string
 	operation  string
-	// group and kind name the kind of object.
+	// group and kind identify the object's type.
 	group, kind string
 	subresource string
-	// namespace is where the object is, or will be: a pod that its controller is
-	// creating need not say so itself.
+	// namespace comes from the request, because a pod that a controller is creating may not have
+	// one in its metadata yet.
 	namespace string
 	dryRun    bool
 	object    *document.Node
 	oldObject *document.Node
 }
 
-// apiGroup begins the apiVersion of every AdmissionReview. Its two versions, v1 and
-// v1beta1, are the same but for their name.
+// apiGroup is the apiVersion prefix of AdmissionReviews. Versions v1 and v1beta1 have the same
+// schema.
 const apiGroup = "admission.k8s.io/"
 
-// maxNodes bounds the values of a review. What etcd takes, 1.5 MiB, has some 80,000 at
-// the 20 bytes that a value of a pod takes with its key, and at most 120,000 if it is
-// nothing but short variables. As a tree the bound is 20 MiB.
+// maxNodes limits the number of JSON values in a review. An object at etcd's 1.5 MiB limit has
+// about 80,000 at a typical 20 bytes per key and value, and at most 120,000 if it consists only of
+// short variables. At the limit, the tree takes 20 MiB.
 const maxNodes = 150_000
 
-// maxName is how long names and their like are at most, in bytes, UIDs among them.
+// maxName is the maximum length of names and UIDs, in bytes.
 const maxName = 253
 
-// decodeReview reads an AdmissionReview. What it gets is not ours: every error says
-// what the client has to do otherwise.
+// decodeReview parses an untrusted AdmissionReview. Errors tell the client how to fix the request.
 func decodeReview(body []byte) (*review, error) {
 	if len(body) == 0 {
 		return nil, errors.New("the request has no body; send an AdmissionReview as JSON")
 	}
 	root, err := document.ParseJSONWithin(body, maxNodes)
 	if err != nil {
-		return nil, fmt.Errorf("the body is not a JSON document: %w", err)
+		return nil, fmt.Errorf("the body is not valid JSON: %w", err)
 	}
 	apiVersion, kind := root.Get("apiVersion").Text(), root.Get("kind").Text()
 	if kind != "AdmissionReview" || apiVersion != apiGroup+"v1" && apiVersion != apiGroup+"v1beta1" {
-		return nil, fmt.Errorf("the body is %q of %q; send an AdmissionReview of admission.k8s.io/v1", clip(kind), clip(apiVersion))
+		return nil, fmt.Errorf("the body has kind %q and apiVersion %q; send an admission.k8s.io/v1 AdmissionReview", clip(kind), clip(apiVersion))
 	}
 	request := root.Get("request")
 	if request == nil || request.Kind != document.Mapping {
@@ -69,16 +68,16 @@ func decodeReview(body []byte) (*review, error) {
 		oldObject:   request.Get("oldObject"),
 	}
 	if r.uid == "" {
-		return nil, errors.New("request.uid is missing; an answer could not be told apart from others")
+		return nil, errors.New("request.uid is missing; it is required to match the response to the request")
 	}
 	if len(r.uid) > maxName {
-		return nil, fmt.Errorf("request.uid has %d bytes, and those of API servers have 36; the answer would repeat all of it", len(r.uid))
+		return nil, fmt.Errorf("request.uid is too long to echo in the response: it has %d bytes, and API servers send 36", len(r.uid))
 	}
 	return r, nil
 }
 
-// what describes the request in half a sentence, for logs.
-func (r *review) what() string {
+// describe returns the operation and kind, for logs.
+func (r *review) describe() string {
 	kind := r.kind
 	if r.group != "" {
 		kind += "." + r.group
@@ -89,11 +88,11 @@ func (r *review) what() string {
 	return strings.TrimSpace(r.operation + " " + kind)
 }
 
-// clip bounds text of a client that goes into messages.
+// clip truncates client-supplied text for use in messages.
 func clip(text string) string {
-	const most = 64
-	if len(text) <= most {
+	const maxBytes = 64
+	if len(text) <= maxBytes {
 		return text
 	}
-	return strings.ToValidUTF8(text[:most], "") + "..."
+	return strings.ToValidUTF8(text[:maxBytes], "") + "..."
 }

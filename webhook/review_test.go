@@ -47,8 +47,8 @@ func TestRejectsWhatIsNoReview(t *testing.T) {
 				if recorder.Code != test.status {
 					t.Errorf("%s: status %d, want %d", path, recorder.Code, test.status)
 				}
-				if said := recorder.Body.String(); !strings.Contains(said, test.say) || len(said) > 300 {
-					t.Errorf("%s: said %q, want %q in it, and briefly", path, said, test.say)
+				if messages := recorder.Body.String(); !strings.Contains(messages, test.say) || len(messages) > 300 {
+					t.Errorf("%s: said %q, want %q in it, and briefly", path, messages, test.say)
 				}
 				if got := d.count(path, Rejected, "false"); got != 1 {
 					t.Errorf("%s: counted %v times", path, got)

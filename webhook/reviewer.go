@@ -16,21 +16,20 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// reviewer reviews by the settings that are in use when a review begins.
+// reviewer runs each review with the settings that are current when it starts.
 type reviewer struct {
-	around surroundings.Surroundings
-	// begun are the settings with which the server began.
-	begun settings.Settings
-	// image is the server's own, for settings that name none.
+	state surroundings.Surroundings
+	// initialSettings holds the settings at startup.
+	initialSettings settings.Settings
+	// image is the webhook's own image, the default for identity.image.
 	image string
-	// zoneless is as in Options.
+	// zoneless is Options.Zoneless.
 	zoneless bool
 	log      *slog.Logger
 	inUse    atomic.Pointer[pipeline.Pipeline]
 }
 
-// checkSettings says what is wrong with settings for which there is no substitute, before any
-// cluster is asked.
+// checkSettings validates a settings file that has no fallback, before connecting to the cluster.
 func checkSettings(options *Options) error {
 	if options.SettingsFile == "" || options.SettingsConfigMap != "" {
 		return nil
@@ -41,17 +40,17 @@ func checkSettings(options *Options) error {
 	return err
 }
 
-// prepare reads the rules and the settings, and returns what reviews by them. Both are read
-// again when they change, once the manager has started.
-func prepare(ctx context.Context, config *rest.Config, m manager.Manager, options *Options, counted *Metrics) (*surroundings.Cluster, *reviewer, error) {
-	rules := pipeline.New(settings.Default(), surroundings.None{}) // lends its rules to those that review
-	teams := newTeamRules(options.Policies, counted.policiesBroken, rules.Use, func(message string) {
-		warnAtPod(m, options, "PoliciesBroken", "ReadPolicies", message)
+// setUpReviewer loads the rules and settings and returns a reviewer that uses them. Once the
+// manager has started, both are reloaded when they change.
+func setUpReviewer(ctx context.Context, config *rest.Config, m manager.Manager, options *Options, counters *Metrics) (*surroundings.Cluster, *reviewer, error) {
+	rules := pipeline.New(settings.Default(), surroundings.None{}) // the reviewing pipelines share this one's rules
+	custom := newCustomRules(options.Policies, counters.policiesBroken, rules.Use, func(message string) {
+		warnOnOwnPod(m, options, "PoliciesBroken", "ReadPolicies", message)
 	}, options.Logger)
-	teams.load()
+	custom.load()
 	mounted := &mountedSettings{
-		file: options.SettingsFile, names: teams.names.Load, broken: counted.settingsBroken, log: options.Logger,
-		tell: func(message string) { warnOfSettings(ctx, m, options, message) },
+		file: options.SettingsFile, names: custom.names.Load, broken: counters.settingsBroken, log: options.Logger,
+		warn: func(message string) { warnOnSettings(ctx, m, options, message) },
 	}
 	var started []manager.Runnable
 	if options.SettingsConfigMap != "" {
@@ -62,65 +61,65 @@ func prepare(ctx context.Context, config *rest.Config, m manager.Manager, option
 		mounted.last = last
 		started = append(started, last)
 	}
-	begun := settings.Default()
+	initialSettings := settings.Default()
 	if mounted.file != "" {
 		var err error
-		if begun, err = mounted.first(ctx); err != nil {
+		if initialSettings, err = mounted.initial(ctx); err != nil {
 			return nil, nil, err
 		}
 	}
-	around, err := surroundings.NewCluster(config, begun.Mesh.RootNamespace, surroundings.Moment, options.Logger)
+	state, err := surroundings.NewCluster(config, initialSettings.Mesh.RootNamespace, surroundings.Moment, options.Logger)
 	if err != nil {
 		return nil, nil, err
 	}
-	r := newReviewer(rules, around, begun, options.Image, options.Logger)
+	r := newReviewer(rules, state, initialSettings, options.Image, options.Logger)
 	r.zoneless = options.Zoneless
-	started = append(started, around)
+	started = append(started, state)
 	if mounted.file != "" {
-		mounted.use = r.decide
+		mounted.use = r.applySettings
 		started = append(started, mounted)
 	}
 	if len(options.Policies) > 0 {
-		teams.use = func(bundles ...*policies.Bundle) {
+		custom.use = func(bundles ...*policies.Bundle) {
 			rules.Use(bundles...)
 			if mounted.file != "" {
-				mounted.load() // which rules there are decides which they may name
+				mounted.load() // the settings may refer to rules that were added or removed
 			}
 		}
-		started = append(started, teams)
+		started = append(started, custom)
 	}
 	for _, each := range started {
 		if err := m.Add(each); err != nil {
 			return nil, nil, err
 		}
 	}
-	return around, r, nil
+	return state, r, nil
 }
 
-// newReviewer returns a reviewer that has the rules of a pipeline.
-func newReviewer(rules *pipeline.Pipeline, around surroundings.Surroundings, begun settings.Settings, image string, log *slog.Logger) *reviewer {
-	r := &reviewer{around: around, begun: begun, image: image, log: log}
+// newReviewer returns a reviewer that shares the rules of the given pipeline.
+func newReviewer(rules *pipeline.Pipeline, state surroundings.Surroundings, initialSettings settings.Settings, image string, log *slog.Logger) *reviewer {
+	r := &reviewer{state: state, initialSettings: initialSettings, image: image, log: log}
 	r.inUse.Store(rules)
-	r.decide(begun)
+	r.applySettings(initialSettings)
 	return r
 }
 
-// Review takes one object through.
+// Review implements Reviewer.
 func (r *reviewer) Review(ctx context.Context, request pipeline.Request) (pipeline.Result, error) {
 	request.Zoneless = r.zoneless
 	return r.inUse.Load().Review(ctx, request)
 }
 
-// decide makes the next reviews go by these settings.
-func (r *reviewer) decide(s settings.Settings) {
-	// The right to read the mesh configuration is one for this namespace.
-	if begun := r.begun.Mesh.RootNamespace; s.Mesh.RootNamespace != begun {
-		r.log.Warn("mesh.rootNamespace is used from the next start on: install Sluice again with it, which grants the rights there",
-			"inUse", begun, "written", s.Mesh.RootNamespace)
-		s.Mesh.RootNamespace = begun
+// applySettings switches subsequent reviews to the given settings.
+func (r *reviewer) applySettings(s settings.Settings) {
+	// The permission to read the mesh config is scoped to the initial namespace.
+	if initialSettings := r.initialSettings.Mesh.RootNamespace; s.Mesh.RootNamespace != initialSettings {
+		r.log.Warn("the change to mesh.rootNamespace takes effect after a restart; reinstall Sluice with it to grant permissions in that namespace",
+			"inUse", initialSettings, "written", s.Mesh.RootNamespace)
+		s.Mesh.RootNamespace = initialSettings
 	}
-	if workload.By(s.Catalogue()).MatchExpression() != workload.By(r.begun.Catalogue()).MatchExpression() {
-		r.log.Warn("the API server does not send all pods of distributions yet: install Sluice again with them, which says so in its webhook configurations")
+	if workload.By(s.Catalogue()).MatchExpression() != workload.By(r.initialSettings.Catalogue()).MatchExpression() {
+		r.log.Warn("the webhook configurations do not match the current distributions setting, so some pods are not reviewed; reinstall Sluice with these settings")
 	}
-	r.inUse.Store(r.inUse.Load().With(s.Effective(r.image), surroundings.WithSettings(r.around, s.Mesh)))
+	r.inUse.Store(r.inUse.Load().With(s.Effective(r.image), surroundings.WithSettings(r.state, s.Mesh)))
 }

@@ -36,7 +36,7 @@ func TestReviewsGoByTheSettingsInUse(t *testing.T) {
 	}
 	shadow := settings.Default()
 	shadow.Mode = settings.Shadow
-	reviewer.decide(shadow)
+	reviewer.applySettings(shadow)
 	if answer := asked(t, d.MutateHandler(), podReview(t).String()); len(answer.Warnings) == 0 || !strings.Contains(answer.Warnings[0], "shadow mode") {
 		t.Errorf("in shadow mode it warns of %q", answer.Warnings)
 	}
@@ -52,7 +52,7 @@ func TestReviewsGoByTheSettingsInUse(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	reviewer.decide(elsewhere)
+	reviewer.applySettings(elsewhere)
 	for _, want := range []string{"mesh.rootNamespace", "distributions"} {
 		if !strings.Contains(log.String(), want) {
 			t.Errorf("the log does not say that %s takes more than an edit: %s", want, &log)
@@ -70,8 +70,8 @@ func TestAServerWithoutAZoneSaysThatBrokersMayHaveNone(t *testing.T) {
 			t.Fatal(err)
 		}
 		result, err := reviewer.Review(t.Context(), pipeline.Request{Root: root, SkipRules: true})
-		if said := slices.ContainsFunc(result.Verdict.Skips, func(skip verdict.Skip) bool { return skip.Reason == verdict.RackNoZone }); err != nil || said != zoneless {
-			t.Errorf("without a zone: %t; it says so: %t, %v", zoneless, said, err)
+		if messages := slices.ContainsFunc(result.Verdict.Skips, func(skip verdict.Skip) bool { return skip.Reason == verdict.RackNoZone }); err != nil || messages != zoneless {
+			t.Errorf("without a zone: %t; it says so: %t, %v", zoneless, messages, err)
 		}
 	}
 }

@@ -7,49 +7,48 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// The paths of the handlers.
+// URL paths of the handlers.
 const (
 	MutatePath   = "/mutate"
 	ValidatePath = "/validate"
 	SettingsPath = "/settings"
 )
 
-// systemNamespaces are never touched, not even when a webhook configuration lets
-// them through: a cluster whose own pods cannot start cannot be repaired.
+// systemNamespaces are always exempt, even if a webhook configuration matches them, because a
+// cluster whose system pods cannot start cannot be repaired.
 var systemNamespaces = []string{"kube-system", "kube-public", "kube-node-lease"}
 
-// mirrorAnnotation marks the API server's image of a static pod. The kubelet runs
-// the file on its disk, whatever is changed in the image, and refuses an image that
-// differs.
+// mirrorAnnotation marks the mirror pod of a static pod. The kubelet runs the manifest on its disk
+// regardless of changes to the mirror pod, and rejects a mirror pod that differs.
 const mirrorAnnotation = "kubernetes.io/config.mirror"
 
-// The operations that there are reviews for.
+// The admission operations that Sluice handles.
 const (
 	create = "CREATE"
 	update = "UPDATE"
 )
 
-// outside says why a review is not Sluice's to answer, before anything of its object
-// is read. ok is false for one that is.
-func (a *Admission) outside(r *review, handled bool) (response Response, ok bool) {
+// outOfScope returns the response for a request that Sluice does not review. ok is false if it
+// should be reviewed.
+func (a *Admission) outOfScope(r *review, handled bool) (response Response, ok bool) {
 	switch {
 	case !handled:
-		return Allowed(Unhandled, "not reviewed: "+clip(r.what())), true
+		return Allowed(Unhandled, "not reviewed: "+clip(r.describe())), true
 	case slices.Contains(a.exempt, r.namespace):
-		return Allowed(Exempt, "not reviewed: Sluice leaves the namespace "+r.namespace+" alone"), true
+		return Allowed(Exempt, "not reviewed: namespace "+r.namespace+" is exempt"), true
 	case r.object.At("metadata", "annotations", mirrorAnnotation) != nil:
-		return Allowed(Exempt, "not reviewed: the image of a static pod"), true
+		return Allowed(Exempt, "not reviewed: mirror pod"), true
 	}
 	return Response{}, false
 }
 
-// isPod reports whether the review is of a pod that is being created.
+// isPod reports whether the request creates a pod.
 func (r *review) isPod() bool {
 	return r.operation == create && r.subresource == "" && r.group == "" && r.kind == "Pod"
 }
 
-// template returns the row of the kind that holds a pod template, when the review is
-// of one that is created or changed.
+// template returns the matching entry of templates if the request creates or updates a kind with a
+// pod template.
 func (r *review) template() (template, bool) {
 	if r.subresource != "" || r.operation != create && r.operation != update {
 		return template{}, false
@@ -61,15 +60,15 @@ func (r *review) template() (template, bool) {
 	return templates[i], true
 }
 
-// unchanged reports whether an update leaves the pod template as it was.
+// unchanged reports whether the request is an update that does not change the pod template.
 func (r *review) unchanged(t template) bool {
 	return r.operation == update && document.Equal(r.object.At(t.path...), r.oldObject.At(t.path...))
 }
 
-// objectOf returns the object of a review that has to have one.
+// objectOf returns the request's object, or an error if it is missing.
 func (r *review) objectOf() (*document.Node, error) {
 	if r.object == nil || r.object.Kind != document.Mapping {
-		return nil, fmt.Errorf("request.object of a %s is missing", r.what())
+		return nil, fmt.Errorf("request.object is missing for %s", r.describe())
 	}
 	return r.object, nil
 }

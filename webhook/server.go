@@ -27,55 +27,52 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube"
 )
 
-// Options are what a server needs to know.
+// Options configures the webhook server.
 type Options struct {
-	// Listen is the address of the handlers, as in ":9443".
+	// Listen is the address to serve admission reviews on, such as ":9443".
 	Listen string
-	// CertificateFile and KeyFile hold the server's certificate and key as PEM. They
-	// are read again when they change. Without them the server keeps certificates of
-	// its own.
+	// CertificateFile and KeyFile are the PEM files of the serving certificate. They are reloaded
+	// when they change. If both are empty, the webhook manages its own certificates.
 	CertificateFile, KeyFile string
-	// Certificates say where the server keeps certificates of its own.
+	// Certificates configures the self-managed certificates.
 	Certificates certs.Options
-	// MetricsListen is the address of /metrics, over plain HTTP; empty for none.
+	// MetricsListen is the address to serve /metrics on, over plain HTTP. Empty disables it.
 	MetricsListen string
-	// HealthListen is the address of /healthz and /readyz; empty for none.
+	// HealthListen is the address to serve /healthz and /readyz on. Empty disables them.
 	HealthListen string
-	// Cluster is how the API server is reached.
+	// Cluster selects the cluster to connect to.
 	Cluster Cluster
-	// Namespace is where the server itself runs; objects there are left alone. Empty
-	// when it runs outside the cluster.
+	// Namespace is the namespace that the webhook runs in, which is exempt from admission. It is
+	// empty outside the cluster.
 	Namespace string
-	// IdentityNamespaces are those in which the server keeps the Secret by which brokers
-	// believe their proxies.
+	// IdentityNamespaces lists the namespaces in which the webhook manages the Secret that
+	// authenticates sidecars to brokers.
 	IdentityNamespaces []string
-	// SettingsFile holds the person's decisions; empty for the defaults. It is read again when
-	// it changes.
+	// SettingsFile is the path of the settings file, which is reloaded when it changes. If it is
+	// empty, the defaults apply.
 	SettingsFile string
-	// SettingsConfigMap is the name of the ConfigMap from which that file is mounted, in the
-	// server's namespace; empty for a file of another kind.
+	// SettingsConfigMap is the name of the ConfigMap in Namespace that SettingsFile is mounted
+	// from, or empty if it is a regular file.
 	SettingsConfigMap string
-	// Image is the server's own, which holds what is brought to pods, where the settings name
-	// none.
+	// Image is the webhook's own image. It provides the plugin unless the settings name another
+	// image.
 	Image string
-	// Zoneless says that the server runs in a pod onto which the cluster has written no zone.
+	// Zoneless is true if the cluster did not add a zone label to the webhook's pod.
 	Zoneless bool
-	// Policies are directories or bundles with rules beside Sluice's own. They are read again
-	// when they change.
+	// Policies lists directories or bundles with custom rules. They are reloaded when they change.
 	Policies []string
-	// Drain is how long the server goes on answering after it was told to stop, and is
-	// no longer ready: until every API server has heard of that, new pods would pass
-	// without their patch.
+	// Drain is how long the webhook keeps serving, while reporting not ready, after it is asked to
+	// stop. Without it, API servers that still route to this replica would admit pods unpatched.
 	Drain time.Duration
-	// Logger receives everything, also from the libraries.
+	// Logger receives all logs, including those of libraries.
 	Logger *slog.Logger
 }
 
 // Cluster selects a kubeconfig and one of its contexts.
 type Cluster = kube.Cluster
 
-// Run serves until the context ends, and then drains. An error says what kept the
-// server from starting or made it stop.
+// Run serves until the context is canceled, and then drains. It returns an error if the server
+// fails to start or stops unexpectedly.
 func Run(ctx context.Context, options *Options) error {
 	host, port, err := splitListen(options.Listen)
 	if err != nil {
@@ -84,10 +81,10 @@ func Run(ctx context.Context, options *Options) error {
 	if err := checkSettings(options); err != nil {
 		return err
 	}
-	var presented certificates
+	var serverCerts certificateSource
 	own := options.CertificateFile == "" && options.KeyFile == ""
 	if !own {
-		if presented, err = watchCertificate(options.CertificateFile, options.KeyFile); err != nil {
+		if serverCerts, err = watchCertificate(options.CertificateFile, options.KeyFile); err != nil {
 			return err
 		}
 	}
@@ -97,29 +94,29 @@ func Run(ctx context.Context, options *Options) error {
 	}
 	var m manager.Manager
 	if own {
-		if presented, err = ownCertificates(config, options, func(reason, message string) { warn(m, options, reason, message) }); err != nil {
+		if serverCerts, err = managedCertificates(config, options, func(reason, message string) { warnOnCertificateSecret(m, options, reason, message) }); err != nil {
 			return err
 		}
 	}
 	logger := logr.FromSlogHandler(options.Logger.Handler())
 	ctrllog.SetLogger(logger)
 	klog.SetSlogLogger(options.Logger)
-	// net/http's servers report failed handshakes there.
+	// net/http logs failed TLS handshakes to the default logger.
 	slog.SetDefault(options.Logger)
 
 	server := ctrlwebhook.NewServer(ctrlwebhook.Options{Host: host, Port: port, TLSOpts: []func(*tls.Config){func(c *tls.Config) {
-		c.GetCertificate = presented.GetCertificate
-		// Every API server that is still supported speaks it.
+		c.GetCertificate = serverCerts.GetCertificate
+		// All supported API server versions use TLS 1.3.
 		c.MinVersion = tls.VersionTLS13
-		// The API server calls webhooks over HTTP/1.1, to reach all replicas. Nobody
-		// needs HTTP/2 here, nor its ways to keep a server busy.
+		// The API server calls webhooks over HTTP/1.1 to spread the load across replicas. HTTP/2
+		// would only add denial-of-service vectors.
 		c.NextProtos = []string{"http/1.1"}
 	}}})
 	if err := kube.Ping(ctx, config); err != nil {
 		return err
 	}
 	if m, err = newManager(config, server, logger, options); err != nil {
-		return fmt.Errorf("preparing the server: %w", err)
+		return fmt.Errorf("creating the manager: %w", err)
 	}
 	if len(options.IdentityNamespaces) > 0 {
 		secrets, err := keeper.New(config, options.IdentityNamespaces, options.Logger)
@@ -131,30 +128,30 @@ func Run(ctx context.Context, options *Options) error {
 		}
 	}
 
-	counted := NewMetrics()
-	told := both{counted, presented.Collector()}
-	if err := metrics.Registry.Register(told); err != nil {
+	counters := NewMetrics()
+	reported := collectorPair{counters, serverCerts.Collector()}
+	if err := metrics.Registry.Register(reported); err != nil {
 		return err
 	}
-	defer metrics.Registry.Unregister(told)
-	around, reviewer, err := prepare(ctx, config, m, options, counted)
+	defer metrics.Registry.Unregister(reported)
+	state, reviewer, err := setUpReviewer(ctx, config, m, options, counters)
 	if err != nil {
 		return err
 	}
-	admission := NewAdmission(reviewer, options.Namespace, counted, options.Logger)
+	admission := NewAdmission(reviewer, options.Namespace, counters, options.Logger)
 	admission.TellOwners(m.GetEventRecorder("sluice"))
-	// A manager runs its webhook server only if somebody asks for it.
+	// The manager starts its webhook server only if GetWebhookServer is called.
 	handlers := m.GetWebhookServer()
 	var draining atomic.Bool
-	handlers.Register(MutatePath, leaving(&draining, admission.MutateHandler()))
-	handlers.Register(ValidatePath, leaving(&draining, admission.ValidateHandler()))
-	handlers.Register(SettingsPath, leaving(&draining, admission.SettingsHandler()))
+	handlers.Register(MutatePath, closeWhenDraining(&draining, admission.MutateHandler()))
+	handlers.Register(ValidatePath, closeWhenDraining(&draining, admission.ValidateHandler()))
+	handlers.Register(SettingsPath, closeWhenDraining(&draining, admission.SettingsHandler()))
 
 	if err := addChecks(m, map[string]func(*http.Request) error{
-		"namespaces":  truth(around.Synced, "the namespaces have not been read yet"),
-		"certificate": func(*http.Request) error { return presented.Check() },
+		"namespaces":  boolCheck(state.Synced, "the namespace cache has not synced yet"),
+		"certificate": func(*http.Request) error { return serverCerts.Check() },
 		"server":      server.StartedChecker(),
-		"draining":    truth(func() bool { return !draining.Load() }, "the server was told to stop"),
+		"draining":    boolCheck(func() bool { return !draining.Load() }, "the webhook is shutting down"),
 	}); err != nil {
 		return err
 	}
@@ -167,17 +164,17 @@ func Run(ctx context.Context, options *Options) error {
 		time.AfterFunc(options.Drain, stop)
 	})()
 	go func() {
-		if err := presented.Start(serving); err != nil {
-			options.Logger.Error("nobody looks after the certificate any more", "error", err)
+		if err := serverCerts.Start(serving); err != nil {
+			options.Logger.Error("certificate renewal stopped", "error", err)
 		}
 	}()
 	options.Logger.Info("serving", "listen", options.Listen, "metrics", options.MetricsListen, "health", options.HealthListen, "cluster", config.Host)
 	return m.Start(serving)
 }
 
-// newManager returns a manager with the servers and the cache, none of them started.
+// newManager returns a manager that has not been started.
 func newManager(config *rest.Config, server ctrlwebhook.Server, logger logr.Logger, options *Options) (manager.Manager, error) {
-	// To the metrics server an empty address is port 8080, and 0 is none.
+	// The metrics server treats an empty address as port 8080, and "0" as disabled.
 	metricsListen := options.MetricsListen
 	if metricsListen == "" {
 		metricsListen = "0"
@@ -188,14 +185,14 @@ func newManager(config *rest.Config, server ctrlwebhook.Server, logger logr.Logg
 		WebhookServer:          server,
 		Metrics:                metricsserver.Options{BindAddress: metricsListen},
 		HealthProbeBindAddress: options.HealthListen,
-		// The surroundings watch for themselves. What anybody else reads through the
-		// manager is a mistake, and must not become a watch that nobody granted.
+		// Package surroundings runs its own watches. Any other cached read is a bug and must not
+		// start a watch that RBAC does not allow.
 		Cache: cache.Options{ReaderFailOnMissingInformer: true},
 	})
 }
 
-// addChecks adds the readiness checks, and one for liveness that only says that the
-// process answers: no restart brings back an API server or a certificate.
+// addChecks registers the readiness checks and a liveness check that always passes, because a
+// restart cannot fix an unreachable API server or a bad certificate.
 func addChecks(m manager.Manager, ready map[string]func(*http.Request) error) error {
 	for name, check := range ready {
 		if err := m.AddReadyzCheck(name, check); err != nil {
@@ -205,10 +202,9 @@ func addChecks(m manager.Manager, ready map[string]func(*http.Request) error) er
 	return m.AddHealthzCheck("process", func(*http.Request) error { return nil })
 }
 
-// leaving asks clients that come over a connection of theirs while the server drains
-// to use another one from then on. Those that are not told would send their next
-// request when the server closes what is idle, and lose it.
-func leaving(draining *atomic.Bool, handler http.Handler) http.Handler {
+// closeWhenDraining sets "Connection: close" while the server drains. Otherwise a client could send
+// its next request just as the server closes idle connections, and lose it.
+func closeWhenDraining(draining *atomic.Bool, handler http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if draining.Load() {
 			w.Header().Set("Connection", "close")
@@ -217,8 +213,8 @@ func leaving(draining *atomic.Bool, handler http.Handler) http.Handler {
 	})
 }
 
-// truth makes a check of a question.
-func truth(holds func() bool, otherwise string) func(*http.Request) error {
+// boolCheck turns a predicate into a health check that fails with the given message.
+func boolCheck(holds func() bool, otherwise string) func(*http.Request) error {
 	return func(*http.Request) error {
 		if !holds() {
 			return errors.New(otherwise)
@@ -227,14 +223,14 @@ func truth(holds func() bool, otherwise string) func(*http.Request) error {
 	}
 }
 
-// splitListen reads an address such as ":9443".
+// splitListen parses an address such as ":9443".
 func splitListen(listen string) (host string, port int, err error) {
 	host, text, err := net.SplitHostPort(listen)
 	if err == nil {
 		port, err = strconv.Atoi(text)
 	}
 	if err != nil || port < 1 || port > 65535 {
-		return "", 0, fmt.Errorf("the address to listen on is %q; write [host]:port with a port from 1 to 65535", listen)
+		return "", 0, fmt.Errorf("invalid listen address %q; use [host]:port with a port from 1 to 65535", listen)
 	}
 	return host, port, nil
 }

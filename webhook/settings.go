@@ -13,113 +13,112 @@ import (
 	"github.com/sluice-dev/sluice/settings"
 )
 
-// mountedSettings keeps in use what a settings file says, or the last of it that could be
-// used.
+// mountedSettings loads a settings file and reloads it when it changes. If the file is invalid, the
+// last valid settings stay in use.
 type mountedSettings struct {
 	file string
-	// names are what the settings may name.
+	// names returns the names that the settings may refer to.
 	names func() *settings.Names
-	// use takes settings, and tell reports a file that cannot be used.
+	// use receives valid settings, and warn reports an invalid file.
 	use  func(settings.Settings)
-	tell func(message string)
-	// last has the text of the last settings that could be used, for the next start; nil
-	// where none is kept.
-	last memory
-	// broken says whether the settings in use are not those that are written.
+	warn func(message string)
+	// last stores the last valid settings for the next start. It may be nil.
+	last settingsStore
+	// broken is 1 while the file is invalid.
 	broken prometheus.Gauge
 	log    *slog.Logger
 
 	mutex sync.Mutex
-	// seen is the file as it was last reported: its text, and what is wrong with it.
+	// seen is the content and error of the file when it was last reported.
 	seen *seenSettings
 }
 
 type seenSettings struct {
-	text  []byte
-	wrong string
+	text     []byte
+	parseErr string
 }
 
-// memory keeps a text over restarts.
-type memory interface {
-	// Keep replaces the text, sooner or later.
+// settingsStore persists the settings text across restarts.
+type settingsStore interface {
+	// Keep stores the text asynchronously.
 	Keep(text []byte)
-	// Recall returns it.
+	// Recall returns the stored text.
 	Recall(ctx context.Context) (text []byte, err error)
 }
 
-// first returns the settings to begin with: where those that are written cannot be used, those
-// that were in use before. The error is about those that are written.
-func (m *mountedSettings) first(ctx context.Context) (settings.Settings, error) {
+// initial returns the settings to start with, falling back to the last valid ones if the file is
+// invalid. If there is no fallback, it returns the file's error.
+func (m *mountedSettings) initial(ctx context.Context) (settings.Settings, error) {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
-	decided, wrong := m.look()
-	if wrong == nil {
-		return *decided, nil
+	parsed, parseErr := m.read()
+	if parseErr == nil {
+		return *parsed, nil
 	}
 	if m.last == nil {
-		return settings.Settings{}, wrong
+		return settings.Settings{}, parseErr
 	}
 	text, err := m.last.Recall(ctx)
 	var before settings.Settings
 	if err == nil {
-		// A rule that they name may be gone since.
+		// They may refer to a rule that has been removed since.
 		names := *m.names()
 		names.Unread = true
 		before, err = settings.Parse(text, "last settings", names)
 	}
 	if err != nil {
-		m.log.Error("no earlier settings can be used either", "error", err)
-		return settings.Settings{}, wrong
+		m.log.Error("cannot fall back to the last valid settings", "error", err)
+		return settings.Settings{}, parseErr
 	}
-	m.log.Warn("the last settings that could be used are in use", "file", m.file)
+	m.log.Warn("using the last valid settings", "file", m.file)
 	return before, nil
 }
 
-// load reads the file again. One that is broken leaves the settings as they are.
+// load reloads the file. If it is invalid, the current settings stay in use.
 func (m *mountedSettings) load() {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
-	if decided, err := m.look(); err == nil && decided != nil {
-		m.use(*decided)
+	if parsed, err := m.read(); err == nil && parsed != nil {
+		m.use(*parsed)
 	}
 }
 
-// look reads the file and reports what came of it, once. What was reported before, and is as it
-// was, is nil.
-func (m *mountedSettings) look() (*settings.Settings, error) {
-	var decided settings.Settings
+// read parses the file and reports the result. If neither the content nor the error has changed
+// since the last call, it reports nothing and returns nil settings.
+func (m *mountedSettings) read() (*settings.Settings, error) {
+	var parsed settings.Settings
 	text, err := settings.ReadFile(m.file)
 	if err == nil {
-		decided, err = settings.Parse(text, m.file, *m.names())
+		parsed, err = settings.Parse(text, m.file, *m.names())
 	}
 	now := seenSettings{text: text}
 	if err != nil {
-		now.wrong = err.Error()
+		now.parseErr = err.Error()
 	}
-	if m.seen != nil && m.seen.wrong == now.wrong && bytes.Equal(m.seen.text, text) {
+	if m.seen != nil && m.seen.parseErr == now.parseErr && bytes.Equal(m.seen.text, text) {
 		return nil, err
 	}
 	m.seen = &now
 	if err != nil {
 		m.broken.Set(1)
-		m.log.Error("settings not used", "file", m.file, "error", err)
-		m.tell(err.Error())
+		m.log.Error("failed to load settings", "file", m.file, "error", err)
+		m.warn(err.Error())
 		return nil, err
 	}
 	m.broken.Set(0)
-	m.log.Info("settings in use", "file", m.file)
+	m.log.Info("loaded settings", "file", m.file)
 	if m.last != nil {
 		m.last.Keep(text)
 	}
-	return &decided, nil
+	return &parsed, nil
 }
 
-// Start reads the file again when it changes, until the context ends.
+// Start reloads the file when it changes, until the context is canceled.
 func (m *mountedSettings) Start(ctx context.Context) error {
-	return follow(ctx, m.log, m.load, func(watcher *fsnotify.Watcher) error {
+	return watchFiles(ctx, m.log, m.load, func(watcher *fsnotify.Watcher) error {
 		return watcher.Add(filepath.Dir(m.file)) // the file itself may be missing
 	})
 }
 
-// NeedLeaderElection says that every replica reads them.
+// NeedLeaderElection returns false, because every replica loads the settings.
 func (m *mountedSettings) NeedLeaderElection() bool { return false }

@@ -41,17 +41,17 @@ func (r *remembered) Recall(context.Context) ([]byte, error) {
 // deciding is a server as far as it reads settings.
 type deciding struct {
 	*mountedSettings
-	used chan settings.Mode
-	told chan string
+	used     chan settings.Mode
+	reported chan string
 }
 
-func newDeciding(t *testing.T, directory string, last memory) deciding {
+func newDeciding(t *testing.T, directory string, last settingsStore) deciding {
 	t.Helper()
-	d := deciding{used: make(chan settings.Mode, 10), told: make(chan string, 10)}
+	d := deciding{used: make(chan settings.Mode, 10), reported: make(chan string, 10)}
 	names := pipeline.Names()
 	d.mountedSettings = &mountedSettings{
 		file: filepath.Join(directory, "settings.yaml"), names: func() *settings.Names { return &names },
-		use: func(s settings.Settings) { d.used <- s.Mode }, tell: func(message string) { d.told <- message },
+		use: func(s settings.Settings) { d.used <- s.Mode }, warn: func(message string) { d.reported <- message },
 		last: last, broken: NewMetrics().settingsBroken, log: slog.New(slog.DiscardHandler),
 	}
 	return d
@@ -97,15 +97,15 @@ func TestSettingsAreReplacedByWorkingOnesOnlyInEachServer(t *testing.T) {
 	directory, last := mounted(t, "mode: shadow"), &remembered{}
 	servers := []deciding{newDeciding(t, directory, last), newDeciding(t, directory, last)}
 	for _, server := range servers {
-		if begun, err := server.first(t.Context()); err != nil || begun.Mode != settings.Shadow {
-			t.Fatalf("begins with %s, %v", begun.Mode, err)
+		if initialSettings, err := server.initial(t.Context()); err != nil || initialSettings.Mode != settings.Shadow {
+			t.Fatalf("begins with %s, %v", initialSettings.Mode, err)
 		}
 		server.run(t)
 	}
 	mount(t, directory, "2", "settings.yaml", "actions: {}\nmode: enforced")
 	for _, server := range servers {
-		if told := next(t, server.told); !strings.Contains(told, `settings.yaml:2:7: "enforced" is not allowed here`) {
-			t.Errorf("told %q", told)
+		if reported := next(t, server.reported); !strings.Contains(reported, `settings.yaml:2:7: "enforced" is not allowed here`) {
+			t.Errorf("told %q", reported)
 		}
 		if broken := testutil.ToFloat64(server.broken); broken != 1 {
 			t.Errorf("the metric is %v while the settings are broken", broken)
@@ -128,18 +128,18 @@ func TestSettingsAreReplacedByWorkingOnesOnlyInEachServer(t *testing.T) {
 func TestAServerThatStartsWithBrokenSettingsGoesOnWithTheLastOnes(t *testing.T) {
 	directory := mounted(t, "mode: enforced")
 	last := &remembered{}
-	if _, err := newDeciding(t, directory, last).first(t.Context()); err == nil || !strings.Contains(err.Error(), `settings.yaml:1:7: "enforced"`) {
+	if _, err := newDeciding(t, directory, last).initial(t.Context()); err == nil || !strings.Contains(err.Error(), `settings.yaml:1:7: "enforced"`) {
 		t.Errorf("without any it says %v", err)
 	}
 	// The rule that they name was one of a team's, and has gone.
 	last.Keep([]byte("mode: shadow\nactions: {rules: {gone/rule: deny}}"))
 	server := newDeciding(t, directory, last)
-	begun, err := server.first(t.Context())
-	if err != nil || begun.Mode != settings.Shadow || begun.Actions.Rules["gone/rule"] == "" {
-		t.Errorf("begins with %+v, %v", begun, err)
+	initialSettings, err := server.initial(t.Context())
+	if err != nil || initialSettings.Mode != settings.Shadow || initialSettings.Actions.Rules["gone/rule"] == "" {
+		t.Errorf("begins with %+v, %v", initialSettings, err)
 	}
-	if told := next(t, server.told); !strings.Contains(told, "enforced") {
-		t.Errorf("told %q", told)
+	if reported := next(t, server.reported); !strings.Contains(reported, "enforced") {
+		t.Errorf("told %q", reported)
 	}
 	if broken := testutil.ToFloat64(server.broken); broken != 1 {
 		t.Errorf("the metric is %v while the settings are broken", broken)
@@ -151,7 +151,7 @@ func TestAServerThatStartsWithBrokenSettingsGoesOnWithTheLastOnes(t *testing.T) 
 	}
 	last.Keep([]byte("mode: unreadable"))
 	mount(t, directory, "3", "settings.yaml", "[")
-	if _, err := newDeciding(t, directory, last).first(t.Context()); err == nil || strings.Contains(err.Error(), "unreadable") {
+	if _, err := newDeciding(t, directory, last).initial(t.Context()); err == nil || strings.Contains(err.Error(), "unreadable") {
 		t.Errorf("the error is about the last settings: %v", err)
 	}
 }
@@ -159,8 +159,8 @@ func TestAServerThatStartsWithBrokenSettingsGoesOnWithTheLastOnes(t *testing.T) 
 func TestAMissingFileIsReadWhenItComes(t *testing.T) {
 	directory, last := t.TempDir(), &remembered{text: []byte("mode: shadow")}
 	server := newDeciding(t, directory, last)
-	if begun, err := server.first(t.Context()); err != nil || begun.Mode != settings.Shadow {
-		t.Fatalf("begins with %s, %v", begun.Mode, err)
+	if initialSettings, err := server.initial(t.Context()); err != nil || initialSettings.Mode != settings.Shadow {
+		t.Fatalf("begins with %s, %v", initialSettings.Mode, err)
 	}
 	server.run(t)
 	if err := os.WriteFile(server.file, []byte("mode: enforce"), 0o600); err != nil {

@@ -8,51 +8,51 @@ import (
 	"github.com/sluice-dev/sluice/pipeline"
 )
 
-// validate judges pods as they will run, after all mutating webhooks, and templates
-// as their pods will be once mutate has had them. It denies a Kafka node that would lose
-// mesh identity, and otherwise only what the settings ask for and no controller made.
+// validate checks pods after all mutating webhooks have run, and templates as their pods will look
+// after mutation. It denies a Kafka node that would lose mesh identity. Other objects are denied
+// only if the settings require it and no controller created them.
 func (a *Admission) validate(ctx context.Context, r *review) (Response, error) {
 	pod := r.isPod()
 	template, ok := r.template()
-	if response, ok := a.outside(r, pod || ok); ok {
+	if response, ok := a.outOfScope(r, pod || ok); ok {
 		return response, nil
 	}
 	object, err := r.objectOf()
 	if err != nil {
 		return Response{}, err
 	}
-	// Scaling is no news, and who warns of everything is not heard.
+	// Skip updates such as scaling, where repeated warnings would only be noise.
 	if !pod && r.unchanged(template) {
-		return Allowed(Unchanged, "not reviewed: the pod template stays as it was"), nil
+		return Allowed(Unchanged, "not reviewed: the pod template is unchanged"), nil
 	}
 	result, err := a.reviewer.Review(ctx, pipeline.Request{Root: object, Namespace: r.namespace, SkipMutators: pod, Creating: r.operation == create})
 	if err != nil && !result.Recognised {
 		return Response{}, err
 	}
 	if err != nil {
-		a.log.LogAttrs(ctx, slog.LevelError, "not all rules were applied", slog.String("uid", r.uid),
-			slog.String("request", r.what()), slog.String("namespace", r.namespace), slog.Any("error", err))
+		a.log.LogAttrs(ctx, slog.LevelError, "some rules failed to evaluate", slog.String("uid", r.uid),
+			slog.String("request", r.describe()), slog.String("namespace", r.namespace), slog.Any("error", err))
 	}
 	if !result.Recognised {
-		return Allowed(Unrecognised, "neither Kafka nor ZooKeeper"), nil
+		return Allowed(Unrecognised, "not a Kafka or ZooKeeper workload"), nil
 	}
 	if !r.dryRun {
 		a.metrics.found(&result.Verdict)
 		a.events.found(r, &result.Verdict)
 	}
-	var told warnings
-	told.addFindings(result.Verdict.Findings)
+	var reported warnings
+	reported.addFindings(result.Verdict.Findings)
 	if !result.Controlled {
-		told.addFailures(result.Verdict.Skips)
-		told.addDisagreements(result.Verdict.Skips)
+		reported.addFailures(result.Verdict.Skips)
+		reported.addUnmetRequests(result.Verdict.Skips)
 	}
-	list, response := told.all(), Allowed(Unchanged, "nothing to warn of")
+	list, response := reported.all(), Allowed(Unchanged, "no warnings")
 	if result.DeniedForIdentity {
 		response = Denied(identityDenial(&result)).WithWarnings(list)
-	} else if why := refusal(result.Object, result.Verdict.Findings); why != "" {
+	} else if why := denialMessage(result.Object, result.Verdict.Findings); why != "" {
 		response = Denied(why).WithWarnings(list)
 	} else if len(list) > 0 {
-		response = Allowed(Warned, "judged").WithWarnings(list)
+		response = Allowed(Warned, "admitted with warnings").WithWarnings(list)
 	}
 	return response.WithAnnotations(&result.Verdict), nil
 }
@@ -61,7 +61,7 @@ func (a *Admission) validate(ctx context.Context, r *review) (Response, error) {
 const maxIdentityLoss = 560
 
 func identityDenial(result *pipeline.Result) string {
-	return pipeline.IdentityLossRule + ": " + cut(clean(result.IdentityLoss), maxIdentityLoss) +
+	return pipeline.IdentityLossRule + ": " + truncate(stripControl(result.IdentityLoss), maxIdentityLoss) +
 		". Fix the cause, or override with the annotation " + mutators.AllowIdentityLossAnnotation + `: "true" on the pod template or its namespace. ` +
 		"See https://github.com/sluice-dev/sluice/blob/main/docs/identity.md#protection-against-losing-identity"
 }

@@ -10,56 +10,57 @@ import (
 	"github.com/sluice-dev/sluice/settings"
 )
 
-// versionLabel says for which version of Sluice settings are written.
+// versionLabel holds the Sluice version that the settings were written for.
 const versionLabel = "app.kubernetes.io/version"
 
-// SettingsHandler serves SettingsPath.
+// SettingsHandler returns the handler for SettingsPath.
 func (a *Admission) SettingsHandler() http.Handler {
 	return &handler{Admission: a, path: SettingsPath, review: a.settings}
 }
 
-// mostSettings is how many bytes of settings are judged before they are admitted. YAML takes a
-// hundred times its size in memory, and whoever reaches the port can send it.
-const mostSettings = 64 << 10
+// maxValidatedSettings is the size of the largest settings that are validated at admission, in
+// bytes. Parsed YAML takes a hundred times its size in memory, and any client that can reach the
+// port can send it.
+const maxValidatedSettings = 64 << 10
 
-// settings refuses settings that no server would use, while whoever writes them looks.
+// settings denies an invalid settings ConfigMap, so that its author sees the error immediately.
 func (a *Admission) settings(_ context.Context, r *review) (Response, error) {
 	if r.group != "" || r.kind != "ConfigMap" || r.subresource != "" || r.operation != create && r.operation != update {
-		return Allowed(Unhandled, "not reviewed: "+clip(r.what())), nil
+		return Allowed(Unhandled, "not reviewed: "+clip(r.describe())), nil
 	}
 	object, err := r.objectOf()
 	if err != nil {
 		return Response{}, err
 	}
-	// In an upgrade the settings come before the servers that know them.
+	// During an upgrade, the new settings arrive before the replicas that understand them.
 	if of := object.At("metadata", "labels", versionLabel).Text(); of != "" && !policies.IsOfRelease(of) {
-		return Allowed(Unchanged, "not reviewed: settings for Sluice "+clip(of)), nil
+		return Allowed(Unchanged, "not reviewed: the settings are for Sluice "+clip(of)), nil
 	}
 	text := object.At("data", settings.ConfigMapKey)
 	if text == nil {
-		return Denied("data has no " + settings.ConfigMapKey + ", which the servers of Sluice read: write mode: enforce there for the defaults"), nil
+		return Denied("data has no key " + settings.ConfigMapKey + ", which the Sluice webhook reads; set it to mode: enforce to use the defaults"), nil
 	}
-	if len(text.Text()) > mostSettings {
+	if len(text.Text()) > maxValidatedSettings {
 		return Allowed(Unchanged, "not reviewed: the settings are larger than 64 KiB"), nil
 	}
-	// One at a time, for the same reason. Who waited would keep a place from pods.
-	if !a.reading.TryLock() {
-		return Allowed(Unchanged, "not reviewed: others are being read"), nil
+	// Parse one at a time to bound memory. Waiting for the lock would hold a slot that pods need.
+	if !a.parsingSettings.TryLock() {
+		return Allowed(Unchanged, "not reviewed: other settings are being validated"), nil
 	}
-	defer a.reading.Unlock()
+	defer a.parsingSettings.Unlock()
 	names := pipeline.Names()
-	_, wrong := settings.Parse([]byte(text.Text()), settings.ConfigMapKey, names)
-	if wrong == nil {
-		return Allowed(Unchanged, "the servers can use the settings"), nil
+	_, parseErr := settings.Parse([]byte(text.Text()), settings.ConfigMapKey, names)
+	if parseErr == nil {
+		return Allowed(Unchanged, "the settings are valid"), nil
 	}
-	// Rules of one's own may come with the same upgrade.
+	// Custom rules may arrive in the same upgrade, so unknown rules only produce warnings.
 	names.Unread = true
 	if _, err := settings.Parse([]byte(text.Text()), settings.ConfigMapKey, names); err == nil {
-		var told warnings
-		for line := range strings.SplitSeq(wrong.Error(), "\n") {
-			told.add("settings", line, "")
+		var reported warnings
+		for line := range strings.SplitSeq(parseErr.Error(), "\n") {
+			reported.add("settings", line, "")
 		}
-		return Allowed(Warned, "a rule is not known").WithWarnings(told.all()), nil
+		return Allowed(Warned, "the settings refer to an unknown rule").WithWarnings(reported.all()), nil
 	}
-	return Denied(cut("no server of Sluice would use these settings:\n  "+strings.ReplaceAll(wrong.Error(), "\n", "\n  "), maxRefusal)), nil
+	return Denied(truncate("invalid Sluice settings:\n  "+strings.ReplaceAll(parseErr.Error(), "\n", "\n  "), maxDenial)), nil
 }

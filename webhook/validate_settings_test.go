@@ -29,7 +29,7 @@ func TestWrongSettingsAreRefusedWhereTheyAreWritten(t *testing.T) {
 		{"what another version may know", "0.2.0", data("mood: off"), "", ""},
 		{"a rule that may come with its ConfigMap", "0.1.3", data("actions: {rules: {acme/own: deny}}"), "", `called "acme/own"`},
 		{"such a rule and a mistake", "0.1.3", data("mode: on\nactions: {rules: {acme/own: deny}}"), "settings.yaml:1:7: ", ""},
-		{"more than is looked at", "0.1.3", data("mode: on" + strings.Repeat("\n", mostSettings)), "", ""},
+		{"more than is looked at", "0.1.3", data("mode: on" + strings.Repeat("\n", maxValidatedSettings)), "", ""},
 		{"another key", "0.1.3", `{"config.yaml": ""}`, "data has no settings.yaml", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -39,8 +39,8 @@ func TestWrongSettingsAreRefusedWhereTheyAreWritten(t *testing.T) {
 			if answer.Allowed != (test.refused == "") || !strings.Contains(answer.Result.Message, test.refused) {
 				t.Errorf("allowed: %v, %s", answer.Allowed, answer.Result.Message)
 			}
-			if told := strings.Join(answer.Warnings, "\n"); (told == "") != (test.warned == "") || !strings.Contains(told, test.warned) {
-				t.Errorf("it warns of %q", told)
+			if reported := strings.Join(answer.Warnings, "\n"); (reported == "") != (test.warned == "") || !strings.Contains(reported, test.warned) {
+				t.Errorf("it warns of %q", reported)
 			}
 		})
 	}

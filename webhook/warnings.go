@@ -9,27 +9,26 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// The API server passes warnings on as HTTP headers, and shortens those of more
-// than 256 bytes as soon as all warnings of a request together, ours and those of
-// others, have more than 4 KiB (k8s.io/apiserver/pkg/endpoints/filters/warning.go).
-// We stay below both, so that what a person reads is a whole sentence.
+// Size limits for admission warnings. The API server sends warnings as HTTP headers, and truncates
+// each to 256 bytes once all warnings of a request, from any webhook, exceed 4 KiB
+// (k8s.io/apiserver/pkg/endpoints/filters/warning.go). Staying below both limits avoids that.
 const (
 	maxWarning  = 255
 	maxWarnings = 4000
 )
 
-// moreRoom is kept for the warning that says how many were left out.
-const moreRoom = 80
+// overflowReserve is the space reserved for the final warning that counts the omitted ones.
+const overflowReserve = 80
 
-// warnings gathers warnings within the bounds.
+// warnings collects admission warnings within the size limits.
 type warnings struct {
 	list  []string
 	bytes int
 	more  int
 }
 
-// add puts a warning of the form "sluice CODE: message (path)" on the list. Of one
-// that is too long the message is cut: code and path say where to look further.
+// add appends a warning of the form "sluice CODE: message (path)". If it is too long, the message
+// is truncated, so that the code and path remain.
 func (w *warnings) add(code, message, path string) {
 	text := "sluice " + code + ": " + message
 	place := ""
@@ -37,10 +36,10 @@ func (w *warnings) add(code, message, path string) {
 		place = " (" + path + ")"
 	}
 	if len(text)+len(place) > maxWarning {
-		text = cut(text, max(maxWarning-len(place), maxWarning/2))
+		text = truncate(text, max(maxWarning-len(place), maxWarning/2))
 	}
-	text = cut(clean(text+place), maxWarning)
-	if w.more > 0 || w.bytes+len(text) > maxWarnings-moreRoom {
+	text = truncate(stripControl(text+place), maxWarning)
+	if w.more > 0 || w.bytes+len(text) > maxWarnings-overflowReserve {
 		w.more++
 		return
 	}
@@ -48,26 +47,25 @@ func (w *warnings) add(code, message, path string) {
 	w.bytes += len(text)
 }
 
-// all returns the list, with a last word on what had no room.
+// all returns the warnings, followed by a count of those that did not fit.
 func (w *warnings) all() []string {
 	if w.more == 0 {
 		return w.list
 	}
-	return append(w.list, fmt.Sprintf("sluice: %d more; run sluice check on the manifest to see all", w.more))
+	return append(w.list, fmt.Sprintf("sluice: %d more omitted; run sluice check on the manifest to see them all", w.more))
 }
 
-// addShadowed says what Sluice would have changed.
+// addShadowed adds a warning for each change that shadow mode did not apply.
 func (w *warnings) addShadowed(changes []verdict.Change) {
 	for i := range changes {
 		if change := &changes[i]; change.Shadow {
-			w.add(string(change.Reason), "not applied, shadow mode: "+change.Message, change.Path)
+			w.add(string(change.Reason), "not applied in shadow mode: "+change.Message, change.Path)
 		}
 	}
 }
 
-// addFindings says what was found in an object and around it, and is to be told. What
-// refuses the object is told by refusal. Each names its object: of equal warnings for several
-// objects kubectl shows one.
+// addFindings adds the findings whose action is warn; denialMessage handles those that deny. Each
+// warning names its object, because kubectl deduplicates identical warnings.
 func (w *warnings) addFindings(findings []verdict.Finding) {
 	for i := range findings {
 		if finding := &findings[i]; finding.Action == verdict.ActionWarn {
@@ -76,7 +74,7 @@ func (w *warnings) addFindings(findings []verdict.Finding) {
 	}
 }
 
-// addFailures says which rules were not applied.
+// addFailures adds a warning for each rule that failed to evaluate.
 func (w *warnings) addFailures(skips []verdict.Skip) {
 	for i := range skips {
 		if skips[i].Reason == verdict.RuleFailed {
@@ -85,8 +83,8 @@ func (w *warnings) addFailures(skips []verdict.Skip) {
 	}
 }
 
-// addDisagreements says what somebody asked for and did not get.
-func (w *warnings) addDisagreements(skips []verdict.Skip) {
+// addUnmetRequests adds a warning for each change that was explicitly requested but skipped.
+func (w *warnings) addUnmetRequests(skips []verdict.Skip) {
 	for i := range skips {
 		if skips[i].Reason.Disagrees() {
 			w.add(string(skips[i].Reason), skips[i].Message, "")
@@ -94,12 +92,12 @@ func (w *warnings) addDisagreements(skips []verdict.Skip) {
 	}
 }
 
-// maxRefusal bounds the message of a refusal, in bytes, so that a terminal shows all of it.
-const maxRefusal = 4000
+// maxDenial limits a denial message, in bytes, so that it fits on a terminal screen.
+const maxDenial = 4000
 
-// refusal says why an object is refused, a line for each finding; it is empty for one that
-// is not.
-func refusal(object verdict.Object, findings []verdict.Finding) string {
+// denialMessage lists the findings that deny an object, one per line. It returns "" if there are
+// none.
+func denialMessage(object verdict.Object, findings []verdict.Finding) string {
 	var why strings.Builder
 	more := 0
 	for i := range findings {
@@ -107,8 +105,8 @@ func refusal(object verdict.Object, findings []verdict.Finding) string {
 		if finding.Action != verdict.ActionDeny {
 			continue
 		}
-		line := "\n  " + clean(finding.Rule+": "+finding.Message+" ("+placeIn(object, finding)+")")
-		if why.Len()+len(line) > maxRefusal {
+		line := "\n  " + stripControl(finding.Rule+": "+finding.Message+" ("+findingLocation(object, finding)+")")
+		if why.Len()+len(line) > maxDenial {
 			more++
 			continue
 		}
@@ -120,33 +118,34 @@ func refusal(object verdict.Object, findings []verdict.Finding) string {
 	if more > 0 {
 		fmt.Fprintf(&why, "\n  and %d more", more)
 	}
-	return "refused by rules:" + why.String() + "\nsluice explain RULE says how to put it right."
+	return "denied by rules:" + why.String() + "\nRun sluice explain RULE to see how to fix a finding."
 }
 
-// placeIn says where in an object a finding is, or in which other one.
-func placeIn(object verdict.Object, finding *verdict.Finding) string {
+// findingLocation returns a finding's location, prefixed with its object if that is not the one
+// under review.
+func findingLocation(object verdict.Object, finding *verdict.Finding) string {
 	if finding.Object == object {
 		return finding.Where()
 	}
 	return finding.Object.String() + ", " + finding.Where()
 }
 
-// cut shortens text to at most so many bytes, and shows that it did.
-func cut(text string, most int) string {
+// truncate shortens text to a maximum number of bytes, ending in "..." if it was cut.
+func truncate(text string, maxBytes int) string {
 	const mark = "..."
-	if len(text) <= most {
+	if len(text) <= maxBytes {
 		return text
 	}
-	end := most - len(mark)
+	end := maxBytes - len(mark)
 	for end > 0 && !utf8.RuneStart(text[end]) {
 		end--
 	}
 	return text[:end] + mark
 }
 
-// clean replaces control characters, with which the API server would drop the
-// whole warning.
-func clean(text string) string {
+// stripControl replaces control characters with spaces, because the API server drops warnings that
+// contain them.
+func stripControl(text string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) {
 			return ' '

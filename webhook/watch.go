@@ -12,13 +12,12 @@ import (
 	"github.com/fsnotify/fsnotify"
 )
 
-// settleTime is how long files have to be left alone before they are read: a mount that
-// changes makes several events.
+// settleTime is the debounce interval for file changes. One volume update produces several events.
 const settleTime = 500 * time.Millisecond
 
-// follow calls load when something changes in what is watched, until the context ends.
-// Directories are to be watched, not files: a mount changes by a link that is swapped.
-func follow(ctx context.Context, log *slog.Logger, load func(), watch func(*fsnotify.Watcher) error) error {
+// watchFiles calls load whenever a watched path changes, until the context is canceled. watch must
+// add directories rather than files, because the kubelet updates a volume by swapping a symlink.
+func watchFiles(ctx context.Context, log *slog.Logger, load func(), watch func(*fsnotify.Watcher) error) error {
 	watcher, err := fsnotify.NewWatcher()
 	if err != nil {
 		return err
@@ -27,7 +26,7 @@ func follow(ctx context.Context, log *slog.Logger, load func(), watch func(*fsno
 	if err := watch(watcher); err != nil {
 		return err
 	}
-	// What changed before the watch began is read now.
+	// Load once immediately, to pick up changes from before the watch started.
 	settled := time.NewTimer(0)
 	defer settled.Stop()
 	for {
@@ -37,10 +36,10 @@ func follow(ctx context.Context, log *slog.Logger, load func(), watch func(*fsno
 		case <-settled.C:
 			load()
 		case err := <-watcher.Errors:
-			log.Error("watching mounted files", "error", err)
+			log.Error("error watching mounted files", "error", err)
 		case event := <-watcher.Events:
 			if event.Has(fsnotify.Create) {
-				// It may be a directory. What is gone already needs no watch.
+				// It may be a new directory. Ignore errors, since it may already be gone.
 				_ = watchAll(watcher, event.Name)
 			}
 			settled.Reset(settleTime)
@@ -48,7 +47,7 @@ func follow(ctx context.Context, log *slog.Logger, load func(), watch func(*fsno
 	}
 }
 
-// watchAll watches a directory and those below it, or the directory of a file.
+// watchAll watches a directory recursively, or the parent directory of a file.
 func watchAll(watcher *fsnotify.Watcher, path string) error {
 	info, err := os.Stat(path)
 	if err != nil {
