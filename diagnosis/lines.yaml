@@ -1,63 +1,63 @@
-# Lines of logs that may have several causes, in the words of those who write them; "..." stands
-# for any text. A line that only one rule explains stands in that rule, under signs.
+# Log lines with several possible causes, quoted from the programs that log them. "..." matches any
+# text. A line that only one rule explains is listed under signs in that rule instead.
 #
-# says is what the line means, and causes are in the order of likelihood. normal says when a healthy
-# server writes the line, too. Of several that fit, the first counts: what says more stands above
-# what says less.
+# says describes the line, causes lists the most likely cause first, and normal describes when a
+# healthy server logs the line too. The first matching entry wins, so specific patterns must come
+# before general ones.
 
 # Proxies
 - lines: ['filter_chain_not_found...:9091 ']
-  says: Strimzi's port for brokers and operators accepts only mTLS, and was sent something else.
+  says: Strimzi's port for brokers and operators requires mTLS, but received other traffic.
   causes: [operator, plaintext, no-proxy]
 - lines: ['filter_chain_not_found...:2888 ', 'filter_chain_not_found...:3888 ']
-  says: A port of ZooKeeper's quorum accepts only mTLS, and was sent something else.
+  says: A ZooKeeper quorum port requires mTLS, but received other traffic.
   causes: [no-proxy, plaintext]
 - lines: [filter_chain_not_found]
-  says: A port that accepts only mTLS was sent something else.
+  says: A port that requires mTLS received other traffic.
   causes: [plaintext, no-proxy, guessed-protocol, unknown-address, other-tls]
 - lines: ['UF..."127.0.0.1:...inbound|']
-  says: istio-proxy delivers to localhost, as before Istio 1.10, and nobody listens there.
+  says: istio-proxy forwards to localhost, as it did before Istio 1.10, and nothing is listening there.
   causes: [localhost-quorum, out-of-reach, server-gone]
 - lines: ['delayed connect error: 111']
-  says: The request has reached an address where nobody listens.
+  says: Nothing is listening at the destination address.
   causes: [server-gone, out-of-reach, unknown-address, probe]
 - lines: ['UF...inbound|']
-  says: istio-proxy finds nobody who listens behind it.
+  says: istio-proxy cannot connect to the application in its pod.
   normal: while the server starts
   causes: [out-of-reach, server-gone, probe]
 - lines: [BlackHoleCluster]
-  says: The client's istio-proxy may send only to what the mesh knows, and this address is not known.
+  says: The client's istio-proxy only allows destinations in the mesh's service registry, and this address is not in it.
   causes: [unregistered, unknown-address]
 - lines: ['UF...outbound|', ' UH ', '"UH"', no_healthy_upstream]
-  says: The client's istio-proxy reaches no server of the Service.
+  says: The client's istio-proxy cannot reach any endpoint of the Service.
   causes: [server-gone, mtls-to-outside, no-service]
 - lines: [' UO ', '"UO"', 'upstream_reset_before_response_started{overflow}']
-  says: A limit of connections in the mesh is reached.
+  says: A connection limit in the mesh was reached.
   causes: [connection-limit]
 - lines: ['rbac_access_denied_matched_policy[none]']
-  says: There are AuthorizationPolicies for this server, and none allows the client.
+  says: AuthorizationPolicies apply to this server, and none of them allows the client.
   causes: [not-allowed, plaintext, no-proxy]
 - lines: ['rbac_access_denied_matched_policy[', 'RBAC: access denied']
-  says: An AuthorizationPolicy denies the client; the line names it, as in ns[NAMESPACE]-policy[NAME].
+  says: An AuthorizationPolicy denied the client. The line names it in the form ns[NAMESPACE]-policy[NAME].
   causes: [http-fields, denied]
 - lines: [Incorrect istio-peer-exchange ALPN magic]
-  says: One side of a connection has no istio-proxy. By itself this does no harm.
-  normal: where clients or servers are outside of the mesh
+  says: One side of a connection has no istio-proxy. On its own, this is harmless.
+  normal: when clients or servers are outside the mesh
   causes: [no-proxy, outside-names]
 - lines: ['buildSidecarOutboundListeners: ...conflict']
-  says: Two Services or ServiceEntries have one TCP port and no addresses of their own, so that only one works.
+  says: Two Services or ServiceEntries without their own addresses share a TCP port, so only one of them works.
   causes: [shared-port]
 - lines: ['connection_security_policy="none"', 'securityProtocol:PLAINTEXT,principal:User:ANONYMOUS']
-  says: Somebody has connected without mTLS, or Kafka was not told who it is.
-  normal: of Kafka itself, which knows nobody over plaintext, whatever the mesh knows
+  says: A client connected without mTLS, or its identity was not passed to Kafka.
+  normal: in Kafka's own log, because a plaintext listener treats every client as ANONYMOUS even when the mesh uses mTLS
   causes: [no-strict, plaintext, no-proxy]
 - lines: ["lds: add/update listener '"]
-  says: istio-proxy has got a new configuration.
-  normal: whenever the mesh changes
+  says: istio-proxy received a new listener config.
+  normal: whenever the mesh config changes
   causes: [old-proxy]
 - lines: ['Startup probe failed: ...connection refused']
-  says: The kubelet asks a container in vain whether it has started.
-  normal: while it starts
+  says: The kubelet's startup probe could not connect to the container.
+  normal: while the container starts
   causes: [stuck-sidecar, probe]
 - lines: ['Readiness probe failed: ...dial tcp ']
   says: The kubelet's readiness probe could not connect to the container.
@@ -67,7 +67,7 @@
   says: The kubelet's liveness probe could not connect to the container. Repeated failures restart it.
   causes: [early-liveness-probe, server-gone, out-of-reach]
 
-# Names and controllers
+# DNS and controllers
 - lines:
     - java.net.UnknownHostException
     - Couldn't resolve server
@@ -76,11 +76,11 @@
     - No resolvable bootstrap urls
     - Error connecting to node
     - 'Cannot open channel to ...<unresolved>'
-  says: A name is not known.
+  says: A hostname could not be resolved.
   causes: [not-ready-names, no-service, wrong-member, first-port]
 - lines: ['RaftManager ...could not be established']
-  says: A node does not reach a controller.
-  normal: until the others have started
+  says: A node cannot reach a controller.
+  normal: until the other nodes have started
   causes: [server-gone, app-first, not-ready-names, wrong-member, localhost-quorum]
 
 # Strimzi's operators. Ports 9090 and 9091 of its Services are closed to other clients.
@@ -118,7 +118,7 @@
   normal: while a node starts
   causes: [server-gone, operator]
 
-# Clients of Kafka
+# Kafka clients
 - lines:
     - Bootstrap broker ... disconnected
     - 'requesting ApiVersion: might be caused by'
@@ -132,7 +132,7 @@
   says: A proxy accepted the connection and then closed it. Run sluice can-connect, or read the logs of the broker and its istio-proxy.
   causes: [plaintext, no-proxy, authorization-policy, identity-rejected, server-gone, out-of-reach, other-tls, guessed-protocol]
 - lines: [terminated during authentication, Failed to send SSL Close message, WRONG_VERSION_NUMBER]
-  says: One side speaks TLS, and the other does not, or another.
+  says: Only one side uses TLS, or the two sides use different TLS layers.
   causes: [mtls-to-outside, other-tls]
 - lines: [SSL handshake failed]
   says: The handshake on an SSL listener failed. Kafka also logs this when mesh identity rejects a connection.
@@ -141,13 +141,13 @@
   says: A Java client does not trust the certificate that it received.
   causes: [untrusted, proxy-certificate]
 - lines: ['could not connect to kafka brokers: ']
-  says: Koperator has reached no broker.
+  says: Koperator could not reach any broker.
   causes: [operator, server-gone]
 - lines: ['Received request for api with key ... and unsupported version']
-  says: A client sends a request that this version of Kafka no longer has, and was cut off.
+  says: The broker closed the connection, because the client used a request version that this Kafka no longer supports.
   causes: [old-protocol, old-default, old-client]
 - lines: ['does not support ...with version in range', The broker is too new to support, Required feature not supported by broker]
-  says: Client and broker have no version of a request in common.
+  says: The client and the broker have no version of a request in common.
   causes: [old-client, new-client, old-protocol]
 - lines:
     - client has run out of available brokers to talk to
@@ -156,137 +156,137 @@
     - 'dial tcp ...: connect: connection refused'
     - brokers are down
     - Expected ... brokers but found only
-  says: The client has reached no broker.
+  says: The client could not reach any broker.
   causes: [app-first, init-first, server-gone, plaintext, no-proxy]
 - lines: [Connection to node -1 ...could not be established]
-  says: Nobody answers at the address in bootstrap.servers.
+  says: The address in bootstrap.servers did not respond.
   causes: [server-gone, app-first, no-proxy, plaintext]
 - lines: [could not be established. ... may not be available]
-  says: Nobody answers at this address.
+  says: The node at this address did not respond.
   normal: while servers start or restart
   causes: [server-gone, app-first, unknown-address, no-proxy]
 - lines: [Timed out waiting for a node assignment]
-  says: An admin client has reached no broker in time.
+  says: An admin client timed out before it reached a broker.
   causes: [init-first, operator, empty-check, plaintext, server-gone]
 - lines: [not present in metadata after]
-  says: The producer has not learnt of this topic, since it does not exist or no broker has answered.
+  says: The producer got no metadata for this topic. Either the topic does not exist or no broker responded.
   causes: [no-topic, plaintext, server-gone]
 - lines: [=LEADER_NOT_AVAILABLE]
-  says: The topic has no leader that can be reached.
-  normal: for a moment when a topic is new
+  says: The topic has no reachable leader.
+  normal: for a moment after a topic is created
   causes: [server-gone, unknown-address]
 - lines: [Created remote topic]
-  says: MirrorMaker has made a topic for its copies of another one.
-  normal: once for each topic
+  says: MirrorMaker created a remote topic to replicate into.
+  normal: once per topic
   causes: [mirrored-mirror]
 - lines: ['Error: NOT_LEADER_OR_FOLLOWER']
-  says: The client asks a broker that does not lead this partition.
+  says: The client sent a request to a broker that is not the partition's leader.
   normal: for a moment when brokers restart
   causes: [one-route, server-gone]
 - lines: ['Failed to acquire metadata: Local: Broker transport failure', "Failed to resolve '....svc"]
-  says: The first connection may work, and the address that the broker then tells does not.
+  says: The bootstrap connection may work, but the address that the broker advertises does not.
   causes: [outside-names, not-ready-names, plaintext]
 - lines: ["Failed to resolve '"]
-  says: The DNS that the client asks does not know this name.
+  says: The client's DNS server cannot resolve this hostname.
   causes: [no-gateway, no-service, not-ready-names, first-port]
 - lines: [StoreInitializationException, Timed out waiting for join group to complete]
-  says: Schema Registry has not reached Kafka in time.
+  says: Schema Registry timed out before it reached Kafka.
   causes: [app-first, plaintext, no-proxy, server-gone]
 
 # Servers
 - lines: [Cannot open channel to ... at election address]
-  says: A server of ZooKeeper does not reach another one.
-  normal: until the others have started
+  says: A ZooKeeper server cannot reach one of its peers.
+  normal: until the other servers have started
   causes: [app-first, localhost-quorum, no-proxy, wrong-member, server-gone]
 - lines: ['Connection broken for id ...my id =', QuorumCnxManager$RecvWorker.run]
-  says: A connection between servers of ZooKeeper was cut.
+  says: A connection between ZooKeeper servers was closed.
   normal: when one of them restarts
   causes: [localhost-quorum, server-gone, no-proxy]
 - lines: [Exception when following the leader]
-  says: A server of ZooKeeper has lost its leader, or has come too early.
+  says: A ZooKeeper follower lost its leader, or connected before the leader was ready.
   normal: when the leader restarts
   causes: [slow-election, server-gone]
 - lines: [Timeout while waiting for epoch from quorum]
-  says: The leader of ZooKeeper has waited in vain for its followers.
+  says: The ZooKeeper leader timed out waiting for its followers.
   causes: [impatient, app-first, slow-election]
 - lines: ['Have smaller server identifier, so dropping the connection']
-  says: Of two connections between servers of ZooKeeper one is kept.
-  normal: always; where a server never rejoins the quorum there is another cause
+  says: Two ZooKeeper servers connected to each other, and one of the two connections was dropped.
+  normal: in every election; look further only if a server never rejoins the quorum
   causes: [wildcard]
 - lines: [Not sufficient followers synced, 'Shutdown called. For the reason']
-  says: The quorum has lost its majority.
+  says: The quorum lost its majority.
   causes: [lost-majority, killed]
 - lines: [not found! Creating with a reasonable default of, Formatting ... directory]
-  says: A server has started without data.
-  normal: at its first start
+  says: A server started with an empty data directory.
+  normal: on its first start
   causes: [empty-dir]
 - lines:
     - 'Timed out waiting for connection while in state: CONNECTING'
     - Timed out waiting for connection to Zookeeper server
-  says: The broker has reached no ZooKeeper in time.
+  says: The broker timed out connecting to ZooKeeper.
   causes: [app-first, impatient, plaintext, no-proxy, server-gone]
 - lines: [Session 0x0 for, Unable to read additional data from server sessionid]
-  says: ZooKeeper, or a proxy before it, has cut the connection before there was a session.
+  says: ZooKeeper, or a proxy in front of it, closed the connection before a session was established.
   causes: [plaintext, no-proxy, app-first, server-gone]
 - lines: [unable to register with the controller quorum]
-  says: The broker has reached no controller that leads, and gives up.
+  says: The broker could not reach an active controller and gave up.
   causes: [app-first, impatient, cold-start, server-gone]
 - lines: [Unable to register the broker because the RPC got timed out]
-  says: The broker has not reached a controller that leads.
+  says: The broker could not reach an active controller.
   normal: while the controllers start
   causes: [cold-start, app-first, server-gone]
 - lines: [Error contacting service. It is probably not running]
-  says: This server of ZooKeeper has no quorum.
-  normal: while the others start
+  says: This ZooKeeper server has no quorum.
+  normal: while the other servers start
   causes: [cold-start, server-gone]
 - lines: ['Expiring session 0x']
-  says: A client of ZooKeeper has not been heard for the time of its session.
-  normal: when a client ends without a farewell
+  says: ZooKeeper expired a session, because the client sent no heartbeat within the session timeout.
+  normal: when a client exits without closing its session
   causes: [old-proxy, server-gone]
 
-# Who may do what
+# Authorization
 - lines: ['Principal = User:ANONYMOUS is Denied operation = CLUSTER_ACTION']
-  says: Kafka refuses a broker or controller, because it does not know who that is.
+  says: Kafka denied a broker or controller that is not authenticated.
   causes: [unknown-nodes, unseen-super-user]
 - lines: ['Principal = ... is Denied operation = CLUSTER_ACTION']
-  says: Kafka refuses a broker or controller, because it is no super user.
+  says: Kafka denied a broker or controller that is not a super user.
   causes: [no-super-user, joined-super-users]
 - lines: [Received cluster authorization error]
   says: A controller denied this node CLUSTER_ACTION, which is fatal. The controller's authorizer log names the principal.
   causes: [node-principal, unknown-nodes, joined-super-users]
 - lines: ['Principal = User:ANONYMOUS is Denied']
-  says: Kafka refuses a client that has not logged in.
+  says: Kafka denied an unauthenticated client.
   causes: [no-login, unseen-account, blind-builder, no-mapping]
 - lines: ['Principal = User:spiffe://... is Denied']
-  says: Kafka refuses a service account.
+  says: Kafka denied a service account.
   causes: [no-acl, deleted-acl, missing-account, impossible-account]
 - lines: ['Principal = ... is Denied']
-  says: Kafka refuses this user.
+  says: Kafka denied this user.
   causes: [no-acl, acl-address, twice-typed]
 - lines: ['TopicAuthorizationException: Not authorized to access topics:']
-  says: Kafka refuses the client. The broker's authorizer logs as whom it knows him.
+  says: Kafka denied the client. The broker's authorizer log shows its principal.
   causes: [no-acl, no-login, unseen-account, missing-account, acl-address]
 - lines: [AuthorizerNotReadyException]
-  says: Kafka has not loaded its ACLs yet, for which there has to be a quorum.
+  says: Kafka has not loaded its ACLs yet, which requires a quorum.
   causes: [unknown-nodes, other-authorizer]
 - lines: ['SecurityDisabledException: No Authorizer is configured']
-  says: ACLs are off.
+  says: No authorizer is configured, so ACLs are disabled.
   causes: [no-authorizer, controllers-differ]
 - lines: ['resourceType=TOPIC, resourceName=*, patternType=LITERAL, ..., operation=READ, permissionType=ALLOW']
-  says: An ACL lets this user read every topic.
+  says: An ACL allows this user to read every topic.
   normal: for backups, mirrors and consoles
   causes: [reads-all, redundant-acl]
 - lines: [Read the limits of clients from]
-  says: The broker limits clients by this file from now on.
-  normal: whenever it changes; where a client is not limited there is another cause
+  says: The broker now applies the client limits in this file.
+  normal: whenever the file changes; look further only if a client is not limited
   causes: [idle-limit]
 - lines: ['secret "..." not found']
-  says: A pod wants a Secret that is not there.
+  says: A pod references a Secret that does not exist.
   causes: [no-secret, no-cluster, far-cluster]
 
 # Pods and nodes
 - lines: ['The node was low on resource: memory', 'Out of memory: Killed process']
-  says: The node has run out of memory.
+  says: The node ran out of memory.
   causes: [node-heap, no-limit]
 - lines: ['Recovering unflushed segment ...__cluster_metadata-', '__cluster_metadata-...Recovering unflushed segment']
   says: Kafka is checking its metadata log.
@@ -302,30 +302,30 @@
   says: A volume is full.
   causes: [snapshots, retention]
 - lines: ['java.net.BindException: Address already in use']
-  says: Somebody else listens on this port already.
+  says: Another process is already listening on this port.
   causes: [same-port, reserved]
 - lines: ['1/2 ...NotReady', 'failed post-install: ...timed out waiting for the condition', 'failed pre-install: ...timed out waiting for the condition']
-  says: A Job does not end.
+  says: A Job does not complete.
   causes: [job, job-fails]
 - lines: ['Init:CrashLoopBackOff', 'Init:Error', 'curl: (7) Failed to connect', 'curl: (56) Recv failure']
-  says: A command has reached nobody. In an init container it may have run before istio-proxy.
+  says: A command failed to connect. In an init container, it may have run before istio-proxy started.
   causes: [init-first, server-gone, plaintext]
 - lines: ['cannot configure ...host because it is not Route or Ingress based listener']
-  says: This type of listener of Strimzi takes no host.
+  says: This Strimzi listener type does not accept a host.
   causes: [strimzi-host]
 
-# What anybody may say
+# Generic network errors
 - lines: [The server disconnected before a response was received]
-  says: The broker, or a proxy before it, has cut the connection instead of an answer.
+  says: The broker, or a proxy in front of it, closed the connection without responding.
   normal: when a broker restarts
   causes: [server-gone, old-client, plaintext, no-proxy]
 - lines: [org.apache.kafka.common.errors.DisconnectException]
-  says: The broker, or a proxy before it, has cut the connection. The log of the broker's istio-proxy says more.
+  says: The broker, or a proxy in front of it, closed the connection. Check the log of the broker's istio-proxy.
   causes: [plaintext, no-proxy, unknown-address, server-gone]
 - lines: [Connection reset by peer, connection reset by peer]
-  says: The other side, or its istio-proxy, has cut the connection. The log of that proxy says more.
+  says: The peer or its istio-proxy reset the connection. Check the log of that proxy.
   causes: [plaintext, no-proxy, server-gone, old-proxy]
 - lines: [java.io.EOFException]
-  says: The other side, or a proxy, has closed the connection. The lines around it say of what.
+  says: The peer or a proxy closed the connection. The surrounding lines show which connection it was.
   normal: when a server restarts
   causes: [localhost-quorum, slow-election, plaintext]

@@ -6,25 +6,25 @@ import (
 	"io"
 )
 
-// lineSize bounds what is looked at of one line, in bytes. Kafka's longest lines, its
-// configuration and the ACLs of a request, have their signs at the beginning.
+// lineSize limits how much of a line is searched, in bytes. Kafka's longest lines, its config dump
+// and the ACLs of a request, have their signs at the start.
 const lineSize = 64 << 10
 
-// Line is a line of a log that has a sign.
+// Line is a log line that matches a sign.
 type Line struct {
-	// Number counts from 1.
+	// Number is the 1-based line number.
 	Number int
-	// Text is the line without what would change a terminal, at most 64 KiB of it.
+	// Text is the first 64 KiB of the line, without terminal control sequences.
 	Text string
 	Sign *Sign
 }
 
-// Read calls saw for each sign of each line as the lines come, and returns how many
-// lines there were. It ends with the log, with an error of reading it, or with the
-// first one of saw. Memory does not depend on the length of the log or of its lines. It may
-// be packed by gzip, and in UTF-16 with a byte-order mark.
-func Read(log io.Reader, saw func(Line) error) (int, error) {
-	log, err := textOf(log, maxUnpacked)
+// Read streams a log, calls visit for each sign in each line, and returns the number of lines read.
+// It stops at the first error from the reader or from visit. Memory use does not depend on the
+// length of the log or its lines. The log may be gzip-compressed, and may be UTF-16 with a byte
+// order mark.
+func Read(log io.Reader, visit func(Line) error) (int, error) {
+	log, err := decodeLog(log, maxDecompressed)
 	if err != nil {
 		return 0, err
 	}
@@ -39,9 +39,9 @@ func Read(log io.Reader, saw func(Line) error) (int, error) {
 			return count, err
 		}
 		count++
-		line := unpainted(string(text))
+		line := stripEscapes(string(text))
 		for _, sign := range In(line) {
-			if err := saw(Line{Number: count, Text: printable(line), Sign: sign}); err != nil {
+			if err := visit(Line{Number: count, Text: printable(line), Sign: sign}); err != nil {
 				return count, err
 			}
 		}

@@ -106,7 +106,7 @@ func TestAPackedLogIsReadAsFarAsItGoes(t *testing.T) {
 	if _, _, err := read(t, strings.NewReader("\x1f\x8b, not gzip")); err == nil {
 		t.Error("what is no gzip is unpacked")
 	}
-	log, err := textOf(strings.NewReader(whole), 1000)
+	log, err := decodeLog(strings.NewReader(whole), 1000)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -160,7 +160,7 @@ func FuzzRead(f *testing.F) {
 	f.Add([]byte(packed(f, timedOut)))
 	f.Add([]byte("\xff\xfea\x00\n\x00\x1b[31"))
 	f.Fuzz(func(t *testing.T, log []byte) {
-		plain, err := textOf(strings.NewReader(string(log)), maxUnpacked)
+		plain, err := decodeLog(strings.NewReader(string(log)), maxDecompressed)
 		if err != nil {
 			return
 		}

@@ -10,30 +10,30 @@ import (
 	"github.com/sluice-dev/sluice/policies"
 )
 
-// Meaning is what a line of a log tells.
+// Meaning is the interpretation of a log line.
 type Meaning struct {
-	// Says is what has happened; empty where the one cause says it.
+	// Says describes what happened. It is empty if the causes explain that on their own.
 	Says string `yaml:"says"`
-	// Normal says when a healthy server writes the line, too; empty when none does.
+	// Normal describes when a healthy server logs the line too. It is empty if that never happens.
 	Normal string `yaml:"normal"`
-	// Causes are what may be behind it, the likeliest first; never none.
+	// Causes lists the possible causes, most likely first. It is never empty.
 	Causes []Cause `yaml:"-"`
 }
 
-// Cause is what may be behind a line.
+// Cause is a possible cause of a log line.
 type Cause struct {
 	Title string `yaml:"title"`
-	// Rules are the IDs of those that find it in manifests; a cause may have none.
+	// Rules lists the IDs of the rules that detect the cause in manifests. It may be empty.
 	Rules []string `yaml:"rules"`
-	// Look is a command that decides whether it is this cause, and Shows what one sees if it is.
+	// Look is a command that confirms the cause, and Shows is its expected output in that case.
 	Look  string `yaml:"look"`
 	Shows string `yaml:"shows"`
-	// Fix says what to do; empty where that depends on which of several rules it is.
+	// Fix describes the remedy. It is empty if that depends on which of several rules applies.
 	Fix string `yaml:"fix"`
 }
 
-// ofRule is the cause that a rule finds. By its own finding it can always be told.
-func ofRule(rule *policies.Rule) Cause {
+// ruleCause returns the cause that a rule detects. Running sluice check confirms it.
+func ruleCause(rule *policies.Rule) Cause {
 	return Cause{
 		Title: rule.Title, Rules: []string{rule.ID}, Fix: rule.Fix,
 		Look: "kubectl get pods,statefulsets,services -o yaml | sluice check --as-written -", Shows: rule.ID,
@@ -43,7 +43,7 @@ func ofRule(rule *policies.Rule) Cause {
 //go:embed *.yaml
 var files embed.FS
 
-// lineEntry is a group of lines with one meaning, and the names of its causes.
+// lineEntry is a group of line patterns with a shared meaning and the names of its causes.
 type lineEntry struct {
 	Lines   []string `yaml:"lines"`
 	Meaning `yaml:",inline"`
@@ -67,8 +67,8 @@ func load(into any, names ...string) error {
 	return nil
 }
 
-// ambiguous returns the signs of lines that have several causes, in the order in which they count.
-func ambiguous() ([]*Sign, error) {
+// ambiguousSigns loads the signs that have several possible causes, in order of precedence.
+func ambiguousSigns() ([]*Sign, error) {
 	var causes map[string]Cause
 	if err := load(&causes, "sluice-causes.yaml", "causes.yaml"); err != nil {
 		return nil, err
@@ -83,7 +83,7 @@ func ambiguous() ([]*Sign, error) {
 		for _, name := range entry.Names {
 			cause, ok := causes[name]
 			if !ok {
-				return nil, fmt.Errorf("there is no cause called %s", name)
+				return nil, fmt.Errorf("unknown cause %s", name)
 			}
 			if err := cause.complete(); err != nil {
 				return nil, fmt.Errorf("cause %s: %w", name, err)
@@ -97,17 +97,17 @@ func ambiguous() ([]*Sign, error) {
 	return all, nil
 }
 
-// complete takes from the rules what the cause does not say itself.
+// complete fills in the cause's missing fields from its rule, if it has exactly one.
 func (c *Cause) complete() error {
 	for _, id := range c.Rules {
 		rule, ok := policies.Lookup(id)
 		if !ok {
-			return fmt.Errorf("there is no rule %s", id)
+			return fmt.Errorf("unknown rule %s", id)
 		}
 		if len(c.Rules) > 1 {
 			continue
 		}
-		own := ofRule(&rule)
+		own := ruleCause(&rule)
 		if c.Title == "" {
 			c.Title = own.Title
 		}
@@ -119,7 +119,7 @@ func (c *Cause) complete() error {
 	return nil
 }
 
-// Rules returns the IDs of all rules that find one of the causes, each once.
+// Rules returns the deduplicated IDs of the rules that detect any of the causes.
 func (m *Meaning) Rules() []string {
 	all := []string{}
 	for i := range m.Causes {

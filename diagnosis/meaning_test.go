@@ -61,7 +61,7 @@ func TestALineOfARuleIsNotTakenForAGeneralOne(t *testing.T) {
 }
 
 func TestEachCauseOfSeveralCanBeTold(t *testing.T) {
-	all, err := ambiguous()
+	all, err := ambiguousSigns()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,5 @@
-// Package diagnosis tells by the lines of a log which rules' symptoms they are. It
-// is for people who have the log of a pod and not its manifest, or who have not read
-// what the manifest's check said.
+// Package diagnosis matches log lines against known symptoms and maps them to likely causes and to
+// the rules that detect those. It needs only a pod's log, not its manifest.
 package diagnosis
 
 import (
@@ -11,26 +10,25 @@ import (
 	"github.com/sluice-dev/sluice/policies"
 )
 
-// Sign is a text by which a line of a log is known. Signs that tell the same share their
-// meaning.
+// Sign is a text pattern that identifies a log line. Equivalent signs share a Meaning.
 type Sign struct {
-	// Text has "..." where any text may stand within the line.
+	// Text is the pattern, in which "..." matches any text within the line.
 	Text string
 	*Meaning
 
 	parts []string
-	// within are the signs that say more: whoever has one of them has this one, too.
-	within []*Sign
+	// moreSpecific lists the signs whose matches always match this sign too.
+	moreSpecific []*Sign
 }
 
-// anyText stands in signs for any text.
+// anyText is the wildcard in a sign.
 const anyText = "..."
 
 func newSign(text string, meaning *Meaning) *Sign {
 	return &Sign{Text: text, Meaning: meaning, parts: strings.Split(text, anyText)}
 }
 
-// In reports whether a line has the sign.
+// In reports whether a line matches the sign.
 func (s *Sign) In(line string) bool {
 	for _, part := range s.parts {
 		at := strings.Index(line, part)
@@ -42,15 +40,14 @@ func (s *Sign) In(line string) bool {
 	return true
 }
 
-// Start returns where the sign begins in a line that has it, in bytes.
+// Start returns the byte offset of the sign in a matching line.
 func (s *Sign) Start(line string) int { return max(0, strings.Index(line, s.parts[0])) }
 
-// signs are all of them: those of rules, sorted by text, and those of lines that several
-// things may be behind.
+// signs returns the signs of all rules, sorted by text, and the signs with several possible causes.
 var signs = sync.OnceValue(func() (all struct{ ofRules, ambiguous []*Sign }) {
 	var err error
-	if all.ambiguous, err = ambiguous(); err != nil {
-		// The files are part of the program, and a test reads them.
+	if all.ambiguous, err = ambiguousSigns(); err != nil {
+		// The files are embedded and covered by tests.
 		panic(err)
 	}
 	all.ofRules = signsOf(policies.Rules())
@@ -69,22 +66,22 @@ func signsOf(rules []policies.Rule) []*Sign {
 				byText[text] = sign
 				all = append(all, sign)
 			}
-			sign.Causes = append(sign.Causes, ofRule(rule))
+			sign.Causes = append(sign.Causes, ruleCause(rule))
 		}
 	}
 	slices.SortFunc(all, func(a, b *Sign) int { return strings.Compare(a.Text, b.Text) })
 	for _, sign := range all {
 		for _, other := range all {
 			if sign != other && sign.In(other.Text) {
-				sign.within = append(sign.within, other)
+				sign.moreSpecific = append(sign.moreSpecific, other)
 			}
 		}
 	}
 	return all
 }
 
-// In returns the signs that a line has: those of rules, without such of which it has one
-// that says more, or else the first of those with several causes.
+// In returns the most specific rule signs that match a line. If there are none, it returns the
+// first matching sign with several causes, or nil.
 func In(line string) []*Sign {
 	var found []*Sign
 	for _, sign := range signs().ofRules {
@@ -94,7 +91,7 @@ func In(line string) []*Sign {
 	}
 	if len(found) > 0 {
 		return slices.DeleteFunc(found, func(sign *Sign) bool {
-			return slices.ContainsFunc(sign.within, func(more *Sign) bool { return more.In(line) })
+			return slices.ContainsFunc(sign.moreSpecific, func(more *Sign) bool { return more.In(line) })
 		})
 	}
 	for _, sign := range signs().ambiguous {

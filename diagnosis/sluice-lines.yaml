@@ -97,18 +97,22 @@
   causes: [rejected-mbean]
 
 # Admission policies
-- lines: ['is to take the identity of the mesh, and Sluice']
+- lines: ['requests mesh identity, but the Sluice webhook did not respond', 'is to take the identity of the mesh, and Sluice']
   says: The policy sluice-identity-required denied a Kafka pod that requested mesh identity and was not patched.
   causes: [webhook-unavailable]
 - lines: [Sluice did not see the pod]
   says: The pod was not patched. Depending on guard.action, it was denied or admitted as it was.
   causes: [webhook-unavailable]
-- lines: [The labels sluice.dev/identity-PORT make]
+- lines: [The labels sluice.dev/identity-PORT cannot be changed, The labels sluice.dev/identity-PORT make]
   says: The policy sluice-identity-labels denied a change to a running pod's identity labels.
   causes: [protected-label]
-- lines: [Brokers whose pods have the label of this filter, This filter is not edited while pods rely on it]
+- lines:
+    - Deleting this EnvoyFilter makes brokers
+    - This EnvoyFilter cannot be edited
+    - Brokers whose pods have the label of this filter
+    - This filter is not edited while pods rely on it
   says: The policy sluice-identity-filters denied deleting or editing an identity EnvoyFilter.
   causes: [protected-filter]
-- lines: [By this Secret the brokers in the namespace]
+- lines: [Brokers in this namespace use this Secret, By this Secret the brokers in the namespace]
   says: The policy sluice-identity-secrets denied deleting the header secret.
   causes: [protected-secret]

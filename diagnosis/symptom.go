@@ -6,25 +6,25 @@ import (
 	"github.com/sluice-dev/sluice/access"
 )
 
-// maxACLs bounds those that logs are remembered by: a client may ask for any name.
+// maxACLs limits the number of suggested ACLs, because clients can request arbitrary resource
+// names.
 const maxACLs = 10_000
 
-// Symptom is a sign that was seen in logs.
+// Symptom is a sign that occurred in the logs.
 type Symptom struct {
 	Sign *Sign
-	// First is the line in which it was first seen, Last the one in which it was seen
-	// last, of the logs of those names.
+	// First and Last are the first and last matching lines. FirstLog and LastLog name their logs.
 	First, Last       Line
 	FirstLog, LastLog string
-	// Count is the number of lines that have it.
+	// Count is the number of matching lines.
 	Count int
-	// ACLs are calls of kafka-acls.sh, each once, that would have let in whom these lines say that
-	// Kafka refuses.
+	// ACLs holds the distinct kafka-acls.sh commands that would have allowed the requests denied in
+	// these lines.
 	ACLs []string
 }
 
-// Symptoms are those of one or several logs, in the order in which they were first
-// seen. The zero value is none.
+// Symptoms collects the symptoms of one or more logs, in order of first occurrence. The zero value
+// is ready to use.
 type Symptoms struct {
 	All []*Symptom
 
@@ -32,8 +32,8 @@ type Symptoms struct {
 	acls   map[access.Binding]bool
 }
 
-// Add counts a line. It returns the symptom if it is new, and nil otherwise, and the call of
-// kafka-acls.sh that the line asks for if that is new.
+// Add records a line. It returns the symptom if this is its first occurrence, and the kafka-acls.sh
+// command that the line suggests if that is new.
 func (s *Symptoms) Add(log string, line Line) (fresh *Symptom, acl string) {
 	seen, known := s.bySign[line.Sign]
 	if !known {
@@ -55,8 +55,8 @@ func (s *Symptoms) Add(log string, line Line) (fresh *Symptom, acl string) {
 	return seen, acl
 }
 
-// aclOf is the call that adds the ACL which somebody lacked, or takes away the one that refused him;
-// empty for one that was named before, and for any other line.
+// aclOf returns the command that adds the missing ACL, or removes the Deny ACL, for an authorizer
+// denial. It returns "" for other lines and for ACLs that were already suggested.
 func (s *Symptoms) aclOf(line string) string {
 	b, ok := access.ReadDenial(line)
 	if !ok || s.acls[b] || len(s.acls) == maxACLs {
@@ -72,12 +72,12 @@ func (s *Symptoms) aclOf(line string) string {
 	}
 	command, err := access.Command(b, verb)
 	if err != nil {
-		return "" // other programs have to do that
+		return "" // kafka-acls.sh cannot express this ACL
 	}
 	return command
 }
 
-// Sick reports whether something was seen that no healthy server writes.
+// Sick reports whether any symptom is one that a healthy server never logs.
 func (s *Symptoms) Sick() bool {
 	return slices.ContainsFunc(s.All, func(seen *Symptom) bool { return seen.Sign.Normal == "" })
 }

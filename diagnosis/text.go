@@ -15,60 +15,60 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// maxUnpacked bounds what is read of a packed log, in bytes: a small file may unpack to one
-// without end. The kubelet packs logs of 10 MiB.
-const maxUnpacked = 1 << 30
+// maxDecompressed limits the decompressed size of a log, in bytes, to guard against gzip bombs. The
+// kubelet rotates logs at 10 MiB.
+const maxDecompressed = 1 << 30
 
-// gzipMagic is how what gzip has packed begins.
+// gzipMagic is the header of a gzip stream.
 var gzipMagic = []byte{0x1f, 0x8b}
 
-// textOf returns a log as UTF-8: unpacked, as the kubelet packs what it has rotated, and
-// decoded as its byte-order mark says, since Windows PowerShell writes UTF-16.
-func textOf(log io.Reader, most int64) (io.Reader, error) {
+// decodeLog returns a log as UTF-8. It decompresses gzip, which the kubelet uses for rotated logs,
+// and honors a byte order mark, because Windows PowerShell writes UTF-16.
+func decodeLog(log io.Reader, maxBytes int64) (io.Reader, error) {
 	packed := bufio.NewReader(log)
 	log = packed
 	if magic, _ := packed.Peek(len(gzipMagic)); bytes.Equal(magic, gzipMagic) {
 		unpacked, err := gzip.NewReader(packed)
 		if err != nil {
-			return nil, fmt.Errorf("unpacking it: %w", err)
+			return nil, fmt.Errorf("decompressing: %w", err)
 		}
-		log = &bounded{unpacked, most}
+		log = &limitedGzipReader{unpacked, maxBytes}
 	}
 	return transform.NewReader(log, encoding.BOMOverride(transform.Nop)), nil
 }
 
-// bounded reads what is unpacked, up to a bound.
-type bounded struct {
+// limitedGzipReader returns an error once the decompressed data exceeds a limit.
+type limitedGzipReader struct {
 	from io.Reader
 	left int64
 }
 
-func (b *bounded) Read(into []byte) (int, error) {
+func (b *limitedGzipReader) Read(into []byte) (int, error) {
 	n, err := b.from.Read(into)
 	b.left -= int64(n)
 	switch {
 	case b.left < 0:
-		return n, errors.New("it unpacks to more than 1 GiB: unpack it, and give the part in question")
+		return n, errors.New("the decompressed log exceeds 1 GiB; decompress it and pass only the relevant part")
 	case err != nil && !errors.Is(err, io.EOF):
-		return n, fmt.Errorf("unpacking it: %w", err)
+		return n, fmt.Errorf("decompressing: %w", err)
 	default:
 		return n, err
 	}
 }
 
-// sequences are what colours a terminal, sets its title, or links to a page; grep and many
-// loggers put them into the middle of a sentence.
-var sequences = regexp.MustCompile(`\x1b(?:\[[0-?]*[\x20-/]*[\x40-\x7e]|\][^\x07\x1b]*(?:\x07|\x1b\\)|[\x20-/]*[0-~])`)
+// escapeSequences matches terminal escape sequences for colors, titles and hyperlinks. grep and
+// many loggers insert them in the middle of a message.
+var escapeSequences = regexp.MustCompile(`\x1b(?:\[[0-?]*[\x20-/]*[\x40-\x7e]|\][^\x07\x1b]*(?:\x07|\x1b\\)|[\x20-/]*[0-~])`)
 
-// unpainted returns a line without such sequences.
-func unpainted(line string) string {
+// stripEscapes removes terminal escape sequences from a line.
+func stripEscapes(line string) string {
 	if strings.IndexByte(line, '\x1b') < 0 {
 		return line
 	}
-	return sequences.ReplaceAllLiteralString(line, "")
+	return escapeSequences.ReplaceAllLiteralString(line, "")
 }
 
-// printable leaves out the control characters that would otherwise reach a terminal.
+// printable removes control characters, so that the text is safe to print to a terminal.
 func printable(text string) string {
 	return strings.Map(func(r rune) rune {
 		switch {

@@ -1,18 +1,18 @@
 package identity
 
-// The properties of a broker by which the plug-in counts and limits clients: docs/clients.md.
+// The broker properties for client metrics and limits. See docs/clients.md.
 const (
 	AuthorizerProperty = "authorizer.class.name"
-	// QuotaProperty names the class that decides on quotas; without it Kafka does.
+	// QuotaProperty selects the quota callback. If it is unset, Kafka's built-in quotas apply.
 	QuotaProperty = "client.quota.callback.class"
-	// SelectorProperty names the class that chooses a replica for a consumer; without it that is the
-	// leader.
+	// SelectorProperty selects the class that picks a replica for consumers. If it is unset, they
+	// fetch from the leader.
 	SelectorProperty = "replica.selector.class"
-	// LimitsProperty names the file with the limits.
+	// LimitsProperty is the path of the client limits file.
 	LimitsProperty = "sluice.clients.limits"
 )
 
-// The classes for these properties: the plug-in's, and those of Kafka that they stand in for.
+// The plugin's classes for these properties, and the Kafka classes that they replace.
 const (
 	PlugInPackage = "dev.sluice.kafka."
 
@@ -26,9 +26,9 @@ const (
 	RackSelector       = "org.apache.kafka.common.replica.RackAwareReplicaSelector"
 )
 
-// Where the limits are in the broker's container.
+// The location of the limits file in the broker container.
 const (
 	LimitsDirectory = "/etc/sluice/limits"
-	// LimitsKey is their key in a ConfigMap.
+	// LimitsKey is the ConfigMap key of the limits file.
 	LimitsKey = "limits.properties"
 )

@@ -6,20 +6,19 @@ import (
 	"strings"
 )
 
-// Highest number of a port.
 const highestPort = 65535
 
-// A Kubernetes namespace (RFC 1123 label).
+// namespaceName matches a Kubernetes namespace name (an RFC 1123 label).
 var namespaceName = regexp.MustCompile(`^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$`)
 
-// filter has the verbs namespace, name, label, port, the types of both TLVs, and the
-// variable. Each part of it was needed in a run against real proxies:
+// filter is the EnvoyFilter template. Its arguments are the namespace, name, label, port, both TLV
+// types, the secret variable and the label value. Every part proved necessary with real proxies:
 //
-//   - Until the TLS handshake is over there is no client certificate, so the connection
-//     to the broker waits for it; max_early_data_bytes has to be there then, even as 0.
-//   - The TLVs stand on tcp_proxy. Those of the transport socket are evaluated where
-//     the client's certificate is not known, and it has to be told to pass these on.
-//   - A value that the proxy does not have becomes a hyphen, which the broker refuses.
+//   - The client certificate is available only after the TLS handshake, so the upstream
+//     connection waits for it. That mode requires max_early_data_bytes, even if it is 0.
+//   - The TLVs are set on tcp_proxy, because the transport socket evaluates its own without
+//     access to the client certificate. The socket must be configured to pass them through.
+//   - Envoy formats a missing value as a hyphen, which the broker rejects.
 const filter = `apiVersion: networking.istio.io/v1alpha3
 kind: EnvoyFilter
 metadata:
@@ -80,9 +79,9 @@ spec:
                   "@type": type.googleapis.com/envoy.extensions.transport_sockets.raw_buffer.v3.RawBuffer
 `
 
-// Filter returns the EnvoyFilter, as YAML, that makes the proxies of pods with the
-// port's label write a header in front of each connection to it. In the mesh's root
-// namespace it is for the pods of all namespaces.
+// Filter returns the YAML of the EnvoyFilter that makes the sidecars of pods with the port's label
+// send a PROXY header on each connection to that port. In the mesh's root namespace it applies to
+// all namespaces.
 func Filter(port int, namespace string) (string, error) {
 	if err := checkPort(port); err != nil {
 		return "", err
@@ -95,14 +94,14 @@ func Filter(port int, namespace string) (string, error) {
 
 func checkPort(port int) error {
 	if port < 1 || port > highestPort {
-		return fmt.Errorf("there is no port %d; a port is a number from 1 to %d", port, highestPort)
+		return fmt.Errorf("invalid port %d: must be from 1 to %d", port, highestPort)
 	}
 	return nil
 }
 
 func checkNamespace(namespace string) error {
 	if !namespaceName.MatchString(namespace) {
-		return fmt.Errorf("%q is no name of a namespace: use a-z, 0-9 and hyphens, at most 63", strings.ToValidUTF8(namespace, "?"))
+		return fmt.Errorf("invalid namespace name %q: use at most 63 lowercase letters, digits and hyphens", strings.ToValidUTF8(namespace, "?"))
 	}
 	return nil
 }

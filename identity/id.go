@@ -2,21 +2,21 @@ package identity
 
 import "strings"
 
-// ID is who the mesh says that a workload is: its service account.
+// ID is the mesh identity of a workload, which is based on its service account.
 type ID struct{ TrustDomain, Namespace, Account string }
 
 func (id ID) String() string {
 	return "spiffe://" + id.TrustDomain + "/ns/" + id.Namespace + "/sa/" + id.Account
 }
 
-// NameProperty is the broker's property with the form of its clients' names.
+// NameProperty is the broker property that holds the template for principal names.
 const NameProperty = "sluice.identity.principal.name"
 
-// TrustDomainsProperty is the one with those whose clients are let in.
+// TrustDomainsProperty is the broker property that lists the accepted trust domains.
 const TrustDomainsProperty = "sluice.identity.trust.domains"
 
-// Name is what a broker calls it, after User:, by the value of NameProperty, which may be empty.
-// The plug-in makes it as PrincipalName.java does.
+// Name returns the principal name, without the "User:" prefix, for a value of NameProperty. An
+// empty template yields the SPIFFE ID. It mirrors PrincipalName.java in the plugin.
 func (id ID) Name(form string) string {
 	if form == "" {
 		return id.String()

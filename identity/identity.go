@@ -1,58 +1,58 @@
-// Package identity holds what a broker, its proxy and the mesh have to agree on so that
-// the broker learns whom the mesh has proved: names, numbers, and the objects that a
-// pod cannot carry. The Java plug-in in principal/ is the broker's side of it.
+// Package identity defines the contract between a broker, its sidecar and the mesh for passing a
+// client's mesh identity to Kafka: shared names and constants, and the objects needed outside the
+// pod. The Java plugin in principal/ implements the broker side.
 package identity
 
 import "strconv"
 
-// LabelPrefix begins the label of a pod that selects the filter of one port; the
-// port's number follows. There is one label and one filter a port, because a filter
-// that named the ports of all would change running brokers with each edit.
+// LabelPrefix, followed by a port number, is the pod label that selects the EnvoyFilter for that
+// port. Each port has its own label and filter, because editing a shared filter would affect
+// running brokers.
 const LabelPrefix = "sluice.dev/identity-"
 
-// LabelValue is the value of the label.
+// LabelValue is the value of the port labels.
 const LabelValue = "mesh"
 
-// Label is the label that makes the proxy of a pod write its header on that port.
+// Label returns the pod label that enables the PROXY header on a port.
 func Label(port int) string { return LabelPrefix + strconv.Itoa(port) }
 
-// FilterName is the name of the EnvoyFilter of a port.
+// FilterName returns the name of the EnvoyFilter for a port.
 func FilterName(port int) string { return "sluice-identity-" + strconv.Itoa(port) }
 
-// The secret that tells the header of a pod's own proxy from any other.
+// The shared secret that authenticates the PROXY header of a pod's own sidecar.
 const (
-	// SecretName is the name of the Secret, one in each namespace that has such pods.
+	// SecretName is the name of the Secret in each namespace with mesh identity brokers.
 	SecretName = "sluice-identity"
-	// SecretCurrent is the key of the value that proxies get when their pod starts.
+	// SecretCurrent is the key of the value that sidecars get at startup.
 	SecretCurrent = "current"
-	// SecretPrevious is the key of the value that proxies have which started before the
-	// last rotation.
+	// SecretPrevious is the key of the value held by sidecars that started before the last
+	// rotation.
 	SecretPrevious = "previous"
-	// SecretVariable is the environment variable of istio-proxy that holds it.
-	SecretVariable = "SLUICE_IDENTITY_SECRET" //nolint:gosec // the name of a variable, not what it holds
+	// SecretVariable is the istio-proxy environment variable that holds the secret.
+	SecretVariable = "SLUICE_IDENTITY_SECRET" //nolint:gosec // a variable name, not a credential
 )
 
-// The types of the TLVs in the proxy's header, out of those that the PROXY protocol
-// leaves to applications. ProxyV2.java has the same.
+// The TLV types in the PROXY header, from the range reserved for applications. They must match
+// ProxyV2.java.
 const (
 	idTLV     = 0xE0
 	secretTLV = 0xE1
 )
 
-// LeastIstio is the first minor version of Istio 1 whose proxy can connect to the
-// application after the TLS handshake (upstream_connect_mode), when it knows whom it
-// speaks for: it is of Envoy 1.37. One before it refuses the filter, and with it all later
-// changes of that listener.
+// LeastIstio is the first Istio 1.x minor version that supports mesh identity. Its Envoy 1.37 can
+// delay the upstream connection until the TLS handshake has identified the client
+// (upstream_connect_mode). Older proxies reject the filter, and with it all later updates to that
+// listener.
 const LeastIstio = 29
 
-// Where things are in the broker's container.
+// Paths in the broker container.
 const (
-	// PlugInDirectory is where the plug-in is mounted.
+	// PlugInDirectory is the mount path of the plugin.
 	PlugInDirectory = "/opt/sluice"
-	// PlugInFile is the name of its jar.
+	// PlugInFile is the file name of the plugin jar.
 	PlugInFile = "sluice-principal.jar"
-	// PlugInInImage is where the jar is in Sluice's image.
+	// PlugInInImage is the path of the jar in Sluice's image.
 	PlugInInImage = "/usr/share/sluice/" + PlugInFile
-	// SecretDirectory is where the Secret is mounted; the plug-in's default.
-	SecretDirectory = "/etc/sluice/identity" //nolint:gosec // where it is, not what it is
+	// SecretDirectory is the mount path of the Secret, and the plugin's default.
+	SecretDirectory = "/etc/sluice/identity" //nolint:gosec // a path, not a credential
 )

@@ -8,15 +8,15 @@ import (
 	"sync"
 )
 
-// Limit is a line of the file with the limits of namespaces and service accounts.
+// Limit is one line of the client limits file.
 type Limit struct {
-	// Offset is where it begins in the file, in bytes.
+	// Offset is the byte offset of the line in the file.
 	Offset int
-	// Namespace is whose limit it is, and Account that of one of its service accounts; empty for
-	// all of them.
+	// Namespace and Account identify the clients that the limit applies to. Account is empty for a
+	// namespace-wide limit.
 	Namespace, Account string
-	// Mistake says what is wrong, and what to write instead; empty where nothing is. Then there is
-	// no Namespace.
+	// Mistake describes why the line is invalid, and is empty for a valid line. If it is set,
+	// Namespace is empty.
 	Mistake string
 	// ConsumerByteRate is the value of a consumer_byte_rate limit, and 0 for any other line.
 	ConsumerByteRate float64
@@ -24,8 +24,8 @@ type Limit struct {
 
 const consumerByteRate = "consumer_byte_rate"
 
-// These expressions are those of Limits.java, in which \s has one character more. To compile them takes longer than
-// most that the program does.
+// These patterns mirror Limits.java, where \s also matches \v. The large one is compiled lazily,
+// because that is slow compared with most commands.
 var (
 	limitLine = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`^(([a-z0-9-]{1,63})(?:/([a-z0-9.-]{1,253}))?)\.(\w+)[\s\v]*=[\s\v]*([^\s\v]+)$`)
@@ -34,7 +34,8 @@ var (
 	limitNames  = []string{"producer_byte_rate", consumerByteRate, "request_percentage", "controller_mutation_rate"}
 )
 
-// ReadLimits reads such a file as the plug-in does. A test gives both the same lines.
+// ReadLimits parses a limits file the way the plugin does. A shared test input keeps the two in
+// sync.
 func ReadLimits(text string) []Limit {
 	var all []Limit
 	offset, seen := 0, map[string]bool{}
@@ -51,25 +52,25 @@ func ReadLimits(text string) []Limit {
 	return all
 }
 
-// isBlank reports what Java's trim takes away.
+// isBlank reports whether Java's String.trim removes r.
 func isBlank(r rune) bool { return r <= ' ' }
 
-// readLimit reads a line, beside those that were seen.
+// readLimit parses one line, using seen to detect duplicates.
 func readLimit(line string, seen map[string]bool) Limit {
 	parts := limitLine().FindStringSubmatch(line)
 	if parts == nil {
-		return Limit{Mistake: quoted(line) + " is no limit: write NAMESPACE.LIMIT = NUMBER or NAMESPACE/ACCOUNT.LIMIT = NUMBER"}
+		return Limit{Mistake: quoted(line) + " is not a valid limit: use NAMESPACE.LIMIT = NUMBER or NAMESPACE/ACCOUNT.LIMIT = NUMBER"}
 	}
 	client, name, number := parts[1], parts[4], parts[5]
 	value, _ := strconv.ParseFloat(number, 64)
 	limited := client + "." + name
 	switch {
 	case !slices.Contains(limitNames, name):
-		return Limit{Mistake: "there is no limit " + name[:min(len(name), longestQuote)] + ", only " + strings.Join(limitNames, ", ")}
+		return Limit{Mistake: "unknown limit " + name[:min(len(name), longestQuote)] + "; use one of " + strings.Join(limitNames, ", ")}
 	case !limitNumber.MatchString(number) || value == 0:
-		return Limit{Mistake: quoted(number) + " is no number greater than 0, such as 1048576 or 12.5"}
+		return Limit{Mistake: quoted(number) + " is not a positive number such as 1048576 or 12.5"}
 	case seen[limited]:
-		return Limit{Mistake: client + " has a " + name + " already"}
+		return Limit{Mistake: client + " already has a " + name}
 	}
 	seen[limited] = true
 	limit := Limit{Namespace: parts[2], Account: parts[3]}
@@ -79,7 +80,7 @@ func readLimit(line string, seen map[string]bool) Limit {
 	return limit
 }
 
-// longestQuote bounds what a message repeats of a line, in bytes.
+// longestQuote limits how much of a line an error quotes, in bytes.
 const longestQuote = 64
 
 func quoted(text string) string {

@@ -8,9 +8,8 @@ import (
 //go:embed policy.yaml
 var policy string
 
-// Policy returns ValidatingAdmissionPolicies and their bindings, as YAML. They keep pods
-// that run from losing the label by which their proxy writes its header, filters from
-// being changed in place, and the Secret that brokers share with their proxies from being
-// deleted. The broker is safe without them, for it refuses whoever comes without a header:
-// the policies keep it available.
+// Policy returns the YAML of the ValidatingAdmissionPolicies and bindings that protect mesh
+// identity. They deny removing the port labels from running pods, editing the EnvoyFilters, and
+// deleting the header Secret. They protect availability rather than security: without them, the
+// broker still rejects connections that have no header.
 func Policy() string { return strings.TrimSuffix(policy, "\n") + "\n" }

@@ -7,17 +7,17 @@ import (
 	"regexp"
 )
 
-// secretText is what the plug-in takes (Secrets.java): what an environment variable and
-// Envoy's format string carry unchanged.
+// secretText matches the characters that the plugin accepts (Secrets.java), which pass unchanged
+// through an environment variable and an Envoy format string.
 var secretText = regexp.MustCompile(`^[A-Za-z0-9+/=_.~-]+$`)
 
-// ValidSecret reports whether a broker takes a value, which has 32 to 256 characters.
+// ValidSecret reports whether brokers accept a value: 32 to 256 characters from the allowed set.
 func ValidSecret(value string) bool {
 	return 32 <= len(value) && len(value) <= 256 && secretText.MatchString(value)
 }
 
-// NewSecret returns a random value. It is two of rand.Text, of 128 bits each, because
-// one is shorter than the plug-in takes.
+// NewSecret returns a random secret. It joins two 128-bit rand.Text values, because one is shorter
+// than the plugin's minimum.
 func NewSecret() string { return rand.Text() + rand.Text() }
 
 const manifest = `apiVersion: v1
@@ -32,9 +32,8 @@ stringData:
   %[3]s: %[4]s
 `
 
-// Secret returns the Secret of a namespace, as YAML, with a new random value. previous is
-// the value that it had so far, which brokers take until the next rotation; empty for
-// the first.
+// Secret returns the YAML of a namespace's Secret with a new random value. previous is the value
+// being replaced, which brokers accept until the next rotation, or empty for a new Secret.
 func Secret(namespace, previous string) (string, error) {
 	if err := checkNamespace(namespace); err != nil {
 		return "", err
@@ -44,7 +43,7 @@ func Secret(namespace, previous string) (string, error) {
 		return text, nil
 	}
 	if !ValidSecret(previous) {
-		return "", errors.New("the previous value is none that a broker takes: it needs 32 to 256 characters out of A-Z, a-z, 0-9 and +/=_.~-")
+		return "", errors.New("invalid previous value: it must have 32 to 256 characters from A-Z, a-z, 0-9 and +/=_.~-")
 	}
 	return text + fmt.Sprintf("  %s: %q\n", SecretPrevious, previous), nil
 }

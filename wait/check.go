@@ -1,6 +1,6 @@
-// Package wait finds out whether Kafka or ZooKeeper answers, by their own protocols,
-// and waits until it does. A connection that is accepted proves nothing behind a
-// proxy: the local one accepts everything at once.
+// Package wait probes Kafka and ZooKeeper using their own protocols, and waits until they respond.
+// A successful TCP connection proves nothing in a mesh, because the local sidecar accepts every
+// connection.
 package wait
 
 import (
@@ -14,49 +14,48 @@ import (
 	"github.com/sluice-dev/sluice/wait/target"
 )
 
-// Check asks a target once, for as long as the context lasts. It returns what
-// answered, as the end of a sentence that begins with the target, or why that was no
-// answer.
+// Check probes a target once, until the context is done. Both the answer and the error are phrased
+// to follow the target's name in a sentence.
 func Check(ctx context.Context, to target.Target) (answer string, err error) {
-	ask, ok := map[target.Protocol]func(context.Context, net.Conn, target.Target) (string, error){
-		target.Kafka:     askKafka,
-		target.ZooKeeper: askZooKeeper,
-		target.TLS:       askTLS,
+	probe, ok := map[target.Protocol]func(context.Context, net.Conn, target.Target) (string, error){
+		target.Kafka:     probeKafka,
+		target.ZooKeeper: probeZooKeeper,
+		target.TLS:       probeTLS,
 	}[to.Protocol]
 	if !ok {
 		return "", fmt.Errorf("unknown protocol %q", to.Protocol)
 	}
 	conn, err := new(net.Dialer).DialContext(ctx, "tcp", to.Address())
 	if err != nil {
-		return "", explain(ctx, err, "does not accept a connection in time")
+		return "", describeFailure(ctx, err, "did not accept the connection in time")
 	}
 	defer func() { _ = conn.Close() }()
-	// All that is read and written ends with the context.
+	// Unblock reads and writes when the context is done.
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
-	answer, err = ask(ctx, conn, to)
+	answer, err = probe(ctx, conn, to)
 	if err != nil {
-		return "", explain(ctx, err, "accepts a connection, but does not answer in time")
+		return "", describeFailure(ctx, err, "accepted the connection but did not respond in time")
 	}
 	return answer, nil
 }
 
-// explain puts what a person may see of a failed attempt into words; late is what to
-// say when the time is up.
-func explain(ctx context.Context, err error, late string) error {
+// describeFailure turns a network error into a readable one. late is the message to use if the
+// context is done.
+func describeFailure(ctx context.Context, err error, late string) error {
 	dns, isDNS := errors.AsType[*net.DNSError](err)
 	switch {
 	case ctx.Err() != nil:
 		return errors.New(late)
 	case isDNS && dns.IsNotFound:
-		return errors.New("the name is not known (yet)")
+		return errors.New("does not resolve (yet)")
 	case isDNS:
-		return fmt.Errorf("the name could not be looked up: %s", dns.Err)
+		return fmt.Errorf("could not be resolved: %s", dns.Err)
 	case errors.Is(err, syscall.ECONNREFUSED):
-		return errors.New("refuses connections")
+		return errors.New("refused the connection")
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
-		return errors.New("closes the connection without an answer")
+		return errors.New("closed the connection without responding")
 	case errors.Is(err, syscall.ECONNRESET), errors.Is(err, syscall.EPIPE):
-		return errors.New("resets the connection")
+		return errors.New("reset the connection")
 	default:
 		return err
 	}

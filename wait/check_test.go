@@ -101,14 +101,14 @@ func TestATLSServerCountsWhomeverItTrusts(t *testing.T) {
 // one whose first line could be HTTP much longer.
 func TestTheQuestionsAreNoRiddleToAProxy(t *testing.T) {
 	for protocol, want := range map[target.Protocol]byte{target.Kafka: 0, target.ZooKeeper: 0, target.TLS: recordHandshake} {
-		heard := make(chan []byte, 1)
+		recorded := make(chan []byte, 1)
 		port := serve(t, func(_ context.Context, conn net.Conn) {
 			var all bytes.Buffer
 			_, _ = io.CopyN(&all, conn, 20)
-			heard <- all.Bytes()
+			recorded <- all.Bytes()
 		})
 		_, _ = Check(t.Context(), to(protocol, "127.0.0.1", port))
-		if question := <-heard; len(question) < 20 || question[0] != want {
+		if question := <-recorded; len(question) < 20 || question[0] != want {
 			t.Errorf("%s asks %q", protocol, question)
 		}
 	}

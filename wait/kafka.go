@@ -13,16 +13,16 @@ import (
 	"github.com/sluice-dev/sluice/wait/target"
 )
 
-// maxResponse bounds Kafka's answer, in bytes. A real one, with a few bytes for each
-// kind of request, has less than a thousand.
+// maxResponse limits Kafka's response, in bytes. A real one has a few bytes per API key, less than
+// a thousand in total.
 const maxResponse = 64 << 10
 
-// correlation is sent with the request and comes back with its response.
+// correlation is the correlation ID of the request.
 const correlation = 0x736c7563
 
-// askKafka sends an ApiVersions request of version 0, which every broker and
-// controller answers before it asks who the client is.
-func askKafka(_ context.Context, conn net.Conn, _ target.Target) (string, error) {
+// probeKafka sends an ApiVersions v0 request, which brokers and controllers answer before
+// authentication.
+func probeKafka(_ context.Context, conn net.Conn, _ target.Target) (string, error) {
 	request := kmsg.NewPtrApiVersionsRequest()
 	formatter := kmsg.NewRequestFormatter(kmsg.FormatterClientID("sluice-wait"))
 	if _, err := conn.Write(formatter.AppendRequest(nil, request, correlation)); err != nil {
@@ -32,17 +32,16 @@ func askKafka(_ context.Context, conn net.Conn, _ target.Target) (string, error)
 	if err != nil {
 		return "", err
 	}
-	return fmt.Sprintf("answers as Kafka, which knows %d kinds of requests", kinds), nil
+	return fmt.Sprintf("responded as Kafka with %d supported APIs", kinds), nil
 }
 
-// readAPIVersions reads the response and returns how many kinds of requests the
-// broker serves.
+// readAPIVersions reads the response and returns the number of supported APIs.
 func readAPIVersions(from io.Reader) (kinds int, err error) {
 	var header [8]byte
 	if _, err := io.ReadFull(from, header[:]); err != nil {
 		return 0, err
 	}
-	// The size counts the correlation id and what follows.
+	// The size includes the correlation ID.
 	size := binary.BigEndian.Uint32(header[:4])
 	if size < 4 || size > maxResponse || binary.BigEndian.Uint32(header[4:]) != correlation {
 		return 0, notKafka(header[:])
@@ -56,15 +55,15 @@ func readAPIVersions(from io.Reader) (kinds int, err error) {
 		return 0, notKafka(body)
 	}
 	if response.ErrorCode != 0 {
-		return 0, fmt.Errorf("answers as Kafka, with error %d", response.ErrorCode)
+		return 0, fmt.Errorf("responded as Kafka with error code %d", response.ErrorCode)
 	}
 	if len(response.ApiKeys) == 0 {
-		return 0, errors.New("answers as Kafka, but serves no requests")
+		return 0, errors.New("responded as Kafka but supports no APIs")
 	}
 	return len(response.ApiKeys), nil
 }
 
-// notKafka shows the beginning of an answer that was none.
-func notKafka(beginning []byte) error {
-	return fmt.Errorf("answers, but not as Kafka: %q", beginning[:min(len(beginning), 16)])
+// notKafka returns an error that quotes the start of an invalid response.
+func notKafka(prefix []byte) error {
+	return fmt.Errorf("sent a response that is not Kafka's: %q", prefix[:min(len(prefix), 16)])
 }

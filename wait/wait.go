@@ -11,77 +11,75 @@ import (
 )
 
 const (
-	// attempt bounds one question to one target. A proxy that finds nobody behind it
-	// hangs up much sooner; a quorum under load may take seconds to grant a session.
-	attempt = 5 * time.Second
-	// firstPause and lastPause stand between two rounds of questions. Pods that start
-	// at once need a few seconds; nobody is to wait much longer than that, and nobody is
-	// to be asked all the time.
-	firstPause, lastPause = 250 * time.Millisecond, 2 * time.Second
-	// reminder is how often a line says that nothing has changed.
-	reminder = 30 * time.Second
+	// attemptTimeout limits one probe of one target. A proxy without an upstream closes the
+	// connection much sooner, but a loaded quorum may take seconds to grant a session.
+	attemptTimeout = 5 * time.Second
+	// minBackoff and maxBackoff bound the delay between rounds. Pods that start together need a few
+	// seconds, so the delay should be short without flooding the targets.
+	minBackoff, maxBackoff = 250 * time.Millisecond, 2 * time.Second
+	// progressInterval is how often a "still waiting" line is logged.
+	progressInterval = 30 * time.Second
 )
 
-// TimeoutError says who did not answer.
+// TimeoutError lists the targets that did not respond.
 type TimeoutError struct {
-	// After is how long they were asked.
+	// After is the timeout that expired.
 	After time.Duration
-	// Silent are the groups without an answer.
+	// Silent lists the groups in which no target responded.
 	Silent []UnansweredGroup
 }
 
-// UnansweredGroup is a group without an answer, and what came of the last question to each of
-// its targets.
+// UnansweredGroup is a group in which no target responded, with the last result for each target.
 type UnansweredGroup struct {
 	Group target.Group
 	Last  []string
 }
 
-// Error names each target with what came of the last question.
+// Error lists each target with its last result.
 func (e *TimeoutError) Error() string {
 	var text strings.Builder
-	fmt.Fprintf(&text, "no answer within %s:", e.After)
-	for i, silence := range e.Silent {
+	fmt.Fprintf(&text, "no response within %s:", e.After)
+	for i, unanswered := range e.Silent {
 		if i > 0 {
 			text.WriteString(";")
 		}
-		for j, to := range silence.Group {
+		for j, to := range unanswered.Group {
 			if j > 0 {
 				text.WriteString(",")
 			}
-			fmt.Fprintf(&text, " %s %s", to, silence.Last[j])
+			fmt.Fprintf(&text, " %s %s", to, unanswered.Last[j])
 		}
 	}
 	return text.String()
 }
 
-// For asks the groups until each of them has answered, which returns nil, until the
-// timeout, which returns a *TimeoutError, or until the context ends, which returns its
-// error. Every change of what is known is said in a line.
-func For(ctx context.Context, groups []target.Group, timeout time.Duration, say func(line string)) error {
+// For probes the groups until one target in each has responded. It returns a *TimeoutError after
+// the timeout, or the context's error if that is canceled first. It calls logLine, never
+// concurrently, whenever a target's result changes.
+func For(ctx context.Context, groups []target.Group, timeout time.Duration, logLine func(line string)) error {
 	start := time.Now()
 	limited, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	silent := make([]*UnansweredGroup, len(groups))
-	var saying sync.Mutex
+	var logMutex sync.Mutex
 	var running sync.WaitGroup
 	for i, group := range groups {
 		running.Go(func() {
-			a := &asker{group: group, last: make([]string, len(group)), start: start, say: func(line string) {
-				saying.Lock()
-				defer saying.Unlock()
-				say(line)
+			a := &groupProber{group: group, last: make([]string, len(group)), start: start, logLine: func(line string) {
+				logMutex.Lock()
+				defer logMutex.Unlock()
+				logLine(line)
 			}}
-			if !a.ask(limited) {
+			if !a.probe(limited) {
 				silent[i] = &UnansweredGroup{group, a.last}
 			}
 		})
 	}
 	running.Wait()
 	failed := &TimeoutError{After: timeout}
-	for _, silence := range silent {
-		if silence != nil {
-			failed.Silent = append(failed.Silent, *silence)
+	for _, unanswered := range silent {
+		if unanswered != nil {
+			failed.Silent = append(failed.Silent, *unanswered)
 		}
 	}
 	switch {
@@ -94,25 +92,25 @@ func For(ctx context.Context, groups []target.Group, timeout time.Duration, say 
 	}
 }
 
-// asker asks the targets of one group.
-type asker struct {
+// groupProber probes the targets of one group.
+type groupProber struct {
 	group target.Group
-	// last is what came of the last question to each target.
-	last  []string
-	start time.Time
-	say   func(string)
+	// last holds the last result for each target.
+	last    []string
+	start   time.Time
+	logLine func(string)
 }
 
-// ask goes on until a target answers, or until the context ends.
-func (a *asker) ask(ctx context.Context) (answered bool) {
+// run probes until a target responds or the context is done.
+func (a *groupProber) probe(ctx context.Context) (answered bool) {
 	reminded := a.start
-	for pause := firstPause; ; pause = min(2*pause, lastPause) {
+	for pause := minBackoff; ; pause = min(2*pause, maxBackoff) {
 		if a.round(ctx) {
 			return true
 		}
-		if now := time.Now(); now.Sub(reminded) >= reminder && ctx.Err() == nil {
+		if now := time.Now(); now.Sub(reminded) >= progressInterval && ctx.Err() == nil {
 			reminded = now
-			a.say(fmt.Sprintf("still waiting for %s after %s", a.group, now.Sub(a.start).Round(time.Second)))
+			a.logLine(fmt.Sprintf("still waiting for %s after %s", a.group, now.Sub(a.start).Round(time.Second)))
 		}
 		select {
 		case <-ctx.Done():
@@ -122,36 +120,36 @@ func (a *asker) ask(ctx context.Context) (answered bool) {
 	}
 }
 
-// reply is what came of a question to the target at an index of the group.
+// reply is the result of probing the target at an index in the group.
 type reply struct {
 	index  int
 	answer string
 	err    error
 }
 
-// round asks all targets at once, so that one that is silent holds up none.
-func (a *asker) round(ctx context.Context) (answered bool) {
-	asking, cancel := context.WithTimeout(ctx, attempt)
+// round probes all targets concurrently, so that an unresponsive one does not delay the others.
+func (a *groupProber) round(ctx context.Context) (answered bool) {
+	attemptCtx, cancel := context.WithTimeout(ctx, attemptTimeout)
 	defer cancel()
 	replies := make(chan reply, len(a.group))
 	for i, to := range a.group {
 		go func() {
-			answer, err := Check(asking, to)
+			answer, err := Check(attemptCtx, to)
 			replies <- reply{i, answer, err}
 		}()
 	}
 	for range a.group {
 		r := <-replies
 		if r.err == nil {
-			a.say(fmt.Sprintf("%s %s, after %s", a.group[r.index], r.answer, time.Since(a.start).Round(time.Millisecond)))
+			a.logLine(fmt.Sprintf("%s %s after %s", a.group[r.index], r.answer, time.Since(a.start).Round(time.Millisecond)))
 			return true
 		}
 		if ctx.Err() != nil && a.last[r.index] != "" {
-			continue // that was the end of the time, not the target's doing
+			continue // keep the last real result instead of the overall timeout
 		}
-		if said := r.err.Error(); said != a.last[r.index] {
-			a.last[r.index] = said
-			a.say(fmt.Sprintf("%s %s", a.group[r.index], said))
+		if result := r.err.Error(); result != a.last[r.index] {
+			a.last[r.index] = result
+			a.logLine(fmt.Sprintf("%s %s", a.group[r.index], result))
 		}
 	}
 	return false

@@ -57,13 +57,13 @@ func TestAnyTargetOfAGroupSufficesAndEachGroupHasToAnswer(t *testing.T) {
 		t.Fatal(err)
 	}
 	close(lines)
-	var said []string
+	var result []string
 	for line := range lines {
-		said = append(said, line)
+		result = append(result, line)
 	}
 	for _, want := range []string{first.String() + " answers as Kafka", second.String() + " answers as Kafka", second.String() + " closes the connection"} {
-		if n := len(slices.DeleteFunc(slices.Clone(said), func(line string) bool { return !strings.HasPrefix(line, want) })); n != 1 {
-			t.Errorf("%q was said %d times in %q", want, n, said)
+		if n := len(slices.DeleteFunc(slices.Clone(result), func(line string) bool { return !strings.HasPrefix(line, want) })); n != 1 {
+			t.Errorf("%q was said %d times in %q", want, n, result)
 		}
 	}
 }

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// The reasons of Events on the Secret.
+// Reasons of the Events on the Secret.
 const (
 	reasonWaiting = "RotationWaiting"
 	reasonRotated = "Rotated"

@@ -27,92 +27,92 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube"
 )
 
-// RotateAnnotation asks for a new value, whatever it says. It is taken away with the
-// write that fulfils it.
+// RotateAnnotation requests a rotation, regardless of its value. The write that rotates the Secret
+// removes it.
 const RotateAnnotation = "sluice.dev/rotate"
 
-// pause is how often the Secrets are looked at. A pod that waits for its Secret is
-// tried again by its kubelet about as often.
-const pause = 10 * time.Second
+// pollInterval is how often the Secrets are reconciled. The kubelet retries a pod with a missing
+// Secret at about the same rate.
+const pollInterval = 10 * time.Second
 
-// fieldManager is the name under which the API server knows who wrote a value.
+// fieldManager identifies Sluice's writes in managedFields.
 const fieldManager = "sluice-identity"
 
-// Keeper keeps the Secrets of some namespaces. Each replica of the server runs one.
+// Keeper manages the Secrets in a set of namespaces. Each webhook replica runs one.
 type Keeper struct {
 	client     client.Client
 	namespaces []string
 	logger     *slog.Logger
-	// said is the last complaint about each namespace, so that none is repeated.
-	said map[string]string
-	// kept is what each namespace's Secret held when it last had a value that brokers take.
-	kept map[string]map[string][]byte
+	// lastError holds the last logged error for each namespace, to avoid repeating it.
+	lastError map[string]string
+	// lastValid holds the last valid data of each namespace's Secret.
+	lastValid map[string]map[string][]byte
 	// seen is when this replica first saw each namespace's current value.
 	seen map[string]time.Time
 	// lastEvent is the last Event recorded in each namespace.
 	lastEvent map[string]recorded
 }
 
-// New returns a Keeper that has not asked the cluster anything yet.
+// New returns a Keeper. It does not contact the cluster.
 func New(config *rest.Config, namespaces []string, logger *slog.Logger) (*Keeper, error) {
-	asking, err := kube.NewClient(config)
+	apiClient, err := kube.NewClient(config)
 	if err != nil {
-		return nil, fmt.Errorf("preparing to keep the Secrets %s: %w", identity.SecretName, err)
+		return nil, fmt.Errorf("creating the client for the %s Secrets: %w", identity.SecretName, err)
 	}
 	return &Keeper{
-		client: asking, namespaces: namespaces, logger: logger,
-		said: map[string]string{}, kept: map[string]map[string][]byte{},
+		client: apiClient, namespaces: namespaces, logger: logger,
+		lastError: map[string]string{}, lastValid: map[string]map[string][]byte{},
 		seen: map[string]time.Time{}, lastEvent: map[string]recorded{},
 	}, nil
 }
 
-// Start keeps the Secrets until the context ends.
+// Start reconciles the Secrets until the context is canceled.
 func (k *Keeper) Start(ctx context.Context) error {
 	for {
 		for _, namespace := range k.namespaces {
-			k.report(ctx, namespace, k.keep(ctx, namespace))
+			k.report(ctx, namespace, k.reconcile(ctx, namespace))
 		}
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-time.After(pause):
+		case <-time.After(pollInterval):
 		}
 	}
 }
 
-// report says what is in the way, once.
+// report logs an error unless it repeats the previous one.
 func (k *Keeper) report(ctx context.Context, namespace string, err error) {
 	text := ""
 	if err != nil && ctx.Err() == nil {
 		text = err.Error()
 	}
-	if text != "" && text != k.said[namespace] {
-		k.logger.Error("the Secret by which brokers believe their proxies is not kept", "namespace", namespace, "secret", identity.SecretName, "error", text)
+	if text != "" && text != k.lastError[namespace] {
+		k.logger.Error("failed to reconcile the identity Secret", "namespace", namespace, "secret", identity.SecretName, "error", text)
 	}
-	k.said[namespace] = text
+	k.lastError[namespace] = text
 }
 
-// keep makes the Secret of a namespace what it should be.
-func (k *Keeper) keep(ctx context.Context, namespace string) error {
+// reconcile creates or rotates the Secret of a namespace as needed.
+func (k *Keeper) reconcile(ctx context.Context, namespace string) error {
 	secret := &corev1.Secret{}
 	err := k.client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: identity.SecretName}, secret)
 	if apierrors.IsNotFound(err) {
 		return k.create(ctx, namespace)
 	}
 	if err != nil {
-		return fmt.Errorf("reading it: %w", err)
+		return fmt.Errorf("reading the Secret: %w", err)
 	}
 	current := string(secret.Data[identity.SecretCurrent])
 	if identity.ValidSecret(current) {
 		k.remember(secret)
 	}
 	if secret.Type != corev1.SecretTypeOpaque {
-		return fmt.Errorf("it is of type %s and not ours, so it is left alone; rotate it yourself, and delete it only if no broker uses it", secret.Type)
+		return fmt.Errorf("the Secret has type %s and is not managed by Sluice; rotate it manually, and delete it only if no broker uses it", secret.Type)
 	}
 	_, asked := secret.Annotations[RotateAnnotation]
 	if !asked {
 		if !identity.ValidSecret(current) {
-			return errors.New("its key current holds no value that a broker takes; annotate it with " + RotateAnnotation + "=true to get a new one")
+			return errors.New("the key current has an invalid value; annotate the Secret with " + RotateAnnotation + "=true to generate a new one")
 		}
 		return nil
 	}
@@ -121,36 +121,37 @@ func (k *Keeper) keep(ctx context.Context, namespace string) error {
 
 // remember stores the values of a valid Secret.
 func (k *Keeper) remember(secret *corev1.Secret) {
-	if !bytes.Equal(k.kept[secret.Namespace][identity.SecretCurrent], secret.Data[identity.SecretCurrent]) {
+	if !bytes.Equal(k.lastValid[secret.Namespace][identity.SecretCurrent], secret.Data[identity.SecretCurrent]) {
 		k.seen[secret.Namespace] = time.Now()
 	}
-	k.kept[secret.Namespace] = secret.Data
+	k.lastValid[secret.Namespace] = secret.Data
 }
 
-// create makes the Secret, with what it held before if that is known: proxies that run
-// have it still. Nothing owns it: brokers need it longer than they need us.
+// create creates the Secret, restoring its previous data if that is known, because running sidecars
+// still use it. The Secret has no owner, because brokers need it even after Sluice is uninstalled.
 func (k *Keeper) create(ctx context.Context, namespace string) error {
-	data, what := k.kept[namespace], "it was deleted, and is back as it was"
+	data, what := k.lastValid[namespace], "was deleted and has been restored"
 	if data == nil {
-		data, what = map[string][]byte{identity.SecretCurrent: []byte(identity.NewSecret())}, "it was missing, and has been made"
+		data, what = map[string][]byte{identity.SecretCurrent: []byte(identity.NewSecret())}, "was missing and has been created"
 	}
 	secret := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: identity.SecretName, Labels: map[string]string{"app.kubernetes.io/managed-by": "sluice"}},
 		Type:       corev1.SecretTypeOpaque,
 		Data:       data,
 	}
-	return k.wrote(secret, what, k.client.Create(ctx, secret, client.FieldOwner(fieldManager)))
+	return k.finishWrite(secret, what, k.client.Create(ctx, secret, client.FieldOwner(fieldManager)))
 }
 
-// wrote logs a write. Whoever was too late finds the other's work the next time.
-func (k *Keeper) wrote(secret *corev1.Secret, what string, err error) error {
+// finishWrite logs a successful write. A conflict is not an error, because the next pass sees the
+// other replica's result.
+func (k *Keeper) finishWrite(secret *corev1.Secret, what string, err error) error {
 	if apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) {
 		return nil
 	}
 	if err != nil {
-		return fmt.Errorf("writing it: %w", err)
+		return fmt.Errorf("writing the Secret: %w", err)
 	}
 	k.remember(secret)
-	k.logger.Info("the Secret by which brokers believe their proxies: "+what, "namespace", secret.Namespace, "secret", identity.SecretName)
+	k.logger.Info("the identity Secret "+what, "namespace", secret.Namespace, "secret", identity.SecretName)
 	return nil
 }

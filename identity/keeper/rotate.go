@@ -20,10 +20,10 @@ func (k *Keeper) rotate(ctx context.Context, secret *corev1.Secret) error {
 			return nil
 		}
 		// No broker can restart with an invalid value, so the request would wait forever.
-		secret.Data = k.kept[secret.Namespace]
-		return k.wrote(secret, "its value was invalid and has been restored", k.client.Update(ctx, secret, client.FieldOwner(fieldManager)))
+		secret.Data = k.lastValid[secret.Namespace]
+		return k.finishWrite(secret, "had an invalid value and has been restored", k.client.Update(ctx, secret, client.FieldOwner(fieldManager)))
 	}
-	previous := k.kept[secret.Namespace][identity.SecretCurrent]
+	previous := k.lastValid[secret.Namespace][identity.SecretCurrent]
 	if previous == nil { // current is invalid, and this replica never saw a valid one
 		previous = secret.Data[identity.SecretPrevious]
 	}
@@ -36,12 +36,12 @@ func (k *Keeper) rotate(ctx context.Context, secret *corev1.Secret) error {
 	if err == nil {
 		k.record(ctx, secret, corev1.EventTypeNormal, reasonRotated, "The Secret has a new value. Restart the brokers and controllers one at a time so that their proxies use it.")
 	}
-	return k.wrote(secret, "it has a new value; restart the brokers before the next one", err)
+	return k.finishWrite(secret, "has a new value; restart the brokers before the next rotation", err)
 }
 
 // checkProxies returns why a rotation is unsafe now, or nil.
 func (k *Keeper) checkProxies(ctx context.Context, secret *corev1.Secret) error {
-	if len(k.kept[secret.Namespace][identity.SecretPrevious]) == 0 {
+	if len(k.lastValid[secret.Namespace][identity.SecretPrevious]) == 0 {
 		return nil // the rotation drops no value
 	}
 	history := rotation.HistoryOf(secret)

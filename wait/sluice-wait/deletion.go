@@ -9,16 +9,16 @@ import (
 	"time"
 )
 
-// lookEvery is how often a gate asks whether its pod is being deleted.
-const lookEvery = 5 * time.Second
+// deletionPollInterval is how often a gate checks whether its pod is being deleted.
+const deletionPollInterval = 5 * time.Second
 
-// maxPod bounds a pod, in bytes: etcd takes no greater object.
+// maxPod limits the size of a pod, in bytes. etcd accepts nothing larger.
 const maxPod = 4 << 20
 
-// watch calls gone once the pod is being deleted, unless the context ends before. While a
-// postStart hook runs, the kubelet tells no container of the pod to end:
-// https://issues.k8s.io/113606.
-func (s *apiServer) watch(ctx context.Context, every time.Duration, gone func(), log say) {
+// watch polls until the pod is being deleted and then calls gone, unless the context is done first.
+// This is needed because the kubelet does not stop a pod's containers while a postStart hook runs
+// (https://issues.k8s.io/113606).
+func (s *apiServer) watch(ctx context.Context, every time.Duration, gone func(), log logFunc) {
 	for {
 		select {
 		case <-ctx.Done():
@@ -32,13 +32,13 @@ func (s *apiServer) watch(ctx context.Context, every time.Duration, gone func(),
 			return
 		}
 		if err != nil && ctx.Err() == nil {
-			log("whether the pod is being deleted is not known:", err)
+			log("cannot determine whether the pod is being deleted:", err)
 		}
 	}
 }
 
-// deleted reports whether somebody has deleted the pod. An account without the right to get
-// pods learns it a minute after the grace period, when its token is no longer taken.
+// deleted reports whether the pod has been deleted. Without permission to get pods, that shows only
+// a minute after the grace period, when the token stops being accepted.
 func (s *apiServer) deleted(ctx context.Context) (bool, error) {
 	response, err := s.request(ctx, http.MethodGet, "pods/"+s.pod, nil)
 	if err != nil {
@@ -52,7 +52,7 @@ func (s *apiServer) deleted(ctx context.Context) (bool, error) {
 		return true, nil
 	case http.StatusOK:
 	default:
-		return false, fmt.Errorf("the API server answers %s", response.Status)
+		return false, fmt.Errorf("the API server returned %s", response.Status)
 	}
 	var pod struct {
 		Metadata struct {

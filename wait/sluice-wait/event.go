@@ -9,19 +9,19 @@ import (
 	"time"
 )
 
-// report makes a Warning event of the pod, where the pod's service account has the
-// right to create events. Without, the termination message has to do.
-func report(ctx context.Context, message string, log say) {
-	server, ok := ofThisPod()
+// report creates a Warning Event on the pod, if its service account may create Events. Otherwise
+// only the termination message records the timeout.
+func report(ctx context.Context, message string, log logFunc) {
+	server, ok := inClusterAPIServer()
 	if !ok {
 		return
 	}
 	if err := server.event(ctx, message, time.Now()); err != nil {
-		log("no event:", err)
+		log("cannot create an Event:", err)
 	}
 }
 
-// event creates the event.
+// event creates a WaitTimedOut Event on the pod.
 func (s *apiServer) event(ctx context.Context, message string, now time.Time) error {
 	at := now.UTC().Format(time.RFC3339)
 	body, err := json.Marshal(map[string]any{
@@ -47,8 +47,8 @@ func (s *apiServer) event(ctx context.Context, message string, now time.Time) er
 	case http.StatusCreated:
 		return nil
 	case http.StatusForbidden:
-		return errors.New("the pod's service account may not create events")
+		return errors.New("the pod's service account is not allowed to create Events")
 	default:
-		return fmt.Errorf("the API server answers %s", response.Status)
+		return fmt.Errorf("the API server returned %s", response.Status)
 	}
 }

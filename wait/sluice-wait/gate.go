@@ -15,56 +15,56 @@ import (
 	"github.com/sluice-dev/sluice/wait/target"
 )
 
-// defaultSocket is the socket of the gate: an abstract one, which lies in the pod's
-// network namespace, so that it needs no file system, and is gone with the gate.
+// defaultSocket is the gate's abstract Unix socket. It lives in the pod's network namespace, so it
+// needs no file system and disappears with the gate.
 const defaultSocket = "@sluice-wait"
 
-// The questions to a gate, each a line.
+// The one-line requests that a gate accepts.
 const (
-	askWait  = "wait"
-	askProbe = "probe"
+	requestWait  = "wait"
+	requestProbe = "probe"
 )
 
-// Bounds of a conversation with the gate of the same pod.
+// Limits for talking to the gate.
 const (
-	gateStarts = 10 * time.Second // until a gate that was just started listens
-	gateSpeaks = 5 * time.Second  // until an answer that needs no waiting is there
-	maxLine    = 4 << 10          // bytes
+	gateStartTimeout    = 10 * time.Second // for a new gate to start listening
+	gateResponseTimeout = 5 * time.Second  // for a response that involves no waiting
+	maxLine             = 4 << 10          // bytes
 )
 
-// gate is what a gate knows.
+// gate is the state of the gate container.
 type gate struct {
 	// open is closed when the application may start.
 	open chan struct{}
-	// message says why, once it may, and complaint whether that is one.
-	message   string
-	complaint bool
-	// complained is true once the complaint was made.
-	complained atomic.Bool
+	// message explains why the gate opened. failed is true if the wait did not succeed.
+	message string
+	failed  bool
+	// reported is true once a probe has reported the failure.
+	reported atomic.Bool
 }
 
-// stand waits, lets the hook of the pod end, and stays until it is told to stop: a
-// container that ends would be started again.
-func stand(ctx context.Context, groups []target.Group, invalid error, f *flags, log say) int {
+// runGate waits for the targets, releases the postStart hook, and then runs until it is stopped,
+// because the kubelet would restart a container that exits.
+func runGate(ctx context.Context, groups []target.Group, invalid error, f *flags, log logFunc) int {
 	g := &gate{open: make(chan struct{})}
 	listener, err := new(net.ListenConfig).Listen(ctx, "unix", f.socket)
 	if err != nil {
-		// Then the hook finds nobody, and lets the application start.
-		log("nobody can ask this gate:", err)
+		// The hook will fail to connect and let the application start.
+		log("cannot listen on the gate socket:", err)
 	} else {
 		defer func() { _ = listener.Close() }()
 		go g.serve(listener)
 	}
-	waiting, enough := context.WithCancel(ctx)
-	if server, ok := ofThisPod(); ok {
-		go server.watch(waiting, lookEvery, enough, log)
+	waiting, stopWaiting := context.WithCancel(ctx)
+	if server, ok := inClusterAPIServer(); ok {
+		go server.watch(waiting, deletionPollInterval, stopWaiting, log)
 	}
 	message, code := waitFor(waiting, groups, invalid, f, log)
-	enough()
-	g.message, g.complaint = message, code != 0
+	stopWaiting()
+	g.message, g.failed = message, code != 0
 	close(g.open)
-	f.lastWords(message, log)
-	debug.FreeOSMemory() // what is left is needed for nothing but to stay
+	f.writeTerminationMessage(message, log)
+	debug.FreeOSMemory() // the process only idles from here on
 	<-ctx.Done()
 	return 0
 }
@@ -77,88 +77,88 @@ func (g *gate) serve(listener net.Listener) {
 		}
 		go func() {
 			defer func() { _ = conn.Close() }()
-			g.converse(conn)
+			g.handle(conn)
 		}()
 	}
 }
 
-// converse answers one question. The answer to askProbe begins with "+" or "-".
-func (g *gate) converse(conn net.Conn) {
-	_ = conn.SetReadDeadline(time.Now().Add(gateSpeaks))
-	switch question, _ := readLine(conn); question {
-	case askWait:
+// handle serves one request. The response to requestProbe starts with "+" or "-".
+func (g *gate) handle(conn net.Conn) {
+	_ = conn.SetReadDeadline(time.Now().Add(gateResponseTimeout))
+	switch request, _ := readLine(conn); request {
+	case requestWait:
 		<-g.open
 		_, _ = fmt.Fprintln(conn, g.message)
-	case askProbe:
-		_, _ = fmt.Fprintln(conn, g.probed())
+	case requestProbe:
+		_, _ = fmt.Fprintln(conn, g.probeResponse())
 	}
 }
 
-// probed answers the startup probe. It fails once when the time was up, because the
-// kubelet makes an event of that, with these words, and passes from then on.
-func (g *gate) probed() string {
+// probeResponse answers the startup probe. After a timeout it fails exactly once, so that the
+// kubelet records the message as an Event, and succeeds from then on.
+func (g *gate) probeResponse() string {
 	select {
 	case <-g.open:
 	default:
 		return "-still waiting"
 	}
-	if g.complaint && !g.complained.Swap(true) {
+	if g.failed && !g.reported.Swap(true) {
 		return "-" + g.message
 	}
 	return "+" + g.message
 }
 
-// pass waits until the gate lets the application start. It ends with 0 whatever
-// happens: for anything else the kubelet would kill the gate and start it again.
-func pass(ctx context.Context, f *flags, log say) int {
-	ctx, cancel := context.WithTimeout(ctx, f.timeout+gateStarts)
+// runHook blocks until the gate opens. It always exits with 0, because the kubelet would otherwise
+// kill and restart the gate.
+func runHook(ctx context.Context, f *flags, log logFunc) int {
+	ctx, cancel := context.WithTimeout(ctx, f.timeout+gateStartTimeout)
 	defer cancel()
-	answer, err := ask(ctx, f.socket, askWait)
+	answer, err := queryGate(ctx, f.socket, requestWait)
 	if err != nil {
-		answer = "the application starts: " + err.Error()
+		answer = "starting the application: " + err.Error()
 	}
 	log(answer)
 	return 0
 }
 
-// probe says how the gate stands: 0 if the application has started.
+// probe prints the gate's status and returns 0 if the gate is open.
 func probe(ctx context.Context, f *flags, stdout io.Writer) int {
-	ctx, cancel := context.WithTimeout(ctx, gateSpeaks)
+	ctx, cancel := context.WithTimeout(ctx, gateResponseTimeout)
 	defer cancel()
-	answer, err := ask(ctx, f.socket, askProbe)
+	answer, err := queryGate(ctx, f.socket, requestProbe)
 	if err != nil {
 		answer = "-" + err.Error()
 	}
 	_, _ = fmt.Fprintln(stdout, strings.TrimLeft(answer, "+-"))
 	if !strings.HasPrefix(answer, "+") {
-		return exitSilent
+		return exitTimeout
 	}
 	return 0
 }
 
-// ask puts a question to the gate of this pod, which may just be starting.
-func ask(ctx context.Context, socket, question string) (answer string, err error) {
+// queryGate sends a request to the pod's gate, which may still be starting.
+func queryGate(ctx context.Context, socket, request string) (answer string, err error) {
 	conn, err := dialGate(ctx, socket)
 	if err != nil {
-		return "", fmt.Errorf("no gate listens: %w", err)
+		return "", fmt.Errorf("cannot connect to the gate: %w", err)
 	}
 	defer func() { _ = conn.Close() }()
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
-	if _, err := fmt.Fprintln(conn, question); err != nil {
-		return "", fmt.Errorf("asking the gate: %w", err)
+	if _, err := fmt.Fprintln(conn, request); err != nil {
+		return "", fmt.Errorf("sending the request to the gate: %w", err)
 	}
 	answer, err = readLine(conn)
 	switch {
 	case ctx.Err() != nil:
-		return "", fmt.Errorf("the gate does not answer: %w", ctx.Err())
+		return "", fmt.Errorf("the gate did not respond: %w", ctx.Err())
 	case answer == "" && err != nil:
-		return "", errors.New("the gate has gone")
+		return "", errors.New("the gate closed the connection")
 	}
 	return answer, nil
 }
 
 func dialGate(ctx context.Context, socket string) (net.Conn, error) {
-	ctx, cancel := context.WithTimeout(ctx, gateStarts)
+	ctx, cancel := context.WithTimeout(ctx, gateStartTimeout)
 	defer cancel()
 	for {
 		conn, err := new(net.Dialer).DialContext(ctx, "unix", socket)

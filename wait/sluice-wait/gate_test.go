@@ -83,7 +83,7 @@ func TestAfterTheTimeoutTheHookEndsAndOneProbeComplains(t *testing.T) {
 	if got := <-passing(t, s); got.code != 0 || !strings.Contains(got.stdout, "starts without what it needs: no answer within 50ms: "+silent) {
 		t.Errorf("%+v", got)
 	}
-	for _, want := range []int{exitSilent, 0, 0} {
+	for _, want := range []int{exitTimeout, 0, 0} {
 		code, stdout, _ := command(t.Context(), "probe", "--socket", s)
 		if code != want || !strings.HasPrefix(stdout, "the application starts without what it needs: no answer within 50ms: "+silent) {
 			t.Errorf("the probe ends with %d, want %d: %s", code, want, stdout)
@@ -97,7 +97,7 @@ func TestTheHookEndsWithTheGate(t *testing.T) {
 	s := socket()
 	end := standing(t, s, "--timeout", "1h", silent)
 	done := passing(t, s)
-	if code, stdout, _ := command(t.Context(), "probe", "--socket", s); code != exitSilent || stdout != "still waiting\n" {
+	if code, stdout, _ := command(t.Context(), "probe", "--socket", s); code != exitTimeout || stdout != "still waiting\n" {
 		t.Errorf("the probe ends with %d: %s", code, stdout)
 	}
 	end()
@@ -117,7 +117,7 @@ func TestAGateThatCannotWaitLetsTheApplicationStartAndStays(t *testing.T) {
 				t.Errorf("%+v", got)
 			}
 			code, stdout, _ := command(t.Context(), "probe", "--socket", s)
-			if code != exitSilent || !strings.Contains(stdout, "cannot wait") {
+			if code != exitTimeout || !strings.Contains(stdout, "cannot wait") {
 				t.Errorf("the probe ends with %d: %s", code, stdout)
 			}
 			end()
@@ -159,7 +159,7 @@ func TestAGateThatMakesNoSenseHoldsNobodyUp(t *testing.T) {
 			if got := <-passing(t, s); got.code != 0 {
 				t.Errorf("%+v", got)
 			}
-			if code, _, _ := command(t.Context(), "probe", "--socket", s); code != exitSilent {
+			if code, _, _ := command(t.Context(), "probe", "--socket", s); code != exitTimeout {
 				t.Errorf("the probe ends with %d", code)
 			}
 		})
@@ -170,15 +170,15 @@ func TestAGateThatMakesNoSenseHoldsNobodyUp(t *testing.T) {
 func TestTheGateAnswersOnlyItsQuestions(t *testing.T) {
 	s := socket()
 	standing(t, s, "--timeout", "1h", silent)
-	for _, question := range []string{"open\n", strings.Repeat("a", 64<<10), "\n"} {
+	for _, request := range []string{"open\n", strings.Repeat("a", 64<<10), "\n"} {
 		conn, err := dialGate(t.Context(), s)
 		if err != nil {
 			t.Fatal(err)
 		}
 		_ = conn.SetDeadline(time.Now().Add(time.Minute))
-		_, _ = conn.Write([]byte(question))
+		_, _ = conn.Write([]byte(request))
 		if answer, err := readLine(conn); answer != "" || err == nil {
-			t.Errorf("%.10q: %q, %v", question, answer, err)
+			t.Errorf("%.10q: %q, %v", request, answer, err)
 		}
 		conn.Close()
 	}

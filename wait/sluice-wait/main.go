@@ -1,6 +1,6 @@
-// Command sluice-wait keeps an application from starting before Kafka or ZooKeeper
-// answers. It is small, since it stays in memory where it is a gate, and it never
-// keeps an application from starting for longer than its time-out.
+// Command sluice-wait delays an application until Kafka or ZooKeeper responds, but never for longer
+// than its timeout. It is kept small, because in gate mode it stays in memory for the life of the
+// pod.
 package main
 
 import (
@@ -23,37 +23,38 @@ import (
 // version is set by the linker in release builds.
 var version string
 
-// defaultTimeout is how long to wait unless something else is said.
+// defaultTimeout is the default of --timeout.
 const defaultTimeout = 3 * time.Minute
 
-// The exit codes of a wait that was told to fail. Without that, all end with 0: a
-// container that waits must not keep its pod from running.
+// Exit codes with --fail. Without that flag a wait always exits with 0, so that it cannot keep the
+// pod from running.
 const (
-	exitSilent = 1
-	exitUsage  = 2
+	exitTimeout = 1
+	exitUsage   = 2
 )
 
-const usage = `Wait until Kafka or ZooKeeper answers.
+const usage = `Wait until Kafka or ZooKeeper responds.
 
-usage:
-  sluice-wait wait [flags] TARGET[,TARGET...]...   wait, then end: an init container
-  sluice-wait gate [flags] TARGET[,TARGET...]...   wait, and stay: a container between the proxy and the application
-  sluice-wait hook [flags]                         wait for the gate of this pod: its postStart hook
-  sluice-wait probe [flags]                        say how the gate of this pod stands: its startupProbe
+Usage:
+  sluice-wait wait [flags] TARGET[,TARGET...]...   wait and exit (for an init container)
+  sluice-wait gate [flags] TARGET[,TARGET...]...   wait and keep running (for a container after the sidecar)
+  sluice-wait hook [flags]                         block until this pod's gate opens (for its postStart hook)
+  sluice-wait probe [flags]                        print the status of this pod's gate (for its startupProbe)
   sluice-wait version
 
-A target is protocol://host:port; the protocol is kafka (the default), zookeeper or tls. Of the targets in one
-argument any one has to answer; each argument has to be answered.
+A target is protocol://host:port. Each argument is a comma-separated group of targets, and at least one
+target in every group must respond.
 
-  kafka      a broker or controller answers an ApiVersions request
-  zookeeper  a server grants a session, which takes a quorum
-  tls        a server sends its ServerHello; nothing is verified
+Protocols:
+  kafka      a broker or controller answers an ApiVersions request (default)
+  zookeeper  a server grants a session, which requires a quorum
+  tls        a server sends a ServerHello; the certificate is not verified
 
-flags:
+Flags:
 `
 
 const examples = `
-examples:
+Examples:
   sluice-wait wait kafka-0.kafka:9092,kafka-1.kafka:9092
   sluice-wait wait --fail --timeout 30s zookeeper://zookeeper:2181 tls://registry:8085
 `
@@ -65,7 +66,7 @@ func main() {
 	os.Exit(code)
 }
 
-// flags are what a person can say besides the targets.
+// flags holds the command-line flags.
 type flags struct {
 	timeout     time.Duration
 	fail        bool
@@ -73,10 +74,10 @@ type flags struct {
 	socket      string
 }
 
-// run is the program.
+// run runs the command and returns its exit code.
 func run(ctx context.Context, arguments []string, stdout, stderr io.Writer) int {
 	if len(arguments) == 0 {
-		return misused(stderr, "say what to do: wait, gate, hook, probe or version")
+		return usageError(stderr, "missing command: use wait, gate, hook, probe or version")
 	}
 	mode, rest := arguments[0], arguments[1:]
 	var f flags
@@ -85,52 +86,51 @@ func run(ctx context.Context, arguments []string, stdout, stderr io.Writer) int 
 		help(stdout, set)
 		return 0
 	}
-	say := log.New(stdout, "", log.LstdFlags|log.LUTC).Println
+	logLine := log.New(stdout, "", log.LstdFlags|log.LUTC).Println
 	switch mode {
 	case "version":
 		_, _ = fmt.Fprintln(stdout, "sluice-wait", versionText())
 		return 0
 	case "wait":
-		groups, err := read(set, &f, rest)
-		return waitOnce(ctx, groups, err, &f, say)
+		groups, err := parseArguments(set, &f, rest)
+		return waitOnce(ctx, groups, err, &f, logLine)
 	case "gate":
-		groups, err := read(set, &f, rest)
-		return stand(ctx, groups, err, &f, say)
+		groups, err := parseArguments(set, &f, rest)
+		return runGate(ctx, groups, err, &f, logLine)
 	case "hook":
 		if err := set.Parse(rest); err != nil {
-			say(err)
-			return 0 // see pass
+			logLine(err)
+			return 0 // see runHook
 		}
-		return pass(ctx, &f, say)
+		return runHook(ctx, &f, logLine)
 	case "probe":
 		if err := set.Parse(rest); err != nil {
-			return misused(stderr, err.Error())
+			return usageError(stderr, err.Error())
 		}
 		return probe(ctx, &f, stdout)
 	default:
-		return misused(stderr, fmt.Sprintf("%q is none of wait, gate, hook, probe and version", mode))
+		return usageError(stderr, fmt.Sprintf("unknown command %q: use wait, gate, hook, probe or version", mode))
 	}
 }
 
 func flagSet(f *flags) *flag.FlagSet {
 	set := flag.NewFlagSet("sluice-wait", flag.ContinueOnError)
 	set.SetOutput(io.Discard)
-	set.DurationVar(&f.timeout, "timeout", defaultTimeout, "how long to wait; then the application starts all the same")
-	set.BoolVar(&f.fail, "fail", false, "wait: end with 1 after the time-out, and with 2 for wrong usage")
-	set.StringVar(&f.termination, "termination-log", "/dev/termination-log", "`FILE` that takes the last words, if it is there")
-	set.StringVar(&f.socket, "socket", defaultSocket, "the gate's `SOCKET`; with an @ in front it is no file, but the pod's")
+	set.DurationVar(&f.timeout, "timeout", defaultTimeout, "how long to wait before starting the application anyway")
+	set.BoolVar(&f.fail, "fail", false, "make the wait command exit with 1 on timeout and with 2 on usage errors")
+	set.StringVar(&f.termination, "termination-log", "/dev/termination-log", "write the termination message to `FILE`, if it exists")
+	set.StringVar(&f.socket, "socket", defaultSocket, "the gate's Unix `SOCKET`; a leading @ selects an abstract socket in the pod's network namespace")
 	return set
 }
 
-// read reads flags and targets. A flag that it does not know does not keep it from
-// seeing that it was told to fail.
-func read(set *flag.FlagSet, f *flags, arguments []string) ([]target.Group, error) {
+// parseArguments parses flags and targets. It detects --fail even if another flag is invalid.
+func parseArguments(set *flag.FlagSet, f *flags, arguments []string) ([]target.Group, error) {
 	f.fail = slices.ContainsFunc(arguments, func(a string) bool { return a == "-fail" || a == "--fail" })
 	if err := set.Parse(arguments); err != nil {
 		return nil, err
 	}
 	if f.timeout <= 0 {
-		return nil, fmt.Errorf("a time-out of %s is none: use one such as 3m", f.timeout)
+		return nil, fmt.Errorf("invalid timeout %s: use a positive duration such as 3m", f.timeout)
 	}
 	return target.ParseGroups(strings.Join(set.Args(), ";"))
 }
@@ -142,8 +142,8 @@ func help(stdout io.Writer, set *flag.FlagSet) {
 	_, _ = io.WriteString(stdout, examples)
 }
 
-func misused(stderr io.Writer, message string) int {
-	_, _ = fmt.Fprintf(stderr, "sluice-wait: %s\nSee sluice-wait --help.\n", message)
+func usageError(stderr io.Writer, message string) int {
+	_, _ = fmt.Fprintf(stderr, "sluice-wait: %s\nRun sluice-wait --help for usage.\n", message)
 	return exitUsage
 }
 

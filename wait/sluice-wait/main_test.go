@@ -102,7 +102,7 @@ func TestTheLastWordsFitIntoTheStatusOfAPod(t *testing.T) {
 	if code, _, _ := command(t.Context(), "wait", "--termination-log", last, "--timeout", "10ms", targets); code != 0 {
 		t.Errorf("ends with %d", code)
 	}
-	if words, err := os.ReadFile(last); err != nil || len(words) != maxLastWords {
+	if words, err := os.ReadFile(last); err != nil || len(words) != maxTerminationMessage {
 		t.Errorf("%d bytes, %v", len(words), err)
 	}
 }

@@ -1,5 +1,5 @@
-// Package target names what can be waited for, as people write it in an annotation and
-// on the command line of sluice-wait.
+// Package target parses the addresses that sluice-wait probes, as written in an annotation or on
+// its command line.
 package target
 
 import (
@@ -11,31 +11,31 @@ import (
 	"strings"
 )
 
-// Protocol is what a target is asked in.
+// Protocol is the protocol used to probe a target.
 type Protocol string
 
 // The protocols.
 const (
-	// Kafka: a broker or controller answers an ApiVersions request, which it does
-	// before a client has authenticated.
+	// Kafka expects a broker or controller to answer an ApiVersions request, which needs no
+	// authentication.
 	Kafka Protocol = "kafka"
-	// ZooKeeper: a server grants a session, which takes a quorum.
+	// ZooKeeper expects a server to grant a session, which requires a quorum.
 	ZooKeeper Protocol = "zookeeper"
-	// TLS: a server sends its ServerHello. Nothing is verified.
+	// TLS expects a ServerHello. The certificate is not verified.
 	TLS Protocol = "tls"
 )
 
-// Bounds of what is asked for at once.
+// Input limits.
 const (
 	maxGroups  = 16
 	maxTargets = 64
 	maxHost    = 253 // RFC 1035
 )
 
-// Target is one address to ask.
+// Target is an address to probe.
 type Target struct {
 	Protocol Protocol
-	// Host is a name or an IP address, without brackets.
+	// Host is a hostname or an IP address, without brackets.
 	Host string
 	Port uint16
 }
@@ -45,10 +45,10 @@ func (t Target) Address() string {
 	return net.JoinHostPort(t.Host, strconv.Itoa(int(t.Port)))
 }
 
-// String returns protocol://host:port, as Parse reads it.
+// String returns protocol://host:port, which Parse accepts.
 func (t Target) String() string { return string(t.Protocol) + "://" + t.Address() }
 
-// Parse reads [protocol://]host:port. Without a protocol it is Kafka.
+// Parse parses [protocol://]host:port. The default protocol is Kafka.
 func Parse(text string) (Target, error) {
 	protocol, address, named := strings.Cut(text, "://")
 	if !named {
@@ -58,25 +58,25 @@ func Parse(text string) (Target, error) {
 	switch target.Protocol {
 	case Kafka, ZooKeeper, TLS:
 	default:
-		return Target{}, fmt.Errorf("%q: the protocol %q is none of kafka, zookeeper and tls", text, protocol)
+		return Target{}, fmt.Errorf("%q: unknown protocol %q; use kafka, zookeeper or tls", text, protocol)
 	}
 	host, port, err := net.SplitHostPort(address)
 	if err != nil {
-		return Target{}, fmt.Errorf("%q: write host:port", text)
+		return Target{}, fmt.Errorf("%q: expected host:port", text)
 	}
 	number, err := strconv.ParseUint(port, 10, 16)
 	if err != nil || number == 0 {
-		return Target{}, fmt.Errorf("%q: the port is a number from 1 to 65535", text)
+		return Target{}, fmt.Errorf("%q: the port must be a number from 1 to 65535", text)
 	}
 	target.Host, target.Port = host, uint16(number)
 	if !isHost(host) {
-		return Target{}, fmt.Errorf("%q: %q is neither the name of a host nor an IP address", text, host)
+		return Target{}, fmt.Errorf("%q: %q is not a valid hostname or IP address", text, host)
 	}
 	return target, nil
 }
 
-// isHost tells names and addresses from what was not meant to be one. Names may have
-// underscores, which some resolvers serve.
+// isHost reports whether host is an IP address or a plausible hostname. Underscores are allowed,
+// because some resolvers accept them.
 func isHost(host string) bool {
 	if _, err := netip.ParseAddr(host); err == nil {
 		return true
@@ -94,11 +94,10 @@ func isHost(host string) bool {
 	return true
 }
 
-// Group is a set of targets of which any one suffices, as with Kafka's
-// bootstrap.servers.
+// Group is a set of targets of which one must respond, like Kafka's bootstrap.servers.
 type Group []Target
 
-// String returns the targets with commas between them, as ParseGroup reads them.
+// String returns the comma-separated targets, which ParseGroup accepts.
 func (g Group) String() string {
 	texts := make([]string, len(g))
 	for i, target := range g {
@@ -107,7 +106,7 @@ func (g Group) String() string {
 	return strings.Join(texts, ",")
 }
 
-// ParseGroup reads targets with commas between them. An error names all that is wrong.
+// ParseGroup parses comma-separated targets. The error lists every invalid one.
 func ParseGroup(text string) (Group, error) {
 	var group Group
 	var failed []error
@@ -120,7 +119,7 @@ func ParseGroup(text string) (Group, error) {
 		group = append(group, target)
 	}
 	if len(group) > maxTargets {
-		failed = append(failed, fmt.Errorf("%d targets are more than the %d of which one may have to answer", len(group), maxTargets))
+		failed = append(failed, fmt.Errorf("too many targets in a group: %d, the limit is %d", len(group), maxTargets))
 	}
 	if len(failed) > 0 {
 		return nil, errors.Join(failed...)
@@ -128,7 +127,7 @@ func ParseGroup(text string) (Group, error) {
 	return group, nil
 }
 
-// ParseGroups reads groups with semicolons between them; each of them has to answer.
+// ParseGroups parses semicolon-separated groups, each of which must respond.
 func ParseGroups(text string) ([]Group, error) {
 	var groups []Group
 	var failed []error
@@ -142,9 +141,9 @@ func ParseGroups(text string) ([]Group, error) {
 	}
 	switch {
 	case len(groups) == 0:
-		failed = append(failed, errors.New("there is no target"))
+		failed = append(failed, errors.New("no target given"))
 	case len(groups) > maxGroups:
-		failed = append(failed, fmt.Errorf("%d groups are more than the %d that may have to answer", len(groups), maxGroups))
+		failed = append(failed, fmt.Errorf("too many groups: %d, the limit is %d", len(groups), maxGroups))
 	}
 	if err := errors.Join(failed...); err != nil {
 		return nil, err
