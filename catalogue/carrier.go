@@ -6,41 +6,40 @@ import (
 	"strings"
 )
 
-// Carrier is one way by which the processes of a distribution are given properties. For a
-// single process and property, Process.Route decides.
+// Carrier is a config mechanism: one way to pass properties to a distribution's processes.
+// Process.Route selects one for a given process and property.
 type Carrier struct {
 	Kind CarrierKind `json:"kind"`
-	// Through is what carries them: a variable, with "*" where it stands for any text,
-	// an option, the path of a file or a script, or a field of a resource. It is empty for
-	// variables and options that are known by name, and for a file that the command line
-	// names.
+	// Through names the mechanism: a variable, in which "*" matches any text, an option, the path
+	// of a file or script, or a resource field. It is empty if Variables is set, and for a file
+	// that is named on the command line.
 	Through string `json:"through,omitempty"`
-	// Variables are, for variables and options known by name, the properties that they
-	// become. All other carriers take any property.
+	// Variables maps dedicated variables or options to their properties. Carriers without it accept
+	// any property.
 	Variables map[string]string `json:"variables,omitempty"`
-	// Resource is the kind of the object for ByResource.
+	// Resource is the custom resource kind, for ByResource.
 	Resource string `json:"resource,omitempty"`
 }
 
-// CarrierKind is the kind of a carrier: that of the Route which Sluice takes, or one of
-// those that are left to people.
+// CarrierKind is the type of a config mechanism. Sluice can edit some of them, and the user must
+// edit the others.
 type CarrierKind string
 
-// The kinds of carriers.
+// The values of CarrierKind.
 const (
 	ByEnv      CarrierKind = "env"
 	ByEnvList  CarrierKind = "env-list"
 	ByArgument CarrierKind = "argument"
-	// ByScript: the container's script adds to a file that is written at each start.
+	// ByScript means that the container's script appends to a file that is generated at each start.
 	ByScript CarrierKind = "script"
-	// ByFile: only a configuration file says it, which is no part of the pod.
+	// ByFile means that properties can only be set in a config file outside the pod spec.
 	ByFile CarrierKind = "file"
-	// ByResource: an operator makes the pod out of a resource, which says it.
+	// ByResource means that properties are set in an operator's custom resource.
 	ByResource CarrierKind = "resource"
 )
 
-// Carriers returns the ways by which processes of the distribution are given properties,
-// the one that Sluice tries first being the first. It is never empty.
+// Carriers returns the distribution's config mechanisms in the order in which Sluice tries them.
+// The result is never empty.
 func (d *Distribution) Carriers() []Carrier {
 	if d.Owner != nil {
 		return []Carrier{{Kind: ByResource, Through: d.Owner.Properties, Resource: d.Owner.Resource}}
@@ -92,14 +91,14 @@ func (s *Source) carrier() Carrier {
 		for name, variable := range s.Variables {
 			variables[name] = variable.Property
 		}
-		for name, turns := range s.Switches {
-			variables[name] = turns.Property
+		for name, toggle := range s.Switches {
+			variables[name] = toggle.Property
 		}
 		return Carrier{Kind: ByEnv, Variables: variables}
 	}
 }
 
-// Roles returns the roles that processes of the product can have.
+// Roles returns the roles that the product's processes can have.
 func (p Product) Roles() []Role {
 	switch p {
 	case KafkaProduct:
@@ -111,7 +110,7 @@ func (p Product) Roles() []Role {
 	}
 }
 
-// OptionOf returns the option that takes the value of a property.
+// OptionOf returns the dedicated command-line option for a property.
 func (s *Start) OptionOf(property string) (option string, ok bool) {
 	for _, option := range slices.Sorted(maps.Keys(s.Options)) {
 		if s.Options[option] == property {
@@ -121,7 +120,7 @@ func (s *Start) OptionOf(property string) (option string, ok bool) {
 	return "", false
 }
 
-// CommandLine is the image's own command line.
+// CommandLine returns the image's default command line.
 func (d *Distribution) CommandLine() string {
 	return strings.Join(slices.Concat(d.Entrypoint, d.Command), " ")
 }

@@ -1,5 +1,5 @@
-// Package catalogue has what images, charts and operators do with the settings of Kafka and
-// ZooKeeper: rows as data, in distributions/, what reads them, and what releases changed.
+// Package catalogue describes how images, charts and operators configure Kafka and ZooKeeper, and
+// which behavior changed in which release. The entries are the YAML files in distributions/.
 package catalogue
 
 import (
@@ -17,19 +17,21 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
-// rows are the files of distributions/ in a form that is read in no time. make generate writes it.
+// rows holds the files in distributions/ as JSON, which loads faster. It is written by make
+// generate.
 //
+//go:embed distributions.json
 //go:embed distributions.json
 var rows []byte
 
-// BuiltIn returns the catalogue that is part of Sluice. It is read when it is first needed.
-// That it can be read is a test's business, not a user's.
+// BuiltIn returns the embedded catalogue, which is parsed on first use. Tests ensure that it is
+// valid.
 func BuiltIn() *Catalogue { return builtIn() }
 
-// Distributions returns all rows, sorted by name. They are shared: do not change them.
+// Distributions returns all entries, sorted by name. They are shared and must not be modified.
 func (c *Catalogue) Distributions() []*Distribution { return slices.Clone(c.distributions) }
 
-// Row returns the row of that name, nil when there is none.
+// Row returns the named entry, or nil.
 func (c *Catalogue) Row(name string) *Distribution {
 	i := slices.IndexFunc(c.distributions, func(d *Distribution) bool { return d.Name == name })
 	if i < 0 {
@@ -45,13 +47,13 @@ var builtIn = sync.OnceValue(func() *Catalogue {
 		err = errors.Join(err, d.prepare())
 	}
 	if err != nil {
-		panic("workload: the embedded catalogue: " + err.Error())
+		panic("catalogue: invalid embedded entries: " + err.Error())
 	}
 	loaded.index()
 	return loaded
 })
 
-// readDistribution reads one row and prepares it for use.
+// readDistribution parses and validates one entry.
 func readDistribution(data []byte) (*Distribution, error) {
 	d := new(Distribution)
 	if err := yaml.Load(data, d, yaml.WithKnownFields()); err != nil {
@@ -63,14 +65,14 @@ func readDistribution(data []byte) (*Distribution, error) {
 	return d, nil
 }
 
-// prepare checks a row and computes what is derived from it.
+// prepare validates an entry and computes its derived fields.
 func (d *Distribution) prepare() error {
-	var problems complaints
+	var problems entryErrors
 	if d.Name == "" || d.Title == "" {
-		problems.add("name and title must be given")
+		problems.add("name and title are required")
 	}
 	if !slices.Contains(products, d.Product) {
-		problems.add("product: %q is none of %v", d.Product, products)
+		problems.add("product: %q is not one of %v", d.Product, products)
 	}
 	for i := range d.Images {
 		if err := d.Images[i].prepare(); err != nil {
@@ -91,53 +93,53 @@ func (d *Distribution) prepare() error {
 		}
 	}
 	if d.Flag != nil && (!isVariableName(d.Flag.Variable) || !strings.HasPrefix(d.Flag.Override, "-")) {
-		problems.add("flag: give the name of a variable, and the option that overrides a property")
+		problems.add("flag: a variable name and an override option are required")
 	}
 	switch d.ServiceLinks {
 	case LinksIgnored:
 	case LinksBecomeSettings, LinksStopStart:
 		if service, ok := strings.CutSuffix(d.LinkVariable, "_PORT"); !ok || service == "" {
-			problems.add("linkVariable: %q is not what a Service becomes, such as KAFKA_PORT", d.LinkVariable)
+			problems.add("linkVariable: %q is not a service link variable such as KAFKA_PORT", d.LinkVariable)
 		}
 	default:
-		problems.add("serviceLinks: %q is none of ignored, become-settings, stop-start", d.ServiceLinks)
+		problems.add("serviceLinks: %q is not one of ignored, become-settings, stop-start", d.ServiceLinks)
 	}
 	if d.LinksUntil != "" && VersionNumber(d.LinksUntil+".0") == 0 {
-		problems.add("linksUntil: %q is no version such as 3.0", d.LinksUntil)
+		problems.add("linksUntil: %q is not a version such as 3.0", d.LinksUntil)
 	}
 	return errors.Join(problems...)
 }
 
-// complaints are what is wrong with a row.
-type complaints []error
+// entryErrors collects the validation errors of an entry.
+type entryErrors []error
 
-// add adds one. It begins with the path of a field and a colon, where it is about one.
-func (c *complaints) add(format string, args ...any) { *c = append(*c, fmt.Errorf(format, args...)) }
+// add appends an error. An error about a field starts with the field's path and a colon.
+func (c *entryErrors) add(format string, args ...any) { *c = append(*c, fmt.Errorf(format, args...)) }
 
-func (v *Version) prepare(problems *complaints) {
+func (v *Version) prepare(problems *entryErrors) {
 	for _, text := range v.Tags {
 		compiled, err := regexp.Compile(text)
 		if err != nil || compiled.NumSubexp() < 1 {
-			problems.add("version.tags: %q must be a regular expression with a group", text)
+			problems.add("version.tags: %q must be a regular expression with a capture group", text)
 			continue
 		}
 		v.compiled = append(v.compiled, compiled)
 	}
 }
 
-func (d *Distribution) prepareStarts(problems *complaints) {
+func (d *Distribution) prepareStarts(problems *entryErrors) {
 	switch {
 	case d.Product == AnyProduct:
 		if len(d.Images)+len(d.Starts) > 0 {
-			problems.add("product: any is told by an annotation alone, without images and starts")
+			problems.add("product: an entry for any is matched only by annotation, and must not have images or starts")
 		}
 	case len(d.Starts) == 0:
-		problems.add("starts: there must be one")
+		problems.add("starts: at least one is required")
 	}
 	for i := range d.Starts {
 		start := &d.Starts[i]
 		if (start.Program == "") == (start.Class == "") {
-			problems.add("starts[%d]: give either program or class", i)
+			problems.add("starts[%d]: exactly one of program and class is required", i)
 		}
 		start.weight = len(start.Labels)
 		for _, given := range []bool{path.IsAbs(start.Program), len(start.Arguments) > 0, len(start.Files) > 0} {
@@ -147,32 +149,32 @@ func (d *Distribution) prepareStarts(problems *complaints) {
 		}
 		for option, property := range start.Options {
 			if !strings.HasPrefix(option, "-") || strings.Contains(option, "=") || property == "" {
-				problems.add("starts[%d].options: %q is no option with a property", i, option)
+				problems.add("starts[%d].options: %q must be an option name that maps to a property", i, option)
 			}
 		}
 		if len(d.Images) == 0 && !start.Anywhere {
-			problems.add("starts[%d]: without images, a start must tell the distribution anywhere", i)
+			problems.add("starts[%d]: anywhere must be true in an entry without images", i)
 		}
 	}
 }
 
-func (d *Distribution) prepareConfiguration(problems *complaints) {
+func (d *Distribution) prepareConfiguration(problems *entryErrors) {
 	for i := range d.Configuration {
 		file := &d.Configuration[i]
 		if file.Effect != Replaces && file.Effect != Underlies {
-			problems.add("configuration[%d].effect: %q is neither replaces nor underlies", i, file.Effect)
+			problems.add("configuration[%d].effect: %q must be replaces or underlies", i, file.Effect)
 		}
 		if !path.IsAbs(file.Directory) || file.File == "" {
-			problems.add("configuration[%d]: give a directory from the root, and a file", i)
+			problems.add("configuration[%d]: an absolute directory and a file are required", i)
 		}
 		if file.WrittenBy != "" && !slices.Contains(d.Configures, file.WrittenBy) {
-			problems.add("configuration[%d].writtenBy: %q is not among configures", i, file.WrittenBy)
+			problems.add("configuration[%d].writtenBy: %q is not listed in configures", i, file.WrittenBy)
 		}
 		file.whole = path.Join(file.Directory, file.File)
 	}
 	for i, setter := range d.Setters {
 		if setter.Program == "" || setter.FileVariable == "" {
-			problems.add("setters[%d]: give program and fileVariable", i)
+			problems.add("setters[%d]: program and fileVariable are required", i)
 		}
 	}
 	if d.Environment == nil {
@@ -203,13 +205,13 @@ func (i *Image) prepare() error {
 			i.weight++
 		}
 	}
-	if i.telling() == "" {
-		return fmt.Errorf("repository: %q has no text to go by in its last component", i.Repository)
+	if i.substring() == "" {
+		return fmt.Errorf("repository: the last component of %q must contain literal text", i.Repository)
 	}
 	return nil
 }
 
-// UnmarshalYAML reads a variable written as its property alone, or in full.
+// UnmarshalYAML accepts a property name or the full mapping.
 func (v *Variable) UnmarshalYAML(node *yaml.Node) error {
 	if node.Kind == yaml.ScalarNode {
 		v.Property = node.Value
@@ -227,18 +229,18 @@ func (s *Source) prepare() error {
 		}
 	}
 	if given != 1 {
-		return errors.New("give exactly one of variables, switches, rule and list")
+		return errors.New("exactly one of variables, switches, rule and list is required")
 	}
 	s.byProperty = make(map[string][]string, len(s.Variables)+len(s.Switches))
-	for name, turns := range s.Switches {
-		if turns == nil || turns.Property == "" || turns.Value == "" {
-			return fmt.Errorf("switches.%s: give a property, and the value that it gets", name)
+	for name, toggle := range s.Switches {
+		if toggle == nil || toggle.Property == "" || toggle.Value == "" {
+			return fmt.Errorf("switches.%s: property and value are required", name)
 		}
-		s.byProperty[turns.Property] = append(s.byProperty[turns.Property], name)
+		s.byProperty[toggle.Property] = append(s.byProperty[toggle.Property], name)
 	}
 	for name, variable := range s.Variables {
 		if variable == nil || variable.Property == "" || (variable.True == "") != (variable.False == "") {
-			return fmt.Errorf("variables.%s: give a property, and both spellings of a boolean or none", name)
+			return fmt.Errorf("variables.%s: property is required, and true and false must be set together", name)
 		}
 		s.byProperty[variable.Property] = append(s.byProperty[variable.Property], name)
 	}
@@ -246,7 +248,7 @@ func (s *Source) prepare() error {
 		slices.Sort(names)
 	}
 	if s.List != nil && (s.List.Variable == "" || s.List.Separator == "") {
-		return errors.New("list: give the variable and the separator")
+		return errors.New("list: variable and separator are required")
 	}
 	if s.Rule != nil {
 		return s.Rule.prepare()
@@ -256,7 +258,7 @@ func (s *Source) prepare() error {
 
 func (r *Rule) prepare() error {
 	if r.Prefix == "" {
-		return errors.New("rule: give the prefix")
+		return errors.New("rule: prefix is required")
 	}
 	r.excluded = make(map[string]bool, len(r.Exclude))
 	for _, name := range r.Exclude {

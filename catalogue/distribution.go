@@ -7,87 +7,86 @@ import (
 	"sync/atomic"
 )
 
-// Distribution is one row of the catalogue: one way of packaging Kafka or
-// ZooKeeper. The rows are the YAML files of distributions/, whose README explains
-// how to write one; the fields here are their schema. Unknown fields are errors.
+// Distribution is a catalogue entry: one way of packaging Kafka, ZooKeeper or a related component.
+// It is the schema of the YAML files in distributions/, whose README explains how to write one.
+// Unknown fields are errors.
 type Distribution struct {
-	// Name is the row's stable name, the name of its file: "bitnami-zookeeper".
+	// Name is the entry's stable identifier and file name, such as "bitnami-zookeeper".
 	Name string `yaml:"name"`
-	// Title is the name for people.
+	// Title is the display name.
 	Title string `yaml:"title"`
-	// Product is what it packages.
+	// Product is the software that the distribution packages.
 	Product Product `yaml:"product"`
-	// Reference is the page that documents the image.
+	// Reference is the URL of the image's documentation.
 	Reference string `yaml:"reference"`
 
-	// Images are the images that hold it. A row without any is known by its command
-	// lines alone, in an image of any name.
+	// Images lists the images that contain the distribution. An entry without images is matched by
+	// its command line alone, in any image.
 	Images []Image `yaml:"images"`
-	// Version says how an image tag tells the product's version.
+	// Version describes how to read the product version from an image tag.
 	Version Version `yaml:"version"`
 
-	// Entrypoint and Command are what the image declares under these names
-	// (ENTRYPOINT and CMD), which a container's command and args replace.
+	// Entrypoint and Command are the image's ENTRYPOINT and CMD, which a container's command and
+	// args override.
 	Entrypoint []string `yaml:"entrypoint"`
 	Command    []string `yaml:"command"`
-	// Starts are the command lines that start the server.
+	// Starts lists the command lines that start the server.
 	Starts []Start `yaml:"starts"`
-	// Generic is true for a row about the product's own scripts, which any image may
-	// hold: where the image is another row's, that row describes the process.
+	// Generic marks an entry for the product's upstream scripts, which any image may contain. If
+	// the image has its own entry, that entry takes precedence.
 	Generic bool `yaml:"generic"`
-	// Configures are the programs that turn the environment into the configuration
-	// and then run the rest of their command line, or return to the script that
-	// called them.
+	// Configures lists the programs that generate the config from the environment, and then either
+	// run their remaining arguments or return to the calling script.
 	Configures []string `yaml:"configures"`
-	// Configuration are the files that matter for whether the environment is read.
+	// Configuration lists the config files that affect whether the environment is read.
 	Configuration []ConfigurationFile `yaml:"configuration"`
-	// Setters are programs of the image that set single properties of a file, for the
-	// scripts of init containers.
+	// Setters lists the image's programs that set a single property in a file, as used in init
+	// container scripts.
 	Setters []Setter `yaml:"setters"`
-	// Environment is how variables become properties; nil when the image has no such
-	// contract.
+	// Environment describes how environment variables map to properties. Omit it if the image reads
+	// none.
 	Environment *Environment `yaml:"environment"`
 
-	// Defaults are properties that hold while nothing sets them.
+	// Defaults holds the values of properties that are not set.
 	Defaults map[string]string `yaml:"defaults"`
-	// Derived are properties that the image computes from others.
+	// Derived lists the properties that the image computes from others.
 	Derived []Derived `yaml:"derived"`
-	// Roles tell the role of a Kafka process whose process.roles cannot be seen. The
-	// first one that fits counts; when none does, the process is a broker.
+	// Roles lists hints for the role of a Kafka process whose process.roles is unknown. The first
+	// match wins. Without one, the process is a broker.
 	Roles []RoleHint `yaml:"roles"`
-	// KRaftVariables are variables that only a process without ZooKeeper is given.
+	// KRaftVariables lists variables that are set only in KRaft mode.
 	KRaftVariables []string `yaml:"kraftVariables"`
-	// Ports are the server's ports by what they are for.
+	// Ports holds the server's ports, keyed by purpose.
 	Ports map[string]int `yaml:"ports"`
-	// ServiceLinks says what the variables do that the kubelet makes of Services.
+	// ServiceLinks is the effect of service link variables on the image.
 	ServiceLinks ServiceLinks `yaml:"serviceLinks"`
-	// LinkVariable is the one of these variables that does the harm: KAFKA_PORT, which
-	// a Service called kafka becomes.
+	// LinkVariable is the service link variable that causes the effect, such as KAFKA_PORT from a
+	// Service named kafka.
 	LinkVariable string `yaml:"linkVariable"`
-	// LinksUntil is the version of the product, as in "3.0", since which LinkVariable becomes
-	// no property that there is. It may still drop a built-in configuration.
+	// LinksUntil is the product version, such as "3.0", from which LinkVariable no longer maps to a
+	// valid property. It may still discard a built-in config.
 	LinksUntil string `yaml:"linksUntil"`
-	// Rewrite is how a line gets into a file that a script of the image writes right before
-	// it starts the server; nil where there is no such script, or no need.
+	// Rewrite describes how to add a line to a config file that an image script generates right
+	// before it starts the server. Omit it if there is no such script or no need.
 	Rewrite *Rewrite `yaml:"rewrite"`
-	// Flag is a variable that the start script hands on to the server as one argument, whatever
-	// configures it; nil where there is none.
+	// Flag is a variable that the start script passes to the server as one argument, however the
+	// server is configured. It is optional.
 	Flag *Flag `yaml:"flag"`
-	// Owner is the operator that makes the pods; nil where people and charts do.
+	// Owner is the operator that generates the pods, if any.
 	Owner *Owner `yaml:"owner"`
 }
 
-// Flag is a variable that becomes one word of the server's command line.
+// Flag is a variable that becomes one argument of the server's command line.
 type Flag struct {
 	Variable string `yaml:"variable"`
-	// Override is the option that takes property=value in the same word, as in --override=a=b.
+	// Override is the option that takes property=value in the same argument, as in --override=a=b.
 	Override string `yaml:"override"`
 }
 
-// Product is what a distribution packages.
+// Product is the software that a distribution packages.
 type Product string
 
-// The products. A process of any but KafkaProduct has the role of the same name.
+// The products. Except for KafkaProduct, a product's processes have the role of the same name.
 const (
 	KafkaProduct          Product = "kafka"
 	ZooKeeperProduct      Product = Product(ZooKeeper)
@@ -97,48 +96,47 @@ const (
 	CruiseControlProduct  Product = Product(CruiseControl)
 	BridgeProduct         Product = Product(Bridge)
 	ClientProduct         Product = Product(Client)
-	// AnyProduct is what the pod's annotation says; the row of it has neither images nor starts.
+	// AnyProduct is determined by the pod's role annotation. Its entry has no images or starts.
 	AnyProduct Product = "any"
 )
 
-// products lists all products.
 var products = []Product{
 	KafkaProduct, ZooKeeperProduct, ConnectProduct, MirrorMakerProduct, SchemaRegistryProduct,
 	CruiseControlProduct, BridgeProduct, ClientProduct, AnyProduct,
 }
 
-// Products lists all products.
+// Products returns all products.
 func Products() []Product { return slices.Clone(products) }
 
-// Image recognises images. All that is given must fit; of several images that do,
-// the one that says most counts.
+// Image matches container images. All fields that are set must match, and the most specific
+// matching Image wins.
 type Image struct {
-	// Repository is compared with the last components of the image's repository,
-	// component by component, in which "*" stands for any text: "bitnami*/kafka".
-	// After a leading slash it must be the whole repository, the registry aside.
+	// Repository is matched against the trailing components of the image's repository, and "*"
+	// matches any text within a component, as in "bitnami*/kafka". With a leading slash it must
+	// match the whole repository, excluding the registry.
 	Repository string `json:"repository" yaml:"repository"`
-	// Tags are patterns with the same wildcard, of which one must fit the tag.
+	// Tags lists patterns with the same wildcard, one of which must match the tag.
 	Tags []string `json:"tags,omitempty" yaml:"tags"`
-	// Variables are environment variables, of which the container must set one. They
-	// are for repositories that do not say whose image it is.
+	// Variables lists environment variables, one of which the container must set. Use it if the
+	// repository name is ambiguous.
 	Variables []string `json:"variables,omitempty" yaml:"variables"`
-	// Mounts are paths: the container must mount something at or below one of them.
+	// Mounts lists paths. The container must have a mount at or below one of them.
 	Mounts []string `json:"mounts,omitempty" yaml:"mounts"`
 
 	components []Pattern
 	tags       []Pattern
 	whole      bool
-	// weight is how much is given.
+	// weight measures how specific the Image is.
 	weight int
 }
 
-// Version says how an image tag tells the product's version.
+// Version describes how to read the product version from an image tag.
 type Version struct {
-	// Tags are regular expressions; the first group of the first one that matches is
-	// the version. Without any, the tag tells nothing.
+	// Tags lists regular expressions. The first capture group of the first match is the version.
+	// Without any, the version is unknown.
 	Tags []string `yaml:"tags"`
-	// Releases translates "major.minor" of a distribution that counts its own
-	// releases into the product's version; a release that is missing tells nothing.
+	// Releases maps the "major.minor" of a distribution with its own version scheme to the product
+	// version. The version of an unlisted release is unknown.
 	Releases map[string]string `yaml:"releases"`
 
 	compiled []*regexp.Regexp
@@ -146,57 +144,52 @@ type Version struct {
 
 // Start is a command line that starts the server.
 type Start struct {
-	// Program is the program's file name, or its whole path when it begins with a
-	// slash. For a Class it is empty.
+	// Program is the program's file name, or its absolute path. It is empty if Class is set.
 	Program string `json:"program,omitempty" yaml:"program"`
-	// Class is a Java main class, given to java or kafka-run-class.sh.
+	// Class is a Java main class that is passed to java or kafka-run-class.sh.
 	Class string `json:"class,omitempty" yaml:"class"`
-	// Arguments are words of which one must be among the arguments.
+	// Arguments lists words, one of which must be among the arguments.
 	Arguments []string `json:"arguments,omitempty" yaml:"arguments"`
-	// Files are configuration files, of which the command line must name one.
+	// Files lists config files, one of which must be named on the command line.
 	Files []string `json:"files,omitempty" yaml:"files"`
-	// Reads is the configuration file of a program that is given none on its command line.
+	// Reads is the config file of a program that takes none on its command line.
 	Reads string `json:"reads,omitempty" yaml:"reads"`
-	// Labels are labels that the pod must have.
+	// Labels holds labels that the pod must have.
 	Labels map[string]string `json:"labels,omitempty" yaml:"labels"`
-	// ReadsEnvironment is true for a program that turns the environment into the
-	// configuration itself.
+	// ReadsEnvironment is true if the program itself generates the config from the environment.
 	ReadsEnvironment bool `json:"readsEnvironment,omitempty" yaml:"readsEnvironment"`
-	// Assigns is true for a program that takes NAME=value arguments as variables.
+	// Assigns is true if the program treats NAME=value arguments as variables.
 	Assigns bool `json:"assigns,omitempty" yaml:"assigns"`
-	// Override is the option that takes property=value, if there is one.
+	// Override is the option that takes property=value, if any.
 	Override string `json:"override,omitempty" yaml:"override"`
-	// Options are the options that take the value of one property each: --tick_time of
-	// --tick_time=2000, with the property.
+	// Options maps dedicated options, such as --tick_time in --tick_time=2000, to their properties.
 	Options map[string]string `json:"options,omitempty" yaml:"options"`
-	// Anywhere is true when the words are the distribution's own, so that they tell
-	// it in an image of any name. Of several such starts that fit, the one that asks for
-	// most counts.
+	// Anywhere is true if the command is unique to the distribution, so that it identifies it in
+	// any image. The most specific matching start wins.
 	Anywhere bool `json:"anywhere,omitempty" yaml:"anywhere"`
 
-	// weight is how much is asked for.
+	// weight measures how specific the Start is.
 	weight int
 }
 
-// ConfigurationFile is a file that a container may mount.
+// ConfigurationFile is a config file that a container may mount.
 type ConfigurationFile struct {
 	Directory string `yaml:"directory"`
 	File      string `yaml:"file"`
-	// DirectoryVariable is the variable that moves the directory.
+	// DirectoryVariable is the variable that overrides Directory.
 	DirectoryVariable string `yaml:"directoryVariable"`
-	// Effect is what the file does when it is there.
+	// Effect is how the file, if present, interacts with the environment.
 	Effect FileEffect `yaml:"effect"`
-	// WrittenBy is the one of the row's Configures that makes the file of the variables and
-	// returns to the script that called it, which can add to the file before it starts the
-	// server.
+	// WrittenBy is the program in Configures that generates the file from the variables and
+	// returns. The calling script can then append to the file before it starts the server.
 	WrittenBy string `yaml:"writtenBy"`
 
-	// whole is the file with its directory.
+	// whole is the full path of the file.
 	whole string
 }
 
-// In returns the directory and the file with it, where somebody has moved the directory; an empty
-// one leaves it where it is.
+// In returns the directory and the full path of the file. A non-empty moved overrides the
+// directory.
 func (f *ConfigurationFile) In(moved string) (directory, whole string) {
 	if moved == "" {
 		return f.Directory, f.whole
@@ -204,39 +197,40 @@ func (f *ConfigurationFile) In(moved string) (directory, whole string) {
 	return path.Clean(moved), path.Join(moved, f.File)
 }
 
-// Setter is a program, or a function of the image's scripts, that sets one property of
-// a file: its operands are the property and the value.
+// Setter is a program or shell function in the image that sets one property in a file. Its
+// arguments are the property and the value.
 type Setter struct {
 	Program string `yaml:"program"`
-	// FileVariable is the variable that names the file.
+	// FileVariable is the variable that holds the file's path.
 	FileVariable string `yaml:"fileVariable"`
 }
 
-// FileEffect is what a mounted configuration file does to the environment.
+// FileEffect is how a mounted config file interacts with the environment.
 type FileEffect string
 
-// The effects.
+// The values of FileEffect.
 const (
-	// Replaces: the environment is not read at all.
+	// Replaces means that the environment is ignored.
 	Replaces FileEffect = "replaces"
-	// Underlies: the environment is put on top of the file.
+	// Underlies means that the environment is applied on top of the file.
 	Underlies FileEffect = "underlies"
 )
 
-// Environment is the contract by which variables become properties.
+// Environment describes how an image converts variables into properties.
 type Environment struct {
-	// Sources are applied in their order, so that a later one wins. A property that
-	// nothing sets yet is set through the first one that can.
+	// Sources are applied in order, so later ones win. Sluice sets a new property through the first
+	// source that supports it.
 	Sources []Source `yaml:"sources"`
-	// AllOrNothing is true when the image has a configuration of its own, BuiltIn,
-	// which is dropped as soon as one variable is given.
+	// AllOrNothing is true if the image discards its default config, BuiltIn, as soon as any config
+	// variable is set.
 	AllOrNothing bool `yaml:"allOrNothing"`
-	// BuiltIn are properties of that configuration.
+	// BuiltIn holds the properties of that default config.
 	BuiltIn map[string]string `yaml:"builtIn"`
-	// FileSuffix makes NAME<suffix> the name of a file from which NAME is read.
+	// FileSuffix is the suffix of variables that name a file to read the value from, as in
+	// NAME_FILE.
 	FileSuffix string `yaml:"fileSuffix"`
-	// OnlyWith lists variables that identify the releases which have this contract. A container
-	// that sets none of them reads its configuration file instead.
+	// OnlyWith lists variables that identify the releases that read the environment. A container
+	// that sets none of them reads its config file instead.
 	OnlyWith []string `yaml:"onlyWith"`
 	// Security is set if the start script computes a client's security protocol.
 	Security *Security `yaml:"security"`
@@ -252,66 +246,65 @@ type Security struct {
 	SASL []string `yaml:"sasl"`
 }
 
-// Source is one step of an environment contract: exactly one of Variables, Switches, Rule
-// and List is given.
+// Source is one step in converting variables into properties. Exactly one of Variables, Switches,
+// Rule and List must be set.
 type Source struct {
-	// Variables are single variables by their names.
+	// Variables maps individual variables to properties.
 	Variables map[string]*Variable `yaml:"variables"`
-	// EmptyIsUnset is true when an empty value of one of the Variables counts as none.
+	// EmptyIsUnset is true if an empty value of one of the Variables counts as unset.
 	EmptyIsUnset bool `yaml:"emptyIsUnset"`
-	// Switches are variables that turn something on, by their names.
+	// Switches holds the variables that enable a feature, by name.
 	Switches map[string]*Switch `yaml:"switches"`
-	// Rule makes a property of every variable with a prefix.
+	// Rule converts every variable with a prefix into a property.
 	Rule *Rule `yaml:"rule"`
-	// List is one variable that holds several property=value.
+	// List is a variable that holds several property=value entries.
 	List *List `yaml:"list"`
 
-	// byProperty is Variables or Switches the other way round; the names are sorted.
+	// byProperty is the inverse of Variables or Switches, with sorted names.
 	byProperty map[string][]string
 }
 
-// Variable is the property that one variable becomes. In a row it is written as the
-// property's name alone, unless the image has its own spelling of booleans.
+// Variable is the property that one variable sets. It is written as just the property name, unless
+// the image has its own syntax for booleans.
 //
-// "servers" stands for ZooKeeper's server.1, server.2 and so on: images take them as
-// one list, each in its own syntax, and Sluice keeps them as they are written. Where a script
-// makes the list, it is what the script goes by: how many servers there are, or their names.
+// The property "servers" stands for ZooKeeper's server.1, server.2 and so on. Each image takes them
+// as one list in its own syntax, which Sluice keeps as written. If a script generates the list, the
+// value is the script's input: the number of servers or their names.
 type Variable struct {
 	Property string `yaml:"property"`
-	// True and False are the image's spellings of a boolean. It reads "yes", "true"
-	// and "1" in any case as true and all else as false, as Bitnami's scripts do.
+	// True and False are the image's boolean values. Like Bitnami's scripts, Sluice reads "yes",
+	// "true" and "1" as true, ignoring case, and anything else as false.
 	True  string `yaml:"true"`
 	False string `yaml:"false"`
 }
 
-// Switch is the property that an image sets when a variable is yes. When it is not, the image
-// leaves the property alone.
+// Switch is a property that the image sets only if a variable is true.
 type Switch struct {
 	Property string `yaml:"property"`
-	// Value is what the property gets, unless ValueFrom, another variable, has a value.
+	// Value is the property's value, unless the variable named in ValueFrom is set.
 	Value     string `yaml:"value"`
 	ValueFrom string `yaml:"valueFrom"`
 }
 
-// Rule makes properties of variables: the prefix is cut off, Replace is applied
-// from left to right, the first pair that fits at a place counting; then the name is
-// lower-cased unless KeepCase; then Respell.
+// Rule converts variable names into property names. It removes the prefix, applies Replace from
+// left to right with the first matching pair at each position, lowercases the name unless KeepCase
+// is set, and applies Respell.
 type Rule struct {
 	Prefix   string `yaml:"prefix"`
 	KeepCase bool   `yaml:"keepCase"`
-	// Replace are pairs of texts, the longest first: "___" becomes "-".
+	// Replace lists replacements, longest first, such as "___" to "-".
 	Replace []Pair `yaml:"replace"`
-	// Respell mends single words of the resulting name.
+	// Respell corrects individual words in the resulting name.
 	Respell []Pair `yaml:"respell"`
-	// Exclude are variables with the prefix that are no properties.
+	// Exclude lists variables with the prefix that are not properties.
 	Exclude []string `yaml:"exclude"`
 
 	excluded map[string]bool
-	// reversed is Replace the other way round.
+	// reversed is the inverse of Replace.
 	reversed []Pair
-	// rewords is true where a pair brings letters into the name.
+	// rewords is true if a replacement introduces letters.
 	rewords bool
-	// spellings are the variables of properties that were asked for.
+	// spellings caches the variable names of properties.
 	spellings atomic.Pointer[map[string]spelling]
 }
 
@@ -321,31 +314,29 @@ type Pair struct {
 	To   string `yaml:"to"`
 }
 
-// List is one variable that holds several property=value.
+// List is a variable that holds several property=value entries.
 type List struct {
 	Variable string `yaml:"variable"`
-	// Separator is what to put between two of them. Any white space separates when
-	// it is a space.
+	// Separator separates the entries. A space stands for any whitespace.
 	Separator string `yaml:"separator"`
 }
 
-// Derived is a property that is computed from another one when nothing sets it: the
-// same listeners, on another host.
+// Derived is a listeners property whose default is another listeners property with a different
+// host.
 type Derived struct {
 	Property string `yaml:"property"`
 	From     string `yaml:"from"`
 	Host     string `yaml:"host"`
 }
 
-// RoleHint is evidence for the roles of a Kafka process. All that is given must fit.
+// RoleHint is evidence for the roles of a Kafka process. All fields that are set must match.
 type RoleHint struct {
-	// Labels are labels of the pod with their values.
+	// Labels holds labels that the pod must have.
 	Labels map[string]string `yaml:"labels"`
-	// PortName is the name of a port that the container declares.
+	// PortName is the name of a port that the container must declare.
 	PortName string `yaml:"portName"`
-	// File ends the path of the configuration file on the command line.
+	// File is a suffix of the config file's path on the command line.
 	File string `yaml:"file"`
-	// Roles are as in process.roles: "broker,controller". Whoever has such roles needs
-	// no ZooKeeper.
+	// Roles has the format of process.roles, such as "broker,controller". It implies KRaft mode.
 	Roles string `yaml:"roles"`
 }

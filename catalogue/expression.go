@@ -11,10 +11,10 @@ import (
 	"strings"
 )
 
-// RowExpression returns a CEL expression over a container, called container: the name of the
-// built-in row whose image runs what it declares there, and reads its variables, or nothing. It
-// is for policies that change pods: what takes more than one look at the container to tell, such
-// as a shell's script, is nothing.
+// RowExpression returns a CEL expression over a variable named container. It yields the name of the
+// built-in entry if the container runs the image's default command, which reads the environment,
+// and "" otherwise. It is meant for mutating policies, so anything that needs deeper analysis, such
+// as a shell script, yields "".
 func RowExpression() string {
 	var commands, entrypoints, scripts []string
 	for _, d := range BuiltIn().distributions {
@@ -31,26 +31,26 @@ func RowExpression() string {
 			}
 		}
 	}
-	// Most containers are others, and are not to cost more than a glance.
+	// Reject unrelated containers first, as cheaply as possible.
 	return fmt.Sprintf("!has(container.image) || !(%s) ? '' : [%s].map(row, row != '' && (!(has(container.command) && row in %s) && %s in [[], {%s}[row]] || row + ' ' + %s in %s) ? row : '')[0]",
 		ContainsAny("container.image", BuiltIn().images), imageRows(), Listed(entrypoints), CommandWords, strings.Join(commands, ", "), firstWord, Listed(scripts))
 }
 
-// StartedExpression returns a CEL expression over a container, called container: the product of
-// the program with which its command line begins, in an image of any name, or nothing.
+// StartedExpression returns a CEL expression over a variable named container. It yields the product
+// of the first program on the command line, in any image, or "".
 func StartedExpression() string {
-	var asked strings.Builder
+	var conditions strings.Builder
 	for _, product := range products {
-		if begins := BuiltIn().begins(product); begins != "" {
-			fmt.Fprintf(&asked, "%s ? '%s' : ", begins, product)
+		if begins := BuiltIn().startsWithProgram(product); begins != "" {
+			fmt.Fprintf(&conditions, "%s ? '%s' : ", begins, product)
 		}
 	}
-	return fmt.Sprintf("[%s ? '' : %s].map(first, %s'')[0]", takenByImage(), firstWord, asked.String())
+	return fmt.Sprintf("[%s ? '' : %s].map(first, %s'')[0]", argsGoToEntrypoint(), firstWord, conditions.String())
 }
 
-// takenByImage asks whether a container has arguments alone, which an image of the catalogue gives to
-// a program of its own, and does not run.
-func takenByImage() string {
+// argsGoToEntrypoint tests whether a container has only args, which a known image passes to its
+// entrypoint instead of executing them.
+func argsGoToEntrypoint() string {
 	var own []string
 	for _, d := range BuiltIn().distributions {
 		if len(d.Entrypoint) == 0 || !slices.ContainsFunc(d.Starts, func(start Start) bool {
@@ -65,8 +65,8 @@ func takenByImage() string {
 	return fmt.Sprintf("!has(container.command) && has(container.image) && (%s)", ContainsAny("container.image", own))
 }
 
-// RunningExpression returns a CEL list of all that RowExpression, StartedExpression and
-// DeclaredExpression say of containers that run one of the products.
+// RunningExpression returns a CEL list of the values that RowExpression, StartedExpression and
+// DeclaredExpression yield for the given products.
 func RunningExpression(some ...Product) string {
 	var all []string
 	for _, product := range some {
@@ -83,15 +83,15 @@ func RunningExpression(some ...Product) string {
 	return Listed(all)
 }
 
-// CommandWords is the command line of a container, and firstWord the program that it names. An
-// image's entrypoint runs the arguments.
+// CommandWords is the CEL expression for a container's command line, and firstWord for its program.
+// An image's entrypoint is assumed to execute its arguments.
 const (
 	CommandWords = "container.?command.orValue([]) + container.?args.orValue([])"
 	firstWord    = "container.?command[?0].or(container.?args[?0]).orValue('')"
 )
 
-// imageRows tells the row by a container's image, as ByImage does: the image that says most
-// counts, and of several the one whose row says what it declares.
+// imageRows selects the entry for a container's image as ByImage does: the most specific image
+// wins, and among equals, the one whose entry has an entrypoint or command.
 func imageRows() string {
 	var images []rowImage
 	for _, d := range BuiltIn().distributions {
@@ -109,58 +109,59 @@ func imageRows() string {
 		return cmp.Or(cmp.Compare(b.weight, a.weight), later(!a.row.Declares())-later(!b.row.Declares()),
 			later(len(a.components[len(a.components)-1]) > 1)-later(len(b.components[len(b.components)-1]) > 1))
 	})
-	var asked strings.Builder
+	var conditions strings.Builder
 	for at := 0; at < len(images); {
 		image := images[at]
 		names := []string{image.pattern()}
-		marks := image.marks()
-		for at++; marks == "" && at < len(images) && images[at].row == image.row && images[at].marks() == ""; at++ {
+		marks := image.extraConditions()
+		for at++; marks == "" && at < len(images) && images[at].row == image.row && images[at].extraConditions() == ""; at++ {
 			names = append(names, images[at].pattern())
 		}
 		name := image.row.Name
 		if !image.row.Declares() {
-			// It only matters where it takes an image away from another row.
+			// This entry matters only if it shadows a later one.
 			if !slices.ContainsFunc(images[at:], func(other rowImage) bool { return other.row.Declares() && image.overlaps(other.Image) }) {
 				continue
 			}
 			name = ""
 		}
-		fmt.Fprintf(&asked, "container.image.matches('(%s)(@.*)?$')%s ? '%s' : ", strings.Join(names, "|"), marks, name)
+		fmt.Fprintf(&conditions, "container.image.matches('(%s)(@.*)?$')%s ? '%s' : ", strings.Join(names, "|"), marks, name)
 	}
-	return asked.String() + "''"
+	return conditions.String() + "''"
 }
 
-// begins asks whether a command line begins with a program that tells the product anywhere.
-func (c *Catalogue) begins(product Product) string {
-	var whole, names, asked []string
+// startsWithProgram tests whether a command line starts with a program that identifies the product
+// in any image.
+func (c *Catalogue) startsWithProgram(product Product) string {
+	var whole, names, conditions []string
 	for _, d := range c.distributions {
 		for i := range d.Starts {
 			start := &d.Starts[i]
 			switch {
 			case d.Product != product || !start.Anywhere || start.Class != "" || len(start.Files)+len(start.Labels) > 0:
 			case len(start.Arguments) > 0:
-				asked = append(asked, fmt.Sprintf("first.matches('(^|/)%s$') && (%s).exists(word, word in %s)", literally(start.Program), CommandWords, Listed(start.Arguments)))
+				conditions = append(conditions, fmt.Sprintf("first.matches('(^|/)%s$') && (%s).exists(word, word in %s)", quoteCELRegexp(start.Program), CommandWords, Listed(start.Arguments)))
 			case path.IsAbs(start.Program):
 				whole = append(whole, start.Program)
 			default:
-				names = append(names, literally(start.Program))
+				names = append(names, quoteCELRegexp(start.Program))
 			}
 		}
 	}
 	if len(whole) > 0 {
-		asked = append(asked, "first in "+Listed(whole))
+		conditions = append(conditions, "first in "+Listed(whole))
 	}
 	if len(names) > 0 {
-		asked = append(asked, fmt.Sprintf("first.matches('(^|/)(%s)$')", strings.Join(names, "|")))
+		conditions = append(conditions, fmt.Sprintf("first.matches('(^|/)(%s)$')", strings.Join(names, "|")))
 	}
-	return strings.Join(asked, " || ")
+	return strings.Join(conditions, " || ")
 }
 
-// pattern is a regular expression for an image but for its digest.
+// pattern returns a regular expression for the image reference without its digest.
 func (i *Image) pattern() string {
-	repository, tag := strings.ReplaceAll(literally(strings.TrimPrefix(i.Repository, "/")), "*", "[^/]*"), "(:[^/@]*)?"
+	repository, tag := strings.ReplaceAll(quoteCELRegexp(strings.TrimPrefix(i.Repository, "/")), "*", "[^/]*"), "(:[^/@]*)?"
 	if len(i.Tags) > 0 {
-		tag = ":(" + strings.ReplaceAll(literally(strings.Join(i.Tags, "|")), "*", "[^/@]*") + ")"
+		tag = ":(" + strings.ReplaceAll(quoteCELRegexp(strings.Join(i.Tags, "|")), "*", "[^/@]*") + ")"
 	}
 	if i.whole {
 		return "^(([^/]*[.:A-Z][^/]*|localhost)/)?" + repository + tag
@@ -168,38 +169,37 @@ func (i *Image) pattern() string {
 	return "(^|/)" + repository + tag
 }
 
-// marks asks, besides, for a variable or a mount by which an image is told whose name does not
-// do.
-func (i *Image) marks() string {
-	var asked []string
+// extraConditions tests for the variables or mounts that identify an image with an ambiguous name.
+func (i *Image) extraConditions() string {
+	var conditions []string
 	if len(i.Variables) > 0 {
-		asked = append(asked, fmt.Sprintf("container.?env.orValue([]).exists(variable, variable.name in %s)", Listed(i.Variables)))
+		conditions = append(conditions, fmt.Sprintf("container.?env.orValue([]).exists(variable, variable.name in %s)", Listed(i.Variables)))
 	}
 	for _, mount := range i.Mounts {
-		asked = append(asked, fmt.Sprintf("container.?volumeMounts.orValue([]).exists(mount, (mount.mountPath + '/').startsWith('%s/'))", mount))
+		conditions = append(conditions, fmt.Sprintf("container.?volumeMounts.orValue([]).exists(mount, (mount.mountPath + '/').startsWith('%s/'))", mount))
 	}
-	if len(asked) == 0 {
+	if len(conditions) == 0 {
 		return ""
 	}
-	return " && (" + strings.Join(asked, " || ") + ")"
+	return " && (" + strings.Join(conditions, " || ") + ")"
 }
 
-// overlaps reports whether a repository that fits another image can fit this one.
+// overlaps reports whether a repository that matches other can match i too.
 func (i *Image) overlaps(other *Image) bool {
-	return i.fitsRepository(strings.ReplaceAll(strings.TrimPrefix(other.Repository, "/"), "*", ""))
+	return i.matchesRepository(strings.ReplaceAll(strings.TrimPrefix(other.Repository, "/"), "*", ""))
 }
 
-// literally writes a text for a regular expression that stands in a text of CEL, which takes
-// backslashes for its own. Wildcards and what parts alternatives stay.
-func literally(text string) string {
+// quoteCELRegexp escapes text for a regular expression inside a CEL string literal. It leaves "*"
+// and "|" unescaped.
+func quoteCELRegexp(text string) string {
 	return strings.NewReplacer(`\*`, "*", `\|`, "|", `\`, `\\`).Replace(regexp.QuoteMeta(text))
 }
 
-// Listed writes texts as a list of CEL.
+// Listed formats strings as a CEL list.
 func Listed(texts []string) string { return "['" + strings.Join(texts, "', '") + "']" }
 
-// Question asks, as one more alternative, whether an image has all that is literal in the
-// pattern of its repository.
+// Question returns a CEL alternative, starting with "||", that tests whether an image contains all
+// literal parts of the repository pattern.
 func (i *Image) Question() string {
 	texts, err := json.Marshal(strings.Split(strings.TrimPrefix(i.Repository, "/"), "*"))
 	if err != nil {
@@ -208,8 +208,8 @@ func (i *Image) Question() string {
 	return " || " + string(texts) + ".all(text, container.image.contains(text))"
 }
 
-// Question asks, as one more alternative, whether a word holds the text of a start that is
-// told in an image of any name.
+// Question returns a CEL alternative, starting with "||", that tests whether a word contains the
+// program or class. It returns "" unless Anywhere is set.
 func (s *Start) Question() string {
 	if !s.Anywhere {
 		return ""
@@ -217,29 +217,29 @@ func (s *Start) Question() string {
 	return " || word.contains(" + strconv.Quote(s.Telling()) + ")"
 }
 
-// Asked asks whether a container has such an image; empty where its tag or its variables
-// would have to be looked at, too.
+// Asked returns a CEL expression that tests whether a container has this image. It returns "" if
+// the match depends on tags or variables.
 func (i *Image) Asked() string {
 	if len(i.Tags)+len(i.Variables) > 0 {
 		return ""
 	}
 	pattern := strings.ReplaceAll(regexp.QuoteMeta(i.Repository), `\*`, `[^/]*`)
-	asked := fmt.Sprintf(`has(container.image) && container.image.matches('(^|/)%s([:@].*)?$')`, pattern)
+	conditions := fmt.Sprintf(`has(container.image) && container.image.matches('(^|/)%s([:@].*)?$')`, pattern)
 	if len(i.Mounts) == 0 {
-		return asked
+		return conditions
 	}
 	mounts := make([]string, len(i.Mounts))
 	for at, path := range i.Mounts {
 		mounts[at] = fmt.Sprintf("mount.mountPath.startsWith('%s')", path)
 	}
-	return asked + " && container.?volumeMounts.orValue([]).exists(mount, " + strings.Join(mounts, " || ") + ")"
+	return conditions + " && container.?volumeMounts.orValue([]).exists(mount, " + strings.Join(mounts, " || ") + ")"
 }
 
-// ContainsAny asks whether a string holds one of the texts.
+// ContainsAny returns a CEL expression that tests whether subject contains any of the texts.
 func ContainsAny(subject string, texts []string) string {
-	questions := make([]string, len(texts))
+	conditions := make([]string, len(texts))
 	for i, text := range texts {
-		questions[i] = subject + ".contains(" + strconv.Quote(text) + ")"
+		conditions[i] = subject + ".contains(" + strconv.Quote(text) + ")"
 	}
-	return strings.Join(questions, " || ")
+	return strings.Join(conditions, " || ")
 }

@@ -8,15 +8,15 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// Reference is an image reference, taken apart.
+// Reference is a parsed image reference.
 type Reference struct {
-	// Repository is the path below the registry: "bitnami/kafka".
+	// Repository is the path within the registry, such as "bitnami/kafka".
 	Repository string
-	// Tag is empty when there is none.
+	// Tag is empty if the reference has none.
 	Tag string
 }
 
-// ParseReference takes [registry/]repository[:tag][@digest] apart.
+// ParseReference parses [registry/]repository[:tag][@digest].
 func ParseReference(image string) Reference {
 	image, _, _ = strings.Cut(image, "@")
 	var tag string
@@ -29,24 +29,22 @@ func ParseReference(image string) Reference {
 	return Reference{Repository: image, Tag: tag}
 }
 
-// isRegistry tells a registry's host from a first component of a repository, as
-// container runtimes do: a host has a dot or a port, is localhost, or is not in
-// lower case.
+// isRegistry reports whether the first component of a reference is a registry host. Like container
+// runtimes, it looks for a dot, a port, localhost or an uppercase letter.
 func isRegistry(component string) bool {
 	return strings.ContainsAny(component, ".:") || component == "localhost" || component != strings.ToLower(component)
 }
 
-// fits reports whether a container's image is one of these.
-func (i *Image) fits(ref Reference, container *document.Node) bool {
-	return i.fitsRepository(ref.Repository) &&
+// matches reports whether a container's image matches i.
+func (i *Image) matches(ref Reference, container *document.Node) bool {
+	return i.matchesRepository(ref.Repository) &&
 		(len(i.tags) == 0 || matchesAny(i.tags, ref.Tag)) &&
 		(len(i.Variables) == 0 || SetsAny(container, i.Variables)) &&
 		(len(i.Mounts) == 0 || mountsAny(container, i.Mounts))
 }
 
-// fitsRepository compares components from the last one on, which sorts most images
-// out at once.
-func (i *Image) fitsRepository(repository string) bool {
+// matchesRepository compares components from last to first, which rejects most images immediately.
+func (i *Image) matchesRepository(repository string) bool {
 	for _, component := range slices.Backward(i.components) {
 		if repository == "" {
 			return false
@@ -60,13 +58,13 @@ func (i *Image) fitsRepository(repository string) bool {
 	return !i.whole || repository == ""
 }
 
-// Pattern is a text with wildcards: what stands before, between and after them.
+// Pattern is a wildcard pattern, stored as the literal parts between the wildcards.
 type Pattern []string
 
-// NewPattern reads a pattern in which "*" stands for any text, also none.
+// NewPattern parses a pattern in which "*" matches any text, including none.
 func NewPattern(text string) Pattern { return strings.Split(text, "*") }
 
-// Matches compares text with the pattern.
+// Matches reports whether the whole text matches the pattern.
 func (p Pattern) Matches(text string) bool {
 	first, last := p[0], p[len(p)-1]
 	if len(p) == 1 {
@@ -95,7 +93,7 @@ func matchesAny(patterns []Pattern, text string) bool {
 	return false
 }
 
-// SetsAny reports whether a container sets one of these variables.
+// SetsAny reports whether a container sets any of the named variables.
 func SetsAny(container *document.Node, names []string) bool {
 	for _, entry := range container.Get("env").Items() {
 		if slices.Contains(names, entry.Get("name").Text()) {
@@ -117,7 +115,7 @@ func mountsAny(container *document.Node, paths []string) bool {
 	return false
 }
 
-// Of returns the product's version that an image tag tells, or "".
+// Of returns the product version in an image tag, or "".
 func (v *Version) Of(tag string) string {
 	if tag == "" {
 		return ""
@@ -137,8 +135,8 @@ func (v *Version) Of(tag string) string {
 	return ""
 }
 
-// VersionNumber makes 30804 of "3.8.4". A version with fewer parts, as in a tag that
-// moves, is none.
+// VersionNumber converts "3.8.4" to 30804. It returns 0 for a version with fewer parts, such as a
+// floating tag.
 func VersionNumber(version string) int {
 	parts := strings.Split(version, ".")
 	if len(parts) != 3 {

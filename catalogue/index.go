@@ -8,48 +8,48 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// Catalogue is all rows that count, with what recognition wants at hand: what a container
-// costs does not grow with the number of rows. It does not change once it is made.
+// Catalogue is an immutable set of entries, indexed so that the cost of recognizing a container
+// does not grow with their number.
 type Catalogue struct {
 	distributions []*Distribution
-	// own are those among them that are the user's own.
+	// own holds the custom entries.
 	own []*Distribution
-	// configures are the programs of all rows that configure from the environment, and
-	// generates those among them that make a file and return.
+	// configures lists the programs that generate config from the environment. generates is the
+	// subset that writes a file and returns.
 	configures, generates []string
-	// images are texts of which an image has one whenever a row's images can fit it.
+	// images lists substrings, one of which occurs in every image that an entry can match.
 	images []string
-	// words are texts of which the command line has one whenever it tells a
-	// distribution in an image of any name.
+	// words lists substrings, one of which occurs in every command line that identifies a
+	// distribution in any image.
 	words []string
-	// named are the images by the last component of their repository; patterns are
-	// those in which that has a wildcard.
+	// named indexes images by the last component of their repository. patterns holds those in which
+	// that component has a wildcard.
 	named    map[string][]rowImage
 	patterns []rowImage
-	// programs and classes are the starts that tell a distribution anywhere.
+	// programs and classes index the starts that have Anywhere set.
 	programs, classes map[string][]RowStart
-	// declared is the row of what pods say of themselves.
+	// declared is the entry for pods with a declared role.
 	declared *Distribution
-	// setters are the programs that set a property of a file.
+	// setters indexes the Setters by program.
 	setters map[string]*Setter
 }
 
-// rowImage is one of the images of a row.
+// rowImage is an Image with its entry.
 type rowImage struct {
 	*Image
 	row *Distribution
 }
 
-// RowStart is one of the starts of a row.
+// RowStart is a Start with its entry.
 type RowStart struct {
 	*Start
 	Row *Distribution
 }
 
-// Weight is how much a start asks for: of several that fit, the one with most counts.
+// Weight returns how specific a start is. Among several matches, the highest wins.
 func (s *Start) Weight() int { return s.weight }
 
-// index fills what is computed from the distributions.
+// index computes the lookup tables.
 func (c *Catalogue) index() {
 	slices.SortFunc(c.distributions, func(a, b *Distribution) int { return cmp.Compare(a.Name, b.Name) })
 	c.named, c.programs, c.classes = make(map[string][]rowImage), make(map[string][]RowStart), make(map[string][]RowStart)
@@ -69,7 +69,7 @@ func (c *Catalogue) index() {
 		}
 		for i := range d.Images {
 			image := rowImage{&d.Images[i], d}
-			c.images = append(c.images, image.telling())
+			c.images = append(c.images, image.substring())
 			if last := image.components[len(image.components)-1]; len(last) == 1 {
 				c.named[last[0]] = append(c.named[last[0]], image)
 				continue
@@ -92,9 +92,9 @@ func (c *Catalogue) index() {
 	c.images, c.words = Shortest(c.images), Shortest(c.words)
 }
 
-// ByImage returns the distributions whose images describe the container's best: more
-// than one where an image holds several products, or others start it in their own way.
-// The one that says what the image declares comes first.
+// ByImage returns the entries that match a container's image most specifically. There are several
+// if the image contains several products or is started in several ways. An entry with the image's
+// entrypoint or command comes first.
 func (c *Catalogue) ByImage(ref Reference, container *document.Node) []*Distribution {
 	if !slices.ContainsFunc(c.images, func(text string) bool { return strings.Contains(ref.Repository, text) }) {
 		return nil
@@ -103,7 +103,7 @@ func (c *Catalogue) ByImage(ref Reference, container *document.Node) []*Distribu
 	weight := 0
 	consider := func(images []rowImage) {
 		for _, image := range images {
-			if image.weight < weight || !image.fits(ref, container) {
+			if image.weight < weight || !image.matches(ref, container) {
 				continue
 			}
 			if image.weight > weight {
@@ -122,10 +122,10 @@ func (c *Catalogue) ByImage(ref Reference, container *document.Node) []*Distribu
 	return best
 }
 
-// Declares reports whether the row says what its image declares.
+// Declares reports whether the entry specifies the image's entrypoint or command.
 func (d *Distribution) Declares() bool { return len(d.Entrypoint)+len(d.Command) > 0 }
 
-// Declaring returns the row that says what the image of a container declares, or nil.
+// Declaring returns the entry in a ByImage result that specifies the entrypoint or command, or nil.
 func Declaring(rows []*Distribution) *Distribution {
 	if len(rows) == 0 || !rows[0].Declares() {
 		return nil
@@ -133,9 +133,9 @@ func Declaring(rows []*Distribution) *Distribution {
 	return rows[0]
 }
 
-// telling is a text that each matching repository has: the longest one in its last
-// component, with what stands before it where nothing there is open.
-func (i *Image) telling() string {
+// substring returns a text that every matching repository contains: the longest literal in the last
+// component, extended by the preceding components while they have no wildcards.
+func (i *Image) substring() string {
 	last := len(i.components) - 1
 	text := slices.MaxFunc(i.components[last], func(a, b string) int { return cmp.Compare(len(a), len(b)) })
 	for len(i.components[last]) == 1 && last > 0 && len(i.components[last-1]) == 1 {
@@ -145,12 +145,12 @@ func (i *Image) telling() string {
 	return text
 }
 
-// Telling is a text that some word of the command line has, raw, when the start fits.
-// The ending is left out: Confluent's packages have scripts without it.
+// Telling returns a substring that occurs in the raw command line whenever the start matches. It
+// omits ".sh", because Confluent's packages do.
 func (s *Start) Telling() string { return strings.TrimSuffix(s.Program+s.Class, ".sh") }
 
-// Shortest returns the texts that contain no other one of them, sorted: to look for
-// them is to look for all.
+// Shortest returns the texts that do not contain any of the others, sorted. Searching for these is
+// equivalent to searching for all.
 func Shortest(texts []string) []string {
 	var kept []string
 	for _, text := range texts {
@@ -162,18 +162,17 @@ func Shortest(texts []string) []string {
 	return slices.Compact(kept)
 }
 
-// Images returns texts of which an image has one whenever a row's images can fit it.
+// Images returns substrings, one of which occurs in every image that an entry can match.
 func (c *Catalogue) Images() []string { return c.images }
 
-// Words returns texts of which a command line has one whenever it tells a distribution in an
-// image of any name.
+// Words returns substrings, one of which occurs in every command line that identifies a
+// distribution in any image.
 func (c *Catalogue) Words() []string { return c.words }
 
-// Own returns the rows that are the user's own.
+// Own returns the custom entries.
 func (c *Catalogue) Own() []*Distribution { return c.own }
 
-// StartsBy returns the starts of a program or a Java class that tell a distribution in an image
-// of any name.
+// StartsBy returns the starts for a program or Java class that have Anywhere set.
 func (c *Catalogue) StartsBy(program, class string) []RowStart {
 	if class != "" {
 		return c.classes[class]
@@ -181,18 +180,17 @@ func (c *Catalogue) StartsBy(program, class string) []RowStart {
 	return c.programs[program]
 }
 
-// Declared returns the row of what pods say of themselves.
+// Declared returns the entry for pods with a declared role.
 func (c *Catalogue) Declared() *Distribution { return c.declared }
 
-// Configures reports whether a program turns the variables into the configuration, and then runs
-// the rest of its command line or returns to the script that called it. One that makes a file
-// returns.
+// Configures reports whether a program generates the config from the environment. makes is true if
+// it writes a file and returns, rather than running its remaining arguments.
 func (c *Catalogue) Configures(program string) (configures, makes bool) {
 	return slices.Contains(c.configures, program), slices.Contains(c.generates, program)
 }
 
-// Sets returns the variable that names the file in which a program sets a property: its first
-// operand, to the second one. ok is false for any other program.
+// Sets returns the variable that names the file that a Setter program edits. ok is false for other
+// programs.
 func (c *Catalogue) Sets(program string) (fileVariable string, ok bool) {
 	setter, ok := c.setters[program]
 	if !ok {
@@ -201,7 +199,7 @@ func (c *Catalogue) Sets(program string) (fileVariable string, ok bool) {
 	return setter.FileVariable, true
 }
 
-// ListensOn reports whether a port is one of the server's.
+// ListensOn reports whether port is one of the server's ports.
 func (d *Distribution) ListensOn(port int) bool {
 	for _, own := range d.Ports {
 		if own == port {
@@ -211,22 +209,22 @@ func (d *Distribution) ListensOn(port int) bool {
 	return false
 }
 
-// stems are short texts that the words of the catalogue have in common. What the
-// expression costs on a large pod grows with the number of its glances: with seven it is
-// beyond its budget. A start that has another text should be told by its image as well.
+// stems are short substrings shared by the catalogue's words. The match expression's cost on a
+// large pod grows with the number of prefilters, and seven exceed its budget. A start that contains
+// no stem should be matched by its image as well.
 var stems = []string{"kafka", "zookeeper", "connect", "cruise"}
 
-// Glances are short texts of which each word of the catalogue has one.
+// Glances returns the prefilters for Words: short substrings, one of which occurs in every word.
 func Glances() []string {
 	var all []string
 	for _, text := range BuiltIn().words {
-		all = append(all, glance(text))
+		all = append(all, prefilter(text))
 	}
 	return Shortest(all)
 }
 
-// glance is a short text within another one, for which CEL asks the least it can.
-func glance(text string) string {
+// prefilter returns a short substring of text, which is cheap to search for in CEL.
+func prefilter(text string) string {
 	for _, stem := range stems {
 		if strings.Contains(text, stem) {
 			return stem

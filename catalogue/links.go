@@ -2,21 +2,21 @@ package catalogue
 
 import "strings"
 
-// ServiceLinks is what service-link variables such as KAFKA_PORT do to an image.
+// ServiceLinks is the effect of service link variables, such as KAFKA_PORT, on an image.
 type ServiceLinks string
 
-// The effects of service links.
+// The values of ServiceLinks.
 const (
-	// LinksIgnored: the image does not look at them.
+	// LinksIgnored means that the image does not read them.
 	LinksIgnored ServiceLinks = "ignored"
-	// LinksBecomeSettings: they end up as properties that nobody meant.
+	// LinksBecomeSettings means that they become unintended properties.
 	LinksBecomeSettings ServiceLinks = "become-settings"
-	// LinksStopStart: the image refuses to start.
+	// LinksStopStart means that the image fails to start.
 	LinksStopStart ServiceLinks = "stop-start"
 )
 
-// LinkService is the name of the Service that becomes LinkVariable: "kafka" for
-// KAFKA_PORT. It is empty for a row whose image ignores service links.
+// LinkService returns the name of the Service that produces LinkVariable, such as "kafka" for
+// KAFKA_PORT. It returns "" if the image ignores service links.
 func (d *Distribution) LinkService() string {
 	return strings.ReplaceAll(strings.ToLower(strings.TrimSuffix(d.LinkVariable, "_PORT")), "_", "-")
 }

@@ -6,23 +6,23 @@ import (
 	"strings"
 )
 
-// ListenerPrefix begins the names of properties for one listener alone.
+// ListenerPrefix is the prefix of per-listener properties.
 const ListenerPrefix = "listener.name."
 
-// Property returns the property that the rule makes of a variable.
+// Property returns the property that the rule derives from a variable.
 func (r *Rule) Property(variable string) (name string, ok bool) {
 	var buffer [64]byte
 	spelled, ok := r.appendProperty(buffer[:0], variable)
 	return string(spelled), ok
 }
 
-// Takes reports whether the rule makes a property of a variable.
+// Takes reports whether the rule converts a variable into a property.
 func (r *Rule) Takes(variable string) bool {
 	return len(variable) > len(r.Prefix) && strings.HasPrefix(variable, r.Prefix) && !r.excluded[variable]
 }
 
-// MayBeListener reports whether that property may be one for a single listener: where no pair has letters, they are
-// those of the variable.
+// MayBeListener reports whether a variable may become a per-listener property. Unless a replacement
+// introduces letters, the variable's name must contain "listener".
 func (r *Rule) MayBeListener(variable string) bool {
 	return r.rewords || strings.Contains(variable, "LISTENER") || strings.Contains(variable, "listener")
 }
@@ -47,23 +47,24 @@ func (r *Rule) appendProperty(dst []byte, variable string) (name []byte, ok bool
 	return dst, true
 }
 
-// spelling is the variable that a rule makes into a property, if there is one.
+// spelling is a cached result of Rule.Variable.
 type spelling struct {
 	variable string
 	ok       bool
 }
 
-// mostSpellings bounds those that are remembered: a container may have thousands of variables, and each is a
-// property of its own. Beyond it all are forgotten. longProperty is longer than any of Kafka's, in bytes.
+// maxSpellings limits the cache, because a container may have thousands of variables. A full cache
+// is cleared. Names longer than longProperty bytes, which exceeds any Kafka property, are not
+// cached.
 const (
-	mostSpellings = 256
-	longProperty  = 128
+	maxSpellings = 256
+	longProperty = 128
 )
 
-// Variable returns the variable that the rule makes into a property. There is none
-// for a name that the rule cannot spell, such as one with capitals where it
-// lower-cases. What was asked for is remembered: these are mostly the few dozen properties that
-// somebody judges or changes, but for those of single listeners, whose names are free.
+// Variable returns the variable that the rule converts into a property. ok is false if there is
+// none, such as for a name with uppercase letters under a lowercasing rule. Results are cached,
+// since rules and mutators look up the same few dozen properties. Per-listener properties have
+// arbitrary names and are not cached.
 func (r *Rule) Variable(property string) (name string, ok bool) {
 	known := r.spellings.Load()
 	if known != nil {
@@ -76,10 +77,10 @@ func (r *Rule) Variable(property string) (name string, ok bool) {
 		return name, ok
 	}
 	more := map[string]spelling{strings.Clone(property): {name, ok}}
-	if known != nil && len(*known) < mostSpellings {
+	if known != nil && len(*known) < maxSpellings {
 		maps.Copy(more, *known)
 	}
-	r.spellings.Store(&more) // what another one has stored meanwhile is asked for again
+	r.spellings.Store(&more) // a concurrent update may be lost, and is then recomputed
 	return name, ok
 }
 
@@ -108,8 +109,7 @@ func (r *Rule) spell(property string) (name string, ok bool) {
 	return name, ok && string(again) == property
 }
 
-// appendReplaced goes through text from left to right and replaces the first pair
-// that fits at each place.
+// appendReplaced scans text from left to right, applying the first matching pair at each position.
 func appendReplaced(dst []byte, text string, pairs []Pair) []byte {
 next:
 	for at := 0; at < len(text); {
@@ -126,8 +126,8 @@ next:
 	return dst
 }
 
-// isVariableName tells the names that a shell can hold: the scripts of the images
-// see no others.
+// isVariableName reports whether name is a valid shell variable name. The images' scripts see no
+// others.
 func isVariableName[T string | []byte](name T) bool {
 	for i := range len(name) {
 		c := name[i]
@@ -139,15 +139,15 @@ func isVariableName[T string | []byte](name T) bool {
 	return len(name) > 0
 }
 
-// IsYes reads a boolean as the scripts of Bitnami's images do.
+// IsYes parses a boolean as Bitnami's scripts do.
 func IsYes(value string) bool {
 	return value == "1" || strings.EqualFold(value, "yes") || strings.EqualFold(value, "true")
 }
 
-// VariablesOf returns the variables that a table or its switches make into a property.
+// VariablesOf returns the variables and switches that set a property.
 func (s *Source) VariablesOf(property string) []string { return s.byProperty[property] }
 
-// Read returns what a variable's value means for its property.
+// Read converts a variable's value to the property's value.
 func (v *Variable) Read(value string) string {
 	switch {
 	case v.True == "":
@@ -159,7 +159,7 @@ func (v *Variable) Read(value string) string {
 	}
 }
 
-// Spell returns what the variable must hold so that the property gets value.
+// Spell converts a property value to the variable's value.
 func (v *Variable) Spell(value string) string {
 	switch {
 	case v.True == "":
@@ -171,7 +171,7 @@ func (v *Variable) Spell(value string) string {
 	}
 }
 
-// Entries yields the property=value of the list's value, in their order.
+// Entries splits the list's value into its property=value entries.
 func (l *List) Entries(value string) []string {
 	if l.Separator == " " {
 		return strings.Fields(value)
@@ -179,8 +179,7 @@ func (l *List) Entries(value string) []string {
 	return strings.Split(value, l.Separator)
 }
 
-// SplitSetting takes a line of a Java properties file apart: the name ends at the
-// first "=" or ":".
+// SplitSetting splits a line of a Java properties file at the first "=" or ":".
 func SplitSetting(line string) (name, value string, ok bool) {
 	at := strings.IndexAny(line, "=:")
 	if at <= 0 {

@@ -13,11 +13,11 @@ func TestFewPropertiesAreRemembered(t *testing.T) {
 		t.Fatal(err)
 	}
 	rule.Variable("x." + strings.Repeat("y", 1<<20))
-	for i := range 10 * mostSpellings {
+	for i := range 10 * maxSpellings {
 		if name, ok := rule.Variable("x." + strconv.Itoa(i)); !ok || name != "KAFKA_X_"+strconv.Itoa(i) {
 			t.Fatalf("%q, %v", name, ok)
 		}
-		if known := len(*rule.spellings.Load()); known > mostSpellings {
+		if known := len(*rule.spellings.Load()); known > maxSpellings {
 			t.Fatalf("%d are remembered", known)
 		}
 	}

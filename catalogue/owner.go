@@ -10,48 +10,47 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// Owner is the operator that makes the pods of a distribution. It compares fields of
-// the pods that it finds with those that it wants, and acts on a difference: a change
-// of such a field is a restart, over and over.
+// Owner is the operator that generates a distribution's pods. It reconciles some pod fields, so
+// changing one of those causes a restart loop.
 type Owner struct {
-	// Operator is its name for people.
+	// Operator is the operator's display name.
 	Operator string `json:"operator" yaml:"operator"`
-	// Labels are keys of labels of which the operator gives its pods one. A pod without any
-	// was made by somebody else.
+	// Labels lists label keys, one of which the operator sets on its pods. A pod with none of them
+	// is not operator-managed.
 	Labels []string `json:"labels" yaml:"labels"`
-	// Resource is the kind of the object that a person changes in place of the pod.
+	// Resource is the kind of custom resource to edit instead of the pod.
 	Resource string `json:"resource" yaml:"resource"`
-	// Properties is the field of the resource that sets properties of the server.
+	// Properties is the resource field that sets server properties.
 	Properties string `json:"properties" yaml:"properties"`
-	// Annotations is the field of the resource from which the pod gets annotations.
+	// Annotations is the resource field that sets pod annotations.
 	Annotations string `json:"annotations" yaml:"annotations"`
-	// Fields are those of the resource that set single properties, by the names of these.
+	// Fields maps properties to their dedicated resource fields.
 	Fields map[string]string `json:"fields,omitempty" yaml:"fields"`
-	// Identity says how brokers of the operator's take the mesh's identity, or what is in the way.
+	// Identity explains how to enable mesh identity on the operator's brokers, or what prevents it.
 	Identity string `json:"identity,omitempty" yaml:"identity"`
-	// Ports are those whose listeners the operator keeps for itself: no field of the resource changes them.
+	// Ports lists the ports of the operator's internal listeners, which the resource cannot change.
 	Ports []int `json:"ports,omitempty" yaml:"ports"`
-	// Rack says where the operator names the variable that holds the rack of a process, if it leaves
-	// it to somebody else to set that.
+	// Rack describes where the operator names a rack variable that it does not set itself.
 	Rack *RackVariable `json:"rack,omitempty" yaml:"rack"`
-	// Compares are the fields of the pod that the operator compares, if they are there:
-	// paths from the pod on, in whose steps "*" stands for any text, an item's too. What
-	// stands below such a field is compared with it.
+	// Compares lists the pod fields that the operator reconciles if they are present, including
+	// everything below them. Paths are relative to the pod, and "*" matches any text or list item.
 	Compares []FieldPath `json:"compares,omitempty" yaml:"compares"`
 }
 
-// RackVariable is where an operator names a variable of the pod that it does not set itself.
+// RackVariable describes where an operator refers to a pod variable that it does not set itself.
 type RackVariable struct {
-	// File is the properties file in the pod, and Property the one whose value names the variable.
+	// File is the properties file in the pod, and Property is the property whose value refers to
+	// the variable.
 	File     string `json:"file" yaml:"file"`
 	Property string `json:"property" yaml:"property"`
-	// Reference is a regular expression for that value, with a group for the name.
+	// Reference is a regular expression for that value, with one capture group for the variable
+	// name.
 	Reference string `json:"reference" yaml:"reference"`
 
 	compiled *regexp.Regexp
 }
 
-// Of returns the name of the variable to which a value refers; empty for any other value.
+// Of returns the name of the variable that a value refers to, or "".
 func (r *RackVariable) Of(value string) string {
 	if r == nil {
 		return ""
@@ -64,24 +63,24 @@ func (r *RackVariable) Of(value string) string {
 
 func (r *RackVariable) prepare() (err error) {
 	if !path.IsAbs(r.File) || r.Property == "" {
-		return errors.New("owner.rack: give a file from the root, and a property")
+		return errors.New("owner.rack: an absolute file path and a property are required")
 	}
 	if r.compiled, err = regexp.Compile(r.Reference); err != nil || r.compiled.NumSubexp() != 1 {
-		return fmt.Errorf("owner.rack.reference: %q must be a regular expression with one group", r.Reference)
+		return fmt.Errorf("owner.rack.reference: %q must be a regular expression with one capture group", r.Reference)
 	}
 	return nil
 }
 
-// FieldPath is the path of a field, a step for each key or item.
+// FieldPath is the path of a field, with one element per key or item.
 type FieldPath []string
 
 func (o *Owner) prepare() error {
 	if o.Operator == "" || len(o.Labels) == 0 || o.Resource == "" || o.Properties == "" || o.Annotations == "" {
-		return errors.New("owner: operator, labels, resource, properties and annotations must be given")
+		return errors.New("owner: operator, labels, resource, properties and annotations are required")
 	}
 	for i, path := range o.Compares {
 		if len(path) == 0 || path[0] != "metadata" && path[0] != "spec" {
-			return fmt.Errorf("owner.compares[%d]: a path begins with metadata or spec", i)
+			return fmt.Errorf("owner.compares[%d]: the path must start with metadata or spec", i)
 		}
 	}
 	if o.Rack != nil {
@@ -90,18 +89,18 @@ func (o *Owner) prepare() error {
 	return nil
 }
 
-// Made reports whether the operator made a pod.
+// Made reports whether the operator generated a pod.
 func (o *Owner) Made(pod *document.Node) bool {
 	return slices.ContainsFunc(o.Labels, func(key string) bool { return pod.At("metadata", "labels", key) != nil })
 }
 
-// ComparesNode reports whether the operator compares a node of the pod: whether it is one of
-// the fields, or below one.
+// ComparesNode reports whether a node of the pod is at or below a field that the operator
+// reconciles.
 func (o *Owner) ComparesNode(pod, node *document.Node) bool {
 	var steps []string
 	for at := node; at != pod; at = at.Parent() {
 		if at == nil {
-			return false // no part of the pod
+			return false // not part of the pod
 		}
 		steps = append(steps, at.Key)
 	}
@@ -109,7 +108,7 @@ func (o *Owner) ComparesNode(pod, node *document.Node) bool {
 	return o.ComparesField(steps)
 }
 
-// ComparesField reports whether the operator compares the field at a path, or one above it.
+// ComparesField reports whether a path is at or below a field that the operator reconciles.
 func (o *Owner) ComparesField(steps FieldPath) bool {
 	return slices.ContainsFunc(o.Compares, func(path FieldPath) bool {
 		for i, step := range path[:min(len(path), len(steps))] {

@@ -2,11 +2,10 @@ package catalogue
 
 import "slices"
 
-// Role is what a process does in or for a Kafka or ZooKeeper cluster.
+// Role is the function of a process in or around a Kafka or ZooKeeper cluster.
 type Role string
 
-// The roles. A KRaft node that is broker and controller at once is a Broker whose
-// Process.Controller is true.
+// The roles. A combined KRaft node is a Broker with Process.Controller set.
 const (
 	Broker         Role = "broker"
 	Controller     Role = "controller"
@@ -15,25 +14,25 @@ const (
 	MirrorMaker    Role = "mirrormaker"
 	SchemaRegistry Role = "schema-registry"
 	CruiseControl  Role = "cruise-control"
-	// Bridge passes on to brokers what others ask it: Strimzi's bridge and Confluent's REST Proxy are
-	// asked over HTTP, and Kroxylicious as a broker is.
+	// Bridge forwards requests to brokers. Strimzi's bridge and Confluent's REST Proxy accept HTTP,
+	// and Kroxylicious accepts the Kafka protocol.
 	Bridge Role = "bridge"
-	// Client is anything else that somebody says depends on Kafka.
+	// Client is any other workload that is declared to depend on Kafka.
 	Client Role = "client"
 )
 
-// Combined are the roles of a KRaft node that is both.
+// Combined is the process.roles value of a node that is both broker and controller.
 const Combined = string(Broker + "," + Controller)
 
-// roles are in the order in which a person would start them.
+// roles is in startup order.
 var roles = []Role{ZooKeeper, Controller, Broker, SchemaRegistry, Connect, MirrorMaker, CruiseControl, Bridge, Client}
 
-// Roles lists all roles: the servers of the cluster first, then what depends on them.
+// Roles returns all roles, with the cluster's own servers first.
 func Roles() []Role { return slices.Clone(roles) }
 
-// Serves reports whether a process of this role is a server of the cluster itself,
-// rather than one that dials its brokers.
+// Serves reports whether the role is a server of the cluster itself, rather than a client of its
+// brokers.
 func (r Role) Serves() bool { return r == Broker || r == Controller || r == ZooKeeper }
 
-// ServesKafka reports whether a process of this role is a broker or a controller.
+// ServesKafka reports whether the role is Broker or Controller.
 func (r Role) ServesKafka() bool { return r == Broker || r == Controller }

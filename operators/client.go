@@ -10,30 +10,32 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// IgnoredUsersVariable tells Strimzi's User Operator whose ACLs it leaves alone.
+// IgnoredUsersVariable holds the pattern of users whose ACLs Strimzi's User Operator does not
+// manage.
 const IgnoredUsersVariable = strimzi.IgnoredUsersVariable
 
-// Client is what a resource of Strimzi's says of Connect or MirrorMaker 2 as clients of Kafka.
+// Client is the Kafka client config in a Strimzi KafkaConnect or KafkaMirrorMaker2 resource.
 type Client struct {
-	// Settings are properties, by the names that they have in the files of these programs.
+	// Settings holds the properties, named as in the standalone programs' config files.
 	Settings map[string]string
 
 	upstreams []strimzi.Upstream
 }
 
-// workerFields are the properties of a worker that have fields of their own since Strimzi's API v1.
+// workerFields maps worker properties to their dedicated fields in Strimzi's v1 API.
 var workerFields = map[string]string{
 	"group.id": "groupId", "config.storage.topic": "configStorageTopic", "offset.storage.topic": "offsetStorageTopic", "status.storage.topic": "statusStorageTopic",
 }
 
-// The kinds of resources that describe clients.
+// The resource kinds that describe clients.
 var (
 	StrimziConnect     = surroundings.StrimziConnect
 	StrimziMirrorMaker = surroundings.StrimziMirrorMaker
 )
 
-// ReadClient reads a KafkaConnect or KafkaMirrorMaker2; nil for any other object.
-// Sources: KafkaConnectSpec, KafkaMirrorMaker2Spec and KafkaMirrorMaker2Cluster.java of
+// ReadClient parses a KafkaConnect or KafkaMirrorMaker2, and returns nil for any other object.
+//
+// Sources: KafkaConnectSpec, KafkaMirrorMaker2Spec and KafkaMirrorMaker2Cluster.java in
 // strimzi/strimzi-kafka-operator.
 func ReadClient(root *document.Node) *Client {
 	c := &Client{map[string]string{}, strimzi.Upstreams(root)}
@@ -49,14 +51,14 @@ func ReadClient(root *document.Node) *Client {
 	return c
 }
 
-func (c *Client) take(prefix string, properties *document.Node) {
+func (c *Client) addSettings(prefix string, properties *document.Node) {
 	for _, entry := range properties.Entries() {
 		c.Settings[prefix+entry.Key] = script.Scalar(entry)
 	}
 }
 
 func (c *Client) worker(described *document.Node) {
-	c.take("", described.Get("config"))
+	c.addSettings("", described.Get("config"))
 	for property, field := range workerFields {
 		if text := described.Get(field).Text(); text != "" {
 			c.Settings[property] = text
@@ -64,9 +66,8 @@ func (c *Client) worker(described *document.Node) {
 	}
 }
 
-// mirrors says it as the file of a MirrorMaker does that runs by itself. That the operator runs it in
-// a worker of Connect makes two differences: its topics have other names, and only the connectors run
-// that are described.
+// mirrors translates the spec into the properties of a standalone MirrorMaker 2. Strimzi runs it in
+// a Connect worker, so the internal topics have different names and only the listed connectors run.
 func (c *Client) mirrors(spec *document.Node) {
 	for property, name := range map[string]string{"group.id": "", "config.storage.topic": "-configs", "offset.storage.topic": "-offsets", "status.storage.topic": "-status"} {
 		c.Settings[property] = "mirrormaker2-cluster" + name
@@ -78,7 +79,7 @@ func (c *Client) mirrors(spec *document.Node) {
 		return name
 	}
 	target := spec.Get("target")
-	for _, one := range spec.Get("clusters").Items() { // until API v1
+	for _, one := range spec.Get("clusters").Items() { // before API v1
 		if cluster(one) == spec.Get("connectCluster").Text() {
 			target = one
 		}
@@ -93,24 +94,24 @@ func (c *Client) mirrors(spec *document.Node) {
 		if source := mirror.Get("source"); source != nil {
 			from = cluster(source)
 		}
-		way := from + "->" + cmp.Or(mirror.Get("targetCluster").Text(), target.Get("alias").Text()) + "."
-		c.Settings[way+"enabled"] = "true"
+		flow := from + "->" + cmp.Or(mirror.Get("targetCluster").Text(), target.Get("alias").Text()) + "."
+		c.Settings[flow+"enabled"] = "true"
 		for property, field := range map[string]string{"topics": "topicsPattern", "groups": "groupsPattern"} {
-			c.Settings[way+property] = mirror.Get(field).Text()
+			c.Settings[flow+property] = mirror.Get(field).Text()
 		}
-		c.take(way, mirror.At("sourceConnector", "config"))
+		c.addSettings(flow, mirror.At("sourceConnector", "config"))
 		for connector, property := range map[string]string{"heartbeatConnector": "emit.heartbeats.enabled", "checkpointConnector": "emit.checkpoints.enabled"} {
 			if described := mirror.Get(connector); described != nil {
-				c.Settings[way+property] = "true"
-				c.take(way, described.Get("config"))
+				c.Settings[flow+property] = "true"
+				c.addSettings(flow, described.Get("config"))
 			}
 		}
 	}
 	c.Settings["clusters"] = strings.Join(names, ",")
 }
 
-// Login is whom it is in a cluster: the user by whose name it logs in, or the Secret with its
-// certificate. MirrorMaker has names for its clusters.
+// Login returns the client's credentials for a cluster: a user name, or the Secret with its
+// certificate. cluster is a MirrorMaker cluster alias, and empty for Connect.
 func (c *Client) Login(cluster string) (user, secret string) {
 	upstream := c.upstream(cluster)
 	if upstream.User != "" {

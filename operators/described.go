@@ -13,17 +13,16 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// DescribedPod is what an operator's resource says of pods that are alike: a pod with one
-// process, in which there is nothing that the operator adds by itself. Its nodes are those
-// of the resource.
+// DescribedPod is a synthetic single-process pod built from one part of a custom resource. It omits
+// everything that the operator adds on its own. Its nodes are shared with the resource.
 type DescribedPod struct {
 	*workload.Workload
 	part    *document.Node
 	written map[*document.Node]*document.Node
 }
 
-// Written returns the node of the resource that a node of the pod is; for one that is not
-// written there, the part that describes the pod.
+// Written maps a node of the pod to the corresponding node of the resource. For a synthetic node it
+// returns the part that describes the pod.
 func (d *DescribedPod) Written(node *document.Node) *document.Node {
 	if original, ok := d.written[node]; ok {
 		return original
@@ -36,65 +35,66 @@ func (d *DescribedPod) Written(node *document.Node) *document.Node {
 	return d.part
 }
 
-// description says where a kind of resource keeps what its pods are like. Paths begin at
-// the part.
+// description lists where a resource kind keeps its pod settings. Paths are relative to the part
+// unless noted.
 type description struct {
-	// row is the catalogue's row of the pods, container the name of the server's container.
+	// row is the name of the pods' catalogue entry, and container is the name of the server
+	// container.
 	row, container string
-	// pod are fields of the pod's spec, server those of the container.
+	// pod lists fields of the pod spec, and server lists fields of the container.
 	pod, server []podField
-	// properties hold properties of the server: as a mapping, as a list of lines, or as a
-	// text. common are those that all parts share, from the root on. The last one counts.
+	// properties lists the server's config, each a mapping, a list of lines or a string. common
+	// lists config shared by all parts, relative to the root. Later entries win.
 	common, properties [][]string
-	// java holds options of Java, jmx what opens its port.
+	// java lists the JVM options, and jmx is the field that enables the JMX port.
 	java [][]string
 	jmx  []string
-	// authorization has the type of authorizer. superUsers is true where the super users
-	// in it are spelled as Kafka spells them.
+	// authorization holds the authorizer type. superUsers is true if its super users use Kafka's
+	// principal syntax.
 	authorization []string
 	superUsers    bool
-	// storage says where the data is, in directory unless the storage itself says more.
+	// storage describes the data volumes, which are mounted at directory unless they specify a
+	// path.
 	storage   []string
 	directory string
 	replicas  []string
-	// zookeeper is there, from the root on, in a cluster that keeps its metadata in
-	// ZooKeeper.
+	// zookeeper is a root-relative field that is present if the cluster runs in ZooKeeper mode.
 	zookeeper []string
 }
 
-// podField is a field of a pod, by its name there and by its path in the resource.
+// podField maps a pod field to its path in the resource.
 type podField struct {
 	name string
 	from []string
 }
 
-// Describe returns what the resource says of the pods of one of its parts; nil for a part
-// of which only the metadata of the pods is known. namespace is as for Recognise.
-func (r *Resource) Describe(ctx context.Context, p *Part, namespace string, around surroundings.Surroundings) *DescribedPod {
-	if p.said == nil {
+// Describe returns the pod that one part of the resource describes, or nil if only the pods'
+// metadata is known. namespace is used if the resource has none.
+func (r *Resource) Describe(ctx context.Context, p *Part, namespace string, state surroundings.Surroundings) *DescribedPod {
+	if p.configured == nil {
 		return nil
 	}
-	d := &describer{description: p.said, part: p, root: r.Root, written: make(map[*document.Node]*document.Node)}
+	d := &describer{description: p.configured, part: p, root: r.Root, written: make(map[*document.Node]*document.Node)}
 	object := workload.Identify(r.Root)
 	if object.Namespace == "" {
 		object.Namespace = namespace
 	}
 	pod, container := d.template()
-	row := catalogue.BuiltIn().Row(p.said.row)
+	row := catalogue.BuiltIn().Row(p.configured.row)
 	env := script.ReadEnvironment(pod, container, nil)
-	if at := p.Node.At(p.said.jmx...); len(p.said.jmx) > 0 && at != nil {
+	if at := p.Node.At(p.configured.jmx...); len(p.configured.jmx) > 0 && at != nil {
 		d.openJMX(env, at)
 	}
 	settings := d.configuration()
 	for _, mount := range container.Get("volumeMounts").Items() {
-		// All data counts as the server's, wherever it keeps it below.
+		// Treat the whole volume as the data directory, whichever subdirectory the server uses.
 		settings[dataProperty(p.Role)] = workload.Setting{Value: mount.Get("mountPath").Text(), Known: true, Source: script.FromFile}
 	}
-	if voters := d.voters(ctx, object.Namespace, object.Name, around); voters > 0 {
-		d.seat(settings, voters)
+	if voters := d.voters(ctx, object.Namespace, object.Name, state); voters > 0 {
+		d.addVoters(settings, voters)
 	}
 	process := workload.Configured(workload.Process{
-		Role: p.Role, Controller: p.Controller, KRaft: row.Product == catalogue.KafkaProduct && r.Root.At(p.said.zookeeper...) == nil,
+		Role: p.Role, Controller: p.Controller, KRaft: row.Product == catalogue.KafkaProduct && r.Root.At(p.configured.zookeeper...) == nil,
 		Distribution: row, Container: container, Reading: workload.NoContract,
 		Version: row.Version.Of(catalogue.ParseReference(container.Get("image").Text()).Tag),
 	}, pod, env, d.javaOptions(), settings)
@@ -104,7 +104,7 @@ func (r *Resource) Describe(ctx context.Context, p *Part, namespace string, arou
 	}
 }
 
-// dataProperty is the property that says where a server keeps its data.
+// dataProperty returns the property that sets a server's data directory.
 func dataProperty(of catalogue.Role) string {
 	if of == catalogue.ZooKeeper {
 		return "dataDir"
@@ -112,7 +112,7 @@ func dataProperty(of catalogue.Role) string {
 	return "log.dirs"
 }
 
-// describer reads one part.
+// describer builds the DescribedPod for one part.
 type describer struct {
 	*description
 	part    *Part
@@ -120,7 +120,7 @@ type describer struct {
 	written map[*document.Node]*document.Node
 }
 
-// template makes a pod of the nodes of the resource.
+// template assembles a pod from the resource's nodes.
 func (d *describer) template() (pod, container *document.Node) {
 	mounts, volumes := d.temporaryVolumes()
 	server := append(d.fields(d.server), document.NewString(d.container).WithKey("name"), mounts)
@@ -141,17 +141,17 @@ func (d *describer) fields(of []podField) (all []*document.Node) {
 	return all
 }
 
-// as returns a node of the resource under the name that it has in a pod.
+// as returns an alias of a resource node under its pod field name.
 func (d *describer) as(node *document.Node, name string) *document.Node {
 	alias := node.As(name)
 	d.written[alias] = node
 	return alias
 }
 
-// ephemeral is what operators call storage that is deleted with the pod.
+// ephemeral is the operators' type for storage that is deleted with the pod.
 const ephemeral = "ephemeral"
 
-// temporaryVolumes returns the data that is deleted with the pod, as mounts and volumes.
+// temporaryVolumes returns the ephemeral storage as mounts and emptyDir volumes.
 func (d *describer) temporaryVolumes() (mounts, volumes *document.Node) {
 	mounts, volumes = document.NewSequence().WithKey("volumeMounts"), document.NewSequence().WithKey("volumes")
 	add := func(directory string, why *document.Node) {
@@ -183,15 +183,15 @@ func (d *describer) temporaryVolumes() (mounts, volumes *document.Node) {
 	return mounts, volumes
 }
 
-// openJMX says it as Strimzi tells its scripts.
+// openJMX sets the variables with which Strimzi enables JMX in its scripts.
 func (d *describer) openJMX(env *script.Environment, at *document.Node) {
 	env.Set(script.Variable{Name: "KAFKA_JMX_ENABLED", Value: "true", Known: true, Place: script.At(at)})
-	if who := at.Get("authentication"); who != nil {
-		env.Set(script.Variable{Name: "KAFKA_JMX_USERNAME", Place: script.At(who)})
+	if authentication := at.Get("authentication"); authentication != nil {
+		env.Set(script.Variable{Name: "KAFKA_JMX_USERNAME", Place: script.At(authentication)})
 	}
 }
 
-// javaOptions returns the command line of Java as far as the resource says it.
+// javaOptions returns the part of the java command line that the resource specifies.
 func (d *describer) javaOptions() []script.Word {
 	words := []script.Word{{Text: "java", Known: true}}
 	add := func(text string, node *document.Node) {

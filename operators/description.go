@@ -2,8 +2,10 @@ package operators
 
 import "slices"
 
+// strimziDescription describes a Strimzi component.
+//
 // Sources: KafkaClusterSpec, KafkaNodePoolSpec, JvmOptions and the templates in
-// api/src/main/java/io/strimzi/api/kafka/model, and VolumeUtils.java, of
+// api/src/main/java/io/strimzi/api/kafka/model, and VolumeUtils.java, in
 // strimzi/strimzi-kafka-operator.
 func strimziDescription(row, container string) *description {
 	template := container + "Container"
@@ -27,6 +29,8 @@ func strimziDescription(row, container string) *description {
 	return d
 }
 
+// confluentDescription describes a Confluent for Kubernetes component.
+//
 // Source: the resources in confluentinc/confluent-kubernetes-examples.
 func confluentDescription(row, container string) *description {
 	return &description{
@@ -45,9 +49,9 @@ func confluentDescription(row, container string) *description {
 	}
 }
 
-// koperatorDescription is that of a broker, or a group of brokers, whose fields are below a
-// path.
-// Source: api/v1beta1/kafkacluster_types.go of banzaicloud/koperator.
+// koperatorDescription describes a broker or broker group whose fields are under the given path.
+//
+// Source: api/v1beta1/kafkacluster_types.go in banzaicloud/koperator.
 func koperatorDescription(below ...string) *description {
 	at := func(name string) []string { return append(slices.Clone(below), name) }
 	return &description{
@@ -66,9 +70,10 @@ func koperatorDescription(below ...string) *description {
 	}
 }
 
-// What config holds by the names of ZooKeeper; the operator writes the rest by itself, and
-// behind additionalConfig.
-// Source: api/v1beta1/zookeepercluster_types.go and pkg/zk/generators.go of
+// pravegaDescription reads only the config fields that have ZooKeeper's own names. The operator
+// generates the other properties and writes them after additionalConfig.
+//
+// Sources: api/v1beta1/zookeepercluster_types.go and pkg/zk/generators.go in
 // pravega/zookeeper-operator.
 var pravegaDescription = &description{
 	row: "pravega-zookeeper", container: "zookeeper",
@@ -78,7 +83,7 @@ var pravegaDescription = &description{
 	storage:    []string{"storageType"}, directory: "/data", replicas: []string{"replicas"},
 }
 
-// fieldsBelow are fields that have the names of a pod's.
+// fieldsBelow returns the fields under path that have the same names as in a pod.
 func fieldsBelow(path []string, names ...string) (all []podField) {
 	for _, name := range names {
 		all = append(all, podField{name, append(slices.Clone(path), name)})

@@ -13,38 +13,38 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// ConfluentKafka is the kind of resource out of which Confluent for Kubernetes makes brokers.
+// ConfluentKafka is the broker resource kind of Confluent for Kubernetes.
 var ConfluentKafka = surroundings.Kind{Group: "platform.confluent.io", Name: "Kafka"}
 
-// maxNodes bounds the brokers of one cluster that are looked at.
+// maxNodes limits the number of brokers examined per cluster.
 const maxNodes = 1000
 
-// confluentPort is that of the listener that Confluent for Kubernetes calls external.
+// confluentPort is the port of the "external" listener in Confluent for Kubernetes.
 const confluentPort = 9092
 
-// ExternalListener is a listener of an operator's resource by which clients outside of the mesh reach each broker by a name of
-// its own.
+// ExternalListener is a listener in a custom resource at which clients outside the mesh reach each
+// broker by its own hostname.
 type ExternalListener struct {
-	// Node describes it.
+	// Node is the listener's definition in the resource.
 	Node *document.Node
 	Name string
 	Port int
-	// TLS says that the brokers do it, and Asks that they ask clients who they are.
+	// TLS is true if the brokers terminate TLS. Asks is true if they authenticate clients.
 	TLS, Asks bool
 
 	root *document.Node
 }
 
-// FindExposed returns the listener whose brokers tell clients names below a domain; nil where there is none.
+// FindExposed returns the listener that advertises hostnames under a domain, or nil.
 //
-// Sources: GenericKafkaListenerConfiguration.java of strimzi/strimzi-kafka-operator, and
+// Sources: GenericKafkaListenerConfiguration.java in strimzi/strimzi-kafka-operator, and
 // https://docs.confluent.io/operator/current/co-statichostbased.html.
 func FindExposed(root *document.Node, domain string) *ExternalListener {
 	switch surroundings.KindOf(root) {
 	case surroundings.StrimziKafka:
 		for _, l := range strimzi.Listeners(root) {
 			if slices.ContainsFunc(l.AdvertisedHosts(), func(name string) bool { return strings.HasSuffix(name, "."+domain) }) {
-				return &ExternalListener{l.Node, l.Name, l.Port, l.Node.Get("tls").IsTrue(), asks(l.Node), root}
+				return &ExternalListener{l.Node, l.Name, l.Port, l.Node.Get("tls").IsTrue(), authenticates(l.Node), root}
 			}
 		}
 	case ConfluentKafka:
@@ -52,55 +52,56 @@ func FindExposed(root *document.Node, domain string) *ExternalListener {
 		for _, listener := range append(slices.Clone(listeners.Get("custom").Items()), listeners.Get("external")) {
 			if routing(listener).Get("domain").Text() == domain {
 				port, _ := listener.Get("port").Int()
-				return &ExternalListener{listener, cmp.Or(listener.Get("name").Text(), "external"), cmp.Or(int(port), confluentPort), listener.At("tls", "enabled").IsTrue(), asks(listener), root}
+				return &ExternalListener{listener, cmp.Or(listener.Get("name").Text(), "external"), cmp.Or(int(port), confluentPort), listener.At("tls", "enabled").IsTrue(), authenticates(listener), root}
 			}
 		}
 	}
 	return nil
 }
 
-// asks reports whether a listener knows its clients, as Strimzi and Confluent's operator say it.
-func asks(listener *document.Node) bool {
+// authenticates reports whether a Strimzi or Confluent listener authenticates its clients.
+func authenticates(listener *document.Node) bool {
 	by := listener.At("authentication", "type").Text()
 	return by != "" && by != "none"
 }
 
-// TakesListener reports whether a resource has a field for such a listener. Koperator's external listeners advertise only
-// what the operator itself leads there.
+// TakesListener reports whether a resource can express such a listener. Koperator cannot, because
+// its external listeners advertise only addresses that the operator itself routes.
 func TakesListener(root *document.Node) bool {
 	kind := surroundings.KindOf(root)
 	return kind == surroundings.StrimziKafka || kind == ConfluentKafka
 }
 
-// routing is how a listener of Confluent's operator says the names of its brokers.
+// routing returns the host-based routing config of a Confluent listener.
 func routing(listener *document.Node) *document.Node {
 	return listener.At("externalAccess", "staticForHostBasedRouting")
 }
 
-// Broker is one of several as clients outside see it.
+// Broker is one broker as external clients see it.
 type Broker struct {
-	// Name is the one that it tells them.
+	// Name is its advertised hostname.
 	Name string
-	// Pod is the name of its pod, and Service leads to it alone. Service is empty where the operator makes none.
+	// Pod is the name of its pod. Service names its per-broker Service, and is empty if the
+	// operator creates none.
 	Pod, Service string
 }
 
-// Brokers returns those behind the listener, and the Service that leads to any of them. settled is false where their
-// numbers are those of a new cluster.
-func (e *ExternalListener) Brokers(ctx context.Context, namespace string, around surroundings.Surroundings) (all []Broker, service string, settled bool) {
+// Brokers returns the brokers behind the listener and the name of the bootstrap Service. settled is
+// false if the node IDs are predicted for a new cluster.
+func (e *ExternalListener) Brokers(ctx context.Context, namespace string, state surroundings.Surroundings) (all []Broker, service string, settled bool) {
 	name := workload.Identify(e.root).Name
 	if surroundings.KindOf(e.root) == ConfluentKafka {
 		replicas, _ := e.root.At("spec", "replicas").Int()
 		prefix := "b"
-		if said := routing(e.Node).Get("brokerPrefix"); said != nil {
-			prefix = said.Text()
+		if configured := routing(e.Node).Get("brokerPrefix"); configured != nil {
+			prefix = configured.Text()
 		}
 		for ordinal := range min(replicas, maxNodes) {
 			all = append(all, Broker{Name: fmt.Sprintf("%s%d.%s", prefix, ordinal, routing(e.Node).Get("domain").Text()), Pod: fmt.Sprintf("%s-%d", name, ordinal)})
 		}
 		return all, "", true
 	}
-	m := strimzi.Describe(ctx, surroundings.Object{Root: e.root}, namespace, around)
+	m := strimzi.Describe(ctx, surroundings.Object{Root: e.root}, namespace, state)
 	listener := strimzi.Listener{Node: e.Node, Name: e.Name, Port: e.Port}
 	for _, g := range m.Brokers() {
 		for _, id := range g.IDs {
@@ -110,9 +111,10 @@ func (e *ExternalListener) Brokers(ctx context.Context, namespace string, around
 	return all, listener.Bootstrap(name), m.Settled
 }
 
-// Selector has the labels by which the operator's pods of brokers are found.
+// Selector returns the labels that select the operator's broker pods.
 //
-// Source: networking/external-access-static-host-based in confluentinc/confluent-kubernetes-examples.
+// Source: networking/external-access-static-host-based in
+// confluentinc/confluent-kubernetes-examples.
 func (e *ExternalListener) Selector(namespace string) *document.Node {
 	name := workload.Identify(e.root).Name
 	if surroundings.KindOf(e.root) == ConfluentKafka {
@@ -121,9 +123,9 @@ func (e *ExternalListener) Selector(namespace string) *document.Node {
 	return Selector(name)
 }
 
-// ServicesOfBrokers are those that Strimzi makes for each broker of a Kafka resource, and that lead to no other.
-func ServicesOfBrokers(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings) []surroundings.Object {
-	if m := strimzi.Describe(ctx, surroundings.Object{Root: root}, namespace, around); m != nil {
+// ServicesOfBrokers returns the per-broker Services that Strimzi creates for a Kafka resource.
+func ServicesOfBrokers(ctx context.Context, root *document.Node, namespace string, state surroundings.Surroundings) []surroundings.Object {
+	if m := strimzi.Describe(ctx, surroundings.Object{Root: root}, namespace, state); m != nil {
 		return m.BrokerServices()
 	}
 	return nil

@@ -13,19 +13,19 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// KoperatorCluster is the kind of Koperator's clusters.
+// KoperatorCluster is Koperator's cluster resource kind.
 var KoperatorCluster = surroundings.Kind{Group: "kafka.banzaicloud.io", Name: "KafkaCluster"}
 
-// Brokers returns what an operator makes of a resource's brokers, one for each kind of pod; nil for a resource whose
-// listeners nobody knows to read.
+// Brokers returns the objects that an operator generates for a resource's brokers, with one entry
+// per kind of pod. It returns nil if the resource's listener format is not supported.
 func Brokers(root *document.Node, namespace string) []*GeneratedPods {
 	return BrokersIn(context.Background(), root, namespace, surroundings.None{})
 }
 
-// BrokersIn is Brokers with one entry for each of Strimzi's node pools that is visible.
-func BrokersIn(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings) []*GeneratedPods {
+// BrokersIn is like Brokers, with one entry for each Strimzi node pool in the cluster state.
+func BrokersIn(ctx context.Context, root *document.Node, namespace string, state surroundings.Surroundings) []*GeneratedPods {
 	if surroundings.KindOf(root) == surroundings.StrimziKafka {
-		return strimziBrokers(strimzi.Describe(ctx, surroundings.Object{Root: root}, namespace, around))
+		return strimziBrokers(strimzi.Describe(ctx, surroundings.Object{Root: root}, namespace, state))
 	}
 	if surroundings.KindOf(root) != KoperatorCluster {
 		return nil
@@ -37,8 +37,10 @@ func BrokersIn(ctx context.Context, root *document.Node, namespace string, aroun
 	return koperatorBrokers(object, root.Get("spec"))
 }
 
-// Sources: allBrokerService.go, headlessService.go, service.go and pod.go in pkg/resources/kafka, and GetBrokerConfig
-// in api/v1beta1/kafkacluster_types.go, of adobe/koperator.
+// koperatorBrokers models the broker pods and Services that Koperator generates.
+//
+// Sources: allBrokerService.go, headlessService.go, service.go and pod.go in pkg/resources/kafka,
+// and GetBrokerConfig in api/v1beta1/kafkacluster_types.go, in adobe/koperator.
 func koperatorBrokers(object verdict.Object, spec *document.Node) (all []*GeneratedPods) {
 	var listeners, ports []*document.Node
 	for _, listener := range slices.Concat(spec.At("listenersConfig", "internalListeners").Items(), spec.At("listenersConfig", "externalListeners").Items()) {
@@ -82,14 +84,15 @@ func koperatorBrokers(object verdict.Object, spec *document.Node) (all []*Genera
 	return all
 }
 
-// servesClients tells a broker from a controller alone. The operator joins the roles of a broker and of its group.
+// servesClients reports whether a node has the broker role. Koperator merges the roles of a broker
+// and its group.
 func servesClients(configurations ...*document.Node) bool {
 	return slices.ContainsFunc(configurations, func(one *document.Node) bool {
 		return slices.ContainsFunc(one.Get("processRoles").Items(), func(role *document.Node) bool { return role.Text() == string(catalogue.Broker) })
 	})
 }
 
-// entriesOf joins the entries of a mapping in several places. The first place counts.
+// entriesOf merges a mapping field from several nodes. Earlier nodes take precedence.
 func entriesOf(field string, places ...*document.Node) (all []*document.Node) {
 	for _, place := range places {
 		for _, entry := range place.Get(field).Entries() {

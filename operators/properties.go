@@ -14,8 +14,8 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// configuration returns the properties that the resource sets. It is never complete: the
-// operator adds its own.
+// configuration returns the properties that the resource sets. The result is never complete,
+// because the operator adds its own.
 func (d *describer) configuration() map[string]workload.Setting {
 	all := map[string]workload.Setting{}
 	if authorization := d.part.Node.At(d.authorization...); len(d.authorization) > 0 {
@@ -31,10 +31,10 @@ func (d *describer) configuration() map[string]workload.Setting {
 		}
 	}
 	for _, path := range d.common {
-		take(all, d.root.At(path...))
+		addProperties(all, d.root.At(path...))
 	}
 	for _, path := range d.properties {
-		take(all, d.part.Node.At(path...))
+		addProperties(all, d.part.Node.At(path...))
 	}
 	return all
 }
@@ -43,15 +43,16 @@ func writtenAt(node *document.Node, value string) workload.Setting {
 	return workload.Setting{Value: value, Known: !strings.Contains(value, "${"), Place: script.At(node), Source: script.FromFile}
 }
 
-// Properties reads a node of a resource that sets properties: a mapping, a list of lines, or a text.
+// Properties parses a resource field that sets properties, as a mapping, a list of lines or a
+// string.
 func Properties(node *document.Node) map[string]workload.Setting {
 	all := map[string]workload.Setting{}
-	take(all, node)
+	addProperties(all, node)
 	return all
 }
 
-// take adds what a node says: a mapping of properties, a list of lines, or a text.
-func take(all map[string]workload.Setting, properties *document.Node) {
+// addProperties adds the properties in a mapping, a list of lines or a string to all.
+func addProperties(all map[string]workload.Setting, properties *document.Node) {
 	for _, entry := range properties.Entries() {
 		if value := script.Scalar(entry); value != "" {
 			all[entry.Key] = writtenAt(entry, value)
@@ -69,12 +70,12 @@ func take(all map[string]workload.Setting, properties *document.Node) {
 	maps.Copy(all, workload.ReadSettings(lines))
 }
 
-// maxVoters bounds the quorums that are looked at. No election ends among so many.
+// maxVoters limits the size of the quorums that are examined. No working quorum is that large.
 const maxVoters = 100
 
-// voters counts the members of the quorum that the part is, or is a part of; 0 when the
-// resource does not say.
-func (d *describer) voters(ctx context.Context, namespace, name string, around surroundings.Surroundings) int64 {
+// voters returns the size of the quorum that the part belongs to, or 0 if the resource does not
+// specify it.
+func (d *describer) voters(ctx context.Context, namespace, name string, state surroundings.Surroundings) int64 {
 	if d.part.Role != catalogue.ZooKeeper && !d.part.Controller || len(d.replicas) == 0 {
 		return 0
 	}
@@ -82,8 +83,8 @@ func (d *describer) voters(ctx context.Context, namespace, name string, around s
 	if surroundings.KindOf(d.root) != surroundings.StrimziNodePool || replicas == 0 {
 		return replicas
 	}
-	// All controllers of a cluster vote, whatever pool they are of.
-	for _, pool := range strimzi.Pools(ctx, around, namespace, strimzi.ClusterOf(d.root)) {
+	// The controllers of all node pools form one quorum.
+	for _, pool := range strimzi.Pools(ctx, state, namespace, strimzi.ClusterOf(d.root)) {
 		if others, _ := pool.Root.At("spec", "replicas").Int(); strimzi.HasRole(pool.Root, string(catalogue.Controller)) && workload.Identify(pool.Root).Name != name {
 			replicas += others
 		}
@@ -91,9 +92,9 @@ func (d *describer) voters(ctx context.Context, namespace, name string, around s
 	return replicas
 }
 
-// seat adds the list of voters that the operator makes of their number, unless the resource has
-// a list: of a quorum over several clusters, say.
-func (d *describer) seat(settings map[string]workload.Setting, voters int64) {
+// addVoters adds the voter list that the operator would generate for that many replicas, unless the
+// resource has its own, as for a quorum that spans clusters.
+func (d *describer) addVoters(settings map[string]workload.Setting, voters int64) {
 	property, separator, entry := "controller.quorum.voters", ",", "%d@%s-%[1]d:9093"
 	if d.part.Role == catalogue.ZooKeeper {
 		property, separator, entry = workload.ServersProperty, " ", "server.%d=%s-%[1]d:2888:3888"

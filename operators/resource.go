@@ -1,5 +1,5 @@
-// Package operators knows what an operator's resource says of the pods that are made of it, and
-// where it says so.
+// Package operators reads the custom resources of Kafka and ZooKeeper operators, and predicts the
+// pods and Services that are generated from them.
 package operators
 
 import (
@@ -11,85 +11,85 @@ import (
 	"github.com/sluice-dev/sluice/mesh"
 )
 
-// Resource is an object out of which an operator makes pods.
+// Resource is a custom resource from which an operator generates pods.
 type Resource struct {
-	// Root is the tree of the resource.
+	// Root is the root node of the resource.
 	Root *document.Node
-	// Operator is its name for people.
+	// Operator is the operator's display name.
 	Operator string
-	// Parts are those that become pods of one kind each.
+	// Parts has one entry for each kind of pod.
 	Parts []Part
 }
 
-// Part is what an operator's resource says of pods that are alike.
+// Part is the section of a custom resource that describes one kind of pod.
 type Part struct {
 	Role catalogue.Role
-	// Controller is true for KRaft controllers, combined or not.
+	// Controller is true for KRaft controllers, including combined nodes.
 	Controller bool
-	// Node is the mapping below which the paths are; always there.
+	// Node is the mapping that the paths are relative to. It is never nil.
 	Node *document.Node
-	// Annotations and Labels are the paths of what the pods get.
+	// Annotations and Labels are the paths of the pods' metadata.
 	Annotations, Labels []string
-	// Properties is the path of what the server is configured with; nil where nothing is
-	// to be written there.
+	// Properties is the path of the server's config, or nil if Sluice writes nothing there.
 	Properties []string
-	// Lines is true where Properties is a list of property=value, and no mapping.
+	// Lines is true if Properties is a list of property=value strings rather than a mapping.
 	Lines bool
-	// Inherited is true for a part that takes the pods' template from another resource as
-	// long as it has none itself: with the first field it would lose all others.
+	// Inherited is true if the part has no pod template and inherits that of another resource.
+	// Adding any field to its own template would drop all inherited ones.
 	Inherited bool
 
-	said *description
+	configured *description
 }
 
-// Owner is the operator as the catalogue has it; nil for a part of which only the metadata of the pods is known.
+// Owner returns the operator's catalogue entry, or nil if only the pods' metadata is known.
 func (p *Part) Owner() *catalogue.Owner {
-	if p.said == nil {
+	if p.configured == nil {
 		return nil
 	}
-	return catalogue.BuiltIn().Row(p.said.row).Owner
+	return catalogue.BuiltIn().Row(p.configured.row).Owner
 }
 
-// maxParts bounds the parts of one resource that are looked at.
+// maxParts limits the number of parts examined per resource.
 const maxParts = 256
 
-// part says where a kind of resource keeps what its pods get.
-type part struct {
+// partSchema describes where a resource kind keeps the settings for one kind of pod.
+type partSchema struct {
 	role catalogue.Role
-	// below leads to the part from the root. "*" stands for each entry or item.
+	// below is the path of the part from the root. "*" matches every entry or item.
 	below []string
-	// unless is a key by which another part says what this one does not.
+	// unless is a key that refers to another part, which supplies the settings that this one lacks.
 	unless              string
 	annotations, labels []string
 	properties          []string
 	lines               bool
-	// says is nil where only the metadata of the pods is read.
-	says *description
+	// description is nil if only the pods' metadata is read.
+	description *description
 }
 
-// strimziPart is a part with one of Strimzi's templates, of which one is for the container.
-func strimziPart(role catalogue.Role, row, container string, below ...string) part {
-	return part{
+// strimziPart returns the schema of a Strimzi part with a pod template and a container template.
+func strimziPart(role catalogue.Role, row, container string, below ...string) partSchema {
+	return partSchema{
 		role: role, below: below,
 		annotations: []string{"template", "pod", "metadata", "annotations"},
 		labels:      []string{"template", "pod", "metadata", "labels"},
-		says:        strimziDescription(row, container),
+		description: strimziDescription(row, container),
 	}
 }
 
-// confluentPart is the whole of a resource of Confluent for Kubernetes.
-func confluentPart(role catalogue.Role, row, container string) []part {
-	return []part{{
+// confluentPart returns the schema of a Confluent for Kubernetes resource, which is a single part.
+func confluentPart(role catalogue.Role, row, container string) []partSchema {
+	return []partSchema{{
 		role: role, below: []string{"spec"}, annotations: []string{"podTemplate", "annotations"}, labels: []string{"podTemplate", "labels"},
-		says: confluentDescription(row, container),
+		description: confluentDescription(row, container),
 	}}
 }
 
-// operatorResources says it of each kind, by API group and kind.
-// Sources: api/src/main/java/io/strimzi/api/kafka/model of strimzi/strimzi-kafka-operator,
-// api/v1beta1 of banzaicloud/koperator and adobe/koperator, api/v1beta1 of
-// pravega/zookeeper-operator, confluentinc/confluent-kubernetes-examples.
-var operatorResources = map[string]map[string][]part{
+// operatorResources holds the part schemas by API group and kind.
+//
+// Sources: api/src/main/java/io/strimzi/api/kafka/model in strimzi/strimzi-kafka-operator,
+// api/v1beta1 in banzaicloud/koperator, adobe/koperator and pravega/zookeeper-operator, and
+// confluentinc/confluent-kubernetes-examples.
+var operatorResources = map[string]map[string][]partSchema{
 	"kafka.strimzi.io": {
 		"Kafka": {
 			strimziPart(catalogue.Broker, "strimzi-kafka", "kafka", "spec", "kafka"),
@@ -102,19 +102,19 @@ var operatorResources = map[string]map[string][]part{
 		"KafkaBridge":       {strimziPart(catalogue.Bridge, "strimzi-bridge", "bridge", "spec")},
 	},
 	"zookeeper.pravega.io": {
-		"ZookeeperCluster": {part{
+		"ZookeeperCluster": {partSchema{
 			role: catalogue.ZooKeeper, below: []string{"spec"}, annotations: []string{"pod", "annotations"}, labels: []string{"pod", "labels"},
-			says: pravegaDescription,
+			description: pravegaDescription,
 		}.configuredBy("config")},
 	},
 	"kafka.banzaicloud.io": {
 		"KafkaCluster": {
 			{role: catalogue.Broker, below: []string{"spec", "brokerConfigGroups", "*"}, annotations: []string{"brokerAnnotations"}, labels: []string{"brokerLabels"},
-				says: koperatorDescription()},
-			// A broker of a group takes from it what it does not say itself.
+				description: koperatorDescription()},
+			// A broker inherits unset fields from its group.
 			{role: catalogue.Broker, below: []string{"spec", "brokers", "*"}, unless: "brokerConfigGroup",
 				annotations: []string{"brokerConfig", "brokerAnnotations"}, labels: []string{"brokerConfig", "brokerLabels"},
-				says: koperatorDescription("brokerConfig")},
+				description: koperatorDescription("brokerConfig")},
 			{role: catalogue.CruiseControl, below: []string{"spec", "cruiseControlConfig"}, annotations: []string{"cruiseControlAnnotations"}},
 		},
 	},
@@ -130,36 +130,36 @@ var operatorResources = map[string]map[string][]part{
 	},
 }
 
-// resourceOperators are the operators by the API groups of their resources.
+// resourceOperators maps API groups to operator names.
 var resourceOperators = map[string]string{
 	"kafka.strimzi.io": "Strimzi", "zookeeper.pravega.io": "Pravega's ZooKeeper operator",
 	"kafka.banzaicloud.io": "Koperator", "platform.confluent.io": "Confluent for Kubernetes",
 }
 
-func (p part) configuredBy(path ...string) part {
+func (p partSchema) configuredBy(path ...string) partSchema {
 	p.properties = path
 	return p
 }
 
-func (p part) byLines() part {
+func (p partSchema) byLines() partSchema {
 	p.lines = true
 	return p
 }
 
-// ReadResource reads an operator's resource; nil for any other object, and for one that
-// makes no pods.
+// ReadResource parses an operator's custom resource. It returns nil for any other object, and for a
+// resource that generates no pods.
 func ReadResource(root *document.Node) *Resource {
 	group, _, _ := strings.Cut(root.Get("apiVersion").Text(), "/")
 	kind := root.Get("kind").Text()
 	resource := &Resource{Root: root, Operator: resourceOperators[group]}
 	for _, each := range operatorResources[group][kind] {
-		for _, node := range reach(root, each.below) {
+		for _, node := range mappingsAt(root, each.below) {
 			if each.unless != "" && node.Get(each.unless).Text() != "" && node.At(each.annotations...).Get(mesh.ProxyConfigAnnotation) == nil {
 				continue
 			}
 			read := Part{
 				Role: each.role, Controller: each.role == catalogue.Controller, Node: node,
-				Annotations: each.annotations, Labels: each.labels, Properties: each.properties, Lines: each.lines, said: each.says,
+				Annotations: each.annotations, Labels: each.labels, Properties: each.properties, Lines: each.lines, configured: each.description,
 			}
 			if kind == "KafkaNodePool" {
 				read.readPool()
@@ -175,8 +175,8 @@ func ReadResource(root *document.Node) *Resource {
 	return resource
 }
 
-// reach returns the mappings at a path in which "*" stands for each entry or item.
-func reach(node *document.Node, path []string) []*document.Node {
+// mappingsAt returns the mappings at a path, in which "*" matches every entry or item.
+func mappingsAt(node *document.Node, path []string) []*document.Node {
 	if len(path) == 0 {
 		if node == nil || node.Kind != document.Mapping {
 			return nil
@@ -184,17 +184,17 @@ func reach(node *document.Node, path []string) []*document.Node {
 		return []*document.Node{node}
 	}
 	if path[0] != "*" {
-		return reach(node.Get(path[0]), path[1:])
+		return mappingsAt(node.Get(path[0]), path[1:])
 	}
 	var all []*document.Node
 	for _, child := range slices.Concat(node.Items(), node.Entries()) {
-		all = append(all, reach(child, path[1:])...)
+		all = append(all, mappingsAt(child, path[1:])...)
 	}
 	return all
 }
 
-// readPool reads what a KafkaNodePool says beside. Its template of pods, once it has one, takes
-// the place of that of the Kafka resource as a whole (KafkaPool.processTemplate).
+// readPool reads the roles of a KafkaNodePool, and whether it inherits its pod template. A pool's
+// template replaces that of the Kafka resource entirely (KafkaPool.processTemplate).
 func (p *Part) readPool() {
 	template := p.Node.At("template", "pod")
 	p.Inherited = template == nil || template.Kind == document.Null
@@ -208,8 +208,8 @@ func (p *Part) readPool() {
 	}
 }
 
-// Property returns the node that sets a property, and its value; nil for what is not
-// written.
+// Property returns the node that sets a property, and its value. The node is nil if the property is
+// not set.
 func (p *Part) Property(name string) (node *document.Node, value string) {
 	properties := p.Node.At(p.Properties...)
 	if !p.Lines {
@@ -224,7 +224,7 @@ func (p *Part) Property(name string) (node *document.Node, value string) {
 	}
 	for _, item := range properties.Items() {
 		if key, text, ok := strings.Cut(item.Text(), "="); ok && strings.TrimSpace(key) == name {
-			node, value = item, strings.TrimSpace(text) // the last one counts
+			node, value = item, strings.TrimSpace(text) // the last one wins
 		}
 	}
 	return node, value

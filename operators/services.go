@@ -7,18 +7,18 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// GeneratedPods is what an operator makes of a resource, as far as others can connect to it.
+// GeneratedPods is the network-facing part of what an operator generates from a resource.
 type GeneratedPods struct {
-	// Services are those by whose names the pods are dialled.
+	// Services lists the Services that clients connect through.
 	Services []surroundings.Object
-	// Pod stands for all pods of the brokers, with the labels by which the Services find them.
+	// Pod represents all the broker pods, with the labels that the Services select.
 	Pod surroundings.Object
-	// Listeners are the nodes of the resource that describe the listeners of the brokers.
+	// Listeners holds the listener definitions in the resource.
 	Listeners []*document.Node
 }
 
-// Makes returns what Strimzi creates for a Kafka resource whose node pools are not known; nil for any
-// other object.
+// Makes returns what Strimzi generates for a Kafka resource without considering node pools. It
+// returns nil for any other object.
 func Makes(root *document.Node, namespace string) *GeneratedPods {
 	if all := Brokers(root, namespace); surroundings.KindOf(root) == surroundings.StrimziKafka && len(all) > 0 {
 		return all[0]
@@ -26,7 +26,7 @@ func Makes(root *document.Node, namespace string) *GeneratedPods {
 	return nil
 }
 
-// strimziBrokers returns nil for listeners in a form that Strimzi no longer reads.
+// strimziBrokers returns nil if the listeners are in a format that Strimzi no longer supports.
 func strimziBrokers(m *strimzi.Model) (all []*GeneratedPods) {
 	if len(m.Listeners) == 0 {
 		return nil
@@ -41,7 +41,7 @@ func strimziBrokers(m *strimzi.Model) (all []*GeneratedPods) {
 	return all
 }
 
-// serviceOf is a Service, with a cluster IP where it is given.
+// serviceOf builds a Service, setting clusterIP if address is not empty.
 func serviceOf(name, namespace, address string, selector *document.Node, ports []*document.Node) surroundings.Object {
 	spec := []*document.Node{selector.WithKey("selector"), document.NewSequence(ports...).WithKey("ports")}
 	if address != "" {
@@ -51,7 +51,7 @@ func serviceOf(name, namespace, address string, selector *document.Node, ports [
 		mapping("name", name, text("namespace", namespace)).WithKey("metadata"), document.View(spec...).WithKey("spec"))}
 }
 
-// Selector has the labels by which Strimzi finds the pods of a Kafka resource's brokers.
+// Selector returns the labels with which Strimzi selects the broker pods of a Kafka resource.
 func Selector(name string) *document.Node {
 	m := strimzi.Model{Object: verdict.Object{Kind: surroundings.StrimziKafka.Name, Name: name}}
 	return m.Selector(strimzi.Node)
@@ -59,7 +59,7 @@ func Selector(name string) *document.Node {
 
 func text(key, value string) *document.Node { return document.NewString(value).WithKey(key) }
 
-// mapping has one entry with a text, and more nodes.
+// mapping builds a mapping from one string entry and further nodes.
 func mapping(key, value string, more ...*document.Node) *document.Node {
 	return document.View(append([]*document.Node{text(key, value)}, more...)...)
 }

@@ -2,11 +2,11 @@ package workload
 
 import "strings"
 
-// clusterProperties say where a node of Kafka finds the others, the one that counts first.
+// clusterProperties identify a Kafka node's metadata quorum, in order of precedence.
 var clusterProperties = []string{"controller.quorum.voters", "controller.quorum.bootstrap.servers", "zookeeper.connect"}
 
-// Cluster is a text that the nodes of one cluster have in common, and those of others do not; empty
-// where that cannot be seen.
+// Cluster returns a key that is equal for the nodes of one cluster and differs between clusters. It
+// returns "" if the quorum config is unknown.
 func (p *Process) Cluster() string {
 	for _, property := range clusterProperties {
 		if setting, _ := p.Property(property); setting.Known && strings.TrimSpace(setting.Value) != "" {

@@ -10,16 +10,15 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-// Command is a program that a container runs, with its arguments.
+// Command is a program invocation in a container.
 type Command struct {
 	Container *document.Node
-	// Words are what the program gets, its own name first.
+	// Words holds the program name and its arguments.
 	Words []script.Word
 }
 
-// Commands returns the calls of programs of these names, whatever the directory, in the
-// command lines of an object's containers and in their scripts. Scripts in ConfigMaps
-// and in images are not looked at.
+// Commands returns the invocations of the named programs, in any directory, in the command lines
+// and inline scripts of an object's containers. It does not read scripts in ConfigMaps or images.
 func Commands(root *document.Node, names ...string) []Command {
 	spec := podOf(root).Get("spec")
 	var all []Command
@@ -36,8 +35,7 @@ func Commands(root *document.Node, names ...string) []Command {
 	return all
 }
 
-// Mentions reports whether a word of the command line of a container, as far as it says it, has one
-// of these texts in it.
+// Mentions reports whether a container's command or args contain any of the texts.
 func Mentions(container *document.Node, texts ...string) bool {
 	for _, field := range []string{"command", "args"} {
 		for _, word := range container.Get(field).Items() {
@@ -49,7 +47,7 @@ func Mentions(container *document.Node, texts ...string) bool {
 	return false
 }
 
-// Containers are all containers of the pod, those that run first in front.
+// Containers returns the pod's init containers followed by its regular containers.
 func (w *Workload) Containers() []*document.Node {
 	return slices.Concat(w.Pod.At("spec", "initContainers").Items(), w.Pod.At("spec", "containers").Items())
 }

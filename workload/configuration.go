@@ -9,11 +9,11 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-// zooKeeperFile is the file that zkServer.sh reads when its command line names none.
+// zooKeeperFile is the default config file of zkServer.sh.
 const zooKeeperFile = "zoo.cfg"
 
-// readConfiguration reads the file that the server reads, where there is one beside
-// the variables.
+// readConfiguration parses the server's config file, unless the server is configured by environment
+// variables alone.
 func (p *Process) readConfiguration(r *script.Reader) {
 	if p.Reading == Read && !p.underlain && !p.generated() || p.Reading == Unclear {
 		return
@@ -32,8 +32,8 @@ func (p *Process) readConfiguration(r *script.Reader) {
 	}
 }
 
-// configuration returns the lines of that file, and its name: as the container's own
-// scripts leave it, or else as it is mounted.
+// configuration returns the content and path of the server's config file, as the container's
+// scripts leave it or else as it is mounted.
 func (p *Process) configuration(r *script.Reader) (lines script.Content, file string) {
 	for _, w := range slices.Backward(p.call.Wrote) {
 		if p.readsFile(w.File) && w.From == "" {
@@ -60,7 +60,7 @@ func (p *Process) configuration(r *script.Reader) (lines script.Content, file st
 	return script.Anything(script.Place{}), ""
 }
 
-// mounts reports whether a file, or its directory, is mounted.
+// mounts reports whether a file or its directory is a mount point.
 func (p *Process) mounts(file string) bool {
 	for _, mount := range p.Container.Get("volumeMounts").Items() {
 		if mounted := path.Clean(mount.Get("mountPath").Text()); mounted == file || mounted == path.Dir(file) {
@@ -70,8 +70,8 @@ func (p *Process) mounts(file string) bool {
 	return false
 }
 
-// readsFile reports whether a file that a script wrote is the one that the server
-// reads. Where a directory stands in a variable, the file's name must do.
+// readsFile reports whether a file written by a script is the server's config file. If either path
+// contains a variable, only the base names are compared.
 func (p *Process) readsFile(file string) bool {
 	read := p.ConfigurationFile
 	if read == "" {

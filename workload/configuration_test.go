@@ -28,9 +28,9 @@ func configured(t testing.TB, configMaps string) surroundings.Surroundings {
 }
 
 // processIn recognises the one process of a pod in a world.
-func processIn(t testing.TB, around surroundings.Surroundings, spec string) *workload.Process {
+func processIn(t testing.TB, state surroundings.Surroundings, spec string) *workload.Process {
 	t.Helper()
-	found := workload.Recognise(t.Context(), pod(t, spec), "", around)
+	found := workload.Recognise(t.Context(), pod(t, spec), "", state)
 	if found == nil || len(found.Processes) != 1 {
 		t.Fatalf("not recognised: %+v", found)
 	}
@@ -44,7 +44,7 @@ func configMap(name, key, text string) string {
 }
 
 func TestVariablesComeFromConfigMaps(t *testing.T) {
-	around := configured(t, `
+	state := configured(t, `
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: c}
@@ -70,7 +70,7 @@ binaryData: {ZOO_TICK_TIME: AAAA, tick.cfg: "MzAwMA=="}`)
 		{"but others can refer to it", `env: [{name: LISTEN, valueFrom: {configMapKeyRef: {name: c, key: listen}}}, {name: ZOO_LISTEN_ALLIPS_ENABLED, value: "$(LISTEN)"}]`, all, `"true" env`},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := show(processIn(t, around, container(bitnamiZooKeeper+", "+test.fields)), test.property); got != test.want {
+			if got := show(processIn(t, state, container(bitnamiZooKeeper+", "+test.fields)), test.property); got != test.want {
 				t.Errorf("%s is %s, want %s", test.property, got, test.want)
 			}
 		})
@@ -95,7 +95,7 @@ func (empty) ConfigMap(context.Context, string, string) (surroundings.ConfigMap,
 
 func TestMountedFilesAreRead(t *testing.T) {
 	const all = "quorumListenOnAllIPs"
-	around := configured(t, configMap("c", "zoo.cfg", "# quorumListenOnAllIPs=false\ntickTime = 3000\nquorumListenOnAllIPs : true\nserver.1=a:2888:3888\nserver.2=b:2888:3888")+
+	state := configured(t, configMap("c", "zoo.cfg", "# quorumListenOnAllIPs=false\ntickTime = 3000\nquorumListenOnAllIPs : true\nserver.1=a:2888:3888\nserver.2=b:2888:3888")+
 		configMap("other", "my.cfg", "dynamicConfigFile=/conf/zoo.cfg.dynamic\nserver.1=a:1:2"))
 	volume := func(source string) string { return ", volumes: [{name: v, " + source + "}]}" }
 	for _, test := range []struct{ name, mounts, volume, property, want string }{
@@ -117,7 +117,7 @@ func TestMountedFilesAreRead(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			spec := strings.TrimSuffix(container(officialZooKeeper+", volumeMounts: ["+test.mounts+"]"), "}") + volume(test.volume)
-			if got := show(processIn(t, around, spec), test.property); got != test.want {
+			if got := show(processIn(t, state, spec), test.property); got != test.want {
 				t.Errorf("%s is %s, want %s", test.property, got, test.want)
 			}
 		})
@@ -125,7 +125,7 @@ func TestMountedFilesAreRead(t *testing.T) {
 }
 
 func TestTheFileOfTheCommandLineIsRead(t *testing.T) {
-	around := configured(t, configMap("c", "kafka.properties", "listeners=PLAINTEXT://:9092\nsuper.users=User:a;\\\n  User:b\nsecret=${file:/x:y}\nprocess.roles=controller"))
+	state := configured(t, configMap("c", "kafka.properties", "listeners=PLAINTEXT://:9092\nsuper.users=User:a;\\\n  User:b\nsecret=${file:/x:y}\nprocess.roles=controller"))
 	for _, test := range []struct{ name, fields, property, want string }{
 		{"named", `command: [kafka-server-start.sh, /etc/kafka/kafka.properties]`, "listeners", `"PLAINTEXT://:9092" file`},
 		{"on two lines", `command: [kafka-server-start.sh, /etc/kafka/kafka.properties]`, "super.users", `"User:a;User:b" file`},
@@ -137,7 +137,7 @@ func TestTheFileOfTheCommandLineIsRead(t *testing.T) {
 		{"in a variable", `env: [{name: D, value: /etc/kafka}], command: [sh, -c, 'exec kafka-server-start.sh "$D"/kafka.properties']`, "listeners", `"PLAINTEXT://:9092" file`},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			p := processIn(t, around, strings.TrimSuffix(container("image: x, "+test.fields+", volumeMounts: [{name: v, mountPath: /etc/kafka}]"), "}")+", volumes: [{name: v, configMap: {name: c}}]}")
+			p := processIn(t, state, strings.TrimSuffix(container("image: x, "+test.fields+", volumeMounts: [{name: v, mountPath: /etc/kafka}]"), "}")+", volumes: [{name: v, configMap: {name: c}}]}")
 			if got := show(p, test.property); got != test.want {
 				t.Errorf("%s is %s, want %s", test.property, got, test.want)
 			}
@@ -146,16 +146,16 @@ func TestTheFileOfTheCommandLineIsRead(t *testing.T) {
 }
 
 func TestTheRoleIsReadFromTheFile(t *testing.T) {
-	around := configured(t, configMap("c", "kafka.properties", "process.roles=controller"))
-	p := processIn(t, around, strings.TrimSuffix(container("image: x, command: [kafka-server-start.sh, /c/kafka.properties], volumeMounts: [{name: v, mountPath: /c}]"), "}")+", volumes: [{name: v, configMap: {name: c}}]}")
+	state := configured(t, configMap("c", "kafka.properties", "process.roles=controller"))
+	p := processIn(t, state, strings.TrimSuffix(container("image: x, command: [kafka-server-start.sh, /c/kafka.properties], volumeMounts: [{name: v, mountPath: /c}]"), "}")+", volumes: [{name: v, configMap: {name: c}}]}")
 	if p.Role != catalogue.Controller || !p.KRaft {
 		t.Errorf("a %s, KRaft %v", p.Role, p.KRaft)
 	}
 }
 
 func TestVariablesAreReadOnTopOfAMountedFile(t *testing.T) {
-	around := configured(t, configMap("c", "server.properties", "listeners=PLAINTEXT://:9092\nnode.id=1"))
-	p := processIn(t, around, strings.TrimSuffix(container(apacheKafka+`, env: [{name: KAFKA_NODE_ID, value: "7"}], volumeMounts: [{name: v, mountPath: /mnt/shared/config}]`), "}")+", volumes: [{name: v, configMap: {name: c}}]}")
+	state := configured(t, configMap("c", "server.properties", "listeners=PLAINTEXT://:9092\nnode.id=1"))
+	p := processIn(t, state, strings.TrimSuffix(container(apacheKafka+`, env: [{name: KAFKA_NODE_ID, value: "7"}], volumeMounts: [{name: v, mountPath: /mnt/shared/config}]`), "}")+", volumes: [{name: v, configMap: {name: c}}]}")
 	for property, want := range map[string]string{"listeners": `"PLAINTEXT://:9092" file`, "node.id": `"7" env`} {
 		if got := show(p, property); got != want {
 			t.Errorf("%s is %s, want %s", property, got, want)
@@ -166,7 +166,7 @@ func TestVariablesAreReadOnTopOfAMountedFile(t *testing.T) {
 // Each script leaves something in /conf/zoo.cfg. The ConfigMap c is mounted at /config,
 // and so is not at hand d at /unseen.
 func TestScriptsLeaveTheirTextInTheFile(t *testing.T) {
-	around := configured(t, configMap("c", "zoo.cfg", "tickTime=${TICK}\nquorumListenOnAllIPs=PLACE\n# a comment\nserver.1=a:2888:3888")+configMap("c2", "more.cfg", "initLimit=5"))
+	state := configured(t, configMap("c", "zoo.cfg", "tickTime=${TICK}\nquorumListenOnAllIPs=PLACE\n# a comment\nserver.1=a:2888:3888")+configMap("c2", "more.cfg", "initLimit=5"))
 	const all, tick, unset = "quorumListenOnAllIPs", "tickTime", "initLimit"
 	for _, test := range []struct{ name, script, property, want string }{
 		{"copied", `cp /config/zoo.cfg /conf/zoo.cfg`, all, `"PLACE" file`},
@@ -243,7 +243,7 @@ func TestScriptsLeaveTheirTextInTheFile(t *testing.T) {
 			spec := fmt.Sprintf(`{containers: [{name: main, image: x, env: [{name: TICK, value: "1500"}], command: [bash, -c, %q],
 				volumeMounts: [{name: c, mountPath: /config}, {name: more, mountPath: /more}, {name: d, mountPath: /unseen}]}],
 				volumes: [{name: c, configMap: {name: c}}, {name: more, configMap: {name: c2}}, {name: d, configMap: {name: d}}]}`, test.script+"\nexec zkServer.sh start-foreground /conf/zoo.cfg")
-			if got := show(processIn(t, around, spec), test.property); got != test.want {
+			if got := show(processIn(t, state, spec), test.property); got != test.want {
 				t.Errorf("%s is %s, want %s", test.property, got, test.want)
 			}
 		})

@@ -11,45 +11,44 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// The annotations by which a pod says what it runs, where its image and its command do
-// not.
+// Annotations that declare what a pod runs when its image and command do not show it.
 const (
-	// RoleAnnotation holds the role of one container: the name of a Role, or
-	// "broker,controller" for a node that is both.
+	// RoleAnnotation declares the role of one container: a Role name, or "broker,controller" for a
+	// combined node.
 	RoleAnnotation = "sluice.dev/role"
-	// ContainerAnnotation names that container, in a pod with several.
+	// ContainerAnnotation names that container in a multi-container pod.
 	ContainerAnnotation = "sluice.dev/container"
-	// WaitForAnnotation names what has to answer before the pod's application starts, in place
-	// of what its configuration says. Whoever has it depends on Kafka, whatever else is to be
-	// seen: a pod that says nothing more is a Client.
+	// WaitForAnnotation lists the targets that must respond before the application starts,
+	// overriding those in its config. A pod with this annotation depends on Kafka, and is a Client
+	// if it is not recognized as anything else.
 	WaitForAnnotation = "sluice.dev/wait-for"
 )
 
-// defaultContainerAnnotation names the container that kubectl takes for the application.
-// Istio's injector sets it as well, to the first container that was there before.
+// defaultContainerAnnotation names kubectl's default container. Istio's injector also sets it, to
+// the pod's original first container.
 const defaultContainerAnnotation = "kubectl.kubernetes.io/default-container"
 
-// declaration is what a pod says of itself.
+// declaration is the role that a pod declares, or that is inferred for it.
 type declaration struct {
 	role catalogue.Role
-	// controller is true for a KRaft controller, combined or not.
+	// controller is true for a KRaft controller, including a combined node.
 	controller bool
-	// container runs the process; nil for a pod that says nothing.
+	// container runs the process. It is nil if nothing is declared.
 	container *document.Node
-	// presumed is true when only the name of the image and the ports say it.
+	// presumed is true if the role is inferred only from the image name and ports.
 	presumed bool
 }
 
-// Misdeclaration says why what a pod declares by annotation is not what counts.
+// Misdeclaration explains why a pod's role annotations are ignored.
 type Misdeclaration struct {
 	Reason  verdict.Code
 	Message string
-	// Near is the annotation.
+	// Near is the offending annotation.
 	Near *document.Node
 }
 
-// Misdeclared returns what is wrong with the declaration of an object's pod, nil when
-// nothing is or when it has none. w is what was recognised in the object, or nil.
+// Misdeclared returns the problem with the role annotations of an object's pod, or nil if they are
+// valid or absent. w is the workload recognized in the object, and may be nil.
 func Misdeclared(root *document.Node, w *Workload) *Misdeclaration {
 	pod := podOf(root)
 	if pod == nil {
@@ -60,7 +59,7 @@ func Misdeclared(root *document.Node, w *Workload) *Misdeclaration {
 		return wrong
 	}
 	for _, process := range w.Processes {
-		if process.Container == declared.container && declared.fits(process) {
+		if process.Container == declared.container && declared.matches(process) {
 			return nil
 		}
 	}
@@ -68,7 +67,7 @@ func Misdeclared(root *document.Node, w *Workload) *Misdeclaration {
 		if process.Container == declared.container {
 			return &Misdeclaration{
 				verdict.RoleContradicted,
-				fmt.Sprintf("the pod says that container %s has the role %s, but what can be seen of it has the role %s (%s), and that counts",
+				fmt.Sprintf("the pod declares that container %s has the role %s, but it was recognized as %s (%s), which takes precedence",
 					process.Name(), declared, declaration{role: process.Role, controller: process.Controller}, process.Distribution.Title),
 				pod.At("metadata", "annotations", RoleAnnotation),
 			}
@@ -77,7 +76,7 @@ func Misdeclared(root *document.Node, w *Workload) *Misdeclaration {
 	return nil
 }
 
-// readDeclaration reads the annotations of a pod.
+// readDeclaration parses a pod's role annotations.
 func readDeclaration(pod *document.Node) (declaration, *Misdeclaration) {
 	annotations := pod.At("metadata", "annotations")
 	role, named := annotations.Get(RoleAnnotation), annotations.Get(ContainerAnnotation)
@@ -86,19 +85,19 @@ func readDeclaration(pod *document.Node) (declaration, *Misdeclaration) {
 	}
 	if role == nil {
 		if named != nil {
-			return wrong(named, "%s without %s says nothing; add the role of that container", ContainerAnnotation, RoleAnnotation)
+			return wrong(named, "%s has no effect without %s; add the container's role", ContainerAnnotation, RoleAnnotation)
 		}
 		return declaration{}, nil
 	}
 	declared, ok := parseRole(role.Text())
 	if !ok {
-		return wrong(role, "%s is %s, which is no role: use one of %s, or %q for a node that is both",
+		return wrong(role, "%s is %s, which is not a valid role: use one of %s, or %q for a combined node",
 			RoleAnnotation, role.AppendJSON(nil), roleNames(), catalogue.Combined)
 	}
 	candidates := applications(pod)
 	if named == nil && len(candidates) > 1 {
 		if named = annotations.Get(defaultContainerAnnotation); named == nil {
-			return wrong(role, "the pod has several containers, so %s must say which of them has the role %s: one of %s",
+			return wrong(role, "the pod has several containers; set %s to the one with the role %s: one of %s",
 				ContainerAnnotation, declared, containerNames(candidates))
 		}
 	}
@@ -109,14 +108,14 @@ func readDeclaration(pod *document.Node) (declaration, *Misdeclaration) {
 		}
 	}
 	if named == nil {
-		return declaration{}, nil // a pod without a container, which the API server refuses
+		return declaration{}, nil // no containers; the API server rejects such a pod
 	}
-	return wrong(named, "%s is %s, and there is no such container: use one of %s", named.Key, named.AppendJSON(nil), containerNames(candidates))
+	return wrong(named, "%s is %s, but there is no such container: use one of %s", named.Key, named.AppendJSON(nil), containerNames(candidates))
 }
 
-// waitingClient is the declaration of a pod that says what it waits for, and not what it
-// is. The whole pod waits, so that the container matters only to whoever reads of it: it is
-// the one that kubectl takes for the application.
+// waitingClient returns a client declaration for a pod that has WaitForAnnotation but no role. The
+// whole pod waits, so the container matters only in reports, and kubectl's default container is
+// used.
 func waitingClient(pod *document.Node) declaration {
 	annotations := pod.At("metadata", "annotations")
 	if annotations.Get(WaitForAnnotation) == nil || annotations.Get(RoleAnnotation) != nil {
@@ -135,7 +134,7 @@ func waitingClient(pod *document.Node) declaration {
 	return declaration{role: catalogue.Client, container: container}
 }
 
-// applications are the containers of a pod but for those that the mesh and Sluice add.
+// applications returns a pod's containers, except those that Istio and Sluice inject.
 func applications(pod *document.Node) []*document.Node {
 	var all []*document.Node
 	for _, container := range pod.At("spec", "containers").Items() {
@@ -146,7 +145,7 @@ func applications(pod *document.Node) []*document.Node {
 	return all
 }
 
-// parseRole reads the value of RoleAnnotation.
+// parseRole parses the value of RoleAnnotation.
 func parseRole(text string) (declaration, bool) {
 	names := strings.Split(text, ",")
 	for i, name := range names {
@@ -162,7 +161,7 @@ func parseRole(text string) (declaration, bool) {
 	return declaration{}, false
 }
 
-// String writes the roles as RoleAnnotation has them.
+// String formats the role as a RoleAnnotation value.
 func (d declaration) String() string {
 	if d.controller && d.role == catalogue.Broker {
 		return catalogue.Combined
@@ -170,7 +169,7 @@ func (d declaration) String() string {
 	return string(d.role)
 }
 
-// product is what runs in the container.
+// product returns the product that the container runs.
 func (d declaration) product() catalogue.Product {
 	if d.role.ServesKafka() {
 		return catalogue.KafkaProduct
@@ -178,11 +177,13 @@ func (d declaration) product() catalogue.Product {
 	return catalogue.Product(d.role)
 }
 
-// fits reports whether a process is what the declaration says.
-func (d declaration) fits(p *Process) bool { return p.Role == d.role && p.Controller == d.controller }
+// matches reports whether a process has the declared role.
+func (d declaration) matches(p *Process) bool {
+	return p.Role == d.role && p.Controller == d.controller
+}
 
-// processRoles are the roles of a KRaft node as process.roles has them. A broker may as well
-// be one of ZooKeeper's time, which has none.
+// processRoles returns the declared roles in the format of process.roles. It returns "" for a plain
+// broker, which may run in ZooKeeper mode.
 func (d declaration) processRoles() string {
 	if !d.controller {
 		return ""
@@ -190,13 +191,13 @@ func (d declaration) processRoles() string {
 	return d.String()
 }
 
-// found is the process that the pod declares, of which nothing more is to be seen.
-func (d declaration) found(c Recogniser, r *candidate) found {
+// asMatch returns the match for a declared process about which nothing else is known.
+func (d declaration) asMatch(c Recogniser, r *candidate) startMatch {
 	row := c.Declared()
 	if own := ofProduct(r.byImage, d.product()); own != nil {
 		row = own
 	}
-	return found{distribution: row, start: &catalogue.Start{}, row: row, byImage: r.byImage, unclear: true}
+	return startMatch{distribution: row, start: &catalogue.Start{}, row: row, byImage: r.byImage, unclear: true}
 }
 
 func roleNames() string {

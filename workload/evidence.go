@@ -8,17 +8,17 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// evidence is a variable that tells a server, whatever its image is called, where one of
-// the others stands beside it: clients and tools have one of them at most.
+// evidence identifies a server in any image by a variable that is set together with one of several
+// others. Clients and tools set at most one of them.
 type evidence struct {
-	product  catalogue.Product
-	variable string
-	beside   []string
+	product   catalogue.Product
+	variable  string
+	withAnyOf []string
 }
 
-// evidenceEnding is how all their variables end: the match conditions of the webhook ask that
-// of each variable of each pod, and for the whole names where it fits.
-const evidenceEnding = "ERS"
+// evidenceSuffix is the common suffix of the evidence variables. The webhook's match condition
+// tests it first, because it runs on every variable of every pod.
+const evidenceSuffix = "ERS"
 
 var evidences = []evidence{
 	{catalogue.KafkaProduct, "KAFKA_LISTENERS", withPrefix("KAFKA_", kafkaEvidence)},
@@ -39,24 +39,24 @@ func withPrefix(prefix string, names []string) []string {
 	return all
 }
 
-// told is what a container tells of what it runs, by its variables or by its image's name
-// and its ports. A pod that comes to an end runs a tool.
-func told(pod, container *document.Node, ref catalogue.Reference) declaration {
+// inferRole infers a container's role from its variables, or from its image name and ports. A pod
+// that runs to completion is assumed to run a tool.
+func isSet(pod, container *document.Node, ref catalogue.Reference) declaration {
 	if policy := pod.At("spec", "restartPolicy").Text(); policy != "" && policy != "Always" {
 		return declaration{}
 	}
-	if declared := toldByVariables(container); declared.container != nil {
+	if declared := inferFromVariables(container); declared.container != nil {
 		return declared
 	}
-	return toldByName(container, ref)
+	return inferFromName(container, ref)
 }
 
-// toldByVariables is what the variables of a container say that it runs. How its image reads
-// them nobody can know, so that they say no more.
-func toldByVariables(container *document.Node) declaration {
+// inferFromVariables infers a container's role from its variables. Their values are not otherwise
+// interpreted, because it is unknown how the image reads them.
+func inferFromVariables(container *document.Node) declaration {
 	for i := range evidences {
 		e := &evidences[i]
-		if !catalogue.SetsAny(container, []string{e.variable}) || !catalogue.SetsAny(container, e.beside) {
+		if !catalogue.SetsAny(container, []string{e.variable}) || !catalogue.SetsAny(container, e.withAnyOf) {
 			continue
 		}
 		declared := declaration{role: catalogue.Role(e.product)}
@@ -69,38 +69,40 @@ func toldByVariables(container *document.Node) declaration {
 	return declaration{}
 }
 
-// servedName is an image of somebody's own that says what it holds by the last part of its
-// name, in a container that declares the ports of it. "kafka-" begins the names of tools.
-type servedName struct {
+// serverImageName identifies a custom image by the last component of its name, if the container
+// declares the server's ports. Names starting with "kafka-" are excluded, because they are typical
+// of tools.
+type serverImageName struct {
 	role  catalogue.Role
 	name  catalogue.Pattern
 	ports []int
 }
 
-var servedNames = []servedName{
+var serverImageNames = []serverImageName{
 	{catalogue.Broker, catalogue.NewPattern("kafka"), []int{9092}},
 	{catalogue.Broker, catalogue.NewPattern("*-kafka"), []int{9092}},
 	{catalogue.ZooKeeper, catalogue.NewPattern("zookeeper"), []int{2181}},
 	{catalogue.ZooKeeper, catalogue.NewPattern("*-zookeeper"), []int{2181}},
-	{catalogue.ZooKeeper, catalogue.NewPattern("*zookeeper*"), []int{2888, 3888}}, // between servers only
+	{catalogue.ZooKeeper, catalogue.NewPattern("*zookeeper*"), []int{2888, 3888}}, // quorum ports, which only servers have
 }
 
-// toldByName is what the name of a container's image says that it serves.
-func toldByName(container *document.Node, ref catalogue.Reference) declaration {
+// inferFromName infers a container's role from its image name.
+func inferFromName(container *document.Node, ref catalogue.Reference) declaration {
 	last := ref.Repository[strings.LastIndexByte(ref.Repository, '/')+1:]
-	for _, served := range servedNames {
-		if served.name.Matches(last) && declaresPorts(container, served.ports) && !dialsKafka(container) {
+	for _, served := range serverImageNames {
+		if served.name.Matches(last) && declaresPorts(container, served.ports) && !connectsToKafka(container) {
 			return declaration{role: served.role, container: container, presumed: true}
 		}
 	}
-	return toldByNameAndSettings(container, last)
+	return inferFromNameAndSettings(container, last)
 }
 
-// brokerNames are the names that brokers share with tools, so that it takes settings to tell them.
+// brokerNames match image names used by both brokers and tools, so broker settings are required as
+// well.
 var brokerNames = []catalogue.Pattern{catalogue.NewPattern("kafka"), catalogue.NewPattern("kafka-*"), catalogue.NewPattern("*-kafka"), catalogue.NewPattern("*-kafka-*")}
 
-// listenerSettings are what a broker alone has, and brokerSettings what tells one that declares its
-// port, too.
+// listenerSettings identify a broker on their own. brokerSettings do so only together with port
+// 9092.
 var (
 	listenerSettings = []string{"LISTENERS", "ADVERTISED_LISTENERS"}
 	brokerSettings   = []string{
@@ -109,9 +111,10 @@ var (
 	}
 )
 
-// toldByNameAndSettings is what the last part of an image's name says beside a broker's settings.
-func toldByNameAndSettings(container *document.Node, last string) declaration {
-	if !slices.ContainsFunc(brokerNames, func(name catalogue.Pattern) bool { return name.Matches(last) }) || dialsKafka(container) {
+// inferFromNameAndSettings recognizes a broker by the last component of its image name together
+// with broker settings.
+func inferFromNameAndSettings(container *document.Node, last string) declaration {
+	if !slices.ContainsFunc(brokerNames, func(name catalogue.Pattern) bool { return name.Matches(last) }) || connectsToKafka(container) {
 		return declaration{}
 	}
 	for _, prefix := range []string{"KAFKA_", "KAFKA_CFG_"} {
@@ -125,16 +128,17 @@ func toldByNameAndSettings(container *document.Node, last string) declaration {
 	return declaration{}
 }
 
-// dialsKafka reports whether a variable of a container says where Kafka is: an application may
-// be named after what it uses. Controllers are dialled by brokers, too.
-func dialsKafka(container *document.Node) bool {
+// connectsToKafka reports whether a container has a bootstrap servers variable, since clients are
+// often named after Kafka too. Controller bootstrap servers are excluded, because brokers set
+// those.
+func connectsToKafka(container *document.Node) bool {
 	return slices.ContainsFunc(container.Get("env").Items(), func(entry *document.Node) bool {
 		name := entry.Get("name").Text()
 		return strings.HasSuffix(name, "BOOTSTRAP_SERVERS") && !strings.Contains(name, "CONTROLLER")
 	})
 }
 
-// declaresPorts reports whether a container declares all of these ports.
+// declaresPorts reports whether a container declares all the given ports.
 func declaresPorts(container *document.Node, ports []int) bool {
 	declared := container.Get("ports").Items()
 	for _, port := range ports {
@@ -148,8 +152,8 @@ func declaresPorts(container *document.Node, ports []int) bool {
 	return true
 }
 
-// kafkaRoles goes by the roles that the variables name, or else by the listeners: only a
-// controller has one for controllers.
+// kafkaRoles infers the roles from the PROCESS_ROLES variable, or else from the listeners, since
+// only a controller has a controller listener.
 func kafkaRoles(container *document.Node, prefix string) declaration {
 	value := func(name string) string { return document.EnvEntry(container, prefix+name).Get("value").Text() }
 	if declared, ok := parseRole(value("PROCESS_ROLES")); ok && declared.role.ServesKafka() {
@@ -167,8 +171,8 @@ func kafkaRoles(container *document.Node, prefix string) declaration {
 	return declaration{role: catalogue.Broker, controller: len(others) < len(listeners)}
 }
 
-// runsItsImage reports whether a container runs what its image declares, or a script that
-// cannot be seen: what can be seen tells more than variables.
+// runsItsImage reports whether a container runs its image's default command or an unreadable
+// script. A readable command is better evidence than the variables.
 func (r *candidate) runsItsImage() bool {
 	if r.Unreadable || r.RunsScript() {
 		return true

@@ -6,22 +6,22 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-// rows are what the catalogue says of an image.
-type rows []*catalogue.Distribution
+// imageEntries holds the catalogue entries that match an image.
+type imageEntries []*catalogue.Distribution
 
-// Of returns what the catalogue says of the image of a container.
+// Of returns the catalogue's description of a container's image.
 func (c Recogniser) Of(container *document.Node) script.Image {
-	return rows(c.ByImage(catalogue.ParseReference(container.Get("image").Text()), container))
+	return imageEntries(c.ByImage(catalogue.ParseReference(container.Get("image").Text()), container))
 }
 
-func (r rows) Declares() (entrypoint, command []string) {
+func (r imageEntries) Declares() (entrypoint, command []string) {
 	if d := catalogue.Declaring(r); d != nil {
 		return d.Entrypoint, d.Command
 	}
 	return nil, nil
 }
 
-func (r rows) Made(program string, env *script.Environment) (files []string) {
+func (r imageEntries) Made(program string, env *script.Environment) (files []string) {
 	for _, d := range r {
 		for i := range d.Configuration {
 			file := &d.Configuration[i]

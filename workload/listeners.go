@@ -7,27 +7,26 @@ import (
 	"strings"
 )
 
-// Listener is an entry of a Kafka listeners value.
+// Listener is one entry of a Kafka listeners property.
 type Listener struct {
-	// Name is the name as Kafka compares it: in capitals.
+	// Name is the listener name in uppercase, as Kafka compares it.
 	Name string
-	// Host is empty for all addresses.
+	// Host is empty for a listener on all addresses.
 	Host string
-	// Port is 0 when it cannot be seen, in what Written returns.
+	// Port is 0 if it is a variable reference, as it may be in the result of Setting.Written.
 	Port int
 }
 
-// listenerName is a listener's name as Kafka compares it (ListenerName.normalised).
+// listenerName normalizes a listener name as Kafka's ListenerName.normalised does.
 func listenerName(name string) string { return strings.ToUpper(name) }
 
-// ReadListeners takes a listeners value apart. Entries that Kafka would refuse are left
-// out.
+// ReadListeners parses a listeners value, omitting entries that Kafka would reject.
 func ReadListeners(listeners string) []Listener {
 	var read []Listener
 	for entry := range strings.SplitSeq(listeners, ",") {
 		name, host, number, ok := splitListener(entry)
 		port, err := strconv.Atoi(number)
-		// A port in a variable is one that Kafka may well take.
+		// A variable reference may expand to a valid port.
 		if ok && (err == nil || strings.Contains(number, "$")) {
 			read = append(read, Listener{listenerName(name), host, port})
 		}
@@ -35,10 +34,9 @@ func ReadListeners(listeners string) []Listener {
 	return read
 }
 
-// RebindListeners returns a Kafka listeners value in which the listeners of the
-// given names, in capitals, have no host, which makes Kafka bind all addresses:
-// "CONTROLLER://kafka-0:9093" becomes "CONTROLLER://:9093". changed is false when
-// all of them listen on all addresses already, or when there is none.
+// RebindListeners removes the host from the named listeners, which makes Kafka bind them to all
+// addresses: "CONTROLLER://kafka-0:9093" becomes "CONTROLLER://:9093". The names must be uppercase.
+// changed is false if no listener needed the change.
 func RebindListeners(listeners string, names []string) (rebound string, changed bool) {
 	entries := strings.Split(listeners, ",")
 	for i, entry := range entries {
@@ -52,8 +50,7 @@ func RebindListeners(listeners string, names []string) (rebound string, changed 
 	return strings.Join(entries, ","), changed
 }
 
-// NamesListeners reports whether a listeners value has an entry for each name, which is in
-// capitals.
+// NamesListeners reports whether a listeners value has an entry for each of the uppercase names.
 func NamesListeners(listeners string, names []string) bool {
 	for _, wanted := range names {
 		if !slices.ContainsFunc(strings.Split(listeners, ","), func(entry string) bool {
@@ -66,8 +63,7 @@ func NamesListeners(listeners string, names []string) bool {
 	return true
 }
 
-// splitListener takes NAME://host:port apart. A host may be an IPv6 address in
-// brackets, and may be empty.
+// splitListener splits NAME://host:port. The host may be empty or a bracketed IPv6 address.
 func splitListener(entry string) (name, host, port string, ok bool) {
 	name, address, ok := strings.Cut(strings.TrimSpace(entry), "://")
 	if !ok {
@@ -80,12 +76,12 @@ func splitListener(entry string) (name, host, port string, ok bool) {
 	return name, address[:colon], strings.TrimSpace(address[colon+1:]), true
 }
 
-// listensOnAll tells the hosts that mean every address.
+// listensOnAll reports whether host is a wildcard address.
 func listensOnAll(host string) bool {
 	return host == "" || host == "0.0.0.0" || host == "[::]"
 }
 
-// IsLoopback reports whether a host is the machine itself.
+// IsLoopback reports whether host is localhost or a loopback address.
 func IsLoopback(host string) bool {
 	address, err := netip.ParseAddr(strings.Trim(host, "[]"))
 	return strings.EqualFold(host, "localhost") || err == nil && address.IsLoopback()

@@ -8,10 +8,9 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 )
 
-// Bounds of the expression, which has a budget of one million in the API server. What
-// is beyond them is let through unlooked: such pods are rare, and looking at them is
-// what would cost. With them, a pod of 1.5 MiB, which is what etcd takes, stays below
-// the budget unless nearly all of its words speak of Kafka.
+// Limits that keep the expression within the API server's CEL cost budget of one million. Pods that
+// exceed them are rare, and match without being inspected. With these limits, a pod at etcd's
+// maximum of 1.5 MiB stays within the budget unless nearly all of its arguments mention Kafka.
 const (
 	maxMatchedContainers = 32
 	maxMatchedVariables  = 256
@@ -19,22 +18,20 @@ const (
 	maxMatchedWord       = 4096
 )
 
-// MoreImages and MoreWords stand in MatchTemplate for what the rows of a user's own add. They
-// have no character that YAML would break a line at.
+// MoreImages and MoreWords are the placeholders in MatchTemplate for custom catalogue entries. They
+// contain no character at which YAML would fold a line.
 const (
 	MoreImages = "@images@"
 	MoreWords  = "@words@"
 )
 
-// MatchExpression returns a CEL expression over a pod, called object, that is true
-// for every pod that Recognise accepts. It is for the matchConditions of a webhook
-// configuration, which keep all other pods from depending on Sluice.
+// MatchExpression returns a CEL expression over a pod named object that is true for every pod that
+// Recognise accepts. It is used in a webhook's matchConditions, so that other pods do not depend on
+// Sluice.
 //
-// It asks less than Recognise: whether the pod says of itself what it runs or waits for, or
-// the name of an image or a word of a command line holds one of a few texts, or there is a
-// variable that only servers have. What it costs
-// to look for a text grows with the length of both, so that words are first looked over for
-// short ones.
+// It matches more pods than Recognise: any with a role or wait-for annotation, a known substring in
+// an image name or argument, or a variable that only servers set. The cost of a substring search
+// grows with both lengths, so arguments are prefiltered with short substrings.
 func (c Recogniser) MatchExpression() string {
 	var images, words strings.Builder
 	for _, d := range c.Own() {
@@ -48,9 +45,9 @@ func (c Recogniser) MatchExpression() string {
 	return strings.NewReplacer(MoreImages, images.String(), MoreWords, words.String()).Replace(MatchTemplate())
 }
 
-// MatchTemplate returns the MatchExpression of the built-in catalogue with MoreImages and
-// MoreWords in it, once and twice. The chart, which knows a user's rows only when it is
-// rendered, puts in their places what question returns.
+// MatchTemplate returns the MatchExpression of the built-in catalogue, with MoreImages in it once
+// and MoreWords twice. The Helm chart knows custom entries only at render time, and substitutes the
+// equivalent of their Question methods.
 func MatchTemplate() string {
 	c := catalogue.BuiltIn()
 	word := fmt.Sprintf("(%s) && (word.size() > %d || %s%s)",
@@ -58,25 +55,25 @@ func MatchTemplate() string {
 	words := func(field string) string {
 		return fmt.Sprintf("has(container.%[1]s) && (container.%[1]s.size() > %[2]d || container.%[1]s.exists(word, %[3]s))", field, maxMatchedWords, word)
 	}
-	// A pod without containers reaches the expression with a null: it is refused later.
+	// A pod without containers reaches the expression with a null list, and is rejected only later.
 	return fmt.Sprintf("has(object.spec) && has(object.spec.containers) && object.spec.containers != null && "+
 		"(%s || object.spec.containers.size() > %d || object.spec.containers.exists(container, has(container.image) && (%s%s) || %s || %s || %s))",
-		declares("object"), maxMatchedContainers, catalogue.ContainsAny("container.image", c.Images()), MoreImages, words("command"), words("args"), tells("container.env"))
+		declaresExpression("object"), maxMatchedContainers, catalogue.ContainsAny("container.image", c.Images()), MoreImages, words("command"), words("args"), evidenceExpression("container.env"))
 }
 
-// declares asks whether a pod says of itself what it runs, or what it waits for.
-func declares(pod string) string {
+// declaresExpression tests for a role, container or wait-for annotation.
+func declaresExpression(pod string) string {
 	annotations := pod + ".metadata.annotations"
 	return fmt.Sprintf("has(%[1]s.metadata) && has(%[2]s) && ('%[3]s' in %[2]s || '%[4]s' in %[2]s || '%[5]s' in %[2]s)",
 		pod, annotations, RoleAnnotation, ContainerAnnotation, WaitForAnnotation)
 }
 
-// tells asks whether a container has a variable that tells a server.
-func tells(variables string) string {
+// evidenceExpression tests for a variable that identifies a server.
+func evidenceExpression(variables string) string {
 	names := make([]string, len(evidences))
 	for i := range evidences {
 		names[i] = "variable.name == " + strconv.Quote(evidences[i].variable)
 	}
 	return fmt.Sprintf("has(%[1]s) && (%[1]s.size() > %[2]d || %[1]s.exists(variable, variable.name.endsWith(%[3]q) && (%[4]s)))",
-		variables, maxMatchedVariables, evidenceEnding, strings.Join(names, " || "))
+		variables, maxMatchedVariables, evidenceSuffix, strings.Join(names, " || "))
 }

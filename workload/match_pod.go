@@ -9,29 +9,29 @@ import (
 	"github.com/sluice-dev/sluice/mesh"
 )
 
-// The expressions of this file are for policies, over a pod called object. Names that they are
-// given are those of mappings: annotations and labels.
+// This file builds CEL expressions for admission policies, over a pod named object. Parameters such
+// as annotations and labels are themselves CEL expressions that yield maps.
 
-// mostItems bounds the lists that policies go through. To count what an expression costs takes the API
-// server the more time for an item the longer the list is, and for 80,000 arguments 20 seconds.
-const mostItems = 1000
+// maxItems limits the lists that policies iterate over. The API server's cost tracking is
+// superlinear in the list length, and takes 20 seconds for 80,000 arguments.
+const maxItems = 1000
 
-// CandidateExpression returns a CEL expression that is true for a pod of which the others may say
-// something. MatchExpression also lets through what is too long to look at.
+// CandidateExpression returns a CEL expression that is true for pods to which the other expressions
+// may apply. Unlike MatchExpression, it does not match a pod merely for being too large to inspect.
 func CandidateExpression() string {
 	return fmt.Sprintf("%s || object.spec.containers.exists(container, has(container.image) && (%s) || %s != '')",
-		declares("object"), catalogue.ContainsAny("container.image", catalogue.BuiltIn().Images()), catalogue.StartedExpression())
+		declaresExpression("object"), catalogue.ContainsAny("container.image", catalogue.BuiltIn().Images()), catalogue.StartedExpression())
 }
 
-// SizedExpression returns a CEL expression that is true for a pod that the others can afford to
-// look at.
+// SizedExpression returns a CEL expression that is true for pods small enough for the other
+// expressions to evaluate.
 func SizedExpression() string {
 	return fmt.Sprintf("[object.spec.containers + object.spec.?initContainers.orValue([])].all(all, all.size() <= %d && all.all(container, "+
-		"(%s).size() <= %d && container.?env.orValue([]).size() <= %[3]d))", maxMatchedContainers, catalogue.CommandWords, mostItems)
+		"(%s).size() <= %d && container.?env.orValue([]).size() <= %[3]d))", maxMatchedContainers, catalogue.CommandWords, maxItems)
 }
 
-// InjectedExpression returns a CEL expression that is true for a pod that has no proxy yet, and
-// gets one by what it and its namespace say. InMesh asks the same.
+// InjectedExpression returns a CEL expression that is true for a pod that will get a sidecar, based
+// on its own and its namespace's metadata. It mirrors InMesh.
 func InjectedExpression(annotations, labels, namespaceLabels string) string {
 	return fmt.Sprintf("!object.spec.?hostNetwork.orValue(false) && !(namespaceObject.metadata.name in %[1]s) && "+
 		"%[3]s[?'%[5]s'].or(%[2]s[?'%[5]s']).orValue('') != 'false' && "+
@@ -39,15 +39,15 @@ func InjectedExpression(annotations, labels, namespaceLabels string) string {
 		catalogue.Listed(mesh.IgnoredNamespaces), annotations, labels, namespaceLabels, mesh.InjectLabel, mesh.InjectionLabel, mesh.RevisionLabel)
 }
 
-// ProxiedExpression returns a CEL expression that is true for a pod that carries its proxy.
+// ProxiedExpression returns a CEL expression that is true for a pod that already has a sidecar.
 func ProxiedExpression() string {
 	return fmt.Sprintf("(object.spec.containers + object.spec.?initContainers.orValue([])).exists(container, container.name == '%s' && container.?image.orValue('') != '%s')",
 		mesh.SidecarName, mesh.AutoImage)
 }
 
-// DeclaredExpression returns a CEL expression: the role that a pod says of one of its containers,
-// where nothing else is to be seen of that one, client for a pod that only says what it waits
-// for, and otherwise nothing.
+// DeclaredExpression returns a CEL expression for the role that a pod declares for an otherwise
+// unrecognized container. It yields "client" for a pod with only a wait-for annotation, and ""
+// otherwise.
 func DeclaredExpression(annotations string) string {
 	images := catalogue.BuiltIn().Images()
 	return fmt.Sprintf("'%[2]s' in %[1]s ? (%[1]s['%[2]s'] in %[5]s && object.spec.containers.exists(container, "+
@@ -57,9 +57,9 @@ func DeclaredExpression(annotations string) string {
 		"has(container.image) && !has(container.command)", catalogue.ContainsAny("container.image", images), WaitForAnnotation, catalogue.Client)
 }
 
-// LinksExpression returns a CEL expression that is true for a pod that may use a variable which
-// the kubelet makes of a Service: one that says so in the open, and one with a ConfigMap, which no
-// policy can read. LinkInUse can.
+// LinksExpression returns a CEL expression that is true for a pod that may use a service link
+// variable: it refers to one directly, or mounts a ConfigMap, which a policy cannot read. LinkInUse
+// is the exact check.
 func LinksExpression() string {
 	texts := []string{"container.?env.orValue([]).map(variable, variable.?value.orValue(''))", catalogue.CommandWords}
 	for _, handler := range []string{"livenessProbe", "readinessProbe", "startupProbe", "lifecycle.postStart", "lifecycle.preStop"} {
@@ -73,9 +73,9 @@ func LinksExpression() string {
 		rootCertificate, strings.Join(texts, " + "), link)
 }
 
-// HarmedExpression returns a CEL expression that is true for a pod with a client of Kafka that stops,
-// or is misled, by the variable of a Service: rows is a list of what RowExpression says of each
-// container. LinksHarm asks the same, and for a version where that matters.
+// HarmedExpression returns a CEL expression that is true for a pod with a Kafka client that a
+// service link variable breaks or misconfigures. rows is a CEL list with the RowExpression of each
+// container. It mirrors LinksHarm, except for version-dependent entries.
 func HarmedExpression(rows string) string {
 	var harmed []string
 	for _, d := range catalogue.BuiltIn().Distributions() {
@@ -87,20 +87,20 @@ func HarmedExpression(rows string) string {
 		"link != '' && !has(container.envFrom) && !container.?env.orValue([]).exists(variable, variable.name == link)))", strings.Join(harmed, ", "), rows)
 }
 
-// rootCertificate is the ConfigMap that every pod mounts beside its token.
+// rootCertificate is the ConfigMap that every pod mounts along with its service account token.
 const rootCertificate = "kube-root-ca.crt"
 
-// PresumedExpression returns a CEL expression that is true for a pod with a container that may be
-// a server of which only the name of its image tells: rows and started are lists of what
-// RowExpression and StartedExpression say of each container.
+// PresumedExpression returns a CEL expression that is true for a pod with a container that only its
+// image name suggests is a server. rows and started are CEL lists with the RowExpression and
+// StartedExpression of each container.
 func PresumedExpression(rows, started string) string {
 	return fmt.Sprintf("object.spec.containers.exists(at, container, %s[at] + %s[at] == '' && container.?image.orValue('').matches('kafka|zookeeper') && "+
 		"(container.?ports.orValue([]).exists(port, port.containerPort in [9092, 2181, 2888]) || container.?env.orValue([]).exists(variable, variable.name.endsWith('LISTENERS'))))",
 		rows, started)
 }
 
-// ComparedExpression returns a CEL expression that is true for a pod whose operator compares a
-// field that it has written, given by its path from the pod on. ComparedBy asks the same.
+// ComparedExpression returns a CEL expression that is true for a pod whose operator reconciles the
+// field at the given path. It mirrors ComparedBy.
 func ComparedExpression(labels string, field ...string) string {
 	var operators []string
 	for _, d := range catalogue.BuiltIn().Distributions() {

@@ -32,8 +32,8 @@ func containerProgram(t testing.TB, expression string) cel.Program {
 	return program
 }
 
-// told is what an expression says of a container.
-func told(t reporter, program cel.Program, container *document.Node) string {
+// isSet is what an expression says of a container.
+func isSet(t reporter, program cel.Program, container *document.Node) string {
 	t.Helper()
 	var object map[string]any
 	if err := json.Unmarshal(container.AppendJSON(nil), &object); err != nil {
@@ -62,7 +62,7 @@ func TestAPolicyKnowsNoContainerThatRecogniseDoesNot(t *testing.T) {
 			processes = found.Processes
 		}
 		for _, container := range root.At("spec", "containers").Items() {
-			row, product := told(t, byImage, container), told(t, byProgram, container)
+			row, product := isSet(t, byImage, container), isSet(t, byProgram, container)
 			rows[row]++
 			products[product]++
 			if row != "" && !slices.ContainsFunc(processes, func(p *workload.Process) bool {

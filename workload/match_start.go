@@ -8,11 +8,10 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 )
 
-// StartExpression returns a CEL expression over a pod, called object, that is true for pods
-// which start a process of one of the built-in rows of those names. It is for policies that
-// refuse pods: where MatchExpression lets through all that may be one, this one is false
-// wherever it cannot tell, as for a script that says nothing of what it starts, and for pods
-// that an operator makes.
+// StartExpression returns a CEL expression over a pod named object that is true if the pod starts a
+// process of one of the named built-in catalogue entries. It is meant for policies that deny pods,
+// so unlike MatchExpression it is false when in doubt, such as for an opaque script. It is also
+// false for operator-managed pods.
 func StartExpression(rows ...string) string {
 	var images, words, operators []string
 	for _, d := range catalogue.BuiltIn().Distributions() {
@@ -23,8 +22,8 @@ func StartExpression(rows ...string) string {
 			continue
 		}
 		for i := range d.Images {
-			if asked := d.Images[i].Asked(); asked != "" {
-				images = append(images, asked)
+			if conditions := d.Images[i].Asked(); conditions != "" {
+				images = append(images, conditions)
 			}
 		}
 		for i := range d.Starts {
@@ -33,8 +32,7 @@ func StartExpression(rows ...string) string {
 			}
 		}
 	}
-	// An image of theirs may as well run a tool. Its own command starts a server, and only
-	// servers are given such variables.
+	// The same image may run a tool, so require its default command or a server-only variable.
 	serves := fmt.Sprintf("!has(container.command) && !has(container.args) || container.?env.orValue([]).exists(variable, variable.name in ['%s'])",
 		strings.Join(withPrefix("KAFKA_", append([]string{"LISTENERS", "ADVERTISED_LISTENERS"}, kafkaEvidence[0])), "', '"))
 	starts := fmt.Sprintf("(container.?command.orValue([]) + container.?args.orValue([])).exists(word, %s)", catalogue.ContainsAny("word", catalogue.Shortest(words)))

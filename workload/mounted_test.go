@@ -21,7 +21,7 @@ const prepared = `{
 	volumes: [{name: kafka-config, emptyDir: {}}, {name: secret-config, %s}, {name: kafka-configmaps, configMap: {name: kafka}}]}`
 
 func TestWhatAnInitContainerPreparesIsRead(t *testing.T) {
-	around := configured(t, configMap("kafka", "server.properties", "listeners=CLIENT://:9092,CONTROLLER://:9093\nadvertised.listeners=CLIENT://advertised-address-placeholder:9092\nprocess.roles=controller,broker\nsasl.jaas.config=x password=\"password-placeholder\";"))
+	state := configured(t, configMap("kafka", "server.properties", "listeners=CLIENT://:9092,CONTROLLER://:9093\nadvertised.listeners=CLIENT://advertised-address-placeholder:9092\nprocess.roles=controller,broker\nsasl.jaas.config=x password=\"password-placeholder\";"))
 	const script = `. /opt/bitnami/scripts/libkafka.sh
 configure_sasl() {
     replace_in_file "$KAFKA_CONF_FILE" "password-placeholder" "$KAFKA_PASSWORD"
@@ -53,7 +53,7 @@ fi`
 		{"secret: {secretName: s}", "listeners", "? file"},
 		{"secret: {secretName: s}", "authorizer.class.name", "-"},
 	} {
-		p := processIn(t, around, fmt.Sprintf(prepared, script, test.secret))
+		p := processIn(t, state, fmt.Sprintf(prepared, script, test.secret))
 		if got := show(p, test.property); got != test.want || p.Reading != workload.Hidden {
 			t.Errorf("with %s: %s is %s (variables are %s), want %s", test.secret, test.property, got, p.Reading, test.want)
 		}
@@ -61,9 +61,9 @@ fi`
 }
 
 func TestAnInitContainerThatCannotBeSeenLeavesAnything(t *testing.T) {
-	around := configured(t, configMap("kafka", "server.properties", "listeners=CLIENT://:9092"))
+	state := configured(t, configMap("kafka", "server.properties", "listeners=CLIENT://:9092"))
 	for _, script := range []string{"python3 /prepare.py", "cat /unseen/server.properties > /config/server.properties", "fi broken"} {
-		p := processIn(t, around, fmt.Sprintf(prepared, script, "emptyDir: {}"))
+		p := processIn(t, state, fmt.Sprintf(prepared, script, "emptyDir: {}"))
 		if got := show(p, "listeners"); got != "-" {
 			t.Errorf("%s: listeners is %s", script, got)
 		}
@@ -88,7 +88,7 @@ func TestInitContainersBuildOnEachOther(t *testing.T) {
 // The shape of Yolean's manifests: both scripts and files are in one ConfigMap, and
 // the init container runs the one over the other.
 func TestScriptsInAConfigMapAreFollowed(t *testing.T) {
-	around := configured(t, `
+	state := configured(t, `
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: config}
@@ -121,22 +121,22 @@ data:
 		`bash, -c, "source /scripts/start.sh # zookeeper-server-start.sh"`,
 		`bash, -c, "/scripts/start.sh # zookeeper-server-start.sh"`,
 	} {
-		p := processIn(t, around, fmt.Sprintf(spec, command))
+		p := processIn(t, state, fmt.Sprintf(spec, command))
 		for property, want := range map[string]string{"maxClientCnxns": `"3" file`, "quorumListenOnAllIPs": `"true" file`, "servers": "? file"} {
 			if got := show(p, property); got != want {
 				t.Errorf("%s: %s is %s, want %s", command, property, got, want)
 			}
 		}
 	}
-	if workload.Recognise(t.Context(), pod(t, fmt.Sprintf(spec, "/scripts/start.py")), "", around) != nil {
+	if workload.Recognise(t.Context(), pod(t, fmt.Sprintf(spec, "/scripts/start.py")), "", state) != nil {
 		t.Error("a script of another language was followed")
 	}
 }
 
 // The script of a known image tells more than its name does.
 func TestTheScriptThatAChartMountsIsFollowed(t *testing.T) {
-	around := configured(t, configMap("scripts", "setup.sh", "#!/bin/bash\nexport ZOO_SERVER_ID=1\nexport ZOO_LISTEN_ALLIPS_ENABLED=yes\nexec /entrypoint.sh /run.sh"))
-	p := processIn(t, around, strings.TrimSuffix(container(bitnamiZooKeeper+`, command: [/scripts/setup.sh], volumeMounts: [{name: s, mountPath: /scripts/setup.sh, subPath: setup.sh}]`), "}")+", volumes: [{name: s, configMap: {name: scripts}}]}")
+	state := configured(t, configMap("scripts", "setup.sh", "#!/bin/bash\nexport ZOO_SERVER_ID=1\nexport ZOO_LISTEN_ALLIPS_ENABLED=yes\nexec /entrypoint.sh /run.sh"))
+	p := processIn(t, state, strings.TrimSuffix(container(bitnamiZooKeeper+`, command: [/scripts/setup.sh], volumeMounts: [{name: s, mountPath: /scripts/setup.sh, subPath: setup.sh}]`), "}")+", volumes: [{name: s, configMap: {name: scripts}}]}")
 	if got := show(p, "quorumListenOnAllIPs"); got != `"true" env` {
 		t.Errorf("it is %s", got)
 	}
@@ -151,7 +151,7 @@ func TestTheScriptThatAChartMountsIsFollowed(t *testing.T) {
 }
 
 func TestASettingPointsIntoTheConfigMapThatSaysIt(t *testing.T) {
-	around := configured(t, `apiVersion: v1
+	state := configured(t, `apiVersion: v1
 kind: ConfigMap
 metadata: {name: c}
 data:
@@ -173,7 +173,7 @@ data:
 		{", items: [{key: folded, path: zoo.cfg}]", "initLimit", "config.yaml:13:5", "line 2 of folded in ConfigMap c", "spec.containers[0].volumeMounts[0]"},
 	} {
 		root := pod(t, fmt.Sprintf(spec, test.items))
-		p := workload.Recognise(t.Context(), root, "", around).Processes[0]
+		p := workload.Recognise(t.Context(), root, "", state).Processes[0]
 		setting, ok := p.Property(test.property)
 		if got := setting.Position(nil).String(); !ok || got != test.position || setting.Within() != test.within || setting.Node.Path(root) != test.path {
 			t.Errorf("%s is at %s, %s, %s", test.property, got, setting.Within(), setting.Node.Path(root))
@@ -215,8 +215,8 @@ spec:
 }
 
 func TestARouteTakesThePlaceOfAConfigMapsVariable(t *testing.T) {
-	around := configured(t, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\ndata: {ZOO_CFG_EXTRA: \"a=b quorumListenOnAllIPs=false c=$(X)\"}\n")
-	p := processIn(t, around, container(officialZooKeeper+", envFrom: [{configMapRef: {name: c}}]"))
+	state := configured(t, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\ndata: {ZOO_CFG_EXTRA: \"a=b quorumListenOnAllIPs=false c=$(X)\"}\n")
+	p := processIn(t, state, container(officialZooKeeper+", envFrom: [{configMapRef: {name: c}}]"))
 	route := p.Route("quorumListenOnAllIPs", "true")
 	if route.Kind != workload.RouteEnvList || route.From == nil || route.In(route.Current) != "a=b quorumListenOnAllIPs=true c=$$(X)" {
 		t.Errorf("the route is %+v, which gives %q", route, route.In(route.Current))
@@ -224,7 +224,7 @@ func TestARouteTakesThePlaceOfAConfigMapsVariable(t *testing.T) {
 }
 
 func TestWhereThePodCannotSayItTheRouteNamesTheConfigMap(t *testing.T) {
-	around := configured(t, configMap("c", "zoo.cfg", "tickTime=3000\nquorumListenOnAllIPs=false"))
+	state := configured(t, configMap("c", "zoo.cfg", "tickTime=3000\nquorumListenOnAllIPs=false"))
 	const spec = `{containers: [{name: zk, image: %q, command: [%s], volumeMounts: [{name: v, mountPath: /conf}]}], volumes: [{name: v, configMap: {name: %s}}]}`
 	for _, test := range []struct{ image, command, configMap, property, want string }{
 		{"zookeeper:3.9", "", "c", "quorumListenOnAllIPs", "the configuration is mounted at /conf, and the image ignores its variables then; make it quorumListenOnAllIPs=true in line 2 of zoo.cfg in ConfigMap c"},
@@ -236,7 +236,7 @@ func TestWhereThePodCannotSayItTheRouteNamesTheConfigMap(t *testing.T) {
 		{"x", `sh, -c, "echo x=false > /zoo.cfg; zkServer.sh start-foreground /zoo.cfg"`, "c", "x", "only the configuration file can say it, which a script writes; let it write x=true"},
 	} {
 		command := test.command
-		route := processIn(t, around, fmt.Sprintf(spec, test.image, command, test.configMap)).Route(test.property, "true")
+		route := processIn(t, state, fmt.Sprintf(spec, test.image, command, test.configMap)).Route(test.property, "true")
 		if route.Kind != workload.RouteNone || route.Instead != test.want {
 			t.Errorf("got %s\nwant %s", route.Instead, test.want)
 		}

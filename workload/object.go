@@ -10,12 +10,12 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// maxListDepth bounds how deeply lists may hold lists; kubectl writes one level.
+// maxListDepth limits the nesting of lists. kubectl produces one level.
 const maxListDepth = 8
 
-// Objects yields the Kubernetes objects of a document in their order: the document
-// itself, or, for kind List and typed lists such as StatefulSetList, its items. A
-// document that is no mapping holds none.
+// Objects yields the Kubernetes objects in a document, in order: the document itself, or the items
+// of a List or a typed list such as StatefulSetList. It yields nothing if the document is not a
+// mapping.
 func Objects(root *document.Node) iter.Seq[*document.Node] {
 	return func(yield func(*document.Node) bool) { eachObject(root, 0, yield) }
 }
@@ -39,9 +39,8 @@ func eachObject(root *document.Node, depth int, yield func(*document.Node) bool)
 	return true
 }
 
-// listItems tells a list by what the API machinery goes by: the kind ends in List
-// and there are items. A kind of somebody's own that is called so without items,
-// or holds something else under that key, is an ordinary object.
+// listItems detects a list as apimachinery does: the kind ends in List and there is an items field.
+// A custom kind with such a name but no list of items is an ordinary object.
 func listItems(root *document.Node) (items []*document.Node, list bool) {
 	if !strings.HasSuffix(root.Get("kind").Text(), "List") {
 		return nil, false
@@ -50,8 +49,8 @@ func listItems(root *document.Node) (items []*document.Node, list bool) {
 	return node.Items(), node != nil && (node.Kind == document.Sequence || node.Kind == document.Null)
 }
 
-// Identify names an object by its own words. An object that the API server is to
-// name is called by its generateName.
+// Identify returns an object's API version, kind, namespace and name. It falls back to generateName
+// if there is no name.
 func Identify(root *document.Node) verdict.Object {
 	metadata := root.Get("metadata")
 	name := metadata.Get("name").Text()
@@ -66,8 +65,8 @@ func Identify(root *document.Node) verdict.Object {
 	}
 }
 
-// podTemplates says for each kind, by its API group, where its pod is. The groups
-// extensions and apps/v1beta1 are no longer served but still written.
+// podTemplates maps kinds to their API groups and the path of their pod template. The extensions
+// and apps/v1beta1 APIs are no longer served but still appear in manifests.
 var podTemplates = map[string]struct {
 	groups []string
 	path   []string
@@ -81,12 +80,11 @@ var podTemplates = map[string]struct {
 	"DaemonSet":             {[]string{"apps", "extensions"}, []string{"spec", "template"}},
 	"Job":                   {[]string{"batch"}, []string{"spec", "template"}},
 	"CronJob":               {[]string{"batch"}, []string{"spec", "jobTemplate", "spec", "template"}},
-	// It holds whole pods, which are alike: the first one stands for all.
+	// It contains complete, similar pods, so the first one represents them all.
 	"StrimziPodSet": {[]string{"core.strimzi.io", "core.eventstreams.ibm.com"}, []string{"spec", "pods"}},
 }
 
-// podOf returns the node with the pod's metadata and spec, nil for an object that
-// has none.
+// podOf returns the node with the pod's metadata and spec, or nil if the object has none.
 func podOf(root *document.Node) *document.Node {
 	holder, ok := podTemplates[root.Get("kind").Text()]
 	if !ok {
@@ -106,7 +104,7 @@ func podOf(root *document.Node) *document.Node {
 	return pod
 }
 
-// ControllerOf returns the owner reference of the controller that made an object, or nil.
+// ControllerOf returns an object's controller owner reference, or nil.
 func ControllerOf(root *document.Node) *document.Node {
 	for _, reference := range root.At("metadata", "ownerReferences").Items() {
 		if reference.Get("controller").IsTrue() {
@@ -116,8 +114,8 @@ func ControllerOf(root *document.Node) *document.Node {
 	return nil
 }
 
-// OwnerOf names the workload to which an object belongs: the Deployment of a pod that a ReplicaSet of
-// it controls, and the object itself where nobody does.
+// OwnerOf returns the workload that an object belongs to: its controller, the Deployment if that is
+// a ReplicaSet, or the object itself if it has no controller.
 func OwnerOf(root *document.Node) verdict.Object {
 	object, controller := Identify(root), ControllerOf(root)
 	if controller == nil {
@@ -132,9 +130,9 @@ func OwnerOf(root *document.Node) verdict.Object {
 	return object
 }
 
-// VolumeAt returns the volume of the pod on which a path of a container lies; nil for one
-// of the image, and for one on a volume that a StatefulSet claims for each pod, which takes
-// the place of a volume of that name.
+// VolumeAt returns the pod volume that contains a path in a container. It returns nil if the path
+// is in the image, or on a StatefulSet's volume claim template, which overrides a volume of the
+// same name.
 func (w *Workload) VolumeAt(container *document.Node, path string) *document.Node {
 	found, _ := (&script.Disk{Pod: w.Pod}).Locate(container, path)
 	if name := found.Volume.Get("name").Text(); slices.ContainsFunc(w.Root.At("spec", "volumeClaimTemplates").Items(), func(claim *document.Node) bool {

@@ -13,33 +13,33 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Overlooked is what the pods of an object may be though Recognise takes them for nothing: what
-// tells it is seldom enough, or lies where the webhook's match condition cannot look. Their
-// RoleAnnotation would say it.
+// Overlooked is a likely role for pods that Recognise does not accept, because the evidence is weak
+// or is invisible to the webhook's match condition. Adding RoleAnnotation would make them
+// recognized.
 type Overlooked struct {
 	Role catalogue.Role
-	// By is what tells it: a variable, or the script of a ConfigMap.
+	// By names the evidence: a variable, or a script in a ConfigMap.
 	By string
 }
 
-// Overlooked looks once more at an object that is not recognised; nil when nothing speaks of Kafka
-// or ZooKeeper. Whoever has an owner is not told what to say of itself.
-func (c Recogniser) Overlooked(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings) *Overlooked {
+// Overlooked looks for weaker evidence in an unrecognized object. It returns nil if nothing points
+// to Kafka or ZooKeeper, and for objects with an owner, which users do not annotate directly.
+func (c Recogniser) Overlooked(ctx context.Context, root *document.Node, namespace string, state surroundings.Surroundings) *Overlooked {
 	pod := podOf(root)
 	if pod == nil || len(root.At("metadata", "ownerReferences").Items()) > 0 || pod.At("metadata", "annotations", RoleAnnotation) != nil {
 		return nil
 	}
 	for _, container := range applications(pod) {
-		if started := c.startedOutside(ctx, pod, container, cmp.Or(Identify(root).Namespace, namespace), around); started != nil {
+		if started := c.startedByConfigMap(ctx, pod, container, cmp.Or(Identify(root).Namespace, namespace), state); started != nil {
 			return started
 		}
 	}
-	if !startsAnyhow(ctx, Outline(root, namespace), around) {
+	if !mayStartBeforeProxy(ctx, Outline(root, namespace), state) {
 		return nil
 	}
 	for _, container := range applications(pod) {
 		for _, entry := range container.Get("env").Items() {
-			if name := entry.Get("name").Text(); namesBrokers(name) {
+			if name := entry.Get("name").Text(); isBootstrapVariable(name) {
 				return &Overlooked{catalogue.Client, name}
 			}
 		}
@@ -47,22 +47,22 @@ func (c Recogniser) Overlooked(ctx context.Context, root *document.Node, namespa
 	return nil
 }
 
-// startsAnyhow reports whether the application may start before a proxy, which its role would keep it
-// from: the pods may have one, and nothing holds them back yet.
-func startsAnyhow(ctx context.Context, w *Workload, around surroundings.Surroundings) bool {
+// mayStartBeforeProxy reports whether the pod may have a sidecar that the application does not wait
+// for. Declaring a role would fix that.
+func mayStartBeforeProxy(ctx context.Context, w *Workload, state surroundings.Surroundings) bool {
 	config, err := mesh.ReadProxyConfig(w.Pod)
-	config.Inherit(mesh.ProxyDefaults(around.Mesh(ctx)))
+	config.Inherit(mesh.ProxyDefaults(state.Mesh(ctx)))
 	hold, _ := config.Hold()
-	return err == nil && !hold && w.Sidecar.Expected() != mesh.NativeSidecar && w.InMesh(ctx, around).Answer != mesh.No
+	return err == nil && !hold && w.Sidecar.Expected() != mesh.NativeSidecar && w.InMesh(ctx, state).Answer != mesh.No
 }
 
-// startedOutside finds the server that a container starts by a script of a ConfigMap.
-func (c Recogniser) startedOutside(ctx context.Context, pod, container *document.Node, namespace string, around surroundings.Surroundings) *Overlooked {
-	if !looksOutside(pod, container) {
+// startedByConfigMap finds a server that a container starts from a script in a ConfigMap.
+func (c Recogniser) startedByConfigMap(ctx context.Context, pod, container *document.Node, namespace string, state surroundings.Surroundings) *Overlooked {
+	if !hasExternalInputs(pod, container) {
 		return nil
 	}
 	r := script.ReadCommand(c, pod, container, nil)
-	outside := &script.Disk{Images: c, Pod: pod, See: script.NewSight(ctx, namespace, around)}
+	outside := &script.Disk{Images: c, Pod: pod, See: script.NewSight(ctx, namespace, state)}
 	defer outside.Close()
 	if !r.Hides() || !r.LookFurther(pod, outside) {
 		return nil
@@ -75,8 +75,9 @@ func (c Recogniser) startedOutside(ctx context.Context, pod, container *document
 	return nil
 }
 
-// namesBrokers reports whether a variable of this name says where Kafka is, as clients have it.
-func namesBrokers(name string) bool {
+// isBootstrapVariable reports whether a variable name is typical of a Kafka client's bootstrap
+// servers.
+func isBootstrapVariable(name string) bool {
 	if strings.HasSuffix(name, "BOOTSTRAP_SERVERS") {
 		return true
 	}

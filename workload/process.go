@@ -13,15 +13,15 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-// process reads everything that is to be known of a process.
-func (f found) process(pod, container *document.Node, r *candidate) *Process {
+// process builds the Process for a match.
+func (f startMatch) process(pod, container *document.Node, r *candidate) *Process {
 	d := f.distribution
 	p := &Process{
 		Distribution: d, Container: container, pod: pod, Version: d.Version.Of(r.tag),
-		start: f.start, call: f.call, environment: f.call.Environment, made: &madeOfVariables{},
+		start: f.start, call: f.call, environment: f.call.Environment, envSummary: &envSummary{},
 	}
 	if other := ofProduct(f.byImage, d.Product); other != nil && p.Version == "" {
-		p.Version = other.Version.Of(r.tag) // its image, started by an operator
+		p.Version = other.Version.Of(r.tag) // a known image that an operator starts
 	}
 	if d.Owner != nil && d.Owner.Made(pod) {
 		p.Owner = d.Owner
@@ -37,7 +37,7 @@ func (f found) process(pod, container *document.Node, r *candidate) *Process {
 	}
 	p.overrides = slices.Concat(readOverrides(f.start.Override, operands), readOptions(f.start.Options, operands), p.flagOverrides())
 	p.readMounts(pod)
-	p.Reading = p.reading()
+	p.Reading = p.environmentUse()
 	if f.unclear {
 		p.Reading, p.Presumed = Unclear, r.declared.presumed
 	}
@@ -54,14 +54,14 @@ func (f found) process(pod, container *document.Node, r *candidate) *Process {
 	return p
 }
 
-// Configured returns a process that nobody starts by a script that could be followed: its pod, its
-// variables, its command line and its properties are given.
+// Configured returns a Process built from an explicit pod, environment, command line and
+// properties, for cases with no start script to follow.
 func Configured(p Process, pod *document.Node, env *script.Environment, commandLine []script.Word, properties map[string]Setting) *Process {
-	p.pod, p.environment, p.call.Words, p.file.settings, p.made = pod, env, commandLine, properties, &madeOfVariables{}
+	p.pod, p.environment, p.call.Words, p.file.settings, p.envSummary = pod, env, commandLine, properties, &envSummary{}
 	return &p
 }
 
-// assignArguments takes NAME=value arguments as variables.
+// assignArguments treats NAME=value arguments as environment variables.
 func (p *Process) assignArguments(operands []script.Word) {
 	copied := false
 	for _, operand := range operands {
@@ -76,8 +76,8 @@ func (p *Process) assignArguments(operands []script.Word) {
 	}
 }
 
-// reading decides whether the environment is read.
-func (p *Process) reading() EnvironmentUse {
+// environmentUse determines whether the image reads its environment.
+func (p *Process) environmentUse() EnvironmentUse {
 	d := p.Distribution
 	configured := p.start.ReadsEnvironment || slices.ContainsFunc(p.call.Ran, func(program string) bool {
 		return slices.Contains(d.Configures, program)
@@ -94,8 +94,8 @@ func (p *Process) reading() EnvironmentUse {
 	}
 }
 
-// scriptReplacesFile reports whether the container's own script puts the file in
-// place that the image then takes instead of the variables.
+// scriptReplacesFile reports whether the container's script writes a config file that the image
+// then uses instead of the variables.
 func (p *Process) scriptReplacesFile() bool {
 	for i := range p.Distribution.Configuration {
 		file := &p.Distribution.Configuration[i]
@@ -110,8 +110,8 @@ func (p *Process) scriptReplacesFile() bool {
 	return false
 }
 
-// replaced reports whether the file is no longer what a program of the image has made of
-// the variables, or will not be made: a line that is added to what was made is no harm.
+// replaced reports whether a script overwrites the file that the image generates from the
+// variables, or creates it first. Appending to the generated file does not count.
 func (p *Process) replaced(file string) bool {
 	replaced, made := false, false
 	for _, w := range p.call.Wrote {
@@ -124,18 +124,18 @@ func (p *Process) replaced(file string) bool {
 	return replaced
 }
 
-// generated reports whether a program of the image has made the configuration before, so
-// that the script can have added to it.
+// generated reports whether a program in the image generated the config earlier, so that the script
+// may have appended to it.
 func (p *Process) generated() bool {
 	return slices.ContainsFunc(p.call.Wrote, func(w script.FileWrite) bool { return w.How == script.Generated })
 }
 
-// readMounts looks for mounted configuration files.
+// readMounts detects mounted config files.
 func (p *Process) readMounts(pod *document.Node) {
 	for i := range p.Distribution.Configuration {
 		file := &p.Distribution.Configuration[i]
 		directory, whole := locate(file, p.environment)
-		looked := false // a path can be mounted once, so one look at the directory is enough
+		looked := false // a path can be mounted only once, so check the directory once
 		for _, mount := range p.Container.Get("volumeMounts").Items() {
 			switch path.Clean(mount.Get("mountPath").Text()) {
 			case whole:
@@ -158,8 +158,8 @@ func (p *Process) readMounts(pod *document.Node) {
 	}
 }
 
-// isScratch reports whether a mounted directory is an empty one that nothing fills
-// before the container starts, as charts mount it over a read-only root.
+// isScratch reports whether a mount is an emptyDir that no init container fills, as charts use with
+// a read-only root file system.
 func isScratch(pod, mount *document.Node) bool {
 	name, subPath := mount.Get("name").Text(), mount.Get("subPath").Text()
 	volumes := pod.At("spec", "volumes").Items()
@@ -179,9 +179,9 @@ func isScratch(pod, mount *document.Node) bool {
 	return true
 }
 
-// readRoles decides the roles of a Kafka process: by process.roles, or else by what the
-// pod declares, the evidence that the distribution knows, or the row that the start comes
-// from.
+// readRoles determines the roles of a Kafka process from process.roles. It falls back to the pod's
+// declaration, the distribution's role hints, and the hints of the entry whose start command
+// matched.
 func (p *Process) readRoles(pod *document.Node, declared declaration, hints []catalogue.RoleHint) {
 	p.Role = catalogue.Broker
 	roles, set := p.Property("process.roles")
@@ -189,7 +189,7 @@ func (p *Process) readRoles(pod *document.Node, declared declaration, hints []ca
 	if !set || !roles.Known {
 		value = cmp.Or(declared.processRoles(), p.hintedRoles(pod, p.Distribution.Roles), p.hintedRoles(pod, hints))
 	}
-	_, given := p.setBy("process.roles") // envFrom might give it, or might not
+	_, given := p.setBy("process.roles") // a possible envFrom source is not enough
 	p.KRaft = value != "" || set && !roles.Known && given || p.needsNoZooKeeper()
 	names := strings.FieldsFunc(value, func(r rune) bool { return r == ',' || r == ';' || r == ' ' })
 	p.Controller = slices.Contains(names, string(catalogue.Controller))
@@ -211,7 +211,7 @@ func (p *Process) hintedRoles(pod *document.Node, hints []catalogue.RoleHint) st
 	return ""
 }
 
-// hasLabels reports whether a pod has all of the labels.
+// hasLabels reports whether a pod has all the given labels.
 func hasLabels(pod *document.Node, labels map[string]string) bool {
 	for label, value := range labels {
 		if pod.At("metadata", "labels", label).Text() != value {
@@ -227,8 +227,8 @@ func (p *Process) declaresPort(name string) bool {
 	})
 }
 
-// needsNoZooKeeper goes by the version, Kafka 4 having dropped ZooKeeper, and by the
-// variables that only a process without it is given.
+// needsNoZooKeeper reports whether the process must run in KRaft mode, because it is Kafka 4 or
+// later or sets a KRaft-only variable.
 func (p *Process) needsNoZooKeeper() bool {
 	major, _, _ := strings.Cut(p.Version, ".")
 	if len(major) > 1 || major >= "4" {
@@ -240,16 +240,16 @@ func (p *Process) needsNoZooKeeper() bool {
 	})
 }
 
-// override is one property that an option of the command line sets.
+// override is a property that is set on the command line.
 type override struct {
 	name    string
 	setting Setting
 	word    script.Word
-	// prefix is what stands before the property in the word: "--override=".
+	// prefix is the part of the argument before the property, such as "--override=".
 	prefix string
 }
 
-// readOptions reads the options that take the value of one property each.
+// readOptions parses options that each set one property.
 func readOptions(options map[string]string, operands []script.Word) []override {
 	if len(options) == 0 {
 		return nil
@@ -270,7 +270,7 @@ func readOptions(options map[string]string, operands []script.Word) []override {
 	return all
 }
 
-// readOverrides reads "--override property=value" and "--override=property=value".
+// readOverrides parses "--override property=value" and "--override=property=value".
 func readOverrides(option string, operands []script.Word) []override {
 	if option == "" {
 		return nil
@@ -300,8 +300,7 @@ func readOverrides(option string, operands []script.Word) []override {
 	return all
 }
 
-// locate returns where the image looks for a configuration file: the directory, and
-// the file with it.
+// locate returns the directory and the full path at which the image looks for a config file.
 func locate(file *catalogue.ConfigurationFile, env *script.Environment) (directory, whole string) {
 	moved := ""
 	if file.DirectoryVariable != "" {
@@ -312,7 +311,8 @@ func locate(file *catalogue.ConfigurationFile, env *script.Environment) (directo
 	return file.In(moved)
 }
 
-// VersionNumber is the version to compare with, as in 30901; that of 3.9 is 30900, and 0 is none.
+// VersionNumber returns the version as a comparable number: 30901 for 3.9.1, 30900 for 3.9, and 0
+// if it is unknown.
 func (p *Process) VersionNumber() int {
 	return cmp.Or(catalogue.VersionNumber(p.Version), catalogue.VersionNumber(p.Version+".0"))
 }

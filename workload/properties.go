@@ -8,29 +8,29 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-// The libraries for Java properties do not say where a property stands, and the best of
-// them, github.com/magiconair/properties, leaves a goroutine behind for each malformed
-// line, which a server cannot afford. It is the referee in the tests.
+// This file has its own parser for Java properties, because existing libraries do not report
+// positions. The best of them, github.com/magiconair/properties, also leaks a goroutine for each
+// malformed line. The tests use it as the reference.
 
-// ServersProperty is the catalogue's name for all of ZooKeeper's server.N.
+// ServersProperty is the catalogue's collective name for ZooKeeper's server.N properties.
 const ServersProperty = "servers"
 
-// fileProperties are the properties of a configuration file.
+// fileProperties holds the properties of a config file.
 type fileProperties struct {
 	settings map[string]Setting
-	// hidden are lines with a name of which a part cannot be seen.
+	// hidden holds the lines whose property name is partly unknown.
 	hidden []hiddenName
-	// complete is true when no other property can be in the file.
+	// complete is true if the file cannot contain any other property.
 	complete bool
 }
 
-// hiddenName is the name of some property or other, and what the line is.
+// hiddenName is a pattern for a partly unknown property name, with the setting on that line.
 type hiddenName struct {
 	catalogue.Pattern
 	setting Setting
 }
 
-// readProperties reads a configuration file. The last line of a property counts.
+// readProperties parses a config file. The last line for a property wins.
 func readProperties(file script.Content) fileProperties {
 	read := fileProperties{settings: map[string]Setting{}, complete: true}
 	var servers []string
@@ -41,7 +41,7 @@ func readProperties(file script.Content) fileProperties {
 		switch {
 		case !ok:
 		case strings.Contains(name, script.HiddenMark):
-			read.hide(hiddenName{strings.Split(name, script.HiddenMark), setting.unseen()})
+			read.hide(hiddenName{strings.Split(name, script.HiddenMark), setting.withUnknownValue()})
 		default:
 			read.settings[name] = setting
 			if strings.HasPrefix(name, "server.") {
@@ -53,23 +53,23 @@ func readProperties(file script.Content) fileProperties {
 	return read
 }
 
-// ReadSettings reads the properties of a configuration file. The last line of one counts.
+// ReadSettings parses the properties of a config file. The last line for a property wins.
 func ReadSettings(file script.Content) map[string]Setting { return readProperties(file).settings }
 
-// hide takes note of a line with a name of which a part cannot be seen. It may replace
-// what came before.
+// hide records a line with a partly unknown name. Earlier properties that it may override become
+// unknown.
 func (f *fileProperties) hide(name hiddenName) {
 	f.hidden = append(f.hidden, name)
 	f.complete = f.complete && !name.Matches("")
 	for known, before := range f.settings {
 		if name.Matches(known) {
-			f.settings[known] = before.unseen()
+			f.settings[known] = before.withUnknownValue()
 		}
 	}
 }
 
-// get returns what the file says of a property. ok is false when it says nothing, or
-// when there is no telling.
+// get returns a property from the file. ok is false if the file does not set it, or if that cannot
+// be determined.
 func (f *fileProperties) get(name string) (setting Setting, ok bool) {
 	if setting, ok = f.settings[name]; ok || !f.complete {
 		return setting, ok
@@ -82,13 +82,13 @@ func (f *fileProperties) get(name string) (setting Setting, ok bool) {
 	return Setting{}, false
 }
 
-// unseen is the same setting with another value, nobody knows which.
-func (s Setting) unseen() Setting {
+// withUnknownValue returns a copy of the setting whose value is unknown.
+func (s Setting) withUnknownValue() Setting {
 	s.Value, s.Shape, s.Known = "", "", false
 	return s
 }
 
-// logicalLine counts the lines that make one line of a properties file.
+// logicalLine returns the number of physical lines in the first logical line.
 func logicalLine(file script.Content) int {
 	for i, l := range file {
 		if l.Any || !continues(l.Text) || i == 0 && isComment(l.Text) {
@@ -98,8 +98,7 @@ func logicalLine(file script.Content) int {
 	return len(file)
 }
 
-// continues reports whether a line goes on in the next one: a backslash ends it that is
-// not itself behind one.
+// continues reports whether a line ends in an unescaped backslash.
 func continues(text string) bool { return (len(text)-len(strings.TrimRight(text, `\`)))%2 == 1 }
 
 func isComment(text string) bool {
@@ -107,8 +106,8 @@ func isComment(text string) bool {
 	return text == "" || text[0] == '#' || text[0] == '!'
 }
 
-// readProperty reads one logical line. ok is false for a comment. The name of a line
-// that may set any property is HiddenMark.
+// readProperty parses one logical line. ok is false for a comment. A line that may set any property
+// has the name HiddenMark.
 func readProperty(lines script.Content) (name string, setting Setting, ok bool) {
 	first := lines[0]
 	setting = Setting{Known: true, Place: first.Place, Source: first.Source}
@@ -132,13 +131,13 @@ func readProperty(lines script.Content) (name string, setting Setting, ok bool) 
 	}
 	name, value, ok := cutProperty(text.String())
 	if !ok {
-		return script.HiddenMark, setting, true // the server cannot read it either
+		return script.HiddenMark, setting, true // the server cannot parse it either
 	}
 	if setting.Offset >= 0 {
 		setting.Offset += len(first.Text) - len(strings.TrimLeft(first.Text, " \t\f"))
 	}
 	setting.Value = strings.TrimSpace(value)
-	// Kafka's configuration providers replace ${name:key}, and start scripts ${NAME}.
+	// Kafka's config providers expand ${name:key}, and start scripts expand ${NAME}.
 	if strings.Contains(value, script.HiddenMark) || strings.Contains(value, "${") {
 		setting.Known = false
 	}
@@ -149,9 +148,8 @@ func readProperty(lines script.Content) (name string, setting Setting, ok bool) 
 	return name, setting, true
 }
 
-// cutProperty takes a logical line apart as java.util.Properties does: the name ends at
-// the first "=", ":" or white space that no backslash stands before. ok is false for an
-// escape that Java refuses.
+// cutProperty splits a logical line as java.util.Properties does: the name ends at the first
+// unescaped "=", ":" or whitespace. ok is false for an invalid escape sequence.
 func cutProperty(text string) (name, value string, ok bool) {
 	end := 0
 	for ; end < len(text) && strings.IndexByte("=: \t\f", text[end]) < 0; end++ {
@@ -169,8 +167,8 @@ func cutProperty(text string) (name, value string, ok bool) {
 	return name, value, nameOk && valueOk
 }
 
-// unescapeProperty takes the backslashes out of a name or a value. Kafka and ZooKeeper
-// load their files from a stream of bytes, which Java takes for Latin-1.
+// unescapeProperty decodes the escape sequences in a name or value. Kafka and ZooKeeper load their
+// files as byte streams, which Java decodes as Latin-1.
 func unescapeProperty(text string) (string, bool) {
 	var out strings.Builder
 	for i := 0; i < len(text); i++ {
@@ -198,11 +196,11 @@ func unescapeProperty(text string) (string, bool) {
 	return out.String(), true
 }
 
-// addServers puts the servers of a quorum under the one name by which images take
-// them. ZooKeeper may keep them in a file of their own, which it changes itself.
+// addServers collects the server.N properties under ServersProperty. The value is unknown if
+// ZooKeeper keeps the servers in a dynamic config file, which it rewrites itself.
 func (f *fileProperties) addServers(names []string) {
 	if dynamic, ok := f.settings["dynamicConfigFile"]; ok {
-		f.settings[ServersProperty] = dynamic.unseen()
+		f.settings[ServersProperty] = dynamic.withUnknownValue()
 		return
 	}
 	for _, hidden := range f.hidden {

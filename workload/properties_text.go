@@ -6,8 +6,8 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-// WithProperty returns the text of a properties file in which a property has another value, in its own line or in a new
-// one at the end. Without a value it is taken out.
+// WithProperty returns the text of a properties file with a property set to value, replacing its
+// line or appending one. An empty value removes the property.
 func WithProperty(text, name, value string) string {
 	var lines script.Content
 	for line := range strings.Lines(text) {
@@ -30,7 +30,7 @@ func WithProperty(text, name, value string) string {
 	}
 	if !written {
 		if len(kept) > 0 && continues(kept[len(kept)-1]) {
-			kept = append(kept, "") // it would go on in ours
+			kept = append(kept, "") // end the pending line continuation
 		}
 		kept = append(kept, name+"="+value)
 	}

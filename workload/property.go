@@ -10,13 +10,13 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-// Property returns the effective setting of a Kafka or ZooKeeper property by its own
-// name, as in "quorumListenOnAllIPs". ok is false when nothing that can be seen sets
-// it: the file may, where there is one that cannot be read.
+// Property returns the effective setting of a Kafka or ZooKeeper property, such as
+// "quorumListenOnAllIPs". ok is false if no visible source sets it, although an unreadable config
+// file still might.
 //
-// A setting that something sets without showing its value is there, with Known
-// false: a secretKeyRef, a reference to one, or envFrom, whose variables cannot be
-// seen unless they come from a ConfigMap that is at hand. A variable in the open counts more than one that envFrom might bring.
+// If a source sets the property to an unknown value, ok is true and Known is false. That applies to
+// a secretKeyRef, a reference to one, and envFrom unless its ConfigMap is available. An explicit
+// variable takes precedence over envFrom.
 func (p *Process) Property(name string) (setting Setting, ok bool) {
 	for _, o := range slices.Backward(p.overrides) {
 		if o.name == name {
@@ -29,11 +29,11 @@ func (p *Process) Property(name string) (setting Setting, ok bool) {
 	switch p.Reading {
 	case Read:
 		if setting, ok := p.file.get(name); ok && p.generated() {
-			return setting, true // by a line after those of the variables
+			return setting, true // appended after the lines generated from variables
 		}
 		return p.fromEnvironment(name)
 	case Unclear:
-		// Whether the script reads the variable is anybody's guess.
+		// It is unknown whether the script reads the variable.
 		if at, ok := p.setBy(name); ok {
 			return Setting{Place: at.variable.Place, Source: script.FromEnv}, true
 		}
@@ -43,8 +43,8 @@ func (p *Process) Property(name string) (setting Setting, ok bool) {
 	}
 }
 
-// fromFile finds a property in the configuration file. Of a file that can be seen as a
-// whole, what it does not say has the server's own default.
+// fromFile looks up a property in the config file. If the whole file is known and does not set it,
+// the server's default applies.
 func (p *Process) fromFile(name string) (Setting, bool) {
 	if setting, ok := p.file.get(name); ok {
 		return setting, true
@@ -56,16 +56,15 @@ func (p *Process) fromFile(name string) (Setting, bool) {
 	return Setting{Value: value, Known: ok, Source: script.FromDefault}, ok
 }
 
-// serverDefaults are what the servers themselves go by when their file does not say:
-// QuorumPeerConfig and ServerCnxnFactory of apache/zookeeper, SocketServerConfigs of
-// apache/kafka.
+// serverDefaults holds the servers' built-in defaults, from QuorumPeerConfig and ServerCnxnFactory
+// in apache/zookeeper and SocketServerConfigs in apache/kafka.
 var serverDefaults = map[catalogue.Product]map[string]string{
 	catalogue.ZooKeeperProduct: {"quorumListenOnAllIPs": "false", "standaloneEnabled": "true", "maxClientCnxns": "60", "admin.enableServer": "true", "autopurge.purgeInterval": "0"},
 	catalogue.KafkaProduct:     {"listeners": "PLAINTEXT://:9092"},
 }
 
-// Properties yields the properties of the process that something in the pod sets or
-// a default is known of, sorted by name, each as Property returns it.
+// Properties yields every property that the pod sets or that has a known default, sorted by name,
+// with the values that Property returns.
 func (p *Process) Properties() iter.Seq2[string, Setting] {
 	names := make(map[string]bool)
 	for _, o := range p.overrides {
@@ -104,9 +103,8 @@ func (p *Process) Properties() iter.Seq2[string, Setting] {
 	}
 }
 
-// Ignored yields the variables of the container that the image would make properties
-// of, had the command or a mounted file not taken them out of the game, with the name
-// of the property.
+// Ignored yields the container variables that the image would convert into properties if the
+// command or a mounted file did not bypass them, each with its property name.
 func (p *Process) Ignored() iter.Seq2[*document.Node, string] {
 	return func(yield func(*document.Node, string) bool) {
 		if p.Reading != Bypassed && p.Reading != Hidden {

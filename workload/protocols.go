@@ -7,23 +7,23 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 )
 
-// Protocols says which security protocol each listener of a Kafka process speaks, as
-// listener.security.protocol.map does, with the order and the spelling of its entries.
+// Protocols maps listener names to security protocols, like listener.security.protocol.map. It
+// preserves the order and spelling of the entries.
 type Protocols struct {
 	names []string
-	// by has the names as Kafka compares them.
+	// by is keyed by normalized listener name.
 	by map[string]string
 }
 
-// protocolMapProperty is the property that says so.
 const protocolMapProperty = "listener.security.protocol.map"
 
-// securityProtocols are Kafka's. Without a map each is that of the listener of its name.
+// securityProtocols lists Kafka's security protocols. By default, each maps to the listener of the
+// same name.
 var securityProtocols = []string{"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"}
 
-// Protocols reads the map. Where nothing sets it, Kafka's default gives each protocol a
-// listener of its own name, and other controllers plaintext; it goes as soon as there is
-// a map. ok is false when the map stands where Sluice cannot look.
+// Protocols parses listener.security.protocol.map. If it is unset, Kafka's default applies: a
+// listener named after a protocol uses that protocol, and other controller listeners use PLAINTEXT.
+// An explicit map replaces the default entirely. ok is false if the value is unknown.
 func (p *Process) Protocols(listeners []Listener) (read Protocols, ok bool) {
 	setting, set := p.Property(protocolMapProperty)
 	if set && !setting.Known {
@@ -54,10 +54,10 @@ func (p *Process) Protocols(listeners []Listener) (read Protocols, ok bool) {
 	return read, true
 }
 
-// Of returns the protocol of a listener, empty for one that the map does not name.
+// Of returns a listener's protocol, or "" if the map has no entry for it.
 func (p *Protocols) Of(listener string) string { return p.by[listenerName(listener)] }
 
-// Set gives a listener a protocol.
+// Set sets a listener's protocol.
 func (p *Protocols) Set(listener, protocol string) {
 	if p.by == nil {
 		p.by = map[string]string{}
@@ -69,7 +69,7 @@ func (p *Protocols) Set(listener, protocol string) {
 	p.by[name] = protocol
 }
 
-// String is the value of the property.
+// String formats the map as a property value.
 func (p *Protocols) String() string {
 	entries := make([]string, len(p.names))
 	for i, name := range p.names {
@@ -78,7 +78,7 @@ func (p *Protocols) String() string {
 	return strings.Join(entries, ",")
 }
 
-// SetsForListeners reports whether something may set a property for one listener alone.
+// SetsForListeners reports whether any per-listener property may be set.
 func (p *Process) SetsForListeners() bool {
 	if !p.Complete() || len(p.environment.From) > 0 || len(p.file.hidden) > 0 {
 		return true
@@ -96,10 +96,10 @@ func (p *Process) SetsForListeners() bool {
 	return false
 }
 
-// ListenerProperty is the name of a property for one listener alone.
+// ListenerProperty returns the name of the per-listener form of a property.
 func ListenerProperty(listener, name string) string {
 	return catalogue.ListenerPrefix + strings.ToLower(listener) + "." + name
 }
 
-// IsTLS reports whether a broker does TLS by a security protocol of Kafka's.
+// IsTLS reports whether a Kafka security protocol uses TLS.
 func IsTLS(protocol string) bool { return protocol == "SSL" || protocol == "SASL_SSL" }

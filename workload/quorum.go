@@ -6,9 +6,9 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 )
 
-// ControllerListeners names the listeners of a KRaft controller, in capitals. The property
-// controller.listener.names has no default, but every KRaft configuration that Kafka
-// ships says CONTROLLER.
+// ControllerListeners returns the uppercase names of the KRaft controller listeners.
+// controller.listener.names has no default, so this falls back to CONTROLLER, which all of Kafka's
+// sample configs use.
 func (p *Process) ControllerListeners() []string {
 	if setting, ok := p.Property("controller.listener.names"); ok && setting.Known {
 		return strings.FieldsFunc(listenerName(setting.Value), func(r rune) bool { return r == ',' || r == ' ' })
@@ -16,8 +16,8 @@ func (p *Process) ControllerListeners() []string {
 	return []string{"CONTROLLER"}
 }
 
-// NodeListeners names the listeners over which nodes talk to each other, in capitals; nil
-// when that cannot be told.
+// NodeListeners returns the uppercase names of the listeners used between nodes, or nil if they are
+// unknown.
 func (p *Process) NodeListeners() (names []string) {
 	if p.KRaft {
 		names = append(names, p.ControllerListeners()...)

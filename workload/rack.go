@@ -10,19 +10,19 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-// RackAnnotation on a pod template asks Sluice to tell its processes in which zone they run.
+// RackAnnotation is the pod template annotation that enables the rack mutator.
 const RackAnnotation = "sluice.dev/rack"
 
-// RackProperty is the rack of a broker.
+// RackProperty is the property that sets a broker's rack.
 const RackProperty = "broker.rack"
 
-// AsksForRack reports whether the pods of a template will be told their zone by Sluice.
+// AsksForRack reports whether a pod template enables the rack mutator.
 func AsksForRack(pod *document.Node) bool {
 	return pod.At("metadata", "annotations", RackAnnotation).Text() == "enforce"
 }
 
-// HasRack says whether the configuration of a broker gives it a rack. One that an operator takes from a
-// variable is none while nobody sets that.
+// HasRack reports whether a broker's config sets a rack. A rack that an operator reads from an
+// unset variable does not count.
 func (p *Process) HasRack() mesh.Answer {
 	setting, set := p.Property(RackProperty)
 	if p.Owner != nil {
@@ -42,9 +42,9 @@ func (p *Process) HasRack() mesh.Answer {
 	}
 }
 
-// Speaks returns the first place in the command line of a container, or in a ConfigMap that the pod mounts,
-// that has a text in it.
-func Speaks(pod *document.Node, see *script.Resolver, text string) (place script.Place, found bool) {
+// Speaks returns the first occurrence of text in a container's command line or in a ConfigMap that
+// the pod mounts.
+func Speaks(pod *document.Node, resolver *script.Resolver, text string) (place script.Place, found bool) {
 	spec := pod.Get("spec")
 	for _, container := range slices.Concat(spec.Get("initContainers").Items(), spec.Get("containers").Items()) {
 		for _, word := range slices.Concat(container.Get("command").Items(), container.Get("args").Items()) {
@@ -55,7 +55,7 @@ func Speaks(pod *document.Node, see *script.Resolver, text string) (place script
 	}
 	for _, volume := range spec.Get("volumes").Items() {
 		for _, source := range append([]*document.Node{volume}, volume.At("projected", "sources").Items()...) {
-			texts := see.ConfigMap(source.At("configMap", "name").Text()).Texts
+			texts := resolver.ConfigMap(source.At("configMap", "name").Text()).Texts
 			for _, key := range slices.Sorted(maps.Keys(texts)) {
 				if at := strings.Index(texts[key].Value, text); at >= 0 {
 					return script.Place{Node: volume, Text: texts[key], Offset: at}, true

@@ -11,11 +11,10 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-// plainSetting are the settings that need no quotes, for no shell, and mean themselves
-// to sed and printf.
+// plainSetting matches settings that need no quoting or escaping in a shell, sed or printf.
 var plainSetting = regexp.MustCompile(`^[\w.-]+=[\w.,:/@-]*$`)
 
-// fromRewrite finds a property in the step of a copied script.
+// fromRewrite returns a property that an earlier rewrite added to a copy of the start script.
 func (p *Process) fromRewrite(name string) (Setting, bool) {
 	rewrite := p.Distribution.Rewrite
 	if rewrite == nil || p.call.Source == nil {
@@ -29,15 +28,15 @@ func (p *Process) fromRewrite(name string) (Setting, bool) {
 	return Setting{Value: text[found[4]:found[5]], Known: true, Place: p.call.Source.At(found[2]), Source: script.FromScript}, true
 }
 
-// writtenByImage reports whether the image's own script writes the file at each start, of the
-// options that it is given alone. A copy of the script may do anything.
+// writtenByImage reports whether the image's own script regenerates the config file at each start,
+// solely from its options. A copy of the script may do anything.
 func (p *Process) writtenByImage() bool {
 	rewrite := p.Distribution.Rewrite
 	return rewrite != nil && len(p.call.Words) > 0 && path.Clean(p.call.Words[0].Text) != rewrite.Copy
 }
 
-// orByScript is a route by a step more in the script that starts the server, where there
-// can be one, and otherwise what people can do instead.
+// orByScript returns a Route that adds a step to the start script, or the fallback if that is not
+// possible.
 func (p *Process) orByScript(property, value string, instead Route) Route {
 	setting := property + "=" + value
 	if current, set := p.Property(property); set && current.Source == script.FromScript || !plainSetting.MatchString(setting) {
@@ -56,9 +55,9 @@ func (p *Process) orByScript(property, value string, instead Route) Route {
 	return p.insertIntoScript(setting, p.call.Start, p.call.Start, lineBefore(&p.call, `printf '\n`+setting+`\n' >> `+file))
 }
 
-// writtenFile is the configuration file when the container's script, or a program of the
-// image that it calls, has certainly made it, so that a line can be added to it: what was
-// there before might be a mounted file, or grow with each start.
+// writtenFile returns the config file if the container's script, or a program that it calls, is
+// certain to create it. Only then is it safe to append a line: a preexisting file might be a mount,
+// or grow with each restart.
 func (p *Process) writtenFile() string {
 	for _, w := range slices.Backward(p.call.Wrote) {
 		switch {
@@ -72,12 +71,12 @@ func (p *Process) writtenFile() string {
 	return ""
 }
 
-// insertable reports whether something can be put in front of the call: it stands in a
-// script that is written in the pod, and is certain to run.
+// insertable reports whether a step can be inserted before the call, which must be in an inline
+// script and certain to run.
 func insertable(c *script.Call) bool { return c.Source != nil && c.Source.Editable() && c.Certain }
 
-// lineBefore writes a step in front of the call: on a line of its own where the call
-// begins one, and otherwise so that whatever depends on the call depends on both.
+// lineBefore formats a step to insert before the call. It gets its own line if the call starts one.
+// Otherwise it is joined with &&, so that any condition on the call covers both.
 func lineBefore(c *script.Call, step string) string {
 	script := c.Source.Text
 	line := script[strings.LastIndexByte(script[:c.Start], '\n')+1 : c.Start]
@@ -87,7 +86,8 @@ func lineBefore(c *script.Call, step string) string {
 	return step + " && "
 }
 
-// routeByCopy lets a copy of the image's script run in its place.
+// routeByCopy returns a Route that runs a patched copy of the image's script instead of the
+// original.
 func (p *Process) routeByCopy(rewrite *catalogue.Rewrite, setting string) (Route, bool) {
 	program := p.call.Words[0]
 	if path.Clean(program.Text) == rewrite.Copy || !p.canWrite(path.Dir(rewrite.Copy)) {
@@ -106,15 +106,14 @@ func (p *Process) routeByCopy(rewrite *catalogue.Rewrite, setting string) (Route
 	case before == "exec":
 	case before != "":
 		return Route{}, false
-	case last.End == 0 || strings.TrimSpace(text[last.End:]) != "": // something comes after it
+	case last.End == 0 || strings.TrimSpace(text[last.End:]) != "": // more commands follow, so do not exec
 		script = rewrite.Step(setting) + " && bash " + rewrite.Copy
 	}
 	return p.insertIntoScript(setting, p.call.Start, program.End, script), true
 }
 
-// canWrite reports whether a process of the container can write into a directory,
-// whoever it runs as: on an empty volume, or on the image's own disk where every process
-// can, in /tmp.
+// canWrite reports whether a directory is writable for any user. It assumes that this holds for an
+// emptyDir, and for a world-writable directory such as /tmp on a writable root file system.
 func (p *Process) canWrite(directory string) bool {
 	found, ok := (&script.Disk{Pod: p.pod}).Locate(p.Container, directory)
 	if !ok {
@@ -123,14 +122,14 @@ func (p *Process) canWrite(directory string) bool {
 	return found.Volume.Get("emptyDir") != nil && !found.Mount.Get("readOnly").IsTrue()
 }
 
-// insertIntoScript puts a text between two offsets of the script that holds the call.
+// insertIntoScript returns a Route that replaces a byte range of the call's script with text.
 func (p *Process) insertIntoScript(setting string, start, end int, text string) Route {
 	node, script := p.call.Source.Place.Node, p.call.Source.Text
 	return Route{Kind: RouteScript, Value: setting, Replace: node, Text: script[:start] + literal(text) + script[end:], Script: true}
 }
 
-// wrapWords lets a shell run a script with the words of a command line that no shell
-// reads so far; program is the first of its list.
+// wrapWords returns a Route that wraps a plain command line in sh -c with an extra step. program
+// must be the first item of its list.
 func (p *Process) wrapWords(program script.Word, setting, step string) (Route, bool) {
 	list := program.Node.Parent()
 	if list == nil || list.Kind != document.Sequence || program.Node.Index() != 0 {

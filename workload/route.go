@@ -13,12 +13,12 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// Route tells how the pod can be changed so that property gets value, in the
-// distribution's own spelling. It does not ask whether that is so already.
+// Route returns how to change the pod so that property gets value, in the distribution's own
+// syntax. It does not check whether the property already has that value.
 func (p *Process) Route(property, value string) Route {
 	setting := property + "=" + value
 	if owner := p.Owner; owner != nil {
-		return none(verdict.OperatorOwned, "%s makes this pod out of a %s; set %s in %s of that resource",
+		return noRoute(verdict.OperatorOwned, "%s generates this pod from a %s; set %s in %s of that resource",
 			owner.Operator, owner.Resource, setting, cmp.Or(owner.Fields[property], owner.Properties))
 	}
 	if p.start.Override != "" {
@@ -30,44 +30,44 @@ func (p *Process) Route(property, value string) Route {
 	switch p.Reading {
 	case Read:
 		if _, ok := p.file.get(property); ok && p.generated() {
-			return p.byFile(verdict.ListenNoRoute, property, value, "", "the container's command adds to the configuration")
+			return p.byFile(verdict.ListenNoRoute, property, value, "", "the container's command appends to the config")
 		}
 		return p.routeByEnvironment(property, value)
 	case Hidden:
 		mounted := p.mounted.Get("mountPath").Text()
 		return p.byFile(verdict.ListenMountedConfig, property, value, "that file",
-			fmt.Sprintf("the configuration is mounted at %s, and the image ignores its variables then", mounted))
+			fmt.Sprintf("the config is mounted at %s, so the image ignores its environment variables", mounted))
 	case Bypassed:
 		instead := p.bypassed(property, value)
 		route := p.orByScript(property, value, instead)
-		route.Why, route.Instead, route.Near = instead.Why, instead.Instead, instead.Near // where scripts are left alone
+		route.Why, route.Instead, route.Near = instead.Why, instead.Instead, instead.Near // reported if scripts may not be edited
 		return route
 	case Unclear:
-		return none(verdict.ListenForeignCommand, "the container runs a script that cannot be seen from the pod; add %s to the configuration that it uses", setting)
+		return noRoute(verdict.ListenForeignCommand, "the container runs a script that is not visible from the pod; add %s to the config that it uses", setting)
 	default:
-		return p.orByScript(property, value, p.byFile(verdict.ListenNoRoute, property, value, p.fileForPeople(), "only the configuration file can say it"))
+		return p.orByScript(property, value, p.byFile(verdict.ListenNoRoute, property, value, p.configFileName(), "it can only be set in the config file"))
 	}
 }
 
-// bypassed says what to do where the command leaves out the image's start script.
+// bypassed returns the advice for a command that bypasses the image's start script.
 func (p *Process) bypassed(property, value string) Route {
 	if p.fileName != "" {
 		return p.byFile(verdict.ListenForeignCommand, property, value, "",
-			"the container's command does not run the start script that reads variables")
+			"the container's command bypasses the start script that reads environment variables")
 	}
 	if p.scriptReplacesFile() {
-		return none(verdict.ListenForeignCommand, "the container's command writes the configuration, in which variables have no say; add %s=%s to what it writes", property, value)
+		return noRoute(verdict.ListenForeignCommand, "the container's command writes the config, so environment variables have no effect; add %s=%s to the config that it writes", property, value)
 	}
-	return none(verdict.ListenForeignCommand, "the container's command does not run the start script that reads variables; "+
-		"let it end in %q, or add %s=%s to the configuration that it uses", p.Distribution.CommandLine(), property, value)
+	return noRoute(verdict.ListenForeignCommand, "the container's command bypasses the start script that reads environment variables; end the command with %q, "+
+		"or add %s=%s to the config that it uses", p.Distribution.CommandLine(), property, value)
 }
 
-func none(why verdict.Code, format string, args ...any) Route {
+func noRoute(why verdict.Code, format string, args ...any) Route {
 	return Route{Kind: RouteNone, Why: why, Instead: fmt.Sprintf(format, args...)}
 }
 
-// byFile says where in which file the property has to be written. otherwise is what to
-// call a file that is on no ConfigMap.
+// byFile returns advice on where to set the property in the config file. otherwise names the file
+// if it is not in a ConfigMap.
 func (p *Process) byFile(why verdict.Code, property, value, otherwise, because string) Route {
 	setting := property + "=" + value
 	route := Route{Kind: RouteNone, Why: why, Near: p.filePlace}
@@ -75,25 +75,25 @@ func (p *Process) byFile(why verdict.Code, property, value, otherwise, because s
 	switch {
 	case ok && current.Text != nil:
 		route.Near = current.Place
-		route.Instead = fmt.Sprintf("%s; make it %s in %s", because, setting, current.Within())
+		route.Instead = fmt.Sprintf("%s; change it to %s in %s", because, setting, current.Within())
 	case ok && current.Source == script.FromScript && current.Node != nil:
 		route.Near = current.Place
-		route.Instead = fmt.Sprintf("%s, which a script writes; let it write %s", because, setting)
+		route.Instead = fmt.Sprintf("%s, which a script writes; make the script write %s", because, setting)
 	default:
 		route.Instead = fmt.Sprintf("%s; add %s to %s", because, setting, cmp.Or(p.fileName, otherwise))
 	}
 	return route
 }
 
-func (p *Process) fileForPeople() string {
+func (p *Process) configFileName() string {
 	if p.ConfigurationFile != "" {
 		return p.ConfigurationFile
 	}
 	return zooKeeperFile
 }
 
-// routeByArgument sets a property by the command line. What is given there already is
-// replaced, so that the property stands there once.
+// routeByArgument sets a property on the command line, replacing an existing override so that it
+// appears once.
 func (p *Process) routeByArgument(property, value string) Route {
 	setting := property + "=" + value
 	route := Route{Kind: RouteArgument, Value: setting}
@@ -104,7 +104,7 @@ func (p *Process) routeByArgument(property, value string) Route {
 	}
 	last := p.call.Words[len(p.call.Words)-1]
 	if p.ConfigurationFile == "" || last.Text == p.start.Override {
-		return none(verdict.ListenNoRoute, "the command line names no configuration file, or ends in an option without a value; mend it, and add %s %s to it",
+		return noRoute(verdict.ListenNoRoute, "the command line has no config file, or ends in an option without a value; fix it and add %s %s",
 			p.start.Override, setting)
 	}
 	if p.call.Source == nil {
@@ -112,16 +112,16 @@ func (p *Process) routeByArgument(property, value string) Route {
 		return route
 	}
 	if !p.call.Source.Editable() || last.End == 0 {
-		return p.beyondScript(setting)
+		return p.uneditableScript(setting)
 	}
 	text, ok := quoted(p.start.Override, setting)
 	if !ok {
-		return p.beyondScript(setting)
+		return p.uneditableScript(setting)
 	}
 	return spliceScript(route, last, last.End, last.End, " "+text)
 }
 
-// routeByOption sets a property by an option of its own, as routeByArgument does.
+// routeByOption is routeByArgument for a property with a dedicated option.
 func (p *Process) routeByOption(option, property, value string) Route {
 	route := Route{Kind: RouteArgument, Value: option + "=" + value}
 	for _, o := range slices.Backward(p.overrides) {
@@ -136,12 +136,12 @@ func (p *Process) routeByOption(option, property, value string) Route {
 	last := p.call.Words[len(p.call.Words)-1]
 	text, ok := quoted(route.Value)
 	if !p.call.Source.Editable() || last.End == 0 || !ok {
-		return none(verdict.ListenNoRoute, "the command line stands in a script where Sluice does not put anything; add %s to it", route.Value)
+		return noRoute(verdict.ListenNoRoute, "the command line is in a script that Sluice cannot edit; add %s to it", route.Value)
 	}
 	return spliceScript(route, last, last.End, last.End, " "+text)
 }
 
-// replaceWord puts another text in the place of a word.
+// replaceWord returns a Route that replaces one word of the command line.
 func (p *Process) replaceWord(route Route, w script.Word, text string) Route {
 	if p.call.Source == nil {
 		route.Replace, route.Text = w.Node, literal(text)
@@ -149,7 +149,7 @@ func (p *Process) replaceWord(route Route, w script.Word, text string) Route {
 	}
 	shell, ok := quoted(text)
 	if !p.call.Source.Editable() || w.End == 0 || !ok {
-		return p.beyondScript(route.Value)
+		return p.uneditableScript(route.Value)
 	}
 	return spliceScript(route, w, w.Start, w.End, shell)
 }
@@ -160,12 +160,12 @@ func spliceScript(route Route, w script.Word, start, end int, text string) Route
 	return route
 }
 
-func (p *Process) beyondScript(setting string) Route {
-	return none(verdict.ListenNoRoute, "the command line stands in a script where Sluice does not put anything; add %s %s to it",
+func (p *Process) uneditableScript(setting string) Route {
+	return noRoute(verdict.ListenNoRoute, "the command line is in a script that Sluice cannot edit; add %s %s to it",
 		p.start.Override, setting)
 }
 
-// quoted writes words for a shell.
+// quoted quotes words for a shell.
 func quoted(words ...string) (string, bool) {
 	for i, w := range words {
 		text, err := syntax.Quote(w, syntax.LangBash)
@@ -177,35 +177,35 @@ func quoted(words ...string) (string, bool) {
 	return strings.Join(words, " "), true
 }
 
-// literal keeps the kubelet from replacing anything in a text.
+// literal escapes $(NAME) references, so that the kubelet does not expand them.
 func literal(text string) string { return strings.ReplaceAll(text, "$(", "$$(") }
 
-// routeByEnvironment sets a property by the variable that decides it now or, when
-// none does, by the first one that can.
+// routeByEnvironment sets a property through the variable that currently determines it, or else
+// through the first one that can.
 func (p *Process) routeByEnvironment(property, value string) Route {
 	at, set := p.setBy(property)
 	if !set {
-		fresh, ok := p.freshPlace(property)
+		fresh, ok := p.firstBinding(property)
 		if !ok {
 			return p.orByScript(property, value, p.noVariable(property, value))
 		}
 		at = fresh
 	}
 	name := at.variable.Name
-	if at.turns != nil {
-		return none(verdict.ListenNoRoute, "%s makes the image set %s, and more with it; change that variable to get %s=%s", name, property, property, value)
+	if at.toggle != nil {
+		return noRoute(verdict.ListenNoRoute, "%s makes the image set %s along with other properties; change that variable to get %s=%s", name, property, property, value)
 	}
 	current, exists := p.environment.Get(name)
 	if exists && current.Commanded {
-		return none(verdict.ListenForeignCommand, "the container's command sets %s itself; set %s=%s there", name, property, value)
+		return noRoute(verdict.ListenForeignCommand, "the container's command sets %s itself; set %s=%s there", name, property, value)
 	}
 	if _, ok := p.variableFile(name); ok {
-		return none(verdict.ListenNoRoute, "the image reads %s from the file that %s%s names; set %s=%s there",
+		return noRoute(verdict.ListenNoRoute, "the image reads %s from the file named in %s%s; set %s=%s there",
 			name, name, p.Distribution.Environment.FileSuffix, property, value)
 	}
 	if !set && p.Distribution.Environment.AllOrNothing && !p.underlain && !p.hasVariables() {
-		return none(verdict.ListenNoRoute, "the image drops its own configuration as soon as one variable is given, and this pod gives none; "+
-			"give the whole configuration, with %s=%s in it", property, value)
+		return noRoute(verdict.ListenNoRoute, "the image discards its default config as soon as any config variable is set, and this pod sets none; provide "+
+			"the complete config, including %s=%s", property, value)
 	}
 	route := Route{Kind: RouteEnv, Env: name, From: current.Place.Text}
 	switch {
@@ -217,7 +217,7 @@ func (p *Process) routeByEnvironment(property, value string) Route {
 	switch {
 	case at.source.List != nil:
 		if strings.ContainsAny(value, at.source.List.Separator+" \t\n") {
-			return none(verdict.ListenNoRoute, "%s cannot hold a value with a separator in it; mount a configuration file that says %s=%s", name, property, value)
+			return noRoute(verdict.ListenNoRoute, "%s cannot hold a value that contains its separator; mount a config file with %s=%s", name, property, value)
 		}
 		route.Kind, route.Value, route.Separator = RouteEnvList, literal(property+"="+value), at.source.List.Separator
 	case at.entry != nil:
@@ -228,31 +228,29 @@ func (p *Process) routeByEnvironment(property, value string) Route {
 	return route
 }
 
-// noVariable says what to do where no variable becomes the property. A mounted file helps
-// only where the start script looks for one: others write over it, or fail to.
+// noVariable returns the advice for a property that no variable sets. Mounting a file helps only if
+// the start script looks for one. Other scripts overwrite it, or fail trying.
 func (p *Process) noVariable(property, value string) Route {
 	if len(p.Distribution.Configuration) == 0 {
-		return none(verdict.ListenNoRoute, "the start script writes the configuration, and has no variable for %s; add %s=%s to what it writes", property, property, value)
+		return noRoute(verdict.ListenNoRoute, "the start script writes the config and has no variable for %s; add %s=%s to the config that it writes", property, property, value)
 	}
-	return none(verdict.ListenNoRoute, "the image has no variable for %s; mount a configuration file that says %s=%s", property, property, value)
+	return noRoute(verdict.ListenNoRoute, "the image has no variable for %s; mount a config file with %s=%s", property, property, value)
 }
 
-// freshPlace returns the first variable by which a property can be set that nothing
-// sets yet.
-func (p *Process) freshPlace(property string) (place, bool) {
+// firstBinding returns the first variable that can set a property that is currently unset.
+func (p *Process) firstBinding(property string) (envBinding, bool) {
 	for i := range p.contract() {
 		for candidate := range candidates(&p.contract()[i], property) {
-			if candidate.turns == nil {
+			if candidate.toggle == nil {
 				return candidate, true
 			}
 		}
 	}
-	return place{}, false
+	return envBinding{}, false
 }
 
-// In returns what the variable of a RouteEnv or RouteEnvList must hold when it holds
-// current now: of a list, everything else stays as it is and the property stands in
-// it once.
+// In returns the new value of a RouteEnv or RouteEnvList variable, given its current value. In a
+// list, other entries are preserved and the property appears once.
 func (r Route) In(current string) string {
 	if r.Kind != RouteEnvList || strings.TrimSpace(current) == "" {
 		return r.Value
@@ -285,7 +283,7 @@ func (r Route) In(current string) string {
 			continue
 		}
 		if rest != "" {
-			rest = rest[1:] // a repetition goes with the separator after it
+			rest = rest[1:] // drop the separator after a duplicate
 		}
 	}
 	if !placed {

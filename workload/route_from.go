@@ -8,23 +8,23 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// held stands in a route for the value that a variable will hold. It needs no quotes for any
-// shell, and means itself to all that a value passes on its way.
-const held = "value.of.variable"
+// placeholder stands in for a variable's value while a route is computed. It needs no quoting or
+// escaping anywhere.
+const placeholder = "value.of.variable"
 
-// RouteReferring is Route for a value in which $(NAME) stands for a variable of the container.
+// RouteReferring is like Route for a value in which $(NAME) refers to a container variable.
 func (p *Process) RouteReferring(property, value string) Route {
-	route := p.Route(property, held)
+	route := p.Route(property, placeholder)
 	if route.Kind == RouteEnvList && strings.ContainsAny(value, route.Separator+" \t\n") {
-		return none(verdict.ListenNoRoute, "%s cannot hold a value with a separator in it", route.Env)
+		return noRoute(verdict.ListenNoRoute, "%s cannot hold a value that contains its separator", route.Env)
 	}
-	put := func(text string) string { return strings.ReplaceAll(text, held, value) }
+	put := func(text string) string { return strings.ReplaceAll(text, placeholder, value) }
 	route.Instead = put(route.Instead)
-	return route.putting(put, put)
+	return route.substitute(put, put)
 }
 
-// putting puts something in the place of held: into the value, and into texts and words of a command line.
-func (r Route) putting(value, text func(string) string) Route {
+// substitute replaces the placeholder in a route's value, and in its command-line text and words.
+func (r Route) substitute(value, text func(string) string) Route {
 	r.Value, r.Text = value(r.Value), text(r.Text)
 	for i, word := range r.Words {
 		r.Words[i] = text(word)
@@ -32,35 +32,36 @@ func (r Route) putting(value, text func(string) string) Route {
 	return r
 }
 
-// RouteFrom tells how a property gets what a variable of the container holds once it starts, which
-// nobody knows before. The variable has to stand in front of the one that a RouteEnv names.
-// A RouteEnv whose Value is the variable alone may take the value from the variable's own source.
+// RouteFrom returns how to set a property to the runtime value of a container variable. That
+// variable must be defined before the one that a RouteEnv names. If a RouteEnv's Value is just the
+// reference, the caller may use the variable's source directly instead.
 func (p *Process) RouteFrom(property, variable string) Route {
-	route := p.Route(property, held)
+	route := p.Route(property, placeholder)
 	if flag := p.Distribution.Flag; route.Kind == RouteNone && flag != nil && p.Owner == nil && p.Reading == Hidden {
 		if set, ok := p.environment.Get(flag.Variable); !ok && p.environment.Bringer(flag.Variable) == nil {
 			return Route{Kind: RouteEnv, Env: flag.Variable, Value: flag.Override + "=" + property + "=" + Reference(variable)}
 		} else if ok {
 			route.Near = set.Place
-			route.Instead = fmt.Sprintf("the configuration is mounted, and %s, which takes one option, has one already; add %s=%s to the configuration", flag.Variable, property, held)
+			route.Instead = fmt.Sprintf("the config is mounted, and %s already holds the one option that it can take; add %s=%s to the config", flag.Variable, property, placeholder)
 		}
 	}
-	route.Instead = strings.ReplaceAll(route.Instead, held, "...")
-	refer := func(text string) string { return strings.ReplaceAll(text, held, Reference(variable)) }
+	route.Instead = strings.ReplaceAll(route.Instead, placeholder, "...")
+	refer := func(text string) string { return strings.ReplaceAll(text, placeholder, Reference(variable)) }
 	put := refer
 	if route.Script {
 		put = func(text string) string {
-			text = strings.ReplaceAll(text, "'"+property+"="+held+"'", `"`+property+"=$"+variable+`"`)
-			return strings.ReplaceAll(text, held, `'"$`+variable+`"'`) // it stands in single quotes
+			text = strings.ReplaceAll(text, "'"+property+"="+placeholder+"'", `"`+property+"=$"+variable+`"`)
+			return strings.ReplaceAll(text, placeholder, `'"$`+variable+`"'`) // inside single quotes
 		}
 	}
-	return route.putting(refer, put)
+	return route.substitute(refer, put)
 }
 
-// Reference is how a container's env, command and args name a variable.
+// Reference returns the syntax for referring to a variable in a container's env, command and args.
 func Reference(variable string) string { return "$(" + variable + ")" }
 
-// flagOverrides are the properties that the variable sets which becomes a word of the command line.
+// flagOverrides returns the properties set by the variable that the image passes to the server as
+// an argument.
 func (p *Process) flagOverrides() []override {
 	flag := p.Distribution.Flag
 	if flag == nil {

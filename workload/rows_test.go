@@ -16,7 +16,7 @@ func TestEveryRowDescribesItsOwnImage(t *testing.T) {
 		if !d.Declares() {
 			continue // whoever runs the image gives a command
 		}
-		r := &candidate{Reader: script.ReadCommand(By(catalogue.BuiltIn()), document.NewMapping(), document.NewMapping(), rows{d})}
+		r := &candidate{Reader: script.ReadCommand(By(catalogue.BuiltIn()), document.NewMapping(), document.NewMapping(), imageEntries{d})}
 		i := slices.IndexFunc(r.Calls, func(c script.Call) bool { return startOf(d, c, nil) != nil })
 		if i < 0 {
 			t.Errorf("%s: the image's own command line is none of its starts", d.Name)
@@ -26,7 +26,7 @@ func TestEveryRowDescribesItsOwnImage(t *testing.T) {
 		if d.Environment == nil || d.Environment.OnlyWith != nil {
 			want = NoContract
 		}
-		f := found{distribution: d, start: startOf(d, r.Calls[i], nil), call: r.Calls[i], row: d}
+		f := startMatch{distribution: d, start: startOf(d, r.Calls[i], nil), call: r.Calls[i], row: d}
 		if p := f.process(document.NewMapping(), document.NewMapping(), r); p.Reading != want {
 			t.Errorf("%s: started by itself, the image's variables are %s, want %s", d.Name, p.Reading, want)
 		}

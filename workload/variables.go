@@ -10,9 +10,8 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-// Variable returns an environment variable as the process gets it: from the container,
-// or from what its command does before. ok is false when nothing that can be seen sets
-// it.
+// Variable returns an environment variable as the process sees it, including changes made by the
+// container's command. ok is false if no visible source sets it.
 func (p *Process) Variable(name string) (setting Setting, ok bool) {
 	v, ok := p.environment.Get(name)
 	if !ok || v.Unset {
@@ -21,7 +20,7 @@ func (p *Process) Variable(name string) (setting Setting, ok bool) {
 	return settingOf(&v), true
 }
 
-// Variables yields the variables that are set in the open, in their order.
+// Variables yields the explicitly set variables, in order.
 func (p *Process) Variables() iter.Seq2[string, Setting] {
 	return func(yield func(string, Setting) bool) {
 		for v := range p.environment.All {
@@ -36,12 +35,11 @@ func settingOf(v *script.Variable) Setting {
 	return Setting{Value: v.Value, Known: v.Known, Place: v.Place, Source: script.FromEnv}
 }
 
-// Bringer reports whether something brings the process variables whose names cannot be
-// seen, of which name may be one.
+// Bringer reports whether an unreadable envFrom source may set the named variable.
 func (p *Process) Bringer(name string) bool { return p.environment.Bringer(name) != nil }
 
-// Complete reports whether a property of which Property says nothing is certainly set
-// nowhere. It is false where the configuration can be seen in part only.
+// Complete reports whether the whole config is known, so that a property that Property does not
+// find is certainly unset.
 func (p *Process) Complete() bool {
 	switch p.Reading {
 	case Read:
@@ -53,8 +51,8 @@ func (p *Process) Complete() bool {
 	}
 }
 
-// Lines yields the properties that the command line sets, in its order, and then those
-// of the configuration file, sorted by name.
+// Lines yields the properties from the command line in order, and then those from the config file
+// sorted by name.
 func (p *Process) Lines() iter.Seq2[string, Setting] {
 	return func(yield func(string, Setting) bool) {
 		for _, o := range p.overrides {
@@ -73,21 +71,21 @@ func (p *Process) Lines() iter.Seq2[string, Setting] {
 	}
 }
 
-// Option is an option of the Java virtual machine, such as -Xmx1g.
+// Option is a JVM option, such as -Xmx1g.
 type Option struct {
 	Text string
 	script.Place
 }
 
-// javaVariables are the variables from which the JVM, Kafka's kafka-run-class.sh and
-// ZooKeeper's zkServer.sh take options, in the order in which they count.
+// javaVariables lists the variables from which the JVM, kafka-run-class.sh and zkServer.sh read
+// options, in the order in which they are applied.
 var javaVariables = []string{
 	"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "KAFKA_HEAP_OPTS", "KAFKA_JVM_PERFORMANCE_OPTS", "KAFKA_JMX_OPTS",
 	"KAFKA_OPTS", "SERVER_JVMFLAGS", "JVMFLAGS", "_JAVA_OPTIONS",
 }
 
-// JavaOptions returns the options that the Java virtual machine of the process is given
-// in the open. What is not known of a variable stands in its words as it is written.
+// JavaOptions returns the visible JVM options of the process. Unresolved variable references are
+// left as written.
 func (p *Process) JavaOptions() []Option {
 	var options []Option
 	for _, name := range javaVariables {
@@ -104,7 +102,7 @@ func (p *Process) JavaOptions() []Option {
 	if words := p.call.Words; len(words) > 1 && words[0].Text != "" {
 		for _, w := range words[1:] {
 			if !strings.HasPrefix(w.Text, "-") {
-				break // the class, or the file of the configuration
+				break // the main class or config file
 			}
 			options = append(options, Option{w.Text, w.Place})
 		}
@@ -112,7 +110,7 @@ func (p *Process) JavaOptions() []Option {
 	return options
 }
 
-// HidesJavaOptions reports whether a variable that holds such options cannot be seen.
+// HidesJavaOptions reports whether a variable with JVM options has an unknown value.
 func (p *Process) HidesJavaOptions() bool {
 	return slices.ContainsFunc(javaVariables, func(name string) bool {
 		v, ok := p.environment.Get(name)
@@ -120,8 +118,8 @@ func (p *Process) HidesJavaOptions() bool {
 	})
 }
 
-// appendOptions splits text at white space. An offset is that in the value as it is
-// written, which it is unless the kubelet has replaced something in it.
+// appendOptions splits text at whitespace. Offsets are recorded only if the text equals the value
+// as written, that is, if the kubelet expands nothing in it.
 func appendOptions(options []Option, text string, at script.Place, exact bool) []Option {
 	written := at.Node != nil && exact && (at.Text != nil || script.Scalar(at.Node) == text)
 	rest, offset := text, 0
@@ -144,7 +142,7 @@ func appendOptions(options []Option, text string, at script.Place, exact bool) [
 	}
 }
 
-// Words yields the words of the container's command and args that can be seen.
+// Words yields the items of the container's command and args.
 func (p *Process) Words() iter.Seq2[string, script.Place] {
 	return func(yield func(string, script.Place) bool) {
 		for _, items := range [][]*document.Node{p.Container.Get("command").Items(), p.Container.Get("args").Items()} {

@@ -46,7 +46,7 @@ func TestWhatIsNotSetIsOnlySureInAWholeConfiguration(t *testing.T) {
 	const mounted = `image: x, command: [kafka-server-start.sh, /c/server.properties], volumeMounts: [{name: c, mountPath: /c}]}], volumes: [{name: c, configMap: {name: c}`
 	tests := []struct {
 		name, spec string
-		around     surroundings.Surroundings
+		state      surroundings.Surroundings
 		want       bool
 	}{
 		{"variables", `image: "apache/kafka:4.1.0"`, nil, true},
@@ -56,19 +56,19 @@ func TestWhatIsNotSetIsOnlySureInAWholeConfiguration(t *testing.T) {
 		{"a script that nobody can see", `image: "apache/kafka:4.1.0", command: [/run/own.sh], ports: [{containerPort: 9092}]`, nil, false},
 	}
 	for _, test := range tests {
-		around := test.around
-		if around == nil {
-			around = surroundings.None{}
+		state := test.state
+		if state == nil {
+			state = surroundings.None{}
 		}
-		if got := processIn(t, around, container(test.spec)).Complete(); got != test.want {
+		if got := processIn(t, state, container(test.spec)).Complete(); got != test.want {
 			t.Errorf("%s: got %t", test.name, got)
 		}
 	}
 }
 
 func TestLinesAreWhatArgumentsAndFilesSay(t *testing.T) {
-	around := configured(t, configMap("c", "server.properties", "b=2\na=1"))
-	p := processIn(t, around, container(`image: x, command: [kafka-server-start.sh, /c/server.properties, --override, z=26], volumeMounts: [{name: c, mountPath: /c}]}], volumes: [{name: c, configMap: {name: c}`))
+	state := configured(t, configMap("c", "server.properties", "b=2\na=1"))
+	p := processIn(t, state, container(`image: x, command: [kafka-server-start.sh, /c/server.properties, --override, z=26], volumeMounts: [{name: c, mountPath: /c}]}], volumes: [{name: c, configMap: {name: c}`))
 	var got []string
 	for name, set := range p.Lines() {
 		got = append(got, name+"="+set.Value)

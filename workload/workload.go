@@ -1,6 +1,6 @@
-// Package workload says what a pod is: which processes of a Kafka or ZooKeeper
-// cluster, or around one, run in it, of which distribution, with which configuration, and by which route that
-// configuration can be changed. Distributions are data; see distributions/.
+// Package workload recognizes Kafka, ZooKeeper and related processes in pods. For each process it
+// determines the distribution, the effective config, and how that config can be changed.
+// Distributions are described as data in package catalogue.
 package workload
 
 import (
@@ -14,56 +14,54 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// Workload is a pod, or the template of one, with at least one recognised process.
+// Workload is a pod or pod template with at least one recognized process.
 type Workload struct {
-	// Object names the object that was given: the pod, or what holds the template.
+	// Object identifies the pod, or the object that contains the template.
 	Object verdict.Object
-	// Root is the tree of that object.
+	// Root is the root node of that object.
 	Root *document.Node
-	// Pod is the node with the pod's metadata and spec: Root itself for a Pod,
-	// .spec.template for a Deployment, and so on.
+	// Pod is the node with the pod's metadata and spec: Root itself for a Pod, .spec.template for a
+	// Deployment, and so on.
 	Pod *document.Node
-	// Sidecar says whether the pod already carries Istio's proxy, and how.
+	// Sidecar describes the pod's Istio sidecar, if it has one.
 	Sidecar mesh.Sidecar
-	// Processes are the recognised processes in the order of their containers.
+	// Processes lists the recognized processes in container order.
 	Processes []*Process
-	// Creating says that a cluster is only creating the object, so that what belongs beside it
-	// may come next. The tree does not tell: it is set by who asks for a judgement.
+	// Creating is true if the object is being created, so related objects may not exist yet. The
+	// caller sets it.
 	Creating bool
-	// AwaitsIdentity says that its brokers take the mesh's identity as soon as their pods have
-	// Istio's proxy, which no template has.
+	// AwaitsIdentity is true if the brokers will get mesh identity once Istio injects the sidecar,
+	// which a template never has.
 	AwaitsIdentity bool
 }
 
-// InMesh says whether the pods will have Istio's sidecar.
-func (w *Workload) InMesh(ctx context.Context, around surroundings.Surroundings) mesh.Membership {
-	return mesh.Of(ctx, w.Sidecar, w.Object.Namespace, around)
+// InMesh determines whether the pods will have an Istio sidecar.
+func (w *Workload) InMesh(ctx context.Context, state surroundings.Surroundings) mesh.Membership {
+	return mesh.Of(ctx, w.Sidecar, w.Object.Namespace, state)
 }
 
-// Process is one Kafka or ZooKeeper process: one container that runs it.
+// Process is a Kafka, ZooKeeper or related process in a container.
 type Process struct {
 	Role catalogue.Role
-	// Controller is true for a KRaft controller, combined or not.
+	// Controller is true for a KRaft controller, including a combined node.
 	Controller bool
-	// KRaft is true for a Kafka process that needs no ZooKeeper.
+	// KRaft is true for a Kafka process in KRaft mode.
 	KRaft bool
-	// Distribution is the catalogue's row.
+	// Distribution is the matching catalogue entry.
 	Distribution *catalogue.Distribution
-	// Owner is the operator that made the pod; nil where people and charts did.
+	// Owner is the operator that manages the pod, or nil.
 	Owner *catalogue.Owner
-	// Container is the container's node.
+	// Container is the container that runs the process.
 	Container *document.Node
-	// Version is the version of Kafka or ZooKeeper that the image tag tells, as in
-	// "3.9.4", or "3.6" for a distribution that counts its own releases; empty when
-	// the tag does not tell.
+	// Version is the Kafka or ZooKeeper version according to the image tag, such as "3.9.4", or
+	// "3.6" for a distribution with its own version scheme. It is empty if unknown.
 	Version string
-	// Reading says whether the process is configured by its environment variables.
+	// Reading describes whether the process is configured by its environment variables.
 	Reading EnvironmentUse
-	// Presumed is true when only the name of the image and the ports tell the process:
-	// nothing of how it is configured can be seen.
+	// Presumed is true if the process was recognized only by its image name and ports, so its
+	// config is unknown.
 	Presumed bool
-	// ConfigurationFile is the file that the command line names, empty when there is
-	// none to be seen.
+	// ConfigurationFile is the config file named on the command line, or empty.
 	ConfigurationFile string
 
 	pod         *document.Node
@@ -73,52 +71,51 @@ type Process struct {
 	overrides   []override
 	mounted     *document.Node
 	underlain   bool
-	// file is what the configuration file says. filePlace is where it is written, or
-	// what mounts it, and fileName what a person would call it: "zoo.cfg in ConfigMap
-	// zookeeper", or nothing when that is not to be seen.
-	file      fileProperties
-	filePlace script.Place
-	fileName  string
-	made      *madeOfVariables
+	// file is the parsed config file. filePlace is its location or mount, and fileName describes it
+	// for messages, as in "zoo.cfg in ConfigMap zookeeper". fileName is empty if unknown.
+	file       fileProperties
+	filePlace  script.Place
+	fileName   string
+	envSummary *envSummary
 }
 
-// EnvironmentUse says whether a process is configured by its environment variables.
+// EnvironmentUse describes whether a process is configured by its environment variables.
 type EnvironmentUse string
 
-// The readings.
+// The values of EnvironmentUse.
 const (
-	// Read: the image's start script turns the variables into the configuration.
+	// Read means that the image's start script converts the variables into the config.
 	Read EnvironmentUse = "read"
-	// Hidden: a configuration file is mounted, and takes the place of the variables.
+	// Hidden means that a mounted config file replaces the variables.
 	Hidden EnvironmentUse = "hidden"
-	// Bypassed: the command does not run what reads the variables.
+	// Bypassed means that the command does not run the script that reads the variables.
 	Bypassed EnvironmentUse = "bypassed"
-	// Unclear: the command is a script that cannot be seen.
+	// Unclear means that the command is a script that cannot be read.
 	Unclear EnvironmentUse = "unclear"
-	// NoContract: no variables configure this distribution.
+	// NoContract means that the distribution is not configured by variables.
 	NoContract EnvironmentUse = "no-contract"
 )
 
 // Setting is the effective value of one property.
 type Setting struct {
-	// Value is the value as the process will read it.
+	// Value is the value that the process will read.
 	Value string
-	// Known is false when something sets the property to a value that cannot be
-	// seen, such as a secretKeyRef; Value is then empty.
+	// Known is false if the value cannot be determined, as with a secretKeyRef. Value is then
+	// empty.
 	Known bool
-	// Shape is, for some values that cannot be seen as a whole, the value with what cannot
-	// be seen as it is written, "PLAINTEXT://$(POD_IP):9092", or as HiddenPart.
+	// Shape is set for some partly known values. Unknown parts appear as written, as in
+	// "PLAINTEXT://$(POD_IP):9092", or as HiddenPart.
 	Shape string
-	// Place is where the value is written. A default is written nowhere.
+	// Place is where the value is set. It is zero for a default.
 	script.Place
-	// Source says by which means the value is set.
+	// Source is the mechanism that sets the value.
 	Source script.Provenance
 }
 
-// HiddenPart stands in a Shape for what is written nowhere.
+// HiddenPart marks an unknown part of a Shape that has no source text.
 const HiddenPart = "${?}"
 
-// Written returns the value, or as much of it as can be seen.
+// Written returns Value if it is known, and Shape otherwise.
 func (s Setting) Written() string {
 	if s.Known {
 		return s.Value
@@ -129,58 +126,53 @@ func (s Setting) Written() string {
 // Name returns the name of the process's container.
 func (p *Process) Name() string { return p.Container.Get("name").Text() }
 
-// Route is the way by which a property of a process can be set through its pod.
+// Route describes how to set a property of a process by editing its pod.
 type Route struct {
 	Kind RouteKind
-	// Env is the variable for RouteEnv and RouteEnvList.
+	// Env is the variable to set, for RouteEnv and RouteEnvList.
 	Env string
-	// Value is what the variable or argument must hold for the asked value, in the
-	// distribution's spelling: "yes" for true in Bitnami's images, for example. For
-	// RouteEnvList and RouteArgument it is the whole "property=value".
+	// Value is the value for the variable or argument in the distribution's syntax, such as "yes"
+	// for true in Bitnami images. For RouteEnvList and RouteArgument it is the whole
+	// "property=value".
 	Value string
-	// Current is what the variable holds now, as the container's env would have to say
-	// it. From is the text of the ConfigMap that says it in its stead, if one does: what
-	// is set in the container counts more.
+	// Current is the variable's current value, escaped for use in the container's env. From is the
+	// ConfigMap text that provides it, if any. A value in env overrides that.
 	Current string
 	From    *script.ConfigText
-	// Separator stands between the properties of a RouteEnvList.
+	// Separator separates the properties of a RouteEnvList.
 	Separator string
-	// Words are, for RouteArgument, what to append to the container's args. They are
-	// empty when Replace says what to do instead. For RouteScript they are what the list
-	// Replace must hold; empty when that is a script.
+	// Words holds, for RouteArgument, the args to append, and is empty if Replace is set. For
+	// RouteScript it holds the new items of the list Replace, and is empty if Replace is a script.
 	Words []string
-	// Replace is, for RouteArgument and RouteScript, the string of the container that
-	// must become Text: an argument that sets the property already, or the shell script
-	// that holds the command line.
+	// Replace is the node to replace with Text, for RouteArgument and RouteScript: an argument that
+	// already sets the property, or the shell script with the command line.
 	Replace *document.Node
 	Text    string
-	// Script is true when a shell script starts the server, or will, and is rewritten.
+	// Script is true if the route edits or introduces a shell script.
 	Script bool
-	// Why says, for RouteNone, which reason code a skip has. A RouteScript has one where
-	// people can do better than to have their script rewritten.
+	// Why is the reason code of the skip, for RouteNone. A RouteScript has one if the user has a
+	// better option than a script edit.
 	Why verdict.Code
-	// Instead is the sentence of such a skip, without a capital or a full stop: why
-	// the pod cannot carry the property, and what to do.
+	// Instead is the message of that skip, in lowercase and without a period. It gives the cause
+	// and then, after a semicolon, the remedy.
 	Instead string
-	// Near is where to do it, for RouteNone; nowhere when that cannot be told.
+	// Near is where to apply the remedy, for RouteNone. It is zero if unknown.
 	Near script.Place
 }
 
-// RouteKind is the kind of a route.
+// RouteKind is the config mechanism that a Route uses.
 type RouteKind string
 
-// The kinds of routes.
+// The values of RouteKind.
 const (
-	// RouteEnv: a variable of the container holds the property's value.
+	// RouteEnv sets a variable that holds the property's value.
 	RouteEnv = RouteKind(catalogue.ByEnv)
-	// RouteEnvList: a variable holds several properties, such as ZOO_CFG_EXTRA.
+	// RouteEnvList edits a variable that holds several properties, such as ZOO_CFG_EXTRA.
 	RouteEnvList = RouteKind(catalogue.ByEnvList)
-	// RouteArgument: the command line takes an option such as --override
-	// property=value.
+	// RouteArgument adds a command-line option such as --override property=value.
 	RouteArgument = RouteKind(catalogue.ByArgument)
-	// RouteScript: the script that starts the server writes the property into the
-	// configuration file, by a step more.
+	// RouteScript adds a step to the start script that appends the property to the config file.
 	RouteScript = RouteKind(catalogue.ByScript)
-	// RouteNone: a pod cannot carry the property.
+	// RouteNone means that the property cannot be set by editing the pod.
 	RouteNone RouteKind = "none"
 )

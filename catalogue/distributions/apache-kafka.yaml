@@ -1,9 +1,10 @@
-# The images of the Apache Kafka project, of which the native one has the same contract.
+# The Apache Kafka project's images. The native image is configured the same way.
 #
-# The start script appends what it makes of the variables to a mounted server.properties,
-# or to an empty one. Only when that leaves nothing does it take the server.properties of
-# the image: the first variable drops all of it.
-# Sources: docker/ and core/src/main/scala/kafka/docker/KafkaDockerWrapper.scala of apache/kafka.
+# The start script appends the properties from the environment to a mounted server.properties, or
+# to an empty one. It uses the image's default server.properties only if the result is empty, so
+# setting any variable discards all defaults.
+#
+# Sources: docker/ and core/src/main/scala/kafka/docker/KafkaDockerWrapper.scala in apache/kafka.
 name: apache-kafka
 title: Apache Kafka image
 product: kafka
@@ -70,8 +71,8 @@ defaults:
 ports:
   client: 9092
   controller: 9093
-# A Service called kafka becomes the property "port", which is none since Kafka 3.0. Where it
-# is the only variable, it drops the server.properties of the image.
+# A Service named kafka produces the property "port", which Kafka 3.0 removed. If it is the only
+# variable, it still discards the default server.properties.
 serviceLinks: become-settings
 linkVariable: KAFKA_PORT
 linksUntil: "3.0"

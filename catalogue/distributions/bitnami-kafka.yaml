@@ -1,12 +1,12 @@
-# Bitnami's Kafka image, also as rebuilt under bitnamilegacy, bitnamisecure and in private
+# Bitnami's Kafka image, including the rebuilds in bitnamilegacy, bitnamisecure and private
 # registries.
 #
-# One row for all charts. Up to chart 23 the image writes server.properties from the
-# variables. Since chart 24 the chart mounts a finished server.properties, and the image
-# reads no variable then: the mount decides, not the chart's version.
-# Sources: bitnami/kafka/*/debian-*/rootfs/opt/bitnami/scripts/ of bitnami/containers
-# (libkafka.sh, kafka-env.sh, kafka/entrypoint.sh, kafka/setup.sh), bitnami/kafka of
-# bitnami/charts.
+# One entry covers all chart versions. Up to chart 23, the image generates server.properties from
+# the environment. Since chart 24, the chart mounts a complete server.properties and the image
+# ignores the environment. Sluice checks for the mount, not the chart version.
+#
+# Sources: bitnami/kafka/*/debian-*/rootfs/opt/bitnami/scripts/ in bitnami/containers (libkafka.sh,
+# kafka-env.sh, kafka/entrypoint.sh, kafka/setup.sh), and bitnami/kafka in bitnami/charts.
 name: bitnami-kafka
 title: Bitnami Kafka
 product: kafka
@@ -34,7 +34,7 @@ starts:
   - program: /opt/bitnami/scripts/kafka/run.sh
     anywhere: true
   - program: /run.sh
-  # The script that charts up to 23 mount; it ends in /entrypoint.sh /run.sh.
+  # The script that charts up to 23 mount. It ends by running /entrypoint.sh /run.sh.
   - program: /scripts/setup.sh
     readsEnvironment: true
 configuration:
@@ -46,12 +46,11 @@ configuration:
     directoryVariable: KAFKA_MOUNTED_CONF_DIR
     effect: replaces
 
-# A function of libkafka.sh, which the chart's init container calls on the file that it
-# prepares.
+# A function in libkafka.sh that the chart's init container uses to edit the config file.
 setters:
   - {program: kafka_server_conf_set, fileVariable: KAFKA_CONF_FILE}
 
-# run.sh hands it on as one word, whatever is in it.
+# run.sh passes this as a single argument, even if it contains spaces.
 flag: {variable: KAFKA_EXTRA_FLAGS, override: --override}
 
 environment:
@@ -64,8 +63,8 @@ environment:
           - {from: sasl.ssl, to: sasl_ssl}
           - {from: sasl.plaintext, to: sasl_plaintext}
         exclude: [KAFKA_CFG_ZOOKEEPER_CLIENTCNXNSOCKET]
-    # Names without CFG, which the scripts copy over those with it. The images of Kafka 4 have
-    # come to read the bootstrap servers of the controllers in the place of their voters.
+    # Aliases without CFG, which override the KAFKA_CFG_ variables. The Kafka 4 images read the
+    # controller bootstrap servers instead of the voters.
     - variables:
         KAFKA_CFG_ZOOKEEPER_CLIENTCNXNSOCKET: zookeeper.clientCnxnSocket
         KAFKA_ADVERTISED_LISTENERS: advertised.listeners
@@ -111,12 +110,12 @@ environment:
 defaults:
   listeners: PLAINTEXT://:9092
   log.dirs: /bitnami/kafka/data
-  # The scripts change the server.properties that Kafka ships.
+  # The scripts edit Kafka's stock server.properties.
   offsets.topic.replication.factor: "1"
   transaction.state.log.replication.factor: "1"
   transaction.state.log.min.isr: "1"
 roles:
-  # Chart 24 and later. Without the clients' port, the pod is a controller alone.
+  # Chart 24 and later. A pod without the client port is a dedicated controller.
   - {labels: {app.kubernetes.io/component: controller-eligible}, portName: client, roles: "broker,controller"}
   - {labels: {app.kubernetes.io/component: controller-eligible}, roles: controller}
 kraftVariables: [KAFKA_CLUSTER_ID, KAFKA_KRAFT_CLUSTER_ID, KAFKA_INITIAL_CONTROLLERS, KAFKA_CONTROLLER_USER]

@@ -1,9 +1,10 @@
-# Bitnami's Schema Registry image, also as rebuilt under bitnamilegacy, bitnamisecure and in
+# Bitnami's Schema Registry image, including the rebuilds in bitnamilegacy, bitnamisecure and
 # private registries.
 #
-# The image writes schema-registry.properties from a few variables unless it finds one.
-# Sources: bitnami/schema-registry/*/debian-*/rootfs/opt/bitnami/scripts/ of
-# bitnami/containers (libschemaregistry.sh, schema-registry-env.sh).
+# The image generates schema-registry.properties from a few variables unless the file exists.
+#
+# Sources: bitnami/schema-registry/*/debian-*/rootfs/opt/bitnami/scripts/ in bitnami/containers
+# (libschemaregistry.sh, schema-registry-env.sh).
 name: bitnami-schema-registry
 title: Bitnami Schema Registry
 product: schema-registry

@@ -1,10 +1,11 @@
-# Bitnami's ZooKeeper image, also as rebuilt under bitnamilegacy, bitnamisecure and in
-# private registries.
+# Bitnami's ZooKeeper image, including the rebuilds in bitnamilegacy, bitnamisecure and private
+# registries.
 #
-# The image writes zoo.cfg from the variables unless it finds one. Only authentication and
-# metrics come after ZOO_CFG_*.
-# Sources: bitnami/zookeeper/*/debian-*/rootfs/opt/bitnami/scripts/ of bitnami/containers
-# (libzookeeper.sh, zookeeper-env.sh, zookeeper/entrypoint.sh), bitnami/zookeeper of
+# The image generates zoo.cfg from the environment unless the file exists. Only the authentication
+# and metrics settings are applied after ZOO_CFG_*.
+#
+# Sources: bitnami/zookeeper/*/debian-*/rootfs/opt/bitnami/scripts/ in bitnami/containers
+# (libzookeeper.sh, zookeeper-env.sh, zookeeper/entrypoint.sh), and bitnami/zookeeper in
 # bitnami/charts.
 name: bitnami-zookeeper
 title: Bitnami ZooKeeper
@@ -33,7 +34,7 @@ starts:
   - program: /opt/bitnami/scripts/zookeeper/run.sh
     anywhere: true
   - program: /run.sh
-  # The chart's script; it ends in /entrypoint.sh /run.sh.
+  # The chart's script. It ends by running /entrypoint.sh /run.sh.
   - program: /scripts/setup.sh
     readsEnvironment: true
 configuration:

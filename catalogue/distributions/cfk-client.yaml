@@ -1,11 +1,11 @@
-# ksqlDB and Control Center as Confluent for Kubernetes runs it: a shell that runs a script from an
-# emptyDir, into which an init container has put it together with the configuration.
-# The variables of Confluent's images are not read.
+# ksqlDB and Control Center as deployed by Confluent for Kubernetes. A shell runs a script that an
+# init container has copied to an emptyDir along with the config. The environment variables of
+# Confluent's images are not read.
 #
-# The operator is closed source: this is what its pods look like in kafka-docker-playground
-# (issues 8423, 8515, 8565 and 8626), whose command is the same for each component.
+# The operator is closed source. This entry is based on the pods shown in kafka-docker-playground
+# (issues 8423, 8515, 8565 and 8626), which use the same command for every component.
 name: cfk-client
-title: ksqlDB and Control Center of Confluent for Kubernetes
+title: ksqlDB and Control Center (Confluent for Kubernetes)
 product: client
 reference: https://docs.confluent.io/operator/current/overview.html
 
@@ -27,4 +27,4 @@ owner:
   resource: KsqlDB or ControlCenter
   properties: spec.configOverrides.server
   annotations: spec.podTemplate.annotations
-  # The pods are a StatefulSet's: whatever the operator compares, it is the template.
+  # The pods belong to a StatefulSet, so the operator reconciles only the template.

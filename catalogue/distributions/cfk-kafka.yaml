@@ -1,11 +1,11 @@
-# Kafka as Confluent for Kubernetes runs it: a shell that runs a script from an
-# emptyDir, into which an init container has put it together with the configuration.
-# The variables of Confluent's images are not read.
+# Kafka as deployed by Confluent for Kubernetes. A shell runs a script that an init container has
+# copied to an emptyDir along with the config. The environment variables of Confluent's images are
+# not read.
 #
-# The operator is closed source: this is what its pods look like in kafka-docker-playground
-# (issues 8423, 8515, 8565 and 8626), whose command is the same for each component.
+# The operator is closed source. This entry is based on the pods shown in kafka-docker-playground
+# (issues 8423, 8515, 8565 and 8626), which use the same command for every component.
 name: cfk-kafka
-title: Kafka of Confluent for Kubernetes
+title: Kafka (Confluent for Kubernetes)
 product: kafka
 reference: https://docs.confluent.io/operator/current/overview.html
 
@@ -33,5 +33,5 @@ owner:
   fields:
     advertised.listeners: "spec.listeners.external.externalAccess (of the type staticForHostBasedRouting)"
     broker.rack: "spec.rackAssignment (with the label topology.kubernetes.io/zone)"
-  identity: the plug-in has to be on their class path, and what sets that comes out of the image in spec.image.init, whose source is closed; docs/identity-confluent.md says what to do instead
-  # The pods are a StatefulSet's: whatever the operator compares, it is the template.
+  identity: the plugin must be on the brokers' classpath, which is set by the closed-source image in spec.image.init; see docs/identity-confluent.md for alternatives
+  # The pods belong to a StatefulSet, so the operator reconciles only the template.

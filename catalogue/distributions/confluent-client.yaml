@@ -1,6 +1,7 @@
-# Confluent's images that are clients of Kafka like an application: ksqlDB and Control
-# Center. Sluice knows that they start after their brokers, and leaves their settings alone.
-# Sources: cp-ksqldb-server/ of confluentinc/ksql-images, charts/cp-control-center of
+# Confluent's ksqlDB and Control Center images, which are ordinary Kafka clients. Sluice only knows
+# that they must start after their brokers, and does not change their settings.
+#
+# Sources: cp-ksqldb-server/ in confluentinc/ksql-images, and charts/cp-control-center in
 # confluentinc/cp-helm-charts.
 name: confluent-client
 title: Confluent ksqlDB and Control Center images
@@ -12,7 +13,8 @@ images:
   - repository: cp-ksql-server
   - repository: cp-enterprise-control-center
 
-# That of the Kafka client in it, as far as Kafka 4 has dropped support for it.
+# The version of the bundled Kafka client, listed only for releases that Kafka 4 no longer
+# supports.
 version:
   tags: ['^v?(\d+\.\d+)']
   releases:

@@ -1,9 +1,10 @@
-# Confluent's images with a worker of Kafka Connect, also with Replicator in it.
+# Confluent's Kafka Connect images, including those with Replicator.
 #
-# The run script renders kafka-connect.properties from the variables, whatever is mounted.
-# Every Service whose name begins with "connect" becomes a property; one called
-# connect-rest was read before Kafka 3.0, which dropped rest.port.
-# Sources: kafka-connect-base/ of confluentinc/kafka-images, branches 5.4.x to 8.3.x.
+# The run script always generates kafka-connect.properties from the environment, even if a file is
+# mounted. Every Service whose name starts with "connect" produces a property. One named
+# connect-rest produces rest.port, which took effect until Kafka 3.0 removed it.
+#
+# Sources: kafka-connect-base/ in confluentinc/kafka-images, branches 5.4.x to 8.3.x.
 name: confluent-connect
 title: Confluent Kafka Connect images
 product: connect
@@ -17,7 +18,7 @@ images:
   - repository: cp-enterprise-replicator
 version:
   tags: ['^v?(\d+\.\d+)']
-  # Those before Kafka 3.0. The rest is in the row of Confluent's Kafka images.
+  # Only the releases before Kafka 3.0. confluent-kafka.yaml lists the rest.
   releases:
     "3.0": "0.10.0"
     "3.1": "0.10.1"

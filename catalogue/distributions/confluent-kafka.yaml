@@ -1,7 +1,8 @@
-# Confluent's images with a Kafka broker: cp-kafka, cp-server and cp-enterprise-kafka.
+# Confluent's broker images: cp-kafka, cp-server and cp-enterprise-kafka.
 #
-# The run script renders kafka.properties from the variables, whatever is mounted.
-# Sources: kafka/ and server/ of confluentinc/kafka-images, branches 5.4.x to 8.3.x.
+# The run script always generates kafka.properties from the environment, even if a file is mounted.
+#
+# Sources: kafka/ and server/ in confluentinc/kafka-images, branches 5.4.x to 8.3.x.
 name: confluent-kafka
 title: Confluent Kafka images
 product: kafka
@@ -80,6 +81,6 @@ derived:
 ports:
   client: 9092
   controller: 9093
-# A Service called kafka becomes KAFKA_PORT, at which the script exits with 1.
+# A Service named kafka produces KAFKA_PORT, which makes the script exit with 1.
 serviceLinks: stop-start
 linkVariable: KAFKA_PORT

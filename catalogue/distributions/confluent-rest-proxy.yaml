@@ -1,7 +1,9 @@
 # Confluent's REST Proxy image.
 #
-# The run script renders kafka-rest.properties from the variables, whatever is mounted.
-# Sources: kafka-rest/ of confluentinc/kafka-rest-images.
+# The run script always generates kafka-rest.properties from the environment, even if a file is
+# mounted.
+#
+# Sources: kafka-rest/ in confluentinc/kafka-rest-images.
 name: confluent-rest-proxy
 title: Confluent REST Proxy image
 product: bridge
@@ -10,7 +12,8 @@ reference: https://docs.confluent.io/platform/current/installation/docker/config
 images:
   - repository: cp-kafka-rest
 
-# That of the Kafka client in it, as far as Kafka 4 has dropped support for it.
+# The version of the bundled Kafka client, listed only for releases that Kafka 4 no longer
+# supports.
 version:
   tags: ['^v?(\d+\.\d+)']
   releases:
@@ -38,7 +41,7 @@ environment:
 
 ports:
   rest: 8082
-# A Service called kafka-rest becomes KAFKA_REST_PORT, at which the script exits, unless
-# KAFKA_REST_LISTENERS is given.
+# A Service named kafka-rest produces KAFKA_REST_PORT, which makes the script exit unless
+# KAFKA_REST_LISTENERS is set.
 serviceLinks: stop-start
 linkVariable: KAFKA_REST_PORT

@@ -1,7 +1,9 @@
 # Confluent's Schema Registry image.
 #
-# The run script renders schema-registry.properties from the variables, whatever is mounted.
-# Sources: schema-registry/ of confluentinc/schema-registry-images.
+# The run script always generates schema-registry.properties from the environment, even if a file
+# is mounted.
+#
+# Sources: schema-registry/ in confluentinc/schema-registry-images.
 name: confluent-schema-registry
 title: Confluent Schema Registry image
 product: schema-registry
@@ -10,7 +12,8 @@ reference: https://docs.confluent.io/platform/current/installation/docker/config
 images:
   - repository: cp-schema-registry
 
-# That of the Kafka client in it, as far as Kafka 4 has dropped support for it.
+# The version of the bundled Kafka client, listed only for releases that Kafka 4 no longer
+# supports.
 version:
   tags: ['^v?(\d+\.\d+)']
   releases:
@@ -38,6 +41,6 @@ environment:
 
 ports:
   rest: 8081
-# A Service called schema-registry becomes SCHEMA_REGISTRY_PORT, at which the script exits.
+# A Service named schema-registry produces SCHEMA_REGISTRY_PORT, which makes the script exit.
 serviceLinks: stop-start
 linkVariable: SCHEMA_REGISTRY_PORT

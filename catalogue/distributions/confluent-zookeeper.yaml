@@ -1,8 +1,9 @@
-# Confluent's ZooKeeper image, which ended with release 7.9.
+# Confluent's ZooKeeper image, last published in release 7.9.
 #
-# The run script renders zookeeper.properties from a fixed list of variables; others are
-# dropped without a word.
-# Sources: zookeeper/ of confluentinc/kafka-images, branches 5.4.x to 7.9.x.
+# The run script generates zookeeper.properties from a fixed list of variables, and silently
+# ignores all others.
+#
+# Sources: zookeeper/ in confluentinc/kafka-images, branches 5.4.x to 7.9.x.
 name: confluent-zookeeper
 title: Confluent ZooKeeper image
 product: zookeeper
@@ -12,8 +13,9 @@ images:
   - repository: cp-zookeeper
 version:
   tags: ['^v?(\d+\.\d+)']
-  # What the Kafka of each release depends on (gradle/dependencies.gradle of apache/kafka).
-  # 7.4 and 7.5 are left out: Confluent moved to ZooKeeper 3.8 ahead of Kafka about then.
+  # The ZooKeeper version that each release's Kafka depends on (gradle/dependencies.gradle in
+  # apache/kafka). 7.4 and 7.5 are omitted, because around then Confluent moved to ZooKeeper 3.8
+  # ahead of Kafka.
   releases:
     "4.0": "3.4"
     "4.1": "3.4"

@@ -1,9 +1,10 @@
-# Cruise Control started by its own scripts.
+# Cruise Control started by its upstream scripts.
 #
-# There is no contract about variables: it reads the file that is its first argument.
-# Source: kafka-cruise-control-start.sh of linkedin/cruise-control.
+# It is not configured by environment variables. It reads the file given as its first argument.
+#
+# Source: kafka-cruise-control-start.sh in linkedin/cruise-control.
 name: cruise-control
-title: Cruise Control started by its own scripts
+title: Cruise Control started by its upstream scripts
 product: cruise-control
 reference: https://github.com/linkedin/cruise-control
 

@@ -1,10 +1,11 @@
-# Debezium's images with a worker of Kafka Connect.
+# Debezium's Kafka Connect images.
 #
-# The entrypoint copies variables without a prefix over some CONNECT_ ones, and then writes
-# every CONNECT_ variable into connect-distributed.properties, in lower case and with dots
-# for underscores. Without BOOTSTRAP_SERVERS it takes the brokers from the variables that
-# Services become, so that these are left alone.
-# Source: connect-base/3.7/docker-entrypoint.sh of debezium/container-images.
+# The entrypoint overrides some CONNECT_ variables with unprefixed ones, and then writes every
+# CONNECT_ variable to connect-distributed.properties, lowercased and with dots for underscores.
+# Without BOOTSTRAP_SERVERS it finds the brokers through service links, so Sluice keeps those
+# enabled.
+#
+# Source: connect-base/3.7/docker-entrypoint.sh in debezium/container-images.
 name: debezium-connect
 title: Debezium Connect
 product: connect

@@ -1,9 +1,9 @@
-# The incubator chart's ZooKeeper: the official image, started by a script in a ConfigMap
-# that writes zoo.cfg itself, from variables of its own. What the image would make of its
-# variables is never made.
-# Source: incubator/zookeeper/templates/config-script.yaml of helm/charts.
+# ZooKeeper from the Helm incubator chart. It uses the official image, but a script in a ConfigMap
+# generates zoo.cfg from the chart's own variables, so the image's variables have no effect.
+#
+# Source: incubator/zookeeper/templates/config-script.yaml in helm/charts.
 name: incubator-zookeeper
-title: ZooKeeper of the incubator chart
+title: Helm incubator ZooKeeper
 product: zookeeper
 reference: https://github.com/helm/charts/tree/master/incubator/zookeeper
 
@@ -30,7 +30,7 @@ environment:
         ZK_MAX_SESSION_TIMEOUT: maxSessionTimeout
         ZK_MIN_SESSION_TIMEOUT: minSessionTimeout
         ZK_PURGE_INTERVAL: autopurge.purgeInterval
-        ZK_REPLICAS: servers # how many it writes
+        ZK_REPLICAS: servers # the number of servers
         ZK_SNAP_RETAIN_COUNT: autopurge.snapRetainCount
         ZK_SYNC_LIMIT: syncLimit
         ZK_TICK_TIME: tickTime

@@ -1,6 +1,7 @@
-# The Kafka image of the Kubernetes contrib repository, whose command line says everything
-# by --override.
-# Sources: statefulsets/kafka of kubernetes-retired/contrib.
+# The Kafka image from the Kubernetes contrib repository, which is configured entirely with
+# --override.
+#
+# Sources: statefulsets/kafka in kubernetes-retired/contrib.
 name: k8skafka
 title: Kubernetes contrib Kafka (k8skafka)
 product: kafka

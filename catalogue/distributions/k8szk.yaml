@@ -1,7 +1,8 @@
-# The ZooKeeper image of the Kubernetes contrib repository, which the first incubator charts
-# ran as well: zkGenConfig.sh writes zoo.cfg from a fixed list of variables, then the
-# command starts ZooKeeper.
-# Sources: statefulsets/zookeeper/zkGenConfig.sh and Dockerfile of kubernetes-retired/contrib.
+# The ZooKeeper image from the Kubernetes contrib repository, also used by early incubator charts.
+# zkGenConfig.sh generates zoo.cfg from a fixed list of variables, and the command then starts
+# ZooKeeper.
+#
+# Sources: statefulsets/zookeeper/zkGenConfig.sh and Dockerfile in kubernetes-retired/contrib.
 name: k8szk
 title: Kubernetes contrib ZooKeeper (k8szk)
 product: zookeeper
@@ -32,7 +33,7 @@ environment:
         ZK_MAX_CLIENT_CNXNS: maxClientCnxns
         ZK_MAX_SESSION_TIMEOUT: maxSessionTimeout
         ZK_MIN_SESSION_TIMEOUT: minSessionTimeout
-        ZK_REPLICAS: servers # how many it writes
+        ZK_REPLICAS: servers # the number of servers
         ZK_SNAP_RETAIN_COUNT: autopurge.snapRetainCount
         ZK_SYNC_LIMIT: syncLimit
         ZK_TICK_TIME: tickTime

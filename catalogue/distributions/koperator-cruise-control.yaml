@@ -1,6 +1,7 @@
-# Cruise Control as Koperator makes it: the image as it is, with a file from a ConfigMap.
-# Sources: pkg/resources/cruisecontrol/deployment.go of banzaicloud/koperator and
-# adobe/koperator.
+# Cruise Control as deployed by Koperator: the image's default command, with a config file from a
+# ConfigMap.
+#
+# Sources: pkg/resources/cruisecontrol/deployment.go in banzaicloud/koperator and adobe/koperator.
 name: koperator-cruise-control
 title: Koperator Cruise Control
 product: cruise-control
@@ -24,4 +25,4 @@ owner:
   resource: KafkaCluster
   properties: spec.cruiseControlConfig.config
   annotations: spec.cruiseControlConfig.cruiseControlAnnotations
-  # The pods are a Deployment's: the operator compares its template, and nobody the pods.
+  # The pods belong to a Deployment, so the operator reconciles only the template.

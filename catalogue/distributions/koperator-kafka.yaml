@@ -1,9 +1,10 @@
-# A broker or controller as Koperator makes it: a bare pod, of Banzai Cloud's operator or of
-# Adobe's, which goes on with it.
+# A broker or controller as deployed by Koperator, either Banzai Cloud's original or Adobe's fork.
+# These are bare pods.
 #
-# The command waits for the proxy by itself where ENVOY_SIDECAR_STATUS says that there is
-# one, and then starts Kafka with the file of the broker's own ConfigMap.
-# Sources: pkg/resources/kafka/pod.go, kafka.go and wait-for-envoy-sidecar.sh of
+# The command waits for the sidecar if ENVOY_SIDECAR_STATUS shows that there is one, and then
+# starts Kafka with the config file from the broker's own ConfigMap.
+#
+# Sources: pkg/resources/kafka/pod.go, kafka.go and wait-for-envoy-sidecar.sh in
 # banzaicloud/koperator and adobe/koperator.
 name: koperator-kafka
 title: Koperator Kafka
@@ -32,11 +33,11 @@ owner:
   fields:
     advertised.listeners: "spec.listenersConfig.externalListeners"
     broker.rack: "spec.rackAwareness (with the label topology.kubernetes.io/zone)"
-  identity: sluice inject writes the identity into the internal listeners of the KafkaCluster that are in plaintext, and that neither nodes nor Koperator use
-  # The operator computes a three-way patch from what it applied last, which it keeps in an
-  # annotation, to what it wants, and replaces the pod unless that is empty
-  # (handleRollingUpgrade of kafka.go; banzaicloud/k8s-objectmatcher). What somebody added is
-  # no difference; what it has set itself is one as soon as it has another value.
+  identity: sluice inject enables mesh identity on the KafkaCluster's internal plaintext listeners that neither the nodes nor Koperator use
+  # The operator computes a three-way patch from its last-applied annotation to the desired pod,
+  # and replaces the pod unless the patch is empty (handleRollingUpgrade in kafka.go;
+  # banzaicloud/k8s-objectmatcher). Added fields are ignored, but changing a field that the
+  # operator set triggers a replacement.
   compares:
     - [metadata, annotations]
     - [metadata, labels]

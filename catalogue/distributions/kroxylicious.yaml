@@ -1,9 +1,10 @@
-# Kroxylicious, a proxy that clients take for their brokers. Its operator runs it by itself, and its
-# webhook as a sidecar of applications, which rules know as such: facts/objects/sidecar.go.
+# Kroxylicious, a Kafka protocol proxy. Its operator runs it standalone, and its webhook injects it
+# as an application sidecar, which the rules detect separately (facts/objects/sidecar.go).
 #
-# It reads a YAML file that --config names, and no variables. Where its brokers are stands there.
-# Sources: kroxylicious-app/src/main/docker/proxy.dockerfile, ProxyDeploymentDependentResource.java and
-# PodMutator.java of kroxylicious/kroxylicious.
+# It reads no variables. The broker addresses are in the YAML file given with --config.
+#
+# Sources: kroxylicious-app/src/main/docker/proxy.dockerfile, ProxyDeploymentDependentResource.java
+# and PodMutator.java in kroxylicious/kroxylicious.
 name: kroxylicious
 title: Kroxylicious
 product: bridge

@@ -1,8 +1,9 @@
-# The Docker official image "zookeeper".
+# The Docker Official Image "zookeeper".
 #
-# The entrypoint writes zoo.cfg from the variables unless it finds one. Each word of
-# ZOO_CFG_EXTRA becomes a line at its end.
-# Source: 3.9.4/docker-entrypoint.sh and Dockerfile of 31z4/zookeeper-docker.
+# The entrypoint generates zoo.cfg from the environment unless the file exists. Each word of
+# ZOO_CFG_EXTRA is appended as a line.
+#
+# Source: 3.9.4/docker-entrypoint.sh and Dockerfile in 31z4/zookeeper-docker.
 name: official-zookeeper
 title: Official ZooKeeper image
 product: zookeeper

@@ -1,10 +1,10 @@
-# A command line that starts Kafka Connect itself, in an image of any name.
+# Kafka Connect started by its upstream scripts, in any image.
 #
-# There is no contract about variables, and no option that sets a property: the worker
-# reads the file that is its first argument (bin/connect-distributed.sh and
-# connect/runtime/src/main/java/org/apache/kafka/connect/cli of apache/kafka).
+# No variable or option sets a property. The worker reads the file given as its first argument
+# (bin/connect-distributed.sh and connect/runtime/src/main/java/org/apache/kafka/connect/cli in
+# apache/kafka).
 name: plain-connect
-title: Kafka Connect started by its own scripts
+title: Kafka Connect started by its upstream scripts
 product: connect
 reference: https://kafka.apache.org/documentation/#connect_running
 

@@ -1,16 +1,15 @@
-# A command line that starts Kafka itself, in an image of any name.
+# Kafka started by its upstream scripts, in any image.
 #
-# There is no contract about variables. What the file on the command line says can be
-# overridden by --override property=value; the last one of a property counts
-# (core/src/main/scala/kafka/Kafka.scala of apache/kafka).
+# No variable sets a property. --override property=value overrides the config file on the command
+# line, and the last override wins (core/src/main/scala/kafka/Kafka.scala in apache/kafka).
 name: plain-kafka
-title: Kafka started by its own scripts
+title: Kafka started by its upstream scripts
 product: kafka
 reference: https://kafka.apache.org/documentation/#quickstart
 
 generic: true
 version:
-  # Tags that cannot mean anything else: <scala>-<kafka> and ...kafka-<kafka>.
+  # Only unambiguous tags: <scala>-<kafka> and ...kafka-<kafka>.
   tags:
     - '^2\.1[0-3]-(\d+\.\d+\.\d+)'
     - '(?:^|-)kafka-(\d+\.\d+(?:\.\d+)?)'
@@ -21,7 +20,7 @@ starts:
   - {class: kafka.Kafka, override: --override, anywhere: true}
 
 roles:
-  # The files that Kafka's own distribution ships.
+  # The sample configs in the Kafka distribution.
   - {file: kraft/server.properties, roles: "broker,controller"}
   - {file: kraft/reconfig-server.properties, roles: "broker,controller"}
   - {file: kraft/broker.properties, roles: broker}

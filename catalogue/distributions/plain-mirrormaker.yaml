@@ -1,11 +1,11 @@
-# A command line that starts MirrorMaker itself, in an image of any name: version 2,
-# which runs on Kafka Connect, or the first one, which Kafka 4 dropped.
+# MirrorMaker started by its upstream scripts, in any image. This covers MirrorMaker 2, which runs
+# on Kafka Connect, and MirrorMaker 1, which Kafka 4 removed.
 #
-# Neither has a contract about variables. The second reads the file that is its first
-# argument, the first those that --consumer.config and --producer.config name
-# (bin/connect-mirror-maker.sh and bin/kafka-mirror-maker.sh of apache/kafka).
+# No variable sets a property. MirrorMaker 2 reads the file given as its first argument, and
+# MirrorMaker 1 reads the files given with --consumer.config and --producer.config
+# (bin/connect-mirror-maker.sh and bin/kafka-mirror-maker.sh in apache/kafka).
 name: plain-mirrormaker
-title: MirrorMaker started by its own scripts
+title: MirrorMaker started by its upstream scripts
 product: mirrormaker
 reference: https://kafka.apache.org/documentation/#georeplication
 

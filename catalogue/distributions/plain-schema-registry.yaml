@@ -1,9 +1,10 @@
-# A command line that starts Confluent's Schema Registry itself, in an image that says so.
+# Confluent's Schema Registry started by its upstream script, in an image named after it.
 #
-# There is no contract about variables: it reads the file that is its first argument.
-# Source: bin/schema-registry-start of confluentinc/schema-registry.
+# No variable sets a property. It reads the file given as its first argument.
+#
+# Source: bin/schema-registry-start in confluentinc/schema-registry.
 name: plain-schema-registry
-title: Schema Registry started by its own scripts
+title: Schema Registry started by its upstream scripts
 product: schema-registry
 reference: https://docs.confluent.io/platform/current/schema-registry/index.html
 

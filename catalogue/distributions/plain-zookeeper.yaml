@@ -1,9 +1,9 @@
-# A command line that starts ZooKeeper itself, in an image of any name.
+# ZooKeeper started by its upstream scripts, in any image.
 #
-# There is no contract about variables, and no option that sets a property: ZooKeeper
-# reads its configuration file alone (QuorumPeerConfig.java of apache/zookeeper).
+# No variable or option sets a property. ZooKeeper reads only its config file
+# (QuorumPeerConfig.java in apache/zookeeper).
 name: plain-zookeeper
-title: ZooKeeper started by its own scripts
+title: ZooKeeper started by its upstream scripts
 product: zookeeper
 reference: https://zookeeper.apache.org/doc/current/zookeeperStarted.html
 

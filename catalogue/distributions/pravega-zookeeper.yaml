@@ -1,16 +1,17 @@
-# A server of ZooKeeper as Pravega's operator makes it.
+# ZooKeeper as deployed by Pravega's operator.
 #
-# The start script waits for the proxy by itself where ENVOY_SIDECAR_STATUS says that there
-# is one. Then it copies zoo.cfg out of the mounted ConfigMap onto the volume, where the
-# servers reconfigure themselves.
-# Sources: docker/bin/zookeeperStart.sh, pkg/zk/generators.go and pkg/zk/synchronizers.go of
+# The start script waits for the sidecar if ENVOY_SIDECAR_STATUS shows that there is one. It then
+# copies zoo.cfg from the mounted ConfigMap to the data volume, where dynamic reconfiguration
+# updates it.
+#
+# Sources: docker/bin/zookeeperStart.sh, pkg/zk/generators.go and pkg/zk/synchronizers.go in
 # pravega/zookeeper-operator.
 name: pravega-zookeeper
 title: Pravega ZooKeeper operator
 product: zookeeper
 reference: https://github.com/pravega/zookeeper-operator
 
-# The tags count the operator's releases.
+# The tags are the operator's version, not ZooKeeper's.
 starts:
   - {program: zookeeperStart.sh, anywhere: true}
 ports:
@@ -23,7 +24,7 @@ owner:
   operator: Pravega's ZooKeeper operator
   labels: [kind] # its value is ZookeeperMember
   resource: ZookeeperCluster
-  properties: spec.config (quorumListenOnAllIPs has a field of its own, others are in additionalConfig)
+  properties: spec.config (quorumListenOnAllIPs has a dedicated field; other properties go in additionalConfig)
   annotations: spec.pod.annotations
-  # The pods are a StatefulSet's: the operator writes its template anew, and never looks at
-  # the pods (SyncStatefulSet).
+  # The pods belong to a StatefulSet. The operator overwrites its template and never inspects the
+  # pods (SyncStatefulSet).

@@ -1,12 +1,13 @@
-# A container of which neither the image nor the command says what it runs, in a pod that
-# does, by the annotation sluice.dev/role; or in one that says what it waits for, by
-# sluice.dev/wait-for, which makes it a client. Some say it by variables that only a server
-# has: a broker has KAFKA_LISTENERS with the voters of its controllers, or its ZooKeeper.
-# Others by the name of their image, .../kafka or .../zookeeper, and the ports that they declare.
+# A container that cannot be recognized by its image or command. Its role comes from one of:
 #
-# How such an image is configured cannot be seen, so that it gets what any server in a mesh
-# gets: to start after its proxy and to stop before it, and no variables of Services, unless
-# no more than its name tells it.
+# - the annotation sluice.dev/role
+# - the annotation sluice.dev/wait-for, which makes it a client
+# - variables that only a server sets, such as KAFKA_LISTENERS with quorum voters or ZooKeeper
+# - an image name such as .../kafka or .../zookeeper, together with the declared ports
+#
+# Its config is unknown, so it only gets the changes that every server in a mesh needs: it starts
+# after its sidecar and stops before it. Service links are disabled too, unless the role was
+# inferred from the image name alone.
 name: private-image
 title: Private images
 product: any

@@ -1,16 +1,17 @@
-# ZooKeeper as Apache Pulsar's images and charts run it.
+# ZooKeeper as run by Apache Pulsar's images and charts.
 #
-# The container's script first puts the variables into the zookeeper.conf of the image: those
-# with the prefix, and others whose name is that of a property which the file has already.
-# Another program adds the servers, of which ZOOKEEPER_SERVERS has no more than the names.
-# Sources: docker/pulsar/scripts/ and conf/zookeeper.conf of apache/pulsar, charts/pulsar of
+# The container's script first applies variables to the image's zookeeper.conf: those with the
+# prefix, and any that are named after a property already in the file. Another program then adds
+# the servers, for which ZOOKEEPER_SERVERS holds only the names.
+#
+# Sources: docker/pulsar/scripts/ and conf/zookeeper.conf in apache/pulsar, and charts/pulsar in
 # apache/pulsar-helm-chart.
 name: pulsar-zookeeper
-title: ZooKeeper of Apache Pulsar
+title: Apache Pulsar ZooKeeper
 product: zookeeper
 reference: https://pulsar.apache.org/docs/helm-overview/
 
-# The tags count Pulsar's releases.
+# The tags are Pulsar's version, not ZooKeeper's.
 images:
   - repository: "*pulsar*"
 

@@ -1,8 +1,9 @@
-# Strimzi's HTTP bridge, and its forks, with the operator or without.
+# Strimzi's HTTP bridge and its forks, with or without the operator.
 #
-# The operator starts the script in bin/docker. Up to Strimzi 0.45 it passes variables, and since
-# 0.46 a properties file in a ConfigMap.
-# Sources: bin/ and Dockerfile of strimzi/strimzi-kafka-bridge, KafkaBridgeCluster.java of
+# The operator runs the script in bin/docker. It passes variables up to Strimzi 0.45, and a
+# properties file in a ConfigMap since 0.46.
+#
+# Sources: bin/ and Dockerfile in strimzi/strimzi-kafka-bridge, and KafkaBridgeCluster.java in
 # strimzi/strimzi-kafka-operator.
 name: strimzi-bridge
 title: Strimzi HTTP bridge
@@ -35,4 +36,4 @@ owner:
   fields:
     kafka.consumer.client.rack: "spec.rack (as type: environment-variable with an envVarName, since Strimzi 1.0)"
   rack: {file: /opt/strimzi/custom-config/application.properties, property: kafka.consumer.client.rack, reference: '^\$\{strimzienv:(\w+)\}$'}
-  # The pods are a Deployment's: the operator compares its template, and nobody the pods.
+  # The pods belong to a Deployment, so the operator reconciles only the template.

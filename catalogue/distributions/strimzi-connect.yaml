@@ -1,9 +1,10 @@
-# A worker of Kafka Connect as Strimzi makes it, and its forks.
+# A Kafka Connect worker as deployed by Strimzi and its forks.
 #
-# The run script reads a properties file out of a ConfigMap; up to 0.45 it wrote one from
-# variables. MirrorMaker 2 is started by the same script: its row asks for its label.
-# Sources: docker-images/kafka-based/kafka/scripts/kafka_connect_run.sh and, of release
-# 0.45, kafka_connect_config_generator.sh of strimzi/strimzi-kafka-operator.
+# The run script reads a properties file from a ConfigMap. Up to 0.45 it generated one from
+# variables. MirrorMaker 2 uses the same script, so its entry also requires a label.
+#
+# Sources: docker-images/kafka-based/kafka/scripts/kafka_connect_run.sh and, from release 0.45,
+# kafka_connect_config_generator.sh in strimzi/strimzi-kafka-operator.
 name: strimzi-connect
 title: Strimzi Kafka Connect
 product: connect
@@ -36,9 +37,9 @@ owner:
   fields:
     consumer.client.rack: "spec.rack (as type: environment-variable with an envVarName, since Strimzi 1.0)"
   rack: {file: /opt/kafka/custom-config/kafka-connect.properties, property: consumer.client.rack, reference: '^\$\{strimzienv:(\w+)\}$'}
-  # The pods are those of a StrimziPodSet, which the operator compares by annotations
-  # alone (PodRevision.java: strimzi.io/revision, a hash of the pod as it wants it, and
-  # strimzi.io/resource-revision). It resizes a pod in place when the resources differ.
+  # The pods belong to a StrimziPodSet. The operator compares only their annotations
+  # (PodRevision.java: strimzi.io/revision, a hash of the desired pod, and
+  # strimzi.io/resource-revision), and resizes a pod in place if its resources differ.
   compares:
     - [metadata, annotations, "strimzi.io/*"]
     - [metadata, labels, "strimzi.io/*"]

@@ -1,9 +1,10 @@
-# Cruise Control as Strimzi makes it, and its forks.
+# Cruise Control as deployed by Strimzi and its forks.
 #
 # The run script always connects to the replication listener, with TLS. spec.cruiseControl.config
-# can override neither that nor the address, and Sluice does not read the file with its properties.
+# can override neither that nor the address, and Sluice does not read the properties file.
+#
 # Sources: docker-images/kafka-based/kafka/cruise-control-scripts/cruise_control_run.sh and
-# CruiseControl.java of strimzi/strimzi-kafka-operator.
+# CruiseControl.java in strimzi/strimzi-kafka-operator.
 name: strimzi-cruise-control
 title: Strimzi Cruise Control
 product: cruise-control
@@ -30,4 +31,4 @@ owner:
   resource: Kafka
   properties: spec.cruiseControl.config
   annotations: spec.cruiseControl.template.pod.metadata.annotations
-  # The pods are a Deployment's: the operator compares its template, and nobody the pods.
+  # The pods belong to a Deployment, so the operator reconciles only the template.

@@ -1,11 +1,11 @@
-# A node of Kafka as Strimzi makes it, and its forks: Red Hat's Streams for Apache Kafka
-# (AMQ Streams) and IBM Event Streams, which has labels of its own and puts the program
-# into args.
+# A Kafka node as deployed by Strimzi and its forks: Red Hat's Streams for Apache Kafka (AMQ
+# Streams), and IBM Event Streams, which uses its own labels and puts the program in args.
 #
-# The run script is what tells it: labels are on the other pods of a cluster, too. It reads
-# a properties file out of the pod's own ConfigMap, and no variable.
+# It is recognized by its run script, because the cluster's other pods have the same labels. The
+# script reads a properties file from the pod's own ConfigMap, and no variables.
+#
 # Sources: docker-images/kafka-based/kafka/scripts/kafka_run.sh, KafkaCluster.java and
-# KafkaBrokerConfigurationBuilder.java of strimzi/strimzi-kafka-operator.
+# KafkaBrokerConfigurationBuilder.java in strimzi/strimzi-kafka-operator.
 name: strimzi-kafka
 title: Strimzi Kafka
 product: kafka
@@ -38,11 +38,11 @@ owner:
     authorizer.class.name: "spec.kafka.authorization (as authorizerClass of the type custom)"
     super.users: spec.kafka.authorization.superUsers
   rack: {file: /opt/kafka/custom-config/server.config, property: broker.rack, reference: '^\$\{strimzienv:(\w+)\}$'}
-  identity: sluice inject writes the identity into the listeners of the Kafka resource that have neither TLS nor authentication
+  identity: sluice inject enables mesh identity on the Kafka resource's listeners that have neither TLS nor authentication
   ports: [9090, 9091]
-  # The pods are those of a StrimziPodSet, which the operator compares by annotations
-  # alone (PodRevision.java: strimzi.io/revision, a hash of the pod as it wants it, and
-  # strimzi.io/resource-revision). It resizes a pod in place when the resources differ.
+  # The pods belong to a StrimziPodSet. The operator compares only their annotations
+  # (PodRevision.java: strimzi.io/revision, a hash of the desired pod, and
+  # strimzi.io/resource-revision), and resizes a pod in place if its resources differ.
   compares:
     - [metadata, annotations, "strimzi.io/*"]
     - [metadata, labels, "strimzi.io/*"]

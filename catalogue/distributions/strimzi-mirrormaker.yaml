@@ -1,11 +1,12 @@
-# MirrorMaker as Strimzi makes it, and its forks: version 2, a worker of Connect, or the
-# first one, which ended with 0.45.
+# MirrorMaker as deployed by Strimzi and its forks. This covers MirrorMaker 2, which is a Connect
+# worker, and MirrorMaker 1, which was last supported in 0.45.
 #
-# Version 2 is configured like strimzi-connect, and bootstrap.servers is the cluster that stores
-# its Connect state. For the first version it is the cluster that the producer writes to.
+# MirrorMaker 2 is configured like strimzi-connect, and bootstrap.servers is the cluster that
+# stores its Connect state. For MirrorMaker 1 it is the cluster that the producer writes to.
+#
 # Sources: docker-images/kafka-based/kafka/scripts/kafka_mirror_maker_2_run.sh and
-# kafka_mirror_maker_run.sh of release 0.45, KafkaMirrorMaker2Cluster.java since then, of
-# strimzi/strimzi-kafka-operator.
+# kafka_mirror_maker_run.sh from release 0.45, and KafkaMirrorMaker2Cluster.java from later
+# releases, in strimzi/strimzi-kafka-operator.
 name: strimzi-mirrormaker
 title: Strimzi MirrorMaker
 product: mirrormaker
@@ -43,9 +44,9 @@ owner:
   fields:
     consumer.client.rack: "spec.rack (as type: environment-variable with an envVarName, since Strimzi 1.0)"
   rack: {file: /opt/kafka/custom-config/kafka-connect.properties, property: consumer.client.rack, reference: '^\$\{strimzienv:(\w+)\}$'}
-  # The pods are those of a StrimziPodSet, which the operator compares by annotations
-  # alone (PodRevision.java: strimzi.io/revision, a hash of the pod as it wants it, and
-  # strimzi.io/resource-revision). It resizes a pod in place when the resources differ.
+  # The pods belong to a StrimziPodSet. The operator compares only their annotations
+  # (PodRevision.java: strimzi.io/revision, a hash of the desired pod, and
+  # strimzi.io/resource-revision), and resizes a pod in place if its resources differ.
   compares:
     - [metadata, annotations, "strimzi.io/*"]
     - [metadata, labels, "strimzi.io/*"]

@@ -1,10 +1,11 @@
-# A server of ZooKeeper as Strimzi made it up to 0.45, and its forks.
+# ZooKeeper as deployed by Strimzi up to 0.45, and by its forks.
 #
-# The run script writes the file from ZOOKEEPER_CONFIGURATION, a property a line, and the
-# number of servers. Its own entry is 0.0.0.0 since 0.36 where there is more than one
-# server.
+# The run script generates the config from ZOOKEEPER_CONFIGURATION, which has one property per
+# line, and from the number of servers. Since 0.36, a server's own entry is 0.0.0.0 if there are
+# several servers.
+#
 # Sources: docker-images/kafka-based/kafka/scripts/zookeeper_run.sh and
-# zookeeper_config_generator.sh of strimzi/strimzi-kafka-operator, release 0.45.
+# zookeeper_config_generator.sh in strimzi/strimzi-kafka-operator, release 0.45.
 name: strimzi-zookeeper
 title: Strimzi ZooKeeper
 product: zookeeper
@@ -33,9 +34,9 @@ owner:
   resource: Kafka
   properties: spec.zookeeper.config
   annotations: spec.zookeeper.template.pod.metadata.annotations
-  # The pods are those of a StrimziPodSet, which the operator compares by annotations
-  # alone (PodRevision.java: strimzi.io/revision, a hash of the pod as it wants it, and
-  # strimzi.io/resource-revision). It resizes a pod in place when the resources differ.
+  # The pods belong to a StrimziPodSet. The operator compares only their annotations
+  # (PodRevision.java: strimzi.io/revision, a hash of the desired pod, and
+  # strimzi.io/resource-revision), and resizes a pod in place if its resources differ.
   compares:
     - [metadata, annotations, "strimzi.io/*"]
     - [metadata, labels, "strimzi.io/*"]

@@ -1,11 +1,13 @@
-# The ZooKeeper of the Kubernetes tutorial "Running ZooKeeper, A Distributed System
-# Coordinator", image kubernetes-zookeeper.
+# The kubernetes-zookeeper image from the Kubernetes tutorial "Running ZooKeeper, A Distributed
+# System Coordinator".
 #
-# The start script takes options for some properties and refuses others. It writes zoo.cfg
-# anew at each start, and then runs ZooKeeper: only in between can anything be added.
-# Source: docker/scripts/start-zookeeper and docker/Dockerfile of kow3ns/kubernetes-zookeeper.
+# The start script has options for some properties and rejects all others. It regenerates zoo.cfg
+# at each start and then runs ZooKeeper, so other properties can only be added between those two
+# steps.
+#
+# Source: docker/scripts/start-zookeeper and docker/Dockerfile in kow3ns/kubernetes-zookeeper.
 name: tutorial-zookeeper
-title: ZooKeeper of the Kubernetes tutorial
+title: Kubernetes tutorial ZooKeeper
 product: zookeeper
 reference: https://kubernetes.io/docs/tutorials/stateful-application/zookeeper/
 
@@ -25,7 +27,7 @@ starts:
       --max_client_cnxns: maxClientCnxns
       --max_session_timeout: maxSessionTimeout
       --min_session_timeout: minSessionTimeout
-      --servers: servers # how many it writes
+      --servers: servers # the number of servers
       --snap_retain_count: autopurge.snapRetainCount
       --sync_limit: syncLimit
       --tick_time: tickTime

@@ -1,9 +1,9 @@
 # The wurstmeister/kafka image.
 #
-# The start script writes every KAFKA_ variable into the server.properties of the image, in
-# lower case and with dots for underscores. It refuses advertised.listeners without
-# listeners.
-# Source: start-kafka.sh of wurstmeister/kafka-docker.
+# The start script writes every KAFKA_ variable to the image's server.properties, lowercased and
+# with dots for underscores. It rejects advertised.listeners without listeners.
+#
+# Source: start-kafka.sh in wurstmeister/kafka-docker.
 name: wurstmeister-kafka
 title: wurstmeister Kafka
 product: kafka
@@ -42,6 +42,6 @@ defaults:
   transaction.state.log.min.isr: "1"
 ports:
   client: 9092
-# A Service called kafka becomes KAFKA_PORT, which the script takes for the port.
+# A Service named kafka produces KAFKA_PORT, which the script uses as the port.
 serviceLinks: become-settings
 linkVariable: KAFKA_PORT

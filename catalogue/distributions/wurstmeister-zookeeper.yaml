@@ -1,5 +1,6 @@
-# The wurstmeister/zookeeper image: the zoo.cfg of the image, which no variable changes.
-# Sources: Dockerfile and start-zk.sh of wurstmeister/zookeeper-docker.
+# The wurstmeister/zookeeper image. It uses a built-in zoo.cfg that no variable changes.
+#
+# Sources: Dockerfile and start-zk.sh in wurstmeister/zookeeper-docker.
 name: wurstmeister-zookeeper
 title: wurstmeister ZooKeeper
 product: zookeeper

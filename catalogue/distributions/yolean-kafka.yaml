@@ -1,6 +1,7 @@
-# Kafka as Yolean/kubernetes-kafka runs it, and what was made of that: an init container
-# puts the file of a ConfigMap, with the broker's own lines in it, into an emptyDir.
-# Sources: kafka/ of Yolean/kubernetes-kafka.
+# Kafka as deployed by Yolean/kubernetes-kafka and its derivatives. An init container copies the
+# config from a ConfigMap to an emptyDir and adds the per-broker lines.
+#
+# Sources: kafka/ in Yolean/kubernetes-kafka.
 name: yolean-kafka
 title: Yolean Kafka
 product: kafka

@@ -1,6 +1,7 @@
-# ZooKeeper as Yolean/kubernetes-kafka runs it, out of Kafka's image: an init container
-# puts the file of a ConfigMap, with the servers in it, into an emptyDir.
-# Sources: zookeeper/ of Yolean/kubernetes-kafka.
+# ZooKeeper as deployed by Yolean/kubernetes-kafka, using the Kafka image. An init container copies
+# the config from a ConfigMap to an emptyDir and adds the servers.
+#
+# Sources: zookeeper/ in Yolean/kubernetes-kafka.
 name: yolean-zookeeper
 title: Yolean ZooKeeper
 product: zookeeper

@@ -9,24 +9,25 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-// place is where an environment contract sets a property.
-type place struct {
+// envBinding is an environment variable through which an image sets a property.
+type envBinding struct {
 	source   *catalogue.Source
 	variable script.Variable
-	// entry is the table's word on the variable, and turns that on a switch; nil for others.
-	entry *catalogue.Variable
-	turns *catalogue.Switch
+	// entry is set for a variable from the source's table, and toggle for a switch. Both are nil
+	// otherwise.
+	entry  *catalogue.Variable
+	toggle *catalogue.Switch
 }
 
-// setBy returns the variable that decides a property: of those that are set in the
-// open, the one that is applied last.
-func (p *Process) setBy(name string) (place, bool) {
+// setBy returns the variable that determines a property: the last one applied among those that are
+// set explicitly.
+func (p *Process) setBy(name string) (envBinding, bool) {
 	sources := p.contract()
 	for i := len(sources) - 1; i >= 0; i-- {
 		for candidate := range candidates(&sources[i], name) {
 			set, ok := p.environment.Get(candidate.variable.Name)
 			if !ok || set.Unset || set.Value == "" && set.Known && sources[i].EmptyIsUnset ||
-				candidate.turns != nil && set.Known && !catalogue.IsYes(set.Value) {
+				candidate.toggle != nil && set.Known && !catalogue.IsYes(set.Value) {
 				continue
 			}
 			if list := sources[i].List; list != nil && set.Known {
@@ -41,7 +42,7 @@ func (p *Process) setBy(name string) (place, bool) {
 			return candidate, true
 		}
 	}
-	return place{}, false
+	return envBinding{}, false
 }
 
 func (p *Process) contract() []catalogue.Source {
@@ -51,19 +52,19 @@ func (p *Process) contract() []catalogue.Source {
 	return p.Distribution.Environment.Sources
 }
 
-// candidates yields the variables of a source that could set a property.
-func candidates(s *catalogue.Source, name string) iter.Seq[place] {
-	return func(yield func(place) bool) {
+// candidates yields the variables through which a source could set a property.
+func candidates(s *catalogue.Source, name string) iter.Seq[envBinding] {
+	return func(yield func(envBinding) bool) {
 		switch {
 		case s.Rule != nil:
 			if variableName, ok := s.Rule.Variable(name); ok {
-				yield(place{source: s, variable: script.Variable{Name: variableName}})
+				yield(envBinding{source: s, variable: script.Variable{Name: variableName}})
 			}
 		case s.List != nil:
-			yield(place{source: s, variable: script.Variable{Name: s.List.Variable}})
+			yield(envBinding{source: s, variable: script.Variable{Name: s.List.Variable}})
 		default:
 			for _, variableName := range s.VariablesOf(name) {
-				if !yield(place{source: s, variable: script.Variable{Name: variableName}, entry: s.Variables[variableName], turns: s.Switches[variableName]}) {
+				if !yield(envBinding{source: s, variable: script.Variable{Name: variableName}, entry: s.Variables[variableName], toggle: s.Switches[variableName]}) {
 					return
 				}
 			}
@@ -71,7 +72,7 @@ func candidates(s *catalogue.Source, name string) iter.Seq[place] {
 	}
 }
 
-// propertiesOf returns the properties that a source makes of a variable.
+// propertiesOf returns the properties that a source derives from a variable.
 func propertiesOf(s *catalogue.Source, v script.Variable) []string {
 	switch {
 	case s.Rule != nil:
@@ -101,11 +102,11 @@ func propertiesOf(s *catalogue.Source, v script.Variable) []string {
 	return nil
 }
 
-// fromEnvironment reads a property of a process whose image reads the variables.
+// fromEnvironment resolves a property for an image that reads its environment.
 func (p *Process) fromEnvironment(name string) (Setting, bool) {
 	contract := p.Distribution.Environment
-	if strings.HasPrefix(name, catalogue.ListenerPrefix) && !p.underlain && len(p.environment.From) == 0 && !p.madeOf().listeners {
-		return Setting{}, false // most listeners have no properties of their own, and rules ask each for many
+	if strings.HasPrefix(name, catalogue.ListenerPrefix) && !p.underlain && len(p.environment.From) == 0 && !p.summarizeEnv().listeners {
+		return Setting{}, false // fast path: rules look up many per-listener properties, and few are set
 	}
 	if contract.Security != nil && name == contract.Security.Property {
 		return p.securityProtocol(contract.Security), true
@@ -114,7 +115,7 @@ func (p *Process) fromEnvironment(name string) (Setting, bool) {
 		return p.settingAt(at, name), true
 	}
 	if contract.FileSuffix != "" || len(p.environment.From) > 0 {
-		if place, ok := p.setOutside(name); ok {
+		if place, ok := p.setIndirectly(name); ok {
 			return Setting{Place: place, Source: script.FromEnv}, true
 		}
 	}
@@ -128,9 +129,9 @@ func (p *Process) fromEnvironment(name string) (Setting, bool) {
 	return p.byDefault(name)
 }
 
-// setOutside returns what may set a variable of a property whose value cannot be seen: a file that the image reads
-// it from, or envFrom.
-func (p *Process) setOutside(name string) (script.Place, bool) {
+// setIndirectly returns the source that may set a property to an unknown value: a file that the
+// image reads the variable from, or envFrom.
+func (p *Process) setIndirectly(name string) (script.Place, bool) {
 	sources := p.contract()
 	for i := range sources {
 		for candidate := range candidates(&sources[i], name) {
@@ -138,7 +139,7 @@ func (p *Process) setOutside(name string) (script.Place, bool) {
 				return place, true
 			}
 			if _, set := p.environment.Get(candidate.variable.Name); set {
-				continue // set to nothing, or unset by the command
+				continue // empty, or unset by the command
 			}
 			if node := p.environment.Bringer(candidate.variable.Name); node != nil {
 				return script.At(node), true
@@ -148,22 +149,22 @@ func (p *Process) setOutside(name string) (script.Place, bool) {
 	return script.Place{}, false
 }
 
-// settingAt reads what a variable says of a property.
-func (p *Process) settingAt(at place, name string) Setting {
+// settingAt returns the value that a variable gives a property.
+func (p *Process) settingAt(at envBinding, name string) Setting {
 	setting := Setting{Value: at.variable.Value, Known: at.variable.Known, Place: at.variable.Place, Source: script.FromEnv}
 	if place, ok := p.variableFile(at.variable.Name); ok {
 		return Setting{Place: place, Source: script.FromEnv}
 	}
 	if !setting.Known {
-		if at.entry == nil && at.turns == nil && at.source.List == nil {
+		if at.entry == nil && at.toggle == nil && at.source.List == nil {
 			setting.Shape = at.variable.Shape
 		}
 		return setting
 	}
 	switch {
-	case at.turns != nil:
-		setting.Value = at.turns.Value
-		if from, ok := p.environment.Get(at.turns.ValueFrom); ok && !from.Unset && (!from.Known || from.Value != "") {
+	case at.toggle != nil:
+		setting.Value = at.toggle.Value
+		if from, ok := p.environment.Get(at.toggle.ValueFrom); ok && !from.Unset && (!from.Known || from.Value != "") {
 			setting.Value, setting.Known, setting.Place = from.Value, from.Known, from.Place
 		}
 	case at.entry != nil:
@@ -174,8 +175,8 @@ func (p *Process) settingAt(at place, name string) Setting {
 	return setting
 }
 
-// variableFile returns what names the file from which the image reads a variable; ok
-// is false when nothing does.
+// variableFile returns the location of the variable that names a file to read name from, such as
+// NAME_FILE. ok is false if it is not set.
 func (p *Process) variableFile(name string) (place script.Place, ok bool) {
 	suffix := p.Distribution.Environment.FileSuffix
 	if suffix == "" {
@@ -188,7 +189,7 @@ func (p *Process) variableFile(name string) (place script.Place, ok bool) {
 	return file.Place, true
 }
 
-// lastOf finds the last property=value of a property, which is the one that counts.
+// lastOf returns the value of the last entry for a property, which takes precedence.
 func lastOf(entries []string, name string) (value string, ok bool) {
 	for _, entry := range entries {
 		if key, v, split := catalogue.SplitSetting(entry); split && key == name {
@@ -198,36 +199,37 @@ func lastOf(entries []string, name string) (value string, ok bool) {
 	return value, ok
 }
 
-// madeOfVariables is what can be said of all variables of a process, which are looked through once.
-type madeOfVariables struct {
+// envSummary caches the result of one scan over a process's variables.
+type envSummary struct {
 	once sync.Once
-	// any says that the image makes a property of one, and listeners that it makes one for a single listener.
+	// any is true if any variable becomes a property, and listeners if one becomes a per-listener
+	// property.
 	any, listeners bool
 }
 
-func (p *Process) madeOf() *madeOfVariables {
-	p.made.once.Do(func() {
+func (p *Process) summarizeEnv() *envSummary {
+	p.envSummary.once.Do(func() {
 		for v := range p.environment.All {
 			for i := range p.contract() {
 				source := &p.contract()[i]
 				if source.Rule != nil && !source.Rule.MayBeListener(v.Name) {
-					p.made.any = p.made.any || source.Rule.Takes(v.Name)
+					p.envSummary.any = p.envSummary.any || source.Rule.Takes(v.Name)
 					continue
 				}
 				for _, name := range propertiesOf(source, v) {
-					p.made.any = true
-					p.made.listeners = p.made.listeners || strings.HasPrefix(name, catalogue.ListenerPrefix)
+					p.envSummary.any = true
+					p.envSummary.listeners = p.envSummary.listeners || strings.HasPrefix(name, catalogue.ListenerPrefix)
 				}
 			}
 		}
 	})
-	return p.made
+	return p.envSummary
 }
 
-// hasVariables reports whether the image finds a variable to make a property of.
-func (p *Process) hasVariables() bool { return p.madeOf().any }
+// hasVariables reports whether the image converts any variable into a property.
+func (p *Process) hasVariables() bool { return p.summarizeEnv().any }
 
-// byDefault returns what holds when nothing sets a property.
+// byDefault returns the derived or default value of a property that is not set.
 func (p *Process) byDefault(name string) (Setting, bool) {
 	for _, derived := range p.Distribution.Derived {
 		if derived.Property != name {
@@ -239,7 +241,7 @@ func (p *Process) byDefault(name string) (Setting, bool) {
 		}
 		value := withHost(from.Value, derived.Host)
 		if at, ok := p.setBy(derived.From); ok && !from.Known {
-			// The host is what mostly cannot be seen, and it does not matter here.
+			// Usually only the host is unknown, and it is replaced here anyway.
 			value = withHost(at.variable.Shape, derived.Host)
 			from.Known = value != "" && !strings.ContainsAny(value, "$`")
 		}
@@ -252,7 +254,7 @@ func (p *Process) byDefault(name string) (Setting, bool) {
 	return Setting{Value: value, Known: ok, Source: script.FromDefault}, ok
 }
 
-// withHost puts another host into each entry of a listeners value.
+// withHost replaces the host in each entry of a listeners value.
 func withHost(listeners, host string) string {
 	entries := strings.Split(listeners, ",")
 	for i, entry := range entries {

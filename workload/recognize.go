@@ -14,33 +14,32 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Recogniser tells by a catalogue what pods run.
+// Recogniser identifies the processes in pods using a catalogue.
 type Recogniser struct{ *catalogue.Catalogue }
 
-// By returns what recognises by a catalogue: Sluice's own, or one with rows of a user's.
+// By returns a Recogniser for a catalogue, which may include custom entries.
 func By(c *catalogue.Catalogue) Recogniser { return Recogniser{c} }
 
-// Recognise is that of the built-in catalogue.
-func Recognise(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings) *Workload {
-	return By(catalogue.BuiltIn()).Recognise(ctx, root, namespace, around)
+// Recognise calls Recogniser.Recognise with the built-in catalogue.
+func Recognise(ctx context.Context, root *document.Node, namespace string, state surroundings.Surroundings) *Workload {
+	return By(catalogue.BuiltIn()).Recognise(ctx, root, namespace, state)
 }
 
 // candidate is a container that may run a server.
 type candidate struct {
 	*script.Reader
-	// ByImage are the rows that describe its image, and tag is the image's tag.
-	byImage rows
+	// byImage holds the catalogue entries that match the image, and tag is the image tag.
+	byImage imageEntries
 	tag     string
-	// declared is what the pod says of the container, if it does.
+	// declared is the container's declared or inferred role, if any.
 	declared declaration
 }
 
-// Recognise says what an object runs, or nil when that is no Kafka and no
-// ZooKeeper. It only reads: the object, and the ConfigMaps that this names. namespace
-// is where the object will be when its metadata does not say; empty when unknown. The
-// result refers to the tree and describes it as it was; after a change, recognise
-// again.
-func (c Recogniser) Recognise(ctx context.Context, root *document.Node, namespace string, around surroundings.Surroundings) *Workload {
+// Recognise returns the workload that an object runs, or nil if it is unrelated to Kafka and
+// ZooKeeper. It reads the object and the ConfigMaps that it references, and changes nothing.
+// namespace is used if the object has none, and may be empty. The result points into the tree and
+// is a snapshot, so call Recognise again after editing the tree.
+func (c Recogniser) Recognise(ctx context.Context, root *document.Node, namespace string, state surroundings.Surroundings) *Workload {
 	pod := podOf(root)
 	if pod == nil {
 		return nil
@@ -55,9 +54,9 @@ func (c Recogniser) Recognise(ctx context.Context, root *document.Node, namespac
 			continue
 		}
 		all := c.servers(pod, r)
-		if (all != nil || r.Hides()) && looksOutside(pod, container) {
+		if (all != nil || r.Hides()) && hasExternalInputs(pod, container) {
 			if outside == nil {
-				outside = &script.Disk{Images: c, Pod: pod, See: script.NewSight(ctx, cmp.Or(Identify(root).Namespace, namespace), around)}
+				outside = &script.Disk{Images: c, Pod: pod, See: script.NewSight(ctx, cmp.Or(Identify(root).Namespace, namespace), state)}
 			}
 			if r.LookFurther(pod, outside) {
 				all = c.servers(pod, r)
@@ -69,7 +68,7 @@ func (c Recogniser) Recognise(ctx context.Context, root *document.Node, namespac
 	}
 	if client := waitingClient(pod); processes == nil && client.container != nil {
 		r := c.read(pod, client.container, client)
-		processes = []*Process{client.found(c, r).process(pod, client.container, r)}
+		processes = []*Process{client.asMatch(c, r).process(pod, client.container, r)}
 	}
 	if processes == nil {
 		return nil
@@ -79,8 +78,8 @@ func (c Recogniser) Recognise(ctx context.Context, root *document.Node, namespac
 	return w
 }
 
-// Outline returns the pod of an object, or its template, whatever it runs: without its
-// processes. It is nil for an object that has none.
+// Outline returns a Workload without processes for any object with a pod or pod template, and nil
+// for other objects.
 func Outline(root *document.Node, namespace string) *Workload {
 	pod := podOf(root)
 	if pod == nil {
@@ -91,22 +90,21 @@ func Outline(root *document.Node, namespace string) *Workload {
 	return &Workload{Object: object, Root: root, Pod: pod, Sidecar: mesh.FindSidecar(pod)}
 }
 
-// found is a start of a distribution and the call that it fits.
-type found struct {
+// startMatch is a call that matches one of a distribution's start commands.
+type startMatch struct {
 	distribution *catalogue.Distribution
 	start        *catalogue.Start
 	call         script.Call
-	// row is the row that the start comes from: the distribution, or a generic one.
+	// row is the entry that defines the start command: the distribution itself, or a generic entry.
 	row *catalogue.Distribution
-	// ByImage are the rows that describe the container's image.
+	// byImage holds the entries that match the container's image.
 	byImage []*catalogue.Distribution
-	// unclear is true when the start is only guessed at, or declared.
+	// unclear is true if the start command is guessed or declared rather than seen.
 	unclear bool
 }
 
-// read follows what a container runs, without a look beyond the object. It is nil for a
-// container that has nothing to do with Kafka or ZooKeeper, unless the pod declares it or
-// it tells so itself.
+// read interprets a container's command using only the object itself. It returns nil for a
+// container that is unrelated to Kafka and ZooKeeper and has no declared or inferred role.
 func (c Recogniser) read(pod, container *document.Node, declared declaration) *candidate {
 	ref := catalogue.ParseReference(container.Get("image").Text())
 	byImage := c.ByImage(ref, container)
@@ -114,38 +112,38 @@ func (c Recogniser) read(pod, container *document.Node, declared declaration) *c
 	if declared.container != container {
 		declared = declaration{}
 		if byImage == nil {
-			declared = told(pod, container, ref)
+			declared = isSet(pod, container, ref)
 			byItself = declared.container != nil
 		}
 	}
 	if byImage == nil && declared.container == nil && !c.mayStart(container) {
 		return nil
 	}
-	r := &candidate{script.ReadCommand(c, pod, container, rows(byImage)), byImage, ref.Tag, declared}
+	r := &candidate{script.ReadCommand(c, pod, container, imageEntries(byImage)), byImage, ref.Tag, declared}
 	if byItself && !r.runsItsImage() {
 		r.declared = declaration{}
 	}
 	return r
 }
 
-// servers finds the servers that a container starts: seldom more than one, but a
-// script may start ZooKeeper and then Kafka.
-func (c Recogniser) servers(pod *document.Node, r *candidate) []found {
+// servers returns the servers that a container starts. There is usually one, but a script may start
+// ZooKeeper and then Kafka.
+func (c Recogniser) servers(pod *document.Node, r *candidate) []startMatch {
 	all := c.starts(r.byImage, r.Calls, pod)
 	if all == nil {
 		if f, ok := c.unclear(r); ok {
-			return []found{f}
+			return []startMatch{f}
 		}
 		if r.declared.container != nil {
-			return []found{r.declared.found(c, r)}
+			return []startMatch{r.declared.asMatch(c, r)}
 		}
 	}
 	return all
 }
 
-// looksOutside reports whether anything of a container comes from a ConfigMap, or from
-// what init containers leave on a volume.
-func looksOutside(pod, container *document.Node) bool {
+// hasExternalInputs reports whether a container reads from a ConfigMap, or from a volume that init
+// containers may fill.
+func hasExternalInputs(pod, container *document.Node) bool {
 	return script.RefersToConfigMaps(container) || slices.ContainsFunc(container.Get("volumeMounts").Items(), func(mount *document.Node) bool {
 		volume := script.VolumeOf(pod, mount)
 		return volume.Get("configMap") != nil || volume.Get("projected") != nil ||
@@ -153,12 +151,12 @@ func looksOutside(pod, container *document.Node) bool {
 	})
 }
 
-// starts finds the starts among the calls, one for each product. In an image of a
-// distribution its own starts come before those that tell another one.
-func (c Recogniser) starts(byImage []*catalogue.Distribution, calls []script.Call, pod *document.Node) []found {
-	var all []found
-	add := func(f found) {
-		if !slices.ContainsFunc(all, func(other found) bool { return other.distribution.Product == f.distribution.Product }) {
+// starts matches calls against start commands, with at most one match per product. The entries for
+// the container's image take precedence over other entries.
+func (c Recogniser) starts(byImage []*catalogue.Distribution, calls []script.Call, pod *document.Node) []startMatch {
+	var all []startMatch
+	add := func(f startMatch) {
+		if !slices.ContainsFunc(all, func(other startMatch) bool { return other.distribution.Product == f.distribution.Product }) {
 			f.byImage = byImage
 			all = append(all, f)
 		}
@@ -167,23 +165,22 @@ func (c Recogniser) starts(byImage []*catalogue.Distribution, calls []script.Cal
 	for _, d := range byImage {
 		for i, call := range calls {
 			if start := startOf(d, call, pod); start != nil {
-				add(found{distribution: d, start: start, call: call, row: d})
+				add(startMatch{distribution: d, start: start, call: call, row: d})
 				own[i] = true
 			}
 		}
 	}
 	for i, call := range calls {
-		if start, ok := c.anywhere(call, pod); ok && !own[i] {
-			add(found{distribution: within(start.Row, byImage), start: start.Start, call: call, row: start.Row})
+		if start, ok := c.matchInAnyImage(call, pod); ok && !own[i] {
+			add(startMatch{distribution: preferImageEntry(start.Row, byImage), start: start.Start, call: call, row: start.Row})
 		}
 	}
 	return all
 }
 
-// within returns the row that describes a process which the start of a row tells: in an
-// image of another row of the product, started in a way that is not its own, a generic
-// row knows less than that one.
-func within(d *catalogue.Distribution, byImage []*catalogue.Distribution) *catalogue.Distribution {
+// preferImageEntry returns the entry that best describes a process matched by d. If d is generic
+// and the image has its own entry for the product, that entry knows more.
+func preferImageEntry(d *catalogue.Distribution, byImage []*catalogue.Distribution) *catalogue.Distribution {
 	if d.Generic {
 		if other := ofProduct(byImage, d.Product); other != nil {
 			return other
@@ -192,7 +189,7 @@ func within(d *catalogue.Distribution, byImage []*catalogue.Distribution) *catal
 	return d
 }
 
-// ofProduct returns the row of a product, or nil.
+// ofProduct returns the first entry for a product, or nil.
 func ofProduct(rows []*catalogue.Distribution, product catalogue.Product) *catalogue.Distribution {
 	i := slices.IndexFunc(rows, func(d *catalogue.Distribution) bool { return d.Product == product })
 	if i < 0 {
@@ -201,9 +198,9 @@ func ofProduct(rows []*catalogue.Distribution, product catalogue.Product) *catal
 	return rows[i]
 }
 
-// unclear finds a server behind a command that cannot be read: the script of an image
-// that declares the server's port, or one that is no shell script but has the words.
-func (c Recogniser) unclear(r *candidate) (found, bool) {
+// unclear guesses the server behind an unreadable command. It accepts a known image that declares
+// the server's port, or a command that cannot be parsed but mentions a start program.
+func (c Recogniser) unclear(r *candidate) (startMatch, bool) {
 	byImage, container := r.byImage, r.Container
 	hidden := r.Unreadable || r.RunsScript()
 	for _, d := range byImage {
@@ -212,11 +209,11 @@ func (c Recogniser) unclear(r *candidate) (found, bool) {
 			return ok && d.ListensOn(int(number))
 		}
 		if hidden && slices.ContainsFunc(container.Get("ports").Items(), declares) {
-			return found{distribution: d, start: &catalogue.Start{}, row: d, unclear: true}, true
+			return startMatch{distribution: d, start: &catalogue.Start{}, row: d, unclear: true}, true
 		}
 	}
 	if !r.Unreadable {
-		return found{}, false
+		return startMatch{}, false
 	}
 	for _, d := range c.Distributions() {
 		if byImage != nil && ofProduct(byImage, d.Product) == nil {
@@ -224,25 +221,25 @@ func (c Recogniser) unclear(r *candidate) (found, bool) {
 		}
 		for i := range d.Starts {
 			if start := &d.Starts[i]; start.Anywhere && len(start.Labels)+len(start.Files) == 0 && Mentions(container, start.Telling()) {
-				return found{distribution: cmp.Or(ofProduct(byImage, d.Product), d), start: &catalogue.Start{}, row: d, unclear: true}, true
+				return startMatch{distribution: cmp.Or(ofProduct(byImage, d.Product), d), start: &catalogue.Start{}, row: d, unclear: true}, true
 			}
 		}
 	}
-	return found{}, false
+	return startMatch{}, false
 }
 
-// startOf returns the start of the distribution that a call fits.
+// startOf returns the distribution's start command that a call matches, or nil.
 func startOf(d *catalogue.Distribution, c script.Call, pod *document.Node) *catalogue.Start {
 	for i := range d.Starts {
-		if start := &d.Starts[i]; fits(start, c, pod) {
+		if start := &d.Starts[i]; matchesStart(start, c, pod) {
 			return start
 		}
 	}
 	return nil
 }
 
-// fits reports whether a call is this start.
-func fits(s *catalogue.Start, c script.Call, pod *document.Node) bool {
+// matchesStart reports whether a call matches a start command.
+func matchesStart(s *catalogue.Start, c script.Call, pod *document.Node) bool {
 	operands, ok := operandsOf(s, c.Words)
 	if !ok || len(s.Files) > 0 && !slices.Contains(s.Files, configurationFile(s, operands)) {
 		return false
@@ -250,7 +247,7 @@ func fits(s *catalogue.Start, c script.Call, pod *document.Node) bool {
 	return hasLabels(pod, s.Labels) && (len(s.Arguments) == 0 || slices.ContainsFunc(operands, func(w script.Word) bool { return slices.Contains(s.Arguments, w.Text) }))
 }
 
-// operandsOf returns what follows the program or class on a command line.
+// operandsOf returns the arguments after the program or main class.
 func operandsOf(s *catalogue.Start, words []script.Word) ([]script.Word, bool) {
 	if len(words) == 0 {
 		return nil, false
@@ -267,8 +264,8 @@ func operandsOf(s *catalogue.Start, words []script.Word) ([]script.Word, bool) {
 	return nil, false
 }
 
-// configurationFile returns the file that the operands name: the first one that is
-// neither an option nor the name of an action, or else the one that the program always reads.
+// configurationFile returns the first operand that is neither an option nor a subcommand, or else
+// the program's fixed config file.
 func configurationFile(s *catalogue.Start, operands []script.Word) string {
 	for _, operand := range operands {
 		text := operand.Text
@@ -282,18 +279,17 @@ func configurationFile(s *catalogue.Start, operands []script.Word) string {
 	return s.Reads
 }
 
-// mayStart reports whether a container's command line has a word that could tell a
-// distribution whatever the image is called. MatchExpression asks the same.
+// mayStart reports whether a container's command line contains a word that could identify a
+// distribution in any image. MatchExpression mirrors this.
 func (c Recogniser) mayStart(container *document.Node) bool {
 	return Mentions(container, c.Words()...)
 }
 
-// anywhere returns the start that a call fits in an image of any name, the one that
-// asks for most.
-func (c Recogniser) anywhere(call script.Call, pod *document.Node) (best catalogue.RowStart, ok bool) {
+// matchInAnyImage returns the most specific image-independent start command that a call matches.
+func (c Recogniser) matchInAnyImage(call script.Call, pod *document.Node) (best catalogue.RowStart, ok bool) {
 	consider := func(starts []catalogue.RowStart) {
 		for _, start := range starts {
-			if (!ok || start.Weight() > best.Weight()) && fits(start.Start, call, pod) {
+			if (!ok || start.Weight() > best.Weight()) && matchesStart(start.Start, call, pod) {
 				best, ok = start, true
 			}
 		}
@@ -314,7 +310,7 @@ func (c Recogniser) anywhere(call script.Call, pod *document.Node) (best catalog
 	return best, ok
 }
 
-// runsClasses tells the programs that are given a Java class.
+// runsClasses reports whether a program takes a Java main class as an argument.
 func runsClasses(program string) bool {
 	switch program {
 	case "java", "kafka-run-class.sh", "kafka-run-class":

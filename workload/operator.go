@@ -5,10 +5,9 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// ComparedBy returns the operator that compares a field of the pod, nil when none does.
-// A field that is not there, a nil node, nobody compares: what is added to a pod is no
-// difference to any operator of the catalogue, and stays an addition while it is changed
-// further. Nor is istio-proxy theirs.
+// ComparedBy returns the operator that reconciles a field of the pod, or nil. It returns nil for
+// missing fields and for fields that Sluice added, even if they were changed again, because no
+// operator in the catalogue reverts additions. Operators do not reconcile istio-proxy either.
 func (w *Workload) ComparedBy(field *document.Node) *catalogue.Owner {
 	if field == nil || !field.Source.Written {
 		return nil
@@ -26,9 +25,9 @@ func (w *Workload) ComparedBy(field *document.Node) *catalogue.Owner {
 	return nil
 }
 
-// WrittenBy returns the operator that writes the object itself, nil where people and
-// charts do. It writes the object anew whatever somebody changes in it: only the pods that
-// come of it can be changed, when they are created. A pod is nobody's in this sense.
+// WrittenBy returns the operator that generates the object, or nil if a user or chart does. The
+// operator reverts any change to the object, so only its pods can be patched, when they are
+// created. It always returns nil for a Pod.
 func (w *Workload) WrittenBy() *catalogue.Owner {
 	if w.Pod == w.Root {
 		return nil
@@ -36,8 +35,8 @@ func (w *Workload) WrittenBy() *catalogue.Owner {
 	return w.MadeBy()
 }
 
-// MadeBy returns the operator that makes the pods, nil for those of people and charts. What
-// should be another way in them has to be said in its resource.
+// MadeBy returns the operator that manages the pods, or nil. Changes to such pods belong in the
+// operator's custom resource.
 func (w *Workload) MadeBy() *catalogue.Owner {
 	for _, process := range w.Processes {
 		if process.Owner != nil {

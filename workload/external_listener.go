@@ -11,50 +11,51 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// podNameVariable holds the name of the pod where no other variable of the container does.
+// podNameVariable is added to hold the pod's name if no existing variable does.
 const podNameVariable = "SLUICE_POD_NAME"
 
-// OutsideListener is the listener by which clients outside of the mesh reach a broker.
+// OutsideListener is a broker's listener for clients outside the mesh.
 type OutsideListener struct {
 	Process *Process
-	// Name and Port are those of the listener in the pod, and Protocol is Kafka's security protocol.
+	// Name and Port identify the listener in the pod. Protocol is its Kafka security protocol.
 	Name, Protocol string
 	Port           int
-	// PodName is the variable of the container that holds the name of its pod, or will.
+	// PodName is the container variable that holds, or will hold, the pod's name.
 	PodName string
-	// Lists are the properties that it has to be an entry of; none where the broker has it.
+	// Lists holds the properties to which the listener must be added. It is nil if the broker
+	// already has the listener.
 	Lists []List
 }
 
-// AsksNobody reports whether clients certainly come in there without a certificate or a login.
+// AsksNobody reports whether the listener is known to accept clients without a certificate or SASL.
 func (l *OutsideListener) AsksNobody() bool {
-	asked, told := l.Process.ForListener(l.Name, "ssl.client.auth")
-	return l.Lists == nil && l.Protocol == "SSL" && !strings.EqualFold(asked.Value, "required") && (asked.Known || !told && l.Process.Complete())
+	clientAuth, isSet := l.Process.ForListener(l.Name, "ssl.client.auth")
+	return l.Lists == nil && l.Protocol == "SSL" && !strings.EqualFold(clientAuth.Value, "required") && (clientAuth.Known || !isSet && l.Process.Complete())
 }
 
-// List is a property that gets another entry.
+// List is a list-valued property that needs another entry.
 type List struct {
 	Property string
-	// Value is the whole property as a container says it, where $(NAME) stands for a variable; Entry is what
-	// is new in it, for people.
+	// Value is the complete new value, in which $(NAME) refers to a container variable. Entry is
+	// the added part, for messages.
 	Value, Entry string
 }
 
-// ListenerProblem is why there is no such listener: half a sentence, and where to look.
+// ListenerProblem explains why an external listener cannot be added. Because is a lowercase clause.
 type ListenerProblem struct {
 	Why     verdict.Code
 	Near    script.Place
 	Because string
 }
 
-// outsideName is the name of the listener, and outsidePort the first of which its port is chosen.
+// outsideName is the external listener's name. The search for a free port starts at outsidePort.
 const (
 	outsideName = "OUTSIDE"
 	outsidePort = 9094
 )
 
-// Outside finds the listener by which clients outside reach each broker of a workload by its own name, or what
-// such a listener takes. Both are nil where no broker runs.
+// Outside returns the listener at which external clients reach each broker by its own hostname, or
+// the changes needed to add one. Both results are nil if the workload has no broker.
 func (w *Workload) Outside(to Exposure) (*OutsideListener, *ListenerProblem) {
 	at := slices.IndexFunc(w.Processes, func(p *Process) bool { return p.Role == catalogue.Broker })
 	if at < 0 {
@@ -63,9 +64,9 @@ func (w *Workload) Outside(to Exposure) (*OutsideListener, *ListenerProblem) {
 	p := w.Processes[at]
 	switch {
 	case p.Owner != nil:
-		return nil, p.operated()
+		return nil, p.operatorProblem()
 	case w.Object.Kind != "StatefulSet" && w.Pod.At("metadata", "labels", PodNameLabel) == nil:
-		return nil, &ListenerProblem{verdict.ExposeNoName, script.At(w.Root), "only pods of a StatefulSet keep the name by which clients would find them again"}
+		return nil, &ListenerProblem{verdict.ExposeNoName, script.At(w.Root), "only StatefulSet pods have the stable names that external clients need"}
 	}
 	listener, found := p.outside(to)
 	if found != nil && found.Near.Node == nil {
@@ -74,20 +75,20 @@ func (w *Workload) Outside(to Exposure) (*OutsideListener, *ListenerProblem) {
 	return listener, found
 }
 
-// operated is why the listener of an operator's broker stays as it is: nobody but the operator can add one, and it may
-// have done so.
-func (p *Process) operated() *ListenerProblem {
+// operatorProblem explains why an operator-managed broker gets no listener: only the operator can
+// add one, and it may have done so already.
+func (p *Process) operatorProblem() *ListenerProblem {
 	for _, port := range p.Container.Get("ports").Items() {
 		if strings.HasSuffix(port.Get("name").Text(), strings.ToLower(outsideName)) {
-			return &ListenerProblem{verdict.ExposeAlready, script.At(port), fmt.Sprintf("%s has given container %s one already, on port %s", p.Owner.Operator, p.Name(), script.Scalar(port.Get("containerPort")))}
+			return &ListenerProblem{verdict.ExposeAlready, script.At(port), fmt.Sprintf("%s already added an external listener to container %s, on port %s", p.Owner.Operator, p.Name(), script.Scalar(port.Get("containerPort")))}
 		}
 	}
 	return &ListenerProblem{verdict.ExposeOperator, script.At(p.Container), OperatorListens(p.Owner)}
 }
 
-// OperatorListens says where an operator takes the listeners of its brokers from.
+// OperatorListens explains where to configure the listeners of an operator's brokers.
 func OperatorListens(owner *catalogue.Owner) string {
-	return fmt.Sprintf("%s decides which listeners its brokers have; ask for one in %s of the %s", owner.Operator, cmp.Or(owner.Fields[advertisedProperty], owner.Properties), owner.Resource)
+	return fmt.Sprintf("%s manages the brokers' listeners; add one in %s of the %s", owner.Operator, cmp.Or(owner.Fields[advertisedProperty], owner.Properties), owner.Resource)
 }
 
 const (
@@ -97,16 +98,16 @@ const (
 
 func (p *Process) outside(to Exposure) (*OutsideListener, *ListenerProblem) {
 	setting, _ := p.Property(listenersProperty)
-	advertised, told := p.Property(advertisedProperty)
+	advertised, isSet := p.Property(advertisedProperty)
 	mapped, named := p.Property(protocolMapProperty)
 	now, seen := asWritten(advertised)
 	for _, each := range []struct {
 		name    string
 		setting Setting
 		known   bool
-	}{{listenersProperty, setting, setting.Known}, {advertisedProperty, advertised, seen || !told && p.Complete()}, {protocolMapProperty, mapped, mapped.Known || !named && p.Complete()}} {
+	}{{listenersProperty, setting, setting.Known}, {advertisedProperty, advertised, seen || !isSet && p.Complete()}, {protocolMapProperty, mapped, mapped.Known || !named && p.Complete()}} {
 		if !each.known {
-			return nil, &ListenerProblem{verdict.ExposeUnknownValue, each.setting.Place, fmt.Sprintf("Sluice cannot see %s of container %s", each.name, p.Name())}
+			return nil, &ListenerProblem{verdict.ExposeUnknownValue, each.setting.Place, fmt.Sprintf("cannot determine %s of container %s", each.name, p.Name())}
 		}
 	}
 	listeners := ReadListeners(setting.Value)
@@ -122,9 +123,9 @@ func (p *Process) outside(to Exposure) (*OutsideListener, *ListenerProblem) {
 	}
 	if slices.ContainsFunc(listeners, func(own Listener) bool { return own.Name == outsideName }) {
 		return nil, &ListenerProblem{verdict.ExposeNameTaken, cmp.Or(advertised.Place, setting.Place), fmt.Sprintf(
-			"container %s has a listener %s already, which advertises another name than %s", p.Name(), outsideName, to.Of("POD"))}
+			"container %s already has a listener %s, which does not advertise %s", p.Name(), outsideName, to.Of("POD"))}
 	}
-	protocol, found := p.secured(listeners, &protocols)
+	protocol, found := p.chooseProtocol(listeners, &protocols)
 	if found != nil {
 		return nil, found
 	}
@@ -146,7 +147,8 @@ func (p *Process) outside(to Exposure) (*OutsideListener, *ListenerProblem) {
 	return &OutsideListener{Process: p, Name: outsideName, Protocol: protocol, Port: port, PodName: variable, Lists: lists}, nil
 }
 
-// asWritten is what a property says, as a container says it: with references to variables.
+// asWritten returns a property's value as it would be written in a container, with variable
+// references intact.
 func asWritten(s Setting) (string, bool) {
 	if s.Known {
 		return literal(s.Value), true
@@ -154,7 +156,8 @@ func asWritten(s Setting) (string, bool) {
 	return s.Shape, s.Shape != "" && !strings.Contains(s.Shape, HiddenPart)
 }
 
-// advertisedByDefault is what Kafka advertises where nobody says it: its listeners, but for those of controllers.
+// advertisedByDefault returns Kafka's default for advertised.listeners: all listeners except the
+// controller's.
 func (p *Process) advertisedByDefault(listeners []Listener) string {
 	var entries []string
 	controllers := p.ControllerListeners()
@@ -171,8 +174,8 @@ func (p *Process) advertisedByDefault(listeners []Listener) string {
 	return strings.Join(entries, ",")
 }
 
-// podName is the variable that holds the name of the pod. The kubelet knows those that stand before the one that
-// refers to them.
+// podName returns the variable that holds the pod's name. It must precede the variable that refers
+// to it, or the kubelet does not expand it.
 func (p *Process) podName() string {
 	at, _ := p.setBy(advertisedProperty)
 	for _, entry := range p.Container.Get("env").Items() {
@@ -186,7 +189,7 @@ func (p *Process) podName() string {
 	return podNameVariable
 }
 
-// freePort is one on which nothing of the pod listens.
+// freePort returns a port that is not used by a listener or declared by a container.
 func (p *Process) freePort(listeners []Listener) int {
 	taken := map[int]bool{}
 	for _, one := range listeners {
@@ -205,27 +208,27 @@ func (p *Process) freePort(listeners []Listener) int {
 	return port
 }
 
-// secured chooses the protocol of the listener: one with TLS of the broker's own, since the gateway passes on what
-// clients send, and by which the broker learns who they are.
-func (p *Process) secured(listeners []Listener, protocols *Protocols) (string, *ListenerProblem) {
-	said := protocols.Of(outsideName)
-	asked, _ := p.ForListener(outsideName, "ssl.client.auth")
-	certificate, password := strings.EqualFold(asked.Value, "required"), p.asksPassword(listeners, protocols)
+// chooseProtocol selects the external listener's security protocol. The broker must terminate TLS,
+// because the gateway passes it through, and must authenticate clients.
+func (p *Process) chooseProtocol(listeners []Listener, protocols *Protocols) (string, *ListenerProblem) {
+	mapped := protocols.Of(outsideName)
+	clientAuth, _ := p.ForListener(outsideName, "ssl.client.auth")
+	certificate, password := strings.EqualFold(clientAuth.Value, "required"), p.supportsSASL(listeners, protocols)
 	switch {
-	case said != "" && !IsTLS(said) || !p.hasKeyStore(listeners, protocols):
+	case mapped != "" && !IsTLS(mapped) || !p.hasKeyStore(listeners, protocols):
 		return "", &ListenerProblem{verdict.ExposeNoTLS, script.Place{}, fmt.Sprintf(
-			"container %s has no key store for it (ssl.keystore.location), and the gateway passes on the TLS of clients", p.Name())}
-	case said == "SASL_SSL", said == "" && password && !certificate:
+			"container %s has no keystore (ssl.keystore.location), which it needs because the gateway passes TLS through", p.Name())}
+	case mapped == "SASL_SSL", mapped == "" && password && !certificate:
 		return "SASL_SSL", nil
 	case certificate:
 		return "SSL", nil
 	default:
-		return "", &ListenerProblem{verdict.ExposeAsksNobody, asked.Place, fmt.Sprintf(
-			"container %s would ask nobody there who he is: it demands no certificate (ssl.client.auth: required), and no login", p.Name())}
+		return "", &ListenerProblem{verdict.ExposeAsksNobody, clientAuth.Place, fmt.Sprintf(
+			"container %s would not authenticate external clients: it requires neither a client certificate (ssl.client.auth: required) nor SASL", p.Name())}
 	}
 }
 
-// ForListener is a property that a listener may have for itself.
+// ForListener returns a listener's own value of a property, falling back to the broker-wide value.
 func (p *Process) ForListener(listener, name string) (Setting, bool) {
 	if own, ok := p.Property(ListenerProperty(listener, name)); ok {
 		return own, true
@@ -233,8 +236,9 @@ func (p *Process) ForListener(listener, name string) (Setting, bool) {
 	return p.Property(name)
 }
 
-// hasKeyStore reports whether the listener finds a key store: one for it or for all, or that of another listener
-// for which nobody names one, as the scripts of some images write it.
+// hasKeyStore reports whether the external listener would have a keystore: its own, a broker-wide
+// one, or an implicit one. Another TLS listener without a configured keystore implies that the
+// image's start script provides one.
 func (p *Process) hasKeyStore(listeners []Listener, protocols *Protocols) bool {
 	named := func(listener string) bool {
 		return slices.ContainsFunc([]string{"ssl.keystore.location", "ssl.keystore.key"}, func(name string) bool {
@@ -251,9 +255,9 @@ func (p *Process) hasKeyStore(listeners []Listener, protocols *Protocols) bool {
 	})
 }
 
-// asksPassword reports whether clients can log in there: the listener has a JAAS configuration of its own, or
-// there is one for all, by which those of another listener do.
-func (p *Process) asksPassword(listeners []Listener, protocols *Protocols) bool {
+// supportsSASL reports whether the external listener can use SASL: it has its own JAAS config, or
+// there is a global one that another SASL listener uses.
+func (p *Process) supportsSASL(listeners []Listener, protocols *Protocols) bool {
 	for name := range p.Properties() {
 		if strings.HasPrefix(name, ListenerProperty(outsideName, "")) && strings.HasSuffix(name, "sasl.jaas.config") {
 			return true

@@ -11,37 +11,36 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
-// Bounds of the rows of a user's own. Each image and each start that is told anywhere makes
-// the match condition of the webhook longer, which has a budget.
+// Limits for custom entries. Every image and every start with Anywhere lengthens the webhook's
+// match condition, which has a cost budget.
 const (
-	maxOwnRows   = 64
-	maxOwnImages = 32
-	maxOwnStarts = 64
-	// maxWildcards bounds those in the repository of one image.
+	maxCustomEntries = 64
+	maxCustomImages  = 32
+	maxCustomStarts  = 64
+	// maxWildcards is the limit per repository pattern.
 	maxWildcards = 3
 )
 
-// The forms of what a match condition is made of, as regular expressions.
+// Regular expressions for the fields that become part of the match condition.
 const (
-	// RepositoryPattern takes the repository of an Image: components with "*" in them.
+	// RepositoryPattern matches the repository of an Image, whose components may contain "*".
 	RepositoryPattern = `^/?[A-Za-z0-9._*-]+(/[A-Za-z0-9._*-]+)*$`
-	// StartPattern takes the program or the class of a Start.
+	// StartPattern matches the program or class of a Start.
 	StartPattern = `^[A-Za-z0-9._/-]{1,128}$`
 )
 
 var (
-	repositoryForm = regexp.MustCompile(RepositoryPattern)
-	startForm      = regexp.MustCompile(StartPattern)
+	repositoryRegexp = regexp.MustCompile(RepositoryPattern)
+	startRegexp      = regexp.MustCompile(StartPattern)
 )
 
-// longestRepository bounds the repository of an image, in bytes.
+// longestRepository is the maximum length of a repository, in bytes.
 const longestRepository = 255
 
-// ownWeight makes an image or a start of a user's own row count more than any of the
-// built-in ones that fits as well.
-const ownWeight = 1000
+// customWeight makes custom images and starts take precedence over built-in ones.
+const customWeight = 1000
 
-// RowError is what is wrong with a row, and where it is written.
+// RowError is an error in a catalogue entry, with its position.
 type RowError struct {
 	Line, Column int
 	Err          error
@@ -49,96 +48,96 @@ type RowError struct {
 
 func (e *RowError) Error() string { return e.Err.Error() }
 
-// Unwrap returns what is wrong without the place.
+// Unwrap returns the error without its position.
 func (e *RowError) Unwrap() error { return e.Err }
 
-// ReadRows reads a sequence of rows of a user's own. Each is written as a file of
-// distributions/ is. Errors are RowErrors, joined.
+// ReadRows parses a list of custom entries, each in the format of the files in distributions/. The
+// error joins RowErrors.
 func ReadRows(sequence *yaml.Node) ([]*Distribution, error) {
 	sequence = aliased(sequence)
 	if sequence.Kind != yaml.SequenceNode {
-		return nil, rowError(sequence, errors.New("distributions is a list of rows, as in [{name: ours, title: …}]"))
+		return nil, rowError(sequence, errors.New("distributions must be a list of entries, such as [{name: ours, title: …}]"))
 	}
-	if len(sequence.Content) > maxOwnRows {
-		return nil, rowError(sequence, fmt.Errorf("%d rows are too many: there may be %d", len(sequence.Content), maxOwnRows))
+	if len(sequence.Content) > maxCustomEntries {
+		return nil, rowError(sequence, fmt.Errorf("too many entries: %d, the limit is %d", len(sequence.Content), maxCustomEntries))
 	}
 	var own []*Distribution
 	var problems []error
 	images, starts := 0, 0
 	for _, node := range sequence.Content {
-		d, err := readOwn(node)
+		d, err := readCustom(node)
 		problems = append(problems, err)
 		if d == nil {
 			continue
 		}
-		if wrong := taken(d.Name, own); wrong != nil {
+		if wrong := checkNameUnused(d.Name, own); wrong != nil {
 			problems = append(problems, rowError(field(node, "name"), wrong))
 		}
 		own = append(own, d)
 		images += len(d.Images)
 		starts += len(d.Starts)
 	}
-	if images > maxOwnImages || starts > maxOwnStarts {
+	if images > maxCustomImages || starts > maxCustomStarts {
 		problems = append(problems, rowError(sequence, fmt.Errorf(
-			"all rows together may have %d images and %d starts, since each is looked for in every pod of the cluster; they have %d and %d", maxOwnImages, maxOwnStarts, images, starts)))
+			"the entries may have at most %d images and %d starts in total, because each is matched against every pod in the cluster; found %d and %d", maxCustomImages, maxCustomStarts, images, starts)))
 	}
 	return own, errors.Join(problems...)
 }
 
-// taken says whose name a row has, nil when nobody's.
-func taken(name string, own []*Distribution) error {
+// checkNameUnused returns an error if a built-in or earlier entry has the name.
+func checkNameUnused(name string, own []*Distribution) error {
 	named := func(d *Distribution) bool { return d.Name == name }
 	switch {
 	case slices.ContainsFunc(BuiltIn().distributions, named):
-		return fmt.Errorf("name: %q is a row that Sluice has itself; give yours another name: where both fit a pod, yours counts", name)
+		return fmt.Errorf("name: %q is a built-in entry; use a different name, and your entry still takes precedence where both match", name)
 	case slices.ContainsFunc(own, named):
-		return fmt.Errorf("name: %q is the name of a row before it", name)
+		return fmt.Errorf("name: %q is already used by an earlier entry", name)
 	default:
 		return nil
 	}
 }
 
-// readOwn reads one row. With an error about a field it returns no row.
-func readOwn(node *yaml.Node) (*Distribution, error) {
+// readCustom parses one custom entry. It returns nil if any field is invalid.
+func readCustom(node *yaml.Node) (*Distribution, error) {
 	d := new(Distribution)
 	if err := aliased(node).Load(d, yaml.WithKnownFields()); err != nil {
 		return nil, loadError(node, err)
 	}
 	if err := d.prepare(); err != nil {
-		return nil, placed(node, err)
+		return nil, withPositions(node, err)
 	}
-	var problems complaints
+	var problems entryErrors
 	if d.Product == AnyProduct {
-		problems.add("product: %q is for pods that say themselves what they run", AnyProduct)
+		problems.add("product: %q is reserved for pods that declare their role by annotation", AnyProduct)
 	}
 	for i := range d.Images {
-		if text := d.Images[i].Repository; !repositoryForm.MatchString(text) || len(text) > longestRepository {
-			problems.add("images[%d].repository: %q is no repository such as team/our-kafka or team*/kafka", i, text)
+		if text := d.Images[i].Repository; !repositoryRegexp.MatchString(text) || len(text) > longestRepository {
+			problems.add("images[%d].repository: %q is not a repository such as team/our-kafka or team*/kafka", i, text)
 		}
 		if strings.Count(d.Images[i].Repository, "*") > maxWildcards {
-			problems.add("images[%d].repository: there may be %d wildcards; write a second image", i, maxWildcards)
+			problems.add("images[%d].repository: at most %d wildcards are allowed; add a second image instead", i, maxWildcards)
 		}
-		d.Images[i].weight += ownWeight
+		d.Images[i].weight += customWeight
 	}
 	for i := range d.Starts {
 		start := &d.Starts[i]
-		start.weight += ownWeight
+		start.weight += customWeight
 		text := start.Telling()
 		switch {
-		case !startForm.MatchString(text):
+		case !startRegexp.MatchString(text):
 			problems.add("starts[%d]: %q is neither a program such as start-broker.sh nor a class", i, start.Program+start.Class)
 		case start.Anywhere && !slices.ContainsFunc(Glances(), func(stem string) bool { return strings.Contains(text, stem) }):
-			problems.add("starts[%d]: only a program with one of %s in its name can be told anywhere, or else every pod of the cluster would have to be looked at; leave anywhere out, and give images",
+			problems.add("starts[%d]: anywhere requires a program whose name contains one of %s, so that the webhook need not inspect every pod; remove anywhere and list images instead",
 				i, strings.Join(Glances(), ", "))
 		}
 	}
 	if len(problems) > 0 {
-		return nil, placed(node, errors.Join(problems...))
+		return nil, withPositions(node, errors.Join(problems...))
 	}
 	return d, nil
 }
 
-// With returns the catalogue with rows of a user's own, as ReadRows returns them.
+// With returns the catalogue extended with custom entries from ReadRows.
 func (c *Catalogue) With(own []*Distribution) *Catalogue {
 	if len(own) == 0 {
 		return c
@@ -148,7 +147,7 @@ func (c *Catalogue) With(own []*Distribution) *Catalogue {
 	return more
 }
 
-// loadError gives the places of what does not fit a row's fields.
+// loadError converts YAML decoding errors to RowErrors.
 func loadError(node *yaml.Node, err error) error {
 	all, ok := errors.AsType[*yaml.LoadErrors](err)
 	if !ok {
@@ -161,8 +160,8 @@ func loadError(node *yaml.Node, err error) error {
 	return errors.Join(problems...)
 }
 
-// placed gives each complaint the place of the field that it begins with.
-func placed(node *yaml.Node, err error) error {
+// withPositions gives each validation error the position of the field that its message starts with.
+func withPositions(node *yaml.Node, err error) error {
 	all, ok := err.(interface{ Unwrap() []error })
 	if !ok {
 		return rowError(node, err)
@@ -177,10 +176,10 @@ func placed(node *yaml.Node, err error) error {
 
 func rowError(node *yaml.Node, err error) error { return &RowError{node.Line, node.Column, err} }
 
-// field follows a path such as starts[0].options as far as it is there.
+// field returns the deepest existing node on a path such as starts[0].options.
 func field(node *yaml.Node, path string) *yaml.Node {
 	for step := range strings.FieldsFuncSeq(path, func(r rune) bool { return r == '.' || r == '[' || r == ']' }) {
-		next := below(aliased(node), step)
+		next := child(aliased(node), step)
 		if next == nil {
 			break
 		}
@@ -189,8 +188,8 @@ func field(node *yaml.Node, path string) *yaml.Node {
 	return node
 }
 
-// below returns the value of a key, or an item by its number; nil if there is none.
-func below(node *yaml.Node, step string) *yaml.Node {
+// child returns a mapping value by key or a sequence item by index, or nil.
+func child(node *yaml.Node, step string) *yaml.Node {
 	if node.Kind == yaml.SequenceNode {
 		if i, err := strconv.Atoi(step); err == nil && i >= 0 && i < len(node.Content) {
 			return node.Content[i]
@@ -205,7 +204,7 @@ func below(node *yaml.Node, step string) *yaml.Node {
 	return nil
 }
 
-// aliased follows an alias.
+// aliased resolves a YAML alias.
 func aliased(node *yaml.Node) *yaml.Node {
 	if node.Kind == yaml.AliasNode && node.Alias != nil {
 		return node.Alias

@@ -9,8 +9,8 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// TargetPort returns the number of a pod's port to which a port of a Service leads; 0 when
-// it has a name that no container declares.
+// TargetPort returns the pod port that a Service port routes to, or 0 if no container declares the
+// named port.
 func TargetPort(pod, port *document.Node) int {
 	target := port.Get("targetPort")
 	if number, ok := target.Int(); ok {
@@ -28,8 +28,8 @@ func TargetPort(pod, port *document.Node) int {
 	return int(number)
 }
 
-// ContainerPort returns the number of a container's port that a node names, or is; 0 for
-// one that the container does not declare.
+// ContainerPort resolves a port number or name against a container. It returns 0 for a name that
+// the container does not declare.
 func ContainerPort(container, port *document.Node) int {
 	if number, ok := port.Int(); ok {
 		return int(number)
@@ -43,8 +43,8 @@ func ContainerPort(container, port *document.Node) int {
 	return 0
 }
 
-// ServesOne reports whether a Service selects one pod of a StatefulSet, by a label that no template
-// has: the controller adds it. labels are those of the template, or of another pod of the set.
+// ServesOne reports whether a Service selects a single pod of a StatefulSet, using a label that the
+// controller adds. labels are those of the template or of any pod in the set.
 func ServesOne(service surroundings.Object, set verdict.Object, labels *document.Node) bool {
 	const indexLabel = "apps.kubernetes.io/pod-index"
 	name := set.Name
@@ -65,7 +65,7 @@ func ServesOne(service surroundings.Object, set verdict.Object, labels *document
 	return one
 }
 
-// IsPodOf reports whether a host is a pod of a StatefulSet, by its name.
+// IsPodOf reports whether a hostname has the form of a pod name of the StatefulSet.
 func IsPodOf(host, set string) bool {
 	name, _, _ := strings.Cut(host, ".")
 	number, ok := strings.CutPrefix(name, set+"-")

@@ -7,7 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-// hasContract reports whether the container is of a release that reads the distribution's variables.
+// hasContract reports whether the container runs a release that reads the distribution's variables.
 func (p *Process) hasContract() bool {
 	markers := p.Distribution.Environment.OnlyWith
 	return len(markers) == 0 || slices.ContainsFunc(markers, func(name string) bool {
