@@ -6,17 +6,18 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// PlainClients says whether clients in the mesh send plaintext to the Services of a namespace
-// for which no DestinationRule decides, and by which policy; by none where the mesh does not
-// let them choose mTLS.
+// PlainClients determines whether mesh clients send plaintext to a namespace's Services when no
+// DestinationRule sets a TLS mode. It returns Found and the responsible policy if they do. The
+// policy is empty if the mesh has auto mTLS disabled.
 //
-// They go by the PeerAuthentications of the namespace and the mesh first, whatever one for certain
-// pods says (BestEffortInferServiceMTLSMode in pilot/pkg/model). It is unknown where these disagree.
-func PlainClients(ctx context.Context, around surroundings.Surroundings, namespace string) (by PeerTLS, known surroundings.Knowledge) {
-	if around.Mesh(ctx).PlainClients {
+// Clients consult the namespace-wide and mesh-wide PeerAuthentications first, regardless of
+// workload-specific ones (BestEffortInferServiceMTLSMode in pilot/pkg/model). The result is Unknown
+// if those conflict.
+func PlainClients(ctx context.Context, state surroundings.Surroundings, namespace string) (by PeerTLS, known surroundings.Knowledge) {
+	if state.Mesh(ctx).PlainClients {
 		return PeerTLS{}, surroundings.Found
 	}
-	found, known := PeerMode(ctx, around, Inbound{Namespace: namespace})
+	found, known := PeerMode(ctx, state, Inbound{Namespace: namespace})
 	switch {
 	case known == surroundings.Found && found.Mode == disable:
 		return found, surroundings.Found

@@ -8,49 +8,49 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Outbound is a connection that a pod makes to a port of a Service.
+// Outbound is a connection from a pod to a Service port.
 type Outbound struct {
-	// Namespace and Labels are those of the pod.
+	// Namespace and Labels describe the client pod.
 	Namespace string
 	Labels    *document.Node
-	// Service is the Service, and Port the one that is dialled.
+	// Service and Port are the destination.
 	Service Host
 	Port    int
 }
 
-// ClientTLS is the TLS of a connection that a pod makes.
+// ClientTLS is the TLS config that a client's sidecar uses for a connection.
 type ClientTLS struct {
 	// Mode is ISTIO_MUTUAL, MUTUAL, SIMPLE or DISABLE.
 	Mode string
-	// Rule is the DestinationRule that says so, and Node where. A rule that counts and says
-	// nothing of TLS has no Node, nor has one of several of which nobody knows which counts.
+	// Rule is the applicable DestinationRule, and Node is the field that sets the mode. Node is nil
+	// if the rule has no TLS settings, or if it is unknown which of several rules applies.
 	Rule surroundings.Object
 	Node *document.Node
-	// Policy is the trafficPolicy that counts, and Settings what of it is for the port: those of
-	// the port, or else Policy.
+	// Policy is the applicable trafficPolicy. Settings is its port-level entry, or else Policy
+	// itself.
 	Policy, Settings *document.Node
 }
 
-// TLSMode returns the mode of TLSOf.
-func TLSMode(ctx context.Context, around surroundings.Surroundings, o Outbound) (mode string, known surroundings.Knowledge) {
-	tls, known := TLSOf(ctx, around, o)
+// TLSMode returns just the mode from TLSOf.
+func TLSMode(ctx context.Context, state surroundings.Surroundings, o Outbound) (mode string, known surroundings.Knowledge) {
+	tls, known := TLSOf(ctx, state, o)
 	return tls.Mode, known
 }
 
-// TLSOf returns what a DestinationRule says of a connection. Absent means that no rule
-// decides, so that Istio chooses by what it knows of the Service's pods.
+// TLSOf returns the TLS settings that DestinationRules apply to a connection. Absent means that no
+// rule sets a mode, so auto mTLS applies.
 //
-// Istio looks for rules in the pod's namespace, then in the Service's, then in the root
-// namespace (destinationRule in pilot/pkg/model). Where it has found one it looks no further, even
-// if that is for other pods.
-func TLSOf(ctx context.Context, around surroundings.Surroundings, o Outbound) (ClientTLS, surroundings.Knowledge) {
-	result, root := surroundings.Absent, around.Mesh(ctx).RootNamespace
-	own := shelf{o.Namespace, ownRules}
+// Istio searches the client's namespace, then the Service's, then the root namespace
+// (destinationRule in pilot/pkg/model). It stops at the first match, even if that rule selects
+// other pods.
+func TLSOf(ctx context.Context, state surroundings.Surroundings, o Outbound) (ClientTLS, surroundings.Knowledge) {
+	result, root := surroundings.Absent, state.Mesh(ctx).RootNamespace
+	own := ruleScope{o.Namespace, ownRules}
 	if o.Namespace == root {
-		own.kind = privateRules // those for all namespaces come last, as for other pods
+		own.kind = privateRules // mesh-wide rules come last, as for any other pod
 	}
-	for _, from := range []shelf{own, {o.Service.Namespace, exportedRules}, {root, exportedRules}} {
-		rules, complete := around.Objects(ctx, surroundings.DestinationRule, from.namespace)
+	for _, from := range []ruleScope{own, {o.Service.Namespace, exportedRules}, {root, exportedRules}} {
+		rules, complete := state.Objects(ctx, surroundings.DestinationRule, from.namespace)
 		if groups := o.groups(rules, from); len(groups) > 0 {
 			return o.choose(groups)
 		}
@@ -61,8 +61,8 @@ func TLSOf(ctx context.Context, around surroundings.Surroundings, o Outbound) (C
 	return ClientTLS{}, result
 }
 
-// choose returns what the rules say that count for the pod: those for certain pods before those for
-// all.
+// choose returns the settings that apply to the client. Rules with a matching workloadSelector take
+// precedence over rules without one.
 func (o *Outbound) choose(groups []*group) (ClientTLS, surroundings.Knowledge) {
 	var selecting, general []*group
 	for _, each := range groups {
@@ -75,7 +75,7 @@ func (o *Outbound) choose(groups []*group) (ClientTLS, surroundings.Knowledge) {
 	}
 	counting, chosen := selecting, 0
 	if len(selecting) == 0 {
-		counting, chosen = general, len(general)-1 // the last one, as Istio does it
+		counting, chosen = general, len(general)-1 // Istio uses the last one
 	}
 	if len(counting) == 0 {
 		return ClientTLS{}, surroundings.Absent
@@ -94,8 +94,8 @@ func (o *Outbound) choose(groups []*group) (ClientTLS, surroundings.Knowledge) {
 	return tls, surroundings.Found
 }
 
-// read returns what a rule says of the port. Settings of a port take the place of all settings of
-// the rule.
+// read returns a rule's settings for the port. Port-level settings replace the top-level ones
+// entirely.
 func (o *Outbound) read(rule surroundings.Object, selecting bool) ClientTLS {
 	policy := rule.Root.At("spec", "trafficPolicy")
 	found := ClientTLS{Rule: rule, Policy: policy, Settings: policy}
@@ -106,7 +106,8 @@ func (o *Outbound) read(rule surroundings.Object, selecting bool) ClientTLS {
 		}
 	}
 	found.Mode, found.Node = TLSIn(found.Settings)
-	// Sidecars get no secrets for a rule that is for all pods, and then send plaintext.
+	// Sidecars get no credentials for a rule without a workloadSelector, and fall back to
+	// plaintext.
 	if secret := found.Settings.At("tls", "credentialName"); !selecting && secret.Text() != "" && !strings.HasPrefix(secret.Text(), "configmap://") &&
 		(found.Mode == "SIMPLE" || found.Mode == "MUTUAL") {
 		found.Mode, found.Node = disable, secret
@@ -116,8 +117,8 @@ func (o *Outbound) read(rule surroundings.Object, selecting bool) ClientTLS {
 
 const disable = "DISABLE"
 
-// TLSIn returns the mode that settings of a DestinationRule have, and where; empty where they say
-// nothing of TLS. Without a mode, tls means DISABLE.
+// TLSIn returns the TLS mode in a DestinationRule's settings and the node that sets it. The mode is
+// "" without a tls field, and DISABLE if that has no mode.
 func TLSIn(settings *document.Node) (mode string, node *document.Node) {
 	tls := settings.Get("tls")
 	if !present(tls) {
@@ -132,38 +133,38 @@ func TLSIn(settings *document.Node) (mode string, node *document.Node) {
 
 func present(node *document.Node) bool { return node != nil && node.Kind != document.Null }
 
-// NamedBy reports whether a whole name, or a wildcard, means the Service.
+// NamedBy reports whether a fully qualified or wildcard hostname matches the Service.
 func (h Host) NamedBy(host string) bool { return h.matches(host, "") >= 0 }
 
-// matches returns how much a rule's host says of the Service, -1 when it is another.
+// matches returns how specifically a rule's host matches the Service, or -1 if it does not.
 func (h Host) matches(host, namespace string) int {
 	name := h.Name + "." + h.Namespace
 	switch suffix, wildcard := strings.CutPrefix(host, "*"); {
 	case host == "":
 		return -1
 	case !wildcard && !strings.Contains(host, "."):
-		// A short name is one in the rule's own namespace.
+		// A short name is relative to the rule's namespace.
 		if host == h.Name && namespace == h.Namespace {
-			return exactly
+			return exactMatch
 		}
 	case !wildcard:
 		if host, _, ok := strings.Cut(host, "."+serviceLabel+"."); ok && host == name {
-			return exactly
+			return exactMatch
 		}
 	default:
-		// The cluster's domain, whatever it is, follows the name.
+		// Accept any cluster domain after the name.
 		before, _, inCluster := strings.Cut(suffix, "."+serviceLabel+".")
 		switch {
 		case inCluster && (before == "" || strings.HasPrefix(before, ".") && strings.HasSuffix(name, before)),
-			!inCluster && strings.HasSuffix(everyService, suffix):
+			!inCluster && strings.HasSuffix(defaultServiceSuffix, suffix):
 			return len(suffix)
 		}
 	}
 	return -1
 }
 
-// everyService is how the names of all Services end in a cluster that nobody renamed.
-const everyService = "." + serviceLabel + ".cluster.local"
+// defaultServiceSuffix is the suffix of Service hostnames with the default cluster domain.
+const defaultServiceSuffix = "." + serviceLabel + ".cluster.local"
 
-// exactly is more than any wildcard says; a host has at most 253 characters.
-const exactly = 1 << 10
+// exactMatch outranks any wildcard match, since a hostname has at most 253 characters.
+const exactMatch = 1 << 10

@@ -2,9 +2,9 @@ package mesh
 
 import "regexp"
 
-// gatewayID fits the SPIFFE id of a gateway: of Istio's charts, by their names; of one of
-// the Gateway API, whose account is called after it and its class.
+// gatewayID matches the SPIFFE IDs of gateways: the names used by Istio's charts, and Gateway API
+// service accounts, which are named after the gateway and its class.
 var gatewayID = regexp.MustCompile(`^User:spiffe://[^/]+/ns/(?:istio-(?:ingress|egress|gateways)/sa/.+|[^/]+/sa/(?:istio-(?:ingress|egress|eastwest)\S*|\S*gateway(?:-istio)?|\S*-gateway-service-account))$`)
 
-// IsGateway reports whether a principal is a gateway, by the names that these have.
+// IsGateway reports whether a principal's name is typical of a gateway.
 func IsGateway(principal string) bool { return gatewayID.MatchString(principal) }

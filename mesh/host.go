@@ -8,26 +8,25 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Host is what a name that a pod dials means inside of the cluster.
+// Host is the in-cluster destination of a hostname.
 type Host struct {
-	// Service is the Service whose name it is, or whose pod.
+	// Service is the Service that the hostname, or the named pod, belongs to.
 	Service surroundings.Object
-	// Namespace and Name are those of the Service.
+	// Namespace and Name identify the Service.
 	Namespace, Name string
-	// Pod is the host name of the one pod that is meant; empty for the Service itself.
+	// Pod is the hostname of a single pod behind the Service, or empty for the Service itself.
 	Pod string
 }
 
-// ResolveHost says which Service a name means to a pod in a namespace, as the
-// cluster's DNS and the search domains that the kubelet gives to pods would. Absent
-// means that it is the name of no Service: of something outside of the cluster, or of
-// nothing. What one document describes counts more than what none does.
-func ResolveHost(ctx context.Context, around surroundings.Surroundings, host, namespace string) (Host, surroundings.Knowledge) {
+// ResolveHost resolves a hostname to a Service as cluster DNS would for a pod in the namespace,
+// including search domains. Absent means that it names no Service, and is either external or
+// invalid. A candidate that is found takes precedence over an earlier one that is unknown.
+func ResolveHost(ctx context.Context, state surroundings.Surroundings, host, namespace string) (Host, surroundings.Knowledge) {
 	result := surroundings.Absent
 	for _, candidate := range Meanings(host, namespace) {
-		service, known := around.Object(ctx, surroundings.Service, candidate.Namespace, candidate.Name)
+		service, known := state.Object(ctx, surroundings.Service, candidate.Namespace, candidate.Name)
 		if known == surroundings.Found && candidate.Pod != "" && !surroundings.Headless(service) {
-			known = surroundings.Absent // only pods behind a headless Service have names
+			known = surroundings.Absent // only headless Services have per-pod DNS records
 		}
 		switch known {
 		case surroundings.Found:
@@ -41,8 +40,8 @@ func ResolveHost(ctx context.Context, around surroundings.Surroundings, host, na
 	return Host{}, result
 }
 
-// Meanings are the Services, and pods behind them, that a name can mean to a pod in a
-// namespace, in the order of the search domains, whether they are there or not.
+// Meanings returns the Services and pods that a hostname could refer to from a namespace, in search
+// domain order, whether or not they exist.
 func Meanings(host, namespace string) []Host {
 	if _, err := netip.ParseAddr(host); err == nil {
 		return nil
@@ -72,11 +71,11 @@ func Meanings(host, namespace string) []Host {
 	}
 }
 
-// serviceLabel stands between the names of Services and the cluster's domain.
+// serviceLabel is the DNS label between a Service's namespace and the cluster domain.
 const serviceLabel = "svc"
 
-// InCluster reports whether a name looks like one of a Service rather than like one
-// from outside: it is short, or says so.
+// InCluster reports whether a hostname looks like a Service name: it is short, or contains the svc
+// label.
 func InCluster(host string) bool {
 	labels := strings.Split(strings.TrimSuffix(host, "."), ".")
 	for i, label := range labels {

@@ -1,5 +1,5 @@
-// Package mesh knows what the mesh does to a pod: whether it has a proxy and of which kind, what
-// passes it, where it delivers, and what the mesh's objects say of a port or a Service.
+// Package mesh models Istio's behavior: whether a pod gets a sidecar and of which kind, which
+// traffic the sidecar intercepts, and which TLS settings apply to a port or Service.
 package mesh
 
 import (
@@ -12,7 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// The names by which namespaces and pods ask for a sidecar, or refuse it.
+// The labels that control sidecar injection.
 const (
 	InjectLabel    = "sidecar.istio.io/inject"
 	RevisionLabel  = "istio.io/rev"
@@ -20,63 +20,64 @@ const (
 	ambientName    = "istio.io/dataplane-mode"
 )
 
-// IgnoredNamespaces never get a sidecar: Istio's own list.
+// IgnoredNamespaces is Istio's list of namespaces that never get sidecars.
 var IgnoredNamespaces = []string{"kube-system", "kube-public", "kube-node-lease", "local-path-storage"}
 
-// Answer is the answer to a question about the mesh.
+// Answer is a three-valued result: yes, no or unknown.
 type Answer string
 
-// The answers.
+// The values of Answer.
 const (
 	Yes     Answer = "yes"
 	No      Answer = "no"
 	Unknown Answer = "unknown"
 )
 
-// Membership says whether a pod runs with Istio's sidecar, and why.
+// Membership describes whether a pod runs with an Istio sidecar, and why.
 type Membership struct {
 	Answer Answer
-	// Reason is half a sentence: "the pod has hostNetwork".
+	// Reason is a lowercase clause, such as "the pod uses hostNetwork".
 	Reason string
-	// Node is what decides, or the pod when that is outside of it.
+	// Node is the deciding field, or the pod if the cause is outside it.
 	Node *document.Node
-	// OptedOut is true when the pod itself refuses a sidecar.
+	// OptedOut is true if the pod explicitly disables injection.
 	OptedOut bool
 }
 
-// Of says whether pods will have Istio's sidecar, by the questions that Istio's webhook asks.
-// What only the mesh's installation can tell, such as injection into every namespace, counts as not asked for.
-func Of(ctx context.Context, proxy Sidecar, namespace string, around surroundings.Surroundings) Membership {
+// Of determines whether a pod will have a sidecar, using the same checks as Istio's injector.
+// Installation options that are not visible, such as injection in all namespaces, are assumed to be
+// off.
+func Of(ctx context.Context, proxy Sidecar, namespace string, state surroundings.Surroundings) Membership {
 	pod := proxy.Pod
 	if proxy.Container != nil {
-		return Membership{Answer: Yes, Reason: "the pod carries istio-proxy", Node: proxy.Container}
+		return Membership{Answer: Yes, Reason: "the pod has an istio-proxy container", Node: proxy.Container}
 	}
 	if hostNetwork := pod.At("spec", "hostNetwork"); hostNetwork.IsTrue() {
-		return Membership{Answer: No, Reason: "the pod has hostNetwork", Node: hostNetwork}
+		return Membership{Answer: No, Reason: "the pod uses hostNetwork", Node: hostNetwork}
 	}
 	if slices.Contains(IgnoredNamespaces, namespace) {
-		return Membership{Answer: No, Reason: "Istio never injects into the namespace " + namespace, Node: pod}
+		return Membership{Answer: No, Reason: "Istio never injects sidecars in namespace " + namespace, Node: pod}
 	}
-	// The label is the newer way, and wins.
-	asked, kind := pod.At("metadata", "labels", InjectLabel), "label"
-	if asked == nil {
-		asked, kind = pod.At("metadata", "annotations", InjectLabel), "annotation"
+	// The label takes precedence over the older annotation.
+	inject, kind := pod.At("metadata", "labels", InjectLabel), "label"
+	if inject == nil {
+		inject, kind = pod.At("metadata", "annotations", InjectLabel), "annotation"
 	}
-	if asked.Text() == "false" {
-		return Membership{Answer: No, Reason: fmt.Sprintf(`the pod's %s %s is "false"`, kind, InjectLabel), Node: asked, OptedOut: true}
+	if inject.Text() == "false" {
+		return Membership{Answer: No, Reason: fmt.Sprintf(`the pod's %s %s is "false"`, kind, InjectLabel), Node: inject, OptedOut: true}
 	}
 	if namespace == "" {
-		return Membership{Answer: Unknown, Reason: "the pod's namespace is not known", Node: pod}
+		return Membership{Answer: Unknown, Reason: "the pod's namespace is unknown", Node: pod}
 	}
-	found, known := around.Namespace(ctx, namespace)
+	found, known := state.Namespace(ctx, namespace)
 	if known != surroundings.Found {
-		return Membership{Answer: Unknown, Reason: fmt.Sprintf("the labels of the namespace %s are not known", namespace), Node: pod}
+		return Membership{Answer: Unknown, Reason: fmt.Sprintf("the labels of namespace %s are unknown", namespace), Node: pod}
 	}
 	return byLabels(pod, namespace, found.Labels)
 }
 
-// RevisionOf returns the revision of the mesh from which a pod has its proxy, or will have it;
-// empty for the one without a name.
+// RevisionOf returns the Istio revision that injected, or will inject, a pod's sidecar. It returns
+// "" if no revision is specified.
 func RevisionOf(pod *document.Node, namespace map[string]string) string {
 	if injected := pod.At("metadata", "annotations", RevisionLabel).Text(); injected != "" {
 		return injected
@@ -87,10 +88,9 @@ func RevisionOf(pod *document.Node, namespace map[string]string) string {
 	return cmp.Or(namespace[RevisionLabel], pod.At("metadata", "labels", RevisionLabel).Text())
 }
 
-// OfNamespace says whether the pods of a namespace have a sidecar unless they say
-// otherwise themselves.
-func OfNamespace(ctx context.Context, namespace string, around surroundings.Surroundings) Answer {
-	found, known := around.Namespace(ctx, namespace)
+// OfNamespace reports whether pods in a namespace get a sidecar by default.
+func OfNamespace(ctx context.Context, namespace string, state surroundings.Surroundings) Answer {
+	found, known := state.Namespace(ctx, namespace)
 	switch {
 	case namespace == "" || known != surroundings.Found:
 		return Unknown
@@ -101,8 +101,8 @@ func OfNamespace(ctx context.Context, namespace string, around surroundings.Surr
 	}
 }
 
-// InAmbient reports whether the proxy of the node, ztunnel, takes the place of a sidecar: by
-// the label of the pod, or else of its namespace.
+// InAmbient reports whether a pod uses ztunnel instead of a sidecar, according to its own label or
+// else its namespace's.
 func InAmbient(pod *document.Node, namespace map[string]string) bool {
 	mode := pod.At("metadata", "labels", ambientName).Text()
 	if mode == "" {
@@ -117,10 +117,10 @@ func byLabels(pod *document.Node, namespace string, labels map[string]string) Me
 		if injection == "enabled" {
 			answer = Yes
 		}
-		return Membership{Answer: answer, Reason: fmt.Sprintf("the namespace %s has the label %s=%s", namespace, InjectionLabel, injection), Node: pod}
+		return Membership{Answer: answer, Reason: fmt.Sprintf("namespace %s has the label %s=%s", namespace, InjectionLabel, injection), Node: pod}
 	}
 	if revision, ok := labels[RevisionLabel]; ok {
-		return Membership{Answer: Yes, Reason: fmt.Sprintf("the namespace %s has the label %s=%s", namespace, RevisionLabel, revision), Node: pod}
+		return Membership{Answer: Yes, Reason: fmt.Sprintf("namespace %s has the label %s=%s", namespace, RevisionLabel, revision), Node: pod}
 	}
 	if inject := pod.At("metadata", "labels", InjectLabel); inject.Text() == "true" {
 		return Membership{Answer: Yes, Reason: fmt.Sprintf(`the pod's label %s is "true"`, InjectLabel), Node: inject}
@@ -129,7 +129,7 @@ func byLabels(pod *document.Node, namespace string, labels map[string]string) Me
 		return Membership{Answer: Yes, Reason: fmt.Sprintf("the pod's label %s is %q", RevisionLabel, revision.Text()), Node: revision}
 	}
 	if labels[ambientName] == "ambient" {
-		return Membership{Answer: No, Reason: fmt.Sprintf("the namespace %s is in ambient mode, without sidecars", namespace), Node: pod}
+		return Membership{Answer: No, Reason: fmt.Sprintf("namespace %s is in ambient mode, which has no sidecars", namespace), Node: pod}
 	}
-	return Membership{Answer: No, Reason: fmt.Sprintf("neither the namespace %s nor the pod asks for a sidecar", namespace), Node: pod}
+	return Membership{Answer: No, Reason: fmt.Sprintf("neither namespace %s nor the pod enables sidecar injection", namespace), Node: pod}
 }

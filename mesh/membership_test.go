@@ -30,7 +30,7 @@ func TestInMeshAnswersAsIstiosWebhookDoes(t *testing.T) {
 	tests := []struct {
 		name   string
 		pod    string
-		around labelled
+		state  labelled
 		answer mesh.Answer
 		reason string
 		path   string
@@ -69,7 +69,7 @@ func TestInMeshAnswersAsIstiosWebhookDoes(t *testing.T) {
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			proxy := mesh.FindSidecar(documenttest.Parse(t, test.pod))
-			got := mesh.Of(t.Context(), proxy, "kafka", world{kafka: test.around})
+			got := mesh.Of(t.Context(), proxy, "kafka", world{kafka: test.state})
 			if got.Answer != test.answer || got.Reason != test.reason {
 				t.Errorf("got %s, because %s; want %s, because %s", got.Answer, got.Reason, test.answer, test.reason)
 			}

@@ -9,24 +9,24 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// shelf are DestinationRules of a namespace among which Istio looks together.
-type shelf struct {
+// ruleScope is a set of DestinationRules in one namespace that Istio searches together.
+type ruleScope struct {
 	namespace string
-	kind      shelfKind
+	kind      scopeKind
 }
 
-type shelfKind int
+type scopeKind int
 
 const (
-	// ownRules are those for pods of the namespace itself.
-	ownRules shelfKind = iota
-	// privateRules are those for no other pods.
+	// ownRules are visible to pods in the same namespace.
+	ownRules scopeKind = iota
+	// privateRules are visible only in their own namespace.
 	privateRules
-	// exportedRules are those for others, too.
+	// exportedRules are visible in other namespaces too.
 	exportedRules
 )
 
-func (s shelf) holds(exported exports) bool {
+func (s ruleScope) holds(exported exports) bool {
 	private := len(exported) == 1 && (exported["."] || exported[s.namespace])
 	switch s.kind {
 	case ownRules:
@@ -38,12 +38,12 @@ func (s shelf) holds(exported exports) bool {
 	}
 }
 
-// exports are the namespaces for which a rule is: "." is its own, and "*" or none are all.
+// exports is a rule's exportTo set. "." means its own namespace, and "*" or an empty set means all.
 type exports map[string]bool
 
 func exportsOf(spec *document.Node) exports {
 	if present(spec.Get("workloadSelector")) {
-		return exports{".": true} // whatever it says
+		return exports{".": true} // a workloadSelector overrides exportTo
 	}
 	exported := exports{}
 	for _, to := range spec.Get("exportTo").Items() {
@@ -54,7 +54,7 @@ func exportsOf(spec *document.Node) exports {
 
 func (e exports) to(namespace string) bool { return len(e) == 0 || e["*"] || e[namespace] }
 
-// contains reports whether all of other are in e, too.
+// contains reports whether e is a superset of other.
 func (e exports) contains(other exports) bool {
 	for namespace := range other {
 		if !e[namespace] {
@@ -64,15 +64,15 @@ func (e exports) contains(other exports) bool {
 	return true
 }
 
-// group are rules that Istio merges into one.
+// group is a set of rules that Istio merges into one.
 type group struct {
 	exported exports
 	selector *document.Node
 	rules    []surroundings.Object
 }
 
-// deciding are the rules that have a trafficPolicy, of which the first one gives that of the group;
-// or else all.
+// deciding returns the rules with a trafficPolicy, the first of which determines the group's
+// policy. If none has one, it returns all rules.
 func (g *group) deciding() []surroundings.Object {
 	with := slices.DeleteFunc(slices.Clone(g.rules), func(rule surroundings.Object) bool { return !present(rule.Root.At("spec", "trafficPolicy")) })
 	if len(with) == 0 {
@@ -81,23 +81,23 @@ func (g *group) deciding() []surroundings.Object {
 	return with
 }
 
-// groups returns the merged rules of a shelf for the host that says most of the Service, as far as
-// the pod's namespace sees them.
-func (o *Outbound) groups(rules []surroundings.Object, from shelf) (groups []*group) {
-	most := 0
+// groups returns the merged rules in a scope that match the Service most specifically and are
+// visible to the client's namespace.
+func (o *Outbound) groups(rules []surroundings.Object, from ruleScope) (groups []*group) {
+	bestWeight := 0
 	var best []surroundings.Object
 	for _, rule := range rules {
 		spec := rule.Root.Get("spec")
 		weight := o.Service.matches(spec.Get("host").Text(), from.namespace)
-		if weight < most || weight < 0 || !from.holds(exportsOf(spec)) {
+		if weight < bestWeight || weight < 0 || !from.holds(exportsOf(spec)) {
 			continue
 		}
-		if weight > most {
-			most, best = weight, nil
+		if weight > bestWeight {
+			bestWeight, best = weight, nil
 		}
 		best = append(best, rule)
 	}
-	// Rules for certain pods come first, then the oldest.
+	// Rules with a workloadSelector come first, then older rules.
 	slices.SortStableFunc(best, func(a, b surroundings.Object) int {
 		return cmp.Or(cmp.Compare(general(a), general(b)), cmp.Compare(age(a), age(b)))
 	})
@@ -114,8 +114,8 @@ func general(rule surroundings.Object) int {
 	return 1
 }
 
-// merge adds a rule to the groups as mergeDestinationRule does in pilot/pkg/model. It looks odd, and
-// it is: one that is for its own namespace alone disappears in one for certain pods.
+// merge adds a rule to the groups as mergeDestinationRule in pilot/pkg/model does. That includes a
+// quirk: a namespace-private rule is absorbed into a rule with a workloadSelector.
 func merge(groups []*group, rule surroundings.Object) []*group {
 	added := &group{exported: exportsOf(rule.Root.Get("spec")), rules: []surroundings.Object{rule}}
 	if selector := rule.Root.At("spec", "workloadSelector"); present(selector) {

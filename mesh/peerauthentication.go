@@ -10,56 +10,56 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Inbound is a port of a pod to which others connect.
+// Inbound is a pod port that receives connections.
 type Inbound struct {
-	// Namespace and Labels are those of the pod.
+	// Namespace and Labels describe the pod.
 	Namespace string
 	Labels    *document.Node
-	// Port is the pod's own, to which a port of a Service leads.
+	// Port is the container port, not the Service port.
 	Port int
 }
 
-// PeerTLS is what a port asks of those who connect to it.
+// PeerTLS is the mTLS mode that a port requires of clients.
 type PeerTLS struct {
 	// Mode is STRICT, PERMISSIVE or DISABLE.
 	Mode string
-	// Policy is the PeerAuthentication that says so, and Node where; none for the mesh's
-	// default.
+	// Policy is the applicable PeerAuthentication, and Node is the field that sets the mode. Both
+	// are empty for the mesh default.
 	Policy surroundings.Object
 	Node   *document.Node
 }
 
-// PeerMode returns what the PeerAuthentications of a mesh demand on a port. Absent means
-// that there is none that decides, so that the port takes both mTLS and plaintext.
+// PeerMode returns the mTLS mode that PeerAuthentications set for a port. Absent means that none
+// applies, so the port accepts both mTLS and plaintext.
 //
-// Istio takes the policy that selects the pod, then that of the namespace, then that of
-// the root namespace, where it ignores those that select pods; of several that count alike
-// it takes the oldest (ComposePeerAuthentication in pilot/pkg/security/authn).
-func PeerMode(ctx context.Context, around surroundings.Surroundings, in Inbound) (PeerTLS, surroundings.Knowledge) {
-	levels, complete := peerPolicies(ctx, around, in)
+// Istio uses the policy that selects the pod, then the namespace-wide policy, then that of the root
+// namespace, where it ignores policies with a selector. Within a level, the oldest wins
+// (ComposePeerAuthentication in pilot/pkg/security/authn).
+func PeerMode(ctx context.Context, state surroundings.Surroundings, in Inbound) (PeerTLS, surroundings.Knowledge) {
+	levels, complete := peerPolicies(ctx, state, in)
 	port := strconv.Itoa(in.Port)
 	for i, policies := range levels {
 		for _, path := range [][]string{{"spec", "portLevelMtls", port, "mode"}, {"spec", "mtls", "mode"}} {
 			if i > 0 && path[1] == "portLevelMtls" {
-				continue // only a policy for certain pods can say something of a port
+				continue // portLevelMtls applies only in policies with a selector
 			}
-			found, known := decide(policies, path)
+			found, known := oldestMode(policies, path)
 			if known != surroundings.Absent {
 				return found, known
 			}
 		}
 	}
-	if !complete || around.Mesh(ctx).RootNamespace == "" {
+	if !complete || state.Mesh(ctx).RootNamespace == "" {
 		return PeerTLS{}, surroundings.Unknown
 	}
 	return PeerTLS{Mode: "PERMISSIVE"}, surroundings.Absent
 }
 
-// peerPolicies returns the policies that count for a port: those of the pod, of the namespace
-// and of the mesh. complete is false when there may be more of them.
-func peerPolicies(ctx context.Context, around surroundings.Surroundings, in Inbound) (levels [3][]surroundings.Object, complete bool) {
-	root := around.Mesh(ctx).RootNamespace
-	own, complete := around.Objects(ctx, surroundings.PeerAuthentication, in.Namespace)
+// peerPolicies returns the applicable policies at the workload, namespace and mesh levels. complete
+// is false if there may be more.
+func peerPolicies(ctx context.Context, state surroundings.Surroundings, in Inbound) (levels [3][]surroundings.Object, complete bool) {
+	root := state.Mesh(ctx).RootNamespace
+	own, complete := state.Objects(ctx, surroundings.PeerAuthentication, in.Namespace)
 	for _, policy := range own {
 		selector := policy.Root.At("spec", "selector", "matchLabels")
 		switch {
@@ -69,7 +69,7 @@ func peerPolicies(ctx context.Context, around surroundings.Surroundings, in Inbo
 			levels[0] = append(levels[0], policy)
 		}
 	}
-	ofMesh, known := around.Objects(ctx, surroundings.PeerAuthentication, root)
+	ofMesh, known := state.Objects(ctx, surroundings.PeerAuthentication, root)
 	for _, policy := range ofMesh {
 		if len(policy.Root.At("spec", "selector", "matchLabels").Entries()) == 0 {
 			levels[2] = append(levels[2], policy)
@@ -78,9 +78,9 @@ func peerPolicies(ctx context.Context, around surroundings.Surroundings, in Inbo
 	return levels, complete && known
 }
 
-// decide finds what the oldest of the policies says. It is unknown where several
-// disagree and do not all tell their age; the policy is then one of them.
-func decide(policies []surroundings.Object, path []string) (PeerTLS, surroundings.Knowledge) {
+// oldestMode returns the mode set by the oldest policy. If the policies conflict and their order is
+// unknown, it returns Unknown and one of them.
+func oldestMode(policies []surroundings.Object, path []string) (PeerTLS, surroundings.Knowledge) {
 	if len(policies) == 0 {
 		return PeerTLS{}, surroundings.Absent
 	}
@@ -95,15 +95,15 @@ func decide(policies []surroundings.Object, path []string) (PeerTLS, surrounding
 	return PeerTLS{}, surroundings.Absent
 }
 
-// oldest returns the first of objects that count by their age. certain is false where it
-// matters which one that is, since they say different things, and not all tell their age.
-func oldest(objects []surroundings.Object, says func(surroundings.Object) string) (first surroundings.Object, certain bool) {
+// oldest returns the oldest object. certain is false if the objects have different values and some
+// lack a creation timestamp.
+func oldest(objects []surroundings.Object, value func(surroundings.Object) string) (first surroundings.Object, certain bool) {
 	first = slices.MinFunc(objects, func(a, b surroundings.Object) int { return cmp.Compare(age(a), age(b)) })
-	return first, age(first) != "" || !slices.ContainsFunc(objects, func(other surroundings.Object) bool { return says(other) != says(first) })
+	return first, age(first) != "" || !slices.ContainsFunc(objects, func(other surroundings.Object) bool { return value(other) != value(first) })
 }
 
-// age is when an object was created, in a form that can be compared; empty for one that
-// is not in a cluster yet.
+// age returns an object's creation timestamp as a sortable string, or "" if it has not been created
+// yet.
 func age(object surroundings.Object) string {
 	return object.Root.At("metadata", "creationTimestamp").Text()
 }

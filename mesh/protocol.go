@@ -8,25 +8,24 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Sniffed stands for the protocol of a port of which Istio finds out by what a client
-// sends.
+// Sniffed is the protocol of a port for which Istio uses automatic protocol detection.
 const Sniffed = "sniffed"
 
-// Protocols are the words that Istio takes for a protocol (pkg/config/protocol).
+// Protocols lists the protocol names that Istio recognizes (pkg/config/protocol).
 var Protocols = []string{
 	"tcp", "udp", "tls", "http", "http2", "http_proxy", "https", "grpc", "grpc-web", "mongo", "redis", "mysql", "hbone", "double-hbone",
 }
 
-// tcpPorts are those which Istio takes for TCP when nothing says what they are
-// (pkg/config/kube): what is spoken there begins with the server.
+// tcpPorts are the well-known ports of server-first protocols, which Istio treats as TCP by default
+// (pkg/config/kube).
 var tcpPorts = []int64{25, 53, 3306, 27017}
 
-// kubernetesProtocols are Kubernetes' own names for protocols.
+// kubernetesProtocols maps Kubernetes' standard appProtocol values to Istio's names.
 var kubernetesProtocols = map[string]string{"kubernetes.io/h2c": "http2", "kubernetes.io/ws": "http", "kubernetes.io/wss": "https"}
 
-// ProtocolOf returns the protocol that Istio assumes for a port of a Service, and the field
-// that says so: appProtocol counts more than the name, of which it takes what stands
-// before the first dash (ConvertProtocol in pkg/config/kube).
+// ProtocolOf returns the protocol that Istio selects for a Service port, and the field that
+// determines it. appProtocol takes precedence over the name, of which only the part before the
+// first hyphen counts (ConvertProtocol in pkg/config/kube).
 func ProtocolOf(port *document.Node) (protocol, field string) {
 	word, field := port.Get("name").Text(), "name"
 	if application := port.Get("appProtocol"); application.Text() != "" {
@@ -52,7 +51,7 @@ func ProtocolOf(port *document.Node) (protocol, field string) {
 	return Sniffed, field
 }
 
-// KindOfProtocol says what Istio makes of a protocol.
+// KindOfProtocol returns the category in which Istio handles a protocol.
 func KindOfProtocol(protocol string) string {
 	switch protocol {
 	case "tcp", Sniffed:
@@ -68,8 +67,8 @@ func KindOfProtocol(protocol string) string {
 	}
 }
 
-// KnowsAddresses reports whether the proxies of clients know a port at the addresses of the pods behind these
-// Services: Istio makes them a listener for each pod behind a headless one, but for HTTP
+// KnowsAddresses reports whether client sidecars have a listener for the port at each pod IP behind
+// the Services. Istio creates those for headless Services, except on HTTP ports
 // (buildSidecarOutboundListeners in pilot/pkg/networking/core/listener.go).
 func KnowsAddresses(services []surroundings.Object, port int) bool {
 	return slices.ContainsFunc(services, func(service surroundings.Object) bool {

@@ -10,11 +10,10 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// ProxyConfigAnnotation is the pod's share of Istio's ProxyConfig, as JSON or YAML.
+// ProxyConfigAnnotation holds a pod's overrides of Istio's ProxyConfig, as JSON or YAML.
 const ProxyConfigAnnotation = "proxy.istio.io/config"
 
-// The fields of the annotation that matter here, as people write them, and the
-// variable of MetadataField.
+// The ProxyConfig fields that Sluice uses, by their JSON names, and one proxyMetadata variable.
 const (
 	HoldField             = "holdApplicationUntilProxyStarts"
 	MetadataField         = "proxyMetadata"
@@ -24,8 +23,7 @@ const (
 	interceptionField = "interceptionMode"
 )
 
-// protoNames are the same fields by the names of the protobuf message, which
-// Istio's reader takes too.
+// protoNames maps the fields to their protobuf names, which Istio also accepts.
 var protoNames = map[string]string{
 	HoldField:             "hold_application_until_proxy_starts",
 	MetadataField:         "proxy_metadata",
@@ -33,12 +31,12 @@ var protoNames = map[string]string{
 	interceptionField:     "interception_mode",
 }
 
-// ProxyConfig is what a pod says to its proxy in ProxyConfigAnnotation.
+// ProxyConfig is the parsed ProxyConfigAnnotation of a pod.
 type ProxyConfig struct {
-	// Annotation is the annotation's node; nil when the pod has none.
+	// Annotation is the annotation's node, or nil if the pod has none.
 	Annotation *document.Node
-	// Root is the content of the annotation as a tree of its own, a mapping; nil
-	// when there is no annotation, nothing in it, or no sense in it.
+	// Root is the annotation's content as a separate mapping tree. It is nil if the annotation is
+	// missing, empty or unparsable.
 	Root *document.Node
 
 	hold, exitOnZero optionalBool
@@ -48,9 +46,8 @@ type ProxyConfig struct {
 
 type optionalBool struct{ value, set bool }
 
-// ReadProxyConfig reads the annotation of a pod or pod template. An error says what
-// Istio's injector will not understand, as it then refuses the pod; Annotation is
-// set even so.
+// ReadProxyConfig parses the annotation of a pod or pod template. It returns an error for content
+// that would make Istio's injector reject the pod. Annotation is set even then.
 func ReadProxyConfig(pod *document.Node) (ProxyConfig, error) {
 	config := ProxyConfig{Annotation: pod.At("metadata", "annotations", ProxyConfigAnnotation)}
 	if config.Annotation == nil {
@@ -60,16 +57,15 @@ func ReadProxyConfig(pod *document.Node) (ProxyConfig, error) {
 	return config, err
 }
 
-// ProxyDefaults is what a mesh says to all its proxies. istiod complains about what makes no
-// sense there.
+// ProxyDefaults returns the mesh-wide proxy config. It ignores invalid fields, which istiod
+// reports.
 func ProxyDefaults(mesh surroundings.Mesh) ProxyConfig {
 	config := ProxyConfig{Root: mesh.Proxy}
 	_ = config.readFields()
 	return config
 }
 
-// Inherit takes from the mesh what the pod does not say, as Istio's injector does. Root stays
-// what the pod says.
+// Inherit fills unset fields from the mesh defaults, as Istio's injector does. Root is not changed.
 func (c *ProxyConfig) Inherit(mesh ProxyConfig) {
 	if !c.hold.set {
 		c.hold = mesh.hold
@@ -82,7 +78,7 @@ func (c *ProxyConfig) Inherit(mesh ProxyConfig) {
 	}
 }
 
-// Interception returns how connections get to the proxy, empty where that is not said.
+// Interception returns interceptionMode, or "" if it is not set.
 func (c *ProxyConfig) Interception() string {
 	if field := c.Field(interceptionField); field != nil {
 		return interceptionMode(field.Value)
@@ -90,25 +86,22 @@ func (c *ProxyConfig) Interception() string {
 	return ""
 }
 
-// Hold returns holdApplicationUntilProxyStarts; set is false when the annotation
-// does not decide it.
+// Hold returns holdApplicationUntilProxyStarts and whether it is set.
 func (c *ProxyConfig) Hold() (value, set bool) { return c.hold.value, c.hold.set }
 
-// ExitOnZeroActiveConnections returns the variable of proxyMetadata by which the
-// proxy, told to stop, waits until its last connection is gone. What is no boolean
-// counts as not set, for the proxy too.
+// ExitOnZeroActiveConnections returns the proxyMetadata variable that makes a terminating proxy
+// wait for its last connection to close. Like the proxy, it treats a non-boolean value as unset.
 func (c *ProxyConfig) ExitOnZeroActiveConnections() (value, set bool) {
 	return c.exitOnZero.value, c.exitOnZero.set
 }
 
-// TerminationDrain returns terminationDrainDuration: how long the proxy, told to
-// stop, goes on. Istio's default is five seconds.
+// TerminationDrain returns terminationDrainDuration, the time for which a terminating proxy keeps
+// running. Istio's default is five seconds.
 func (c *ProxyConfig) TerminationDrain() (duration time.Duration, set bool) {
 	return c.drain, c.drainSet
 }
 
-// Field returns the node of a field of Root under either of its names, nil when it
-// is not set.
+// Field returns a field of Root by its JSON or protobuf name, or nil if it is not set.
 func (c *ProxyConfig) Field(name string) *document.Node {
 	node := c.Root.Get(name)
 	if node == nil {
@@ -122,7 +115,7 @@ func (c *ProxyConfig) Field(name string) *document.Node {
 
 func (c *ProxyConfig) read() error {
 	if c.Annotation.Kind != document.String {
-		return fmt.Errorf("the value is a %s, but annotations are strings: put it in quotes", c.Annotation.Kind)
+		return fmt.Errorf("the value is a %s, but annotations must be strings: put it in quotes", c.Annotation.Kind)
 	}
 	root, err := document.ReadText(c.Annotation.Value)
 	if err != nil || root == nil {
@@ -142,7 +135,7 @@ func (c *ProxyConfig) readHold() error {
 		return nil
 	}
 	if node.Kind != document.Bool {
-		return fmt.Errorf("%s is a %s, but Istio wants true or false without quotes", HoldField, node.Kind)
+		return fmt.Errorf("%s is a %s, but Istio expects true or false without quotes", HoldField, node.Kind)
 	}
 	c.hold = optionalBool{node.IsTrue(), true}
 	return nil
@@ -154,11 +147,11 @@ func (c *ProxyConfig) readMetadata() error {
 		return nil
 	}
 	if metadata.Kind != document.Mapping {
-		return fmt.Errorf("%s is a %s, but Istio wants a mapping of strings", MetadataField, metadata.Kind)
+		return fmt.Errorf("%s is a %s, but Istio expects a mapping of strings", MetadataField, metadata.Kind)
 	}
 	for _, entry := range metadata.Entries() {
 		if entry.Kind != document.String && entry.Kind != document.Null {
-			return fmt.Errorf("%s.%s is a %s, but Istio wants a string: put it in quotes", MetadataField, entry.Key, entry.Kind)
+			return fmt.Errorf("%s.%s is a %s, but Istio expects a string: put it in quotes", MetadataField, entry.Key, entry.Kind)
 		}
 	}
 	c.exitOnZero = proxyBool(metadata.Get(ExitOnZeroVariable))
@@ -172,13 +165,13 @@ func (c *ProxyConfig) readDrain() error {
 	}
 	duration, err := time.ParseDuration(node.Text())
 	if err != nil {
-		return fmt.Errorf(`%s is %s, but Istio wants a duration in quotes, such as "30s"`, TerminationDrainField, node.AppendJSON(nil))
+		return fmt.Errorf(`%s is %s, but Istio expects a quoted duration such as "30s"`, TerminationDrainField, node.AppendJSON(nil))
 	}
 	c.drain, c.drainSet = duration, true
 	return nil
 }
 
-// proxyBool reads a variable as the proxy's agent does.
+// proxyBool parses a boolean variable as pilot-agent does.
 func proxyBool(node *document.Node) optionalBool {
 	value, err := strconv.ParseBool(node.Text())
 	return optionalBool{value, err == nil}

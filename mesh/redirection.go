@@ -10,17 +10,16 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// Redirect is the interception mode in which connections are redirected to the proxy, as is
-// Istio's default.
+// Redirect is Istio's default interception mode.
 const Redirect = "REDIRECT"
 
-// interceptionVariable is the variable by which Istio's proxy learns the mode.
+// interceptionVariable passes the interception mode to the proxy.
 const interceptionVariable = "ISTIO_META_INTERCEPTION_MODE"
 
-// interceptionModes are the modes by the numbers that Istio's reader takes, too.
+// interceptionModes maps the enum numbers, which Istio also accepts, to names.
 var interceptionModes = map[string]string{"0": Redirect, "1": "TPROXY", "2": "NONE"}
 
-// interceptionMode returns the name of a mode that is written as a name or a number.
+// interceptionMode returns the name of a mode that is given by name or number.
 func interceptionMode(written string) string {
 	if name, ok := interceptionModes[written]; ok {
 		return name
@@ -28,26 +27,26 @@ func interceptionMode(written string) string {
 	return written
 }
 
-// redirected is one setting of what is redirected to the proxy: the annotation of a pod, and
-// the option that Istio's injector makes of it, or of the default of the mesh.
-type redirected struct{ annotation, option string }
+// redirectSetting is a traffic redirection setting: its pod annotation, and the init container
+// option that the injector generates from it or from the mesh default.
+type redirectSetting struct{ annotation, option string }
 
 var (
-	interception       = redirected{"sidecar.istio.io/interceptionMode", "-m"}
-	includeInbound     = redirected{"traffic.sidecar.istio.io/includeInboundPorts", "-b"}
-	excludeInbound     = redirected{"traffic.sidecar.istio.io/excludeInboundPorts", "-d"}
-	includeOutbound    = redirected{"traffic.sidecar.istio.io/includeOutboundPorts", "-q"}
-	excludeOutbound    = redirected{"traffic.sidecar.istio.io/excludeOutboundPorts", "-o"}
-	includeDestination = redirected{"traffic.sidecar.istio.io/includeOutboundIPRanges", "-i"}
-	excludeDestination = redirected{"traffic.sidecar.istio.io/excludeOutboundIPRanges", "-x"}
+	interception       = redirectSetting{"sidecar.istio.io/interceptionMode", "-m"}
+	includeInbound     = redirectSetting{"traffic.sidecar.istio.io/includeInboundPorts", "-b"}
+	excludeInbound     = redirectSetting{"traffic.sidecar.istio.io/excludeInboundPorts", "-d"}
+	includeOutbound    = redirectSetting{"traffic.sidecar.istio.io/includeOutboundPorts", "-q"}
+	excludeOutbound    = redirectSetting{"traffic.sidecar.istio.io/excludeOutboundPorts", "-o"}
+	includeDestination = redirectSetting{"traffic.sidecar.istio.io/includeOutboundIPRanges", "-i"}
+	excludeDestination = redirectSetting{"traffic.sidecar.istio.io/excludeOutboundIPRanges", "-x"}
 )
 
-// redirectors are the init containers that get the options. The second one only looks
-// whether Istio's CNI plug-in has done the work.
+// redirectors are the init containers that receive the options. istio-validation only checks the
+// work of Istio's CNI plugin.
 var redirectors = []string{"istio-init", "istio-validation"}
 
-// of returns the node that says the setting; nil where Istio's default counts.
-func (r redirected) of(pod *document.Node) *document.Node {
+// of returns the node that holds the setting, or nil if Istio's default applies.
+func (r redirectSetting) of(pod *document.Node) *document.Node {
 	if annotation := pod.At("metadata", "annotations", r.annotation); annotation != nil {
 		return annotation
 	}
@@ -65,8 +64,8 @@ func (r redirected) of(pod *document.Node) *document.Node {
 	return nil
 }
 
-// Interception returns how connections get to the proxy of a pod, and what says so. It is
-// empty where nothing in the pod does, so that the default of the mesh counts.
+// Interception returns a pod's interception mode and the node that sets it. The mode is "" if the
+// pod does not set it, so that the mesh default applies.
 func (s Sidecar) Interception() (mode string, near *document.Node) {
 	variable := document.EnvEntry(s.Container, interceptionVariable).Get("value")
 	for _, node := range []*document.Node{interception.of(s.Pod), variable} {
@@ -74,7 +73,7 @@ func (s Sidecar) Interception() (mode string, near *document.Node) {
 			continue
 		}
 		if mode, near = node.Text(), node; mode != Redirect {
-			return mode, near // the CNI plug-in reads the one, and the proxy the other
+			return mode, near // the CNI plugin reads the annotation and the proxy reads the variable, so either counts
 		}
 	}
 	if near != nil {
@@ -87,8 +86,8 @@ func (s Sidecar) Interception() (mode string, near *document.Node) {
 	return "", nil
 }
 
-// InboundBypass returns what keeps connections that come to a port of a pod from its proxy;
-// nil where nothing does.
+// InboundBypass returns the setting that excludes inbound traffic on a port from the sidecar, or
+// nil.
 func InboundBypass(pod *document.Node, port int) *document.Node {
 	if excluded := excludeInbound.of(pod); lists(excluded, port) {
 		return excluded
@@ -99,8 +98,8 @@ func InboundBypass(pod *document.Node, port int) *document.Node {
 	return nil
 }
 
-// OutboundBypass returns what keeps the connections that a pod makes to a port, wherever
-// that is, from its proxy; nil where nothing does.
+// OutboundBypass returns the setting that excludes all outbound traffic to a port from the sidecar,
+// or nil.
 func OutboundBypass(pod *document.Node, port int) *document.Node {
 	if excluded := excludeOutbound.of(pod); lists(excluded, port) {
 		return excluded
@@ -108,15 +107,14 @@ func OutboundBypass(pod *document.Node, port int) *document.Node {
 	return nil
 }
 
-// PeerBypass returns what keeps the connections that a pod makes to a port of other pods from
-// its proxy, so that they come without mTLS; nil where nothing does.
+// PeerBypass returns the setting that makes traffic to a port of other pods bypass the sidecar, and
+// therefore mTLS, or nil.
 func PeerBypass(pod *document.Node, port int) *document.Node {
 	return cmp.Or(OutboundBypass(pod, port), outboundRanges(pod, port))
 }
 
-// outboundRanges returns what redirects the connections that a pod makes to a port only
-// for some addresses; nil where nothing does. A single address that is left out is no
-// matter: other pods have many, and not for long.
+// outboundRanges returns the setting that restricts outbound redirection to certain IP ranges, or
+// nil. Excluding a single address is ignored, because pod IPs are many and short-lived.
 func outboundRanges(pod *document.Node, port int) *document.Node {
 	excluded := excludeDestination.of(pod)
 	for entry := range strings.SplitSeq(excluded.Text(), ",") {
@@ -136,7 +134,7 @@ func outboundRanges(pod *document.Node, port int) *document.Node {
 	return included
 }
 
-// lists reports whether a setting names a port.
+// lists reports whether a comma-separated setting contains a port.
 func lists(annotation *document.Node, port int) bool {
 	for entry := range strings.SplitSeq(annotation.Text(), ",") {
 		if strings.TrimSpace(entry) == strconv.Itoa(port) {

@@ -9,55 +9,55 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// SidecarName is the name of the proxy's container.
+// SidecarName is the name of Istio's proxy container.
 const SidecarName = "istio-proxy"
 
-// The names of the containers that Sluice adds to keep an application from starting:
-// an init container behind a native sidecar, and a container behind a classic one.
+// The containers that Sluice injects to delay an application: an init container after a native
+// sidecar, and a regular container after a classic one.
 const (
 	WaitContainer = "sluice-wait"
 	GateContainer = "sluice-gate"
 )
 
-// NativeSidecarAnnotation makes Istio's injector choose a native sidecar, or a
-// classic one, whatever its default is.
+// NativeSidecarAnnotation overrides the injector's default choice between a native and a classic
+// sidecar.
 const NativeSidecarAnnotation = "sidecar.istio.io/nativeSidecar"
 
-// defaultGracePeriod is terminationGracePeriodSeconds of a pod that says nothing.
+// defaultGracePeriod is the default terminationGracePeriodSeconds.
 const defaultGracePeriod = 30 * time.Second
 
-// drainSlack is how much earlier than the end of the grace period a proxy may go
-// and still count as the last one: the proxy's own default drain.
+// drainSlack is how long before the end of the grace period a proxy may exit and still count as
+// outliving the application. It equals Istio's default drain duration.
 const drainSlack = 5 * time.Second
 
-// AutoImage is the image of a container that only adds to the proxy which Istio's
-// injector is still to bring (AutoImage in pkg/kube/inject of istio/istio).
+// AutoImage is the image of a stub container that customizes the proxy that Istio will inject
+// (AutoImage in pkg/kube/inject of istio/istio).
 const AutoImage = "auto"
 
-// Sidecar is the way in which a pod carries Istio's proxy.
+// Sidecar describes a pod's Istio proxy.
 type Sidecar struct {
 	Kind SidecarKind
-	// Container is the istio-proxy container; nil for NoSidecar.
+	// Container is the istio-proxy container, or nil for NoSidecar.
 	Container *document.Node
-	// Pod is the pod, or its template.
+	// Pod is the pod or pod template.
 	Pod *document.Node
 }
 
-// SidecarKind tells the two ways of running istio-proxy apart.
+// SidecarKind distinguishes classic from native sidecars.
 type SidecarKind string
 
-// The kinds.
+// The values of SidecarKind.
 const (
 	NoSidecar SidecarKind = "none"
-	// ClassicSidecar is istio-proxy among spec.containers.
+	// ClassicSidecar is an istio-proxy in spec.containers.
 	ClassicSidecar SidecarKind = "classic"
-	// NativeSidecar is istio-proxy among spec.initContainers, with restartPolicy
-	// Always: it starts before and stops after the app by itself.
+	// NativeSidecar is an istio-proxy in spec.initContainers with restartPolicy Always. It starts
+	// before and stops after the application.
 	NativeSidecar SidecarKind = "native"
 )
 
-// FindSidecar looks for Istio's proxy in a pod or pod template. Fields that a person
-// has put there for a proxy to come are none.
+// FindSidecar returns the Istio proxy of a pod or pod template. A stub container with AutoImage
+// does not count.
 func FindSidecar(pod *document.Node) Sidecar {
 	for _, container := range pod.At("spec", "initContainers").Items() {
 		if isSidecar(container) && container.Get("restartPolicy").Text() == "Always" {
@@ -76,9 +76,8 @@ func isSidecar(container *document.Node) bool {
 	return container.Get("name").Text() == SidecarName && container.Get("image").Text() != AutoImage
 }
 
-// Expected returns the kind of sidecar that the pod has or, when it has none
-// yet, the kind that its annotation asks for. NoSidecar means that the mesh will
-// decide.
+// Expected returns the kind of the pod's sidecar or, before injection, the kind that its annotation
+// requests. NoSidecar means that the mesh default applies.
 func (s Sidecar) Expected() SidecarKind {
 	if s.Container != nil {
 		return s.Kind
@@ -93,12 +92,12 @@ func (s Sidecar) Expected() SidecarKind {
 	}
 }
 
-// First reports whether a classic sidecar is the pod's first container: the kubelet
-// starts containers in their order.
+// First reports whether a classic sidecar is the pod's first container. The kubelet starts
+// containers in order.
 func (s Sidecar) First() bool { return s.Kind == ClassicSidecar && s.Container.Index() == 0 }
 
-// Waits reports whether a classic sidecar has the postStart hook that keeps the
-// kubelet from starting the next container before the proxy is ready.
+// Waits reports whether a classic sidecar has the postStart hook that delays the next container
+// until the proxy is ready.
 func (s Sidecar) Waits() bool {
 	if s.Kind != ClassicSidecar {
 		return false
@@ -107,11 +106,11 @@ func (s Sidecar) Waits() bool {
 	for _, word := range s.Container.At("lifecycle", "postStart", "exec", "command").Items() {
 		words = append(words, word.Text())
 	}
-	// The words may also be a line for a shell, or name the agent with its path.
+	// The command may also be a shell line, or use the agent's full path.
 	return strings.Contains(strings.Join(words, " "), "pilot-agent wait")
 }
 
-// HoldsBack reports whether the sidecar by itself makes container start after it.
+// HoldsBack reports whether container is guaranteed to start after the sidecar is ready.
 func (s Sidecar) HoldsBack(container *document.Node) bool {
 	switch s.Kind {
 	case NativeSidecar:
@@ -123,15 +122,14 @@ func (s Sidecar) HoldsBack(container *document.Node) bool {
 	}
 }
 
-// PollsProxy reports whether a container's own start script waits for the proxy, as
-// those of Koperator and Pravega do: they learn from this variable that there is one.
+// PollsProxy reports whether a container's start script waits for the proxy itself. The Koperator
+// and Pravega scripts do so if this variable shows that there is a sidecar.
 func PollsProxy(container *document.Node) bool {
 	source := document.EnvEntry(container, "ENVOY_SIDECAR_STATUS").At("valueFrom", "fieldRef", "fieldPath")
 	return source.Text() == "metadata.annotations['sidecar.istio.io/status']"
 }
 
-// GracePeriod returns the time that the containers of a pod have between SIGTERM
-// and SIGKILL.
+// GracePeriod returns the time between SIGTERM and SIGKILL for a pod's containers.
 func GracePeriod(pod *document.Node) time.Duration {
 	seconds, ok := pod.At("spec", "terminationGracePeriodSeconds").Int()
 	if !ok || seconds < 0 || seconds > int64(time.Duration(1<<63-1)/time.Second) {
@@ -140,27 +138,26 @@ func GracePeriod(pod *document.Node) time.Duration {
 	return time.Duration(seconds) * time.Second
 }
 
-// OutlivesApp reports whether the proxy stays until the app has shut down:
-// a native sidecar does; a classic one does when it waits for the last connection,
-// drains for as long as the grace period lasts, or has a preStop hook of its own.
+// OutlivesApp reports whether the proxy keeps running until the application has shut down. A native
+// sidecar does. A classic one does if it waits for the last connection, drains for the whole grace
+// period, or has a preStop hook.
 func (s Sidecar) OutlivesApp(config *ProxyConfig) bool {
 	if s.Expected() == NativeSidecar || s.Container.At("lifecycle", "preStop") != nil {
 		return true
 	}
 	waits := config.exitOnZero
-	// Once the proxy is in the pod, its own variable is what its agent reads.
+	// After injection, pilot-agent reads the container's variable.
 	if entry := document.EnvEntry(s.Container, ExitOnZeroVariable); entry != nil {
 		waits = proxyBool(entry.Get("value"))
 	}
 	return waits.value || config.drainSet && config.drain >= GracePeriod(s.Pod)-drainSlack
 }
 
-// versionTag is the tag of Istio's proxies: "1.29.0" or "1.29.0-distroless".
+// versionTag matches Istio image tags such as "1.29.0" and "1.29.0-distroless".
 var versionTag = regexp.MustCompile(`^(\d{1,2}\.\d{1,2})(\.\d{1,2})?(?:-|$)`)
 
-// Version returns the version of Istio by the tag of the proxy's image, as in "1.29.0";
-// empty when that does not tell. A tag that stands for the last release of a minor
-// version tells its first one.
+// Version returns the Istio version in the proxy's image tag, such as "1.29.0", or "" if there is
+// none. For a floating minor version tag it returns patch version 0.
 func (s Sidecar) Version() string {
 	found := versionTag.FindStringSubmatch(catalogue.ParseReference(s.Container.Get("image").Text()).Tag)
 	switch {

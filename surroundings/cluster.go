@@ -20,55 +20,53 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// Cluster answers from a cluster. It watches the rows of kinds, and of the ConfigMaps
-// only the mesh configuration; other ConfigMaps and pods are read on demand. It
-// reads no Secrets.
+// Cluster implements Surroundings for a live cluster. It watches the resources in kinds and the
+// mesh config, and reads other ConfigMaps and pods on demand. It never reads Secrets.
 type Cluster struct {
-	live     dynamic.Interface
-	watches  map[Kind]*watch
-	mesh     *watch
-	read     meshRead
-	istiod   string
-	patience time.Duration
-	recent   recentConfigMaps
+	live    dynamic.Interface
+	watches map[Kind]*watch
+	mesh    *watch
+	read    meshCache
+	istiod  string
+	timeout time.Duration
+	recent  configMapCache
 }
 
-// NewCluster returns a Cluster that knows nothing until it is started. istiod is the namespace
-// in which it runs; empty means that the mesh configuration is not read. patience is how long
-// it waits for an answer that is not in memory: Moment where an API server waits for it.
-func NewCluster(config *rest.Config, istiod string, patience time.Duration, log *slog.Logger) (*Cluster, error) {
-	// The API server has its own ways to be fair; a client that holds back its own
-	// questions only answers late.
+// NewCluster returns a Cluster, which must be started before it has any data. istiod is the control
+// plane's namespace; if it is empty, the mesh config is not read. timeout limits uncached lookups,
+// and should be Moment in the webhook.
+func NewCluster(config *rest.Config, istiod string, timeout time.Duration, log *slog.Logger) (*Cluster, error) {
+	// Rely on API Priority and Fairness. Client-side rate limiting would only add latency.
 	config = rest.CopyConfig(config)
 	config.QPS = -1
 	client, err := rest.HTTPClientFor(config)
 	if err != nil {
-		return nil, fmt.Errorf("reaching the cluster: %w", err)
+		return nil, fmt.Errorf("creating the Kubernetes client: %w", err)
 	}
 	live, err := dynamic.NewForConfigAndClient(config, client)
 	if err != nil {
-		return nil, fmt.Errorf("reaching the cluster: %w", err)
+		return nil, fmt.Errorf("creating the Kubernetes client: %w", err)
 	}
 	mapper, err := apiutil.NewDynamicRESTMapper(config, client)
 	if err != nil {
-		return nil, fmt.Errorf("reaching the cluster: %w", err)
+		return nil, fmt.Errorf("creating the Kubernetes client: %w", err)
 	}
-	c := &Cluster{live: live, watches: map[Kind]*watch{}, istiod: istiod, patience: patience}
+	c := &Cluster{live: live, watches: map[Kind]*watch{}, istiod: istiod, timeout: timeout}
 	for _, row := range kinds {
-		c.watches[row.kind] = &watch{row: row, client: live, mapper: mapper, log: log}
+		c.watches[row.kind] = &watch{kindInfo: row, client: live, mapper: mapper, log: log}
 	}
 	if istiod != "" {
 		c.read.log = log
 		c.mesh = &watch{
-			row:    configMapRow,
-			client: live, mapper: mapper, log: log,
+			kindInfo: configMapInfo,
+			client:   live, mapper: mapper, log: log,
 			namespace: istiod, name: meshConfigMap,
 		}
 	}
 	return c, nil
 }
 
-// Start watches until the context ends.
+// Start runs the watches until the context is canceled.
 func (c *Cluster) Start(ctx context.Context) error {
 	var running sync.WaitGroup
 	for _, w := range c.watches {
@@ -81,18 +79,17 @@ func (c *Cluster) Start(ctx context.Context) error {
 	return nil
 }
 
-// NeedLeaderElection is false: each replica answers, so each one watches.
+// NeedLeaderElection returns false, because every replica needs its own cache.
 func (c *Cluster) NeedLeaderElection() bool { return false }
 
-// Synced reports whether all namespaces have been read. Until then nothing is known
-// of any.
+// Synced reports whether the namespace cache has synced. Until then all namespaces are Unknown.
 func (c *Cluster) Synced() bool {
 	_, synced := c.watches[NamespaceKind].synced()
 	return synced
 }
 
-// Complete reports whether everything that is watched has been read, or is of a kind
-// that the cluster does not have.
+// Complete reports whether every watch has synced, or is for a kind that the cluster does not
+// serve.
 func (c *Cluster) Complete() bool {
 	for _, w := range c.watches {
 		if _, synced := w.synced(); !synced && !w.missing() {
@@ -106,22 +103,22 @@ func (c *Cluster) Complete() bool {
 	return synced
 }
 
-// Namespace answers from memory. A namespace that is not there may be a moment old, so
-// the API server is asked before it counts as absent.
+// Namespace reads from the cache. On a miss it asks the API server, because the namespace may be
+// new.
 func (c *Cluster) Namespace(ctx context.Context, name string) (Namespace, Knowledge) {
 	object, known := c.Object(ctx, NamespaceKind, "", name)
 	if known != Found {
 		return Namespace{}, known
 	}
 	metadata := object.Root.Get("metadata")
-	return Namespace{Labels: texts(metadata.Get("labels")), Annotations: texts(metadata.Get("annotations"))}, Found
+	return Namespace{Labels: stringMap(metadata.Get("labels")), Annotations: stringMap(metadata.Get("annotations"))}, Found
 }
 
-// Mesh answers by the configuration of the mesh without revisions, as it was seen last.
+// Mesh returns the cached mesh config of the default revision.
 func (c *Cluster) Mesh(context.Context) Mesh { return c.read.of(c.meshConfig(), c.istiod) }
 
-// MeshOf asks the API server for the configuration of a revision. Where there is none, as of a
-// tag that stands for a revision, that of the mesh without a name counts.
+// MeshOf fetches the mesh config of a revision. If there is none, as for a revision tag, it returns
+// that of the default revision.
 func (c *Cluster) MeshOf(ctx context.Context, revision string) Mesh {
 	name := meshConfigMapOf(revision)
 	if name == meshConfigMap || c.istiod == "" {
@@ -133,17 +130,17 @@ func (c *Cluster) MeshOf(ctx context.Context, revision string) Mesh {
 	case known == Absent:
 		return c.Mesh(ctx)
 	case !ok:
-		return meshWithout(c.istiod)
+		return unknownMesh(c.istiod)
 	}
-	// istiod complains about what makes no sense.
+	// istiod reports an invalid config.
 	mesh, _ := parseMesh(text.Value, c.istiod)
 	return mesh
 }
 
-// RewritesProbes answers with the default: the injector's values are not watched.
+// RewritesProbes returns Istio's default, because the injector's values are not watched.
 func (c *Cluster) RewritesProbes() bool { return true }
 
-// meshConfig returns the ConfigMap that holds it, or nil.
+// meshConfig returns the cached mesh ConfigMap, or nil.
 func (c *Cluster) meshConfig() *stripped {
 	if c.mesh == nil {
 		return nil
@@ -156,23 +153,23 @@ func (c *Cluster) meshConfig() *stripped {
 	return config
 }
 
-// Patience is that of who asks.
-func (c *Cluster) Patience() time.Duration { return c.patience }
+// Patience returns the timeout given to NewCluster.
+func (c *Cluster) Patience() time.Duration { return c.timeout }
 
-// ConfigMap asks the API server, and answers the same for a moment: a pod is reviewed
-// up to three times, and its siblings come with it. A later answer would not be truer,
-// because the kubelet reads the ConfigMap after all of them.
+// ConfigMap fetches a ConfigMap and caches it briefly, because a pod is reviewed up to three times
+// and its replicas arrive together. A fresher copy would be no more accurate, since the kubelet
+// reads the ConfigMap later still.
 func (c *Cluster) ConfigMap(ctx context.Context, namespace, name string) (ConfigMap, Knowledge) {
 	if namespace == "" || name == "" {
 		return ConfigMap{}, Unknown
 	}
 	return c.recent.get(objectKey{namespace, name}, func() (ConfigMap, Knowledge) {
-		object, known := c.fetch(ctx, configMapRow.served(), namespace, name)
+		object, known := c.fetch(ctx, configMapInfo.served(), namespace, name)
 		if known != Found {
 			return ConfigMap{}, known
 		}
 		read := ConfigMap{Data: map[string]document.Text{}}
-		for key, value := range texts(object.Root.Get("data")) {
+		for key, value := range stringMap(object.Root.Get("data")) {
 			read.Data[key] = document.Text{Value: value}
 		}
 		read.Binary = readBinary(object.Root, nil, read.Data)
@@ -180,8 +177,7 @@ func (c *Cluster) ConfigMap(ctx context.Context, namespace, name string) (Config
 	})
 }
 
-// Object answers from memory. An object that is not there may be a moment old, so the
-// API server is asked before it counts as absent.
+// Object reads from the cache. On a miss it asks the API server, because the object may be new.
 func (c *Cluster) Object(ctx context.Context, kind Kind, namespace, name string) (Object, Knowledge) {
 	w := c.watches[kind]
 	if w == nil || name == "" || (namespace == "") != (kind == NamespaceKind) {
@@ -200,9 +196,9 @@ func (c *Cluster) Object(ctx context.Context, kind Kind, namespace, name string)
 	return c.fetch(ctx, w.watched(), namespace, name)
 }
 
-// fetch asks the API server itself.
+// fetch gets an object from the API server.
 func (c *Cluster) fetch(ctx context.Context, resource schema.GroupVersionResource, namespace, name string) (Object, Knowledge) {
-	ctx, cancel := context.WithTimeout(ctx, c.patience)
+	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
 	read, err := c.live.Resource(resource).Namespace(namespace).Get(ctx, name, metav1.GetOptions{})
 	switch {
@@ -218,7 +214,7 @@ func (c *Cluster) fetch(ctx context.Context, resource schema.GroupVersionResourc
 	return Object{Root: object.tree()}, Found
 }
 
-// Objects answers from memory.
+// Objects reads from the cache.
 func (c *Cluster) Objects(_ context.Context, kind Kind, namespace string) (objects []Object, complete bool) {
 	w := c.watches[kind]
 	if w == nil {
@@ -236,12 +232,12 @@ func (c *Cluster) Objects(_ context.Context, kind Kind, namespace string) (objec
 	return objects, true
 }
 
-// NamespacesWith names none: nobody looks through a whole cluster for one object.
+// NamespacesWith returns nil, because searching a whole cluster for one object is too expensive.
 func (c *Cluster) NamespacesWith(Kind, string) []string { return nil }
 
-// meshRead remembers what the mesh configuration says, which is parsed when it changes and not
-// for every pod.
-type meshRead struct {
+// meshCache holds the parsed mesh config, so that it is parsed once per change rather than once per
+// pod.
+type meshCache struct {
 	log *slog.Logger
 
 	mu     sync.Mutex
@@ -249,12 +245,12 @@ type meshRead struct {
 	answer Mesh
 }
 
-// of reads a mesh configuration. One that cannot be read leaves nothing known: istiod
-// refuses it too, and what it goes on with cannot be seen.
-func (m *meshRead) of(config *stripped, istiod string) Mesh {
+// of parses a mesh config. If that is invalid, the result is unknown: istiod rejects it too, and
+// the config that it keeps using is not visible.
+func (m *meshCache) of(config *stripped, istiod string) Mesh {
 	text := config.tree().At("data", MeshConfigKey)
 	if text == nil {
-		return meshWithout(istiod)
+		return unknownMesh(istiod)
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -263,13 +259,13 @@ func (m *meshRead) of(config *stripped, istiod string) Mesh {
 	}
 	answer, err := parseMesh(text.Text(), istiod)
 	if err != nil {
-		m.log.Error("the mesh configuration is of no use", "namespace", config.Namespace, "configMap", config.Name, "error", err)
+		m.log.Error("invalid mesh config", "namespace", config.Namespace, "configMap", config.Name, "error", err)
 	}
 	m.from, m.answer = config, answer
 	return answer
 }
 
-// isMissing tells the errors that mean that the cluster has no such kind.
+// isMissing reports whether an error means that the cluster does not serve a kind.
 func isMissing(err error) bool {
 	return meta.IsNoMatchError(err) || apierrors.IsNotFound(err)
 }

@@ -5,55 +5,55 @@ import (
 	"time"
 )
 
-// recentFor is how long an answer about a ConfigMap is given again: longer than a
-// review with all its passes takes, and shorter than what replaces a pod takes after a
-// change of its ConfigMap, since the old pod has to end first.
-const recentFor = time.Second
+// configMapTTL is how long a ConfigMap lookup is cached. It is longer than all passes of a review,
+// and shorter than replacing a pod after a ConfigMap change, since the old pod must terminate
+// first.
+const configMapTTL = time.Second
 
-// recentBytes bounds what is kept of such answers, in bytes. A ConfigMap has at most
-// 1 MiB, and most have some kilobytes.
-const recentBytes = 8 << 20
+// maxCacheBytes limits the size of the cache. A ConfigMap has at most 1 MiB, and typically a few
+// kilobytes.
+const maxCacheBytes = 8 << 20
 
-// recentConfigMaps are the answers of the last moment. The zero value holds none. It
-// is safe for concurrent use; what two ask at the same time is asked twice.
-type recentConfigMaps struct {
+// configMapCache is a short-lived cache of ConfigMap lookups. The zero value is ready to use. It is
+// safe for concurrent use, but does not deduplicate concurrent misses.
+type configMapCache struct {
 	mutex   sync.Mutex
-	answers map[objectKey]answer
+	entries map[objectKey]cacheEntry
 	bytes   int
 }
 
-type answer struct {
+type cacheEntry struct {
 	configMap ConfigMap
 	knowledge Knowledge
 	until     time.Time
 }
 
-// get returns a recent answer, or else asks. That nobody answered is not remembered.
-func (r *recentConfigMaps) get(key objectKey, ask func() (ConfigMap, Knowledge)) (ConfigMap, Knowledge) {
+// get returns a cached result or calls fetch. Unknown results are not cached.
+func (r *configMapCache) get(key objectKey, fetch func() (ConfigMap, Knowledge)) (ConfigMap, Knowledge) {
 	r.mutex.Lock()
-	known, ok := r.answers[key]
+	known, ok := r.entries[key]
 	r.mutex.Unlock()
 	if ok && time.Now().Before(known.until) {
 		return known.configMap, known.knowledge
 	}
-	configMap, knowledge := ask()
+	configMap, knowledge := fetch()
 	if knowledge != Unknown {
-		r.keep(key, answer{configMap, knowledge, time.Now().Add(recentFor)})
+		r.put(key, cacheEntry{configMap, knowledge, time.Now().Add(configMapTTL)})
 	}
 	return configMap, knowledge
 }
 
-// keep makes room by dropping all there is: it is old after a second anyway.
-func (r *recentConfigMaps) keep(key objectKey, given answer) {
+// put adds an entry. A full cache is cleared, since its entries expire within a second anyway.
+func (r *configMapCache) put(key objectKey, given cacheEntry) {
 	size := len(key.namespace) + len(key.name)
 	for key, text := range given.configMap.Data {
 		size += len(key) + len(text.Value)
 	}
 	r.mutex.Lock()
 	defer r.mutex.Unlock()
-	if r.answers == nil || r.bytes+size > recentBytes {
-		r.answers, r.bytes = map[objectKey]answer{}, 0
+	if r.entries == nil || r.bytes+size > maxCacheBytes {
+		r.entries, r.bytes = map[objectKey]cacheEntry{}, 0
 	}
-	r.answers[key] = given
+	r.entries[key] = given
 	r.bytes += size
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// objectKey names an object of one kind.
+// objectKey identifies an object within a kind.
 type objectKey struct{ namespace, name string }
 
 func readConfigMap(object Object) ConfigMap {
@@ -26,12 +26,12 @@ func readConfigMap(object Object) ConfigMap {
 	return read
 }
 
-// readBinary returns the keys of binaryData of a ConfigMap, which is written in doc or came
-// from a cluster, and puts what of it is text among the others.
+// readBinary returns the binaryData keys of a ConfigMap, and adds the entries that are text to
+// texts. doc is nil for an object from a cluster.
 func readBinary(object *document.Node, doc *document.Document, texts map[string]document.Text) (keys []string) {
 	for _, entry := range object.Get("binaryData").Entries() {
 		keys = append(keys, entry.Key)
-		text, ok := inLatin1(entry)
+		text, ok := decodeLatin1(entry)
 		switch {
 		case !ok:
 		case doc == nil:
@@ -43,22 +43,21 @@ func readBinary(object *document.Node, doc *document.Document, texts map[string]
 	return keys
 }
 
-// inLatin1 returns what Java reads of an entry of binaryData. kubectl puts a file there for
-// one byte that is no UTF-8, as in a comment; properties are in Latin-1 for Java, which runs
-// with them.
-func inLatin1(entry *document.Node) (text string, ok bool) {
+// decodeLatin1 decodes a config file in binaryData as Java does. kubectl puts a file there if it
+// has a single non-UTF-8 byte, for example in a comment, and Java reads such properties as Latin-1.
+func decodeLatin1(entry *document.Node) (text string, ok bool) {
 	if !slices.Contains([]string{".properties", ".cfg", ".conf"}, path.Ext(entry.Key)) {
 		return "", false
 	}
 	data, err := base64.StdEncoding.DecodeString(entry.Text())
 	if err != nil || bytes.IndexByte(data, 0) >= 0 {
-		return "", false // no text, or none in Latin-1
+		return "", false // not Latin-1 text
 	}
 	data, err = charmap.ISO8859_1.NewDecoder().Bytes(data)
 	return string(data), err == nil
 }
 
-// same reports whether two ConfigMaps hold the same, wherever that is written.
+// same reports whether two ConfigMaps have the same content, ignoring source positions.
 func (c ConfigMap) same(other ConfigMap) bool {
 	return slices.Equal(c.Binary, other.Binary) &&
 		maps.EqualFunc(c.Data, other.Data, func(a, b document.Text) bool { return a.Value == b.Value })

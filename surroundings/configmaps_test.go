@@ -114,9 +114,9 @@ func TestDocumentsThatDisagreeLeaveAConfigMapUnknown(t *testing.T) {
 }
 
 func TestAnAnswerIsGivenAgainForAMoment(t *testing.T) {
-	var recent recentConfigMaps
+	var recent configMapCache
 	asked := 0
-	ask := func(knowledge Knowledge, size int) func() (ConfigMap, Knowledge) {
+	fetch := func(knowledge Knowledge, size int) func() (ConfigMap, Knowledge) {
 		return func() (ConfigMap, Knowledge) {
 			asked++
 			return ConfigMap{Data: map[string]document.Text{"k": {Value: strings.Repeat("x", size)}}}, knowledge
@@ -134,17 +134,17 @@ func TestAnAnswerIsGivenAgainForAMoment(t *testing.T) {
 		{zoo, Absent, 0, 2},
 		{kafka, Absent, 0, 3},
 		{kafka, Found, 0, 3},
-		{objectKey{"kafka", "huge"}, Found, recentBytes, 4}, // drops the others
+		{objectKey{"kafka", "huge"}, Found, maxCacheBytes, 4}, // drops the others
 		{zoo, Found, 10, 5},
 	} {
-		if recent.get(step.key, ask(step.knowledge, step.size)); asked != step.want {
+		if recent.get(step.key, fetch(step.knowledge, step.size)); asked != step.want {
 			t.Errorf("%v: asked %d times, want %d", step.key, asked, step.want)
 		}
 	}
-	answer := recent.answers[zoo]
-	answer.until = answer.until.Add(-2 * recentFor)
-	recent.answers[zoo] = answer
-	if recent.get(zoo, ask(Found, 10)); asked != 6 {
+	answer := recent.entries[zoo]
+	answer.until = answer.until.Add(-2 * configMapTTL)
+	recent.entries[zoo] = answer
+	if recent.get(zoo, fetch(Found, 10)); asked != 6 {
 		t.Errorf("an old answer was given again")
 	}
 }

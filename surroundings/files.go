@@ -14,72 +14,69 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// Files answers from documents: those that a person gave as context, and those under
-// review. Fill it with AddContext and Add first; it is then safe for concurrent use.
-// Documents show a part of a cluster only, so what is not among them is unknown, not
-// absent.
+// Files implements Surroundings for manifests: the documents under review, and those given as
+// context. After it has been filled with AddContext and Add, it is safe for concurrent use.
+// Manifests show only part of a cluster, so a missing object is Unknown rather than Absent.
 type Files struct {
 	istiod, namespace string
 
 	namespaces map[string]Namespace
-	// meshes are the configurations by the names of their ConfigMaps, and mesh is what is certain
-	// by all of them.
+	// meshes holds the mesh configs by ConfigMap name, and mesh holds their merged result.
 	meshes map[string]Mesh
 	mesh   Mesh
-	// probed is true once an injector leaves probes as they are.
-	probed bool
-	// given is what is under review, known is the context.
-	given, known objects
-	// offers are those of the Services by their names.
+	// probesUnchanged is true if any injector has probe rewriting disabled.
+	probesUnchanged bool
+	// given holds the objects under review, and known holds the context.
+	given, known objectIndex
+	// offers holds the ports of Services, by Service name.
 	offers map[string][]ServicePorts
-	// recent are the ConfigMaps that were asked for a moment ago.
-	recent recentConfigMaps
+	// recent caches parsed ConfigMaps.
+	recent configMapCache
 
-	// sorted are the last answers of Objects, which are asked for again and again.
+	// sorted caches the results of Objects.
 	mutex  sync.Mutex
-	sorted map[place][]Object
+	sorted map[scope][]Object
 }
 
-// mostSorted bounds the answers of Objects that are kept: a run goes through one namespace after another.
-const mostSorted = 32
+// maxSorted limits the cached results of Objects. A run processes one namespace at a time.
+const maxSorted = 32
 
-// NewFiles returns Files without documents. istiod is the namespace in which it runs, where
-// Istio's mesh configuration is looked for; namespace is that of the objects which name none.
+// NewFiles returns an empty Files. istiod is the namespace that holds the mesh config, and
+// namespace is the default for objects without one.
 func NewFiles(istiod, namespace string) *Files {
 	return &Files{
 		istiod:     istiod,
 		namespace:  namespace,
 		namespaces: map[string]Namespace{},
 		meshes:     map[string]Mesh{},
-		mesh:       meshWithout(istiod),
-		given:      objects{},
-		known:      objects{},
+		mesh:       unknownMesh(istiod),
+		given:      objectIndex{},
+		known:      objectIndex{},
 		offers:     map[string][]ServicePorts{},
-		sorted:     map[place][]Object{},
+		sorted:     map[scope][]Object{},
 	}
 }
 
-// Add takes from a document under review, an object or a list of them, what it tells
-// about the surroundings. An error says which object could not be read; all else was
-// taken.
+// Add indexes a document under review, which is an object or a list. The error names the objects
+// that could not be read. All others are still added.
 func (f *Files) Add(doc *document.Document) error { return f.addAll(doc, f.given) }
 
-// AddContext takes the same from a document that a person gave as context: what is
-// there already, and will not be when a document under review says otherwise.
+// AddContext indexes a context document, which describes existing cluster state. Documents under
+// review take precedence over it.
 func (f *Files) AddContext(doc *document.Document) error { return f.addAll(doc, f.known) }
 
-func (f *Files) addAll(doc *document.Document, into objects) error {
+func (f *Files) addAll(doc *document.Document, into objectIndex) error {
 	clear(f.sorted)
-	f.recent = recentConfigMaps{}
+	f.recent = configMapCache{}
 	object := doc.Root
 	apiVersion, kind := object.Get("apiVersion").Text(), object.Get("kind").Text()
 	items := object.Get("items")
 	if !strings.HasSuffix(kind, "List") || items == nil {
-		return f.add(apiVersion, kind, Object{object, doc}, entire, into)
+		return f.add(apiVersion, kind, Object{object, doc}, wholeDocument, into)
 	}
 	var failed []error
 	for i, item := range items.Items() {
-		// A typed list as the API server writes it leaves these out of its items.
+		// The API server omits apiVersion and kind from the items of a typed list.
 		itemVersion, itemKind := apiVersion, strings.TrimSuffix(kind, "List")
 		if own := item.Get("kind").Text(); own != "" {
 			itemVersion, itemKind = item.Get("apiVersion").Text(), own
@@ -89,8 +86,8 @@ func (f *Files) addAll(doc *document.Document, into objects) error {
 	return errors.Join(failed...)
 }
 
-// add takes an object, which is an item of a list or the whole document.
-func (f *Files) add(apiVersion, kindName string, object Object, item int, into objects) error {
+// add indexes one object.
+func (f *Files) add(apiVersion, kindName string, object Object, item int, into objectIndex) error {
 	kind := kindOf(apiVersion, kindName)
 	metadata := object.Root.Get("metadata")
 	name, namespace := metadata.Get("name").Text(), cmp.Or(metadata.Get("namespace").Text(), f.namespace)
@@ -99,12 +96,12 @@ func (f *Files) add(apiVersion, kindName string, object Object, item int, into o
 	case kind == NamespaceKind:
 		f.addNamespace(name, metadata)
 	case kind == configMapKind:
-		into.add(place{kind, namespace}, name, object, item)
+		into.add(scope{kind, namespace}, name, object, item)
 		if MeshConfigMap(name) && namespace == f.istiod {
 			return f.addMesh(name, object.Root)
 		}
-	case known(kind):
-		into.add(place{kind, namespace}, name, object, item)
+	case isIndexed(kind):
+		into.add(scope{kind, namespace}, name, object, item)
 		if kind == Service {
 			f.addOffer(name, namespace, object)
 		}
@@ -113,7 +110,7 @@ func (f *Files) add(apiVersion, kindName string, object Object, item int, into o
 }
 
 func (f *Files) addMesh(name string, object *document.Node) error {
-	f.probed = f.probed || !parseRewriting(object.At("data", injectorValuesKey).Text())
+	f.probesUnchanged = f.probesUnchanged || !parseRewriting(object.At("data", injectorValuesKey).Text())
 	config := object.At("data", MeshConfigKey)
 	if config == nil {
 		return nil
@@ -133,19 +130,19 @@ func (f *Files) addMesh(name string, object *document.Node) error {
 	return nil
 }
 
-// addNamespace merges with what another document said of the same namespace, as
-// kubectl apply does with what is in the cluster; the later one wins.
+// addNamespace merges a namespace's metadata with earlier definitions, as kubectl apply would.
+// Later values win.
 func (f *Files) addNamespace(name string, metadata *document.Node) {
 	namespace, ok := f.namespaces[name]
 	if !ok {
 		namespace = Namespace{Labels: map[string]string{}, Annotations: map[string]string{}}
 		f.namespaces[name] = namespace
 	}
-	maps.Copy(namespace.Labels, texts(metadata.Get("labels")))
-	maps.Copy(namespace.Annotations, texts(metadata.Get("annotations")))
+	maps.Copy(namespace.Labels, stringMap(metadata.Get("labels")))
+	maps.Copy(namespace.Annotations, stringMap(metadata.Get("annotations")))
 }
 
-func texts(mapping *document.Node) map[string]string {
+func stringMap(mapping *document.Node) map[string]string {
 	all := map[string]string{}
 	for _, entry := range mapping.Entries() {
 		if entry.Kind == document.String {
@@ -155,7 +152,7 @@ func texts(mapping *document.Node) map[string]string {
 	return all
 }
 
-// Namespace returns a namespace that one of the documents describes.
+// Namespace returns a namespace defined in the documents.
 func (f *Files) Namespace(_ context.Context, name string) (Namespace, Knowledge) {
 	namespace, ok := f.namespaces[name]
 	if !ok {
@@ -164,9 +161,9 @@ func (f *Files) Namespace(_ context.Context, name string) (Namespace, Knowledge)
 	return namespace, Found
 }
 
-// ConfigMap returns a ConfigMap that one of the documents describes. Those under review
-// count more than those of the context. Where several of the same kind disagree, as the
-// variants of a configuration for one cluster each do, the answer is unknown.
+// ConfigMap returns a ConfigMap defined in the documents. Documents under review take precedence
+// over the context. If definitions at the same level conflict, as per-cluster variants of a config
+// do, the result is Unknown.
 func (f *Files) ConfigMap(ctx context.Context, namespace, name string) (ConfigMap, Knowledge) {
 	return f.recent.get(objectKey{namespace, name}, func() (ConfigMap, Knowledge) {
 		object, known := f.Object(ctx, configMapKind, namespace, name)
@@ -177,11 +174,11 @@ func (f *Files) ConfigMap(ctx context.Context, namespace, name string) (ConfigMa
 	})
 }
 
-// Mesh answers with what all mesh configurations among the documents say.
+// Mesh returns the merge of all mesh configs in the documents.
 func (f *Files) Mesh(context.Context) Mesh { return f.mesh }
 
-// MeshOf answers from the configuration of that revision, or as Mesh does where it is not among
-// the documents: the name may be a tag, which stands for some revision.
+// MeshOf returns the mesh config of a revision. If the documents do not have it, it returns Mesh,
+// because the name may be a tag for any revision.
 func (f *Files) MeshOf(_ context.Context, revision string) Mesh {
 	if mesh, ok := f.meshes[meshConfigMapOf(revision)]; ok {
 		return mesh
@@ -189,16 +186,16 @@ func (f *Files) MeshOf(_ context.Context, revision string) Mesh {
 	return f.mesh
 }
 
-// RewritesProbes answers from the values of the injectors among them.
-func (f *Files) RewritesProbes() bool { return !f.probed }
+// RewritesProbes reads the injector values in the documents.
+func (f *Files) RewritesProbes() bool { return !f.probesUnchanged }
 
-// Patience is of no matter: all is in memory.
+// Patience returns Moment. Lookups are in memory and never wait.
 func (f *Files) Patience() time.Duration { return Moment }
 
-// Object returns an object that one of the documents describes, as ConfigMap does.
+// Object returns an object defined in the documents, with the same precedence as ConfigMap.
 func (f *Files) Object(_ context.Context, kind Kind, namespace, name string) (Object, Knowledge) {
-	at := place{kind, namespace}
-	for _, layer := range []objects{f.given, f.known} {
+	at := scope{kind, namespace}
+	for _, layer := range []objectIndex{f.given, f.known} {
 		if described, ok := layer[at][name]; ok {
 			found := described.object()
 			if found.Root == nil {
@@ -213,8 +210,8 @@ func (f *Files) Object(_ context.Context, kind Kind, namespace, name string) (Ob
 	return Object{}, Unknown
 }
 
-// withStatus adds what a cluster says of an object to one that a person writes, which has no status: only there a
-// pool tells the numbers of its nodes, and a Kafka resource the version of its operator.
+// withStatus copies the status of a live object to a manifest that has none. Only the status has a
+// node pool's node IDs and the operator version of a Kafka resource.
 func withStatus(written, running *document.Node) *document.Node {
 	status := running.Get("status")
 	if status == nil || len(written.Get("status").Entries()) > 0 {
@@ -224,27 +221,26 @@ func withStatus(written, running *document.Node) *document.Node {
 	return document.View(append(fields, status)...)
 }
 
-// Described reports whether a document describes an object of that kind and name, even if
-// another one describes it in another way.
+// Described reports whether any document defines the object, even if the definitions conflict.
 func (f *Files) Described(kind Kind, namespace, name string) bool {
-	at := place{kind, namespace}
+	at := scope{kind, namespace}
 	_, given := f.given[at][name]
 	_, known := f.known[at][name]
 	return given || known
 }
 
-// Objects returns those that the documents describe; there may always be more.
+// Objects returns the objects defined in the documents. The list is never complete.
 func (f *Files) Objects(ctx context.Context, kind Kind, namespace string) (objects []Object, complete bool) {
-	at := place{kind, namespace}
+	at := scope{kind, namespace}
 	if len(f.given[at]) == 0 && len(f.known[at]) == 0 {
-		return nil, false // as with most kinds in most namespaces
+		return nil, false // the common case
 	}
 	f.mutex.Lock()
 	defer f.mutex.Unlock()
 	objects, ok := f.sorted[at]
 	if !ok {
 		objects = f.sort(ctx, at)
-		if len(f.sorted) == mostSorted {
+		if len(f.sorted) == maxSorted {
 			clear(f.sorted)
 		}
 		f.sorted[at] = objects
@@ -252,14 +248,14 @@ func (f *Files) Objects(ctx context.Context, kind Kind, namespace string) (objec
 	return objects, false
 }
 
-// NamespacesWith returns the namespaces for which a document describes such an object, even
-// if another one describes it in another way.
+// NamespacesWith returns the namespaces in which a document defines such an object, even if the
+// definitions conflict.
 func (f *Files) NamespacesWith(kind Kind, name string) []string {
 	if kind == NamespaceKind {
 		return slices.Sorted(maps.Keys(f.namespaces))
 	}
 	var all []string
-	for _, layer := range []objects{f.given, f.known} {
+	for _, layer := range []objectIndex{f.given, f.known} {
 		for at, objects := range layer {
 			if _, ok := objects[name]; at.kind == kind && (ok || name == "") {
 				all = append(all, at.namespace)
@@ -270,11 +266,11 @@ func (f *Files) NamespacesWith(kind Kind, name string) []string {
 	return slices.Compact(all)
 }
 
-// sort lists the objects of a place by their names.
-func (f *Files) sort(ctx context.Context, at place) (objects []Object) {
+// sort returns the objects in a scope, sorted by name.
+func (f *Files) sort(ctx context.Context, at scope) (objects []Object) {
 	names := maps.Clone(f.known[at])
 	if names == nil {
-		names = map[string]described{}
+		names = map[string]objectRef{}
 	}
 	maps.Copy(names, f.given[at])
 	for _, name := range slices.Sorted(maps.Keys(names)) {

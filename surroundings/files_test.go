@@ -128,14 +128,14 @@ func TestAnUnreadableMeshConfigurationIsAnErrorWithItsName(t *testing.T) {
 }
 
 func TestSettingsOverrideTheMeshConfiguration(t *testing.T) {
-	around := files(t, configMap("istio-system", "istio", ""),
+	state := files(t, configMap("istio-system", "istio", ""),
 		`{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kafka"}}`)
 	for decided, want := range map[decided]Delivery{
 		"":                         DeliveryPodIP,
 		decided(DeliveryPodIP):     DeliveryPodIP,
 		decided(DeliveryLocalhost): DeliveryLocalhost,
 	} {
-		settled := WithSettings(around, decided)
+		settled := WithSettings(state, decided)
 		if got := settled.Mesh(context.Background()).Delivery; got != want {
 			t.Errorf("%s: got %s, want %s", decided, got, want)
 		}

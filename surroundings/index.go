@@ -2,51 +2,52 @@ package surroundings
 
 import "github.com/sluice-dev/sluice/document"
 
-// objects are those that documents describe, by place and name.
-type objects map[place]map[string]described
+// objectIndex indexes the objects in manifests by scope and name.
+type objectIndex map[scope]map[string]objectRef
 
-// place is a kind in a namespace.
-type place struct {
+// scope is a kind in a namespace.
+type scope struct {
 	kind      Kind
 	namespace string
 }
 
-// described is an object of a document, of which the tree is made when somebody asks. One that is
-// described in two ways has no document.
-type described struct {
+// objectRef points to an object in a packed document, which is unpacked on demand. The document is
+// nil if the object has conflicting definitions.
+type objectRef struct {
 	in *document.Packed
-	// item is its place in a list, or entire.
+	// item is the object's index in a list, or wholeDocument.
 	item int
 }
 
-// entire says that an object is the whole document.
-const entire = -1
+// wholeDocument is the item index of an object that is not in a list.
+const wholeDocument = -1
 
-// object returns the object, or none if it is described in two ways. Whoever asks while others have it gets the
-// same one.
-func (d described) object() Object {
+// object returns the object, or the zero Object if it has conflicting definitions. Callers share
+// the tree for as long as any of them holds it.
+func (d objectRef) object() Object {
 	if d.in == nil {
 		return Object{}
 	}
 	doc := d.in.Document()
-	if d.item == entire {
+	if d.item == wholeDocument {
 		return Object{doc.Root, doc}
 	}
 	return Object{doc.Root.Get("items").Items()[d.item], doc}
 }
 
-func (o objects) add(at place, name string, object Object, item int) {
+func (o objectIndex) add(at scope, name string, object Object, item int) {
 	if o[at] == nil {
-		o[at] = map[string]described{}
+		o[at] = map[string]objectRef{}
 	}
-	described := described{object.Document.Pack(), item}
+	described := objectRef{object.Document.Pack(), item}
 	if before, ok := o[at][name]; ok && !same(at.kind, before.object(), object) {
 		described.in = nil
 	}
 	o[at][name] = described
 }
 
-// same reports whether two documents say the same of an object; of ConfigMaps only what they hold counts.
+// same reports whether two definitions of an object are equal. For ConfigMaps it compares only the
+// data.
 func same(kind Kind, a, b Object) bool {
 	if a.Root != nil && kind == configMapKind {
 		return readConfigMap(a).same(readConfigMap(b))

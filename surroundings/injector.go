@@ -9,11 +9,11 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// injectorValuesKey is the key of the ConfigMap istio-sidecar-injector, or of a revision's,
-// that holds the values of Istio's chart.
+// injectorValuesKey is the key of the Helm values in the istio-sidecar-injector ConfigMap of a
+// revision.
 const injectorValuesKey = "values"
 
-// parseRewriting reads from these whether probes are rewritten where a pod does not say.
+// parseRewriting reports whether those values enable probe rewriting by default.
 func parseRewriting(values string) bool {
 	var read struct {
 		SidecarInjectorWebhook struct {
@@ -27,9 +27,9 @@ func parseRewriting(values string) bool {
 
 // InjectedProxyImage returns the sidecar image in the injector's values for a revision, or "" if they
 // are not visible. istiod is the namespace of the control plane.
-func InjectedProxyImage(ctx context.Context, around Surroundings, istiod, revision string) string {
+func InjectedProxyImage(ctx context.Context, state Surroundings, istiod, revision string) string {
 	name := "istio-sidecar-injector" + strings.TrimPrefix(meshConfigMapOf(revision), meshConfigMap)
-	config, _ := around.ConfigMap(ctx, istiod, name)
+	config, _ := state.ConfigMap(ctx, istiod, name)
 	values, err := document.ParseJSON([]byte(config.Data[injectorValuesKey].Value))
 	if err != nil {
 		return ""

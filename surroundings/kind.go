@@ -10,15 +10,15 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// Kind is a kind of objects that Surroundings can be asked for.
+// Kind identifies a type of object that can be looked up in Surroundings.
 type Kind struct {
-	// Group is the API group, empty for the core one. Any version of it will do.
+	// Group is the API group, or empty for the core group. All versions match.
 	Group string
-	// Name is the kind as objects have it, as in "Service".
+	// Name is the value of the kind field, such as "Service".
 	Name string
 }
 
-// The kinds that can be asked for.
+// The kinds that are available from both a cluster and manifests.
 var (
 	DestinationRule = Kind{"networking.istio.io", "DestinationRule"}
 	EnvoyFilter     = Kind{"networking.istio.io", "EnvoyFilter"}
@@ -30,7 +30,8 @@ var (
 	Service = Kind{"", "Service"}
 )
 
-// Of these only documents tell: no server needs the right to watch them.
+// The kinds that are available only from manifests, so that the webhook needs no permission to
+// watch them.
 var (
 	AuthorizationPolicy = Kind{"security.istio.io", "AuthorizationPolicy"}
 	Certificate         = Kind{"cert-manager.io", "Certificate"}
@@ -55,32 +56,31 @@ var (
 	SupertubesSelector  = Kind{"kafka.banzaicloud.io", "KafkaResourceSelector"}
 	VirtualService      = Kind{"networking.istio.io", "VirtualService"}
 
-	written = []Kind{
+	manifestOnlyKinds = []Kind{
 		AuthorizationPolicy, Certificate, Deployment, Gateway, Job, KoperatorCluster, KoperatorUser, PravegaCluster, ServiceAccount, ServiceEntry, Sidecar, StatefulSet,
-		StrimziConnect, StrimziKafka, StrimziMirrorMaker, StrimziNodePool, SupertubesSelector, VirtualService, podRow.kind,
+		StrimziConnect, StrimziKafka, StrimziMirrorMaker, StrimziNodePool, SupertubesSelector, VirtualService, podInfo.kind,
 	}
 )
 
-// These two are asked for by methods of their own: documents of one namespace are
-// merged, and ConfigMaps are read with the places of their texts.
+// These kinds have dedicated methods, because definitions of a namespace are merged and ConfigMaps
+// keep the source positions of their data.
 var (
 	configMapKind = Kind{"", "ConfigMap"}
 	NamespaceKind = Kind{"", "Namespace"}
 )
 
-// row says how a Cluster answers for a kind.
-type row struct {
+// kindInfo describes how a Cluster reads a kind.
+type kindInfo struct {
 	kind Kind
-	// resource is the kind's name in paths and rights.
+	// resource is the plural name used in API paths and RBAC.
 	resource string
-	// version is that of a kind which every cluster has. The others are looked for until
-	// they are there, in whichever version.
+	// version is set for built-in kinds. For other kinds it is discovered once they are installed.
 	version string
 }
 
-// kinds has a row for each kind that is watched. A new one needs no code, and the
-// right to list and watch it.
-var kinds = []row{
+// kinds lists the watched kinds. Adding one requires only an entry here and permission to list and
+// watch it.
+var kinds = []kindInfo{
 	{DestinationRule, "destinationrules", ""},
 	{EnvoyFilter, "envoyfilters", ""},
 	{LimitRange, "limitranges", "v1"},
@@ -90,8 +90,7 @@ var kinds = []row{
 	{Service, "services", "v1"},
 }
 
-// Watched lists the resources that a Cluster lists and watches in all namespaces, and
-// of which it gets single objects.
+// Watched returns the resources that a Cluster needs to get, list and watch in all namespaces.
 func Watched() []schema.GroupResource {
 	var all []schema.GroupResource
 	for _, r := range kinds {
@@ -100,26 +99,26 @@ func Watched() []schema.GroupResource {
 	return all
 }
 
-// configMapRow is that of ConfigMaps, which are too many and too large to be watched:
-// one is read when it is asked for.
-var configMapRow = row{configMapKind, "configmaps", "v1"}
+// configMapInfo describes ConfigMaps, which are too many and too large to watch and are read on
+// demand.
+var configMapInfo = kindInfo{configMapKind, "configmaps", "v1"}
 
-// served is the resource of a kind that every cluster has.
-func (r row) served() schema.GroupVersionResource {
+// served returns the resource of a built-in kind.
+func (r kindInfo) served() schema.GroupVersionResource {
 	return schema.GroupVersionResource{Group: r.kind.Group, Version: r.version, Resource: r.resource}
 }
 
-// known reports whether documents are asked for the kind.
-func known(kind Kind) bool {
-	return slices.Contains(written, kind) || slices.ContainsFunc(kinds, func(r row) bool { return r.kind == kind })
+// isIndexed reports whether Files indexes objects of a kind.
+func isIndexed(kind Kind) bool {
+	return slices.Contains(manifestOnlyKinds, kind) || slices.ContainsFunc(kinds, func(r kindInfo) bool { return r.kind == kind })
 }
 
-// KindOf returns the kind of an object by the words that it says of itself.
+// KindOf returns an object's Kind.
 func KindOf(object *document.Node) Kind {
 	return kindOf(object.Get("apiVersion").Text(), object.Get("kind").Text())
 }
 
-// kindOf returns the kind that an object of that apiVersion and kind has.
+// kindOf returns the Kind for an apiVersion and kind field.
 func kindOf(apiVersion, kind string) Kind {
 	group, _, versioned := strings.Cut(apiVersion, "/")
 	if !versioned {
@@ -128,8 +127,8 @@ func kindOf(apiVersion, kind string) Kind {
 	return Kind{group, kind}
 }
 
-// hints tell by the text which documents of a kind anybody will ask for, where that is few
-// of many: workloads that say who somebody is, and brokers that not everybody can speak to.
+// hints are text prefilters for kinds of which only a few objects are ever looked up, such as
+// workloads that mention an identity and brokers that old clients cannot use.
 var hints = map[string]func(text []byte) bool{
 	Deployment.Name:    func(text []byte) bool { return namesRack(text) || runsStrimziOperator(text) },
 	Job.Name:           namesIdentity,
@@ -137,7 +136,7 @@ var hints = map[string]func(text []byte) bool{
 	StatefulSet.Name: func(text []byte) bool {
 		return namesIdentity(text) || hasOneRole(text) || runsNewKafka(text) || namesRack(text) || mayUseIdentity(text)
 	},
-	podRow.kind.Name: func(text []byte) bool {
+	podInfo.kind.Name: func(text []byte) bool {
 		return bytes.Contains(text, []byte("sluice.dev/identity-")) || runsStrimziOperator(text)
 	},
 }
@@ -157,14 +156,14 @@ func mayUseIdentity(text []byte) bool {
 	return bytes.Contains(text, []byte("serviceAccountName")) && (bytes.Contains(text, []byte("kafka")) || bytes.Contains(text, []byte("KAFKA_")))
 }
 
-// rackNames are how brokers get a rack, or ask Sluice for one.
+// rackNames are the strings that configure or request a broker rack.
 var rackNames = [][]byte{[]byte("sluice.dev/rack"), []byte("BROKER_RACK"), []byte("broker.rack")}
 
 func namesRack(text []byte) bool {
 	return slices.ContainsFunc(rackNames, func(name []byte) bool { return bytes.Contains(text, name) })
 }
 
-// runsNewKafka finds an image of Kafka 4, or of Confluent's 8, before which old clients end.
+// runsNewKafka detects an image of Kafka 4 or Confluent Platform 8, which reject old clients.
 func runsNewKafka(text []byte) bool {
 	for _, image := range []string{"kafka:", "cp-server:"} {
 		for rest := text; ; {
@@ -181,11 +180,11 @@ func runsNewKafka(text []byte) bool {
 	return false
 }
 
-// roleWindow is how far behind the name of the property its value begins, in bytes, with a
-// line and an indentation between them.
+// roleWindow is how many bytes after the property name are searched for its value, allowing for a
+// line break and indentation.
 const roleWindow = 256
 
-// hasOneRole finds the setting of a node of Kafka that is either a broker or a controller.
+// hasOneRole detects the config of a Kafka node that is only a broker or only a controller.
 func hasOneRole(text []byte) bool {
 	for _, name := range []string{"PROCESS_ROLES", "process.roles"} {
 		for rest := text; ; {
@@ -194,7 +193,7 @@ func hasOneRole(text []byte) bool {
 				break
 			}
 			rest = behind
-			if window := behind[:min(len(behind), roleWindow)]; standsAlone(window, "broker") || standsAlone(window, "controller") {
+			if window := behind[:min(len(behind), roleWindow)]; containsValue(window, "broker") || containsValue(window, "controller") {
 				return true
 			}
 		}
@@ -202,8 +201,8 @@ func hasOneRole(text []byte) bool {
 	return false
 }
 
-// standsAlone reports whether a word is all there is of some value in text.
-func standsAlone(text []byte, word string) bool {
+// containsValue reports whether word occurs in text as a complete value.
+func containsValue(text []byte, word string) bool {
 	for rest := text; ; {
 		before, behind, found := bytes.Cut(rest, []byte(word))
 		if !found {
@@ -217,11 +216,11 @@ func standsAlone(text []byte, word string) bool {
 	}
 }
 
-// Relevant reports whether the text of a document can hold an object that somebody will
-// ask Files for. It lets most of a large run be read once instead of twice.
+// Relevant reports whether a document's text may contain an object that is looked up in Files. It
+// lets a large run parse most documents once instead of twice.
 func Relevant(text []byte) bool {
 	whole := text
-	var asked []string // a long list names the same kinds again and again
+	var asked []string // a long list repeats the same kinds
 	for {
 		at := bytes.Index(text, []byte("kind"))
 		if at < 0 {
@@ -229,7 +228,7 @@ func Relevant(text []byte) bool {
 		}
 		text = bytes.TrimLeft(text[at+len("kind"):], "\"': \t\r\n")
 		if len(text) > 0 && (text[0] == '&' || text[0] == '!' || text[0] == '*') {
-			return true // YAML's anchors, tags and aliases may say anything
+			return true // a YAML anchor, tag or alias can hide any kind
 		}
 		word := text[:len(text)-len(bytes.TrimLeftFunc(text, isAlphanumeric))]
 		name := string(bytes.TrimSuffix(word, []byte("List")))
@@ -243,8 +242,8 @@ func Relevant(text []byte) bool {
 			asked = append(asked, name)
 			continue
 		}
-		if name == configMapKind.Name || slices.ContainsFunc(written, func(kind Kind) bool { return kind.Name == name }) ||
-			slices.ContainsFunc(kinds, func(r row) bool { return r.kind.Name == name }) {
+		if name == configMapKind.Name || slices.ContainsFunc(manifestOnlyKinds, func(kind Kind) bool { return kind.Name == name }) ||
+			slices.ContainsFunc(kinds, func(r kindInfo) bool { return r.kind.Name == name }) {
 			return true
 		}
 	}

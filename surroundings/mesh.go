@@ -10,24 +10,24 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// MeshConfigKey is the key of a ConfigMap that holds the mesh configuration.
+// MeshConfigKey is the ConfigMap key that holds the mesh config.
 const MeshConfigKey = "mesh"
 
 // DefaultTrustDomain is the trust domain of a mesh whose config does not set one.
 const DefaultTrustDomain = "cluster.local"
 
-// meshConfigMap is the ConfigMap with the configuration of a mesh without revisions; a revision
-// has one of its own, with its name behind a dash.
+// meshConfigMap is the name of the default revision's mesh ConfigMap. Other revisions append a
+// hyphen and their name.
 const meshConfigMap = "istio"
 
-// MeshConfigMap reports whether the ConfigMap of that name, where istiod runs, may hold a mesh
-// configuration. Other ConfigMaps of Istio have such names too, but not MeshConfigKey.
+// MeshConfigMap reports whether a ConfigMap with this name in istiod's namespace may hold a mesh
+// config. Other Istio ConfigMaps have such names too, but lack MeshConfigKey.
 func MeshConfigMap(name string) bool {
 	return name == meshConfigMap || strings.HasPrefix(name, meshConfigMap+"-")
 }
 
-// meshConfigMapOf returns the name of the ConfigMap of a revision. A mesh without revisions has
-// the revision "default", or none.
+// meshConfigMapOf returns the name of a revision's mesh ConfigMap. The default revision is
+// "default" or "".
 func meshConfigMapOf(revision string) string {
 	if revision == "" || revision == "default" {
 		return meshConfigMap
@@ -35,38 +35,35 @@ func meshConfigMapOf(revision string) string {
 	return meshConfigMap + "-" + revision
 }
 
-// Mesh is what the configuration of a mesh says for all pods.
+// Mesh holds the parts of Istio's mesh config that Sluice uses.
 type Mesh struct {
-	// Delivery is where proxies deliver inbound connections.
+	// Delivery is the address to which sidecars forward inbound connections.
 	Delivery Delivery
-	// PlainClients says that clients send plaintext unless a DestinationRule says otherwise:
-	// enableAutoMtls is false.
+	// PlainClients is true if enableAutoMtls is false, so that clients send plaintext unless a
+	// DestinationRule enables mTLS.
 	PlainClients bool
-	// OnlyKnown says that proxies let nothing out to what the mesh does not know:
-	// outboundTrafficPolicy.mode is REGISTRY_ONLY.
+	// OnlyKnown is true if outboundTrafficPolicy.mode is REGISTRY_ONLY.
 	OnlyKnown bool
-	// RootNamespace is the one whose policies and filters hold for all namespaces; empty when
-	// nobody says which it is. istiod need not run there.
+	// RootNamespace is the namespace whose policies and filters apply mesh-wide, or empty if
+	// unknown. It need not be istiod's namespace.
 	RootNamespace string
-	// TrustDomain is that of the mesh's identities; empty where it is not known.
+	// TrustDomain is the mesh's trust domain, or empty if unknown.
 	TrustDomain string
-	// TrustDomainAliases lists others that stand for it in policies; nil where there are none.
+	// TrustDomainAliases lists the domains that policies treat as equivalent, or is nil.
 	TrustDomainAliases *document.Node
-	// Proxy is defaultConfig, over which Istio merges what a pod says to its proxy; nil where it
-	// is empty or cannot be seen.
+	// Proxy is defaultConfig, the base for each pod's proxy config. It is nil if empty or unknown.
 	Proxy *document.Node
 }
 
-// meshWithout is what is known where the configuration cannot be seen: by default the root
-// namespace is where istiod runs.
-func meshWithout(istiod string) Mesh { return Mesh{Delivery: DeliveryUnknown, RootNamespace: istiod} }
+// unknownMesh returns the Mesh to assume without a mesh config. The root namespace defaults to
+// istiod's.
+func unknownMesh(istiod string) Mesh { return Mesh{Delivery: DeliveryUnknown, RootNamespace: istiod} }
 
-// parseMesh reads a mesh configuration. Where it makes no sense, what it says all the same is
-// returned with the error.
+// parseMesh parses a mesh config. On error it also returns the fields that it could read.
 func parseMesh(text, istiod string) (Mesh, error) {
 	root, err := document.ReadText(text)
 	if err != nil {
-		return meshWithout(istiod), fmt.Errorf("reading the mesh configuration: %w", err)
+		return unknownMesh(istiod), fmt.Errorf("parsing the mesh config: %w", err)
 	}
 	mesh := Mesh{
 		PlainClients:       scalar(root.Get("enableAutoMtls")) == "false",
@@ -77,29 +74,28 @@ func parseMesh(text, istiod string) (Mesh, error) {
 		Proxy:              root.Get("defaultConfig"),
 	}
 	if mesh.Delivery, err = deliveryOf(root.Get("inboundTrafficPolicy")); err != nil {
-		err = fmt.Errorf("reading the mesh configuration: %w", err)
+		err = fmt.Errorf("parsing the mesh config: %w", err)
 	}
 	return mesh, err
 }
 
-// deliveryOf reads where proxies deliver. A configuration that does not say has Istio's default
-// since 1.10.
+// deliveryOf parses inboundTrafficPolicy. If that is unset, the default since Istio 1.10 applies.
 func deliveryOf(policy *document.Node) (Delivery, error) {
 	if policy != nil && policy.Kind != document.Mapping && policy.Kind != document.Null {
-		return DeliveryUnknown, errors.New("inboundTrafficPolicy is no mapping")
+		return DeliveryUnknown, errors.New("inboundTrafficPolicy is not a mapping")
 	}
-	// Protobuf's JSON, which istiod reads, takes an enum by name or by number.
+	// istiod parses protobuf JSON, which accepts enum names and numbers.
 	switch mode := scalar(policy.Get("mode")); mode {
 	case "", "PASSTHROUGH", "0":
 		return DeliveryPodIP, nil
 	case "LOCALHOST", "1":
 		return DeliveryLocalhost, nil
 	default:
-		return DeliveryUnknown, fmt.Errorf("inboundTrafficPolicy.mode is %q, which Istio does not know", mode)
+		return DeliveryUnknown, fmt.Errorf("unknown inboundTrafficPolicy.mode %q", mode)
 	}
 }
 
-// scalar returns what is written, whatever type that has: Protobuf's JSON takes several.
+// scalar returns a scalar's text regardless of its type, because protobuf JSON accepts several.
 func scalar(node *document.Node) string {
 	if node == nil {
 		return ""
@@ -107,7 +103,7 @@ func scalar(node *document.Node) string {
 	return node.Value
 }
 
-// merge returns what is certain of a pod that may belong to either mesh.
+// merge returns the config to assume for a pod that may belong to either mesh.
 func (m Mesh) merge(other Mesh) Mesh {
 	m.PlainClients = m.PlainClients || other.PlainClients
 	m.OnlyKnown = m.OnlyKnown || other.OnlyKnown
@@ -126,14 +122,14 @@ func (m Mesh) merge(other Mesh) Mesh {
 	return m
 }
 
-// OfRevision answers as around does, by the configuration of one revision of the mesh.
-func OfRevision(ctx context.Context, around Surroundings, revision string) Surroundings {
-	return revised{around, around.MeshOf(ctx, revision)}
+// OfRevision returns a view of state whose Mesh is that of one revision.
+func OfRevision(ctx context.Context, state Surroundings, revision string) Surroundings {
+	return revisionView{state, state.MeshOf(ctx, revision)}
 }
 
-type revised struct {
+type revisionView struct {
 	Surroundings
 	mesh Mesh
 }
 
-func (r revised) Mesh(context.Context) Mesh { return r.mesh }
+func (r revisionView) Mesh(context.Context) Mesh { return r.mesh }

@@ -3,7 +3,7 @@ package surroundings
 import "testing"
 
 func TestTheMeshIsThatOfTheRevision(t *testing.T) {
-	around := files(t,
+	state := files(t,
 		configMap("istio-system", "istio", `{rootNamespace: istio-config, defaultConfig: {interceptionMode: TPROXY}}`),
 		configMap("istio-system", "istio-canary", `{enableAutoMtls: false, inboundTrafficPolicy: {mode: LOCALHOST}, defaultConfig: {interceptionMode: 2}}`),
 		configMap("istio-system", "istio-values", `null`),
@@ -20,7 +20,7 @@ func TestTheMeshIsThatOfTheRevision(t *testing.T) {
 		// It may be a tag, which stands for any of them.
 		"stable": {"", "", DeliveryUnknown, true},
 	} {
-		got := OfRevision(t.Context(), around, revision).Mesh(t.Context())
+		got := OfRevision(t.Context(), state, revision).Mesh(t.Context())
 		if got.RootNamespace != want.root || scalar(got.Proxy.Get("interceptionMode")) != want.interception || got.Delivery != want.delivery || got.PlainClients != want.plain {
 			t.Errorf("revision %q: %+v", revision, got)
 		}

@@ -6,25 +6,24 @@ import (
 	"slices"
 )
 
-// With answers as around does, and knows more objects: those that somebody will make, such as an
-// operator.
-func With(around Surroundings, objects ...Object) Surroundings {
-	return &more{Surroundings: around, objects: objects}
+// With returns a view of state with additional objects, such as those that an operator will create.
+func With(state Surroundings, objects ...Object) Surroundings {
+	return &overlay{Surroundings: state, objects: objects}
 }
 
-// Replacing is With for objects that take the place of those with the same kind and name.
-func Replacing(around Surroundings, objects ...Object) Surroundings {
-	return &more{Surroundings: around, objects: objects, replaces: true}
+// Replacing is like With, but the objects replace existing ones with the same kind and name.
+func Replacing(state Surroundings, objects ...Object) Surroundings {
+	return &overlay{Surroundings: state, objects: objects, replaces: true}
 }
 
-type more struct {
+type overlay struct {
 	Surroundings
 	objects  []Object
 	replaces bool
 }
 
 // own returns the added object of that kind and name, or the zero Object.
-func (m *more) own(kind Kind, namespace, name string) Object {
+func (m *overlay) own(kind Kind, namespace, name string) Object {
 	for _, object := range m.objects {
 		if metadata := object.Root.Get("metadata"); KindOf(object.Root) == kind && metadata.Get("namespace").Text() == namespace && metadata.Get("name").Text() == name {
 			return object
@@ -33,7 +32,7 @@ func (m *more) own(kind Kind, namespace, name string) Object {
 	return Object{}
 }
 
-func (m *more) Object(ctx context.Context, kind Kind, namespace, name string) (Object, Knowledge) {
+func (m *overlay) Object(ctx context.Context, kind Kind, namespace, name string) (Object, Knowledge) {
 	found, known := m.Surroundings.Object(ctx, kind, namespace, name)
 	if known == Found && !m.replaces {
 		return found, known
@@ -44,7 +43,7 @@ func (m *more) Object(ctx context.Context, kind Kind, namespace, name string) (O
 	return found, known
 }
 
-func (m *more) Objects(ctx context.Context, kind Kind, namespace string) ([]Object, bool) {
+func (m *overlay) Objects(ctx context.Context, kind Kind, namespace string) ([]Object, bool) {
 	all, complete := m.Surroundings.Objects(ctx, kind, namespace)
 	if m.replaces {
 		all = slices.DeleteFunc(slices.Clone(all), func(old Object) bool {
@@ -62,7 +61,7 @@ func (m *more) Objects(ctx context.Context, kind Kind, namespace string) ([]Obje
 	return all, complete
 }
 
-func (m *more) NamespacesWith(kind Kind, name string) []string {
+func (m *overlay) NamespacesWith(kind Kind, name string) []string {
 	all := slices.Clone(m.Surroundings.NamespacesWith(kind, name))
 	for _, object := range m.objects {
 		if metadata := object.Root.Get("metadata"); KindOf(object.Root) == kind && (name == "" || metadata.Get("name").Text() == name) {
@@ -73,16 +72,16 @@ func (m *more) NamespacesWith(kind Kind, name string) []string {
 	return slices.Compact(all)
 }
 
-// Whole answers as around does, and takes its lists of objects for complete: for somebody who asks
-// about what is given alone. missing is what it says of an object that is not among them.
-func Whole(around Surroundings, missing Knowledge) Surroundings { return whole{around, missing} }
+// Whole returns a view of state whose object lists count as complete, for questions about the given
+// objects alone. missing is the result for an object that is not among them.
+func Whole(state Surroundings, missing Knowledge) Surroundings { return completeView{state, missing} }
 
-type whole struct {
+type completeView struct {
 	Surroundings
 	missing Knowledge
 }
 
-func (w whole) Object(ctx context.Context, kind Kind, namespace, name string) (Object, Knowledge) {
+func (w completeView) Object(ctx context.Context, kind Kind, namespace, name string) (Object, Knowledge) {
 	found, known := w.Surroundings.Object(ctx, kind, namespace, name)
 	if known == Unknown {
 		known = w.missing
@@ -90,7 +89,7 @@ func (w whole) Object(ctx context.Context, kind Kind, namespace, name string) (O
 	return found, known
 }
 
-func (w whole) Objects(ctx context.Context, kind Kind, namespace string) ([]Object, bool) {
+func (w completeView) Objects(ctx context.Context, kind Kind, namespace string) ([]Object, bool) {
 	all, _ := w.Surroundings.Objects(ctx, kind, namespace)
 	return all, true
 }

@@ -7,8 +7,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// podRow describes pods, which are too numerous to watch and are listed on demand.
-var podRow = row{Kind{"", "Pod"}, "pods", "v1"}
+// podInfo describes pods, which are too numerous to watch and are listed on demand.
+var podInfo = kindInfo{Kind{"", "Pod"}, "pods", "v1"}
 
 // maxPods bounds the memory that one list of pods takes.
 const maxPods = 200
@@ -24,15 +24,15 @@ type podLister interface {
 
 // PodsWith returns the unfinished pods of a namespace that have at least one of the label keys.
 // complete is false if a lookup failed or was truncated. Files are complete: they have no other pods.
-func PodsWith(ctx context.Context, around Surroundings, namespace string, labels []string) (pods []Object, complete bool) {
+func PodsWith(ctx context.Context, state Surroundings, namespace string, labels []string) (pods []Object, complete bool) {
 	for {
-		switch source := around.(type) {
+		switch source := state.(type) {
 		case podLister:
 			return source.PodsWith(ctx, namespace, labels)
 		case interface{ unwrap() Surroundings }:
-			around = source.unwrap()
+			state = source.unwrap()
 		default:
-			all, _ := around.Objects(ctx, podRow.kind, namespace)
+			all, _ := state.Objects(ctx, podInfo.kind, namespace)
 			return slices.DeleteFunc(slices.Clone(all), func(pod Object) bool {
 				phase := pod.Root.At("status", "phase").Text()
 				return phase == "Succeeded" || phase == "Failed" ||
@@ -42,11 +42,11 @@ func PodsWith(ctx context.Context, around Surroundings, namespace string, labels
 	}
 }
 
-func (r revised) unwrap() Surroundings     { return r.Surroundings }
-func (s settled) unwrap() Surroundings     { return s.Surroundings }
-func (d trustDomain) unwrap() Surroundings { return d.Surroundings }
-func (m *more) unwrap() Surroundings       { return m.Surroundings }
-func (w whole) unwrap() Surroundings       { return w.Surroundings }
+func (r revisionView) unwrap() Surroundings { return r.Surroundings }
+func (s overrideView) unwrap() Surroundings { return s.Surroundings }
+func (d trustDomain) unwrap() Surroundings  { return d.Surroundings }
+func (m *overlay) unwrap() Surroundings     { return m.Surroundings }
+func (w completeView) unwrap() Surroundings { return w.Surroundings }
 
 // PodsWith lists pods from the API server; see the function of the same name. A label selector has
 // no "or", so it makes one request per label, each excluding the pods of the earlier ones.
@@ -54,11 +54,11 @@ func (c *Cluster) PodsWith(ctx context.Context, namespace string, labels []strin
 	if namespace == "" {
 		return nil, false
 	}
-	ctx, cancel := context.WithTimeout(ctx, max(c.patience, podListTimeout))
+	ctx, cancel := context.WithTimeout(ctx, max(c.timeout, podListTimeout))
 	defer cancel()
 	excluded, complete := "", true
 	for _, label := range labels {
-		list, err := c.live.Resource(podRow.served()).Namespace(namespace).List(ctx, metav1.ListOptions{
+		list, err := c.live.Resource(podInfo.served()).Namespace(namespace).List(ctx, metav1.ListOptions{
 			LabelSelector: excluded + label, FieldSelector: "status.phase!=Succeeded,status.phase!=Failed", Limit: maxPods,
 		})
 		if err != nil {

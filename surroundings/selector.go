@@ -9,14 +9,14 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// operators are those of match expressions.
+// operators maps the operators of matchExpressions.
 var operators = map[string]selection.Operator{
 	"In": selection.In, "NotIn": selection.NotIn, "Exists": selection.Exists, "DoesNotExist": selection.DoesNotExist,
 }
 
-// Selects reports whether a label selector, such as that of a policy/v1 budget or of an
-// affinity, selects a pod with these labels. One that is missing selects none, an empty one
-// all. One that makes no sense, which the API server refuses, selects none.
+// Selects reports whether a label selector, as in a policy/v1 PodDisruptionBudget or an affinity,
+// matches a pod's labels. An empty selector matches everything. A missing or invalid one matches
+// nothing.
 func Selects(selector, pod *document.Node) bool {
 	if selector == nil {
 		return false
@@ -38,14 +38,14 @@ func Selects(selector, pod *document.Node) bool {
 	return true
 }
 
-// HasLabels reports whether a pod with these labels has all that are wanted.
+// HasLabels reports whether a pod's labels include all the wanted ones.
 func HasLabels(pod, wanted *document.Node) bool {
 	return !slices.ContainsFunc(wanted.Entries(), func(label *document.Node) bool {
 		return pod.Get(label.Key).Text() != label.Text()
 	})
 }
 
-// Labels reads the labels of an object, or those of a matchLabels.
+// Labels converts a labels or matchLabels node to a map.
 func Labels(node *document.Node) map[string]string {
 	all := map[string]string{}
 	for _, label := range node.Entries() {

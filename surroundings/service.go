@@ -2,28 +2,28 @@ package surroundings
 
 import "github.com/sluice-dev/sluice/document"
 
-// Serves reports whether a Service selects a pod with these labels. One without a selector,
-// whose endpoints somebody else keeps, selects none.
+// Serves reports whether a Service selects a pod with these labels. A Service without a selector
+// selects nothing.
 func Serves(service Object, pod *document.Node) bool {
 	selector := service.Root.At("spec", "selector")
 	return len(selector.Entries()) > 0 && HasLabels(pod, selector)
 }
 
-// Headless reports whether a Service has no address of its own, so that its name
-// means its pods.
+// Headless reports whether a Service has no cluster IP, so that its name resolves to its pods.
 func Headless(service Object) bool {
 	return service.Root.At("spec", "clusterIP").Text() == "None"
 }
 
-// ServicePorts is what a document says of a Service, as far as its ports go. It is kept of each, so that whoever asks for
-// those of all namespaces needs no trees.
+// ServicePorts summarizes the ports of a Service in a manifest. It is kept for every Service, so
+// that cross-namespace lookups need not unpack documents.
 type ServicePorts struct {
 	Namespace string
 	Headless  bool
 	Ports     []int
 }
 
-// Offers returns those of the Services of a name. Two of one namespace may disagree.
+// Offers returns the ports of all Services with a name. It may have conflicting entries for one
+// namespace.
 func (f *Files) Offers(name string) []ServicePorts { return f.offers[name] }
 
 func (f *Files) addOffer(name, namespace string, service Object) {

@@ -5,44 +5,43 @@ import (
 	"context"
 )
 
-// MeshOverrides is what a person has decided about the mesh.
+// MeshOverrides provides the user's overrides of the mesh config.
 type MeshOverrides interface {
-	// Delivers returns where proxies deliver; ok is false where nobody has decided it.
+	// Delivers returns the configured inbound delivery. ok is false if there is no override.
 	Delivers() (delivery Delivery, ok bool)
 }
 
-// WithSettings answers as around does, except for what a person has settled in the
-// settings file.
-func WithSettings(around Surroundings, mesh MeshOverrides) Surroundings {
+// WithSettings returns a view of state with the overrides from the settings file applied.
+func WithSettings(state Surroundings, mesh MeshOverrides) Surroundings {
 	if delivery, ok := mesh.Delivers(); ok {
-		return settled{around, delivery}
+		return overrideView{state, delivery}
 	}
-	return around
+	return state
 }
 
-type settled struct {
+type overrideView struct {
 	Surroundings
 	delivery Delivery
 }
 
-func (s settled) Mesh(ctx context.Context) Mesh { return s.settle(s.Surroundings.Mesh(ctx)) }
+func (s overrideView) Mesh(ctx context.Context) Mesh { return s.apply(s.Surroundings.Mesh(ctx)) }
 
-func (s settled) MeshOf(ctx context.Context, revision string) Mesh {
-	return s.settle(s.Surroundings.MeshOf(ctx, revision))
+func (s overrideView) MeshOf(ctx context.Context, revision string) Mesh {
+	return s.apply(s.Surroundings.MeshOf(ctx, revision))
 }
 
-func (s settled) settle(mesh Mesh) Mesh {
+func (s overrideView) apply(mesh Mesh) Mesh {
 	mesh.Delivery = s.delivery
 	return mesh
 }
 
 // WithTrustDomain supplies a trust domain for a mesh whose config is not visible. It never
 // overrides the mesh config.
-func WithTrustDomain(around Surroundings, fallback string) Surroundings {
+func WithTrustDomain(state Surroundings, fallback string) Surroundings {
 	if fallback == "" {
-		return around
+		return state
 	}
-	return trustDomain{around, fallback}
+	return trustDomain{state, fallback}
 }
 
 type trustDomain struct {

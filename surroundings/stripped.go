@@ -12,12 +12,11 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// appliedAnnotation is where kubectl keeps a copy of what was applied.
+// appliedAnnotation holds kubectl's copy of the applied manifest.
 const appliedAnnotation = "kubectl.kubernetes.io/last-applied-configuration"
 
-// stripped is an object as a cache holds it: as text, which is a tenth of the size of
-// its tree. The tree is made when somebody asks, which is for the few objects around
-// Kafka and ZooKeeper.
+// stripped is a cached object, stored as JSON at a tenth of the size of its tree. The tree is built
+// on first use, which happens only for the few objects related to Kafka and ZooKeeper.
 type stripped struct {
 	metav1.ObjectMeta
 	text []byte
@@ -25,8 +24,8 @@ type stripped struct {
 	root *document.Node
 }
 
-// strip drops of an object what is never asked for. It is a cache's transformation,
-// which may be given what it made itself.
+// strip drops the fields that are never read. It is an informer transform, so it must accept its
+// own output.
 func strip(object any) (*stripped, error) {
 	switch object := object.(type) {
 	case *stripped:
@@ -49,24 +48,24 @@ func strip(object any) (*stripped, error) {
 			text:       text,
 		}, nil
 	default:
-		return nil, fmt.Errorf("a cache was given a %T", object)
+		return nil, fmt.Errorf("unexpected object of type %T in the cache", object)
 	}
 }
 
-// tree returns the object, nil for none.
+// tree returns the parsed object, or nil if s is nil.
 func (s *stripped) tree() *document.Node {
 	if s == nil {
 		return nil
 	}
 	s.once.Do(func() {
-		// What was marshalled a moment ago can be read; nil would be an empty object.
+		// The text came from json.Marshal, so it parses. A nil root would read as an empty object.
 		s.root, _ = document.ParseJSON(s.text)
 		s.text = nil
 	})
 	return s.root
 }
 
-// store is the memory of a watch.
+// store is the cache of one watch.
 type store struct{ cache.Indexer }
 
 func (s store) get(namespace, name string) (*stripped, bool) {
@@ -74,14 +73,14 @@ func (s store) get(namespace, name string) (*stripped, bool) {
 	if namespace != "" {
 		key = namespace + "/" + name
 	}
-	found, ok, _ := s.GetByKey(key) // a store in memory does not fail
+	found, ok, _ := s.GetByKey(key) // an in-memory store cannot fail
 	object, isOurs := found.(*stripped)
 	return object, ok && isOurs
 }
 
-// in returns the objects of a namespace.
+// in returns the objects in a namespace.
 func (s store) in(namespace string) []*stripped {
-	found, _ := s.ByIndex(cache.NamespaceIndex, namespace) // the index is there
+	found, _ := s.ByIndex(cache.NamespaceIndex, namespace) // the index always exists
 	objects := make([]*stripped, 0, len(found))
 	for _, one := range found {
 		if object, ok := one.(*stripped); ok {

@@ -1,5 +1,6 @@
-// Package surroundings answers what lies outside the object under review. An
-// answer is found, absent or unknown; what is unknown is never guessed.
+// Package surroundings provides the cluster state around the object under review, from a live
+// cluster or from manifests. Every lookup is Found, Absent or Unknown, and unknown state is never
+// guessed.
 package surroundings
 
 import (
@@ -10,127 +11,124 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// Knowledge says how far an answer can be trusted.
+// Knowledge is the result of a lookup.
 type Knowledge uint8
 
-// The three kinds of answer. The zero value is Unknown.
+// The values of Knowledge. The zero value is Unknown.
 const (
-	// Unknown means that nobody could tell: no cluster, no document, a time-out.
+	// Unknown means that the lookup was inconclusive: there is no cluster or manifest, or it timed
+	// out.
 	Unknown Knowledge = iota
-	// Absent means that the thing certainly does not exist.
+	// Absent means that the object is known not to exist.
 	Absent
-	// Found means that the answer holds what exists.
+	// Found means that the object exists and was returned.
 	Found
 )
 
-// Namespace is what Sluice reads of a namespace.
+// Namespace holds the parts of a namespace that Sluice reads.
 type Namespace struct {
 	Labels      map[string]string
 	Annotations map[string]string
 }
 
-// ConfigMap is what Sluice reads of a ConfigMap.
+// ConfigMap holds the parts of a ConfigMap that Sluice reads.
 type ConfigMap struct {
-	// Data are its texts by their keys, with those of binaryData that Java reads. Those of a
-	// cluster have no place.
+	// Data holds the text entries, including Latin-1 config files from binaryData. Entries from a
+	// cluster have no source position.
 	Data map[string]document.Text
-	// Binary are the keys of binaryData, of which files are made and no variables.
+	// Binary lists the binaryData keys, which become files but not environment variables.
 	Binary []string
 }
 
-// Object is an object of one of the kinds. The zero Object is none.
+// Object is a Kubernetes object. The zero value means no object.
 type Object struct {
 	Root *document.Node
-	// Document is where it is written; nil for an object of a cluster.
+	// Document is the manifest that defines the object, or nil if it came from a cluster.
 	Document *document.Document
 }
 
-// Delivery is where the proxy of a pod delivers inbound connections.
+// Delivery is the address to which a sidecar forwards inbound connections.
 type Delivery string
 
-// The deliveries.
+// The values of Delivery.
 const (
-	// DeliveryUnknown: the mesh configuration could not be seen.
+	// DeliveryUnknown means that the mesh config is not available.
 	DeliveryUnknown Delivery = "unknown"
-	// DeliveryPodIP is Istio's way since 1.10.
+	// DeliveryPodIP is the default since Istio 1.10.
 	DeliveryPodIP Delivery = "pod-ip"
-	// DeliveryLocalhost is Istio's way before 1.10, and of
-	// meshConfig.inboundTrafficPolicy.mode LOCALHOST.
+	// DeliveryLocalhost applies before Istio 1.10, and with meshConfig.inboundTrafficPolicy.mode
+	// LOCALHOST.
 	DeliveryLocalhost Delivery = "localhost"
 )
 
-// Moment is how long a server waits for an answer that is not in its memory. The API server
-// waits two seconds for the whole review.
+// Moment is the webhook's timeout for uncached lookups. The API server allows two seconds for the
+// whole review.
 const Moment = 100 * time.Millisecond
 
-// Surroundings is asked while an object is judged. Implementations answer from
-// memory, or wait for a moment and no longer than the context allows.
+// Surroundings provides cluster state during a review. Implementations read from memory, or block
+// briefly and honor the context.
 type Surroundings interface {
-	// Namespace returns the namespace of that name.
+	// Namespace returns the named namespace.
 	Namespace(ctx context.Context, name string) (Namespace, Knowledge)
-	// ConfigMap returns a ConfigMap by its namespace and name.
+	// ConfigMap returns the named ConfigMap.
 	ConfigMap(ctx context.Context, namespace, name string) (ConfigMap, Knowledge)
-	// Mesh is what the configuration of the mesh says: that of one revision where OfRevision has
-	// chosen it, and what is certain whichever it is where nobody has.
+	// Mesh returns the mesh config: that of the revision selected with OfRevision, or else what can
+	// be assumed for any revision.
 	Mesh(ctx context.Context) Mesh
-	// MeshOf is that of a revision; of one without a name where that is empty.
+	// MeshOf returns the mesh config of a revision. An empty name means the default revision.
 	MeshOf(ctx context.Context, revision string) Mesh
-	// RewritesProbes reports whether Istio puts its agent in the place of the kubelet's probes
-	// where a pod does not say, as is the default. Only files tell otherwise.
+	// RewritesProbes reports whether Istio rewrites probes by default. Only manifests can show that
+	// it does not.
 	RewritesProbes() bool
-	// Patience is how long all ConfigMaps of one object may take, where they have to be asked
-	// for.
+	// Patience returns the total time allowed for fetching the ConfigMaps of one object.
 	Patience() time.Duration
-	// Object returns the object of that kind and name. It belongs to all who ask, so
-	// nobody may change it; what is never asked for, such as status and managedFields,
-	// may be missing from it.
+	// Object returns the named object. It is shared and must not be modified. Unused fields, such
+	// as status and managedFields, may be missing.
 	Object(ctx context.Context, kind Kind, namespace, name string) (Object, Knowledge)
-	// Objects returns the objects of a kind in a namespace, sorted by name, as Object
-	// does; nobody may change the list either. complete is false when there may be more of
-	// them: then an object that is not among them is unknown, not absent.
+	// Objects returns the objects of a kind in a namespace, sorted by name. The slice and the
+	// objects must not be modified. If complete is false there may be more, so a missing object is
+	// unknown rather than absent.
 	Objects(ctx context.Context, kind Kind, namespace string) (objects []Object, complete bool)
-	// NamespacesWith returns the namespaces for which documents describe an object of that
-	// kind and name, or of any name where that is empty, sorted. A cluster, which is asked for
-	// one namespace at a time, has none.
+	// NamespacesWith returns the sorted namespaces in which manifests define an object of that kind
+	// and name. An empty name matches any. A live cluster returns nil.
 	NamespacesWith(kind Kind, name string) []string
 }
 
-// None is a world of which nothing is known.
+// None implements Surroundings with no cluster state at all.
 type None struct{}
 
-// Namespace answers that nothing is known.
+// Namespace returns Unknown.
 func (None) Namespace(context.Context, string) (Namespace, Knowledge) { return Namespace{}, Unknown }
 
-// ConfigMap answers that nothing is known.
+// ConfigMap returns Unknown.
 func (None) ConfigMap(context.Context, string, string) (ConfigMap, Knowledge) {
 	return ConfigMap{}, Unknown
 }
 
-// Mesh answers that nothing is known.
-func (None) Mesh(context.Context) Mesh { return meshWithout("") }
+// Mesh returns an unknown mesh config.
+func (None) Mesh(context.Context) Mesh { return unknownMesh("") }
 
-// MeshOf answers that nothing is known.
-func (None) MeshOf(context.Context, string) Mesh { return meshWithout("") }
+// MeshOf returns an unknown mesh config.
+func (None) MeshOf(context.Context, string) Mesh { return unknownMesh("") }
 
-// RewritesProbes answers with Istio's default.
+// RewritesProbes returns Istio's default.
 func (None) RewritesProbes() bool { return true }
 
-// Patience answers that nobody has to wait.
+// Patience returns Moment.
 func (None) Patience() time.Duration { return Moment }
 
-// Object answers that nothing is known.
+// Object returns Unknown.
 func (None) Object(context.Context, Kind, string, string) (Object, Knowledge) {
 	return Object{}, Unknown
 }
 
-// Objects answers that nothing is known.
+// Objects returns an empty, incomplete list.
 func (None) Objects(context.Context, Kind, string) ([]Object, bool) { return nil, false }
 
-// NamespacesWith answers that nothing is known.
+// NamespacesWith returns nil.
 func (None) NamespacesWith(Kind, string) []string { return nil }
 
-// Matters says whether a label or annotation of a namespace is one that Sluice or the
-// mesh reads.
+// Matters reports whether Sluice or Istio reads a namespace label or annotation with this key.
 func Matters(key string) bool {
 	prefix, _, _ := strings.Cut(key, "/")
 	return key == "istio-injection" || key == "pod-security.kubernetes.io/enforce" || prefix == "sluice.dev" || prefix == "istio.io" || strings.HasSuffix(prefix, ".istio.io")

@@ -19,32 +19,30 @@ import (
 	"k8s.io/client-go/tools/cache"
 )
 
-// lookAgain is how often a kind that the cluster does not have, or could not be asked
-// for, is looked for again.
-const lookAgain = 15 * time.Second
+// retryInterval is how often discovery is retried for a kind that is missing or failed.
+const retryInterval = 15 * time.Second
 
-// watch keeps the objects of one kind in memory. A kind that the cluster does not have
-// yet, such as one of a mesh that is still to be installed, is picked up when it comes.
+// watch caches the objects of one kind. If the cluster does not serve the kind yet, for example
+// before Istio is installed, the watch starts once it does.
 type watch struct {
-	row
+	kindInfo
 	client dynamic.Interface
 	mapper meta.RESTMapper
 	log    *slog.Logger
-	// namespace and name restrict the watch to one object; both empty for all.
+	// namespace and name restrict the watch to one object. Both are empty to watch all.
 	namespace, name string
 
 	mu       sync.Mutex
 	informer cache.SharedIndexInformer
-	// follows is the resource that informer watches.
-	follows schema.GroupVersionResource
-	// absent is true when the cluster has no such kind.
+	// current is the resource that informer watches.
+	current schema.GroupVersionResource
+	// absent is true if the cluster does not serve the kind.
 	absent bool
-	// said is the last failure that was logged: a watch that fails does so again and
-	// again, in the same words.
-	said string
+	// lastError is the last logged error. A failing watch repeats the same one.
+	text string
 }
 
-// synced returns the store once all objects have been read into it.
+// synced returns the store once the informer has synced.
 func (w *watch) synced() (store, bool) {
 	w.mu.Lock()
 	informer := w.informer
@@ -55,42 +53,42 @@ func (w *watch) synced() (store, bool) {
 	return store{informer.GetIndexer()}, true
 }
 
-// missing reports whether the cluster does not have the kind.
+// missing reports whether the cluster does not serve the kind.
 func (w *watch) missing() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.absent
 }
 
-// watched returns the resource that is watched.
+// watched returns the resource being watched.
 func (w *watch) watched() schema.GroupVersionResource {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return w.follows
+	return w.current
 }
 
-// run watches, and looks for the kind when it is not there, until the context ends.
+// run discovers and watches the kind until the context is canceled.
 func (w *watch) run(ctx context.Context) {
 	for ctx.Err() == nil {
-		resource, err := w.find()
+		resource, err := w.discover()
 		if err == nil {
-			err = w.follow(ctx, resource)
+			err = w.runInformer(ctx, resource)
 		}
 		w.mu.Lock()
 		w.informer, w.absent = nil, isMissing(err)
 		w.mu.Unlock()
 		if err != nil && !isMissing(err) {
-			w.complain(err)
+			w.logError(err)
 		}
 		select {
 		case <-ctx.Done():
-		case <-time.After(lookAgain):
+		case <-time.After(retryInterval):
 		}
 	}
 }
 
-// find returns the resource that serves the kind.
-func (w *watch) find() (schema.GroupVersionResource, error) {
+// discover returns the resource that serves the kind.
+func (w *watch) discover() (schema.GroupVersionResource, error) {
 	if w.version != "" {
 		return w.served(), nil
 	}
@@ -101,9 +99,9 @@ func (w *watch) find() (schema.GroupVersionResource, error) {
 	return mapping.Resource, nil
 }
 
-// follow watches a resource until the context ends or the resource is gone, which is
-// the only error that it returns.
-func (w *watch) follow(ctx context.Context, resource schema.GroupVersionResource) error {
+// runInformer watches a resource until the context is canceled or the resource is removed. It
+// returns an error only in the latter case.
+func (w *watch) runInformer(ctx context.Context, resource schema.GroupVersionResource) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	informer := dynamicinformer.NewFilteredDynamicInformer(w.client, resource, w.namespace, 0,
@@ -120,13 +118,13 @@ func (w *watch) follow(ctx context.Context, resource schema.GroupVersionResource
 				cancel(err)
 				return
 			}
-			w.complain(err)
+			w.logError(err)
 		}))
 	if err != nil {
 		return err
 	}
 	w.mu.Lock()
-	w.informer, w.follows, w.absent = informer, resource, false
+	w.informer, w.current, w.absent = informer, resource, false
 	w.mu.Unlock()
 	informer.RunWithContext(ctx)
 	if cause := context.Cause(ctx); isMissing(cause) {
@@ -135,23 +133,23 @@ func (w *watch) follow(ctx context.Context, resource schema.GroupVersionResource
 	return nil
 }
 
-// complain logs what keeps the kind from being read, once as long as nothing else does.
-// That a watch ends is its ordinary course, and shows that there was one.
-func (w *watch) complain(err error) {
-	said := err.Error()
+// logError logs a watch error unless it repeats the previous one. The normal end of a watch is not
+// logged, and resets the deduplication because the watch did work.
+func (w *watch) logError(err error) {
+	text := err.Error()
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || apierrors.IsResourceExpired(err) || apierrors.IsGone(err) {
-		said = ""
+		text = ""
 	}
 	w.mu.Lock()
-	again := said == w.said
-	w.said = said
+	again := text == w.text
+	w.text = text
 	w.mu.Unlock()
-	if again || said == "" {
+	if again || text == "" {
 		return
 	}
-	message := fmt.Sprintf("cannot watch objects of kind %s, so nothing is known of them", w.kind.Name)
+	message := fmt.Sprintf("cannot watch %s objects, so their state is unknown", w.kind.Name)
 	if apierrors.IsForbidden(err) {
-		message += "; grant Sluice the right to list and watch them"
+		message += "; grant Sluice permission to list and watch them"
 	}
 	w.log.Error(message, "error", err)
 }

@@ -1,4 +1,4 @@
-// Package surroundingstest has what tests of other packages need of surroundings.
+// Package surroundingstest provides cluster state for tests.
 package surroundingstest
 
 import (
@@ -9,8 +9,8 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Files returns surroundings in which there are these objects: YAML or JSON, one or several in a
-// text. The root namespace of the mesh is istio-system.
+// Files returns cluster state with the objects in the given YAML or JSON texts, each of which may
+// hold several. The mesh's root namespace is istio-system.
 func Files(t testing.TB, texts ...string) *surroundings.Files {
 	t.Helper()
 	files := surroundings.NewFiles("istio-system", "")
@@ -27,10 +27,10 @@ func Files(t testing.TB, texts ...string) *surroundings.Files {
 	return files
 }
 
-// Whole are files in which there is all that the cluster has.
+// Whole treats Files as the complete cluster state.
 type Whole struct{ *surroundings.Files }
 
-// Object answers that an object is absent where no file has it.
+// Object returns Absent for an object that is not in the files.
 func (w Whole) Object(ctx context.Context, kind surroundings.Kind, namespace, name string) (surroundings.Object, surroundings.Knowledge) {
 	object, known := w.Files.Object(ctx, kind, namespace, name)
 	if known == surroundings.Unknown {
@@ -39,7 +39,7 @@ func (w Whole) Object(ctx context.Context, kind surroundings.Kind, namespace, na
 	return object, known
 }
 
-// Objects answers that there are no others.
+// Objects returns the objects as a complete list.
 func (w Whole) Objects(ctx context.Context, kind surroundings.Kind, namespace string) (objects []surroundings.Object, complete bool) {
 	objects, _ = w.Files.Objects(ctx, kind, namespace)
 	return objects, true
