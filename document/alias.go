@@ -8,12 +8,12 @@ import (
 	"go.yaml.in/yaml/v4/plugin/loaderlimits"
 )
 
-// expansion bounds what aliases expand to by the same formula as kubectl's reader: up
-// to 400,000 values, in small documents 99 of 100.
+// expansion limits alias expansion with the same formula as kubectl's parser: up to 400,000 values,
+// and 99% of the values in small documents.
 var expansion = loaderlimits.New()
 
-// isPlainAnchor reports whether all libraries see the same anchor: a word, with a space or a
-// line break between it and a value that is not empty.
+// isPlainAnchor reports whether all YAML libraries parse an anchor alike: a simple word, followed
+// by a space or line break and a non-empty value.
 func (r *yamlReader) isPlainAnchor(start int, y *yaml.Node) bool {
 	end := start + len("&") + len(y.Anchor)
 	if end >= len(r.data) || r.data[start] != '&' || strings.IndexByte(" \n", r.data[end]) < 0 || y.Kind == yaml.ScalarNode && y.Value == "" {
@@ -39,8 +39,8 @@ func (r *yamlReader) alias(y *yaml.Node, parent *Node, start, depth int) (*Node,
 	return n, nil
 }
 
-// share copies a tree whose bytes belong to an anchor. The positions stay those of
-// the anchor; start is where the reference is, for errors.
+// share copies an anchor's tree, keeping its source positions. start is the offset of the
+// reference, for errors.
 func (r *yamlReader) share(n, parent *Node, start, depth int) (*Node, error) {
 	if err := r.count(start, depth); err != nil {
 		return nil, err
@@ -68,15 +68,14 @@ func isMerge(key *yaml.Node) bool {
 	return key.Kind == yaml.ScalarNode && key.Value == "<<" && (key.Style == 0 || key.Tag == "!!merge")
 }
 
-// merge adds the entries of the mapping or mappings under a merge key. As in kubectl's
-// reader they override what stands above them, and of several mappings the first wins.
-// It returns where the value of the merge key ends.
+// merge adds the entries under a merge key, and returns the end offset of its value. As in kubectl,
+// they override earlier entries, and among several merged mappings the first wins.
 func (r *yamlReader) merge(n *Node, keys *keySet, y *yaml.Node, depth int) (after int, err error) {
 	value, err := r.value(y, nil, depth+1)
 	if err != nil {
 		return 0, err
 	}
-	r.doubt(value.Source.Start)
+	r.markAmbiguous(value.Source.Start)
 	after = value.Source.after
 	sources := []*Node{value}
 	if value.Kind == Sequence && y.Kind == yaml.SequenceNode {

@@ -6,11 +6,10 @@ import (
 	"strings"
 )
 
-// Append returns how the bytes of a file change when another YAML document, text, is put
-// behind one of its own.
+// Append returns the edits that insert text as a new YAML document after doc.
 func Append(doc *Document, text string) ([]Edit, error) {
 	if doc.json {
-		return nil, errors.New("the file is JSON, which has no further documents: have sluice companions write the object into a file of its own")
+		return nil, errors.New("cannot append a document to a JSON file: use sluice companions to write the object to a separate file")
 	}
 	newline, end := newlineOf(doc.File.Data), doc.End
 	if doc.within != nil {
@@ -23,7 +22,7 @@ func Append(doc *Document, text string) ([]Edit, error) {
 	return []Edit{{end, end, strings.ReplaceAll(text, "\n", newline)}}, nil
 }
 
-// newlineOf returns how the lines of a file end.
+// newlineOf returns a file's line terminator.
 func newlineOf(data []byte) string {
 	if i := bytes.IndexByte(data, '\n'); i > 0 && data[i-1] == '\r' {
 		return "\r\n"

@@ -6,26 +6,26 @@ import (
 	"slices"
 )
 
-// kept is a document that was read, by where it starts.
+// kept is a cached document and its start offset.
 type kept struct {
 	start int
 	*Packed
 }
 
-// Keep has Read copy a document that was read already, and not changed. Documents come in their order. It is not
-// for concurrent use with Read.
+// Keep caches an unmodified document, so that Read copies it instead of parsing it again. Documents
+// must be passed in file order. Keep must not be called concurrently with Read.
 func (f *File) Keep(doc *Document) {
 	if doc.within != nil {
 		if f.lists == nil {
 			f.lists = map[int]*items{}
 		}
 		f.lists[doc.within.start] = doc.within
-	} else if f.known(doc.Start) == nil { // a pipe is read once, and looked at again
+	} else if f.known(doc.Start) == nil { // piped input is read once but iterated several times
 		f.kept = append(f.kept, kept{doc.Start, doc.Pack()})
 	}
 }
 
-// known returns the document that Keep was given of that place.
+// known returns the cached document that starts at an offset, or nil.
 func (f *File) known(start int) *Packed {
 	at, found := slices.BinarySearchFunc(f.kept, start, func(k kept, start int) int { return cmp.Compare(k.start, start) })
 	if !found {
@@ -34,10 +34,10 @@ func (f *File) known(start int) *Packed {
 	return f.kept[at].Packed
 }
 
-// KeepsItems reports whether Keep was given items of a List, which hold on to the whole file.
+// KeepsItems reports whether List items are cached, which keeps the whole file in memory.
 func (f *File) KeepsItems() bool { return len(f.lists) > 0 }
 
-// Kept is what Keep was given of a file, without its text.
+// Kept holds a file's cached documents without the file's text.
 type Kept struct {
 	documents []kept
 	text      uint64
@@ -45,10 +45,10 @@ type Kept struct {
 
 var seed = maphash.MakeSeed()
 
-// Kept returns what Keep was given, but for items of Lists.
+// Kept returns the cached documents, except for List items.
 func (f *File) Kept() *Kept { return &Kept{slices.Clip(f.kept), maphash.Bytes(seed, f.Data)} }
 
-// Resume keeps the same for a file that was read again, unless it has changed.
+// Resume restores the cache for a file that was read again, unless its content has changed.
 func (f *File) Resume(read *Kept) {
 	if read != nil && maphash.Bytes(seed, f.Data) == read.text {
 		f.kept = read.documents

@@ -6,19 +6,18 @@ import (
 	"unicode/utf8"
 )
 
-// cursor translates the lines and columns of the YAML library into byte offsets. The
-// library counts characters, and so does cursor, but it starts from the last place
-// instead of from the beginning: documents of one long line would take quadratic time.
+// cursor converts the YAML library's lines and character columns to byte offsets. It continues from
+// the previous position, because starting over each time would be quadratic on a long single-line
+// document.
 type cursor struct {
 	data []byte
 	base int
-	// lineStart is the offset of the line, offset that of the column.
+	// lineStart and offset are the byte offsets of the current line and column.
 	lineStart, offset int
 	line, column      int
-	// narrow says that each character is one byte.
+	// narrow is true if every character is one byte.
 	narrow bool
-	// oldBreaks is true if the document may hold line breaks of YAML 1.1 other than
-	// \n and \r\n.
+	// oldBreaks is true if the document may contain YAML 1.1 line breaks other than \n and \r\n.
 	oldBreaks bool
 }
 
@@ -30,8 +29,8 @@ func newCursor(data []byte, base int) cursor {
 	return cursor{data: data, base: base, lineStart: base, offset: base, line: 1, column: 1, narrow: narrow, oldBreaks: oldBreaks}
 }
 
-// find returns the offset of a place, at most the end of data. Places that lie behind
-// the last one in the document cost the least.
+// find returns the offset of a position, at most the end of data. It is fastest when moving
+// forward.
 func (c *cursor) find(line, column int) int {
 	if line < c.line {
 		c.lineStart, c.offset, c.line, c.column = c.base, c.base, 1, 1
@@ -60,7 +59,7 @@ func (c *cursor) find(line, column int) int {
 	return c.offset
 }
 
-// nextLine goes to the start of the next line; it returns false when there is none.
+// nextLine advances to the start of the next line, and returns false if there is none.
 func (c *cursor) nextLine() bool {
 	next := len(c.data)
 	if i := bytes.IndexByte(c.data[c.offset:], '\n'); i >= 0 {
@@ -82,7 +81,7 @@ func (c *cursor) nextLine() bool {
 	return true
 }
 
-// afterBreak returns the offset behind the next line break of YAML 1.1.
+// afterBreak returns the offset after the next YAML 1.1 line break.
 func afterBreak(data []byte, offset int) int {
 	for offset < len(data) {
 		r, size := utf8.DecodeRune(data[offset:])

@@ -6,28 +6,27 @@ import (
 	"gomodules.xyz/jsonpatch/v2"
 )
 
-// Editor changes a tree and records each change as an RFC 6902 operation. It is
-// the only way in which a tree that was read is ever changed, so that the patch
-// and the tree cannot disagree. Mappings, sequences, nodes and items that its verbs
-// take are nodes of the tree; values are new and belong to the tree afterwards.
+// Editor modifies a tree and records each change as an RFC 6902 operation. All changes to a parsed
+// tree go through an Editor, so the patch and the tree always agree. Target arguments must be nodes
+// of the tree. Value arguments must be new nodes, which the tree takes ownership of.
 type Editor struct {
 	root       *Node
 	operations []jsonpatch.Operation
-	// document saves what is changed; it may be nil.
+	// document saves the original of each changed node. It may be nil.
 	document *Document
 }
 
-// NewEditor edits the tree below root; pointers in operations start there.
+// NewEditor returns an Editor for the tree at root. Operation paths are relative to root.
 func NewEditor(root *Node) *Editor { return &Editor{root: root} }
 
-// Root returns the tree that is edited.
+// Root returns the root of the edited tree.
 func (e *Editor) Root() *Node { return e.root }
 
-// Operations returns what was recorded so far, in the order of the changes.
+// Operations returns the recorded operations, in order.
 func (e *Editor) Operations() []jsonpatch.Operation { return e.operations }
 
-// touch notes a change in n for all that n is in: whoever looks for changes then finds them without looking
-// through the whole tree.
+// touch marks n and its ancestors as changed, so that changes can be found without walking the
+// whole tree.
 func touch(n *Node) {
 	for ; n != nil && !n.Source.touched; n = n.parent {
 		n.Source.touched = true
@@ -42,8 +41,8 @@ func (e *Editor) record(operation, pointer string, value *Node) {
 	e.operations = append(e.operations, recorded)
 }
 
-// Set gives mapping the value under key, adding the key at the end when it is new. A
-// key that is there keeps its node, which takes the value over (see Replace).
+// Set sets a key in a mapping. A new key is appended. An existing key keeps its node, as with
+// Replace.
 func (e *Editor) Set(mapping *Node, key string, value *Node) {
 	if current := mapping.Get(key); current != nil {
 		e.Replace(current, value)
@@ -56,9 +55,8 @@ func (e *Editor) Set(mapping *Node, key string, value *Node) {
 	e.record("add", value.Pointer(e.root), value)
 }
 
-// Replace gives node the kind, text and children of value, which is of no use
-// afterwards. Where the node is written stays known, so that a splice can put the new
-// value there.
+// Replace overwrites node with the kind, value and children of value, which must not be used
+// afterward. The node keeps its source position for splicing.
 func (e *Editor) Replace(node, value *Node) {
 	e.document.save(node)
 	if !node.Source.Replaced {
@@ -71,8 +69,7 @@ func (e *Editor) Replace(node, value *Node) {
 	e.record("replace", node.Pointer(e.root), node)
 }
 
-// Insert puts value into sequence before the item at index; index == number of
-// items appends.
+// Insert inserts value into sequence at index. An index equal to the length appends.
 func (e *Editor) Insert(sequence *Node, index int, value *Node) {
 	e.document.save(sequence)
 	value.Key, value.parent = "", sequence
@@ -83,13 +80,13 @@ func (e *Editor) Insert(sequence *Node, index int, value *Node) {
 	e.record("add", value.Pointer(e.root), value)
 }
 
-// Append puts value at the end of sequence.
+// Append appends value to sequence.
 func (e *Editor) Append(sequence, value *Node) {
 	e.Insert(sequence, len(sequence.Children), value)
 }
 
-// Remove takes node, which is in a mapping or sequence, out of it. The last one leaves an
-// empty mapping or sequence behind.
+// Remove removes node from its mapping or sequence. Removing the last child leaves an empty
+// container.
 func (e *Editor) Remove(node *Node) {
 	holder := node.parent
 	if len(holder.Children) == 1 {
@@ -104,8 +101,8 @@ func (e *Editor) Remove(node *Node) {
 	touch(holder)
 }
 
-// MoveToFront makes item, which is in a sequence, the first one. The patch removes
-// and adds it, since the operation type has no "from" for a move.
+// MoveToFront moves a sequence item to the front. It is recorded as a remove and an add, because
+// the operation type has no "from" field.
 func (e *Editor) MoveToFront(item *Node) {
 	index := item.Index()
 	if index <= 0 {
@@ -120,8 +117,8 @@ func (e *Editor) MoveToFront(item *Node) {
 	e.record("add", item.Pointer(e.root), item)
 }
 
-// Ensure returns the mapping or sequence under key. Where there is none, an empty one
-// is put there, also in the place of a null or of a value of another kind.
+// Ensure returns the mapping or sequence under key. If the key is missing, null or of another kind,
+// it is set to an empty one.
 func (e *Editor) Ensure(mapping *Node, key string, kind Kind) *Node {
 	if current := mapping.Get(key); current != nil && current.Kind == kind {
 		return current

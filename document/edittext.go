@@ -5,8 +5,8 @@ import (
 	"fmt"
 )
 
-// ReadText reads a text that is itself a YAML or JSON object, such as the value of an
-// annotation. It returns nil for one without content. Positions in errors count within the text.
+// ReadText parses a YAML or JSON object that is embedded in a string, such as an annotation. It
+// returns nil if the text is empty. Error positions are relative to the text.
 func ReadText(text string) (*Node, error) {
 	file := NewFile("", []byte(text))
 	file.fragment = true
@@ -19,7 +19,7 @@ func ReadText(text string) (*Node, error) {
 			return nil, err
 		}
 		if only != nil {
-			return nil, errors.New("the content is more than one YAML document")
+			return nil, errors.New("expected one YAML document, found several")
 		}
 		only = doc
 	}
@@ -29,10 +29,9 @@ func ReadText(text string) (*Node, error) {
 	return only.Root, nil
 }
 
-// EditText edits a text that is itself a YAML or JSON object, such as the value of an
-// annotation. What edit does not change keeps its bytes: other keys, their order, their
-// comments. A text that is empty, no object, or holds several documents is an error,
-// and so is an edit that cannot be written into it.
+// EditText edits a YAML or JSON object that is embedded in a string, such as an annotation.
+// Unchanged keys keep their bytes, order and comments. It returns an error if the text is not
+// exactly one object, or if the edit cannot be spliced in.
 func EditText(text string, edit func(root *Node, e *Editor)) (string, error) {
 	file := NewFile("", []byte(text))
 	file.fragment = true
@@ -42,12 +41,12 @@ func EditText(text string, edit func(root *Node, e *Editor)) (string, error) {
 			return "", err
 		}
 		if only != nil {
-			return "", &SyntaxError{file.Position(doc.Start), "one document is expected, not several"}
+			return "", &SyntaxError{file.Position(doc.Start), "expected one YAML document, found several"}
 		}
 		only = doc
 	}
 	if only == nil {
-		return "", errors.New("the text holds no object")
+		return "", errors.New("the text contains no object")
 	}
 	edit(only.Root, NewEditor(only.Root))
 	edited, err := Splice(only)

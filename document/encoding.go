@@ -13,9 +13,9 @@ import (
 	"golang.org/x/text/encoding/unicode"
 )
 
-// marked are the encodings that a byte-order mark tells of. Without one a file is UTF-8, as
-// for kubectl.
-var marked = []struct {
+// bomEncodings lists the encodings that are detected by a byte order mark. Otherwise a file is
+// UTF-8, as in kubectl.
+var bomEncodings = []struct {
 	mark string
 	encoding.Encoding
 }{
@@ -23,10 +23,10 @@ var marked = []struct {
 	{"\xfe\xff", unicode.UTF16(unicode.BigEndian, unicode.UseBOM)},
 }
 
-// NewFile returns a file with the bytes that it was read from.
+// NewFile returns a File for the raw bytes of an input, decoding UTF-16 if necessary.
 func NewFile(name string, data []byte) *File {
 	file := &File{Name: name, Data: data}
-	for _, known := range marked {
+	for _, known := range bomEncodings {
 		if !bytes.HasPrefix(data, []byte(known.mark)) {
 			continue
 		}
@@ -41,12 +41,12 @@ func NewFile(name string, data []byte) *File {
 	return file
 }
 
-// Encode returns text, which is Data with changes, in the encoding of the file. It is an error
-// if that would lose what cannot be decoded.
+// Encode converts text, an edited version of Data, to the file's original encoding. It returns an
+// error if decoding the file lost data.
 func (f *File) Encode(text []byte) ([]byte, error) {
 	switch {
 	case f.lossy:
-		return nil, errors.New("it holds halves of characters in UTF-16, which would be lost: save it as UTF-8 first")
+		return nil, errors.New("the file has invalid UTF-16 characters that would be lost: save it as UTF-8 first")
 	case f.encoding == nil:
 		return text, nil
 	default:
@@ -54,19 +54,18 @@ func (f *File) Encode(text []byte) ([]byte, error) {
 	}
 }
 
-// replacement is what kubectl reads in the place of what it cannot decode.
+// replacement is the character that kubectl substitutes for undecodable input.
 const replacement = string(utf8.RuneError)
 
-// readable returns a text of the file as the cluster gets it: with U+FFFD for each byte that
-// is no UTF-8.
-func readable(text []byte) []byte {
+// toValidUTF8 returns text as the cluster would receive it, with U+FFFD for each invalid byte.
+func toValidUTF8(text []byte) []byte {
 	if utf8.Valid(text) {
 		return text
 	}
 	return bytes.Map(func(c rune) rune { return c }, text)
 }
 
-// isASCII reports whether every character is one byte. It looks at eight at a time.
+// isASCII reports whether text is all ASCII. It checks eight bytes at a time.
 func isASCII(text []byte) bool {
 	for ; len(text) >= 8; text = text[8:] {
 		if binary.LittleEndian.Uint64(text)&0x8080808080808080 != 0 {
@@ -76,24 +75,24 @@ func isASCII(text []byte) bool {
 	return !slices.ContainsFunc(text, func(b byte) bool { return b >= utf8.RuneSelf })
 }
 
-// Stray says where the first byte is that cannot be decoded, and what it may be; nil if there
-// is none. A manifest is read all the same.
+// Stray returns an error with the position and likely encoding of the first undecodable byte, or
+// nil. Manifests are parsed despite such bytes.
 func (f *File) Stray() error {
 	if f.lossy {
-		return &SyntaxError{f.Position(bytes.Index(f.Data, []byte(replacement))), "half a character in UTF-16: save the file as UTF-8"}
+		return &SyntaxError{f.Position(bytes.Index(f.Data, []byte(replacement))), "invalid UTF-16 character: save the file as UTF-8"}
 	}
 	offset := invalidUTF8(f.Data)
 	if offset == len(f.Data) {
 		return nil
 	}
-	message := fmt.Sprintf("the byte 0x%x is no UTF-8", f.Data[offset])
+	message := fmt.Sprintf("byte 0x%x is not valid UTF-8", f.Data[offset])
 	if likely := charmap.Windows1252.DecodeByte(f.Data[offset]); likely >= 0xa0 && likely != utf8.RuneError {
-		message += fmt.Sprintf(", but %c in Windows-1252", likely)
+		message += fmt.Sprintf(" (it is %c in Windows-1252)", likely)
 	}
 	return &SyntaxError{f.Position(offset), message + ": save the file as UTF-8"}
 }
 
-// invalidUTF8 returns the offset of the first byte that is no UTF-8, or the end.
+// invalidUTF8 returns the offset of the first invalid byte, or len(text).
 func invalidUTF8(text []byte) int {
 	if utf8.Valid(text) {
 		return len(text)
@@ -108,9 +107,9 @@ func invalidUTF8(text []byte) int {
 	}
 }
 
-// begins reports whether a character begins at an offset. A byte that is no UTF-8 is one of
-// its own.
-func begins(text []byte, offset int) bool {
+// isCharStart reports whether a character starts at offset. An invalid byte counts as one
+// character.
+func isCharStart(text []byte, offset int) bool {
 	if utf8.RuneStart(text[offset]) {
 		return true
 	}

@@ -124,7 +124,7 @@ func TestAByteOrderMarkIsOneOnlyInFrontOfTheFile(t *testing.T) {
 }
 
 func TestPositionsAmongStrayBytes(t *testing.T) {
-	text := strings.Repeat("\x80\xfcé\xe2\x82-", stretch)
+	text := strings.Repeat("\x80\xfcé\xe2\x82-", chunkSize)
 	file := NewFile("f", []byte(text))
 	for i, column := 0, 1; i < len(text); column++ {
 		size := 1

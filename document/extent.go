@@ -8,10 +8,10 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
-// The YAML library says where a value starts. The functions of this file find where
-// it ends. They rely on the document being well-formed: the library has read it.
+// The YAML library reports only where a value starts. The functions in this file find where it
+// ends. They assume a well-formed document, because the library has already parsed it.
 
-// skipProperties returns where the value of y starts behind its anchor and tag.
+// skipProperties returns the offset of y's value after its anchor and tag.
 func (r *yamlReader) skipProperties(offset int, y *yaml.Node) int {
 	end := offset
 	for offset < len(r.data) && (r.data[offset] == '&' || r.data[offset] == '!') {
@@ -19,12 +19,12 @@ func (r *yamlReader) skipProperties(offset int, y *yaml.Node) int {
 		offset = skipSpace(r.data, end)
 	}
 	if y.Kind == yaml.ScalarNode && y.Value == "" && y.Style&^yaml.TaggedStyle == 0 {
-		return end // an empty value: what comes next belongs to somebody else
+		return end // the value is empty, so what follows belongs to another node
 	}
 	return offset
 }
 
-// wordLength measures an anchor or a tag.
+// wordLength returns the length of an anchor or tag.
 func wordLength(data []byte, y *yaml.Node) int {
 	if data[0] == '&' {
 		return len("&") + len(y.Anchor)
@@ -39,8 +39,7 @@ func wordLength(data []byte, y *yaml.Node) int {
 	return end
 }
 
-// skipSpace returns the offset of the next byte that is neither white space nor
-// comment.
+// skipSpace returns the offset of the next byte that is not whitespace or part of a comment.
 func skipSpace(data []byte, offset int) int {
 	for offset < len(data) {
 		switch data[offset] {
@@ -55,12 +54,12 @@ func skipSpace(data []byte, offset int) int {
 	return offset
 }
 
-// containerExtent sets the end of a mapping or sequence whose last child ends at
-// after: there, or behind the closing bracket.
+// containerExtent sets the end of a mapping or sequence whose last child ends at after. In flow
+// style it includes the closing bracket.
 func (r *yamlReader) containerExtent(n *Node, after int, opening, closing byte) {
 	n.Source.End = min(after, len(r.data))
 	if !n.Source.Flow || n.Source.Start >= len(r.data) || r.data[n.Source.Start] != opening {
-		return // a mapping of one pair in a flow sequence has no brackets
+		return // a single-pair mapping in a flow sequence has no braces
 	}
 	for offset := skipSpace(r.data, after); offset < len(r.data); offset = skipSpace(r.data, offset) {
 		c := r.data[offset]
@@ -72,8 +71,7 @@ func (r *yamlReader) containerExtent(n *Node, after int, opening, closing byte) 
 	}
 }
 
-// scalarExtent sets the end of a scalar. An empty one starts and ends right behind the
-// indicator that it belongs to.
+// scalarExtent sets the end of a scalar. An empty one starts and ends right after its indicator.
 func (r *yamlReader) scalarExtent(n *Node, y *yaml.Node) {
 	start := min(n.Source.Start, len(r.data))
 	switch {
@@ -95,8 +93,8 @@ func (r *yamlReader) scalarExtent(n *Node, y *yaml.Node) {
 	}
 }
 
-// plainEnd finds the end of an unquoted scalar, which may be folded over lines: its
-// value is its text apart from white space.
+// plainEnd returns the end of a plain scalar, which may be folded over several lines. Its value
+// equals its text, apart from whitespace.
 func plainEnd(data []byte, start int, value string) int {
 	if len(data)-start >= len(value) && string(data[start:start+len(value)]) == value {
 		return start + len(value)
@@ -118,12 +116,12 @@ func plainEnd(data []byte, start int, value string) int {
 	return end
 }
 
-// isFolded tells the characters that folding may add or take away.
+// isFolded reports whether line folding may add or remove a character.
 func isFolded(c rune) bool {
 	return c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\u0085' || c == '\u2028' || c == '\u2029'
 }
 
-// quotedEnd finds the end of a scalar in quotes.
+// quotedEnd returns the end of a quoted scalar.
 func quotedEnd(data []byte, start int, value string, quote byte) int {
 	end := start + 1 + len(value)
 	if end < len(data) && data[end] == quote && string(data[start+1:end]) == value &&
@@ -145,8 +143,8 @@ func quotedEnd(data []byte, start int, value string, quote byte) int {
 	return len(data)
 }
 
-// blockEnd finds the end of a literal or folded scalar: behind the last character of
-// its last line, without the line break. Empty lines count when they are kept.
+// blockEnd returns the end of a literal or folded scalar, excluding its last line break. Trailing
+// empty lines are included only with the keep indicator.
 func blockEnd(data []byte, start int, value string) int {
 	indentation, keep := blockIndentation(data, start, value)
 	end := trimRight(data, start, lineEnd(data, start))
@@ -169,8 +167,8 @@ func blockEnd(data []byte, start int, value string) int {
 	return end
 }
 
-// blockIndentation returns the column where the lines of a block scalar begin, and
-// whether it keeps the empty lines at its end.
+// blockIndentation returns the indentation of a block scalar, and whether it keeps trailing empty
+// lines.
 func blockIndentation(data []byte, start int, value string) (indentation int, keep bool) {
 	header := data[start:lineEnd(data, start)]
 	if comment := bytes.IndexAny(header, " \t#"); comment >= 0 {
@@ -187,13 +185,13 @@ func blockIndentation(data []byte, start int, value string) (indentation int, ke
 			}
 		}
 	}
-	// Nothing but white space: all lines belong to it that hold nothing else.
+	// The value is all whitespace, so every blank line belongs to it.
 	return len(data), keep
 }
 
 func leadingSpaces(line []byte) int { return len(line) - len(bytes.TrimLeft(line, " ")) }
 
-// trimRight returns the end of data[start:end] without a comment and white space.
+// trimRight returns the end of data[start:end] without a trailing comment and whitespace.
 func trimRight(data []byte, start, end int) int {
 	line := data[start:end]
 	if i := bytes.Index(line, []byte(" #")); i >= 0 {

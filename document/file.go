@@ -10,41 +10,40 @@ import (
 	"golang.org/x/text/encoding"
 )
 
-// File is one input with its name and bytes. It is safe for concurrent use.
+// File is a named input. It is safe for concurrent use.
 type File struct {
-	// Name is how messages call the file: its path, or "-" for standard input.
+	// Name is the name used in messages: the path, or "-" for standard input.
 	Name string
-	// Data is the whole content in UTF-8, never changed. Bytes that are no UTF-8 are as in the
-	// file.
+	// Data is the content in UTF-8, with invalid bytes preserved. It is never modified.
 	Data []byte
-	// encoding is that of the file, nil for UTF-8; lossy is true if it cannot be had back.
+	// encoding is the original encoding, or nil for UTF-8. lossy is true if decoding lost data.
 	encoding encoding.Encoding
 	lossy    bool
 
-	// before is how many lines the file has in front of Data, where that is one document of it.
+	// before is the number of lines that precede Data, if Data is one document of a larger file.
 	before int
-	// fragment is true for a text inside a document, which is no Kubernetes object.
+	// fragment is true for text embedded in a document, which need not be a Kubernetes object.
 	fragment bool
 
 	once  sync.Once
 	lines []int
-	// counts are the characters in front of each stretch of Data; nil where each is one byte.
+	// counts holds the number of characters before each chunk of Data. It is nil for ASCII.
 	counts []int
-	// kept are the documents that Keep was given, by where they start, and lists those of which it was given
-	// an item.
+	// kept caches the documents passed to Keep, sorted by offset. lists caches the Lists whose
+	// items were passed.
 	kept  []kept
 	lists map[int]*items
 }
 
-// Position is a place in a file as an editor shows it.
+// Position is a file, line and column.
 type Position struct {
-	// File is the name of the file.
+	// File is the file name.
 	File string
-	// Line and Column count from 1; columns count characters. Zero is unknown.
+	// Line and Column are 1-based, and zero if unknown. Columns count characters.
 	Line, Column int
 }
 
-// String writes file:line:column, leaving out what is unknown.
+// String returns file:line:column, omitting unknown parts.
 func (p Position) String() string {
 	switch {
 	case p.File == "" && p.Line > 0:
@@ -58,7 +57,7 @@ func (p Position) String() string {
 	}
 }
 
-// Position translates a byte offset of Data.
+// Position converts a byte offset in Data to a Position.
 func (f *File) Position(offset int) Position {
 	f.once.Do(f.index)
 	offset = min(max(offset, 0), len(f.Data))
@@ -73,8 +72,7 @@ func (f *File) Position(offset int) Position {
 	return Position{File: f.Name, Line: f.before + line + 1, Column: f.characters(offset) - f.characters(start) + 1}
 }
 
-// Offset translates a line and a column in characters, both from 1, into a byte
-// offset of Data; places beyond the end become the end.
+// Offset converts a 1-based line and character column to a byte offset in Data, at most its length.
 func (f *File) Offset(line, column int) int {
 	f.once.Do(f.index)
 	if line -= f.before; line < 1 || line > len(f.lines) {
@@ -88,12 +86,12 @@ func (f *File) Offset(line, column int) int {
 		return min(offset+max(column-1, 0), len(f.Data))
 	}
 	wanted := f.characters(offset) + max(column-1, 0)
-	// The last stretch that begins with no more than these characters in front of it.
+	// Skip to the last chunk that starts at or before the wanted character.
 	if next, _ := slices.BinarySearch(f.counts, wanted+1); next > 0 {
-		offset = max(offset, (next-1)*stretch)
+		offset = max(offset, (next-1)*chunkSize)
 	}
 	for left := wanted - f.characters(offset); offset < len(f.Data); offset++ {
-		if begins(f.Data, offset) {
+		if isCharStart(f.Data, offset) {
 			if left == 0 {
 				break
 			}
@@ -103,31 +101,30 @@ func (f *File) Offset(line, column int) int {
 	return offset
 }
 
-// stretch is how many bytes apart characters are counted once for all: a whole cluster may
-// be one line of JSON.
-const stretch = 4096
+// chunkSize is the interval, in bytes, at which character counts are precomputed. A dump of a whole
+// cluster may be a single line of JSON.
+const chunkSize = 4096
 
-// characters counts those that begin in front of an offset.
+// characters returns the number of characters that start before offset.
 func (f *File) characters(offset int) int {
 	if f.counts == nil {
 		return offset
 	}
-	whole := offset / stretch
-	return f.counts[whole] + characters(f.Data, whole*stretch, offset)
+	whole := offset / chunkSize
+	return f.counts[whole] + characters(f.Data, whole*chunkSize, offset)
 }
 
-// characters counts those that begin in text[start:end].
+// characters returns the number of characters that start in text[start:end].
 func characters(text []byte, start, end int) (count int) {
 	for offset := start; offset < end; offset++ {
-		if text[offset] < utf8.RuneSelf || begins(text, offset) {
+		if text[offset] < utf8.RuneSelf || isCharStart(text, offset) {
 			count++
 		}
 	}
 	return count
 }
 
-// Line returns the text of a line, counted from 1, without its end; nothing for a line
-// that the file does not have.
+// Line returns a 1-based line without its terminator, or nil if it is out of range.
 func (f *File) Line(line int) []byte {
 	f.once.Do(f.index)
 	if line -= f.before; line < 1 || line > len(f.lines) {
@@ -143,30 +140,30 @@ func (f *File) Line(line int) []byte {
 	return bytes.TrimSuffix(text, []byte("\r"))
 }
 
-// Excerpt returns what stands around a column in a line, up to reach bytes to each side, and
-// which column of the excerpt that is.
+// Excerpt returns up to reach bytes on each side of a column in a line, and that column's position
+// within the excerpt.
 func (f *File) Excerpt(line, column, reach int) (text []byte, at int) {
 	text = f.Line(line)
 	if column < 1 || len(text) <= reach {
-		return readable(text), column
+		return toValidUTF8(text), column
 	}
 	place := min(f.Offset(line, column)-f.Offset(line, 1), len(text))
 	start, end := max(place-reach, 0), min(place+reach, len(text))
-	for start > 0 && !begins(text, start) {
+	for start > 0 && !isCharStart(text, start) {
 		start--
 	}
-	for end < len(text) && !begins(text, end) {
+	for end < len(text) && !isCharStart(text, end) {
 		end++
 	}
-	return readable(text[start:end]), characters(text, start, place) + 1
+	return toValidUTF8(text[start:end]), characters(text, start, place) + 1
 }
 
-// index records where each line starts, and counts characters.
+// index computes the line offsets and character counts.
 func (f *File) index() {
 	wide := !isASCII(f.Data)
-	for offset, count := 0, 0; wide && offset <= len(f.Data); offset += stretch {
+	for offset, count := 0, 0; wide && offset <= len(f.Data); offset += chunkSize {
 		f.counts = append(f.counts, count)
-		count += characters(f.Data, offset, min(offset+stretch, len(f.Data)))
+		count += characters(f.Data, offset, min(offset+chunkSize, len(f.Data)))
 	}
 	f.lines = append(make([]int, 0, bytes.Count(f.Data, []byte("\n"))+1), 0)
 	for offset := 0; ; {
@@ -179,34 +176,33 @@ func (f *File) index() {
 	}
 }
 
-// Document is one document of a file. Its tree was read from File.Data, to which
-// all offsets of the nodes refer.
+// Document is one document in a file. The offsets of its nodes refer to File.Data.
 type Document struct {
 	File *File
 	Root *Node
 	// Start and End delimit the document within File.Data.
 	Start, End int
-	// Repeated are the keys that stand twice in one mapping. The tree has the last of each, as
-	// kubectl does.
+	// Repeated holds an error for each duplicate mapping key. As in kubectl, the tree keeps the
+	// last value.
 	Repeated []error
 
-	// json is true for a document that was read as JSON.
+	// json is true if the document was parsed as JSON.
 	json bool
-	// packed is the document as it is written, if somebody has packed it, and original its tree, which nobody
-	// changes, once somebody has asked for it.
+	// packed is the packed form, if Pack was called. original is the unmodified tree, which is
+	// built on demand and is read-only.
 	packed   *Packed
 	original *Node
-	// saved has what Editors have changed, as it was; nil if nobody asks for that.
+	// saved holds the originals of the nodes that Editors changed. It is nil unless Document.Editor
+	// was used.
 	saved map[*Node]*Node
-	// within is the list of which the document is an item.
+	// within is the List that the document is an item of, or nil.
 	within *items
-	// repeats is the same for all trees of the document.
+	// repeats is shared by all trees of the document.
 	repeats *repeats
 }
 
-// Position returns where the value of n is written (for mappings and sequences
-// with a key: where the key is), or, for a node that no source holds, where its
-// nearest written ancestor is.
+// Position returns the position of n's value, or of its key if it is a mapping or sequence. For a
+// node without a source it uses the nearest ancestor that has one.
 func (d *Document) Position(n *Node) Position {
 	for ; n != nil; n = n.parent {
 		if !n.Source.Written {
@@ -220,11 +216,11 @@ func (d *Document) Position(n *Node) Position {
 	return d.File.Position(d.Start)
 }
 
-// SyntaxError says what made a document unusable, and where.
+// SyntaxError is a parse error with its position.
 type SyntaxError struct {
 	Position Position
 	Message  string
 }
 
-// Error writes the position and the message.
+// Error returns the position and the message.
 func (e *SyntaxError) Error() string { return e.Position.String() + ": " + e.Message }

@@ -42,7 +42,7 @@ func TestAByteOrderMarkIsNoCharacterOfTheFirstLine(t *testing.T) {
 }
 
 func TestPositionsInALongLine(t *testing.T) {
-	text := "x\n" + strings.Repeat("aé€😀", stretch)
+	text := "x\n" + strings.Repeat("aé€😀", chunkSize)
 	file := NewFile("f", []byte(text))
 	for offset := 2; offset <= len(text); offset++ {
 		if offset < len(text) && !utf8.RuneStart(text[offset]) || offset%997 > 11 {

@@ -66,7 +66,7 @@ func checkExtents(t fataler, doc *Document) {
 				check(child, source.Start, source.End)
 			}
 		}
-		text := string(readable(data[source.Start:source.End]))
+		text := string(toValidUTF8(data[source.Start:source.End]))
 		plain := !strings.ContainsAny(text, "\"'|>\r\n\\") && !hasOddCharacters([]byte(text))
 		if n.Kind == String && plain && !bytes.Contains(data, []byte("!")) && text != n.Value && text != "" {
 			t.Fatalf("%s: %q is written as %q", n.Path(doc.Root), n.Value, text)
@@ -81,7 +81,7 @@ func compareWithKubectl(t fataler, doc *Document) {
 	if doc.json {
 		return
 	}
-	data := bytes.ReplaceAll(readable(doc.File.Data[doc.Start:doc.End]), []byte("\r\n"), []byte("\n"))
+	data := bytes.ReplaceAll(toValidUTF8(doc.File.Data[doc.Start:doc.End]), []byte("\r\n"), []byte("\n"))
 	if !bytes.HasSuffix(data, []byte("\n")) {
 		data = append(data, '\n')
 	}

@@ -5,21 +5,21 @@ import (
 	"strings"
 )
 
-// items is a List of which each item is a document of its own, so that a dump of a whole cluster takes the memory
-// of one object after the other.
+// items is a List whose items are separate documents, so that a cluster dump needs only one
+// object's tree in memory at a time.
 type items struct {
 	// start and end delimit the list.
 	start, end int
 	documents  []*Packed
-	// values are those of all documents.
+	// values is the total number of values in all items.
 	values int
 }
 
-// anchors finds what may be an anchor of YAML, to which another item may refer.
+// anchors matches possible YAML anchors, which another item may refer to.
 var anchors = regexp.MustCompile(`(?:^|[\s\[{,])&[^\s&]`)
 
-// readItems reads a List in the form in which kubectl writes one. It returns nil for anything else, and for one with
-// anything odd in it: that is read as a whole, and said there.
+// readItems parses a List in kubectl's output format. It returns nil for any other or malformed
+// input, which the caller then parses as a whole to report errors.
 func readItems(file *File, start, end int) *items {
 	key, first, last := itemsOf(file.Data[:end], start)
 	if key < 0 || anchors.Match(file.Data[start:end]) {
@@ -31,8 +31,8 @@ func readItems(file *File, start, end int) *items {
 		if err != nil || around != nil && (around.Kind != Mapping || around.Get("items") != nil || around.Get("kind") != nil && kind != "") {
 			return nil
 		}
-		if said := around.Get("kind"); said != nil {
-			kind = said.Text()
+		if kindNode := around.Get("kind"); kindNode != nil {
+			kind = kindNode.Text()
 		}
 	}
 	if kind != listKind {
@@ -49,24 +49,25 @@ func readItems(file *File, start, end int) *items {
 	return list
 }
 
-// listKind is the kind of a list whose items say all of themselves.
+// listKind is the kind of a list whose items have their own apiVersion and kind.
 const listKind = "List"
 
-// add takes an item. It returns false for what is no object, for another list, and for more than a List may have.
+// add adds an item. It returns false if the item is not an object or is another list, or if the
+// List gets too large.
 func (l *items) add(item *Document) bool {
 	if item.Root.Kind != Mapping || strings.HasSuffix(item.Root.Get("kind").Text(), listKind) {
 		return false
 	}
 	item.Root.parent, item.repeats, item.within = nil, &repeats{}, l
 	packed := item.Pack()
-	if l.values += packed.values; l.values > mostInList {
+	if l.values += packed.values; l.values > maxListNodes {
 		return false
 	}
 	l.documents = append(l.documents, packed)
 	return true
 }
 
-// each yields the items; it returns false when the consumer wants no more.
+// each yields the items, and returns false if the consumer stops early.
 func (l *items) each(yield func(*Document, error) bool) bool {
 	for _, item := range l.documents {
 		if !yield(item.Copy(), nil) {
@@ -76,7 +77,7 @@ func (l *items) each(yield func(*Document, error) bool) bool {
 	return true
 }
 
-// only returns the one item of a list, as which YAML reads the text of an item.
+// only unwraps the single-item sequence that results from parsing a List item's text as YAML.
 func (d *Document) only(root *Node) *Node {
 	if d.within == nil || d.json || len(root.Items()) != 1 {
 		return root
@@ -84,8 +85,8 @@ func (d *Document) only(root *Node) *Node {
 	return root.Items()[0]
 }
 
-// takeBack makes a list of the items again, as it is in other documents.
-func (l *items) takeBack(holder *Node) (children []*Node) {
+// reassemble turns the items back into the children of an ordinary sequence.
+func (l *items) reassemble(holder *Node) (children []*Node) {
 	for _, item := range l.documents {
 		root := item.Copy().Root
 		root.parent = holder

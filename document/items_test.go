@@ -84,7 +84,7 @@ func TestEachItemOfAListIsADocument(t *testing.T) {
 }
 
 func TestAListTakesNoMoreThanItMayHave(t *testing.T) {
-	list := &items{values: mostInList - 2}
+	list := &items{values: maxListNodes - 2}
 	for _, takes := range []bool{true, false} {
 		if doc := readOne(t, "a: 1\n"); list.add(doc) != takes || len(list.documents) != 1 {
 			t.Errorf("%d documents", len(list.documents))

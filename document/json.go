@@ -11,22 +11,21 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 )
 
-// MaxDepth bounds the nesting of a document. Kubernetes objects stay below 40;
-// the bound keeps recursion over hostile input shallow.
+// MaxDepth limits the nesting of a document, which bounds recursion on hostile input. Kubernetes
+// objects stay below 40.
 const MaxDepth = 512
 
-// MaxNodes bounds the values of one document, and in files of one item of a List, aliases
-// counted each time that they are used. An object of 3 MiB, the API server's limit, has
-// fewer than 400,000.
+// MaxNodes limits the values in one document or, in files, in one List item. Aliases count each
+// time they are used. An object at the API server's 3 MiB limit has fewer than 400,000.
 const MaxNodes = 1_000_000
 
-// ParseJSON reads exactly one JSON value. Offsets of the nodes refer to data. A
-// malformed value, a duplicate key, or one beyond MaxDepth or MaxNodes is a
-// *SyntaxError without a file name; so is a byte that is no UTF-8.
+// ParseJSON parses exactly one JSON value. Node offsets refer to data. It returns a *SyntaxError
+// without a file name for malformed JSON, invalid UTF-8, duplicate keys, and input that exceeds
+// MaxDepth or MaxNodes.
 func ParseJSON(data []byte) (*Node, error) { return ParseJSONWithin(data, MaxNodes) }
 
-// ParseJSONWithin is ParseJSON with another bound than MaxNodes, for whoever has less
-// memory: a node takes some 130 bytes.
+// ParseJSONWithin is like ParseJSON with a custom node limit, for callers with less memory. A node
+// takes about 130 bytes.
 func ParseJSONWithin(data []byte, nodes int) (*Node, error) {
 	if offset := invalidUTF8(data); offset < len(data) {
 		return nil, &SyntaxError{(&File{Data: data}).Position(offset), "invalid UTF-8"}
@@ -34,10 +33,10 @@ func ParseJSONWithin(data []byte, nodes int) (*Node, error) {
 	return parseJSON(data, nodes)
 }
 
-// parseJSON is the same for a part of a file, in which a byte that is no UTF-8 is U+FFFD.
+// parseJSON is like ParseJSONWithin, but replaces invalid UTF-8 with U+FFFD.
 func parseJSON(data []byte, nodes int) (*Node, error) {
 	reader := newJSONReader(&File{Data: data}, 0, data)
-	reader.most = nodes
+	reader.limit = nodes
 	defer reader.close()
 	root, err := reader.value(nil, 0)
 	if err != nil {
@@ -45,55 +44,55 @@ func parseJSON(data []byte, nodes int) (*Node, error) {
 	}
 	end := reader.tokenStart()
 	if _, err := reader.decoder.ReadToken(); !errors.Is(err, io.EOF) {
-		return nil, reader.syntaxError(end, "the JSON value is followed by something else")
+		return nil, reader.syntaxError(end, "unexpected content after the JSON value")
 	}
 	return root, nil
 }
 
-// jsonReader turns jsontext's tokens into nodes.
+// jsonReader builds nodes from jsontext tokens.
 type jsonReader struct {
 	file *File
 	// base is the offset of the decoder's input in the file.
 	base int
-	// text is the input. Strings without escapes are parts of it, so that they cost
-	// no allocation each.
+	// text is the input. Strings without escapes are substrings of it, which avoids allocations.
 	text    string
 	decoder *jsontext.Decoder
 	slab    slab
-	// stray is true if there are bytes that are no UTF-8.
+	// stray is true if the input has invalid UTF-8.
 	stray bool
-	// open holds the children of the containers that are not closed yet.
+	// open holds the children of the containers that are still open.
 	open []*Node
-	// nodes counts what was read, of most that may be; before is how many there were when the
-	// last item of a List began.
-	nodes, most, before int
-	// items takes those of a List apart, if it is there; listed says that the value is they.
+	// nodes counts the values read, up to limit. before is the count at the start of the current
+	// List item.
+	nodes, limit, before int
+	// items, if not nil, collects the items of a List as separate documents. listed is true while
+	// the items field is being read.
 	items  *items
 	listed bool
-	// notJSON is true after an error that says that the input is no JSON, in contrast
-	// to JSON that is not accepted.
+	// notJSON is true after an error that shows that the input is not JSON, as opposed to JSON that
+	// is rejected.
 	notJSON bool
 }
 
-// decoders keeps what a decoder allocates for the keys of each object that it is in.
+// decoders pools decoders, which allocate key sets for each open object.
 var decoders = sync.Pool{New: func() any { return new(jsontext.Decoder) }}
 
-// smallText is the size up to which an input's decoder is used again; that of a larger
-// one might hold on to much memory.
-const smallText = 1 << 20
+// maxPooledInput is the input size up to which a decoder is reused. Larger inputs could leave it
+// holding a lot of memory.
+const maxPooledInput = 1 << 20
 
 func newJSONReader(file *File, base int, data []byte) *jsonReader {
 	decoder := decoders.Get().(*jsontext.Decoder)
 	stray := !utf8.Valid(data)
 	decoder.Reset(bytes.NewBuffer(data), jsontext.AllowInvalidUTF8(stray))
 	return &jsonReader{
-		file: file, base: base, text: string(data), decoder: decoder, most: mostInList, slab: newSlab(len(data)), stray: stray,
+		file: file, base: base, text: string(data), decoder: decoder, limit: maxListNodes, slab: newSlab(len(data)), stray: stray,
 	}
 }
 
-// close ends the use of the reader, not of the tree that it has read.
+// close releases the reader. The parsed tree stays valid.
 func (r *jsonReader) close() {
-	if len(r.text) < smallText {
+	if len(r.text) < maxPooledInput {
 		r.decoder.Reset(bytes.NewBuffer(nil))
 		decoders.Put(r.decoder)
 	}
@@ -102,8 +101,8 @@ func (r *jsonReader) close() {
 
 func (r *jsonReader) offset() int { return r.base + int(r.decoder.InputOffset()) }
 
-// tokenStart finds the first byte of the next token: the decoder only tells where
-// the last one ended.
+// tokenStart returns the offset of the next token. The decoder only reports where the previous one
+// ended.
 func (r *jsonReader) tokenStart() int {
 	for offset := int(r.decoder.InputOffset()); offset < len(r.text); offset++ {
 		switch r.text[offset] {
@@ -119,11 +118,11 @@ func (r *jsonReader) syntaxError(offset int, message string) *SyntaxError {
 	return &SyntaxError{Position: r.file.Position(offset), Message: message}
 }
 
-// fail translates what jsontext says into a position of the file.
+// fail converts a jsontext error to a SyntaxError.
 func (r *jsonReader) fail(err error) error {
 	r.notJSON = true
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-		return r.syntaxError(r.base+len(r.text), "the JSON ends too early")
+		return r.syntaxError(r.base+len(r.text), "unexpected end of JSON input")
 	}
 	syntactic, ok := errors.AsType[*jsontext.SyntacticError](err)
 	if !ok {
@@ -134,19 +133,19 @@ func (r *jsonReader) fail(err error) error {
 	switch {
 	case errors.Is(syntactic.Err, jsontext.ErrDuplicateName):
 		r.notJSON = false
-		message = "the key " + syntactic.JSONPointer.LastToken() + " stands here twice"
+		message = "duplicate key " + syntactic.JSONPointer.LastToken()
 	case strings.Contains(message, " at start of ") && strings.HasPrefix(r.text[offset:], ","):
-		message = "nothing follows this comma, or nothing stands in front of it"
+		message = "unexpected comma: a value is missing before or after it"
 	case strings.Contains(message, " at start of "):
-		message = "a key or a value is expected here"
+		message = "expected a key or a value"
 	case strings.Contains(message, " after object name"):
-		message = "a : is expected here"
+		message = "expected \":\" after the key"
 	case strings.Contains(message, " after object value"):
-		message = "a , or } is expected here"
+		message = "expected \",\" or \"}\""
 	case strings.Contains(message, " after array element"):
-		message = "a , or ] is expected here"
+		message = "expected \",\" or \"]\""
 	case strings.Contains(message, " in literal "):
-		message = "true, false or null is expected here; strings need double quotes"
+		message = "expected true, false or null; strings need double quotes"
 	}
 	return r.syntaxError(r.base+offset, message)
 }
@@ -164,8 +163,8 @@ func (r *jsonReader) value(parent *Node, depth int) (*Node, error) {
 	if depth == 2 && parent.Kind == Sequence {
 		r.before = r.nodes
 	}
-	if r.nodes++; r.nodes > r.most || r.nodes-r.before > MaxNodes {
-		return nil, r.syntaxError(start, errTooMany(min(r.most, MaxNodes)))
+	if r.nodes++; r.nodes > r.limit || r.nodes-r.before > MaxNodes {
+		return nil, r.syntaxError(start, errTooMany(min(r.limit, MaxNodes)))
 	}
 	n := r.slab.node()
 	n.parent = parent
@@ -191,13 +190,13 @@ func (r *jsonReader) value(parent *Node, depth int) (*Node, error) {
 		n.Kind = Null
 	default:
 		r.notJSON = true
-		return nil, r.syntaxError(start, "a value is missing here")
+		return nil, r.syntaxError(start, "expected a value")
 	}
 	n.Source.after = n.Source.End
 	return n, nil
 }
 
-// string returns the text of a string token that starts at start.
+// string returns the value of the string token at start.
 func (r *jsonReader) string(start int, token jsontext.Token) string {
 	literal := r.text[start-r.base+1 : r.decoder.InputOffset()-1]
 	if strings.IndexByte(literal, '\\') < 0 && !r.stray {
@@ -241,7 +240,7 @@ func (r *jsonReader) children(n *Node, depth int) error {
 				continue
 			}
 			child.parent = n
-			r.open, r.items = append(r.open, r.items.takeBack(n)...), nil
+			r.open, r.items = append(r.open, r.items.reassemble(n)...), nil
 		}
 		r.open = append(r.open, child)
 	}

@@ -33,11 +33,11 @@ func (n *Node) AppendJSON(dst []byte) []byte {
 	}
 }
 
-// appendQuoted writes what is no valid UTF-8 as U+FFFD, as encoding/json does.
+// appendQuoted appends a JSON string. Like encoding/json, it replaces invalid UTF-8 with U+FFFD.
 func appendQuoted(dst []byte, text string) []byte {
 	dst, _ = jsontext.AppendQuote(dst, text)
 	return dst
 }
 
-// MarshalJSON makes a tree usable as a value of encoding/json.
+// MarshalJSON implements json.Marshaler.
 func (n *Node) MarshalJSON() ([]byte, error) { return n.AppendJSON(nil), nil }

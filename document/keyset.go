@@ -1,15 +1,15 @@
 package document
 
-// keySet finds the entries of a mapping by key, also of large ones. The mapping may grow
-// through add and shrink through remove; nothing else may change it meanwhile.
+// keySet looks up the entries of a mapping efficiently. While it is in use, the mapping must be
+// changed only through add and remove.
 type keySet struct {
 	mapping *Node
-	// indices has the places of all entries, nil as long as looking at each is cheaper.
+	// indices maps keys to positions. It is nil while a linear search is cheaper.
 	indices map[string]int
 	removed bool
 }
 
-// smallMapping is the number of entries up to which no index is made.
+// smallMapping is the largest mapping that is searched without an index.
 const smallMapping = 16
 
 func (s *keySet) find(key string) *Node {
@@ -50,8 +50,7 @@ func (s *keySet) add(child *Node) {
 	}
 }
 
-// remove leaves a hole until close is called: closing the gap each time would take
-// quadratic time.
+// remove leaves a hole until close is called, because compacting each time would be quadratic.
 func (s *keySet) remove(key string) {
 	if i := s.index(key); i >= 0 {
 		s.mapping.Children[i] = nil

@@ -5,13 +5,13 @@ import (
 	"strings"
 )
 
-// mostInList bounds the values of a whole List, of which each item may have MaxNodes: one of
-// 64 MiB, as kubectl writes it, has fewer. As trees they take half a gigabyte.
-const mostInList = 4_000_000
+// maxListNodes limits the values in a whole List, whose items may each have MaxNodes. A 64 MiB List
+// from kubectl has fewer. As trees they take half a gigabyte.
+const maxListNodes = 4_000_000
 
-// readList reads a List that is too large for the YAML library, which takes some gigabytes
-// for it, item by item. It has to be in the form in which kubectl writes one: its keys and the
-// dashes of its items begin their lines.
+// readList parses a large List item by item, because the YAML library would need gigabytes for it.
+// The List must be in kubectl's output format, with top-level keys and item dashes at the start of
+// their lines.
 func readList(file *File, start, end int, repeated *[]error) (*Node, error) {
 	key, first, last := itemsOf(file.Data[:end], start)
 	if key < 0 {
@@ -31,28 +31,28 @@ func readList(file *File, start, end int, repeated *[]error) (*Node, error) {
 		if err != nil {
 			return nil, err
 		}
-		if count += size(item); count > mostInList {
-			return nil, &SyntaxError{file.Position(at), errTooMany(mostInList)}
+		if count += size(item); count > maxListNodes {
+			return nil, &SyntaxError{file.Position(at), errTooMany(maxListNodes)}
 		}
-		items.take(item.Children)
+		items.appendChildren(item.Children)
 		at = next
 	}
 	rest, err := readYAMLValue(file, last, end, repeated)
 	if err != nil {
 		return nil, err
 	}
-	root.take([]*Node{items})
+	root.appendChildren([]*Node{items})
 	for _, child := range rest.Entries() {
 		if known := root.Get(child.Key); known != nil {
-			return nil, &SyntaxError{file.Position(child.Source.Key), "the key " + child.Key + " stands here twice: the first is in line " + lineOf(file, known.Source.Key)}
+			return nil, &SyntaxError{file.Position(child.Source.Key), "duplicate key " + child.Key + ", first defined on line " + lineOf(file, known.Source.Key)}
 		}
 	}
-	root.take(rest.Entries())
+	root.appendChildren(rest.Entries())
 	return root, nil
 }
 
-// take appends children that are written behind those of n.
-func (n *Node) take(children []*Node) {
+// appendChildren appends children that follow those of n in the source.
+func (n *Node) appendChildren(children []*Node) {
 	for _, child := range children {
 		child.parent = n
 		n.Source.End, n.Source.after = child.Source.End, child.Source.after
@@ -60,7 +60,7 @@ func (n *Node) take(children []*Node) {
 	n.Children = append(n.Children, children...)
 }
 
-// size counts the nodes of a tree.
+// size returns the number of nodes in a tree.
 func size(n *Node) int {
 	count := 1
 	for _, child := range n.Children {
@@ -69,8 +69,8 @@ func size(n *Node) int {
 	return count
 }
 
-// itemsOf returns where the line of the key "items" begins, the first of the items below it,
-// and what follows them; key is -1 if there is no such list.
+// itemsOf returns the offsets of the "items:" line, of the first item, and of the end of the items.
+// key is -1 if there is no such list.
 func itemsOf(data []byte, start int) (key, first, last int) {
 	const name = "items:"
 	if key = lineWith(data, start, name); key < 0 {
@@ -89,7 +89,7 @@ func itemsOf(data []byte, start int) (key, first, last int) {
 	return key, first, last
 }
 
-// itemEnd returns where the next item begins, or the end.
+// itemEnd returns the offset of the next item, or len(data).
 func itemEnd(data []byte, start int) int {
 	if i := bytes.Index(data[start:], []byte("\n- ")); i >= 0 {
 		return start + i + 1

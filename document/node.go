@@ -1,6 +1,6 @@
-// Package document holds the one tree that Sluice works on. It is filled from
-// JSON or from YAML, changed only through an Editor, and written back either as
-// RFC 6902 operations or as bytes spliced into the source.
+// Package document provides the tree that Sluice uses for JSON and YAML. A tree is modified only
+// through an Editor, and the changes are emitted as RFC 6902 operations or spliced into the source
+// text.
 package document
 
 import "strconv"
@@ -8,7 +8,7 @@ import "strconv"
 // Kind is the JSON type of a Node.
 type Kind uint8
 
-// The kinds. The zero Kind is Null, as the zero Node is.
+// The values of Kind. The zero value is Null.
 const (
 	Null Kind = iota
 	Bool
@@ -18,69 +18,68 @@ const (
 	Sequence
 )
 
-// String names the kind as an error message would.
+// String returns the kind's name for error messages.
 func (k Kind) String() string {
 	return [...]string{"null", "boolean", "number", "string", "mapping", "sequence"}[k]
 }
 
-// Node is one value of a document.
+// Node is one value in a document.
 type Node struct {
-	// Kind says which of the other fields mean something.
+	// Kind determines which of the other fields are used.
 	Kind Kind
-	// Key is the name under which a mapping holds this node; empty otherwise.
+	// Key is the node's key in its parent mapping, or empty.
 	Key string
 	// Value is a string's text, a number's JSON literal, or "true" or "false".
 	Value string
-	// Children are a mapping's values in the order of the source, or a
-	// sequence's items.
+	// Children holds a mapping's values in source order, or a sequence's items.
 	Children []*Node
-	// Source says where the node is written; the zero Source means nowhere.
+	// Source is the node's location. It is zero for a node that was not parsed.
 	Source Source
 
 	parent *Node
 }
 
-// Source is the place of a node in the bytes that it was read from.
+// Source is the location of a node in the bytes that it was parsed from.
 type Source struct {
-	// Key is the offset of the first byte of the key; -1 for items and roots.
+	// Key is the offset of the key, or -1 for sequence items and roots.
 	Key int
-	// Start and End delimit the value's own bytes, [Start, End), without an anchor,
-	// a tag, the comment behind it or the line break. An empty YAML value starts and
-	// ends right behind its key. For an alias they are those of the anchor's value.
+	// Start and End are the half-open byte range of the value, excluding any anchor, tag, trailing
+	// comment and line break. An empty YAML value has an empty range right after its key. An alias
+	// has the range of the anchor's value.
 	Start, End int
-	// after is where the value ends among its siblings: at End, but for an alias
-	// behind its name, and for a merged value behind the merge key's value.
+	// after is where the value ends among its siblings. It equals End, except that an alias ends
+	// after its name and a merged value ends after the merge key's value.
 	after int
-	// Written is true for a node that came from a source.
+	// Written is true if the node was parsed from a source.
 	Written bool
-	// Shared is true below a YAML alias or merge key: the bytes belong to the
-	// anchor, and changing them would change every place that refers to it.
+	// Shared is true under a YAML alias or merge key. The bytes belong to the anchor, so editing
+	// them would affect every reference.
 	Shared bool
-	// Flow is true for a mapping or sequence in brackets, as in JSON.
+	// Flow is true for a mapping or sequence in flow style, as in JSON.
 	Flow bool
-	// Replaced is true once an Editor has given the node another value.
+	// Replaced is true once an Editor has replaced the node's value.
 	Replaced bool
-	// merged is true for an entry that a mapping has from a merge key.
+	// merged is true for an entry that comes from a merge key.
 	merged bool
-	// cut is true once an Editor has taken a child away, and touched once one has changed the node or
-	// anything below it.
+	// cut is true once an Editor has removed a child. touched is true once it has changed the node
+	// or a descendant.
 	cut, touched bool
-	// was is the kind that a replaced node had in the source.
+	// was is the original kind of a replaced node.
 	was Kind
 }
 
-// NewString returns a string that no source holds yet.
+// NewString returns a new string node.
 func NewString(value string) *Node { return &Node{Kind: String, Value: value} }
 
-// NewBool returns a boolean that no source holds yet.
+// NewBool returns a new boolean node.
 func NewBool(value bool) *Node { return &Node{Kind: Bool, Value: strconv.FormatBool(value)} }
 
-// NewNumber returns an integer that no source holds yet.
+// NewNumber returns a new integer node.
 func NewNumber(value int64) *Node {
 	return &Node{Kind: Number, Value: strconv.FormatInt(value, 10)}
 }
 
-// NewMapping returns a mapping of the given nodes, whose keys are set already.
+// NewMapping returns a mapping of the given nodes, whose keys must already be set.
 func NewMapping(children ...*Node) *Node {
 	return adopt(&Node{Kind: Mapping, Children: children})
 }
@@ -90,17 +89,17 @@ func NewSequence(children ...*Node) *Node {
 	return adopt(&Node{Kind: Sequence, Children: children})
 }
 
-// WithKey sets the key and returns the node, so that literals stay readable.
+// WithKey sets the node's key and returns the node, for use in nested constructors.
 func (n *Node) WithKey(key string) *Node {
 	n.Key = key
 	return n
 }
 
-// View returns a mapping of nodes that stay where they are: each keeps its parent, and with
-// it its path, in the tree that it is a part of. It is for reading alone.
+// View returns a read-only mapping of existing nodes. Each keeps its parent and path in its
+// original tree.
 func View(children ...*Node) *Node { return &Node{Kind: Mapping, Children: children} }
 
-// As returns the node under another key, for a View. What is below it is the same.
+// As returns a shallow copy of the node with another key, for use in a View.
 func (n *Node) As(key string) *Node {
 	alias := *n
 	alias.Key = key
@@ -114,11 +113,10 @@ func adopt(n *Node) *Node {
 	return n
 }
 
-// Parent returns the mapping or sequence that holds the node, nil for a root.
+// Parent returns the containing mapping or sequence, or nil for a root.
 func (n *Node) Parent() *Node { return n.parent }
 
-// Get returns the value under key, or nil when n is nil, no mapping, or has no
-// such key.
+// Get returns the value of a key. It returns nil if n is nil, is not a mapping, or has no such key.
 func (n *Node) Get(key string) *Node {
 	if n == nil || n.Kind != Mapping {
 		return nil
@@ -131,7 +129,7 @@ func (n *Node) Get(key string) *Node {
 	return nil
 }
 
-// At follows keys downwards and returns nil as soon as one is missing.
+// At follows a path of keys, and returns nil if any is missing.
 func (n *Node) At(keys ...string) *Node {
 	for _, key := range keys {
 		n = n.Get(key)
@@ -139,7 +137,7 @@ func (n *Node) At(keys ...string) *Node {
 	return n
 }
 
-// Items returns the items of a sequence, and nothing for any other node or nil.
+// Items returns the items of a sequence, or nil if n is nil or not a sequence.
 func (n *Node) Items() []*Node {
 	if n == nil || n.Kind != Sequence {
 		return nil
@@ -147,7 +145,7 @@ func (n *Node) Items() []*Node {
 	return n.Children
 }
 
-// Entries returns the values of a mapping, and nothing for any other node or nil.
+// Entries returns the values of a mapping, or nil if n is nil or not a mapping.
 func (n *Node) Entries() []*Node {
 	if n == nil || n.Kind != Mapping {
 		return nil
@@ -155,7 +153,7 @@ func (n *Node) Entries() []*Node {
 	return n.Children
 }
 
-// Text returns the text of a string node, and "" for any other node or nil.
+// Text returns the value of a string, or "" if n is nil or not a string.
 func (n *Node) Text() string {
 	if n == nil || n.Kind != String {
 		return ""
@@ -169,7 +167,7 @@ func (n *Node) IsTrue() bool { return n != nil && n.Kind == Bool && n.Value == "
 // IsFalse reports whether n is the boolean false.
 func (n *Node) IsFalse() bool { return n != nil && n.Kind == Bool && n.Value == "false" }
 
-// Int returns the value of an integer node; ok is false for anything else.
+// Int returns the value of an integer. ok is false for any other node.
 func (n *Node) Int() (value int64, ok bool) {
 	if n == nil || n.Kind != Number {
 		return 0, false
@@ -178,7 +176,7 @@ func (n *Node) Int() (value int64, ok bool) {
 	return value, err == nil
 }
 
-// Index returns the position of n among its parent's children, -1 for a root.
+// Index returns the position of n among its siblings, or -1 for a root.
 func (n *Node) Index() int {
 	if n.parent != nil {
 		for i, child := range n.parent.Children {
@@ -190,8 +188,8 @@ func (n *Node) Index() int {
 	return -1
 }
 
-// Equal reports whether two trees hold the same values. The order of a mapping's
-// keys does not matter; two nil trees are equal.
+// Equal reports whether two trees have the same values, ignoring the order of mapping keys. Two nil
+// trees are equal.
 func Equal(a, b *Node) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -212,8 +210,7 @@ func Equal(a, b *Node) bool {
 	return true
 }
 
-// Copy copies a tree with what is known of its source: what becomes of the copy leaves
-// the original as it is, and positions are the original's.
+// Copy returns a deep copy that keeps the source positions.
 func (n *Node) Copy() *Node {
 	slab := slabOf(n.count())
 	return n.copyTo(&slab, nil)
@@ -240,7 +237,7 @@ func (n *Node) copyTo(slab *slab, parent *Node) *Node {
 	return copied
 }
 
-// Clone copies a tree without its source, as a value of its own.
+// Clone returns a deep copy without source positions.
 func (n *Node) Clone() *Node {
 	clone := &Node{Kind: n.Kind, Key: n.Key, Value: n.Value}
 	if n.Children != nil {

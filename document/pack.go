@@ -8,25 +8,26 @@ import (
 	"weak"
 )
 
-// Packed is a document as it is written, as a few bytes for each of its values, where a tree takes 130.
-// It is safe for concurrent use.
+// Packed is a compact encoding of an unmodified document. It takes a few bytes per value, where a
+// tree takes 130. It is safe for concurrent use.
 type Packed struct {
-	// document is that document without its tree. It has no file unless it is JSON or an item of a List: who
-	// keeps one document does not keep the text of all that stand beside it.
+	// document is the Document without its tree. It refers to its File only for JSON and List
+	// items, so that keeping one document does not keep the whole file in memory.
 	document Document
-	// name is that of the file, and before how many lines are in front of text, which is the document's own.
+	// name is the file name, text is the document's own text, and before is the number of lines
+	// that precede it.
 	name   string
 	before int
 	text   []byte
 	nodes  []byte
-	// values is how many there are.
+	// values is the number of nodes.
 	values int
 
 	mutex sync.Mutex
 	tree  weak.Pointer[Document]
 }
 
-// Pack returns the document as it was read; nobody may have changed it yet.
+// Pack returns the packed form of the document, which must not have been modified.
 func (d *Document) Pack() *Packed {
 	if d.packed == nil {
 		p := packer{data: d.File.Data, start: d.Start, end: d.End, at: d.Start}
@@ -36,15 +37,15 @@ func (d *Document) Pack() *Packed {
 		if d.json || d.within != nil {
 			packed.nodes = bytes.Clone(p.nodes)
 		} else {
-			packed.leaveFile(p.nodes)
+			packed.detachFromFile(p.nodes)
 		}
 		d.packed = packed
 	}
 	return d.packed
 }
 
-// leaveFile takes the document's text, from the beginning of its first line.
-func (p *Packed) leaveFile(nodes []byte) {
+// detachFromFile copies the document's text, starting at the beginning of its first line.
+func (p *Packed) detachFromFile(nodes []byte) {
 	doc := &p.document
 	from := bytes.LastIndexByte(doc.File.Data[:doc.Start], '\n') + 1
 	own := slices.Concat(doc.File.Data[from:doc.End], nodes)
@@ -53,7 +54,7 @@ func (p *Packed) leaveFile(nodes []byte) {
 	doc.File, doc.Start, doc.End = nil, doc.Start-from, doc.End-from
 }
 
-// Document returns the document with its tree, which belongs to all who ask: nobody may change it.
+// Document returns the document with a shared tree, which must not be modified.
 func (p *Packed) Document() *Document {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
@@ -66,7 +67,7 @@ func (p *Packed) Document() *Document {
 	return doc
 }
 
-// Copy returns the document with a tree of its own.
+// Copy returns the document with a new tree.
 func (p *Packed) Copy() *Document {
 	file := p.document.File
 	if file == nil {
@@ -75,7 +76,7 @@ func (p *Packed) Copy() *Document {
 	return p.in(file, p.document.Start)
 }
 
-// in returns the document with a tree of its own, as it stands in a file from start on.
+// in returns the document with a new tree, positioned at offset start in file.
 func (p *Packed) in(file *File, start int) *Document {
 	doc := p.document
 	doc.File, doc.Start, doc.End = file, start, start+doc.End-doc.Start
@@ -84,7 +85,7 @@ func (p *Packed) in(file *File, start int) *Document {
 	return &doc
 }
 
-// What the first byte of a node says beside its kind.
+// Flags in the first byte of a packed node, along with its kind.
 const (
 	packedKinds   = 1<<3 - 1
 	packedWritten = 1 << (iota + 2)
@@ -94,21 +95,20 @@ const (
 	packedKeyed
 )
 
-// form is how a text is packed.
+// form is how a string is packed.
 type form byte
 
 const (
-	// formNone is no text, and formPlain one that is in the file as it is.
+	// formNone is an empty string. formPlain appears verbatim in the file.
 	formNone form = iota
 	formPlain
-	// formQuoted is one of which the first byte in the file is a quote.
+	// formQuoted appears verbatim after an opening quote.
 	formQuoted
-	// formOther is any other, and packed itself.
+	// formOther is stored in the packed data itself.
 	formOther
 )
 
-// packer writes nodes in the order of their places. Each place is written as the distance from the one
-// before it, which is short.
+// packer encodes nodes in source order. Offsets are delta-encoded, which keeps them short.
 type packer struct {
 	data       []byte
 	start, end int
@@ -164,7 +164,7 @@ func (p *packer) node(n *Node) {
 	}
 }
 
-// form says how the text can be had that is written at a place.
+// form returns the most compact form for a string at a source offset.
 func (p *packer) form(text string, at int) form {
 	is := func(at int) bool {
 		return p.start <= at && at+len(text) <= p.end && string(p.data[at:at+len(text)]) == text
@@ -190,7 +190,7 @@ func (p *packer) text(as form, text string) {
 	}
 }
 
-// unpacker reads what a packer has written.
+// unpacker decodes the output of a packer.
 type unpacker struct {
 	text  string
 	start int

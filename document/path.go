@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Pointer returns the RFC 6901 pointer of n from root, which must be n or one of
-// its ancestors: "/spec/containers/0/image".
+// Pointer returns the RFC 6901 pointer of n relative to root, such as "/spec/containers/0/image".
+// root must be n or one of its ancestors.
 func (n *Node) Pointer(root *Node) string {
 	return string(n.appendPointer(make([]byte, 0, 64), root))
 }
@@ -31,9 +31,8 @@ func escapePointer(key string) string {
 	return pointerEscapes.Replace(key)
 }
 
-// Path returns the place of n below root as people write it:
-// `spec.containers[0].env[2].value`, with keys that hold dots in brackets and
-// quotes: `metadata.annotations["proxy.istio.io/config"]`.
+// Path returns the path of n relative to root, such as `spec.containers[0].env[2].value`. Keys with
+// special characters are quoted, as in `metadata.annotations["proxy.istio.io/config"]`.
 func (n *Node) Path(root *Node) string {
 	return string(n.appendPath(make([]byte, 0, 64), root))
 }
@@ -50,7 +49,7 @@ func (n *Node) appendPath(dst []byte, root *Node) []byte {
 	return appendPathKey(dst, n.Key)
 }
 
-// PathBelow returns the path of a key that n does not have yet.
+// PathBelow returns the Path of n extended by keys, which need not exist.
 func (n *Node) PathBelow(root *Node, keys ...string) string {
 	dst := n.appendPath(make([]byte, 0, 64), root)
 	for _, key := range keys {
@@ -59,9 +58,9 @@ func (n *Node) PathBelow(root *Node, keys ...string) string {
 	return string(dst)
 }
 
-// NamedPathBelow is PathBelow with the items of sequences called by their name, where
-// they have one: `spec.containers[kafka].env[KAFKA_HEAP_OPTS].value`. What is put in
-// front of an item does not change it.
+// NamedPathBelow is like PathBelow, but identifies sequence items by name where possible, as in
+// `spec.containers[kafka].env[KAFKA_HEAP_OPTS].value`. Such a path is stable when items are
+// inserted.
 func (n *Node) NamedPathBelow(root *Node, keys ...string) string {
 	dst := n.appendNamedPath(make([]byte, 0, 64), root)
 	for _, key := range keys {
@@ -84,7 +83,7 @@ func (n *Node) appendNamedPath(dst []byte, root *Node) []byte {
 	return append(strconv.AppendInt(append(dst, '['), int64(n.Index()), 10), ']')
 }
 
-// endsKey reports whether a character ends a key in a path, unless that is in quotes.
+// endsKey reports whether a character requires quoting in a path key.
 func endsKey(c rune) bool {
 	switch c {
 	case '.', '/', '[', ']', '"', ' ':

@@ -2,8 +2,8 @@ package document
 
 import "slices"
 
-// The verbs of this file speak of pods: template is a pod or a pod template, a
-// mapping with metadata and spec; container is an item of its containers.
+// This file has Editor methods for pods. A template argument is a pod or pod template, and a
+// container argument is one of its containers.
 
 // SetAnnotation sets an annotation of a pod or template.
 func (e *Editor) SetAnnotation(template *Node, name, value string) {
@@ -22,13 +22,13 @@ func (e *Editor) SetSpec(template *Node, field string, value *Node) {
 	e.setIn(template, "spec", field, value)
 }
 
-// AppendSpec puts a value at the end of a sequence of a pod's spec.
+// AppendSpec appends a value to a list in a pod's spec.
 func (e *Editor) AppendSpec(template *Node, field string, value *Node) {
 	e.appendTo(template.Get("spec"), field, value)
 }
 
-// setIn sets a key of the mapping that parent holds under name. When there is no
-// mapping, one operation puts it there with the key in it.
+// setIn sets a key in the mapping parent[name]. A missing mapping is created with the key in a
+// single operation.
 func (e *Editor) setIn(parent *Node, name, key string, value *Node) {
 	if current := parent.Get(name); current != nil && current.Kind == Mapping {
 		e.Set(current, key, value)
@@ -37,9 +37,9 @@ func (e *Editor) setIn(parent *Node, name, key string, value *Node) {
 	e.Set(parent, name, NewMapping(value.WithKey(key)))
 }
 
-// SetEnv gives the environment variable of a container a literal value. Where the
-// variable stands more than once, the last one counts, as for the kubelet. A reference
-// to a value elsewhere goes: the API server takes only one of the two.
+// SetEnv sets a container's environment variable to a literal value. If the variable is defined
+// several times, it changes the last one, which the kubelet uses. A valueFrom is removed, because
+// the API server does not allow both.
 func (e *Editor) SetEnv(container *Node, name, value string) {
 	literal := NewMapping(NewString(name).WithKey("name"), NewString(value).WithKey("value"))
 	switch entry := EnvEntry(container, name); {
@@ -52,7 +52,7 @@ func (e *Editor) SetEnv(container *Node, name, value string) {
 	}
 }
 
-// EnvEntry returns the entry of the environment variable that counts, or nil.
+// EnvEntry returns the last env entry with the given name, or nil.
 func EnvEntry(container *Node, name string) *Node {
 	entries := container.Get("env").Items()
 	for _, entry := range slices.Backward(entries) {
@@ -63,26 +63,25 @@ func EnvEntry(container *Node, name string) *Node {
 	return nil
 }
 
-// AppendArgs puts arguments at the end of a container's args.
+// AppendArgs appends to a container's args.
 func (e *Editor) AppendArgs(container *Node, arguments ...string) {
 	for _, argument := range arguments {
 		e.appendTo(container, "args", NewString(argument))
 	}
 }
 
-// AppendCommand puts words at the end of a container's command.
+// AppendCommand appends to a container's command.
 func (e *Editor) AppendCommand(container *Node, words ...string) {
 	for _, word := range words {
 		e.appendTo(container, "command", NewString(word))
 	}
 }
 
-// AppendItem puts an item at the end of a sequence of a pod's spec or of a container,
-// as in volumes or env.
+// AppendItem appends an item to a list in a pod spec or container, such as volumes or env.
 func (e *Editor) AppendItem(parent *Node, name string, item *Node) { e.appendTo(parent, name, item) }
 
-// appendTo appends to the sequence that parent holds under name. When there is no
-// sequence, one operation puts it there with the value in it.
+// appendTo appends to the sequence parent[name]. A missing sequence is created with the value in a
+// single operation.
 func (e *Editor) appendTo(parent *Node, name string, value *Node) {
 	if current := parent.Get(name); current != nil && current.Kind == Sequence {
 		e.Append(current, value)

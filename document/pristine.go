@@ -2,8 +2,8 @@ package document
 
 import "slices"
 
-// Editor edits the tree below root, a node of the document, and saves for Pristine what it changes: a changed
-// document has to be read again otherwise.
+// Editor returns an Editor for root, a node of the document. It saves the nodes that it changes, so
+// that Pristine need not parse the document again.
 func (d *Document) Editor(root *Node) *Editor {
 	if d.saved == nil && !isChanged(d.Root) {
 		d.saved = map[*Node]*Node{}
@@ -11,8 +11,8 @@ func (d *Document) Editor(root *Node) *Editor {
 	return &Editor{root: root, document: d}
 }
 
-// save copies a node that is about to be changed, and all that it is in, unless it has done so before. The copies are
-// the tree as it is written. What no Editor changes is in both trees, and has its parent in the changed one.
+// save copies a node and its ancestors before their first change. The copies form the original
+// tree. Unchanged nodes are shared by both trees, with their parent pointers in the modified one.
 func (d *Document) save(n *Node) *Node {
 	if d == nil || d.saved == nil || n == nil || !n.Source.Written {
 		return nil
@@ -20,7 +20,7 @@ func (d *Document) save(n *Node) *Node {
 	if known := d.saved[n]; known != nil {
 		return known
 	}
-	saved := n.alone()
+	saved := n.shallowCopy()
 	d.saved[n] = saved
 	if holder := d.save(n.parent); holder != nil {
 		if i := slices.Index(holder.Children, n); i >= 0 {
@@ -30,8 +30,8 @@ func (d *Document) save(n *Node) *Node {
 	return saved
 }
 
-// Pristine returns the document as it is written, with a tree of its own for a change to the
-// object that n is in, a node of the other tree: what Editors did there is not in it.
+// Pristine returns the document as it was parsed, without any edits. n is a node of the current
+// tree, and the corresponding part of the result is a private copy that may be edited.
 func (d *Document) Pristine(n *Node) (*Document, error) {
 	written, err := d.written()
 	if err != nil {
@@ -42,7 +42,7 @@ func (d *Document) Pristine(n *Node) (*Document, error) {
 	return &pristine, nil
 }
 
-// written returns the tree as it is written, which nobody may change.
+// written returns the original tree, which must not be modified.
 func (d *Document) written() (*Node, error) {
 	switch {
 	case d.original != nil:
@@ -62,8 +62,8 @@ func (d *Document) written() (*Node, error) {
 	return reader.value(nil, 0)
 }
 
-// copyAround copies what a change to a node takes: the node, and those that it is in. What stands beside them
-// stays that of the tree, and has its parent there.
+// copyAround copies the subtree that corresponds to n, and its ancestors. All other nodes are
+// shared with the original tree and keep their parents there.
 func copyAround(root, n *Node) *Node {
 	var within []*Node
 	for ; n.parent != nil; n = n.parent {
@@ -72,15 +72,15 @@ func copyAround(root, n *Node) *Node {
 	if len(within) == 0 {
 		return root.Copy()
 	}
-	around := root.alone()
+	around := root.shallowCopy()
 	for holder := around; len(within) > 0; {
 		step := within[len(within)-1]
 		within = within[:len(within)-1]
 		i := slices.IndexFunc(holder.Children, func(child *Node) bool { return samePlace(child, step) })
 		if i < 0 {
-			break // it is written nowhere
+			break // the node is not in the source
 		}
-		inner := holder.Children[i].alone()
+		inner := holder.Children[i].shallowCopy()
 		if len(within) == 0 {
 			inner = holder.Children[i].Copy()
 		}
@@ -90,19 +90,19 @@ func copyAround(root, n *Node) *Node {
 	return around
 }
 
-// alone copies a node without its children.
-func (n *Node) alone() *Node {
+// shallowCopy copies a node but not its children.
+func (n *Node) shallowCopy() *Node {
 	copied := *n
 	copied.parent, copied.Children = nil, slices.Clone(n.Children)
 	return &copied
 }
 
-// holds reports whether an Editor may have changed a child of n: others belong to another
-// tree, see copyAround.
+// holds reports whether child belongs to the same tree as n, so that an Editor may have changed it.
+// See copyAround.
 func (n *Node) holds(child *Node) bool { return child.parent == n }
 
-// Find returns the node that is written where n, of another tree of the same document,
-// is written; nil when n is written nowhere.
+// Find returns the node at the same source location as n, which belongs to another tree of the same
+// document. It returns nil if n has no source.
 func (d *Document) Find(n *Node) *Node { return find(d.Root, n) }
 
 func find(root, n *Node) *Node {

@@ -7,8 +7,8 @@ import (
 	"unicode/utf8"
 )
 
-// quote writes a string so that every version of YAML reads it as that string: without
-// quotes where possible, in single quotes where that saves escapes, as for JSON.
+// quote formats a string so that every YAML version parses it back unchanged. It avoids quotes
+// where possible, and uses single quotes where that saves escapes, as for embedded JSON.
 func quote(text string) string {
 	switch {
 	case isPlain(text):
@@ -20,7 +20,7 @@ func quote(text string) string {
 	}
 }
 
-// quoteFlow does the same inside brackets.
+// quoteFlow is like quote for use in a flow collection.
 func quoteFlow(text string) string {
 	if isPlain(text) && strings.ContainsAny(text, ",[]{}?:#") {
 		return quoteDouble(text)
@@ -30,7 +30,7 @@ func quoteFlow(text string) string {
 
 func quoteSingle(text string) string { return "'" + strings.ReplaceAll(text, "'", "''") + "'" }
 
-// quoteDouble writes a string that is the same in YAML and in JSON.
+// quoteDouble formats a string that is valid in both YAML and JSON.
 func quoteDouble(text string) string {
 	var b strings.Builder
 	b.WriteByte('"')
@@ -53,11 +53,11 @@ func quoteDouble(text string) string {
 	return b.String()
 }
 
-// ambiguous matches what is a string for kubectl, but something else for other readers
-// of YAML 1.1: dates, numbers to the base of 60, the default value.
+// ambiguous matches scalars that are strings to kubectl but not to other YAML 1.1 parsers: dates,
+// base 60 numbers, and the special keys = and <<.
 var ambiguous = regexp.MustCompile(`^(\d{4}-\d\d?-\d\d?.*|[-+]?\d[\d_]*(:[0-5]?\d)+(\.[\d_]*)?|=|<<)$`)
 
-// isPlain reports whether text can stand without quotes outside of brackets.
+// isPlain reports whether text can be written without quotes in block context.
 func isPlain(text string) bool {
 	if text == "" || !isPrintable(text) || strings.Trim(text, " ") != text {
 		return false
@@ -74,7 +74,7 @@ func isPlain(text string) bool {
 	return err == nil && kind == String && !ambiguous.MatchString(text)
 }
 
-// isPrintable reports whether text is of one line and needs no escapes.
+// isPrintable reports whether text is a single line that needs no escapes.
 func isPrintable(text string) bool {
 	for _, c := range text {
 		if !isPrintableRune(c) {
@@ -84,8 +84,7 @@ func isPrintable(text string) bool {
 	return utf8.ValidString(text)
 }
 
-// isPrintableRune leaves out tabs, which are easily mistaken for spaces, and the line
-// breaks of YAML 1.1.
+// isPrintableRune excludes tabs, which are easily mistaken for spaces, and YAML 1.1 line breaks.
 func isPrintableRune(c rune) bool {
 	switch {
 	case c < ' ', c > '~' && c < 0xa0, c == '\u2028', c == '\u2029', c == '\ufeff', c == '\ufffe', c == '\uffff':
@@ -94,8 +93,8 @@ func isPrintableRune(c rune) bool {
 	return true
 }
 
-// literal writes text as a literal block scalar: its lines at the given column, below
-// a parent that is indented less. ok is false for what cannot be written so.
+// literal formats text as a literal block scalar with its lines at column, under a parent at a
+// smaller indentation. ok is false if the text cannot be represented that way.
 func literal(text string, parent, column int, newline string) (block string, ok bool) {
 	body := strings.TrimRight(text, "\n")
 	header := "|"
@@ -104,7 +103,7 @@ func literal(text string, parent, column int, newline string) (block string, ok 
 		header += "-"
 	case 1:
 	default:
-		return "", false // how many empty lines count would depend on what follows
+		return "", false // the number of trailing empty lines would depend on what follows
 	}
 	if strings.TrimSpace(body) == "" || !isLiteral(body) {
 		return "", false
@@ -131,14 +130,13 @@ func isLiteral(text string) bool {
 	return isPrintable(strings.NewReplacer("\n", "", "\t", "").Replace(text))
 }
 
-// needsIndicator reports whether the indentation of a block scalar cannot be told from
-// its first line that is not empty.
+// needsIndicator reports whether a block scalar needs an explicit indentation indicator.
 func needsIndicator(text string) bool {
 	first := strings.TrimLeft(text, "\n")
 	return strings.HasPrefix(first, " ") || strings.HasPrefix(first, "\t")
 }
 
-// folded writes text as a folded block scalar, a line for each of its lines.
+// folded formats text as a folded block scalar, with one source line per line.
 func folded(text string, column int, newline string) (block string, ok bool) {
 	body := strings.TrimRight(text, "\n")
 	header := ">"
@@ -156,7 +154,7 @@ func folded(text string, column int, newline string) (block string, ok bool) {
 	b.WriteString(header)
 	for i, line := range strings.Split(body, "\n") {
 		if strings.HasPrefix(line, " ") || strings.HasPrefix(line, "\t") {
-			return "", false // such lines are not folded
+			return "", false // indented lines are not folded
 		}
 		if i > 0 && line != "" {
 			b.WriteString(newline)

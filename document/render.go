@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// lines writes the entries of a mapping or sequence in block style at column.
+// lines formats the entries of a mapping or sequence in block style at column.
 func (s *splicer) lines(n *Node, column int) []string {
 	var lines []string
 	for _, child := range n.Children {
@@ -14,8 +14,8 @@ func (s *splicer) lines(n *Node, column int) []string {
 	return lines
 }
 
-// entry writes an entry of a mapping or sequence in block style. An element of the
-// result holds more than one line when it ends with a block scalar.
+// entry formats one entry of a mapping or sequence in block style. An element of the result spans
+// several lines if it ends in a block scalar.
 func (s *splicer) entry(container, n *Node, column int) []string {
 	if container.Kind == Sequence {
 		return s.item(container, n, column)
@@ -42,7 +42,7 @@ func (s *splicer) item(sequence, n *Node, column int) []string {
 	return lines
 }
 
-// itemScalar writes a scalar in the quotes that the other items have.
+// itemScalar formats a scalar in the quoting style of its siblings.
 func (s *splicer) itemScalar(sequence, n *Node, parent, column int) string {
 	if n.Kind == String && sequence.Source.Written {
 		for _, sibling := range slices.Backward(sequence.Children) {
@@ -61,13 +61,12 @@ func (s *splicer) itemScalar(sequence, n *Node, parent, column int) string {
 	return s.scalar(n, parent, column)
 }
 
-// isOriginal reports whether the bytes of a node tell how the file is written.
+// isOriginal reports whether a node's bytes reflect the file's own style.
 func (s *splicer) isOriginal(n *Node) bool {
 	return n.Source.Written && !n.Source.Replaced && !n.Source.Shared
 }
 
-// childColumn returns where the entries of a mapping or sequence begin that n, the
-// value of a key, becomes.
+// childColumn returns the column for the entries of n, a mapping value that becomes a collection.
 func (s *splicer) childColumn(n *Node) int {
 	column := s.column(n.parent.Source.Start)
 	if n.Kind == Sequence {
@@ -76,36 +75,35 @@ func (s *splicer) childColumn(n *Node) int {
 	return column + s.step(n.parent)
 }
 
-// The usual indentation of a mapping below a key, of a sequence below a key, and of a
-// mapping behind a dash, for files that show none.
+// Default indentation for a mapping under a key, a sequence under a key, and a mapping after a
+// dash. They apply if the file has no example to follow.
 const (
 	defaultStep         = 2
 	defaultSequenceStep = 2
 	defaultItemWidth    = 2
 )
 
-// step returns by how much a mapping below a key of n is indented, going by what is
-// nearest to n.
+// step returns the indentation of a mapping under a key of n, following the nearest example.
 func (s *splicer) step(n *Node) int {
 	return s.nearest(n, Mapping, Mapping, 1, defaultStep)
 }
 
-// sequenceStep returns by how much a sequence below a key of n is indented, often 0.
+// sequenceStep returns the indentation of a sequence under a key of n, which is often 0.
 func (s *splicer) sequenceStep(n *Node) int {
 	return s.nearest(n, Mapping, Sequence, 0, defaultSequenceStep)
 }
 
-// itemWidth returns how far the entries of a mapping stand behind their dash.
+// itemWidth returns the distance from a dash to the keys of its mapping.
 func (s *splicer) itemWidth(n *Node) int {
 	return s.nearest(n, Sequence, Mapping, 2, defaultItemWidth)
 }
 
-// stepKinds are the kinds of a container and of one below it.
+// stepKinds holds the kinds of a collection and of its child.
 type stepKinds struct{ parent, child Kind }
 
-// nearest looks for a container of the kind parent that holds one of the kind child,
-// both in block style, and returns the distance of their columns when it is at least
-// least. It looks around n first, then anywhere in the document.
+// nearest returns the indentation of a child collection relative to its parent, for the given kinds
+// in block style, if it is at least least. It searches the ancestors of n first, and then the whole
+// document.
 func (s *splicer) nearest(n *Node, parent, child Kind, least, otherwise int) int {
 	for around := n; around != nil; around = around.parent {
 		if distance, ok := s.distance(around, parent, child, least); ok {
@@ -139,8 +137,8 @@ func (s *splicer) search(n *Node, parent, child Kind, least int) (int, bool) {
 	return 0, false
 }
 
-// distance looks at the first child that tells; looking at all of a long list for each
-// of its items would take quadratic time.
+// distance uses the first suitable child. Checking all children of a long list for each item would
+// be quadratic.
 func (s *splicer) distance(n *Node, parent, child Kind, least int) (int, bool) {
 	if n.Kind != parent || n.Source.Flow || !s.isOriginal(n) {
 		return 0, false
@@ -156,5 +154,5 @@ func (s *splicer) distance(n *Node, parent, child Kind, least int) (int, bool) {
 	return 0, false
 }
 
-// maxSiblings bounds how many children are looked at.
+// maxSiblings limits the number of children that are checked.
 const maxSiblings = 100

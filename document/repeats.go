@@ -6,19 +6,20 @@ import (
 	"sync"
 )
 
-// repeats is what aliases of a document stand for. It is found once, since each change of a long list asks.
+// repeats holds the byte ranges that a document's aliases refer to. It is computed once, because
+// every edit of a long list consults it.
 type repeats struct {
 	once sync.Once
-	// merges says that there may be merge keys, which can repeat anything.
+	// merges is true if there may be merge keys, which can repeat anything.
 	merges bool
 	spans  []span
 }
 
-// span is [start, end] in the bytes of the file.
+// span is an inclusive byte range in the file.
 type span struct{ start, end int }
 
-// around reports whether an alias stands for something of part, or around it.
-func (r *repeats) around(doc *Document, part *Node) bool {
+// overlaps reports whether an alias refers to a range that overlaps part.
+func (r *repeats) overlaps(doc *Document, part *Node) bool {
 	r.once.Do(func() {
 		text := doc.File.Data[doc.Start:doc.End]
 		if r.merges = bytes.Contains(text, []byte("<<")); !r.merges && bytes.Contains(text, []byte("*")) {

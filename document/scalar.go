@@ -11,23 +11,22 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// resolver says what the scalars of a document mean to kubectl: YAML 1.1, in which yes
-// is a boolean and 017 is fifteen. Whatever might be more than an ordinary string or a
-// decimal number is put to kubectl's own reader.
+// resolver resolves scalars as kubectl does, by the YAML 1.1 rules in which yes is a boolean and
+// 017 is fifteen. Anything other than an obvious string or decimal number is passed to kubectl's
+// own parser.
 type resolver struct {
-	answers map[string]answer
+	cache map[string]parseResult
 }
 
-type answer struct {
+type parseResult struct {
 	entry *Node
 	err   error
 }
 
-// maxQuestions bounds how often kubectl's reader is asked for one document: it takes
-// some 10 µs each time.
-const maxQuestions = 20_000
+// maxKubectlParses limits the calls to kubectl's parser per document. Each takes about 10 µs.
+const maxKubectlParses = 20_000
 
-// plain resolves a scalar without quotes and tag.
+// plain resolves an unquoted, untagged scalar.
 func (r *resolver) plain(text string) (Kind, string, error) {
 	if text == "" {
 		return Null, "", nil
@@ -51,21 +50,20 @@ func (r *resolver) plain(text string) (Kind, string, error) {
 	return String, text, nil
 }
 
-// tagged resolves a scalar with an explicit tag, which makes its quotes meaningless.
+// tagged resolves a scalar with an explicit tag, which overrides its quoting.
 func (r *resolver) tagged(tag, text string) (Kind, string, error) {
 	return r.value(withTag(tag, text), text)
 }
 
 func (r *resolver) value(source, text string) (Kind, string, error) {
-	entry, err := r.ask("v: " + source)
+	entry, err := r.parseCached("v: " + source)
 	if err != nil {
-		return Null, "", fmt.Errorf("kubectl cannot read the value %s: put it in quotes if it is a text", text)
+		return Null, "", fmt.Errorf("kubectl cannot parse the value %s: put it in quotes if it is a string", text)
 	}
 	return entry.Kind, entry.Value, nil
 }
 
-// key resolves a key without quotes, or with a tag, to the string that kubectl makes
-// of it.
+// key resolves an unquoted or tagged key to the string that kubectl converts it to.
 func (r *resolver) key(tag, text string) (string, error) {
 	source := text
 	if tag != "" {
@@ -78,9 +76,9 @@ func (r *resolver) key(tag, text string) (string, error) {
 			return text, nil
 		}
 	}
-	entry, err := r.ask(source + ": v")
+	entry, err := r.parseCached(source + ": v")
 	if err != nil {
-		return "", fmt.Errorf("kubectl cannot read the key %s: put it in quotes", strconv.Quote(text))
+		return "", fmt.Errorf("kubectl cannot parse the key %s: put it in quotes", strconv.Quote(text))
 	}
 	return entry.Key, nil
 }
@@ -92,23 +90,24 @@ func withTag(tag, text string) string {
 	return tag + " " + strconv.Quote(text)
 }
 
-// ask reads a mapping of one scalar by kubectl's reader, once for each document.
-func (r *resolver) ask(document string) (*Node, error) {
-	if known, ok := r.answers[document]; ok {
+// parseCached parses a single-entry mapping with kubectl's parser, caching the result for the
+// document.
+func (r *resolver) parseCached(document string) (*Node, error) {
+	if known, ok := r.cache[document]; ok {
 		return known.entry, known.err
 	}
-	if len(r.answers) == maxQuestions {
+	if len(r.cache) == maxKubectlParses {
 		return nil, errors.New("too many unusual scalars")
 	}
-	if r.answers == nil {
-		r.answers = map[string]answer{}
+	if r.cache == nil {
+		r.cache = map[string]parseResult{}
 	}
-	entry, err := ask(document)
-	r.answers[document] = answer{entry, err}
+	entry, err := parseWithKubectl(document)
+	r.cache[document] = parseResult{entry, err}
 	return entry, err
 }
 
-func ask(document string) (*Node, error) {
+func parseWithKubectl(document string) (*Node, error) {
 	read, err := yaml.YAMLToJSON([]byte(document))
 	if err != nil {
 		return nil, err
@@ -118,18 +117,18 @@ func ask(document string) (*Node, error) {
 		return nil, err
 	}
 	if len(root.Children) != 1 || len(root.Children[0].Children) > 0 {
-		return nil, fmt.Errorf("%s is no scalar", document)
+		return nil, fmt.Errorf("%s is not a scalar", document)
 	}
 	return root.Children[0], nil
 }
 
-// reservedWords are the words that YAML 1.1 reads as something else than strings,
-// and what kubectl's reader makes of them. They begin with the letters of resolve.
+// reservedWords maps the words that are not strings in YAML 1.1 to their values in kubectl.
+// resolver.plain lists their first letters.
 var reservedWords = sync.OnceValue(func() map[string]*Node {
 	words := map[string]*Node{}
 	for _, base := range []string{"~", "y", "n", "yes", "no", "on", "off", "true", "false", "null"} {
 		for _, text := range []string{base, strings.ToUpper(base), strings.ToUpper(base[:1]) + base[1:]} {
-			if entry, err := ask("v: " + text); err == nil && entry.Kind != String {
+			if entry, err := parseWithKubectl("v: " + text); err == nil && entry.Kind != String {
 				words[text] = entry
 			}
 		}
@@ -155,7 +154,8 @@ func lookUp(text string) (found *Node, ok bool) {
 	return found, ok
 }
 
-// isPlainInteger recognises integers that all versions of YAML and JSON write alike.
+// isPlainInteger reports whether text is an integer with the same syntax in JSON and all YAML
+// versions.
 func isPlainInteger(text string) bool {
 	digits := strings.TrimPrefix(text, "-")
 	if digits == "" || len(digits) > 18 || digits[0] == '0' && len(text) > 1 {
@@ -169,8 +169,8 @@ func isPlainInteger(text string) bool {
 	return true
 }
 
-// decimal converts a plain decimal fraction as kubectl's reader does: to a float64, and
-// from there to the literal of encoding/json.
+// decimal converts a simple decimal fraction as kubectl does: to a float64, and then with
+// encoding/json.
 func decimal(text string) (literal string, ok bool) {
 	whole, fraction, found := strings.Cut(text, ".")
 	if !found || !isPlainInteger(whole) || fraction == "" || len(fraction) > 18 || strings.Trim(fraction, "0123456789") != "" {
@@ -184,12 +184,12 @@ func decimal(text string) (literal string, ok bool) {
 	return string(encoded), err == nil
 }
 
-// mayBeNumber is a cheap test that no number fails. It keeps quantities (500m),
-// versions (3.7.0), addresses and dates away from the expensive reader.
+// mayBeNumber is a cheap test with no false negatives. It keeps quantities (500m), versions
+// (3.7.0), addresses and dates away from the expensive parser.
 func mayBeNumber(text string) bool {
 	unsigned := strings.TrimLeft(text, "+-")
 	if len(unsigned) == len(".inf") && unsigned[0] == '.' {
-		return true // .inf and .nan are the numbers that are spelt
+		return true // .inf and .nan
 	}
 	digits, dots := 0, 0
 	for i := range len(text) {

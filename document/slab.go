@@ -1,33 +1,33 @@
 package document
 
-// slab hands out nodes and lists of children from larger allocations: a document
-// has hundreds of both, and they live and die together.
+// slab allocates nodes and child lists in batches. A document has hundreds of each, all with the
+// same lifetime.
 type slab struct {
 	nodes    []Node
 	pointers []*Node
-	// expected is how many nodes the text probably has, or certainly if it is exact.
+	// expected is the estimated number of nodes, or the actual number if exact is set.
 	expected int
 	exact    bool
-	// madeNodes and madePointers count what was allocated.
+	// madeNodes and madePointers count the allocations so far.
 	madeNodes, madePointers int
 }
 
-// slabSize bounds what one allocation of a slab holds. So many nodes of 112 bytes are just below the
-// 32 KiB from which on Go allocates large objects one by one.
+// slabSize is the maximum batch size. That many 112-byte nodes stay just below Go's 32 KiB
+// threshold for large objects.
 const slabSize = 292
 
-// bytesPerNode is how much text a value has with its key; in pods it is around 20.
-// Most texts are whole reviews and manifests, but an annotation is one, too.
+// bytesPerNode is the typical source size of a value and its key in a pod. The estimate lets a
+// small input, such as an annotation, get a small slab.
 const bytesPerNode = 20
 
-// newSlab returns a slab for a text of so many bytes.
+// newSlab returns a slab for a source text of the given size in bytes.
 func newSlab(text int) slab { return slab{expected: text/bytesPerNode + 1} }
 
-// slabOf returns a slab that has room for just so many nodes: a large run keeps the trees of thousands of
-// documents.
+// slabOf returns a slab for an exact number of nodes. Avoiding waste matters, because a large run
+// keeps thousands of trees.
 func slabOf(nodes int) slab { return slab{expected: nodes, exact: true} }
 
-// next is how many to allocate when so many were not enough.
+// next returns the size of the next batch, given the number allocated so far.
 func (s *slab) next(made int) int {
 	if s.exact && made < s.expected {
 		return min(s.expected-made, slabSize)
@@ -48,8 +48,8 @@ func (s *slab) node() *Node {
 	return n
 }
 
-// list returns an empty list with room for n children. It has no room for more, so
-// that an editor's append does not reach into a neighbour.
+// list returns an empty slice with a capacity of exactly n, so that an append cannot overwrite a
+// neighbor.
 func (s *slab) list(n int) []*Node {
 	if n == 0 {
 		return nil

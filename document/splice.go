@@ -5,17 +5,17 @@ import (
 	"slices"
 )
 
-// SpliceError says why a change to the tree could not be written into the bytes of
-// its document. The document is then best left as it is.
+// SpliceError reports that a change to the tree could not be written to the document's source. The
+// caller should leave the document unchanged.
 type SpliceError struct {
-	// Position is where the value in question is written.
+	// Position is the position of the affected value.
 	Position Position
-	// Path is the value's place in the document, as Node.Path writes it.
+	// Path is the value's path, as returned by Node.Path.
 	Path    string
 	Message string
 }
 
-// Error writes the position, the path and the message.
+// Error returns the position, the path and the message.
 func (e *SpliceError) Error() string {
 	if e.Path == "" {
 		return e.Position.String() + ": " + e.Message
@@ -24,18 +24,17 @@ func (e *SpliceError) Error() string {
 }
 
 const (
-	errShared   = "the value is shared through a YAML alias: write it out here, or change it by hand"
-	errOnePair  = "the mapping is a pair without braces in a list: put it in braces first"
-	errReread   = "the change cannot be written in the style of the file: make it by hand"
-	errNoPlace  = "the place of the value cannot be told from the file: make the change by hand"
-	errStray    = "the change takes in a byte that is no UTF-8, which would be lost: save the file as UTF-8 first"
-	errOverlaps = "two changes meet in the same place of the file: make them by hand"
+	errShared   = "the value is shared through a YAML alias: expand the alias, or make the change manually"
+	errOnePair  = "the mapping is a single pair without braces in a flow sequence: add the braces first"
+	errReread   = "cannot write the change in the file's style: make it manually"
+	errNoPlace  = "cannot locate the value in the file: make the change manually"
+	errStray    = "the change would lose a byte that is not valid UTF-8: save the file as UTF-8 first"
+	errOverlaps = "two changes overlap in the file: make them manually"
 )
 
-// Splice returns the bytes of the document, File.Data[Start:End], with all that
-// Editors changed in its tree; every other byte is as it was. What is new is written in
-// the style of what surrounds it. The result has been read again and equals the tree;
-// where that cannot be reached, Splice returns a *SpliceError.
+// Splice returns the document's source, File.Data[Start:End], with the Editors' changes applied and
+// all other bytes preserved. New content follows the surrounding style. The result is parsed again
+// to verify that it equals the tree. If that fails, Splice returns a *SpliceError.
 func Splice(doc *Document) ([]byte, error) {
 	edits, err := Edits(doc)
 	if err != nil {
@@ -45,20 +44,20 @@ func Splice(doc *Document) ([]byte, error) {
 	return spliced, nil
 }
 
-// Edit puts Text in the place of File.Data[Start:End].
+// Edit replaces File.Data[Start:End] with Text.
 type Edit struct {
 	Start, End int
 	Text       string
 }
 
-// Edits returns what Splice changes in the bytes of the document, in their order.
+// Edits returns the edits that Splice applies, in source order.
 func Edits(doc *Document) ([]Edit, error) {
 	if !isChanged(doc.Root) {
 		return nil, nil
 	}
 	edits, err := splice(newSplicer(doc))
 	if err != nil {
-		// A block scalar may swallow a comment that follows it. Quotes never do.
+		// A block scalar may absorb a following comment, so retry with quoted strings.
 		cautious := newSplicer(doc)
 		cautious.quotesOnly = true
 		if edits, again := splice(cautious); again == nil {
@@ -73,7 +72,7 @@ func splice(s *splicer) ([]Edit, error) {
 	if err := s.node(s.doc.Root); err != nil {
 		return nil, err
 	}
-	if !fit(s.edits, s.doc.Start, s.doc.End) {
+	if !sortEdits(s.edits, s.doc.Start, s.doc.End) {
 		return nil, s.fail(s.doc.Root, errOverlaps)
 	}
 	for _, edit := range s.edits {
@@ -84,22 +83,22 @@ func splice(s *splicer) ([]Edit, error) {
 	return s.edits, s.verify()
 }
 
-// splicer collects what has to change in the bytes of a document.
+// splicer collects the edits for one document.
 type splicer struct {
 	doc *Document
 	// data is the file up to the end of the document.
 	data    []byte
 	newline string
 	edits   []Edit
-	// quotesOnly is true where strings are not to be written as block scalars.
+	// quotesOnly disables block scalars.
 	quotesOnly bool
 	// shared is the first changed node whose bytes belong to an anchor.
 	shared *Node
-	// last is the last answer of lineOf.
+	// last caches the last result of lineOf.
 	last line
-	// steps are the answers of search.
+	// steps caches the results of search.
 	steps map[stepKinds]int
-	// written is the tree as it was read, once somebody has asked for it.
+	// written is the original tree, loaded on demand.
 	written *Node
 }
 
@@ -113,15 +112,15 @@ func (s *splicer) replaceBytes(start, end int, text string) {
 	s.edits = append(s.edits, Edit{start, end, text})
 }
 
-// isRemoved reports whether a change so far removes the byte at offset.
+// isRemoved reports whether an earlier edit removes the byte at offset.
 func (s *splicer) isRemoved(offset int) bool {
 	return slices.ContainsFunc(s.edits, func(e Edit) bool { return e.Start <= offset && offset < e.End })
 }
 
-// fit sorts edits, and reports whether they are between start and end and none touches
-// another. Insertions at one place keep the order in which they were made: inner containers
-// come before outer ones. They come before what is replaced there.
-func fit(edits []Edit, start, end int) bool {
+// sortEdits sorts edits, and reports whether they are within the range and do not overlap.
+// Insertions at the same offset keep their order, inner collections first, and precede a
+// replacement there.
+func sortEdits(edits []Edit, start, end int) bool {
 	slices.SortStableFunc(edits, func(a, b Edit) int {
 		return cmp.Or(cmp.Compare(a.Start, b.Start), cmp.Compare(a.End, b.End))
 	})
@@ -134,15 +133,16 @@ func fit(edits []Edit, start, end int) bool {
 	return true
 }
 
-// Apply returns a whole file with edits, as of several fixes; ok is false when two of them
-// meet in one place.
+// Apply applies edits, such as those of several fixes, to a whole file. ok is false if two of them
+// overlap.
 func Apply(data []byte, edits []Edit) (result []byte, ok bool) {
 	return apply(data, edits, 0, len(data))
 }
 
-// apply returns data[start:end] with the edits, which have to fit.
+// apply returns data[start:end] with the edits applied. ok is false if they overlap or are out of
+// range.
 func apply(data []byte, edits []Edit, start, end int) (result []byte, ok bool) {
-	if !fit(edits, start, end) {
+	if !sortEdits(edits, start, end) {
 		return nil, false
 	}
 	offset := start
@@ -158,7 +158,7 @@ func (s *splicer) fail(n *Node, message string) error {
 	return &SpliceError{Position: s.doc.Position(n), Path: n.Path(s.doc.Root), Message: message}
 }
 
-// node collects the changes of a node that is written in the file and of all below it.
+// node collects the edits for a parsed node and its descendants.
 func (s *splicer) node(n *Node) error {
 	switch {
 	case !isChanged(n):
@@ -181,7 +181,7 @@ func (s *splicer) node(n *Node) error {
 	}
 }
 
-// asWritten returns the tree as it was read.
+// asWritten returns the original tree.
 func (s *splicer) asWritten() (root *Node, err error) {
 	if s.written == nil {
 		s.written, err = s.doc.written()
@@ -189,7 +189,7 @@ func (s *splicer) asWritten() (root *Node, err error) {
 	return s.written, err
 }
 
-// inside collects the changes of children that stay in their places.
+// inside collects the edits within children that keep their positions.
 func (s *splicer) inside(n *Node, children []*Node) error {
 	for _, child := range children {
 		if !n.holds(child) {
@@ -202,21 +202,20 @@ func (s *splicer) inside(n *Node, children []*Node) error {
 	return nil
 }
 
-// isChanged reports whether n is new, or an Editor changed it or anything below it.
+// isChanged reports whether n is new, or an Editor changed it or a descendant.
 func isChanged(n *Node) bool { return n.Source.touched || !n.Source.Written }
 
-// isEmptyInSource reports whether a container is written as {} or [].
+// isEmptyInSource reports whether a collection is written as {} or [].
 func (s *splicer) isEmptyInSource(n *Node) bool {
 	return n.Source.Flow && skipSpace(s.data, n.Source.Start+1) == n.Source.End-1
 }
 
-// inFlow reports whether n is written inside brackets.
+// inFlow reports whether n is inside a flow collection.
 func (s *splicer) inFlow(n *Node) bool {
 	return s.doc.json || n.parent != nil && n.parent.Source.Flow
 }
 
-// moved returns the text of a node that is written elsewhere, from start to end, with
-// the changes inside it.
+// moved returns the source text of a moved node, from start to end, with its own edits applied.
 func (s *splicer) moved(n *Node, start, end int) (string, error) {
 	inner := *s
 	inner.edits = nil

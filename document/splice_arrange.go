@@ -1,15 +1,15 @@
 package document
 
-// group is a run of children that have to be put behind one that stays in its place,
-// or, if there is none, in front of the first.
+// group is a run of children to insert after a child that keeps its position, or at the front if
+// behind is nil.
 type group struct {
 	behind  *Node
 	members []*Node
 }
 
-// arrange tells the children that stay in their places from those that are new or were
-// moved. Of a sequence the item that comes first in the file always stays. The order of
-// a mapping's keys means nothing: new ones come last.
+// arrange separates the children that keep their positions from new and moved ones. In a sequence,
+// the item that is first in the source always stays. In a mapping, order is irrelevant and new keys
+// go last.
 func arrange(n *Node) (staying []*Node, groups []group) {
 	var last *Node
 	var members []*Node
@@ -38,24 +38,23 @@ func arrange(n *Node) (staying []*Node, groups []group) {
 	return staying, groups
 }
 
-// isNew reports whether a child has to be written as a new entry: it is nowhere yet, or
-// it comes from a merge key and was changed here. An explicit key at the end of the
-// mapping overrides what is merged.
+// isNew reports whether a child must be written as a new entry: it has no source, or it comes from
+// a merge key and was changed. An explicit key at the end of the mapping overrides the merged one.
 func isNew(child *Node) bool {
 	return !child.Source.Written || child.Source.merged && isChanged(child)
 }
 
-// overrides refuses a changed entry of a merge key whose key may be no string where it
-// is merged from. In quotes it is another key to YAML: both would stand in the mapping,
-// and only later become the same one in JSON, where either may win.
-func (s *splicer) overrides(child *Node) error {
+// checkOverride rejects a change to a merged entry whose key may not be a string in its source
+// mapping. Quoted, it would be a different YAML key. The two would only collide on conversion to
+// JSON, where either may win.
+func (s *splicer) checkOverride(child *Node) error {
 	if child.Source.merged && isNew(child) && quote(child.Key) != child.Key {
-		return s.fail(child, "the key comes from a merge key (<<), and may be no string there: write it out here, or change it by hand")
+		return s.fail(child, "the key comes from a merge key (<<) and may not be a string there: expand the merge, or make the change manually")
 	}
 	return nil
 }
 
-// firstWritten returns the index of the child that comes first in the file.
+// firstWritten returns the index of the child that comes first in the source.
 func firstWritten(n *Node) int {
 	first := -1
 	for i, child := range n.Children {

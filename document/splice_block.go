@@ -5,8 +5,7 @@ import (
 	"strings"
 )
 
-// block collects the changes of a mapping or sequence in block style: one entry per
-// line, told apart by indentation.
+// block collects the edits for a mapping or sequence in block style.
 func (s *splicer) block(n *Node) error {
 	staying, groups := arrange(n)
 	if err := s.inside(n, staying); err != nil {
@@ -20,12 +19,12 @@ func (s *splicer) block(n *Node) error {
 	return nil
 }
 
-// insertLines puts the lines of new and moved entries into a block container.
+// insertLines inserts new and moved entries into a block collection.
 func (s *splicer) insertLines(n *Node, g group) error {
 	column := s.column(n.Source.Start)
 	var lines []string
 	for _, member := range g.members {
-		if err := s.overrides(member); err != nil {
+		if err := s.checkOverride(member); err != nil {
 			return err
 		}
 		if isNew(member) {
@@ -41,9 +40,9 @@ func (s *splicer) insertLines(n *Node, g group) error {
 	text := strings.Join(lines, s.newline)
 	switch {
 	case n.Kind == Mapping:
-		s.insert(s.behind(n.Source.End, column), s.newline+text)
+		s.insert(s.insertionPoint(n.Source.End, column), s.newline+text)
 	case g.behind != nil:
-		s.insert(s.behind(g.behind.Source.after, column), s.newline+text)
+		s.insert(s.insertionPoint(g.behind.Source.after, column), s.newline+text)
 	case s.isFirst(n.Source.Start):
 		s.insert(s.headComment(n.Source.Start, column), text+s.newline)
 	default:
@@ -52,8 +51,8 @@ func (s *splicer) insertLines(n *Node, g group) error {
 	return nil
 }
 
-// takeOut removes the lines of an item from a block sequence and returns them without
-// the last line break.
+// takeOut removes an item's lines from a block sequence and returns them without the final line
+// break.
 func (s *splicer) takeOut(sequence, item *Node) (string, error) {
 	dash := s.dash(sequence, item)
 	if dash < 0 || !s.isFirst(dash) {
@@ -68,13 +67,13 @@ func (s *splicer) takeOut(sequence, item *Node) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	// The line break in front goes, not the one behind: lines may be added there. There
-	// is one in front, because the first item of a sequence always stays.
+	// Remove the preceding line break rather than the following one, where lines may be inserted.
+	// There always is one, because the first item never moves.
 	s.replaceBytes(s.lineEnd(max(start-1, 0)), end, "")
 	return text, nil
 }
 
-// dash returns where the dash of an item stands, -1 if it cannot be found.
+// dash returns the offset of an item's dash, or -1.
 func (s *splicer) dash(sequence, item *Node) int {
 	offset := sequence.Source.Start
 	for _, sibling := range sequence.Children {
@@ -89,13 +88,13 @@ func (s *splicer) dash(sequence, item *Node) int {
 	return -1
 }
 
-// behind returns where lines can be added behind an entry of a block container: at the
-// end of its line or of the comments that follow it and do not belong to the next line.
-func (s *splicer) behind(end, column int) int {
+// insertionPoint returns where to insert lines after an entry of a block collection: at the end of
+// its line, or after the following comments that do not belong to the next entry.
+func (s *splicer) insertionPoint(end, column int) int {
 	place := s.lineEnd(end)
 	type comment struct{ indentation, end int }
 	var comments []comment
-	next := -1 // the indentation of the line behind the comments
+	next := -1 // the indentation of the line after the comments
 	for offset := lineEnd(s.data, place) + 1; offset < len(s.data); {
 		stop := s.lineEnd(offset)
 		line := s.data[offset:stop]
@@ -123,8 +122,7 @@ func (s *splicer) behind(end, column int) int {
 	return place
 }
 
-// headComment returns where the lines begin that belong to the entry at offset: its
-// own line or the comments directly above it.
+// headComment returns the start of the entry at offset, including the comments directly above it.
 func (s *splicer) headComment(offset, column int) int {
 	start := s.lineStart(offset)
 	for start > s.doc.Start {

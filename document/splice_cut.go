@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// cut takes out the bytes of the entries that an Editor has removed. Nothing else may have
-// changed in the same mapping or sequence.
+// cut deletes the entries that an Editor removed. The collection must have no other structural
+// changes.
 func (s *splicer) cut(n *Node) error {
 	root, err := s.asWritten()
 	if err != nil {
@@ -16,7 +16,7 @@ func (s *splicer) cut(n *Node) error {
 	if was == nil {
 		return s.fail(n, errNoPlace)
 	}
-	leading := true // all entries so far are gone
+	leading := true // all entries so far were removed
 	for i, entry := range was.Children {
 		if slices.ContainsFunc(n.Children, func(left *Node) bool { return samePlace(left, entry) }) {
 			leading = false
@@ -31,8 +31,8 @@ func (s *splicer) cut(n *Node) error {
 	return s.inside(n, n.Children)
 }
 
-// extentOf returns the bytes that go with an entry: its lines, or what parts it from the
-// one before it; from the one behind it when it is leading.
+// extentOf returns the byte range to delete with an entry: its whole lines, or the entry with its
+// preceding separator. A leading entry takes the following separator instead.
 func (s *splicer) extentOf(holder *Node, i int, leading bool) (start, end int, ok bool) {
 	entry := holder.Children[i]
 	if start = s.startOf(holder, entry); start < 0 {
@@ -56,8 +56,7 @@ func (s *splicer) extentOf(holder *Node, i int, leading bool) (start, end int, o
 	return start, end, end > start && bytes.IndexByte(s.data[entry.Source.after:end], '#') < 0
 }
 
-// startOf returns where an entry begins: at its key, or its dash; -1 if that cannot be
-// found.
+// startOf returns the offset of an entry's key or dash, or -1.
 func (s *splicer) startOf(holder, entry *Node) int {
 	switch {
 	case holder.Kind == Mapping:

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// flow collects the changes of a mapping or sequence in brackets.
+// flow collects the edits for a mapping or sequence in flow style.
 func (s *splicer) flow(n *Node) error {
 	staying, groups := arrange(n)
 	if err := s.inside(n, staying); err != nil {
@@ -20,7 +20,7 @@ func (s *splicer) flow(n *Node) error {
 	style := s.flowStyle(n)
 	if len(staying) == 0 && groups[0].behind == nil {
 		if !s.isEmptyInSource(n) {
-			return s.fail(n, errNoPlace) // nothing but a comment
+			return s.fail(n, errNoPlace) // it contains only a comment
 		}
 		s.replaceBytes(n.Source.Start, n.Source.End, style.text(n, s.indentation(n.Source.Start)))
 		return nil
@@ -45,15 +45,14 @@ func (s *splicer) flow(n *Node) error {
 		if g.behind == nil {
 			s.insert(first, texts[i]+","+between)
 		} else {
-			s.insertBehind(g.behind, between, texts[i])
+			s.insertAfter(g.behind, between, texts[i])
 		}
 	}
 	return nil
 }
 
-// insertBehind adds entries behind one that is there. A comment behind that one stays
-// on its line.
-func (s *splicer) insertBehind(entry *Node, between, text string) {
+// insertAfter inserts entries after an existing one, whose trailing comment stays on its line.
+func (s *splicer) insertAfter(entry *Node, between, text string) {
 	end := entry.Source.after
 	comma := skipSpace(s.data, end)
 	hasComma := comma < len(s.data) && s.data[comma] == ',' && !s.isRemoved(comma)
@@ -69,7 +68,8 @@ func (s *splicer) insertBehind(entry *Node, between, text string) {
 	s.insert(s.commentEnd(end), between+text)
 }
 
-// commentEnd returns the end of the comment that follows offset on its line, or offset.
+// commentEnd returns the end of the comment that follows offset on its line, or offset if there is
+// none.
 func (s *splicer) commentEnd(offset int) int {
 	rest := s.data[offset:s.lineEnd(offset)]
 	if bytes.HasPrefix(bytes.TrimLeft(rest, " \t"), []byte("#")) {
@@ -78,8 +78,8 @@ func (s *splicer) commentEnd(offset int) int {
 	return offset
 }
 
-// firstEntry returns where the first entry of a container in brackets starts, and the
-// indentation of the entries when each has a line of its own.
+// firstEntry returns the offset of the first entry of a flow collection, and the entries'
+// indentation if they are on separate lines.
 func (s *splicer) firstEntry(n *Node) (offset int, indentation string) {
 	offset = skipSpace(s.data, n.Source.Start+1)
 	if s.isFirst(offset) {
@@ -88,10 +88,10 @@ func (s *splicer) firstEntry(n *Node) (offset int, indentation string) {
 	return offset, indentation
 }
 
-// flowEntry returns the text of a new or moved entry, which moving takes out of its
-// place together with the comma in front of it.
+// flowEntry returns the text of a new or moved entry. A moved entry is deleted from its old
+// position along with the preceding comma.
 func (s *splicer) flowEntry(n, entry *Node, style flowStyle, indentation string) (string, error) {
-	if err := s.overrides(entry); err != nil {
+	if err := s.checkOverride(entry); err != nil {
 		return "", err
 	}
 	if isNew(entry) {
@@ -113,7 +113,7 @@ func (s *splicer) flowEntry(n, entry *Node, style flowStyle, indentation string)
 	return text, err
 }
 
-// replaceInFlow writes the new value of a node inside brackets.
+// replaceInFlow replaces a value inside a flow collection.
 func (s *splicer) replaceInFlow(n *Node) error {
 	style := s.flowStyle(n.parent)
 	if n.Kind == String && !style.json && s.keepQuotes(n) {
@@ -121,7 +121,7 @@ func (s *splicer) replaceInFlow(n *Node) error {
 	}
 	text := style.text(n, s.indentation(n.Source.Start))
 	if n.Source.Start == n.Source.End {
-		// An empty value: a key with a colon and nothing behind it, or not even a colon.
+		// The old value is empty, and its key may even lack a colon.
 		if n.Source.Start == 0 || s.data[n.Source.Start-1] != ':' {
 			text = ":" + " " + text
 		} else {
@@ -132,21 +132,19 @@ func (s *splicer) replaceInFlow(n *Node) error {
 	return nil
 }
 
-// flowStyle is how values are written in brackets.
+// flowStyle describes the formatting of a flow collection.
 type flowStyle struct {
-	// quotes are those of all keys and strings, 0 where only some need them.
+	// quotes is the quote character used for all keys and strings, or 0 to quote only where needed.
 	quotes byte
-	// json is true where values have to be JSON.
+	// json is true if the output must be valid JSON.
 	json bool
-	// space stands behind a colon and, in one line, behind a comma: " " or "".
+	// space follows colons and, on a single line, commas. It is " " or "".
 	space string
-	// unit is the indentation of one level; newline is empty where containers stay in
-	// one line.
+	// unit is one level of indentation. newline is empty if collections stay on one line.
 	unit, newline string
 }
 
-// flowStyle finds out how the brackets around n are written, going by the nearest that
-// show it.
+// flowStyle infers the style for n from the nearest enclosing flow collections.
 func (s *splicer) flowStyle(n *Node) flowStyle {
 	style := flowStyle{json: s.doc.json}
 	nearest := true
@@ -179,8 +177,8 @@ func (s *splicer) flowStyle(n *Node) flowStyle {
 	return style
 }
 
-// afterIndicator returns the byte behind the first colon of a mapping or the first
-// comma of a sequence, 0 when there is none or the line ends there.
+// afterIndicator returns the byte after a mapping's first colon or a sequence's first comma. It
+// returns 0 if there is none or the line ends there.
 func (s *splicer) afterIndicator(n *Node, first int) byte {
 	indicator, end := byte(':'), first
 	if n.Kind == Sequence {
@@ -195,7 +193,7 @@ func (s *splicer) afterIndicator(n *Node, first int) byte {
 	return s.data[end+i+1]
 }
 
-// text writes a value; indentation is that of the line on which it begins.
+// text formats a value that starts on a line with the given indentation.
 func (f flowStyle) text(n *Node, indentation string) string {
 	if n.Kind != Mapping && n.Kind != Sequence {
 		return f.scalar(n)
@@ -219,7 +217,7 @@ func (f flowStyle) text(n *Node, indentation string) string {
 	return opening + strings.Join(entries, ","+between) + end + closing
 }
 
-// entry writes an item, or a key and its value.
+// entry formats a sequence item or a key and its value.
 func (f flowStyle) entry(container Kind, n *Node, indentation string) string {
 	if container == Sequence {
 		return f.text(n, indentation)

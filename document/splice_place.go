@@ -6,11 +6,11 @@ import (
 	"unicode/utf8"
 )
 
-// line is the extent of a line without its line break.
+// line is the byte range of a line, excluding its line break.
 type line struct{ start, end int }
 
-// lineOf returns the line of offset; a byte order mark does not belong to it. The last
-// answer is kept: a document of one long line is asked for it at every step.
+// lineOf returns the line that contains offset, excluding a byte order mark. The last result is
+// cached, because a long single-line document needs it at every step.
 func (s *splicer) lineOf(offset int) line {
 	if s.last.start <= offset && offset <= s.last.end && s.last.end > 0 {
 		return s.last
@@ -29,10 +29,10 @@ func (s *splicer) lineOf(offset int) line {
 
 func (s *splicer) lineStart(offset int) int { return s.lineOf(offset).start }
 
-// lineEnd returns where the line of offset ends, in front of its line break.
+// lineEnd returns the end of the line that contains offset, before its line break.
 func (s *splicer) lineEnd(offset int) int { return s.lineOf(offset).end }
 
-// indentation returns the white space in front of the line of offset.
+// indentation returns the leading whitespace of the line that contains offset.
 func (s *splicer) indentation(offset int) string {
 	l := s.lineOf(offset)
 	end := l.start
@@ -42,12 +42,12 @@ func (s *splicer) indentation(offset int) string {
 	return string(s.data[l.start:end])
 }
 
-// column counts the characters in front of offset in its line.
+// column returns the number of characters before offset on its line.
 func (s *splicer) column(offset int) int {
 	return utf8.RuneCount(s.data[min(s.lineStart(offset), offset):offset])
 }
 
-// isFirst reports whether nothing but white space stands in front of offset.
+// isFirst reports whether only whitespace precedes offset on its line.
 func (s *splicer) isFirst(offset int) bool {
 	start := s.lineStart(offset)
 	for offset > start && (s.data[offset-1] == ' ' || s.data[offset-1] == '\t') {

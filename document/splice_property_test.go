@@ -206,10 +206,10 @@ func checkOperations(t fataler, before, wanted []byte, e *Editor) {
 func checkReading(t fataler, doc *Document, text, wanted []byte) {
 	t.Helper()
 	if doc.json {
-		checkTree(t, readable(text), wanted)
+		checkTree(t, toValidUTF8(text), wanted)
 		return
 	}
-	lines := bytes.ReplaceAll(readable(text), []byte("\r\n"), []byte("\n"))
+	lines := bytes.ReplaceAll(toValidUTF8(text), []byte("\r\n"), []byte("\n"))
 	if !bytes.HasSuffix(lines, []byte("\n")) {
 		lines = append(lines, '\n') // kubectl ends every line
 	}

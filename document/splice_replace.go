@@ -2,7 +2,7 @@ package document
 
 import "strings"
 
-// replace writes the new value of a node where the old one is.
+// replace collects the edits that replace a node's value.
 func (s *splicer) replace(n *Node) error {
 	switch {
 	case n.parent == nil:
@@ -27,13 +27,12 @@ func (s *splicer) replace(n *Node) error {
 	}
 }
 
-// isBlockContainer reports whether the value that n had in the file is a mapping or
-// sequence in block style.
+// isBlockContainer reports whether n was a block mapping or sequence in the source.
 func (s *splicer) isBlockContainer(n *Node) bool {
 	return !n.Source.Flow && (n.Source.was == Mapping || n.Source.was == Sequence)
 }
 
-// replaceLines puts a value that needs one line in the place of one in block style.
+// replaceLines replaces a block collection with a single-line value.
 func (s *splicer) replaceLines(n *Node) error {
 	indicator := s.indicatorEnd(n)
 	if indicator < 0 {
@@ -48,7 +47,7 @@ func (s *splicer) replaceLines(n *Node) error {
 	return nil
 }
 
-// replaceByLines puts a mapping or sequence with entries in the place of a value.
+// replaceByLines replaces a value with a non-empty block collection.
 func (s *splicer) replaceByLines(n *Node) error {
 	indicator := s.indicatorEnd(n)
 	if indicator < 0 {
@@ -75,8 +74,7 @@ func (s *splicer) replaceByLines(n *Node) error {
 	return nil
 }
 
-// indicatorEnd returns the offset behind the colon or the dash in front of the value
-// of n, -1 if it cannot be found.
+// indicatorEnd returns the offset after the colon or dash that precedes n's value, or -1.
 func (s *splicer) indicatorEnd(n *Node) int {
 	if n.parent.Kind == Sequence {
 		if dash := s.dash(n.parent, n); dash >= 0 {
@@ -99,7 +97,7 @@ func (s *splicer) indicatorEnd(n *Node) int {
 	return -1
 }
 
-// original returns the text that a scalar had in the file before an Editor replaced it.
+// original returns a string's value before an Editor replaced it.
 func (s *splicer) original(n *Node) (text string, ok bool) {
 	root, err := s.asWritten()
 	if err != nil {

@@ -5,8 +5,7 @@ import (
 	"strings"
 )
 
-// replaceScalar writes the new value of a scalar outside of brackets, if possible in
-// the style of the old one.
+// replaceScalar replaces a scalar in block context, keeping its style if possible.
 func (s *splicer) replaceScalar(n *Node) error {
 	if n.Kind == String && s.keepQuotes(n) {
 		return nil
@@ -19,15 +18,14 @@ func (s *splicer) replaceScalar(n *Node) error {
 	return nil
 }
 
-// plainText writes a scalar or an empty container behind the colon or dash of a parent
-// that is in the file.
+// plainText formats a scalar or empty collection under a parent that exists in the source.
 func (s *splicer) plainText(n *Node) string {
 	column := s.column(n.parent.Source.Start)
 	return s.scalar(n, column, column+s.step(n.parent))
 }
 
-// scalar writes a scalar or an empty container; should it need several lines, they
-// begin at column, below a parent that is indented less.
+// scalar formats a scalar or empty collection. Continuation lines start at column, under a parent
+// at a smaller indentation.
 func (s *splicer) scalar(n *Node, parent, column int) string {
 	if n.Kind != String {
 		return string(n.AppendJSON(nil))
@@ -40,8 +38,8 @@ func (s *splicer) scalar(n *Node, parent, column int) string {
 	return quote(n.Value)
 }
 
-// keepQuotes replaces a string by another one in the same quotes, or as a block scalar
-// with the same lines. It returns false when the style does not suit the new value.
+// keepQuotes replaces a string using its existing quoting or block style. It returns false if that
+// style cannot represent the new value.
 func (s *splicer) keepQuotes(n *Node) bool {
 	start, end := n.Source.Start, n.Source.End
 	if start == end || n.Source.was != String || s.quotesOnly && s.data[start] != '"' {
@@ -67,8 +65,8 @@ func (s *splicer) keepQuotes(n *Node) bool {
 	return ok
 }
 
-// extend writes what was added at the end or the beginning of a string of several
-// lines, which stay as they are.
+// extend handles a multi-line string to which text was prepended or appended, preserving the
+// existing lines.
 func (s *splicer) extend(n *Node, indicator byte) bool {
 	old, ok := s.original(n)
 	if !ok {
@@ -101,15 +99,15 @@ func (s *splicer) extend(n *Node, indicator byte) bool {
 	} else if added, ok := strings.CutSuffix(value, old); ok && indicator != '>' {
 		candidate = opening + escape(added) + strings.TrimPrefix(source, opening)
 	}
-	if candidate == "" || !s.reads(n, candidate) {
+	if candidate == "" || !s.parsesBack(n, candidate) {
 		return false
 	}
 	s.replaceBytes(n.Source.Start, n.Source.End, candidate)
 	return true
 }
 
-// reads reports whether source, written in the place of n, has its value.
-func (s *splicer) reads(n *Node, source string) bool {
+// parsesBack reports whether source, written in place of n, parses to n's value.
+func (s *splicer) parsesBack(n *Node, source string) bool {
 	column := 0
 	if !n.parent.Source.Flow {
 		column = s.column(n.parent.Source.Start)
@@ -119,8 +117,8 @@ func (s *splicer) reads(n *Node, source string) bool {
 	return err == nil && root.Get("k").Text() == n.Value
 }
 
-// keepLines writes the new value of a literal block scalar with the bytes of the old
-// one for all lines at its beginning and end that stay the same.
+// keepLines formats the new value of a literal block scalar, reusing the source bytes of unchanged
+// leading and trailing lines.
 func (s *splicer) keepLines(n *Node) (text string, ok bool) {
 	block := s.literalBlock(n)
 	body := strings.TrimRight(n.Value, "\n")
@@ -154,15 +152,15 @@ func (s *splicer) keepLines(n *Node) (text string, ok bool) {
 	return b.String(), true
 }
 
-// literalBlock is a literal block scalar as it is written.
+// literalBlock is the source layout of a literal block scalar.
 type literalBlock struct {
-	// indicators are the characters behind the bar, rest is what follows them.
+	// indicators are the characters after the "|", and rest is the remainder of the header line.
 	indicators, rest   string
 	hasIndicator, keep bool
 	// column is the indentation of the lines.
 	column int
-	// lines are the lines of the value; ends[0] is where the header ends, ends[i]
-	// where the i-th line does, in front of its line break.
+	// lines holds the lines of the value. ends[0] is the end of the header, and ends[i] is the end
+	// of line i, before its line break.
 	lines []string
 	ends  []int
 }
@@ -199,7 +197,7 @@ func (s *splicer) literalBlock(n *Node) literalBlock {
 	return block
 }
 
-// header writes the first line for a value that ends with so many line breaks.
+// header formats the header line for a value with the given number of trailing line breaks.
 func (b literalBlock) header(breaks int) string {
 	indicators := b.indicators
 	switch {

@@ -6,16 +6,16 @@ import (
 	"k8s.io/utils/lru"
 )
 
-// verify reads the result again and compares it with the tree.
+// verify parses the spliced text and compares it with the tree.
 func (s *splicer) verify() error {
 	if s.verifyPart() {
-		return nil // to read everything would take most of the time of a fix
+		return nil // parsing the whole document would dominate the cost of a fix
 	}
 	spliced, _ := apply(s.data, s.edits, s.doc.Start, s.doc.End)
 	var root *Node
 	var err error
 	if s.doc.json {
-		root, err = parseJSON(spliced, mostInList)
+		root, err = parseJSON(spliced, maxListNodes)
 	} else {
 		root, err = readYAMLValue(&File{Data: spliced}, 0, len(spliced), &[]error{})
 		root = s.doc.only(root)
@@ -37,10 +37,10 @@ func (s *splicer) verify() error {
 	}
 }
 
-// verifyPart reads only the smallest mapping or sequence that has all edits inside: in JSON
-// between its brackets, in YAML, if it is in block style, between its first byte and the line of
-// what follows it. What stands around that is read as before, unless an alias or a merge key
-// repeats it. It returns false where the whole has to be read.
+// verifyPart parses only the smallest collection that contains all edits: between its brackets in
+// JSON, and up to the next line in block YAML. The rest of the document is unaffected, unless an
+// alias or merge key repeats the edited part. It returns false if the whole document must be
+// parsed.
 func (s *splicer) verifyPart() bool {
 	if s.shared != nil || len(s.edits) == 0 {
 		return false
@@ -59,15 +59,15 @@ func (s *splicer) verifyPart() bool {
 	}
 	if s.doc.json {
 		text, _ := apply(s.data, s.edits, part.Source.Start, end)
-		root, err := parseJSON(text, mostInList)
+		root, err := parseJSON(text, maxListNodes)
 		return err == nil && Equal(part, root)
 	}
-	if s.doc.repeats.around(s.doc, part) {
+	if s.doc.repeats.overlaps(s.doc, part) {
 		return false
 	}
 	before := s.data[s.lineStart(part.Source.Start):part.Source.Start]
 	if len(bytes.Trim(before, " -")) > 0 {
-		return false // it follows something else in its line than the dashes of lists
+		return false // something other than list dashes precedes it on its line
 	}
 	part, start, end := s.nearEdits(part, end)
 	if start != part.Source.Start {
@@ -79,14 +79,14 @@ func (s *splicer) verifyPart() bool {
 	return err == nil && root != nil && Equal(part, root)
 }
 
-// maxPart bounds the parts that are remembered, in bytes.
+// maxPart is the size of the largest cached part, in bytes.
 const maxPart = 2 << 10
 
-// parts are parts of documents that were read, and which nobody may change. The manifests of one chart have the
-// same ones, and so do their fixes.
+// parts caches parsed parts, which must not be modified. The manifests of one chart, and their
+// fixes, often have identical ones.
 var parts = lru.New(128)
 
-// readPart reads a part of a YAML document.
+// readPart parses part of a YAML document.
 func readPart(text []byte) (*Node, error) {
 	if known, ok := parts.Get(string(text)); ok {
 		root, _ := known.(*Node)
@@ -99,9 +99,8 @@ func readPart(text []byte) (*Node, error) {
 	return root, err
 }
 
-// nearEdits leaves out those entries of a mapping or sequence in block style that have another one between them and
-// the edits: an entry ends where the next one begins, whatever comes behind that. It returns the others, and from where
-// to where they are written.
+// nearEdits narrows a block collection to the entries that contain or adjoin the edits, and returns
+// their byte range. The others cannot be affected, because an entry ends where the next one starts.
 func (s *splicer) nearEdits(part *Node, end int) (near *Node, from, to int) {
 	first, last := s.edits[0].Start, s.edits[len(s.edits)-1].End
 	from, to = part.Source.Start, end
@@ -109,7 +108,7 @@ func (s *splicer) nearEdits(part *Node, end int) (near *Node, from, to int) {
 	if !ok {
 		return part, from, to
 	}
-	// What is new is written nowhere yet, and starts at -1.
+	// New entries have no source, and start at -1.
 	low, high := 0, len(starts)
 	for low+2 < high && starts[low] >= 0 && starts[low+1] >= 0 && starts[low+2] >= 0 && starts[low+2] <= first {
 		low++
@@ -124,8 +123,8 @@ func (s *splicer) nearEdits(part *Node, end int) (near *Node, from, to int) {
 	return &Node{Kind: part.Kind, Source: Source{Start: part.Source.Start}, Children: part.Children[low:high]}, from, to
 }
 
-// linesOf returns where the lines of the entries of a mapping or sequence in block style begin, -1 for those that are
-// new. ok is false where they are not in their order, or not in lines of their own.
+// linesOf returns the line offset of each entry of a block collection, or -1 for a new entry. ok is
+// false if the entries are reordered or share lines.
 func (s *splicer) linesOf(part *Node) (starts []int, ok bool) {
 	starts = make([]int, len(part.Children))
 	before := -1
@@ -147,8 +146,8 @@ func (s *splicer) linesOf(part *Node) (starts []int, ok bool) {
 	return starts, true
 }
 
-// holdsEdits reports whether all edits are in a node, and are about it and not about what comes
-// behind it. after is where it ends in JSON, and in block style where the line begins that follows.
+// holdsEdits reports whether all edits are inside a node and belong to it rather than to what
+// follows. after is the node's end in JSON, and the start of the next line in block YAML.
 func (s *splicer) holdsEdits(n *Node) (after int, ok bool) {
 	source := &n.Source
 	if !source.Written || source.Flow != s.doc.json || source.Replaced || len(n.Children) == 0 || s.edits[0].Start < source.Start {
@@ -163,8 +162,8 @@ func (s *splicer) holdsEdits(n *Node) (after int, ok bool) {
 	return after, s.edits[len(s.edits)-1].End <= after && isChanged(n)
 }
 
-// difference returns the place where two trees begin to differ: the node of the first,
-// and its counterpart in the second, if there is one.
+// difference returns the first node at which two trees differ, and its counterpart in the second
+// tree, which may be nil.
 func difference(wanted, got *Node) (a, b *Node) {
 	if wanted.Kind != got.Kind || len(wanted.Children) != len(got.Children) {
 		return wanted, got

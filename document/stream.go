@@ -5,16 +5,18 @@ import (
 	"iter"
 )
 
-// Read yields the documents of a YAML or JSON stream in the order of the file, each
-// with the error that makes it unusable: a *SyntaxError. Documents after a broken one
-// are still read. Empty documents are left out.
+// Read yields the documents of a YAML or JSON stream in order. A malformed document yields a
+// *SyntaxError, and reading continues after it. Empty documents are skipped.
 //
-// The stream is split and read as kubectl does it: every line that begins with ---
-// parts YAML documents; a stream that begins with { is a sequence of JSON objects as
-// long as it stays JSON; scalars mean what they mean in YAML 1.1; a byte that is no UTF-8
-// is U+FFFD; of a key that
-// stands twice in a mapping the last one counts, and Document.Repeated names it. Unlike
-// kubectl, which takes no notice of it, Read reports content behind the end of a document.
+// Parsing follows kubectl:
+//
+//   - Every line that starts with --- separates YAML documents.
+//   - A stream that starts with { is a sequence of JSON objects for as long as it is valid JSON.
+//   - Scalars are resolved as in YAML 1.1.
+//   - Invalid UTF-8 becomes U+FFFD.
+//   - The last of several duplicate keys wins, and Document.Repeated reports it.
+//
+// Unlike kubectl, Read reports content after the end of a document.
 func Read(file *File) iter.Seq2[*Document, error] {
 	return func(yield func(*Document, error) bool) {
 		s := stream{file: file, yield: yield}
@@ -22,22 +24,23 @@ func Read(file *File) iter.Seq2[*Document, error] {
 	}
 }
 
-// ReadObjects is Read with each item of a List as a document of its own, and without those YAML documents whose
-// text is not wanted, which are not parsed; nil wants all. A stream of JSON is wanted as a whole, or not.
+// ReadObjects is like Read, but yields each item of a List as a separate document. YAML documents
+// whose text wanted rejects are skipped without parsing, and a JSON stream is accepted or skipped
+// as a whole. A nil wanted accepts everything.
 func ReadObjects(file *File, wanted func(text []byte) bool) iter.Seq2[*Document, error] {
 	return func(yield func(*Document, error) bool) {
-		s := stream{file: file, yield: yield, apart: true}
+		s := stream{file: file, yield: yield, splitLists: true}
 		s.read(wanted)
 	}
 }
 
-// stream is the part of a file that is not read yet.
+// stream is the unread part of a file.
 type stream struct {
 	file   *File
 	offset int
 	yield  func(*Document, error) bool
-	// apart says that items of a List are documents.
-	apart bool
+	// splitLists is true if List items are yielded as separate documents.
+	splitLists bool
 }
 
 func (s *stream) read(wanted func(text []byte) bool) {
@@ -46,7 +49,7 @@ func (s *stream) read(wanted func(text []byte) bool) {
 		if wanted != nil && !wanted(data) {
 			return
 		}
-		if list := s.file.lists[len(data)-len(text)]; s.apart && list != nil && len(trimSpace(data[list.end:])) == 0 {
+		if list := s.file.lists[len(data)-len(text)]; s.splitLists && list != nil && len(trimSpace(data[list.end:])) == 0 {
 			list.each(s.yield)
 			return
 		}
@@ -62,12 +65,13 @@ func (s *stream) read(wanted func(text []byte) bool) {
 	}
 }
 
-// readNext yields what is in a YAML document, of which the separator is wrong if there is an error.
+// readNext yields the content of one YAML document. err is the error from its separator line, if
+// any.
 func (s *stream) readNext(start, end int, err error) (more bool) {
 	if known := s.file.known(start); known != nil {
 		return s.yield(known.in(s.file, start), nil)
 	}
-	if s.apart && err == nil {
+	if s.splitLists && err == nil {
 		list := s.file.lists[start]
 		if list == nil {
 			list = readItems(s.file, start, end)
@@ -83,11 +87,10 @@ func (s *stream) readNext(start, end int, err error) (more bool) {
 	return doc == nil && err == nil || s.yield(doc, err)
 }
 
-// separator begins the line between two documents.
+// separator starts the line between two YAML documents.
 const separator = "---"
 
-// next takes the next YAML document off the stream; the separator line in front of
-// it does not belong to it.
+// next returns the range of the next YAML document, excluding its separator line.
 func (s *stream) next() (start, end int, err error) {
 	data := s.file.Data
 	start = s.offset
@@ -105,8 +108,8 @@ func (s *stream) next() (start, end int, err error) {
 	return start, s.offset, err
 }
 
-// readJSON yields the JSON objects at the beginning of the stream and leaves the rest
-// to be read as YAML. It returns false when the consumer wants no more.
+// readJSON yields the leading JSON objects of the stream and leaves the rest to be parsed as YAML.
+// It returns false if the consumer stops early.
 func (s *stream) readJSON() (more bool) {
 	data := s.file.Data
 	reader := newJSONReader(s.file, 0, data)
@@ -117,7 +120,7 @@ func (s *stream) readJSON() (more bool) {
 			return true
 		}
 		reader.nodes, reader.before = 0, 0
-		if s.apart {
+		if s.splitLists {
 			reader.items = &items{start: s.offset}
 		}
 		root, err := reader.value(nil, 0)
@@ -131,8 +134,8 @@ func (s *stream) readJSON() (more bool) {
 		if count > 0 && bytes.HasPrefix(data[start:], []byte(separator)) {
 			return true
 		}
-		// This may yet be YAML that begins with a brace. After two objects in a row
-		// kubectl is sure that it is not.
+		// This may still be a YAML flow mapping. kubectl rules that out after two consecutive JSON
+		// objects.
 		_, end, _ := s.next()
 		if reader.notJSON && count < 2 {
 			doc, yamlErr := readYAML(s.file, start, end)
@@ -147,14 +150,14 @@ func (s *stream) readJSON() (more bool) {
 	}
 }
 
-// yieldJSON yields an object, or the items that were taken out of it if it is a List.
+// yieldJSON yields an object or, for a List, its items.
 func (s *stream) yieldJSON(root *Node, list *items) (more bool) {
 	if list != nil && len(list.documents) > 0 {
 		if list.end = root.Source.End; root.Get("kind").Text() == listKind {
 			return list.each(s.yield)
 		}
 		holder := root.Get("items")
-		holder.Children = list.takeBack(holder)
+		holder.Children = list.reassemble(holder)
 	}
 	doc, err := newDocument(s.file, root, s.offset, root.Source.End)
 	if doc != nil {
@@ -163,8 +166,8 @@ func (s *stream) yieldJSON(root *Node, list *items) (more bool) {
 	return s.yield(doc, err)
 }
 
-// looksLikeJSON tells a JSON object with a mistake in it from a YAML mapping in
-// braces, so that the message speaks of the right language.
+// looksLikeJSON distinguishes malformed JSON from a YAML flow mapping, so that the error refers to
+// the right format.
 func looksLikeJSON(data []byte) bool {
 	if !bytes.HasPrefix(data, []byte("{")) {
 		return false
@@ -173,7 +176,7 @@ func looksLikeJSON(data []byte) bool {
 	return len(inside) > 0 && inside[0] == '"'
 }
 
-// newDocument makes a document of a tree, which must be an object.
+// newDocument returns a Document for a tree, which must be a mapping.
 func newDocument(file *File, root *Node, start, end int) (*Document, error) {
 	if root.Kind == Mapping {
 		return &Document{File: file, Root: root, Start: start, End: end, repeats: &repeats{}}, nil
@@ -185,13 +188,13 @@ func newDocument(file *File, root *Node, start, end int) (*Document, error) {
 	if root.Kind == Sequence {
 		found = "list"
 	}
-	return nil, &SyntaxError{file.Position(root.Source.Start), expected + " is expected here, not a " + found}
+	return nil, &SyntaxError{file.Position(root.Source.Start), "expected " + expected + ", found a " + found}
 }
 
 func trimSpace(data []byte) []byte { return bytes.TrimLeft(data, " \t\r\n") }
 
-// lineWith returns where the first line begins that starts with a text, from the line that begins at offset on; -1 if
-// there is none. To look for a line break and the text at once takes longer, for there are many line breaks.
+// lineWith returns the offset of the first line at or after offset that starts with text, or -1.
+// Searching for a newline plus text would be slower, because newlines are so frequent.
 func lineWith(data []byte, offset int, text string) int {
 	for offset < len(data) {
 		if data[offset] == text[0] && bytes.HasPrefix(data[offset:], []byte(text)) {
@@ -202,8 +205,7 @@ func lineWith(data []byte, offset int, text string) int {
 	return -1
 }
 
-// lineEnd returns the offset of the newline that ends the line at offset, or the end
-// of data.
+// lineEnd returns the offset of the next newline at or after offset, or len(data).
 func lineEnd(data []byte, offset int) int {
 	if i := bytes.IndexByte(data[offset:], '\n'); i >= 0 {
 		return offset + i

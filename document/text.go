@@ -8,29 +8,27 @@ import (
 	"unicode/utf8"
 )
 
-// Text is the value of a string together with where it is written, down to each of
-// its characters. It holds on to nothing else of its document. A Text that came from
-// no file has only a Value.
+// Text is a string value with the source position of each of its characters. It keeps no reference
+// to its document. A Text without a source has only a Value.
 type Text struct {
 	Value string
 
-	// at is where the value starts.
+	// at is the position where the value starts.
 	at Position
-	// literal is true for a literal block scalar, whose lines are those of the value,
-	// each behind so many characters.
+	// literal is true for a literal block scalar, whose source lines are the value's lines plus
+	// indentation.
 	literal     bool
 	indentation int
-	// raw are the bytes of any other value as it is written; empty when it is not.
+	// raw is the source text of any other value, or empty if it has none.
 	raw string
 }
 
-// Text returns the text of a string node of the document, and an empty one for any
-// other node or nil.
+// Text returns the Text of a string node. Its Value is empty for nil and for other kinds.
 func (d *Document) Text(n *Node) Text {
 	if n == nil {
 		return Text{}
 	}
-	// A value of a JSON document is a part of its whole text.
+	// Clone the value, which in JSON is a substring of the whole document.
 	text := Text{Value: strings.Clone(n.Text())}
 	if !n.Source.Written || n.Source.Replaced {
 		text.at = d.Position(n)
@@ -48,16 +46,16 @@ func (d *Document) Text(n *Node) Text {
 	return text
 }
 
-// Decoded returns the text that a string node of the document holds in another form, such as
-// base64. All of it is where the node is.
+// Decoded returns a Text for a value that n holds in encoded form, such as base64. All its
+// positions are that of n.
 func (d *Document) Decoded(n *Node, value string) Text { return Text{Value: value, at: d.Position(n)} }
 
-// Start returns where the value starts: its quote, or the header of a block scalar.
+// Start returns the position of the value's opening quote or block header.
 func (t *Text) Start() Position { return t.at }
 
-// Position returns where the character at a byte offset of the Value is written. In a
-// literal block scalar that is exact for every offset, and elsewhere for every one
-// that is no white space: folding and escapes leave no trace of where a space was.
+// Position returns the source position of a byte offset in Value. It is exact in a literal block
+// scalar. Elsewhere it is exact except for whitespace, whose origin is lost through folding and
+// escapes.
 func (t *Text) Position(offset int) Position {
 	switch {
 	case t.literal:
@@ -69,8 +67,7 @@ func (t *Text) Position(offset int) Position {
 	}
 }
 
-// inBlock counts lines: those of the value are those of the file, from the one below
-// the header on.
+// inBlock maps the value's lines to the source lines after the header.
 func (t *Text) inBlock(offset int) Position {
 	before := t.Value[:min(max(offset, 0), len(t.Value))]
 	start := strings.LastIndexByte(before, '\n') + 1
@@ -81,8 +78,7 @@ func (t *Text) inBlock(offset int) Position {
 	}
 }
 
-// inRaw goes through the value and what is written side by side, and leaves out what
-// folding adds and takes away.
+// inRaw walks the value and its source in parallel, skipping whitespace that folding may change.
 func (t *Text) inRaw(offset int) Position {
 	raw := rawReader{text: t.raw}
 	switch first := t.raw[0]; first {
@@ -100,14 +96,14 @@ func (t *Text) inRaw(offset int) Position {
 			return t.at
 		}
 		if at >= offset {
-			return t.below(place)
+			return t.rawPosition(place)
 		}
 	}
-	return t.below(len(t.raw))
+	return t.rawPosition(len(t.raw))
 }
 
-// below returns the place of an offset in raw.
-func (t *Text) below(offset int) Position {
+// rawPosition returns the position of an offset in raw.
+func (t *Text) rawPosition(offset int) Position {
 	before := t.raw[:min(offset, len(t.raw))]
 	at := t.at
 	if lines := strings.Count(before, "\n"); lines > 0 {
@@ -118,15 +114,15 @@ func (t *Text) below(offset int) Position {
 	return at
 }
 
-// rawReader reads the characters of a value as it is written.
+// rawReader decodes the characters of a scalar's source text.
 type rawReader struct {
 	text   string
 	offset int
-	// quote is the quote around the value, 0 for none.
+	// quote is the enclosing quote character, or 0.
 	quote byte
 }
 
-// find returns the offset of the next character that is want, and goes behind it.
+// find advances past the next occurrence of want and returns its offset.
 func (r *rawReader) find(want rune) (offset int, found bool) {
 	for r.offset < len(r.text) {
 		start := r.offset
@@ -142,18 +138,18 @@ func (r *rawReader) next() rune {
 	r.offset += size
 	switch {
 	case c == '\'' && r.quote == '\'':
-		r.offset++ // the second one of two
+		r.offset++ // skip the second of two quotes
 	case c == '\\' && r.quote == '"' && r.offset < len(r.text):
 		return r.escaped()
 	}
 	return c
 }
 
-// escapes are what stands behind a backslash in YAML and JSON, other than white space
-// and characters that stand for themselves.
+// escapes holds the YAML and JSON escape sequences, except those for whitespace and for characters
+// that stand for themselves.
 var escapes = map[byte]rune{'0': 0, 'a': '\a', 'b': '\b', 'e': 0x1b, 'f': '\f', 'v': '\v', '_': 0xa0}
 
-// escaped reads what stands behind a backslash.
+// escaped decodes the escape sequence after a backslash.
 func (r *rawReader) escaped() rune {
 	letter := r.text[r.offset]
 	if digits := strings.IndexByte("..x.u...U", letter); letter != '.' && digits > 0 {
@@ -161,7 +157,7 @@ func (r *rawReader) escaped() rune {
 	}
 	if strings.IndexByte("nrtNLP", letter) >= 0 {
 		r.offset++
-		return ' ' // or other white space, which is not compared
+		return ' ' // any whitespace will do, since it is not compared
 	}
 	if c, ok := escapes[letter]; ok {
 		r.offset++
@@ -172,8 +168,8 @@ func (r *rawReader) escaped() rune {
 	return c
 }
 
-// hexadecimal reads a letter and so many digits, and in JSON the second half of a
-// character that takes two.
+// hexadecimal decodes a hex escape with the given number of digits, including the second half of a
+// JSON surrogate pair.
 func (r *rawReader) hexadecimal(digits int) rune {
 	end := min(r.offset+1+digits, len(r.text))
 	code, _ := strconv.ParseUint(r.text[r.offset+1:end], 16, 32)

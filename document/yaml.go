@@ -10,17 +10,17 @@ import (
 	"go.yaml.in/yaml/v4/plugin/loaderlimits"
 )
 
-// limits bounds the nesting while YAML is parsed; aliases are counted by yamlReader.
+// limits bounds the nesting depth during parsing. yamlReader limits aliases.
 var limits = yaml.WithPlugin(loaderlimits.New(loaderlimits.DepthValue(MaxDepth)))
 
-// longKey is safely below 1024 characters, where kubectl's library sees no key any more.
+// longKey is safely below the 1024 characters at which kubectl's library stops recognizing a key.
 const longKey = 1000
 
-// byteOrderMark may stand in front of a document; it is no part of it.
+// byteOrderMark may precede a document, and is not part of it.
 const byteOrderMark = "\ufeff"
 
-// readYAML reads the YAML document in file.Data[start:end]. It returns nil for one
-// without content, as kubectl does for null.
+// readYAML parses the YAML document in file.Data[start:end]. It returns nil for an empty or null
+// document, which kubectl ignores too.
 func readYAML(file *File, start, end int) (*Document, error) {
 	repeated := &[]error{}
 	if file.fragment {
@@ -37,14 +37,14 @@ func readYAML(file *File, start, end int) (*Document, error) {
 	return doc, err
 }
 
-// readYAMLValue reads a value. repeated takes the keys that stand twice in a mapping; nil makes
-// them errors.
+// readYAMLValue parses one value. Duplicate keys are appended to repeated, or are errors if it is
+// nil.
 func readYAMLValue(file *File, start, end int, repeated *[]error) (*Node, error) {
 	base := start
 	if bytes.HasPrefix(file.Data[base:end], []byte(byteOrderMark)) {
 		base += len(byteOrderMark)
 		if bytes.HasPrefix(file.Data[base:end], []byte(byteOrderMark)) {
-			return nil, &SyntaxError{file.Position(base), "a second byte order mark, which no editor shows: remove it"}
+			return nil, &SyntaxError{file.Position(base), "duplicate byte order mark, which editors do not show: remove it"}
 		}
 	}
 	text := file.Data[base:end]
@@ -52,14 +52,14 @@ func readYAMLValue(file *File, start, end int, repeated *[]error) (*Node, error)
 		return nil, nil
 	}
 	if bytes.Count(text, []byte(","))+bytes.Count(text, []byte("\n")) > MaxNodes {
-		// Every value takes one of them.
+		// Each value needs a comma or a newline, so the document may exceed MaxNodes.
 		return readList(file, base, end, repeated)
 	}
 	r := &yamlReader{
 		file: file, data: file.Data[:end], base: base, place: newCursor(file.Data[:end], base),
-		doubtful: -1, repeated: repeated,
+		ambiguousAt: -1, repeated: repeated,
 	}
-	r.noteDoubts(text)
+	r.findAmbiguities(text)
 	document, loader, err := r.load(text)
 	if err != nil || document == nil {
 		return nil, err
@@ -72,14 +72,15 @@ func readYAMLValue(file *File, start, end int, repeated *[]error) (*Node, error)
 	if err != nil {
 		return nil, err
 	}
-	if r.doubtful >= 0 {
-		return root, r.agree(root, readable(ended(text)))
+	if r.ambiguousAt >= 0 {
+		return root, r.compareWithKubectl(root, toValidUTF8(withFinalNewline(text)))
 	}
 	return root, nil
 }
 
-// ended ends the last line, as kubectl does: a block scalar at the end of a file keeps its last line break.
-func ended(text []byte) []byte {
+// withFinalNewline terminates the last line as kubectl does, so that a block scalar at the end of a
+// file keeps its final line break.
+func withFinalNewline(text []byte) []byte {
 	if text[len(text)-1] == '\n' {
 		return text
 	}
@@ -89,7 +90,7 @@ func ended(text []byte) []byte {
 // load parses the first document in text and returns its root, or nil if it is empty. The
 // loader is positioned after that document.
 func (r *yamlReader) load(text []byte) (*yaml.Node, *yaml.Loader, error) {
-	loader, err := yaml.NewLoader(bytes.NewReader(readable(ended(text))), limits)
+	loader, err := yaml.NewLoader(bytes.NewReader(toValidUTF8(withFinalNewline(text))), limits)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -105,7 +106,7 @@ func (r *yamlReader) load(text []byte) (*yaml.Node, *yaml.Loader, error) {
 	return document.Content[0], loader, nil
 }
 
-// countValues counts the nodes that a tree of the library's becomes, without those of aliases.
+// countValues returns the number of Nodes needed for a library tree, not counting alias expansions.
 func countValues(y *yaml.Node) int {
 	count, step := 1, 1
 	if y.Kind == yaml.MappingNode {
@@ -117,17 +118,17 @@ func countValues(y *yaml.Node) int {
 	return count
 }
 
-// load guards against input that makes the library panic.
+// load recovers from panics in the YAML library.
 func load(loader *yaml.Loader, document *yaml.Node) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = fmt.Errorf("the YAML library fails on this document: %v", p)
+			err = fmt.Errorf("the YAML parser failed on this document: %v", p)
 		}
 	}()
 	return loader.Load(document)
 }
 
-// checkEnd reports what follows the document: kubectl would take no notice of it.
+// checkEnd reports content after the end of the document, which kubectl would silently ignore.
 func (r *yamlReader) checkEnd(loader *yaml.Loader) error {
 	var document yaml.Node
 	switch err := load(loader, &document); {
@@ -138,5 +139,5 @@ func (r *yamlReader) checkEnd(loader *yaml.Loader) error {
 	}
 	r.place = newCursor(r.data, r.base)
 	return r.fail(r.place.find(document.Line, document.Column),
-		`kubectl does not read what follows a line of "...": begin a new document with ---`)
+		`kubectl ignores everything after a "..." line: start a new document with ---`)
 }

@@ -13,30 +13,30 @@ import (
 
 const (
 	errTooDeep   = "nested too deeply"
-	errTab       = "a tab cannot indent: use spaces"
-	errAliases   = "the aliases of this document expand to too many values"
-	errDirective = "kubectl does not read %YAML directives: remove the line"
+	errTab       = "tabs are not allowed for indentation: use spaces"
+	errAliases   = "the aliases in this document expand to too many values"
+	errDirective = "kubectl does not support %YAML directives: remove the line"
 	errTemplate  = "this looks like an unrendered template: render it first, for example with helm template"
 )
 
-// errTooMany names the bound, and a way out for what comes from a cluster.
-func errTooMany(most int) string {
-	return fmt.Sprintf("more than %d values in one document: split it, or take less from the cluster at once, as kubectl get -n NAMESPACE does", most)
+// errTooMany returns the message for an oversized document, with advice for cluster dumps.
+func errTooMany(limit int) string {
+	return fmt.Sprintf("more than %d values in one document: split it, or export less at a time, for example with kubectl get -n NAMESPACE", limit)
 }
 
-// explanations say in words of the file what the YAML library says in words of its
-// grammar. The first key that occurs in the library's message counts.
+// explanations replaces the YAML library's grammar-oriented messages with actionable ones. The
+// first entry whose library text occurs in the message wins.
 var explanations = []struct{ library, ours string }{
-	{"mapping values are not allowed", `a ": " is not allowed here: quote the value, or check the indentation`},
-	{"block sequence entries are not allowed", "a list item is not allowed here: begin the list on a line of its own"},
-	{"did not find expected key", "a key is expected here: check the indentation and the quotes of this line and the lines above"},
-	{"did not find expected '-' indicator", `a list item ("- ") is expected here: check the indentation`},
-	{"did not find expected ',' or ']'", "a , or ] is expected here"},
-	{"did not find expected ',' or '}'", "a , or } is expected here"},
-	{"did not find expected node content", "a value is expected here"},
-	{"did not find expected <document start>", "nothing may follow the value of the document here"},
-	{"could not find expected ':'", `a ":" is missing behind the key`},
-	{"found unknown escape character", `double quotes have no such escape sequence: write \\ for a backslash, or use single quotes`},
+	{"mapping values are not allowed", `unexpected ": ": quote the value, or check the indentation`},
+	{"block sequence entries are not allowed", "unexpected list item: start the list on its own line"},
+	{"did not find expected key", "expected a key: check the indentation and quotes on this line and the lines above"},
+	{"did not find expected '-' indicator", `expected a list item ("- "): check the indentation`},
+	{"did not find expected ',' or ']'", `expected "," or "]"`},
+	{"did not find expected ',' or '}'", `expected "," or "}"`},
+	{"did not find expected node content", "expected a value"},
+	{"did not find expected <document start>", "unexpected content after the document's value"},
+	{"could not find expected ':'", `expected ":" after the key`},
+	{"found unknown escape character", `unknown escape sequence in double quotes: write \\ for a backslash, or use single quotes`},
 	{"found a tab character", errTab},
 	{"excessive aliasing", errAliases},
 	{"exceeded max depth", errTooDeep},
@@ -46,15 +46,15 @@ var explanations = []struct{ library, ours string }{
 	{"found unknown directive name", "a line cannot begin with %: put the text in quotes"},
 }
 
-// translate says in our words where the library gave up, and why.
+// translate converts a library error to a SyntaxError with a readable message.
 func (r *yamlReader) translate(err error) error {
 	failure, ok := errors.AsType[*yaml.LoadError](err)
 	if !ok {
 		return r.fail(r.base, err.Error())
 	}
 	if failure.Mark.Line == 0 {
-		// The library has read no line yet: it counts bytes.
-		return r.fail(r.written(failure.Mark.Index), r.explain(failure, r.base))
+		// The error is from decoding the input, so it has only a byte index.
+		return r.fail(r.fileOffset(failure.Mark.Index), r.explain(failure, r.base))
 	}
 	if start := skipSpace(r.data, r.base); bytes.HasPrefix(r.data[start:], []byte("%YAML ")) {
 		return r.fail(start, errDirective)
@@ -72,14 +72,14 @@ func (r *yamlReader) translate(err error) error {
 		return r.fail(odd, message)
 	}
 	if strings.Contains(failure.ContextMsg, "quoted scalar") && strings.Contains(failure.Message, "unexpected") {
-		return r.fail(context, "the quotes that begin here are never closed")
+		return r.fail(context, "unterminated quoted string")
 	}
 	return r.fail(offset, r.explain(failure, offset))
 }
 
-// written returns the offset in the file of one in what the library was given, where three
-// bytes stand for each that is no UTF-8.
-func (r *yamlReader) written(index int) int {
+// fileOffset converts an offset in the library's input, where each invalid byte became a three-byte
+// U+FFFD, to an offset in the file.
+func (r *yamlReader) fileOffset(index int) int {
 	offset := r.base
 	for index > 0 && offset < len(r.data) {
 		c, size := utf8.DecodeRune(r.data[offset:])
@@ -112,9 +112,8 @@ func explain(message string) string {
 	return strings.TrimPrefix(message, "yaml: ")
 }
 
-// template recognises a template that nobody rendered: it returns where double braces
-// stand at the beginning of a line or a value, in the lines of data[start:end] or the
-// one above them, or anywhere in the line of end; -1 if there are none.
+// template returns the offset of an unrendered template's "{{", or -1. It looks at the start of
+// lines and values in data[start:end] and the line above, and anywhere on the line of end.
 func (r *yamlReader) template(start, end int) int {
 	above := max(r.lineStart(start)-1, r.base)
 	for offset := r.lineStart(above); offset <= end && offset < len(r.data); {
@@ -129,15 +128,15 @@ func (r *yamlReader) template(start, end int) int {
 	return -1
 }
 
-// invisibles look like a blank or like nothing, and are text to YAML.
+// invisibles look like a space or like nothing, but are content to YAML.
 var invisibles = []struct{ character, message string }{
-	{byteOrderMark, "a byte order mark, which no editor shows, stands here inside a document: remove it, or begin a new document with ---"},
-	{"\u00a0", "a no-break space, which only looks like a blank, stands here: write a blank, or remove it"},
-	{"\u200b", "a space without width, which no editor shows, stands here: remove it"},
+	{byteOrderMark, "invisible byte order mark inside a document: remove it, or start a new document with ---"},
+	{"\u00a0", "no-break space (U+00A0) instead of a regular space: replace or remove it"},
+	{"\u200b", "invisible zero-width space (U+200B): remove it"},
 }
 
-// invisible looks for one of them in the place of a blank, in the lines of data[start:end] or
-// the one above them; it returns -1 if there is none.
+// invisible finds one of the invisibles where whitespace is expected, in the lines of
+// data[start:end] or the line above. It returns -1 if there is none.
 func (r *yamlReader) invisible(start, end int) (offset int, message string) {
 	above := max(r.lineStart(start)-1, r.base)
 	for offset := r.lineStart(above); offset <= end && offset < len(r.data); offset = lineEnd(r.data, offset) + 1 {

@@ -6,10 +6,10 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
-// yamlReader turns the nodes of the YAML library into ours.
+// yamlReader converts the YAML library's nodes to Nodes.
 type yamlReader struct {
 	file *File
-	// data ends where the document ends; base is where it starts.
+	// data ends at the end of the document, and base is the document's start.
 	data []byte
 	base int
 
@@ -18,12 +18,12 @@ type yamlReader struct {
 	slab    slab
 	nodes   int
 	aliased int
-	// anchors maps anchored nodes to their trees, nil as long as they are read.
+	// anchors maps anchored nodes to their trees. An entry is nil while its tree is being built.
 	anchors map[*yaml.Node]*Node
-	// doubtful is the first place that kubectl may read differently, -1 for none.
-	doubtful int
-	// repeated takes keys that stand twice, of which kubectl takes the last. nil makes them
-	// errors.
+	// ambiguousAt is the first offset that kubectl may parse differently, or -1.
+	ambiguousAt int
+	// repeated collects duplicate keys, for which kubectl uses the last value. If it is nil, they
+	// are errors.
 	repeated *[]error
 }
 
@@ -31,7 +31,7 @@ func (r *yamlReader) fail(offset int, message string) error {
 	return &SyntaxError{r.file.Position(offset), message}
 }
 
-// count keeps a document within its bounds.
+// count enforces MaxNodes and MaxDepth.
 func (r *yamlReader) count(offset, depth int) error {
 	if r.nodes++; r.nodes > MaxNodes {
 		return r.fail(offset, errTooMany(MaxNodes))
@@ -59,7 +59,7 @@ func (r *yamlReader) value(y *yaml.Node, parent *Node, depth int) (*Node, error)
 	explicitTag := y.Style&yaml.TaggedStyle != 0 || y.Tag == "!"
 	if y.Anchor != "" || explicitTag {
 		if explicitTag || !r.isPlainAnchor(start, y) {
-			r.doubt(start)
+			r.markAmbiguous(start)
 		}
 		start = r.skipProperties(start, y)
 	}
@@ -90,7 +90,7 @@ func (r *yamlReader) value(y *yaml.Node, parent *Node, depth int) (*Node, error)
 	}
 	n.Source.after = n.Source.End
 	if n.Source.Flow && err == nil && (parent == nil || !parent.Source.Flow) {
-		r.noteFlow(n.Source.Start, n.Source.End)
+		r.findAmbiguousFlow(n.Source.Start, n.Source.End)
 	}
 	if y.Anchor != "" {
 		r.anchors[y] = n
@@ -135,8 +135,8 @@ func (r *yamlReader) mapping(n *Node, y *yaml.Node, depth int) error {
 			return err
 		}
 		if known := keys.find(key); known != nil {
-			if !known.Source.merged { // what was merged is meant to be overridden
-				err := r.fail(keyStart, "the key "+key+" stands here twice: the first is in line "+
+			if !known.Source.merged { // overriding a merged key is not an error
+				err := r.fail(keyStart, "duplicate key "+key+", first defined on line "+
 					lineOf(r.file, known.Source.Key))
 				if r.repeated == nil {
 					return err
@@ -158,8 +158,8 @@ func (r *yamlReader) mapping(n *Node, y *yaml.Node, depth int) error {
 	return nil
 }
 
-// isLongKey reports whether a key is one that kubectl's library may not see: it wants it in one
-// line, and counts what is written, not what it means.
+// isLongKey reports whether kubectl's library may fail to recognize a key. It requires keys to be
+// on one line, and limits their source length.
 func (r *yamlReader) isLongKey(start int, y *yaml.Node) bool {
 	var end int
 	switch {
@@ -175,19 +175,19 @@ func (r *yamlReader) isLongKey(start int, y *yaml.Node) bool {
 	return end-start >= longKey || bytes.IndexByte(r.data[start:end], '\n') >= 0
 }
 
-// key returns the string that kubectl makes of a key.
+// key returns the string that kubectl converts a key to.
 func (r *yamlReader) key(y *yaml.Node, start, depth int) (string, error) {
 	switch {
 	case y.Kind == yaml.AliasNode:
-		r.doubt(start)
+		r.markAmbiguous(start)
 		y = y.Alias
 	case y.Anchor != "":
-		r.doubt(start)
+		r.markAmbiguous(start)
 		if _, err := r.value(y, nil, depth+1); err != nil {
 			return "", err
 		}
 	case y.Kind == yaml.ScalarNode && r.isLongKey(start, y):
-		r.doubt(start)
+		r.markAmbiguous(start)
 	}
 	if y.Kind != yaml.ScalarNode {
 		if braces := r.template(start, start); braces >= 0 {

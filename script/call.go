@@ -16,10 +16,9 @@ func (s *script) call(expr *syntax.CallExpr) {
 		return
 	}
 	at := s.at
-	// What stands before a call in its own statement, a redirection or an exclamation
-	// mark, belongs to it.
+	// A leading redirection or "!" in the same statement belongs to the call.
 	at.start, at.listed = int(expr.Pos().Offset()), s.listed == s.current
-	at.certain = s.at.doubts == 0 && s.branches == 0 && !s.background && s.current.Pos() == expr.Pos()
+	at.certain = s.at.conditionals == 0 && s.branches == 0 && !s.background && s.current.Pos() == expr.Pos()
 	if len(expr.Assigns) > 0 {
 		changed := s.at.environment.Copy()
 		for _, assign := range expr.Assigns {
@@ -43,13 +42,13 @@ func (s *script) call(expr *syntax.CallExpr) {
 		before := len(s.reader.Calls)
 		s.reader.follow(words, at)
 		s.owned = s.owned && len(s.reader.Calls) == before
-		s.remember(words, before)
-		s.edits(words, expr.Args)
+		s.recordConfigurer(words, before)
+		s.unknownProgram(words, expr.Args)
 	}
 }
 
-// function follows the body of a function that the script declares; false when there
-// is none of that name. What a function does in turn by calling itself is left out.
+// function interprets the body of a declared shell function, and returns false if there is none
+// with that name. Recursive calls are skipped.
 func (s *script) function(name string) bool {
 	body, ok := s.functions[name]
 	if !ok {
@@ -64,8 +63,8 @@ func (s *script) function(name string) bool {
 	return true
 }
 
-// unusedFunctions follows the functions that the script calls in no way that can be
-// seen. They may be called all the same.
+// unusedFunctions interprets the functions with no visible call, because they may still be called
+// indirectly.
 func (s *script) unusedFunctions() {
 	if len(s.used) == len(s.functions) {
 		return
@@ -80,7 +79,7 @@ func (s *script) unusedFunctions() {
 	s.inBranch(func() { s.statements(unused) })
 }
 
-// sourced follows a file that the script reads as a part of itself.
+// sourced interprets a file that the script includes with "source" or ".".
 func (s *script) sourced(operands []Word) {
 	if len(operands) > 0 && s.reader.depth < maxShells {
 		if included := s.reader.findScript(operands[0].Text); included != nil {
@@ -99,25 +98,24 @@ func (s *script) sourced(operands []Word) {
 	s.setsAnything()
 }
 
-// setsAnything notes that something sets variables that are not visible, like what
-// envFrom brings.
+// setsAnything records that unknown variables may be set, as with an unreadable envFrom.
 func (s *script) setsAnything() {
 	env := s.environment()
-	env.From = append(slices.Clip(env.From), unseen{node: s.source.Place.Node})
+	env.From = append(slices.Clip(env.From), unknownSource{node: s.source.Place.Node})
 }
 
-// remember notes the programs that configure from the environment and then return to
-// the script, so that the calls to come know of them.
-func (s *script) remember(words []Word, before int) {
+// recordConfigurer records a program that generates config from the environment and returns, for
+// later calls to see.
+func (s *script) recordConfigurer(words []Word, before int) {
 	if configures, _ := s.reader.images.Configures(words[0].Text); configures && len(s.reader.Calls) == before {
 		s.at.ran = append(slices.Clone(s.at.ran), words[0].Text)
 		s.generate(words[0].Text)
 	}
 }
 
-// generate notes that a program has made a configuration file of the variables.
+// generate records the config files that a program generates from the environment.
 func (s *script) generate(program string) {
-	if s.reader.image == nil || s.at.doubts > 0 {
+	if s.reader.image == nil || s.at.conditionals > 0 {
 		return
 	}
 	for _, file := range s.reader.image.Made(program, s.at.environment) {

@@ -4,70 +4,71 @@ import "github.com/sluice-dev/sluice/document"
 
 // Word is one word of a command line.
 type Word struct {
-	// Text is what the program gets. What cannot be known stands in it as it is
-	// written: "${KAFKA_HOME}/bin/kafka-server-start.sh".
+	// Text is the argument that the program receives. Unknown parts appear as written, as in
+	// "${KAFKA_HOME}/bin/kafka-server-start.sh".
 	Text  string
 	Known bool
-	// Place is where the word is written; nowhere for what the image declares.
+	// Place is where the word is written. It is zero for the image's entrypoint and command.
 	Place
-	// Start and end delimit the word in the script that holds it; end is 0 for a word
-	// that is no piece of a script, or not one piece.
+	// Start and End are the word's byte range in its script. End is 0 if the word is not one
+	// contiguous part of a script.
 	Start, End int
 }
 
-// Call is one program that a container runs, with its arguments.
+// Call is one program invocation in a container.
 type Call struct {
 	Words []Word
-	// Environment is what the program gets.
+	// Environment is the program's environment.
 	Environment *Environment
-	// Source is the script in which the call stands; nil when it stands in none. Start is
-	// where its statement begins there. Certain is true when it runs in any case, and as
-	// itself: not in the background, say. Listed is true when nothing but its success
-	// depends on its statement.
+	// Source is the script that contains the call, or nil, and Start is the offset of its
+	// statement. Certain is true if it runs unconditionally and in the foreground. Listed is true
+	// if it is a top-level statement of a list, so that only its exit status matters to other
+	// statements.
 	Source          *Source
 	Start           int
 	Certain, Listed bool
-	// Ran are the programs that ran before in the same script, or that run the call.
+	// Ran lists the config-generating programs that ran earlier in the script or that wrap the
+	// call.
 	Ran []string
-	// Wrote is what the scripts wrote into files before.
+	// Wrote lists the file writes that precede the call.
 	Wrote []FileWrite
 }
 
-// FileWrite is what a script leaves in a file.
+// FileWrite is the content of a file after a script has written to it.
 type FileWrite struct {
 	File    string
 	Content Content
-	// From is the directory of which the file, a directory too, is a copy.
+	// From is set if File is a directory that was copied, and names the source directory.
 	From string
 	How  WriteMode
 }
 
-// WriteMode is how a script comes to leave something in a file.
+// WriteMode is how a script wrote a file.
 type WriteMode uint8
 
 const (
-	// Changed means: in some other way, or perhaps not at all.
+	// Changed means that the file was modified in another way, or only possibly.
 	Changed WriteMode = iota
-	// Made means that the script has certainly made the file anew.
+	// Made means that the script certainly created or truncated the file.
 	Made
-	// Added means that the script has added to what was there.
+	// Added means that the script appended to the file.
 	Added
-	// Generated means that a program of the image has made it of the variables.
+	// Generated means that a program in the image generated the file from the environment.
 	Generated
 )
 
-// Source is the text of a shell script, and where it is written.
+// Source is the text of a shell script and its location.
 type Source struct {
 	Text string
-	// Place is the string that holds the script, or the text of a ConfigMap.
+	// Place is the string or ConfigMap entry that holds the script.
 	Place Place
-	// exact is true when an offset in Text is the same in Place.
+	// exact is true if offsets in Text are also valid in Place.
 	exact bool
-	// arguments are what "$@" stands for in it.
+	// arguments is the value of "$@".
 	arguments []Word
 }
 
-// At returns the place of an offset in the script.
+// At returns the location of an offset in the script.
 func (s *Source) At(offset int) Place {
 	place := s.Place
 	if s.exact {
@@ -76,15 +77,15 @@ func (s *Source) At(offset int) Place {
 	return place
 }
 
-// Editable reports whether words can be put into the script where it is written.
+// Editable reports whether the script can be edited in place.
 func (s *Source) Editable() bool { return s.exact && s.Place.Text == nil }
 
-// commandLine returns what a container runs. The API server reads an empty command or
-// args as none; a command replaces both halves of what the image declares.
-func commandLine(container *document.Node, of Image, env *Environment) []Word {
+// commandLine returns a container's effective command line. An empty command or args counts as
+// unset, and a command overrides both the image's ENTRYPOINT and its CMD.
+func commandLine(container *document.Node, image Image, env *Environment) []Word {
 	var entrypoint, declared []string
-	if of != nil {
-		entrypoint, declared = of.Declares()
+	if image != nil {
+		entrypoint, declared = image.Declares()
 	}
 	command, args := container.Get("command").Items(), container.Get("args").Items()
 	words := make([]Word, 0, len(command)+len(args)+2)

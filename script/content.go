@@ -7,36 +7,35 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// HiddenMark stands in a line for what cannot be seen. No text of an object holds it.
+// HiddenMark marks an unknown part of a line. It cannot occur in an object's text.
 const HiddenMark = "\x00"
 
-// maxLines bounds the lines that scripts handle for one container; a script can double
-// a file again and again. Files of configuration have some hundreds.
+// maxLines limits the lines processed per container, because a script can double a file repeatedly.
+// Real config files have a few hundred.
 const maxLines = 20_000
 
-// Content is what is known of a file or of the output of a program.
+// Content is the known content of a file or of a program's output.
 type Content []Line
 
-// Line is one line, or, with Any set, any number of lines that cannot be seen.
+// Line is one line or, if Any is set, any number of unknown lines.
 type Line struct {
-	// Text is the line without its end, with HiddenMark in it for what cannot be seen.
+	// Text is the line without its terminator, with HiddenMark for unknown parts.
 	Text string
 	Any  bool
-	// Sure is true when the line is certainly there, as it stands here.
+	// Sure is true if the line is certainly present with this text.
 	Sure bool
-	// Place is where it is written, and Source by which means it gets into the file.
+	// Place is where the line is written, and Source is how it gets into the file.
 	Place  Place
 	Source Provenance
 }
 
-// Anything is a content of which nothing is known. The place is what stands nearest.
+// Anything returns entirely unknown content. place is the nearest known location.
 func Anything(place Place) Content { return Content{{Any: true, Place: place}} }
 
-// hidden is the input of a script of which nothing is known. It is never changed.
-var hidden = Anything(Place{})
+// unknownInput is the standard input of a script. It must not be modified.
+var unknownInput = Anything(Place{})
 
-// ContentOf returns the lines of a text of a ConfigMap, which a node of the object
-// names.
+// ContentOf returns the lines of a ConfigMap entry. node is the reference to it in the object.
 func ContentOf(text *ConfigText, node *document.Node) Content {
 	if strings.Contains(text.Value, HiddenMark) {
 		return Anything(At(node))
@@ -53,7 +52,7 @@ func ContentOf(text *ConfigText, node *document.Node) Content {
 	return lines
 }
 
-// unsure returns the same lines, none of which is certain.
+// unsure returns a copy in which no line is Sure.
 func (c Content) unsure() Content {
 	c = slices.Clone(c)
 	for i := range c {

@@ -9,39 +9,39 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Disk is what the volumes of a pod hold, as far as that can be told: the texts of
-// ConfigMaps, and what the scripts of init containers write into empty directories.
+// Disk models the content of a pod's volumes: ConfigMap entries, and the files that init container
+// scripts write to emptyDir volumes.
 type Disk struct {
 	Images Images
 	Pod    *document.Node
-	// See looks up ConfigMaps; nil sees none.
+	// See resolves ConfigMaps. If it is nil, all are unknown.
 	See *Resolver
 
-	// written are the files of empty directories, by the volume's name and the path.
+	// written holds the files in emptyDir volumes, keyed by volume name and path.
 	written map[string]Content
-	// ran is how many init containers have run so far.
+	// ran is the number of init containers interpreted so far.
 	ran int
 }
 
-// MountedFile is a file of a container that lies on a volume.
+// MountedFile is a container path that is on a volume.
 type MountedFile struct {
-	// Mount is the entry of volumeMounts, volume the volume of the pod. A volume that a
-	// StatefulSet claims for each pod is not there.
+	// Mount is the volumeMounts entry, and Volume is the pod's volume. Volume is nil for a
+	// StatefulSet's volume claim template.
 	Mount, Volume *document.Node
-	// path is the path within the volume; known is false when it depends on a variable.
+	// path is the path within the volume. known is false if it depends on a variable.
 	path  string
 	known bool
 }
 
-// Close ends the time for looking.
+// Close releases the resolver.
 func (d *Disk) Close() {
 	if d != nil {
 		d.See.Close()
 	}
 }
 
-// Locate returns the volume on which a file of a container lies: the mount that is
-// nearest to it. ok is false for a file of the image.
+// Locate returns the innermost mount that contains a container path. ok is false if the path is in
+// the image.
 func (d *Disk) Locate(container *document.Node, file string) (found MountedFile, ok bool) {
 	if d == nil {
 		return MountedFile{}, false
@@ -64,8 +64,8 @@ func (d *Disk) Locate(container *document.Node, file string) (found MountedFile,
 	return found, true
 }
 
-// String names the file as a person would: "zoo.cfg in ConfigMap zookeeper". It is
-// empty for one that lies on no ConfigMap or Secret, or on one of several.
+// String describes the file for messages, as in "zoo.cfg in ConfigMap zookeeper". It returns ""
+// unless the file comes from exactly one ConfigMap or Secret.
 func (m MountedFile) String() string {
 	if !m.known {
 		return ""
@@ -88,8 +88,8 @@ func (m MountedFile) String() string {
 	return names[0]
 }
 
-// projectedKey returns the key whose text becomes a file of a volume: the key of that
-// name, or among those that are chosen the one that is put there.
+// projectedKey returns the key that provides a file in a volume: the key with that name or, if the
+// volume lists items, the one with that path.
 func projectedKey(source *document.Node, file string) (key string, ok bool) {
 	items := source.Get("items").Items()
 	if len(items) == 0 {
@@ -102,7 +102,7 @@ func projectedKey(source *document.Node, file string) (key string, ok bool) {
 	return items[i].Get("key").Text(), true
 }
 
-// VolumeOf returns the volume of a mount, nil when the pod names none of that name.
+// VolumeOf returns the pod volume that a mount refers to, or nil.
 func VolumeOf(pod, mount *document.Node) *document.Node {
 	name := mount.Get("name").Text()
 	for _, volume := range pod.At("spec", "volumes").Items() {
@@ -113,8 +113,8 @@ func VolumeOf(pod, mount *document.Node) *document.Node {
 	return nil
 }
 
-// read returns what a file of a container holds when the container starts. What
-// cannot be told is any content; what is certainly not there is none.
+// read returns the content of a file when the container starts. It returns Anything if that is
+// unknown, and no lines if the file certainly does not exist.
 func (d *Disk) read(container *document.Node, file string) Content {
 	if d == nil {
 		return Anything(Place{})
@@ -136,8 +136,8 @@ func (d *Disk) read(container *document.Node, file string) Content {
 	}
 }
 
-// TextAt returns the text of the ConfigMap that a file of a container is, and how it gets there. It
-// is absent where there is certainly no such file on the volume.
+// TextAt returns the ConfigMap entry that is mounted at a container path, and its mount. known is
+// Absent if the volume certainly has no such file.
 func (d *Disk) TextAt(container *document.Node, file string) (text *ConfigText, mounted MountedFile, known surroundings.Knowledge) {
 	mounted, ok := d.Locate(container, file)
 	if !ok {
@@ -147,8 +147,8 @@ func (d *Disk) TextAt(container *document.Node, file string) (text *ConfigText, 
 	return text, mounted, known
 }
 
-// text returns the text of a ConfigMap that a file is. It is absent when the volume
-// holds files of ConfigMaps alone, and none of that name.
+// text returns the ConfigMap entry behind a file. It returns Absent if the volume contains only
+// ConfigMap entries and none has that name.
 func (d *Disk) text(file MountedFile) (*ConfigText, surroundings.Knowledge) {
 	if !file.known {
 		return nil, surroundings.Unknown
@@ -171,8 +171,7 @@ func (d *Disk) text(file MountedFile) (*ConfigText, surroundings.Knowledge) {
 	return nil, knowledge
 }
 
-// projection looks for a file in what a volume makes of a ConfigMap: its keys, or
-// those that are chosen under a path each.
+// projection looks up a file in one ConfigMap source of a volume.
 func (d *Disk) projection(source *document.Node, file string) (*ConfigText, surroundings.Knowledge) {
 	if source == nil {
 		return nil, surroundings.Unknown
@@ -193,8 +192,8 @@ func (d *Disk) projection(source *document.Node, file string) (*ConfigText, surr
 	}
 }
 
-// Named returns the one file of that name which a container mounts from a ConfigMap,
-// wherever it does.
+// Named returns the path of the only file with that base name that a container mounts from a
+// ConfigMap.
 func (d *Disk) Named(container *document.Node, name string) (file string, ok bool) {
 	if d == nil {
 		return "", false
@@ -219,8 +218,8 @@ func (d *Disk) Named(container *document.Node, name string) (file string, ok boo
 	return file, ok
 }
 
-// readEmptyDir returns what the init containers before a container have left in a
-// file. Where none of them mounts the volume, there is none.
+// readEmptyDir returns what the preceding init containers left in a file. If none of them mounts
+// the volume, the file does not exist.
 func (d *Disk) readEmptyDir(container *document.Node, file MountedFile) Content {
 	inits := d.Pod.At("spec", "initContainers").Items()
 	before := len(inits)
@@ -241,11 +240,11 @@ func (d *Disk) readEmptyDir(container *document.Node, file MountedFile) Content 
 	return Content{}
 }
 
-// run follows init containers that have not run yet.
+// run interprets the init containers that have not been interpreted yet.
 func (d *Disk) run(inits []*document.Node) {
 	for d.ran < len(inits) {
 		init := inits[d.ran]
-		d.ran++ // before it reads in its turn what those before it have left
+		d.ran++ // first, because this container may read the files of earlier ones
 		r := ReadCommand(d.Images, d.Pod, init, d.Images.Of(init))
 		r.LookFurther(d.Pod, d)
 		for _, w := range r.Wrote {

@@ -9,61 +9,58 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// maxExpanded bounds, in bytes, what the references to other variables in one
-// container may grow to: each can double what it refers to. What is longer counts as
-// unknown.
+// maxExpanded limits the total size of variable expansions per container, in bytes, because each
+// reference can double a value. Values beyond the limit are unknown.
 const maxExpanded = 1 << 20
 
-// Environment is the environment of a container as far as the pod tells: what the
-// kubelet makes of env and envFrom, and on top of it what the command does before it
-// starts the server.
+// Environment is a container's environment as far as the pod determines it: env and envFrom as the
+// kubelet resolves them, plus the changes that the command makes before it starts the server.
 type Environment struct {
-	// parent is what this one adds to, nil for the container's own.
+	// parent is the environment that this one extends, or nil for the container's own.
 	parent *Environment
-	// variables are in the order in which they are set; each name stands once.
+	// variables is in definition order, with each name once.
 	variables []Variable
-	// index finds variables by name where there are many.
+	// index maps names to positions once there are many variables.
 	index map[string]int
-	// From are the sources of envFrom whose variables are not visible.
-	From []unseen
-	// links is true when the kubelet may add service-link variables.
+	// From lists the envFrom sources whose variables are unknown.
+	From []unknownSource
+	// links is true if the kubelet may add service link variables.
 	links bool
-	// expanded is how many bytes references have grown to.
+	// expanded is the total size of expansions so far, in bytes.
 	expanded int
 }
 
-// Variable is one variable that is set in the open.
+// Variable is an explicitly set environment variable.
 type Variable struct {
 	Name  string
 	Value string
-	// Known is false when the value cannot be seen; value is empty then.
+	// Known is false if the value cannot be determined. Value is then empty.
 	Known bool
-	// Shape is a value that cannot be seen as a whole, with what cannot be seen as it
-	// is written: "PLAINTEXT://$(POD_IP):9092".
+	// Shape is a partly known value with its unknown parts as written, such as
+	// "PLAINTEXT://$(POD_IP):9092".
 	Shape string
 	// Place is where the value is written.
 	Place Place
-	// Commanded is true when the command sets or unsets the variable, so that the
-	// container's env has no say.
+	// Commanded is true if the command sets or unsets the variable, overriding the container's env.
 	Commanded bool
-	// Unset is true after an unset by the command.
+	// Unset is true if the command unsets the variable.
 	Unset bool
 }
 
-// unseen is something that brings variables whose names cannot be seen.
-type unseen struct {
+// unknownSource is a source of variables whose names are unknown.
+type unknownSource struct {
 	node   *document.Node
 	prefix string
 }
 
-// ReadEnvironment reads the environment of a container.
-func ReadEnvironment(pod, container *document.Node, see *Resolver) *Environment {
+// ReadEnvironment resolves a container's env and envFrom. resolver may be nil.
+func ReadEnvironment(pod, container *document.Node, resolver *Resolver) *Environment {
 	env := new(Environment)
 	env.links = !pod.At("spec", "enableServiceLinks").IsFalse()
 	entries := container.Get("env").Items()
 	env.variables = make([]Variable, 0, len(entries))
 	for _, source := range container.Get("envFrom").Items() {
-		env.readFrom(source, see)
+		env.readFrom(source, resolver)
 	}
 	for _, entry := range entries {
 		name := entry.Get("name").Text()
@@ -74,12 +71,12 @@ func ReadEnvironment(pod, container *document.Node, see *Resolver) *Environment 
 		value, from := entry.Get("value"), entry.Get("valueFrom")
 		switch {
 		case from != nil && from.Kind != document.Null:
-			text, missing := see.text(from.Get("configMapKeyRef"))
+			text, missing := resolver.text(from.Get("configMapKeyRef"))
 			if missing {
-				continue // the kubelet leaves such a variable as it is
+				continue // the kubelet skips a missing optional key
 			}
 			set.Place, set.Known = At(from), text != nil
-			set.take(text)
+			set.setFrom(text)
 		case value != nil:
 			set.Place, set.Shape = At(value), Scalar(value)
 			set.Value, set.Known = env.expand(set.Shape)
@@ -89,27 +86,27 @@ func ReadEnvironment(pod, container *document.Node, see *Resolver) *Environment 
 	return env
 }
 
-// readFrom reads the variables that a source of envFrom brings.
-func (e *Environment) readFrom(source *document.Node, see *Resolver) {
+// readFrom adds the variables of an envFrom source.
+func (e *Environment) readFrom(source *document.Node, resolver *Resolver) {
 	ref, prefix := source.Get("configMapRef"), source.Get("prefix").Text()
-	seen := see.ConfigMap(ref.Get("name").Text())
+	seen := resolver.ConfigMap(ref.Get("name").Text())
 	switch {
 	case seen.knowledge == surroundings.Found:
 		for _, key := range slices.Sorted(maps.Keys(seen.Texts)) {
 			if text := seen.variable(key); text != nil {
 				set := Variable{Name: prefix + key, Known: true, Place: At(source)}
-				set.take(text)
+				set.setFrom(text)
 				e.Set(set)
 			}
 		}
 	case seen.knowledge == surroundings.Absent && ref.Get("optional").IsTrue():
 	default:
-		e.From = append(e.From, unseen{source, prefix})
+		e.From = append(e.From, unknownSource{source, prefix})
 	}
 }
 
-// SourceName says where a valueFrom or an entry of envFrom takes its values from: "key
-// listen of ConfigMap zookeeper". It is empty for any other node.
+// SourceName describes a valueFrom or an envFrom entry, as in "key listen of ConfigMap zookeeper".
+// It returns "" for any other node.
 func SourceName(from *document.Node) string {
 	for field, named := range map[string]string{"configMapKeyRef": "ConfigMap", "configMapRef": "ConfigMap", "secretKeyRef": "Secret", "secretRef": "Secret"} {
 		ref := from.Get(field)
@@ -125,15 +122,15 @@ func SourceName(from *document.Node) string {
 	return ""
 }
 
-// take gives a variable the value of a text; the kubelet replaces nothing in it.
-func (v *Variable) take(text *ConfigText) {
+// setFrom sets the variable from a ConfigMap entry, which the kubelet does not expand.
+func (v *Variable) setFrom(text *ConfigText) {
 	if text != nil {
 		v.Value, v.Shape, v.Place.Text = text.Value, text.Value, text
 	}
 }
 
-// Scalar is the text of a value: the API server takes only strings, but a file may
-// hold what was meant to be one.
+// Scalar returns the text of a string, number or boolean. The API server accepts only strings here,
+// but manifests may omit the quotes.
 func Scalar(n *document.Node) string {
 	switch n.Kind {
 	case document.String, document.Number, document.Bool:
@@ -143,7 +140,7 @@ func Scalar(n *document.Node) string {
 	}
 }
 
-// Set gives a variable its value; the last one counts.
+// Set sets a variable, replacing any earlier value.
 func (e *Environment) Set(v Variable) {
 	if !v.Known {
 		v.Value = ""
@@ -164,7 +161,7 @@ func (e *Environment) Set(v Variable) {
 	}
 }
 
-// find returns the place of a variable in e itself, or -1.
+// find returns the index of a variable in e itself, ignoring parents, or -1.
 func (e *Environment) find(name string) int {
 	if e.index != nil {
 		if i, ok := e.index[name]; ok {
@@ -180,7 +177,7 @@ func (e *Environment) find(name string) int {
 	return -1
 }
 
-// Get returns a variable that is set, or was unset by the command.
+// Get returns a variable, including one that the command has unset.
 func (e *Environment) Get(name string) (Variable, bool) {
 	for ; e != nil; e = e.parent {
 		if i := e.find(name); i >= 0 {
@@ -190,26 +187,26 @@ func (e *Environment) Get(name string) (Variable, bool) {
 	return Variable{}, false
 }
 
-// child returns an environment that can be changed without changing e, provided that
-// e is not changed any more.
+// child returns an environment that can be changed without affecting e. e must not be changed
+// afterward.
 func (e *Environment) child() *Environment {
 	return &Environment{parent: e, From: e.From, links: e.links}
 }
 
-// Copy returns a copy that can be changed while e is used.
+// Copy returns an independent copy.
 func (e *Environment) Copy() *Environment {
 	copied := *e
 	copied.variables, copied.index = slices.Clone(e.variables), maps.Clone(e.index)
 	return &copied
 }
 
-// All yields the variables that are set in the open.
+// All yields the explicitly set variables.
 func (e *Environment) All(yield func(Variable) bool) {
 	for level := e; level != nil; level = level.parent {
 		for _, v := range level.variables {
 			if level != e {
 				if now, _ := e.Get(v.Name); now.Unset || now.Place != v.Place {
-					continue // hidden by what the command does
+					continue // overridden by the command
 				}
 			}
 			if v.Unset {
@@ -222,8 +219,7 @@ func (e *Environment) All(yield func(Variable) bool) {
 	}
 }
 
-// Bringer returns what may bring a variable of that name from where nobody can look,
-// nil when nothing does.
+// Bringer returns an unreadable source that may set the named variable, or nil.
 func (e *Environment) Bringer(name string) *document.Node {
 	for _, source := range e.From {
 		if strings.HasPrefix(name, source.prefix) {
@@ -233,9 +229,8 @@ func (e *Environment) Bringer(name string) *document.Node {
 	return nil
 }
 
-// expand replaces $(NAME) as the kubelet does: by a variable that is set before,
-// "$$" standing for one dollar; a name that nothing sets stays as it is written.
-// known is false when the value depends on what cannot be seen.
+// expand expands $(NAME) as the kubelet does: it uses earlier variables, turns "$$" into "$", and
+// leaves undefined references as written. known is false if the result depends on an unknown value.
 func (e *Environment) expand(text string) (expanded string, known bool) {
 	dollar := strings.IndexByte(text, '$')
 	if dollar < 0 || dollar == len(text)-1 {
@@ -278,19 +273,19 @@ func (e *Environment) expand(text string) (expanded string, known bool) {
 	return out.String(), true
 }
 
-// mayComeFromOutside reports whether a variable that the container does not set can
-// be there all the same: by envFrom, or from a Service.
+// mayComeFromOutside reports whether envFrom or a service link may set a variable that the
+// container does not set explicitly.
 func (e *Environment) mayComeFromOutside(name string) bool {
 	if e.Bringer(name) != nil {
 		return true
 	}
 	isLink := strings.HasSuffix(name, "_SERVICE_HOST") || strings.HasSuffix(name, "_PORT") ||
 		strings.Contains(name, "_SERVICE_PORT") || strings.Contains(name, "_PORT_")
-	// The API server's own Service is announced even without service links.
+	// The variables of the kubernetes Service are set even without service links.
 	return isLink && (e.links || strings.HasPrefix(name, "KUBERNETES_"))
 }
 
-// RefersToConfigMaps reports whether a variable of a container comes from a ConfigMap.
+// RefersToConfigMaps reports whether a container takes any variable from a ConfigMap.
 func RefersToConfigMaps(container *document.Node) bool {
 	return slices.ContainsFunc(container.Get("env").Items(), func(entry *document.Node) bool {
 		return entry.At("valueFrom", "configMapKeyRef") != nil

@@ -2,23 +2,22 @@ package script
 
 import "github.com/sluice-dev/sluice/document"
 
-// Images is what somebody knows of images, since no script of a pod says it.
+// Images provides the knowledge about images that a pod's scripts do not contain.
 type Images interface {
-	// Of returns what is known of the image of a container.
+	// Of returns the description of a container's image.
 	Of(container *document.Node) Image
-	// Configures reports whether a program turns the variables into the configuration, and then
-	// runs the rest of its command line or returns to the script that called it. One that makes a
-	// file returns.
+	// Configures reports whether a program generates the config from the environment. makes is true
+	// if it writes a file and returns, rather than running its remaining arguments.
 	Configures(program string) (configures, makes bool)
-	// Sets returns the variable that names the file in which a program sets a property, its first
-	// operand, to a value, its second one. ok is false for any other program.
+	// Sets returns the variable that names the file in which a program sets a property, given as
+	// its first two arguments. ok is false for other programs.
 	Sets(program string) (fileVariable string, ok bool)
 }
 
-// Image is what is known of one image.
+// Image describes one image.
 type Image interface {
-	// Declares returns what it runs by itself: its ENTRYPOINT and its CMD.
+	// Declares returns the image's ENTRYPOINT and CMD.
 	Declares() (entrypoint, command []string)
-	// Made returns the files that a program of the image makes of the variables.
+	// Made returns the files that a program in the image generates from the environment.
 	Made(program string, env *Environment) []string
 }

@@ -2,16 +2,16 @@ package script
 
 import "strings"
 
-// Option is an option of a command with its value.
+// Option is a command-line option with its value.
 type Option struct {
 	Name string
 	Word
 }
 
-// Options are those of a command, in their order.
+// Options holds the options of a command, in order.
 type Options []Option
 
-// ReadOptions reads "--name value" and "--name=value".
+// ReadOptions parses "--name value" and "--name=value".
 func ReadOptions(words []Word) (read Options) {
 	for i := 0; i < len(words); i++ {
 		word := words[i]
@@ -31,7 +31,7 @@ func ReadOptions(words []Word) (read Options) {
 	return read
 }
 
-// All returns the options of that name.
+// All returns the options with the given name.
 func (o Options) All(name string) (found Options) {
 	for _, one := range o {
 		if one.Name == name {
@@ -41,7 +41,7 @@ func (o Options) All(name string) (found Options) {
 	return found
 }
 
-// First returns the first option of that name, nil when there is none.
+// First returns the first option with the given name, or nil.
 func (o Options) First(name string) *Option {
 	if found := o.All(name); len(found) > 0 {
 		return &found[0]
@@ -49,7 +49,7 @@ func (o Options) First(name string) *Option {
 	return nil
 }
 
-// Or returns the value of an option, or something else where there is none.
+// Or returns the option's value, or otherwise if o is nil.
 func (o *Option) Or(otherwise string) string {
 	if o == nil {
 		return otherwise

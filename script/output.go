@@ -7,22 +7,22 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 )
 
-// output is what goes into a file or a pipe. A nil output is thrown away.
+// output collects what is written to a file or pipe. A nil output discards it.
 type output struct {
 	lines Content
-	// open is true when the last line has no end yet.
+	// open is true if the last line is unterminated.
 	open bool
-	// doubts is how many branches stand around it.
-	doubts int
+	// conditionals is the number of enclosing conditional branches.
+	conditionals int
 }
 
-// put puts lines out. open tells that the last of them has no end.
+// put writes lines to the current output. open is true if the last one is unterminated.
 func (s *script) put(lines Content, open bool) {
 	o := s.out
 	if o == nil || len(lines) == 0 {
 		return
 	}
-	if s.at.doubts > o.doubts {
+	if s.at.conditionals > o.conditionals {
 		lines = lines.unsure()
 	}
 	if o.open && len(o.lines) > 0 {
@@ -35,14 +35,14 @@ func (s *script) put(lines Content, open bool) {
 	o.open = open
 }
 
-// hide puts out what cannot be seen.
-func (s *script) hide() {
+// putUnknown writes unknown content to the current output.
+func (s *script) putUnknown() {
 	if s.out != nil {
 		s.put(Anything(s.source.Place), false)
 	}
 }
 
-// outputOf returns the texts of some words, of which each stands on lines of its own.
+// outputOf returns the text of the words, each starting on a new line.
 func (s *script) outputOf(words []*syntax.Word) output {
 	var all output
 	for _, w := range words {
@@ -51,7 +51,7 @@ func (s *script) outputOf(words []*syntax.Word) output {
 	return all
 }
 
-// marked evaluates a word with HiddenMark in the place of what cannot be known.
+// marked evaluates a word, with HiddenMark for its unknown parts.
 func (s *script) marked(w *syntax.Word) string { return s.markedParts(w.Parts, false) }
 
 func (s *script) markedParts(parts []syntax.WordPart, quoted bool) string {
@@ -59,11 +59,10 @@ func (s *script) markedParts(parts []syntax.WordPart, quoted bool) string {
 	return text
 }
 
-// linesOf returns the lines of a text that is written between two offsets of the
-// script.
+// linesOf splits text into lines, with locations in the given byte range of the script.
 func (s *script) linesOf(text string, start, end int) Content {
 	written := s.source.Text[start:end]
-	// Line by line, unless a variable or an escape has brought or taken some.
+	// Track locations per line, unless a variable or escape changed the number of lines.
 	aligned := strings.Count(written, "\n") == strings.Count(text, "\n")
 	var lines Content
 	offset := start
@@ -80,7 +79,7 @@ func (s *script) linesOf(text string, start, end int) Content {
 	return lines
 }
 
-// quoteLength is 1 for a word that begins with a quote.
+// quoteLength returns 1 if word starts with a quote, and 0 otherwise.
 func quoteLength(word string) int {
 	if word != "" && (word[0] == '"' || word[0] == '\'') {
 		return 1
@@ -96,30 +95,30 @@ func (s *script) hereDocument(document *syntax.Word) Content {
 	return s.linesOf(s.markedParts(document.Parts, true), int(document.Pos().Offset()), int(document.End().Offset()))
 }
 
-// write puts lines into a file, or behind those that it holds.
+// write writes or appends lines to a file.
 func (s *script) write(file string, lines Content, how WriteMode) {
 	if strings.HasPrefix(file, "/dev/") {
 		return
 	}
 	var before Content
 	appends := how == Added
-	if appends || s.at.doubts > 0 {
+	if appends || s.at.conditionals > 0 {
 		before = s.reader.Read(file)
 	}
-	if s.at.doubts > 0 {
+	if s.at.conditionals > 0 {
 		lines = lines.unsure()
 		if !appends {
-			before, how = before.unsure(), Changed // it may stay as it is
+			before, how = before.unsure(), Changed // the old content may survive
 		}
 	}
 	s.reader.write(FileWrite{File: file, Content: append(slices.Clip(before), lines...), How: how})
 }
 
-// change gives a file another content, or maybe does.
+// change transforms a file's content. Inside a branch, it keeps both versions as uncertain.
 func (s *script) change(file string, change func(Content) Content) {
 	before := s.reader.Read(file)
 	after := change(before)
-	if s.at.doubts > 0 {
+	if s.at.conditionals > 0 {
 		after = append(before.unsure(), after.unsure()...)
 	}
 	s.reader.write(FileWrite{File: file, Content: after})

@@ -7,16 +7,16 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 )
 
-// maxScript bounds the scripts that are read, in bytes. Those of charts have up to
-// six thousand; the bound keeps the parser's recursion over hostile input shallow.
+// maxScript limits the size of parsed scripts, in bytes, which bounds the parser's recursion on
+// hostile input. Scripts in charts have up to 6,000.
 const maxScript = 32 << 10
 
-// maxBrackets bounds the brackets that a script opens: the parser's time grows with
-// the square of their nesting. Those of charts open about a hundred.
+// maxBrackets limits the opening brackets in a script, because parse time is quadratic in their
+// nesting. Scripts in charts have about a hundred.
 const maxBrackets = 1000
 
-// readScript follows a script to its calls; false when it cannot be read.
-func (r *Reader) readScript(text *Source, at setup) bool {
+// readScript interprets a script, and returns false if it cannot be parsed.
+func (r *Reader) readScript(text *Source, at callContext) bool {
 	if r.depth == maxShells {
 		return false
 	}
@@ -28,21 +28,22 @@ func (r *Reader) readScript(text *Source, at setup) bool {
 	}
 	at.environment = at.environment.child()
 	at.source = text
-	s := &script{reader: r, at: at, source: text, owned: true, in: hidden}
+	s := &script{reader: r, at: at, source: text, owned: true, in: unknownInput}
 	s.statements(file.Stmts)
 	s.unusedFunctions()
 	return true
 }
 
-// sharedScript is how long a script may be that is kept for other containers, in bytes: those of one chart run
-// the same ones in each of its pods. Parsed it takes up to a hundred times as much.
-const sharedScript = 4 << 10
+// maxCachedScript is the size of the largest script that is cached across containers, in bytes. A
+// chart runs the same scripts in every pod, and a parsed script takes up to a hundred times its
+// size.
+const maxCachedScript = 4 << 10
 
-// shared are the last of such scripts, parsed. Nobody changes them.
-var shared = lru.New(16)
+// scriptCache holds recently parsed scripts, which must not be modified.
+var scriptCache = lru.New(16)
 
-// parse reads a script, once however often the container is looked at. It returns nil
-// for what is none.
+// parse parses a script, at most once per container. It returns nil if the text is not a valid
+// script.
 func (r *Reader) parse(text string) *syntax.File {
 	if len(text) > maxScript || strings.Count(text, "(")+strings.Count(text, "{") > maxBrackets {
 		return nil
@@ -50,7 +51,7 @@ func (r *Reader) parse(text string) *syntax.File {
 	if parsed, ok := r.parsed[text]; ok {
 		return parsed
 	}
-	if known, ok := shared.Get(text); ok {
+	if known, ok := scriptCache.Get(text); ok {
 		parsed, _ := known.(*syntax.File)
 		return parsed
 	}
@@ -58,8 +59,8 @@ func (r *Reader) parse(text string) *syntax.File {
 	if err != nil {
 		parsed = nil
 	}
-	if len(text) <= sharedScript {
-		shared.Add(strings.Clone(text), parsed)
+	if len(text) <= maxCachedScript {
+		scriptCache.Add(strings.Clone(text), parsed)
 		return parsed
 	}
 	if r.parsed == nil {

@@ -7,31 +7,30 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// Place is where something is written: at a node of the object, within its text, or
-// within a text of a ConfigMap that the node names.
+// Place is a source location: a node of the object, an offset in its value, or an offset in a
+// ConfigMap entry that the node refers to.
 type Place struct {
-	// Node is the node of the object; nil for what nobody wrote, such as a default.
+	// Node is the node in the object, or nil for something with no source, such as a default.
 	Node *document.Node
-	// Text is the text of the ConfigMap, nil when it is written in the object itself.
+	// Text is the ConfigMap entry, or nil if the location is in the object itself.
 	Text *ConfigText
-	// Offset is the byte offset in Text or else in the value of Node. It is -1 where
-	// the text as a whole is meant.
+	// Offset is the byte offset in Text, or else in the value of Node. It is -1 for the whole text.
 	Offset int
 }
 
-// ConfigText is one text of a ConfigMap.
+// ConfigText is one entry of a ConfigMap.
 type ConfigText struct {
 	document.Text
-	// ConfigMap is the name of the ConfigMap, which is in the namespace of the object.
+	// ConfigMap is the name of the ConfigMap, which is in the object's namespace.
 	ConfigMap string
 	Key       string
 }
 
-// At is the place of a node.
+// At returns the Place of a node.
 func At(node *document.Node) Place { return Place{Node: node, Offset: -1} }
 
-// Position returns where a place of an object of the document is, in whichever file
-// that is. What comes from the API server has no position.
+// Position returns the file position of a place in one of the document's objects, which may be in
+// another file. Objects from the API server have no position.
 func (p Place) Position(doc *document.Document) document.Position {
 	switch {
 	case p.Text != nil && p.Offset < 0:
@@ -48,8 +47,8 @@ func (p Place) Position(doc *document.Document) document.Position {
 	}
 }
 
-// Within says in which line of which ConfigMap the place is: "line 3 of zoo.cfg in
-// ConfigMap zookeeper". It is empty for a place of the object itself.
+// Within describes a place in a ConfigMap, as in "line 3 of zoo.cfg in ConfigMap zookeeper". It
+// returns "" for a place in the object itself.
 func (p Place) Within() string {
 	switch {
 	case p.Text == nil:
@@ -62,19 +61,19 @@ func (p Place) Within() string {
 	}
 }
 
-// String names the text: "zoo.cfg in ConfigMap zookeeper".
+// String describes the entry, as in "zoo.cfg in ConfigMap zookeeper".
 func (t *ConfigText) String() string { return t.Key + " in ConfigMap " + t.ConfigMap }
 
-// Provenance says by which means a property is set.
+// Provenance is the mechanism that sets a property.
 type Provenance string
 
-// The provenances.
+// The values of Provenance.
 const (
 	FromEnv      Provenance = "env"
 	FromArgument Provenance = "argument"
-	// FromScript: a shell script of the pod writes the line into the file.
+	// FromScript means that a shell script in the pod writes the line to the config file.
 	FromScript Provenance = "script"
-	// FromFile: the line is in a mounted file.
+	// FromFile means that the line is in a mounted file.
 	FromFile    Provenance = "file"
 	FromDefault Provenance = "default"
 )

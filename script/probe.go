@@ -10,13 +10,11 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// Pipeline is what a shell connects by pipes: the words of each of its programs, none
-// without its name.
+// Pipeline is a shell pipeline, as the words of each command. No command is empty.
 type Pipeline [][]string
 
-// Needed returns the pipelines without whose success an exec probe does not succeed, as
-// far as that is plain: those of its command, or of a shell script of one statement. What
-// a variable holds stands in a word as "$".
+// Needed returns the pipelines that must succeed for an exec probe to succeed. It understands plain
+// commands and single-statement shell scripts. Variable references appear as "$".
 func Needed(exec *document.Node) []Pipeline {
 	var words []string
 	for _, item := range exec.Get("command").Items() {
@@ -25,7 +23,7 @@ func Needed(exec *document.Node) []Pipeline {
 	return neededBy(words, maxShells)
 }
 
-// neededBy goes through wrappers and through so many shells.
+// neededBy looks through wrappers and up to depth nested shells.
 func neededBy(words []string, depth int) []Pipeline {
 	program := unwrapped(words)
 	if len(program) == 0 {
@@ -38,7 +36,7 @@ func neededBy(words []string, depth int) []Pipeline {
 	switch {
 	case len(operands) == 0 || depth == 0:
 		return nil
-	case !isScript: // a file that the shell runs is the program
+	case !isScript: // the script file is the program
 		return neededBy(textsOf(operands), depth-1)
 	}
 	file := new(Reader).parse(operands[0].Text)
@@ -72,7 +70,7 @@ func neededByStatement(statement *syntax.Stmt, depth int) []Pipeline {
 	return nil
 }
 
-// pipelineOf reads a statement as one pipeline.
+// pipelineOf returns a statement as a single pipeline.
 func pipelineOf(statement *syntax.Stmt) (pipeline Pipeline, ok bool) {
 	if statement.Negated || statement.Background {
 		return nil, false
@@ -93,7 +91,7 @@ func pipelineOf(statement *syntax.Stmt) (pipeline Pipeline, ok bool) {
 	}
 }
 
-// fails reports whether a statement says only that the script has failed.
+// fails reports whether a statement does nothing but exit with an error.
 func fails(statement *syntax.Stmt) bool {
 	command, ok := statement.Cmd.(*syntax.CallExpr)
 	if !ok {
@@ -103,7 +101,7 @@ func fails(statement *syntax.Stmt) bool {
 	return len(words) == 1 && words[0] == "false" || len(words) == 2 && words[0] == "exit" && words[1] != "0"
 }
 
-// callWords are the words of a simple command, and the text that it reads in their stead.
+// callWords returns the words of a simple command, followed by its here-strings.
 func callWords(statement *syntax.Stmt, command *syntax.CallExpr) []string {
 	var words []string
 	for _, argument := range command.Args {
@@ -134,7 +132,7 @@ func plainText(parts []syntax.WordPart) string {
 	return text.String()
 }
 
-// unwrapped is what is left of a command without what only wraps it.
+// unwrapped strips wrapper programs from a command line.
 func unwrapped(words []string) []string {
 	for len(words) > 0 {
 		known, ok := wrappers[path.Base(words[0])]

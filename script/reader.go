@@ -1,6 +1,6 @@
-// Package script follows what a container runs: which programs it starts with which arguments and
-// variables, and what its scripts leave in files. It knows shells and files; what a program of
-// an image does it asks an interface.
+// Package script statically interprets a container's command: which programs it starts, with which
+// arguments and environment, and which files its scripts write. It understands shells and common
+// text tools. Image-specific programs are described through the Images interface.
 package script
 
 import (
@@ -13,60 +13,60 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// maxShells bounds how deeply shells may call shells in what is read.
+// maxShells limits the nesting of shells.
 const maxShells = 3
 
-// maxCalls bounds the programs of one command line that are looked at.
+// maxCalls limits the calls recorded for one container.
 const maxCalls = 256
 
-// Reader follows a container's command line to the programs that it runs.
+// Reader interprets a container's command line and records the programs that it runs.
 type Reader struct {
 	images    Images
 	Container *document.Node
-	// image is that of the container; nil for one of which nothing is known.
+	// image describes the container's image, or is nil if that is unknown.
 	image Image
-	// Environment is what the kubelet gives the container.
+	// Environment is the environment that the kubelet gives the container.
 	Environment *Environment
-	// Outside is where files come from that no script writes; nil is nowhere.
+	// Outside provides the files that no script writes. If it is nil, they are unknown.
 	Outside *Disk
 
 	Calls []Call
-	// Wrote is what the scripts wrote into files so far, in their order.
+	// Wrote lists the file writes so far, in order.
 	Wrote []FileWrite
-	// Unreadable is true when there is a script that is no shell script.
+	// Unreadable is true if a script could not be parsed as a shell script.
 	Unreadable bool
-	// parsed are the long scripts that were read; see shared for others.
+	// parsed caches the scripts that are too large for scriptCache.
 	parsed map[string]*syntax.File
-	// scripted is true when there is a script at all.
+	// scripted is true if the command includes any script.
 	scripted bool
-	// sourced is true when a script reads another one that cannot be seen.
+	// sourced is true if a script sources a file that cannot be read.
 	sourced bool
 	depth   int
-	// lines counts the lines that were handled.
+	// lines counts the lines processed so far.
 	lines int
 }
 
-// setup is what a command line finds when it runs.
-type setup struct {
+// callContext is the state in which a command line runs.
+type callContext struct {
 	environment *Environment
 	source      *Source
 	start       int
 	certain     bool
 	listed      bool
 	ran         []string
-	// doubts is how many branches it stands in, any of which may not be taken.
-	doubts int
+	// conditionals is the number of enclosing branches that may not be taken.
+	conditionals int
 }
 
-// ReadCommand follows what a container runs, whose image may be nil.
-func ReadCommand(known Images, pod, container *document.Node, of Image) *Reader {
-	r := &Reader{images: known, Container: container, image: of, Environment: ReadEnvironment(pod, container, nil)}
-	r.follow(commandLine(container, of, r.Environment), setup{environment: r.Environment})
+// ReadCommand interprets a container's command using only the object itself. image may be nil.
+func ReadCommand(images Images, pod, container *document.Node, image Image) *Reader {
+	r := &Reader{images: images, Container: container, image: image, Environment: ReadEnvironment(pod, container, nil)}
+	r.follow(commandLine(container, image, r.Environment), callContext{environment: r.Environment})
 	return r
 }
 
-// LookFurther looks at what comes from outside of the object, and reports whether the
-// container may run something else by that.
+// LookFurther interprets the command again with ConfigMaps and volumes available, and reports
+// whether that may have changed the result.
 func (r *Reader) LookFurther(pod *document.Node, outside *Disk) bool {
 	r.Outside = outside
 	refers := RefersToConfigMaps(r.Container)
@@ -77,17 +77,17 @@ func (r *Reader) LookFurther(pod *document.Node, outside *Disk) bool {
 		return false
 	}
 	r.Calls, r.Wrote, r.Unreadable, r.sourced, r.lines = nil, nil, false, false, 0
-	r.follow(commandLine(r.Container, r.image, r.Environment), setup{environment: r.Environment})
+	r.follow(commandLine(r.Container, r.image, r.Environment), callContext{environment: r.Environment})
 	return true
 }
 
-// follow reads a command line, through wrappers and shells.
-func (r *Reader) follow(words []Word, at setup) {
+// follow interprets a command line, looking through wrappers and shells.
+func (r *Reader) follow(words []Word, at callContext) {
 	for len(words) > 0 {
 		program := path.Base(words[0].Text)
 		if configures, makes := r.images.Configures(words[0].Text); configures {
 			if makes {
-				return // what follows it is no command
+				return // its arguments are not a command
 			}
 			at.ran = append(slices.Clone(at.ran), words[0].Text)
 			words = words[1:]
@@ -109,11 +109,11 @@ func (r *Reader) follow(words []Word, at setup) {
 		operands, isScript := shellOperands(words[1:])
 		if isScript {
 			if len(operands) > 0 {
-				r.script(operands[0], operands[min(2, len(operands)):], at) // the second one is $0
+				r.script(operands[0], operands[min(2, len(operands)):], at) // the second operand is $0
 			}
 			return
 		}
-		words = operands // a file that the shell runs is the program
+		words = operands // the script file is the program
 	}
 	if len(words) == 0 {
 		return
@@ -127,14 +127,13 @@ func (r *Reader) follow(words []Word, at setup) {
 	}
 }
 
-// script reads what a shell is given to run, with these arguments.
-func (r *Reader) script(given Word, arguments []Word, at setup) {
+// script interprets the script passed to a shell, with the given arguments.
+func (r *Reader) script(given Word, arguments []Word, at callContext) {
 	r.scripted = true
 	script := Source{Text: given.Text, Place: given.Place, arguments: arguments}
 	if node := given.Node; node != nil && given.Place.Text == nil && given.End == 0 {
-		// The script is read as it is written. What the kubelet replaces looks like a
-		// command substitution to a shell and is looked up there, so that places in
-		// the script stay what they are.
+		// Parse the text as written, so that offsets stay valid. The kubelet's $(NAME) parses as a
+		// command substitution and is resolved there.
 		script.Text, script.exact = Scalar(node), true
 		if strings.Contains(script.Text, "$$(") {
 			script.Text, script.exact = strings.ReplaceAll(script.Text, "$$(", "$("), false
@@ -145,16 +144,15 @@ func (r *Reader) script(given Word, arguments []Word, at setup) {
 	}
 }
 
-// mountedScript reads a program that is a shell script in a ConfigMap.
-func (r *Reader) mountedScript(program Word, at setup) {
+// mountedScript interprets a program if it is a shell script from a ConfigMap.
+func (r *Reader) mountedScript(program Word, at callContext) {
 	script := r.findScript(program.Text)
 	if script != nil {
 		r.readScript(script, at)
 	}
 }
 
-// findScript returns the shell script that a file of the container is, when it comes
-// from a ConfigMap.
+// findScript returns the shell script that a ConfigMap provides at a container path, or nil.
 func (r *Reader) findScript(file string) *Source {
 	if r.Outside == nil || !path.IsAbs(file) {
 		return nil
@@ -170,7 +168,7 @@ func (r *Reader) findScript(file string) *Source {
 	return &Source{Text: text.Value, Place: Place{Node: found.Mount, Text: text}, exact: true}
 }
 
-// Read returns what a file of the container holds by now.
+// Read returns the current content of a file in the container.
 func (r *Reader) Read(file string) Content {
 	for _, w := range slices.Backward(r.Wrote) {
 		if w.File == file {
@@ -185,7 +183,7 @@ func (r *Reader) Read(file string) Content {
 	return r.Outside.read(r.Container, file)
 }
 
-// write notes what a script leaves in a file.
+// write records a file write.
 func (r *Reader) write(w FileWrite) {
 	if r.lines += len(w.Content); r.lines > maxLines {
 		w.Content = Anything(Place{})
@@ -193,16 +191,16 @@ func (r *Reader) write(w FileWrite) {
 	r.Wrote = append(r.Wrote, w)
 }
 
-// RunsScript reports whether a container runs a script that somebody brought along.
+// RunsScript reports whether the container runs a custom script file.
 func (r *Reader) RunsScript() bool {
 	return slices.ContainsFunc(r.Calls, func(c Call) bool { return isScriptFile(c.Words[0].Text) })
 }
 
-// Hides reports whether a container may start something in a script that was not seen.
+// Hides reports whether the container may start something from a script that was not read.
 func (r *Reader) Hides() bool { return r.sourced || r.RunsScript() }
 
-// isScriptFile tells a script that somebody brought along from the tools of the
-// images and of the system.
+// isScriptFile reports whether a program is a custom script, rather than a Kafka, ZooKeeper or
+// system tool.
 func isScriptFile(program string) bool {
 	base, directory := path.Base(program), path.Dir(program)
 	for _, tool := range []string{"kafka-", "connect-", "zookeeper-", "zk", "trogdor"} {

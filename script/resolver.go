@@ -9,69 +9,69 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// maxConfigMaps bounds the ConfigMaps of one object that are asked for; those beyond
-// are unknown. Charts have up to five.
+// maxConfigMaps limits the ConfigMap lookups per object. Further ones are unknown. Charts use up to
+// five.
 const maxConfigMaps = 32
 
-// Resolver is what recognition can look up beyond the object. A nil sight sees nothing.
+// Resolver looks up and caches the ConfigMaps that an object refers to. A nil Resolver finds none.
 type Resolver struct {
-	ask   func(name string) (surroundings.ConfigMap, surroundings.Knowledge)
-	asked map[string]*ResolvedConfigMap
-	// end ends the time for questions, which the first one begins.
-	end context.CancelFunc
+	fetch func(name string) (surroundings.ConfigMap, surroundings.Knowledge)
+	cache map[string]*ResolvedConfigMap
+	// cancel releases the lookup deadline, which starts with the first lookup.
+	cancel context.CancelFunc
 }
 
-// ResolvedConfigMap is what was answered. Each text of it is made once, so that places in
-// it can be compared.
+// ResolvedConfigMap is the result of a lookup. Each ConfigText is created once, so that places in
+// it are comparable.
 type ResolvedConfigMap struct {
 	surroundings.ConfigMap
 	knowledge surroundings.Knowledge
 	Texts     map[string]*ConfigText
 }
 
-// NewSight looks at ConfigMaps of a namespace from now on.
-func NewSight(ctx context.Context, namespace string, around surroundings.Surroundings) *Resolver {
-	s := &Resolver{asked: map[string]*ResolvedConfigMap{}}
+// NewSight returns a Resolver for the ConfigMaps in a namespace. The caller must close it.
+func NewSight(ctx context.Context, namespace string, state surroundings.Surroundings) *Resolver {
+	s := &Resolver{cache: map[string]*ResolvedConfigMap{}}
 	limited := sync.OnceValue(func() (limited context.Context) {
-		limited, s.end = context.WithTimeout(ctx, around.Patience())
+		limited, s.cancel = context.WithTimeout(ctx, state.Patience())
 		return limited
 	})
-	s.ask = func(name string) (surroundings.ConfigMap, surroundings.Knowledge) {
-		return around.ConfigMap(limited(), namespace, name)
+	s.fetch = func(name string) (surroundings.ConfigMap, surroundings.Knowledge) {
+		return state.ConfigMap(limited(), namespace, name)
 	}
 	return s
 }
 
-// Close ends the time for questions.
+// Close releases the Resolver's deadline.
 func (s *Resolver) Close() {
-	if s.end != nil {
-		s.end()
+	if s.cancel != nil {
+		s.cancel()
 	}
 }
 
-// ConfigMap returns a ConfigMap by its name. One that nothing is known of is empty.
+// ConfigMap returns the named ConfigMap. The result is empty if it is unknown.
 func (s *Resolver) ConfigMap(name string) *ResolvedConfigMap {
 	if s == nil || name == "" {
 		return &ResolvedConfigMap{}
 	}
-	if known, ok := s.asked[name]; ok {
+	if known, ok := s.cache[name]; ok {
 		return known
 	}
-	if len(s.asked) == maxConfigMaps {
+	if len(s.cache) == maxConfigMaps {
 		return &ResolvedConfigMap{}
 	}
 	answer := &ResolvedConfigMap{}
-	answer.ConfigMap, answer.knowledge = s.ask(name)
+	answer.ConfigMap, answer.knowledge = s.fetch(name)
 	answer.Texts = make(map[string]*ConfigText, len(answer.Data))
 	for key, text := range answer.Data {
 		answer.Texts[key] = &ConfigText{Text: text, ConfigMap: name, Key: key}
 	}
-	s.asked[name] = answer
+	s.cache[name] = answer
 	return answer
 }
 
-// variable returns the text of a key as a variable gets it: nil for one of binaryData, of
-// which the kubelet makes only files.
+// variable returns the entry for use as an environment variable. It returns nil for binaryData,
+// which the kubelet only mounts as files.
 func (s *ResolvedConfigMap) variable(key string) *ConfigText {
 	if slices.Contains(s.Binary, key) {
 		return nil
@@ -79,8 +79,8 @@ func (s *ResolvedConfigMap) variable(key string) *ConfigText {
 	return s.Texts[key]
 }
 
-// text returns the text that a configMapKeyRef names. missing is true when there is
-// certainly none, and the pod may start without it.
+// text returns the entry that a configMapKeyRef refers to. missing is true if it is optional and
+// certainly does not exist.
 func (s *Resolver) text(ref *document.Node) (text *ConfigText, missing bool) {
 	seen := s.ConfigMap(ref.Get("name").Text())
 	text = seen.variable(ref.Get("key").Text())

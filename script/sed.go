@@ -8,30 +8,30 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 )
 
-// edit is one command of sed: s, or d when it deletes.
-type edit struct {
-	// only limits the command to lines that match; nil is all lines.
+// sedCommand is one s or d command.
+type sedCommand struct {
+	// only restricts the command to matching lines. If it is nil, the command applies to all.
 	only *regexp.Regexp
-	// pattern is what s looks for.
+	// pattern is the pattern of an s command.
 	pattern *regexp.Regexp
-	// guessed is true when a part of either cannot be seen and may be any text.
+	// guessed is true if either pattern has an unknown part, which matches any text.
 	guessed     bool
 	replacement string
 	all         bool
 	deletes     bool
 }
 
-// invocation is a command line of sed.
-type invocation struct {
+// sedInvocation is a parsed sed command line.
+type sedInvocation struct {
 	scripts, files    []string
 	extended, inPlace bool
-	// known is false when it has an option that is not.
+	// known is false if it has an unsupported option.
 	known bool
 }
 
-// sedOptions reads a command line of sed.
-func (s *script) sedOptions(args []*syntax.Word) invocation {
-	called := invocation{known: true}
+// sedOptions parses a sed command line.
+func (s *script) sedOptions(args []*syntax.Word) sedInvocation {
+	called := sedInvocation{known: true}
 	for i := 0; i < len(args); i++ {
 		text := s.marked(args[i])
 		switch option, isOption := strings.CutPrefix(text, "-"); {
@@ -61,14 +61,14 @@ func (s *script) sedOptions(args []*syntax.Word) invocation {
 	return called
 }
 
-// sed follows sed: its files one after the other, in place or to its output.
+// sed interprets a sed call, editing files in place or writing to the output.
 func (s *script) sed(args []*syntax.Word) {
 	called := s.sedOptions(args)
 	edits, ok := parseSed(strings.Join(called.scripts, "\n"), called.extended)
 	known := called.known && ok
 	switch {
 	case !called.inPlace && !known:
-		s.hide()
+		s.putUnknown()
 	case !called.inPlace:
 		s.put(edited(s.inputs(called.files), edits, false), false)
 	default:
@@ -78,35 +78,35 @@ func (s *script) sed(args []*syntax.Word) {
 	}
 }
 
-// sedInPlace changes a file by commands that are known, or in some way or other.
-func (s *script) sedInPlace(file string, edits []edit, known bool) {
+// sedInPlace edits a file. If the commands are not known, its content becomes unknown.
+func (s *script) sedInPlace(file string, edits []sedCommand, known bool) {
 	if !known {
 		s.change(file, func(Content) Content { return Anything(s.source.Place) })
 		return
 	}
-	s.reader.write(FileWrite{File: file, Content: edited(s.reader.Read(file), edits, s.at.doubts > 0)})
+	s.reader.write(FileWrite{File: file, Content: edited(s.reader.Read(file), edits, s.at.conditionals > 0)})
 }
 
-// replaceInFile follows the function of Bitnami's images (libfile.sh): a file, what to
-// look for as sed -E does, and what to put there, in all of the file.
+// replaceInFile interprets Bitnami's replace_in_file (libfile.sh). Its arguments are a file, a sed
+// -E pattern and a replacement, which is applied globally.
 func (s *script) replaceInFile(args []*syntax.Word) {
 	if len(args) < 3 {
 		return
 	}
 	pattern, ok := compile(s.marked(args[1]), true, false)
-	found := edit{pattern: pattern, guessed: strings.Contains(s.marked(args[1]), HiddenMark), replacement: s.marked(args[2]), all: true}
-	s.sedInPlace(s.word(args[0]).Text, []edit{found}, ok)
+	found := sedCommand{pattern: pattern, guessed: strings.Contains(s.marked(args[1]), HiddenMark), replacement: s.marked(args[2]), all: true}
+	s.sedInPlace(s.word(args[0]).Text, []sedCommand{found}, ok)
 }
 
-// parseSed reads a script of the commands s and d, each for all lines or for those
-// that match; false for any other.
-func parseSed(script string, extended bool) (edits []edit, ok bool) {
+// parseSed parses a script of s and d commands with optional regexp addresses. ok is false for
+// anything else.
+func parseSed(script string, extended bool) (edits []sedCommand, ok bool) {
 	for {
 		script = strings.TrimLeft(script, " \t\n;")
 		if script == "" {
 			return edits, true
 		}
-		var e edit
+		var e sedCommand
 		if script[0] == '/' {
 			pattern, rest, closed := cutDelimited(script[1:], '/')
 			if e.only, ok = compile(pattern, extended, false); !ok || !closed {
@@ -132,8 +132,9 @@ func parseSed(script string, extended bool) (edits []edit, ok bool) {
 	}
 }
 
-// parseSubstitution reads what stands behind the s, and returns what follows it.
-func (e *edit) parseSubstitution(script string, extended bool) (rest string, ok bool) {
+// parseSubstitution parses the part of an s command after the s, and returns the rest of the
+// script.
+func (e *sedCommand) parseSubstitution(script string, extended bool) (rest string, ok bool) {
 	delimiter := script[0]
 	pattern, rest, closed := cutDelimited(script[1:], delimiter)
 	if !closed {
@@ -159,7 +160,7 @@ flags:
 	return rest, ok
 }
 
-// cutDelimited cuts a text at the first delimiter that no backslash stands before.
+// cutDelimited cuts text at the first unescaped delimiter.
 func cutDelimited(text string, delimiter byte) (before, after string, found bool) {
 	var out strings.Builder
 	for i := 0; i < len(text); i++ {
@@ -178,13 +179,13 @@ func cutDelimited(text string, delimiter byte) (before, after string, found bool
 	return "", "", false
 }
 
-// maxAlternatives bounds what one line may have become: each command that may fit it or not
-// can double that.
+// maxAlternatives limits the possible results for one line. Each command that may or may not match
+// doubles them.
 const maxAlternatives = 64
 
-// edited applies commands to each line, or maybe does: then there is the line as it was
-// beside the line as it would be, and what no command fits stays known.
-func edited(lines Content, edits []edit, maybe bool) Content {
+// edited applies commands to each line. If maybe is set, the commands may not run, so a changed
+// line is kept in both versions while unmatched lines stay certain.
+func edited(lines Content, edits []sedCommand, maybe bool) Content {
 	var all Content
 	for _, l := range lines {
 		now := Content{l}
@@ -204,17 +205,17 @@ func edited(lines Content, edits []edit, maybe bool) Content {
 			return Anything(l.Place)
 		}
 	}
-	// The same command in a loop, or for several files, has the same alternatives.
+	// Running the same command in a loop or on several files produces duplicates.
 	return slices.CompactFunc(all, func(a, b Line) bool { return !a.Sure && !b.Sure && a.Any == b.Any && a.Text == b.Text })
 }
 
-func (e *edit) apply(l Line) Content {
+func (e *sedCommand) apply(l Line) Content {
 	var changed Content
 	switch {
 	case l.Any:
 		return Content{l}
 	case strings.Contains(l.Text, HiddenMark):
-		return Content{l}.unsure() // whether it matches cannot be told
+		return Content{l}.unsure() // it is unknown whether the line matches
 	case e.only != nil && !e.only.MatchString(l.Text):
 		return Content{l}
 	case e.deletes:
@@ -229,8 +230,8 @@ func (e *edit) apply(l Line) Content {
 	return changed
 }
 
-// replaced puts the replacement into a line, which may become several.
-func (e *edit) replaced(l Line) Content {
+// replaced applies the substitution to a line, which may yield several.
+func (e *sedCommand) replaced(l Line) Content {
 	template := expansion(e.replacement)
 	places := e.pattern.FindAllStringSubmatchIndex(l.Text, -1)
 	if !e.all {

@@ -5,8 +5,7 @@ import (
 	"strings"
 )
 
-// compile translates a regular expression of sed, basic or extended. What cannot be
-// seen in it is any text.
+// compile translates a basic or extended sed regular expression. Unknown parts match any text.
 func compile(pattern string, extended, folds bool) (*regexp.Regexp, bool) {
 	var out strings.Builder
 	if folds {
@@ -31,7 +30,7 @@ func compile(pattern string, extended, folds bool) (*regexp.Regexp, bool) {
 			case !extended && strings.IndexByte("(){}|+?", next) >= 0:
 				out.WriteByte(next)
 			case next >= '1' && next <= '9':
-				return nil, false // RE2 has no way to look for a group again
+				return nil, false // RE2 has no backreferences
 			default:
 				out.WriteByte('\\')
 				out.WriteByte(next)
@@ -47,8 +46,7 @@ func compile(pattern string, extended, folds bool) (*regexp.Regexp, bool) {
 	return compiled, err == nil
 }
 
-// bracketEnd returns the offset behind a bracket expression. A closing bracket that
-// comes first is one of its characters.
+// bracketEnd returns the offset after a bracket expression. A leading closing bracket is a literal.
 func bracketEnd(pattern string, start int) int {
 	i := start + 1
 	if i < len(pattern) && pattern[i] == '^' {
@@ -72,7 +70,7 @@ func bracketEnd(pattern string, start int) int {
 	return -1
 }
 
-// expansion translates a replacement of sed into a template of package regexp.
+// expansion translates a sed replacement into a template for package regexp.
 func expansion(replacement string) string {
 	var out strings.Builder
 	for i := 0; i < len(replacement); i++ {

@@ -6,8 +6,7 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 )
 
-// words evaluates arguments. A variable that stands alone and unquoted becomes as
-// many words as its value has.
+// words evaluates arguments. A lone unquoted variable is split into fields.
 func (s *script) words(args []*syntax.Word) []Word {
 	words := make([]Word, 0, len(args))
 	for _, arg := range args {
@@ -29,7 +28,7 @@ func (s *script) words(args []*syntax.Word) []Word {
 	return words
 }
 
-// isArguments reports whether a word is "$@", with quotes or without.
+// isArguments reports whether a word is $@, quoted or not.
 func isArguments(w *syntax.Word) bool {
 	if len(w.Parts) != 1 {
 		return false
@@ -42,7 +41,7 @@ func isArguments(w *syntax.Word) bool {
 	return ok && parameter.Short && parameter.Param.Value == "@"
 }
 
-// arguments returns what "$@" stands for: no pieces of this script.
+// arguments returns the words of "$@", which have no range in this script.
 func (s *script) arguments() []Word {
 	var words []Word
 	for _, argument := range s.source.arguments {
@@ -62,16 +61,14 @@ func (s *script) word(w *syntax.Word) Word {
 	return Word{Text: text, Known: known, Place: s.source.At(start), Start: start, End: end}
 }
 
-// parts evaluates the parts of a word. What cannot be known stands in it as it is
-// written.
+// parts evaluates the parts of a word. Unknown parts appear as written.
 func (s *script) parts(parts []syntax.WordPart, quoted bool) (text string, known bool) {
 	return s.partsWith(parts, quoted, func(part syntax.WordPart) string {
 		return s.source.Text[part.Pos().Offset():part.End().Offset()]
 	})
 }
 
-// partsWith evaluates the parts of a word, with something in the place of what cannot
-// be known, so that the rest can still be read.
+// partsWith evaluates the parts of a word, using hidden to format the unknown ones.
 func (s *script) partsWith(parts []syntax.WordPart, quoted bool, hidden func(syntax.WordPart) string) (text string, known bool) {
 	if len(parts) == 1 {
 		if literal, ok := parts[0].(*syntax.Lit); ok && !strings.Contains(literal.Value, `\`) {
@@ -106,7 +103,7 @@ func (s *script) part(part syntax.WordPart, quoted bool) (value string, known bo
 		}
 		return s.lookUp(part.Param.Value)
 	case *syntax.CmdSubst:
-		// $(NAME) is what the kubelet replaces, if NAME is a variable of the container.
+		// The kubelet expands $(NAME) if NAME is a container variable.
 		if len(part.Stmts) == 1 && !part.Backquotes {
 			if call, ok := part.Stmts[0].Cmd.(*syntax.CallExpr); ok && len(call.Args) == 1 && len(call.Assigns) == 0 {
 				return s.lookUp(call.Args[0].Lit())
@@ -116,8 +113,8 @@ func (s *script) part(part syntax.WordPart, quoted bool) (value string, known bo
 	return "", false
 }
 
-// lookUp returns the value of a variable. One that the pod does not set is unknown:
-// the image may.
+// lookUp returns a variable's value. A variable that the pod does not set is unknown, because the
+// image may set it.
 func (s *script) lookUp(name string) (value string, known bool) {
 	set, ok := s.locals.Get(name)
 	if !ok {
@@ -127,7 +124,7 @@ func (s *script) lookUp(name string) (value string, known bool) {
 	return set.Value, ok && set.Known && s.grown <= maxExpanded
 }
 
-// unescape takes the backslashes out of a literal as the shell does.
+// unescape removes backslash escapes from a literal as the shell does.
 func unescape(literal string, quoted bool) string {
 	if !strings.Contains(literal, `\`) {
 		return literal

@@ -6,32 +6,31 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 )
 
-// script follows the statements of a shell script in the order in which they are
-// written. What a branch does may happen or not: its calls count, the values that it
-// sets are unknown.
+// script interprets the statements of a shell script in source order. Branches are not evaluated:
+// their calls are recorded, and the variables that they set become unknown.
 type script struct {
 	reader *Reader
-	at     setup
+	at     callContext
 	source *Source
-	// locals are variables that are not exported.
+	// locals holds the variables that are not exported.
 	locals Environment
-	// branches is how many branches the statement stands in, and subshells, whose
-	// variables may not reach those after them.
+	// branches is the number of enclosing branches and subshells, whose assignments may not reach
+	// later statements.
 	branches int
-	// current is the statement, listed the one of a list that it is or belongs to, and
-	// background is true when it runs beside what comes after it.
+	// current is the statement being interpreted, and listed is the top-level statement of its
+	// list. background is true if it runs asynchronously.
 	current, listed *syntax.Stmt
 	background      bool
-	// owned is true while no call refers to at.environment.
+	// owned is true while no call shares at.environment.
 	owned bool
-	// grown is how many bytes the values of variables have put into words.
+	// grown is the total size of variable expansions so far, in bytes.
 	grown int
-	// functions are those that the script declares; used are the ones that it calls,
-	// and running those that have not returned yet.
+	// functions holds the declared functions. used marks those that were called, and running marks
+	// those that have not returned.
 	functions     map[string]*syntax.Stmt
 	used, running map[string]bool
 
-	// in is what the statement reads, and out where its output goes: nil is nowhere.
+	// in and out are the statement's standard input and output. A nil out discards the output.
 	in  Content
 	out *output
 }
@@ -43,14 +42,14 @@ func (s *script) statements(statements []*syntax.Stmt) {
 	}
 }
 
-// inBranch follows what may happen or not.
+// inBranch interprets statements that may not run.
 func (s *script) inBranch(follow func()) {
-	s.at.doubts++
+	s.at.conditionals++
 	s.inSubshell(follow)
-	s.at.doubts--
+	s.at.conditionals--
 }
 
-// inSubshell follows what happens, but whose variables stay to themselves.
+// inSubshell interprets statements that do run, but whose assignments do not escape.
 func (s *script) inSubshell(follow func()) {
 	s.branches++
 	follow()
@@ -61,7 +60,7 @@ func (s *script) statement(statement *syntax.Stmt) {
 	in, out, background := s.in, s.out, s.background
 	s.current, s.background = statement, background || statement.Background
 	var file string
-	captured := output{doubts: s.at.doubts}
+	captured := output{conditionals: s.at.conditionals}
 	how := Made
 	for _, redirect := range statement.Redirs {
 		standard := redirect.N == nil || redirect.N.Value == "1"
@@ -75,7 +74,7 @@ func (s *script) statement(statement *syntax.Stmt) {
 			}
 		case syntax.DplOut:
 			if standard {
-				s.out = nil // to where errors go
+				s.out = nil // redirected to stderr
 			}
 		case syntax.RdrIn:
 			s.in = s.reader.Read(s.word(redirect.Word).Text)
@@ -83,7 +82,7 @@ func (s *script) statement(statement *syntax.Stmt) {
 			s.in = s.hereDocument(redirect.Hdoc)
 		case syntax.WordHdoc:
 			s.in = s.outputOf([]*syntax.Word{redirect.Word}).lines
-		default: // other copies of what is open
+		default: // other descriptor duplications
 		}
 	}
 	s.command(statement.Cmd)
@@ -111,7 +110,7 @@ func (s *script) command(command syntax.Command) {
 		s.inSubshell(func() { s.statements(command.Stmts) })
 	case *syntax.FuncDecl:
 		if command.Name == nil {
-			return // one without a name, as zsh has it, can never be called
+			return // an anonymous function, as in zsh, cannot be called
 		}
 		if s.functions == nil {
 			s.functions, s.used, s.running = map[string]*syntax.Stmt{}, map[string]bool{}, map[string]bool{}
@@ -137,7 +136,7 @@ func (s *script) binary(command *syntax.BinaryCmd) {
 	switch command.Op {
 	case syntax.Pipe, syntax.PipeAll:
 		in, out := s.in, s.out
-		piped := output{doubts: s.at.doubts}
+		piped := output{conditionals: s.at.conditionals}
 		s.out = &piped
 		s.inSubshell(func() { s.statement(command.X) })
 		s.in, s.out = piped.lines, out
@@ -156,7 +155,7 @@ func (s *script) binary(command *syntax.BinaryCmd) {
 	}
 }
 
-// isTest tells the conditions that stand before && where others would write an if.
+// isTest reports whether a statement before && is a condition, as in an if.
 func isTest(statement *syntax.Stmt) bool {
 	switch command := statement.Cmd.(type) {
 	case *syntax.TestClause, *syntax.ArithmCmd:
@@ -170,7 +169,7 @@ func isTest(statement *syntax.Stmt) bool {
 	}
 }
 
-// declare follows export and its relatives.
+// declare interprets export, declare, local and similar builtins.
 func (s *script) declare(clause *syntax.DeclClause) {
 	exports := clause.Variant.Value == "export"
 	for _, assign := range clause.Args {
@@ -186,8 +185,7 @@ func (s *script) declare(clause *syntax.DeclClause) {
 	}
 }
 
-// assign gives a variable its value, in the environment if it is there already or is
-// exported.
+// assign sets a variable, in the environment if it is exported, and locally otherwise.
 func (s *script) assign(assign *syntax.Assign, exports bool) {
 	set := s.value(assign)
 	if _, exported := s.at.environment.Get(set.Name); exports || exported {
@@ -213,8 +211,7 @@ func (s *script) value(assign *syntax.Assign) Variable {
 	return set
 }
 
-// environment returns the environment of the calls to come, for changes; those before
-// keep the one that they had.
+// environment returns a writable environment for later calls. Earlier calls keep theirs.
 func (s *script) environment() *Environment {
 	if !s.owned {
 		s.at.environment, s.owned = s.at.environment.Copy(), true

@@ -8,27 +8,26 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 )
 
-// The programs of a script that put a configuration together, by what they do to the
-// text that goes through them. All else that puts something out puts out what cannot
-// be seen.
+// Programs that scripts use to assemble config files, grouped by their effect on text. The output
+// of any other program is unknown.
 var (
-	// silent put out nothing, and leave files as they are.
+	// silent programs have no output and change no files.
 	silent = []string{
 		":", "true", "false", "[", "test", "set", "shopt", "cd", "mkdir", "chmod", "chown", "touch", "sleep",
 		"read", "wait", "trap", "exit", "return", "break", "continue", "umask", "ulimit", "hash",
 	}
-	// filters pass on some lines of what they read.
+	// filters output a subset of their input lines.
 	filters = []string{"grep", "egrep", "fgrep", "head", "tail", "uniq"}
-	// readers only read the files that they name.
+	// readers do not modify the files that they are given.
 	readers = []string{"ls", "wc", "stat", "diff", "cmp", "sort", "awk", "cut", "tr", "find", "md5sum", "sha256sum", "readlink", "basename", "dirname"}
-	// tools are Kafka's own, with or without .sh: they only read the properties that they are given.
+	// tools are Kafka CLI tools, with or without .sh. They do not modify their properties files.
 	tools = []string{
 		"kafka-storage", "kafka-topics", "kafka-configs", "kafka-acls", "kafka-features", "kafka-metadata-quorum",
 		"kafka-cluster", "kafka-consumer-groups", "kafka-broker-api-versions",
 	}
 )
 
-// handlesText follows a program that handles text or files; false for any other.
+// handlesText interprets a text or file utility, and returns false for any other program.
 func (s *script) handlesText(words []Word, args []*syntax.Word) bool {
 	program, operands := path.Base(words[0].Text), words[1:]
 	switch {
@@ -49,21 +48,21 @@ func (s *script) handlesText(words []Word, args []*syntax.Word) bool {
 	case slices.Contains(filters, program):
 		s.filter(program, operands)
 	case slices.Contains([]string{"cp", "mv", "ln", "install"}, program):
-		s.place(program, operands)
+		s.copyFiles(program, operands)
 	case program == "rm":
 		for _, file := range files(operands, "") {
 			s.change(file, func(Content) Content { return nil })
 		}
 	case slices.Contains(readers, program):
-		s.hide()
+		s.putUnknown()
 	default:
 		return slices.Contains(silent, program)
 	}
 	return true
 }
 
-// files are the operands that are no options. valued are the letters of the options
-// that take a value.
+// files returns the operands that are not options. valued lists the option letters that take a
+// value.
 func files(operands []Word, valued string) []string {
 	var all []string
 	for i := 0; i < len(operands); i++ {
@@ -79,7 +78,7 @@ func files(operands []Word, valued string) []string {
 	return all
 }
 
-// inputs is what a program reads: the files, or without any its input.
+// inputs returns the content of the files, or standard input if there are none.
 func (s *script) inputs(files []string) Content {
 	if len(files) == 0 {
 		return s.in
@@ -95,8 +94,8 @@ func (s *script) inputs(files []string) Content {
 	return all
 }
 
-// echo puts out its operands. Whether it takes \n for the end of a line depends on the
-// shell; whoever writes it means one.
+// echo interprets echo. Shells differ on whether it expands \n, but a script that contains one
+// intends a newline.
 func (s *script) echo(args []*syntax.Word) {
 	open := false
 	for len(args) > 0 {
@@ -118,8 +117,7 @@ func (s *script) echo(args []*syntax.Word) {
 	s.put(s.linesOf(text, int(args[0].Pos().Offset()), int(args[len(args)-1].End().Offset())), open)
 }
 
-// printf puts out a format with its operands in the places of %s and the like, as
-// often as there are operands.
+// printf interprets printf, reusing the format until all operands are consumed.
 func (s *script) printf(args []*syntax.Word) {
 	if len(args) > 1 && args[0].Lit() == "--" {
 		args = args[1:]
@@ -130,7 +128,7 @@ func (s *script) printf(args []*syntax.Word) {
 	format, operands := s.marked(args[0]), args[1:]
 	for {
 		text, used := s.format(format, operands)
-		from := args[0] // where a line is written: its own operand, or the format
+		from := args[0] // attribute the line to its operand, or else to the format
 		if used > 0 && len(operands) > 0 {
 			from = operands[0]
 		}
@@ -142,7 +140,7 @@ func (s *script) printf(args []*syntax.Word) {
 	}
 }
 
-// format fills a format once. used is how many operands it takes.
+// format applies a format once, and returns the number of operands used.
 func (s *script) format(format string, operands []*syntax.Word) (text string, used int) {
 	var out strings.Builder
 	for i := 0; i < len(format); i++ {
@@ -167,7 +165,7 @@ func (s *script) format(format string, operands []*syntax.Word) (text string, us
 			used++
 			i++
 		case format[i] == '%':
-			out.WriteString(HiddenMark) // a width, or another conversion
+			out.WriteString(HiddenMark) // a width or an unsupported conversion
 			used++
 			for i+1 < len(format) && strings.IndexByte("-+# .0123456789", format[i+1]) >= 0 {
 				i++
@@ -180,7 +178,7 @@ func (s *script) format(format string, operands []*syntax.Word) (text string, us
 	return out.String(), used
 }
 
-// tee writes its input into files, and passes it on.
+// tee writes its input to files and to the output.
 func (s *script) tee(operands []Word) {
 	how := Made
 	if slices.ContainsFunc(operands, func(w Word) bool { return w.Text == "-a" || w.Text == "--append" }) {
@@ -192,7 +190,7 @@ func (s *script) tee(operands []Word) {
 	s.put(s.in, false)
 }
 
-// filter passes on some lines; which ones is unknown.
+// filter outputs an unknown subset of its input lines.
 func (s *script) filter(program string, operands []Word) {
 	names := files(operands, "efABCmnc")
 	if strings.HasSuffix(program, "grep") && len(names) > 0 {
@@ -201,8 +199,8 @@ func (s *script) filter(program string, operands []Word) {
 	s.put(s.inputs(names).unsure(), false)
 }
 
-// place follows cp and its relatives.
-func (s *script) place(program string, operands []Word) {
+// copyFiles interprets cp, mv, ln and install.
+func (s *script) copyFiles(program string, operands []Word) {
 	names := files(operands, "mogtS")
 	if len(names) < 2 {
 		return
@@ -231,8 +229,8 @@ func (s *script) place(program string, operands []Word) {
 	}
 }
 
-// substitute replaces $NAME and ${NAME} as envsubst does: all that are in the
-// environment, or those that an operand lists.
+// substitute expands $NAME and ${NAME} as envsubst does: all variables, or only those listed in its
+// operand.
 func (s *script) substitute(lines Content, operands []Word) Content {
 	listed := ""
 	if len(operands) > 0 {
@@ -271,7 +269,7 @@ func (s *script) substituteIn(text, listed string) string {
 	}
 }
 
-// cutReference reads $NAME or ${NAME} at the beginning of a text, and its length.
+// cutReference parses a leading $NAME or ${NAME}, and returns the name and the reference's length.
 func cutReference(text string) (name string, length int) {
 	rest, braces := strings.CutPrefix(text[1:], "{")
 	end := 0
@@ -287,13 +285,13 @@ func cutReference(text string) (name string, length int) {
 	return rest[:end], len("${}") + end
 }
 
-// edits follows what a program that is not known may do to the files that it names:
-// anything. A distribution's own programs are known from its row.
-func (s *script) edits(words []Word, args []*syntax.Word) {
+// unknownProgram assumes that a program may change any file that it is given. Setters from the
+// catalogue and Kafka's tools are exceptions.
+func (s *script) unknownProgram(words []Word, args []*syntax.Word) {
 	if s.setter(words, args) {
 		return
 	}
-	s.hide()
+	s.putUnknown()
 	if slices.Contains(tools, strings.TrimSuffix(path.Base(words[0].Text), ".sh")) {
 		return
 	}
@@ -304,7 +302,7 @@ func (s *script) edits(words []Word, args []*syntax.Word) {
 	}
 }
 
-// setter follows a program of a distribution that sets one property of a file.
+// setter interprets a distribution's program that sets one property in a file.
 func (s *script) setter(words []Word, args []*syntax.Word) bool {
 	variable, sets := s.reader.images.Sets(words[0].Text)
 	if !sets {
@@ -316,9 +314,9 @@ func (s *script) setter(words []Word, args []*syntax.Word) bool {
 	}
 	property, value := words[1].Text, words[2].Text
 	if !words[1].Known {
-		property = HiddenMark // any
+		property = HiddenMark // any property
 		if len(args) == len(words) {
-			property = s.marked(args[1]) // no word of the call has become several
+			property = s.marked(args[1]) // words and args line up, since no field splitting occurred
 		}
 	}
 	if !words[2].Known {

@@ -8,12 +8,11 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 )
 
-// wrapper is a program that does something small and then becomes the rest of its
-// command line.
+// wrapper is a program that executes the rest of its command line, such as env or tini.
 type wrapper struct {
-	// operands is how many operands stand before that rest.
+	// operands is the number of operands before the wrapped command.
 	operands int
-	// valued are the letters of the options that take a value.
+	// valued lists the option letters that take a value.
 	valued string
 }
 
@@ -26,8 +25,7 @@ var wrappers = map[string]wrapper{
 
 var shells = []string{"sh", "bash", "dash", "ash", "ksh", "zsh"}
 
-// unwrap returns the rest of a wrapper's command line and the environment that the
-// wrapper gives it.
+// unwrap returns the wrapped command and its environment.
 func (w wrapper) unwrap(words []Word, env *Environment) ([]Word, *Environment) {
 	operands, changed := w.operands, false
 	for len(words) > 0 {
@@ -56,8 +54,8 @@ func (w wrapper) unwrap(words []Word, env *Environment) ([]Word, *Environment) {
 	return nil, env
 }
 
-// shellOperands skips a shell's options. isScript tells that the first operand is a
-// script rather than the name of a file.
+// shellOperands skips a shell's options. isScript is true if the first operand is a script rather
+// than a file name.
 func shellOperands(words []Word) (operands []Word, isScript bool) {
 	for len(words) > 0 {
 		option := words[0].Text
@@ -73,14 +71,14 @@ func shellOperands(words []Word) (operands []Word, isScript bool) {
 		}
 		isScript = isScript || option[0] == '-' && strings.ContainsRune(option, 'c')
 		if strings.HasSuffix(option, "o") && len(words) > 0 {
-			words = words[1:] // the name of a shell option
+			words = words[1:] // skip the shell option's name
 		}
 	}
 	return words, isScript
 }
 
-// isShell tells a shell script by its first line. Without one, the shell that is asked
-// to run a file takes it for a script of its own.
+// isShell reports whether a file is a shell script, according to its shebang. Shells also run a
+// file without one as a script.
 func isShell(text string) bool {
 	first, _, _ := strings.Cut(text, "\n")
 	interpreter, given := strings.CutPrefix(first, "#!")

@@ -1,4 +1,4 @@
-// Package documenttest has what tests of other packages need of documents.
+// Package documenttest provides document helpers for tests.
 package documenttest
 
 import (
@@ -7,13 +7,13 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// Reporter is what is needed of testing.TB, and of rapid.T.
+// Reporter is the subset of testing.TB and rapid.T that Parse uses.
 type Reporter interface {
 	Helper()
 	Fatal(args ...any)
 }
 
-// Parse reads a manifest written as YAML the way the API server would get it.
+// Parse converts a YAML manifest to JSON, as the API server would receive it, and parses that.
 func Parse(t Reporter, manifest string) *document.Node {
 	t.Helper()
 	data, err := yaml.YAMLToJSON([]byte(manifest))
