@@ -61,9 +61,9 @@ func TestGuardsAgreeWithRules(t *testing.T) {
 }
 
 func TestGuardsDoNotSkipElse(t *testing.T) {
-	engine := engineOf(t, `findings contains {"rule": "ID", "fact": "hold", "message": said} if {
+	engine := engineOf(t, `findings contains {"rule": "ID", "fact": "hold", "message": message} if {
 	input.subject == "broker"
-	said := word
+	message := word
 }
 
 word := "body" if {

@@ -129,8 +129,8 @@ func (r *Repair) Edits(doc *document.Document) ([]document.Edit, error) {
 		return nil, err
 	}
 	edits, err := document.Edits(doc)
-	if refused, ok := errors.AsType[*document.SpliceError](err); ok {
-		return nil, errors.New(refused.Message)
+	if spliceErr, ok := errors.AsType[*document.SpliceError](err); ok {
+		return nil, errors.New(spliceErr.Message)
 	}
 	return edits, err
 }

@@ -34,16 +34,16 @@ func TestRulesCheckResourcesOnlyWithAvailableFacts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	judging := 0
+	checking := 0
 	for _, rule := range newQuery("broker", rules).rules {
 		if rule.resources {
-			judging++
+			checking++
 		}
 		if rule.resources && slices.Contains([]string{"mesh/app-before-proxy", "quorum/disruption-budget", "quorum/not-spread"}, rule.ID) {
 			t.Errorf("%s checks resources for something that the operator adds", rule.ID)
 		}
 	}
-	if judging < 15 {
-		t.Errorf("only %d rules check resources", judging)
+	if checking < 15 {
+		t.Errorf("only %d rules check resources", checking)
 	}
 }

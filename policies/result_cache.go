@@ -22,31 +22,31 @@ const (
 	maxCacheKey      = 4 << 10
 )
 
-func (a *resultCache) get(facts []byte) (found []*ast.Term, known bool) {
-	a.mutex.RLock()
-	defer a.mutex.RUnlock()
-	found, known = a.entries[string(facts)]
+func (c *resultCache) get(facts []byte) (found []*ast.Term, known bool) {
+	c.mutex.RLock()
+	defer c.mutex.RUnlock()
+	found, known = c.entries[string(facts)]
 	return found, known
 }
 
-func (a *resultCache) put(facts []byte, found []*ast.Term) {
+func (c *resultCache) put(facts []byte, found []*ast.Term) {
 	if len(facts) > maxCacheKey {
 		return
 	}
-	a.mutex.Lock()
-	defer a.mutex.Unlock()
-	if a.entries == nil || len(a.entries) == maxCachedResults {
-		a.entries = map[string][]*ast.Term{}
+	c.mutex.Lock()
+	defer c.mutex.Unlock()
+	if c.entries == nil || len(c.entries) == maxCachedResults {
+		c.entries = map[string][]*ast.Term{}
 	}
-	a.entries[string(facts)] = found
+	c.entries[string(facts)] = found
 }
 
 // cacheKey encodes the values of a rule's facts unambiguously.
-func (o *factValues) cacheKey(rule *boundRule) []byte {
+func (v *factValues) cacheKey(rule *boundRule) []byte {
 	sum := make([]byte, 0, 256)
 	for _, at := range rule.facts {
 		text := ""
-		switch value := o.value(at).(type) {
+		switch value := v.value(at).(type) {
 		case string:
 			text = value
 		case bool:

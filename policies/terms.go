@@ -51,24 +51,24 @@ func (q *query) release(values *factValues) {
 	q.pool.Put(values)
 }
 
-func (o *factValues) value(i int) any {
-	if o.values[i] == nil {
-		o.values[i] = o.query.facts[i].Value(o.subject)
+func (v *factValues) value(i int) any {
+	if v.values[i] == nil {
+		v.values[i] = v.query.facts[i].Value(v.subject)
 	}
-	return o.values[i]
+	return v.values[i]
 }
 
 // input builds the Rego input for a rule.
-func (o *factValues) input(rule *boundRule) *ast.Term {
+func (v *factValues) input(rule *boundRule) *ast.Term {
 	terms := make([][2]*ast.Term, 0, len(rule.facts)+1)
 	for _, at := range rule.facts {
-		terms = append(terms, [2]*ast.Term{ast.StringTerm(o.query.facts[at].Name), termOf(o.value(at))})
+		terms = append(terms, [2]*ast.Term{ast.StringTerm(v.query.facts[at].Name), termOf(v.value(at))})
 	}
 	if rule.object {
-		if o.whole == nil {
-			o.whole = treeOf(o.subject.Within().Root)
+		if v.whole == nil {
+			v.whole = treeOf(v.subject.Within().Root)
 		}
-		terms = append(terms, [2]*ast.Term{ast.StringTerm(wholeObject), o.whole})
+		terms = append(terms, [2]*ast.Term{ast.StringTerm(wholeObject), v.whole})
 	}
 	return ast.ObjectTerm(terms...)
 }

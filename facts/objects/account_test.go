@@ -37,7 +37,7 @@ func TestPrincipalServiceAccounts(t *testing.T) {
 		account, ambiguous, client string
 		gateway                    bool
 	}{
-		{"somebody", grantOfACommand, "alice", "", "", "", false},
+		{"ordinary user", grantOfACommand, "alice", "", "", "", false},
 		{"SPIFFE ID", grantOfACommand, "spiffe://cluster.local/ns/shop/sa/checkout", "own", "", "shop", false},
 		{"in the cluster's namespace", grantOfACommand, "spiffe://cluster.local/ns/kafka/sa/checkout", "own", "", "", false},
 		{"default account", grantOfACommand, "spiffe://cluster.local/ns/shop/sa/default", "default", "", "shop", false},

@@ -19,7 +19,7 @@ func TestGrants(t *testing.T) {
 	tests := []struct{ name, manifest, want string }{
 		{"a user with a certificate", fmt.Sprintf(strimzi, "tls", "{resource: {type: topic, name: t}, operations: [Read, Write]}"), "kafka/events User:CN=alice: may Read topic t; may Write topic t"},
 		{"a deny for one address", fmt.Sprintf(strimzi, "scram-sha-512", "{type: deny, resource: {type: group, name: g, patternType: prefix}, operation: All, host: 10.0.0.1}"), "kafka/events User:alice: may not All groups g* from 10.0.0.1"},
-		{"unknown operation", fmt.Sprintf(strimzi, "tls", "{resource: {type: topic, name: t}, operations: [Fly]}"), `"Fly" is no operation`},
+		{"unknown operation", fmt.Sprintf(strimzi, "tls", "{resource: {type: topic, name: t}, operations: [Fly]}"), `unknown Kafka operation "Fly"`},
 		{"unknown resource", fmt.Sprintf(strimzi, "tls", "{resource: {type: galaxy, name: t}, operations: [Read]}"), "this ACL has an unknown resource, pattern or permission type"},
 		{"read grant", fmt.Sprintf(koperator, "read"), "kafka/events User:CN=alice: may Read topics orders*; may Describe topics orders*; may DescribeConfigs topics orders*; may Read all groups"},
 		{"write grant", fmt.Sprintf(koperator, "write"), "kafka/events User:CN=alice: may Write topics orders*; may Create topics orders*; may Describe topics orders*; may DescribeConfigs topics orders*"},

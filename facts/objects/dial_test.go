@@ -55,15 +55,15 @@ func TestDialTargets(t *testing.T) {
 		"kafka-topics --zookeeper zookeeper:2181 --list; curl http://files/x": "",
 	} {
 		manifest := "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: shop}\nspec: {template: {spec: {containers: [{name: shop, command: [sh, -c, '" + line + "']}]}}}"
-		var said strings.Builder
+		var got strings.Builder
 		for _, sheet := range policies.ObjectFacts(t.Context(), factstest.Read(t, manifest).Root, "kafka", factstest.Modern) {
 			if values := factstest.Named(sheet); sheet.Subject == facts.Dial {
 				verb := map[any]string{true: " opens ", false: " asks "}[values["only_connects"]]
-				said.WriteString(values["program"].(string) + verb + values["target"].(string))
+				got.WriteString(values["program"].(string) + verb + values["target"].(string))
 			}
 		}
-		if said.String() != want {
-			t.Errorf("%s: %q, want %q", line, said.String(), want)
+		if got.String() != want {
+			t.Errorf("%s: %q, want %q", line, got.String(), want)
 		}
 	}
 }

@@ -36,21 +36,21 @@ func TestAuthorization(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			root := factstest.Read(t, test.manifest).Root
-			_, says := pods.Described(root, "")
-			if says == nil {
-				_, says = pods.Doors(t.Context(), workload.By(catalogue.BuiltIn()).Recognise(t.Context(), root, "", surroundings.None{}), surroundings.None{})
+			_, authorization := pods.Described(root, "")
+			if authorization == nil {
+				_, authorization = pods.Doors(t.Context(), workload.By(catalogue.BuiltIn()).Recognise(t.Context(), root, "", surroundings.None{}), surroundings.None{})
 			}
-			got := fmt.Sprint(says.Cluster, " ", says.Config)
-			if says.Keeps {
+			got := fmt.Sprint(authorization.Cluster, " ", authorization.Config)
+			if authorization.Keeps {
 				got += ", keeps them"
 			}
-			if says.Unseen != nil {
-				got += fmt.Sprint(", unseen ", says.Unseen)
+			if authorization.Unseen != nil {
+				got += fmt.Sprint(", unseen ", authorization.Unseen)
 			}
-			if says.Undecided != nil {
-				got = says.Undecided.Error()
+			if authorization.Undecided != nil {
+				got = authorization.Undecided.Error()
 			}
-			if got != test.want && (says.Undecided == nil || !strings.Contains(got, test.want)) {
+			if got != test.want && (authorization.Undecided == nil || !strings.Contains(got, test.want)) {
 				t.Errorf("got %s, want %s", got, test.want)
 			}
 		})

@@ -82,14 +82,14 @@ func Doors(ctx context.Context, w *workload.Workload, state surroundings.Surroun
 		}
 		client := ClientListener{Brokers: w.Object, Listener: port.Listener, Port: port.Number}
 		p.processes[i].setAuthMethod(&client)
-		for _, reach := range surface.Services {
-			for _, leading := range reach.Ports {
-				if leading.Target != port.Number {
+		for _, service := range surface.Services {
+			for _, servicePort := range service.Ports {
+				if servicePort.Target != port.Number {
 					continue
 				}
-				client.Addresses = append(client.Addresses, Address{reach.Name.Namespace, reach.Name.Name, leading.Number})
-				if reach.Headless && leading.Number != port.Number {
-					client.Addresses = append(client.Addresses, Address{reach.Name.Namespace, reach.Name.Name, port.Number})
+				client.Addresses = append(client.Addresses, Address{service.Name.Namespace, service.Name.Name, servicePort.Number})
+				if service.Headless && servicePort.Number != port.Number {
+					client.Addresses = append(client.Addresses, Address{service.Name.Namespace, service.Name.Name, port.Number})
 				}
 			}
 		}

@@ -145,12 +145,12 @@ func TestSpreading(t *testing.T) {
 func TestSpreadIsReportedOncePerPod(t *testing.T) {
 	zk := `{name: zk, image: "zookeeper:3.8.4"}`
 	w, _ := factstest.Recognised(t, threeReplicas("", "containers: ["+zk+", "+factstest.Kafka+"]"))
-	var explicit []any
+	var got []any
 	for _, sheet := range policies.Facts(t.Context(), w, factstest.Modern)[:2] {
-		explicit = append(explicit, factstest.Named(sheet)["spread"])
+		got = append(got, factstest.Named(sheet)["spread"])
 	}
-	if !slices.Equal(explicit, []any{"no", ""}) {
-		t.Errorf("spread values are %q", explicit)
+	if !slices.Equal(got, []any{"no", ""}) {
+		t.Errorf("spread values are %q", got)
 	}
 }
 

@@ -100,7 +100,7 @@ func TestUnknownListeners(t *testing.T) {
 	} {
 		values := valuesOf(t, manifest, factstest.Modern)
 		for _, fact := range []string{"clients_known_by", "nodes_known", "authorizer", "allow_everyone", "super_users"} {
-			if name == "a Secret's" && fact != "clients_known_by" && fact != "nodes_known" {
+			if name == "from a Secret" && fact != "clients_known_by" && fact != "nodes_known" {
 				continue
 			}
 			if values[fact] != "unknown" {

@@ -127,9 +127,9 @@ func (s *servicePort) conflict() (service, protocol string) {
 	target := s.target(s.port)
 	for _, other := range s.services {
 		for _, port := range other.Root.At("spec", "ports").Items() {
-			explicit, _ := mesh.ProtocolOf(port)
-			if other.Root != s.Home.Root && s.target(port) == target && explicit != own {
-				return other.Root.At("metadata", "name").Text(), explicit
+			theirs, _ := mesh.ProtocolOf(port)
+			if other.Root != s.Home.Root && s.target(port) == target && theirs != own {
+				return other.Root.At("metadata", "name").Text(), theirs
 			}
 		}
 	}

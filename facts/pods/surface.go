@@ -169,16 +169,16 @@ func (p *process) isNodeOnly(listener string) bool {
 }
 
 func (s *service) summary() SelectingService {
-	reach := SelectingService{Object: s.Object, Name: s.Name, Headless: surroundings.Headless(s.Object), ClientTLS: s.clientTLS().(string), Refused: s.refusedPort() != nil, Closed: s.closedPort()}
+	result := SelectingService{Object: s.Object, Name: s.Name, Headless: surroundings.Headless(s.Object), ClientTLS: s.clientTLS().(string), Refused: s.refusedPort() != nil, Closed: s.closedPort()}
 	for _, port := range s.ports() {
 		if mode, tls := s.clientMode(s, port); mode != "istio-mutual" && tls.Rule.Root != nil {
-			reach.Rule = tls.Rule
+			result.Rule = tls.Rule
 		}
 	}
 	for _, port := range s.serverPorts() {
 		one := &servicePort{s, port}
 		number, _ := port.Get("port").Int()
-		reach.Ports = append(reach.Ports, ServicePort{port, int(number), s.target(port), one.protocolWord().(string), one.protocolKind().(string)})
+		result.Ports = append(result.Ports, ServicePort{port, int(number), s.target(port), one.protocolWord().(string), one.protocolKind().(string)})
 	}
-	return reach
+	return result
 }

@@ -16,8 +16,8 @@ package sluice.acl
 #     The name is misspelled, or the application was moved or removed. An operator may also
 #     create the account later. Manifests rarely include every service account, so the rule only
 #     checks namespaces whose accounts were listed from the cluster. To enable it, pass the
-#     output of `sluice context export` or `kubectl get serviceaccounts -o yaml` to `sluice
-#     check` with --context.
+#     output of `sluice context export` or `kubectl get serviceaccounts -o yaml` to
+#     `sluice check` with --context.
 #   fix: |
 #     Use the service account from spec.serviceAccountName of the application's pods. Delete the
 #     ACLs of applications that no longer exist.

@@ -20,7 +20,7 @@ package sluice.acl
 #     both under one principal.
 #   fix: |
 #     Rename one of them, ideally to include its namespace. Only allow creating KafkaUsers for
-#     people who can be trusted with every other user's permissions.
+#     teams that can be trusted with every other user's permissions.
 #   versions: All Koperator versions.
 #   source: https://github.com/banzaicloud/koperator/blob/master/pkg/pki/certmanagerpki/certmanager_user.go
 findings contains {

@@ -12,8 +12,8 @@ package sluice.identity
 #   cause: |
 #     The name is misspelled, the application was moved or removed, or the limit was added
 #     before the client. Manifests rarely include every namespace and service account, so the
-#     rule only checks against lists from the cluster. To enable it, pass the output of `sluice
-#     context export` to `sluice check` with --context.
+#     rule only checks against lists from the cluster. To enable it, pass the output of
+#     `sluice context export` to `sluice check` with --context.
 #   fix: |
 #     Use the namespace of the client's pods and the service account from their
 #     spec.serviceAccountName.

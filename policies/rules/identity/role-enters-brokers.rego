@@ -16,11 +16,11 @@ package sluice.identity
 #     - '"resource":"pods",..."subresource":"exec"'
 #   cause: |
 #     These permissions are often granted for debugging, and the ClusterRoles edit, admin and
-#     cluster-admin include them. Check a user with `kubectl auth can-i create pods/exec -n
-#     kafka --as=NAME`; the API server audit log shows who used them. The rule checks Roles and
-#     RoleBindings in namespaces annotated with sluice.dev/principal-builder: enforce. It does
-#     not detect cluster-wide grants, or permission to read Secrets or create pods in the
-#     namespace, which carry the same risk.
+#     cluster-admin include them. Check a user with
+#     `kubectl auth can-i create pods/exec -n kafka --as=NAME`; the API server audit log shows
+#     who used them. The rule checks Roles and RoleBindings in namespaces annotated with
+#     sluice.dev/principal-builder: enforce. It does not detect cluster-wide grants, or
+#     permission to read Secrets or create pods in the namespace, which carry the same risk.
 #   fix: |
 #     Run brokers in a dedicated namespace where only Kafka administrators have these
 #     permissions. The ClusterRole view is enough for read-only access.

@@ -20,9 +20,9 @@ package sluice.mesh
 #     a warning if a DestinationRule may exist outside the given manifests.
 #   fix: |
 #     For each Service that selects the pods, including headless ones, add a DestinationRule
-#     with its host and trafficPolicy.tls.mode ISTIO_MUTUAL. `sluice companions` and `sluice
-#     check --complete --fix` generate them. Alternatively, remove STRICT until the namespace's
-#     PeerAuthentication is PERMISSIVE or STRICT and the mesh has auto mTLS enabled.
+#     with its host and trafficPolicy.tls.mode ISTIO_MUTUAL. `sluice companions` and
+#     `sluice check --complete --fix` generate them. Alternatively, remove STRICT until the
+#     namespace's PeerAuthentication is PERMISSIVE or STRICT and the mesh has auto mTLS enabled.
 #   versions: Istio 1.5 and later.
 #   source: https://istio.io/latest/docs/ops/configuration/traffic-management/tls-configuration/#auto-mtls
 findings contains {

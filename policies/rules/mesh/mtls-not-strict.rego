@@ -23,8 +23,8 @@ package sluice.mesh
 #     policy: clients follow it, so making only these pods STRICT would reset their connections.
 #     If the mesh has enableAutoMtls: false, first add a DestinationRule with ISTIO_MUTUAL for
 #     each Service. If there is no policy, or a PERMISSIVE one for the namespace or mesh, a
-#     PeerAuthentication for just these pods is enough. `sluice companions` and `sluice check
-#     --complete --fix` generate it.
+#     PeerAuthentication for just these pods is enough. `sluice companions` and
+#     `sluice check --complete --fix` generate it.
 #
 #     If clients outside the mesh need a port, enable TLS on that listener and set the port to
 #     PERMISSIVE in portLevelMtls. With Strimzi, pass both the Kafka resource and the operator's

@@ -8,10 +8,10 @@ pod_ip_advertised_findings(facts) := {finding |
 	finding.rule == "mesh/pod-ip-advertised"
 }
 
-told(facts) := pod_ip_advertised_findings(object.union({"advertised": "pod-ip", "advertised_mtls": "strict", "advertised_name": "PLAINTEXT"}, facts))
+strict_pod_ip_findings(facts) := pod_ip_advertised_findings(object.union({"advertised": "pod-ip", "advertised_mtls": "strict", "advertised_name": "PLAINTEXT"}, facts))
 
 test_pod_ip_advertised_reports_pod_ip if {
-	some finding in told({})
+	some finding in strict_pod_ip_findings({})
 	not finding.severity
 	startswith(finding.message, "kafka advertises its pod IP (PLAINTEXT)")
 }
@@ -22,12 +22,12 @@ test_pod_ip_advertised_reports_kafka_streams if {
 }
 
 test_pod_ip_advertised_reports_literal_ip if {
-	some finding in told({"advertised": "ip"})
+	some finding in strict_pod_ip_findings({"advertised": "ip"})
 	contains(finding.message, "an IP address")
 }
 
 test_pod_ip_advertised_warns_on_node_ip if {
-	some finding in told({"advertised": "host-ip"})
+	some finding in strict_pod_ip_findings({"advertised": "host-ip"})
 	finding.severity == "warning"
 }
 
@@ -35,13 +35,13 @@ test_pod_ip_advertised_ignores_hostnames if count(pod_ip_advertised_findings({})
 
 test_pod_ip_advertised_ignores_permissive_port if {
 	every address in {"pod-ip", "ip", "host-ip"} {
-		count(told({"advertised": address, "advertised_mtls": "permissive"})) == 0
-		count(told({"advertised": address, "advertised_mtls": "unknown"})) == 0
+		count(strict_pod_ip_findings({"advertised": address, "advertised_mtls": "permissive"})) == 0
+		count(strict_pod_ip_findings({"advertised": address, "advertised_mtls": "unknown"})) == 0
 	}
 }
 
 test_pod_ip_advertised_ignores_pod_outside_mesh if {
 	every address in {"pod-ip", "ip", "host-ip"} {
-		count(told({"advertised": address, "in_mesh": "no"})) == 0
+		count(strict_pod_ip_findings({"advertised": address, "in_mesh": "no"})) == 0
 	}
 }

@@ -8,20 +8,20 @@ service_port_without_protocol_findings(facts) := {finding |
 	finding.rule == "mesh/service-port-without-protocol"
 }
 
-unsaid(facts) := service_port_without_protocol_findings(object.union({"protocol": "sniffed", "protocol_kind": "sniffed", "protocol_word": "broker"}, facts))
+sniffed_port_findings(facts) := service_port_without_protocol_findings(object.union({"protocol": "sniffed", "protocol_kind": "sniffed", "protocol_word": "broker"}, facts))
 
 test_service_port_without_protocol_reports_undeclared_protocol if {
-	some finding in unsaid({})
+	some finding in sniffed_port_findings({})
 	not finding.severity
 	contains(finding.message, "port 9092: neither its name nor appProtocol declares one")
-	count(unsaid({"serves": "zookeeper", "mtls": "unknown"})) == 1
+	count(sniffed_port_findings({"serves": "zookeeper", "mtls": "unknown"})) == 1
 }
 
 test_service_port_without_protocol_ignores_declared_protocol if count(service_port_without_protocol_findings({})) == 0
 
 test_service_port_without_protocol_ignores_other_services if {
-	count(unsaid({"serves": ""})) == 0
-	count(unsaid({"serves": "http"})) == 0
+	count(sniffed_port_findings({"serves": ""})) == 0
+	count(sniffed_port_findings({"serves": "http"})) == 0
 }
 
 test_service_port_without_protocol_only_applies_to_client_sidecars if {
@@ -29,4 +29,4 @@ test_service_port_without_protocol_only_applies_to_client_sidecars if {
 	finding.rule == "mesh/service-port-without-protocol"
 }
 
-test_service_port_without_protocol_ignores_pod_outside_mesh if count(unsaid({"in_mesh": "no"})) == 0
+test_service_port_without_protocol_ignores_pod_outside_mesh if count(sniffed_port_findings({"in_mesh": "no"})) == 0

@@ -8,25 +8,25 @@ services_disagree_on_protocol_findings(facts) := {finding |
 	finding.rule == "mesh/services-disagree-on-protocol"
 }
 
-apart(facts) := services_disagree_on_protocol_findings(object.union({"serves": "http", "protocol": "http", "disagrees_with": "rest", "other_protocol": "tcp"}, facts))
+conflicting_port_findings(facts) := services_disagree_on_protocol_findings(object.union({"serves": "http", "protocol": "http", "disagrees_with": "rest", "other_protocol": "tcp"}, facts))
 
 test_services_disagree_on_protocol_reports_conflict if {
-	some finding in apart({})
+	some finding in conflicting_port_findings({})
 	finding.message == "port 9092 is http here but tcp in Service rest: both target the same pod port, and the older Service takes precedence"
-	count(apart({"serves": ""})) == 1
+	count(conflicting_port_findings({"serves": ""})) == 1
 }
 
 test_services_disagree_on_protocol_ignores_kafka_port if {
-	count(apart({"serves": "kafka"})) == 0
-	count(apart({"serves": "zookeeper"})) == 0
+	count(conflicting_port_findings({"serves": "kafka"})) == 0
+	count(conflicting_port_findings({"serves": "zookeeper"})) == 0
 }
 
 test_services_disagree_on_protocol_ignores_matching_protocols if {
-	count(apart({"disagrees_with": ""})) == 0
-	count(apart({"disagrees_with": "", "serves": ""})) == 0
+	count(conflicting_port_findings({"disagrees_with": ""})) == 0
+	count(conflicting_port_findings({"disagrees_with": "", "serves": ""})) == 0
 }
 
 test_services_disagree_on_protocol_ignores_pod_outside_mesh if {
-	count(apart({"in_mesh": "no"})) == 0
-	count(apart({"in_mesh": "no", "serves": ""})) == 0
+	count(conflicting_port_findings({"in_mesh": "no"})) == 0
+	count(conflicting_port_findings({"in_mesh": "no", "serves": ""})) == 0
 }

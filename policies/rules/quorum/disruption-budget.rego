@@ -22,9 +22,9 @@ package sluice.quorum
 #     none, administrators eventually delete the pod directly. Kubernetes rounds percentages up:
 #     with three pods, minAvailable: 80% means all three, and maxUnavailable: 50% means two.
 #   fix: |
-#     Select these pods with exactly one PodDisruptionBudget that has maxUnavailable: 1. `sluice
-#     companions` and `sluice check --complete --fix` generate it. If a pod that never becomes
-#     ready blocks a drain, set unhealthyPodEvictionPolicy to AlwaysAllow.
+#     Select these pods with exactly one PodDisruptionBudget that has maxUnavailable: 1.
+#     `sluice companions` and `sluice check --complete --fix` generate it. If a pod that never
+#     becomes ready blocks a drain, set unhealthyPodEvictionPolicy to AlwaysAllow.
 #   versions: All versions.
 #   source: https://kubernetes.io/docs/tasks/run-application/configure-pdb/
 findings contains {
