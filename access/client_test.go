@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// configured is a client with lines of properties.
+// configured returns a client with the given properties, one per line.
 func configured(properties string) Client {
 	return Client{Setting: func(name string) string {
 		for line := range strings.Lines(properties) {
@@ -19,8 +19,8 @@ func configured(properties string) Client {
 	}}
 }
 
-// A test in test/servers shows that this is what brokers ask for.
-func TestWhatClientsNeed(t *testing.T) {
+// A test in test/servers verifies these requirements against real brokers.
+func TestClientNeeds(t *testing.T) {
 	const mirrorMaker = "clusters=A, B\nA->B.enabled=true\nemit.heartbeats.enabled=false\nemit.checkpoints.enabled=false\n"
 	const quiet = mirrorMaker + "sync.topic.acls.enabled=false\nsync.topic.configs.enabled=false\n"
 	own := func(topic string) string {
@@ -33,20 +33,20 @@ func TestWhatClientsNeed(t *testing.T) {
 		want                      string
 	}{
 		{name: "a producer", writes: []string{"t"}, want: "Write topic t"},
-		{name: "one with transactions", properties: "transactional.id=tx", reads: []string{"in"}, writes: []string{"t"}, groups: []string{"g"}, want: "Read topic in, Write topic t, Write transactional-id tx, Read group g"},
+		{name: "a transactional producer", properties: "transactional.id=tx", reads: []string{"in"}, writes: []string{"t"}, groups: []string{"g"}, want: "Read topic in, Write topic t, Write transactional-id tx, Read group g"},
 		{name: "a consumer", properties: "group.id=g\ntransactional.id=tx", reads: []string{"t"}, want: "Read topic t, Read group g"},
-		{name: "a client that says nothing", properties: "group.id=g", want: ErrNoTopic.Error()},
+		{name: "a client without topics", properties: "group.id=g", want: ErrNoTopic.Error()},
 		{name: "Streams", properties: "application.id=a", reads: []string{"in"}, want: "Read topic in, Read group a, Read topics a-*, Write topics a-*, Create topics a-*, Delete topics a-*"},
 		{name: "a worker", properties: "group.id=g\nconfig.storage.topic=c\noffset.storage.topic=o\nstatus.storage.topic=s", want: "Read topic c, Write topic c, Read topic o, Write topic o, Read topic s, Write topic s, Read group g"},
-		{name: "MirrorMaker nowhere", properties: mirrorMaker, want: "MirrorMaker has other rights in each of its clusters: say which of A, B is meant"},
+		{name: "MirrorMaker without an alias", properties: mirrorMaker, want: "MirrorMaker needs different permissions in each cluster; select one of A, B"},
 		{name: "MirrorMaker at the source", properties: quiet + "topics=x,y.*", cluster: "A", want: "Read topic x, Read topics y*, " + own("mm2-offset-syncs.B.internal") + "Describe all groups"},
 		{name: "with all topics", properties: mirrorMaker, cluster: "A", want: "Read all topics, DescribeConfigs all topics, Describe the cluster, " + own("mm2-offset-syncs.B.internal") + "Describe all groups"},
-		{name: "with topics that somebody says", properties: quiet + "topics=x|y", cluster: "A", reads: []string{"x", "y"}, groups: []string{"g"}, want: "Read topic x, Read topic y, " + own("mm2-offset-syncs.B.internal") + "Describe group g"},
-		{name: "with topics that nobody can say", properties: mirrorMaker + "A->B.topics=x|y", cluster: "A", want: "which topics A->B.topics means is not known: x|y"},
+		{name: "with explicit topics", properties: quiet + "topics=x|y", cluster: "A", reads: []string{"x", "y"}, groups: []string{"g"}, want: "Read topic x, Read topic y, " + own("mm2-offset-syncs.B.internal") + "Describe group g"},
+		{name: "with an unsupported topic regex", properties: mirrorMaker + "A->B.topics=x|y", cluster: "A", want: "cannot determine which topics match A->B.topics: x|y"},
 		{name: "MirrorMaker at the target", properties: quiet, cluster: "B", want: worker + "Alter topics A.*, Write topics A.*, Create topics A.*"},
-		{name: "with other names", properties: quiet + "replication.policy.class=x.IdentityReplicationPolicy\ntopics=x", cluster: "B", want: worker + "Alter topic x, Write topic x, Create topic x"},
-		{name: "with names that nobody knows", properties: quiet + "replication.policy.class=Own", cluster: "B", want: "how Own calls copied topics is not known"},
-		{name: "with offsets there", properties: quiet + "topics=x\noffset-syncs.topic.location=target\nreplication.policy.separator=_", cluster: "B",
+		{name: "with the identity replication policy", properties: quiet + "replication.policy.class=x.IdentityReplicationPolicy\ntopics=x", cluster: "B", want: worker + "Alter topic x, Write topic x, Create topic x"},
+		{name: "with a custom replication policy", properties: quiet + "replication.policy.class=Own", cluster: "B", want: "cannot determine how Own names replicated topics"},
+		{name: "with offset syncs at the target", properties: quiet + "topics=x\noffset-syncs.topic.location=target\nreplication.policy.separator=_", cluster: "B",
 			want: worker + "Alter topic A_x, Write topic A_x, Create topic A_x, " + own("mm2-offset-syncs_A_internal")},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -68,8 +68,8 @@ func TestWhatClientsNeed(t *testing.T) {
 	}
 }
 
-// Who may do something with all names that begin so must not be denied it with one of them.
-func TestANeedOfManyNamesIsAboutEach(t *testing.T) {
+// A requirement on a prefix fails if any name with that prefix is denied.
+func TestPrefixRequirementCoversEveryName(t *testing.T) {
 	x := New([]Binding{
 		allow("User:a", Read, Topic, "shop-").prefixed(),
 		allow("User:b", Read, Topic, "*"),
@@ -88,10 +88,10 @@ func TestANeedOfManyNamesIsAboutEach(t *testing.T) {
 		add, remove := x.Remedy(Requester{Principal: principal}, []Requirement{need})
 		kept := slices.DeleteFunc(slices.Clone(x.Bindings()), func(b Binding) bool { return slices.Contains(remove, b) })
 		if !New(append(kept, add...), Config{}).May(Requester{Principal: principal}, []Requirement{need}) {
-			t.Errorf("%s: to add %v and to remove %v is not enough", principal, add, remove)
+			t.Errorf("%s: adding %v and removing %v is not enough", principal, add, remove)
 		}
 	}
 	if x.Answer(Requester{Principal: "User:b"}, Requirement{Read, Pattern{Resource: Topic, Name: Anything}}).Allowed {
-		t.Error("one topic is denied, and all are allowed")
+		t.Error("all topics are allowed although one is denied")
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// explicit writes changes a line each.
-func explicit(changes []Change) string {
+// formatChanges formats changes, one per line.
+func formatChanges(changes []Change) string {
 	var out strings.Builder
 	for _, change := range changes {
 		if len(change.Rights) == 0 {
@@ -21,7 +21,7 @@ func explicit(changes []Change) string {
 	return out.String()
 }
 
-func TestRightsAreComparedAndNotLines(t *testing.T) {
+func TestCompareEffectivePermissions(t *testing.T) {
 	read := func(name string) Binding { return allow("User:a", Read, Topic, name) }
 	for _, test := range []struct {
 		name          string
@@ -29,26 +29,26 @@ func TestRightsAreComparedAndNotLines(t *testing.T) {
 		want          string
 	}{
 		{"the same in another order", []Binding{read("x"), read("y")}, []Binding{read("y"), read("x")}, ""},
-		{"what was implied", []Binding{read("x")}, []Binding{read("x"), allow("User:a", Describe, Topic, "x")}, ""},
-		{"what a prefix had", []Binding{read("x").prefixed()}, []Binding{read("x").prefixed(), read("xy")}, ""},
-		{"a right more", nil, []Binding{read("x")}, "User:a {[] []} topic x +[Read, Describe] -[] but []\n"},
+		{"an implied operation", []Binding{read("x")}, []Binding{read("x"), allow("User:a", Describe, Topic, "x")}, ""},
+		{"a name within a prefix", []Binding{read("x").prefixed()}, []Binding{read("x").prefixed(), read("xy")}, ""},
+		{"a new permission", nil, []Binding{read("x")}, "User:a {[] []} topic x +[Read, Describe] -[] but []\n"},
 		{"a prefix instead of a name", []Binding{read("pay")}, []Binding{read("pay").prefixed()}, "User:a {[] []} topics pay* +[Read, Describe] -[] but [topic pay]\n"},
 		{"a deny", []Binding{read("*")}, []Binding{read("*"), read("x").denied()}, "User:a {[] []} topic x +[] -[Read] but []\n"},
 		{"for one address", nil, []Binding{read("x").from("10.0.0.1")}, "User:a {[10.0.0.1] []} topic x +[Read, Describe] -[] but []\n"},
 		{"for all but one", nil, []Binding{read("x"), allow("User:a", All, Topic, "x").denied().from("10.0.0.1")}, "User:a {[] [10.0.0.1]} topic x +[Read, Describe] -[] but []\n"},
-		{"for all, of whom one had it", []Binding{read("x")}, []Binding{read("x"), allow(Everybody, Read, Topic, "x")}, "User:* {[] []} topic x +[Read, Describe] -[] but []\n"},
-		{"for all, of whom one keeps it", []Binding{read("x"), allow(Everybody, Read, Topic, "x")}, []Binding{read("x")}, "User:* {[] []} topic x +[] -[Read, Describe] but []\nUser:a nothing\n"},
-		{"for two alike", nil, []Binding{allow("User:b", Alter, Cluster, ClusterName), allow("User:a", Alter, Cluster, "*")}, "User:a User:b {[] []} the cluster +[Alter, Describe] -[] but []\n"},
+		{"wildcard added, one principal already had it", []Binding{read("x")}, []Binding{read("x"), allow(Everybody, Read, Topic, "x")}, "User:* {[] []} topic x +[Read, Describe] -[] but []\n"},
+		{"wildcard removed, one principal keeps it", []Binding{read("x"), allow(Everybody, Read, Topic, "x")}, []Binding{read("x")}, "User:* {[] []} topic x +[] -[Read, Describe] but []\nUser:a nothing\n"},
+		{"two principals with the same change", nil, []Binding{allow("User:b", Alter, Cluster, ClusterName), allow("User:a", Alter, Cluster, "*")}, "User:a User:b {[] []} the cluster +[Alter, Describe] -[] but []\n"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := explicit(Compare(New(test.before, Config{}), New(test.after, Config{}))); got != test.want {
+			if got := formatChanges(Compare(New(test.before, Config{}), New(test.after, Config{}))); got != test.want {
 				t.Errorf("got\n%swant\n%s", got, test.want)
 			}
 		})
 	}
 }
 
-// random makes ACLs of few principals and short names, so that much speaks of the same.
+// random generates ACLs with few principals and short names, so that many overlap.
 func random(r *rand.Rand) []Binding {
 	bindings := make([]Binding, r.IntN(12))
 	for i := range bindings {
@@ -73,8 +73,8 @@ func randomName(r *rand.Rand) string {
 	return string(name)
 }
 
-// foretold is what changes say of a name: the item with the longest pattern that speaks of it.
-func foretold(changes []Change, principal, host, name string) (gained, lost Operations) {
+// predicted returns the change for a name according to the longest matching pattern.
+func predicted(changes []Change, principal, host, name string) (gained, lost Operations) {
 	for _, change := range changes {
 		if !strings.Contains(strings.Join(change.Principals, " ")+" ", principal+" ") || !change.From.has(host) {
 			continue
@@ -113,7 +113,7 @@ func (a Addresses) has(host string) bool {
 	return !strings.Contains(fmt.Sprint(a.But), host)
 }
 
-func TestAComparisonForetellsEveryName(t *testing.T) {
+func TestCompareMatchesRightsForRandomACLs(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
 	for range 600 {
 		before, after := New(random(r), Config{AllowIfNone: r.IntN(4) == 0}), New(random(r), Config{AllowIfNone: r.IntN(4) == 0})
@@ -121,15 +121,15 @@ func TestAComparisonForetellsEveryName(t *testing.T) {
 		for range 50 {
 			requester, name := Requester{[]string{"User:a", "User:b"}[r.IntN(2)], []string{"10.0.0.1", "10.0.0.2"}[r.IntN(2)]}, randomName(r)
 			is, was := after.Rights(requester, Topic, name), before.Rights(requester, Topic, name)
-			gained, lost := foretold(changes, requester.Principal, requester.Host, name)
+			gained, lost := predicted(changes, requester.Principal, requester.Host, name)
 			right := gained == is&^was && lost == was&^is
-			if !strings.Contains(explicit(changes), requester.Principal+" ") {
-				gained, lost = foretold(changes, Everybody, requester.Host, name)
+			if !strings.Contains(formatChanges(changes), requester.Principal+" ") {
+				gained, lost = predicted(changes, Everybody, requester.Host, name)
 				right = is&^was&^gained == 0 && gained&^is == 0 && lost == was&^is
 			}
 			if !right {
-				t.Fatalf("%v with %s gains [%s] and loses [%s]; the comparison says [%s] and [%s]:\n%sbefore\n%safter\n%s", requester, name, is&^was, was&^is, gained, lost,
-					explicit(changes), WriteList(before.Bindings()), WriteList(after.Bindings()))
+				t.Fatalf("%v on %s gains [%s] and loses [%s], but Compare reports [%s] and [%s]:\n%sbefore\n%safter\n%s", requester, name, is&^was, was&^is, gained, lost,
+					formatChanges(changes), WriteList(before.Bindings()), WriteList(after.Bindings()))
 			}
 		}
 	}

@@ -2,7 +2,7 @@ package access
 
 import "testing"
 
-func TestADenialNamesTheACLThatWouldChangeIt(t *testing.T) {
+func TestReadDenial(t *testing.T) {
 	const alice = "Principal = User:alice is Denied operation = WRITE from host = 127.0.0.6 on resource = "
 	for line, want := range map[string]string{
 		"[2026-03-02 22:01:10,300] INFO " + alice + "Topic:LITERAL:orders for request = Produce with resourceRefCount = 1 based on rule DefaultDeny (kafka.authorizer.logger)": "User:alice may Write topic orders",
@@ -19,7 +19,7 @@ func TestADenialNamesTheACLThatWouldChangeIt(t *testing.T) {
 			got = b.String()
 		}
 		if got != want {
-			t.Errorf("%s\ngives %q, not %q", line, got, want)
+			t.Errorf("%s\ngot %q, want %q", line, got, want)
 		}
 	}
 }

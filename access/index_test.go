@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// lines writes a cluster's ACLs as tests do: who may do what with what.
+// allow returns an Allow ACL for all hosts.
 func allow(principal string, operation Operations, resource Resource, name string) Binding {
 	return Binding{Pattern: Pattern{Resource: resource, Name: name}, Principal: principal, Host: Anywhere, Operation: operation}
 }
@@ -14,7 +14,7 @@ func (b Binding) denied() Binding          { b.Deny = true; return b }
 func (b Binding) prefixed() Binding        { b.Prefixed = true; return b }
 func (b Binding) from(host string) Binding { b.Host = host; return b }
 
-func TestWhatDecides(t *testing.T) {
+func TestDecide(t *testing.T) {
 	bindings := []Binding{
 		allow("User:alice", Read, Topic, "orders"),
 		allow("User:alice", Write, Topic, "pay").prefixed(),
@@ -54,11 +54,11 @@ func TestWhatDecides(t *testing.T) {
 		}
 	}
 	if got := x.Rights(Requester{"User:alice", ""}, Topic, "payments"); got != Write|Describe {
-		t.Errorf("rights are %s", got)
+		t.Errorf("Rights = %s", got)
 	}
 }
 
-func TestWhereNobodyHasAnACLTheConfigurationDecides(t *testing.T) {
+func TestAllowIfNoACLFound(t *testing.T) {
 	x := New([]Binding{allow("User:bob", Read, Topic, "orders")}, Config{AllowIfNone: true})
 	for topic, want := range map[string]Operations{"orders": 0, "payments": Topic.Operations()} {
 		if got := x.Rights(Requester{"User:alice", ""}, Topic, topic); got != want {
@@ -67,7 +67,7 @@ func TestWhereNobodyHasAnACLTheConfigurationDecides(t *testing.T) {
 	}
 }
 
-// BenchmarkIndex is about 100,000 ACLs of 5,000 users on 20,000 topics.
+// BenchmarkIndex uses 100,000 ACLs for 5,000 users on 20,000 topics.
 func BenchmarkIndex(b *testing.B) {
 	bindings := make([]Binding, 100_000)
 	for i := range bindings {

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestNamesAreReadInEachSpelling(t *testing.T) {
+func TestParseNames(t *testing.T) {
 	for _, text := range []string{"AlterConfigs", "ALTER_CONFIGS", "alter-configs", "alterconfigs"} {
 		if got, err := OperationNamed(text); err != nil || got != AlterConfigs {
 			t.Errorf("%s is %s, %v", text, got, err)
@@ -17,10 +17,10 @@ func TestNamesAreReadInEachSpelling(t *testing.T) {
 		}
 	}
 	if _, err := OperationNamed("Any"); err == nil {
-		t.Error("Any is taken for an operation")
+		t.Error("Any was accepted as an operation")
 	}
 	if _, err := ResourceNamed("topics"); err == nil {
-		t.Error("topics is taken for a type")
+		t.Error("topics was accepted as a resource type")
 	}
 	if got := every.String(); got != "All, Read, Write, Create, Delete, Alter, Describe, ClusterAction, DescribeConfigs, AlterConfigs, IdempotentWrite, CreateTokens, DescribeTokens, TwoPhaseCommit" {
 		t.Error(got)

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestARemedyIsEnoughAndNoMore(t *testing.T) {
+func TestRemedyIsMinimal(t *testing.T) {
 	x := New([]Binding{
 		allow("User:a", Read, Topic, "orders"),
 		allow("User:a", All, Group, "bill").denied().prefixed(),
@@ -19,14 +19,14 @@ func TestARemedyIsEnoughAndNoMore(t *testing.T) {
 	}
 	kept := slices.DeleteFunc(slices.Clone(x.Bindings()), func(b Binding) bool { return slices.Contains(remove, b) })
 	if !New(append(kept, add...), Config{}).May(requester, needs) || New(kept, Config{}).May(requester, needs) {
-		t.Error("the remedy is not what is missing")
+		t.Error("the remedy does not match the missing ACLs")
 	}
 	if x.May(requester, needs) {
-		t.Error("the remedy has changed what it was asked of")
+		t.Error("Remedy modified the index")
 	}
 }
 
-func TestAnAddressIsNamedWhereItCounts(t *testing.T) {
+func TestElsewhere(t *testing.T) {
 	x := New([]Binding{
 		allow("User:a", Read, Topic, "orders"),
 		allow("User:a", Read, Topic, "orders").from("10.0.0.1"),
@@ -39,7 +39,7 @@ func TestAnAddressIsNamedWhereItCounts(t *testing.T) {
 	}
 }
 
-func TestHoldersAreThoseWhomACLsName(t *testing.T) {
+func TestHolders(t *testing.T) {
 	x := New([]Binding{
 		allow(Everybody, Read, Topic, "*"),
 		allow("User:a", Read, Topic, "orders").denied(),
@@ -55,7 +55,7 @@ func TestHoldersAreThoseWhomACLsName(t *testing.T) {
 	}
 }
 
-func TestAddressesAreSpeltAsBrokersDo(t *testing.T) {
+func TestHost(t *testing.T) {
 	for text, want := range map[string]string{"10.0.0.1": "10.0.0.1", "::1": "0:0:0:0:0:0:0:1", "2001:DB8::a": "2001:db8:0:0:0:0:0:a", "::ffff:10.0.0.1": "10.0.0.1"} {
 		if got, err := Host(text); err != nil || got != want {
 			t.Errorf("%s is %s, %v, want %s", text, got, err, want)

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestARuleStandsForItsACLs(t *testing.T) {
+func TestRoleRuleBindings(t *testing.T) {
 	for _, test := range []struct {
 		rule RoleRule
 		want string
@@ -21,7 +21,7 @@ func TestARuleStandsForItsACLs(t *testing.T) {
 		}
 	}
 	if all, err := (RoleRule{[]string{"*"}, nil, []string{"*"}}).Bindings("User:a"); err != nil || len(all) != 6 {
-		t.Errorf("a star for resources is %v, %v", all, err)
+		t.Errorf("wildcard resources: got %v, %v", all, err)
 	}
 	for _, wrong := range []RoleRule{{[]string{"galaxies"}, nil, []string{"read"}}, {[]string{"topics"}, nil, []string{"fly"}}} {
 		if got, err := wrong.Bindings("User:a"); err == nil {
@@ -30,11 +30,11 @@ func TestARuleStandsForItsACLs(t *testing.T) {
 	}
 }
 
-func TestNoTwoPrincipalsShareARole(t *testing.T) {
+func TestRoleNamesAreUnique(t *testing.T) {
 	text := Roles(New([]Binding{allow("User:a b", Read, Topic, "t"), allow("User:a/b", Read, Topic, "t"), allow("User:A-B", Read, Topic, "t")}, Config{}).Bindings(), "", "cluster.local")
 	for _, name := range []string{"kafka-a-b\n", "kafka-a-b-2\n", "kafka-a-b-3\n"} {
 		if strings.Count(text, "  name: "+name) != 1 {
-			t.Errorf("there is no single Role %s in\n%s", name, text)
+			t.Errorf("want exactly one Role %s in\n%s", name, text)
 		}
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"testing"
 )
 
-func TestACLsAreWrittenForPeople(t *testing.T) {
+func TestCommandAndUserRule(t *testing.T) {
 	const call = `kafka-acls.sh --bootstrap-server "$BOOTSTRAP" --add `
 	for _, test := range []struct {
 		binding       Binding
@@ -31,7 +31,7 @@ func TestACLsAreWrittenForPeople(t *testing.T) {
 	}
 }
 
-func TestOperationsOnTheSameAreWrittenTogether(t *testing.T) {
+func TestMerge(t *testing.T) {
 	x := New([]Binding{
 		allow("User:a", Read, Topic, "t"), allow("User:a", Write, Topic, "t"), allow("User:b", Read, Topic, "t"),
 		allow("User:a", Alter, Topic, "t").denied(), allow("User:a", Alter, Topic, "t").from("10.0.0.1"),

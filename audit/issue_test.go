@@ -11,7 +11,8 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// fleet is a report on so many workloads of three pods each, all with the same findings.
+// fleet returns a report with the given number of workloads, each with three pods and the same
+// findings.
 func fleet(workloads int) *Report {
 	r := &Report{Cluster: "https://one.example.com", Time: time.Date(2026, 11, 3, 9, 5, 0, 0, time.UTC)}
 	for w := range workloads {
@@ -34,7 +35,7 @@ func fleet(workloads int) *Report {
 	return r
 }
 
-func TestAFindingIsToldOnceForAWorkload(t *testing.T) {
+func TestFindingsAreGroupedByWorkload(t *testing.T) {
 	r := fleet(2)
 	if len(r.Issues) != 3 || r.Issues[0].Code != "mesh/app-before-proxy" || r.Issues[2].Severity != verdict.Info {
 		t.Fatalf("%+v", r.Issues)
@@ -45,7 +46,7 @@ func TestAFindingIsToldOnceForAWorkload(t *testing.T) {
 		}
 	}
 	if at := r.Issues[2].Places[0].At; at != "Service team-00/kafka: spec.ports[0].name" {
-		t.Errorf("the object that has the field is not named: %s", at)
+		t.Errorf("the location does not name the Service: %s", at)
 	}
 	var text strings.Builder
 	if err := r.WriteText(&text, report.NewStyle(false)); err != nil {
@@ -64,19 +65,19 @@ func TestAFindingIsToldOnceForAWorkload(t *testing.T) {
 	}
 }
 
-func TestAPodIsOfItsDeployment(t *testing.T) {
+func TestPodWorkloadResolvesDeployment(t *testing.T) {
 	pod := Pod{Object: verdict.Object{Kind: "Pod", Namespace: "shop", Name: "connect-7d9f-x2"}, Owner: "ReplicaSet connect-7d9f", labels: map[string]string{"pod-template-hash": "7d9f"}}
 	if got := pod.workload(); got != "Deployment shop/connect" {
-		t.Errorf("it is of %s", got)
+		t.Errorf("workload = %s", got)
 	}
 	pod.Owner = ""
 	if got := pod.workload(); got != "Pod shop/connect-7d9f-x2" {
-		t.Errorf("without an owner it is of %s", got)
+		t.Errorf("workload without an owner = %s", got)
 	}
 }
 
-// A page for a hundred workloads begins with what to mend, each thing once.
-func TestThePageBeginsWithWhatMatters(t *testing.T) {
+// A page for a hundred workloads starts with the issues, each listed once.
+func TestHTMLListsIssuesFirst(t *testing.T) {
 	var page bytes.Buffer
 	if err := WriteHTML(&page, fleet(100), fleet(1)); err != nil {
 		t.Fatal(err)
@@ -98,7 +99,7 @@ func TestThePageBeginsWithWhatMatters(t *testing.T) {
 	}
 }
 
-func TestTheTextListsErrorsBeforeInfos(t *testing.T) {
+func TestTextListsErrorsBeforeInfos(t *testing.T) {
 	var text bytes.Buffer
 	if err := fleet(1).WriteText(&text, report.NewStyle(false)); err != nil {
 		t.Fatal(err)
@@ -108,7 +109,7 @@ func TestTheTextListsErrorsBeforeInfos(t *testing.T) {
 	}
 }
 
-func TestThePageShowsBackticksAsEscapedCode(t *testing.T) {
+func TestHTMLRendersBackticksAsEscapedCode(t *testing.T) {
 	r := fleet(1)
 	r.Issues[0].Fix = "Run `sluice <b>` again."
 	var page bytes.Buffer

@@ -14,7 +14,7 @@ import (
 )
 
 // With the update strategy OnDelete, the running pods do not have their template's phase yet.
-func TestAPlanReportsAPhaseOnTheTemplateThatWidensAccess(t *testing.T) {
+func TestPlanReportsPhaseThatWidensAccess(t *testing.T) {
 	const spec = `spec: {serviceAccountName: log, containers: [{name: kafka, image: "apache/kafka:4.1.0", env: [{name: KAFKA_LISTENERS, value: "PLAINTEXT://:9092"},
 		{name: KAFKA_AUTHORIZER_CLASS_NAME, value: a.B}, {name: KAFKA_SUPER_USERS, value: "User:admin"}]}]}`
 	s, state := settings.Default(), surroundings.None{}

@@ -8,8 +8,8 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// Whoever turned principal-builder on would look for it in the plan, and find nothing.
-func TestAPlanSaysWhatWasAskedForAndLeftAlone(t *testing.T) {
+// A user who enabled principal-builder must see in the plan why it is skipped.
+func TestPlanListsSkippedRequests(t *testing.T) {
 	plan := Plan{Left: []verdict.Skip{{
 		Reason: verdict.PrincipalNoService, Message: "left CONTROLLER on port 9093 in plaintext", Object: verdict.Object{Kind: "StatefulSet", Namespace: "streams", Name: "kafka"},
 	}}}
@@ -22,14 +22,14 @@ func TestAPlanSaysWhatWasAskedForAndLeftAlone(t *testing.T) {
 	}
 }
 
-func TestAPlanWithRacksSaysWhenNotToCreateTopics(t *testing.T) {
+func TestPlanWarnsAboutTopicsDuringRackRollout(t *testing.T) {
 	for reason, want := range map[verdict.Code]bool{verdict.RackSet: true, verdict.HoldSet: false} {
 		plan := Plan{Steps: []Step{{Changes: []verdict.Change{{Reason: reason, Message: "x"}}}}}
 		var text strings.Builder
 		if err := plan.WriteText(&text, report.NewStyle(false)); err != nil {
 			t.Fatal(err)
 		}
-		if strings.Contains(text.String(), "Create no topics") != want {
+		if strings.Contains(text.String(), "Do not create topics") != want {
 			t.Errorf("with %s the plan is\n%s", reason, text.String())
 		}
 	}

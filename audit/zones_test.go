@@ -16,7 +16,7 @@ func node(name, owner, zone, serve string, rack mesh.Answer) Pod {
 	}
 }
 
-func TestAnAuditSaysWhereBrokersAndVotersAre(t *testing.T) {
+func TestZoneSpread(t *testing.T) {
 	r := &Report{Pods: []Pod{
 		node("kafka-0", "kafka", "b", "brokers", mesh.Yes), node("kafka-1", "kafka", "a", "brokers", mesh.Yes), node("kafka-2", "kafka", "", "brokers", mesh.No),
 		node("more-0", "more", "a", "brokers", mesh.Unknown),
@@ -26,7 +26,7 @@ func TestAnAuditSaysWhereBrokersAndVotersAre(t *testing.T) {
 	r.checkZones()
 	var text strings.Builder
 	r.writeZones(&text, report.NewStyle(false))
-	for _, want := range []string{"StatefulSet streams/kafka, StatefulSet streams/more", "3 in 2 zones (a: 2, b: 1), kafka-2 in none", "2 in 1 zone (a: 2)"} {
+	for _, want := range []string{"StatefulSet streams/kafka, StatefulSet streams/more", "3 in 2 zones (a: 2, b: 1), kafka-2 without a zone", "2 in 1 zone (a: 2)"} {
 		if !strings.Contains(text.String(), want) {
 			t.Errorf("%q is not in\n%s", want, text.String())
 		}
@@ -38,12 +38,12 @@ func TestAnAuditSaysWhereBrokersAndVotersAre(t *testing.T) {
 	}
 }
 
-func TestWithoutAnyZoneItIsSaidOnce(t *testing.T) {
+func TestMissingZonesAreReportedOnce(t *testing.T) {
 	r := &Report{Pods: []Pod{node("kafka-0", "kafka", "", "brokers", mesh.No), node("controller-0", "controller", "", "voters", "")}}
 	r.checkZones()
 	var text strings.Builder
 	r.writeZones(&text, report.NewStyle(false))
-	if strings.Count(text.String(), "\n") > 5 || !strings.Contains(text.String(), "No pod says its zone") {
-		t.Errorf("said\n%s", text.String())
+	if strings.Count(text.String(), "\n") > 5 || !strings.Contains(text.String(), "No pod has a zone label") {
+		t.Errorf("got\n%s", text.String())
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestChangesAreOneLineEach(t *testing.T) {
+func TestChanges(t *testing.T) {
 	for _, test := range []struct {
 		before, after string
 		want          []string

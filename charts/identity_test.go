@@ -11,9 +11,9 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 )
 
-// The filter that the chart makes is the one that the command prints: both are for the
-// same pods.
-func TestTheChartMakesTheFilterThatTheCommandPrints(t *testing.T) {
+// The chart and sluice identity filter must produce the same filter, since both apply to the same
+// pods.
+func TestChartFilterMatchesCLI(t *testing.T) {
 	made := map[string]any{}
 	for _, object := range objects(t, render(t, "{settings: {identity: {ports: [9092, 19093]}, mesh: {rootNamespace: mesh}}}")) {
 		if object["kind"] == "EnvoyFilter" {
@@ -25,7 +25,7 @@ func TestTheChartMakesTheFilterThatTheCommandPrints(t *testing.T) {
 		}
 	}
 	if len(made) != 2 {
-		t.Fatalf("there are %d filters", len(made))
+		t.Fatalf("got %d filters", len(made))
 	}
 	for _, port := range []int{9092, 19093} {
 		text, err := identity.Filter(port, "mesh")
@@ -42,7 +42,7 @@ func TestTheChartMakesTheFilterThatTheCommandPrints(t *testing.T) {
 	}
 }
 
-func TestTheChartSendsThePoliciesThatTheCommandPrints(t *testing.T) {
+func TestGeneratedIdentityPolicies(t *testing.T) {
 	if *update {
 		if err := os.WriteFile("sluice/files/identity.yaml", []byte(identity.Policy()), 0o644); err != nil {
 			t.Fatal(err)
@@ -55,7 +55,7 @@ func TestTheChartSendsThePoliciesThatTheCommandPrints(t *testing.T) {
 	}
 }
 
-func TestFiltersAndPoliciesComeWithPortsOnly(t *testing.T) {
+func TestIdentityObjectsRequirePorts(t *testing.T) {
 	for values, want := range map[string][2]int{
 		"{}": {0, 0},
 		"{settings: {identity: {ports: [9092]}}}":                                        {1, 4},
@@ -74,7 +74,7 @@ func TestFiltersAndPoliciesComeWithPortsOnly(t *testing.T) {
 			}
 		}
 		if got != want {
-			t.Errorf("%s: %v filters and policies, not %v", values, got, want)
+			t.Errorf("%s: got %v filters and policies, want %v", values, got, want)
 		}
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// samples are values that differ from the defaults, each with what it takes to have an effect.
+// samples holds a non-default setting for each value, with whatever else it needs to take effect.
 var samples = map[string]string{
 	"fullnameOverride":                            "{fullnameOverride: gate}",
 	"commonLabels":                                "{commonLabels: {team: events}}",
@@ -93,7 +93,7 @@ var samples = map[string]string{
 	"metrics.dashboards.labels.grafana_dashboard": "{metrics: {dashboards: {enabled: true, labels: {grafana_dashboard: null, dashboards: mine}}}}",
 }
 
-// leaves are the values of a mapping that are none themselves, or empty.
+// leaves returns the paths of all values that are not maps, or are empty maps.
 func leaves(values map[string]any, prefix string) (all []string) {
 	for key, value := range values {
 		if mapping, ok := value.(map[string]any); ok && len(mapping) > 0 {
@@ -105,7 +105,7 @@ func leaves(values map[string]any, prefix string) (all []string) {
 	return all
 }
 
-// givenBy reads an installation, and returns what a person has to give to have the same.
+// givenBy returns the user values inferred from rendered objects.
 func givenBy(t *testing.T, text []byte) map[string]any {
 	t.Helper()
 	read, err := Read(release, objects(t, text), nil)
@@ -119,26 +119,26 @@ func givenBy(t *testing.T, text []byte) map[string]any {
 	return given
 }
 
-func TestAnInstallationTellsEachOfItsValues(t *testing.T) {
+func TestEveryValueIsInferred(t *testing.T) {
 	var defaults map[string]any
 	if err := read(Sluice(), "values.yaml", &defaults); err != nil {
 		t.Fatal(err)
 	}
-	// Only Helm reads the one, and of the other a cluster may have no object in any case.
+	// Only Helm uses test.namespace, and a cluster may not serve the admission policy's kind.
 	want := slices.DeleteFunc(leaves(defaults, ""), func(path string) bool { return path == "test.namespace" || path == "admissionPolicy.enabled" })
 	slices.Sort(want)
 	if got := slices.Sorted(maps.Keys(samples)); !slices.Equal(got, want) {
-		t.Fatalf("samples are there for\n%q\nand values are\n%q", got, want)
+		t.Fatalf("samples cover\n%q\nbut the values are\n%q", got, want)
 	}
 	for path, written := range samples {
 		t.Run(path, func(t *testing.T) {
 			text := render(t, written)
 			if bytes.Equal(text, render(t)) {
-				t.Fatal("it has no effect")
+				t.Fatal("the value has no effect")
 			}
 			given := givenBy(t, text)
 			if want := valuesOf(t, written); !reflect.DeepEqual(given, want) {
-				t.Errorf("told are %v and not %v", given, want)
+				t.Errorf("inferred %v, want %v", given, want)
 			}
 			again, err := Render(release, given)
 			if err != nil || !bytes.Equal(again, text) {
@@ -148,20 +148,20 @@ func TestAnInstallationTellsEachOfItsValues(t *testing.T) {
 	}
 }
 
-func TestAnInstallationWithoutServersTellsThat(t *testing.T) {
+func TestInferZeroReplicas(t *testing.T) {
 	if given := givenBy(t, render(t, "{replicas: 0, settings: {mode: shadow}}")); !reflect.DeepEqual(given, valuesOf(t, "{replicas: 0, settings: {mode: shadow}}")) {
-		t.Errorf("told are %v", given)
+		t.Errorf("inferred %v", given)
 	}
 }
 
-func TestAnInstallationByDefaultTellsThatNothingWasGiven(t *testing.T) {
+func TestInferDefaults(t *testing.T) {
 	if given := givenBy(t, render(t)); len(given) > 0 {
-		t.Errorf("told are %v", given)
+		t.Errorf("inferred %v", given)
 	}
 }
 
-// What was installed before values were stored is kept as it was printed then, and never edited.
-func TestReleasedInstallationsTellTheirValues(t *testing.T) {
+// The fixtures are the unedited output of releases that did not store their values.
+func TestInferReleasedInstallations(t *testing.T) {
 	files, err := filepath.Glob("testdata/released/*.values.yaml")
 	if err != nil || len(files) == 0 {
 		t.Fatal(files, err)
@@ -178,7 +178,7 @@ func TestReleasedInstallationsTellTheirValues(t *testing.T) {
 			}
 			if given, want := givenBy(t, text), valuesOf(t, string(written)); !reflect.DeepEqual(given, want) {
 				got, _ := yaml.Marshal(given)
-				t.Errorf("told is\n%s\nand not\n%s", got, written)
+				t.Errorf("inferred\n%s\nwant\n%s", got, written)
 			}
 		})
 	}

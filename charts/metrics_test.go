@@ -16,14 +16,13 @@ import (
 	"github.com/sluice-dev/sluice/webhook"
 )
 
-// others are metrics that the dashboard and the alerts take from elsewhere: the API
-// server, the Go client of Prometheus, which every program with it has, and brokers with the
-// plug-in.
+// others lists the metrics that dashboards and alerts take from other sources: the API server, the
+// Prometheus Go client, and the broker plugin.
 var others = []string{
 	"apiserver_admission_webhook_fail_open_count", "process_resident_memory_bytes", "process_cpu_seconds_total", "sluice_identity_connections_total",
 }
 
-// metrics lists the names of all metrics that a server has.
+// metrics returns the names of all webhook metrics.
 func metrics(t *testing.T) []string {
 	t.Helper()
 	authority, err := certs.New(&rest.Config{Host: "http://127.0.0.1:1"}, certs.Options{
@@ -44,7 +43,7 @@ func metrics(t *testing.T) []string {
 	return all
 }
 
-// An alert over a metric that nobody has never fires, and nobody notices.
+// An alert on a nonexistent metric would silently never fire.
 func TestAlertsAndDashboardsUseMetricsThatExist(t *testing.T) {
 	known := metrics(t)
 	names := regexp.MustCompile(`\b(sluice|apiserver|process|go|certwatcher|controller_runtime)_[a-z_]+\b`)
@@ -58,7 +57,7 @@ func TestAlertsAndDashboardsUseMetricsThatExist(t *testing.T) {
 			used++
 			base := strings.TrimSuffix(name, "_bucket")
 			if !slices.Contains(known, name) && !slices.Contains(known, base) {
-				t.Errorf("%s uses %s, which nobody has", file, name)
+				t.Errorf("%s uses the unknown metric %s", file, name)
 			}
 		}
 		if used < 5 {

@@ -9,8 +9,8 @@ import (
 	"testing"
 )
 
-// Without servers there is nothing for servers: no right, no webhook, no alert.
-func TestAnInstallationWithoutServersIsThePolicyAndItsSettings(t *testing.T) {
+// Without webhook pods, the chart renders no RBAC objects, webhook configurations or alerts.
+func TestZeroReplicasRendersOnlyPolicyAndSettings(t *testing.T) {
 	everything := `{replicas: 0, certificates: {provider: cert-manager}, identity: {namespaces: [kafka]}, policies: {configMap: rules},
 		metrics: {serviceMonitor: {enabled: true}, rules: {enabled: true}, dashboards: {enabled: true}}}`
 	for _, values := range []string{"{replicas: 0}", everything} {
@@ -21,7 +21,7 @@ func TestAnInstallationWithoutServersIsThePolicyAndItsSettings(t *testing.T) {
 	}
 }
 
-func TestWhatNeedsServersIsNotWithoutThem(t *testing.T) {
+func TestZeroReplicasRejectsIncompatibleValues(t *testing.T) {
 	lacked, err := LackedBy("1.35")
 	if err != nil {
 		t.Fatal(err)
@@ -30,9 +30,9 @@ func TestWhatNeedsServersIsNotWithoutThem(t *testing.T) {
 		values, says string
 		lacked       []Kind
 	}{
-		{"{replicas: 0, settings: {identity: {ports: [9092]}}}", "settings.identity.ports need one", nil},
-		{"{replicas: 0, admissionPolicy: {enabled: false}}", "leaves nothing but the MutatingAdmissionPolicy", nil},
-		{"{replicas: 0}", "takes Kubernetes 1.36 or later", lacked},
+		{"{replicas: 0, settings: {identity: {ports: [9092]}}}", "settings.identity.ports requires it", nil},
+		{"{replicas: 0, admissionPolicy: {enabled: false}}", "installs only the MutatingAdmissionPolicy", nil},
+		{"{replicas: 0}", "requires Kubernetes 1.36 or later", lacked},
 	} {
 		older := release
 		older.Lacked = test.lacked
@@ -42,7 +42,7 @@ func TestWhatNeedsServersIsNotWithoutThem(t *testing.T) {
 	}
 }
 
-func TestOlderClustersGetNoPolicyThatTheyDoNotHave(t *testing.T) {
+func TestPolicyIsOmittedOnOlderClusters(t *testing.T) {
 	for version, has := range map[string]bool{"": true, "1.30": false, "v1.35.4-eks-1": false, "1.36": true, "1.37.1": true} {
 		lacked, err := LackedBy(version)
 		if err != nil {
@@ -60,19 +60,19 @@ func TestOlderClustersGetNoPolicyThatTheyDoNotHave(t *testing.T) {
 	}
 	for _, version := range []string{"1.29", "new"} {
 		if _, err := LackedBy(version); err == nil {
-			t.Errorf("%s is taken", version)
+			t.Errorf("%s was accepted", version)
 		}
 	}
 }
 
-// The policy goes by the modes of the settings, and spares the namespaces that servers spare.
-func TestThePolicyObeysTheValues(t *testing.T) {
+// The policy uses the modes in the settings and excludes the same namespaces as the webhook.
+func TestPolicyUsesValues(t *testing.T) {
 	values := `{settings: {mode: shadow, mutators: {service-links: enforce, quorum-listen: 'off'}, distributions: [{name: r, title: R, product: kafka,
 		images: [{repository: "team*/our-kafka"}], starts: [{program: x}], serviceLinks: ignored}]}, webhooks: {excludedNamespaces: [legacy]}}`
 	list := objects(t, render(t, values))
 	policy := list.one(t, "MutatingAdmissionPolicy")
 	if got, want := object(policy).at("spec", "matchConstraints", "namespaceSelector"), at(object(list.one(t, "MutatingWebhookConfiguration")).at("webhooks").([]any)[0], "namespaceSelector"); !reflect.DeepEqual(got, want) {
-		t.Errorf("it is for %v and not for %v", got, want)
+		t.Errorf("it applies to %v, want %v", got, want)
 	}
 	var all strings.Builder
 	for _, variable := range object(policy).at("spec", "variables").([]any) {
@@ -87,6 +87,6 @@ func TestThePolicyObeysTheValues(t *testing.T) {
 		}
 	}
 	if left := regexp.MustCompile("@[a-z-]+@").FindString(all.String()); left != "" {
-		t.Errorf("%s is left", left)
+		t.Errorf("placeholder %s was not replaced", left)
 	}
 }

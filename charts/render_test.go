@@ -12,7 +12,7 @@ import (
 
 var release = Release{Name: "sluice", Namespace: "sluice-system", Service: "sluice"}
 
-// valuesOf reads values as a person writes them.
+// valuesOf parses values from YAML.
 func valuesOf(t *testing.T, text string) map[string]any {
 	t.Helper()
 	var values map[string]any
@@ -68,7 +68,7 @@ func (r rendered) one(t *testing.T, kind string) map[string]any {
 	return r[i]
 }
 
-func TestTheDefaultsInstallWhatIsNeededAndNothingOfOthers(t *testing.T) {
+func TestDefaultKinds(t *testing.T) {
 	want := []string{
 		"ClusterRole", "ClusterRoleBinding", "ConfigMap", "Deployment", "MutatingAdmissionPolicy", "MutatingAdmissionPolicyBinding", "MutatingWebhookConfiguration", "NetworkPolicy", "PodDisruptionBudget",
 		"Role", "RoleBinding", "Service", "ServiceAccount", "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding", "ValidatingWebhookConfiguration",
@@ -78,14 +78,14 @@ func TestTheDefaultsInstallWhatIsNeededAndNothingOfOthers(t *testing.T) {
 	}
 }
 
-func TestRenderingTwiceGivesTheSameBytes(t *testing.T) {
+func TestRenderIsDeterministic(t *testing.T) {
 	everything := `{certificates: {provider: cert-manager}, metrics: {serviceMonitor: {enabled: true}, rules: {enabled: true}, dashboards: {enabled: true}}, istio: {sidecar: true}}`
 	if first, second := render(t, everything), render(t, everything); !bytes.Equal(first, second) {
 		t.Error("they differ")
 	}
 }
 
-func TestNoKeyAndNoBundleIsEverPartOfTheChart(t *testing.T) {
+func TestChartContainsNoKeyMaterial(t *testing.T) {
 	for _, values := range []string{"{}", "{certificates: {provider: cert-manager}}"} {
 		text := string(render(t, values))
 		for _, never := range []string{"PRIVATE KEY", "BEGIN CERTIFICATE", "caBundle:", "kind: Secret"} {
@@ -96,7 +96,7 @@ func TestNoKeyAndNoBundleIsEverPartOfTheChart(t *testing.T) {
 	}
 }
 
-func TestEachValueHasItsEffect(t *testing.T) {
+func TestValuesTakeEffect(t *testing.T) {
 	for _, test := range []struct{ values, kind, has, hasNot string }{
 		{"{fullnameOverride: gate}", "Service", "name: gate", ""},
 		{"{fullnameOverride: gate}", "Deployment", "--service=gate", "--service=sluice"},
@@ -153,7 +153,7 @@ func TestEachValueHasItsEffect(t *testing.T) {
 	}
 }
 
-func TestWhatIsTurnedOffIsNotThere(t *testing.T) {
+func TestDisabledObjectsAreOmitted(t *testing.T) {
 	for values, kind := range map[string]string{
 		"{guard: {enabled: false}}":               "ValidatingAdmissionPolicy",
 		"{settings: {mode: shadow}}":              "ValidatingAdmissionPolicyBinding",
@@ -164,12 +164,12 @@ func TestWhatIsTurnedOffIsNotThere(t *testing.T) {
 		"{certificates: {provider: cert-manager, certManager: {issuerRef: {name: ours}}}}": "Issuer",
 	} {
 		if kinds := objects(t, render(t, values)).kinds(); slices.Contains(kinds, kind) {
-			t.Errorf("%s: there is a %s", values, kind)
+			t.Errorf("%s: unexpected %s", values, kind)
 		}
 	}
 }
 
-func TestValuesThatAreNoneAreRefused(t *testing.T) {
+func TestInvalidValuesAreRejected(t *testing.T) {
 	for values, say := range map[string]string{
 		"{replica: 2}":                                  "replica",
 		"{replicas: -1}":                                "replicas",
@@ -188,7 +188,7 @@ func TestValuesThatAreNoneAreRefused(t *testing.T) {
 }
 
 // Restricted is the strictest of the Pod Security Standards.
-func TestThePodsAreRestricted(t *testing.T) {
+func TestPodsAreRestricted(t *testing.T) {
 	for _, values := range []string{"{}", "{certificates: {provider: cert-manager}, istio: {sidecar: true}}"} {
 		text, err := yaml.Marshal(objects(t, render(t, values)).one(t, "Deployment")["spec"].(map[string]any)["template"])
 		if err != nil {
@@ -211,14 +211,14 @@ func TestThePodsAreRestricted(t *testing.T) {
 	}
 }
 
-// By its own label a server knows whether brokers will have one.
-func TestThePodsAreToldTheirZone(t *testing.T) {
+// The webhook uses its own zone label to predict whether brokers will get one.
+func TestPodsGetZoneVariable(t *testing.T) {
 	if text := string(render(t)); !strings.Contains(text, "- name: POD_ZONE\n              valueFrom:\n                fieldRef:\n                  fieldPath: metadata.labels['topology.kubernetes.io/zone']\n") {
 		t.Error("the Deployment has no POD_ZONE")
 	}
 }
 
-func TestSetLaysAValueOverOthers(t *testing.T) {
+func TestSet(t *testing.T) {
 	values := map[string]any{}
 	for path, value := range map[string]any{"replicas": 3, "settings.mode": "shadow", "settings.mesh.rootNamespace": "mesh"} {
 		if err := Set(values, path, value); err != nil {
@@ -231,14 +231,14 @@ func TestSetLaysAValueOverOthers(t *testing.T) {
 	}
 	for _, path := range []string{"", ".a", "a."} {
 		if Set(map[string]any{}, path, 1) == nil {
-			t.Errorf("%q is taken", path)
+			t.Errorf("%q was accepted", path)
 		}
 	}
 }
 
-// What an installation no longer has is looked for by its kind: none may be missing, and none
-// may be there of which people have objects that must not go.
-func TestAllKindsOfObjectsAreKnown(t *testing.T) {
+// Pruning finds objects by kind, so the list must be complete, and must not include kinds whose
+// objects users need to keep.
+func TestKindsIsComplete(t *testing.T) {
 	kinds, err := Kinds()
 	if err != nil {
 		t.Fatal(err)
@@ -263,17 +263,17 @@ func TestAllKindsOfObjectsAreKnown(t *testing.T) {
 		}
 	}
 	if first, last := known[0], known[len(known)-1]; first != "NetworkPolicy" || last != "ValidatingWebhookConfiguration" {
-		t.Errorf("they begin with %s and end with %s", first, last)
+		t.Errorf("the first kind is %s and the last %s", first, last)
 	}
 }
 
-// The servers are those of the program that installs them.
-func TestAReleasedProgramInstallsItsOwnImage(t *testing.T) {
+// The webhook has the same version as the program that installs it.
+func TestReleaseInstallsMatchingImage(t *testing.T) {
 	text, err := Render(Release{Name: "sluice", Namespace: "sluice-system", Service: "sluice", Program: "v9.8.7"})
 	if err != nil {
 		t.Fatal(err)
 	}
 	if !strings.Contains(string(text), `image: "ghcr.io/sluice-dev/sluice:v9.8.7"`) || !strings.Contains(string(text), `app.kubernetes.io/version: "v9.8.7"`) {
-		t.Error("the objects are of another version")
+		t.Error("the objects have the wrong version")
 	}
 }

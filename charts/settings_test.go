@@ -12,7 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// settingsOf are the settings of a server that is installed with some values.
+// settingsOf returns the webhook's settings for the given values.
 func settingsOf(t *testing.T, values string) settings.Settings {
 	t.Helper()
 	data := objects(t, render(t, values)).one(t, "ConfigMap")["data"].(map[string]any)
@@ -23,14 +23,14 @@ func settingsOf(t *testing.T, values string) settings.Settings {
 	return s
 }
 
-// A server does not start with settings that it cannot read.
-func TestTheServersCanReadTheSettingsOfTheChart(t *testing.T) {
+// The webhook does not start with settings that it cannot parse.
+func TestWebhookParsesChartSettings(t *testing.T) {
 	read := func(values string) settings.Settings { return settingsOf(t, values) }
 	defaults := settings.Default()
 	defaults.Mutators, defaults.Identity.Ports = map[string]settings.Mode{}, []int{}
 	defaults.Actions.Rules, defaults.Actions.Namespaces = map[string]verdict.Action{}, map[string]settings.RuleActions{}
 	if got := read("{}"); !reflect.DeepEqual(got, defaults) {
-		t.Errorf("by default they are %+v", got)
+		t.Errorf("default settings = %+v", got)
 	}
 	decided := read("{settings: {actions: {default: audit, rules: {mesh: deny}, namespaces: {kafka: {default: 'off'}}}}}").Actions
 	if decided.Default != verdict.ActionAudit || decided.Rules["mesh"] != verdict.ActionDeny || decided.Namespaces["kafka"].Default != verdict.ActionOff {
@@ -42,22 +42,22 @@ func TestTheServersCanReadTheSettingsOfTheChart(t *testing.T) {
 	}
 	got := read("{settings: {images: {wait: 'ghcr.io/sluice-dev/sluice:v1', registry: mirror, pullSecrets: [pull]}, initOrdering: {timeout: 90s}}}")
 	if got.Images.Wait == "" || got.Images.Registry != "mirror" || len(got.Images.PullSecrets) != 1 || got.InitOrdering.Timeout.Seconds() != 90 {
-		t.Errorf("they are %+v", got)
+		t.Errorf("settings = %+v", got)
 	}
 }
 
-// A rule that is new in a minor version is only recorded: the chart says which one that is.
-func TestTheRulesAreThoseOfTheChartsRelease(t *testing.T) {
+// A rule that is new in a minor version is only audited, so policies.Release must match the chart.
+func TestRulesReleaseMatchesChart(t *testing.T) {
 	text, err := fs.ReadFile(Sluice(), "Chart.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
 	if want := "appVersion: " + policies.Release + "."; !strings.Contains(string(text), want) {
-		t.Errorf("the chart's version does not begin with policies.Release, %s: set it when a minor version begins", policies.Release)
+		t.Errorf("the chart's version does not start with policies.Release, %s; update it for each new minor version", policies.Release)
 	}
 }
 
-func TestInitOrderingUsesTheChartsImageUnlessOneIsPinned(t *testing.T) {
+func TestInitOrderingUsesChartImageUnlessPinned(t *testing.T) {
 	const enabled = "initOrdering: {enabled: true}, image: {repository: r, tag: v2}"
 	for values, want := range map[string]string{
 		"":                                     "",

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// storedData is the data of the ConfigMap that remembers values.
+// storedData returns the data of the values ConfigMap.
 func storedData(t *testing.T, given string) map[string]string {
 	t.Helper()
 	text, err := Store(release, valuesOf(t, given))
@@ -20,7 +20,7 @@ func storedData(t *testing.T, given string) map[string]string {
 	return data
 }
 
-func TestValuesAreRememberedAsTheyWereGiven(t *testing.T) {
+func TestStoredValuesRoundTrip(t *testing.T) {
 	for _, given := range []string{"{}", "{replicas: 3, nodeSelector: {kubernetes.io/os: null}, settings: {mode: 'off', identity: {ports: [9092]}}}"} {
 		stored, err := ReadStored(storedData(t, given))
 		if err != nil || !reflect.DeepEqual(stored.Given, valuesOf(t, given)) {
@@ -34,7 +34,7 @@ func TestValuesAreRememberedAsTheyWereGiven(t *testing.T) {
 	}
 }
 
-func TestWhatWasChangedInTheSettingsIsLaidOverWhatWasGiven(t *testing.T) {
+func TestStoredEditMergesLiveSettings(t *testing.T) {
 	stored, err := ReadStored(storedData(t, "{replicas: 3, settings: {mode: shadow, mutators: {service-links: 'off', tls: 'off'}}}"))
 	if err != nil {
 		t.Fatal(err)

@@ -10,12 +10,12 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 )
 
-// strangers are values of every type, each in the place of another one.
-var strangers = []any{nil, true, "", "text", "UPPER case", "10s", "100m", "a.b/c", int64(0), int64(-1), int64(3), 1e9, 2.5,
+// substitutes holds values of every type, to try in place of each chart value.
+var substitutes = []any{nil, true, "", "text", "UPPER case", "10s", "100m", "a.b/c", int64(0), int64(-1), int64(3), 1e9, 2.5,
 	[]any{}, []any{"text"}, []any{int64(1)}, []any{map[string]any{"name": "a"}}, map[string]any{}, map[string]any{"text": "text"}, map[string]any{"text": int64(1)}, map[string]any{"No name": "off"}, map[string]any{"No name": map[string]any{}}}
 
-// TestTheSameValuesFitAsWithHelm compares with the library by which Helm decides.
-func TestTheSameValuesFitAsWithHelm(t *testing.T) {
+// TestValidationMatchesHelm compares the schema validation with the library that Helm uses.
+func TestValidationMatchesHelm(t *testing.T) {
 	text, err := fs.ReadFile(Sluice(), "values.schema.json")
 	if err != nil {
 		t.Fatal(err)
@@ -36,9 +36,9 @@ func TestTheSameValuesFitAsWithHelm(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	tried, failure := 0, 0
+	tried, rejected := 0, 0
 	eachProperty(read, nil, func(path []string) {
-		for _, other := range strangers {
+		for _, other := range substitutes {
 			given := other
 			for _, key := range slices.Backward(path) {
 				if key == item {
@@ -52,23 +52,23 @@ func TestTheSameValuesFitAsWithHelm(t *testing.T) {
 			mergeInto(merged, values)
 			want, got := schema.Validate(any(merged)), check(merged)
 			if tried++; want != nil {
-				failure++
+				rejected++
 			}
 			if (want == nil) != (got == nil) {
-				t.Errorf("%v as %#v: %v, not %v", path, other, got, want)
+				t.Errorf("%v as %#v: got %v, want %v", path, other, got, want)
 			}
 		}
 	})
-	if failure == 0 || failure == tried {
-		t.Errorf("%d of %d refused", failure, tried)
+	if rejected == 0 || rejected == tried {
+		t.Errorf("%d of %d rejected", rejected, tried)
 	}
 }
 
 // item stands for the items of a list in a path.
 const item = "[]"
 
-// eachProperty goes through those of which a schema speaks.
-func eachProperty(schema any, path []string, see func(path []string)) {
+// eachProperty calls visit with the path of every property in a schema.
+func eachProperty(schema any, path []string, visit func(path []string)) {
 	said, _ := schema.(map[string]any)
 	inner := map[string]any{item: said["items"], "some": said["additionalProperties"]}
 	properties, _ := said["properties"].(map[string]any)
@@ -78,7 +78,7 @@ func eachProperty(schema any, path []string, see func(path []string)) {
 			continue
 		}
 		here := slices.Concat(path, []string{name})
-		see(here)
-		eachProperty(schema, here, see)
+		visit(here)
+		eachProperty(schema, here, visit)
 	}
 }

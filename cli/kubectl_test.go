@@ -24,9 +24,9 @@ const (
 	windowsPod = "apiVersion: v1\r\nkind: Pod\r\nmetadata: {name: windows}\r\n"
 )
 
-// TestKubectlReadsWhatInjectWrites decodes the output with kubectl's own decoder,
-// whatever files the stream was made of.
-func TestKubectlReadsWhatInjectWrites(t *testing.T) {
+// TestInjectOutputIsReadableByKubectl decodes the output for various combinations of input files
+// with kubectl's own decoder.
+func TestInjectOutputIsReadableByKubectl(t *testing.T) {
 	for _, test := range []struct {
 		name  string
 		files []string

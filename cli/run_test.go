@@ -14,7 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 )
 
-// interrupter is a terminal at which somebody types Ctrl-C instead of a manifest.
+// interrupter simulates a terminal on which the user presses Ctrl-C.
 type interrupter struct{ interrupt func() }
 
 func (i interrupter) Read([]byte) (int, error) {
@@ -22,7 +22,7 @@ func (i interrupter) Read([]byte) (int, error) {
 	select {}
 }
 
-func TestAnInterruptEndsARunThatWaitsForInput(t *testing.T) {
+func TestInterruptWhileReadingStdin(t *testing.T) {
 	ctx, interrupt := context.WithCancel(context.Background())
 	var stdout, stderr bytes.Buffer
 	code := Run(ctx, []string{"check", "-"}, interrupter{interrupt}, &stdout, &stderr)
@@ -31,38 +31,38 @@ func TestAnInterruptEndsARunThatWaitsForInput(t *testing.T) {
 	}
 }
 
-// failing is a stream that takes nothing any more.
-type failing struct{ err error }
+// failingWriter fails every write.
+type failingWriter struct{ err error }
 
-func (f failing) Write([]byte) (int, error) { return 0, f.err }
+func (f failingWriter) Write([]byte) (int, error) { return 0, f.err }
 
-func TestAnOutputThatFailsEndsTheRun(t *testing.T) {
+func TestOutputErrorEndsRun(t *testing.T) {
 	for _, test := range []struct {
 		name      string
 		arguments []string
 		err       error
 		code      int
-		said      string
+		stderr    string
 	}{
-		{"nobody reads on", []string{"inject", "-q", "-"}, syscall.EPIPE, app.ExitBrokenPipe, ""},
-		{"nobody reads the report", []string{"check", "-"}, syscall.EPIPE, app.ExitBrokenPipe, ""},
-		{"nobody reads the list", []string{"inject", "-q", "-o", "json", "-"}, syscall.EPIPE, app.ExitBrokenPipe, ""},
-		{"nobody reads the diff", []string{"inject", "-q", "--diff", "-"}, syscall.EPIPE, app.ExitBrokenPipe, ""},
-		{"nobody reads the codes", []string{"explain"}, syscall.EPIPE, app.ExitBrokenPipe, ""},
+		{"broken pipe on manifests", []string{"inject", "-q", "-"}, syscall.EPIPE, app.ExitBrokenPipe, ""},
+		{"broken pipe on the report", []string{"check", "-"}, syscall.EPIPE, app.ExitBrokenPipe, ""},
+		{"broken pipe on the JSON list", []string{"inject", "-q", "-o", "json", "-"}, syscall.EPIPE, app.ExitBrokenPipe, ""},
+		{"broken pipe on the diff", []string{"inject", "-q", "--diff", "-"}, syscall.EPIPE, app.ExitBrokenPipe, ""},
+		{"broken pipe on explain", []string{"explain"}, syscall.EPIPE, app.ExitBrokenPipe, ""},
 		{"the disk is full", []string{"inject", "-q", "-"}, syscall.ENOSPC, app.ExitUnusable, "error: no space left on device\n"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			var stderr bytes.Buffer
-			code := Run(context.Background(), test.arguments, strings.NewReader(podYAML), failing{test.err}, &stderr)
-			if code != test.code || stderr.String() != test.said {
+			code := Run(context.Background(), test.arguments, strings.NewReader(podYAML), failingWriter{test.err}, &stderr)
+			if code != test.code || stderr.String() != test.stderr {
 				t.Errorf("exit code %d, %q", code, stderr.String())
 			}
 		})
 	}
 }
 
-func TestWhatLooksAroundReadsAPipeOnlyOnce(t *testing.T) {
-	// The namespace makes the look around parse the input before its review does.
+func TestStdinIsReadOnce(t *testing.T) {
+	// The Namespace makes the cluster state scan parse the input before the review does.
 	const text = "apiVersion: v1\nkind: Namespace\nmetadata: {name: data}\n---\n" + podYAML
 	var stdout, stderr bytes.Buffer
 	code := Run(context.Background(), []string{"inject", "-q", "-"}, io.NopCloser(strings.NewReader(text)), &stdout, &stderr)
@@ -71,7 +71,7 @@ func TestWhatLooksAroundReadsAPipeOnlyOnce(t *testing.T) {
 	}
 }
 
-func TestMoreThanIsKeptIsReadAgain(t *testing.T) {
+func TestUncachedInputsAreReread(t *testing.T) {
 	directory := t.TempDir()
 	comment := "# " + strings.Repeat("x", 1<<20) + "\n"
 	for i := range 3 {
@@ -87,12 +87,12 @@ func TestMoreThanIsKeptIsReadAgain(t *testing.T) {
 	}
 }
 
-// TestInPlaceLeavesTheFileAloneWhenItCannotBeReplaced makes the directory refuse the
-// new file; root, who may write anywhere, is given a name that is too long.
-func TestInPlaceLeavesTheFileAloneWhenItCannotBeReplaced(t *testing.T) {
+// TestInPlaceKeepsFileOnWriteError makes creating the temporary file fail. It uses an overlong
+// name, which also works for root.
+func TestInPlaceKeepsFileOnWriteError(t *testing.T) {
 	file := filepath.Join(t.TempDir(), strings.Repeat("x", 250)+".yaml")
 	if err := os.WriteFile(file, []byte(podYAML), 0o600); err != nil {
-		t.Skip("the file system has no names that long: ", err)
+		t.Skip("the file system does not support long names: ", err)
 	}
 	other := filepath.Join(t.TempDir(), "other.yaml")
 	if err := os.WriteFile(other, []byte(podYAML), 0o600); err != nil {
@@ -107,14 +107,14 @@ func TestInPlaceLeavesTheFileAloneWhenItCannotBeReplaced(t *testing.T) {
 		t.Errorf("the file is now %s, %v", after, err)
 	}
 	if after, err := os.ReadFile(other); err != nil || string(after) == podYAML {
-		t.Errorf("the file beside it was not written: %v", err)
+		t.Errorf("the other file was not written: %v", err)
 	}
 	if strings.Contains(stderr.String(), file+": Pod") {
-		t.Errorf("the report claims what was not written: %s", stderr.String())
+		t.Errorf("the report lists a change that was not written: %s", stderr.String())
 	}
 }
 
-func TestAnErrorWithoutACauseStillSaysSomething(t *testing.T) {
+func TestExitError(t *testing.T) {
 	if text := app.Exit(app.ExitFindings, nil).Error(); !strings.Contains(text, "1") {
 		t.Error(text)
 	}
@@ -124,7 +124,7 @@ func TestAnErrorWithoutACauseStillSaysSomething(t *testing.T) {
 	}
 }
 
-func TestAllIsFoundInMoreFilesThanAreKept(t *testing.T) {
+func TestFindingsDoNotDependOnInputCache(t *testing.T) {
 	examples, err := filepath.Glob("../examples/*.yaml")
 	if err != nil || len(examples) == 0 {
 		t.Fatalf("%d examples, %v", len(examples), err)
@@ -135,8 +135,8 @@ func TestAllIsFoundInMoreFilesThanAreKept(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	said := map[int]string{}
-	// The second time no file is kept between the look around and the review.
+	outputs := map[int]string{}
+	// With padding, no file is cached between the scan and the review.
 	for _, padding := range []int{0, 5 << 20} {
 		t.Chdir(t.TempDir())
 		for name, text := range texts {
@@ -149,9 +149,9 @@ func TestAllIsFoundInMoreFilesThanAreKept(t *testing.T) {
 		if code := Run(t.Context(), []string{"check", "-o", "json", "."}, nil, &stdout, &stderr); code != app.ExitFindings {
 			t.Fatalf("exit code %d, %s", code, stderr.String())
 		}
-		said[padding] = stdout.String()
+		outputs[padding] = stdout.String()
 	}
-	if said[0] != said[5<<20] {
-		t.Errorf("got %s, not %s", said[5<<20], said[0])
+	if outputs[0] != outputs[5<<20] {
+		t.Errorf("got %s, want %s", outputs[5<<20], outputs[0])
 	}
 }

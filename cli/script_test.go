@@ -18,7 +18,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 )
 
-var update = flag.Bool("update", false, "write the expected output in the scripts anew")
+var update = flag.Bool("update", false, "update the expected output in the scripts")
 
 func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){"sluice": func() {
@@ -28,7 +28,7 @@ func TestMain(m *testing.M) {
 	}})
 }
 
-// TestScripts runs testdata/script/*.txtar: each command as a person calls it.
+// TestScripts runs the end-to-end command tests in testdata/script.
 func TestScripts(t *testing.T) {
 	testscript.Run(t, testscript.Params{
 		Dir:                 "testdata/script",
@@ -59,12 +59,12 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 		code = failed.ExitCode()
 	}
 	if wanted, err := strconv.Atoi(args[0]); err != nil || code != wanted {
-		ts.Fatalf("%s exited with %d, not %s", args[1], code, args[0])
+		ts.Fatalf("%s exited with %d, want %s", args[1], code, args[0])
 	}
 }
 
-// replace FILE OLD NEW... replaces texts in a file; they are Go strings without their
-// quotes, so that \t, \r and \ufeff can be written into scripts.
+// replace FILE OLD NEW... replaces strings in a file. They are unquoted Go string literals, so
+// scripts can use \t, \r and \ufeff.
 func replace(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) < 3 || len(args)%2 == 0 {
 		ts.Fatalf("usage: replace FILE OLD NEW...")
@@ -85,7 +85,7 @@ func replace(ts *testscript.TestScript, neg bool, args []string) {
 	ts.Check(os.WriteFile(file, []byte(content), 0o644))
 }
 
-// repeat COUNT FILE TARGET writes a file many times over.
+// repeat COUNT FILE TARGET writes COUNT copies of FILE to TARGET.
 func repeat(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) != 3 {
 		ts.Fatalf("usage: repeat COUNT FILE TARGET")
@@ -96,7 +96,7 @@ func repeat(ts *testscript.TestScript, neg bool, args []string) {
 	ts.Check(os.WriteFile(ts.MkAbs(args[2]), content, 0o644))
 }
 
-// encode ENCODING FILE... writes files anew in another encoding.
+// encode ENCODING FILE... converts files to another encoding.
 func encode(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) < 2 {
 		ts.Fatalf("usage: encode ENCODING FILE...")
@@ -117,8 +117,8 @@ func encode(ts *testscript.TestScript, neg bool, args []string) {
 	}
 }
 
-// brokenPipe PROGRAM ARG... runs a program whose standard output nobody reads any
-// more, and fails if it says anything about that.
+// brokenpipe PROGRAM ARG... runs a program with a closed standard output. The program must fail
+// without printing anything.
 func brokenPipe(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) == 0 {
 		ts.Fatalf("usage: brokenpipe PROGRAM ARG...")
@@ -127,16 +127,16 @@ func brokenPipe(ts *testscript.TestScript, neg bool, args []string) {
 	ts.Check(err)
 	ts.Check(read.Close())
 	var stderr strings.Builder
-	// The test binary answers to its commands' names.
+	// The test binary selects the command by its argv[0].
 	program := exec.Command(os.Args[0], args[1:]...)
 	program.Args[0] = args[0]
 	program.Dir, program.Stdout, program.Stderr = ts.MkAbs("."), write, &stderr
 	failed := program.Run()
 	ts.Check(write.Close())
 	if failed == nil {
-		ts.Fatalf("%s did not notice", args[0])
+		ts.Fatalf("%s succeeded despite the broken pipe", args[0])
 	}
 	if stderr.Len() > 0 {
-		ts.Fatalf("%s said %s", args[0], stderr.String())
+		ts.Fatalf("%s printed %s", args[0], stderr.String())
 	}
 }

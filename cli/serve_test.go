@@ -9,7 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 )
 
-func TestTheLoggerHasTheFormatAndTheLevelOfTheFlags(t *testing.T) {
+func TestLoggerFormatAndLevel(t *testing.T) {
 	var stderr bytes.Buffer
 	a := &app.App{Stderr: &app.Screen{Writer: &stderr}}
 

@@ -16,17 +16,17 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-var update = flag.Bool("update", false, "write the golden files anew")
+var update = flag.Bool("update", false, "update the golden files")
 
 // The files of an archive in testdata.
 const (
-	input   = "input.yaml"
-	context = "context.yaml"
-	written = "written.yaml"
-	set     = "said.txt"
+	input      = "input.yaml"
+	context    = "context.yaml"
+	written    = "written.yaml"
+	stderrFile = "said.txt"
 )
 
-// archive is a case: manifests, what lies around them, and what comes of them.
+// archive is one test case: manifests, cluster state and the expected output.
 type archive struct {
 	file  string
 	txtar *txtar.Archive
@@ -70,7 +70,7 @@ func (a *archive) set(name, text string) {
 	a.txtar.Files = append(a.txtar.Files, txtar.File{Name: name, Data: []byte(text)})
 }
 
-// run runs a command over files of an archive, which it puts into a directory of its own.
+// run writes the files to a temporary directory and runs a command on them.
 func (a *archive) run(t *testing.T, command []string, files map[string]string) (stdout, stderr string) {
 	t.Helper()
 	t.Chdir(t.TempDir())
@@ -84,7 +84,7 @@ func (a *archive) run(t *testing.T, command []string, files map[string]string) (
 			t.Fatal(err)
 		}
 		if name == context {
-			arguments = append(arguments, "--context")
+			arguments = append(arguments, "--context-file")
 		}
 		arguments = append(arguments, name)
 	}
@@ -95,7 +95,7 @@ func (a *archive) run(t *testing.T, command []string, files map[string]string) (
 	return out.String(), failed.String()
 }
 
-func TestCompanionsAreWrittenAsTheGoldenFilesSay(t *testing.T) {
+func TestGolden(t *testing.T) {
 	directory, err := os.Getwd()
 	if err != nil {
 		t.Fatal(err)
@@ -105,7 +105,7 @@ func TestCompanionsAreWrittenAsTheGoldenFilesSay(t *testing.T) {
 			out, messages := a.run(t, []string{"companions"}, map[string]string{input: a.get(input), context: a.get(context)})
 			if *update {
 				a.set(written, out)
-				a.set(set, messages)
+				a.set(stderrFile, messages)
 				if err := os.WriteFile(filepath.Join(directory, a.file), txtar.Format(a.txtar), 0o644); err != nil {
 					t.Fatal(err)
 				}
@@ -114,14 +114,14 @@ func TestCompanionsAreWrittenAsTheGoldenFilesSay(t *testing.T) {
 			if want := a.get(written); out != want {
 				t.Errorf("written:\n%s\nwant:\n%s", out, want)
 			}
-			if want := a.get(set); messages != want {
+			if want := a.get(stderrFile); messages != want {
 				t.Errorf("said:\n%s\nwant:\n%s", messages, want)
 			}
 		})
 	}
 }
 
-func TestASecondRunWritesNothing(t *testing.T) {
+func TestSecondRunWritesNothing(t *testing.T) {
 	for _, a := range archives(t) {
 		t.Run(a.name(), func(t *testing.T) {
 			out, messages := a.run(t, []string{"companions"}, map[string]string{input: a.get(input), context: a.get(context), written: a.get(written)})
@@ -132,7 +132,7 @@ func TestASecondRunWritesNothing(t *testing.T) {
 	}
 }
 
-// findings judges the manifests, of which somebody says that they are complete.
+// findings checks the manifests with --complete.
 func (a *archive) findings(t *testing.T, files map[string]string) []verdict.Finding {
 	t.Helper()
 	out, _ := a.run(t, []string{"check", "--complete", "-o", "json", "--fail-on", "never"}, files)
@@ -145,7 +145,7 @@ func (a *archive) findings(t *testing.T, files map[string]string) []verdict.Find
 	return report.Findings
 }
 
-// created returns the texts of the objects that findings have as their fix.
+// created returns the YAML of the objects that the findings' fixes create.
 func created(findings []verdict.Finding) []string {
 	var all []string
 	for i := range findings {
@@ -157,7 +157,7 @@ func created(findings []verdict.Finding) []string {
 	return all
 }
 
-func TestEachCompanionIsTheFixOfAFinding(t *testing.T) {
+func TestCompanionsMatchFixes(t *testing.T) {
 	for _, a := range archives(t) {
 		t.Run(a.name(), func(t *testing.T) {
 			fixes := created(a.findings(t, map[string]string{input: a.get(input), context: a.get(context)}))
@@ -176,7 +176,7 @@ func TestEachCompanionIsTheFixOfAFinding(t *testing.T) {
 	}
 }
 
-func TestWhatIsWrittenEndsTheFindingsThatAskForItAndMakesNone(t *testing.T) {
+func TestCompanionsResolveFindingsWithoutAddingAny(t *testing.T) {
 	for _, a := range archives(t) {
 		if a.get(written) == "" {
 			continue
@@ -189,7 +189,7 @@ func TestWhatIsWrittenEndsTheFindingsThatAskForItAndMakesNone(t *testing.T) {
 			after := a.findings(t, map[string]string{input: a.get(input), context: a.get(context), written: a.get(written)})
 			for _, finding := range after {
 				if count[finding.Rule]--; count[finding.Rule] < 0 {
-					t.Errorf("this is new: %s [%s]", finding.Message, finding.Rule)
+					t.Errorf("new finding: %s [%s]", finding.Message, finding.Rule)
 				}
 			}
 			if left := created(after); len(left) > 0 {
@@ -199,10 +199,10 @@ func TestWhatIsWrittenEndsTheFindingsThatAskForItAndMakesNone(t *testing.T) {
 	}
 }
 
-func TestEachCodeOfCompanionsOccurs(t *testing.T) {
+func TestEveryReasonCodeIsCovered(t *testing.T) {
 	var all strings.Builder
 	for _, a := range archives(t) {
-		all.WriteString(strings.Join(strings.Fields(strings.ReplaceAll(a.get(written), "\n#", "")), " ") + a.get(set))
+		all.WriteString(strings.Join(strings.Fields(strings.ReplaceAll(a.get(written), "\n#", "")), " ") + a.get(stderrFile))
 	}
 	for _, reason := range verdict.Reasons() {
 		if reason.Outcome == verdict.OutcomeCompanion && !strings.Contains(all.String(), "["+string(reason.Code)+"]") {

@@ -65,8 +65,8 @@ func connections(t *testing.T) map[string]string {
 	return answers
 }
 
-// The operator runs in every case, but companions is shown it in only half of them.
-func TestStrimzisCompanionsCutOffNoConnection(t *testing.T) {
+// The operator runs in every case, but is passed to companions in only half of them.
+func TestStrimziCompanionsBlockNoConnection(t *testing.T) {
 	r := rand.New(rand.NewPCG(35, 1))
 	locked := 0
 	for range 150 {
@@ -82,9 +82,9 @@ func TestStrimzisCompanionsCutOffNoConnection(t *testing.T) {
 		if shown {
 			arguments = append(arguments, "--context", "operator.yaml")
 		}
-		var out, set bytes.Buffer
-		if code := cli.Run(t.Context(), arguments, strings.NewReader(""), &out, &set); code != 0 {
-			t.Fatalf("exit code %d: %s\n%s", code, set.String(), cluster)
+		var out, stderr bytes.Buffer
+		if code := cli.Run(t.Context(), arguments, strings.NewReader(""), &out, &stderr); code != 0 {
+			t.Fatalf("exit code %d: %s\n%s", code, stderr.String(), cluster)
 		}
 		if strings.Contains(out.String(), "- '8443'") {
 			locked++

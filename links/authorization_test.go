@@ -9,46 +9,47 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// authorizationPolicy is one for the namespace events; lines are its spec.
+// authorizationPolicy returns a policy in the namespace events; lines form its spec.
 func authorizationPolicy(name string, lines ...string) string {
 	return "apiVersion: security.istio.io/v1\nkind: AuthorizationPolicy\nmetadata: {name: " + name + ", namespace: events}\nspec:\n  " + strings.Join(lines, "\n  ") + "\n"
 }
 
-// allow is a policy with one rule that allows.
+// allow returns an ALLOW policy with one rule.
 func allow(rule string) string { return authorizationPolicy("allow", "rules:", "- "+rule) }
 
-// deny is a policy with one rule that denies.
+// deny returns a DENY policy with one rule.
 func deny(rule string) string {
 	return authorizationPolicy("deny", "action: DENY", "rules:", "- "+rule)
 }
 
-// A test in test/istio compares all of this with Istio's own code.
-func TestPoliciesLetInWhomIstioDoes(t *testing.T) {
+// A test in test/istio checks these cases against Istio's own code.
+func TestAdmits(t *testing.T) {
 	others := allow("from: [{source: {principals: [cluster.local/ns/shop/sa/payments]}}]")
 	for _, test := range []struct {
 		name, policies string
 		want           mesh.Answer
 		because        string
 	}{
-		{"no policy", "", mesh.Yes, "no AuthorizationPolicy is in the way"},
-		{"who is named", allow("from: [{source: {principals: [cluster.local/ns/shop/sa/orders]}}]"), mesh.Yes, "events/allow lets it in"},
-		{"who is not", others, mesh.No, "events/allow lets others in"},
+		{"no policy", "", mesh.Yes, "no AuthorizationPolicy blocks the client"},
+		{"listed principal", allow("from: [{source: {principals: [cluster.local/ns/shop/sa/orders]}}]"), mesh.Yes, "events/allow allows the client"},
+		{"unlisted principal", others, mesh.No, "events/allow does not allow"},
 		{"one of several", others + "---\n" + authorizationPolicy("orders", "rules:", "- from: [{source: {namespaces: [payments]}}, {source: {namespaces: [shop]}}]"), mesh.Yes, "events/orders"},
 		{"everybody", allow("{}"), mesh.Yes, ""},
 		{"nobody", authorizationPolicy("nobody", "{}"), mesh.No, "events/nobody"},
 		{"all but one are denied", deny("from: [{source: {notPrincipals: ['*/sa/orders']}}]"), mesh.Yes, ""},
 		{"denied, though allowed", allow("{}") + "---\n" + deny("from: [{source: {namespaces: [shop]}}]"), mesh.No, "events/deny denies orders"},
 
-		// For HTTP alone: a rule that allows falls, and one that denies loses what limits it.
+		// With an HTTP-only condition, an ALLOW rule never matches and a DENY rule ignores the
+		// condition.
 		{"allowed by a method", allow("to: [{operation: {methods: [GET]}}]"), mesh.No, ""},
 		{"allowed by a header", allow("when: [{key: 'request.headers[x-team]', values: [orders]}]"), mesh.No, ""},
-		{"denied by a method", deny("to: [{operation: {methods: [DELETE]}}]"), mesh.No, "Istio leaves out conditions for HTTP"},
+		{"denied by a method", deny("to: [{operation: {methods: [DELETE]}}]"), mesh.No, "Istio ignores HTTP conditions"},
 		{"denied by a method, on another port", deny("to: [{operation: {methods: [DELETE], ports: ['8080']}}]"), mesh.Yes, ""},
 
-		{"only written down", authorizationPolicy("audit", "action: AUDIT", "rules: [{}]"), mesh.Yes, ""},
-		{"on trial", strings.Replace(deny("{}"), "{name: deny", "{annotations: {istio.io/dry-run: 'true'}, name: deny", 1), mesh.Yes, ""},
-		{"decided by somebody else", authorizationPolicy("asks", "action: CUSTOM", "provider: {name: opa}", "rules: [{}]"), mesh.Unknown, "events/asks asks somebody else"},
-		{"decided by somebody else, for others", authorizationPolicy("asks", "action: CUSTOM", "provider: {name: opa}", "rules: [{to: [{operation: {ports: ['8080']}}]}]"), mesh.Yes, ""},
+		{"AUDIT action", authorizationPolicy("audit", "action: AUDIT", "rules: [{}]"), mesh.Yes, ""},
+		{"dry run", strings.Replace(deny("{}"), "{name: deny", "{annotations: {istio.io/dry-run: 'true'}, name: deny", 1), mesh.Yes, ""},
+		{"CUSTOM action", authorizationPolicy("asks", "action: CUSTOM", "provider: {name: opa}", "rules: [{}]"), mesh.Unknown, "events/asks delegates to an external authorizer"},
+		{"CUSTOM action on another port", authorizationPolicy("asks", "action: CUSTOM", "provider: {name: opa}", "rules: [{to: [{operation: {ports: ['8080']}}]}]"), mesh.Yes, ""},
 		{"for other pods", authorizationPolicy("other", "selector: {matchLabels: {app: zookeeper}}"), mesh.Yes, ""},
 		{"for these pods", authorizationPolicy("these", ofKafka), mesh.No, ""},
 		{"for a gateway", authorizationPolicy("gateway", "targetRefs: [{kind: Gateway, group: gateway.networking.k8s.io, name: public}]"), mesh.Yes, ""},
@@ -59,18 +60,18 @@ func TestPoliciesLetInWhomIstioDoes(t *testing.T) {
 		{"on all ports but this", allow("to: [{operation: {notPorts: ['9092']}}]"), mesh.No, ""},
 		{"on this port, by a condition", allow("when: [{key: destination.port, values: ['9092']}]"), mesh.Yes, ""},
 
-		{"a namespace by its beginning", allow("from: [{source: {namespaces: ['sh*']}}]"), mesh.Yes, ""},
-		{"a namespace by what follows it", allow("from: [{source: {namespaces: ['*a']}}]"), mesh.Yes, ""},
+		{"a namespace prefix", allow("from: [{source: {namespaces: ['sh*']}}]"), mesh.Yes, ""},
+		{"a namespace wildcard that matches the rest of the ID", allow("from: [{source: {namespaces: ['*a']}}]"), mesh.Yes, ""},
 		{"an account of the policy's namespace", allow("from: [{source: {serviceAccounts: [orders]}}]"), mesh.No, ""},
-		{"an account of another one", allow("from: [{source: {serviceAccounts: [shop/orders]}}]"), mesh.Yes, ""},
+		{"an account in another namespace", allow("from: [{source: {serviceAccounts: [shop/orders]}}]"), mesh.Yes, ""},
 		{"an account with a namespace's whole path", allow("when: [{key: source.principal, values: ['cluster.local/ns/shop/*']}]"), mesh.Yes, ""},
 
-		{"allowed by an address", allow("from: [{source: {ipBlocks: [10.0.0.0/8]}}]"), mesh.Unknown, "may let it in"},
+		{"allowed by an address", allow("from: [{source: {ipBlocks: [10.0.0.0/8]}}]"), mesh.Unknown, "may allow the client"},
 		{"allowed by an address, or anyway", allow("from: [{source: {ipBlocks: [10.0.0.0/8]}}, {source: {namespaces: [shop]}}]"), mesh.Yes, ""},
-		{"denied by an address", deny("when: [{key: remote.ip, notValues: [10.0.0.0/8]}]"), mesh.Unknown, "may deny it"},
-		{"denied by an address, and not allowed", deny("from: [{source: {ipBlocks: [10.0.0.0/8]}}]") + "---\n" + others, mesh.No, "lets others in"},
-		{"with a field that only a later release knows", allow("to: [{operation: {ports: ['9092'], colours: [red]}}]"), mesh.Yes, ""},
-		{"by what nobody knows", allow("when: [{key: source.weather, values: [rain]}]"), mesh.Unknown, ""},
+		{"denied by an address", deny("when: [{key: remote.ip, notValues: [10.0.0.0/8]}]"), mesh.Unknown, "may deny the client"},
+		{"denied by an address, and not allowed", deny("from: [{source: {ipBlocks: [10.0.0.0/8]}}]") + "---\n" + others, mesh.No, "does not allow"},
+		{"with a field from a later release", allow("to: [{operation: {ports: ['9092'], colours: [red]}}]"), mesh.Yes, ""},
+		{"by an unknown attribute", allow("when: [{key: source.weather, values: [rain]}]"), mesh.Unknown, ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			c := clusterOf(t, shop, meshConfig("{}"), test.policies)
@@ -85,7 +86,7 @@ func TestPoliciesLetInWhomIstioDoes(t *testing.T) {
 	}
 }
 
-func TestOnlyTheMeshsMTLSProvesWhoSomebodyIs(t *testing.T) {
+func TestIdentityRequiresIstioMTLS(t *testing.T) {
 	for policy, want := range map[string]mesh.Answer{
 		allow("from: [{source: {principals: ['*']}}]"):                               mesh.No,
 		allow("from: [{source: {notNamespaces: [payments]}}]"):                       mesh.Yes,
@@ -99,7 +100,7 @@ func TestOnlyTheMeshsMTLSProvesWhoSomebodyIs(t *testing.T) {
 	}
 }
 
-func TestAnAccountWithoutANamespaceIsOneOfThePolicys(t *testing.T) {
+func TestServiceAccountDefaultsToPolicyNamespace(t *testing.T) {
 	const local = `
 apiVersion: v1
 kind: Pod
@@ -112,7 +113,7 @@ spec: {serviceAccountName: orders, containers: [{name: local, image: "local:1"}]
 	}
 }
 
-func TestAPolicyOfTheRootNamespaceCountsOnceForItsPods(t *testing.T) {
+func TestRootNamespacePolicyAppliesOnce(t *testing.T) {
 	const istiod = "apiVersion: v1\nkind: Pod\nmetadata: {name: istiod, namespace: istio-system}\nspec: {containers: [{name: discovery, image: 'pilot:1'}]}\n"
 	c := clusterOf(t, shop, istiod, strings.Replace(deny("{}"), "namespace: events", "namespace: istio-system", 1))
 	if got := links.Admits(t.Context(), c.state, links.Mutual, c.ends["orders"], c.ends["istiod"], 15012); got.Answer != mesh.No {
@@ -120,7 +121,7 @@ func TestAPolicyOfTheRootNamespaceCountsOnceForItsPods(t *testing.T) {
 	}
 }
 
-func TestTrustDomainsAreThoseOfTheMesh(t *testing.T) {
+func TestTrustDomains(t *testing.T) {
 	const moved = "{trustDomain: new.example, trustDomainAliases: [old.example]}"
 	principal := func(pattern string) string { return "from: [{source: {principals: ['" + pattern + "']}}]" }
 	domain := func(pattern string) string { return "from: [{source: {trustDomains: ['" + pattern + "']}}]" }
@@ -134,7 +135,7 @@ func TestTrustDomainsAreThoseOfTheMesh(t *testing.T) {
 		{moved, principal("other.example/ns/shop/sa/orders"), mesh.No},
 		{moved, principal("*/ns/shop/sa/orders"), mesh.Yes},
 		{moved, principal("cluster.local/ns/shop/sa/*"), mesh.Yes},
-		{moved, principal("cluster.local/ns/shop/*"), mesh.No}, // which is no whole identity
+		{moved, principal("cluster.local/ns/shop/*"), mesh.No}, // not a complete principal
 		{moved, domain("old.example"), mesh.Yes},
 		{moved, domain("cluster.local"), mesh.No},
 		{moved, domain("*.example"), mesh.Yes},
@@ -155,7 +156,7 @@ func TestTrustDomainsAreThoseOfTheMesh(t *testing.T) {
 	}
 }
 
-func TestPoliciesThatAreNotSeenMayRefuse(t *testing.T) {
+func TestAdmitsWithIncompletePolicies(t *testing.T) {
 	const homeless = "apiVersion: v1\nkind: Pod\nmetadata: {name: homeless}\nspec: {containers: [{name: homeless, image: 'homeless:1'}]}\n"
 	for _, test := range []struct {
 		from, policy string

@@ -10,7 +10,8 @@ import (
 	"github.com/sluice-dev/sluice/surroundings/surroundingstest"
 )
 
-// shop has Kafka in the namespace events, and in shop two that dial it: legacy has no sidecar.
+// shop has Kafka in the namespace events and two clients in the namespace shop. legacy has no
+// sidecar.
 const shop = `
 apiVersion: v1
 kind: Namespace
@@ -55,7 +56,7 @@ spec:
     spec: {containers: [{name: legacy, image: "legacy:1"}]}
 `
 
-// oldBrokers are more pods of Kafka, without a sidecar.
+// oldBrokers adds Kafka pods without a sidecar.
 const oldBrokers = `
 apiVersion: apps/v1
 kind: StatefulSet
@@ -74,7 +75,7 @@ metadata: {name: stranger, namespace: elsewhere}
 spec: {template: {spec: {containers: [{name: stranger, image: "stranger:1"}]}}}
 `
 
-// cluster is what manifests show, and the workloads among them by their names.
+// cluster holds the state of a set of manifests, and their workloads by name.
 type cluster struct {
 	t     *testing.T
 	state surroundings.Surroundings
@@ -82,7 +83,7 @@ type cluster struct {
 	all   []*links.End
 }
 
-// clusterOf reads manifests that show all there is.
+// clusterOf loads manifests and treats them as complete.
 func clusterOf(t *testing.T, manifests ...string) *cluster {
 	t.Helper()
 	c := &cluster{t: t, state: surroundingstest.Whole{Files: surroundingstest.Files(t, manifests...)}, ends: map[string]*links.End{}}
@@ -100,18 +101,18 @@ func clusterOf(t *testing.T, manifests ...string) *cluster {
 	return c
 }
 
-// inPart lets the manifests show only a part.
+// inPart treats the manifests as incomplete.
 func (c *cluster) inPart() *cluster {
 	c.state = c.state.(surroundingstest.Whole).Files
 	return c
 }
 
-// target is a port of a Service of the namespace events.
+// target returns a Service port in the namespace events.
 func (c *cluster) target(service string, port int) *links.Target {
 	c.t.Helper()
 	found, _ := c.state.Object(c.t.Context(), surroundings.Service, "events", service)
 	if found.Root == nil {
-		c.t.Fatalf("there is no Service %s", service)
+		c.t.Fatalf("Service %s not found", service)
 	}
 	target := &links.Target{Service: mesh.Host{Service: found, Namespace: "events", Name: service}, Port: port, Number: port}
 	for _, end := range c.all {

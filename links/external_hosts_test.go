@@ -9,7 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-func TestTheMeshLetsOutWhatItKnows(t *testing.T) {
+func TestExternalHosts(t *testing.T) {
 	const (
 		only  = "outboundTrafficPolicy: {mode: REGISTRY_ONLY}"
 		entry = "apiVersion: networking.istio.io/v1\nkind: ServiceEntry\nmetadata: {name: cloud, namespace: events}\nspec: {hosts: ['*.kafka.example.org'], ports: [{number: 9092, name: tcp, protocol: TCP}]}\n"
@@ -19,18 +19,18 @@ func TestTheMeshLetsOutWhatItKnows(t *testing.T) {
 		want                          mesh.Answer
 		because                       string
 	}{
-		{"to anybody", "{}", "", "orders", "b-1.kafka.example.org", mesh.Unknown, "the mesh lets it out"},
-		{"to nobody", only, "", "orders", "b-1.kafka.example.org", mesh.No, "lets nothing out"},
-		{"to whom a ServiceEntry names", only, entry, "orders", "b-1.kafka.example.org", mesh.Unknown, "the mesh lets it out"},
-		{"not to others", only, entry, "orders", "b-1.kafka.example.com", mesh.No, "lets nothing out"},
-		{"not for others", only, strings.Replace(entry, "spec: {", "spec: {exportTo: [.], ", 1), "orders", "b-1.kafka.example.org", mesh.No, "lets nothing out"},
-		{"on another port", only, strings.Replace(entry, "9092", "9094", 1), "orders", "b-1.kafka.example.org", mesh.No, "lets nothing out"},
+		{"ALLOW_ANY", "{}", "", "orders", "b-1.kafka.example.org", mesh.Unknown, "the mesh allows the connection"},
+		{"REGISTRY_ONLY", only, "", "orders", "b-1.kafka.example.org", mesh.No, "blocks hosts that are not in the mesh registry"},
+		{"a host in a ServiceEntry", only, entry, "orders", "b-1.kafka.example.org", mesh.Unknown, "the mesh allows the connection"},
+		{"another host", only, entry, "orders", "b-1.kafka.example.com", mesh.No, "blocks hosts that are not in the mesh registry"},
+		{"a ServiceEntry that is not exported", only, strings.Replace(entry, "spec: {", "spec: {exportTo: [.], ", 1), "orders", "b-1.kafka.example.org", mesh.No, "blocks hosts that are not in the mesh registry"},
+		{"on another port", only, strings.Replace(entry, "9092", "9094", 1), "orders", "b-1.kafka.example.org", mesh.No, "blocks hosts that are not in the mesh registry"},
 		{"where a Sidecar decides", only, entry + "---\n" + sidecar("name: own", "shop", "{egress: [{hosts: [./*]}]}"), "orders", "b-1.kafka.example.org", mesh.Unknown, "Sidecar shop/own"},
-		{"without a sidecar", only, "", "legacy", "b-1.kafka.example.org", mesh.Unknown, "the mesh lets it out"},
-		{"with one, perhaps", only, "", "stranger", "b-1.kafka.example.org", mesh.Unknown, "whether stranger has a sidecar"},
-		{"to an address", "{}", "", "orders", "10.1.2.3", mesh.Unknown, "whose address 10.1.2.3 is"},
+		{"without a sidecar", only, "", "legacy", "b-1.kafka.example.org", mesh.Unknown, "the mesh allows the connection"},
+		{"unknown sidecar", only, "", "stranger", "b-1.kafka.example.org", mesh.Unknown, "whether stranger has a sidecar"},
+		{"to an address", "{}", "", "orders", "10.1.2.3", mesh.Unknown, "the owner of IP address 10.1.2.3 is unknown"},
 		{"to a Service", "{}", "", "orders", "kafka.events", "", ""},
-		{"to a Service that is not there", "{}", "", "orders", "broker.events", "", ""},
+		{"to a missing Service", "{}", "", "orders", "broker.events", "", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			c := clusterOf(t, shop, elsewhere, meshConfig(test.config), test.entry)

@@ -12,17 +12,17 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// gateway is one in the namespace events with one server.
+// gateway returns a Gateway with one server in the namespace events.
 func gateway(server string) string {
 	return "apiVersion: networking.istio.io/v1\nkind: Gateway\nmetadata: {name: edge, namespace: events}\nspec: {selector: {istio: edge}, servers: [{" + server + "}]}\n"
 }
 
-// virtualService is one in the namespace events for that Gateway.
+// virtualService returns a VirtualService bound to that Gateway.
 func virtualService(name, hosts, routes string) string {
 	return "apiVersion: networking.istio.io/v1\nkind: VirtualService\nmetadata: {name: " + name + ", namespace: events}\nspec: {gateways: [edge], hosts: [" + hosts + "], " + routes + "}\n"
 }
 
-// to is a route to a Service.
+// to returns a route to a Service.
 func to(host string) string {
 	return "route: [{destination: {host: " + host + ", port: {number: 9092}}}]"
 }
@@ -41,8 +41,8 @@ const (
 	secureServer = "port: {number: 9094, name: tls-kafka, protocol: TLS}, hosts: ['*.example.org'], tls: "
 )
 
-// A test in test/istio compares this with Istio's own code.
-func TestVirtualServicesOpenWays(t *testing.T) {
+// A test in test/istio checks these cases against Istio's own code.
+func TestIngressPaths(t *testing.T) {
 	everything, first := virtualService("kafka", "'*'", "tcp: [{"+to("kafka")+"}]"), virtualService("first", "kafka-0.example.org", "tcp: [{"+to("kafka")+"}]")
 	for _, test := range []struct{ name, manifests, want string }{
 		{"by a port", gateway(openServer) + "---\n" + everything, "*:9094"},
@@ -50,16 +50,16 @@ func TestVirtualServicesOpenWays(t *testing.T) {
 		{"by the port of a match", gateway(openServer) + "---\n" + virtualService("kafka", "'*'", "tcp: [{match: [{port: 9095}], "+to("brokers")+"}, {match: [{port: 9094}], "+to("kafka")+"}]"), "*:9094"},
 		{"by a match for another port", gateway(openServer) + "---\n" + virtualService("kafka", "'*'", "tcp: [{match: [{port: 9095}], "+to("kafka")+"}]"), ""},
 		{"by a match for another Gateway", gateway(openServer) + "---\n" + virtualService("kafka", "'*'", "tcp: [{match: [{gateways: [shop/edge]}], "+to("kafka")+"}]"), ""},
-		{"by a name, with TLS that ends there", gateway(secureServer+"{mode: SIMPLE}") + "---\n" + first, "kafka-0.example.org:9094"},
-		{"by a name, with TLS that passes", gateway(secureServer+"{mode: PASSTHROUGH}") + "---\n" + virtualService("kafka", "kafka-0.example.org", "tls: [{match: [{port: 9094, sniHosts: [kafka-0.example.org]}], "+to("kafka")+"}]"), "kafka-0.example.org:9094"},
-		{"by tcp routes, with TLS that passes", gateway(secureServer+"{mode: PASSTHROUGH}") + "---\n" + first, ""},
+		{"by a name, with TLS termination", gateway(secureServer+"{mode: SIMPLE}") + "---\n" + first, "kafka-0.example.org:9094"},
+		{"by a name, with TLS passthrough", gateway(secureServer+"{mode: PASSTHROUGH}") + "---\n" + virtualService("kafka", "kafka-0.example.org", "tls: [{match: [{port: 9094, sniHosts: [kafka-0.example.org]}], "+to("kafka")+"}]"), "kafka-0.example.org:9094"},
+		{"by tcp routes, with TLS passthrough", gateway(secureServer+"{mode: PASSTHROUGH}") + "---\n" + first, ""},
 		{"for a name that the server does not have", gateway(secureServer+"{mode: SIMPLE}") + "---\n" + virtualService("kafka", "kafka.example.com", "tcp: [{"+to("kafka")+"}]"), ""},
 		{"for a server of another namespace", gateway(strings.Replace(openServer, "'*'", "shop/*", 1)) + "---\n" + everything, ""},
-		{"for a server of the own namespace", gateway(strings.Replace(openServer, "'*'", "./*", 1)) + "---\n" + everything, "*:9094"},
+		{"for a server in the same namespace", gateway(strings.Replace(openServer, "'*'", "./*", 1)) + "---\n" + everything, "*:9094"},
 		{"by HTTP", gateway("port: {number: 80, name: http, protocol: HTTP}, hosts: ['*']") + "---\n" + everything, ""},
-		{"by a Gateway that is not here", everything, ""},
-		{"by two that want the same port", gateway(openServer) + "---\n" + everything + "---\n" + first, ""},
-		{"by two that want the same port for different Services", gateway(openServer) + "---\n" + everything + "---\n" + strings.Replace(first, "host: kafka,", "host: brokers,", 1), "kafka-0.example.org:9094"},
+		{"by a missing Gateway", everything, ""},
+		{"by two VirtualServices on the same port", gateway(openServer) + "---\n" + everything + "---\n" + first, ""},
+		{"by two VirtualServices on the same port for different Services", gateway(openServer) + "---\n" + everything + "---\n" + strings.Replace(first, "host: kafka,", "host: brokers,", 1), "kafka-0.example.org:9094"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			var got []string
@@ -73,7 +73,7 @@ func TestVirtualServicesOpenWays(t *testing.T) {
 	}
 }
 
-func TestClientsOutsideAreToldWhatTheyCanReach(t *testing.T) {
+func TestExternalAdvertisedAddress(t *testing.T) {
 	ports := func(clients, outside string) []links.ListeningPort {
 		return []links.ListeningPort{{Number: 9092, Name: "CLIENTS", TLS: mesh.No, Advertised: clients}, {Number: 9095, Name: "OUTSIDE", TLS: mesh.Yes, Advertised: outside}}
 	}
@@ -83,21 +83,21 @@ func TestClientsOutsideAreToldWhatTheyCanReach(t *testing.T) {
 		ports                 []links.ListeningPort
 		want                  mesh.Answer
 		code                  verdict.Code
-		// format is in the reason or the fix.
-		format string
+		// message must appear in the reason or the fix.
+		message string
 	}{
-		{"names of pods", openServer, "kafka", inside, mesh.No, verdict.LinkAdvertised, "a listener for clients outside"},
-		{"the name of a Service, beside a listener for them", openServer, "kafka", own, mesh.No, verdict.LinkAdvertised, "lead to port 9095 of the pods, whose listener OUTSIDE"},
-		{"themselves", openServer, "kafka", ports("localhost:9092", ""), mesh.No, verdict.LinkAdvertised, "is the client itself"},
+		{"names of pods", openServer, "kafka", inside, mesh.No, verdict.LinkAdvertised, "add an external listener"},
+		{"a Service name, with an external listener available", openServer, "kafka", own, mesh.No, verdict.LinkAdvertised, "route to pod port 9095, whose listener OUTSIDE"},
+		{"localhost", openServer, "kafka", ports("localhost:9092", ""), mesh.No, verdict.LinkAdvertised, "is the client itself"},
 		{"a name of the gateway", openServer, "kafka", ports("kafka-0.example.org:9094", ""), mesh.Yes, "", ""},
-		{"what nobody sees", openServer, "kafka", ports("", ""), mesh.Unknown, "", "is not seen"},
-		{"what a variable says", openServer, "kafka", ports("$HOST_IP:9094", ""), mesh.Unknown, "", "is not seen"},
-		{"by a whole name", openServer, "kafka.events.svc.cluster.local", ports("kafka-0.example.org:9094", ""), mesh.Yes, "", ""},
-		{"by half a name", openServer, "kafka.events", ports("kafka-0.example.org:9094", ""), mesh.No, verdict.LinkNoService, "write kafka.events.svc.cluster.local"},
+		{"an unknown address", openServer, "kafka", ports("", ""), mesh.Unknown, "", "the advertised address is unknown"},
+		{"a variable", openServer, "kafka", ports("$HOST_IP:9094", ""), mesh.Unknown, "", "the advertised address is unknown"},
+		{"by a fully qualified name", openServer, "kafka.events.svc.cluster.local", ports("kafka-0.example.org:9094", ""), mesh.Yes, "", ""},
+		{"by a partially qualified name", openServer, "kafka.events", ports("kafka-0.example.org:9094", ""), mesh.No, verdict.LinkNoService, "use kafka.events.svc.cluster.local"},
 		{"by a headless Service", openServer, "brokers", ports("kafka-0.example.org:9094", ""), mesh.Yes, "", ""},
-		{"in TLS that only the gateway does", secureServer + "{mode: SIMPLE}", "kafka", ports("kafka-0.example.org:9094", ""), mesh.Yes, "", ""},
-		{"in TLS that the listener wants", secureServer + "{mode: SIMPLE}", "secure", own, mesh.No, verdict.LinkGatewayTLS, "PASSTHROUGH"},
-		{"in TLS that nobody takes off", secureServer + "{mode: PASSTHROUGH}", "kafka", ports("kafka-0.example.org:9094", ""), mesh.No, verdict.LinkGatewayTLS, "SIMPLE or MUTUAL"},
+		{"TLS terminated for a plaintext listener", secureServer + "{mode: SIMPLE}", "kafka", ports("kafka-0.example.org:9094", ""), mesh.Yes, "", ""},
+		{"TLS terminated for a TLS listener", secureServer + "{mode: SIMPLE}", "secure", own, mesh.No, verdict.LinkGatewayTLS, "PASSTHROUGH"},
+		{"TLS passed to a plaintext listener", secureServer + "{mode: PASSTHROUGH}", "kafka", ports("kafka-0.example.org:9094", ""), mesh.No, verdict.LinkGatewayTLS, "SIMPLE or MUTUAL"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			routes := "tcp: [{" + to(test.service) + "}], tls: [{match: [{sniHosts: [kafka.example.org]}], " + to(test.service) + "}]"
@@ -105,18 +105,18 @@ func TestClientsOutsideAreToldWhatTheyCanReach(t *testing.T) {
 			c := clusterOf(t, shop, secure, gateway(test.server), virtualService("kafka", "kafka.example.org", routes))
 			path := c.paths()[0]
 			got := path.Follow(t.Context(), c.state, "kafka.example.org", c.all, []*links.Server{{End: c.ends["kafka"], Ports: test.ports, Complete: true}})
-			if got.Answer != test.want || !strings.Contains(got.Because+got.Fix, test.format) {
+			if got.Answer != test.want || !strings.Contains(got.Because+got.Fix, test.message) {
 				t.Errorf("got %s: %s; %s", got.Answer, got.Because, got.Fix)
 			}
 			if test.code != "" && !slices.ContainsFunc(got.Hops, func(hop links.Hop) bool { return hop.Answer == mesh.No && hop.Code == test.code }) {
-				t.Errorf("it does not end by %s: %+v", test.code, got.Hops)
+				t.Errorf("no hop fails with %s: %+v", test.code, got.Hops)
 			}
 		})
 	}
 }
 
-// A server that takes off TLS has one route, whatever name was dialled.
-func TestAGatewayLeadsAllNamesToTheOldest(t *testing.T) {
+// A server that terminates TLS has one route for all hostnames.
+func TestGatewayUsesOldestVirtualService(t *testing.T) {
 	aged := func(manifest, age string) string {
 		return strings.Replace(manifest, "namespace: events}", "namespace: events"+age+"}", 1)
 	}
@@ -128,11 +128,11 @@ func TestAGatewayLeadsAllNamesToTheOldest(t *testing.T) {
 	const older, younger = ", creationTimestamp: '2026-01-01T00:00:00Z'", ", creationTimestamp: '2026-01-02T00:00:00Z'"
 	for _, test := range []struct{ name, server, first, second, host, fix string }{
 		{"the oldest", secureServer + "{mode: SIMPLE}", aged(first, older), aged(second, younger), "kafka-0.example.org", ""},
-		{"the other", secureServer + "{mode: SIMPLE}", aged(first, older), aged(second, younger), "kafka-1.example.org", "a server of its own"},
-		{"nobody knows which is the oldest", secureServer + "{mode: SIMPLE}", first, second, "kafka-0.example.org", "a server of its own"},
-		{"without TLS", openServer, first, second, "kafka-1.example.org", "a port of its own"},
-		{"both lead to the same", secureServer + "{mode: SIMPLE}", aged(first, older), aged(strings.Replace(second, "host: brokers", "host: kafka", 1), younger), "kafka-1.example.org", ""},
-		{"TLS that passes", secureServer + "{mode: PASSTHROUGH}", passing(first, "kafka-0.example.org"), passing(second, "kafka-1.example.org"), "kafka-1.example.org", ""},
+		{"the other", secureServer + "{mode: SIMPLE}", aged(first, older), aged(second, younger), "kafka-1.example.org", "add a Gateway server"},
+		{"unknown order", secureServer + "{mode: SIMPLE}", first, second, "kafka-0.example.org", "add a Gateway server"},
+		{"without TLS", openServer, first, second, "kafka-1.example.org", "add a Gateway port"},
+		{"same destination", secureServer + "{mode: SIMPLE}", aged(first, older), aged(strings.Replace(second, "host: brokers", "host: kafka", 1), younger), "kafka-1.example.org", ""},
+		{"TLS passthrough", secureServer + "{mode: PASSTHROUGH}", passing(first, "kafka-0.example.org"), passing(second, "kafka-1.example.org"), "kafka-1.example.org", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			tls := mesh.No
@@ -150,8 +150,8 @@ func TestAGatewayLeadsAllNamesToTheOldest(t *testing.T) {
 	}
 }
 
-// A gateway in the mesh is a client like others to policies, by the account of its pods.
-func TestPoliciesDecideAboutTheGateway(t *testing.T) {
+// Policies treat a gateway like any other client, by its service account.
+func TestPoliciesApplyToGateway(t *testing.T) {
 	const pods = `
 apiVersion: apps/v1
 kind: Deployment
@@ -166,6 +166,6 @@ spec: {template: {metadata: {labels: {istio: edge}}, spec: {serviceAccountName: 
 		}
 	}
 	if got := links.Astray("kafka.example.org", 9094); got.Answer != mesh.Unknown || got.From.Object != links.Outside {
-		t.Errorf("without a way: %+v", got)
+		t.Errorf("without an ingress path: %+v", got)
 	}
 }

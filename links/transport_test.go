@@ -9,29 +9,29 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// destinationRule is one for Kafka; spec are more lines of its spec.
+// destinationRule returns a rule for Kafka; spec holds additional lines of its spec.
 func destinationRule(name, spec string) string {
 	return "apiVersion: networking.istio.io/v1\nkind: DestinationRule\nmetadata: {name: " + name + ", namespace: events}\nspec:\n  host: '*.events.svc.cluster.local'\n  " + spec + "\n"
 }
 
-// peerAuthentication is one for the namespace events.
+// peerAuthentication returns a policy in the namespace events.
 func peerAuthentication(name, spec string) string {
 	return "apiVersion: security.istio.io/v1\nkind: PeerAuthentication\nmetadata: {name: " + name + ", namespace: events}\nspec: " + spec + "\n"
 }
 
-// meshConfig is the configuration of the mesh.
+// meshConfig returns the mesh ConfigMap.
 func meshConfig(text string) string {
 	return "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: istio, namespace: istio-system}\ndata: {mesh: '" + text + "'}\n"
 }
 
 const ofKafka = "selector: {matchLabels: {app: kafka}}"
 
-// A test in test/istio compares all of this with Istio's own code.
-func TestClientsSendAsIstioTellsThem(t *testing.T) {
+// A test in test/istio checks these cases against Istio's own code.
+func TestSends(t *testing.T) {
 	const kafka, brokers = "kafka", "brokers"
 	for _, test := range []struct {
 		name, manifests string
-		// from dials service, and gets the pod to.
+		// from connects to service and reaches the pod to.
 		from, service, to string
 		want              links.Wire
 		because           string
@@ -39,49 +39,49 @@ func TestClientsSendAsIstioTellsThem(t *testing.T) {
 		{"both have a sidecar", "", "orders", kafka, "kafka", links.Mutual, "both sides have a sidecar"},
 		{"only the server has one", "", "legacy", kafka, "kafka", links.Plain, "legacy has no sidecar"},
 		{"only the client has one", oldBrokers, "orders", kafka, "kafka-old", links.Plain, "kafka-old has no sidecar"},
-		{"the client may have one", elsewhere, "stranger", kafka, "kafka", links.Unseen, "whether stranger has a sidecar is not known"},
+		{"the client may have one", elsewhere, "stranger", kafka, "kafka", links.Unseen, "cannot determine whether stranger has a sidecar"},
 
-		// Pods behind a headless Service are dialled alike, and others each for itself.
+		// The pods of a headless Service share one TLS mode. Other pods are decided individually.
 		{"some pods have none", oldBrokers, "orders", kafka, "kafka", links.Mutual, ""},
-		{"some pods of a headless Service have none", oldBrokers, "orders", brokers, "kafka", links.Plain, "all pods of the Service are dialled alike"},
+		{"some pods of a headless Service have none", oldBrokers, "orders", brokers, "kafka", links.Plain, "all pods of the Service share one TLS mode"},
 		{"all pods of a headless Service have one", "", "orders", brokers, "kafka", links.Mutual, ""},
-		{"a pod refuses mTLS by its label", labelled, "orders", "labelled", "labelled", links.Plain, "labelled has the label security.istio.io/tlsMode: disabled"},
-		{"a pod asks for it by its label", strings.Replace(labelled, "disabled", "istio", 1), "orders", "labelled", "labelled", links.Mutual, ""},
+		{"a pod opts out of mTLS by label", labelled, "orders", "labelled", "labelled", links.Plain, "labelled has the label security.istio.io/tlsMode: disabled"},
+		{"a pod opts in by label", strings.Replace(labelled, "disabled", "istio", 1), "orders", "labelled", "labelled", links.Mutual, ""},
 
-		{"a rule says DISABLE", destinationRule("plain", "trafficPolicy: {tls: {mode: DISABLE}}"), "orders", kafka, "kafka", links.Plain, "DestinationRule events/plain: DISABLE"},
-		{"a rule says ISTIO_MUTUAL, whoever listens", oldBrokers + "---\n" + destinationRule("mtls", "trafficPolicy: {tls: {mode: ISTIO_MUTUAL}}"), "orders", kafka, "kafka-old", links.Mutual, "events/mtls"},
-		{"a rule says SIMPLE", destinationRule("tls", "trafficPolicy: {tls: {mode: SIMPLE}}"), "orders", kafka, "kafka", links.Originated, "events/tls: SIMPLE"},
-		{"a rule has a secret, which sidecars do not get", destinationRule("tls", "trafficPolicy: {tls: {mode: SIMPLE, credentialName: ca}}"), "orders", kafka, "kafka", links.Plain, "has a credentialName"},
+		{"a rule sets DISABLE", destinationRule("plain", "trafficPolicy: {tls: {mode: DISABLE}}"), "orders", kafka, "kafka", links.Plain, "DestinationRule events/plain: DISABLE"},
+		{"a rule sets ISTIO_MUTUAL for a server without a sidecar", oldBrokers + "---\n" + destinationRule("mtls", "trafficPolicy: {tls: {mode: ISTIO_MUTUAL}}"), "orders", kafka, "kafka-old", links.Mutual, "events/mtls"},
+		{"a rule sets SIMPLE", destinationRule("tls", "trafficPolicy: {tls: {mode: SIMPLE}}"), "orders", kafka, "kafka", links.Originated, "events/tls: SIMPLE"},
+		{"a rule has a secret, which sidecars do not get", destinationRule("tls", "trafficPolicy: {tls: {mode: SIMPLE, credentialName: ca}}"), "orders", kafka, "kafka", links.Plain, "sets credentialName"},
 		{
 			"two rules disagree", destinationRule("plain", "trafficPolicy: {tls: {mode: DISABLE}}") + "---\n" + destinationRule("tls", "trafficPolicy: {tls: {mode: SIMPLE}}"),
-			"orders", kafka, "kafka", links.Unseen, "several DestinationRules disagree",
+			"orders", kafka, "kafka", links.Unseen, "several DestinationRules conflict",
 		},
 
-		// A rule that leaves it open for the port still speaks for pods that are told apart.
-		{"a rule says DISABLE, and nothing for the port", destinationRule("open", openPort("DISABLE")), "orders", kafka, "kafka", links.Plain, "events/open: DISABLE"},
+		// A rule with no mode for the port still sets the mode for individual endpoints.
+		{"a rule sets DISABLE, and nothing for the port", destinationRule("open", openPort("DISABLE")), "orders", kafka, "kafka", links.Plain, "events/open: DISABLE"},
 		{"the same for a headless Service", destinationRule("open", openPort("DISABLE")), "orders", brokers, "kafka", links.Mutual, ""},
 		{
-			"a rule says ISTIO_MUTUAL, and nothing for the port", destinationRule("open", openPort("ISTIO_MUTUAL")) + "---\n" + peerAuthentication("kafka", "{"+ofKafka+", mtls: {mode: DISABLE}}"),
+			"a rule sets ISTIO_MUTUAL, and nothing for the port", destinationRule("open", openPort("ISTIO_MUTUAL")) + "---\n" + peerAuthentication("kafka", "{"+ofKafka+", mtls: {mode: DISABLE}}"),
 			"orders", kafka, "kafka", links.Mutual, "",
 		},
-		{"a rule makes proxies dial the client's address", oldBrokers + "---\n" + destinationRule("through", "trafficPolicy: {loadBalancer: {simple: PASSTHROUGH}}"), "orders", kafka, "kafka", links.Plain, "dialled alike"},
+		{"a rule sets the PASSTHROUGH load balancer", oldBrokers + "---\n" + destinationRule("through", "trafficPolicy: {loadBalancer: {simple: PASSTHROUGH}}"), "orders", kafka, "kafka", links.Plain, "share one TLS mode"},
 		{
-			"a rule does so for the port alone", oldBrokers + "---\n" + destinationRule("through", "trafficPolicy: {portLevelSettings: [{port: {number: 9092}, loadBalancer: {simple: PASSTHROUGH}}]}"),
-			"orders", kafka, "kafka-old", links.Mutual, "dialled alike",
+			"the same for the port only", oldBrokers + "---\n" + destinationRule("through", "trafficPolicy: {portLevelSettings: [{port: {number: 9092}, loadBalancer: {simple: PASSTHROUGH}}]}"),
+			"orders", kafka, "kafka-old", links.Mutual, "share one TLS mode",
 		},
 
 		{"the namespace has mTLS off", peerAuthentication("default", "{mtls: {mode: DISABLE}}"), "orders", kafka, "kafka", links.Plain, "PeerAuthentication events/default: DISABLE"},
 		{"the mesh leaves mTLS to rules", meshConfig("enableAutoMtls: false"), "orders", kafka, "kafka", links.Plain, "enableAutoMtls: false"},
 		{
 			"two policies disagree", peerAuthentication("a", "{mtls: {mode: DISABLE}}") + "---\n" + peerAuthentication("b", "{mtls: {mode: STRICT}}"),
-			"orders", kafka, "kafka", links.Unseen, "several PeerAuthentications disagree",
+			"orders", kafka, "kafka", links.Unseen, "several PeerAuthentications conflict",
 		},
 		{"the pods have mTLS off", peerAuthentication("kafka", "{"+ofKafka+", mtls: {mode: DISABLE}}"), "orders", kafka, "kafka", links.Plain, "events/kafka: DISABLE"},
-		{"the port has", peerAuthentication("kafka", "{"+ofKafka+", portLevelMtls: {9092: {mode: DISABLE}}}"), "orders", kafka, "kafka", links.Plain, "events/kafka: DISABLE"},
-		{"the pods of a headless Service have", peerAuthentication("kafka", "{"+ofKafka+", mtls: {mode: DISABLE}}"), "orders", brokers, "kafka", links.Mutual, ""},
+		{"the port has mTLS off", peerAuthentication("kafka", "{"+ofKafka+", portLevelMtls: {9092: {mode: DISABLE}}}"), "orders", kafka, "kafka", links.Plain, "events/kafka: DISABLE"},
+		{"the pods of a headless Service have mTLS off", peerAuthentication("kafka", "{"+ofKafka+", mtls: {mode: DISABLE}}"), "orders", brokers, "kafka", links.Mutual, ""},
 		{
 			"two policies for the pods disagree", peerAuthentication("a", "{"+ofKafka+", mtls: {mode: DISABLE}}") + "---\n" + peerAuthentication("b", "{"+ofKafka+", mtls: {mode: STRICT}}"),
-			"orders", kafka, "kafka", links.Unseen, "several PeerAuthentications disagree",
+			"orders", kafka, "kafka", links.Unseen, "several PeerAuthentications conflict",
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -93,12 +93,12 @@ func TestClientsSendAsIstioTellsThem(t *testing.T) {
 	}
 }
 
-// openPort is a trafficPolicy with a mode, and with settings for a port that say nothing of TLS.
+// openPort returns a trafficPolicy with a TLS mode, and port settings without one.
 func openPort(mode string) string {
 	return "trafficPolicy: {tls: {mode: " + mode + "}, portLevelSettings: [{port: {number: 9092}, connectionPool: {tcp: {maxConnections: 9}}}]}"
 }
 
-// labelled is a Service with one pod that says itself whether it takes mTLS.
+// labelled is a Service whose pod opts out of mTLS with a label.
 const labelled = `
 apiVersion: v1
 kind: Service
@@ -111,7 +111,7 @@ metadata: {name: labelled, namespace: events, labels: {app: labelled, security.i
 spec: {containers: [{name: kafka, image: "apache/kafka:4.1.0"}]}
 `
 
-func TestWhatTheClientsProxyDoesNotKnowGoesOutAsItIs(t *testing.T) {
+func TestSendsPassthrough(t *testing.T) {
 	const past = `
 apiVersion: v1
 kind: Pod
@@ -120,14 +120,14 @@ spec: {containers: [{name: past, image: "past:1"}]}
 `
 	c := clusterOf(t, shop, past)
 	if got := links.Sends(t.Context(), c.state, c.ends["past"], c.target("kafka", 9092), c.ends["kafka"]); got.Wire != links.Plain || !got.Passed {
-		t.Errorf("past the proxy: %+v", got)
+		t.Errorf("bypassing the proxy: %+v", got)
 	}
 	if got := links.Sends(t.Context(), c.state, c.ends["orders"], c.target("brokers", 9093), c.ends["kafka"]); got.Wire != links.Plain || !got.Passed {
 		t.Errorf("to a port that a headless Service does not have: %+v", got)
 	}
 }
 
-func TestARuleWithoutANamespaceIsCalledByItsName(t *testing.T) {
+func TestRuleNameWithoutNamespace(t *testing.T) {
 	const homeless = `
 apiVersion: v1
 kind: Pod
@@ -140,10 +140,10 @@ spec: {containers: [{name: homeless, image: "homeless:1"}, {name: istio-proxy, i
 	}
 }
 
-func TestWhatIsNotSeenLeavesOpenHowClientsSend(t *testing.T) {
+func TestSendsWithIncompleteState(t *testing.T) {
 	c := clusterOf(t, shop).inPart()
 	if got := links.Sends(t.Context(), c.state, c.ends["orders"], c.target("kafka", 9092), c.ends["kafka"]); got.Wire != links.Unseen {
-		t.Errorf("with rules that are not seen: %+v", got)
+		t.Errorf("with rules that are not visible: %+v", got)
 	}
 	c = clusterOf(t, shop, elsewhere)
 	if got := links.Sends(t.Context(), c.state, c.ends["orders"], c.target("kafka", 9092), c.ends["stranger"]); got.Wire != links.Unseen {
@@ -156,7 +156,7 @@ func TestWhatIsNotSeenLeavesOpenHowClientsSend(t *testing.T) {
 	}
 }
 
-func TestServersTakeWhatTheirProxyDoes(t *testing.T) {
+func TestTakes(t *testing.T) {
 	const past = `
 apiVersion: v1
 kind: Pod
@@ -167,17 +167,17 @@ spec: {containers: [{name: kafka, image: "apache/kafka:4.1.0"}]}
 	for _, test := range []struct {
 		name, manifests, to string
 		wire                links.Wire
-		// tls says whether the application does TLS itself.
+		// tls is whether the application terminates TLS itself.
 		tls, want mesh.Answer
 		code      verdict.Code
 	}{
-		{"nobody knows what comes", "", "kafka", links.Unseen, mesh.No, mesh.Unknown, ""},
-		{"nobody knows whether there is a proxy", elsewhere, "stranger", links.Plain, mesh.No, mesh.Unknown, ""},
+		{"unknown transport", "", "kafka", links.Unseen, mesh.No, mesh.Unknown, ""},
+		{"unknown sidecar", elsewhere, "stranger", links.Plain, mesh.No, mesh.Unknown, ""},
 		{"plaintext by default", "", "kafka", links.Plain, mesh.No, mesh.Yes, ""},
 		{"mTLS by default", "", "kafka", links.Mutual, mesh.No, mesh.Yes, ""},
 		{"other TLS by default, for Kafka with TLS", "", "kafka", links.Originated, mesh.Yes, mesh.Yes, ""},
 		{"other TLS by default, for Kafka without", "", "kafka", links.Originated, mesh.No, mesh.No, verdict.LinkTLSDisabled},
-		{"other TLS by default, for who knows", "", "kafka", links.Originated, mesh.Unknown, mesh.Unknown, ""},
+		{"other TLS by default, for an unknown listener", "", "kafka", links.Originated, mesh.Unknown, mesh.Unknown, ""},
 		{"plaintext to STRICT", strict, "kafka", links.Plain, mesh.No, mesh.No, verdict.LinkPlainToStrict},
 		{"other TLS to STRICT", strict, "kafka", links.Originated, mesh.Yes, mesh.No, verdict.LinkPlainToStrict},
 		{"mTLS to STRICT", strict, "kafka", links.Mutual, mesh.No, mesh.Yes, ""},
@@ -185,8 +185,8 @@ spec: {containers: [{name: kafka, image: "apache/kafka:4.1.0"}]}
 		{"mTLS to DISABLE", disabled, "kafka", links.Mutual, mesh.Yes, mesh.No, verdict.LinkTLSDisabled},
 		{"plaintext without a proxy", oldBrokers, "kafka-old", links.Plain, mesh.No, mesh.Yes, ""},
 		{"mTLS without a proxy", oldBrokers, "kafka-old", links.Mutual, mesh.Yes, mesh.No, verdict.LinkNoSidecar},
-		{"plaintext past the proxy, whatever that says", past + "---\n" + strict, "past", links.Plain, mesh.No, mesh.Yes, ""},
-		{"mTLS past the proxy", past, "past", links.Mutual, mesh.No, mesh.No, verdict.LinkBypassed},
+		{"plaintext that bypasses a STRICT proxy", past + "---\n" + strict, "past", links.Plain, mesh.No, mesh.Yes, ""},
+		{"mTLS that bypasses the proxy", past, "past", links.Mutual, mesh.No, mesh.No, verdict.LinkBypassed},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			c := clusterOf(t, shop, test.manifests)
@@ -198,7 +198,7 @@ spec: {containers: [{name: kafka, image: "apache/kafka:4.1.0"}]}
 	c := clusterOf(t, shop).inPart()
 	for wire, want := range map[links.Wire]mesh.Answer{links.Mutual: mesh.Yes, links.Plain: mesh.Unknown} {
 		if got := links.Takes(t.Context(), c.state, wire, c.ends["kafka"], 9092, mesh.No); got.Answer != want {
-			t.Errorf("%s where policies are not seen: %+v", wire, got)
+			t.Errorf("%s with policies that are not visible: %+v", wire, got)
 		}
 	}
 }

@@ -21,8 +21,8 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// eachFixture runs a test on every object of every fixture and example. The tree
-// is read anew for each call, since a review changes it.
+// eachFixture runs a test on every object of every fixture and example. read returns a fresh tree
+// each time, since a review modifies it.
 func eachFixture(t *testing.T, test func(t *testing.T, read func() *document.Node)) {
 	t.Helper()
 	files, err := filepath.Glob("../test/fixtures/*/input.yaml")
@@ -43,14 +43,13 @@ func eachFixture(t *testing.T, test func(t *testing.T, read func() *document.Nod
 	}
 }
 
-// objects reads the objects of a file as JSON trees of their own, as the API server
-// would send them.
+// objects returns the objects of a file as separate JSON trees, as the API server would send them.
 func objects(t *testing.T, name string, data []byte) []*document.Node {
 	t.Helper()
 	var roots []*document.Node
 	for doc, err := range document.Read(document.NewFile(name, data)) {
 		if err != nil {
-			continue // fixtures of bad input say so in their report
+			continue // invalid input is covered by the fixture's report
 		}
 		for root := range workload.Objects(doc.Root) {
 			object, err := document.ParseJSON(root.AppendJSON(nil))
@@ -72,7 +71,7 @@ func review(t *testing.T, s settings.Settings, root *document.Node) pipeline.Res
 	return result
 }
 
-func TestThePatchAppliedByAnotherLibraryGivesTheTreeThatTheRulesSaw(t *testing.T) {
+func TestPatchReproducesMutatedTree(t *testing.T) {
 	eachFixture(t, func(t *testing.T, read func() *document.Node) {
 		before, patched := read().AppendJSON(nil), read()
 		result := review(t, settings.Default(), patched)
@@ -101,7 +100,7 @@ func TestThePatchAppliedByAnotherLibraryGivesTheTreeThatTheRulesSaw(t *testing.T
 	})
 }
 
-func TestASecondReviewChangesNothing(t *testing.T) {
+func TestReviewIsIdempotent(t *testing.T) {
 	eachFixture(t, func(t *testing.T, read func() *document.Node) {
 		root := read()
 		first := review(t, settings.Default(), root)
@@ -122,7 +121,7 @@ func TestASecondReviewChangesNothing(t *testing.T) {
 	})
 }
 
-func TestAPatchedPropertyIsEffectiveExactlyOnce(t *testing.T) {
+func TestPatchedPropertyIsSetOnce(t *testing.T) {
 	eachFixture(t, func(t *testing.T, read func() *document.Node) {
 		root := read()
 		result := review(t, settings.Default(), root)
@@ -132,7 +131,7 @@ func TestAPatchedPropertyIsEffectiveExactlyOnce(t *testing.T) {
 			}
 			if resource := operators.ReadResource(root); resource != nil {
 				if node, value := quorumOf(resource).Property("quorumListenOnAllIPs"); node == nil || !strings.EqualFold(value, "true") {
-					t.Errorf("after %s the resource says %q", change.Reason, value)
+					t.Errorf("after %s the resource has %q", change.Reason, value)
 				}
 				continue
 			}
@@ -145,14 +144,14 @@ func TestAPatchedPropertyIsEffectiveExactlyOnce(t *testing.T) {
 					t.Errorf("after %s the property is %+v, %v", change.Reason, setting, ok)
 				}
 				if n := writes(process.Container); n != 1 {
-					t.Errorf("after %s the container says it %d times", change.Reason, n)
+					t.Errorf("after %s the container sets it %d times", change.Reason, n)
 				}
 			}
 		}
 	})
 }
 
-// quorumOf returns the part of a resource that is about ZooKeeper.
+// quorumOf returns the ZooKeeper part of a resource.
 func quorumOf(resource *operators.Resource) *operators.Part {
 	for i := range resource.Parts {
 		if resource.Parts[i].Role == catalogue.ZooKeeper {
@@ -162,20 +161,20 @@ func quorumOf(resource *operators.Resource) *operators.Part {
 	return &operators.Part{}
 }
 
-// writes counts how often a container says that the quorum listens everywhere, in
-// any distribution's words.
+// writes counts how often a container makes the quorum listen on all addresses, through any config
+// mechanism.
 func writes(container *document.Node) int {
 	text := string(container.AppendJSON(nil))
 	return strings.Count(text, "quorumListenOnAllIPs") + strings.Count(text, "ZOO_LISTEN_ALLIPS_ENABLED") +
 		strings.Count(text, "ZOOKEEPER_QUORUM_LISTEN_ON_ALL_IPS")
 }
 
-func TestShadowModeReportsTheSameChangesAndMakesNone(t *testing.T) {
+func TestShadowModeReportsWithoutPatching(t *testing.T) {
 	eachFixture(t, func(t *testing.T, read func() *document.Node) {
 		shadowed := settings.Default()
 		shadowed.Mode = settings.Shadow
 		root := read()
-		if asksForMore(root) {
+		if overridesSettings(root) {
 			return
 		}
 		before := root.AppendJSON(nil)
@@ -183,10 +182,10 @@ func TestShadowModeReportsTheSameChangesAndMakesNone(t *testing.T) {
 		if after := root.AppendJSON(nil); !bytes.Equal(after, before) || len(shadow.Operations) != 0 {
 			t.Errorf("shadow mode changed the object: %s", after)
 		}
-		located := map[string]int{}
+		outcome := map[string]int{}
 		for _, change := range enforced.Verdict.Changes {
 			if !change.Shadow {
-				located[string(change.Reason)]++
+				outcome[string(change.Reason)]++
 			}
 		}
 		for _, change := range shadow.Verdict.Changes {
@@ -194,7 +193,7 @@ func TestShadowModeReportsTheSameChangesAndMakesNone(t *testing.T) {
 				t.Errorf("%s is not marked as shadow", change.Reason)
 			}
 		}
-		for reason := range located {
+		for reason := range outcome {
 			if !reported(shadow, reason) {
 				t.Errorf("shadow mode does not report %s", reason)
 			}
@@ -202,26 +201,26 @@ func TestShadowModeReportsTheSameChangesAndMakesNone(t *testing.T) {
 	})
 }
 
-func TestOffChangesNothingAndSaysSo(t *testing.T) {
+func TestOffModeReportsSkip(t *testing.T) {
 	eachFixture(t, func(t *testing.T, read func() *document.Node) {
 		off := settings.Default()
 		off.Mode = settings.Off
 		root := read()
 		before := root.AppendJSON(nil)
 		result := review(t, off, root)
-		if after := root.AppendJSON(nil); !bytes.Equal(after, before) && !asksForMore(root) {
+		if after := root.AppendJSON(nil); !bytes.Equal(after, before) && !overridesSettings(root) {
 			t.Errorf("the object was changed: %s", after)
 		}
-		// Rules judge more than mutators change.
+		// Rules apply to more objects than mutators do.
 		changeable := workload.Recognise(t.Context(), root, "default", surroundings.None{}) != nil || operators.ReadResource(root) != nil
 		if changeable && len(result.Verdict.Skips) == 0 {
-			t.Error("nothing says that the mutators are off")
+			t.Error("no skip reports that the mutators are off")
 		}
 	})
 }
 
-// asksForMore tells the pods whose annotations override the settings.
-func asksForMore(root *document.Node) bool {
+// overridesSettings reports whether a pod's annotations override the settings.
+func overridesSettings(root *document.Node) bool {
 	return strings.Contains(string(root.AppendJSON(nil)), `"sluice.dev/`)
 }
 

@@ -14,18 +14,18 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// found is a run in which one finding has this message, path and file.
-func found(message, path, file string) []File {
+// oneFinding returns a run with a single finding.
+func oneFinding(message, path, file string) []File {
 	return []File{{Name: file, Objects: []Object{{Object: kafka, Recognised: true, Verdict: verdict.Verdict{Findings: []verdict.Finding{{
 		Rule: "identity/x", Severity: verdict.Error, Message: message, Location: verdict.Location{File: file, Line: 3, Column: 7},
 		Object: kafka, Path: path, Fingerprint: "f1",
 	}}}}}}}
 }
 
-// fixable is a run in which check --fix would put one of two findings right.
+// fixable returns a run in which check --fix can fix one of two findings.
 func fixable() []File {
-	files := found("too open", "spec", "a.yaml")
-	findings := slices.Concat(files[0].Objects[0].Verdict.Findings, found("open, too", "spec", "a.yaml")[0].Objects[0].Verdict.Findings)
+	files := oneFinding("too open", "spec", "a.yaml")
+	findings := slices.Concat(files[0].Objects[0].Verdict.Findings, oneFinding("open, too", "spec", "a.yaml")[0].Objects[0].Verdict.Findings)
 	findings[0].Fix = &verdict.Fix{File: "b c.yaml", Edits: []verdict.Edit{
 		{Line: 2, Column: 1, EndLine: 3, EndColumn: 1}, {Line: 7, Column: 4, EndLine: 7, EndColumn: 4, Text: "\n  x: 1"},
 	}}
@@ -34,7 +34,7 @@ func fixable() []File {
 	return files
 }
 
-func TestSARIFHasTheFixes(t *testing.T) {
+func TestSARIFIncludesFixes(t *testing.T) {
 	var out strings.Builder
 	write(t, NewSARIF(&out, "v1.2.3", rules), fixable())
 	read, err := sarif.FromString(out.String())
@@ -50,35 +50,37 @@ func TestSARIFHasTheFixes(t *testing.T) {
 		t.Errorf("got %s", out.String())
 	}
 	if region := change.Replacements[0].DeletedRegion; *region.StartLine != 2 || *region.EndLine != 3 || change.Replacements[0].InsertedContent != nil {
-		t.Errorf("the first replacement is no removal of line 2: %s", out.String())
+		t.Errorf("the first replacement does not delete line 2: %s", out.String())
 	}
 	if *change.Replacements[1].InsertedContent.Text != "\n  x: 1" {
-		t.Errorf("the second replacement adds another text: %s", out.String())
+		t.Errorf("the second replacement inserts the wrong text: %s", out.String())
 	}
 }
 
-func TestTextSaysWhatFixDoesAndWhatNot(t *testing.T) {
+func TestTextShowsFixability(t *testing.T) {
 	var out strings.Builder
 	write(t, NewFindings(&out, NewStyle(false), rules), fixable())
-	for _, want := range []string{"    --fix leaves this to you: it is shared\n", "2 errors (--fix puts 1 right)"} {
+	for _, want := range []string{"    cannot be fixed automatically: it is shared\n", "2 errors (1 fixable with --fix)"} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("%q is missing in\n%s", want, out.String())
 		}
 	}
 }
 
-func TestSARIFFitsTheSchemaOfOASIS(t *testing.T) {
+func TestSARIFMatchesOASISSchema(t *testing.T) {
 	for name, files := range map[string][]File{
-		"no file": nil, "a run": run(), "nothing found": {{Name: "a.yaml"}},
-		"odd names": found("a\x00b \xff", "spec", "/tmp/a b%?#.yaml"),
+		"no file": nil, "a run": run(), "no findings": {{Name: "a.yaml"}},
+		"odd names": oneFinding("a\x00b \xff", "spec", "/tmp/a b%?#.yaml"),
 		"a fix":     fixable(),
-		// What the API server gave has no position, and a schema wants lines from 1 on.
+		// Objects from the API server have no position, but the schema requires lines to start at
+		// 1.
 		"no position": {{Name: "-", Objects: []Object{{Object: kafka, Recognised: true, Verdict: verdict.Verdict{Findings: []verdict.Finding{{Rule: "mesh/y", Severity: verdict.Info, Object: kafka}}}}}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var out strings.Builder
 			write(t, NewSARIF(&out, "v1.2.3", rules), files)
-			// The library holds the schema; it reads the log into its own types first.
+			// The library embeds the schema, and validates a log after parsing it into its own
+			// types.
 			read, err := sarif.FromString(out.String())
 			if err != nil {
 				t.Fatalf("%v in %s", err, out.String())
@@ -90,27 +92,27 @@ func TestSARIFFitsTheSchemaOfOASIS(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if wrote, known := untyped(t, out.String()), untyped(t, string(again)); !holds(known, wrote) {
-				t.Errorf("wrote what the library does not know:\n%s\n%s", out.String(), again)
+			if wrote, known := untyped(t, out.String()), untyped(t, string(again)); !contains(known, wrote) {
+				t.Errorf("the log has fields that the library does not know:\n%s\n%s", out.String(), again)
 			}
 		})
 	}
 }
 
-// holds reports whether all that part says is said by whole, too.
-func holds(whole, part any) bool {
+// contains reports whether the JSON value part is a subset of whole.
+func contains(whole, part any) bool {
 	switch part := part.(type) {
 	case map[string]any:
 		whole, ok := whole.(map[string]any)
 		for key, value := range part {
-			ok = ok && holds(whole[key], value)
+			ok = ok && contains(whole[key], value)
 		}
 		return ok
 	case []any:
 		whole, ok := whole.([]any)
 		ok = ok && len(whole) == len(part)
 		for i := range part {
-			ok = ok && holds(whole[i], part[i])
+			ok = ok && contains(whole[i], part[i])
 		}
 		return ok
 	default:
@@ -126,7 +128,7 @@ func untyped(t *testing.T, text string) (value any) {
 	return value
 }
 
-func TestSARIFHasARuleForEachIDAndAFingerprintForEachFinding(t *testing.T) {
+func TestSARIFRulesAndFingerprints(t *testing.T) {
 	var out strings.Builder
 	write(t, NewSARIF(&out, "v1.2.3", rules), run())
 	read, err := sarif.FromString(out.String())
@@ -151,14 +153,14 @@ func TestSARIFHasARuleForEachIDAndAFingerprintForEachFinding(t *testing.T) {
 	at := log.Results[0].Locations[0]
 	if *at.PhysicalLocation.ArtifactLocation.URI != "b.yaml" || *at.PhysicalLocation.Region.StartLine != 3 || *at.PhysicalLocation.Region.StartColumn != 7 ||
 		*at.LogicalLocations[0].FullyQualifiedName != "Pod kafka, spec.containers[0]" {
-		t.Errorf("the place is %s", out.String())
+		t.Errorf("wrong location: %s", out.String())
 	}
 	if *log.Invocations[0].ExecutionSuccessful {
-		t.Error("a run that could not read all is called successful")
+		t.Error("a run with unreadable input is marked successful")
 	}
 }
 
-func TestJUnitFailsATestForWhatFailsTheRun(t *testing.T) {
+func TestJUnitFailures(t *testing.T) {
 	var out strings.Builder
 	errors := func(finding *verdict.Finding) bool { return finding.Severity == verdict.Error }
 	write(t, NewJUnit(&out, rules, errors), run())
@@ -181,13 +183,13 @@ func TestJUnitFailsATestForWhatFailsTheRun(t *testing.T) {
 		t.Errorf("the failure is %+v", test)
 	}
 	if test := read.Suites[1].Testcases[1]; test.Failure != nil || test.SystemOut == nil || !strings.Contains(test.SystemOut.Data, "open again") || !strings.Contains(test.SystemOut.Data, "by the way") {
-		t.Errorf("what fails nothing is %+v", test)
+		t.Errorf("wrong test case for non-failing findings: %+v", test)
 	}
 }
 
-func TestJUnitIsXMLWhateverIsFound(t *testing.T) {
+func TestJUnitEscapesInvalidXML(t *testing.T) {
 	for _, hostile := range []string{"\x00\x1b[31m", "]]><x/>", "\xff\xfe", "\uffff", `"&<`} {
-		for _, files := range [][]File{found(hostile, "spec", "a.yaml"), found("m", hostile, hostile)} {
+		for _, files := range [][]File{oneFinding(hostile, "spec", "a.yaml"), oneFinding("m", hostile, hostile)} {
 			var out strings.Builder
 			write(t, NewJUnit(&out, rules, failsAll), files)
 			if err := xml.Unmarshal([]byte(out.String()), new(junit.Testsuites)); err != nil {
@@ -197,7 +199,7 @@ func TestJUnitIsXMLWhateverIsFound(t *testing.T) {
 	}
 }
 
-func TestGitHubGetsACommandForEachFinding(t *testing.T) {
+func TestGitHubCommands(t *testing.T) {
 	var out strings.Builder
 	write(t, NewGitHub(&out, rules), run())
 	compare(t, out.String(), `
@@ -207,15 +209,15 @@ func TestGitHubGetsACommandForEachFinding(t *testing.T) {
 `)
 }
 
-func TestGitHubGetsNoCommandOutOfAManifest(t *testing.T) {
+func TestGitHubEscapesInjectedCommands(t *testing.T) {
 	var out strings.Builder
-	write(t, NewGitHub(&out, rules), found("50%\n::set-env name=X::y", "spec", "a:b,c\n::error::.yaml"))
+	write(t, NewGitHub(&out, rules), oneFinding("50%\n::set-env name=X::y", "spec", "a:b,c\n::error::.yaml"))
 	if text := out.String(); strings.Count(text, "\n") != 1 || !strings.HasPrefix(text, "::error file=a%3Ab%2Cc%0A%3A%3Aerror%3A%3A.yaml,line=3,col=7,title=identity/x::50%25%0A::set-env") {
 		t.Errorf("got %s", text)
 	}
 }
 
-func TestGitLabGetsAnIssueWithAFingerprintOfItsOwnForEachFinding(t *testing.T) {
+func TestGitLabFingerprintsAreUnique(t *testing.T) {
 	var out strings.Builder
 	write(t, NewGitLab(&out), run())
 	var issues []issue
@@ -240,11 +242,11 @@ func TestGitLabGetsAnIssueWithAFingerprintOfItsOwnForEachFinding(t *testing.T) {
 	compare(t, out.String(), "[]\n")
 }
 
-func TestMarkdownIsATableAndTheFixes(t *testing.T) {
+func TestMarkdown(t *testing.T) {
 	var out strings.Builder
 	write(t, NewMarkdown(&out, rules), run())
 	compare(t, out.String(), `
-| | where | what |
+| Severity | Location | Finding |
 |---|---|---|
 | **error** | `+"`b.yaml:3`"+`<br>Pod kafka, spec.containers[0] | too open `+"`[identity/x]`"+` |
 | **warning** | `+"`b.yaml:4`"+`<br>Pod kafka, spec.containers[1] | open again `+"`[identity/x]`"+` |
@@ -257,24 +259,24 @@ then that.
 
 </details>
 
-3 files, 3 objects, 2 with Kafka or ZooKeeper: 1 error, 1 warning, 1 info, after 1 change that admission makes; 1 could not be read
+3 files, 3 objects, 2 with Kafka or ZooKeeper: 1 error, 1 warning, 1 info, after 1 change at admission; 1 could not be read
 `)
 }
 
-func TestMarkdownOfAThousandFindingsFitsIntoAComment(t *testing.T) {
+func TestMarkdownFitsCommentLimit(t *testing.T) {
 	var files []File
 	for range 1000 {
-		files = append(files, found(strings.Repeat("<b>|\n", 20), "spec", "a|b`c.yaml")...)
+		files = append(files, oneFinding(strings.Repeat("<b>|\n", 20), "spec", "a|b`c.yaml")...)
 	}
 	var out strings.Builder
 	write(t, NewMarkdown(&out, rules), files)
-	if text := out.String(); len(text) > 65536 || !strings.Contains(text, "\n900 more are not shown.\n") || strings.Contains(text, "<b>") ||
+	if text := out.String(); len(text) > 65536 || !strings.Contains(text, "\n900 more not shown.\n") || strings.Contains(text, "<b>") ||
 		strings.Count(text, "\n| **error** | `a\\|b'c.yaml:3`<br>") != markdownFindings {
 		t.Errorf("%d bytes: %.500s", len(text), text)
 	}
 }
 
-func TestTheLineIsShownWithACaretBelowTheColumn(t *testing.T) {
+func TestExcerptCaret(t *testing.T) {
 	long := strings.Repeat("ä", 200)
 	for name, test := range map[string]struct {
 		line   string
@@ -283,14 +285,14 @@ func TestTheLineIsShownWithACaretBelowTheColumn(t *testing.T) {
 	}{
 		"in the middle":      {"name: kafka", 7, "name: kafka\n       |       ^"},
 		"at the end":         {"name:", 6, "name:\n       |      ^"},
-		"behind a tab":       {"\tname: kafka", 2, " name: kafka\n       |  ^"},
-		"for terminals":      {"a\x1b[31mb", 1, "a�[31mb\n       | ^"},
+		"after a tab":        {"\tname: kafka", 2, " name: kafka\n       |  ^"},
+		"control characters": {"a\x1b[31mb", 1, "a�[31mb\n       | ^"},
 		"long":               {long, 101, "..." + strings.Repeat("ä", 100) + "...\n       | " + strings.Repeat(" ", 63) + "^"},
 		"long, at the start": {long, 1, strings.Repeat("ä", 100) + "...\n       | ^"},
 		"long, at the end":   {long, 200, "..." + strings.Repeat("ä", 100) + "\n       | " + strings.Repeat(" ", 102) + "^"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			files := found("m", "spec", "a.yaml")
+			files := oneFinding("m", "spec", "a.yaml")
 			files[0].Objects[0].Verdict.Findings[0].Column = test.column
 			files[0].Line = func(at verdict.Location) (string, int) { return test.line, at.Column }
 			var out strings.Builder
@@ -302,7 +304,7 @@ func TestTheLineIsShownWithACaretBelowTheColumn(t *testing.T) {
 	}
 }
 
-func TestNoExcerptOfWhatIsNotThereOrIsASecret(t *testing.T) {
+func TestExcerptOmitsEmptyAndSecretLines(t *testing.T) {
 	for name, test := range map[string]struct {
 		line   string
 		column int
@@ -312,10 +314,10 @@ func TestNoExcerptOfWhatIsNotThereOrIsASecret(t *testing.T) {
 		"no column": {"ab", 0, false}, "a password": {"value: hunter2", 8, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			files := found("m", "spec", "a.yaml")
+			files := oneFinding("m", "spec", "a.yaml")
 			findings := files[0].Objects[0].Verdict.Findings
 			findings[0].Column = test.column
-			// Another rule finds something in the same line.
+			// Another rule reports a finding on the same line.
 			other := findings[0]
 			other.Rule = "mesh/y"
 			files[0].Objects[0].Verdict.Findings = []verdict.Finding{findings[0], other}

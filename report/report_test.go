@@ -15,8 +15,8 @@ var (
 	kafka     = verdict.Object{APIVersion: "v1", Kind: "Pod", Name: "kafka"}
 )
 
-// run is a run over three files: one with all kinds of statements, one without any
-// Kafka, one that could not be read in part.
+// run returns the results for three files: one with changes and skips, one with findings, and one
+// with an unreadable document.
 func run() []File {
 	at := func(line, column int) verdict.Location {
 		return verdict.Location{File: "a.yaml", Line: line, Column: column}
@@ -47,14 +47,14 @@ func run() []File {
 	}
 }
 
-// rules knows one of the two rules of the run.
+// rules documents one of the two rules in run.
 func rules(id string) policies.Rule {
 	if id != "identity/x" {
 		return policies.Rule{}
 	}
 	return policies.Rule{
-		ID: id, Group: "identity", Title: "Too open", Description: "Everybody may.", Severity: verdict.Error,
-		Symptom: "principal = User:ANONYMOUS", Cause: "Nobody looked.", Fix: "Do this,\nthen that.", Versions: "All.",
+		ID: id, Group: "identity", Title: "Too open", Description: "Any client is allowed.", Severity: verdict.Error,
+		Symptom: "principal = User:ANONYMOUS", Cause: "No ACLs.", Fix: "Do this,\nthen that.", Versions: "All.",
 		Source: "https://kafka.apache.org/documentation/#security_authz",
 	}
 }
@@ -80,7 +80,7 @@ func compare(t *testing.T, got, want string) {
 	}
 }
 
-func TestChangesSayWhatWasDoneAndWhatWasLeftAloneObjectByObject(t *testing.T) {
+func TestChangesText(t *testing.T) {
 	var out strings.Builder
 	write(t, NewChanges(&out, NewStyle(false)), run())
 	compare(t, out.String(), `
@@ -88,13 +88,13 @@ a.yaml: StatefulSet data/zookeeper
   changed     5: waits [hold-application/set]
   shadow    120: listens <everywhere> [quorum-listen/flipped]
   skipped     9: no route [quorum-listen/no-route]
-  settled  service-links/already, shutdown-order/native-sidecar
+  no-op    service-links/already, shutdown-order/native-sidecar
 b.yaml: Pod kafka
-3 files, 3 objects, 2 with Kafka or ZooKeeper: 1 change, 1 computed, not made, 1 skipped, 2 settled already; 1 could not be read
+3 files, 3 objects, 2 with Kafka or ZooKeeper: 1 change, 1 in shadow mode, 1 skipped, 2 not needed; 1 could not be read
 `)
 }
 
-func TestFindingsSayWhereAndHowToFixOncePerRule(t *testing.T) {
+func TestFindingsShowFixOncePerRule(t *testing.T) {
 	var out strings.Builder
 	write(t, NewFindings(&out, NewStyle(false), rules), run())
 	compare(t, out.String(), `
@@ -106,11 +106,11 @@ b.yaml:4:7: warning (audit): open again [identity/x]
     Pod kafka, spec.containers[1]
 b.yaml:5:1: info: by the way [mesh/y]
     Pod kafka, spec
-3 files, 3 objects, 2 with Kafka or ZooKeeper: 1 error, 1 warning, 1 info, after 1 change that admission makes; 1 could not be read
+3 files, 3 objects, 2 with Kafka or ZooKeeper: 1 error, 1 warning, 1 info, after 1 change at admission; 1 could not be read
 `)
 }
 
-func TestNothingToSayIsSaid(t *testing.T) {
+func TestSummaryOfEmptyResults(t *testing.T) {
 	for name, test := range map[string]struct {
 		files             []File
 		changed, findings string
@@ -126,7 +126,7 @@ func TestNothingToSayIsSaid(t *testing.T) {
 		"nothing left to do": {
 			[]File{{Name: "a.yaml", Objects: []Object{{Object: kafka, Recognised: true}}}},
 			"a.yaml: Pod kafka\n1 file, 1 object: 0 changes\n",
-			"1 file, 1 object: nothing found\n",
+			"1 file, 1 object: no findings\n",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -139,19 +139,19 @@ func TestNothingToSayIsSaid(t *testing.T) {
 	}
 }
 
-func TestColoursAreAddedAndTakenAway(t *testing.T) {
+func TestColors(t *testing.T) {
 	var plain, painted strings.Builder
 	write(t, NewChanges(&plain, NewStyle(false)), run())
 	write(t, NewChanges(&painted, NewStyle(true)), run())
 	if strings.Contains(plain.String(), "\x1b") {
-		t.Error("an escape sequence without colours")
+		t.Error("escape sequence in uncolored output")
 	}
 	if !strings.Contains(painted.String(), "\x1b[32mchanged \x1b[") {
 		t.Errorf("no green: %q", painted.String())
 	}
 }
 
-func TestJSONIsOneObjectWithTheKeysThatProgramsRelyOn(t *testing.T) {
+func TestJSONFormat(t *testing.T) {
 	var out strings.Builder
 	write(t, NewJSON(&out), run())
 	compare(t, out.String(), `
@@ -299,8 +299,8 @@ func TestJSONIsOneObjectWithTheKeysThatProgramsRelyOn(t *testing.T) {
 `)
 }
 
-func TestJSONWithoutAnythingHasEmptyLists(t *testing.T) {
-	for name, files := range map[string][]File{"no file": nil, "a silent file": {{Name: "a.yaml"}}} {
+func TestJSONHasEmptyLists(t *testing.T) {
+	for name, files := range map[string][]File{"no file": nil, "an empty file": {{Name: "a.yaml"}}} {
 		t.Run(name, func(t *testing.T) {
 			var out strings.Builder
 			write(t, NewJSON(&out), files)
@@ -317,14 +317,14 @@ func TestJSONWithoutAnythingHasEmptyLists(t *testing.T) {
 	}
 }
 
-// brokenPipe fails like a pipe whose reader has gone.
+// brokenPipe fails like a pipe with a closed read end.
 type brokenPipe struct{}
 
 var errGone = errors.New("gone")
 
 func (brokenPipe) Write([]byte) (int, error) { return 0, errGone }
 
-func TestAWriterThatFailsIsReported(t *testing.T) {
+func TestWriteErrorsAreReturned(t *testing.T) {
 	for name, to := range map[string]Writer{
 		"changes":  NewChanges(brokenPipe{}, NewStyle(false)),
 		"findings": NewFindings(brokenPipe{}, NewStyle(false), rules),

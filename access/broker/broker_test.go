@@ -14,8 +14,8 @@ import (
 	"github.com/sluice-dev/sluice/access"
 )
 
-// answering listens on this machine's loopback, and gives each request the same answer.
-func answering(t *testing.T, response []byte) string {
+// fakeBroker listens on loopback and sends the same response to every request.
+func fakeBroker(t *testing.T, response []byte) string {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -39,7 +39,7 @@ func answering(t *testing.T, response []byte) string {
 	return listener.Addr().String()
 }
 
-// framed is an answer with its length and the number of the request in front.
+// framed prefixes a response body with its length and correlation ID.
 func framed(body []byte) []byte {
 	head := binary.BigEndian.AppendUint32(nil, uint32(len(body)+4))
 	return append(binary.BigEndian.AppendUint32(head, 1), body...)
@@ -60,8 +60,8 @@ func listing(edit func(*kmsg.DescribeACLsResponse)) []byte {
 	return response.AppendTo(nil)
 }
 
-func TestACLsOfABroker(t *testing.T) {
-	got, err := ACLs(t.Context(), answering(t, framed(listing(func(*kmsg.DescribeACLsResponse) {}))))
+func TestACLs(t *testing.T) {
+	got, err := ACLs(t.Context(), fakeBroker(t, framed(listing(func(*kmsg.DescribeACLsResponse) {}))))
 	one := access.Binding{Pattern: access.Pattern{Resource: access.Topic, Name: "ord", Prefixed: true}, Principal: "User:alice", Host: "*", Operation: access.Read}
 	other := one
 	other.Deny = true
@@ -70,27 +70,27 @@ func TestACLsOfABroker(t *testing.T) {
 	}
 }
 
-// What cannot be read may deny, so that there is no answer without it.
-func TestNoACLsWithoutAllOfThem(t *testing.T) {
+// An unreadable ACL might be a Deny, so a partial result is never returned.
+func TestACLsRejectsBadResponses(t *testing.T) {
 	whole := listing(func(*kmsg.DescribeACLsResponse) {})
 	for want, response := range map[string][]byte{
-		"needs Describe on the cluster": framed(listing(func(r *kmsg.DescribeACLsResponse) { r.ErrorCode = clusterAuthorizationFailed })),
-		"there is no authorizer":        framed(listing(func(r *kmsg.DescribeACLsResponse) { r.ErrorCode = securityDisabled })),
-		"error 7":                       framed(listing(func(r *kmsg.DescribeACLsResponse) { r.ErrorCode = 7 })),
-		"type 9 and pattern 4":          framed(listing(func(r *kmsg.DescribeACLsResponse) { r.Resources[0].ResourceType = 9 })),
-		"operation 99 and permission 2": framed(listing(func(r *kmsg.DescribeACLsResponse) { r.Resources[0].ACLs[1].Operation = 99 })),
-		"ends too early":                framed(whole[:len(whole)-3]),
-		"ends the connection":           framed(whole)[:20],
-		"does not answer as a Kafka":    []byte("HTTP/1.1 400 Bad Request\r\n\r\n"),
-		"listener in plaintext":         nil,
+		"requires Describe on the cluster":        framed(listing(func(r *kmsg.DescribeACLsResponse) { r.ErrorCode = clusterAuthorizationFailed })),
+		"has no authorizer":                       framed(listing(func(r *kmsg.DescribeACLsResponse) { r.ErrorCode = securityDisabled })),
+		"error 7":                                 framed(listing(func(r *kmsg.DescribeACLsResponse) { r.ErrorCode = 7 })),
+		"type 9 or pattern type 4":                framed(listing(func(r *kmsg.DescribeACLsResponse) { r.Resources[0].ResourceType = 9 })),
+		"operation 99 or permission type 2":       framed(listing(func(r *kmsg.DescribeACLsResponse) { r.Resources[0].ACLs[1].Operation = 99 })),
+		"truncated response":                      framed(whole[:len(whole)-3]),
+		"closed the connection":                   framed(whole)[:20],
+		"does not appear to be a plaintext Kafka": []byte("HTTP/1.1 400 Bad Request\r\n\r\n"),
+		"use a plaintext listener":                nil,
 	} {
-		if got, err := ACLs(t.Context(), answering(t, response)); err == nil || !strings.Contains(err.Error(), want) {
+		if got, err := ACLs(t.Context(), fakeBroker(t, response)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, %v, want %q", got, err, want)
 		}
 	}
 }
 
-func TestWhatOneMayDoOneself(t *testing.T) {
+func TestOwn(t *testing.T) {
 	for _, test := range []struct {
 		topic string
 		code  int16
@@ -114,17 +114,17 @@ func TestWhatOneMayDoOneself(t *testing.T) {
 			topic.Partitions = append(topic.Partitions, partition)
 			response.Topics = append(response.Topics, topic)
 		}
-		got, err := Own(t.Context(), answering(t, framed(response.AppendTo(nil))), test.topic)
+		got, err := Own(t.Context(), fakeBroker(t, framed(response.AppendTo(nil))), test.topic)
 		if err != nil || got != test.want {
 			t.Errorf("%+v: got %s, %v", test, got, err)
 		}
 	}
 }
 
-func TestWhatANodeSets(t *testing.T) {
+func TestSet(t *testing.T) {
 	response := kmsg.NewPtrDescribeConfigsResponse()
 	response.SetVersion(describeConfigsVersion)
-	for i, code := range []int16{42, 0} { // only one of the nodes answers
+	for i, code := range []int16{42, 0} { // only one of the nodes responds
 		resource := kmsg.NewDescribeConfigsResponseResource()
 		resource.ErrorCode, resource.ResourceType, resource.ResourceName = code, kmsg.ConfigResourceTypeBroker, strconv.Itoa(i)
 		if code == 0 {
@@ -140,7 +140,7 @@ func TestWhatANodeSets(t *testing.T) {
 	}
 	response.Resources = response.Resources[:1]
 	if got, err := readSet(&reader{bytes: response.AppendTo(nil)}); err == nil {
-		t.Errorf("nobody answers, and it is %q", got)
+		t.Errorf("got %q although no node responded", got)
 	}
 }
 

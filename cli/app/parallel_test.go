@@ -17,7 +17,7 @@ func numbers(count int) []int {
 	return all
 }
 
-func TestResultsComeInTheOrderOfTheItemsHoweverLongEachTakes(t *testing.T) {
+func TestInOrderPreservesOrder(t *testing.T) {
 	items := numbers(500)
 	var got []int
 	err := inOrder(context.Background(), items, func(i int) int {
@@ -34,14 +34,14 @@ func TestResultsComeInTheOrderOfTheItemsHoweverLongEachTakes(t *testing.T) {
 	}
 }
 
-func TestNoMoreThanAWindowOfResultsWaits(t *testing.T) {
+func TestInOrderBoundsPendingResults(t *testing.T) {
 	workers := runtime.GOMAXPROCS(0)
-	// One is emitted, one is about to be put into the window.
+	// Add one result being emitted and one about to enter the window.
 	most := int64(workers*windowPerWorker + workers + 2)
 	var begun, emitted atomic.Int64
 	err := inOrder(context.Background(), numbers(2000), func(int) int {
 		if waiting := begun.Add(1) - emitted.Load(); waiting > most {
-			t.Errorf("%d results wait, more than %d", waiting, most)
+			t.Errorf("%d results are pending, want at most %d", waiting, most)
 		}
 		return 0
 	}, func(int) error {
@@ -54,7 +54,7 @@ func TestNoMoreThanAWindowOfResultsWaits(t *testing.T) {
 	}
 }
 
-func TestTheFirstErrorEndsTheWorkAndLeavesNothingRunning(t *testing.T) {
+func TestInOrderStopsOnFirstError(t *testing.T) {
 	failed := errors.New("failed")
 	var running atomic.Int64
 	emitted := 0
@@ -74,7 +74,7 @@ func TestTheFirstErrorEndsTheWorkAndLeavesNothingRunning(t *testing.T) {
 	}
 }
 
-func TestAnInterruptEndsTheWork(t *testing.T) {
+func TestInOrderStopsOnCancel(t *testing.T) {
 	ctx, interrupt := context.WithCancel(context.Background())
 	emitted := 0
 	err := inOrder(ctx, numbers(1000), func(i int) int { return i }, func(int) error {
@@ -88,7 +88,7 @@ func TestAnInterruptEndsTheWork(t *testing.T) {
 	}
 }
 
-func TestNoItemIsNoWork(t *testing.T) {
+func TestInOrderWithoutItems(t *testing.T) {
 	err := inOrder(context.Background(), nil, func(int) int { t.Error("worked"); return 0 }, func(int) error { t.Error("emitted"); return nil })
 	if err != nil {
 		t.Error(err)

@@ -15,9 +15,9 @@ import (
 	"github.com/sluice-dev/sluice/cli"
 )
 
-// kafka listens on this machine's loopback. To everybody it says that alice may read the topic
-// orders, and that he who asks may do so, too.
-func kafka(t *testing.T) string {
+// fakeBroker starts a broker on loopback. It reports an ACL that lets alice read the topic orders,
+// and allows the caller to read it too.
+func fakeBroker(t *testing.T) string {
 	t.Helper()
 	acls := kmsg.NewPtrDescribeACLsResponse()
 	acls.SetVersion(1)
@@ -51,7 +51,7 @@ func kafka(t *testing.T) string {
 			if err != nil {
 				return
 			}
-			head := make([]byte, 12) // size, kind, version, number
+			head := make([]byte, 12) // size, API key, version, correlation ID
 			if _, err := io.ReadFull(connection, head); err == nil {
 				_, _ = io.CopyN(io.Discard, connection, int64(binary.BigEndian.Uint32(head))-8)
 				body := answers[int16(binary.BigEndian.Uint16(head[4:]))]
@@ -63,22 +63,22 @@ func kafka(t *testing.T) string {
 	return listener.Addr().String()
 }
 
-func TestCommandsAskABroker(t *testing.T) {
-	broker := kafka(t)
+func TestCommandsQueryBroker(t *testing.T) {
+	broker := fakeBroker(t)
 	list := "Current ACLs for resource `ResourcePattern(resourceType=TOPIC, name=orders, patternType=LITERAL)`:\n\t(principal=User:alice, host=*, operation=READ, permissionType=ALLOW)\n"
 	same := filepath.Join(t.TempDir(), "acls")
 	if err := os.WriteFile(same, []byte(list), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	hiddenConfig := "warning: " + broker + " has super.users, and does not show it: say it with --super-users and --allow-if-none\n"
+	hiddenConfig := "warning: " + broker + " sets super.users but hides the value; pass it with --super-users and --allow-if-none\n"
 	for _, test := range []struct {
 		arguments string
 		code      int
 		want      string
 	}{
 		{"can-i read topic orders --principal User:alice", 0, "yes: User:alice\n ok  Read topic orders  name \"orders\"\n"},
-		{"can-i read topic orders", 0, "yes: this client\n ok  Read topic orders  as " + broker + " says\n"},
-		{"can-i write topic orders", 1, "no: this client\n NO  Write topic orders  as " + broker + " says\n"},
+		{"can-i read topic orders", 0, "yes: this client\n ok  Read topic orders  reported by " + broker + "\n"},
+		{"can-i write topic orders", 1, "no: this client\n NO  Write topic orders  reported by " + broker + "\n"},
 		{"can-i write topic orders --principal User:alice --super-users User:alice", 0, "yes: User:alice\n ok  Write topic orders  super user\n"},
 		{"who-can read topic orders", 0, "ok  User:alice  name \"orders\"\nNO  User:*      no ACL\n"},
 		{"acl convert", 0, list},

@@ -16,7 +16,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// readBack reads ACLs as the commands do.
+// readBack parses ACLs as the commands do.
 func readBack(t *testing.T, text string) []access.Binding {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "acls")
@@ -31,7 +31,7 @@ func readBack(t *testing.T, text string) []access.Binding {
 	return all.index().Bindings()
 }
 
-// inJob has a pod run commands.
+// inJob returns a Job manifest that runs the commands.
 func inJob(t *testing.T, commands string) string {
 	t.Helper()
 	script, err := json.Marshal([]string{"sh", "-c", commands})
@@ -41,7 +41,7 @@ func inJob(t *testing.T, commands string) string {
 	return fmt.Sprintf(`{"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "acls"}, "spec": {"template": {"spec": {"containers": [{"name": "a", "command": %s}]}}}}`, script)
 }
 
-func TestEveryFormLeadsBack(t *testing.T) {
+func TestConvertRoundTrip(t *testing.T) {
 	listings, err := txtar.ParseFile("testdata/listings.txtar")
 	if err != nil {
 		t.Fatal(err)
@@ -50,7 +50,7 @@ func TestEveryFormLeadsBack(t *testing.T) {
 		t.Run(listing.Name, func(t *testing.T) {
 			listed := readBack(t, string(listing.Data))
 			if len(listed) == 0 {
-				t.Fatal("nothing was read")
+				t.Fatal("no ACLs were read")
 			}
 			for _, form := range []string{asList, asCommands, asKafkaUsers, asRoles} {
 				w := &aclWriter{form: form}
@@ -67,10 +67,10 @@ func TestEveryFormLeadsBack(t *testing.T) {
 					}
 				}
 				if back = access.New(back, access.Config{}).Bindings(); !slices.Equal(back, listed) {
-					t.Errorf("as %s it comes back as\n%s\nand was\n%s", form, access.WriteList(back), access.WriteList(listed))
+					t.Errorf("round trip through %s: got\n%s\nwant\n%s", form, access.WriteList(back), access.WriteList(listed))
 				}
 				if len(rest) > 0 && form != asKafkaUsers {
-					t.Errorf("as %s there is no word for %s", form, rest)
+					t.Errorf("format %s cannot express %s", form, rest)
 				}
 			}
 		})

@@ -14,9 +14,9 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// What the servers watch is a table in the code; a row that was not granted would only
-// be seen in the log.
-func TestTheServersMayReadWhatTheyWatchAndNoMore(t *testing.T) {
+// The watched kinds are a table in the code. A kind without RBAC permission would only show up in
+// the log.
+func TestRBACMatchesWatchedKinds(t *testing.T) {
 	text, err := yaml.Marshal(objects(t, render(t)).one(t, "ClusterRole"))
 	if err != nil {
 		t.Fatal(err)
@@ -50,8 +50,8 @@ func TestTheServersMayReadWhatTheyWatchAndNoMore(t *testing.T) {
 	}
 }
 
-// Who installs the chart gives these rights away, and reads beside each what it is for.
-func TestEachVerbIsJustifiedBesideIt(t *testing.T) {
+// Users who grant these permissions must find the reason for each verb in a comment above it.
+func TestEachRBACVerbHasComment(t *testing.T) {
 	rule := regexp.MustCompile(`(?m)^((?: *#.*\n)*) *- apiGroups: .*\n(?: +resource.*\n)+ +verbs: \[(.*)\]`)
 	found := 0
 	err := fs.WalkDir(files, "sluice/templates", func(path string, _ fs.DirEntry, err error) error {
@@ -64,13 +64,13 @@ func TestEachVerbIsJustifiedBesideIt(t *testing.T) {
 		}
 		all := rule.FindAllStringSubmatch(string(text), -1)
 		if want := strings.Count(string(text), "verbs:"); want != len(all) {
-			t.Errorf("%s: %d of %d rules are understood", path, len(all), want)
+			t.Errorf("%s: parsed %d of %d rules", path, len(all), want)
 		}
 		for _, match := range all {
 			found++
 			for verb := range strings.SplitSeq(match[2], ", ") {
 				if !regexp.MustCompile(`\b` + verb + `\b`).MatchString(match[1]) {
-					t.Errorf("%s: nothing says what %s is for:\n%s", path, verb, match[0])
+					t.Errorf("%s: no comment explains %s:\n%s", path, verb, match[0])
 				}
 			}
 		}

@@ -12,9 +12,9 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// The brokers of a template are in plaintext until their pods have a proxy, and get the mesh's
-// identity then.
-func TestBrokersThatWillTakeTheIdentityAreNotSaidToHaveNone(t *testing.T) {
+// The brokers in a template use plaintext until their pods get a sidecar, and then get mesh
+// identity.
+func TestPendingMeshIdentityIsNotReportedMissing(t *testing.T) {
 	const context = `{apiVersion: v1, kind: Namespace, metadata: {name: payments, labels: {istio-injection: enabled}}}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: kafka, namespace: payments}, spec: {clusterIP: None, selector: {app: kafka}, ports: [{name: tcp-a, port: 9092}, {name: tcp-b, port: 9093}]}}`
@@ -27,10 +27,10 @@ func TestBrokersThatWillTakeTheIdentityAreNotSaidToHaveNone(t *testing.T) {
     {name: KAFKA_CONTROLLER_LISTENER_NAMES, value: CONTROLLER}, {name: KAFKA_INTER_BROKER_LISTENER_NAME, value: CLIENTS},
     {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "1@kafka-0.kafka:9093,2@kafka-1.kafka:9093,3@kafka-2.kafka:9093"},
     {name: KAFKA_AUTHORIZER_CLASS_NAME, value: org.apache.kafka.metadata.authorizer.StandardAuthorizer}]}]}}}}`
-	decided := settings.Default()
-	decided.Identity.Ports = []int{9092, 9093}
+	config := settings.Default()
+	config.Identity.Ports = []int{9092, 9093}
 	for mode, found := range map[string]bool{"enforce": false, "off": true} {
-		state := surroundings.NewFiles(decided.Mesh.RootNamespace, "")
+		state := surroundings.NewFiles(config.Mesh.RootNamespace, "")
 		for doc, err := range document.Read(document.NewFile("context.yaml", []byte(context))) {
 			if err != nil {
 				t.Fatal(err)
@@ -43,7 +43,7 @@ func TestBrokersThatWillTakeTheIdentityAreNotSaidToHaveNone(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			result, err := pipeline.New(decided, state).Review(t.Context(), pipeline.Request{Root: doc.Root, Document: doc})
+			result, err := pipeline.New(config, state).Review(t.Context(), pipeline.Request{Root: doc.Root, Document: doc})
 			if err != nil {
 				t.Fatal(err)
 			}
