@@ -70,7 +70,7 @@ func (c *Checker) check(ctx context.Context, w *workload.Workload, admitted bool
 }
 
 // mayHideKafka reports whether a workload without a Kafka process may be a broker whose new image or
-// command is not recognised.
+// command is not recognized.
 func mayHideKafka(w *workload.Workload) bool {
 	return workload.OwnerOf(w.Root).Kind == surroundings.StatefulSet.Name &&
 		!slices.ContainsFunc(w.Processes, func(p *workload.Process) bool { return p.Role != catalogue.Client })
@@ -88,7 +88,7 @@ func (r *Report) add(w *workload.Workload, at script.Place, problem objects.Iden
 const sidecarRemedy = `Label the pod template with sidecar.istio.io/inject: "true" (with Istio revisions, istio.io/rev), or enable sidecar injection for the namespace. ` +
 	"Brokers with mesh identity need a sidecar in ambient mode too."
 
-// remedy says how to remove the reason for a skip.
+// remedy explains how to remove the reason for a skip.
 func remedy(code verdict.Code) string {
 	if code == verdict.NotInMesh {
 		return sidecarRemedy

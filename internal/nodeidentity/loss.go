@@ -100,7 +100,7 @@ func (n *node) explanation() (causes []mutators.Skip) {
 	recorded := n.Pod.At("metadata", "annotations", mutators.IdentityAnnotation).Text()
 	switch {
 	case n.process == nil:
-		message = "Sluice does not recognise its image or command as Kafka"
+		message = "Sluice does not recognize its image or command as Kafka"
 	case !n.request.Enforced:
 		message = n.request.Disabled
 	case len(n.ports) > 0:

@@ -20,7 +20,7 @@ import (
 // node is a Kafka pod or pod template, with the outcome of admission.
 type node struct {
 	*workload.Workload
-	// process is nil if the workload is not recognised as Kafka.
+	// process is nil if the workload is not recognized as Kafka.
 	process  *workload.Process
 	admitted bool
 	review   *mutators.Review
@@ -184,7 +184,7 @@ func (n *node) wantsIdentity() bool {
 }
 
 // migratesBack reports whether the node is in phase plaintext. An operator's resource carries the
-// phase in one group of brokers only, so the others are recognised by what that phase writes into
+// phase in one group of brokers only, so the others are recognized by what that phase writes into
 // the config: no identity listener, and ANONYMOUS may do everything.
 func (n *node) migratesBack() bool {
 	if n.request.Plaintext || n.request.Moving || n.request.Moved || n.process == nil || n.process.Owner == nil {
@@ -196,7 +196,7 @@ func (n *node) migratesBack() bool {
 		!slices.ContainsFunc(listeners, func(listener workload.Listener) bool { return usesPlugin(n.process, listener.Name) })
 }
 
-// keepsTrustDomain recognises a rollback under Strimzi, which gets no anonymous super user. The trust
+// keepsTrustDomain recognizes a rollback under Strimzi, which gets no anonymous super user. The trust
 // domain stays in the config, and a resource that inject never converted has none.
 func (n *node) keepsTrustDomain() bool {
 	if n.process == nil || strimzi.ClusterOf(n.Pod) == "" {

@@ -11,7 +11,7 @@ import (
 // Target is a port of a group's pods that Strimzi's own components connect to.
 type Target struct {
 	Group *Group
-	// Host is empty for a REST API, whose Service is not modelled.
+	// Host is empty for a REST API, whose Service is not modeled.
 	Host string
 	Port int
 }

@@ -35,7 +35,7 @@ type IgnoredUsers struct {
 	Pattern string
 	// External is true if the variable has a valueFrom.
 	External bool
-	// Unreadable says why the pattern cannot be evaluated. It is empty if it can.
+	// Unreadable explains why the pattern cannot be evaluated. It is empty if it can.
 	Unreadable string
 
 	matcher *regexp.Regexp
@@ -92,7 +92,7 @@ func (u IgnoredUsers) IgnoresServiceAccounts(trustDomain string) mesh.Answer {
 		identity.ID{TrustDomain: trustDomain, Namespace: "0-zone-9", Account: "x.y-1"}.String())
 }
 
-// Remedy says how to make an unreadable pattern readable.
+// Remedy explains how to make an unreadable pattern readable.
 func (u IgnoredUsers) Remedy() string {
 	if u.Pattern == "" {
 		return "Write the pattern as a value in the resource, or keep it in a ConfigMap and pass that with --context."

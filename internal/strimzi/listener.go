@@ -58,7 +58,7 @@ func (l Listener) AdvertisedHosts() (hosts []string) {
 	return slices.DeleteFunc(hosts, func(host string) bool { return host == "" })
 }
 
-// Exposure says how the listener is offered outside the Kubernetes cluster, or returns "".
+// Exposure describes how the listener is offered outside the Kubernetes cluster, or returns "".
 func (l Listener) Exposure() string {
 	switch {
 	case !l.InCluster():

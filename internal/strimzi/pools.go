@@ -11,7 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// maxNodes and maxPools bound what is modelled of one cluster. Further pools have no known node IDs.
+// maxNodes and maxPools bound what is modeled of one cluster. Further pools have no known node IDs.
 const maxNodes, maxPools = 1000, 100
 
 // Pools returns the visible KafkaNodePools of a cluster, sorted by name.

@@ -56,7 +56,7 @@ func (e evidence) String() string {
 // Support answers whether the Strimzi version behind a resource has a feature.
 type Support struct {
 	Answer mesh.Answer
-	// Evidence explains the answer. For an unknown answer, Remedy says how to settle it.
+	// Evidence explains the answer. For an unknown answer, Remedy explains how to settle it.
 	Evidence, Remedy string
 	// Node is the place in the resource to show to the user.
 	Node *document.Node
@@ -73,7 +73,7 @@ type Version struct {
 	// HostTemplate and PortTemplate are whether a listener has advertisedHostTemplate, which needs
 	// 0.44, and advertisedPortTemplate, which needs 1.0.
 	HostTemplate, PortTemplate Support
-	// Running is true if the resource has a status, here or in the surroundings.
+	// Running is true if the resource has a status, here or in the cluster state.
 	Running bool
 }
 
@@ -198,7 +198,7 @@ func fromStatus(status *document.Node) []evidence {
 	if state := status.Get("kafkaMetadataState"); state.Text() != "" && state.Text() != "KRaft" {
 		all = append(all, evidence{0, lastWithZooKeeper, "status.kafkaMetadataState is " + state.Text(), state})
 	}
-	// Vendors' product versions start at 2. Any Strimzi that reaches 2.0 is recognised by its API version.
+	// Vendors' product versions start at 2. Any Strimzi that reaches 2.0 is recognized by its API version.
 	last := status.Get("operatorLastSuccessfulVersion")
 	if number, _, ok := parseVersion(last.Text()); ok && number < 2000 {
 		return append([]evidence{{number, number, "status.operatorLastSuccessfulVersion is " + last.Text(), last}}, all...)
