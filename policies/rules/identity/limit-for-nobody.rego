@@ -8,7 +8,7 @@ package sluice.identity
 #   severity: info
 #   subjects: [client-limit]
 #   symptom: |
-#     INFO Read the limits of clients from /etc/sluice/limits/limits.properties
+#     INFO Loaded client limits from /etc/sluice/limits/limits.properties
 #   cause: |
 #     The name is misspelled, the application was moved or removed, or the limit was added
 #     before the client. Manifests rarely include every namespace and service account, so the

@@ -10,9 +10,11 @@ package sluice.identity
 #   severity: error
 #   subjects: [broker, controller]
 #   symptom: |
-#     ERROR The limits of clients in /etc/sluice/limits/limits.properties have mistakes, and only the lines without one count: [it cannot be read: java.nio.file.NoSuchFileException: /etc/sluice/limits/limits.properties]
+#     ERROR The client limits in /etc/sluice/limits/limits.properties are invalid, so only the valid lines apply: [cannot read the file: java.nio.file.NoSuchFileException: /etc/sluice/limits/limits.properties]
+#     ERROR The limits of clients in /etc/sluice/limits/limits.properties have mistakes, and only the lines without one count: [it cannot be read: java.nio.file.NoSuchFileException: /etc/sluice/limits/limits.properties]  (older plugin versions)
 #     INFO The client limits file /etc/sluice/limits/limits.properties does not exist; only quotas set in Kafka apply
 #   signs:
+#     - 'The client limits in ...cannot read the file'
 #     - 'The limits of clients in ...it cannot be read'
 #   cause: |
 #     Only dev.sluice.kafka.MeshQuotaCallback reads the file. The file name must be a key of the

@@ -10,7 +10,7 @@ package sluice.versions
 #   severity: warning
 #   subjects: [broker, controller]
 #   symptom: |
-#     WARN Clients are not counted: this plug-in was not tested with Kafka 5.0.0, and leaves all to Kafka's own classes
+#     WARN Clients are not counted: this plugin was not tested with Kafka 5.0.0. Kafka's own classes still apply
 #   signs:
 #     - 'Clients are not counted: ... was not tested with Kafka'
 #   cause: |
