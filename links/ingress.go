@@ -129,8 +129,8 @@ func (c *Connection) externalAddress(ctx context.Context, state surroundings.Sur
 		c.add(Hop{Answer: answer, Message: cmp.Or(problem, listening.displayAddress())})
 		return
 	}
-	hop := Hop{Code: verdict.LinkAdvertised, Message: cmp.Or(listening.displayAddress(), "its pod names"), In: c.Server.config(), Node: c.Server.Pod, At: listening.AdvertisedAt}
-	because := fmt.Sprintf("%s advertises %s to external clients, which %s", c.Server.displayName(), hop.Message, problem)
+	hop := Hop{Code: verdict.LinkAdvertised, Message: cmp.Or(listening.displayAddress(), "an in-cluster pod name"), In: c.Server.config(), Node: c.Server.Pod, At: listening.AdvertisedAt}
+	because := fmt.Sprintf("%s advertises %s to external clients, but that address %s", c.Server.displayName(), hop.Message, problem)
 	for i := range c.Server.Ports {
 		other := &c.Server.Ports[i]
 		if meant, _ := c.reachableFromOutside(ctx, state, other); meant == mesh.Yes && other.Name != "" {

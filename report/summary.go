@@ -55,11 +55,11 @@ func (s *Summary) found() string {
 	if found == "" {
 		found = "no findings"
 	}
-	if s.Known > 0 {
-		found += " (" + Count(s.Known, "known finding") + " in the baseline)"
-	}
 	if s.Fixable > 0 {
 		found += fmt.Sprintf(" (%d fixable with --fix)", s.Fixable)
+	}
+	if s.Known > 0 {
+		found += ", plus " + Count(s.Known, "known finding") + " in the baseline"
 	}
 	if s.Changes > 0 {
 		found += ", after " + Count(s.Changes, "change") + " at admission"

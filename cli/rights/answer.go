@@ -49,7 +49,7 @@ func (q *canIOptions) answer(all *aclSet, principal string, needs []access.Requi
 	index, who := all.index(), access.Requester{Principal: principal, Host: q.host}
 	if other := index.Elsewhere(principal, needs); other != "" && q.host == "" {
 		if !all.proxied {
-			return canIResult{}, fmt.Errorf("the answer depends on the address of %s, because it is different from %s; specify the client address with --host", principal, other)
+			return canIResult{}, fmt.Errorf("the answer for %s depends on the client address, because ACLs treat %s differently; specify the address with --host", principal, other)
 		}
 		who.Host = pods.ProxyAddress
 	}
@@ -164,5 +164,5 @@ func (g *aclSet) step(steps, lines []string, b access.Binding, verb, action stri
 	if err != nil {
 		command = "# " + err.Error()
 	}
-	return append(steps, action+" with"), append(lines, command)
+	return append(steps, action+" with kafka-acls.sh"), append(lines, command)
 }

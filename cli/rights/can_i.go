@@ -101,6 +101,8 @@ Exit codes:
     --acls acls > /dev/null && echo yes`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: app.Running(q.run),
+		// With "[flags]", the usage line would exceed 80 columns.
+		DisableFlagsInUseLine: true,
 	}
 	q.aclsFlag(command)
 	q.bootstrapFlag(command)

@@ -123,7 +123,7 @@ func writePrincipals(a *app.App, m *inventory, problems []error, to app.Address,
 		}
 		name := cmp.Or(one.Principal, "unknown")
 		if one.Refused {
-			name = "refused"
+			name = "rejected"
 		}
 		rows = append(rows, []string{one.Object.String(), one.To, name, one.Because})
 	}

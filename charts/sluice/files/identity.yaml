@@ -1,5 +1,5 @@
-# A pod keeps the labels sluice.dev/identity-PORT for its life. Without them its proxy writes no header any more, and the broker refuses
-# everybody.
+# Denies changing the sluice.dev/identity-PORT labels of a running pod. Without them its sidecar stops sending the PROXY header, and the
+# broker rejects all clients.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -27,8 +27,8 @@ spec:
         has(object.metadata.labels) && name in object.metadata.labels &&
         object.metadata.labels[name] == oldObject.metadata.labels[name])
       message: >-
-        The labels sluice.dev/identity-PORT make this pod's proxy say who its clients are. Without them the broker in it
-        refuses everybody. Change the pod's template, and let it be replaced.
+        The labels sluice.dev/identity-PORT cannot be changed on a running pod. They make its sidecar pass client identities to the
+        broker, which rejects all clients without them. Change the pod template instead, and let the pod be replaced.
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -40,8 +40,8 @@ spec:
   policyName: sluice-identity-labels
   validationActions: [Deny]
 ---
-# The filters are never edited, and deleted only by whoever says that no pod relies on them: pods do not change when a filter does, but
-# their listeners do, at once.
+# Denies editing an identity EnvoyFilter, and deleting one that is not annotated as unused. A change to a filter takes effect immediately
+# on the listeners of running pods.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -60,7 +60,7 @@ spec:
     - name: is-an-identity-filter
       expression: oldObject.metadata.name.startsWith('sluice-identity-')
   variables:
-    # No match condition: those do not see the namespace.
+    # This is a variable because match conditions cannot access namespaceObject.
     - name: namespaceGoes
       expression: namespaceObject != null && has(namespaceObject.metadata.deletionTimestamp)
     - name: unused
@@ -70,11 +70,11 @@ spec:
   validations:
     - expression: request.operation != 'DELETE' || variables.namespaceGoes || variables.unused
       message: >-
-        Brokers whose pods have the label of this filter refuse everybody once it is gone. If there are none, annotate it first:
+        Deleting this EnvoyFilter makes brokers with its label reject all clients. If no broker uses it, annotate it first:
         kubectl annotate envoyfilter NAME sluice.dev/unused=true
     - expression: request.operation != 'UPDATE' || object.spec == oldObject.spec
       message: >-
-        This filter is not edited while pods rely on it: their listeners would change at once. Another port has a filter of its own.
+        This EnvoyFilter cannot be edited, because the change would immediately affect running brokers. Create a separate filter for another port.
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -86,7 +86,7 @@ spec:
   policyName: sluice-identity-filters
   validationActions: [Deny]
 ---
-# Proxies that run have the value of the Secret from when their pod started: brokers with another one refuse everybody.
+# Denies deleting the header Secret. Sidecars keep the value they started with, and a broker with a different value rejects all clients.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -112,8 +112,8 @@ spec:
         variables.namespaceGoes || has(oldObject.metadata.annotations) && 'sluice.dev/unused' in oldObject.metadata.annotations &&
         oldObject.metadata.annotations['sluice.dev/unused'] == 'true'
       message: >-
-        By this Secret the brokers in the namespace believe their proxies. With a new one they refuse everybody until they are
-        restarted. If there are none, annotate it first: kubectl annotate secret sluice-identity sluice.dev/unused=true
+        Brokers in this namespace use this Secret to authenticate their sidecars. With a new one, they reject all clients until they are
+        restarted. If no broker uses it, annotate it first: kubectl annotate secret sluice-identity sluice.dev/unused=true
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

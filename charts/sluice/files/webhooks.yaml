@@ -63,8 +63,9 @@ guard:
       namespaceObject.metadata.annotations && namespaceObject.metadata.annotations['sluice.dev/mode']
       != 'enforce'
     messageExpression: '''Sluice did not see the pod '' + (has(object.metadata.name)
-      ? object.metadata.name : object.metadata.generateName) + '', because it was
-      away: it may not work in the mesh. Create it again when sluice serve is ready.'''
+      ? object.metadata.name : object.metadata.generateName) + '' because the webhook
+      was unavailable, so the pod may not work in the mesh. Recreate it once the webhook
+      is ready.'''
 identity:
   matchConditions:
   - expression: '!has(object.metadata.annotations) || !(''kubernetes.io/config.mirror''
@@ -74,10 +75,10 @@ identity:
   - expression: '!variables.asks || variables.takes || variables.outcome != '''' &&
       !variables.waits || !variables.starts && !variables.described'
     messageExpression: '(has(object.metadata.name) ? object.metadata.name : object.metadata.generateName)
-      + '' is to take the identity of the mesh, and Sluice, which gives it, did not
-      answer: without it the broker would cut its cluster off, or not start. Bring
-      Sluice back. The next try follows by itself, which may take minutes. To do without
-      Sluice: https://github.com/sluice-dev/sluice/blob/main/docs/identity.md#when-sluice-is-away'''
+      + '' requests mesh identity, but the Sluice webhook did not respond. Unpatched,
+      the broker would cut off its cluster or fail to start. Restore the webhook.
+      Pod creation is retried automatically, which may take minutes. To run without
+      the webhook, see https://github.com/sluice-dev/sluice/blob/main/docs/identity.md#when-sluice-is-away'''
   variables:
   - expression: object.metadata.?annotations.orValue({})
     name: pod
