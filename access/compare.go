@@ -95,12 +95,12 @@ func (c *comparison) between(was, is string) (changes []Change) {
 	hosts := slices.Concat(c.hosts[was], c.hosts[is], c.hosts[Everybody])
 	slices.Sort(hosts)
 	hosts = slices.Compact(hosts)
-	elsewhere := c.rights(Requester{was, ""}, Requester{is, ""}, patterns)
+	elsewhere := c.permissions(Requester{was, ""}, Requester{is, ""}, patterns)
 	apart := map[string][]Permission{}
 	var but []string
 	for _, host := range hosts {
-		if rights := c.rights(Requester{was, host}, Requester{is, host}, patterns); fmt.Sprint(rights) != fmt.Sprint(elsewhere) {
-			apart[host], but = rights, append(but, host)
+		if permissions := c.permissions(Requester{was, host}, Requester{is, host}, patterns); fmt.Sprint(permissions) != fmt.Sprint(elsewhere) {
+			apart[host], but = permissions, append(but, host)
 		}
 	}
 	if len(elsewhere) > 0 {
@@ -162,7 +162,7 @@ type level struct {
 	item         int
 }
 
-func (c *comparison) rights(was, is Requester, patterns []Pattern) (rights []Permission) {
+func (c *comparison) permissions(was, is Requester, patterns []Pattern) (permissions []Permission) {
 	levels := []level{{item: -1}}
 	for _, p := range patterns {
 		for len(levels) > 1 && !levels[len(levels)-1].contains(p) {
@@ -174,15 +174,15 @@ func (c *comparison) rights(was, is Requester, patterns []Pattern) (rights []Per
 		switch {
 		case here.gained == above.gained && here.lost == above.lost:
 		case here.gained|here.lost == 0:
-			rights[above.item].But = append(rights[above.item].But, p)
+			permissions[above.item].But = append(permissions[above.item].But, p)
 			here.item = -1
 		default:
-			here.item = len(rights)
-			rights = append(rights, Permission{On: p, Gained: here.gained, Lost: here.lost})
+			here.item = len(permissions)
+			permissions = append(permissions, Permission{On: p, Gained: here.gained, Lost: here.lost})
 		}
 		levels = append(levels, here)
 	}
-	return rights
+	return permissions
 }
 
 // unused is a character that occurs in no resource name.

@@ -15,7 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// identityProperties are those whose value principal-builder derives from the phase, the settings or the mesh.
+// identityProperties are the properties whose value principal-builder derives from the phase, the settings or the mesh.
 var identityProperties = []struct {
 	name string
 	code verdict.Code

@@ -66,7 +66,7 @@ func TestAlertsAndDashboardsUseMetricsThatExist(t *testing.T) {
 	}
 }
 
-func TestEachAlertHasItsRunbook(t *testing.T) {
+func TestAlertAnnotations(t *testing.T) {
 	var file struct {
 		Groups []struct {
 			Rules []struct {
@@ -87,6 +87,10 @@ func TestEachAlertHasItsRunbook(t *testing.T) {
 			if rule.Annotations[key] == "" {
 				t.Errorf("%s has no %s", rule.Alert, key)
 			}
+		}
+		// An outage does not fail open for these brokers, which the on-call engineer has to know.
+		if (rule.Alert == "SluiceAbsent" || rule.Alert == "SluiceFailedOpen") && !strings.Contains(rule.Annotations["description"], "mesh identity are denied") {
+			t.Errorf("%s does not mention that brokers with mesh identity are denied", rule.Alert)
 		}
 	}
 	if len(runbooks) != len(file.Groups[0].Rules) {

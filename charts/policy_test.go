@@ -27,7 +27,7 @@ func TestZeroReplicasRejectsIncompatibleValues(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, test := range []struct {
-		values, says string
+		values, want string
 		lacked       []Kind
 	}{
 		{"{replicas: 0, settings: {identity: {ports: [9092]}}}", "settings.identity.ports requires it", nil},
@@ -36,7 +36,7 @@ func TestZeroReplicasRejectsIncompatibleValues(t *testing.T) {
 	} {
 		older := release
 		older.Lacked = test.lacked
-		if _, err := Render(older, valuesOf(t, test.values)); err == nil || !strings.Contains(err.Error(), test.says) {
+		if _, err := Render(older, valuesOf(t, test.values)); err == nil || !strings.Contains(err.Error(), test.want) {
 			t.Errorf("%s: %v", test.values, err)
 		}
 	}

@@ -170,7 +170,7 @@ func TestDisabledObjectsAreOmitted(t *testing.T) {
 }
 
 func TestInvalidValuesAreRejected(t *testing.T) {
-	for values, say := range map[string]string{
+	for values, want := range map[string]string{
 		"{replica: 2}":                                  "replica",
 		"{replicas: -1}":                                "replicas",
 		"{replicas: two}":                               "replicas",
@@ -181,7 +181,7 @@ func TestInvalidValuesAreRejected(t *testing.T) {
 		"{image: {digest: 'sha256:0'}}":                 "digest",
 		"{ports: {webhook: 0}}":                         "webhook",
 	} {
-		if _, err := Render(release, valuesOf(t, values)); err == nil || !strings.Contains(err.Error(), say) {
+		if _, err := Render(release, valuesOf(t, values)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", values, err)
 		}
 	}

@@ -69,9 +69,9 @@ const item = "[]"
 
 // eachProperty calls visit with the path of every property in a schema.
 func eachProperty(schema any, path []string, visit func(path []string)) {
-	said, _ := schema.(map[string]any)
-	inner := map[string]any{item: said["items"], "some": said["additionalProperties"]}
-	properties, _ := said["properties"].(map[string]any)
+	node, _ := schema.(map[string]any)
+	inner := map[string]any{item: node["items"], "some": node["additionalProperties"]}
+	properties, _ := node["properties"].(map[string]any)
 	maps.Copy(inner, properties)
 	for name, schema := range inner {
 		if _, ok := schema.(map[string]any); !ok {

@@ -115,7 +115,7 @@ func TestGolden(t *testing.T) {
 				t.Errorf("written:\n%s\nwant:\n%s", out, want)
 			}
 			if want := a.get(stderrFile); messages != want {
-				t.Errorf("said:\n%s\nwant:\n%s", messages, want)
+				t.Errorf("stderr:\n%s\nwant:\n%s", messages, want)
 			}
 		})
 	}

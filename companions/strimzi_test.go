@@ -80,7 +80,7 @@ func TestStrimziCompanionsBlockNoConnection(t *testing.T) {
 		before, shown := connections(t), r.IntN(2) == 0
 		arguments := []string{"companions", "--all-clients", "cluster.yaml"}
 		if shown {
-			arguments = append(arguments, "--context", "operator.yaml")
+			arguments = append(arguments, "--context-file", "operator.yaml")
 		}
 		var out, stderr bytes.Buffer
 		if code := cli.Run(t.Context(), arguments, strings.NewReader(""), &out, &stderr); code != 0 {

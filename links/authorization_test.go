@@ -34,8 +34,8 @@ func TestAdmits(t *testing.T) {
 		{"listed principal", allow("from: [{source: {principals: [cluster.local/ns/shop/sa/orders]}}]"), mesh.Yes, "events/allow allows the client"},
 		{"unlisted principal", others, mesh.No, "events/allow does not allow"},
 		{"one of several", others + "---\n" + authorizationPolicy("orders", "rules:", "- from: [{source: {namespaces: [payments]}}, {source: {namespaces: [shop]}}]"), mesh.Yes, "events/orders"},
-		{"everybody", allow("{}"), mesh.Yes, ""},
-		{"nobody", authorizationPolicy("nobody", "{}"), mesh.No, "events/nobody"},
+		{"allow all", allow("{}"), mesh.Yes, ""},
+		{"allow nothing", authorizationPolicy("nobody", "{}"), mesh.No, "events/nobody"},
 		{"all but one are denied", deny("from: [{source: {notPrincipals: ['*/sa/orders']}}]"), mesh.Yes, ""},
 		{"denied, though allowed", allow("{}") + "---\n" + deny("from: [{source: {namespaces: [shop]}}]"), mesh.No, "events/deny denies orders"},
 

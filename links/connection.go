@@ -99,7 +99,7 @@ type Connection struct {
 	// Next is the client's follow-up connection to the advertised address, or nil if that is
 	// unknown.
 	Next *Connection
-	// ingress is the path of an external client, or nil for a client in the cluster.
+	// path is the ingress path of an external client, or nil for a client in the cluster.
 	path *IngressPath
 	// isFollowUp is true for a Next connection, which has no follow-up itself.
 	isFollowUp bool

@@ -73,15 +73,15 @@ func (w *IngressPath) Leads(ctx context.Context, state surroundings.Surroundings
 // route adds the VirtualService hop and returns its destination.
 func (c *Connection) route(ctx context.Context, state surroundings.Surroundings) (host string, port int, ok bool) {
 	host, port = c.path.Leads(ctx, state)
-	called := "VirtualService " + nameOf(c.path.routes.Object)
+	label := "VirtualService " + nameOf(c.path.routes.Object)
 	if strings.Contains(host, ".svc.") {
-		return host, port, c.add(Hop{Answer: mesh.Yes, Message: called + " has a matching route", In: c.path.routes.Object, Node: c.path.to})
+		return host, port, c.add(Hop{Answer: mesh.Yes, Message: label + " has a matching route", In: c.path.routes.Object, Node: c.path.to})
 	}
 	if found, known := mesh.ResolveHost(ctx, state, host, c.path.routes.Namespace); known == surroundings.Found {
-		c.fail(fmt.Sprintf("%s routes to %s, which Istio treats as a fully qualified name", called, host), fmt.Sprintf("use %s.%s.svc.cluster.local", found.Name, found.Namespace),
+		c.fail(fmt.Sprintf("%s routes to %s, which Istio treats as a fully qualified name", label, host), fmt.Sprintf("use %s.%s.svc.cluster.local", found.Name, found.Namespace),
 			Hop{Code: verdict.LinkNoService, Message: host, In: c.path.routes.Object, Node: c.path.to.Get("host")})
 	} else {
-		c.add(Hop{Answer: mesh.Unknown, Message: called + " routes to " + host + ", which is not a Service"})
+		c.add(Hop{Answer: mesh.Unknown, Message: label + " routes to " + host + ", which is not a Service"})
 	}
 	return "", 0, false
 }
@@ -107,13 +107,13 @@ func (c *Connection) checkGatewayTLS(sent Wire, listening *ListeningPort) bool {
 // server without TLS passthrough has only one route for all hostnames.
 func (c *Connection) checkSingleRoute(ctx context.Context, state surroundings.Surroundings) bool {
 	host, _, _ := net.SplitHostPort(c.To)
-	passed := c.path.Instead(ctx, state, host)
-	if passed == nil {
+	intended := c.path.Instead(ctx, state, host)
+	if intended == nil {
 		return true
 	}
 	hosts := c.path.server.Get("hosts")
 	because := fmt.Sprintf("Gateway %s routes all of %s on port %d to one Service, using only the oldest VirtualService, but VirtualServices %s and %s have different destinations",
-		nameOf(c.path.gateway), strings.Join(textsOf(hosts), ", "), c.path.Port, nameOf(c.path.routes.Object), nameOf(passed.routes.Object))
+		nameOf(c.path.gateway), strings.Join(textsOf(hosts), ", "), c.path.Port, nameOf(c.path.routes.Object), nameOf(intended.routes.Object))
 	fix := "add a Gateway server for each VirtualService's hostname, or use tls.mode PASSTHROUGH and tls routes if the brokers use TLS"
 	if c.path.tls() == "" {
 		fix = "add a Gateway port for each VirtualService; without TLS, the gateway cannot route by hostname"
@@ -133,7 +133,7 @@ func (c *Connection) externalAddress(ctx context.Context, state surroundings.Sur
 	because := fmt.Sprintf("%s advertises %s to external clients, but that address %s", c.Server.displayName(), hop.Message, problem)
 	for i := range c.Server.Ports {
 		other := &c.Server.Ports[i]
-		if meant, _ := c.reachableFromOutside(ctx, state, other); meant == mesh.Yes && other.Name != "" {
+		if reachable, _ := c.reachableFromOutside(ctx, state, other); reachable == mesh.Yes && other.Name != "" {
 			hop.In, hop.Node, hop.At = c.path.routes.Object, c.path.to.Get("host"), script.Place{}
 			c.fail(because, fmt.Sprintf("route to pod port %d, whose listener %s is for external clients", other.Number, other.Name), hop)
 			return

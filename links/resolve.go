@@ -67,7 +67,7 @@ func resolved(found mesh.Host, all, behind []*Server) Hop {
 	unknown := slices.IndexFunc(behind, func(server *Server) bool { return server.Unknown != "" })
 	switch {
 	case len(all) == 0:
-		hop.Message = name + "exists, but its pods were not found"
+		hop.Message = name + " exists, but its pods were not found"
 	case len(behind) == 0:
 		hop.Message = fmt.Sprintf("no known pod behind %s is named %s; if it is running, add it or its node pool's status with --context-file", name, found.Pod)
 	case unknown >= 0:

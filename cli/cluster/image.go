@@ -17,7 +17,7 @@ func (u *upgrade) newBuild() bool {
 }
 
 // checkImage stops an upgrade that would apply this chart to another version's image, and returns
-// the values to install. It cannot look into an image, so it goes by where the pin comes from.
+// the values to install. It cannot inspect an image, so it decides by the source of the pin.
 func (u *upgrade) checkImage(given map[string]any) (values map[string]any, warnings []error, err error) {
 	tag, digest := stringAt(given, "image.tag"), stringAt(given, "image.digest")
 	if !u.newBuild() || digest == "" && (tag == "" || tag == u.release.Build) {

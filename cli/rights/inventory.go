@@ -61,7 +61,7 @@ func (s *brokerConfig) isResource() bool { return s.Operated && s.Brokers.Name =
 
 // read loads the inputs and context files. It returns problems with individual documents separately
 // from a fatal error.
-func (m *inventory) read(ctx context.Context, a *app.App, inputs []*app.Input) ([]error, error) {
+func (inv *inventory) read(ctx context.Context, a *app.App, inputs []*app.Input) ([]error, error) {
 	review, problems, err := a.Prepare(ctx, inputs)
 	if err != nil {
 		return nil, err
@@ -69,41 +69,41 @@ func (m *inventory) read(ctx context.Context, a *app.App, inputs []*app.Input) (
 	var failed []error
 	unread := review.EachObject(ctx, inputs, func(object pipeline.Request, own bool) {
 		if client := review.Pipeline.Client(ctx, object); client != nil && own {
-			m.clients = append(m.clients, client)
+			inv.clients = append(inv.clients, client)
 		} else if client != nil {
-			m.others = append(m.others, client)
+			inv.others = append(inv.others, client)
 		}
-		if err := m.add(ctx, review.Pipeline, object, own); err != nil {
+		if err := inv.add(ctx, review.Pipeline, object, own); err != nil {
 			failed = append(failed, err)
 		}
 	})
-	m.dropDuplicateListeners()
+	inv.dropDuplicateListeners()
 	return slices.Concat(problems, unread, failed), ctx.Err()
 }
 
 // add records the listeners, authorizer config and ACLs that an object defines.
-func (m *inventory) add(ctx context.Context, p *pipeline.Pipeline, object pipeline.Request, own bool) error {
+func (inv *inventory) add(ctx context.Context, p *pipeline.Pipeline, object pipeline.Request, own bool) error {
 	from := origin{workload.Identify(object.Root), object.Document, own}
 	if found := p.Grants(ctx, object); found != nil {
-		m.grants = append(m.grants, aclObject{found, from})
+		inv.grants = append(inv.grants, aclObject{found, from})
 	}
-	m.addOperatorClient(operators.ReadClient(object.Root), from.object, object.Namespace)
+	inv.addOperatorClient(operators.ReadClient(object.Root), from.object, object.Namespace)
 	if own {
-		if err := m.roles.add(object.Document, object.Root, object.Namespace); err != nil {
+		if err := inv.roles.add(object.Document, object.Root, object.Namespace); err != nil {
 			return err
 		}
 	}
 	listeners, authorization, err := p.Doors(ctx, object)
 	if authorization != nil {
-		m.brokers = append(m.brokers, &brokerConfig{authorization, from})
+		inv.brokers = append(inv.brokers, &brokerConfig{authorization, from})
 	}
-	m.listeners = append(m.listeners, listeners...)
+	inv.listeners = append(inv.listeners, listeners...)
 	return err
 }
 
 // users returns the KafkaUsers.
-func (m *inventory) users() (users []*objects.ACLSource) {
-	for _, grant := range m.grants {
+func (inv *inventory) users() (users []*objects.ACLSource) {
+	for _, grant := range inv.grants {
 		if grant.Principal != "" {
 			users = append(users, grant.ACLSource)
 		}
@@ -113,9 +113,9 @@ func (m *inventory) users() (users []*objects.ACLSource) {
 
 // dropDuplicateListeners removes pod listeners with unknown authentication that an operator's
 // resource also describes.
-func (m *inventory) dropDuplicateListeners() {
-	all := slices.Clone(m.listeners)
-	m.listeners = slices.DeleteFunc(m.listeners, func(listener pods.ClientListener) bool {
+func (inv *inventory) dropDuplicateListeners() {
+	all := slices.Clone(inv.listeners)
+	inv.listeners = slices.DeleteFunc(inv.listeners, func(listener pods.ClientListener) bool {
 		return listener.By == pods.KnownUnseen && slices.ContainsFunc(all, func(other pods.ClientListener) bool {
 			return other.By != pods.KnownUnseen && slices.ContainsFunc(listener.Addresses, func(at pods.Address) bool { return slices.Contains(other.Addresses, at) })
 		})
@@ -129,24 +129,24 @@ type endpoint struct {
 }
 
 // endpoints returns the endpoints that a client's configuration refers to, one per listener.
-func (m *inventory) endpoints(client *pipeline.Client) []endpoint {
-	return m.endpointsMatching(func(at pods.Address) bool { return client.Names(at.Namespace, at.Service, at.Port) })
+func (inv *inventory) endpoints(client *pipeline.Client) []endpoint {
+	return inv.endpointsMatching(func(at pods.Address) bool { return client.Names(at.Namespace, at.Service, at.Port) })
 }
 
 // endpointsAt returns the endpoints that host and port resolve to from a namespace.
-func (m *inventory) endpointsAt(host string, port int, namespace string) []endpoint {
+func (inv *inventory) endpointsAt(host string, port int, namespace string) []endpoint {
 	meanings := mesh.Meanings(host, namespace)
-	return m.endpointsMatching(func(at pods.Address) bool {
-		return at.Port == port && slices.ContainsFunc(meanings, func(meant mesh.Host) bool {
-			return meant.Namespace == at.Namespace && meant.Name == at.Service
+	return inv.endpointsMatching(func(at pods.Address) bool {
+		return at.Port == port && slices.ContainsFunc(meanings, func(candidate mesh.Host) bool {
+			return candidate.Namespace == at.Namespace && candidate.Name == at.Service
 		})
 	})
 }
 
-func (m *inventory) endpointsMatching(fits func(pods.Address) bool) (all []endpoint) {
-	for i := range m.listeners {
-		if at := slices.IndexFunc(m.listeners[i].Addresses, fits); at >= 0 {
-			all = append(all, endpoint{m.listeners[i].Addresses[at], &m.listeners[i]})
+func (inv *inventory) endpointsMatching(fits func(pods.Address) bool) (all []endpoint) {
+	for i := range inv.listeners {
+		if at := slices.IndexFunc(inv.listeners[i].Addresses, fits); at >= 0 {
+			all = append(all, endpoint{inv.listeners[i].Addresses[at], &inv.listeners[i]})
 		}
 	}
 	return all

@@ -32,7 +32,7 @@ func parseRef(text string) (n objectRef, ok bool) {
 
 // loadCluster reads the ACL sources, the running brokers and the wanted workloads from the
 // Kubernetes cluster.
-func (m *inventory) loadCluster(ctx context.Context, a *app.App, connection *cluster.ConnectionFlags, wanted ...objectRef) error {
+func (inv *inventory) loadCluster(ctx context.Context, a *app.App, connection *cluster.ConnectionFlags, wanted ...objectRef) error {
 	if len(a.ContextFiles) > 0 {
 		return errors.New("--context-file can only be used with manifests, not when reading from the cluster")
 	}
@@ -52,25 +52,25 @@ func (m *inventory) loadCluster(ctx context.Context, a *app.App, connection *clu
 		found, err := live.ObjectsOf(ctx, kind)
 		problems = append(problems, err)
 		for _, object := range found {
-			problems = append(problems, m.add(ctx, p, pipeline.Request{Root: object.Root, SkipMutators: true}, true))
+			problems = append(problems, inv.add(ctx, p, pipeline.Request{Root: object.Root, SkipMutators: true}, true))
 		}
 	}
 	pods, err := live.Running(ctx)
 	problems = append(problems, err)
 	for _, pod := range pods {
-		problems = append(problems, m.add(ctx, p, pod, true))
+		problems = append(problems, inv.add(ctx, p, pod, true))
 	}
-	m.dropDuplicateListeners()
+	inv.dropDuplicateListeners()
 	for _, one := range wanted {
-		problems = append(problems, m.addRunningClient(ctx, p, live, pods, one))
+		problems = append(problems, inv.addRunningClient(ctx, p, live, pods, one))
 	}
 	return errors.Join(problems...)
 }
 
 // addRunningClient adds the named pod, or the newest pod of the named workload, as a client.
-func (m *inventory) addRunningClient(ctx context.Context, p *pipeline.Pipeline, live *audit.Cluster, running []pipeline.Request, wanted objectRef) error {
+func (inv *inventory) addRunningClient(ctx context.Context, p *pipeline.Pipeline, live *audit.Cluster, running []pipeline.Request, wanted objectRef) error {
 	if kind := clientKind(wanted.kind); kind.Name != "" {
-		return m.addStrimziClients(ctx, p, live, running, kind, wanted.name)
+		return inv.addStrimziClients(ctx, p, live, running, kind, wanted.name)
 	}
 	if wanted.kind == "pod" {
 		all, err := live.ObjectsOf(ctx, surroundings.Kind{Name: "Pod"})
@@ -93,7 +93,7 @@ func (m *inventory) addRunningClient(ctx context.Context, p *pipeline.Pipeline, 
 		if client := p.Client(ctx, pod); client != nil {
 			client.AsItRuns()
 			client.Object = object
-			m.clients = append(m.clients, client)
+			inv.clients = append(inv.clients, client)
 		}
 	}
 	return nil
@@ -112,7 +112,7 @@ func clientKind(name string) surroundings.Kind {
 
 // addStrimziClients adds the clients that Strimzi runs for the resources with the given kind and
 // name.
-func (m *inventory) addStrimziClients(ctx context.Context, p *pipeline.Pipeline, live *audit.Cluster, running []pipeline.Request, kind surroundings.Kind, name string) error {
+func (inv *inventory) addStrimziClients(ctx context.Context, p *pipeline.Pipeline, live *audit.Cluster, running []pipeline.Request, kind surroundings.Kind, name string) error {
 	resources, err := live.ObjectsOf(ctx, kind)
 	for _, resource := range resources {
 		client := p.Client(ctx, pipeline.Request{Root: resource.Root})
@@ -127,17 +127,17 @@ func (m *inventory) addStrimziClients(ctx context.Context, p *pipeline.Pipeline,
 				client.Object = model.Object
 			}
 		}
-		m.clients = append(m.clients, client)
+		inv.clients = append(inv.clients, client)
 	}
 	return err
 }
 
 // only drops the clients outside namespace, if it is set. It fails if a wanted workload is then
 // missing.
-func (m *inventory) only(all []objectRef, namespace string) error {
-	m.clients = slices.DeleteFunc(m.clients, func(client *pipeline.Client) bool { return namespace != "" && client.Object.Namespace != namespace })
+func (inv *inventory) only(all []objectRef, namespace string) error {
+	inv.clients = slices.DeleteFunc(inv.clients, func(client *pipeline.Client) bool { return namespace != "" && client.Object.Namespace != namespace })
 	for _, one := range all {
-		if !slices.ContainsFunc(m.clients, func(client *pipeline.Client) bool {
+		if !slices.ContainsFunc(inv.clients, func(client *pipeline.Client) bool {
 			return client.Object.Name == one.name && strings.EqualFold(client.Object.Kind, one.kind)
 		}) {
 			return fmt.Errorf("%s has no running pods", one)

@@ -24,25 +24,25 @@ var operatorClientKinds = map[string]surroundings.Kind{
 func isOperatorClient(kind string) bool { return operatorClientKinds[strings.ToLower(kind)].Name != "" }
 
 // addOperatorClient records the client defined by a resource. A nil client is ignored.
-func (m *inventory) addOperatorClient(client *operators.Client, object verdict.Object, namespace string) {
+func (inv *inventory) addOperatorClient(client *operators.Client, object verdict.Object, namespace string) {
 	if client != nil {
 		object.Namespace = cmp.Or(object.Namespace, namespace)
-		m.operatorClients = append(m.operatorClients, operatorClient{object, client})
+		inv.operatorClients = append(inv.operatorClients, operatorClient{object, client})
 	}
 }
 
 // findOperatorClient returns the resource with the given kind and name. It fails unless there is
 // exactly one.
-func (q *canIOptions) findOperatorClient(m *inventory, kind, name string) (found *operatorClient, err error) {
-	for i := range m.operatorClients {
-		object := m.operatorClients[i].object
+func (q *canIOptions) findOperatorClient(inv *inventory, kind, name string) (found *operatorClient, err error) {
+	for i := range inv.operatorClients {
+		object := inv.operatorClients[i].object
 		if !strings.EqualFold(object.Kind, kind) || object.Name != name || q.Namespace != "" && object.Namespace != q.Namespace {
 			continue
 		}
 		if found != nil {
 			return nil, ambiguousError(kind, name)
 		}
-		found = &m.operatorClients[i]
+		found = &inv.operatorClients[i]
 	}
 	if found == nil {
 		return nil, notFoundError(kind, name)
@@ -78,12 +78,12 @@ func (q *canIOptions) operatorClientPrincipal(all *aclSet, kind, name string) (s
 
 // unauthenticated returns the principal of a client without credentials, which depends on the
 // listener.
-func (q *canIOptions) unauthenticated(m *inventory, found *operatorClient) (string, error) {
+func (q *canIOptions) unauthenticated(inv *inventory, found *operatorClient) (string, error) {
 	at := *q
 	if first, _, _ := strings.Cut(found.Bootstrap(q.alias), ","); q.to.Host == "" && at.to.Set(strings.TrimSpace(first)) != nil {
 		return "", fmt.Errorf("%s has neither credentials nor bootstrap servers for this cluster; specify its principal with --principal, or MirrorMaker's cluster with --alias", found.object)
 	}
-	principal, err := at.workload(m, found.object.Kind, found.object.Name)
+	principal, err := at.workload(inv, found.object.Kind, found.object.Name)
 	if err != nil {
 		return "", fmt.Errorf("%s has no credentials, so the listener decides its principal; --principal overrides it: %w", found.object, err)
 	}

@@ -53,11 +53,11 @@ Exit codes:
 		Args:              app.AtLeastOneFile,
 		ValidArgsFunction: app.CompleteManifests,
 		RunE: app.Running(func(ctx context.Context, arguments []string) error {
-			m, problems, err := loadInventory(ctx, a, &connection, arguments)
+			inv, problems, err := loadInventory(ctx, a, &connection, arguments)
 			if err != nil {
 				return err
 			}
-			return writePrincipals(a, m, problems, to, output == "json")
+			return writePrincipals(a, inv, problems, to, output == "json")
 		}),
 	}
 	a.ReviewFlags(command)
@@ -78,8 +78,8 @@ type principalJSON struct {
 }
 
 // loadInventory reads files, or the named workloads from the cluster.
-func loadInventory(ctx context.Context, a *app.App, connection *cluster.ConnectionFlags, arguments []string) (m *inventory, problems []error, err error) {
-	m = &inventory{}
+func loadInventory(ctx context.Context, a *app.App, connection *cluster.ConnectionFlags, arguments []string) (inv *inventory, problems []error, err error) {
+	inv = &inventory{}
 	var wanted []objectRef
 	for _, argument := range arguments {
 		if object, ok := parseRef(argument); ok && !exists(argument) {
@@ -88,26 +88,26 @@ func loadInventory(ctx context.Context, a *app.App, connection *cluster.Connecti
 	}
 	switch len(wanted) {
 	case 0:
-		problems, err = m.read(ctx, a, a.Inputs(arguments))
+		problems, err = inv.read(ctx, a, a.Inputs(arguments))
 	case len(arguments):
-		if err = m.loadCluster(ctx, a, connection, wanted...); err == nil {
-			err = m.only(wanted, a.Namespace)
+		if err = inv.loadCluster(ctx, a, connection, wanted...); err == nil {
+			err = inv.only(wanted, a.Namespace)
 		}
 	default:
 		err = errors.New("specify either files or workloads in the cluster, not both")
 	}
-	return m, problems, err
+	return inv, problems, err
 }
 
-func writePrincipals(a *app.App, m *inventory, problems []error, to app.Address, asJSON bool) error {
+func writePrincipals(a *app.App, inv *inventory, problems []error, to app.Address, asJSON bool) error {
 	outcome := app.Tally{App: a}
 	outcome.Count(problems)
 	var all []principalJSON
-	for _, client := range m.clients {
-		all = append(all, m.principals(client, to)...)
+	for _, client := range inv.clients {
+		all = append(all, inv.principals(client, to)...)
 	}
 	if len(all) == 0 && !outcome.Unusable {
-		return m.emptyResultError(to)
+		return inv.emptyResultError(to)
 	}
 	list := app.Array{To: a.Stdout, Opening: "[", Closing: "]\n"}
 	var err error
@@ -140,16 +140,16 @@ func writePrincipals(a *app.App, m *inventory, problems []error, to app.Address,
 
 // principals returns the client's principal on each listener it uses, or only at to if that is set.
 // A broker is not listed as its own client.
-func (m *inventory) principals(client *pipeline.Client, to app.Address) (all []principalJSON) {
-	endpoints := m.endpoints(client)
+func (inv *inventory) principals(client *pipeline.Client, to app.Address) (all []principalJSON) {
+	endpoints := inv.endpoints(client)
 	if to.Host != "" {
-		endpoints = m.endpointsAt(to.Host, to.Port, client.Object.Namespace)
+		endpoints = inv.endpointsAt(to.Host, to.Port, client.Object.Namespace)
 	}
 	for _, endpoint := range endpoints {
 		if endpoint.listener.Brokers == client.Object {
 			continue
 		}
-		identity := pipeline.Arrive(client, endpoint.listener, m.users())
+		identity := pipeline.Arrive(client, endpoint.listener, inv.users())
 		one := principalJSON{client.Object, endpoint.to.String(), endpoint.listener.Listener, identity.Principal, identity.Refused, identity.Because}
 		// Several StatefulSets may share a Service, and Strimzi pods spell listener names
 		// differently.
@@ -163,11 +163,11 @@ func (m *inventory) principals(client *pipeline.Client, to app.Address) (all []p
 }
 
 // emptyResultError explains why no principal was found.
-func (m *inventory) emptyResultError(to app.Address) error {
+func (inv *inventory) emptyResultError(to app.Address) error {
 	switch {
-	case len(m.clients) == 0:
+	case len(inv.clients) == 0:
 		return errors.New("no workloads found in the manifests")
-	case len(m.listeners) == 0:
+	case len(inv.listeners) == 0:
 		return errors.New("no brokers with known listeners found; add their manifests with --context-file")
 	case to.Host != "":
 		return fmt.Errorf("--to: no broker listener found at %s; add the manifests of the brokers and their Service with --context-file", to.String())

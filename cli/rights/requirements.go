@@ -114,18 +114,18 @@ func (q *canIOptions) needsBy(configured func(name string) string) ([]access.Req
 
 // needsOf returns the query's explicit requirements, or derives them from the workload's
 // properties.
-func (q *canIOptions) needsOf(m *inventory, want query) ([]access.Requirement, error) {
+func (q *canIOptions) needsOf(inv *inventory, want query) ([]access.Requirement, error) {
 	switch {
 	case want.name == "":
 		return want.needs, nil
 	case isOperatorClient(want.kind):
-		found, err := q.findOperatorClient(m, want.kind, want.name)
+		found, err := q.findOperatorClient(inv, want.kind, want.name)
 		if err != nil {
 			return nil, err
 		}
 		return q.needsBy(func(name string) string { return found.Settings[name] })
 	}
-	client, err := q.find(m, want.kind, want.name)
+	client, err := q.find(inv, want.kind, want.name)
 	if err != nil {
 		return nil, err
 	}

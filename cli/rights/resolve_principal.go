@@ -59,9 +59,9 @@ func (q *canIOptions) kafkaUser(all *aclSet, name string) (string, error) {
 }
 
 // find returns the workload with the given kind and name. It fails unless there is exactly one.
-func (q *canIOptions) find(m *inventory, kind, name string) (*pipeline.Client, error) {
+func (q *canIOptions) find(inv *inventory, kind, name string) (*pipeline.Client, error) {
 	var found []*pipeline.Client
-	for _, clients := range [][]*pipeline.Client{m.clients, m.others} {
+	for _, clients := range [][]*pipeline.Client{inv.clients, inv.others} {
 		for _, client := range clients {
 			object := client.Object
 			if strings.EqualFold(object.Kind, kind) && object.Name == name && (q.Namespace == "" || object.Namespace == q.Namespace) {
@@ -80,31 +80,31 @@ func (q *canIOptions) find(m *inventory, kind, name string) (*pipeline.Client, e
 }
 
 // workload returns the principal of a workload's pods.
-func (q *canIOptions) workload(m *inventory, kind, name string) (string, error) {
-	client, err := q.find(m, kind, name)
+func (q *canIOptions) workload(inv *inventory, kind, name string) (string, error) {
+	client, err := q.find(inv, kind, name)
 	if err != nil {
 		return "", err
 	}
 	var principals []string
-	for _, one := range m.principals(client, q.to) {
+	for _, one := range inv.principals(client, q.to) {
 		if one.Principal == "" {
 			return "", fmt.Errorf("cannot determine the principal of %[2]s at %[1]s: %[3]s", one.To, one.Object, one.Because)
 		}
 		principals = append(principals, one.Principal)
 	}
 	if len(principals) == 0 {
-		return "", m.emptyResultError(q.to)
+		return "", inv.emptyResultError(q.to)
 	}
 	return only(principals)
 }
 
 // account returns the principal of a service account. Only listeners with mesh identity have one.
-func (q *canIOptions) account(m *inventory, namespace, name string) (string, error) {
+func (q *canIOptions) account(inv *inventory, namespace, name string) (string, error) {
 	var principals []string
 	var other *pods.ClientListener
-	for i := range m.listeners {
-		listener := &m.listeners[i]
-		if q.to.Host != "" && !slices.ContainsFunc(m.endpointsAt(q.to.Host, q.to.Port, namespace), func(w endpoint) bool { return w.listener == listener }) {
+	for i := range inv.listeners {
+		listener := &inv.listeners[i]
+		if q.to.Host != "" && !slices.ContainsFunc(inv.endpointsAt(q.to.Host, q.to.Port, namespace), func(w endpoint) bool { return w.listener == listener }) {
 			continue
 		}
 		if listener.By == pods.KnownByMesh {

@@ -23,20 +23,20 @@ func (r *aclOptions) choose(all *aclSet) error {
 		return fmt.Errorf("--super-users: %w", err)
 	}
 	all.config.AllowIfNone = r.openToAll
-	m := all.inventory
-	clusters, brokers := r.clusters(m)
+	inv := all.inventory
+	clusters, brokers := r.clusters(inv)
 	if len(clusters) > 1 && r.user != "" {
-		r.chooseFor(m)
-		clusters, brokers = r.clusters(m)
+		r.chooseFor(inv)
+		clusters, brokers = r.clusters(inv)
 	}
-	if len(clusters) > 1 && !m.inputsMention(clusters) {
+	if len(clusters) > 1 && !inv.inputsMention(clusters) {
 		all.warnings = append(all.warnings, fmt.Errorf("the context files contain several Kafka clusters (%s); select the one whose super.users apply with --cluster", strings.Join(clusters, ", ")))
 		clusters, brokers = nil, nil
 	}
 	switch {
 	case len(clusters) > 1:
 		return fmt.Errorf("the objects belong to several Kafka clusters (%s); select one with --cluster", strings.Join(clusters, ", "))
-	case r.cluster != "" && len(clusters) == 0 && len(m.grants)+len(m.brokers) > 0:
+	case r.cluster != "" && len(clusters) == 0 && len(inv.grants)+len(inv.brokers) > 0:
 		return fmt.Errorf("--cluster: Kafka cluster %s not found in the manifests", r.cluster)
 	}
 	chosen := ""
@@ -44,7 +44,7 @@ func (r *aclOptions) choose(all *aclSet) error {
 		chosen, _, _ = strings.Cut(clusters[0], "/")
 	}
 	var problems []error
-	for _, grant := range m.grants {
+	for _, grant := range inv.grants {
 		at := grant.Cluster
 		if !grant.own || at.Name != "" && !r.matchesCluster(at) || at.Name == "" && at.Namespace != "" && chosen != "" && at.Namespace != chosen {
 			continue
@@ -64,9 +64,9 @@ func (r *aclOptions) choose(all *aclSet) error {
 }
 
 // chooseFor selects the cluster of the KafkaUser named by --as, if exactly one has that name.
-func (r *aclOptions) chooseFor(m *inventory) {
+func (r *aclOptions) chooseFor(inv *inventory) {
 	var found []string
-	for _, grant := range m.grants {
+	for _, grant := range inv.grants {
 		if grant.own && grant.Principal != "" && grant.Object.Name == r.user && (r.Namespace == "" || grant.Object.Namespace == r.Namespace) {
 			found = append(found, grant.Cluster.String())
 		}
@@ -79,20 +79,20 @@ func (r *aclOptions) chooseFor(m *inventory) {
 // clusters returns the names of the Kafka clusters that match --cluster, and their brokers. If no
 // operator manages a cluster, brokers with the same namespace and authorizer config count as one
 // cluster.
-func (r *aclOptions) clusters(m *inventory) (names []string, brokers []*brokerConfig) {
-	for _, grant := range m.grants {
+func (r *aclOptions) clusters(inv *inventory) (names []string, brokers []*brokerConfig) {
+	for _, grant := range inv.grants {
 		if grant.own && grant.Cluster.Name != "" && r.matchesCluster(grant.Cluster) {
 			names = append(names, grant.Cluster.String())
 		}
 	}
-	for _, one := range m.brokers {
+	for _, one := range inv.brokers {
 		if one.own && one.isResource() && r.matchesCluster(one.Cluster) {
 			names = append(names, one.Cluster.String())
 		}
 	}
 	slices.Sort(names)
 	if names = slices.Compact(names); len(names) > 0 {
-		for _, one := range m.brokers {
+		for _, one := range inv.brokers {
 			if one.Operated && slices.Contains(names, one.Cluster.String()) {
 				brokers = append(brokers, one)
 			}
@@ -100,7 +100,7 @@ func (r *aclOptions) clusters(m *inventory) (names []string, brokers []*brokerCo
 		return names, brokers
 	}
 	alike := map[string]bool{}
-	for _, one := range m.brokers {
+	for _, one := range inv.brokers {
 		if !r.matchesCluster(one.Cluster) {
 			continue
 		}
@@ -115,9 +115,9 @@ func (r *aclOptions) clusters(m *inventory) (names []string, brokers []*brokerCo
 
 // inputsMention reports whether an input, as opposed to a context file, refers to one of the
 // clusters.
-func (m *inventory) inputsMention(clusters []string) bool {
-	return slices.ContainsFunc(m.grants, func(g aclObject) bool { return g.own && slices.Contains(clusters, g.Cluster.String()) }) ||
-		slices.ContainsFunc(m.brokers, func(s *brokerConfig) bool { return s.own && slices.Contains(clusters, s.Cluster.String()) })
+func (inv *inventory) inputsMention(clusters []string) bool {
+	return slices.ContainsFunc(inv.grants, func(g aclObject) bool { return g.own && slices.Contains(clusters, g.Cluster.String()) }) ||
+		slices.ContainsFunc(inv.brokers, func(s *brokerConfig) bool { return s.own && slices.Contains(clusters, s.Cluster.String()) })
 }
 
 // configure merges the brokers' authorizer config into all. If described is true, an operator's

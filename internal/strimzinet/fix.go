@@ -17,7 +17,7 @@ import (
 
 // Fix returns a fix for one of Strimzi's own connections that takes effect without restarting a
 // Kafka node, since the operator may be unable to restart one. ports are all that the client needs:
-// opening only the one that failed leaves the cluster broken. ending is the step that failed.
+// opening only the one that failed leaves the cluster broken. failed is the hop that failed.
 func Fix(ctx context.Context, c *links.Connection, failed *links.Hop, ports []int, state surroundings.Surroundings) string {
 	list, selector := PortList(ports), strimzi.NameLabel+"="+c.Server.Pod.At("metadata", "labels", strimzi.NameLabel).Text()
 	policy := workload.Identify(failed.In.Root).Name

@@ -42,7 +42,7 @@ matchExpressions:
 {{- end }}
 {{- end }}
 
-{{- /* The mutator's mode if no annotation overrides it. */ -}}
+{{- /* The principal-builder mode if no annotation overrides it. */ -}}
 {{- define "sluice.principalBuilder" -}}
 {{- with index .Values.settings.mutators "principal-builder" }}{{ . }}{{ else }}off{{ end }}
 {{- end }}
