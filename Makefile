@@ -157,7 +157,7 @@ generate: ## Regenerate the rule index, the schemas, the reference pages and the
 	$(GO) test ./catalogue -run TheRows -update
 	$(GO) test ./policies -run TheIndex -update
 	$(GO) test ./settings -run Schema -update
-	$(GO) test ./charts -run TheChartSends -update
+	$(GO) test ./charts -run TestGenerated -update
 	$(GO) run ./docs/generate docs
 	$(GO) test ./test/docs -run Transcripts -update
 

@@ -105,12 +105,12 @@ func TestACLCommandsReadTheCluster(t *testing.T) {
 		{"can-i consume orders --group billing --as deploy/checkout --to events-kafka-bootstrap:9093 --cluster events", "fix: in KafkaUser " + namespace + "/checkout, add", 1},
 		{"can-i delete topic orders --principal User:CN=root --cluster events", "super user", 0},
 		{"who-can read topic orders --cluster " + namespace + "/events", "ok  User:CN=checkout  prefix \"ord\"", 0},
-		{"can-i write topic audit --principal User:ANONYMOUS --cluster " + namespace + "/kafka-0", "warning: ACLs that somebody wrote by hand are not among the objects", 0},
+		{"can-i write topic audit --principal User:ANONYMOUS --cluster " + namespace + "/kafka-0", "warning: manually created ACLs are not visible in the cluster's objects", 0},
 		{"can-i delete topic audit --principal User:root --cluster " + namespace + "/kafka-0", "super user", 0},
 		{"principal deployment/checkout", "Deployment " + namespace + "/checkout  events-kafka-bootstrap." + namespace + ":9093  User:CN=checkout ", 0},
 		{"principal pod/checkout-5d4f-abcde --to kafka:9092", "Pod " + namespace + "/checkout-5d4f-abcde  kafka." + namespace + ":9092  User:ANONYMOUS ", 0},
 		{"principal deployment/nobody", "no pod of deployment/nobody runs", 2},
-		{"can-i read topic orders --principal User:a --context x.yaml", "--context belongs to files", 2},
+		{"can-i read topic orders --principal User:a --context x.yaml", "--context-file can only be used with manifests", 2},
 	} {
 		asked(t, question.arguments, namespace, administrator, question.says, question.code)
 	}

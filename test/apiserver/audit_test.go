@@ -194,7 +194,7 @@ func TestFailingWebhookPodsAreReported(t *testing.T) {
 	}
 	failing, err := audit.FailingServers(t.Context(), plane.config, "aa-"+person.namespace)
 	if output := strings.Join(failing, "\n"); err != nil || len(failing) != 2 ||
-		!strings.Contains(output, "registry.example.com/sluice:1 of Sluice's servers cannot be pulled") || !strings.Contains(output, "kubectl logs -n "+person.namespace+" ends --previous") {
+		!strings.Contains(output, "cannot pull the webhook image registry.example.com/sluice:1") || !strings.Contains(output, "kubectl logs -n "+person.namespace+" ends --previous") {
 		t.Errorf("%v: %s", err, output)
 	}
 }
@@ -219,7 +219,7 @@ func TestAuditOfOneNamespace(t *testing.T) {
 		t.Errorf("it looked at %+v", output.Pods)
 	}
 	names.Namespaces = []string{"nowhere"}
-	if _, err := audit.Read(t.Context(), plane.config, names); err == nil || !strings.Contains(err.Error(), "has no namespace nowhere") {
+	if _, err := audit.Read(t.Context(), plane.config, names); err == nil || !strings.Contains(err.Error(), "namespace nowhere not found") {
 		t.Errorf("of a namespace that is not there it says %v", err)
 	}
 }

@@ -233,7 +233,7 @@ func TestForeignSecretIsReportedAndUntouched(t *testing.T) {
 	k.agree(t, "a Secret of our own", anything)
 	k.mutex.Lock()
 	defer k.mutex.Unlock()
-	if !strings.Contains(k.log.String(), "in order again") {
+	if !strings.Contains(k.log.String(), "certificate management recovered") {
 		t.Errorf("the log does not say that all is well again: %s", k.log.String())
 	}
 }

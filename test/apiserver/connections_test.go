@@ -47,8 +47,8 @@ func TestCanConnectUsesRunningPods(t *testing.T) {
 		{"deploy/shop zookeeper:2181", "yes: shop comes through", 0},
 		{"missed zookeeper:2181", "no: missed sends plaintext, but zookeeper demands the mesh's mTLS", 1},
 		{"missed zookeeper:2182", "no: Service zookeeper has no port 2182", 1},
-		{"missed kafka:9092", "no: to a pod in the namespace " + namespace + ", kafka is no Service", 1},
-		{"absent zookeeper:2181", "there is no workload absent here", 2},
+		{"missed kafka:9092", "no: kafka does not resolve to a Service from namespace " + namespace, 1},
+		{"absent zookeeper:2181", "workload absent not found", 2},
 		{"", "yes     Deployment " + namespace + "/shop  zookeeper:2181", 0},
 		{"audit -o html", "<summary>StatefulSet " + namespace + "/zookeeper: ", 0},
 		{"audit -o dot", "\"Deployment " + namespace + "/shop\" -> \"StatefulSet " + namespace + "/zookeeper\"", 0},
@@ -62,7 +62,7 @@ func TestCanConnectUsesRunningPods(t *testing.T) {
 		if code := cli.Run(t.Context(), arguments, strings.NewReader(""), &output, &output); code != question.code || !strings.Contains(output.String(), question.says) {
 			t.Errorf("%s: exit code %d, not %d, or not %q:\n%s", question.arguments, code, question.code, question.says, output.String())
 		}
-		if strings.Contains(output.String(), "were not read") {
+		if strings.Contains(output.String(), "cannot read the webhook's settings") {
 			t.Errorf("%s: it looks for the servers' settings in the wrong place:\n%s", question.arguments, output.String())
 		}
 	}

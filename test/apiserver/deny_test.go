@@ -37,7 +37,7 @@ func TestDenyAppliesOnlyToUserRequests(t *testing.T) {
 		return pod
 	}
 	refused := func(err error) bool {
-		return apierrors.IsForbidden(err) && strings.Contains(err.Error(), "refused by rules:") && strings.Contains(err.Error(), "mesh/app-before-proxy: ")
+		return apierrors.IsForbidden(err) && strings.Contains(err.Error(), "denied by rules:") && strings.Contains(err.Error(), "mesh/app-before-proxy: ")
 	}
 	eventually(t, "the refusal", func(ctx context.Context) error {
 		if err := plane.client.Create(ctx, single(), client.DryRunAll); !refused(err) {

@@ -149,7 +149,7 @@ func TestWebhookSurvivesNamespaceDeletion(t *testing.T) {
 	s.ready(t, http.StatusOK, "[+]certificate ok")
 	// Other tests cover outages. Here, only check that the loss was logged.
 	s.stop()
-	if ended := s.wait(t); !strings.Contains(ended.stderr, "the certificates could not be looked after") {
+	if ended := s.wait(t); !strings.Contains(ended.stderr, "failed to reconcile certificates") {
 		t.Errorf("the log says nothing: %s", ended.stderr)
 	}
 }

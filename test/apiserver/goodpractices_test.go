@@ -245,7 +245,7 @@ func TestAdmissionWebhookGoodPractices(t *testing.T) {
 		if err := c.Create(t.Context(), pod, client.DryRunAll); err != nil {
 			t.Fatal(err)
 		}
-		if len(pod.Annotations) > 0 || !strings.Contains(strings.Join(given.take(), "\n"), "not applied, shadow mode") {
+		if len(pod.Annotations) > 0 || !strings.Contains(strings.Join(given.take(), "\n"), "not applied in shadow mode") {
 			t.Errorf("annotations %v", pod.Annotations)
 		}
 	})

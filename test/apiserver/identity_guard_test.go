@@ -34,7 +34,7 @@ func TestPolicyDeniesUnpatchedIdentityBrokers(t *testing.T) {
 	i := installChart(t, map[string]any{
 		"settings": map[string]any{"identity": map[string]any{"ports": []any{float64(9092)}}}, "identity": map[string]any{"filters": false},
 	})
-	const refused = "Sluice, which gives it, did not answer"
+	const refused = "the Sluice webhook did not respond"
 	asking := i.namespaceOf(t, map[string]string{"sluice.dev/principal-builder": "enforce"})
 	silent := i.namespaceOf(t, nil)
 	back := i.namespaceOf(t, map[string]string{"sluice.dev/principal-builder": "enforce", "sluice.dev/identity-phase": "plaintext"})

@@ -94,8 +94,8 @@ func TestABrokerThatWouldLoseItsIdentityIsDenied(t *testing.T) {
 	if err := patch(t.Context(), &corev1.Service{ObjectMeta: named(namespace, "kafka")}, `{"spec":{"selector":{"app":"other"}}}`); err != nil {
 		t.Fatal(err)
 	}
-	updateTemplate(restart, "no Service that selects the pod")
-	createPod("no Service that selects the pod")
+	updateTemplate(restart, "no Service was found that selects the pod")
+	createPod("no Service was found that selects the pod")
 
 	patchNamespace(t, namespace, toAmbient)
 	updateTemplate(restart, "is in ambient mode")
@@ -129,13 +129,13 @@ func TestPlanAuditAndInstallSeeMeshIdentity(t *testing.T) {
 			}
 		}
 	}
-	prints("plan", "^Nothing would change")
+	prints("plan", "^No restarts needed")
 	prints("audit", `kafka-0 +listeners: PLAINTEXT:9092 +plugin: one +secret: `, "!would-be-lost|next-pod-denied")
 
 	for value, reason := range map[string]string{
 		"settings.identity.assumeProxy=false":                         "principal-builder/proxy-version",
 		"settings.identity.trustDomain=cluster.local":                 "the mesh's trust domain is east.example",
-		"webhooks.namespaceRequirements=[{key: a, operator: Exists}]": "leaves it out",
+		"webhooks.namespaceRequirements=[{key: a, operator: Exists}]": "excluded by the namespaceSelector",
 	} {
 		if text := user.refused(t, "--set", value); !strings.Contains(text, reason) {
 			t.Errorf("--set %s does not report %q", value, reason)

@@ -30,7 +30,7 @@ func TestLabelsFiltersAndSecretsStayWhileBrokersRelyOnThem(t *testing.T) {
 	filter.SetNamespace(meshNamespace)
 	filter.SetName(identity.FilterName(9092))
 	eventually(t, "the policy for filters", func(ctx context.Context) error {
-		return deniedWith(plane.client.Delete(ctx, filter.DeepCopy(), client.DryRunAll), "refuse everybody once it is gone")
+		return deniedWith(plane.client.Delete(ctx, filter.DeepCopy(), client.DryRunAll), "makes brokers with its label reject all clients")
 	})
 
 	namespace := i.namespaceOf(t, nil)
@@ -43,7 +43,7 @@ func TestLabelsFiltersAndSecretsStayWhileBrokersRelyOnThem(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	const keeps = "make this pod's proxy say who its clients are"
+	const keeps = "cannot be changed on a running pod"
 	eventually(t, "the policy for labels", func(ctx context.Context) error {
 		return deniedWith(patch(ctx, broker, `{"metadata":{"labels":{"sluice.dev/identity-9092":null}}}`), keeps)
 	})
@@ -55,7 +55,7 @@ func TestLabelsFiltersAndSecretsStayWhileBrokersRelyOnThem(t *testing.T) {
 		{"all labels", `{"metadata":{"labels":null}}`, keeps, broker},
 		{"another label", `{"metadata":{"labels":{"app":null,"team":"events"}}}`, "", broker},
 		{"a label of a pod that has none of ours", `{"metadata":{"labels":{"app":null}}}`, "", other},
-		{"the filter's ports", `{"spec":{"configPatches":[]}}`, "is not edited while pods rely on it", filter},
+		{"the filter's ports", `{"spec":{"configPatches":[]}}`, "This EnvoyFilter cannot be edited", filter},
 		{"the filter's labels", `{"metadata":{"labels":{"team":"mesh"}}}`, "", filter},
 	} {
 		if err := deniedWith(patch(t.Context(), test.object, test.patch), test.denied); err != nil {
@@ -70,7 +70,7 @@ func TestLabelsFiltersAndSecretsStayWhileBrokersRelyOnThem(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	const believes = "the brokers in the namespace believe their proxies"
+	const believes = "use this Secret to authenticate their sidecars"
 	eventually(t, "the policy for Secrets", func(ctx context.Context) error {
 		return deniedWith(plane.client.Delete(ctx, secret, client.DryRunAll), believes)
 	})
@@ -105,7 +105,7 @@ func TestLabelsFiltersAndSecretsStayWhileBrokersRelyOnThem(t *testing.T) {
 	}
 
 	// kubectl delete on the output of sluice install --dry-run deletes the filters first.
-	if err := deniedWith(plane.client.Delete(t.Context(), filter.DeepCopy()), "refuse everybody once it is gone"); err != nil {
+	if err := deniedWith(plane.client.Delete(t.Context(), filter.DeepCopy()), "makes brokers with its label reject all clients"); err != nil {
 		t.Error(err)
 	}
 	if err := patch(t.Context(), filter, `{"metadata":{"annotations":{"sluice.dev/unused":"true"}}}`); err != nil {

@@ -119,7 +119,7 @@ func TestInstallGuideOnAFreshCluster(t *testing.T) {
 		freshPlane(t)
 		runNode(t, "sluice-system")
 		output := shell(t, blocks[0])
-		if !strings.Contains(output, "Sluice sees the pods of namespace default") {
+		if !strings.Contains(output, "the webhook receives pods in namespace default") {
 			t.Errorf("verify said:\n%s", output)
 		}
 		wantInitOrdering(t)

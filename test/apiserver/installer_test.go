@@ -89,7 +89,7 @@ func TestInstallAndVerify(t *testing.T) {
 		t.Errorf("%d of %d: %q", len(person.output), want, person.output)
 	}
 	cluster := webhook.Cluster{Kubeconfig: adminConfig(t)}
-	if _, err := install.Verify(t.Context(), cluster, "default", 0); err == nil || !strings.Contains(err.Error(), "Sluice did not see it") {
+	if _, err := install.Verify(t.Context(), cluster, "default", 0); err == nil || !strings.Contains(err.Error(), "the webhook did not receive the test ZooKeeper pod") {
 		t.Errorf("nobody can have answered: %v", err)
 	}
 

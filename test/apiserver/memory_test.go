@@ -128,7 +128,7 @@ func TestTheLargestReviewsFitTheMemoryLimit(t *testing.T) {
 					if err != nil && len(body) <= webhook.MaxBody {
 						t.Errorf("%s: no answer: %v", name, err)
 					}
-					if status == http.StatusServiceUnavailable && !strings.Contains(answer, "too many reviews at a time") {
+					if status == http.StatusServiceUnavailable && !strings.Contains(answer, "too many concurrent reviews") {
 						t.Errorf("%s: %s", name, answer)
 					}
 					mutex.Lock()

@@ -215,7 +215,7 @@ func TestShadowModeWarnsAndPatchesNothing(t *testing.T) {
 	}
 	told := given.take()
 	if !slices.ContainsFunc(told, func(w string) bool {
-		return strings.HasPrefix(w, "sluice "+string(verdict.ListenFlipped)+": not applied, shadow mode: ")
+		return strings.HasPrefix(w, "sluice "+string(verdict.ListenFlipped)+": not applied in shadow mode: ")
 	}) {
 		t.Errorf("warnings: %q", told)
 	}

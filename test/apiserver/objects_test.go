@@ -249,7 +249,7 @@ func TestForbiddenKindIsUnknownAndLoggedOnce(t *testing.T) {
 			t.Errorf("%d lines of %s in %q", n, kind, output.lines())
 		}
 	}
-	if !strings.Contains(output.lines()[0], "grant Sluice the right to list and watch them") {
+	if !strings.Contains(output.lines()[0], "grant Sluice permission to list and watch them") {
 		t.Errorf("the log does not say what to do: %s", output.lines()[0])
 	}
 	if _, known := state.Object(t.Context(), surroundings.Service, "default", "kubernetes"); known != surroundings.Unknown {

@@ -107,7 +107,7 @@ func TestVerifyAndAuditReportInvalidSettings(t *testing.T) {
 		arguments := append([]string{"verify", "-n", namespace, "--mutating-configuration", leads.Name, "--kubeconfig", adminConfig(t)}, flags...)
 		return cli.Run(t.Context(), arguments, strings.NewReader(""), &out, &out), out.String()
 	}
-	if code, output := verify(); code != 0 || !strings.Contains(output, "ok: Sluice sees the pods") || strings.Contains(output, "settings") {
+	if code, output := verify(); code != 0 || !strings.Contains(output, "ok: the webhook receives pods") || strings.Contains(output, "settings") {
 		t.Errorf("exit code %d: %s", code, output)
 	}
 
@@ -124,7 +124,7 @@ func TestVerifyAndAuditReportInvalidSettings(t *testing.T) {
 		t.Fatal(err)
 	}
 	code, output := verify()
-	for _, want := range []string{"ok: Sluice sees the pods", "error: the servers do not use", `settings.yaml:1:7: "enforced" is not allowed here`, "settings.yaml:2:19: ", i.namespace} {
+	for _, want := range []string{"ok: the webhook receives pods", "error: the configured settings are invalid", `settings.yaml:1:7: "enforced" is not allowed here`, "settings.yaml:2:19: ", i.namespace} {
 		if code != 1 || !strings.Contains(output, want) {
 			t.Errorf("exit code %d, no %q in: %s", code, want, output)
 		}
@@ -157,7 +157,7 @@ func TestWebhookServesWithoutPermissionToSaveSettings(t *testing.T) {
 		})
 	}
 	s.stop()
-	if ended := s.wait(t); ended.code != 0 || strings.Count(ended.stderr, "the settings are not kept for the next start") != 1 {
+	if ended := s.wait(t); ended.code != 0 || strings.Count(ended.stderr, "cannot save the last valid settings") != 1 {
 		t.Errorf("the server ended with %d: %s", ended.code, ended.stderr)
 	}
 }

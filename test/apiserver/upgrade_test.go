@@ -181,7 +181,7 @@ func TestUpgradeRecoversValuesFromLiveObjects(t *testing.T) {
 	if err := plane.client.Update(t.Context(), settings, client.FieldOwner("kubectl-edit")); err != nil {
 		t.Fatal(err)
 	}
-	if output := person.refused(t, "--set", "image.tag=v2"); !strings.Contains(output, "give what is right with --set") {
+	if output := person.refused(t, "--set", "image.tag=v2"); !strings.Contains(output, "correct them with --set") {
 		t.Error("it does not say what to do")
 	}
 	output := person.install(t, "--set", "settings.mode=enforce", "--set", "image.tag=v2")
@@ -217,7 +217,7 @@ func TestUpgradeFailsBeforeItsFirstWrite(t *testing.T) {
 
 	output := person.refused(t, "--set", "settings.identity.ports=[]", "--set", "identity.namespaces=[orders]", "--set", "settings.mesh.rootNamespace=nowhere")
 	for _, want := range []string{
-		"settings.identity.ports: 9092 has to stay for 1 running pod: pod kafka-0 in payments", "identity.namespaces: payments has to stay",
+		"settings.identity.ports: 9092 is still needed by 1 running pod: pod kafka-0 in payments", "identity.namespaces: payments has to stay",
 		"role sluice-mesh in nowhere, rolebinding sluice-mesh in nowhere: the namespace does not exist",
 	} {
 		if !strings.Contains(output, want) {
@@ -227,7 +227,7 @@ func TestUpgradeFailsBeforeItsFirstWrite(t *testing.T) {
 	if strings.Contains(output, "9093 has") {
 		t.Error("nobody uses 9093")
 	}
-	if output := person.refused(t, "--set", "certificates.provider=cert-manager"); !strings.Contains(output, "the cluster has no kind Certificate of cert-manager.io/v1") {
+	if output := person.refused(t, "--set", "certificates.provider=cert-manager"); !strings.Contains(output, "the cluster does not serve kind Certificate in cert-manager.io/v1") {
 		t.Error("it does not say what is missing")
 	}
 	if output := person.refused(t, "--set", "fullnameOverride=gate"); !strings.Contains(output, "sluice uninstall --name sluice") {
@@ -251,7 +251,7 @@ func TestUpgradeFailsBeforeItsFirstWrite(t *testing.T) {
 		"metrics.serviceMonitor.enabled: false -> true",
 		"settings.identity.ports: [9092,9093] -> [9092]",
 		"left out role sluice-identity in orders, rolebinding sluice-identity in orders: the namespace does not exist",
-		"left out servicemonitor sluice in sluice-system: the cluster has no kind ServiceMonitor of monitoring.coreos.com/v1",
+		"skipped servicemonitor sluice in sluice-system: the cluster does not serve kind ServiceMonitor in monitoring.coreos.com/v1",
 	}; !slices.Equal(output, want) {
 		t.Errorf("said %q", output)
 	}

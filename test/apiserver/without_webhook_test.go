@@ -26,7 +26,7 @@ func TestScaleWebhookToZeroAndBack(t *testing.T) {
 	}
 
 	output, code := person.output(t, "verify", "--wait", "60s")
-	if code != 0 || !strings.Contains(output, "its policy changes the pods of namespace default") || !strings.Contains(output, "service-links/disabled") {
+	if code != 0 || !strings.Contains(output, "its admission policy patches pods in namespace default") || !strings.Contains(output, "service-links/disabled") {
 		t.Errorf("verify ended with %d", code)
 	}
 	if output, code := person.output(t, "audit"); code != 0 || !strings.Contains(output, "audit/without-servers") || strings.Contains(output, "audit/policy-differs") {
@@ -36,7 +36,7 @@ func TestScaleWebhookToZeroAndBack(t *testing.T) {
 		t.Fatal(err)
 	}
 	pods(t, "the StatefulSet", "default", 2)
-	if output, code := person.output(t, "plan"); code != 0 || !strings.Contains(output, "Sluice has no servers here") || !strings.Contains(output, "Nothing would change") {
+	if output, code := person.output(t, "plan"); code != 0 || !strings.Contains(output, "Sluice runs without the webhook") || !strings.Contains(output, "No restarts needed") {
 		t.Errorf("plan ended with %d", code)
 	}
 
@@ -60,7 +60,7 @@ func TestScaleWebhookToZeroAndBack(t *testing.T) {
 	if d := server(t); *d.Spec.Replicas != 2 {
 		t.Errorf("there are %d servers", *d.Spec.Replicas)
 	}
-	if output, code := person.output(t, "install", "--set", "replicas=0", "--set", "settings.identity.ports=[9092]"); code == 0 || !strings.Contains(output, "settings.identity.ports need one") {
+	if output, code := person.output(t, "install", "--set", "replicas=0", "--set", "settings.identity.ports=[9092]"); code == 0 || !strings.Contains(output, "settings.identity.ports requires it") {
 		t.Errorf("with ports it ended with %d", code)
 	}
 	person.install(t, "--set", "replicas=0")
@@ -68,7 +68,7 @@ func TestScaleWebhookToZeroAndBack(t *testing.T) {
 		t.Errorf("uninstall ended with %d", code)
 	}
 	nothingLeft(t)
-	if output, code := person.output(t, "verify"); code != 1 || !strings.Contains(output, "nothing of Sluice changed it") {
+	if output, code := person.output(t, "verify"); code != 1 || !strings.Contains(output, "the test ZooKeeper pod was not patched") {
 		t.Errorf("afterwards verify ended with %d", code)
 	}
 }
@@ -77,10 +77,10 @@ func TestScaleWebhookToZeroAndBack(t *testing.T) {
 func TestAnOlderClusterIsInstalledWithoutThePolicy(t *testing.T) {
 	freshPlaneLike(t, "1.35")
 	person := upgrading{config: adminConfig(t)}
-	if output := person.install(t); len(output) != 1 || !strings.HasPrefix(output[0], "left out the MutatingAdmissionPolicy, which takes Kubernetes 1.36 or later") {
+	if output := person.install(t); len(output) != 1 || !strings.HasPrefix(output[0], "skipped the MutatingAdmissionPolicy, which requires Kubernetes 1.36 or later") {
 		t.Errorf("said %q", output)
 	}
-	if output := person.refused(t, "--set", "replicas=0"); !strings.Contains(output, "takes Kubernetes 1.36 or later") {
+	if output := person.refused(t, "--set", "replicas=0"); !strings.Contains(output, "requires Kubernetes 1.36 or later") {
 		t.Error("it does not say why")
 	}
 	if output := person.install(t, "--set", "admissionPolicy.enabled=false"); !slices.Equal(output, []string{"admissionPolicy.enabled: true -> false"}) {

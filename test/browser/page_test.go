@@ -24,7 +24,7 @@ import (
 	"github.com/sluice-dev/sluice/audit"
 )
 
-var screenshots = flag.String("screenshots", "", "the `directory` in which to leave pictures of the page")
+var screenshots = flag.String("screenshots", "", "`directory` for screenshots of the page")
 
 // chromium finds the browser.
 func chromium(t *testing.T) string {
@@ -113,12 +113,13 @@ func ask[T any](t *testing.T, o *opened, expression string) T {
 	return answer
 }
 
-func (o *opened) picture(t *testing.T, name string) {
+// picture saves a screenshot if -screenshots is set.
+func (o *opened) picture(t *testing.T, name string, capture chromedp.Action[[]byte]) {
 	t.Helper()
 	if *screenshots == "" {
 		return
 	}
-	picture, err := chromedp.Run(o.ctx, chromedp.FullScreenshot(100))
+	picture, err := chromedp.Run(o.ctx, capture)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -158,7 +159,7 @@ func TestUrgentSectionsAreExpanded(t *testing.T) {
 		t.Error("what only informs is open")
 	}
 	ask[any](t, o, harmless+".querySelector('summary').click()")
-	if shown := ask[string](t, o, harmless+".innerText"); !strings.Contains(shown, "goes past the proxy") {
+	if shown := ask[string](t, o, harmless+".innerText"); !strings.Contains(shown, "bypasses the sidecar") {
 		t.Errorf("after a click it shows %q", shown)
 	}
 }
@@ -167,7 +168,8 @@ func TestUrgentSectionsAreExpanded(t *testing.T) {
 func TestFirstScreenShowsWhatToFix(t *testing.T) {
 	o := open(t, fleet())
 	o.do(t, chromedp.EmulateViewport(1280, 900))
-	o.picture(t, "fleet")
+	o.picture(t, "fleet", chromedp.FullScreenshot(100))
+	o.picture(t, "first-screen", chromedp.CaptureScreenshot())
 	for _, code := range []string{"mesh/app-before-proxy", "quorum/disruption-budget"} {
 		bottom := ask[float64](t, o, "[...document.querySelectorAll('details')].find(d => d.innerText.includes('"+code+"')).querySelector('summary').getBoundingClientRect().bottom")
 		if bottom > 900 {
@@ -192,7 +194,7 @@ func TestThePageFitsItsScreenAndCanBeRead(t *testing.T) {
 						})
 						return err
 					}))
-				o.picture(t, name)
+				o.picture(t, name, chromedp.FullScreenshot(100))
 				if over := ask[int](t, o, "document.documentElement.scrollWidth - document.documentElement.clientWidth"); over > 0 {
 					t.Errorf("%d pixels are beyond the right edge", over)
 				}

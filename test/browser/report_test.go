@@ -28,13 +28,13 @@ func sample() *audit.Report {
 	found.Identity = &audit.Identity{Listeners: []string{"CLIENTS:9092", "CONTROLLER:9093"}, PluginVersion: "0.1.0", Secret: "older"}
 	unseen.Summary, unseen.Sidecar = "", "none"
 	unseen.Problems = []audit.Problem{
-		{Code: "audit/not-injected", Severity: verdict.Error, Message: "the namespace asks for a sidecar, and this pod has none: it was created while Istio's injector was away; restart it"},
+		{Code: "audit/not-injected", Severity: verdict.Error, Message: "the pod has no sidecar, although its namespace enables injection; restart it"},
 		{Code: "audit/not-seen", Severity: verdict.Warning, Message: "Sluice did not see this pod when it was created; restart it"},
 	}
 	found.Findings = []verdict.Finding{{
 		Rule: "security/heap-exceeds-memory-limit", Severity: verdict.Error, Path: "spec.containers[0].env[" + strings.Repeat("1", 60) + "].value",
-		Message: "the heap of 4 GiB does not fit into the container's memory limit of 2 GiB, so that the kernel will end it",
-	}, {Rule: "mesh/host-port", Severity: verdict.Info, Path: "spec.containers[0].ports[0].hostPort", Message: "the host's port goes past the proxy"}}
+		Message: "the 4 GiB heap exceeds the container's 2 GiB memory limit, so the broker will be OOM-killed",
+	}, {Rule: "mesh/host-port", Severity: verdict.Info, Path: "spec.containers[0].ports[0].hostPort", Message: "the hostPort bypasses the sidecar"}}
 	odd.Problems = []audit.Problem{{Code: "audit/not-sent", Severity: verdict.Warning, Message: hostile}}
 	report := &audit.Report{
 		Cluster: "https://127.0.0.1:6443", Time: time.Date(2026, 11, 3, 9, 5, 0, 0, time.UTC), Meshes: []audit.Mesh{{Revision: "default", Version: "1.31.1"}},
@@ -44,10 +44,10 @@ func sample() *audit.Report {
 			{Configuration: "aa-sluice", Name: "mutate.sluice.dev", Kind: "mutating", TimeoutSeconds: 2, FailurePolicy: "Ignore", Ours: true},
 			{Configuration: "istio-sidecar-injector", Name: "rev.namespace.sidecar-injector.istio.io", Kind: "mutating", TimeoutSeconds: 10, FailurePolicy: "Fail"},
 		},
-		Problems: []audit.Problem{{Code: "audit/time-outs", Severity: verdict.Warning, Message: "together these webhooks may take 44 seconds, and the API server gives up after 34"}},
+		Problems: []audit.Problem{{Code: "audit/time-outs", Severity: verdict.Warning, Message: "these webhooks' timeouts total 44 seconds, but the API server gives up after 34"}},
 	}
 	report.Connections = []audit.Connection{
-		{From: client("shop", "checkout"), To: "kafka.events:9093", Server: brokers("events"), Answer: mesh.No, Because: "checkout's proxy adds the mesh's mTLS, but kafka has no sidecar", Fix: "a DestinationRule with tls.mode DISABLE for kafka"},
+		{From: client("shop", "checkout"), To: "kafka.events:9093", Server: brokers("events"), Answer: mesh.No, Because: "checkout's sidecar sends Istio mTLS, but kafka has no sidecar", Fix: "a DestinationRule with tls.mode DISABLE for kafka"},
 		{From: client("shop", long), To: hostile, Server: brokers("events"), Answer: mesh.Unknown, Because: hostile},
 		{From: client("shop", "billing"), To: "kafka.events:9092", Server: brokers("events"), Answer: mesh.Yes, Principal: "User:spiffe://cluster.local/ns/shop/sa/" + long},
 	}
@@ -75,8 +75,8 @@ func fleet() *audit.Report {
 				pod.Object.Namespace, pod.Object.Name, pod.Owner = namespace, fmt.Sprint(name, "-", ordinal), "StatefulSet "+name
 				if team%5 == 0 && name == "kafka" {
 					pod.Findings = []verdict.Finding{
-						{Rule: "mesh/app-before-proxy", Severity: verdict.Error, Object: pod.Object, Path: "metadata.annotations", Message: "kafka may start before istio-proxy, and finds no network"},
-						{Rule: "quorum/disruption-budget", Severity: verdict.Warning, Object: pod.Object, Path: "metadata.labels", Message: "no PodDisruptionBudget keeps a drain from ending two of these at the same time"},
+						{Rule: "mesh/app-before-proxy", Severity: verdict.Error, Object: pod.Object, Path: "metadata.annotations", Message: "kafka can start before istio-proxy, and then has no network"},
+						{Rule: "quorum/disruption-budget", Severity: verdict.Warning, Object: pod.Object, Path: "metadata.labels", Message: "without a PodDisruptionBudget, a node drain can evict two brokers at once"},
 					}
 				}
 				report.Pods = append(report.Pods, pod)
@@ -85,7 +85,7 @@ func fleet() *audit.Report {
 		for n := range 20 {
 			one := audit.Connection{From: client(namespace, fmt.Sprint("worker-", n)), To: "kafka:9092", Server: brokers(namespace), Answer: mesh.Yes, Principal: "User:ANONYMOUS"}
 			if team%10 == 0 && n == 0 {
-				one.Answer, one.Because = mesh.No, "AuthorizationPolicy clients lets others in, and not it"
+				one.Answer, one.Because = mesh.No, "AuthorizationPolicy clients does not allow this client"
 			}
 			report.Connections = append(report.Connections, one)
 		}

@@ -136,8 +136,8 @@ func TestHelmRejectsTooManyDistributions(t *testing.T) {
 		return "{name: " + name + ", title: R, product: kafka, images: [" + strings.Repeat("{repository: team/ours}, ", images) + "], starts: [{program: x}], serviceLinks: ignored}"
 	}
 	for values, want := range map[string]string{
-		row("r", 16) + ", " + row("s", 17): "all rows together may have 32 images, and have 33",
-		row("r", 1) + ", " + row("r", 1):   `"r" is the name of two rows`,
+		row("r", 16) + ", " + row("s", 17): "at most 32 images are allowed across all entries, got 33",
+		row("r", 1) + ", " + row("r", 1):   `duplicate name "r"`,
 	} {
 		_, stderr, err := helm(t, "{settings: {distributions: ["+values+"]}}", "template", "sluice", directory, "--kube-version", kubernetes, "--values", "-")
 		if err == nil || !strings.Contains(stderr, want) {

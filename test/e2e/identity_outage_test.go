@@ -110,7 +110,7 @@ func (g *securedCluster) isRefused(t *testing.T, name string) {
 			return err
 		}
 		for i := range events.Items {
-			if event := &events.Items[i]; event.Reason == "FailedCreate" && strings.Contains(event.Message, "did not answer") {
+			if event := &events.Items[i]; event.Reason == "FailedCreate" && strings.Contains(event.Message, "did not respond") {
 				return nil
 			}
 		}

@@ -25,7 +25,7 @@ func TestInitOrderingTimesOut(t *testing.T) {
 		}
 	})
 	claim.half(t, with, "they start after the timeout; an Event and the termination message name the dependency", func(t *testing.T, namespace string) {
-		const lacks = "the application starts without what it needs: no answer within 5s: kafka://kafka:9092"
+		const lacks = "starting the application without its dependencies: no response within 5s: kafka://kafka:9092"
 		for _, pod := range startWithMissingDependency(t, namespace) {
 			running(t, namespace, pod, "app")
 			if n := restarts(t, namespace, pod); n > 0 {

@@ -71,7 +71,7 @@ func (e *example) editTemplate(t *testing.T) {
 		reason, from, to string
 		pod              func(*corev1.Pod)
 	}{
-		{"runs a Kafka tool", "readinessProbe:\n            tcpSocket: {port: 9092}", "readinessProbe: {exec: {command: [sh, -c, '" + tool + "']}}", func(p *corev1.Pod) {
+		{"runs a Kafka CLI tool", "readinessProbe:\n            tcpSocket: {port: 9092}", "readinessProbe: {exec: {command: [sh, -c, '" + tool + "']}}", func(p *corev1.Pod) {
 			p.Spec.Containers[0].ReadinessProbe.ProbeHandler = corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: strings.Fields(tool)}}
 		}},
 		{"excluded-port", "annotations:", "annotations:\n        " + exclude + ": '9093'", func(p *corev1.Pod) { p.Annotations[exclude] = "9093" }},

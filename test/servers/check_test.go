@@ -43,7 +43,7 @@ func refuses(t *testing.T, protocol target.Protocol, port int, why string) {
 		switch {
 		case err == nil:
 			return fmt.Errorf("it %s", answer)
-		case strings.Contains(err.Error(), "refuses connections"), why != "" && err.Error() != why:
+		case strings.Contains(err.Error(), "refused the connection"), why != "" && err.Error() != why:
 			return err
 		}
 		t.Log(err)

@@ -70,12 +70,12 @@ func TestZooKeeperAnswersOnlyWithItsQuorum(t *testing.T) {
 		e := newEnsemble(t, r, 3)
 		e.start(t, 0)
 		// It listens, but reports that it is not serving requests.
-		refuses(t, target.ZooKeeper, e.client[0], "closes the connection without an answer")
+		refuses(t, target.ZooKeeper, e.client[0], "closed the connection without responding")
 		second := e.start(t, 1)
 		answers(t, target.ZooKeeper, e.client[0])
 		answers(t, target.ZooKeeper, e.client[1])
 		second.Stop()
-		refuses(t, target.ZooKeeper, e.client[0], "closes the connection without an answer")
+		refuses(t, target.ZooKeeper, e.client[0], "closed the connection without responding")
 	})
 }
 
@@ -90,7 +90,7 @@ func TestReadOnlyZooKeeperIsNotReady(t *testing.T) {
 		}
 		return nil
 	})
-	refuses(t, target.ZooKeeper, e.client[0], "closes the connection without an answer")
+	refuses(t, target.ZooKeeper, e.client[0], "closed the connection without responding")
 }
 
 func TestZooKeeperWithTLSSendsItsServerHello(t *testing.T) {

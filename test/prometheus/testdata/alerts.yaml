@@ -1,9 +1,9 @@
-# What promtool plays through: of each alert a case in which it fires. In the last one
-# all is well, and none does.
+# Test cases for promtool: one per alert in which it fires, and a last one in which
+# none does.
 rule_files: [rules.yaml]
 evaluation_interval: 1m
 tests:
-  - name: nobody runs
+  - name: no webhook pod runs
     interval: 1m
     input_series: []
     alert_rule_test:
@@ -14,9 +14,9 @@ tests:
         eval_time: 11m
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "No Sluice server is running, or Prometheus cannot read its metrics."}
+            exp_annotations: {summary: "No Sluice webhook pod is running, or Prometheus cannot scrape it."}
 
-  - name: one of two servers does not get the new certificate
+  - name: one of two replicas does not get the new certificate
     interval: 1m
     input_series:
       - series: sluice_certificate_expiry_seconds{certificate="leaf",instance="a"}
@@ -30,7 +30,7 @@ tests:
         eval_time: 16m
         exp_alerts:
           - exp_labels: {severity: critical, certificate: leaf}
-            exp_annotations: {summary: The leaf certificate expires in 21h 57m 20s and was not renewed.}
+            exp_annotations: {summary: The leaf certificate expires in 21h 57m 20s and has not been renewed.}
 
   - name: the Secret cannot be written
     interval: 1m
@@ -47,7 +47,7 @@ tests:
         eval_time: 40m
         exp_alerts:
           - exp_labels: {severity: warning, step: write}
-            exp_annotations: {summary: "The certificates cannot be looked after, step write."}
+            exp_annotations: {summary: "Certificate management is failing at step write."}
 
   - name: something else writes caBundle
     interval: 1m
@@ -63,7 +63,7 @@ tests:
         eval_time: 11m
         exp_alerts:
           - exp_labels: {severity: critical, kind: MutatingWebhookConfiguration}
-            exp_annotations: {summary: The caBundle of the MutatingWebhookConfiguration is not what it should be.}
+            exp_annotations: {summary: The caBundle of the MutatingWebhookConfiguration is out of date.}
 
   - name: a clock is slow
     interval: 1m
@@ -77,7 +77,7 @@ tests:
         eval_time: 31m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "The clock of a node with Sluice differs from the API server's by 6m 40s."}
+            exp_annotations: {summary: "The clock of a node that runs Sluice differs from the API server's by 6m 40s."}
 
   - name: a review failed, once
     interval: 1m
@@ -91,12 +91,12 @@ tests:
         eval_time: 12m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: Sluice could not review some pods or workloads; they were admitted as they came.}
+            exp_annotations: {summary: "Sluice failed to review some pods or workloads, and they were admitted unchanged."}
       - alertname: SluiceReviewsFail
         eval_time: 40m
         exp_alerts: []
 
-  - name: somebody who is no API server keeps calling
+  - name: another client keeps sending invalid requests
     interval: 1m
     input_series:
       - series: sluice_admission_requests_total{path="/validate",outcome="rejected",dry_run="false",instance="a"}
@@ -109,7 +109,7 @@ tests:
         eval_time: 20m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: Something sends Sluice requests that are no admission reviews.}
+            exp_annotations: {summary: The webhook is receiving requests that are not valid admission reviews.}
 
   - name: too many reviews came at once
     interval: 1m
@@ -121,7 +121,7 @@ tests:
         eval_time: 12m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: Sluice was sent more reviews at a time than it looks at.}
+            exp_annotations: {summary: The webhook received more concurrent reviews than it can handle.}
 
   - name: reviews take a quarter of a second
     interval: 1m
@@ -137,9 +137,9 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: One review in a hundred takes longer than 248.5ms.}
+            exp_annotations: {summary: The 99th percentile of review latency is 248.5ms.}
 
-  - name: the API server got no answer, and Istio's injector is no business of ours
+  - name: the API server failed open for Sluice and for Istio's injector
     interval: 1m
     input_series:
       - series: apiserver_admission_webhook_fail_open_count{name="pods.sluice.dev",type="admit",instance="api"}
@@ -151,7 +151,7 @@ tests:
         eval_time: 12m
         exp_alerts:
           - exp_labels: {severity: warning, name: pods.sluice.dev}
-            exp_annotations: {summary: The API server got no answer from Sluice and admitted pods or workloads without it.}
+            exp_annotations: {summary: The API server could not reach the webhook and admitted pods or workloads without it.}
 
   - name: an annotation says off without quotes
     interval: 1m
@@ -163,9 +163,9 @@ tests:
         eval_time: 12m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: Pods were left alone because an annotation names a mode that does not exist.}
+            exp_annotations: {summary: Pods were skipped because an annotation sets an unknown mode.}
 
-  - name: one of two servers has read the wrong settings already
+  - name: one of two replicas has loaded invalid settings
     interval: 1m
     input_series:
       - series: sluice_settings_broken{instance="a"}
@@ -180,9 +180,9 @@ tests:
         eval_time: 9m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "The settings of Sluice are wrong, and the last ones that were right stay in use."}
+            exp_annotations: {summary: "The Sluice settings are invalid, so the last valid settings are still in use."}
 
-  - name: an account is refused, and goes on asking
+  - name: an account keeps being denied
     interval: 1m
     input_series:
       - series: sluice_client_requests_total{answer="denied",client_namespace="shop",client_account="curious",resource="topic",resource_name="salaries",instance="a"}
@@ -197,9 +197,9 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: warning, client_namespace: shop, client_account: curious, resource: topic, resource_name: salaries}
-            exp_annotations: {summary: Kafka refuses shop/curious the topic salaries.}
+            exp_annotations: {summary: Kafka denies shop/curious access to topic salaries.}
 
-  - name: a limit holds an account back, when it writes
+  - name: a quota throttles a producer
     interval: 1m
     input_series:
       - series: kafka_server_produce_throttle_time{client_namespace="shop",client_account="greedy",instance="a"}
@@ -213,7 +213,7 @@ tests:
         eval_time: 16m
         exp_alerts:
           - exp_labels: {severity: warning, client_namespace: shop, client_account: greedy}
-            exp_annotations: {summary: A limit holds shop/greedy back.}
+            exp_annotations: {summary: A quota is throttling shop/greedy.}
 
   - name: a client is too old for Kafka 4
     interval: 1m
@@ -225,9 +225,9 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: warning, client_namespace: shop, client_account: museum}
-            exp_annotations: {summary: "Kafka 4 will refuse shop/museum, whose client is too old."}
+            exp_annotations: {summary: "The client of shop/museum is too old for Kafka 4."}
 
-  - name: the limits of clients have a mistake
+  - name: the limits file is invalid
     interval: 1m
     input_series:
       - series: sluice_limits_mistakes{instance="a"}
@@ -240,7 +240,7 @@ tests:
         eval_time: 12m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "The file with the limits of Kafka's clients has mistakes, and the last limits that were right stay in use."}
+            exp_annotations: {summary: "The Kafka client limits file is invalid, so the last valid limits are still in use."}
 
   - name: all is well
     interval: 1m
