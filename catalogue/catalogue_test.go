@@ -13,7 +13,7 @@ func TestTheCatalogueIsSortedAndComplete(t *testing.T) {
 	for _, d := range BuiltIn().Distributions() {
 		names = append(names, d.Name)
 		if !strings.HasPrefix(d.Reference, "https://") {
-			t.Errorf("%s: reference %q is no page", d.Name, d.Reference)
+			t.Errorf("%s: reference %q is not a URL", d.Name, d.Reference)
 		}
 		if len(d.Ports) == 0 && d.Product != MirrorMakerProduct && d.Product != AnyProduct {
 			t.Errorf("%s: no ports", d.Name)
@@ -69,7 +69,7 @@ func TestARuleAndItsReverseAgree(t *testing.T) {
 	}
 }
 
-func TestARowThatIsWrongSaysWhere(t *testing.T) {
+func TestInvalidEntryErrorsNameTheField(t *testing.T) {
 	const row = `name: x
 title: X
 product: kafka
@@ -122,7 +122,7 @@ serviceLinks: ignored
 	}
 }
 
-func TestAWrongFileOfTheCatalogueIsNamed(t *testing.T) {
+func TestInvalidEntryErrorsNameTheFile(t *testing.T) {
 	_, err := readRows(fstest.MapFS{
 		"distributions/a.yaml": {Data: []byte("name: b\ntitle: B\nproduct: kafka\nstarts: [{program: x, anywhere: true}]\nserviceLinks: ignored\n")},
 		"distributions/c.yaml": {Data: []byte("name: [")},
@@ -166,7 +166,7 @@ func BenchmarkCatalogue(b *testing.B) {
 	}
 }
 
-func TestARuleThatBringsLettersMayMakeAListenerOfAnyVariable(t *testing.T) {
+func TestMayBeListenerWithLetterReplacements(t *testing.T) {
 	for _, test := range []struct {
 		rule     *Rule
 		variable string

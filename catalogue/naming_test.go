@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// The variables of one container may have any names, and there may be thousands.
-func TestFewPropertiesAreRemembered(t *testing.T) {
+// A container may have thousands of variables with arbitrary names.
+func TestSpellingCacheIsBounded(t *testing.T) {
 	rule := &Rule{Prefix: "KAFKA_", Replace: []Pair{{From: "_", To: "."}}}
 	if err := rule.prepare(); err != nil {
 		t.Fatal(err)

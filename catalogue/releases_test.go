@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestWhatReleasesChangedIsKnownFromTheirFirstVersionOn(t *testing.T) {
+func TestBehaviorVersionRanges(t *testing.T) {
 	for _, test := range []struct {
 		name      string
 		behaviour *Behaviour
@@ -20,9 +20,9 @@ func TestWhatReleasesChangedIsKnownFromTheirFirstVersionOn(t *testing.T) {
 		{"a leader's own name", &KafkaLeaderTellsItsName, map[string]bool{"3.8.1": false, "3.9.0": true, "4.2.1": true, "4.3.0": false}},
 		{"old clients", &KafkaAnswersOldClients, map[string]bool{"3.9.2": true, "4.0.0": false}},
 		{"a client's oldest requests", &KafkaClientWritesOld, map[string]bool{"0.10.2": true, "0.11.0": false}},
-		{"a client without support", &KafkaClientIsUnsupported, map[string]bool{"0.11.0": true, "2.0.1": true, "2.1.0": false}},
+		{"an unsupported client", &KafkaClientIsUnsupported, map[string]bool{"0.11.0": true, "2.0.1": true, "2.1.0": false}},
 		{"a protocol that migrates", &KafkaProtocolMigrates, map[string]bool{"3.3.2": false, "3.4.0": true}},
-		{"clients that are counted", &KafkaIsCounted, map[string]bool{"3.8.1": false, "3.9.0": true, "4.3.1": true, "4.4.0": true, "4.5.0": false}},
+		{"client counting", &KafkaIsCounted, map[string]bool{"3.8.1": false, "3.9.0": true, "4.3.1": true, "4.4.0": true, "4.5.0": false}},
 		{"limits", &KafkaSupportsLimits, map[string]bool{"3.8.1": false, "3.9.0": true, "4.5.0": true}},
 		{"KAFKA-20746", &KafkaQuotaCallbackFaults, map[string]bool{"3.9.2": false, "4.0.0": true, "4.1.2": true, "4.2.1": true, "4.2.2": false, "4.3.1": true, "4.3.2": false, "4.4.0": false}},
 		{"admin server", &ZooKeeperServesAdmin, map[string]bool{"3.4.14": false, "3.5.0": true}},
@@ -33,7 +33,7 @@ func TestWhatReleasesChangedIsKnownFromTheirFirstVersionOn(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			if test.behaviour.Of(0) {
-				t.Error("a version that is not known is guessed")
+				t.Error("an unknown version has the behavior")
 			}
 			for version, want := range test.versions {
 				if test.behaviour.Of(VersionNumber(version)) != want {

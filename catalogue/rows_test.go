@@ -13,7 +13,7 @@ import (
 	"github.com/go-json-experiment/json"
 )
 
-var update = flag.Bool("update", false, "write distributions.json anew")
+var update = flag.Bool("update", false, "rewrite distributions.json")
 
 // readRows reads distributions/NAME.yaml.
 func readRows(files fs.FS) (rows []*Distribution, err error) {
@@ -40,7 +40,7 @@ func readRows(files fs.FS) (rows []*Distribution, err error) {
 	return rows, errors.Join(problems...)
 }
 
-func TestTheRowsAreThoseOfTheFiles(t *testing.T) {
+func TestTheRowsAreUpToDate(t *testing.T) {
 	read, err := readRows(os.DirFS("."))
 	if err != nil {
 		t.Fatal(err)

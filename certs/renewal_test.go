@@ -20,7 +20,7 @@ var (
 	lifetimes = Lifetimes{Authority: 60 * 24 * time.Hour, Leaf: 6 * 24 * time.Hour, Settle: time.Hour, Skew: time.Hour}
 )
 
-// after takes the state through one call of next.
+// after returns the result of one call to next, and checks that it is idempotent.
 func after(t *testing.T, now time.Time, stored, held state, names ...string) (state, []step) {
 	t.Helper()
 	if names == nil {
@@ -31,13 +31,13 @@ func after(t *testing.T, now time.Time, stored, held state, names ...string) (st
 		t.Fatal(err)
 	}
 	if again, more, err := lifetimes.next(now, s, held, names); err != nil || len(more) > 0 || !bytes.Equal(again.bundle(), s.bundle()) || again.leaf != s.leaf {
-		t.Fatalf("a second look does more: %v, %v", more, err)
+		t.Fatalf("a second call took further steps: %v, %v", more, err)
 	}
 	trusted(t, now, &s, s.leaf, names...)
 	return s, steps
 }
 
-// trusted fails unless an API server that trusts the state's authorities accepts a leaf.
+// trusted fails the test unless the leaf verifies against the state's CAs.
 func trusted(t *testing.T, now time.Time, s *state, leaf *tls.Certificate, names ...string) {
 	t.Helper()
 	pool := x509.NewCertPool()
@@ -49,7 +49,7 @@ func trusted(t *testing.T, now time.Time, s *state, leaf *tls.Certificate, names
 	}
 }
 
-func TestAFirstReplicaMakesEverything(t *testing.T) {
+func TestFirstReplicaCreatesCAAndLeaf(t *testing.T) {
 	s, steps := after(t, epoch, state{}, state{})
 	if len(s.authorities) != 1 || len(steps) != 2 {
 		t.Errorf("%d authorities; %v", len(s.authorities), steps)
@@ -62,7 +62,7 @@ func TestAFirstReplicaMakesEverything(t *testing.T) {
 	}
 }
 
-func TestEachIsRenewedAfterTwoThirdsOfItsLife(t *testing.T) {
+func TestRenewalAfterTwoThirdsOfTheLifetime(t *testing.T) {
 	first, _ := after(t, epoch, state{}, state{})
 	if s, steps := after(t, epoch.Add(4*24*time.Hour-time.Second), first, state{}); len(steps) > 0 || s.leaf != first.leaf {
 		t.Errorf("renewed too early: %v", steps)
@@ -76,7 +76,7 @@ func TestEachIsRenewedAfterTwoThirdsOfItsLife(t *testing.T) {
 	}
 }
 
-func TestANewAuthorityIsPublishedBeforeItSignsAndAnOldOneStaysWhileItsLeavesAreValid(t *testing.T) {
+func TestCARotationOverlaps(t *testing.T) {
 	due := epoch.Add(40 * 24 * time.Hour)
 	before, _ := after(t, epoch, state{}, state{})
 	before, _ = after(t, due.Add(-time.Minute), before, state{})
@@ -93,18 +93,18 @@ func TestANewAuthorityIsPublishedBeforeItSignsAndAnOldOneStaysWhileItsLeavesAreV
 	if signed.leaf == before.leaf || issuer(signed.leaf.Leaf, signed.authorities) != 0 {
 		t.Error("the new authority does not sign once it has settled")
 	}
-	// Replicas that have not looked yet serve the old leaf.
+	// Replicas that have not reconciled yet still serve the old leaf.
 	trusted(t, before.leaf.Leaf.NotAfter.Add(-time.Second), &signed, before.leaf, wanted...)
 	end := due.Add(lifetimes.Leaf + lifetimes.Skew)
 	if s, _ := after(t, end.Add(-time.Second), signed, state{}); len(s.authorities) != 2 {
-		t.Error("the old authority left before its last leaf had expired")
+		t.Error("the old CA was removed before its last leaf expired")
 	}
 	if s, _ := after(t, end, signed, state{}); len(s.authorities) != 1 {
-		t.Error("the old authority stays for ever")
+		t.Error("the old CA is never removed")
 	}
 }
 
-func TestWhatIsLostIsMadeAnewWhileTheOldLeafIsServedOn(t *testing.T) {
+func TestLostPartsAreRecreatedWhileServing(t *testing.T) {
 	held, _ := after(t, epoch, state{}, state{})
 	later := epoch.Add(24 * time.Hour)
 	for name, stored := range map[string]state{
@@ -121,13 +121,13 @@ func TestWhatIsLostIsMadeAnewWhileTheOldLeafIsServedOn(t *testing.T) {
 			if s, _ := after(t, later.Add(2*lifetimes.Settle), s, held); issuer(s.leaf.Leaf, s.authorities) != 0 {
 				t.Error("the new authority never signs")
 			}
-			// A replica that has just started serves nothing yet.
+			// A replica that has just started holds no certificate.
 			after(t, later, stored, state{})
 		})
 	}
 }
 
-func TestWhatHasExpiredOrIsNotValidYetIsMadeAnew(t *testing.T) {
+func TestInvalidCertificatesAreReissued(t *testing.T) {
 	first, _ := after(t, epoch, state{}, state{})
 	for name, now := range map[string]time.Time{
 		"the leaf":                     epoch.Add(7 * 24 * time.Hour),
@@ -140,7 +140,7 @@ func TestWhatHasExpiredOrIsNotValidYetIsMadeAnew(t *testing.T) {
 	}
 }
 
-func TestAReplicaWithMoreNamesDoesNotTakeAwayThoseOfOthers(t *testing.T) {
+func TestReplicasMergeTheirNames(t *testing.T) {
 	old, _ := after(t, epoch, state{}, state{})
 	now := epoch.Add(time.Hour)
 	s, steps := after(t, now, old, old, "renamed.sluice-system.svc")
@@ -149,15 +149,15 @@ func TestAReplicaWithMoreNamesDoesNotTakeAwayThoseOfOthers(t *testing.T) {
 		t.Errorf("%v", steps)
 	}
 	if _, steps := after(t, now, s, old); len(steps) > 0 {
-		t.Errorf("the old replica undoes it: %v", steps)
+		t.Errorf("the old replica reverts the names: %v", steps)
 	}
 	s, _ = after(t, now.Add(5*24*time.Hour), s, state{}, "renamed.sluice-system.svc")
 	if covers(s.leaf.Leaf, wanted) {
-		t.Error("names that nobody wants stay for ever")
+		t.Error("unused names are never removed")
 	}
 }
 
-func TestTheBundleStaysBoundedHoweverOftenTheSecretIsDeleted(t *testing.T) {
+func TestBundleSizeIsBounded(t *testing.T) {
 	held, _ := after(t, epoch, state{}, state{})
 	s := held
 	for i := range 50 {
@@ -172,7 +172,7 @@ func TestTheBundleStaysBoundedHoweverOftenTheSecretIsDeleted(t *testing.T) {
 	}
 }
 
-func TestDecodeReadsWhatCanBeRead(t *testing.T) {
+func TestDecodeKeepsValidParts(t *testing.T) {
 	s, _ := after(t, epoch, state{}, state{})
 	other, _ := after(t, epoch, state{}, state{})
 	good, err := s.encode()
@@ -199,7 +199,7 @@ func TestDecodeReadsWhatCanBeRead(t *testing.T) {
 		{"too many authorities", authoritiesKey, bytes.Repeat(good[authoritiesKey], 20), maxAuthorities, true, true, true},
 		{"no signer", signerKey, nil, 1, false, true, false},
 		{"garbage for the signer", signerKey, garbage, 1, false, true, true},
-		{"the signer of another", signerKey, foreign[signerKey], 1, false, true, true},
+		{"another CA's key", signerKey, foreign[signerKey], 1, false, true, true},
 		{"a certificate for the signer", signerKey, good[leafKey], 1, false, true, true},
 		{"no leaf", leafKey, nil, 1, true, false, true},
 		{"garbage for the leaf", leafKey, garbage, 1, true, false, true},
@@ -213,7 +213,7 @@ func TestDecodeReadsWhatCanBeRead(t *testing.T) {
 				t.Errorf("%d authorities, signer %t, leaf %t, %v", len(got.authorities), got.signer != nil, got.leaf != nil, err)
 			}
 			if err != nil && !strings.Contains(err.Error(), ".crt") && !strings.Contains(err.Error(), ".key") {
-				t.Errorf("which key is not said: %v", err)
+				t.Errorf("the error does not name the key: %v", err)
 			}
 			after(t, epoch, got, s)
 			after(t, epoch, got, state{})
@@ -224,21 +224,21 @@ func TestDecodeReadsWhatCanBeRead(t *testing.T) {
 	}
 }
 
-// A Secret that somebody else has filled may hold an authority with the right key whose
-// leaves no API server accepts.
-func TestAnAuthorityThatCannotVouchForALeafIsReplaced(t *testing.T) {
+// A Secret written by another tool may hold a CA with a matching key whose leaves API servers
+// reject.
+func TestUnusableCAIsReplaced(t *testing.T) {
 	s, _ := after(t, epoch, state{}, state{})
 	good, err := s.encode()
 	if err != nil {
 		t.Fatal(err)
 	}
 	for name, spoil := range map[string]func(*x509.Certificate){
-		"it may not sign":                 func(c *x509.Certificate) { c.KeyUsage = x509.KeyUsageDigitalSignature },
-		"it is none":                      func(c *x509.Certificate) { c.IsCA, c.MaxPathLenZero = false, false },
-		"it signs for clients":            func(c *x509.Certificate) { c.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth} },
-		"it signs for other names":        func(c *x509.Certificate) { c.PermittedDNSDomains = []string{"example.com"} },
-		"it has an unknown extension":     func(c *x509.Certificate) { c.ExtraExtensions = []pkix.Extension{{Id: []int{1, 2, 3}, Critical: true}} },
-		"it signs for an unknown purpose": func(c *x509.Certificate) { c.UnknownExtKeyUsage = []asn1.ObjectIdentifier{{1, 2, 3}} },
+		"no certSign key usage":               func(c *x509.Certificate) { c.KeyUsage = x509.KeyUsageDigitalSignature },
+		"not a CA":                            func(c *x509.Certificate) { c.IsCA, c.MaxPathLenZero = false, false },
+		"restricted to client authentication": func(c *x509.Certificate) { c.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth} },
+		"restricted to other names":           func(c *x509.Certificate) { c.PermittedDNSDomains = []string{"example.com"} },
+		"an unknown critical extension":       func(c *x509.Certificate) { c.ExtraExtensions = []pkix.Extension{{Id: []int{1, 2, 3}, Critical: true}} },
+		"an unknown extended key usage":       func(c *x509.Certificate) { c.UnknownExtKeyUsage = []asn1.ObjectIdentifier{{1, 2, 3}} },
 	} {
 		t.Run(name, func(t *testing.T) {
 			template := *s.authorities[0]
@@ -251,7 +251,7 @@ func TestAnAuthorityThatCannotVouchForALeafIsReplaced(t *testing.T) {
 			data[authoritiesKey] = encodeBlock("CERTIFICATE", der)
 			read, err := decode(data)
 			if err == nil || !strings.Contains(err.Error(), authoritiesKey) {
-				t.Errorf("it is not said: %v", err)
+				t.Errorf("the problem is not reported: %v", err)
 			}
 			after(t, epoch, read, state{})
 			after(t, epoch, read, s)

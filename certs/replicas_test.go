@@ -9,17 +9,17 @@ import (
 	"pgregory.net/rapid"
 )
 
-// brief lives are over within a few dozen looks.
+// brief has lifetimes that span only a few dozen reconciles.
 var brief = Lifetimes{Authority: 18 * time.Hour, Leaf: 6 * time.Hour, Settle: time.Hour, Skew: time.Hour}
 
-// secret is a Secret with the API server's optimistic concurrency.
+// secret simulates a Secret with optimistic concurrency.
 type secret struct {
 	data    map[string][]byte
 	version int
 }
 
-// replica looks at the Secret as Authority does, in two steps between which others
-// may act.
+// replica reconciles the Secret as Authority does, in separate read and write steps that can
+// interleave.
 type replica struct {
 	held state
 	read secret
@@ -36,7 +36,7 @@ func (r *replica) plan(t *rapid.T, now time.Time, s secret) {
 	r.next = next
 }
 
-// commit returns false if another replica was quicker.
+// commit returns false on a write conflict.
 func (r *replica) commit(t *rapid.T, s *secret) bool {
 	if s.version != r.read.version {
 		return false
@@ -53,20 +53,19 @@ func (r *replica) commit(t *rapid.T, s *secret) bool {
 	return true
 }
 
-// Any number of replicas look at any time, in any order, and lose races; somebody
-// deletes the Secret or damages it, again and again, but not before the last authority
-// that was made because of that has settled; API servers hear of a caBundle as late as a new
-// authority takes to settle. Every leaf that any replica serves is accepted all the
-// while. That replicas look in time is all that is asked for: here twice an hour.
+// Replicas reconcile in any order and lose write races. The Secret is deleted or corrupted
+// repeatedly, but only after the previous replacement CA has settled. API servers see a new
+// caBundle up to Settle late. Throughout, every served leaf must be trusted, provided that each
+// replica reconciles twice an hour.
 func TestEveryServedLeafIsAlwaysTrusted(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		const pace = 30 * time.Minute
 		now, calm := epoch, epoch
 		replicas := make([]replica, rapid.IntRange(1, 3).Draw(t, "replicas"))
 		var s secret
-		var bundles [][]byte // as they were published, one for each half hour
+		var bundles [][]byte // the published bundle for each half hour
 		for range rapid.IntRange(10, 40).Draw(t, "looks") {
-			// A quiet time passes as quickly as something may fall due.
+			// Skip quiet periods in steps no longer than the next possible renewal.
 			now = now.Add(rapid.SampledFrom([]time.Duration{pace / 2, pace}).Draw(t, "pause"))
 			fault := rapid.IntRange(0, 10).Draw(t, "fault")
 			if now.Before(calm) {
@@ -94,10 +93,10 @@ func TestEveryServedLeafIsAlwaysTrusted(t *testing.T) {
 				}
 			}
 			for i := range replicas {
-				// Who lost the race looks again when it hears of the winner's write.
+				// The loser of a race reconciles again when it sees the winner's write.
 				replicas[i].plan(t, now, s)
 				if !replicas[i].commit(t, &s) {
-					t.Fatal("replicas do not come to rest")
+					t.Fatal("the replicas do not converge")
 				}
 			}
 			bundles = append(bundles, replicas[0].held.bundle())

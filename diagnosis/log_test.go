@@ -33,7 +33,7 @@ func TestReadNumbersTheLines(t *testing.T) {
 	}
 }
 
-func TestReadLooksAtTheBeginningOfALongLine(t *testing.T) {
+func TestReadTruncatesLongLines(t *testing.T) {
 	long := strings.Repeat("x", 3*lineSize)
 	lines, count, err := read(t, strings.NewReader(timedOut+long+"\n"+long+timedOut+"\n"+timedOut))
 	if err != nil {
@@ -47,7 +47,7 @@ func TestReadLooksAtTheBeginningOfALongLine(t *testing.T) {
 	}
 }
 
-func TestReadLeavesOutWhatWouldChangeATerminal(t *testing.T) {
+func TestReadStripsEscapeSequences(t *testing.T) {
 	first, rest, _ := strings.Cut(timedOut, "waiting")
 	for _, line := range []string{
 		"\x1b[31m\t" + timedOut + "\x07", "\t" + first + "\x1b[01;31m\x1b[Kwaiting\x1b[m\x1b[K" + rest,
@@ -63,8 +63,8 @@ func TestReadLeavesOutWhatWouldChangeATerminal(t *testing.T) {
 	}
 }
 
-// packed returns what gzip makes of a log.
-func packed(t testing.TB, log string) string {
+// gzipped returns a log compressed with gzip.
+func gzipped(t testing.TB, log string) string {
 	t.Helper()
 	var out strings.Builder
 	to := gzip.NewWriter(&out)
@@ -77,7 +77,7 @@ func packed(t testing.TB, log string) string {
 	return out.String()
 }
 
-func TestReadUnpacksAndDecodes(t *testing.T) {
+func TestReadDecompressesAndDecodes(t *testing.T) {
 	log := "erster\r\n" + timedOut + " für 😀\r\n"
 	little, err := encoding.UTF16(encoding.LittleEndian, encoding.ExpectBOM).NewEncoder().String(log)
 	if err != nil {
@@ -88,7 +88,7 @@ func TestReadUnpacksAndDecodes(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, data := range map[string]string{
-		"little endian": little, "big endian": big, "marked": "\ufeff" + log, "packed": packed(t, log), "both": packed(t, little),
+		"little endian": little, "big endian": big, "marked": "\ufeff" + log, "packed": gzipped(t, log), "both": gzipped(t, little),
 	} {
 		lines, count, err := read(t, iotest.OneByteReader(strings.NewReader(data)))
 		if err != nil || count != 2 || len(lines) != 1 || lines[0].Text != timedOut+" für 😀" {
@@ -97,14 +97,14 @@ func TestReadUnpacksAndDecodes(t *testing.T) {
 	}
 }
 
-func TestAPackedLogIsReadAsFarAsItGoes(t *testing.T) {
-	whole := packed(t, timedOut+"\n"+strings.Repeat("x\n", 1000))
+func TestTruncatedGzipLogIsPartlyRead(t *testing.T) {
+	whole := gzipped(t, timedOut+"\n"+strings.Repeat("x\n", 1000))
 	lines, _, err := read(t, strings.NewReader(whole[:len(whole)-9]))
 	if err == nil || !strings.HasPrefix(err.Error(), "unpacking it: ") || len(lines) != 1 {
 		t.Errorf("%v, %+v", err, lines)
 	}
 	if _, _, err := read(t, strings.NewReader("\x1f\x8b, not gzip")); err == nil {
-		t.Error("what is no gzip is unpacked")
+		t.Error("invalid gzip data was accepted")
 	}
 	log, err := decodeLog(strings.NewReader(whole), 1000)
 	if err != nil {
@@ -115,7 +115,7 @@ func TestAPackedLogIsReadAsFarAsItGoes(t *testing.T) {
 	}
 }
 
-func TestReadSaysWhatWentWrong(t *testing.T) {
+func TestReadReturnsErrors(t *testing.T) {
 	broken := errors.New("broken")
 	_, count, err := read(t, io.MultiReader(strings.NewReader("a\nb\n"), iotest.ErrReader(broken)))
 	if !errors.Is(err, broken) || count != 2 {
@@ -127,7 +127,7 @@ func TestReadSaysWhatWentWrong(t *testing.T) {
 	}
 }
 
-func TestSymptomsAreCountedFromTheFirstToTheLast(t *testing.T) {
+func TestSymptomsTrackCountAndRange(t *testing.T) {
 	var symptoms Symptoms
 	sign := In(timedOut)[0]
 	if fresh, _ := symptoms.Add("a.log", Line{Number: 3, Sign: sign}); fresh == nil {
@@ -142,7 +142,7 @@ func TestSymptomsAreCountedFromTheFirstToTheLast(t *testing.T) {
 	}
 }
 
-func TestWhatHealthyServersWriteIsNoSickness(t *testing.T) {
+func TestNormalLinesAreNotSick(t *testing.T) {
 	for text, want := range map[string]bool{"": false, "Cannot open channel to 2 at election address zk-1/10.0.1.2:3888": false, timedOut: true} {
 		var symptoms Symptoms
 		for _, sign := range In(text) {
@@ -157,7 +157,7 @@ func TestWhatHealthyServersWriteIsNoSickness(t *testing.T) {
 func FuzzRead(f *testing.F) {
 	f.Add([]byte(timedOut + "\n\x00\xff\n"))
 	f.Add([]byte(strings.Repeat("a", lineSize) + timedOut))
-	f.Add([]byte(packed(f, timedOut)))
+	f.Add([]byte(gzipped(f, timedOut)))
 	f.Add([]byte("\xff\xfea\x00\n\x00\x1b[31"))
 	f.Fuzz(func(t *testing.T, log []byte) {
 		plain, err := decodeLog(strings.NewReader(string(log)), maxDecompressed)

@@ -8,9 +8,9 @@ import (
 	"github.com/sluice-dev/sluice/policies"
 )
 
-// TestWhatLinesTell has the shapes of lines that people paste into reports, by whoever writes
-// them, and the title of the cause that each should name first.
-func TestWhatLinesTell(t *testing.T) {
+// TestLinesMapToTheirLikeliestCause uses lines in the form in which users paste them into bug
+// reports.
+func TestLinesMapToTheirLikeliestCause(t *testing.T) {
 	const flags = `[2026-01-02T10:00:00.000Z] "- - -" 0 `
 	const nobody = ` "-" 0 0 0 - "-" "-" "-" "-" `
 	for _, test := range []struct{ line, says, first string }{
@@ -44,51 +44,51 @@ func TestWhatLinesTell(t *testing.T) {
 	} {
 		signs := In(test.line)
 		if len(signs) != 1 {
-			t.Errorf("%s has %q", test.line, texts(signs))
+			t.Errorf("%s matches %q", test.line, texts(signs))
 			continue
 		}
 		if got := signs[0]; !strings.Contains(got.Says, test.says) || !strings.Contains(got.Causes[0].Title, test.first) {
-			t.Errorf("%s tells %q, and first %q", test.line, got.Says, got.Causes[0].Title)
+			t.Errorf("%s: got meaning %q and first cause %q", test.line, got.Says, got.Causes[0].Title)
 		}
 	}
 }
 
-func TestALineOfARuleIsNotTakenForAGeneralOne(t *testing.T) {
+func TestRuleSignsTakePrecedence(t *testing.T) {
 	line := `{"error_code":500,"message":"IO Error trying to forward REST request: upstream connect error or disconnect/reset before headers. delayed connect error: 111"}`
-	if got := led(line); !slices.Equal(got, []string{"mesh/pod-ip-advertised"}) {
-		t.Errorf("it leads to %q", got)
+	if got := rulesFor(line); !slices.Equal(got, []string{"mesh/pod-ip-advertised"}) {
+		t.Errorf("got rules %q", got)
 	}
 }
 
-func TestEachCauseOfSeveralCanBeTold(t *testing.T) {
+func TestEveryAmbiguousCauseIsComplete(t *testing.T) {
 	all, err := ambiguousSigns()
 	if err != nil {
 		t.Fatal(err)
 	}
-	said := map[string]string{}
+	listedIn := map[string]string{}
 	for _, rule := range policies.Rules() {
 		for _, sign := range rule.Signs {
-			said[sign] = rule.ID
+			listedIn[sign] = rule.ID
 		}
 	}
 	for _, sign := range all {
-		if by, twice := said[sign.Text]; twice {
-			t.Errorf("%s stands in %s, too", sign.Text, by)
+		if by, twice := listedIn[sign.Text]; twice {
+			t.Errorf("%s is also listed in %s", sign.Text, by)
 		}
-		said[sign.Text] = "another entry"
+		listedIn[sign.Text] = "another entry"
 		if sign.Says == "" || len(sign.Causes) == 0 {
-			t.Errorf("%s tells nothing", sign.Text)
+			t.Errorf("%s has no description", sign.Text)
 		}
 		if counted := In(sign.Text); !slices.ContainsFunc(counted, func(other *Sign) bool { return other.Text == sign.Text }) {
-			t.Errorf("%s never counts, since %q does", sign.Text, texts(counted))
+			t.Errorf("%s is shadowed by %q", sign.Text, texts(counted))
 		}
 		for _, cause := range sign.Causes {
 			program, _, _ := strings.Cut(cause.Look, " ")
 			if program != "kubectl" || cause.Shows == "" || cause.Title == "" {
-				t.Errorf("%s: what decides whether it is %q?", sign.Text, cause.Title)
+				t.Errorf("%s: cause %q has no command to confirm it", sign.Text, cause.Title)
 			}
 			if (len(cause.Rules) == 0 || len(sign.Causes) == 1) && cause.Fix == "" {
-				t.Errorf("%s: nobody says how to mend %q", sign.Text, cause.Title)
+				t.Errorf("%s: cause %q has no fix", sign.Text, cause.Title)
 			}
 		}
 	}

@@ -16,37 +16,37 @@ func texts(signs []*Sign) []string {
 	return all
 }
 
-func TestEachLineThatARuleShowsLeadsToTheRule(t *testing.T) {
+func TestRuleExampleLinesMapToTheirRule(t *testing.T) {
 	for _, rule := range policies.Rules() {
 		for line := range strings.Lines(rule.Symptom) {
-			if led := led(line); !slices.Contains(led, rule.ID) {
-				t.Errorf("%s: it leads to %q and not to %s", strings.TrimSpace(line), led, rule.ID)
+			if led := rulesFor(line); !slices.Contains(led, rule.ID) {
+				t.Errorf("%s: got rules %q, want %s", strings.TrimSpace(line), led, rule.ID)
 			}
 		}
 	}
 }
 
-func TestTheSymptomOfARuleWithSignsLeadsToTheRule(t *testing.T) {
+func TestRuleSymptomsMapToTheirRule(t *testing.T) {
 	for _, rule := range policies.Rules() {
 		var found []string
 		for line := range strings.Lines(rule.Symptom) {
-			found = append(found, led(line)...)
+			found = append(found, rulesFor(line)...)
 		}
 		if len(rule.Signs) > 0 && !slices.Contains(found, rule.ID) {
-			t.Errorf("the symptom of %s leads to %q", rule.ID, found)
+			t.Errorf("the symptom of %s maps to %q", rule.ID, found)
 		}
 	}
 }
 
-// led returns the rules to which a line leads.
-func led(line string) (all []string) {
+// rulesFor returns the rules that a line maps to.
+func rulesFor(line string) (all []string) {
 	for _, sign := range In(line) {
 		all = append(all, sign.Rules()...)
 	}
 	return all
 }
 
-func TestALineHasASign(t *testing.T) {
+func TestSignMatching(t *testing.T) {
 	tests := []struct {
 		sign, line string
 		want       bool
@@ -67,7 +67,7 @@ func TestALineHasASign(t *testing.T) {
 	}
 }
 
-func TestASignThatSaysMoreTakesThePlaceOfAnother(t *testing.T) {
+func TestMoreSpecificSignWins(t *testing.T) {
 	const denied = "Principal = User:ANONYMOUS is Denied"
 	tests := []struct {
 		line string

@@ -27,7 +27,7 @@ func TestStrimziOperatorFailuresNameTheCutOffRule(t *testing.T) {
 		"java.lang.RuntimeException: Failed to send HTTP request to Kafka Agent",
 		"WARN  ZookeeperLeaderFinder:1 - " + reconciliation + "ZK orders-zookeeper-0.orders-zookeeper-nodes.shop.svc:2181: failed to connect to zookeeper:",
 	} {
-		if got := led(line); !slices.Contains(got, operatorCutOff) {
+		if got := rulesFor(line); !slices.Contains(got, operatorCutOff) {
 			t.Errorf("%s\nleads to %q", line, got)
 		}
 	}
@@ -45,7 +45,7 @@ func TestTLSFailuresOfOtherClientsDoNotNameTheCutOffRule(t *testing.T) {
 	} {
 		signs := In(line)
 		if len(signs) != 1 || slices.Contains(signs[0].Rules(), operatorCutOff) {
-			t.Errorf("%s\nhas the signs %q, and leads to %q", line, texts(signs), led(line))
+			t.Errorf("%s\nhas the signs %q, and leads to %q", line, texts(signs), rulesFor(line))
 		}
 	}
 }

@@ -2,14 +2,14 @@ package document
 
 import "testing"
 
-func TestAppendPutsADocumentBehindAnother(t *testing.T) {
+func TestAppendInsertsAfterADocument(t *testing.T) {
 	const first, second, added = "kind: A\n", "kind: B\n", "# why\nkind: New\n"
 	tests := []struct{ name, file, want string }{
 		{"the last one", second, second + "---\n" + added},
 		{"one in the middle", first + "---\n" + second, first + "---\n" + added + "---\n" + second},
-		{"one without an end of its line", "kind: A", "kind: A\n---\n" + added},
-		{"one that ends in a text with its empty lines", "text: |+\n  a\n\n", "text: |+\n  a\n\n---\n" + added},
-		{"lines as Windows ends them", "kind: A\r\n", "kind: A\r\n---\r\n# why\r\nkind: New\r\n"},
+		{"without a final newline", "kind: A", "kind: A\n---\n" + added},
+		{"ending in a block scalar that keeps empty lines", "text: |+\n  a\n\n", "text: |+\n  a\n\n---\n" + added},
+		{"CRLF line endings", "kind: A\r\n", "kind: A\r\n---\r\n# why\r\nkind: New\r\n"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -24,13 +24,13 @@ func TestAppendPutsADocumentBehindAnother(t *testing.T) {
 				t.Fatalf("got %q, want %q", got, test.want)
 			}
 			if !Equal(firstOf(t, NewFile("a.yaml", got)).Root, doc.Root) {
-				t.Error("the first document is another one now")
+				t.Error("the first document changed")
 			}
 		})
 	}
 }
 
-func TestNothingIsPutBehindJSON(t *testing.T) {
+func TestAppendRejectsJSON(t *testing.T) {
 	doc := firstOf(t, NewFile("a.json", []byte(`{"kind": "A"}`)))
 	if edits, err := Append(doc, "kind: New\n"); err == nil {
 		t.Errorf("got %v", edits)

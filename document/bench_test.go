@@ -18,7 +18,7 @@ func statefulSet(b *testing.B) []byte {
 	return data
 }
 
-// A file of four documents, as 4,000 documents in 1,000 files are.
+// BenchmarkRead reads a file with four documents, as in a run over 4,000 documents in 1,000 files.
 func BenchmarkRead(b *testing.B) {
 	data := bytes.Repeat(append([]byte("---\n"), statefulSet(b)...), 4)
 	b.SetBytes(int64(len(data)))
@@ -33,7 +33,7 @@ func BenchmarkRead(b *testing.B) {
 	b.ReportMetric(float64(b.Elapsed().Microseconds())/float64(4*b.N), "µs/document")
 }
 
-// The floor that the YAML library sets: one document.
+// BenchmarkYAMLNodes is the lower bound: the YAML library alone, on one document.
 func BenchmarkYAMLNodes(b *testing.B) {
 	data := statefulSet(b)
 	b.ReportAllocs()
@@ -45,7 +45,7 @@ func BenchmarkYAMLNodes(b *testing.B) {
 	}
 }
 
-// What kubectl's reader takes for one document.
+// BenchmarkYAMLToJSON measures kubectl's parser on one document.
 func BenchmarkYAMLToJSON(b *testing.B) {
 	data := statefulSet(b)
 	b.ReportAllocs()

@@ -44,7 +44,7 @@ func TestAFileThatIsReadAgainKeepsItsDocuments(t *testing.T) {
 	}
 }
 
-func TestWhoKeepsADocumentDoesNotKeepItsFile(t *testing.T) {
+func TestPackedDocumentDoesNotRetainItsFile(t *testing.T) {
 	file := NewFile("f", []byte("a: 1\n---\nb: 2\n"))
 	for doc, err := range Read(file) {
 		if packed := doc.Pack(); err != nil || packed.document.File != nil || string(packed.text) != "a: 1\n" && string(packed.text) != "b: 2\n" {

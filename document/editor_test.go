@@ -14,7 +14,7 @@ func parse(t *testing.T, text string) *Node {
 	return root
 }
 
-func TestEachVerbChangesTheTreeAndRecordsTheOperation(t *testing.T) {
+func TestEditorChangesTheTreeAndRecordsOperations(t *testing.T) {
 	first := func(e *Editor) *Node { return e.Root().Get("containers").Items()[0] }
 	for _, c := range []struct {
 		name, before string
@@ -52,16 +52,16 @@ func TestEachVerbChangesTheTreeAndRecordsTheOperation(t *testing.T) {
 			`{"metadata":{"annotations":{"a":"b","x.io/y":"1"}}}`, `[{"op":"add","path":"/metadata/annotations/x.io~1y","value":"1"}]`},
 		{"SetSpec", `{"spec":{}}`, func(e *Editor) { e.SetSpec(e.Root(), "a", NewBool(false)) },
 			`{"spec":{"a":false}}`, `[{"op":"add","path":"/spec/a","value":false}]`},
-		{"SetSpec where there is none", `{"spec":null}`, func(e *Editor) { e.SetSpec(e.Root(), "a", NewBool(false)) },
+		{"SetSpec without a spec", `{"spec":null}`, func(e *Editor) { e.SetSpec(e.Root(), "a", NewBool(false)) },
 			`{"spec":{"a":false}}`, `[{"op":"replace","path":"/spec","value":{"a":false}}]`},
 		{"SetEnv without env", `{"containers":[{}]}`, func(e *Editor) { e.SetEnv(first(e), "A", "1") },
 			`{"containers":[{"env":[{"name":"A","value":"1"}]}]}`, `[{"op":"add","path":"/containers/0/env","value":[{"name":"A","value":"1"}]}]`},
-		{"SetEnv of the entry that counts", `{"containers":[{"env":[{"name":"A","value":"1"},{"name":"A","value":"2"}]}]}`,
+		{"SetEnv of a duplicate variable", `{"containers":[{"env":[{"name":"A","value":"1"},{"name":"A","value":"2"}]}]}`,
 			func(e *Editor) { e.SetEnv(first(e), "A", "3") },
 			`{"containers":[{"env":[{"name":"A","value":"1"},{"name":"A","value":"3"}]}]}`, `[{"op":"replace","path":"/containers/0/env/1/value","value":"3"}]`},
 		{"SetEnv of an entry without value", `{"containers":[{"env":[{"name":"A"}]}]}`, func(e *Editor) { e.SetEnv(first(e), "A", "3") },
 			`{"containers":[{"env":[{"name":"A","value":"3"}]}]}`, `[{"op":"add","path":"/containers/0/env/0/value","value":"3"}]`},
-		{"SetEnv in the place of a reference", `{"containers":[{"env":[{"name":"A","valueFrom":{"fieldRef":{}}}]}]}`,
+		{"SetEnv replacing valueFrom", `{"containers":[{"env":[{"name":"A","valueFrom":{"fieldRef":{}}}]}]}`,
 			func(e *Editor) { e.SetEnv(first(e), "A", "3") },
 			`{"containers":[{"env":[{"name":"A","value":"3"}]}]}`, `[{"op":"replace","path":"/containers/0/env/0","value":{"name":"A","value":"3"}}]`},
 		{"AppendArgs", `{"containers":[{}]}`, func(e *Editor) { e.AppendArgs(first(e), "a", "b") },
@@ -91,7 +91,7 @@ func TestEachVerbChangesTheTreeAndRecordsTheOperation(t *testing.T) {
 	}
 }
 
-func TestAnOperationKeepsTheValueOfItsMoment(t *testing.T) {
+func TestOperationSnapshotsItsValue(t *testing.T) {
 	root := parse(t, `{}`)
 	e := NewEditor(root)
 	list := e.Ensure(root, "a", Sequence)

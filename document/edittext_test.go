@@ -2,7 +2,7 @@ package document
 
 import "testing"
 
-func TestEditTextKeepsWhatItDoesNotChange(t *testing.T) {
+func TestEditTextPreservesUnchangedText(t *testing.T) {
 	hold := func(root *Node, e *Editor) { e.Set(root, "hold", NewBool(true)) }
 	for _, c := range []struct {
 		name, text string
@@ -11,13 +11,13 @@ func TestEditTextKeepsWhatItDoesNotChange(t *testing.T) {
 	}{
 		{"YAML", "# mine\nconcurrency: 2 # two\n", hold, "# mine\nconcurrency: 2 # two\nhold: true\n"},
 		{"YAML without line break at the end", "a: 1", hold, "a: 1\nhold: true"},
-		{"YAML behind a separator", "---\na: 1\n", hold, "---\na: 1\nhold: true\n"},
+		{"YAML after a separator", "---\na: 1\n", hold, "---\na: 1\nhold: true\n"},
 		{"JSON", `{"a":1}`, hold, `{"a":1,"hold":true}`},
 		{"JSON with spaces around it", " {\"a\": 1} \n", hold, " {\"a\": 1, \"hold\": true} \n"},
 		{"JSON of several lines", "{\n  \"a\": 1\n}", hold, "{\n  \"a\": 1,\n  \"hold\": true\n}"},
 		{"an empty object", "{}", hold, `{"hold": true}`},
-		{"a key that is there", "hold: false # why?\na: 1\n", hold, "hold: true # why?\na: 1\n"},
-		{"a key below another", "proxyMetadata:\n  A: \"1\"\n", func(root *Node, e *Editor) {
+		{"an existing key", "hold: false # why?\na: 1\n", hold, "hold: true # why?\na: 1\n"},
+		{"a nested key", "proxyMetadata:\n  A: \"1\"\n", func(root *Node, e *Editor) {
 			e.Set(e.Ensure(root, "proxyMetadata", Mapping), "B", NewString("true"))
 		}, "proxyMetadata:\n  A: \"1\"\n  B: \"true\"\n"},
 		{"nothing", "a:   1\n\n", func(*Node, *Editor) {}, "a:   1\n\n"},
@@ -30,7 +30,7 @@ func TestEditTextKeepsWhatItDoesNotChange(t *testing.T) {
 	}
 }
 
-func TestEditTextRefusesWhatIsNoObject(t *testing.T) {
+func TestEditTextRejectsNonObjects(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                    "the text holds no object",
 		" # nothing\n":        "the text holds no object",

@@ -8,7 +8,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 )
 
-// inUTF16 writes text as Windows PowerShell does, or with the other order of bytes.
+// inUTF16 encodes text as UTF-16 with a byte order mark, in either byte order.
 func inUTF16(t *testing.T, order unicode.Endianness, text string) []byte {
 	t.Helper()
 	data, err := unicode.UTF16(order, unicode.ExpectBOM).NewEncoder().Bytes([]byte(text))
@@ -43,7 +43,7 @@ func TestAFileInUTF16IsReadAndKeepsItsEncoding(t *testing.T) {
 	}
 }
 
-func TestHalfACharacterInUTF16IsNotLost(t *testing.T) {
+func TestInvalidUTF16IsNotRewritten(t *testing.T) {
 	half := append(inUTF16(t, unicode.LittleEndian, "a: 1 # "), 0x3d, 0xd8)
 	for _, data := range [][]byte{half, half[:len(half)-1]} {
 		file := NewFile("f", data)
@@ -51,7 +51,7 @@ func TestHalfACharacterInUTF16IsNotLost(t *testing.T) {
 			t.Errorf("read %s", got)
 		}
 		if _, err := file.Encode(file.Data); err == nil {
-			t.Errorf("%q can be written again", data)
+			t.Errorf("%q was encoded despite data loss", data)
 		}
 		if got := file.Stray(); got == nil || got.Error() != "f:1:8: half a character in UTF-16: save the file as UTF-8" {
 			t.Error(got)
@@ -63,17 +63,17 @@ func TestHalfACharacterInUTF16IsNotLost(t *testing.T) {
 	}
 }
 
-func TestBytesThatAreNoUTF8AreReadAsKubectlDoes(t *testing.T) {
+func TestInvalidUTF8ParsesAsInKubectl(t *testing.T) {
 	runReadCases(t, []readCase{
 		{"in YAML", "# f\xfcr\na: \x93M\xfcller\x94\n---\nb: 2\n", []string{"{\"a\":\"\ufffdM\ufffdller\ufffd\"}", `{"b":2}`}},
 		{"in JSON", "{\"a\": \"M\xfcller\", \"b\": \"\\n\xfc\"}", []string{"{\"a\":\"M\ufffdller\",\"b\":\"\\n\ufffd\"}"}},
 		{"in a key", "{\xfc: [\x80, 'x']}", []string{"{\"\ufffd\":[\"\ufffd\",\"x\"]}"}},
-		{"in front of a mistake", "a: \x80\xfc # \x96\nb: {c: \x96\x96, d: @}\n", []string{"f.yaml:2:15: a value cannot begin with @: put it in quotes"}},
-		{"in front of a control character", "a: \x80\xfc # \x96\nb: \x01\n", []string{"f.yaml:2:4: control characters are not allowed"}},
+		{"before a syntax error", "a: \x80\xfc # \x96\nb: {c: \x96\x96, d: @}\n", []string{"f.yaml:2:15: a value cannot begin with @: put it in quotes"}},
+		{"before a control character", "a: \x80\xfc # \x96\nb: \x01\n", []string{"f.yaml:2:4: control characters are not allowed"}},
 	})
 }
 
-func TestAStrayByteIsNamedWithItsLikelyMeaning(t *testing.T) {
+func TestStrayReportsTheLikelyCharacter(t *testing.T) {
 	for text, want := range map[string]string{
 		"é: 1\n# f\xfcr":     "f:2:4: the byte 0xfc is no UTF-8, but ü in Windows-1252: save the file as UTF-8",
 		"\ufeffa: \x96 \xfc": "f:1:4: the byte 0x96 is no UTF-8, but – in Windows-1252: save the file as UTF-8",
@@ -88,7 +88,7 @@ func TestAStrayByteIsNamedWithItsLikelyMeaning(t *testing.T) {
 	}
 }
 
-func TestAChangeLeavesStrayBytesAsTheyAre(t *testing.T) {
+func TestSplicePreservesInvalidBytes(t *testing.T) {
 	for _, test := range []struct{ text, want string }{
 		{"# f\xfcr\na: \x93x\x94 # \x96\nb: no # \x96 \xfc\nc: \x80\n", "# f\xfcr\na: \x93x\x94 # \x96\nb: new # \x96 \xfc\nc: \x80\nd: \"1\"\n"},
 		{"{\"a\": \"\x93\", \"b\": \"no\"}", "{\"a\": \"\x93\", \"b\": \"new\", \"d\": \"1\"}"},
@@ -111,7 +111,7 @@ func TestAChangeLeavesStrayBytesAsTheyAre(t *testing.T) {
 	}
 }
 
-func TestAByteOrderMarkIsOneOnlyInFrontOfTheFile(t *testing.T) {
+func TestByteOrderMarkOnlyAtTheStart(t *testing.T) {
 	for doc, err := range Read(NewFile("f", []byte("a: 1\n---\n\xff\xfe: 1\nb: {\xfe\xff: 2}\n"))) {
 		if err != nil {
 			t.Fatal(err)

@@ -29,7 +29,7 @@ func TestPositionsCountLinesAndCharactersFromOne(t *testing.T) {
 	}
 }
 
-func TestAByteOrderMarkIsNoCharacterOfTheFirstLine(t *testing.T) {
+func TestPositionsIgnoreTheByteOrderMark(t *testing.T) {
 	file := NewFile("f", []byte("\ufeffab\nc"))
 	for _, c := range []struct{ offset, line, column int }{{3, 1, 1}, {4, 1, 2}, {6, 2, 1}} {
 		if got := file.Position(c.offset); got.Line != c.line || got.Column != c.column {
@@ -63,12 +63,12 @@ func TestPositionsInALongLine(t *testing.T) {
 			found = found[size:]
 		}
 		if !strings.HasPrefix(found, strings.ToValidUTF8(after, "")) || !strings.Contains(string(excerpt), strings.ToValidUTF8(before, "")) || len(excerpt) > 50 {
-			t.Fatalf("around column %d is %q, and %d of it is the place", column, excerpt, at)
+			t.Fatalf("the excerpt around column %d is %q, with the position at %d", column, excerpt, at)
 		}
 	}
 }
 
-func TestAPositionLeavesOutWhatIsUnknown(t *testing.T) {
+func TestPositionOmitsUnknownParts(t *testing.T) {
 	for want, position := range map[string]Position{
 		"f:1:2":            {"f", 1, 2},
 		"f:1":              {"f", 1, 0},
@@ -82,7 +82,7 @@ func TestAPositionLeavesOutWhatIsUnknown(t *testing.T) {
 	}
 }
 
-func TestANodeIsWhereItIsWritten(t *testing.T) {
+func TestNodePositions(t *testing.T) {
 	text := `kind: Pod
 metadata:
   labels: {a: b}
@@ -117,7 +117,7 @@ other: *spec
 			{containers.Items()[1], "f:9:5"},
 			{doc.Root.Get("other"), "f:10:1"},
 			{doc.Root.At("other", "containers").Items()[0].Get("name"), "f:6:11"},
-			// What is new is where its nearest written ancestor is.
+			// A new node has the position of its nearest parsed ancestor.
 			{containers.Items()[0].Get("env").Items()[0], "f:6:5"},
 			{doc.Root.Get("new"), "f:1:1"},
 		} {

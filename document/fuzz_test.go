@@ -12,8 +12,8 @@ import (
 	kubectl "sigs.k8s.io/yaml"
 )
 
-// FuzzRead proves that no input makes the reader panic, that every position lies in the
-// file and on what it names, and that a document is what kubectl reads.
+// FuzzRead checks that the parser never panics, that all positions are correct, and that documents
+// parse as they do in kubectl.
 func FuzzRead(f *testing.F) {
 	for _, seed := range readSeeds {
 		f.Add([]byte(seed))
@@ -25,7 +25,7 @@ func FuzzRead(f *testing.F) {
 		for doc, err := range Read(file) {
 			if err != nil {
 				if _, ok := errors.AsType[*SyntaxError](err); !ok {
-					t.Fatalf("%T is no SyntaxError: %v", err, err)
+					t.Fatalf("%T is not a SyntaxError: %v", err, err)
 				}
 				continue
 			}
@@ -36,14 +36,14 @@ func FuzzRead(f *testing.F) {
 	})
 }
 
-// fataler is what tests, fuzz tests and property tests have in common.
+// fataler is the common subset of testing.T, testing.F and rapid.T.
 type fataler interface {
 	Helper()
 	Fatal(args ...any)
 	Fatalf(format string, args ...any)
 }
 
-// checkExtents proves what Source promises of all nodes of a document.
+// checkExtents verifies the Source invariants of all nodes in a document.
 func checkExtents(t fataler, doc *Document) {
 	t.Helper()
 	data := doc.File.Data
@@ -51,7 +51,7 @@ func checkExtents(t fataler, doc *Document) {
 	check = func(n *Node, from, to int) {
 		source := n.Source
 		if source.Start < from || source.End < source.Start || source.End > to || source.after < source.End && !source.Shared {
-			t.Fatalf("%s: [%d,%d) after %d lies outside of [%d,%d)", n.Path(doc.Root), source.Start, source.End, source.after, from, to)
+			t.Fatalf("%s: [%d,%d) after %d is outside [%d,%d)", n.Path(doc.Root), source.Start, source.End, source.after, from, to)
 		}
 		if n.parent != nil && (source.Key >= 0) != (n.parent.Kind == Mapping) {
 			t.Fatalf("%s: key at %d", n.Path(doc.Root), source.Key)
@@ -75,7 +75,7 @@ func checkExtents(t fataler, doc *Document) {
 	check(doc.Root, doc.Start, doc.End)
 }
 
-// compareWithKubectl reads a document by kubectl's reader and compares the trees.
+// compareWithKubectl parses a document with kubectl's parser and compares the trees.
 func compareWithKubectl(t fataler, doc *Document) {
 	t.Helper()
 	if doc.json {
@@ -89,7 +89,7 @@ func compareWithKubectl(t fataler, doc *Document) {
 	for range 1 + 50*len(doc.Repeated) { // of 0 and "0" kubectl takes either
 		var err error
 		if answer, err = kubectl.YAMLToJSON(data); err != nil {
-			t.Fatalf("kubectl refuses this: %v\n%q", err, data)
+			t.Fatalf("kubectl rejects this: %v\n%q", err, data)
 		}
 		want, err := ParseJSON(answer)
 		if err != nil {
@@ -102,7 +102,7 @@ func compareWithKubectl(t fataler, doc *Document) {
 	t.Fatalf("kubectl reads %s\nnot           %s", answer, doc.Root.AppendJSON(nil))
 }
 
-// hasOddCharacters recognises the line breaks of YAML 1.1 and byte order marks.
+// hasOddCharacters reports whether the text has YAML 1.1 line breaks or byte order marks.
 func hasOddCharacters(data []byte) bool {
 	for _, c := range string(data) {
 		if c == '\u0085' || c == '\u2028' || c == '\u2029' || c == '\ufeff' || c == '\r' {
@@ -112,15 +112,15 @@ func hasOddCharacters(data []byte) bool {
 	return false
 }
 
-// FuzzSplice proves that no edit of any document makes the splicer panic or write
-// something that kubectl reads as another tree.
+// FuzzSplice checks that the splicer never panics, and that kubectl parses its output as the edited
+// tree.
 func FuzzSplice(f *testing.F) {
 	for i, seed := range readSeeds {
 		f.Add([]byte(seed), []byte{byte(i), 1, 2, 3}, "text\n  # more\n")
 		f.Add([]byte(seed), []byte{byte(3 * i), 4, byte(i), 9, 2, 5}, "yes")
 	}
 	f.Add([]byte("? k\n: v\n? &p !t m\r: -"), []byte("? k\n: "), "yes")
-	f.Add([]byte("0:"), []byte{0, 1, 2, 3}, strings.Repeat("\x02", 500)) // a key that is longer as it is written
+	f.Add([]byte("0:"), []byte{0, 1, 2, 3}, strings.Repeat("\x02", 500)) // a key whose source is longer than its value
 	f.Fuzz(func(t *testing.T, data, choices []byte, text string) {
 		if !utf8.ValidString(text) {
 			return
@@ -137,7 +137,7 @@ func FuzzSplice(f *testing.F) {
 			spliced, err := Splice(doc)
 			if err != nil {
 				if _, ok := errors.AsType[*SpliceError](err); !ok {
-					t.Fatalf("%T is no SpliceError: %v", err, err)
+					t.Fatalf("%T is not a SpliceError: %v", err, err)
 				}
 				continue
 			}
@@ -146,7 +146,7 @@ func FuzzSplice(f *testing.F) {
 	})
 }
 
-// editByChoice makes one change to the node of the given number.
+// editByChoice makes one change to the node with the given index.
 func editByChoice(e *Editor, number int, choice byte, text string) {
 	nodes := allNodes(e.Root())
 	n := nodes[number%len(nodes)]
@@ -164,8 +164,7 @@ func editByChoice(e *Editor, number int, choice byte, text string) {
 	}
 }
 
-// FuzzParseJSON proves that what ParseJSON accepts is JSON, that its tree is written as
-// the same value, and that its positions are right.
+// FuzzParseJSON checks that accepted input is valid JSON, round-trips, and has correct positions.
 func FuzzParseJSON(f *testing.F) {
 	for _, seed := range []string{`{}`, `[]`, `null`, ` "a\u00e9\n" `, `{"a":[1,-2.5e3,true,false,null,{"b":"c"}],"":{}}`, `{"a":1,"a":2}`, `[1,]`, `"\ud800"`, `1 2`, "\ufeff{}"} {
 		f.Add([]byte(seed))
@@ -174,7 +173,7 @@ func FuzzParseJSON(f *testing.F) {
 		root, err := ParseJSON(data)
 		if err != nil {
 			if _, ok := errors.AsType[*SyntaxError](err); !ok {
-				t.Fatalf("%T is no SyntaxError: %v", err, err)
+				t.Fatalf("%T is not a SyntaxError: %v", err, err)
 			}
 			return
 		}
@@ -184,7 +183,7 @@ func FuzzParseJSON(f *testing.F) {
 		}
 		again, err := ParseJSON(written)
 		if err != nil || !Equal(again, root) {
-			t.Fatalf("%s is read as something else again: %v", written, err)
+			t.Fatalf("%s does not round-trip: %v", written, err)
 		}
 		checkExtents(t, &Document{File: NewFile("", data), Root: root, End: len(data)})
 	})
@@ -193,9 +192,9 @@ func FuzzParseJSON(f *testing.F) {
 func decode(t fataler, data []byte) (value any) {
 	t.Helper()
 	decoder := json.NewDecoder(bytes.NewReader(data))
-	decoder.UseNumber() // 1e700 is JSON, but no float64
+	decoder.UseNumber() // 1e700 is valid JSON but overflows a float64
 	if err := decoder.Decode(&value); err != nil {
-		t.Fatalf("this is no JSON: %v", err)
+		t.Fatalf("invalid JSON: %v", err)
 	}
 	return value
 }
@@ -214,7 +213,7 @@ var readSeeds = []string{
 	"a: &a {x: 1, y: &b [2]}\nb: *a\nc: {<<: *a, x: 3}\nd: {x: 4, <<: [*a, {z: *b}]}",
 	"yes: no\n017: 0x1F\n1.5: 2e3\n'on': \"off\"\na: {b: c, }\nd: [e, # x ]\n f ]",
 	"a: \"x\\\n  y\"\nb: 'p\n\n  q'\nc: r\n  s\nd: >+\n  t\n\n   u\n\n\ne: v\n",
-	// What the fuzzer found.
+	// Regressions found by the fuzzer.
 	" ? 0", "0: 0\x7f", "k: {1:}", "k: [?b#]", "k: \n    - \t\n", "a: \"\\/\"", "a: &!0 1", "...\n0:\n",
 	"# f\xfcr\na: \x93b\x94\nc: [\x96, d] # \x80", "{\"a\": \"\xfc\"}", "\xff\xfea\x00:\x00 \x001\x00",
 	"a: !!binary aGk=\nb: ! 5\nc: !!int \"7\"\n!!str 5: d\n",

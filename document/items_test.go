@@ -8,7 +8,8 @@ import (
 	kubectl "sigs.k8s.io/yaml"
 )
 
-// objectsOf reads a file object by object, twice where the first time keeps what it reads.
+// objectsOf reads a file with ReadObjects, and a second time from the cache if the first pass keeps
+// its documents.
 func objectsOf(text string, keep bool) ([]*Document, error) {
 	file := NewFile("f", []byte(text))
 	for {
@@ -35,7 +36,7 @@ func TestEachItemOfAListIsADocument(t *testing.T) {
 		want int
 	}{
 		"as kubectl writes it":    {head + "- {kind: A}\n- kind: B\n  a: |\n    - x\n\n    y\n# c\n- kind: C\nkind: List\nmetadata:\n  resourceVersion: \"\"\n", 3},
-		"with a kind in front":    {"kind: List\n" + head + "- kind: A\n- kind: B\n", 2},
+		"with the kind first":     {"kind: List\n" + head + "- kind: A\n- kind: B\n", 2},
 		"in JSON":                 {`{"apiVersion":"v1","items":[{"kind":"A"}, {"kind":"B","a":["\u00e9"]}],"kind":"List"}` + "\n", 2},
 		"two lists":               {head + "- kind: A\nkind: List\n---\n" + head + "- kind: B\n- kind: C\nkind: List\n", 3},
 		"two in JSON":             {`{"kind":"List","items":[{"kind":"A"},{"kind":"B"}]} {"kind":"C"}`, 3},
@@ -83,7 +84,7 @@ func TestEachItemOfAListIsADocument(t *testing.T) {
 	}
 }
 
-func TestAListTakesNoMoreThanItMayHave(t *testing.T) {
+func TestListSizeIsBounded(t *testing.T) {
 	list := &items{values: maxListNodes - 2}
 	for _, takes := range []bool{true, false} {
 		if doc := readOne(t, "a: 1\n"); list.add(doc) != takes || len(list.documents) != 1 {
@@ -92,7 +93,8 @@ func TestAListTakesNoMoreThanItMayHave(t *testing.T) {
 	}
 }
 
-// TestItemsAreChangedOneByOne changes each object of a list by itself, and reads the whole with kubectl's reader.
+// TestItemsAreChangedOneByOne edits each item of a list separately, and parses the result with
+// kubectl's parser.
 func TestItemsAreChangedOneByOne(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var list strings.Builder
@@ -104,7 +106,7 @@ func TestItemsAreChangedOneByOne(t *testing.T) {
 		text := list.String() + "kind: List\n"
 		objects, err := objectsOf(text, rapid.Bool().Draw(t, "keep"))
 		if err != nil {
-			return // some texts are no YAML
+			return // some generated texts are invalid YAML
 		}
 		data, at := []byte(nil), 0
 		var want []string

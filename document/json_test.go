@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestParseJSONSaysWhereEveryValueIs(t *testing.T) {
+func TestParseJSONRecordsPositions(t *testing.T) {
 	text := " {\"a\" : [1, \"x\\n\", {\"é\":null}] ,\n\t\"b\":true}\n"
 	root := parse(t, text)
 	for _, c := range []struct {
@@ -32,7 +32,7 @@ func TestParseJSONSaysWhereEveryValueIs(t *testing.T) {
 	}
 }
 
-func TestParseJSONReportsWhatItCannotRead(t *testing.T) {
+func TestParseJSONErrors(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                              "line 1, column 1: the JSON ends too early",
 		"  ":                            "line 1, column 3: the JSON ends too early",

@@ -25,7 +25,7 @@ func scalars() *rapid.Generator[string] {
 	)
 }
 
-// words are the words of YAML 1.1 in every combination of upper and lower case.
+// words returns the YAML 1.1 reserved words in every combination of upper and lower case.
 func words() []string {
 	var all []string
 	for _, word := range []string{"y", "n", "yes", "no", "on", "off", "true", "false", "null", "~", "<<", "=", ""} {
@@ -48,7 +48,7 @@ func sameAsKubectl(t fataler, text string) {
 	root, ourErr := readYAMLValue(NewFile("", []byte(text)), 0, len(text), &[]error{})
 	switch {
 	case theirErr != nil && ourErr == nil:
-		t.Fatalf("kubectl refuses %q: %v", text, theirErr)
+		t.Fatalf("kubectl rejects %q: %v", text, theirErr)
 	case theirErr == nil && ourErr != nil:
 		t.Fatalf("kubectl reads %q: %v", text, ourErr)
 	case theirErr != nil:
@@ -59,11 +59,11 @@ func sameAsKubectl(t fataler, text string) {
 		t.Fatalf("%v", err)
 	}
 	if !Equal(root, want) {
-		t.Fatalf("of %q kubectl reads\n%s, not\n%s", text, answer, root.AppendJSON(nil))
+		t.Fatalf("for %q kubectl parses\n%s, not\n%s", text, answer, root.AppendJSON(nil))
 	}
 }
 
-func TestEveryScalarIsWhatKubectlReads(t *testing.T) {
+func TestScalarsMatchKubectl(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		scalar := scalars().Draw(t, "scalar")
 		sameAsKubectl(t, "v: "+scalar+"\n")
@@ -76,7 +76,7 @@ func TestEveryScalarIsWhatKubectlReads(t *testing.T) {
 	}
 }
 
-func TestEveryScalarWithATagIsWhatKubectlReads(t *testing.T) {
+func TestTaggedScalarsMatchKubectl(t *testing.T) {
 	tags := rapid.SampledFrom([]string{"!", "!!str", "!!int", "!!float", "!!bool", "!!null", "!!timestamp", "!!binary", "!mine", "!<tag:example.com,2026:x>"})
 	rapid.Check(t, func(t *rapid.T) {
 		quoted := scalars().Draw(t, "scalar")
@@ -90,7 +90,7 @@ func TestEveryScalarWithATagIsWhatKubectlReads(t *testing.T) {
 	})
 }
 
-// writer generates YAML documents as text, in all styles that YAML has.
+// writer generates YAML text in all styles.
 type writer struct {
 	t       *rapid.T
 	anchors []string
@@ -107,7 +107,7 @@ func (w *writer) comment() string {
 	return w.pick("", "", "", "", "", " # comment", "  # it's a: [comment", " #")
 }
 
-// scalar writes a scalar behind a colon or a dash, whose lines are indented by column.
+// scalar writes a scalar after a colon or dash, with its lines indented to column.
 func (w *writer) scalar(column int) string {
 	indentation := strings.Repeat(" ", column)
 	lines := rapid.SliceOfN(rapid.StringMatching(`[a-z"'\\]?[a-z #:,{}"'é-]{0,10}[a-z]`), 1, 3).Draw(w.t, "lines")
@@ -187,7 +187,7 @@ func (w *writer) flow(depth int) string {
 	return w.pick("plain", "'single'", `"double"`, "1", "0x1f", "yes", "~", "a b")
 }
 
-// value writes what follows a colon or a dash at column.
+// value writes the value after a colon or dash at column.
 func (w *writer) value(column, depth int, inMapping bool) string {
 	anchor := ""
 	if w.chance(10) {
@@ -228,7 +228,7 @@ func (w *writer) value(column, depth int, inMapping bool) string {
 	return anchor + text
 }
 
-func TestEveryDocumentIsWhatKubectlReads(t *testing.T) {
+func TestDocumentsMatchKubectl(t *testing.T) {
 	generated, accepted := 0, 0
 	rapid.Check(t, func(t *rapid.T) {
 		w := &writer{t: t}

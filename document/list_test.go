@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestAListIsReadItemByItemAsItIsAtOnce(t *testing.T) {
+func TestItemwiseParsingMatchesWholeParsing(t *testing.T) {
 	for _, text := range []string{
 		"apiVersion: v1\nitems:\n- a: 1\n  b: |\n    x\n\n    - y\n- c:\n  - d\n  - e: f\n# g\n-   h: &i {j: k}\n    l: *i\nkind: List\nmetadata:\n  resourceVersion: \"\"\n",
 		"items:\r\n- a: 1\r\n\r\n- b: 2",
@@ -33,7 +33,7 @@ func TestAListIsReadItemByItemAsItIsAtOnce(t *testing.T) {
 	}
 }
 
-func TestAMistakeInALargeListIsNamed(t *testing.T) {
+func TestErrorsInALargeListAreReported(t *testing.T) {
 	for text, want := range map[string]string{
 		"items:\n- a: 1\n- a: @\n":                    "f:3:6: a value cannot begin with @: put it in quotes",
 		"kind: List\nitems:\n- a: 1\nkind: List\n":    "f:4:1: the key kind stands here twice: the first is in line 1",

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestAccessorsAnswerForMissingNodesAndOtherKinds(t *testing.T) {
+func TestAccessorsHandleNilAndOtherKinds(t *testing.T) {
 	root := parse(t, `{"s":"x","n":5,"f":1.5,"t":true,"no":false,"z":null,"m":{"k":"v"},"l":[1]}`)
 	var none *Node
 	for name, ok := range map[string]bool{
@@ -34,7 +34,7 @@ func TestAccessorsAnswerForMissingNodesAndOtherKinds(t *testing.T) {
 	}
 }
 
-func TestEqualTakesNoNoticeOfTheOrderOfKeys(t *testing.T) {
+func TestEqualIgnoresKeyOrder(t *testing.T) {
 	large := func(from, step int) *Node {
 		n := NewMapping()
 		for i := range 100 {
@@ -68,7 +68,7 @@ func TestEqualTakesNoNoticeOfTheOrderOfKeys(t *testing.T) {
 	}
 }
 
-func TestACloneStandsOnItsOwn(t *testing.T) {
+func TestCloneIsIndependent(t *testing.T) {
 	root := parse(t, `{"a":[{"b":"c"}],"d":{}}`)
 	clone := root.Clone()
 	if !Equal(root, clone) {
@@ -80,12 +80,12 @@ func TestACloneStandsOnItsOwn(t *testing.T) {
 	}
 	for _, n := range allNodes(clone) {
 		if n.Source.Written {
-			t.Errorf("%s is written somewhere", n.Path(clone))
+			t.Errorf("%s has a source position", n.Path(clone))
 		}
 	}
 }
 
-func TestATreeIsAValueOfEncodingJSON(t *testing.T) {
+func TestMarshalJSON(t *testing.T) {
 	text, err := json.Marshal(map[string]any{"x": NewMapping(NewString("a\"<\u2028\xff").WithKey("k"), NewSequence(NewBool(true), &Node{}).WithKey("l"))})
 	if err != nil {
 		t.Fatal(err)

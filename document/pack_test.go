@@ -7,7 +7,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// comparePacked proves that a document is packed without loss.
+// comparePacked checks that packing a document is lossless.
 func comparePacked(t fataler, doc *Document) {
 	t.Helper()
 	apart, copied := doc.Pack().Copy(), doc.Pack().in(doc.File, doc.Start)
@@ -35,22 +35,22 @@ func TestADocumentIsPackedWithoutLoss(t *testing.T) {
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		for doc, err := range Read(NewFile("f", []byte(shapes(t)))) {
-			if err == nil { // some shapes are none
+			if err == nil { // some generated texts are not documents
 				comparePacked(t, doc)
 			}
 		}
 	})
 }
 
-func TestAllWhoAskForAPackedDocumentGetTheSame(t *testing.T) {
+func TestPackedDocumentIsShared(t *testing.T) {
 	packed := readOne(t, "a: {b: 1}\n").Pack()
 	first, copied := packed.Document(), packed.Copy()
 	runtime.GC()
 	if packed.Document() != first {
-		t.Error("there are two")
+		t.Error("got two different documents")
 	}
 	NewEditor(copied.Root).Replace(copied.Root.At("a", "b"), NewNumber(2))
 	if first.Root.At("a", "b").Value != "1" {
-		t.Error("a copy is no copy")
+		t.Error("Copy returned the shared document")
 	}
 }

@@ -40,7 +40,7 @@ func TestPathsMayStartBelowTheDocument(t *testing.T) {
 	}
 }
 
-func TestAPathNamesAKeyThatIsNotThereYet(t *testing.T) {
+func TestPathBelow(t *testing.T) {
 	root := parse(t, `{"a":{}}`)
 	if got := root.Get("a").PathBelow(root, "b", "c.d", "e"); got != `a.b["c.d"].e` {
 		t.Errorf("the path is %q", got)

@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// TestAChangeCostsTheSameInALongList counts allocations: whoever copies, reads or walks through
-// the whole list for one object of it needs more of them in a longer one.
+// TestAChangeCostsTheSameInALongList counts allocations, which would grow with the list if editing
+// one item copied, parsed or walked all of it.
 func TestAChangeCostsTheSameInALongList(t *testing.T) {
 	for name, form := range map[string][3]string{
 		"YAML": {"kind: List\nitems:\n", "- kind: Pod\n  spec:\n    hostPID: true\n    image: 'kafka-%d'\n    command: [run]\n", ""},
@@ -47,9 +47,9 @@ func TestAChangeCostsTheSameInALongList(t *testing.T) {
 	}
 }
 
-// TestAChangeReadsWhatIsNearIt counts allocations, too: that a change can be written is proved by reading again what is
-// around it.
-func TestAChangeReadsWhatIsNearIt(t *testing.T) {
+// TestVerifyParsesOnlyNearTheChange counts allocations to check that a splice is verified by
+// parsing only the surrounding text.
+func TestVerifyParsesOnlyNearTheChange(t *testing.T) {
 	text := func(variables int) string {
 		return "spec:\n  env:\n" + strings.Repeat("  - {name: a}\n", variables) + "  image: kafka\n"
 	}

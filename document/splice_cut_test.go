@@ -22,17 +22,17 @@ func TestRemovedEntriesTakeTheirLinesWithThem(t *testing.T) {
 		{"the first key", "a:\n  x: 1\n  w: 2\n", at("a", "x"), "a:\n  w: 2\n"},
 		{"the last key without a line break", "a: 1\nb: 2", at("b"), "a: 1"},
 		{"a key with lines below it", "a: 1\nb:\n  - x\n  - y\nc: |\n  z\n", at("b"), "a: 1\nc: |\n  z\n"},
-		{"a text of several lines", "a: |\n  x\n\n  y\nb: 2\n", at("a"), "b: 2\n"},
+		{"a multi-line string", "a: |\n  x\n\n  y\nb: 2\n", at("a"), "b: 2\n"},
 		{"a comment above stays", "a: 1\n# on b\nb: 2\nc: 3\n", at("b"), "a: 1\n# on b\nc: 3\n"},
 		{"the only key", "a:\n  x: 1\nb: 2\n", at("a", "x"), "a: {}\nb: 2\n"},
-		{"the key behind a dash", "a:\n  - x: 1\n    w: 2\n", func(root *Node) *Node { return root.Get("a").Items()[0].Get("x") }, "a:\n  - w: 2\n"},
+		{"the key after a dash", "a:\n  - x: 1\n    w: 2\n", func(root *Node) *Node { return root.Get("a").Items()[0].Get("x") }, "a:\n  - w: 2\n"},
 		{"an item", "a:\n- x\n- y\n- z\n", item("a", 1), "a:\n- x\n- z\n"},
 		{"the first item", "a:\n  - x: 1\n    w: 2\n  - z\n", item("a", 0), "a:\n  - z\n"},
 		{"an item in brackets", "a: [x, y, z]\n", item("a", 1), "a: [x, z]\n"},
 		{"the first in brackets", "a: [x, y, z]\n", item("a", 0), "a: [y, z]\n"},
 		{"the last in brackets", "a: {x: 1, w: 2} # both\n", at("a", "w"), "a: {x: 1} # both\n"},
 		{"in JSON", "{\n  \"a\": 1,\n  \"b\": 2\n}\n", at("b"), "{\n  \"a\": 1\n}"},
-		{"with other line ends", "a: 1\r\nb: 2\r\nc: 3\r\n", at("b"), "a: 1\r\nc: 3\r\n"},
+		{"with CRLF line endings", "a: 1\r\nb: 2\r\nc: 3\r\n", at("b"), "a: 1\r\nc: 3\r\n"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			doc := readOne(t, c.before)
@@ -63,7 +63,7 @@ func TestOneRemovalKeepsAllOtherBytes(t *testing.T) {
 			if err != nil {
 				refused++
 				if !bytes.ContainsAny(data, "*&!?#") {
-					t.Fatalf("refused: %v\n%s\nto become %s", err, data, wanted)
+					t.Fatalf("rejected: %v\n%s\nto become %s", err, data, wanted)
 				}
 				continue
 			}
@@ -74,11 +74,11 @@ func TestOneRemovalKeepsAllOtherBytes(t *testing.T) {
 		}
 	})
 	if removed == 0 || refused > removed/4 {
-		t.Errorf("%d of %d removals were refused", refused, removed)
+		t.Errorf("%d of %d removals were rejected", refused, removed)
 	}
 }
 
-func TestPristineIsTheDocumentAsItIsWritten(t *testing.T) {
+func TestPristineReturnsTheOriginal(t *testing.T) {
 	for i, text := range []string{"a:\n  - x: 1\n  - w: 2\n", "a:\n  - x: 1\n  - w: 2\n", `{"a": [{"x": 1}, {"w": 2}]}`} {
 		doc := readOne(t, text)
 		e := NewEditor(doc.Root)
@@ -96,12 +96,12 @@ func TestPristineIsTheDocumentAsItIsWritten(t *testing.T) {
 			t.Errorf("%s: found %+v", text, found)
 		}
 		if found := pristine.Find(doc.Root.Get("b")); found != nil {
-			t.Errorf("%s: found what is written nowhere", text)
+			t.Errorf("%s: found a node that has no source", text)
 		}
 	}
 }
 
-func TestPristineTakesBackEachChange(t *testing.T) {
+func TestPristineUndoesEachChange(t *testing.T) {
 	const text = "a: [{x: 1}, {w: [2, 3]}]\nb: {c: {d: 4}, e: 5}\nf: 6\n"
 	doc, written := readOne(t, text), readOne(t, text).Root
 	e := doc.Editor(doc.Root)

@@ -13,8 +13,8 @@ import (
 	kubectl "sigs.k8s.io/yaml"
 )
 
-// shapes generates documents: generated ones in every style, a manifest as people
-// write it, and the same as JSON.
+// shapes generates documents: random ones in every style, a hand-written manifest, and its JSON
+// form.
 func shapes(t *rapid.T) string {
 	manifest := func() string {
 		data, err := os.ReadFile("testdata/statefulset.yaml")
@@ -58,7 +58,7 @@ func shapes(t *rapid.T) string {
 	return text
 }
 
-// values generates what an Editor may put into a tree.
+// values generates values for an Editor to insert.
 func values(t *rapid.T, depth int) *Node {
 	switch rapid.IntRange(0, 9).Draw(t, "value") {
 	case 0:
@@ -90,7 +90,8 @@ func values(t *rapid.T, depth int) *Node {
 	}
 }
 
-// keys are not empty: the referee loses what is added below an empty key.
+// keys generates non-empty keys, because the reference patch library loses additions under an empty
+// key.
 func keys(t *rapid.T) string {
 	return rapid.OneOf(scalars(), rapid.StringMatching(`[a-z]{1,6}(\.[a-z]{1,4}/[a-z]{1,4})?`), rapid.StringN(1, 4, 8)).
 		Filter(func(key string) bool { return key != "" }).Draw(t, "key")
@@ -129,7 +130,7 @@ func editAtRandom(t *rapid.T, e *Editor) (adds bool) {
 	return false
 }
 
-// isSubsequence reports whether text can be had from longer by leaving out bytes.
+// isSubsequence reports whether text can be obtained by deleting bytes from longer.
 func isSubsequence(text, longer []byte) bool {
 	for _, c := range text {
 		i := bytes.IndexByte(longer, c)
@@ -162,11 +163,11 @@ func TestSplicedDocumentsReadAsTheirTreesAndKeepAllOtherBytes(t *testing.T) {
 			spliced, err := Splice(doc)
 			if err != nil {
 				if _, ok := errors.AsType[*SpliceError](err); !ok {
-					t.Fatalf("%T is no SpliceError: %v", err, err)
+					t.Fatalf("%T is not a SpliceError: %v", err, err)
 				}
 				refused++
 				if !bytes.ContainsAny(data, "*&!") {
-					t.Fatalf("refused: %v\n%s\nto become %s", err, data, wanted)
+					t.Fatalf("rejected: %v\n%s\nto become %s", err, data, wanted)
 				}
 				continue
 			}
@@ -175,16 +176,16 @@ func TestSplicedDocumentsReadAsTheirTreesAndKeepAllOtherBytes(t *testing.T) {
 				t.Fatalf("bytes were lost:\n%s\nbecame\n%s", data[doc.Start:doc.End], spliced)
 			}
 			if bytes.Contains(data, []byte("\r\n")) && bytes.Count(spliced, []byte("\n")) != bytes.Count(spliced, []byte("\r\n")) {
-				t.Fatalf("a line does not end as the others do: %q", spliced)
+				t.Fatalf("inconsistent line endings: %q", spliced)
 			}
 		}
 	})
 	if edited == 0 || refused > edited/4 {
-		t.Errorf("%d of %d edited documents were refused", refused, edited)
+		t.Errorf("%d of %d edited documents were rejected", refused, edited)
 	}
 }
 
-// checkOperations applies the recorded operations by another library.
+// checkOperations applies the recorded operations with an independent library.
 func checkOperations(t fataler, before, wanted []byte, e *Editor) {
 	t.Helper()
 	operations, err := json.Marshal(e.Operations())
@@ -202,7 +203,7 @@ func checkOperations(t fataler, before, wanted []byte, e *Editor) {
 	checkTree(t, after, wanted)
 }
 
-// checkReading reads text by kubectl's reader.
+// checkReading parses text with kubectl's parser.
 func checkReading(t fataler, doc *Document, text, wanted []byte) {
 	t.Helper()
 	if doc.json {
@@ -211,11 +212,11 @@ func checkReading(t fataler, doc *Document, text, wanted []byte) {
 	}
 	lines := bytes.ReplaceAll(toValidUTF8(text), []byte("\r\n"), []byte("\n"))
 	if !bytes.HasSuffix(lines, []byte("\n")) {
-		lines = append(lines, '\n') // kubectl ends every line
+		lines = append(lines, '\n') // kubectl terminates the last line
 	}
 	answer, err := kubectl.YAMLToJSON(lines)
 	if err != nil {
-		t.Fatalf("kubectl refuses the result: %v\n%s", err, text)
+		t.Fatalf("kubectl rejects the result: %v\n%s", err, text)
 	}
 	checkTree(t, answer, wanted)
 }

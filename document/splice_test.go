@@ -11,10 +11,10 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 )
 
-var update = flag.Bool("update", false, "write what Splice returns into the golden files")
+var update = flag.Bool("update", false, "rewrite the expected output in testdata/splice")
 
-// The archives in testdata/splice hold a script of edits, the input and the output or
-// the error. TestSplice explains the script's verbs.
+// Each archive in testdata/splice holds an edit script, an input, and the expected output or error.
+// runScript documents the script's commands.
 func TestSplice(t *testing.T) {
 	archives, err := filepath.Glob("testdata/splice/*.txtar")
 	if err != nil || len(archives) == 0 {
@@ -95,10 +95,10 @@ func TestALargeDocumentIsSplicedInLinearTime(t *testing.T) {
 	}
 }
 
-// inFormat applies the words of a script that say how its files end their lines:
+// inFormat applies a script's line-ending directives:
 //
-//	crlf          as Windows does
-//	unterminated  the last line is not ended
+//	crlf          use CRLF line endings
+//	unterminated  omit the final newline
 func inFormat(text string, script []string) string {
 	for _, line := range script {
 		switch line {
@@ -183,7 +183,7 @@ var verbs = map[string]string{
 	"front": "ITEM", "ensure": "MAPPING KEY KIND", "env": "CONTAINER NAME VALUE", "annotate": "POD NAME VALUE", "edit": "STRING KEY VALUE",
 }
 
-// lookUpPointer follows an RFC 6901 pointer.
+// lookUpPointer resolves an RFC 6901 pointer.
 func lookUpPointer(n *Node, pointer string) *Node {
 	if pointer == "" {
 		return n

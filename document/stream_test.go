@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// readAll writes each document as JSON and each error as a person sees it.
+// readAll formats each document as JSON, and each error as the user sees it.
 func readAll(text string) []string {
 	var results []string
 	for doc, err := range Read(NewFile("f.yaml", []byte(text))) {
@@ -45,20 +45,20 @@ func TestAStreamIsSplitAsKubectlDoes(t *testing.T) {
 		{"only comments and separators", "# a\n---\n# b\n---\n\n---", nil},
 		{"null is empty", "---\nnull\n---\n~\n", nil},
 		{"one document", "a: 1\n", []string{`{"a":1}`}},
-		{"separator in front", "---\na: 1\n", []string{`{"a":1}`}},
+		{"leading separator", "---\na: 1\n", []string{`{"a":1}`}},
 		{"separator at the end", "a: 1\n---\n", []string{`{"a":1}`}},
 		{"separator without line break", "a: 1\n---", []string{`{"a":1}`}},
 		{"several", "a: 1\n---\nb: 2\n---\nc: 3", []string{`{"a":1}`, `{"b":2}`, `{"c":3}`}},
-		{"comment behind the separator", "--- # one\na: 1\n---# two\nb: 2\n", []string{`{"a":1}`, `{"b":2}`}},
-		{"spaces behind the separator", "---   \na: 1\n---\t\r\nb: 2\n", []string{`{"a":1}`, `{"b":2}`}},
-		{"an indented separator is none", "a: |\n  x\n  ---\n  y\n", []string{`{"a":"x\n---\ny\n"}`}},
-		{"content behind the separator", "a: 1\n--- b: 2\nc: 3\n---\nd: 4\n",
+		{"comment after the separator", "--- # one\na: 1\n---# two\nb: 2\n", []string{`{"a":1}`, `{"b":2}`}},
+		{"spaces after the separator", "---   \na: 1\n---\t\r\nb: 2\n", []string{`{"a":1}`, `{"b":2}`}},
+		{"an indented separator is content", "a: |\n  x\n  ---\n  y\n", []string{`{"a":"x\n---\ny\n"}`}},
+		{"content after the separator", "a: 1\n--- b: 2\nc: 3\n---\nd: 4\n",
 			[]string{`{"a":1}`, "f.yaml:2:5: only a comment may follow --- on its line", `{"d":4}`}},
 		{"four dashes", "a: 1\n----\n---\nd: 4\n",
 			[]string{`{"a":1}`, "f.yaml:2:4: only a comment may follow --- on its line", `{"d":4}`}},
 		{"end marker", "a: 1\n...\n---\nb: 2\n...\n", []string{`{"a":1}`, `{"b":2}`}},
-		{"comment behind the end marker", "a: 1\n... # end\n# more\n", []string{`{"a":1}`}},
-		{"content behind the end marker", "a: 1\n...\nb: 2\n---\nc: 3\n",
+		{"comment after the end marker", "a: 1\n... # end\n# more\n", []string{`{"a":1}`}},
+		{"content after the end marker", "a: 1\n...\nb: 2\n---\nc: 3\n",
 			[]string{`f.yaml:3:1: kubectl does not read what follows a line of "...": begin a new document with ---`, `{"c":3}`}},
 		{"directive", "%YAML 1.2\n---\na: 1\n",
 			[]string{"f.yaml:1:1: kubectl does not read %YAML directives: remove the line", `{"a":1}`}},
@@ -67,18 +67,18 @@ func TestAStreamIsSplitAsKubectlDoes(t *testing.T) {
 		{"Windows line ends", "a: 1\r\nb: |\r\n  x\r\n  y\r\n---\r\nc: 3\r\n", []string{`{"a":1,"b":"x\ny\n"}`, `{"c":3}`}},
 		{"byte order mark", "\ufeffa: 1\n---\n\ufeffb: 2\n", []string{`{"a":1}`, `{"b":2}`}},
 		{"byte order mark and separator", "\ufeff---\na: 1\n", []string{`{"a":1}`}},
-		{"the last line is ended", "a: |\n  x", []string{`{"a":"x\n"}`}},
-		{"the last line is ended where lines end as they did on old Macs", "a: 1\rb: |\r  x", []string{`{"a":1,"b":"x\n"}`}},
+		{"a final newline is added", "a: |\n  x", []string{`{"a":"x\n"}`}},
+		{"a final newline is added with CR line endings", "a: 1\rb: |\r  x", []string{`{"a":1,"b":"x\n"}`}},
 	})
 }
 
-func TestAStreamThatBeginsWithABraceIsJSONAsLongAsItCan(t *testing.T) {
+func TestStreamStartingWithABraceIsTriedAsJSON(t *testing.T) {
 	runReadCases(t, []readCase{
 		{"one object", "\n {\"a\": 1}\n", []string{`{"a":1}`}},
 		{"objects in a row", `{"a":1}{"b":2} {"c":3}`, []string{`{"a":1}`, `{"b":2}`, `{"c":3}`}},
 		{"numbers stay as they are written", `{"a":1.0,"b":1e3,"c":12345678901234567890}`, []string{`{"a":1.0,"b":1e3,"c":12345678901234567890}`}},
 		{"then YAML", "{\"a\":1}\n---\nb: 2\n", []string{`{"a":1}`, `{"b":2}`}},
-		{"then JSON behind a separator", "{\"a\":1}\n---\n{\"b\":2}\n", []string{`{"a":1}`, `{"b":2}`}},
+		{"then JSON after a separator", "{\"a\":1}\n---\n{\"b\":2}\n", []string{`{"a":1}`, `{"b":2}`}},
 		{"many, then YAML", "{\"a\":1}{\"b\":2}\n---\nc: 3\n", []string{`{"a":1}`, `{"b":2}`, `{"c":3}`}},
 		{"YAML in braces", "{a: 1, b: [x, z]}\n", []string{`{"a":1,"b":["x","z"]}`}},
 		{"comma at the end, as YAML allows", `{"a": 1,}`, []string{`{"a":1}`}},
@@ -86,15 +86,15 @@ func TestAStreamThatBeginsWithABraceIsJSONAsLongAsItCan(t *testing.T) {
 		{"a comma is missing", "{\n  \"a\": 1\n  \"b\": 2\n}\n---\nc: 3\n",
 			[]string{"f.yaml:3:3: a , or } is expected here", `{"c":3}`}},
 		{"it ends too early", `{"a": {"b": 1}`, []string{"f.yaml:1:15: the JSON ends too early"}},
-		{"a word that is none", `{"a": tru}`, []string{`{"a":"tru"}`}},
+		{"an invalid literal", `{"a": tru}`, []string{`{"a":"tru"}`}},
 		{"broken after two objects", "{\"a\":1}{\"b\":2}{c: 3}\n---\nd: 4\n",
 			[]string{`{"a":1}`, `{"b":2}`, "f.yaml:1:16: a key or a value is expected here", `{"d":4}`}},
 		{"duplicate key", "{\"a\": 1,\n \"a\": 2}", []string{"f.yaml:2:2: the key a stands here twice"}},
-		{"a list behind an object", `{"a":1}[2]`, []string{`{"a":1}`, "f.yaml:1:8: an object with apiVersion and kind is expected here, not a list"}},
+		{"a list after an object", `{"a":1}[2]`, []string{`{"a":1}`, "f.yaml:1:8: an object with apiVersion and kind is expected here, not a list"}},
 	})
 }
 
-func TestOfAKeyThatStandsTwiceTheLastCountsAsForKubectl(t *testing.T) {
+func TestLastDuplicateKeyWins(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"a: 1\nb: 2\na: 3\n", "f.yaml:3:1: the key a stands here twice: the first is in line 1"},
 		{"x: &x 1\na: *x\na: {b: 1, b: 2}\n", "f.yaml:3:1: the key a stands here twice: the first is in line 2\nf.yaml:3:11: the key b stands here twice: the first is in line 3"},
@@ -110,7 +110,7 @@ func TestOfAKeyThatStandsTwiceTheLastCountsAsForKubectl(t *testing.T) {
 	}
 }
 
-func TestAChangeBesideAKeyThatStandsTwiceLeavesBoth(t *testing.T) {
+func TestSplicePreservesDuplicateKeys(t *testing.T) {
 	text := "spec:\n  a: 1\n  # first\nspec:\n  a: 2\n  b: 3\n  a: 4\n"
 	doc := firstOf(t, NewFile("f.yaml", []byte(text)))
 	spec := doc.Root.Get("spec")
@@ -121,12 +121,12 @@ func TestAChangeBesideAKeyThatStandsTwiceLeavesBoth(t *testing.T) {
 	}
 }
 
-func TestBadYAMLIsReportedWithItsPlace(t *testing.T) {
+func TestYAMLErrorsHavePositions(t *testing.T) {
 	template := ": this looks like an unrendered template: render it first, for example with helm template"
 	runReadCases(t, []readCase{
-		{"tab in front of a key", "a:\n\tb: 1\n", []string{"f.yaml:2:1: a tab cannot indent: use spaces"}},
+		{"tab before a key", "a:\n\tb: 1\n", []string{"f.yaml:2:1: a tab cannot indent: use spaces"}},
 		{"tab in a block scalar", "a: |\n\tb\n", []string{"f.yaml:2:1: a tab cannot indent: use spaces"}},
-		{"tab behind a dash", "a:\n-\tb: 1\n", []string{"f.yaml:2:2: a tab cannot indent: use spaces"}},
+		{"tab after a dash", "a:\n-\tb: 1\n", []string{"f.yaml:2:2: a tab cannot indent: use spaces"}},
 		{"tab that only YAML 1.2 allows", "a:\n- \tb\n", []string{"f.yaml:2:3: a tab cannot indent: use spaces"}},
 		{"template as a value", "a: b\nname: {{ .Values.name }}\n", []string{"f.yaml:2:7" + template}},
 		{"template in a value", "name: {{ .Values.name }}-kafka\n", []string{"f.yaml:1:7" + template}},
@@ -146,12 +146,12 @@ func TestBadYAMLIsReportedWithItsPlace(t *testing.T) {
 		{"a list as a key", "? [a]\n: b\n", []string{"f.yaml:1:3: a key must be a string, not a list or a mapping"}},
 		{"null as a key", "~: a\n", []string{`f.yaml:1:1: kubectl cannot read the key "~": put it in quotes`}},
 		{"infinity", "a: .inf\n", []string{"f.yaml:1:4: kubectl cannot read the value .inf: put it in quotes if it is a text"}},
-		{"a tag that does not fit", "a: !!int b\n", []string{"f.yaml:1:10: kubectl cannot read the value b: put it in quotes if it is a text"}},
+		{"a tag that does not match its value", "a: !!int b\n", []string{"f.yaml:1:10: kubectl cannot read the value b: put it in quotes if it is a text"}},
 		{"open quotes", "a: 1\nb: \"c\nd: e\n", []string{"f.yaml:2:4: the quotes that begin here are never closed"}},
 		{"open brackets", "a: [b, c\nd: e\n", []string{"f.yaml:2:2: a , or ] is expected here"}},
 		{"two colons", "a: b: c\n", []string{`f.yaml:1:5: a ": " is not allowed here: quote the value, or check the indentation`}},
-		{"a key that is not indented right", "a:\n  b: 1\n c: 2\n", []string{"f.yaml:3:2: a key is expected here: check the indentation and the quotes of this line and the lines above"}},
-		{"an item that is not indented right", "a:\n  - b\n c: d\n", []string{"f.yaml:3:2: a key is expected here: check the indentation and the quotes of this line and the lines above"}},
+		{"a misindented key", "a:\n  b: 1\n c: 2\n", []string{"f.yaml:3:2: a key is expected here: check the indentation and the quotes of this line and the lines above"}},
+		{"a misindented item", "a:\n  - b\n c: d\n", []string{"f.yaml:3:2: a key is expected here: check the indentation and the quotes of this line and the lines above"}},
 		{"a list that becomes a mapping", "a:\n- b\n- c\n  d: e\n", []string{`f.yaml:4:4: a ": " is not allowed here: quote the value, or check the indentation`}},
 		{"a list in the line of its key", "a: - b\n", []string{"f.yaml:1:4: a list item is not allowed here: begin the list on a line of its own"}},
 		{"a value with @", "a: @b\n", []string{"f.yaml:1:4: a value cannot begin with @: put it in quotes"}},
@@ -159,7 +159,7 @@ func TestBadYAMLIsReportedWithItsPlace(t *testing.T) {
 		{"an escape that only YAML 1.2 knows", `a: "b\/c"`, []string{`f.yaml:1:6: kubectl cannot read this document; the likely cause is here: double quotes have no such escape sequence: write \\ for a backslash, or use single quotes`}},
 		{"braces that kubectl reads differently", "a: {1:}\n", []string{"f.yaml:1:5: kubectl reads this key differently: put it in quotes"}},
 		{"brackets that kubectl reads differently", "a: [1:]\n", []string{`f.yaml:1:5: kubectl reads this as "1:": put it in quotes`}},
-		{"behind the value", "{a: 1} b\n", []string{"f.yaml:1:8: nothing may follow the value of the document here"}},
+		{"content after the value", "{a: 1} b\n", []string{"f.yaml:1:8: nothing may follow the value of the document here"}},
 		{"control character", "a: 1\nb: \x01\n", []string{"f.yaml:2:4: control characters are not allowed"}},
 		{"a directive of YAML 1.1", "# c\n%YAML 1.1\n---\na: 1\n", []string{"f.yaml:2:1: kubectl does not read %YAML directives: remove the line", `{"a":1}`}},
 		{"a no-break space as a blank line", "a: 1\n\u00a0\nb: 2\n", []string{"f.yaml:2:1: a no-break space, which only looks like a blank, stands here: write a blank, or remove it"}},
@@ -170,7 +170,7 @@ func TestBadYAMLIsReportedWithItsPlace(t *testing.T) {
 	})
 }
 
-func TestScalarsMeanWhatTheyMeanToKubectl(t *testing.T) {
+func TestScalarsResolveAsInKubectl(t *testing.T) {
 	runReadCases(t, []readCase{
 		{"booleans of YAML 1.1", "a: [yes, No, ON, off, y, N, true, False, TRUE, tRue, yesterday]\n",
 			[]string{`{"a":[true,false,true,false,true,false,true,false,true,"tRue","yesterday"]}`}},
@@ -194,12 +194,12 @@ func TestAliasesAndMergeKeysAreResolvedAsKubectlDoes(t *testing.T) {
 	runReadCases(t, []readCase{
 		{"alias", "a: &x {b: 1}\nc: *x\nd: [*x, *x]\n", []string{`{"a":{"b":1},"c":{"b":1},"d":[{"b":1},{"b":1}]}`}},
 		{"alias of a scalar and as a key", "a: &x b\n*x : *x\n", []string{`{"a":"b","b":"b"}`}},
-		{"anchor of nothing", "a: &x\nb: *x\n", []string{`{"a":null,"b":null}`}},
-		{"an anchor given twice", "a: &x 1\nb: &x 2\nc: *x\n", []string{`{"a":1,"b":2,"c":2}`}},
+		{"anchor on an empty value", "a: &x\nb: *x\n", []string{`{"a":null,"b":null}`}},
+		{"a duplicate anchor", "a: &x 1\nb: &x 2\nc: *x\n", []string{`{"a":1,"b":2,"c":2}`}},
 		{"merge, then override", "a: &x {b: 1, c: 2}\nd:\n  <<: *x\n  c: 3\n", []string{`{"a":{"b":1,"c":2},"d":{"b":1,"c":3}}`}},
-		{"a merge overrides what stands above it", "a: &x {b: 1}\nd:\n  b: 3\n  <<: *x\n", []string{`{"a":{"b":1},"d":{"b":1}}`}},
+		{"a merge overrides earlier keys", "a: &x {b: 1}\nd:\n  b: 3\n  <<: *x\n", []string{`{"a":{"b":1},"d":{"b":1}}`}},
 		{"of several mappings the first wins", "a: &x {b: 1}\nc: &y {b: 2, d: 3}\ne:\n  <<: [*x, *y]\n", []string{`{"a":{"b":1},"c":{"b":2,"d":3},"e":{"d":3,"b":1}}`}},
-		{"merge of a mapping that is written there", "a:\n  <<: {b: 1}\n  c: 2\n", []string{`{"a":{"b":1,"c":2}}`}},
+		{"merge of an inline mapping", "a:\n  <<: {b: 1}\n  c: 2\n", []string{`{"a":{"b":1,"c":2}}`}},
 		{"a merge key in quotes is a key", "a:\n  '<<': 1\n", []string{`{"a":{"<<":1}}`}},
 	})
 }
@@ -212,14 +212,14 @@ func bigMapping(keys int) string {
 	return b.String()
 }
 
-func TestHostileInputIsRefusedWithinBounds(t *testing.T) {
+func TestHostileInputIsRejected(t *testing.T) {
 	deep := strings.Repeat("[", 100_000)
 	for _, c := range []struct{ name, input, want string }{
 		{"deep brackets", "a: " + deep, "nested too deeply"},
 		{"deep JSON", `{"a":` + deep, "nested too deeply"},
 		{"just too deep", "a: " + strings.Repeat("[", MaxDepth+1) + strings.Repeat("]", MaxDepth+1), "nested too deeply"},
 		{"deep indentation", deepMapping(MaxDepth + 10), "nested too deeply"},
-		{"a thousand million laughs", laughs("[", "]", 9), "expand to too many values"},
+		{"a billion laughs", laughs("[", "]", 9), "expand to too many values"},
 		{"laughs by merging", laughs("{<<: [", "]}", 9), "expand to too many values"},
 		{"many aliases of a large list", "a: &a [" + strings.Repeat("x,", 5000) + "]\nb: [" + strings.Repeat("*a,", 5000) + "]\n", "expand to too many values"},
 		{"too many values", "a: [" + strings.Repeat("1,", MaxNodes) + "]\n", "more than 1000000 values in one document: split it"},
@@ -228,13 +228,13 @@ func TestHostileInputIsRefusedWithinBounds(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			got := readAll(c.input + "\n---\nok: true\n")
 			if len(got) != 2 || !strings.Contains(got[0], c.want) || got[1] != `{"ok":true}` {
-				t.Errorf("got %.300q, want an error of %q and the document behind it", got, c.want)
+				t.Errorf("got %.300q, want an error with %q and then the next document", got, c.want)
 			}
 		})
 	}
 }
 
-// Each of these once took quadratic time, or would take it by a careless reader.
+// Each of these inputs takes quadratic time in a naive parser.
 func TestOddLargeInputIsReadInLinearTime(t *testing.T) {
 	const size = 1 << 20
 	fill := func(pattern string) string { return strings.Repeat(pattern, size/len(pattern)) }
@@ -327,7 +327,7 @@ func TestTheConsumerMayStopAtAnyDocument(t *testing.T) {
 	}
 }
 
-func TestDocumentsSayWhereTheyAre(t *testing.T) {
+func TestDocumentRanges(t *testing.T) {
 	text := "a: 1\n--- # two\nb: 2\n---\n\n---\nc: 3"
 	var got []string
 	for doc, err := range Read(NewFile("", []byte(text))) {
@@ -341,7 +341,7 @@ func TestDocumentsSayWhereTheyAre(t *testing.T) {
 	}
 }
 
-func TestDocumentsThatAreNotWantedAreNotParsed(t *testing.T) {
+func TestUnwantedDocumentsAreNotParsed(t *testing.T) {
 	file := NewFile("f.yaml", []byte("a: 1\n---\nb: [\n---\na: 2\n"))
 	var got []string
 	for doc, err := range ReadObjects(file, func(text []byte) bool { return strings.HasPrefix(string(text), "a:") }) {

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// textOf reads a document and returns its text under the key text.
+// textOf parses a document and returns the Text of its key "text".
 func textOf(t *testing.T, source string) (*Document, Text) {
 	t.Helper()
 	for doc, err := range Read(NewFile("config.yaml", []byte(source))) {
@@ -19,9 +19,9 @@ func textOf(t *testing.T, source string) (*Document, Text) {
 	return nil, Text{}
 }
 
-// Each source writes the same lines with the word "here" in one of them, which has to
-// be found where it stands.
-func TestAPlaceInATextIsWhereItIsWritten(t *testing.T) {
+// Each source encodes the same lines in a different style. The position of the word "here" must be
+// exact in all of them.
+func TestTextPositions(t *testing.T) {
 	for name, source := range map[string]string{
 		"literal":              "data:\n  text: |\n    a=1\n    # ä\n    ö b=here\n    c=3\n",
 		"literal, stripped":    "data:\n  text: |-\n\n    a=1\n    b=here\n",
@@ -65,7 +65,7 @@ func TestATextBeginsAndEndsInItsFile(t *testing.T) {
 	}
 }
 
-func TestATextFromNoFileHasNoPlace(t *testing.T) {
+func TestTextWithoutASourceHasNoPosition(t *testing.T) {
 	text := Text{Value: "a=1"}
 	if got := text.Position(1); got != (Position{}) {
 		t.Errorf("got %v", got)

@@ -2,7 +2,7 @@ package identity
 
 import "testing"
 
-func TestBrokersCallAServiceAccountAsTheirPropertySays(t *testing.T) {
+func TestNameAppliesTheTemplate(t *testing.T) {
 	id := ID{"cluster.local", "shop", "checkout"}
 	for form, want := range map[string]string{
 		"":                              "spiffe://cluster.local/ns/shop/sa/checkout",

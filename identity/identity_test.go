@@ -12,9 +12,9 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
-var update = flag.Bool("update", false, "write the golden files anew")
+var update = flag.Bool("update", false, "rewrite the golden files")
 
-func TestFilterIsTheGoldenOne(t *testing.T) {
+func TestFilterMatchesGolden(t *testing.T) {
 	t.Parallel()
 	got, err := Filter(9092, "istio-system")
 	if err != nil {
@@ -31,11 +31,11 @@ func TestFilterIsTheGoldenOne(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got != string(want) {
-		t.Errorf("the filter is not %s, but\n%s", golden, got)
+		t.Errorf("the filter differs from %s:\n%s", golden, got)
 	}
 }
 
-// One label selects one filter, whose port is nowhere in another's.
+// Each label selects one filter, which mentions no other port.
 func TestFiltersOfTwoPortsShareNothing(t *testing.T) {
 	t.Parallel()
 	first, _ := Filter(9092, "istio-system")
@@ -44,25 +44,25 @@ func TestFiltersOfTwoPortsShareNothing(t *testing.T) {
 		t.Error("the filters of two ports differ in more than the port")
 	}
 	if strings.Contains(second, "9092") {
-		t.Error("the filter of 9093 speaks of 9092")
+		t.Error("the filter for 9093 mentions 9092")
 	}
 }
 
-func TestFilterRefusesWhatIsNoPortOrNamespace(t *testing.T) {
+func TestFilterRejectsInvalidPortOrNamespace(t *testing.T) {
 	t.Parallel()
 	for _, port := range []int{-1, 0, 65536} {
 		if _, err := Filter(port, "istio-system"); err == nil {
-			t.Errorf("port %d was taken", port)
+			t.Errorf("port %d was accepted", port)
 		}
 	}
 	for _, namespace := range []string{"", "A", "a_b", "a\nb", "-a", strings.Repeat("a", 64)} {
 		if _, err := Filter(9092, namespace); err == nil {
-			t.Errorf("namespace %q was taken", namespace)
+			t.Errorf("namespace %q was accepted", namespace)
 		}
 	}
 }
 
-func TestSecretsAreNewAndFitThePlugIn(t *testing.T) {
+func TestSecretsAreRandomAndValid(t *testing.T) {
 	t.Parallel()
 	first, err := Secret("kafka", "")
 	if err != nil {
@@ -70,7 +70,7 @@ func TestSecretsAreNewAndFitThePlugIn(t *testing.T) {
 	}
 	value := secretValue(t, first, SecretCurrent)
 	if !ValidSecret(value) {
-		t.Errorf("the plug-in would refuse %q", value)
+		t.Errorf("the plugin would reject %q", value)
 	}
 	second, err := Secret("kafka", value)
 	if err != nil {
@@ -83,11 +83,11 @@ func TestSecretsAreNewAndFitThePlugIn(t *testing.T) {
 		t.Error("the new value is the old one")
 	}
 	if _, err := Secret("kafka", "short"); err == nil || strings.Contains(err.Error(), "short") {
-		t.Errorf("a value that the plug-in refuses gave %v", err)
+		t.Errorf("for a value that the plugin rejects: got %v", err)
 	}
 }
 
-func TestThePlugInHasTheSameNumbers(t *testing.T) {
+func TestTLVTypesMatchThePlugin(t *testing.T) {
 	t.Parallel()
 	source, err := os.ReadFile("../principal/src/main/java/dev/sluice/kafka/ProxyV2.java")
 	if err != nil {
@@ -95,19 +95,19 @@ func TestThePlugInHasTheSameNumbers(t *testing.T) {
 	}
 	for name, number := range map[string]string{"ID": "0xE0", "SECRET": "0xE1"} {
 		if !regexp.MustCompile(`byte ` + name + ` = \(byte\) ` + number).Match(source) {
-			t.Errorf("ProxyV2.java does not say that %s is %s", name, number)
+			t.Errorf("ProxyV2.java does not define %s as %s", name, number)
 		}
 	}
 }
 
-func TestTheImageHasThePlugInWhereItIsLookedFor(t *testing.T) {
+func TestImageContainsThePluginPath(t *testing.T) {
 	t.Parallel()
 	source, err := os.ReadFile("../release/image/plug_in.go")
 	if err != nil {
 		t.Fatal(err)
 	}
 	if !bytes.Contains(source, []byte(`"`+PlugInInImage+`"`)) {
-		t.Errorf("the recipe of the image does not have %s", PlugInInImage)
+		t.Errorf("the image build does not include %s", PlugInInImage)
 	}
 }
 

@@ -18,8 +18,8 @@ func TestReadLimitsOfNamespacesAndAccounts(t *testing.T) {
 	}
 }
 
-// TestMistakesInLimitsAreThoseOfThePlugIn reads the lines that its LimitsTest reads.
-func TestMistakesInLimitsAreThoseOfThePlugIn(t *testing.T) {
+// TestLimitErrorsMatchThePlugin uses the same input lines as the plugin's LimitsTest.
+func TestLimitErrorsMatchThePlugin(t *testing.T) {
 	cases, err := os.ReadFile("../principal/src/test/resources/limits-mistakes.txt")
 	if err != nil {
 		t.Fatal(err)
@@ -28,12 +28,12 @@ func TestMistakesInLimitsAreThoseOfThePlugIn(t *testing.T) {
 		line, mistake, _ := strings.Cut(strings.TrimSpace(row), " | ")
 		got := ReadLimits("good.producer_byte_rate = 5\n" + line)
 		if len(got) != 2 || got[0].Mistake != "" || !strings.Contains(got[1].Mistake, mistake) || mistake == "" {
-			t.Errorf("%s: got %+v, want a mistake with %q", line, got, mistake)
+			t.Errorf("%s: got %+v, want an error with %q", line, got, mistake)
 		}
 	}
 }
 
-func TestALongMistakeIsRepeatedInPart(t *testing.T) {
+func TestLongLinesAreTruncatedInErrors(t *testing.T) {
 	got := ReadLimits(strings.Repeat("ä", 1000))
 	if len(got) != 1 || len(got[0].Mistake) > 600 || !strings.Contains(got[0].Mistake, "\"... is no limit") {
 		t.Errorf("got %+v", got)

@@ -24,13 +24,13 @@ metadata: {name: events, namespace: brokers}
 spec: {clusterIP: None}
 `
 
-func TestAHostMeansWhatTheSearchDomainsMakeOfIt(t *testing.T) {
+func TestResolveHostUsesSearchDomains(t *testing.T) {
 	f := surroundingstest.Files(t, servicesOfKafka)
 	for _, test := range []struct {
 		host, from string
 		// want is [pod/]namespace/service, or empty for none.
 		want string
-		// seen is what is known where documents show a part only.
+		// seen is the expected result with partial cluster state.
 		seen surroundings.Knowledge
 	}{
 		{"kafka", "events", "events/kafka", surroundings.Found},
@@ -44,9 +44,9 @@ func TestAHostMeansWhatTheSearchDomainsMakeOfIt(t *testing.T) {
 		{"kafka-0.brokers.events", "orders", "kafka-0/events/brokers", surroundings.Found},
 		{"kafka-0.brokers.events.svc.cluster.local", "orders", "kafka-0/events/brokers", surroundings.Found},
 		{"brokers.events", "orders", "events/brokers", surroundings.Found},
-		{"events.brokers", "events", "events/events/brokers", surroundings.Found}, // the pod of that name comes first
+		{"events.brokers", "events", "events/events/brokers", surroundings.Found}, // a pod with that name takes precedence
 		{"events.brokers", "orders", "brokers/events", surroundings.Found},
-		{"kafka-0.kafka", "events", "", surroundings.Unknown}, // not headless: no pod has a name there
+		{"kafka-0.kafka", "events", "", surroundings.Unknown}, // not headless, so it has no per-pod records
 		{"kafka.", "events", "", surroundings.Absent},
 		{"kafka.example.com", "events", "", surroundings.Unknown},
 		{"kafka.eu.example.com", "events", "", surroundings.Absent},
@@ -65,12 +65,12 @@ func TestAHostMeansWhatTheSearchDomainsMakeOfIt(t *testing.T) {
 			t.Errorf("%s from %s: got %q, knowledge %d; want %q, %d", test.host, test.from, place, known, test.want, test.seen)
 		}
 		if _, known := ResolveHost(t.Context(), surroundingstest.Whole{Files: f}, test.host, test.from); (known == surroundings.Found) != (test.want != "") || known == surroundings.Unknown {
-			t.Errorf("%s from %s, with all there is: knowledge %d", test.host, test.from, known)
+			t.Errorf("%s from %s, with complete state: knowledge %d", test.host, test.from, known)
 		}
 	}
 }
 
-func TestANameSaysWhetherItIsOneOfTheCluster(t *testing.T) {
+func TestInCluster(t *testing.T) {
 	for host, want := range map[string]bool{
 		"kafka": true, "kafka.events": true, "kafka.events.svc": true, "kafka-0.kafka.events.svc.cluster.local": true,
 		"kafka.events.SVC.example.com": true,

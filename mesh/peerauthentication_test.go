@@ -12,7 +12,7 @@ func policy(namespace, name, rest string) string {
 	return `{"apiVersion": "security.istio.io/v1", "kind": "PeerAuthentication", "metadata": {"name": "` + name + `", "namespace": "` + namespace + `"` + rest + `}`
 }
 
-func TestPeerModeIsThatOfTheNearestPolicy(t *testing.T) {
+func TestPeerModePrecedence(t *testing.T) {
 	const (
 		strict     = `}, "spec": {"mtls": {"mode": "STRICT"}}`
 		permissive = `}, "spec": {"mtls": {"mode": "PERMISSIVE"}}`
@@ -33,20 +33,20 @@ func TestPeerModeIsThatOfTheNearestPolicy(t *testing.T) {
 		policy   string
 	}{
 		{"nothing described", nil, 9092, "", surroundings.Unknown, ""},
-		{"of the namespace", []string{policy("kafka", "default", strict)}, 9092, "STRICT", surroundings.Found, "default"},
-		{"of the mesh", []string{policy("istio-system", "mesh", strict)}, 9092, "STRICT", surroundings.Found, "mesh"},
-		{"of another namespace", []string{policy("other", "default", strict)}, 9092, "", surroundings.Unknown, ""},
-		{"of the namespace before the mesh's", []string{policy("istio-system", "mesh", strict), policy("kafka", "default", permissive)}, 9092, "PERMISSIVE", surroundings.Found, "default"},
-		{"which leaves it to the mesh's", []string{policy("istio-system", "mesh", strict), policy("kafka", "default", unset)}, 9092, "STRICT", surroundings.Found, "mesh"},
-		{"of the pod", []string{policy("kafka", "default", strict), policy("kafka", "kafka", selected)}, 9092, "DISABLE", surroundings.Found, "kafka"},
-		{"of another pod", []string{policy("kafka", "default", strict), policy("kafka", "kafka", other)}, 9092, "STRICT", surroundings.Found, "default"},
-		{"of the port", []string{policy("kafka", "default", strict), policy("kafka", "kafka", port)}, 9092, "DISABLE", surroundings.Found, "kafka"},
-		{"of another port", []string{policy("kafka", "default", strict), policy("kafka", "kafka", port)}, 9094, "STRICT", surroundings.Found, "default"},
-		{"of the port, not set", []string{policy("kafka", "default", strict), policy("kafka", "kafka", port)}, 9093, "STRICT", surroundings.Found, "default"},
-		{"of a port in a policy for all", []string{policy("kafka", "default", portOfAll)}, 9092, "STRICT", surroundings.Found, "default"},
-		{"of pods, in the root namespace", []string{policy("istio-system", "kafka", selected)}, 9092, "", surroundings.Unknown, ""},
+		{"namespace-wide", []string{policy("kafka", "default", strict)}, 9092, "STRICT", surroundings.Found, "default"},
+		{"mesh-wide", []string{policy("istio-system", "mesh", strict)}, 9092, "STRICT", surroundings.Found, "mesh"},
+		{"in another namespace", []string{policy("other", "default", strict)}, 9092, "", surroundings.Unknown, ""},
+		{"the namespace overrides the mesh", []string{policy("istio-system", "mesh", strict), policy("kafka", "default", permissive)}, 9092, "PERMISSIVE", surroundings.Found, "default"},
+		{"UNSET inherits from the mesh", []string{policy("istio-system", "mesh", strict), policy("kafka", "default", unset)}, 9092, "STRICT", surroundings.Found, "mesh"},
+		{"selects the pod", []string{policy("kafka", "default", strict), policy("kafka", "kafka", selected)}, 9092, "DISABLE", surroundings.Found, "kafka"},
+		{"selects another pod", []string{policy("kafka", "default", strict), policy("kafka", "kafka", other)}, 9092, "STRICT", surroundings.Found, "default"},
+		{"for the port", []string{policy("kafka", "default", strict), policy("kafka", "kafka", port)}, 9092, "DISABLE", surroundings.Found, "kafka"},
+		{"for another port", []string{policy("kafka", "default", strict), policy("kafka", "kafka", port)}, 9094, "STRICT", surroundings.Found, "default"},
+		{"UNSET for the port", []string{policy("kafka", "default", strict), policy("kafka", "kafka", port)}, 9093, "STRICT", surroundings.Found, "default"},
+		{"port-level without a selector", []string{policy("kafka", "default", portOfAll)}, 9092, "STRICT", surroundings.Found, "default"},
+		{"a selector in the root namespace", []string{policy("istio-system", "kafka", selected)}, 9092, "", surroundings.Unknown, ""},
 		{"the older one", []string{policy("kafka", "a", newer), policy("kafka", "b", oldest)}, 9092, "STRICT", surroundings.Found, "b"},
-		{"two of which the age is not known", []string{policy("kafka", "a", permissive), policy("kafka", "b", strict)}, 9092, "", surroundings.Unknown, "a"},
+		{"two without creation timestamps", []string{policy("kafka", "a", permissive), policy("kafka", "b", strict)}, 9092, "", surroundings.Unknown, "a"},
 		{"two that agree", []string{policy("kafka", "a", strict), policy("kafka", "b", strict)}, 9092, "STRICT", surroundings.Found, "a"},
 	}
 	labels := documenttest.Parse(t, `{"app": "kafka", "pod": "kafka-0"}`)
@@ -63,7 +63,7 @@ func TestPeerModeIsThatOfTheNearestPolicy(t *testing.T) {
 	}
 }
 
-func TestPeerModeIsTheMeshsDefaultWhereThereIsNoPolicy(t *testing.T) {
+func TestPeerModeWithoutAPolicy(t *testing.T) {
 	for _, namespace := range []string{"kafka", "istio-system"} {
 		got, known := PeerMode(t.Context(), surroundingstest.Whole{Files: surroundingstest.Files(t)}, Inbound{Namespace: namespace, Port: 9092})
 		if known != surroundings.Absent || got.Mode != "PERMISSIVE" || got.Node != nil {
@@ -76,7 +76,7 @@ func TestPeerModeIsTheMeshsDefaultWhereThereIsNoPolicy(t *testing.T) {
 	}
 }
 
-func TestAPolicyForPodsOfTheRootNamespaceIsIgnored(t *testing.T) {
+func TestSelectorInTheRootNamespaceIsIgnored(t *testing.T) {
 	chosen := policy("istio-system", "kafka", `}, "spec": {"selector": {"matchLabels": {"app": "kafka"}}, "mtls": {"mode": "STRICT"}}`)
 	in := Inbound{Namespace: "istio-system", Labels: documenttest.Parse(t, `{"app": "kafka"}`), Port: 9092}
 	if got, known := PeerMode(t.Context(), surroundingstest.Whole{Files: surroundingstest.Files(t, chosen)}, in); known != surroundings.Absent || got.Mode != "PERMISSIVE" {

@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/mesh"
 )
 
-// annotated returns a pod whose proxy configuration is text.
+// annotated returns a pod with text as its proxy config.
 func annotated(text string) *document.Node {
 	annotations := document.NewMapping(document.NewString(text).WithKey(mesh.ProxyConfigAnnotation))
 	return document.NewMapping(document.NewMapping(annotations.WithKey("annotations")).WithKey("metadata"))
@@ -34,13 +34,13 @@ func TestProxyConfigIsReadAsIstioReadsIt(t *testing.T) {
 		{"a null", "holdApplicationUntilProxyStarts: null", reading{}},
 		{"the protobuf names", "{hold_application_until_proxy_starts: true, termination_drain_duration: 1m}",
 			reading{hold: true, holdSet: true, drain: time.Minute, drainSet: true}},
-		{"the usual name beats the protobuf name", "{hold_application_until_proxy_starts: true, holdApplicationUntilProxyStarts: false}",
+		{"the JSON name overrides the protobuf name", "{hold_application_until_proxy_starts: true, holdApplicationUntilProxyStarts: false}",
 			reading{holdSet: true}},
 		{"metadata", `proxyMetadata: {EXIT_ON_ZERO_ACTIVE_CONNECTIONS: "true", OTHER: null}`, reading{exit: true, exitSet: true}},
-		{"metadata in the agent's other spelling", `proxyMetadata: {EXIT_ON_ZERO_ACTIVE_CONNECTIONS: "0"}`, reading{exitSet: true}},
-		{"metadata that the agent cannot read", `proxyMetadata: {EXIT_ON_ZERO_ACTIVE_CONNECTIONS: "on"}`, reading{}},
+		{"another boolean spelling in metadata", `proxyMetadata: {EXIT_ON_ZERO_ACTIVE_CONNECTIONS: "0"}`, reading{exitSet: true}},
+		{"a non-boolean value in metadata", `proxyMetadata: {EXIT_ON_ZERO_ACTIVE_CONNECTIONS: "on"}`, reading{}},
 		{"a drain", `terminationDrainDuration: 45s`, reading{drain: 45 * time.Second, drainSet: true}},
-		{"fields of no concern", "concurrency: 2", reading{}},
+		{"unrelated fields", "concurrency: 2", reading{}},
 		{"nothing", "", reading{empty: true}},
 		{"a comment", "# later", reading{empty: true}},
 	}
@@ -64,7 +64,7 @@ func TestProxyConfigIsReadAsIstioReadsIt(t *testing.T) {
 	}
 }
 
-func TestProxyConfigThatIstioRefusesIsAnError(t *testing.T) {
+func TestInvalidProxyConfigIsAnError(t *testing.T) {
 	tests := []struct{ name, text, mention string }{
 		{"broken JSON", `{"holdApplicationUntilProxyStarts": true`, "line 1, column "},
 		{"broken YAML", "a: b\n c: d\n", "line 2"},
@@ -90,7 +90,7 @@ func TestProxyConfigThatIstioRefusesIsAnError(t *testing.T) {
 	}
 }
 
-func TestAnnotationThatIsNoStringIsAnError(t *testing.T) {
+func TestNonStringAnnotationIsAnError(t *testing.T) {
 	root := documenttest.Parse(t, "metadata: {annotations: {proxy.istio.io/config: {holdApplicationUntilProxyStarts: true}}}")
 	if _, err := mesh.ReadProxyConfig(root); err == nil || !strings.Contains(err.Error(), "put it in quotes") {
 		t.Errorf("got the error %v", err)

@@ -10,7 +10,7 @@ import (
 
 const waiting = "lifecycle: {postStart: {exec: {command: [pilot-agent, wait]}}}"
 
-func TestFindSidecarTellsNativeFromClassic(t *testing.T) {
+func TestFindSidecar(t *testing.T) {
 	tests := []struct {
 		name, pod string
 		kind      mesh.SidecarKind
@@ -19,8 +19,8 @@ func TestFindSidecarTellsNativeFromClassic(t *testing.T) {
 		{"none", "spec: {containers: [{name: kafka}]}", mesh.NoSidecar, ""},
 		{"classic", "spec: {containers: [{name: kafka}, {name: istio-proxy}]}", mesh.ClassicSidecar, "spec.containers[1]"},
 		{"native", "spec: {initContainers: [{name: istio-init}, {name: istio-proxy, restartPolicy: Always}]}", mesh.NativeSidecar, "spec.initContainers[1]"},
-		{"fields for a proxy to come", "spec: {containers: [{name: kafka}, {name: istio-proxy, image: auto}]}", mesh.NoSidecar, ""},
-		{"an init container that ends", "spec: {initContainers: [{name: istio-proxy}]}", mesh.NoSidecar, ""},
+		{"a stub for a proxy to be injected", "spec: {containers: [{name: kafka}, {name: istio-proxy, image: auto}]}", mesh.NoSidecar, ""},
+		{"a regular init container", "spec: {initContainers: [{name: istio-proxy}]}", mesh.NoSidecar, ""},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
@@ -33,14 +33,14 @@ func TestFindSidecarTellsNativeFromClassic(t *testing.T) {
 	}
 }
 
-func TestExpectedSidecarGoesByTheAnnotationUntilThereIsOne(t *testing.T) {
+func TestExpectedSidecar(t *testing.T) {
 	tests := []struct {
 		name, pod string
 		want      mesh.SidecarKind
 	}{
 		{"nothing said", "spec: {}", mesh.NoSidecar},
-		{"native asked for", "metadata: {annotations: {sidecar.istio.io/nativeSidecar: 'true'}}", mesh.NativeSidecar},
-		{"classic asked for", "metadata: {annotations: {sidecar.istio.io/nativeSidecar: 'false'}}", mesh.ClassicSidecar},
+		{"native by annotation", "metadata: {annotations: {sidecar.istio.io/nativeSidecar: 'true'}}", mesh.NativeSidecar},
+		{"classic by annotation", "metadata: {annotations: {sidecar.istio.io/nativeSidecar: 'false'}}", mesh.ClassicSidecar},
 		{"nonsense", "metadata: {annotations: {sidecar.istio.io/nativeSidecar: 'yes'}}", mesh.NoSidecar},
 		{"there already", "{metadata: {annotations: {sidecar.istio.io/nativeSidecar: 'true'}}, spec: {containers: [{name: istio-proxy}]}}", mesh.ClassicSidecar},
 	}
@@ -53,14 +53,14 @@ func TestExpectedSidecarGoesByTheAnnotationUntilThereIsOne(t *testing.T) {
 	}
 }
 
-func TestSidecarHoldsBackWhatStartsAfterItsHook(t *testing.T) {
+func TestSidecarHoldsBack(t *testing.T) {
 	tests := []struct {
 		name, pod           string
 		first, waits, holds bool
 	}{
 		{"none", "spec: {containers: [{name: kafka}]}", false, false, false},
-		{"in front with its hook", "spec: {containers: [{name: istio-proxy, " + waiting + "}, {name: kafka}]}", true, true, true},
-		{"in front without a hook", "spec: {containers: [{name: istio-proxy}, {name: kafka}]}", true, false, false},
+		{"first, with its hook", "spec: {containers: [{name: istio-proxy, " + waiting + "}, {name: kafka}]}", true, true, true},
+		{"first, without a hook", "spec: {containers: [{name: istio-proxy}, {name: kafka}]}", true, false, false},
 		{"behind", "spec: {containers: [{name: kafka}, {name: istio-proxy, " + waiting + "}]}", false, true, false},
 		{"a shell's line", "spec: {containers: [{name: istio-proxy, lifecycle: {postStart: {exec: {command: [sh, -c, 'sleep 1; /usr/local/bin/pilot-agent wait']}}}}, {name: kafka}]}", true, true, true},
 		{"another hook", "spec: {containers: [{name: istio-proxy, lifecycle: {postStart: {exec: {command: ['true']}}}}, {name: kafka}]}", true, false, false},
@@ -81,17 +81,17 @@ func TestSidecarHoldsBackWhatStartsAfterItsHook(t *testing.T) {
 	}
 }
 
-func TestPollsProxyKnowsTheVariableOfImagesThatWaitThemselves(t *testing.T) {
+func TestPollsProxy(t *testing.T) {
 	container := documenttest.Parse(t, "env: [{name: ENVOY_SIDECAR_STATUS, valueFrom: {fieldRef: {fieldPath: \"metadata.annotations['sidecar.istio.io/status']\"}}}]")
 	if !mesh.PollsProxy(container) {
-		t.Error("the variable is not recognised")
+		t.Error("the variable is not recognized")
 	}
 	if mesh.PollsProxy(documenttest.Parse(t, "env: [{name: ENVOY_SIDECAR_STATUS, value: injected}]")) {
 		t.Error("a fixed value counts, too")
 	}
 }
 
-func TestGracePeriodHasTheDefaultOfTheAPI(t *testing.T) {
+func TestGracePeriod(t *testing.T) {
 	tests := map[string]time.Duration{
 		"spec: {}": 30 * time.Second,
 		"spec: {terminationGracePeriodSeconds: 120}":                 2 * time.Minute,
@@ -117,9 +117,9 @@ func TestProxyOutlivesApp(t *testing.T) {
 		{"a drain a little shorter", "terminationDrainDuration: 25s", "spec: {}", true},
 		{"a drain too short for a longer grace period", "terminationDrainDuration: 30s", "spec: {terminationGracePeriodSeconds: 120}", false},
 		{"a native sidecar", "", "spec: {initContainers: [{name: istio-proxy, restartPolicy: Always}]}", true},
-		{"a hook of the proxy's own", "", "spec: {containers: [{name: istio-proxy, lifecycle: {preStop: {exec: {command: [sleep, '60']}}}}]}", true},
-		{"a variable of the proxy that is there", "", "spec: {containers: [{name: istio-proxy, env: [{name: EXIT_ON_ZERO_ACTIVE_CONNECTIONS, value: 'true'}]}]}", true},
-		{"which beats the annotation", `proxyMetadata: {EXIT_ON_ZERO_ACTIVE_CONNECTIONS: "true"}`,
+		{"a custom preStop hook", "", "spec: {containers: [{name: istio-proxy, lifecycle: {preStop: {exec: {command: [sleep, '60']}}}}]}", true},
+		{"the injected proxy's variable", "", "spec: {containers: [{name: istio-proxy, env: [{name: EXIT_ON_ZERO_ACTIVE_CONNECTIONS, value: 'true'}]}]}", true},
+		{"the variable overrides the annotation", `proxyMetadata: {EXIT_ON_ZERO_ACTIVE_CONNECTIONS: "true"}`,
 			"spec: {containers: [{name: istio-proxy, env: [{name: EXIT_ON_ZERO_ACTIVE_CONNECTIONS, value: 'false'}]}]}", false},
 	}
 	for _, test := range tests {

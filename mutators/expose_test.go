@@ -9,7 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/settings"
 )
 
-// exposedPod is a pod of a StatefulSet that is to be reached from outside; %s is more of its annotations.
+// exposedPod is a StatefulSet pod with the expose annotation. %s adds further annotations.
 const exposedPod = `
 apiVersion: v1
 kind: Pod
@@ -32,7 +32,7 @@ spec:
     - {name: KAFKA_SSL_CLIENT_AUTH, value: required}
 `
 
-func TestAListenerJoinsWhatOthersHaveMadeOfTheList(t *testing.T) {
+func TestExposeKeepsEarlierListenerChanges(t *testing.T) {
 	review, root := mutate(t, fmt.Sprintf(exposedPod, ""), settings.Default(), injected())
 	if got := outcomes(review, "quorum-listen"); got != "rebound" {
 		t.Fatalf("quorum-listen: got %q", got)
@@ -43,12 +43,12 @@ func TestAListenerJoinsWhatOthersHaveMadeOfTheList(t *testing.T) {
 	}
 }
 
-func TestAListenerForClientsOutsideHasTheModeOfAllMutators(t *testing.T) {
+func TestExposeUsesTheGeneralMode(t *testing.T) {
 	for annotations, want := range map[string]string{
 		"":                             strings.Repeat(" added", 4)[1:],
 		`, sluice.dev/mode: shadow`:    strings.Repeat(" (added)", 4)[1:],
 		`, sluice.dev/mode: "off"`:     "",
-		`, sluice.dev/expose: example`: "-no-domain", // the last one counts
+		`, sluice.dev/expose: example`: "-no-domain", // the last duplicate key wins
 	} {
 		review, _ := mutate(t, fmt.Sprintf(exposedPod, annotations), settings.Default(), injected())
 		if got := outcomes(review, "expose"); got != want {

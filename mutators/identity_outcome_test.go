@@ -9,9 +9,9 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// summarised is what a pod says of itself after a call of the webhook: of the identity, and in
-// its summary of principal-builder.
-func summarised(t *testing.T, manifest string, s settings.Settings, world surroundings.Surroundings) (outcome, summary string, root *document.Node) {
+// summarize runs the webhook's steps, and returns the pod's identity annotation and the
+// principal-builder codes in its summary.
+func summarize(t *testing.T, manifest string, s settings.Settings, world surroundings.Surroundings) (outcome, summary string, root *document.Node) {
 	t.Helper()
 	review, root := mutate(t, manifest, s, world)
 	Summarise(t.Context(), review, true)
@@ -25,14 +25,14 @@ func summarised(t *testing.T, manifest string, s settings.Settings, world surrou
 	return annotations.Get(IdentityAnnotation).Text(), strings.Join(ours, " "), root
 }
 
-func TestAPodSaysWhatBecameOfItsIdentityLast(t *testing.T) {
+func TestIdentityAnnotationRecordsTheLastOutcome(t *testing.T) {
 	t.Parallel()
 	plain := func(manifest string) string {
 		return strings.Replace(manifest, `"CLIENT://:9092"`, `"PLAINTEXT://:9092"`, 1)
 	}
 	before := plain(pod("", "  serviceAccountName: kafka\n"))
-	asked, elsewhere := identified(9092), identified(9094)
-	shadow := identified(9092)
+	asked, elsewhere := identitySettings(9092), identitySettings(9094)
+	shadow := identitySettings(9092)
 	shadow.Mutators["principal-builder"] = settings.Shadow
 	const waited = "sluice.dev/summary: principal-builder/no-proxy,quorum-listen/set"
 	for _, test := range []struct {
@@ -40,22 +40,22 @@ func TestAPodSaysWhatBecameOfItsIdentityLast(t *testing.T) {
 		settings         settings.Settings
 		outcome, summary string
 	}{
-		{"before Istio's webhook", before, asked, "principal-builder/no-proxy", "no-proxy"},
-		{"after it", plain(meshed(annotated(waited))), asked, "mesh", "listener plug-in label proxy-secret"},
-		{"after it, on a port without a filter", plain(meshed(annotated(waited))), elsewhere, "principal-builder/no-filter", "no-filter"},
-		{"where Sluice leaves all else alone", plain(meshed(annotated("sluice.dev/mode: \"off\""))), asked, "mesh", ""},
+		{"before sidecar injection", before, asked, "principal-builder/no-proxy", "no-proxy"},
+		{"after injection", plain(meshed(annotated(waited))), asked, "mesh", "listener plug-in label proxy-secret"},
+		{"after injection, on a port without a filter", plain(meshed(annotated(waited))), elsewhere, "principal-builder/no-filter", "no-filter"},
+		{"with all other mutators off", plain(meshed(annotated("sluice.dev/mode: \"off\""))), asked, "mesh", ""},
 		{"in a pod outside of the mesh", plain(pod("  labels: {sidecar.istio.io/inject: \"false\"}\n", "")), asked, "sluice/not-in-mesh", ""},
 		{"in shadow mode", plain(meshed("")), shadow, "", ""},
-		{"where nobody asks", plain(meshed("")), settings.Default(), "", ""},
+		{"not requested", plain(meshed("")), settings.Default(), "", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			outcome, summary, root := summarised(t, test.manifest, test.settings, injected())
+			outcome, summary, root := summarize(t, test.manifest, test.settings, injected())
 			if outcome != test.outcome || summary != test.summary {
-				t.Errorf("the identity is %q, the summary %q", outcome, summary)
+				t.Errorf("identity annotation is %q, summary is %q", outcome, summary)
 			}
-			if again, _, _ := summarised(t, string(root.AppendJSON(nil)), test.settings, injected()); again != outcome {
-				t.Errorf("once more it is %q", again)
+			if again, _, _ := summarize(t, string(root.AppendJSON(nil)), test.settings, injected()); again != outcome {
+				t.Errorf("after a second pass the annotation is %q", again)
 			}
 		})
 	}

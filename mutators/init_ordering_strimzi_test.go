@@ -49,12 +49,12 @@ func TestStrimziClientsWaitForTheirBrokers(t *testing.T) {
 		{"Cruise Control", "Kafka", strimziClient("/opt/cruise-control/cruise_control_run.sh", "STRIMZI_KAFKA_BOOTSTRAP_SERVERS=kafka:9092"), loggingOnly, tls},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			objects := servicesOfStreams
+			objects := streamsServices
 			if test.data != "" {
 				objects += "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: config}, data: {" + test.data + "}}\n"
 			}
 			pod := manifest("labels: {strimzi.io/cluster: shop, strimzi.io/kind: "+test.kind+"}", native+", volumes: [{name: config, configMap: {name: config}}]", "", test.container)
-			review, root := mutate(t, pod, ordered(), cluster{documents(t, objects)})
+			review, root := mutate(t, pod, orderingSettings(), cluster{documents(t, objects)})
 			outcome, want := "-unknown-target", ""
 			if test.want != "" {
 				outcome, want = "init-container", "initContainers[2] wait --timeout=3m0s "+test.want

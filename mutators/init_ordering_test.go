@@ -12,8 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// cluster is a world that documents describe in full: what they do not have is not
-// there.
+// cluster treats its documents as the complete cluster state.
 type cluster struct{ *surroundings.Files }
 
 func (c cluster) Object(ctx context.Context, kind surroundings.Kind, namespace, name string) (surroundings.Object, surroundings.Knowledge) {
@@ -29,7 +28,7 @@ func (c cluster) Objects(ctx context.Context, kind surroundings.Kind, namespace 
 	return objects, true
 }
 
-// documents reads a stream of documents around the pods of the namespace streams.
+// documents parses a YAML stream as the cluster state of namespace streams.
 func documents(t *testing.T, stream string) *surroundings.Files {
 	t.Helper()
 	state := surroundings.NewFiles("istio-system", "streams")
@@ -45,23 +44,23 @@ func documents(t *testing.T, stream string) *surroundings.Files {
 	return state
 }
 
-// ordered are settings with which pods wait.
-func ordered() settings.Settings {
+// orderingSettings returns settings that enable init ordering.
+func orderingSettings() settings.Settings {
 	s := settings.Default()
 	s.Images.Wait = "ghcr.io/sluice-dev/sluice:v1"
 	return s
 }
 
 const (
-	// The two proxies as Istio leaves them in a pod that holds back its application.
+	// A native and a classic sidecar as Istio injects them with holdApplicationUntilProxyStarts.
 	native  = `initContainers: [{name: istio-init, image: istio/proxyv2}, {name: istio-proxy, image: istio/proxyv2, restartPolicy: Always}, {name: own, image: busybox}]`
 	classic = `initContainers: [{name: istio-init, image: istio/proxyv2}]`
 	proxy   = `{name: istio-proxy, image: istio/proxyv2, lifecycle: {postStart: {exec: {command: [pilot-agent, wait]}}}}, `
 )
 
-// servicesOfStreams are a headless Service for each quorum, one with an address for
-// ZooKeeper, and one for clients.
-const servicesOfStreams = `
+// streamsServices has a headless Service for each quorum, and ClusterIP Services for ZooKeeper and
+// Kafka.
+const streamsServices = `
 apiVersion: v1
 kind: Service
 metadata: {name: zookeeper-headless}
@@ -83,8 +82,7 @@ metadata: {name: kafka}
 spec: {selector: {app: kafka}, ports: [{name: tcp-client, port: 9092}]}
 `
 
-// manifest is a pod. Its metadata are more of a flow mapping, its spec and its container
-// too.
+// manifest builds a pod from flow-style fragments of its metadata, spec and container.
 func manifest(metadata, spec, before, container string) string {
 	return fmt.Sprintf("apiVersion: v1\nkind: Pod\nmetadata: {name: x-0, namespace: streams, %s}\nspec: {%s, containers: [%s{name: x, %s}]}\n", metadata, spec, before, container)
 }
@@ -107,7 +105,7 @@ func kraft(voters string, variables ...string) string {
 	return fmt.Sprintf(kraftBroker, voters, more.String())
 }
 
-// waits describes what waits in a pod: the kind, and the targets of each group.
+// waits describes a pod's wait containers: their position, mode and target groups.
 func waits(root *document.Node) string {
 	var all []string
 	for _, list := range []string{"initContainers", "containers"} {
@@ -126,7 +124,7 @@ func waits(root *document.Node) string {
 	return strings.Join(all, "; ")
 }
 
-// mutual is a DestinationRule for a Service in the namespace streams.
+// mutual returns an ISTIO_MUTUAL DestinationRule for a Service in namespace streams.
 func mutual(service string) string {
 	return "---\napiVersion: networking.istio.io/v1\nkind: DestinationRule\nmetadata: {name: " + service + "}\nspec: {host: " + service + ", trafficPolicy: {tls: {mode: ISTIO_MUTUAL}}}\n"
 }
@@ -135,16 +133,16 @@ func TestABrokerWaitsForItsQuorum(t *testing.T) {
 	for _, test := range []struct {
 		name, container, world string
 		outcome                string
-		// targets are those of the container that waits.
+		// targets are the expected arguments of the wait container.
 		targets string
 	}{
 		{"ZooKeeper behind a Service", broker("zookeeper:12181"), "", "init-container", "zookeeper://zookeeper:12181"},
-		{"pods of a headless Service, asked through the other one", broker("zookeeper-0.zookeeper-headless:2181,zookeeper-1.zookeeper-headless:2181/kafka"), "",
+		{"headless Service, probed through its ClusterIP counterpart", broker("zookeeper-0.zookeeper-headless:2181,zookeeper-1.zookeeper-headless:2181/kafka"), "",
 			"init-container", "zookeeper://zookeeper.streams.svc:12181"},
 		{"the default port", broker("zookeeper-headless"), "", "init-container", "zookeeper://zookeeper.streams.svc:12181"},
 		{"pods of a headless Service with a rule", broker("zookeeper-0.zookeeper-headless:2181,zookeeper-1.zookeeper-headless:2181"), mutual("zookeeper-headless"),
 			"init-container", "zookeeper://zookeeper-0.zookeeper-headless:2181,zookeeper://zookeeper-1.zookeeper-headless:2181"},
-		{"one of two that is known", broker("nobody:2181,zookeeper:12181"), "", "init-container", "zookeeper://zookeeper:12181"},
+		{"only one of two hosts resolves", broker("nobody:2181,zookeeper:12181"), "", "init-container", "zookeeper://zookeeper:12181"},
 		{"outside of the cluster", broker("zk.example.com:2181,192.0.2.7:2181,[2001:db8::7]:2181"), "",
 			"init-container", "zookeeper://zk.example.com:2181,zookeeper://192.0.2.7:2181,zookeeper://[2001:db8::7]:2181"},
 		{"with TLS", `image: "bitnami/kafka:3.4.0", env: [{name: KAFKA_CFG_ZOOKEEPER_CONNECT, value: "zookeeper:12181"}, {name: KAFKA_CFG_ZOOKEEPER_SSL_CLIENT_ENABLE, value: "true"}]`, "",
@@ -158,31 +156,31 @@ func TestABrokerWaitsForItsQuorum(t *testing.T) {
 		{"controllers with TLS", kraft("100@controller-0.controller:9093", "KAFKA_CONTROLLER_LISTENER_NAMES", "QUORUM,OLD", "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP", "OLD:PLAINTEXT,QUORUM:SASL_SSL"),
 			mutual("controller"), "init-container", "tls://controller-0.controller:9093"},
 
-		{"controllers that take the mesh's identity", kraft("100@controller-0.controller:9093", "KAFKA_CONTROLLER_LISTENER_NAMES", "QUORUM", "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP", "QUORUM:SSL",
+		{"controllers with mesh identity", kraft("100@controller-0.controller:9093", "KAFKA_CONTROLLER_LISTENER_NAMES", "QUORUM", "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP", "QUORUM:SSL",
 			"KAFKA_LISTENER_NAME_QUORUM_SSL_ENGINE_FACTORY_CLASS", "dev.sluice.kafka.MeshIdentitySslEngineFactory"),
 			mutual("controller"), "init-container", "kafka://controller-0.controller:9093"},
 
 		{"no such Service", broker("nobody:2181"), "", "-no-service", ""},
 		{"no such Service elsewhere", broker("zookeeper.elsewhere.svc.cluster.local:2181"), "", "-no-service", ""},
 		{"a Secret", `image: "bitnami/kafka:3.4.0", env: [{name: KAFKA_CFG_ZOOKEEPER_CONNECT, valueFrom: {secretKeyRef: {name: s, key: k}}}]`, "", "-unknown-target", ""},
-		{"nothing that says it", `image: "bitnami/kafka:3.4.0"`, "", "-unknown-target", ""},
+		{"zookeeper.connect is not set", `image: "bitnami/kafka:3.4.0"`, "", "-unknown-target", ""},
 		{"nonsense", broker("zookeeper:client"), "", "-unknown-target", ""},
 		{"a Service with another port", broker("zookeeper-headless:2888"), "", "-headless", ""},
 
 		{"localhost", broker("localhost:2181"), "", "-own-target", ""},
 		{"a loopback address", broker("zookeeper:12181,127.0.0.1:2181"), "", "-own-target", ""},
 		{"itself among the voters", kraft("1@x-0.own:9093,2@x-1.own:9093"), mutual("own") + ownService, "-own-target", ""},
-		{"its like among the voters", kraft("2@x-1.own:9093"), mutual("own") + ownService, "init-container", "kafka://x-1.own:9093"},
+		{"only a sibling among the voters", kraft("2@x-1.own:9093"), mutual("own") + ownService, "init-container", "kafka://x-1.own:9093"},
 		{"a Service that selects it", kraft("1@own:9093"), mutual("own") + ownService, "-own-target", ""},
 		{"a Service that selects nothing", broker("empty:2181"), "---\napiVersion: v1\nkind: Service\nmetadata: {name: empty}\nspec: {ports: [{port: 2181}]}\n",
 			"init-container", "zookeeper://empty:2181"},
 
-		{"a node that is both", combined, "", "", ""},
+		{"a combined node", combined, "", "", ""},
 		{"ZooKeeper", zooKeeperServer, "", "", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			state := cluster{documents(t, servicesOfStreams+test.world)}
-			review, root := mutate(t, manifest("labels: {app: own}", native, "", test.container), ordered(), state)
+			state := cluster{documents(t, streamsServices+test.world)}
+			review, root := mutate(t, manifest("labels: {app: own}", native, "", test.container), orderingSettings(), state)
 			if got := outcomes(review, "init-ordering"); got != test.outcome {
 				t.Errorf("got %q, want %q: %v %v", got, test.outcome, review.Changes, review.Skips)
 			}
@@ -200,7 +198,7 @@ func TestABrokerWaitsForItsQuorum(t *testing.T) {
 // ownService selects the pod under review.
 const ownService = "---\napiVersion: v1\nkind: Service\nmetadata: {name: own}\nspec: {clusterIP: None, selector: {app: own}, ports: [{port: 9093}]}\n"
 
-func TestOnlyAClassicProxyThatHoldsBackGetsAGate(t *testing.T) {
+func TestGateRequiresAClassicSidecarThatStartsFirst(t *testing.T) {
 	container := broker("zookeeper:12181")
 	const late = `, {name: istio-proxy, image: istio/proxyv2}`
 	const want = "containers[1] gate --timeout=3m0s zookeeper://zookeeper:12181"
@@ -208,21 +206,21 @@ func TestOnlyAClassicProxyThatHoldsBackGetsAGate(t *testing.T) {
 		name, metadata, spec, before, after string
 		outcome, waits                      string
 	}{
-		{"behind the proxy", "", classic, proxy, "", "gate default-container", want},
+		{"after the proxy", "", classic, proxy, "", "gate default-container", want},
 		{"with a default container", `annotations: {kubectl.kubernetes.io/default-container: metrics}`, classic, proxy, "", "gate", want},
-		{"a proxy that hold-application puts in front", "", classic, "", late, "gate default-container", want},
-		{"a proxy that somebody keeps behind", `annotations: {sluice.dev/hold-application: "off"}`, classic, "", late, "-not-held", ""},
-		{"a pod that is to end", "", classic + ", restartPolicy: OnFailure", proxy, "", "-job", ""},
+		{"hold-application moves the proxy to the front", "", classic, "", late, "gate default-container", want},
+		{"the proxy stays last", `annotations: {sluice.dev/hold-application: "off"}`, classic, "", late, "-not-held", ""},
+		{"restartPolicy OnFailure", "", classic + ", restartPolicy: OnFailure", proxy, "", "-job", ""},
 		{"a pod that never restarts", "", classic + ", restartPolicy: Never", proxy, "", "-job", ""},
 		{"a pod that always restarts", "", classic + ", restartPolicy: Always", proxy, "", "gate default-container", want},
 		{"no proxy yet", "", classic, "", "", "-no-proxy", ""},
-		{"no proxy yet, but one is announced", `annotations: {sidecar.istio.io/nativeSidecar: "true"}`, classic, "", "", "-no-proxy", ""},
+		{"no proxy yet, with the nativeSidecar annotation", `annotations: {sidecar.istio.io/nativeSidecar: "true"}`, classic, "", "", "-no-proxy", ""},
 		{"outside of the mesh", `annotations: {sidecar.istio.io/inject: "false"}`, classic, "", "", "", ""},
-		{"a native proxy in a pod that is to end", "", native + ", restartPolicy: Never", "", "", "init-container", "initContainers[2] wait --timeout=3m0s zookeeper://zookeeper:12181"},
+		{"a native sidecar with restartPolicy Never", "", native + ", restartPolicy: Never", "", "", "init-container", "initContainers[2] wait --timeout=3m0s zookeeper://zookeeper:12181"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			text := strings.Replace(manifest(test.metadata, test.spec, test.before, container), "}]}\n", "}"+test.after+"]}\n", 1)
-			review, root := mutate(t, text, ordered(), cluster{documents(t, servicesOfStreams)})
+			review, root := mutate(t, text, orderingSettings(), cluster{documents(t, streamsServices)})
 			if got := outcomes(review, "init-ordering"); got != test.outcome {
 				t.Errorf("got %q, want %q: %v", got, test.outcome, review.Skips)
 			}
@@ -236,12 +234,12 @@ func TestOnlyAClassicProxyThatHoldsBackGetsAGate(t *testing.T) {
 	}
 }
 
-func TestWhatWaitsIsAddedOnce(t *testing.T) {
+func TestInitOrderingIsIdempotent(t *testing.T) {
 	for _, text := range []string{manifest("", native, "", broker("zookeeper:12181")), manifest("", classic, proxy, broker("zookeeper:12181"))} {
-		state := cluster{documents(t, servicesOfStreams)}
-		_, root := mutate(t, text, ordered(), state)
+		state := cluster{documents(t, streamsServices)}
+		_, root := mutate(t, text, orderingSettings(), state)
 		before := waits(root)
-		review, root := mutate(t, string(root.AppendJSON(nil)), ordered(), state)
+		review, root := mutate(t, string(root.AppendJSON(nil)), orderingSettings(), state)
 		if got := outcomes(review, "init-ordering"); got != "-already" {
 			t.Errorf("got %q", got)
 		}
@@ -251,42 +249,42 @@ func TestWhatWaitsIsAddedOnce(t *testing.T) {
 	}
 }
 
-func TestShadowModeShowsWhatWouldWait(t *testing.T) {
-	s := ordered()
+func TestInitOrderingInShadowMode(t *testing.T) {
+	s := orderingSettings()
 	s.Mutators = map[string]settings.Mode{"init-ordering": settings.Shadow}
-	review, root := mutate(t, manifest("", classic, proxy, broker("zookeeper:12181")), s, cluster{documents(t, servicesOfStreams)})
+	review, root := mutate(t, manifest("", classic, proxy, broker("zookeeper:12181")), s, cluster{documents(t, streamsServices)})
 	if got := outcomes(review, "init-ordering"); got != "(gate) (default-container)" || waits(root) != "" {
 		t.Errorf("got %q, and %s", got, waits(root))
 	}
 }
 
-func TestAClientDoesNotMissTheWaitImage(t *testing.T) {
-	review, _ := mutate(t, manifest("", native, "", `image: "confluentinc/cp-ksqldb-server:7.6.1"`), settings.Default(), cluster{documents(t, servicesOfStreams)})
+func TestClientsDoNotReportAMissingWaitImage(t *testing.T) {
+	review, _ := mutate(t, manifest("", native, "", `image: "confluentinc/cp-ksqldb-server:7.6.1"`), settings.Default(), cluster{documents(t, streamsServices)})
 	if got := outcomes(review, "init-ordering"); got != "-not-asked" {
 		t.Errorf("got %q", got)
 	}
 }
 
-func TestNothingWaitsWithoutAnImage(t *testing.T) {
-	review, root := mutate(t, manifest("", native, "", broker("zookeeper:12181")), settings.Default(), cluster{documents(t, servicesOfStreams)})
+func TestInitOrderingRequiresAnImage(t *testing.T) {
+	review, root := mutate(t, manifest("", native, "", broker("zookeeper:12181")), settings.Default(), cluster{documents(t, streamsServices)})
 	if got := outcomes(review, "init-ordering"); got != "-unconfigured" || waits(root) != "" {
 		t.Errorf("got %q, and %s", got, waits(root))
 	}
 }
 
-// A command over files sees what it is given.
-func TestAServiceThatNoFileDescribesIsUnknown(t *testing.T) {
-	review, _ := mutate(t, manifest("", native, "", broker("zookeeper:2181")), ordered(), documents(t, ""))
+// CLI commands know only the Services in the given manifests.
+func TestServiceMissingFromManifestsIsUnknown(t *testing.T) {
+	review, _ := mutate(t, manifest("", native, "", broker("zookeeper:2181")), orderingSettings(), documents(t, ""))
 	if got := outcomes(review, "init-ordering"); got != "-no-service" {
 		t.Errorf("got %q", got)
 	}
-	review, _ = mutate(t, manifest("", native, "", broker("zookeeper:12181")), ordered(), documents(t, servicesOfStreams))
+	review, _ = mutate(t, manifest("", native, "", broker("zookeeper:12181")), orderingSettings(), documents(t, streamsServices))
 	if got := outcomes(review, "init-ordering"); got != "init-container" {
 		t.Errorf("got %q", got)
 	}
 }
 
-// Whoever asks for a deadlock does not get one.
+// An annotation must not be able to cause a deadlock.
 func TestServersDoNotWaitByAnnotation(t *testing.T) {
 	for _, test := range []struct{ container, outcome, waits string }{
 		{zooKeeperServer, "-first", ""},
@@ -294,16 +292,16 @@ func TestServersDoNotWaitByAnnotation(t *testing.T) {
 		{broker("zookeeper:12181"), "init-container -not-for-brokers", "initContainers[2] wait --timeout=3m0s zookeeper://zookeeper:12181"},
 	} {
 		text := manifest(`annotations: {sluice.dev/wait-for: "kafka:9092"}`, native, "", test.container)
-		review, root := mutate(t, text, ordered(), cluster{documents(t, servicesOfStreams)})
+		review, root := mutate(t, text, orderingSettings(), cluster{documents(t, streamsServices)})
 		if got := outcomes(review, "init-ordering"); got != test.outcome || waits(root) != test.waits {
 			t.Errorf("%s: got %q, and %s", test.container, got, waits(root))
 		}
 	}
 }
 
-// Connect, MirrorMaker and their like wait for the brokers of their configuration, or
-// for what the annotation says in its place.
-func TestWhatDependsOnBrokersWaitsForThem(t *testing.T) {
+// Connect, MirrorMaker and similar components wait for the brokers in their config, unless the
+// annotation overrides that.
+func TestBrokerClientsWaitForBrokers(t *testing.T) {
 	with := func(image string, variables ...string) string {
 		var entries []string
 		for i := 0; i < len(variables); i += 2 {
@@ -322,7 +320,7 @@ func TestWhatDependsOnBrokersWaitsForThem(t *testing.T) {
 	}{
 		{"Connect", "", connect, "init-container", "kafka://kafka:9092"},
 		{"Connect with TLS", "", with("confluentinc/cp-kafka-connect:7.6.1", "CONNECT_BOOTSTRAP_SERVERS", "kafka:9092", "CONNECT_SECURITY_PROTOCOL", "SASL_SSL"), "init-container", "tls://kafka:9092"},
-		{"Connect with a hidden protocol", "", `image: "confluentinc/cp-kafka-connect:7.6.1", env: [{name: CONNECT_BOOTSTRAP_SERVERS, value: "kafka:9092"}, {name: CONNECT_SECURITY_PROTOCOL, valueFrom: {secretKeyRef: {name: s, key: k}}}]`,
+		{"Connect with an unknown protocol", "", `image: "confluentinc/cp-kafka-connect:7.6.1", env: [{name: CONNECT_BOOTSTRAP_SERVERS, value: "kafka:9092"}, {name: CONNECT_SECURITY_PROTOCOL, valueFrom: {secretKeyRef: {name: s, key: k}}}]`,
 			"-unknown-target", ""},
 		{"Debezium", "", with("debezium/connect:2.7", "BOOTSTRAP_SERVERS", "kafka:9092"), "init-container", "kafka://kafka:9092"},
 		{"an operator's Connect", "labels: {strimzi.io/cluster: my}", `image: "quay.io/strimzi/kafka:0.45.0-kafka-3.9.0", command: [/opt/kafka/kafka_connect_run.sh], env: [{name: KAFKA_CONNECT_BOOTSTRAP_SERVERS, value: "kafka:9092"}]`,
@@ -332,19 +330,19 @@ func TestWhatDependsOnBrokersWaitsForThem(t *testing.T) {
 		{"REST Proxy", "", with("confluentinc/cp-kafka-rest:7.6.1", "KAFKA_REST_BOOTSTRAP_SERVERS", "PLAINTEXT://kafka:9092"), "init-container", "kafka://kafka:9092"},
 		{"MirrorMaker, both of its clusters", "", mirror("clusters=a, b", "a.bootstrap.servers=kafka:9092", "b.bootstrap.servers=kafka.eu.example.com:9093", "b.security.protocol=SSL"),
 			"init-container", "kafka://kafka:9092 tls://kafka.eu.example.com:9093"},
-		{"MirrorMaker, one of whose clusters is hidden", "", mirror("clusters=a,b", "a.bootstrap.servers=kafka:9092"), "init-container -unknown-target", "kafka://kafka:9092"},
+		{"MirrorMaker with one unknown cluster", "", mirror("clusters=a,b", "a.bootstrap.servers=kafka:9092"), "init-container -unknown-target", "kafka://kafka:9092"},
 		{"MirrorMaker with one cluster twice", "", mirror("clusters=a,b", "a.bootstrap.servers=kafka:9092", "b.bootstrap.servers=kafka:9092"), "init-container", "kafka://kafka:9092"},
-		{"MirrorMaker that nobody can look into", "", `image: "example/x", command: [connect-mirror-maker.sh, /config/m.properties]`, "-unknown-target", ""},
+		{"MirrorMaker with an unreadable config", "", `image: "example/x", command: [connect-mirror-maker.sh, /config/m.properties]`, "-unknown-target", ""},
 		{"a client", "", with("confluentinc/cp-ksqldb-server:7.6.1", "KSQL_BOOTSTRAP_SERVERS", "kafka:9092"), "-not-asked", ""},
-		{"a client that asks", `annotations: {sluice.dev/wait-for: "kafka:9092"}`, with("confluentinc/cp-ksqldb-server:7.6.1", "KSQL_BOOTSTRAP_SERVERS", "nobody:9092"), "init-container", "kafka://kafka:9092"},
-		{"an application of any kind that asks", `annotations: {sluice.dev/wait-for: "kafka:9092"}`, `image: "example/orders:1"`, "init-container", "kafka://kafka:9092"},
-		{"what the annotation says, and not the configuration", `annotations: {sluice.dev/wait-for: "zookeeper://zookeeper:12181 ; kafka:9092, tls://kafka.streams:9092"}`, connect,
+		{"a client with the annotation", `annotations: {sluice.dev/wait-for: "kafka:9092"}`, with("confluentinc/cp-ksqldb-server:7.6.1", "KSQL_BOOTSTRAP_SERVERS", "nobody:9092"), "init-container", "kafka://kafka:9092"},
+		{"an unrecognized application with the annotation", `annotations: {sluice.dev/wait-for: "kafka:9092"}`, `image: "example/orders:1"`, "init-container", "kafka://kafka:9092"},
+		{"the annotation overrides the config", `annotations: {sluice.dev/wait-for: "zookeeper://zookeeper:12181 ; kafka:9092, tls://kafka.streams:9092"}`, connect,
 			"init-container", "zookeeper://zookeeper:12181 kafka://kafka:9092,tls://kafka.streams:9092"},
-		{"an annotation that makes no sense", "annotations: {sluice.dev/wait-for: kafka}", connect, "-malformed-annotation", ""},
-		{"an annotation that is empty", `annotations: {sluice.dev/wait-for: ""}`, connect, "-malformed-annotation", ""},
+		{"a malformed annotation", "annotations: {sluice.dev/wait-for: kafka}", connect, "-malformed-annotation", ""},
+		{"an empty annotation", `annotations: {sluice.dev/wait-for: ""}`, connect, "-malformed-annotation", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			review, root := mutate(t, manifest(test.metadata, native, "", test.container), ordered(), cluster{documents(t, servicesOfStreams)})
+			review, root := mutate(t, manifest(test.metadata, native, "", test.container), orderingSettings(), cluster{documents(t, streamsServices)})
 			if got := outcomes(review, "init-ordering"); got != test.outcome {
 				t.Errorf("got %q, want %q: %v", got, test.outcome, review.Skips)
 			}

@@ -13,7 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// kafkaPod is a pod with a broker; %s is more of its metadata, indented by two.
+// kafkaPod is a broker pod. The two %s add metadata and spec fields, indented by two spaces.
 const kafkaPod = `
 apiVersion: v1
 kind: Pod
@@ -41,7 +41,7 @@ const (
 	nativeProxy = "  initContainers:\n  - {name: istio-proxy, image: istio/proxyv2, restartPolicy: Always}\n"
 )
 
-// state is a world with one namespace.
+// state is cluster state with one namespace.
 type state struct {
 	surroundings.None
 	namespace surroundings.Namespace
@@ -58,7 +58,8 @@ func (a state) Namespace(_ context.Context, name string) (surroundings.Namespace
 	return a.namespace, surroundings.Found
 }
 
-// injected is a namespace in the mesh with the given annotations, as key, value.
+// injected returns a namespace with sidecar injection and the given annotations, as key-value
+// pairs.
 func injected(annotations ...string) surroundings.Surroundings {
 	namespace := surroundings.Namespace{Labels: map[string]string{"istio-injection": "enabled"}, Annotations: map[string]string{}}
 	for i := 0; i < len(annotations); i += 2 {
@@ -86,7 +87,7 @@ func mutate(t *testing.T, manifest string, s settings.Settings, world surroundin
 	return nil, nil
 }
 
-// outcomes lists the reason codes of a review under one mutator, in their order.
+// outcomes returns one mutator's reason codes, in order.
 func outcomes(review *Review, mutator string) string {
 	var codes []string
 	for _, change := range review.Changes {
@@ -112,7 +113,7 @@ func TestHoldApplicationAndShutdownOrderShareTheProxyConfig(t *testing.T) {
 	for _, test := range []struct {
 		name, manifest string
 		hold, shutdown string
-		// annotation is proxy.istio.io/config afterwards, "" for none.
+		// annotation is the expected proxy.istio.io/config, or "" for none.
 		annotation string
 	}{
 		{
@@ -120,7 +121,7 @@ func TestHoldApplicationAndShutdownOrderShareTheProxyConfig(t *testing.T) {
 			annotation: `{"holdApplicationUntilProxyStarts":true,"proxyMetadata":{"EXIT_ON_ZERO_ACTIVE_CONNECTIONS":"true"}}`,
 		},
 		{
-			name: "keys that Sluice does not know stay", manifest: pod(annotated(config+`: '{"concurrency": 2, "proxyMetadata": {"A": "b"}}'`), ""),
+			name: "unknown keys are kept", manifest: pod(annotated(config+`: '{"concurrency": 2, "proxyMetadata": {"A": "b"}}'`), ""),
 			hold: "merged", shutdown: "merged",
 			annotation: `{"concurrency":2,"proxyMetadata":{"A":"b","EXIT_ON_ZERO_ACTIVE_CONNECTIONS":"true"},"holdApplicationUntilProxyStarts":true}`,
 		},
@@ -130,35 +131,35 @@ func TestHoldApplicationAndShutdownOrderShareTheProxyConfig(t *testing.T) {
 			annotation: `{"concurrency":2,"holdApplicationUntilProxyStarts":true,"proxyMetadata":{"EXIT_ON_ZERO_ACTIVE_CONNECTIONS":"true"}}`,
 		},
 		{
-			name: "both are there", manifest: pod(annotated(config+`: '{"holdApplicationUntilProxyStarts": true, "proxyMetadata": {"EXIT_ON_ZERO_ACTIVE_CONNECTIONS": "true"}}'`), ""),
+			name: "both are already set", manifest: pod(annotated(config+`: '{"holdApplicationUntilProxyStarts": true, "proxyMetadata": {"EXIT_ON_ZERO_ACTIVE_CONNECTIONS": "true"}}'`), ""),
 			hold: "-already", shutdown: "-already",
 			annotation: `{"holdApplicationUntilProxyStarts":true,"proxyMetadata":{"EXIT_ON_ZERO_ACTIVE_CONNECTIONS":"true"}}`,
 		},
 		{
-			name: "a protobuf name is built upon", manifest: pod(annotated(config+`: '{"proxy_metadata": {"A": "b"}}'`), ""),
+			name: "a protobuf field name is reused", manifest: pod(annotated(config+`: '{"proxy_metadata": {"A": "b"}}'`), ""),
 			hold: "merged", shutdown: "merged",
 			annotation: `{"proxy_metadata":{"A":"b","EXIT_ON_ZERO_ACTIVE_CONNECTIONS":"true"},"holdApplicationUntilProxyStarts":true}`,
 		},
 		{
-			name: "somebody said no", manifest: pod(annotated(config+`: '{"holdApplicationUntilProxyStarts": false, "proxyMetadata": {"EXIT_ON_ZERO_ACTIVE_CONNECTIONS": "false"}}'`), ""),
+			name: "both are explicitly false", manifest: pod(annotated(config+`: '{"holdApplicationUntilProxyStarts": false, "proxyMetadata": {"EXIT_ON_ZERO_ACTIVE_CONNECTIONS": "false"}}'`), ""),
 			hold: "-declined", shutdown: "-declined",
 			annotation: `{"holdApplicationUntilProxyStarts":false,"proxyMetadata":{"EXIT_ON_ZERO_ACTIVE_CONNECTIONS":"false"}}`,
 		},
 		{
-			name: "a malformed annotation is left alone", manifest: pod(annotated(config+`: '{"concurrency": 2'`), ""),
+			name: "a malformed annotation is not changed", manifest: pod(annotated(config+`: '{"concurrency": 2'`), ""),
 			hold: "-malformed-annotation", shutdown: "-malformed-annotation", annotation: "malformed",
 		},
 		{
-			name: "an annotation that is no string is left alone", manifest: pod(annotated(config+`: {concurrency: 2}`), ""),
+			name: "a non-string annotation is not changed", manifest: pod(annotated(config+`: {concurrency: 2}`), ""),
 			hold: "-malformed-annotation", shutdown: "-malformed-annotation", annotation: "malformed",
 		},
 		{
 			name: "an empty annotation", manifest: pod(annotated(config+`: ""`), ""), hold: "set", shutdown: "merged",
 			annotation: `{"holdApplicationUntilProxyStarts":true,"proxyMetadata":{"EXIT_ON_ZERO_ACTIVE_CONNECTIONS":"true"}}`,
 		},
-		{name: "a native sidecar that is there", manifest: pod("", nativeProxy), hold: "-native-sidecar", shutdown: "-native-sidecar"},
+		{name: "an injected native sidecar", manifest: pod("", nativeProxy), hold: "-native-sidecar", shutdown: "-native-sidecar"},
 		{
-			name:     "a native sidecar that is asked for, which Istio knows since 1.24",
+			name:     "a native sidecar requested by annotation, which needs Istio 1.24",
 			manifest: pod(annotated(`sidecar.istio.io/nativeSidecar: "true"`), ""), hold: "set", shutdown: "set",
 			annotation: `{"holdApplicationUntilProxyStarts":true,"proxyMetadata":{"EXIT_ON_ZERO_ACTIVE_CONNECTIONS":"true"}}`,
 		},
@@ -186,29 +187,29 @@ func TestHoldApplicationAndShutdownOrderShareTheProxyConfig(t *testing.T) {
 	}
 }
 
-func TestAClassicSidecarThatIsThereIsPutInOrder(t *testing.T) {
+func TestInjectedClassicSidecarIsReordered(t *testing.T) {
 	const app = `{name: kafka, image: "apache/kafka:4.0.0", env: [{name: KAFKA_PROCESS_ROLES, value: broker}, {name: KAFKA_NODE_ID, value: "1"}]}`
 	withContainers := func(containers ...string) string {
 		return "apiVersion: v1\nkind: Pod\nmetadata: {name: kafka-0, namespace: streams}\nspec: {containers: [" + strings.Join(containers, ", ") + "]}\n"
 	}
 	for _, test := range []struct{ name, manifest, hold, shutdown, proxy string }{
 		{
-			"behind the application", withContainers(app, "{name: istio-proxy}"),
+			"after the application", withContainers(app, "{name: istio-proxy}"),
 			"set reordered waits", "set proxy-env",
 			`{"name":"istio-proxy","lifecycle":{"postStart":{"exec":{"command":["pilot-agent","wait"]}}},"env":[{"name":"EXIT_ON_ZERO_ACTIVE_CONNECTIONS","value":"true"}]}`,
 		},
 		{
-			"in front without a hook", withContainers("{name: istio-proxy, lifecycle: {preStop: {exec: {command: [sleep, '5']}}}}", app),
+			"first, without a hook", withContainers("{name: istio-proxy, lifecycle: {preStop: {exec: {command: [sleep, '5']}}}}", app),
 			"set waits", "set proxy-env",
 			`{"name":"istio-proxy","lifecycle":{"preStop":{"exec":{"command":["sleep","5"]}},"postStart":{"exec":{"command":["pilot-agent","wait"]}}},"env":[{"name":"EXIT_ON_ZERO_ACTIVE_CONNECTIONS","value":"true"}]}`,
 		},
 		{
-			"with a hook of its own", withContainers("{name: istio-proxy, lifecycle: {postStart: {exec: {command: [date]}}}}", app),
+			"with a custom hook", withContainers("{name: istio-proxy, lifecycle: {postStart: {exec: {command: [date]}}}}", app),
 			"set -declined", "set proxy-env",
 			`{"name":"istio-proxy","lifecycle":{"postStart":{"exec":{"command":["date"]}}},"env":[{"name":"EXIT_ON_ZERO_ACTIVE_CONNECTIONS","value":"true"}]}`,
 		},
 		{
-			"with a variable of its own", withContainers("{name: istio-proxy, lifecycle: {postStart: {exec: {command: [pilot-agent, wait]}}}, env: [{name: EXIT_ON_ZERO_ACTIVE_CONNECTIONS, value: 'false'}]}", app),
+			"with the variable already set", withContainers("{name: istio-proxy, lifecycle: {postStart: {exec: {command: [pilot-agent, wait]}}}, env: [{name: EXIT_ON_ZERO_ACTIVE_CONNECTIONS, value: 'false'}]}", app),
 			"set", "set -declined",
 			`{"name":"istio-proxy","lifecycle":{"postStart":{"exec":{"command":["pilot-agent","wait"]}}},"env":[{"name":"EXIT_ON_ZERO_ACTIVE_CONNECTIONS","value":"false"}]}`,
 		},
@@ -232,7 +233,7 @@ func TestAClassicSidecarThatIsThereIsPutInOrder(t *testing.T) {
 	}
 }
 
-func TestTheNearestAnnotationDecidesTheMode(t *testing.T) {
+func TestModePrecedence(t *testing.T) {
 	shadowed := settings.Default()
 	shadowed.Mode = settings.Shadow
 	linksOff := settings.Default()
@@ -247,20 +248,20 @@ func TestTheNearestAnnotationDecidesTheMode(t *testing.T) {
 		skipped     string // the codes of "sluice", if any
 	}{
 		{"the default enforces", "", settings.Default(), injected(), "disabled", "set", ""},
-		{"the settings shadow", "", shadowed, injected(), "(disabled)", "(set)", ""},
+		{"shadow mode in the settings", "", shadowed, injected(), "(disabled)", "(set)", ""},
 		{"the settings turn one off", "", linksOff, injected(), "", "set", "-off"},
-		{"the namespace beats the settings", "", shadowed, injected("sluice.dev/mode", "enforce"), "disabled", "set", ""},
-		{"the namespace's own word for a mutator beats its word for all", "", settings.Default(),
+		{"the namespace overrides the settings", "", shadowed, injected("sluice.dev/mode", "enforce"), "disabled", "set", ""},
+		{"the namespace's per-mutator mode overrides its general mode", "", settings.Default(),
 			injected("sluice.dev/mode", "shadow", "sluice.dev/service-links", "enforce"), "disabled", "(set)", ""},
-		{"the pod beats the namespace", annotated(`sluice.dev/mode: enforce`), settings.Default(),
+		{"the pod overrides the namespace", annotated(`sluice.dev/mode: enforce`), settings.Default(),
 			injected("sluice.dev/mode", "shadow", "sluice.dev/service-links", "off"), "disabled", "set", ""},
-		{"the pod's own word for a mutator beats all", annotated(`sluice.dev/mode: shadow`, `sluice.dev/service-links: enforce`), settings.Default(),
+		{"the pod's per-mutator mode overrides everything", annotated(`sluice.dev/mode: shadow`, `sluice.dev/service-links: enforce`), settings.Default(),
 			injected(), "disabled", "(set)", ""},
 		{"off for all", annotated(`sluice.dev/mode: "off"`), settings.Default(), injected(), "", "", "-off -off -off -off -off"},
 		{"an unknown mode changes nothing", annotated(`sluice.dev/service-links: never`), settings.Default(), injected(), "", "set", "-invalid-mode"},
-		{"an off without quotes is no mode", annotated(`sluice.dev/service-links: off`), settings.Default(), injected(), "", "set", "-invalid-mode"},
+		{"an unquoted off is invalid", annotated(`sluice.dev/service-links: off`), settings.Default(), injected(), "", "set", "-invalid-mode"},
 		{"outside the mesh only service links are turned off", annotated(`sidecar.istio.io/inject: "false"`), settings.Default(), injected(), "disabled", "", "-not-in-mesh"},
-		{"an unknown namespace hinders nothing", "", settings.Default(), surroundings.None{}, "disabled", "set", ""},
+		{"an unknown namespace blocks nothing", "", settings.Default(), surroundings.None{}, "disabled", "set", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			review, _ := mutate(t, pod(test.annotations, ""), test.settings, test.world)
@@ -273,7 +274,7 @@ func TestTheNearestAnnotationDecidesTheMode(t *testing.T) {
 	}
 }
 
-func TestAWrittenTrueForServiceLinksIsTurnedOff(t *testing.T) {
+func TestExplicitServiceLinksAreDisabled(t *testing.T) {
 	for spec, want := range map[string]string{
 		"": "disabled", "  enableServiceLinks: true\n": "disabled", "  enableServiceLinks: false\n": "-already", "  enableServiceLinks: no\n": "-already",
 	} {
@@ -298,7 +299,7 @@ func TestZooKeeperNeedsNoShutdownOrder(t *testing.T) {
 	}
 }
 
-func TestNamesAreThoseOfTheChain(t *testing.T) {
+func TestNamesMatchTheChain(t *testing.T) {
 	var names []string
 	var collect func(Mutator)
 	collect = func(m Mutator) {
@@ -311,18 +312,18 @@ func TestNamesAreThoseOfTheChain(t *testing.T) {
 			collect(m.Mutator)
 		case WithMode:
 			names = append(names, m.Name())
-		case Expose: // a domain takes the place of its mode
+		case Expose: // enabled by its domain annotation instead of a mode
 		default:
 			t.Errorf("%s runs without a mode", m.Name())
 		}
 	}
 	collect(All())
 	if got, want := strings.Join(names, " "), strings.Join(Names(), " "); got != want {
-		t.Errorf("the chain runs %s, Names says %s", got, want)
+		t.Errorf("the chain runs %s, but Names returns %s", got, want)
 	}
 }
 
-func TestWhatDependsOnBrokersIsChangedOnlyWhereThatHelps(t *testing.T) {
+func TestClientComponentsGetOnlyRelevantChanges(t *testing.T) {
 	const spec = "apiVersion: v1\nkind: Pod\nmetadata: {name: x, namespace: streams}\nspec: {containers: [{name: x, image: x, command: [%s, /config/x.properties]}]}\n"
 	for program, want := range map[string]map[string]string{
 		"connect-distributed.sh":  {"hold-application": "set", "quorum-listen": "", "shutdown-order": "set", "service-links": "-harmless"},
@@ -338,7 +339,7 @@ func TestWhatDependsOnBrokersIsChangedOnlyWhereThatHelps(t *testing.T) {
 	}
 }
 
-func TestWhatAnOperatorComparesStays(t *testing.T) {
+func TestOperatorReconciledFieldsAreKept(t *testing.T) {
 	const spec = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: k-0\n  namespace: streams\n  labels: {kafka_cr: events}\n%sspec:\n  containers:\n  - {name: k, image: x, command: [bash, -c, kafka-server-start.sh /config/broker-config]}\n"
 	const config = "proxy.istio.io/config"
 	for _, test := range []struct {
@@ -346,9 +347,9 @@ func TestWhatAnOperatorComparesStays(t *testing.T) {
 		hold, shutdown string
 		owned          string // the codes of "sluice"
 	}{
-		{"what is not there is added", "", "set", "set", ""},
-		{"what the operator has set stays", `{"concurrency": 2}`, "", "", "-operator-owned -operator-owned"},
-		{"what it says already is fine", `{"holdApplicationUntilProxyStarts": true}`, "-already", "", "-operator-owned"},
+		{"a missing annotation is added", "", "set", "set", ""},
+		{"the operator's annotation is kept", `{"concurrency": 2}`, "", "", "-operator-owned -operator-owned"},
+		{"the operator's annotation already has the setting", `{"holdApplicationUntilProxyStarts": true}`, "-already", "", "-operator-owned"},
 	} {
 		annotations := ""
 		if test.value != "" {
@@ -366,7 +367,7 @@ func TestWhatAnOperatorComparesStays(t *testing.T) {
 	}
 }
 
-// holding is a mesh that says to all its proxies what Sluice would say to that of a pod.
+// holding is a mesh whose defaultConfig already has the settings that Sluice would add.
 type holding struct{ surroundings.Surroundings }
 
 func (holding) Mesh(context.Context) surroundings.Mesh {
@@ -374,7 +375,7 @@ func (holding) Mesh(context.Context) surroundings.Mesh {
 	return surroundings.Mesh{Proxy: document.NewMapping(hold, document.NewMapping(wait).WithKey("proxyMetadata"))}
 }
 
-func TestWhatTheMeshSaysToAllProxiesNeedsNoAnnotation(t *testing.T) {
+func TestMeshDefaultsNeedNoAnnotation(t *testing.T) {
 	review, root := mutate(t, pod("", ""), settings.Default(), holding{injected()})
 	for _, mutator := range []string{"hold-application", "shutdown-order"} {
 		if got := outcomes(review, mutator); got != "-already" {

@@ -9,9 +9,9 @@ import (
 
 const clientsLeft = "-clients-left-alone"
 
-// A class of somebody else's, and what nobody sees, keep their place; what takes a change of a script
-// would keep the identity itself out of it.
-func TestClientsAreCountedOnlyInPlaceOfKafkasOwnClasses(t *testing.T) {
+// Custom classes and unknown values are kept. Scripts are not edited either, because mesh identity
+// may need that edit.
+func TestClientMetricsReplaceOnlyBuiltInClasses(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct {
 		name, variable, quotas, authorizer string
@@ -20,12 +20,12 @@ func TestClientsAreCountedOnlyInPlaceOfKafkasOwnClasses(t *testing.T) {
 		{"no authorizer", "", "dev.sluice.kafka.MeshQuotaCallback", "", false},
 		{"with ZooKeeper", "{name: KAFKA_AUTHORIZER_CLASS_NAME, value: kafka.security.authorizer.AclAuthorizer}",
 			"dev.sluice.kafka.MeshQuotaCallback", "dev.sluice.kafka.CountingAclAuthorizer", false},
-		{"other quotas", "{name: KAFKA_CLIENT_QUOTA_CALLBACK_CLASS, value: a.B}", "a.B", "", true},
-		{"quotas out of sight", "{name: KAFKA_CLIENT_QUOTA_CALLBACK_CLASS, valueFrom: {secretKeyRef: {name: a, key: b}}}", "", "", true},
+		{"a custom quota callback", "{name: KAFKA_CLIENT_QUOTA_CALLBACK_CLASS, value: a.B}", "a.B", "", true},
+		{"an unknown quota callback", "{name: KAFKA_CLIENT_QUOTA_CALLBACK_CLASS, valueFrom: {secretKeyRef: {name: a, key: b}}}", "", "", true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			asked := identified(9092)
+			asked := identitySettings(9092)
 			asked.Identity.Clients, asked.Identity.Limits = true, "limits"
 			manifest := strings.Replace(meshed(""), `"CLIENT://:9092"`, `"PLAINTEXT://:9092"`, 1)
 			if test.variable != "" {
@@ -35,14 +35,14 @@ func TestClientsAreCountedOnlyInPlaceOfKafkasOwnClasses(t *testing.T) {
 			container := root.At("spec", "containers").Items()[0]
 			value := func(name string) string { return document.EnvEntry(container, name).Get("value").Text() }
 			if quotas, authorizer := value("KAFKA_CLIENT_QUOTA_CALLBACK_CLASS"), value("KAFKA_AUTHORIZER_CLASS_NAME"); quotas != test.quotas || authorizer != test.authorizer {
-				t.Errorf("quotas are those of %q, and %q decides", quotas, authorizer)
+				t.Errorf("the quota callback is %q and the authorizer is %q", quotas, authorizer)
 			}
-			said := outcomes(review, "principal-builder")
+			reported := outcomes(review, "principal-builder")
 			if limited := value("KAFKA_SLUICE_CLIENTS_LIMITS") != ""; limited == test.left || limited != (named(root.At("spec", "volumes"), limitsVolume) != nil) {
-				t.Errorf("limited: %t; it said %s", limited, said)
+				t.Errorf("limited: %t; it said %s", limited, reported)
 			}
-			if strings.Contains(said, clientsLeft) != test.left {
-				t.Errorf("it said %s", said)
+			if strings.Contains(reported, clientsLeft) != test.left {
+				t.Errorf("it said %s", reported)
 			}
 		})
 	}
@@ -54,7 +54,7 @@ func TestCountingAndLimitsByKafkaVersion(t *testing.T) {
 	for tag, want := range map[string]struct{ counted, limited bool }{
 		"3.8.1": {}, "latest": {}, "4.4.0": {counted: true, limited: true}, "4.99.0": {limited: true},
 	} {
-		asked := identified(9092)
+		asked := identitySettings(9092)
 		asked.Identity.Clients, asked.Identity.Limits = true, "limits"
 		manifest := strings.NewReplacer("CLIENT://", "PLAINTEXT://", "kafka:4.0.0", "kafka:"+tag, "    env:\n", "    env:\n"+authorizer).Replace(meshed(""))
 		review, root := mutate(t, manifest, asked, injected())

@@ -13,8 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// node is a combined node as Istio leaves it, in a mesh in which each of its listeners gets a
-// header with an identity.
+// node is an injected combined node, all of whose listeners can get the identity header.
 const node = `
 apiVersion: v1
 kind: Pod
@@ -59,20 +58,20 @@ metadata: {name: istio, namespace: istio-system}
 data: {mesh: "rootNamespace: istio-system\ndefaultConfig: {interceptionMode: REDIRECT}\n"}
 `
 
-// listening are the ports of its listeners.
-var listening = []int{9092, 9093, 9094}
+// listenerPorts are the ports of node's listeners.
+var listenerPorts = []int{9092, 9093, 9094}
 
 func identifiedNode() settings.Settings {
-	s := identified(9092)
-	s.Identity.Ports = listening
+	s := identitySettings(9092)
+	s.Identity.Ports = listenerPorts
 	return s
 }
 
-// inWorld are the documents of the world, with the filters in a namespace.
-func inWorld(t *testing.T, text, filters string) *surroundings.Files {
+// stateWithFilters returns the cluster state in text, plus the EnvoyFilters in the given namespace.
+func stateWithFilters(t *testing.T, text, filters string) *surroundings.Files {
 	t.Helper()
 	all := []string{text}
-	for _, port := range listening {
+	for _, port := range listenerPorts {
 		filter, err := identity.Filter(port, filters)
 		if err != nil {
 			t.Fatal(err)
@@ -82,9 +81,9 @@ func inWorld(t *testing.T, text, filters string) *surroundings.Files {
 	return documents(t, strings.Join(all, "---\n"))
 }
 
-// labelled are the ports on which a pod's proxy writes its header.
-func labelled(pod *document.Node) (ports []int) {
-	for _, port := range listening {
+// labeledPorts returns the ports on which a pod has mesh identity.
+func labeledPorts(pod *document.Node) (ports []int) {
+	for _, port := range listenerPorts {
 		if pod.At("metadata", "labels", identity.Label(port)).Text() == identity.LabelValue {
 			ports = append(ports, port)
 		}
@@ -92,9 +91,8 @@ func labelled(pod *document.Node) (ports []int) {
 	return ports
 }
 
-// A broker that waits for a header which nobody writes, or for an identity which nobody
-// proves, refuses everybody.
-func TestAListenerTakesTheIdentityOnlyWhereAHeaderWithOneArrives(t *testing.T) {
+// A broker that expects a header or an mTLS identity that never arrives rejects every client.
+func TestListenerIsConvertedOnlyIfItGetsTheHeader(t *testing.T) {
 	t.Parallel()
 	const (
 		annotation   = "team: events"
@@ -108,50 +106,50 @@ func TestAListenerTakesTheIdentityOnlyWhereAHeaderWithOneArrives(t *testing.T) {
 		elsewhere    = "rootNamespace: istio-config"
 		noController = ", {name: tcp-controller, port: 9093}"
 	)
-	all, none := listening, []int(nil)
-	type edits []string // pairs of what is replaced, and by what
+	all, none := listenerPorts, []int(nil)
+	type edits []string // pairs of old and new text
 	for _, test := range []struct {
 		name       string
 		pod, world edits
 		filters    string
 		ports      []int
-		says       string
+		wantSkips  string
 	}{
-		{name: "as it should be", ports: all},
-		{name: "a port is kept from the proxy", pod: edits{annotation, traffic + `excludeInboundPorts: "8080, 9092"`}, ports: []int{9093, 9094}, says: "-excluded-port"},
-		{name: "others get to the proxy", pod: edits{annotation, traffic + `includeInboundPorts: "9093,9094"`}, ports: []int{9093, 9094}, says: "-excluded-port"},
-		{name: "all get to the proxy", pod: edits{annotation, traffic + `includeInboundPorts: "*"`}, ports: all},
-		{name: "the mesh keeps it from all proxies", pod: edits{"15090,15021", "15090,15021,9092"}, ports: []int{9093, 9094}, says: "-excluded-port"},
-		{name: "what nodes send to controllers passes by", pod: edits{annotation, traffic + `excludeOutboundPorts: "9093"`}, ports: []int{9092, 9094}, says: "-excluded-port"},
-		{name: "nodes send nothing to the port for clients", pod: edits{annotation, traffic + `excludeOutboundPorts: "9092"`}, ports: all},
-		{name: "what they send to some addresses passes by", pod: edits{annotation, traffic + "excludeOutboundIPRanges: 10.0.0.0/8"}, ports: []int{9092}, says: "-excluded-port -excluded-port"},
-		{name: "an address that is no pod's", pod: edits{annotation, traffic + "excludeOutboundIPRanges: 169.254.169.254/32"}, ports: all},
-		{name: "only some addresses are redirected", pod: edits{annotation, traffic + "includeOutboundIPRanges: 10.96.0.0/12"}, ports: []int{9092}, says: "-excluded-port -excluded-port"},
-		{name: "none is", pod: edits{annotation, traffic + `includeOutboundIPRanges: ""`}, ports: []int{9092}, says: "-excluded-port -excluded-port"},
-		{name: "but the ports of nodes are", pod: edits{annotation, traffic + "includeOutboundIPRanges: 10.96.0.0/12, " + traffic + `includeOutboundPorts: "9093,9094"`}, ports: all},
-		{name: "nothing is redirected", pod: edits{annotation, "sidecar.istio.io/interceptionMode: NONE"}, ports: none, says: "-redirection"},
-		{name: "another way, as the proxy's variable says", pod: edits{"value: REDIRECT", "value: TPROXY"}, ports: none, says: "-redirection"},
-		{name: "as the pod's share of the proxy's configuration says", pod: edits{annotation, `proxy.istio.io/config: "interceptionMode: 1"`, mode, "", variable, ""}, ports: none, says: "-redirection"},
-		{name: "as the mesh says", pod: edits{mode, "", variable, ""}, world: edits{"interceptionMode: REDIRECT", "interceptionMode: TPROXY"}, ports: none, says: "-redirection"},
-		{name: "the mesh's default is the usual one", pod: edits{mode, "", variable, ""}, ports: all},
-		{name: "it runs as the proxy's user", pod: edits{"subdomain: kafka", "securityContext: {runAsUser: 1337}"}, ports: none, says: "-redirection"},
-		{name: "no Service has a port", world: edits{noController, ""}, ports: []int{9092, 9094}, says: "-no-service"},
-		{name: "mTLS is off", world: edits{permissive, disable}, ports: none, says: "-no-mtls -no-mtls -no-mtls"},
-		{name: "on one port", world: edits{permissive, "spec: {selector: {matchLabels: {app: kafka}}, portLevelMtls: {9093: {mode: DISABLE}}}"}, ports: []int{9092, 9094}, says: "-no-mtls"},
-		{name: "for those who dial", world: edits{permissive, disable + "\n" + ownStrict}, ports: none, says: "-no-mtls -no-mtls -no-mtls"},
-		{name: "for all who are not told to use it", world: edits{"rootNamespace: istio-system", "enableAutoMtls: false"}, ports: none, says: "-no-mtls -no-mtls -no-mtls"},
-		{name: "but they are told to use it", world: edits{permissive, disable + "\n" + ownStrict + strings.Replace(dial, "MODE", "ISTIO_MUTUAL", 1)}, ports: all},
-		{name: "they are told not to", world: edits{permissive, permissive + "\n" + strings.Replace(dial, "MODE", "DISABLE", 1)}, ports: none, says: "-no-mtls -no-mtls -no-mtls"},
-		{name: "the filters are not in the root namespace", world: edits{"rootNamespace: istio-system", elsewhere}, ports: none, says: "-no-filter -no-filter -no-filter"},
-		{name: "they are in another one", world: edits{"rootNamespace: istio-system", elsewhere}, filters: "istio-config", ports: all},
-		{name: "they are in the pod's", world: edits{"rootNamespace: istio-system", elsewhere}, filters: "streams", ports: all},
+		{name: "the base case", ports: all},
+		{name: "a port is in excludeInboundPorts", pod: edits{annotation, traffic + `excludeInboundPorts: "8080, 9092"`}, ports: []int{9093, 9094}, wantSkips: "-excluded-port"},
+		{name: "includeInboundPorts lists only other ports", pod: edits{annotation, traffic + `includeInboundPorts: "9093,9094"`}, ports: []int{9093, 9094}, wantSkips: "-excluded-port"},
+		{name: "includeInboundPorts is a wildcard", pod: edits{annotation, traffic + `includeInboundPorts: "*"`}, ports: all},
+		{name: "the mesh excludes the port by default", pod: edits{"15090,15021", "15090,15021,9092"}, ports: []int{9093, 9094}, wantSkips: "-excluded-port"},
+		{name: "the controller port is in excludeOutboundPorts", pod: edits{annotation, traffic + `excludeOutboundPorts: "9093"`}, ports: []int{9092, 9094}, wantSkips: "-excluded-port"},
+		{name: "the client port is in excludeOutboundPorts", pod: edits{annotation, traffic + `excludeOutboundPorts: "9092"`}, ports: all},
+		{name: "an outbound IP range is excluded", pod: edits{annotation, traffic + "excludeOutboundIPRanges: 10.0.0.0/8"}, ports: []int{9092}, wantSkips: "-excluded-port -excluded-port"},
+		{name: "a link-local address is excluded", pod: edits{annotation, traffic + "excludeOutboundIPRanges: 169.254.169.254/32"}, ports: all},
+		{name: "only some addresses are redirected", pod: edits{annotation, traffic + "includeOutboundIPRanges: 10.96.0.0/12"}, ports: []int{9092}, wantSkips: "-excluded-port -excluded-port"},
+		{name: "no addresses are redirected", pod: edits{annotation, traffic + `includeOutboundIPRanges: ""`}, ports: []int{9092}, wantSkips: "-excluded-port -excluded-port"},
+		{name: "includeOutboundPorts covers the inter-node ports", pod: edits{annotation, traffic + "includeOutboundIPRanges: 10.96.0.0/12, " + traffic + `includeOutboundPorts: "9093,9094"`}, ports: all},
+		{name: "interception mode NONE", pod: edits{annotation, "sidecar.istio.io/interceptionMode: NONE"}, ports: none, wantSkips: "-redirection"},
+		{name: "TPROXY in the proxy's environment", pod: edits{"value: REDIRECT", "value: TPROXY"}, ports: none, wantSkips: "-redirection"},
+		{name: "TPROXY in the pod's proxy config", pod: edits{annotation, `proxy.istio.io/config: "interceptionMode: 1"`, mode, "", variable, ""}, ports: none, wantSkips: "-redirection"},
+		{name: "TPROXY in the mesh config", pod: edits{mode, "", variable, ""}, world: edits{"interceptionMode: REDIRECT", "interceptionMode: TPROXY"}, ports: none, wantSkips: "-redirection"},
+		{name: "REDIRECT in the mesh config", pod: edits{mode, "", variable, ""}, ports: all},
+		{name: "the broker runs with the proxy's UID", pod: edits{"subdomain: kafka", "securityContext: {runAsUser: 1337}"}, ports: none, wantSkips: "-redirection"},
+		{name: "no Service exposes one of the ports", world: edits{noController, ""}, ports: []int{9092, 9094}, wantSkips: "-no-service"},
+		{name: "mTLS is disabled", world: edits{permissive, disable}, ports: none, wantSkips: "-no-mtls -no-mtls -no-mtls"},
+		{name: "mTLS is disabled on one port", world: edits{permissive, "spec: {selector: {matchLabels: {app: kafka}}, portLevelMtls: {9093: {mode: DISABLE}}}"}, ports: []int{9092, 9094}, wantSkips: "-no-mtls"},
+		{name: "mTLS is disabled for clients", world: edits{permissive, disable + "\n" + ownStrict}, ports: none, wantSkips: "-no-mtls -no-mtls -no-mtls"},
+		{name: "auto mTLS is disabled", world: edits{"rootNamespace: istio-system", "enableAutoMtls: false"}, ports: none, wantSkips: "-no-mtls -no-mtls -no-mtls"},
+		{name: "a DestinationRule enables mTLS", world: edits{permissive, disable + "\n" + ownStrict + strings.Replace(dial, "MODE", "ISTIO_MUTUAL", 1)}, ports: all},
+		{name: "a DestinationRule disables mTLS", world: edits{permissive, permissive + "\n" + strings.Replace(dial, "MODE", "DISABLE", 1)}, ports: none, wantSkips: "-no-mtls -no-mtls -no-mtls"},
+		{name: "the filters are not in the root namespace", world: edits{"rootNamespace: istio-system", elsewhere}, ports: none, wantSkips: "-no-filter -no-filter -no-filter"},
+		{name: "the filters are in a custom root namespace", world: edits{"rootNamespace: istio-system", elsewhere}, filters: "istio-config", ports: all},
+		{name: "the filters are in the pod's namespace", world: edits{"rootNamespace: istio-system", elsewhere}, filters: "streams", ports: all},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
 			if test.filters == "" {
 				test.filters = "istio-system"
 			}
-			state := inWorld(t, strings.NewReplacer(test.world...).Replace(world), test.filters)
+			state := stateWithFilters(t, strings.NewReplacer(test.world...).Replace(world), test.filters)
 			review, pod := mutate(t, strings.NewReplacer(test.pod...).Replace(node), identifiedNode(), state)
 			var skips []string
 			for code := range strings.FieldsSeq(outcomes(review, "principal-builder")) {
@@ -159,12 +157,12 @@ func TestAListenerTakesTheIdentityOnlyWhereAHeaderWithOneArrives(t *testing.T) {
 					skips = append(skips, code)
 				}
 			}
-			if ports := labelled(pod); !slices.Equal(ports, test.ports) || strings.Join(skips, " ") != test.says {
-				t.Errorf("it takes the identity on %d, and said %q", ports, skips)
+			if ports := labeledPorts(pod); !slices.Equal(ports, test.ports) || strings.Join(skips, " ") != test.wantSkips {
+				t.Errorf("mesh identity on ports %d, with skips %q", ports, skips)
 			}
 			for _, change := range review.Changes {
 				if test.ports == nil && strings.HasPrefix(string(change.Reason), "principal-builder/") {
-					t.Errorf("nothing is to be taken over, but: %s", change.Message)
+					t.Errorf("want no changes, got: %s", change.Message)
 				}
 			}
 			again, _ := mutate(t, string(pod.AppendJSON(nil)), identifiedNode(), state)
@@ -175,38 +173,38 @@ func TestAListenerTakesTheIdentityOnlyWhereAHeaderWithOneArrives(t *testing.T) {
 	}
 }
 
-// A template has no proxy yet. What is certain to be in the way is said at once.
-func TestATemplateSaysWhatNoProxyCanChange(t *testing.T) {
+// A template has no sidecar yet, but definite blockers are reported right away.
+func TestTemplateReportsBlockersBeforeInjection(t *testing.T) {
 	t.Parallel()
 	begin, end := strings.Index(node, "  initContainers:"), strings.Index(node, "  containers:")
 	template := node[:begin] + node[end:]
 	without := strings.Replace(world, "selector: {app: kafka}, ports", "selector: {app: kafka}, unread", 1)
-	for _, test := range []struct{ name, world, says string }{
+	for _, test := range []struct{ name, world, wantSkips string }{
 		{"nothing", world, "-no-proxy"},
 		{"no Service has the ports", without, "-no-service -no-service -no-service"},
 	} {
-		review, _ := mutate(t, template, identifiedNode(), inWorld(t, test.world, "istio-system"))
-		if said := outcomes(review, "principal-builder"); said != test.says {
-			t.Errorf("%s: it said %s", test.name, said)
+		review, _ := mutate(t, template, identifiedNode(), stateWithFilters(t, test.world, "istio-system"))
+		if reported := outcomes(review, "principal-builder"); reported != test.wantSkips {
+			t.Errorf("%s: it said %s", test.name, reported)
 		}
 	}
-	// The settings of the server, and the filters by then, decide on other ports.
+	// Other ports depend on the webhook's settings and on the filters at admission time.
 	unnamed := identifiedNode()
 	unnamed.Identity = settings.Default().Identity
-	review, _ := mutate(t, template, unnamed, inWorld(t, world, "istio-system"))
-	if said := outcomes(review, "principal-builder"); said != "-no-proxy" {
-		t.Errorf("without settings it said %s", said)
+	review, _ := mutate(t, template, unnamed, stateWithFilters(t, world, "istio-system"))
+	if reported := outcomes(review, "principal-builder"); reported != "-no-proxy" {
+		t.Errorf("without settings it said %s", reported)
 	}
 }
 
-// whole is a world of which all Services are known, as in a cluster.
-type whole struct {
+// completeState knows all Services, as a live cluster does.
+type completeState struct {
 	*surroundings.Files
-	// young are those that are not in memory yet.
+	// young simulates Services that are not in the cache yet.
 	young bool
 }
 
-func (w whole) Objects(ctx context.Context, kind surroundings.Kind, namespace string) ([]surroundings.Object, bool) {
+func (w completeState) Objects(ctx context.Context, kind surroundings.Kind, namespace string) ([]surroundings.Object, bool) {
 	if w.young && kind == surroundings.Service {
 		return nil, true
 	}
@@ -214,23 +212,23 @@ func (w whole) Objects(ctx context.Context, kind surroundings.Kind, namespace st
 	return objects, true
 }
 
-func TestServicesAreMissedOnlyWhereAllAreKnown(t *testing.T) {
+func TestMissingServiceRequiresCompleteState(t *testing.T) {
 	t.Parallel()
 	_, withoutService, _ := strings.Cut(world, "---")
-	unknown, known := inWorld(t, withoutService, "istio-system"), inWorld(t, world, "istio-system")
+	unknown, known := stateWithFilters(t, withoutService, "istio-system"), stateWithFilters(t, world, "istio-system")
 	for _, test := range []struct {
 		name               string
 		state              surroundings.Surroundings
 		complete, creating bool
 		taken, doubts      bool
 	}{
-		{name: "files without any", state: unknown, taken: true, doubts: true},
-		{name: "complete files without any", state: unknown, complete: true},
-		{name: "files with it", state: known, taken: true},
-		{name: "a cluster without any", state: whole{unknown, false}},
-		{name: "a cluster that is creating them", state: whole{unknown, false}, creating: true, taken: true, doubts: true},
-		{name: "a cluster with it", state: whole{known, false}, taken: true},
-		{name: "a cluster with a young one", state: whole{known, true}, taken: true},
+		{name: "manifests without Services", state: unknown, taken: true, doubts: true},
+		{name: "complete manifests without Services", state: unknown, complete: true},
+		{name: "manifests with the Service", state: known, taken: true},
+		{name: "a cluster without Services", state: completeState{unknown, false}},
+		{name: "a cluster in which the workload is being created", state: completeState{unknown, false}, creating: true, taken: true, doubts: true},
+		{name: "a cluster with the Service", state: completeState{known, false}, taken: true},
+		{name: "a cluster with an uncached Service", state: completeState{known, true}, taken: true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
@@ -240,57 +238,57 @@ func TestServicesAreMissedOnlyWhereAllAreKnown(t *testing.T) {
 				review := NewReview(w, document.NewEditor(doc.Root), &s, test.state, "streams")
 				review.Complete = test.complete
 				All().Mutate(t.Context(), review)
-				if taken := labelled(doc.Root) != nil; taken != test.taken {
+				if taken := labeledPorts(doc.Root) != nil; taken != test.taken {
 					t.Errorf("taken over: %t; it said %s", taken, outcomes(review, "principal-builder"))
 				}
-				if doubts := slices.ContainsFunc(review.Changes, func(c Change) bool { return strings.Contains(c.Message, "if a Service has the port") }); doubts != test.doubts {
-					t.Errorf("it doubts: %t", doubts)
+				if doubts := slices.ContainsFunc(review.Changes, func(c Change) bool { return strings.Contains(c.Message, "provided that a Service exposes the port") }); doubts != test.doubts {
+					t.Errorf("has the Service caveat: %t", doubts)
 				}
 			}
 		})
 	}
 }
 
-// What was set up by hand, or by another Sluice, is not undone; that it refuses everybody is
-// said all the same.
-func TestAListenerThatTakesTheIdentityAlreadyIsLeftAsItIs(t *testing.T) {
+// An existing mesh identity listener is not reverted, but the skip reports that it rejects all
+// clients.
+func TestConvertedListenerIsNotReverted(t *testing.T) {
 	t.Parallel()
-	_, pod := mutate(t, node, identifiedNode(), inWorld(t, world, "istio-system"))
+	_, pod := mutate(t, node, identifiedNode(), stateWithFilters(t, world, "istio-system"))
 	without := strings.Replace(world, ", {name: tcp-controller, port: 9093}", "", 1)
-	for text, says := range map[string]string{world: "-already", without: "-no-service"} {
-		review, _ := mutate(t, string(pod.AppendJSON(nil)), identifiedNode(), inWorld(t, text, "istio-system"))
-		if said := outcomes(review, "principal-builder"); said != says {
-			t.Errorf("it said %s, want %s", said, says)
+	for text, wantSkips := range map[string]string{world: "-already", without: "-no-service"} {
+		review, _ := mutate(t, string(pod.AppendJSON(nil)), identifiedNode(), stateWithFilters(t, text, "istio-system"))
+		if reported := outcomes(review, "principal-builder"); reported != wantSkips {
+			t.Errorf("it said %s, want %s", reported, wantSkips)
 		}
 	}
 }
 
-// To a node that has to stay in plaintext the others are ANONYMOUS, also while they move.
-func TestANodeThatCannotMoveKnowsTheOthers(t *testing.T) {
+// A node that must stay in plaintext sees the others as ANONYMOUS, even during the migration.
+func TestBlockedNodeAdmitsAnonymousPeers(t *testing.T) {
 	t.Parallel()
 	moving := strings.Replace(node, "team: events", PhaseAnnotation+": moving", 1)
 	for text, users := range map[string]string{world: anonymous + ";" + ownID, strings.Replace(world, "PERMISSIVE", "DISABLE", 1): anonymous} {
-		review, pod := mutate(t, moving, identifiedNode(), inWorld(t, text, "istio-system"))
+		review, pod := mutate(t, moving, identifiedNode(), stateWithFilters(t, text, "istio-system"))
 		if got := document.EnvEntry(pod.At("spec", "containers").Items()[0], "KAFKA_SUPER_USERS").Get("value").Text(); got != users {
 			t.Errorf("the super users are %q, want %q; it said %s", got, users, outcomes(review, "principal-builder"))
 		}
 	}
 }
 
-// What a broker sends to controllers, which take the identity by themselves, has to have one.
-func TestABrokerAloneSendsToControllersThroughItsProxy(t *testing.T) {
+// A broker's traffic to controllers with mesh identity must pass through its sidecar.
+func TestBrokerMustReachControllersThroughItsSidecar(t *testing.T) {
 	t.Parallel()
 	broker := strings.NewReplacer(`"broker,controller"`, "broker", ",CONTROLLER://:9093", "").Replace(node)
 	for annotation, ports := range map[string][]int{"team: events": {9092, 9094}, `traffic.sidecar.istio.io/excludeOutboundPorts: "9093"`: nil} {
-		review, pod := mutate(t, strings.Replace(broker, "team: events", annotation, 1), identifiedNode(), inWorld(t, world, "istio-system"))
-		if got := labelled(pod); !slices.Equal(got, ports) {
-			t.Errorf("with %s it takes the identity on %d, and said %s", annotation, got, outcomes(review, "principal-builder"))
+		review, pod := mutate(t, strings.Replace(broker, "team: events", annotation, 1), identifiedNode(), stateWithFilters(t, world, "istio-system"))
+		if got := labeledPorts(pod); !slices.Equal(got, ports) {
+			t.Errorf("with %s: mesh identity on ports %d, reported %s", annotation, got, outcomes(review, "principal-builder"))
 		}
 	}
 }
 
-// The start script would end, and the node never come up again.
-func TestConfluentServer8WantsAKeyStoreForItsControllers(t *testing.T) {
+// The start script would exit, and the node would never start again.
+func TestConfluentServer8RequiresAControllerKeystore(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct {
 		image, controllers string
@@ -305,14 +303,14 @@ func TestConfluentServer8WantsAKeyStoreForItsControllers(t *testing.T) {
 	} {
 		manifest := strings.ReplaceAll(strings.Replace(node, "apache/kafka:4.1.0", test.image, 1), "CONTROLLER:", test.controllers+":")
 		manifest = strings.Replace(manifest, "value: CONTROLLER}", "value: "+test.controllers+"}", 1)
-		review, pod := mutate(t, manifest, identifiedNode(), inWorld(t, world, "istio-system"))
-		said := outcomes(review, "principal-builder")
-		if taken := labelled(pod) != nil; taken != test.taken || !taken && said != "-no-route" {
-			t.Errorf("%s with the listener %s: taken over: %t; it said %s", test.image, test.controllers, taken, said)
+		review, pod := mutate(t, manifest, identifiedNode(), stateWithFilters(t, world, "istio-system"))
+		reported := outcomes(review, "principal-builder")
+		if taken := labeledPorts(pod) != nil; taken != test.taken || !taken && reported != "-no-route" {
+			t.Errorf("%s with the listener %s: taken over: %t; it said %s", test.image, test.controllers, taken, reported)
 		}
 	}
 	broker := strings.NewReplacer(`"broker,controller"`, "broker", ",CONTROLLER://:9093", "", "apache/kafka:4.1.0", "confluentinc/cp-server:8.0.0").Replace(node)
-	if review, pod := mutate(t, broker, identifiedNode(), inWorld(t, world, "istio-system")); labelled(pod) == nil {
-		t.Errorf("a broker alone was left, for %s", outcomes(review, "principal-builder"))
+	if review, pod := mutate(t, broker, identifiedNode(), stateWithFilters(t, world, "istio-system")); labeledPorts(pod) == nil {
+		t.Errorf("a broker-only node was skipped: %s", outcomes(review, "principal-builder"))
 	}
 }

@@ -9,11 +9,10 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 )
 
-// nodeIn returns a node of a cluster that is in a phase, by the annotation of its
-// namespace, and what was said of it.
-func nodeIn(t *testing.T, now phase, superUsers string) (proven bool, users []string, said string) {
+// nodeIn mutates a node whose namespace is in the given phase, and returns the result.
+func nodeIn(t *testing.T, now phase, superUsers string) (proven bool, users []string, reported string) {
 	t.Helper()
-	asked := identified(9092)
+	asked := identitySettings(9092)
 	manifest := strings.Replace(meshed(""), `"CLIENT://:9092"`, `"PLAINTEXT://:9092"`, 1)
 	if superUsers != "" {
 		manifest = strings.Replace(manifest, "    env:\n", "    env:\n    - {name: KAFKA_SUPER_USERS, value: \""+superUsers+"\"}\n", 1)
@@ -30,14 +29,14 @@ func nodeIn(t *testing.T, now phase, superUsers string) (proven bool, users []st
 
 const ownID = "User:spiffe://cluster.local/ns/streams/sa/kafka"
 
-func TestAPhaseDecidesOnListenersAndAnonymous(t *testing.T) {
+func TestPhaseControlsListenersAndAnonymous(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct {
-		now     phase
-		written string
-		proven  bool
-		users   []string
-		says    string
+		now       phase
+		written   string
+		proven    bool
+		users     []string
+		wantSkips string
 	}{
 		{phaseNone, "", true, []string{ownID}, "listener"},
 		{phaseNone, "User:ANONYMOUS", true, []string{anonymous, ownID}, "listener"},
@@ -52,17 +51,17 @@ func TestAPhaseDecidesOnListenersAndAnonymous(t *testing.T) {
 	} {
 		t.Run(string(test.now)+" "+test.written, func(t *testing.T) {
 			t.Parallel()
-			proven, users, said := nodeIn(t, test.now, test.written)
-			if proven != test.proven || !slices.Equal(users, test.users) || !strings.Contains(said, test.says) {
-				t.Errorf("it takes the identity: %t, the super users are %q, and it said %s", proven, users, said)
+			proven, users, reported := nodeIn(t, test.now, test.written)
+			if proven != test.proven || !slices.Equal(users, test.users) || !strings.Contains(reported, test.wantSkips) {
+				t.Errorf("mesh identity: %t, super users: %q, reported: %s", proven, users, reported)
 			}
 		})
 	}
 }
 
-// While a cluster goes from one phase to the next, nodes of both are there, and each has
-// to know the other as a super user: by its id, or as ANONYMOUS.
-func TestNodesOfNeighbouringPhasesKnowEachOther(t *testing.T) {
+// During a rolling restart, nodes of adjacent phases coexist. Each must have the other as a super
+// user, by its SPIFFE ID or as ANONYMOUS.
+func TestAdjacentPhasesAreCompatible(t *testing.T) {
 	t.Parallel()
 	for _, step := range [][2]phase{{phasePlaintext, phaseMoving}, {phaseMoving, phaseMoved}} {
 		for _, written := range []string{"", "User:ANONYMOUS", "User:admin"} {
@@ -74,27 +73,27 @@ func TestNodesOfNeighbouringPhasesKnowEachOther(t *testing.T) {
 					as = ownID
 				}
 				if !slices.Contains(users, as) {
-					t.Errorf("a node that is %s knows others as %s, who is not among %q", pair[0], as, users)
+					t.Errorf("a node in phase %s sees its peers as %s, which is not in %q", pair[0], as, users)
 				}
-				// It forwards requests in the name by which it knows a client.
+				// A node forwards requests under the principal that it sees for the client.
 				if !proven && otherProven && !slices.Contains(otherUsers, anonymous) {
-					t.Errorf("a node that is %s forwards in the name of ANONYMOUS, who is not among %q of one that is %s", pair[0], otherUsers, pair[1])
+					t.Errorf("a node in phase %s forwards requests as ANONYMOUS, which is not in %q of a node in phase %s", pair[0], otherUsers, pair[1])
 				}
 			}
 		}
 	}
 }
 
-// Whoever comes to that listener would lose all rights.
-func TestAnonymousStaysWhereAListenerIsLeftInPlaintext(t *testing.T) {
+// Clients of that listener would lose all permissions.
+func TestAnonymousIsKeptWithAPlaintextListener(t *testing.T) {
 	t.Parallel()
-	asked := identified(9093)
+	asked := identitySettings(9093)
 	manifest := strings.Replace(meshed(annotated(PhaseAnnotation+": moved")), `"CLIENT://:9092"`, `"PLAINTEXT://:9093,CLIENT://:9092"`, 1)
 	manifest = strings.Replace(manifest, "    env:\n", "    env:\n    - {name: KAFKA_SUPER_USERS, value: \"User:ANONYMOUS\"}\n"+
 		"    - {name: KAFKA_LISTENER_SECURITY_PROTOCOL_MAP, value: \"PLAINTEXT:PLAINTEXT,CLIENT:PLAINTEXT\"}\n", 1)
 	review, pod := mutate(t, manifest, asked, injected())
 	users := document.EnvEntry(pod.At("spec", "containers").Items()[0], "KAFKA_SUPER_USERS").Get("value").Text()
-	if said := outcomes(review, "principal-builder"); !strings.Contains(said, "-anonymous-stays") || users != anonymous+";"+ownID {
-		t.Errorf("the super users are %s, and it said %s", users, said)
+	if reported := outcomes(review, "principal-builder"); !strings.Contains(reported, "-anonymous-stays") || users != anonymous+";"+ownID {
+		t.Errorf("the super users are %s, and it said %s", users, reported)
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-func TestTheTagOfAProxyTellsWhetherItCan(t *testing.T) {
+func TestCapableProxy(t *testing.T) {
 	t.Parallel()
 	for image, capable := range map[string]bool{
 		"docker.io/istio/proxyv2:1.29.0":               true,
@@ -35,20 +35,20 @@ func TestTheTagOfAProxyTellsWhetherItCan(t *testing.T) {
 	}
 }
 
-// meshed is a broker's pod as Istio leaves it.
+// meshed returns a broker pod with an injected sidecar.
 func meshed(metadata string) string {
 	return pod(metadata, "  serviceAccountName: kafka\n  initContainers:\n  - {name: istio-proxy, image: \"istio/proxyv2:1.29.0\", restartPolicy: Always}\n")
 }
 
-// identified are settings with which a listener on a port takes the identity.
-func identified(port int) settings.Settings {
+// identitySettings returns settings that enable mesh identity on a port.
+func identitySettings(port int) settings.Settings {
 	s := settings.Default()
 	s.Mutators = map[string]settings.Mode{"principal-builder": settings.Enforce}
 	s.Identity.Ports, s.Identity.Image = []int{port}, "sluice:1"
 	return s
 }
 
-func TestPrincipalBuilderRunsOnlyWhereItIsAskedForByName(t *testing.T) {
+func TestPrincipalBuilderIsOptIn(t *testing.T) {
 	t.Parallel()
 	asked := settings.Default()
 	asked.Mutators = map[string]settings.Mode{"principal-builder": settings.Shadow}
@@ -58,23 +58,23 @@ func TestPrincipalBuilderRunsOnlyWhereItIsAskedForByName(t *testing.T) {
 		namespace      []string
 		silent         bool
 	}{
-		{"nobody asks", "", settings.Default(), nil, true},
-		{"a mode for all is no request", annotated(`sluice.dev/mode: enforce`), settings.Default(), []string{"sluice.dev/mode", "enforce"}, true},
-		{"the pod asks", annotated(`sluice.dev/principal-builder: enforce`), settings.Default(), nil, false},
-		{"its namespace asks", "", settings.Default(), []string{"sluice.dev/principal-builder", "enforce"}, false},
-		{"the settings ask", "", asked, nil, false},
+		{"not requested", "", settings.Default(), nil, true},
+		{"the general mode does not enable it", annotated(`sluice.dev/mode: enforce`), settings.Default(), []string{"sluice.dev/mode", "enforce"}, true},
+		{"enabled on the pod", annotated(`sluice.dev/principal-builder: enforce`), settings.Default(), nil, false},
+		{"enabled on the namespace", "", settings.Default(), []string{"sluice.dev/principal-builder", "enforce"}, false},
+		{"enabled in the settings", "", asked, nil, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
 			review, _ := mutate(t, meshed(test.metadata), test.settings, injected(test.namespace...))
-			if said := outcomes(review, "principal-builder"); (said == "") != test.silent {
-				t.Errorf("it said %q", said)
+			if reported := outcomes(review, "principal-builder"); (reported == "") != test.silent {
+				t.Errorf("it said %q", reported)
 			}
 		})
 	}
 }
 
-// filters is a world in the mesh whose filters are seen, by namespace/name.
+// filters is cluster state with EnvoyFilters, keyed by namespace/name.
 type filters struct {
 	surroundings.Surroundings
 	seen   surroundings.Knowledge
@@ -94,28 +94,28 @@ func (f filters) Object(_ context.Context, kind surroundings.Kind, namespace, na
 	return surroundings.Object{}, surroundings.Unknown
 }
 
-// A broker whose proxy writes no header refuses everybody, so what can be seen of the
-// filters counts more than the settings.
-func TestAListenerTakesTheIdentityOnlyWhereItsFilterIs(t *testing.T) {
+// A broker whose sidecar sends no header rejects every client, so the actual filters take
+// precedence over the settings.
+func TestListenerRequiresItsEnvoyFilter(t *testing.T) {
 	t.Parallel()
 	filter, err := identity.Filter(9092, "istio-system")
 	if err != nil {
 		t.Fatal(err)
 	}
 	foreign := strings.ReplaceAll(filter, "sluice.dev/identity-9092", "app")
-	asked := identified(9092)
+	asked := identitySettings(9092)
 	for _, test := range []struct {
 		name    string
 		seen    surroundings.Knowledge
 		filters map[string]string
 		taken   bool
 	}{
-		{"nobody can see filters", surroundings.Unknown, nil, true},
-		{"there is none", surroundings.Absent, nil, false},
+		{"filters cannot be read", surroundings.Unknown, nil, true},
+		{"no filter", surroundings.Absent, nil, false},
 		{"in the root namespace", surroundings.Absent, map[string]string{"istio-system/sluice-identity-9092": filter}, true},
 		{"in the pod's namespace", surroundings.Absent, map[string]string{"streams/sluice-identity-9092": filter}, true},
 		{"elsewhere", surroundings.Absent, map[string]string{"other/sluice-identity-9092": filter}, false},
-		{"of another port", surroundings.Absent, map[string]string{"istio-system/sluice-identity-9093": filter}, false},
+		{"for another port", surroundings.Absent, map[string]string{"istio-system/sluice-identity-9093": filter}, false},
 		{"for other pods", surroundings.Absent, map[string]string{"istio-system/sluice-identity-9092": foreign}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -125,17 +125,17 @@ func TestAListenerTakesTheIdentityOnlyWhereItsFilterIs(t *testing.T) {
 			if labelled := pod.At("metadata", "labels", identity.Label(9092)) != nil; labelled != test.taken {
 				t.Errorf("taken over: %t; it said %s", labelled, outcomes(review, "principal-builder"))
 			}
-			if said := outcomes(review, "principal-builder"); !test.taken && said != "-no-filter" {
-				t.Errorf("it said %s", said)
+			if reported := outcomes(review, "principal-builder"); !test.taken && reported != "-no-filter" {
+				t.Errorf("it said %s", reported)
 			}
 		})
 	}
 }
 
-// A script is changed once at most, so it gets the last property that is missing.
-func TestWhatAScriptLacksOfTheIdentityGetsIntoIt(t *testing.T) {
+// A script is edited at most once, so it can get only a single missing property.
+func TestMissingIdentityPropertyIsAddedToScript(t *testing.T) {
 	t.Parallel()
-	asked := identified(9092)
+	asked := identitySettings(9092)
 	const self = "spiffe://cluster.local/ns/streams/sa/kafka"
 	overrides := []string{
 		"process.roles=broker", "listeners=PLAINTEXT://:9092", "listener.security.protocol.map=PLAINTEXT:SSL",
@@ -157,18 +157,18 @@ func TestWhatAScriptLacksOfTheIdentityGetsIntoIt(t *testing.T) {
 
 	without := strings.Replace(script, " --override sluice.identity.self="+self, "", 1)
 	review, root = mutate(t, start(without), asked, injected())
-	if said := outcomes(review, "principal-builder"); said != "-no-route" || root.At("spec", "containers").Items()[0].Get("command").Items()[2].Text() != without {
-		t.Errorf("with two missing it said %s", said)
+	if reported := outcomes(review, "principal-builder"); reported != "-no-route" || root.At("spec", "containers").Items()[0].Get("command").Items()[2].Text() != without {
+		t.Errorf("with two missing properties: reported %s", reported)
 	}
 }
 
-// The pod would be refused, or wait for ever, for a container that is not its own.
-func TestWhatBringsThePlugInFitsThePodAndItsNamespace(t *testing.T) {
+// An injected container must not get the pod rejected or stuck.
+func TestPluginContainerFitsPodAndNamespace(t *testing.T) {
 	t.Parallel()
 	const limits = "apiVersion: v1\nkind: LimitRange\nmetadata: {name: l, namespace: streams}\nspec: {limits: [{type: Container, min: {cpu: 50m}}]}\n"
 	manifest := strings.Replace(meshed(""), `"CLIENT://:9092"`, `"PLAINTEXT://:9092"`, 1)
 	manifest = strings.Replace(manifest, "spec:\n", "spec:\n  securityContext: {runAsUser: 0}\n", 1)
-	asked := identified(9092)
+	asked := identitySettings(9092)
 	asked.Identity.Image = "ghcr.io/sluice-dev/sluice:1"
 	asked.Images = settings.Images{Registry: "mirror.example.com", PullSecrets: []string{"mirror"}}
 	for _, asVolume := range []bool{false, true} {
@@ -184,11 +184,11 @@ func TestWhatBringsThePlugInFitsThePodAndItsNamespace(t *testing.T) {
 			image = container.Get("image")
 			resources := container.Get("resources")
 			if request, limit := resources.At("requests", "cpu").Text(), resources.At("limits", "cpu").Text(); request != "50m" || limit != "100m" {
-				t.Errorf("it asks for %q of a CPU, and takes %q at most", request, limit)
+				t.Errorf("the CPU request is %q and the limit is %q", request, limit)
 			}
 			rights := container.Get("securityContext")
 			if user, _ := rights.Get("runAsUser").Int(); user != nonRoot || rights.At("seccompProfile", "type").Text() != "RuntimeDefault" {
-				t.Errorf("its rights are %s", rights.AppendJSON(nil))
+				t.Errorf("the securityContext is %s", rights.AppendJSON(nil))
 			}
 		}
 		if image.Text() != "mirror.example.com/sluice-dev/sluice:1" {
@@ -197,14 +197,14 @@ func TestWhatBringsThePlugInFitsThePodAndItsNamespace(t *testing.T) {
 	}
 }
 
-func TestANodeKeepsItsPartnersAndKnowsItsOwnName(t *testing.T) {
+func TestTrustDomainsAndPrincipalNameAreRespected(t *testing.T) {
 	t.Parallel()
-	for _, test := range []struct{ name, variable, domains, user, says string }{
-		{"nothing is written", "", "cluster.local", ownID, "listener"},
+	for _, test := range []struct{ name, variable, domains, user, wantSkips string }{
+		{"no trust domains configured", "", "cluster.local", ownID, "listener"},
 		{"a partner", `{name: KAFKA_SLUICE_IDENTITY_TRUST_DOMAINS, value: "cluster.local, partner.example"}`, "cluster.local, partner.example", ownID, "listener"},
-		{"a partner alone", `{name: KAFKA_SLUICE_IDENTITY_TRUST_DOMAINS, value: partner.example}`, "partner.example,cluster.local", ownID, "listener"},
+		{"only a partner", `{name: KAFKA_SLUICE_IDENTITY_TRUST_DOMAINS, value: partner.example}`, "partner.example,cluster.local", ownID, "listener"},
 		{"shorter names", `{name: KAFKA_SLUICE_IDENTITY_PRINCIPAL_NAME, value: "mesh:{namespace}/{service-account}"}`, "cluster.local", "User:mesh:streams/kafka", "listener"},
-		{"names that nobody sees", `{name: KAFKA_SLUICE_IDENTITY_PRINCIPAL_NAME, valueFrom: {secretKeyRef: {name: a, key: b}}}`, "", "", "-unknown-value"},
+		{"an unknown name template", `{name: KAFKA_SLUICE_IDENTITY_PRINCIPAL_NAME, valueFrom: {secretKeyRef: {name: a, key: b}}}`, "", "", "-unknown-value"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
@@ -212,14 +212,14 @@ func TestANodeKeepsItsPartnersAndKnowsItsOwnName(t *testing.T) {
 			if test.variable != "" {
 				manifest = strings.Replace(manifest, "    env:\n", "    env:\n    - "+test.variable+"\n", 1)
 			}
-			review, root := mutate(t, manifest, identified(9092), injected())
+			review, root := mutate(t, manifest, identitySettings(9092), injected())
 			container := root.At("spec", "containers").Items()[0]
 			value := func(name string) string { return document.EnvEntry(container, name).Get("value").Text() }
 			if domains, users := value("KAFKA_SLUICE_IDENTITY_TRUST_DOMAINS"), value("KAFKA_SUPER_USERS"); domains != test.domains || users != test.user {
-				t.Errorf("it lets in %q, and %q may do everything", domains, users)
+				t.Errorf("trust domains are %q, super users are %q", domains, users)
 			}
-			if said := outcomes(review, "principal-builder"); !strings.Contains(said, test.says) {
-				t.Errorf("it said %s", said)
+			if reported := outcomes(review, "principal-builder"); !strings.Contains(reported, test.wantSkips) {
+				t.Errorf("it said %s", reported)
 			}
 		})
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-func TestAScriptIsRewrittenOnlyWhereThatHelpsOrOnRequest(t *testing.T) {
+func TestScriptIsEditedOnlyIfNeededOrRequested(t *testing.T) {
 	const spec = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: k-0\n  namespace: streams\n%sspec:\n  hostname: k-0\n  subdomain: k\n  containers:\n  - {name: k, image: x, command: %s}\n"
 	const overrides = "config/kraft/controller.properties --override listeners=CONTROLLER://k-0.k:9093 --override controller.quorum.voters=0@k-0.k:9093"
 	script := fmt.Sprintf("[sh, -c, %q]", "exec kafka-server-start.sh "+overrides)
@@ -28,12 +28,12 @@ func TestAScriptIsRewrittenOnlyWhereThatHelpsOrOnRequest(t *testing.T) {
 		{"unknown delivery", "", script, settings.Default(), injected(), "-script"},
 		{"delivery to the pod", "", script, settings.Default(), delivering{injected(), surroundings.DeliveryPodIP}, "-script"},
 		{"delivery to localhost", "", script, settings.Default(), delivering{injected(), surroundings.DeliveryLocalhost}, "rebound"},
-		{"a pod that asks", annotated("sluice.dev/quorum-listen: enforce"), script, settings.Default(), injected(), "rebound"},
-		{"a namespace that asks", "", script, settings.Default(), injected("sluice.dev/quorum-listen", "enforce"), "rebound"},
-		{"settings that ask", "", script, bySettings, injected(), "rebound"},
-		{"a shadow is no request", "", script, shadowed, injected(), "-script"},
-		{"nor is a mode for all", annotated("sluice.dev/mode: enforce"), script, settings.Default(), injected(), "-script"},
-		{"words that no shell reads are no script", "", words, settings.Default(), injected(), "rebound"},
+		{"enabled on the pod", annotated("sluice.dev/quorum-listen: enforce"), script, settings.Default(), injected(), "rebound"},
+		{"enabled on the namespace", "", script, settings.Default(), injected("sluice.dev/quorum-listen", "enforce"), "rebound"},
+		{"enabled in the settings", "", script, bySettings, injected(), "rebound"},
+		{"shadow mode does not enable script edits", "", script, shadowed, injected(), "-script"},
+		{"the general mode does not enable script edits", annotated("sluice.dev/mode: enforce"), script, settings.Default(), injected(), "-script"},
+		{"a plain command line is not a script", "", words, settings.Default(), injected(), "rebound"},
 	} {
 		review, _ := mutate(t, fmt.Sprintf(spec, test.annotations, test.command), test.settings, test.world)
 		if got := outcomes(review, "quorum-listen"); got != test.want {
@@ -42,7 +42,7 @@ func TestAScriptIsRewrittenOnlyWhereThatHelpsOrOnRequest(t *testing.T) {
 	}
 }
 
-// delivering is a world in which proxies deliver to a known place.
+// delivering is cluster state with a known inbound delivery.
 type delivering struct {
 	surroundings.Surroundings
 	delivery surroundings.Delivery
@@ -74,20 +74,20 @@ func TestAControllerKeepsTheEndpointThatItAdvertises(t *testing.T) {
 	}
 }
 
-// A leader of Kafka 3.9 to 4.2 whose listener has no host tells the others the name of its pod.
-func TestAControllerLosesItsHostOnlyWhereOthersCanDialItsPod(t *testing.T) {
+// In Kafka 3.9 to 4.2, a leader whose listener has no host advertises its pod's hostname.
+func TestControllerIsReboundOnlyWithAResolvableHostname(t *testing.T) {
 	const spec = "apiVersion: %s\nkind: %s\nmetadata: {name: k, namespace: streams}\nspec: {%s template: {metadata: {labels: {app: k}}, spec: {%s containers: " +
 		"[{name: k, image: 'apache/kafka:%s', env: [{name: KAFKA_PROCESS_ROLES, value: controller}, {name: KAFKA_CONTROLLER_LISTENER_NAMES, value: CONTROLLER}, " +
 		"{name: KAFKA_LISTENERS, value: 'CONTROLLER://%s:9093'}, {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: '1@%[6]s:9093,2@k-2:9093'}%s]}]}}}\n"
 	for _, test := range []struct{ name, kind, owner, pod, version, host, env, want string }{
 		{"a StatefulSet's pod", "StatefulSet", "serviceName: k,", "", "4.1.0", "k-0.k", "", "rebound"},
 		{"a StatefulSet without a Service", "StatefulSet", "", "", "4.1.0", "k-0", "", "-advertised-would-change"},
-		{"a Service of its own", "Deployment", "", "", "4.1.0", "k-1", "", "-advertised-would-change"},
-		{"a version that nobody knows", "Deployment", "", "", "latest", "k-1", "", "-advertised-would-change"},
-		{"a version that dials the voters alone", "Deployment", "", "", "3.8.1", "k-1", "", "rebound"},
-		{"a version that tells what the voters say", "Deployment", "", "", "4.3.0", "k-1", "", "rebound"},
+		{"a Deployment with its own Service", "Deployment", "", "", "4.1.0", "k-1", "", "-advertised-would-change"},
+		{"an unknown version", "Deployment", "", "", "latest", "k-1", "", "-advertised-would-change"},
+		{"a version that only uses the static voters", "Deployment", "", "", "3.8.1", "k-1", "", "rebound"},
+		{"a version that advertises the voter address", "Deployment", "", "", "4.3.0", "k-1", "", "rebound"},
 		{"a name in a subdomain", "Deployment", "", "hostname: k-1, subdomain: k,", "4.1.0", "k-1", "", "rebound"},
-		{"the name that the pod has", "Deployment", "", "hostname: k-1,", "4.1.0", "k-1", "", "rebound"},
+		{"the pod's own hostname", "Deployment", "", "hostname: k-1,", "4.1.0", "k-1", "", "rebound"},
 		{"an entry in advertised.listeners", "Deployment", "", "", "4.1.0", "k-1",
 			", {name: KAFKA_ADVERTISED_LISTENERS, value: 'CONTROLLER://k-1:9093'}", "rebound"},
 	} {

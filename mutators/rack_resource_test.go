@@ -31,7 +31,7 @@ func TestAKafkaResourceWithARackGetsTheReplicaSelector(t *testing.T) {
 		{"requested by a controller pool", variableRack, rackPool("shop", "controller"), ""},
 		{"requested by another cluster's pool", variableRack, rackPool("other", "broker"), ""},
 		{"own selector", variableRack + "config: {replica.selector.class: com.example.Nearest}, " + rackTemplate, "", "com.example.Nearest"},
-		{"config is no mapping", variableRack + "config: text, " + rackTemplate, "", ""},
+		{"config is not a mapping", variableRack + "config: text, " + rackTemplate, "", ""},
 		{"no rack", rackTemplate, rackPool("shop", "broker"), ""},
 		{"not requested", topologyRack, "", ""},
 		{"shadow mode", variableRack + strings.Replace(rackTemplate, "enforce", "shadow", 1), "", ""},
@@ -51,7 +51,7 @@ func TestAKafkaResourceWithARackGetsTheReplicaSelector(t *testing.T) {
 	}
 }
 
-func TestAResourceThatCannotTakeTheReplicaSelectorReportsIt(t *testing.T) {
+func TestUnsupportedResourceReportsTheReplicaSelector(t *testing.T) {
 	const confluent = "{apiVersion: platform.confluent.io/v1beta1, kind: Kafka, metadata: {name: k}, spec: {podTemplate: {annotations: {sluice.dev/rack: enforce}}, " +
 		"rackAssignment: {nodeLabels: [topology.kubernetes.io/zone]}"
 	const koperator = "{apiVersion: kafka.banzaicloud.io/v1beta1, kind: KafkaCluster, metadata: {name: k}, spec: {rackAwareness: {labels: [topology.kubernetes.io/zone]}, " +

@@ -13,8 +13,9 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// racked is what becomes of a broker whose pod has annotations, in a namespace that has some, too.
-func racked(t *testing.T, annotations string, zoneless bool) (pod string, codes []verdict.Code) {
+// mutateRack runs the mutators on a broker pod with the given annotations, in a namespace that has
+// annotations too.
+func mutateRack(t *testing.T, annotations string, zoneless bool) (pod string, codes []verdict.Code) {
 	t.Helper()
 	root, err := document.ParseJSON([]byte(`{"apiVersion":"v1","kind":"Pod","metadata":{"name":"kafka-0","namespace":"events","annotations":{` + annotations + `}},
 		"spec":{"containers":[{"name":"kafka","image":"confluentinc/cp-kafka:7.9.0","env":[{"name":"KAFKA_ZOOKEEPER_CONNECT","value":"zookeeper:2181"}]}]}}`))
@@ -43,7 +44,7 @@ func racked(t *testing.T, annotations string, zoneless bool) (pod string, codes 
 	return string(root.AppendJSON(nil)), codes
 }
 
-func TestOnlyThePodsOwnAnnotationAsksForARack(t *testing.T) {
+func TestRackRequiresThePodAnnotation(t *testing.T) {
 	for annotations, want := range map[string][]verdict.Code{
 		``:                            {verdict.RackNamespace},
 		`"sluice.dev/mode":"enforce"`: {verdict.RackNamespace},
@@ -51,26 +52,27 @@ func TestOnlyThePodsOwnAnnotationAsksForARack(t *testing.T) {
 		`"sluice.dev/rack":"off"`:     {verdict.ModeOff},
 		`"sluice.dev/rack":"yes"`:     {verdict.ModeInvalid},
 	} {
-		if _, codes := racked(t, annotations, false); !slices.Equal(codes, want) {
+		if _, codes := mutateRack(t, annotations, false); !slices.Equal(codes, want) {
 			t.Errorf("{%s}: %v, want %v", annotations, codes, want)
 		}
 	}
 }
 
-// Servers may disagree about it while a cluster is updated, and their brokers must not.
-func TestWithoutAZoneBrokersAreGivenTheSame(t *testing.T) {
-	zoned, _ := racked(t, `"sluice.dev/rack":"enforce"`, false)
-	pod, codes := racked(t, `"sluice.dev/rack":"enforce"`, true)
+// Webhook replicas may disagree about zones during a cluster upgrade, but all brokers must get the
+// same patch.
+func TestRackPatchIsTheSameWithoutAZone(t *testing.T) {
+	zoned, _ := mutateRack(t, `"sluice.dev/rack":"enforce"`, false)
+	pod, codes := mutateRack(t, `"sluice.dev/rack":"enforce"`, true)
 	if pod != zoned || !strings.Contains(pod, "topology.kubernetes.io/zone") {
-		t.Errorf("the pod is\n%s\nand not\n%s", pod, zoned)
+		t.Errorf("got pod\n%s\nwant\n%s", pod, zoned)
 	}
 	if !slices.Contains(codes, verdict.RackNoZone) {
-		t.Errorf("nothing says that no zone may arrive: %v", codes)
+		t.Errorf("no skip warns that the zone may be missing: %v", codes)
 	}
 }
 
-// Another mutator has rewritten the script before.
-func TestARackStandsBesideWhatOthersHaveChangedInAScript(t *testing.T) {
+// An earlier mutator has already edited the script.
+func TestRackKeepsEarlierScriptEdits(t *testing.T) {
 	root, err := document.ParseJSON([]byte(`{"apiVersion":"v1","kind":"Pod","metadata":{"name":"kafka-0","annotations":{"sluice.dev/rack":"enforce"}},"spec":{"containers":[{"name":"kafka","image":"x","command":["sh","-c",
 		"exec kafka-server-start.sh /c.properties --override process.roles=broker,controller --override controller.listener.names=C --override controller.quorum.voters=0@kafka-0.k:9093 --override listeners=P://:9092,C://kafka-0.k:9093 --override advertised.listeners=P://kafka-0.k:9092,C://kafka-0.k:9093"]}]}}`))
 	if err != nil {

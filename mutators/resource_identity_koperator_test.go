@@ -9,7 +9,8 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// koperatorCluster is a resource with a listener for the mesh; SPEC is the rest of its spec, and MORE that of the listener.
+// koperatorCluster is a resource with one eligible listener. SPEC adds spec fields, and MORE adds
+// listener fields.
 const koperatorCluster = "{apiVersion: kafka.banzaicloud.io/v1beta1, kind: KafkaCluster, metadata: {name: k, namespace: n}, spec: {" +
 	"SPEC, listenersConfig: {sslSecrets: {create: true}, internalListeners: [{name: mesh, type: plaintext, containerPort: 9092MORE}]}}}"
 
@@ -17,16 +18,16 @@ func koperator(spec, more string) string {
 	return strings.NewReplacer("SPEC", spec, "MORE", more).Replace(koperatorCluster)
 }
 
-func TestAKafkaClusterSaysWhatIsInTheWayOfTheIdentity(t *testing.T) {
+func TestKoperatorIdentityBlockers(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct {
 		name, spec, more string
 		want             verdict.Code
 	}{
-		{"nothing", "brokers: [{id: 0, brokerConfig: {}}]", "", verdict.PrincipalListener},
+		{"nothing", "no blocker", "", verdict.PrincipalListener},
 		{"a group without brokers", "brokerConfigGroups: {a: {}}", "", verdict.PrincipalListener},
-		{"a listener of the nodes", "brokers: [{id: 0}]", ", usedForInnerBrokerCommunication: true", verdict.PrincipalNoFilter},
-		{"a listener of the operator", "brokers: [{id: 0}]", ", usedForKafkaAdminCommunication: true", verdict.PrincipalNoFilter},
+		{"the inter-broker listener", "brokers: [{id: 0}]", ", usedForInnerBrokerCommunication: true", verdict.PrincipalNoFilter},
+		{"the operator's listener", "brokers: [{id: 0}]", ", usedForKafkaAdminCommunication: true", verdict.PrincipalNoFilter},
 		{
 			"a group outside of the mesh", "brokerConfigGroups: {a: {}, b: {brokerLabels: {sidecar.istio.io/inject: 'false'}}}, brokers: [{id: 0, brokerConfigGroup: a}, {id: 1, brokerConfigGroup: b}]",
 			"", verdict.NotInMesh,
@@ -36,32 +37,32 @@ func TestAKafkaClusterSaysWhatIsInTheWayOfTheIdentity(t *testing.T) {
 				"brokers: [{id: 0, brokerConfigGroup: a}, {id: 1, brokerConfigGroup: b}]", "", verdict.PrincipalListener,
 		},
 		{
-			"one broker past its proxy", "brokerConfigGroups: {a: {}}, brokers: [{id: 0, brokerConfigGroup: a}, " +
+			"one broker bypasses its sidecar", "brokerConfigGroups: {a: {}}, brokers: [{id: 0, brokerConfigGroup: a}, " +
 				"{id: 1, brokerConfigGroup: a, brokerConfig: {brokerAnnotations: {traffic.sidecar.istio.io/excludeInboundPorts: '9092'}}}]", "", verdict.PrincipalExcludedPort,
 		},
-		{"dynamic settings of one broker", "brokers: [{id: 0, brokerConfig: {config: 'background.threads=20'}}]", "", verdict.PrincipalNoRoute},
-		{"a comment in their place", "brokers: [{id: 0, brokerConfig: {config: '# none'}}]", "", verdict.PrincipalListener},
+		{"dynamic config on one broker", "brokers: [{id: 0, brokerConfig: {config: 'background.threads=20'}}]", "", verdict.PrincipalNoRoute},
+		{"dynamic config with only a comment", "brokers: [{id: 0, brokerConfig: {config: '# none'}}]", "", verdict.PrincipalListener},
 		{
-			"super users of one broker in a phase", "brokers: [{id: 0, readOnlyConfig: 'super.users=User:a', brokerConfig: {brokerAnnotations: {sluice.dev/identity-phase: moving}}}]",
+			"per-broker super users during a phase", "brokers: [{id: 0, readOnlyConfig: 'super.users=User:a', brokerConfig: {brokerAnnotations: {sluice.dev/identity-phase: moving}}}]",
 			"", verdict.PrincipalNoRoute,
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			_, changes, skips := mutateResource(t, koperator(test.spec, test.more), described())
-			said := reasons(changes)
-			taken := slices.Contains(said, verdict.PrincipalListener)
+			_, changes, skips := mutateResource(t, koperator(test.spec, test.more), resourceSettings())
+			reported := reasons(changes)
+			taken := slices.Contains(reported, verdict.PrincipalListener)
 			for i := range skips {
-				said = append(said, skips[i].Reason)
+				reported = append(reported, skips[i].Reason)
 			}
-			if taken != (test.want == verdict.PrincipalListener) || !slices.Contains(said, test.want) {
-				t.Errorf("said %v: %+v", said, skips)
+			if taken != (test.want == verdict.PrincipalListener) || !slices.Contains(reported, test.want) {
+				t.Errorf("said %v: %+v", reported, skips)
 			}
 		})
 	}
 }
 
-func TestNoShapeOfAKafkaClusterIsAPanicAndASecondRunChangesNothing(t *testing.T) {
+func TestKoperatorIdentityIsIdempotentOnMalformedInput(t *testing.T) {
 	t.Parallel()
 	for _, phase := range []string{"", "plaintext", "moving", "moved", "other"} {
 		group := "brokerConfigGroups: {a: {brokerAnnotations: {sluice.dev/identity-phase: '" + phase + "'}}}, "
@@ -70,8 +71,8 @@ func TestNoShapeOfAKafkaClusterIsAPanicAndASecondRunChangesNothing(t *testing.T)
 			`readOnlyConfig: "authorizer.class.name=a\nsuper.users=User:ANONYMOUS"`, `readOnlyConfig: "listener.name.mesh.ssl.engine.factory.class=dev.sluice.kafka.MeshIdentitySslEngineFactory\\"`,
 		} {
 			for _, more := range []string{"", "}, x, {type: ssl, name: mesh, containerPort: 9092", "}, {type: [], name: {}, containerPort: a"} {
-				root, _, _ := mutateResource(t, koperator(group+spec, more), described())
-				if _, changes, _ := mutateResource(t, string(root.AppendJSON(nil)), described()); len(changes) != 0 {
+				root, _, _ := mutateResource(t, koperator(group+spec, more), resourceSettings())
+				if _, changes, _ := mutateResource(t, string(root.AppendJSON(nil)), resourceSettings()); len(changes) != 0 {
 					t.Errorf("%s %s%s: a second run changes %v", phase, spec, more, changes)
 				}
 			}
@@ -79,9 +80,9 @@ func TestNoShapeOfAKafkaClusterIsAPanicAndASecondRunChangesNothing(t *testing.T)
 	}
 }
 
-func TestInShadowAKafkaClusterStays(t *testing.T) {
+func TestKoperatorIdentityInShadowMode(t *testing.T) {
 	t.Parallel()
-	s := described()
+	s := resourceSettings()
 	s.Mode, s.Mutators = settings.Shadow, map[string]settings.Mode{"principal-builder": settings.Shadow}
 	root, changes, _ := mutateResource(t, koperator("readOnlyConfig: a=b, brokers: [{id: 0}]", ""), s)
 	if !slices.Contains(reasons(changes), verdict.PrincipalListener) || root.At("spec", "readOnlyConfig").Text() != "a=b" {

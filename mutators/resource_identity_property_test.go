@@ -16,7 +16,8 @@ import (
 	"github.com/sluice-dev/sluice/surroundings/surroundingstest"
 )
 
-// The model in this file reads resources by itself, so that it shares no error with the mutator.
+// The model in this file parses resources independently, so that it cannot share a bug with the
+// mutator.
 
 var (
 	modelClients = []string{"billing", "search-2"}
@@ -101,7 +102,7 @@ func (c *runningStrimzi) inject(t *testing.T, before *document.Node, phase strin
 	if e.Set(annotations, PhaseAnnotation, document.NewString(phase)); phase == "" {
 		e.Remove(annotations.Get(PhaseAnnotation))
 	}
-	s := described()
+	s := resourceSettings()
 	s.Identity.Ports = []int{9092, 9093}
 	changes, _ := Resource(t.Context(), operators.ReadResource(after), after, e, &s, c.state, "bus", "")
 	lines := make([]string, len(changes))

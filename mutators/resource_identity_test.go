@@ -13,16 +13,17 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// strimziKafka is a resource; its %s is the rest of spec.kafka, and what stands behind that.
+// strimziKafka is a Kafka resource. REST adds fields to spec.kafka and after it.
 const strimziKafka = "{apiVersion: kafka.strimzi.io/v1, kind: Kafka, metadata: {name: k, namespace: n}, spec: {kafka: {listeners: [LISTENERS]REST}}}"
 
 func strimziResource(listeners, rest string) string {
 	return strings.NewReplacer("LISTENERS", listeners, "REST", rest).Replace(strimziKafka)
 }
 
-// described are settings for a resource, whose proxies nobody can ask.
-func described() settings.Settings {
-	s := identified(9092)
+// resourceSettings enables mesh identity and assumes a recent proxy, since a resource has no
+// sidecar to inspect.
+func resourceSettings() settings.Settings {
+	s := identitySettings(9092)
 	s.Identity.AssumeProxy = true
 	return s
 }
@@ -36,9 +37,9 @@ func reasons(changes []Change) (all []verdict.Code) {
 	return all
 }
 
-func TestAResourceIsLeftAloneWhereNobodyAsksForTheIdentity(t *testing.T) {
+func TestResourceIdentityIsOptIn(t *testing.T) {
 	t.Parallel()
-	s := described()
+	s := resourceSettings()
 	s.Mutators = nil
 	root, changes, skips := mutateResource(t, strimziResource(meshListener, ""), s)
 	if slices.Contains(reasons(changes), verdict.PrincipalListener) || root.At("spec", "kafka", "listeners").Items()[0].Get("authentication") != nil {
@@ -46,25 +47,25 @@ func TestAResourceIsLeftAloneWhereNobodyAsksForTheIdentity(t *testing.T) {
 	}
 	asked := strimziResource(meshListener, ", template: {pod: {metadata: {annotations: {sluice.dev/principal-builder: enforce}}}}")
 	if _, changes, _ := mutateResource(t, asked, s); !slices.Contains(reasons(changes), verdict.PrincipalListener) {
-		t.Errorf("asked for by an annotation, and changed %v", changes)
+		t.Errorf("with the annotation: changed %v", changes)
 	}
 }
 
-func TestAResourceSaysWhatIsInTheWayOfTheIdentity(t *testing.T) {
+func TestStrimziIdentityBlockers(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct {
 		name, listeners, rest string
 		want                  verdict.Code
 	}{
 		{"a port without a filter", "{name: a, port: 9095, type: internal, tls: false}", "", verdict.PrincipalNoFilter},
-		{"clients from outside", "{name: a, port: 9092, type: nodeport, tls: false}", "", verdict.PrincipalOutside},
-		{"TLS alone", "{name: a, port: 9092, type: internal, tls: true}", "", verdict.PrincipalNoFilter},
-		{"a port past the proxy", meshListener, `, template: {pod: {metadata: {annotations: {traffic.sidecar.istio.io/excludeInboundPorts: "9092"}}}}`, verdict.PrincipalExcludedPort},
-		{"another redirection", meshListener, ", template: {pod: {metadata: {annotations: {sidecar.istio.io/interceptionMode: TPROXY}}}}", verdict.PrincipalRedirection},
+		{"an external listener", "{name: a, port: 9092, type: nodeport, tls: false}", "", verdict.PrincipalOutside},
+		{"only a TLS listener", "{name: a, port: 9092, type: internal, tls: true}", "", verdict.PrincipalNoFilter},
+		{"a port that bypasses the sidecar", meshListener, `, template: {pod: {metadata: {annotations: {traffic.sidecar.istio.io/excludeInboundPorts: "9092"}}}}`, verdict.PrincipalExcludedPort},
+		{"another interception mode", meshListener, ", template: {pod: {metadata: {annotations: {sidecar.istio.io/interceptionMode: TPROXY}}}}", verdict.PrincipalRedirection},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			_, changes, skips := mutateResource(t, strimziResource(test.listeners, test.rest), described())
+			_, changes, skips := mutateResource(t, strimziResource(test.listeners, test.rest), resourceSettings())
 			if slices.Contains(reasons(changes), verdict.PrincipalListener) || !slices.ContainsFunc(skips, func(skip Skip) bool { return skip.Reason == test.want }) {
 				t.Errorf("changed %v, skipped %+v", changes, skips)
 			}
@@ -72,7 +73,7 @@ func TestAResourceSaysWhatIsInTheWayOfTheIdentity(t *testing.T) {
 	}
 }
 
-func TestNoShapeOfAKafkaResourceIsAPanicAndASecondRunChangesNothing(t *testing.T) {
+func TestStrimziIdentityIsIdempotentOnMalformedInput(t *testing.T) {
 	t.Parallel()
 	for _, phase := range []string{"", "plaintext", "moving", "moved", "other"} {
 		for _, rest := range []string{
@@ -83,8 +84,8 @@ func TestNoShapeOfAKafkaResourceIsAPanicAndASecondRunChangesNothing(t *testing.T
 		} {
 			rest := ", template: {pod: {metadata: {annotations: {sluice.dev/identity-phase: '" + phase + "'}}}}" + rest
 			for _, listeners := range []string{meshListener, "x", "{port: a}", "{name: mesh, port: 9092, type: internal, authentication: x}"} {
-				root, _, _ := mutateResource(t, strimziResource(listeners, rest), described())
-				if _, changes, _ := mutateResource(t, string(root.AppendJSON(nil)), described()); len(changes) != 0 {
+				root, _, _ := mutateResource(t, strimziResource(listeners, rest), resourceSettings())
+				if _, changes, _ := mutateResource(t, string(root.AppendJSON(nil)), resourceSettings()); len(changes) != 0 {
 					t.Errorf("%s %s: a second run changes %v", listeners, rest, changes)
 				}
 			}
@@ -92,9 +93,9 @@ func TestNoShapeOfAKafkaResourceIsAPanicAndASecondRunChangesNothing(t *testing.T
 	}
 }
 
-func TestInShadowAResourceStays(t *testing.T) {
+func TestStrimziIdentityInShadowMode(t *testing.T) {
 	t.Parallel()
-	s := described()
+	s := resourceSettings()
 	s.Mode, s.Mutators = settings.Shadow, map[string]settings.Mode{"principal-builder": settings.Shadow}
 	root, changes, _ := mutateResource(t, strimziResource(meshListener, ", authorization: {type: simple}"), s)
 	if !slices.Contains(reasons(changes), verdict.PrincipalListener) || root.At("spec", "kafka", "config") != nil {
@@ -102,15 +103,16 @@ func TestInShadowAResourceStays(t *testing.T) {
 	}
 }
 
-// A listener that takes the identity refuses everybody where proxies are too old, and no webhook can help it.
-func TestAResourceWaitsForTheVersionOfTheProxies(t *testing.T) {
+// With proxies that are too old, a converted listener rejects every client, and the webhook cannot
+// prevent that.
+func TestResourceIdentityRequiresTheIstioVersion(t *testing.T) {
 	t.Parallel()
 	for istio, taken := range map[string]bool{"": false, "1.28": false, "1.29": true, "1.31.0": true} {
 		root := documenttest.Parse(t, strimziResource(meshListener, ""))
-		s := identified(9092)
+		s := identitySettings(9092)
 		changes, skips := Resource(t.Context(), operators.ReadResource(root), root, document.NewEditor(root), &s, surroundings.None{}, "", istio)
 		if got := slices.Contains(reasons(changes), verdict.PrincipalListener); got != taken {
-			t.Errorf("with Istio %q: taken is %t, skipped %+v", istio, got, skips)
+			t.Errorf("with Istio %q: converted is %t, skipped %+v", istio, got, skips)
 		}
 	}
 }

@@ -29,7 +29,7 @@ func mutateResource(t *testing.T, text string, s settings.Settings) (root *docum
 
 const pravegaResource = "{apiVersion: zookeeper.pravega.io/v1beta1, kind: ZookeeperCluster, metadata: {name: z}, spec: "
 
-func TestResourcesAreWrittenAsTheirModesSay(t *testing.T) {
+func TestResourceHonorsModes(t *testing.T) {
 	shadow, off := settings.Default(), settings.Default()
 	shadow.Mode, off.Mode = settings.Shadow, settings.Off
 	root, changes, _ := mutateResource(t, pravegaResource+"{}}", shadow)
@@ -42,11 +42,11 @@ func TestResourcesAreWrittenAsTheirModesSay(t *testing.T) {
 	}
 	root, changes, _ = mutateResource(t, pravegaResource+"{pod: {annotations: {sluice.dev/mode: shadow}}}}", settings.Default())
 	if len(changes) != 2 || root.At("spec", "config") != nil {
-		t.Errorf("by the pods' annotation: %v, %s", changes, root.AppendJSON(nil))
+		t.Errorf("with the pod annotation: %v, %s", changes, root.AppendJSON(nil))
 	}
 }
 
-func TestAListenerForClientsOutsideHasTheModeOfAllMutatorsInAResource(t *testing.T) {
+func TestResourceExposeUsesTheGeneralMode(t *testing.T) {
 	const kafka = "{apiVersion: kafka.strimzi.io/v1, kind: Kafka, metadata: {name: k}, spec: {kafka: {listeners: [], template: {pod: {metadata: {annotations: " +
 		"{sluice.dev/expose: kafka.example.com, sluice.dev/mode: %s}}}}}}}"
 	for mode, want := range map[string]int{"enforce": 1, "shadow": 0, `"off"`: 0} {
@@ -57,7 +57,7 @@ func TestAListenerForClientsOutsideHasTheModeOfAllMutatorsInAResource(t *testing
 	}
 }
 
-func TestResourcesThatAreMalformedAreLeftAlone(t *testing.T) {
+func TestMalformedResourcesAreNotChanged(t *testing.T) {
 	root, changes, skips := mutateResource(t, pravegaResource+`{config: {quorumListenOnAllIPs: true}, pod: {annotations: {proxy.istio.io/config: "{"}}}}`, settings.Default())
 	if len(changes) != 0 || len(skips) == 0 || root.At("spec", "pod", "annotations", "proxy.istio.io/config").Text() != "{" {
 		t.Errorf("%v %v", changes, skips)
@@ -67,7 +67,7 @@ func TestResourcesThatAreMalformedAreLeftAlone(t *testing.T) {
 		if skip.Reason == verdict.HoldMalformed {
 			malformed++
 			if at := skip.Near.Node; at == nil || at.Key != "proxy.istio.io/config" {
-				t.Errorf("it points at %v", at)
+				t.Errorf("the skip points at %v", at)
 			}
 		}
 	}
@@ -76,7 +76,7 @@ func TestResourcesThatAreMalformedAreLeftAlone(t *testing.T) {
 	}
 }
 
-func TestNoShapeOfAResourceIsAPanic(t *testing.T) {
+func TestMalformedResourcesDoNotPanic(t *testing.T) {
 	for _, spec := range []string{
 		"{pod: x}", "{pod: null}", "{pod: [a]}", "{pod: {annotations: [a], labels: x}}", "{config: null}", "{config: [x]}",
 		"{config: {quorumListenOnAllIPs: {a: b}}}", "{pod: {annotations: {proxy.istio.io/config: {a: b}}}}",

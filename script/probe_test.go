@@ -8,7 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-func TestWhatAnExecProbeNeeds(t *testing.T) {
+func TestNeeded(t *testing.T) {
 	tests := []struct{ name, command, want string }{
 		{"nothing", `[]`, ""},
 		{"a program", `[zkServer.sh, status]`, "zkServer.sh status"},
@@ -16,12 +16,12 @@ func TestWhatAnExecProbeNeeds(t *testing.T) {
 		{"a file that a shell runs", `[bash, -e, /scripts/ready.sh]`, "/scripts/ready.sh"},
 		{"a pipeline", `[sh, -c, "echo srvr | nc -w 2 localhost 2181 | grep Mode"]`, "echo srvr | nc -w 2 localhost 2181 | grep Mode"},
 		{"a pipeline in a wrapper", `[sh, -c, "echo srvr | timeout 2 nc localhost 2181 |& grep 'Mode'"]`, "echo srvr | nc localhost 2181 | grep Mode"},
-		{"a text that is read", `[bash, -c, 'nc localhost 2181 <<< "srvr" | grep Mode']`, "nc localhost 2181 srvr | grep Mode"},
-		{"two that are needed", `[sh, -ec, "a b && c >/dev/null 2>&1"]`, "a b; c"},
-		{"or an error", `[sh, -c, "a || exit 1"]`, "a"},
+		{"a here-string", `[bash, -c, 'nc localhost 2181 <<< "srvr" | grep Mode']`, "nc localhost 2181 srvr | grep Mode"},
+		{"two commands joined by &&", `[sh, -ec, "a b && c >/dev/null 2>&1"]`, "a b; c"},
+		{"a command with || exit 1", `[sh, -c, "a || exit 1"]`, "a"},
 		{"or false", `[sh, -c, "a || false"]`, "a"},
 		{"or success", `[sh, -c, "a || exit 0"]`, ""},
-		{"one of two", `[sh, -c, "a || b"]`, ""},
+		{"two alternatives", `[sh, -c, "a || b"]`, ""},
 		{"a shell in a shell", `[sh, -c, "exec bash -c 'a | b'"]`, "a | b"},
 		{"too many shells", `[sh, -c, "sh -c \"sh -c 'sh -c a'\""]`, ""},
 		{"variables", `[sh, -c, "a --port=$PORT \"${HOST}x\" $(b)"]`, "a --port=$ $x $"},
@@ -32,7 +32,7 @@ func TestWhatAnExecProbeNeeds(t *testing.T) {
 		{"a branch", `[sh, -c, "if a; then b; fi"]`, ""},
 		{"a pipeline with a list", `[sh, -c, "a | (b && c)"]`, ""},
 		{"no script", `[sh, -c]`, ""},
-		{"a script with a mistake", `[sh, -c, "a | ("]`, ""},
+		{"a script with a syntax error", `[sh, -c, "a | ("]`, ""},
 		{"a wrapper alone", `[exec]`, ""},
 	}
 	for _, test := range tests {

@@ -8,7 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-func TestTheNearestActionCounts(t *testing.T) {
+func TestActionPrecedence(t *testing.T) {
 	read, err := settings.Parse([]byte(`actions:
   default: audit
   rules: {mesh: deny, mesh/host-port: warn, quorum: off}
@@ -29,17 +29,17 @@ func TestTheNearestActionCounts(t *testing.T) {
 		want                  verdict.Action
 		key                   string
 	}{
-		{"the rule before its group", "mesh/host-port", "kafka", read.Actions, false, verdict.ActionWarn, "actions.rules.mesh/host-port"},
-		{"the group before all", "mesh/host-network", "kafka", read.Actions, false, verdict.ActionDeny, "actions.rules.mesh"},
+		{"a rule overrides its group", "mesh/host-port", "kafka", read.Actions, false, verdict.ActionWarn, "actions.rules.mesh/host-port"},
+		{"a group overrides the default", "mesh/host-network", "kafka", read.Actions, false, verdict.ActionDeny, "actions.rules.mesh"},
 		{"all", "acl/void-grant", "kafka", read.Actions, false, verdict.ActionAudit, "actions.default"},
-		{"the namespace before all namespaces", "security/root", "playground", read.Actions, false, verdict.ActionDeny, "actions.namespaces.playground.rules.security"},
-		{"a group of the namespace before a rule of all", "mesh/host-port", "playground", read.Actions, false, verdict.ActionAudit, "actions.namespaces.playground.rules.mesh"},
-		{"what the namespace leaves open", "quorum/even", "playground", read.Actions, false, verdict.ActionOff, "actions.rules.quorum"},
-		{"all of a namespace", "mesh/host-port", "bare", read.Actions, false, verdict.ActionOff, "actions.namespaces.bare.default"},
+		{"a namespace overrides cluster-wide entries", "security/root", "playground", read.Actions, false, verdict.ActionDeny, "actions.namespaces.playground.rules.security"},
+		{"a namespace's group overrides a cluster-wide rule", "mesh/host-port", "playground", read.Actions, false, verdict.ActionAudit, "actions.namespaces.playground.rules.mesh"},
+		{"a rule that the namespace does not mention", "quorum/even", "playground", read.Actions, false, verdict.ActionOff, "actions.rules.quorum"},
+		{"a namespace's default", "mesh/host-port", "bare", read.Actions, false, verdict.ActionOff, "actions.namespaces.bare.default"},
 		{"no settings", "mesh/host-port", "kafka", defaults.Actions, false, verdict.ActionWarn, "actions.default"},
 		{"a recent rule", "mesh/host-port", "kafka", defaults.Actions, true, verdict.ActionAudit, "actions.default"},
 		{"a recent rule of a group that is denied", "mesh/host-network", "kafka", read.Actions, true, verdict.ActionAudit, "actions.rules.mesh"},
-		{"a recent rule that is asked for by its name", "mesh/host-port", "kafka", read.Actions, true, verdict.ActionWarn, "actions.rules.mesh/host-port"},
+		{"a recent rule that is listed by name", "mesh/host-port", "kafka", read.Actions, true, verdict.ActionWarn, "actions.rules.mesh/host-port"},
 		{"a recent rule that is off", "quorum/even", "kafka", read.Actions, true, verdict.ActionOff, "actions.rules.quorum"},
 		{"nothing at all", "mesh/host-port", "kafka", settings.Actions{}, false, verdict.ActionWarn, ""},
 	} {

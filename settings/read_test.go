@@ -49,13 +49,13 @@ func TestEveryKeyIsRead(t *testing.T) {
 		InitOrdering: settings.InitOrdering{Timeout: 90 * time.Second},
 	}
 	if len(read.Distributions) != 1 || read.Distributions[0].Name != "our-kafka" || read.Distributions[0].Environment.Sources[0].Variables["OUR_AUTO"].True != "yes" {
-		t.Errorf("the rows are %+v", read.Distributions)
+		t.Errorf("the entries are %+v", read.Distributions)
 	}
 	want.Distributions = read.Distributions
 	if !reflect.DeepEqual(read, want) {
 		t.Errorf("got  %+v\nwant %+v", read, want)
 	}
-	// A key that the reader forgot would keep its default.
+	// A key that the parser ignores would keep its default.
 	full, defaults := reflect.ValueOf(read), reflect.ValueOf(settings.Default())
 	for i := range full.NumField() {
 		if reflect.DeepEqual(full.Field(i).Interface(), defaults.Field(i).Interface()) {
@@ -64,7 +64,7 @@ func TestEveryKeyIsRead(t *testing.T) {
 	}
 }
 
-func TestWhatIsLeftOutHasItsDefault(t *testing.T) {
+func TestOmittedSettingsGetDefaults(t *testing.T) {
 	for _, input := range []string{"", "# nothing\n", "---\n", "{}", "null\n", "\ufeff# with a byte order mark\n", "---\n{}\n---\n", "\xff\xfe{\x00}\x00"} {
 		read, err := settings.Parse([]byte(input), "settings.yaml", pipeline.Names())
 		if err != nil {
@@ -93,11 +93,11 @@ func TestAnchorsAreFollowed(t *testing.T) {
 	}
 }
 
-func TestMistakesAreNamedWithTheirPositionAndWhatIsAllowed(t *testing.T) {
+func TestErrorsHavePositionAndAllowedValues(t *testing.T) {
 	for _, test := range []struct{ name, input, want string }{
 		{"unknown key", "mdoe: shadow\n", `s.yaml:1:1: unknown key "mdoe": a settings file has mode, mutators, actions, waivers, mesh, identity, distributions, images and initOrdering`},
-		{"unknown key below", "mesh:\n  rootNamespce: x\n", `s.yaml:2:3: unknown key "rootNamespce": mesh has rootNamespace and inboundDelivery`},
-		{"a mutator of templates alone", "mutators: {service-links: off, rack: enforce}\n", `s.yaml:1:32: rack has no mode in the settings`},
+		{"unknown nested key", "mesh:\n  rootNamespce: x\n", `s.yaml:2:3: unknown key "rootNamespce": mesh has rootNamespace and inboundDelivery`},
+		{"a template-only mutator", "mutators: {service-links: off, rack: enforce}\n", `s.yaml:1:32: rack has no mode in the settings`},
 		{"unknown mutator", "mutators:\n  hold: off\n", `s.yaml:2:3: unknown key "hold": mutators has hold-application, quorum-listen, shutdown-order, init-ordering, principal-builder and service-links`},
 		{"unknown mode", "mode: on\n", `s.yaml:1:7: "on" is not allowed here: use enforce, shadow or off`},
 		{"unknown delivery", "mesh:\n  inboundDelivery: 127.0.0.1\n", `s.yaml:2:20: "127.0.0.1" is not allowed here: use auto, pod-ip or localhost`},
@@ -107,30 +107,30 @@ func TestMistakesAreNamedWithTheirPositionAndWhatIsAllowed(t *testing.T) {
 		{"an empty name", "mesh: {rootNamespace: ''}\n", `s.yaml:1:23: "" is not allowed here: use a string that is not empty`},
 		{"a list of modes", "mutators: [service-links]\n", `s.yaml:1:11: mutators is a mapping of hold-application,`},
 		{"the root is a list", "- mode: off\n", `s.yaml:1:1: a settings file is a mapping of mode, mutators, actions, waivers, mesh, identity, distributions, images and initOrdering`},
-		{"a key twice", "mode: off\nmode: shadow\n", `s.yaml:2:1: mode stands here a second time; the first is in line 1`},
-		{"a mutator twice", "mutators:\n  service-links: off\n  service-links: off\n", `s.yaml:3:3: service-links stands here a second time; the first is in line 2`},
-		{"what is no UTF-8", "# für\n# f\xfcr\nmode: off\n", "s.yaml:2:4: the byte 0xfc is no UTF-8, but ü in Windows-1252: save the file as UTF-8"},
+		{"a duplicate key", "mode: off\nmode: shadow\n", `s.yaml:2:1: mode stands here a second time; the first is in line 1`},
+		{"a duplicate mutator", "mutators:\n  service-links: off\n  service-links: off\n", `s.yaml:3:3: service-links stands here a second time; the first is in line 2`},
+		{"invalid UTF-8", "# für\n# f\xfcr\nmode: off\n", "s.yaml:2:4: the byte 0xfc is no UTF-8, but ü in Windows-1252: save the file as UTF-8"},
 		{"two documents", "mode: off\n---\nmode: off\n", `s.yaml:2:1: a settings file holds one document, and this is a second one`},
 		{"a merge key", "a: &a {mode: off}\n<<: *a\n", `s.yaml:2:1: unknown key "<<"`},
-		{"no YAML", "mode: {\n", `s.yaml:2:1: `},
+		{"malformed YAML", "mode: {\n", `s.yaml:2:1: `},
 		{"a tab", "mesh:\n\trootNamespace: x\n", `s.yaml:2:1: `},
-		{"an image that moves", "images: {wait: 'sluice:latest'}\n", `s.yaml:1:16: "sluice:latest" is not allowed here: the tag latest moves`},
+		{"the tag latest", "images: {wait: 'sluice:latest'}\n", `s.yaml:1:16: "sluice:latest" is not allowed here: the tag latest moves`},
 		{"an image without a tag", "images: {wait: sluice}\n", `s.yaml:1:16: "sluice" is not allowed here: use an image with a digest, or with a tag other than latest`},
-		{"a time without a unit", "initOrdering: {timeout: 90}\n", `s.yaml:1:25: "90" is not allowed here: use a time such as 90s or 3m`},
-		{"a Secret for many", "images: {pullSecrets: mirror}\n", `s.yaml:1:23: pullSecrets is a list of names of Secrets`},
+		{"a duration without a unit", "initOrdering: {timeout: 90}\n", `s.yaml:1:25: "90" is not allowed here: use a time such as 90s or 3m`},
+		{"pullSecrets as a string", "images: {pullSecrets: mirror}\n", `s.yaml:1:23: pullSecrets is a list of names of Secrets`},
 		{"an unknown action", "actions: {default: block}\n", `s.yaml:1:20: "block" is not allowed here: use deny, warn, audit or off`},
 		{"an unknown rule", "actions:\n  rules: {mesh/host-prot: off}\n", `s.yaml:2:11: there is neither a rule nor a group of rules called "mesh/host-prot"`},
-		{"half a group", "actions:\n  rules: {me: off}\n", `s.yaml:2:11: there is neither a rule nor a group of rules called "me"`},
+		{"a prefix of a group name", "actions:\n  rules: {me: off}\n", `s.yaml:2:11: there is neither a rule nor a group of rules called "me"`},
 		{"an unknown rule in a namespace", "actions: {namespaces: {a: {rules: {x: off}}}}\n", `s.yaml:1:36: there is neither`},
-		{"actions of a namespace that are none", "actions: {namespaces: {a: off}}\n", `s.yaml:1:27: actions.namespaces.a is a mapping of default and rules`},
-		{"a namespace twice", "actions:\n  namespaces:\n    a: {}\n    a: {}\n", `s.yaml:4:5: a stands here a second time; the first is in line 3`},
+		{"a namespace's actions as a string", "actions: {namespaces: {a: off}}\n", `s.yaml:1:27: actions.namespaces.a is a mapping of default and rules`},
+		{"a duplicate namespace", "actions:\n  namespaces:\n    a: {}\n    a: {}\n", `s.yaml:4:5: a stands here a second time; the first is in line 3`},
 		{"a rule without an action", "actions: {rules: {mesh: }}\n", `no value is not allowed here: use deny, warn, audit or off`},
 		{"a list of rules", "actions: {rules: [mesh]}\n", `s.yaml:1:18: actions.rules is a mapping`},
-		{"a waiver without an end", "waivers:\n  - {rule: mesh/host-port, reason: x}\n", `s.yaml:2:5: expires is missing: a waiver says which rule, why, and until when`},
+		{"a waiver without an expiry date", "waivers:\n  - {rule: mesh/host-port, reason: x}\n", `s.yaml:2:5: expires is missing: a waiver says which rule, why, and until when`},
 		{"a waiver of an unknown rule", "waivers: [{rule: mesh/x, reason: x, expires: 2027-01-01}]\n", `s.yaml:1:18: there is no rule called "mesh/x"`},
-		{"a waiver for what it cannot name", "waivers: [{rule: mesh/host-port, kind: Pod, reason: x, expires: 2027-01-01}]\n", `s.yaml:1:34: unknown key "kind": a waiver has rule, container, namespace, name, reason and expires`},
-		{"both mistakes are named, first", "mode: on\nmesh: {x: y}\n", `s.yaml:1:7: `},
-		{"both mistakes are named, second", "mode: on\nmesh: {x: y}\n", `s.yaml:2:8: `},
+		{"a waiver with an unknown key", "waivers: [{rule: mesh/host-port, kind: Pod, reason: x, expires: 2027-01-01}]\n", `s.yaml:1:34: unknown key "kind": a waiver has rule, container, namespace, name, reason and expires`},
+		{"the first of two errors", "mode: on\nmesh: {x: y}\n", `s.yaml:1:7: `},
+		{"the second of two errors", "mode: on\nmesh: {x: y}\n", `s.yaml:2:8: `},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			read, err := settings.Parse([]byte(test.input), "s.yaml", pipeline.Names())
@@ -144,7 +144,7 @@ func TestMistakesAreNamedWithTheirPositionAndWhatIsAllowed(t *testing.T) {
 	}
 }
 
-func TestAFileThatCannotBeReadIsNamed(t *testing.T) {
+func TestLoadReportsUnreadableFiles(t *testing.T) {
 	missing := filepath.Join(t.TempDir(), "missing.yaml")
 	if _, err := settings.Load(missing, settings.Names{}); err == nil || !strings.Contains(err.Error(), missing) {
 		t.Errorf("got %v", err)
@@ -174,7 +174,7 @@ func FuzzParse(f *testing.F) {
 	})
 }
 
-func TestAMirrorTakesThePlaceOfTheRegistry(t *testing.T) {
+func TestRegistryOverride(t *testing.T) {
 	images := settings.Images{Registry: "mirror.example.com/sluice"}
 	for image, want := range map[string]string{
 		"ghcr.io/sluice-dev/sluice:v1":      "mirror.example.com/sluice/sluice-dev/sluice:v1",

@@ -22,11 +22,11 @@ import (
 	"github.com/sluice-dev/sluice/waivers"
 )
 
-var update = flag.Bool("update", false, "write docs/settings.schema.json anew")
+var update = flag.Bool("update", false, "rewrite docs/settings.schema.json")
 
 const schemaFile = "../docs/settings.schema.json"
 
-// generate makes the schema of the struct; descriptions are its comments.
+// generate builds the schema from the Settings struct, using its comments as descriptions.
 func generate(t *testing.T) []byte {
 	t.Helper()
 	reflector := jsonschema.Reflector{ExpandedStruct: true, DoNotReference: true, RequiredFromJSONSchemaTags: true}
@@ -83,7 +83,7 @@ func generate(t *testing.T) []byte {
 	port.Minimum, port.Maximum = "1", json.Number(strconv.Itoa(settings.HighestPort))
 
 	distributions := property(t, schema, "distributions")
-	distributions.MaxItems, distributions.Items = new(uint64(64)), row(t)
+	distributions.MaxItems, distributions.Items = new(uint64(64)), entrySchema(t)
 
 	out, err := json.MarshalIndent(schema, "", "  ")
 	if err != nil {
@@ -92,8 +92,8 @@ func generate(t *testing.T) []byte {
 	return append(out, '\n')
 }
 
-// row makes the schema of a row of the catalogue, which has the names of its YAML.
-func row(t *testing.T) *jsonschema.Schema {
+// entrySchema builds the schema of a catalogue entry from its YAML field names.
+func entrySchema(t *testing.T) *jsonschema.Schema {
 	t.Helper()
 	reflector := jsonschema.Reflector{
 		ExpandedStruct: true, DoNotReference: true, Anonymous: true, RequiredFromJSONSchemaTags: true, FieldNameTag: "yaml",
@@ -152,7 +152,7 @@ func values[T any](all []T) []any {
 	return anys
 }
 
-func TestTheCommittedSchemaIsThatOfTheStruct(t *testing.T) {
+func TestCommittedSchemaIsUpToDate(t *testing.T) {
 	want := generate(t)
 	if *update {
 		if err := os.WriteFile(schemaFile, want, 0o644); err != nil {
@@ -168,7 +168,7 @@ func TestTheCommittedSchemaIsThatOfTheStruct(t *testing.T) {
 	}
 }
 
-// TestSchemaAndReaderAgree feeds both with the same texts.
+// TestSchemaAndReaderAgree checks that both accept and reject the same inputs.
 func TestSchemaAndReaderAgree(t *testing.T) {
 	schema, err := validator.NewCompiler().Compile(schemaFile)
 	if err != nil {
@@ -191,25 +191,25 @@ func TestSchemaAndReaderAgree(t *testing.T) {
 		{"unknown mode of a mutator", "mutators: {service-links: audit}", false},
 		{"unknown mutator", "mutators: {links: shadow}", false},
 		{"unknown delivery", "mesh: {inboundDelivery: somewhere}", false},
-		{"a row", ownRow, true},
-		{"a row without a title", strings.Replace(ownRow, "title: Ours", "reference: x", 1), false},
-		{"a row with an unknown key", strings.Replace(ownRow, "title: Ours", "titel: Ours", 1), false},
-		{"a row of no product", strings.Replace(ownRow, "product: kafka", "product: pulsar", 1), false},
-		{"a row of any product", strings.Replace(ownRow, "product: kafka", "product: any", 1), false},
-		{"a row with a program that is none", strings.Replace(ownRow, "start-kafka.sh", "'start kafka'", 1), false},
-		{"a row with an image that is none", strings.Replace(ownRow, "team/ours", "'team ours'", 1), false},
-		{"a row with four wildcards in an image", strings.Replace(ownRow, "team/ours", "'a*b*c*/ours*x'", 1), false},
-		{"a row with 33 images", strings.Replace(ownRow, "{repository: team/ours}", strings.Repeat("{repository: team/ours}, ", 33), 1), false},
-		{"a row with 65 starts", strings.Replace(ownRow, "{program: start-kafka.sh, anywhere: true}", strings.Repeat("{program: start-kafka.sh}, ", 65), 1), false},
-		{"a row with a start that is both", strings.Replace(ownRow, "anywhere: true", "class: a.B", 1), false},
-		{"a row with an unknown key of a start", strings.Replace(ownRow, "anywhere", "anywere", 1), false},
-		{"a row that is a text", "distributions: [ours]", false},
+		{"an entry", customEntry, true},
+		{"an entry without a title", strings.Replace(customEntry, "title: Ours", "reference: x", 1), false},
+		{"an entry with an unknown key", strings.Replace(customEntry, "title: Ours", "titel: Ours", 1), false},
+		{"an entry with an unknown product", strings.Replace(customEntry, "product: kafka", "product: pulsar", 1), false},
+		{"an entry with product any", strings.Replace(customEntry, "product: kafka", "product: any", 1), false},
+		{"an entry with an invalid program", strings.Replace(customEntry, "start-kafka.sh", "'start kafka'", 1), false},
+		{"an entry with an invalid image", strings.Replace(customEntry, "team/ours", "'team ours'", 1), false},
+		{"an entry with four wildcards in an image", strings.Replace(customEntry, "team/ours", "'a*b*c*/ours*x'", 1), false},
+		{"an entry with 33 images", strings.Replace(customEntry, "{repository: team/ours}", strings.Repeat("{repository: team/ours}, ", 33), 1), false},
+		{"an entry with 65 starts", strings.Replace(customEntry, "{program: start-kafka.sh, anywhere: true}", strings.Repeat("{program: start-kafka.sh}, ", 65), 1), false},
+		{"a start with both program and class", strings.Replace(customEntry, "anywhere: true", "class: a.B", 1), false},
+		{"a start with an unknown key", strings.Replace(customEntry, "anywhere", "anywere", 1), false},
+		{"an entry that is a string", "distributions: [ours]", false},
 		{"empty namespace", "mesh: {rootNamespace: ''}", false},
-		{"port that is none", "identity: {ports: [70000]}", false},
-		{"port as a text", "identity: {ports: ['9092']}", false},
-		{"ports that are no sequence", "identity: {ports: 9092}", false},
+		{"port out of range", "identity: {ports: [70000]}", false},
+		{"port as a string", "identity: {ports: ['9092']}", false},
+		{"ports not a list", "identity: {ports: 9092}", false},
 		{"empty image", "identity: {image: ''}", false},
-		{"a text for a truth", "identity: {imageVolume: 'true'}", false},
+		{"a string for a boolean", "identity: {imageVolume: 'true'}", false},
 		{"null", "mesh: null", false},
 		{"sequence", "mutators: [service-links]", false},
 		{"an image by its digest", "images: {wait: 'registry.example.com:5000/sluice/sluice@sha256:" + strings.Repeat("0f", 32) + "'}", true},
@@ -218,13 +218,13 @@ func TestSchemaAndReaderAgree(t *testing.T) {
 		{"actions", "actions: {default: 'off', rules: {mesh: deny}, namespaces: {a: {rules: {mesh/host-port: audit}}}}", true},
 		{"no such action", "actions: {default: block}", false},
 		{"no such action in a namespace", "actions: {namespaces: {a: {default: block}}}", false},
-		{"a rule whose name can be none", "actions: {rules: {Mesh: warn}}", false},
+		{"an invalid rule name", "actions: {rules: {Mesh: warn}}", false},
 		{"an action for a namespace as a whole", "actions: {namespaces: {a: warn}}", false},
 		{"a waiver", "waivers: [{rule: mesh/host-port, container: a, name: b, namespace: c, reason: x, expires: '2027-01-31'}]", true},
 		{"a waiver without a reason", "waivers: [{rule: mesh/host-port, expires: '2027-01-31'}]", false},
 		{"a waiver of a group", "waivers: [{rule: mesh, reason: x, expires: '2027-01-31'}]", false},
 		{"a waiver for 90 days", "waivers: [{rule: mesh/host-port, reason: x, expires: 90d}]", false},
-		{"an image that moves", "images: {wait: 'sluice:latest'}", false},
+		{"the tag latest", "images: {wait: 'sluice:latest'}", false},
 		{"an image of a registry without a tag", "images: {wait: 'registry.example.com:5000/sluice'}", false},
 		{"an image without a tag", "images: {wait: sluice}", false},
 		{"a short digest", "images: {wait: 'sluice@sha256:0f'}", false},
@@ -236,13 +236,13 @@ func TestSchemaAndReaderAgree(t *testing.T) {
 		{"a Secret", "images: {pullSecrets: [mirror.example.com]}", true},
 		{"no Secrets", "images: {pullSecrets: []}", true},
 		{"one Secret, as a string", "images: {pullSecrets: mirror}", false},
-		{"a Secret that can have no such name", "images: {pullSecrets: [Mirror]}", false},
-		{"a time", "initOrdering: {timeout: 1h30m10s}", true},
-		{"no time", "initOrdering: {timeout: 0s}", false},
-		{"an empty time", "initOrdering: {timeout: ''}", false},
-		{"a time without a unit", "initOrdering: {timeout: '90'}", false},
-		{"a number for a time", "initOrdering: {timeout: 90}", false},
-		{"too long a time", "initOrdering: {timeout: 10000h}", false},
+		{"an invalid Secret name", "images: {pullSecrets: [Mirror]}", false},
+		{"a duration", "initOrdering: {timeout: 1h30m10s}", true},
+		{"a zero duration", "initOrdering: {timeout: 0s}", false},
+		{"an empty duration", "initOrdering: {timeout: ''}", false},
+		{"a duration without a unit", "initOrdering: {timeout: '90'}", false},
+		{"a number for a duration", "initOrdering: {timeout: 90}", false},
+		{"a duration that is too long", "initOrdering: {timeout: 10000h}", false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			asJSON, err := yaml.YAMLToJSON([]byte(test.text))
@@ -254,10 +254,10 @@ func TestSchemaAndReaderAgree(t *testing.T) {
 				t.Fatal(err)
 			}
 			if err := schema.Validate(value); (err == nil) != test.valid {
-				t.Errorf("the schema says %v", err)
+				t.Errorf("schema validation: %v", err)
 			}
 			if _, err := settings.Parse([]byte(test.text), "s", pipeline.Names()); (err == nil) != test.valid {
-				t.Errorf("the reader says %v", err)
+				t.Errorf("parser: %v", err)
 			}
 		})
 	}

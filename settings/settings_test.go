@@ -7,7 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-func TestTheSettingsSayWhereProxiesDeliver(t *testing.T) {
+func TestInboundDeliveryOverride(t *testing.T) {
 	for decided, want := range map[settings.Delivery]surroundings.Delivery{
 		settings.DeliveryPodIP:     surroundings.DeliveryPodIP,
 		settings.DeliveryLocalhost: surroundings.DeliveryLocalhost,
@@ -17,6 +17,6 @@ func TestTheSettingsSayWhereProxiesDeliver(t *testing.T) {
 		}
 	}
 	if _, ok := settings.Default().Mesh.Delivers(); ok {
-		t.Error("by default nobody has decided it")
+		t.Error("the default settings override the delivery")
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// addTo adds the documents of a YAML stream, by one of the two ways.
+// addTo adds the documents of a YAML stream, with either Add or AddContext.
 func addTo(t *testing.T, add func(*document.Document) error, name, stream string) {
 	t.Helper()
 	for doc, err := range document.Read(document.NewFile(name, []byte(stream))) {
@@ -34,7 +34,7 @@ binaryData:
   keystore: AAAA
 `
 
-func TestAConfigMapIsFoundWithThePlacesOfItsTexts(t *testing.T) {
+func TestConfigMapKeepsSourcePositions(t *testing.T) {
 	f := NewFiles("istio-system", "")
 	addTo(t, f.Add, "zoo.yaml", "---\n"+zooCfg)
 	found, known := f.ConfigMap(context.Background(), "kafka", "zoo")
@@ -72,7 +72,7 @@ func TestPropertiesInBinaryDataAreReadAsJavaReadsThem(t *testing.T) {
 	}
 }
 
-func TestAConfigMapWithoutANamespaceIsWhereTheRunPutsIt(t *testing.T) {
+func TestConfigMapUsesTheDefaultNamespace(t *testing.T) {
 	for _, namespace := range []string{"", "kafka"} {
 		f := NewFiles("istio-system", namespace)
 		addTo(t, f.Add, "zoo.yaml", strings.Replace(zooCfg, ", namespace: kafka", "", 1))
@@ -82,7 +82,7 @@ func TestAConfigMapWithoutANamespaceIsWhereTheRunPutsIt(t *testing.T) {
 	}
 }
 
-func TestADocumentUnderReviewCountsMoreThanTheContext(t *testing.T) {
+func TestReviewedConfigMapOverridesContext(t *testing.T) {
 	f := NewFiles("istio-system", "")
 	addTo(t, f.AddContext, "cluster.yaml", strings.Replace(zooCfg, "true", "false", 1))
 	addTo(t, f.Add, "zoo.yaml", zooCfg)
@@ -92,7 +92,7 @@ func TestADocumentUnderReviewCountsMoreThanTheContext(t *testing.T) {
 	}
 }
 
-func TestDocumentsThatDisagreeLeaveAConfigMapUnknown(t *testing.T) {
+func TestConflictingConfigMapsAreUnknown(t *testing.T) {
 	for name, test := range map[string]struct {
 		second string
 		want   Knowledge
@@ -113,7 +113,7 @@ func TestDocumentsThatDisagreeLeaveAConfigMapUnknown(t *testing.T) {
 	}
 }
 
-func TestAnAnswerIsGivenAgainForAMoment(t *testing.T) {
+func TestConfigMapCache(t *testing.T) {
 	var recent configMapCache
 	asked := 0
 	fetch := func(knowledge Knowledge, size int) func() (ConfigMap, Knowledge) {
@@ -129,22 +129,22 @@ func TestAnAnswerIsGivenAgainForAMoment(t *testing.T) {
 		size      int
 		want      int
 	}{
-		{zoo, Unknown, 0, 1}, // nobody answered, so the next one asks again
+		{zoo, Unknown, 0, 1}, // unknown results are not cached
 		{zoo, Found, 10, 2},
 		{zoo, Absent, 0, 2},
 		{kafka, Absent, 0, 3},
 		{kafka, Found, 0, 3},
-		{objectKey{"kafka", "huge"}, Found, maxCacheBytes, 4}, // drops the others
+		{objectKey{"kafka", "huge"}, Found, maxCacheBytes, 4}, // evicts the others
 		{zoo, Found, 10, 5},
 	} {
 		if recent.get(step.key, fetch(step.knowledge, step.size)); asked != step.want {
-			t.Errorf("%v: asked %d times, want %d", step.key, asked, step.want)
+			t.Errorf("%v: fetched %d times, want %d", step.key, asked, step.want)
 		}
 	}
 	answer := recent.entries[zoo]
 	answer.until = answer.until.Add(-2 * configMapTTL)
 	recent.entries[zoo] = answer
 	if recent.get(zoo, fetch(Found, 10)); asked != 6 {
-		t.Errorf("an old answer was given again")
+		t.Errorf("an expired entry was returned")
 	}
 }

@@ -42,13 +42,13 @@ func TestNamespaceIsFoundInADocumentOrAList(t *testing.T) {
 				t.Errorf("got %v %+v", known, got)
 			}
 			if _, ok := got.Annotations["broken"]; ok {
-				t.Error("an annotation that is no string was taken")
+				t.Error("a non-string annotation was accepted")
 			}
 		})
 	}
 }
 
-func TestWhatNoDocumentTellsIsUnknown(t *testing.T) {
+func TestMissingObjectsAreUnknown(t *testing.T) {
 	f := files(t,
 		`{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "other"}}`,
 		`{"apiVersion": "example.com/v1", "kind": "Namespace", "metadata": {"name": "kafka"}}`,
@@ -108,7 +108,7 @@ func TestDeliveryIsReadFromTheMeshConfiguration(t *testing.T) {
 	}
 }
 
-func TestAnUnreadableMeshConfigurationIsAnErrorWithItsName(t *testing.T) {
+func TestInvalidMeshConfigErrorNamesTheConfigMap(t *testing.T) {
 	for name, mesh := range map[string]string{
 		"no YAML":      "a: [",
 		"unknown mode": "inboundTrafficPolicy: {mode: TPROXY}",
@@ -130,10 +130,10 @@ func TestAnUnreadableMeshConfigurationIsAnErrorWithItsName(t *testing.T) {
 func TestSettingsOverrideTheMeshConfiguration(t *testing.T) {
 	state := files(t, configMap("istio-system", "istio", ""),
 		`{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "kafka"}}`)
-	for decided, want := range map[decided]Delivery{
-		"":                         DeliveryPodIP,
-		decided(DeliveryPodIP):     DeliveryPodIP,
-		decided(DeliveryLocalhost): DeliveryLocalhost,
+	for decided, want := range map[override]Delivery{
+		"":                          DeliveryPodIP,
+		override(DeliveryPodIP):     DeliveryPodIP,
+		override(DeliveryLocalhost): DeliveryLocalhost,
 	} {
 		settled := WithSettings(state, decided)
 		if got := settled.Mesh(context.Background()).Delivery; got != want {
@@ -145,10 +145,10 @@ func TestSettingsOverrideTheMeshConfiguration(t *testing.T) {
 	}
 }
 
-// decided is what a person has decided; nothing if it is empty.
-type decided Delivery
+// override is a MeshOverrides. The empty value overrides nothing.
+type override Delivery
 
-func (d decided) Delivers() (Delivery, bool) { return Delivery(d), d != "" }
+func (d override) Delivers() (Delivery, bool) { return Delivery(d), d != "" }
 
 func TestRelevantIsTrueForAllThatAddReads(t *testing.T) {
 	for text, want := range map[string]bool{
@@ -185,7 +185,7 @@ func TestRelevantIsTrueForAllThatAddReads(t *testing.T) {
 	}
 }
 
-func TestALongListIsSearchedOnceForWhatOneKindMayTell(t *testing.T) {
+func TestRelevantChecksEachKindOnce(t *testing.T) {
 	asked, usual := 0, hints[Job.Name]
 	t.Cleanup(func() { hints[Job.Name] = usual })
 	hints[Job.Name] = func([]byte) bool { asked++; return false }

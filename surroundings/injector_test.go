@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestProbesAreRewrittenUnlessTheInjectorsValuesSayOtherwise(t *testing.T) {
+func TestRewritesProbes(t *testing.T) {
 	for _, test := range []struct {
 		name, namespace, values string
 		want                    bool

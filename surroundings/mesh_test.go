@@ -2,7 +2,7 @@ package surroundings
 
 import "testing"
 
-func TestTheMeshIsThatOfTheRevision(t *testing.T) {
+func TestMeshOfRevision(t *testing.T) {
 	state := files(t,
 		configMap("istio-system", "istio", `{rootNamespace: istio-config, defaultConfig: {interceptionMode: TPROXY}}`),
 		configMap("istio-system", "istio-canary", `{enableAutoMtls: false, inboundTrafficPolicy: {mode: LOCALHOST}, defaultConfig: {interceptionMode: 2}}`),
@@ -17,7 +17,7 @@ func TestTheMeshIsThatOfTheRevision(t *testing.T) {
 		"default": {"istio-config", "TPROXY", DeliveryPodIP, false},
 		"canary":  {"istio-system", "2", DeliveryLocalhost, true},
 		"values":  {"istio-system", "", DeliveryPodIP, false},
-		// It may be a tag, which stands for any of them.
+		// The name may be a tag for any revision.
 		"stable": {"", "", DeliveryUnknown, true},
 	} {
 		got := OfRevision(t.Context(), state, revision).Mesh(t.Context())

@@ -32,7 +32,7 @@ func TestObjectsAreFoundByKindNamespaceAndName(t *testing.T) {
 
 const service = "apiVersion: v1\nkind: Service\nmetadata: {name: kafka, namespace: events}\nspec: {clusterIP: None}\n"
 
-func TestWhatIsUnderReviewCountsMoreThanTheContext(t *testing.T) {
+func TestReviewedObjectOverridesContext(t *testing.T) {
 	f := NewFiles("istio-system", "")
 	addTo(t, f.AddContext, "cluster.yaml", service+"---\n"+strings.Replace(service, "name: kafka", "name: other", 1))
 	addTo(t, f.Add, "kafka.yaml", strings.Replace(service, "None", "192.0.2.7", 1))
@@ -45,7 +45,7 @@ func TestWhatIsUnderReviewCountsMoreThanTheContext(t *testing.T) {
 	}
 }
 
-func TestWhatIsDescribedInTwoWaysIsUnknown(t *testing.T) {
+func TestConflictingObjectsAreUnknown(t *testing.T) {
 	f := NewFiles("istio-system", "events")
 	addTo(t, f.AddContext, "cluster.yaml", service)
 	addTo(t, f.Add, "a.yaml", service)

@@ -16,7 +16,7 @@ import (
 	"github.com/sluice-dev/sluice/wait/target"
 )
 
-// apiVersions is a broker's answer to askKafka's request.
+// apiVersions encodes a broker's response to probeKafka.
 func apiVersions(errorCode int16, kinds int) string {
 	response := kmsg.NewPtrApiVersionsResponse()
 	response.ErrorCode = errorCode
@@ -25,14 +25,14 @@ func apiVersions(errorCode int16, kinds int) string {
 	return size(uint32(len(body)+4)) + size(correlation) + string(body)
 }
 
-// session is a server's answer to askZooKeeper's request.
+// session encodes a server's response to probeZooKeeper.
 func session(timeout, id uint32, readOnly string) string {
 	body := size(0) + size(timeout) + size(0) + size(id) + size(passwordSize) + strings.Repeat("p", passwordSize) + readOnly
 	return size(uint32(len(body))) + body
 }
 
-// What real servers send is tested in test/servers.
-func TestWhatAnAnswerSaysDecides(t *testing.T) {
+// Responses of real servers are tested in test/servers.
+func TestCheckInterpretsResponses(t *testing.T) {
 	for _, test := range []struct {
 		name     string
 		protocol target.Protocol
@@ -42,15 +42,15 @@ func TestWhatAnAnswerSaysDecides(t *testing.T) {
 	}{
 		{"a broker", target.Kafka, apiVersions(0, 61), "answers as Kafka, which knows 61 kinds of requests", true},
 		{"a broker with an error", target.Kafka, apiVersions(35, 1), "answers as Kafka, with error 35", false},
-		{"a broker that serves nothing", target.Kafka, apiVersions(0, 0), "answers as Kafka, but serves no requests", false},
-		{"another correlation", target.Kafka, size(10) + size(1) + "\x00\x00\x00\x00\x00\x00", "answers, but not as Kafka", false},
-		{"an array longer than the answer", target.Kafka, size(10) + size(correlation) + "\x00\x00\x7f\xff\xff\xff", "answers, but not as Kafka", false},
+		{"a broker without APIs", target.Kafka, apiVersions(0, 0), "answers as Kafka, but serves no requests", false},
+		{"a wrong correlation ID", target.Kafka, size(10) + size(1) + "\x00\x00\x00\x00\x00\x00", "answers, but not as Kafka", false},
+		{"an array longer than the response", target.Kafka, size(10) + size(correlation) + "\x00\x00\x7f\xff\xff\xff", "answers, but not as Kafka", false},
 		{"a session", target.ZooKeeper, session(4000, 7, "\x00"), "grants a session", true},
 		{"a session of an old server", target.ZooKeeper, session(4000, 7, ""), "grants a session", true},
 		{"a session that has expired", target.ZooKeeper, session(0, 0, "\x00"), "grants no session", false},
-		{"a negative time-out", target.ZooKeeper, session(1<<31, 7, "\x00"), "grants no session", false},
+		{"a negative timeout", target.ZooKeeper, session(1<<31, 7, "\x00"), "grants no session", false},
 		{"a read-only server", target.ZooKeeper, session(4000, 7, "\x01"), "without a quorum it only lets read", false},
-		{"a short answer", target.ZooKeeper, size(20) + strings.Repeat("\x00", 20), "answers, but not as ZooKeeper", false},
+		{"a short response", target.ZooKeeper, size(20) + strings.Repeat("\x00", 20), "answers, but not as ZooKeeper", false},
 		{"a password of another size", target.ZooKeeper, strings.Replace(session(4000, 7, "\x00"), size(passwordSize), size(99), 1), "answers, but not as ZooKeeper", false},
 		{"an alert", target.TLS, "\x15\x03\x03\x00\x02\x02\x28", "answers, but refuses the TLS handshake", false},
 		{"a ServerHello and no more", target.TLS, "\x16\x03\x03\x00\x06\x02\x00\x00\x02\x03\x03", "answers with a TLS ServerHello", true},
@@ -58,7 +58,7 @@ func TestWhatAnAnswerSaysDecides(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			port := serve(t, func(_ context.Context, conn net.Conn) {
-				hears(conn)
+				readRequest(conn)
 				_, _ = io.WriteString(conn, test.answer)
 			})
 			answer, err := Check(t.Context(), to(test.protocol, "127.0.0.1", port))
@@ -66,20 +66,20 @@ func TestWhatAnAnswerSaysDecides(t *testing.T) {
 				answer = err.Error()
 			}
 			if (err == nil) != test.counts || !strings.Contains(answer, test.want) {
-				t.Errorf("it %s, counts: %v", answer, err == nil)
+				t.Errorf("got \"%s\", success: %v", answer, err == nil)
 			}
 		})
 	}
 }
 
-// A server may want a certificate, or have one that nobody trusts: it is there.
-func TestATLSServerCountsWhomeverItTrusts(t *testing.T) {
+// A server counts as up even if it requires a client certificate or has an untrusted one.
+func TestAnyTLSServerCountsAsUp(t *testing.T) {
 	for name, configure := range map[string]func(*tls.Config){
-		"trusts everybody":     func(*tls.Config) {},
-		"wants a certificate":  func(c *tls.Config) { c.ClientAuth = tls.RequireAnyClientCert },
-		"has only TLS 1.3":     func(c *tls.Config) { c.MinVersion = tls.VersionTLS13 },
-		"has no TLS after 1.2": func(c *tls.Config) { c.MaxVersion = tls.VersionTLS12 },
-		"has no TLS after 1.0": func(c *tls.Config) { c.MinVersion, c.MaxVersion = tls.VersionTLS10, tls.VersionTLS10 },
+		"no client authentication":      func(*tls.Config) {},
+		"requires a client certificate": func(c *tls.Config) { c.ClientAuth = tls.RequireAnyClientCert },
+		"TLS 1.3 only":                  func(c *tls.Config) { c.MinVersion = tls.VersionTLS13 },
+		"TLS 1.2 at most":               func(c *tls.Config) { c.MaxVersion = tls.VersionTLS12 },
+		"TLS 1.0 only":                  func(c *tls.Config) { c.MinVersion, c.MaxVersion = tls.VersionTLS10, tls.VersionTLS10 },
 	} {
 		t.Run(name, func(t *testing.T) {
 			server := httptest.NewUnstartedServer(nil)
@@ -97,9 +97,9 @@ func TestATLSServerCountsWhomeverItTrusts(t *testing.T) {
 	}
 }
 
-// A proxy that looks for TLS or HTTP first waits until it has seen five bytes, and for
-// one whose first line could be HTTP much longer.
-func TestTheQuestionsAreNoRiddleToAProxy(t *testing.T) {
+// A proxy that sniffs for TLS or HTTP waits for five bytes, and much longer if the first line could
+// be HTTP.
+func TestRequestsDoNotStallProtocolSniffing(t *testing.T) {
 	for protocol, want := range map[target.Protocol]byte{target.Kafka: 0, target.ZooKeeper: 0, target.TLS: recordHandshake} {
 		recorded := make(chan []byte, 1)
 		port := serve(t, func(_ context.Context, conn net.Conn) {
@@ -108,8 +108,8 @@ func TestTheQuestionsAreNoRiddleToAProxy(t *testing.T) {
 			recorded <- all.Bytes()
 		})
 		_, _ = Check(t.Context(), to(protocol, "127.0.0.1", port))
-		if question := <-recorded; len(question) < 20 || question[0] != want {
-			t.Errorf("%s asks %q", protocol, question)
+		if request := <-recorded; len(request) < 20 || request[0] != want {
+			t.Errorf("the %s request is %q", protocol, request)
 		}
 	}
 }

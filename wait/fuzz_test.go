@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// FuzzReadAPIVersions feeds any bytes as Kafka's answer.
+// FuzzReadAPIVersions parses arbitrary bytes as a Kafka response.
 func FuzzReadAPIVersions(f *testing.F) {
 	for _, seed := range []string{apiVersions(0, 3), apiVersions(35, 0), size(1 << 31), size(4) + size(correlation), "HTTP/1.1 400 Bad Request\r\n"} {
 		f.Add([]byte(seed))
@@ -18,7 +18,7 @@ func FuzzReadAPIVersions(f *testing.F) {
 	})
 }
 
-// FuzzReadSession feeds any bytes as ZooKeeper's answer.
+// FuzzReadSession parses arbitrary bytes as a ZooKeeper response.
 func FuzzReadSession(f *testing.F) {
 	for _, seed := range []string{session(4000, 7, "\x00"), session(4000, 7, ""), session(0, 0, "\x01"), size(1 << 31), "imok"} {
 		f.Add([]byte(seed))

@@ -13,9 +13,9 @@ import (
 	"github.com/sluice-dev/sluice/wait/target"
 )
 
-// serve runs a server of a few words and returns its port. The context of a
-// connection ends with the test.
-func serve(t *testing.T, converse func(ctx context.Context, conn net.Conn)) uint16 {
+// serve starts a minimal server and returns its port. Each connection's context is canceled when
+// the test ends.
+func serve(t *testing.T, handle func(ctx context.Context, conn net.Conn)) uint16 {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -30,44 +30,44 @@ func serve(t *testing.T, converse func(ctx context.Context, conn net.Conn)) uint
 			}
 			go func() {
 				defer conn.Close()
-				converse(t.Context(), conn)
+				handle(t.Context(), conn)
 			}()
 		}
 	}()
 	return uint16(listener.Addr().(*net.TCPAddr).Port)
 }
 
-// to is a target.
+// to builds a target.
 func to(protocol target.Protocol, host string, port uint16) target.Target {
 	return target.Target{Protocol: protocol, Host: host, Port: port}
 }
 
-// hears reads the question, and lets the test server go on.
-func hears(conn net.Conn) { _, _ = conn.Read(make([]byte, 16<<10)) }
+// readRequest consumes the client's request.
+func readRequest(conn net.Conn) { _, _ = conn.Read(make([]byte, 16<<10)) }
 
 func size(n uint32) string { return string(binary.BigEndian.AppendUint32(nil, n)) }
 
-// hostile are servers that do not answer as they should, and what is said of them.
-// late is true where only the time ends it.
+// hostile lists misbehaving servers with the expected error. late is true if only the timeout ends
+// the probe.
 var hostile = []struct {
-	name     string
-	converse func(ctx context.Context, conn net.Conn)
-	late     bool
-	says     string
+	name   string
+	handle func(ctx context.Context, conn net.Conn)
+	late   bool
+	want   string
 }{
 	{"accepts and closes", func(context.Context, net.Conn) {}, false, "the connection"},
-	{"hears and closes", func(_ context.Context, conn net.Conn) { hears(conn) }, false, "closes the connection without an answer"},
+	{"reads and closes", func(_ context.Context, conn net.Conn) { readRequest(conn) }, false, "closes the connection without an answer"},
 	{"accepts and is silent", func(ctx context.Context, _ net.Conn) { <-ctx.Done() }, true, "accepts a connection, but does not answer in time"},
-	{"answers half a size", func(_ context.Context, conn net.Conn) {
-		hears(conn)
+	{"sends half a length prefix", func(_ context.Context, conn net.Conn) {
+		readRequest(conn)
 		_, _ = conn.Write([]byte{0, 0})
 	}, false, ""},
-	{"answers half an answer", func(_ context.Context, conn net.Conn) {
-		hears(conn)
+	{"sends half a response", func(_ context.Context, conn net.Conn) {
+		readRequest(conn)
 		_, _ = io.WriteString(conn, size(37)+"\x00\x00\x00\x00")
 	}, false, ""},
-	{"answers half an answer and is silent", func(ctx context.Context, conn net.Conn) {
-		hears(conn)
+	{"sends half a response and stalls", func(ctx context.Context, conn net.Conn) {
+		readRequest(conn)
 		_, _ = io.WriteString(conn, size(37)+size(correlation))
 		<-ctx.Done()
 	}, true, ""},
@@ -84,20 +84,20 @@ var hostile = []struct {
 		}
 	}, true, ""},
 	{"never ends", func(_ context.Context, conn net.Conn) {
-		hears(conn)
+		readRequest(conn)
 		for {
 			if _, err := conn.Write(make([]byte, 32<<10)); err != nil {
 				return
 			}
 		}
 	}, false, ""},
-	{"announces an endless answer", func(ctx context.Context, conn net.Conn) {
-		hears(conn)
+	{"announces a huge response", func(ctx context.Context, conn net.Conn) {
+		readRequest(conn)
 		_, _ = io.WriteString(conn, size(1<<31)+size(correlation))
 		<-ctx.Done()
 	}, false, ""},
 	{"speaks HTTP", func(_ context.Context, conn net.Conn) {
-		hears(conn)
+		readRequest(conn)
 		_, _ = io.WriteString(conn, "HTTP/1.1 400 Bad Request\r\n\r\n")
 	}, false, "answers, but not"},
 	{"speaks first", func(ctx context.Context, conn net.Conn) {
@@ -107,37 +107,37 @@ var hostile = []struct {
 	{"echoes", func(_ context.Context, conn net.Conn) { _, _ = io.Copy(conn, conn) }, false, ""},
 }
 
-// Whatever a server does, it does not count, it takes no longer than the attempt, and
-// it is put into words.
-func TestAHostileServerDoesNotCount(t *testing.T) {
+// A misbehaving server never counts as up, never outlasts the attempt, and always yields a readable
+// error.
+func TestMisbehavingServerFailsTheCheck(t *testing.T) {
 	t.Parallel()
 	for _, server := range hostile {
 		for _, protocol := range []target.Protocol{target.Kafka, target.ZooKeeper, target.TLS} {
 			t.Run(server.name+"/"+string(protocol), func(t *testing.T) {
 				t.Parallel()
-				port := serve(t, server.converse)
-				limit := time.Minute // far beyond what a server takes that ends by itself
-				if server.late || protocol == target.TLS && server.says == "" {
+				port := serve(t, server.handle)
+				limit := time.Minute // far longer than any server here takes to finish on its own
+				if server.late || protocol == target.TLS && server.want == "" {
 					limit = 300 * time.Millisecond
 				}
 				ctx, cancel := context.WithTimeout(t.Context(), limit)
 				defer cancel()
 				answer, err := Check(ctx, to(protocol, "127.0.0.1", port))
 				if err == nil {
-					t.Fatalf("it %s", answer)
+					t.Fatalf("unexpected success: %s", answer)
 				}
-				if !strings.Contains(err.Error(), server.says) {
-					t.Errorf("it %s; want %q", err, server.says)
+				if !strings.Contains(err.Error(), server.want) {
+					t.Errorf("got \"%s\", want %q", err, server.want)
 				}
 				if strings.Contains(err.Error(), "use of closed") || strings.Contains(err.Error(), "i/o timeout") {
-					t.Errorf("nobody understands %q", err)
+					t.Errorf("raw network error: %q", err)
 				}
 			})
 		}
 	}
 }
 
-func TestWhoIsNotThereIsSaidToBeNotThere(t *testing.T) {
+func TestUnreachableTargetErrors(t *testing.T) {
 	closed := uint16(port.Free(t, 1)[0])
 	for host, want := range map[string]string{
 		"127.0.0.1":       "refuses connections",

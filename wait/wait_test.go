@@ -17,13 +17,13 @@ import (
 
 func quiet() *log.Logger { return log.New(io.Discard, "", 0) }
 
-// broker answers from the call of open on.
+// broker returns a fake broker that starts responding once open is called.
 func broker(t *testing.T) (at target.Target, open func(), asked func() int64) {
 	t.Helper()
 	var isOpen atomic.Bool
 	var count atomic.Int64
 	port := serve(t, func(_ context.Context, conn net.Conn) {
-		hears(conn)
+		readRequest(conn)
 		count.Add(1)
 		if isOpen.Load() {
 			_, _ = io.WriteString(conn, apiVersions(0, 3))
@@ -32,10 +32,10 @@ func broker(t *testing.T) (at target.Target, open func(), asked func() int64) {
 	return to(target.Kafka, "127.0.0.1", port), func() { isOpen.Store(true) }, count.Load
 }
 
-// never is a target that nobody serves.
+// never is a target that does not resolve.
 var never = to(target.Kafka, "nowhere.invalid", 9092)
 
-func TestAnyTargetOfAGroupSufficesAndEachGroupHasToAnswer(t *testing.T) {
+func TestOneTargetPerGroupMustRespond(t *testing.T) {
 	first, openFirst, _ := broker(t)
 	second, openSecond, asked := broker(t)
 	openFirst()
@@ -63,13 +63,13 @@ func TestAnyTargetOfAGroupSufficesAndEachGroupHasToAnswer(t *testing.T) {
 	}
 	for _, want := range []string{first.String() + " answers as Kafka", second.String() + " answers as Kafka", second.String() + " closes the connection"} {
 		if n := len(slices.DeleteFunc(slices.Clone(result), func(line string) bool { return !strings.HasPrefix(line, want) })); n != 1 {
-			t.Errorf("%q was said %d times in %q", want, n, result)
+			t.Errorf("%q was logged %d times in %q", want, n, result)
 		}
 	}
 }
 
-func TestTheTimeoutNamesWhoWasSilent(t *testing.T) {
-	t.Parallel() // it takes its whole time, which a busy machine needs for the answers
+func TestTimeoutListsUnresponsiveTargets(t *testing.T) {
+	t.Parallel() // it runs until the timeout, which is generous for busy machines
 	open, openIt, _ := broker(t)
 	openIt()
 	closed, _, _ := broker(t)
@@ -84,7 +84,7 @@ func TestTheTimeoutNamesWhoWasSilent(t *testing.T) {
 	}
 }
 
-func TestASilentTargetHoldsUpNoOther(t *testing.T) {
+func TestUnresponsiveTargetDoesNotDelayOthers(t *testing.T) {
 	port := serve(t, func(ctx context.Context, _ net.Conn) { <-ctx.Done() })
 	second, open, _ := broker(t)
 	open()
@@ -93,8 +93,8 @@ func TestASilentTargetHoldsUpNoOther(t *testing.T) {
 	}
 }
 
-// Nothing at all may have come back when the time is up.
-func TestATimeoutShorterThanAnAttemptSaysWhatIsKnown(t *testing.T) {
+// The timeout may expire before any probe has returned.
+func TestShortTimeoutReportsTheLastResult(t *testing.T) {
 	port := serve(t, func(ctx context.Context, _ net.Conn) { <-ctx.Done() })
 	err := For(t.Context(), []target.Group{{to(target.Kafka, "127.0.0.1", port)}}, 50*time.Millisecond, func(string) {})
 	if err == nil || !strings.Contains(err.Error(), "accepts a connection, but does not answer in time") {
@@ -102,7 +102,7 @@ func TestATimeoutShorterThanAnAttemptSaysWhatIsKnown(t *testing.T) {
 	}
 }
 
-func TestTheEndOfTheContextIsNoTimeout(t *testing.T) {
+func TestCancellationIsNotATimeout(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	closed, _, asked := broker(t)
 	done := make(chan error, 1)

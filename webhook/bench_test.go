@@ -17,8 +17,8 @@ import (
 	"github.com/sluice-dev/sluice/settings"
 )
 
-// BenchmarkMutate is one review, bytes in and bytes out, beside what
-// controller-runtime needs to answer it without doing anything.
+// BenchmarkMutate measures one review from request bytes to response bytes, next to a no-op
+// controller-runtime handler.
 func BenchmarkMutate(b *testing.B) {
 	ctrllog.SetLogger(logr.Discard())
 	a := NewAdmission(pipeline.New(settings.Default(), mesh{}), "sluice-system", NewMetrics(), slog.New(slog.DiscardHandler))
@@ -48,7 +48,7 @@ func BenchmarkMutate(b *testing.B) {
 			}
 		})
 	}
-	// A benchmark of an error would be fast too.
+	// Make sure that the benchmark does not measure an error path.
 	recorder := httptest.NewRecorder()
 	request := httptest.NewRequest(http.MethodPost, "/", strings.NewReader(body))
 	request.Header.Set("Content-Type", "application/json")
@@ -58,7 +58,7 @@ func BenchmarkMutate(b *testing.B) {
 	}
 }
 
-// discard is a response writer that keeps nothing.
+// discard is a ResponseWriter that discards its output.
 type discard struct{ header http.Header }
 
 func (d discard) Header() http.Header         { return d.header }

@@ -15,12 +15,12 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-var updateGolden = flag.Bool("update", false, "write the golden files anew")
+var updateGolden = flag.Bool("update", false, "rewrite the golden files")
 
 var installed = Endpoint{Namespace: "sluice-system", Service: "sluice", CABundle: []byte("authority")}
 
-// The golden files show the objects as kubectl would, but for the generated
-// expression, which is somebody else's.
+// The golden files hold the objects as kubectl shows them, except for the generated expression,
+// which package workload tests.
 func TestConfigurations(t *testing.T) {
 	mutating, validating := MutatingConfiguration(installed), ValidatingConfiguration(installed)
 	for i := range mutating.Webhooks {
@@ -45,7 +45,7 @@ func TestConfigurations(t *testing.T) {
 				t.Fatal(err)
 			}
 			if !bytes.Equal(got, want) {
-				t.Errorf("run go test -update and look at the difference:\n%s", got)
+				t.Errorf("run go test -update and review the diff:\n%s", got)
 			}
 		})
 	}
@@ -58,7 +58,7 @@ func hideExpression(conditions []admissionregistrationv1.MatchCondition) {
 }
 
 // The API server calls mutating webhooks in the order of the configurations' names.
-func TestTheNameSortsBeforeIstio(t *testing.T) {
+func TestMutatingNameSortsBeforeIstio(t *testing.T) {
 	for _, istio := range []string{"istio-sidecar-injector", "istio-revision-tag-default", "istio-sidecar-injector-1-28-0"} {
 		if MutatingName >= istio {
 			t.Errorf("%s does not sort before %s", MutatingName, istio)
@@ -66,11 +66,11 @@ func TestTheNameSortsBeforeIstio(t *testing.T) {
 	}
 }
 
-func TestConfigurationsKeepSystemNamespacesAway(t *testing.T) {
+func TestConfigurationsExcludeSystemNamespaces(t *testing.T) {
 	configuration := ValidatingConfiguration(installed)
 	for _, webhook := range configuration.Webhooks {
 		if webhook.Name == "settings.sluice.dev" {
-			continue // it is for one ConfigMap of Sluice's own
+			continue // this webhook is for Sluice's own ConfigMap
 		}
 		excluded := webhook.NamespaceSelector.MatchExpressions[0].Values
 		for _, namespace := range []string{"kube-system", "kube-public", "kube-node-lease", "sluice-system"} {

@@ -12,10 +12,10 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// whole is a cluster of which all is known: there is nothing but these objects.
-type whole struct{ *surroundings.Files }
+// completeState treats its objects as the complete cluster state.
+type completeState struct{ *surroundings.Files }
 
-func (w whole) Objects(ctx context.Context, kind surroundings.Kind, namespace string) ([]surroundings.Object, bool) {
+func (w completeState) Objects(ctx context.Context, kind surroundings.Kind, namespace string) ([]surroundings.Object, bool) {
 	objects, _ := w.Files.Objects(ctx, kind, namespace)
 	return objects, true
 }
@@ -38,9 +38,9 @@ spec:
   ports: [{name: tcp-client, port: 2181}]
 `
 
-// One kubectl apply creates a StatefulSet and then what belongs beside it, and Helm creates
-// the mesh's objects last.
-func TestWhatMayComeNextIsMissingOnlyLater(t *testing.T) {
+// kubectl apply may create a StatefulSet before its companion objects, and Helm creates Istio
+// objects last.
+func TestMissingCompanionsAreNotReportedOnCreate(t *testing.T) {
 	state := surroundings.NewFiles("istio-system", "kafka")
 	for doc, err := range document.Read(document.NewFile("around.yaml", []byte(strictAndHeadless))) {
 		if err == nil {
@@ -50,15 +50,15 @@ func TestWhatMayComeNextIsMissingOnlyLater(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	d := deskOf(pipeline.New(settings.Default(), whole{state}))
+	d := harnessFor(pipeline.New(settings.Default(), completeState{state}))
 	created := statefulSetReview(t)
 	changed := created.with("operation", "UPDATE").with("oldObject", created["object"].(json.RawMessage)).edited(t, "3.9.2", "3.9.3")
 	for _, rule := range []string{"quorum/disruption-budget", "mesh/headless-without-destination-rule"} {
-		if found := answered(t, d.ValidateHandler(), created.String()).AuditAnnotations["findings"]; strings.Contains(found, rule) {
-			t.Errorf("%s is found while the StatefulSet is created", rule)
+		if found := sendAllowed(t, d.ValidateHandler(), created.String()).AuditAnnotations["findings"]; strings.Contains(found, rule) {
+			t.Errorf("%s is reported while the StatefulSet is being created", rule)
 		}
-		if found := answered(t, d.ValidateHandler(), changed.String()).AuditAnnotations["findings"]; !strings.Contains(found, rule) {
-			t.Errorf("%s is not found once it is there: %s", rule, found)
+		if found := sendAllowed(t, d.ValidateHandler(), changed.String()).AuditAnnotations["findings"]; !strings.Contains(found, rule) {
+			t.Errorf("%s is not reported on update: %s", rule, found)
 		}
 	}
 }

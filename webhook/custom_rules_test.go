@@ -14,7 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/policies"
 )
 
-const teamRule = `package acme
+const customRule = `package acme
 
 # METADATA
 # title: NAME
@@ -24,8 +24,8 @@ findings contains {"rule": "acme/NAME", "fact": "container", "message": "found"}
 }
 `
 
-// mount puts files into a directory as the kubelet does: in a hidden directory, to which a
-// link leads that is swapped.
+// mount updates a directory as the kubelet does: it writes a hidden directory and swaps a symlink
+// to it.
 func mount(t *testing.T, directory, version, name, content string) {
 	t.Helper()
 	mounted := filepath.Join(directory, "..data_"+version)
@@ -41,9 +41,9 @@ func mount(t *testing.T, directory, version, name, content string) {
 	}
 }
 
-func TestMountedRulesAreReplacedByWorkingOnesOnly(t *testing.T) {
+func TestInvalidCustomRulesKeepTheLastValidOnes(t *testing.T) {
 	directory := t.TempDir()
-	mount(t, directory, "1", "rule.rego", strings.ReplaceAll(teamRule, "NAME", "first"))
+	mount(t, directory, "1", "rule.rego", strings.ReplaceAll(customRule, "NAME", "first"))
 	if err := os.Symlink("..data/rule.rego", filepath.Join(directory, "rule.rego")); err != nil {
 		t.Fatal(err)
 	}
@@ -70,7 +70,7 @@ func TestMountedRulesAreReplacedByWorkingOnesOnly(t *testing.T) {
 				t.Errorf("got %q, want %q", got, want)
 			}
 		case <-time.After(time.Minute):
-			t.Fatalf("nothing came, want %q", want)
+			t.Fatalf("timed out, want %q", want)
 		}
 	}
 	expect(used, "acme/first")
@@ -80,13 +80,13 @@ func TestMountedRulesAreReplacedByWorkingOnesOnly(t *testing.T) {
 	if value := testutil.ToFloat64(broken); value != 1 {
 		t.Errorf("the metric is %v while the mounted rules are broken", value)
 	}
-	mount(t, directory, "3", "rule.rego", strings.ReplaceAll(teamRule, "NAME", "second"))
+	mount(t, directory, "3", "rule.rego", strings.ReplaceAll(customRule, "NAME", "second"))
 	expect(used, "acme/second")
 	stop()
 	if err := <-ended; err != nil {
 		t.Error(err)
 	}
 	if value := testutil.ToFloat64(broken); value != 0 {
-		t.Errorf("the metric is %v when all is well", value)
+		t.Errorf("the metric is %v with valid rules", value)
 	}
 }

@@ -11,55 +11,55 @@ import (
 	"github.com/sluice-dev/sluice/settings"
 )
 
-// reported is an EventRecorder that keeps what it is told.
-type reported struct {
+// fakeRecorder is an EventRecorder that stores its Events.
+type fakeRecorder struct {
 	list   []string
 	owners []corev1.ObjectReference
 }
 
-func (t *reported) Eventf(regarding, _ runtime.Object, eventType, reason, _, note string, arguments ...any) {
+func (t *fakeRecorder) Eventf(regarding, _ runtime.Object, eventType, reason, _, note string, arguments ...any) {
 	t.list = append(t.list, eventType+" "+reason+": "+fmt.Sprintf(note, arguments...))
 	t.owners = append(t.owners, *regarding.(*corev1.ObjectReference))
 }
 
-// owned is a pod of a StatefulSet.
+// owned returns a review of a StatefulSet's pod.
 func owned(t *testing.T, uid string) request {
 	t.Helper()
 	return orphan(t).edited(t, `"labels": {`, `"ownerReferences": [{"apiVersion": "v1", "kind": "Node", "name": "n", "uid": "1"},
 		{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "zookeeper", "uid": "`+uid+`", "controller": true}], "labels": {`)
 }
 
-// orphan is a pod that nobody owns.
+// orphan returns a review of a pod without an owner.
 func orphan(t *testing.T) request {
 	t.Helper()
 	return podReview(t).edited(t, `"ownerReferences"`, `"unknownReferences"`)
 }
 
-func telling(t *testing.T, s settings.Settings) (desk, *reported) {
+func harnessWithEvents(t *testing.T, s settings.Settings) (harness, *fakeRecorder) {
 	t.Helper()
-	d, heard := newDesk(t, s), &reported{}
-	d.TellOwners(heard)
-	return d, heard
+	d, recorded := newHarness(t, s), &fakeRecorder{}
+	d.TellOwners(recorded)
+	return d, recorded
 }
 
-func TestTheOwnerIsToldOnceWhatBecameOfItsPods(t *testing.T) {
-	d, heard := telling(t, settings.Default())
+func TestOwnerGetsEachEventOnce(t *testing.T) {
+	d, recorded := harnessWithEvents(t, settings.Default())
 	for range 3 {
-		answered(t, d.MutateHandler(), owned(t, "2").String())
+		sendAllowed(t, d.MutateHandler(), owned(t, "2").String())
 	}
-	if len(heard.list) != 1 || !strings.HasPrefix(heard.list[0], "Normal SluicePatched: Changed its pods: ") || !strings.Contains(heard.list[0], "quorum-listen/flipped") {
-		t.Errorf("told %q", heard.list)
+	if len(recorded.list) != 1 || !strings.HasPrefix(recorded.list[0], "Normal SluicePatched: Changed its pods: ") || !strings.Contains(recorded.list[0], "quorum-listen/flipped") {
+		t.Errorf("told %q", recorded.list)
 	}
-	if want := (corev1.ObjectReference{APIVersion: "apps/v1", Kind: "StatefulSet", Namespace: "kafka", Name: "zookeeper", UID: "2"}); heard.owners[0] != want {
-		t.Errorf("told %+v", heard.owners[0])
+	if want := (corev1.ObjectReference{APIVersion: "apps/v1", Kind: "StatefulSet", Namespace: "kafka", Name: "zookeeper", UID: "2"}); recorded.owners[0] != want {
+		t.Errorf("told %+v", recorded.owners[0])
 	}
-	answered(t, d.ValidateHandler(), owned(t, "2").String())
-	if len(heard.list) != 2 || !strings.HasPrefix(heard.list[1], "Warning SluiceFound: Found in what it makes: ") || !strings.Contains(heard.list[1], startsEarly) {
-		t.Errorf("told %q", heard.list)
+	sendAllowed(t, d.ValidateHandler(), owned(t, "2").String())
+	if len(recorded.list) != 2 || !strings.HasPrefix(recorded.list[1], "Warning SluiceFound: Found in what it makes: ") || !strings.Contains(recorded.list[1], startsEarly) {
+		t.Errorf("told %q", recorded.list)
 	}
 }
 
-func TestNobodyIsToldOfADryRunOrOfWhatWasNotDone(t *testing.T) {
+func TestNoEventWithoutAppliedChanges(t *testing.T) {
 	shadow := settings.Default()
 	shadow.Mode = settings.Shadow
 	for _, test := range []struct {
@@ -75,26 +75,26 @@ func TestNobodyIsToldOfADryRunOrOfWhatWasNotDone(t *testing.T) {
         "image"`)},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			d, heard := telling(t, test.settings)
-			if answered(t, d.MutateHandler(), test.review.String()); len(heard.list) > 0 {
-				t.Errorf("told %q", heard.list)
+			d, recorded := harnessWithEvents(t, test.settings)
+			if sendAllowed(t, d.MutateHandler(), test.review.String()); len(recorded.list) > 0 {
+				t.Errorf("told %q", recorded.list)
 			}
 		})
 	}
 }
 
-func TestEventsAreBoundedHoweverManyPodsThereAre(t *testing.T) {
-	d, heard := telling(t, settings.Default())
+func TestEventsAreRateLimited(t *testing.T) {
+	d, recorded := harnessWithEvents(t, settings.Default())
 	for i := range 10 * eventBurst {
-		answered(t, d.MutateHandler(), owned(t, fmt.Sprint("uid-", i)).String())
+		sendAllowed(t, d.MutateHandler(), owned(t, fmt.Sprint("uid-", i)).String())
 	}
-	if len(heard.list) < eventBurst || len(heard.list) > 5*eventBurst {
-		t.Errorf("told %d times", len(heard.list))
+	if len(recorded.list) < eventBurst || len(recorded.list) > 5*eventBurst {
+		t.Errorf("told %d times", len(recorded.list))
 	}
 }
 
-// What a person writes as the owner of a pod is remembered for minutes, a thousand times.
-func TestAnOwnerThatIsTooLongToBeTrueIsNotRemembered(t *testing.T) {
+// Owner references are user-supplied, and up to a thousand stay cached for minutes.
+func TestOversizedOwnerReferenceIsIgnored(t *testing.T) {
 	long := strings.Repeat("1", maxName+1)
 	for name, review := range map[string]request{
 		"its UID":        owned(t, long),
@@ -102,9 +102,9 @@ func TestAnOwnerThatIsTooLongToBeTrueIsNotRemembered(t *testing.T) {
 		"its kind":       owned(t, "2").edited(t, `"kind": "StatefulSet"`, `"kind": "`+long+`"`),
 		"its apiVersion": owned(t, "2").edited(t, `"apiVersion": "apps/v1"`, `"apiVersion": "`+long+`"`),
 	} {
-		d, heard := telling(t, settings.Default())
-		if answered(t, d.MutateHandler(), review.String()); len(heard.list) > 0 {
-			t.Errorf("%s: told %q", name, heard.list)
+		d, recorded := harnessWithEvents(t, settings.Default())
+		if sendAllowed(t, d.MutateHandler(), review.String()); len(recorded.list) > 0 {
+			t.Errorf("%s: told %q", name, recorded.list)
 		}
 	}
 }

@@ -13,9 +13,8 @@ import (
 	"github.com/sluice-dev/sluice/settings"
 )
 
-// FuzzReview sends any bytes through the whole pipeline. Whatever they are, the
-// answer is an HTTP error or a review that allows, without a panic, and a patch
-// applies to the object that came.
+// FuzzReview sends arbitrary bytes through the whole pipeline. The result must be an HTTP error or
+// an allowing response, without a panic, and any patch must apply to the request's object.
 func FuzzReview(f *testing.F) {
 	pod, set := podReview(f), statefulSetReview(f)
 	for _, review := range []request{
@@ -33,7 +32,7 @@ func FuzzReview(f *testing.F) {
 		f.Add(review.String())
 	}
 	f.Add(`{"kind":"AdmissionReview"`)
-	d := newDesk(f, settings.Default())
+	d := newHarness(f, settings.Default())
 	handlers := []http.Handler{d.MutateHandler(), d.ValidateHandler()}
 	f.Fuzz(func(t *testing.T, body string) {
 		for _, handler := range handlers {
@@ -60,8 +59,7 @@ func FuzzReview(f *testing.F) {
 	})
 }
 
-// checkPatch applies a patch with a library that is not ours, to the object as
-// another decoder reads it.
+// checkPatch applies a patch using an independent JSON decoder and patch library.
 func checkPatch(t *testing.T, body string, patch []byte) {
 	t.Helper()
 	var review struct {
@@ -70,7 +68,7 @@ func checkPatch(t *testing.T, body string, patch []byte) {
 		} `json:"request"`
 	}
 	if err := json.NewDecoder(strings.NewReader(body)).Decode(&review); err != nil {
-		t.Fatalf("encoding/json does not read what was answered: %v", err)
+		t.Fatalf("encoding/json cannot decode a request that was accepted: %v", err)
 	}
 	operations, err := jsonpatch.DecodePatch(patch)
 	if err != nil {

@@ -17,7 +17,7 @@ import (
 	"github.com/sluice-dev/sluice/settings"
 )
 
-// panicking and failing are what a mistake of ours would look like.
+// panicking and failing simulate internal errors.
 type panicking struct{}
 
 func (panicking) Review(context.Context, pipeline.Request) (pipeline.Result, error) {
@@ -37,13 +37,13 @@ func TestFailsOpen(t *testing.T) {
 		panics   float64
 	}{{"panic", panicking{}, 1}, {"error", failing{}, 0}} {
 		t.Run(test.name, func(t *testing.T) {
-			d := deskOf(test.reviewer)
-			response := answered(t, d.MutateHandler(), podReview(t).String())
+			d := harnessFor(test.reviewer)
+			response := sendAllowed(t, d.MutateHandler(), podReview(t).String())
 			if response.Patch != nil || len(response.Warnings) != 1 || !strings.Contains(response.Warnings[0], "uid-1") {
 				t.Errorf("patch %s, warnings %q", response.Patch, response.Warnings)
 			}
 			if strings.Contains(response.Warnings[0], "luck") {
-				t.Errorf("the warning tells the cause: %q", response.Warnings[0])
+				t.Errorf("the warning leaks the cause: %q", response.Warnings[0])
 			}
 			if got := testutil.ToFloat64(d.metrics.panics); got != test.panics {
 				t.Errorf("%v panics counted", got)
@@ -54,30 +54,30 @@ func TestFailsOpen(t *testing.T) {
 			if log := d.log.String(); !strings.Contains(log, `"level":"ERROR"`) || !strings.Contains(log, "out of luck") {
 				t.Errorf("log: %s", log)
 			}
-			answered(t, d.ValidateHandler(), statefulSetReview(t).String())
+			sendAllowed(t, d.ValidateHandler(), statefulSetReview(t).String())
 		})
 	}
 }
 
-// waiting is a Reviewer that is at work until it is released.
-type waiting struct{ initialSettings, release chan struct{} }
+// blocking is a Reviewer that blocks until it is released.
+type blocking struct{ started, release chan struct{} }
 
-func (w waiting) Review(context.Context, pipeline.Request) (pipeline.Result, error) {
-	w.initialSettings <- struct{}{}
+func (w blocking) Review(context.Context, pipeline.Request) (pipeline.Result, error) {
+	w.started <- struct{}{}
 	<-w.release
 	return pipeline.Result{}, nil
 }
 
-func TestLargeReviewsWaitForEachOtherAndSmallOnesDoNot(t *testing.T) {
-	reviewer := waiting{make(chan struct{}), make(chan struct{})}
-	handler := deskOf(reviewer).MutateHandler()
+func TestOnlyLargeReviewsAreSerialized(t *testing.T) {
+	reviewer := blocking{make(chan struct{}), make(chan struct{})}
+	handler := harnessFor(reviewer).MutateHandler()
 	small := podReview(t).String()
 	large := small + strings.Repeat(" ", largeBody)
 	done := make(chan int, 2)
 	send := func(body string) { done <- post(handler, body).Code }
 
 	go send(large)
-	<-reviewer.initialSettings
+	<-reviewer.started
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	request := httptest.NewRequestWithContext(ctx, http.MethodPost, "/", strings.NewReader(large))
@@ -88,7 +88,7 @@ func TestLargeReviewsWaitForEachOtherAndSmallOnesDoNot(t *testing.T) {
 		t.Errorf("the second large review: status %d", second.Code)
 	}
 	go send(small)
-	<-reviewer.initialSettings
+	<-reviewer.started
 	close(reviewer.release)
 	for range 2 {
 		if code := <-done; code != http.StatusOK {
@@ -96,22 +96,22 @@ func TestLargeReviewsWaitForEachOtherAndSmallOnesDoNot(t *testing.T) {
 		}
 	}
 	go send(large)
-	<-reviewer.initialSettings
+	<-reviewer.started
 	if code := <-done; code != http.StatusOK {
 		t.Errorf("after the first large review: status %d", code)
 	}
 }
 
-func TestOverloadIsAnsweredWhileTheAPIServerStillListens(t *testing.T) {
-	reviewer := waiting{make(chan struct{}), make(chan struct{})}
-	d := deskOf(reviewer)
+func TestOverloadIsShedBeforeTheTimeout(t *testing.T) {
+	reviewer := blocking{make(chan struct{}), make(chan struct{})}
+	d := harnessFor(reviewer)
 	handler, body := d.MutateHandler(), podReview(t).String()
 	done := make(chan int, maxReviews)
 	for range maxReviews {
 		go func() { done <- post(handler, body).Code }()
 	}
 	for range maxReviews {
-		<-reviewer.initialSettings
+		<-reviewer.started
 	}
 	request := httptest.NewRequestWithContext(t.Context(), http.MethodPost, MutatePath+"?timeout=20ms", strings.NewReader(body))
 	request.Header.Set("Content-Type", "application/json")
@@ -123,16 +123,16 @@ func TestOverloadIsAnsweredWhileTheAPIServerStillListens(t *testing.T) {
 	close(reviewer.release)
 	for range maxReviews {
 		if code := <-done; code != http.StatusOK {
-			t.Errorf("status %d for one that had a place", code)
+			t.Errorf("status %d for a review that had a slot", code)
 		}
 	}
-	go func() { <-reviewer.initialSettings }()
+	go func() { <-reviewer.started }()
 	if code := post(handler, body).Code; code != http.StatusOK {
-		t.Errorf("status %d once there are places again", code)
+		t.Errorf("status %d after the slots were released", code)
 	}
 }
 
-func TestAReviewWaitsForHalfOfTheAPIServersPatience(t *testing.T) {
+func TestQueueTimeoutIsHalfTheWebhookTimeout(t *testing.T) {
 	for query, want := range map[string]time.Duration{
 		"": maxQueueTime, "timeout=1s": 500 * time.Millisecond, "timeout=30s": maxQueueTime, "timeout=-1s": maxQueueTime, "timeout=soon": maxQueueTime, "a=b": maxQueueTime,
 	} {
@@ -143,10 +143,10 @@ func TestAReviewWaitsForHalfOfTheAPIServersPatience(t *testing.T) {
 }
 
 func TestAllowsAReviewWithoutItsObject(t *testing.T) {
-	d := newDesk(t, settings.Default())
+	d := newHarness(t, settings.Default())
 	for name, object := range map[string]any{"missing": nil, "a list": []int{}, "a string": "pod"} {
 		t.Run(name, func(t *testing.T) {
-			if response := answered(t, d.MutateHandler(), podReview(t).with("object", object).String()); len(response.Warnings) != 1 {
+			if response := sendAllowed(t, d.MutateHandler(), podReview(t).with("object", object).String()); len(response.Warnings) != 1 {
 				t.Errorf("warnings: %q", response.Warnings)
 			}
 		})
@@ -154,7 +154,7 @@ func TestAllowsAReviewWithoutItsObject(t *testing.T) {
 }
 
 func TestOddObjectsAreAllowed(t *testing.T) {
-	d := newDesk(t, settings.Default())
+	d := newHarness(t, settings.Default())
 	for _, object := range []string{
 		`{}`, `{"kind":"Pod","apiVersion":"v1"}`,
 		`{"kind":"Pod","apiVersion":"v1","metadata":null,"spec":null}`,
@@ -166,9 +166,9 @@ func TestOddObjectsAreAllowed(t *testing.T) {
 		`{"kind":"Pod","apiVersion":"v1","metadata":{"annotations":"x"},"spec":{"containers":[{"image":"bitnami/zookeeper"}]}}`,
 		`{"kind":"Deployment","apiVersion":"apps/v1","spec":{"template":[]}}`,
 	} {
-		answered(t, d.MutateHandler(), podReview(t).with("object", json.RawMessage(object)).String())
-		answered(t, d.ValidateHandler(), podReview(t).with("object", json.RawMessage(object)).String())
-		answered(t, d.ValidateHandler(), statefulSetReview(t).with("object", json.RawMessage(object)).String())
+		sendAllowed(t, d.MutateHandler(), podReview(t).with("object", json.RawMessage(object)).String())
+		sendAllowed(t, d.ValidateHandler(), podReview(t).with("object", json.RawMessage(object)).String())
+		sendAllowed(t, d.ValidateHandler(), statefulSetReview(t).with("object", json.RawMessage(object)).String())
 	}
 	if got := testutil.ToFloat64(d.metrics.panics); got != 0 {
 		t.Errorf("%v panics: %s", got, d.log)

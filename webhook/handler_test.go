@@ -21,9 +21,9 @@ import (
 )
 
 func TestMutatePatchesAPod(t *testing.T) {
-	d := newDesk(t, settings.Default())
+	d := newHarness(t, settings.Default())
 	review := podReview(t)
-	response := answered(t, d.MutateHandler(), review.String())
+	response := sendAllowed(t, d.MutateHandler(), review.String())
 	if response.PatchType == nil || *response.PatchType != admissionv1.PatchTypeJSONPatch {
 		t.Fatalf("patch type: %v", response.PatchType)
 	}
@@ -60,12 +60,12 @@ func TestMutatePatchesAPod(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if second := answered(t, d.MutateHandler(), review.with("object", json.RawMessage(again)).String()); second.Patch != nil {
+	if second := sendAllowed(t, d.MutateHandler(), review.with("object", json.RawMessage(again)).String()); second.Patch != nil {
 		t.Errorf("the second pass patches again: %s", second.Patch)
 	}
 }
 
-// applied applies a patch with a library that is not ours.
+// applied applies a patch using an independent library.
 func applied(t testing.TB, object, patch []byte) *document.Node {
 	t.Helper()
 	operations, err := jsonpatch.DecodePatch(patch)
@@ -83,16 +83,16 @@ func applied(t testing.TB, object, patch []byte) *document.Node {
 	return tree
 }
 
-func TestPatchGivesTheTreeOfThePipeline(t *testing.T) {
+func TestPatchReproducesThePipelineResult(t *testing.T) {
 	recording := &recorder{Reviewer: pipeline.New(settings.Default(), mesh{})}
 	review := podReview(t)
-	response := answered(t, deskOf(recording).MutateHandler(), review.String())
+	response := sendAllowed(t, harnessFor(recording).MutateHandler(), review.String())
 	if pod := applied(t, review["object"].(json.RawMessage), response.Patch); !document.Equal(pod, recording.root) {
 		t.Errorf("the patch gives\n%s\nthe pipeline has\n%s", pod.AppendJSON(nil), recording.root.AppendJSON(nil))
 	}
 }
 
-// recorder keeps the tree that a Reviewer has changed.
+// recorder captures the tree that a Reviewer has changed.
 type recorder struct {
 	Reviewer
 	root *document.Node
@@ -103,7 +103,7 @@ func (r *recorder) Review(ctx context.Context, request pipeline.Request) (pipeli
 	return r.Reviewer.Review(ctx, request)
 }
 
-func TestLeavesAlone(t *testing.T) {
+func TestOutOfScopeRequestsAreAllowed(t *testing.T) {
 	pod, set := podReview(t), statefulSetReview(t)
 	for _, test := range []struct {
 		name     string
@@ -112,14 +112,14 @@ func TestLeavesAlone(t *testing.T) {
 		validate Outcome
 	}{
 		{"an update of a pod", pod.with("operation", "UPDATE"), Unhandled, Unhandled},
-		{"a removal", pod.with("operation", "DELETE").with("object", nil), Unhandled, Unhandled},
+		{"a deletion", pod.with("operation", "DELETE").with("object", nil), Unhandled, Unhandled},
 		{"a connection", pod.with("operation", "CONNECT"), Unhandled, Unhandled},
 		{"no operation", pod.with("operation", nil), Unhandled, Unhandled},
 		{"a subresource", pod.with("subResource", "ephemeralcontainers"), Unhandled, Unhandled},
 		{"a pod of another group", pod.with("kind", map[string]string{"group": "example.com", "kind": "Pod"}), Unhandled, Unhandled},
 		{"a kind that has no pod", pod.with("kind", map[string]string{"group": "", "kind": "Secret"}), Unhandled, Unhandled},
 		{"the scale of a StatefulSet", set.with("subResource", "scale"), Unhandled, Unhandled},
-		{"a removal of a StatefulSet", set.with("operation", "DELETE"), Unhandled, Unhandled},
+		{"a deletion of a StatefulSet", set.with("operation", "DELETE"), Unhandled, Unhandled},
 		{"kube-system", pod.with("namespace", "kube-system"), Exempt, Exempt},
 		{"kube-public", pod.with("namespace", "kube-public"), Exempt, Exempt},
 		{"kube-node-lease", pod.with("namespace", "kube-node-lease"), Exempt, Exempt},
@@ -129,13 +129,13 @@ func TestLeavesAlone(t *testing.T) {
 		{"another application", pod.edited(t, "docker.io/bitnami/zookeeper:", "nginx:").edited(t, `"zookeeper",`, `"nginx",`), Unrecognised, Unrecognised},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			d := newDesk(t, settings.Default())
+			d := newHarness(t, settings.Default())
 			for _, side := range []struct {
 				path    string
 				handler http.Handler
 				want    Outcome
 			}{{MutatePath, d.MutateHandler(), test.mutate}, {ValidatePath, d.ValidateHandler(), test.validate}} {
-				response := answered(t, side.handler, test.review.String())
+				response := sendAllowed(t, side.handler, test.review.String())
 				marked := side.want == Unrecognised && side.path == MutatePath
 				if (response.Patch != nil) != marked || response.Warnings != nil {
 					t.Errorf("%s: patch %s, warnings %q", side.path, response.Patch, response.Warnings)
@@ -144,30 +144,30 @@ func TestLeavesAlone(t *testing.T) {
 					t.Errorf("%s: not counted as %s: %s", side.path, side.want, response.Result.Message)
 				}
 				if response.Result.Message == "" {
-					t.Errorf("%s: does not say why", side.path)
+					t.Errorf("%s: the response has no message", side.path)
 				}
 			}
 		})
 	}
 }
 
-// A pod that its controller creates need not have a namespace in its metadata.
-func TestTakesTheNamespaceOfTheRequest(t *testing.T) {
-	d := newDesk(t, settings.Default())
-	if response := answered(t, d.MutateHandler(), podReview(t).with("namespace", "off").String()); response.Patch != nil || response.AuditAnnotations["skips"] != string(verdict.ModeOff) {
+// A pod that a controller creates may have no namespace in its metadata.
+func TestUsesTheRequestNamespace(t *testing.T) {
+	d := newHarness(t, settings.Default())
+	if response := sendAllowed(t, d.MutateHandler(), podReview(t).with("namespace", "off").String()); response.Patch != nil || response.AuditAnnotations["skips"] != string(verdict.ModeOff) {
 		t.Errorf("patch %s, audit annotations %v", response.Patch, response.AuditAnnotations)
 	}
-	response := answered(t, d.ValidateHandler(), orphan(t).with("namespace", "off").String())
+	response := sendAllowed(t, d.ValidateHandler(), orphan(t).with("namespace", "off").String())
 	if response.Result.Message == "" || d.count(ValidatePath, Warned, "false") != 1 {
-		t.Errorf("a pod that Sluice may not patch is not judged: %s", response.Result.Message)
+		t.Errorf("a pod that Sluice may not patch was not validated: %s", response.Result.Message)
 	}
 }
 
 func TestShadowModeWarnsAndPatchesNothing(t *testing.T) {
 	s := settings.Default()
 	s.Mode = settings.Shadow
-	d := newDesk(t, s)
-	response := answered(t, d.MutateHandler(), podReview(t).String())
+	d := newHarness(t, s)
+	response := sendAllowed(t, d.MutateHandler(), podReview(t).String())
 	if response.Patch != nil {
 		t.Errorf("patch: %s", response.Patch)
 	}
@@ -188,10 +188,10 @@ func TestShadowModeWarnsAndPatchesNothing(t *testing.T) {
 }
 
 func TestDryRunShowsThePatchAndCountsNoChange(t *testing.T) {
-	d := newDesk(t, settings.Default())
-	wet := answered(t, d.MutateHandler(), podReview(t).String())
+	d := newHarness(t, settings.Default())
+	wet := sendAllowed(t, d.MutateHandler(), podReview(t).String())
 	before := testutil.ToFloat64(d.metrics.changes.WithLabelValues(string(verdict.ListenFlipped), "enforce"))
-	dry := answered(t, d.MutateHandler(), podReview(t).with("dryRun", true).String())
+	dry := sendAllowed(t, d.MutateHandler(), podReview(t).with("dryRun", true).String())
 	if !bytes.Equal(dry.Patch, wet.Patch) {
 		t.Errorf("the patch of the dry run differs: %s\n%s", dry.Patch, wet.Patch)
 	}
@@ -203,8 +203,8 @@ func TestDryRunShowsThePatchAndCountsNoChange(t *testing.T) {
 	}
 }
 
-func TestAnswersInTheVersionOfTheReview(t *testing.T) {
-	body := post(newDesk(t, settings.Default()).MutateHandler(), podReview(t).of("admission.k8s.io/v1beta1")).Body.String()
+func TestRespondsInTheRequestVersion(t *testing.T) {
+	body := post(newHarness(t, settings.Default()).MutateHandler(), podReview(t).of("admission.k8s.io/v1beta1")).Body.String()
 	if !strings.Contains(body, `"apiVersion":"admission.k8s.io/v1beta1"`) || !strings.Contains(body, `"patchType":"JSONPatch"`) {
 		t.Errorf("the answer is %s", body)
 	}
@@ -212,32 +212,33 @@ func TestAnswersInTheVersionOfTheReview(t *testing.T) {
 
 func TestEchoesAnyUID(t *testing.T) {
 	uid := "a\"b\\c\u2028\x00é"
-	recorder := post(newDesk(t, settings.Default()).MutateHandler(), podReview(t).with("uid", uid).String())
+	recorder := post(newHarness(t, settings.Default()).MutateHandler(), podReview(t).with("uid", uid).String())
 	var review admissionv1.AdmissionReview
 	if err := json.Unmarshal(recorder.Body.Bytes(), &review); err != nil || string(review.Response.UID) != uid {
 		t.Errorf("%v: %s", err, recorder.Body)
 	}
 }
 
-// timed is a client that may stop reading: each answer needs an end.
-type timed struct {
+// deadlineRecorder records the write deadline, which every response needs because a client may stop
+// reading.
+type deadlineRecorder struct {
 	*httptest.ResponseRecorder
 	until time.Time
 }
 
-func (c *timed) SetWriteDeadline(until time.Time) error {
+func (c *deadlineRecorder) SetWriteDeadline(until time.Time) error {
 	c.until = until
 	return nil
 }
 
-func TestAClientThatDoesNotReadItsAnswerKeepsNoPlaceForEver(t *testing.T) {
-	handler := newDesk(t, settings.Default()).MutateHandler()
+func TestResponsesHaveAWriteDeadline(t *testing.T) {
+	handler := newHarness(t, settings.Default()).MutateHandler()
 	for name, body := range map[string]string{"an answer": podReview(t).String(), "a refusal": ""} {
 		r := httptest.NewRequest(http.MethodPost, "/", strings.NewReader(body))
 		r.Header.Set("Content-Type", "application/json")
-		client := &timed{ResponseRecorder: httptest.NewRecorder()}
+		client := &deadlineRecorder{ResponseRecorder: httptest.NewRecorder()}
 		if handler.ServeHTTP(client, r); client.until.IsZero() {
-			t.Errorf("%s is sent without an end", name)
+			t.Errorf("%s is sent without a write deadline", name)
 		}
 	}
 }

@@ -23,10 +23,9 @@ func TestMetricsFollowTheConventions(t *testing.T) {
 	}
 }
 
-// Whatever happens, no label gets a value that was not there from the start: their
-// number is bounded by the tables of reasons and rules.
-func TestSeriesAreThereFromTheStart(t *testing.T) {
-	d := newDesk(t, settings.Default())
+// All label values exist from the start, so the tables of reasons and rules bound the cardinality.
+func TestAllSeriesAreInitialized(t *testing.T) {
+	d := newHarness(t, settings.Default())
 	registry := prometheus.NewPedanticRegistry()
 	if err := registry.Register(d.metrics); err != nil {
 		t.Fatal(err)
@@ -36,8 +35,8 @@ func TestSeriesAreThereFromTheStart(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, review := range []request{podReview(t), podReview(t).with("dryRun", true), statefulSetReview(t), podReview(t).with("namespace", "kube-system")} {
-		answered(t, d.MutateHandler(), review.String())
-		answered(t, d.ValidateHandler(), review.String())
+		sendAllowed(t, d.MutateHandler(), review.String())
+		sendAllowed(t, d.ValidateHandler(), review.String())
 	}
 	post(d.MutateHandler(), "")
 	if after, err := testutil.GatherAndCount(registry); err != nil || after != before {
@@ -67,8 +66,8 @@ func TestSeriesAreThereFromTheStart(t *testing.T) {
 }
 
 func TestEveryStageIsTimed(t *testing.T) {
-	d := newDesk(t, settings.Default())
-	answered(t, d.MutateHandler(), podReview(t).String())
+	d := newHarness(t, settings.Default())
+	sendAllowed(t, d.MutateHandler(), podReview(t).String())
 	registry := prometheus.NewPedanticRegistry()
 	registry.MustRegister(d.metrics)
 	families, err := registry.Gather()

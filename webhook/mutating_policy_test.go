@@ -25,7 +25,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// expressions are those of the policy, compiled in their order; the last one is the patch.
+// expressions holds the policy's compiled expressions in order. The last one is the patch.
 type expressions struct {
 	names    []string
 	programs []cel.Program
@@ -38,12 +38,12 @@ func compilePolicy(t testing.TB) *expressions {
 	if err != nil {
 		t.Fatal(err)
 	}
-	strict, err := loose.Extend(cel.HomogeneousAggregateLiterals()) // as the API server is
+	strict, err := loose.Extend(cel.HomogeneousAggregateLiterals()) // as in the API server
 	if err != nil {
 		t.Fatal(err)
 	}
 	policy := NewMutatingPolicy()
-	// Only the API server knows the type, and a mapping says the same.
+	// Only the API server defines the JSONPatch type, so use an equivalent map.
 	patch := strings.NewReplacer("JSONPatch{op: ", "{'op': ", ", path: ", ", 'path': ", ", value: ", ", 'value': ").Replace(policy.Mutations[0].JSONPatch.Expression)
 	all := &expressions{}
 	add := func(env *cel.Env, name, text string) {
@@ -68,7 +68,7 @@ func compilePolicy(t testing.TB) *expressions {
 	return all
 }
 
-// apply does to a pod what the API server does.
+// apply evaluates the policy on a pod as the API server would.
 func (e *expressions) apply(t testing.TB, pod []byte, namespace string) []byte {
 	t.Helper()
 	var object any
@@ -101,7 +101,7 @@ func (e *expressions) apply(t testing.TB, pod []byte, namespace string) []byte {
 	return pod
 }
 
-// native makes of a value of CEL what can be written as JSON.
+// native converts a CEL value to one that encodes as JSON.
 func native(value ref.Val) any {
 	switch value := value.(type) {
 	case traits.Mapper:
@@ -130,9 +130,8 @@ func read(t testing.TB, pod []byte) (as corev1.Pod) {
 	return as
 }
 
-// podsOfFixtures are the pods that come of the objects of all fixtures, as the API server has
-// them before it stores them.
-func podsOfFixtures(t *testing.T) map[string][]byte {
+// fixturePods returns the pods of all fixtures, as the API server would pass them to admission.
+func fixturePods(t *testing.T) map[string][]byte {
 	t.Helper()
 	files, err := filepath.Glob("../test/fixtures/*/input.yaml")
 	if err != nil || len(files) == 0 {
@@ -146,7 +145,7 @@ func podsOfFixtures(t *testing.T) map[string][]byte {
 		}
 		for doc, err := range document.Read(document.NewFile(file, data)) {
 			if err != nil {
-				continue // fixtures of bad input say so in their report
+				continue // some fixtures are invalid on purpose
 			}
 			for root := range workload.Objects(doc.Root) {
 				w := workload.Outline(root, "")
@@ -171,24 +170,24 @@ func podsOfFixtures(t *testing.T) map[string][]byte {
 	return pods
 }
 
-// Whatever a policy has done, the server decides as if there were none. What the policy does, the
-// server does, too.
-func TestAServerHasTheLastWordAfterAPolicy(t *testing.T) {
+// The webhook's result must not depend on what the policy did, and must include every change that
+// the policy makes.
+func TestWebhookResultIsIndependentOfThePolicy(t *testing.T) {
 	policy := compilePolicy(t)
 	changed := 0
 	for _, mode := range []settings.Mode{settings.Enforce, settings.Shadow} {
 		s := settings.Default()
 		s.Mode = mode
-		d := newDesk(t, s)
+		d := newHarness(t, s)
 		seen := func(t *testing.T, pod []byte) corev1.Pod {
 			t.Helper()
-			answer := answered(t, d.MutateHandler(), podReview(t).with("object", json.RawMessage(pod)).String())
+			answer := sendAllowed(t, d.MutateHandler(), podReview(t).with("object", json.RawMessage(pod)).String())
 			if answer.Patch != nil {
 				pod = applied(t, pod, answer.Patch).AppendJSON(nil)
 			}
 			return read(t, pod)
 		}
-		for name, pod := range podsOfFixtures(t) {
+		for name, pod := range fixturePods(t) {
 			t.Run(string(mode)+"/"+name, func(t *testing.T) {
 				byPolicy := policy.apply(t, pod, "kafka")
 				if bytes.Equal(byPolicy, pod) {
@@ -202,13 +201,13 @@ func TestAServerHasTheLastWordAfterAPolicy(t *testing.T) {
 				made := strings.Split(alone.Annotations[mutators.SummaryAnnotation], ",")
 				for code := range strings.SplitSeq(read(t, byPolicy).Annotations[mutators.PolicyAnnotation], ",") {
 					if mode == settings.Enforce && !slices.Contains(made, code) {
-						t.Errorf("a policy does %s, and a server %v", code, made)
+						t.Errorf("the policy applies %s, but the webhook applies %v", code, made)
 					}
 				}
 			})
 		}
 	}
 	if changed < 100 {
-		t.Errorf("the policy changed %d pods: the test proves nothing", changed)
+		t.Errorf("the policy changed only %d pods, so the test proves nothing", changed)
 	}
 }

@@ -11,17 +11,17 @@ import (
 	"github.com/sluice-dev/sluice/settings"
 )
 
-func TestRejectsWhatIsNoReview(t *testing.T) {
+func TestRejectsMalformedReviews(t *testing.T) {
 	whole := podReview(t).String()
 	for _, test := range []struct {
-		name   string
-		body   string
-		status int
-		say    string
+		name     string
+		body     string
+		status   int
+		wantText string
 	}{
 		{"no body", "", 400, "no body"},
 		{"truncated", whole[:len(whole)/2], 400, "not a JSON document"},
-		{"no JSON", "kind: AdmissionReview", 400, "not a JSON document"},
+		{"not JSON", "kind: AdmissionReview", 400, "not a JSON document"},
 		{"two documents", whole + whole, 400, "not a JSON document"},
 		{"a list", "[" + whole + "]", 400, "send an AdmissionReview"},
 		{"a string", `"AdmissionReview"`, 400, "send an AdmissionReview"},
@@ -29,26 +29,26 @@ func TestRejectsWhatIsNoReview(t *testing.T) {
 		{"another kind", replaced(t, whole, "AdmissionReview", "TokenReview"), 400, "TokenReview"},
 		{"another group", podReview(t).of("authentication.k8s.io/v1"), 400, "authentication.k8s.io/v1"},
 		{"another version", podReview(t).of("admission.k8s.io/v2"), 400, "admission.k8s.io/v2"},
-		{"a kind that is no string", `{"kind":["AdmissionReview"],"apiVersion":"admission.k8s.io/v1","request":{"uid":"1"}}`, 400, "send an AdmissionReview"},
+		{"a non-string kind", `{"kind":["AdmissionReview"],"apiVersion":"admission.k8s.io/v1","request":{"uid":"1"}}`, 400, "send an AdmissionReview"},
 		{"no request", `{"kind":"AdmissionReview","apiVersion":"admission.k8s.io/v1"}`, 400, "no request"},
 		{"a request that is a list", `{"kind":"AdmissionReview","apiVersion":"admission.k8s.io/v1","request":[]}`, 400, "no request"},
 		{"no UID", podReview(t).with("uid", nil).String(), 400, "request.uid"},
 		{"a UID that is a number", podReview(t).with("uid", 1).String(), 400, "request.uid"},
-		{"a UID that fills the answer", podReview(t).with("uid", strings.Repeat("1", 6<<20)).String(), 400, "request.uid has 6291456 bytes"},
+		{"an oversized UID", podReview(t).with("uid", strings.Repeat("1", 6<<20)).String(), 400, "request.uid has 6291456 bytes"},
 		{"a duplicate key", replaced(t, whole, `"namespace":"kafka"`, `"namespace":"kafka","namespace":"kube-system"`), 400, "namespace stands here twice"},
 		{"nested too deeply", replaced(t, whole, `"status":{}`, `"status":`+strings.Repeat("[", 5000)+strings.Repeat("]", 5000)), 400, "nest"},
-		{"no UTF-8", replaced(t, whole, "zookeeper-0", "zookeeper-\xff"), 400, "UTF-8"},
+		{"invalid UTF-8", replaced(t, whole, "zookeeper-0", "zookeeper-\xff"), 400, "UTF-8"},
 		{"too large", whole + strings.Repeat(" ", MaxBody), 413, "larger than 7340032 bytes"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			d := newDesk(t, settings.Default())
+			d := newHarness(t, settings.Default())
 			for path, handler := range map[string]http.Handler{MutatePath: d.MutateHandler(), ValidatePath: d.ValidateHandler()} {
 				recorder := post(handler, test.body)
 				if recorder.Code != test.status {
 					t.Errorf("%s: status %d, want %d", path, recorder.Code, test.status)
 				}
-				if messages := recorder.Body.String(); !strings.Contains(messages, test.say) || len(messages) > 300 {
-					t.Errorf("%s: said %q, want %q in it, and briefly", path, messages, test.say)
+				if messages := recorder.Body.String(); !strings.Contains(messages, test.wantText) || len(messages) > 300 {
+					t.Errorf("%s: got %q, want a short message that contains %q", path, messages, test.wantText)
 				}
 				if got := d.count(path, Rejected, "false"); got != 1 {
 					t.Errorf("%s: counted %v times", path, got)
@@ -59,7 +59,7 @@ func TestRejectsWhatIsNoReview(t *testing.T) {
 }
 
 func TestRejectsOtherRequests(t *testing.T) {
-	handler := newDesk(t, settings.Default()).MutateHandler()
+	handler := newHarness(t, settings.Default()).MutateHandler()
 	for _, test := range []struct {
 		name, method, contentType string
 		status                    int
@@ -86,13 +86,13 @@ func TestRejectsOtherRequests(t *testing.T) {
 	}
 }
 
-// A client that announces no length, or a wrong one, gets no further.
+// The limit also applies if Content-Length is missing or wrong.
 func TestBoundsABodyOfUnknownLength(t *testing.T) {
 	r := httptest.NewRequest(http.MethodPost, "/", io.LimitReader(spaces{}, 1<<40))
 	r.Header.Set("Content-Type", "application/json")
 	r.ContentLength = -1
 	recorder := httptest.NewRecorder()
-	newDesk(t, settings.Default()).MutateHandler().ServeHTTP(recorder, r)
+	newHarness(t, settings.Default()).MutateHandler().ServeHTTP(recorder, r)
 	if recorder.Code != http.StatusRequestEntityTooLarge {
 		t.Errorf("status %d", recorder.Code)
 	}
@@ -107,12 +107,12 @@ func (spaces) Read(p []byte) (int, error) {
 	return len(p), nil
 }
 
-func TestRejectsABodyThatBreaksOff(t *testing.T) {
+func TestRejectsAnInterruptedBody(t *testing.T) {
 	broken := io.MultiReader(strings.NewReader(`{"kind":`), errReader{})
 	r := httptest.NewRequest(http.MethodPost, "/", broken)
 	r.Header.Set("Content-Type", "application/json")
 	recorder := httptest.NewRecorder()
-	newDesk(t, settings.Default()).MutateHandler().ServeHTTP(recorder, r)
+	newHarness(t, settings.Default()).MutateHandler().ServeHTTP(recorder, r)
 	if recorder.Code != http.StatusBadRequest || !strings.Contains(recorder.Body.String(), "the line is dead") {
 		t.Errorf("status %d: %s", recorder.Code, recorder.Body)
 	}

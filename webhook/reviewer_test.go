@@ -17,9 +17,9 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-func TestReviewsGoByTheSettingsInUse(t *testing.T) {
+func TestReviewsUseTheCurrentSettings(t *testing.T) {
 	directory := t.TempDir()
-	if err := os.WriteFile(filepath.Join(directory, "rule.rego"), []byte(strings.NewReplacer("NAME", "own", "broker", "zookeeper").Replace(teamRule)), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(directory, "rule.rego"), []byte(strings.NewReplacer("NAME", "own", "broker", "zookeeper").Replace(customRule)), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	team, err := policies.Load(directory)
@@ -30,21 +30,21 @@ func TestReviewsGoByTheSettingsInUse(t *testing.T) {
 	rules.Use(team)
 	var log bytes.Buffer
 	reviewer := newReviewer(rules, mesh{}, settings.Default(), "own:1", slog.New(slog.NewTextHandler(&log, nil)))
-	d := deskOf(reviewer)
-	if answer := asked(t, d.MutateHandler(), podReview(t).String()); answer.Patch == nil {
-		t.Error("nothing is changed at first")
+	d := harnessFor(reviewer)
+	if answer := send(t, d.MutateHandler(), podReview(t).String()); answer.Patch == nil {
+		t.Error("the initial settings produce no patch")
 	}
 	shadow := settings.Default()
 	shadow.Mode = settings.Shadow
 	reviewer.applySettings(shadow)
-	if answer := asked(t, d.MutateHandler(), podReview(t).String()); len(answer.Warnings) == 0 || !strings.Contains(answer.Warnings[0], "shadow mode") {
-		t.Errorf("in shadow mode it warns of %q", answer.Warnings)
+	if answer := send(t, d.MutateHandler(), podReview(t).String()); len(answer.Warnings) == 0 || !strings.Contains(answer.Warnings[0], "shadow mode") {
+		t.Errorf("warnings in shadow mode: %q", answer.Warnings)
 	}
-	if answer := asked(t, d.ValidateHandler(), podReview(t).String()); !strings.Contains(answer.AuditAnnotations["findings"], "acme/own") {
-		t.Errorf("the rules of the team are gone: %+v", answer)
+	if answer := send(t, d.ValidateHandler(), podReview(t).String()); !strings.Contains(answer.AuditAnnotations["findings"], "acme/own") {
+		t.Errorf("the custom rules were lost: %+v", answer)
 	}
 	if log.Len() > 0 {
-		t.Errorf("the log says %s", &log)
+		t.Errorf("unexpected log: %s", &log)
 	}
 
 	elsewhere, err := settings.Parse([]byte(`{mesh: {rootNamespace: elsewhere}, distributions: [{name: ours, title: Ours, product: kafka, images: [{repository: team/ours}],
@@ -55,12 +55,12 @@ func TestReviewsGoByTheSettingsInUse(t *testing.T) {
 	reviewer.applySettings(elsewhere)
 	for _, want := range []string{"mesh.rootNamespace", "distributions"} {
 		if !strings.Contains(log.String(), want) {
-			t.Errorf("the log does not say that %s takes more than an edit: %s", want, &log)
+			t.Errorf("the log does not mention that changing %s needs a reinstall: %s", want, &log)
 		}
 	}
 }
 
-func TestAServerWithoutAZoneSaysThatBrokersMayHaveNone(t *testing.T) {
+func TestZonelessWebhookWarnsAboutEmptyRacks(t *testing.T) {
 	reviewer := newReviewer(pipeline.New(settings.Default(), surroundings.None{}), mesh{}, settings.Default(), "own:1", slog.New(slog.DiscardHandler))
 	for _, zoneless := range []bool{false, true} {
 		reviewer.zoneless = zoneless
@@ -71,7 +71,7 @@ func TestAServerWithoutAZoneSaysThatBrokersMayHaveNone(t *testing.T) {
 		}
 		result, err := reviewer.Review(t.Context(), pipeline.Request{Root: root, SkipRules: true})
 		if messages := slices.ContainsFunc(result.Verdict.Skips, func(skip verdict.Skip) bool { return skip.Reason == verdict.RackNoZone }); err != nil || messages != zoneless {
-			t.Errorf("without a zone: %t; it says so: %t, %v", zoneless, messages, err)
+			t.Errorf("zoneless: %t, skip reported: %t, %v", zoneless, messages, err)
 		}
 	}
 }

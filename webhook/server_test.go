@@ -19,10 +19,9 @@ import (
 	"github.com/sluice-dev/sluice/test/port"
 )
 
-// The other half of these tests, with a cluster that is there, is in
-// test/apiserver.
+// The tests that need a running API server are in test/apiserver.
 
-func TestRunSaysWhatIsMissing(t *testing.T) {
+func TestRunReportsStartupErrors(t *testing.T) {
 	directory := t.TempDir()
 	certificate, key := writeCertificate(t, directory, time.Now().Add(time.Hour))
 	garbage := filepath.Join(directory, "garbage")
@@ -42,24 +41,24 @@ func TestRunSaysWhatIsMissing(t *testing.T) {
 		Logger: slog.New(slog.DiscardHandler),
 	}
 	for _, test := range []struct {
-		name   string
-		change func(*Options)
-		say    []string
+		name     string
+		change   func(*Options)
+		wantText []string
 	}{
 		{"no address", func(o *Options) { o.Listen = "9443" }, []string{`"9443"`, "[host]:port"}},
 		{"port 0", func(o *Options) { o.Listen = ":0" }, []string{`":0"`, "1 to 65535"}},
-		{"no certificate named", func(o *Options) { o.CertificateFile = "" }, []string{"certificate", "TLS"}},
-		{"no certificate there", func(o *Options) { o.CertificateFile = filepath.Join(directory, "no.crt") }, []string{"certificate", "no.crt", "no such file"}},
-		{"no key there", func(o *Options) { o.KeyFile = filepath.Join(directory, "no.key") }, []string{"private key", "no.key", "no such file"}},
-		{"a certificate that is none", func(o *Options) { o.CertificateFile = garbage }, []string{"garbage", "PEM"}},
-		{"a key of another certificate", func(o *Options) {
+		{"no certificate file given", func(o *Options) { o.CertificateFile = "" }, []string{"certificate", "TLS"}},
+		{"missing certificate file", func(o *Options) { o.CertificateFile = filepath.Join(directory, "no.crt") }, []string{"certificate", "no.crt", "no such file"}},
+		{"missing key file", func(o *Options) { o.KeyFile = filepath.Join(directory, "no.key") }, []string{"private key", "no.key", "no such file"}},
+		{"invalid certificate", func(o *Options) { o.CertificateFile = garbage }, []string{"garbage", "PEM"}},
+		{"mismatched key", func(o *Options) {
 			other := t.TempDir()
 			_, o.KeyFile = writeCertificate(t, other, time.Now().Add(time.Hour))
 		}, []string{"private key does not match"}},
-		{"no kubeconfig there", func(o *Options) { o.Cluster.Kubeconfig = filepath.Join(directory, "no.config") }, []string{"kubeconfig", "no.config"}},
-		{"no cluster known", func(o *Options) { o.Cluster.Kubeconfig = "" }, []string{"no cluster is known", "--kubeconfig"}},
-		{"a kubeconfig that is none", func(o *Options) { o.Cluster.Kubeconfig = garbage }, []string{"kubeconfig"}},
-		{"no API server there", func(*Options) {}, []string{"connecting to the cluster", closed, "--kubeconfig"}},
+		{"missing kubeconfig", func(o *Options) { o.Cluster.Kubeconfig = filepath.Join(directory, "no.config") }, []string{"kubeconfig", "no.config"}},
+		{"no cluster configured", func(o *Options) { o.Cluster.Kubeconfig = "" }, []string{"no cluster is known", "--kubeconfig"}},
+		{"invalid kubeconfig", func(o *Options) { o.Cluster.Kubeconfig = garbage }, []string{"kubeconfig"}},
+		{"unreachable API server", func(*Options) {}, []string{"connecting to the cluster", closed, "--kubeconfig"}},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			options := good
@@ -68,21 +67,21 @@ func TestRunSaysWhatIsMissing(t *testing.T) {
 			if err == nil {
 				t.Fatal("no error")
 			}
-			for _, say := range test.say {
-				if !strings.Contains(err.Error(), say) {
-					t.Errorf("%q is not in: %v", say, err)
+			for _, wantText := range test.wantText {
+				if !strings.Contains(err.Error(), wantText) {
+					t.Errorf("%q is not in: %v", wantText, err)
 				}
 			}
 		})
 	}
 }
 
-func TestFilesAreCheckedForToday(t *testing.T) {
+func TestFileCertificateValidityIsChecked(t *testing.T) {
 	directory := t.TempDir()
 	for _, test := range []struct {
-		name  string
-		until time.Time
-		say   string
+		name     string
+		until    time.Time
+		wantText string
 	}{{"valid", time.Now().Add(time.Hour), ""}, {"expired", time.Now().Add(-time.Hour), "expired"}} {
 		t.Run(test.name, func(t *testing.T) {
 			certificate, key := writeCertificate(t, directory, test.until)
@@ -91,10 +90,10 @@ func TestFilesAreCheckedForToday(t *testing.T) {
 				t.Fatal(err)
 			}
 			switch err := watcher.Check(); {
-			case test.say == "" && err != nil:
+			case test.wantText == "" && err != nil:
 				t.Error(err)
-			case test.say != "" && (err == nil || !strings.Contains(err.Error(), test.say)):
-				t.Errorf("got %v, want %q in it", err, test.say)
+			case test.wantText != "" && (err == nil || !strings.Contains(err.Error(), test.wantText)):
+				t.Errorf("got %v, want %q in it", err, test.wantText)
 			}
 		})
 	}

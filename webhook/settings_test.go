@@ -17,19 +17,19 @@ import (
 	"github.com/sluice-dev/sluice/settings"
 )
 
-// remembered is a memory that several servers share.
-type remembered struct {
+// fakeStore is a settingsStore shared by several replicas.
+type fakeStore struct {
 	mutex sync.Mutex
 	text  []byte
 }
 
-func (r *remembered) Keep(text []byte) {
+func (r *fakeStore) Keep(text []byte) {
 	r.mutex.Lock()
 	defer r.mutex.Unlock()
 	r.text = text
 }
 
-func (r *remembered) Recall(context.Context) ([]byte, error) {
+func (r *fakeStore) Recall(context.Context) ([]byte, error) {
 	r.mutex.Lock()
 	defer r.mutex.Unlock()
 	if r.text == nil {
@@ -38,16 +38,16 @@ func (r *remembered) Recall(context.Context) ([]byte, error) {
 	return r.text, nil
 }
 
-// deciding is a server as far as it reads settings.
-type deciding struct {
+// replica is the part of a webhook replica that loads settings.
+type replica struct {
 	*mountedSettings
 	used     chan settings.Mode
 	reported chan string
 }
 
-func newDeciding(t *testing.T, directory string, last settingsStore) deciding {
+func newReplica(t *testing.T, directory string, last settingsStore) replica {
 	t.Helper()
-	d := deciding{used: make(chan settings.Mode, 10), reported: make(chan string, 10)}
+	d := replica{used: make(chan settings.Mode, 10), reported: make(chan string, 10)}
 	names := pipeline.Names()
 	d.mountedSettings = &mountedSettings{
 		file: filepath.Join(directory, "settings.yaml"), names: func() *settings.Names { return &names },
@@ -57,8 +57,8 @@ func newDeciding(t *testing.T, directory string, last settingsStore) deciding {
 	return d
 }
 
-// run reads the file again when it changes, until the test ends.
-func (d deciding) run(t *testing.T) {
+// run reloads the file when it changes, until the test ends.
+func (d replica) run(t *testing.T) {
 	t.Helper()
 	ctx, stop := context.WithCancel(t.Context())
 	ended := make(chan error, 1)
@@ -77,12 +77,12 @@ func next[T any](t *testing.T, from chan T) T {
 	case got := <-from:
 		return got
 	case <-time.After(time.Minute):
-		t.Fatal("nothing came")
+		t.Fatal("timed out")
 		panic("unreachable")
 	}
 }
 
-// mounted is a directory with settings, as the kubelet makes it.
+// mounted returns a directory with a settings file, laid out as the kubelet does.
 func mounted(t *testing.T, text string) string {
 	t.Helper()
 	directory := t.TempDir()
@@ -93,12 +93,12 @@ func mounted(t *testing.T, text string) string {
 	return directory
 }
 
-func TestSettingsAreReplacedByWorkingOnesOnlyInEachServer(t *testing.T) {
-	directory, last := mounted(t, "mode: shadow"), &remembered{}
-	servers := []deciding{newDeciding(t, directory, last), newDeciding(t, directory, last)}
+func TestInvalidSettingsKeepTheLastValidOnes(t *testing.T) {
+	directory, last := mounted(t, "mode: shadow"), &fakeStore{}
+	servers := []replica{newReplica(t, directory, last), newReplica(t, directory, last)}
 	for _, server := range servers {
 		if initialSettings, err := server.initial(t.Context()); err != nil || initialSettings.Mode != settings.Shadow {
-			t.Fatalf("begins with %s, %v", initialSettings.Mode, err)
+			t.Fatalf("initial mode is %s, %v", initialSettings.Mode, err)
 		}
 		server.run(t)
 	}
@@ -117,26 +117,26 @@ func TestSettingsAreReplacedByWorkingOnesOnlyInEachServer(t *testing.T) {
 			t.Errorf("%s is in use", used)
 		}
 		if broken := testutil.ToFloat64(server.broken); broken != 0 {
-			t.Errorf("the metric is %v when all is well", broken)
+			t.Errorf("the metric is %v with valid settings", broken)
 		}
 	}
 	if string(last.text) != "mode: enforce" {
-		t.Errorf("%q is kept for the next start", last.text)
+		t.Errorf("stored %q as the last valid settings", last.text)
 	}
 }
 
-func TestAServerThatStartsWithBrokenSettingsGoesOnWithTheLastOnes(t *testing.T) {
+func TestStartupFallsBackToTheLastValidSettings(t *testing.T) {
 	directory := mounted(t, "mode: enforced")
-	last := &remembered{}
-	if _, err := newDeciding(t, directory, last).initial(t.Context()); err == nil || !strings.Contains(err.Error(), `settings.yaml:1:7: "enforced"`) {
-		t.Errorf("without any it says %v", err)
+	last := &fakeStore{}
+	if _, err := newReplica(t, directory, last).initial(t.Context()); err == nil || !strings.Contains(err.Error(), `settings.yaml:1:7: "enforced"`) {
+		t.Errorf("without stored settings: got %v", err)
 	}
-	// The rule that they name was one of a team's, and has gone.
+	// The stored settings refer to a custom rule that has been removed.
 	last.Keep([]byte("mode: shadow\nactions: {rules: {gone/rule: deny}}"))
-	server := newDeciding(t, directory, last)
+	server := newReplica(t, directory, last)
 	initialSettings, err := server.initial(t.Context())
 	if err != nil || initialSettings.Mode != settings.Shadow || initialSettings.Actions.Rules["gone/rule"] == "" {
-		t.Errorf("begins with %+v, %v", initialSettings, err)
+		t.Errorf("initial settings are %+v, %v", initialSettings, err)
 	}
 	if reported := next(t, server.reported); !strings.Contains(reported, "enforced") {
 		t.Errorf("told %q", reported)
@@ -151,16 +151,16 @@ func TestAServerThatStartsWithBrokenSettingsGoesOnWithTheLastOnes(t *testing.T) 
 	}
 	last.Keep([]byte("mode: unreadable"))
 	mount(t, directory, "3", "settings.yaml", "[")
-	if _, err := newDeciding(t, directory, last).initial(t.Context()); err == nil || strings.Contains(err.Error(), "unreadable") {
+	if _, err := newReplica(t, directory, last).initial(t.Context()); err == nil || strings.Contains(err.Error(), "unreadable") {
 		t.Errorf("the error is about the last settings: %v", err)
 	}
 }
 
-func TestAMissingFileIsReadWhenItComes(t *testing.T) {
-	directory, last := t.TempDir(), &remembered{text: []byte("mode: shadow")}
-	server := newDeciding(t, directory, last)
+func TestMissingSettingsFileIsLoadedWhenCreated(t *testing.T) {
+	directory, last := t.TempDir(), &fakeStore{text: []byte("mode: shadow")}
+	server := newReplica(t, directory, last)
 	if initialSettings, err := server.initial(t.Context()); err != nil || initialSettings.Mode != settings.Shadow {
-		t.Fatalf("begins with %s, %v", initialSettings.Mode, err)
+		t.Fatalf("initial mode is %s, %v", initialSettings.Mode, err)
 	}
 	server.run(t)
 	if err := os.WriteFile(server.file, []byte("mode: enforce"), 0o600); err != nil {

@@ -15,36 +15,36 @@ func summaryOf(pod *document.Node) string {
 	return pod.At("metadata", "annotations", mutators.SummaryAnnotation).Text()
 }
 
-func TestAPodIsLeftWithTheCodesOfItsReview(t *testing.T) {
-	d := newDesk(t, settings.Default())
+func TestSummaryListsReasonCodes(t *testing.T) {
+	d := newHarness(t, settings.Default())
 	review := podReview(t)
-	pod := applied(t, review["object"].(json.RawMessage), answered(t, d.MutateHandler(), review.String()).Patch)
+	pod := applied(t, review["object"].(json.RawMessage), sendAllowed(t, d.MutateHandler(), review.String()).Patch)
 	summary := summaryOf(pod)
 	for code := range strings.SplitSeq(summary, ",") {
 		if _, known := verdict.Lookup(verdict.Code(code)); !known {
-			t.Errorf("%q is no code in %q", code, summary)
+			t.Errorf("%q is not a reason code in %q", code, summary)
 		}
 	}
 	if !strings.Contains(summary, string(verdict.ListenFlipped)) {
 		t.Errorf("the summary is %q", summary)
 	}
-	// Istio's webhook changed the pod, and we are asked again.
+	// Simulate reinvocation after Istio's webhook has changed the pod.
 	again := review.with("object", json.RawMessage(pod.AppendJSON(nil)))
-	if response := answered(t, d.MutateHandler(), again.String()); response.Patch != nil {
+	if response := sendAllowed(t, d.MutateHandler(), again.String()); response.Patch != nil {
 		t.Errorf("the second pass changes %s", response.Patch)
 	}
 }
 
-func TestASummaryThatWeDidNotWriteIsReplaced(t *testing.T) {
-	d := newDesk(t, settings.Default())
+func TestForeignSummaryIsReplaced(t *testing.T) {
+	d := newHarness(t, settings.Default())
 	review := podReview(t).edited(t, `"annotations": {`, `"annotations": {"sluice.dev/summary": "all is well", `)
-	pod := applied(t, review["object"].(json.RawMessage), answered(t, d.MutateHandler(), review.String()).Patch)
+	pod := applied(t, review["object"].(json.RawMessage), sendAllowed(t, d.MutateHandler(), review.String()).Patch)
 	if summary := summaryOf(pod); strings.Contains(summary, "well") || !strings.Contains(summary, "/") {
 		t.Errorf("the summary is %q", summary)
 	}
 }
 
-func TestNothingIsLeftOnAPodThatMustNotBeChanged(t *testing.T) {
+func TestNoSummaryOutsideEnforceMode(t *testing.T) {
 	shadow := settings.Default()
 	shadow.Mode = settings.Shadow
 	for _, test := range []struct {
@@ -52,13 +52,13 @@ func TestNothingIsLeftOnAPodThatMustNotBeChanged(t *testing.T) {
 		settings settings.Settings
 		review   request
 	}{
-		{"shadow by the settings", shadow, podReview(t)},
-		{"off by the namespace", settings.Default(), podReview(t).with("namespace", "off")},
-		{"shadow by the pod", settings.Default(), podReview(t).edited(t, `"annotations": {`, `"annotations": {"sluice.dev/mode": "shadow", `)},
-		{"a mode that is none", settings.Default(), podReview(t).edited(t, `"annotations": {`, `"annotations": {"sluice.dev/mode": "on", `)},
+		{"shadow mode in the settings", shadow, podReview(t)},
+		{"turned off on the namespace", settings.Default(), podReview(t).with("namespace", "off")},
+		{"shadow mode on the pod", settings.Default(), podReview(t).edited(t, `"annotations": {`, `"annotations": {"sluice.dev/mode": "shadow", `)},
+		{"an invalid mode", settings.Default(), podReview(t).edited(t, `"annotations": {`, `"annotations": {"sluice.dev/mode": "on", `)},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if response := answered(t, newDesk(t, test.settings).MutateHandler(), test.review.String()); response.Patch != nil {
+			if response := sendAllowed(t, newHarness(t, test.settings).MutateHandler(), test.review.String()); response.Patch != nil {
 				t.Errorf("patch %s", response.Patch)
 			}
 		})
@@ -69,7 +69,7 @@ func TestTheSummaryClaimsNoChangeThatANativeSidecarIgnores(t *testing.T) {
 	const pod = `{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a", "annotations": {"sluice.dev/summary": "hold-application/set"}}, "spec": {
 		"initContainers": [{"name": "istio-proxy", "image": "proxyv2", "restartPolicy": "Always"}], "containers": [{"name": "zookeeper", "image": "zookeeper:3.9"}]}}`
 	review := podReview(t).with("object", json.RawMessage(pod))
-	summary := summaryOf(applied(t, json.RawMessage(pod), answered(t, newDesk(t, settings.Default()).MutateHandler(), review.String()).Patch))
+	summary := summaryOf(applied(t, json.RawMessage(pod), sendAllowed(t, newHarness(t, settings.Default()).MutateHandler(), review.String()).Patch))
 	if strings.Contains(summary, string(verdict.HoldSet)) || !strings.Contains(summary, string(verdict.HoldNative)) {
 		t.Errorf("the summary is %q", summary)
 	}

@@ -16,12 +16,12 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// The pod of testdata has what app-before-proxy finds as long as nobody patches it.
+// The pod in testdata violates this rule unless it is patched.
 const startsEarly = "mesh/app-before-proxy"
 
-func TestValidateWarnsOfAPodThatSlippedBy(t *testing.T) {
-	d := newDesk(t, settings.Default())
-	response := answered(t, d.ValidateHandler(), orphan(t).String())
+func TestValidateWarnsAboutAnUnpatchedPod(t *testing.T) {
+	d := newHarness(t, settings.Default())
+	response := sendAllowed(t, d.ValidateHandler(), orphan(t).String())
 	if !slices.ContainsFunc(response.Warnings, func(w string) bool { return strings.HasPrefix(w, "sluice "+startsEarly+": ") }) {
 		t.Errorf("warnings: %q", response.Warnings)
 	}
@@ -37,24 +37,24 @@ func TestValidateWarnsOfAPodThatSlippedBy(t *testing.T) {
 	if d.count(ValidatePath, Warned, "false") != 1 {
 		t.Error("not counted as warned")
 	}
-	answered(t, d.ValidateHandler(), orphan(t).with("dryRun", true).String())
+	sendAllowed(t, d.ValidateHandler(), orphan(t).with("dryRun", true).String())
 	if got := testutil.ToFloat64(d.metrics.findings.WithLabelValues(startsEarly, string(verdict.Error))); got != 1 {
 		t.Error("a finding of a dry run was counted")
 	}
 }
 
-func TestValidateIsContentWithWhatMutateMade(t *testing.T) {
-	d := newDesk(t, settings.Default())
+func TestValidateAcceptsAPatchedPod(t *testing.T) {
+	d := newHarness(t, settings.Default())
 	review := podReview(t)
-	pod := applied(t, review["object"].(json.RawMessage), answered(t, d.MutateHandler(), review.String()).Patch)
-	response := answered(t, d.ValidateHandler(), review.with("object", json.RawMessage(pod.AppendJSON(nil))).String())
+	pod := applied(t, review["object"].(json.RawMessage), sendAllowed(t, d.MutateHandler(), review.String()).Patch)
+	response := sendAllowed(t, d.ValidateHandler(), review.with("object", json.RawMessage(pod.AppendJSON(nil))).String())
 	if strings.Contains(response.AuditAnnotations["findings"], startsEarly) {
 		t.Errorf("findings: %v", response.AuditAnnotations)
 	}
 }
 
-// Templates are judged as their pods will be, after mutate.
-func TestValidateJudgesTemplates(t *testing.T) {
+// Templates are checked as their pods will look after mutation.
+func TestValidateChecksTemplates(t *testing.T) {
 	off := settings.Default()
 	off.Mode = settings.Off
 	review := statefulSetReview(t)
@@ -64,7 +64,7 @@ func TestValidateJudgesTemplates(t *testing.T) {
 		warned   bool
 	}{{"which mutate will patch", settings.Default(), false}, {"which nobody will patch", off, true}} {
 		t.Run(test.name, func(t *testing.T) {
-			response := answered(t, newDesk(t, test.settings).ValidateHandler(), review.String())
+			response := sendAllowed(t, newHarness(t, test.settings).ValidateHandler(), review.String())
 			if warned := strings.Contains(response.AuditAnnotations["findings"], startsEarly); warned != test.warned {
 				t.Errorf("findings: %v", response.AuditAnnotations)
 			}
@@ -75,27 +75,27 @@ func TestValidateJudgesTemplates(t *testing.T) {
 	}
 }
 
-func TestValidateIsQuietWhenTheTemplateStays(t *testing.T) {
+func TestValidateSkipsUnchangedTemplates(t *testing.T) {
 	off := settings.Default()
 	off.Mode = settings.Off
-	d := newDesk(t, off)
+	d := newHarness(t, off)
 	pod := podReview(t)["object"].(json.RawMessage)
 	scaled := statefulSetReview(t).with("operation", "UPDATE").with("oldObject", statefulSet(t, 1, pod))
-	if response := answered(t, d.ValidateHandler(), scaled.String()); response.Warnings != nil {
+	if response := sendAllowed(t, d.ValidateHandler(), scaled.String()); response.Warnings != nil {
 		t.Errorf("scaling warns: %q", response.Warnings)
 	}
 	edited := scaled.edited(t, "3.9.2", "3.9.3")
-	if response := answered(t, d.ValidateHandler(), edited.String()); response.Warnings == nil {
+	if response := sendAllowed(t, d.ValidateHandler(), edited.String()); response.Warnings == nil {
 		t.Error("a new template does not warn")
 	}
-	if response := answered(t, d.ValidateHandler(), scaled.with("oldObject", nil).String()); response.Warnings == nil {
+	if response := sendAllowed(t, d.ValidateHandler(), scaled.with("oldObject", nil).String()); response.Warnings == nil {
 		t.Error("an update without its old object does not warn")
 	}
 }
 
-// Findings that only inform are in the audit log, and interrupt nobody.
+// Informational findings appear only in the audit log.
 func TestValidateWarnsFromWarningUpwards(t *testing.T) {
-	response := answered(t, deskOf(finding{}).ValidateHandler(), podReview(t).String())
+	response := sendAllowed(t, harnessFor(finding{}).ValidateHandler(), podReview(t).String())
 	if want := []string{"sluice a/warning: m (Pod k, p)", "sluice a/error: m (Pod k, p)"}; !slices.Equal(response.Warnings, want) {
 		t.Errorf("warnings: %q", response.Warnings)
 	}
@@ -118,9 +118,9 @@ func (finding) Review(context.Context, pipeline.Request) (pipeline.Result, error
 	return pipeline.Result{Recognised: true, Verdict: v}, nil
 }
 
-// Every kind that the configuration sends is one that Sluice knows its way in.
+// The webhook must handle every kind that its configuration matches.
 func TestValidateKnowsEveryTemplateKind(t *testing.T) {
-	d := deskOf(pipeline.New(settings.Settings{Mode: settings.Off}, surroundings.None{}))
+	d := harnessFor(pipeline.New(settings.Settings{Mode: settings.Off}, surroundings.None{}))
 	var pod map[string]any
 	if err := json.Unmarshal(podReview(t)["object"].(json.RawMessage), &pod); err != nil {
 		t.Fatal(err)
@@ -137,17 +137,17 @@ func TestValidateKnowsEveryTemplateKind(t *testing.T) {
 			}
 			object["apiVersion"], object["kind"] = apiVersion, kind.kind
 			review := podReview(t).with("object", object).with("kind", map[string]string{"group": kind.group, "version": kind.version, "kind": kind.kind})
-			if response := answered(t, d.ValidateHandler(), review.String()); len(response.Warnings) == 0 {
+			if response := sendAllowed(t, d.ValidateHandler(), review.String()); len(response.Warnings) == 0 {
 				t.Errorf("nothing found: %s", response.Result.Message)
 			}
 		})
 	}
 }
 
-// half is a Reviewer that could not apply one of the rules.
-type half struct{ Reviewer }
+// partlyFailing is a Reviewer in which one rule fails.
+type partlyFailing struct{ Reviewer }
 
-func (h half) Review(ctx context.Context, request pipeline.Request) (pipeline.Result, error) {
+func (h partlyFailing) Review(ctx context.Context, request pipeline.Request) (pipeline.Result, error) {
 	result, err := h.Reviewer.Review(ctx, request)
 	if err == nil && !request.SkipRules {
 		result.Verdict.Skips = append(result.Verdict.Skips, verdict.Skip{Reason: verdict.RuleFailed, Message: "rule acme/owner: it does not end"})
@@ -156,13 +156,13 @@ func (h half) Review(ctx context.Context, request pipeline.Request) (pipeline.Re
 	return result, err
 }
 
-func TestARuleThatFailsIsToldAndTakesNoOtherAlong(t *testing.T) {
-	whole, broken := newDesk(t, settings.Default()), deskOf(half{pipeline.New(settings.Default(), mesh{})})
+func TestFailingRuleIsReportedWithoutAffectingOthers(t *testing.T) {
+	whole, broken := newHarness(t, settings.Default()), harnessFor(partlyFailing{pipeline.New(settings.Default(), mesh{})})
 	review := orphan(t).String()
-	want, got := answered(t, whole.ValidateHandler(), review).Warnings, answered(t, broken.ValidateHandler(), review).Warnings
+	want, got := sendAllowed(t, whole.ValidateHandler(), review).Warnings, sendAllowed(t, broken.ValidateHandler(), review).Warnings
 	if len(want) == 0 || len(got) != len(want)+1 || !slices.ContainsFunc(got, func(warning string) bool {
 		return warning == "sluice rule/failed: rule acme/owner: it does not end"
 	}) {
-		t.Errorf("warned of %q, and without the failure of %q", got, want)
+		t.Errorf("got warnings %q, and %q without the failure", got, want)
 	}
 }

@@ -16,8 +16,8 @@ func TestWarning(t *testing.T) {
 		{"a long message keeps its path", long, "spec.a", "sluice quorum/rule: " + strings.Repeat("x", 255-20-9-3) + "... (spec.a)"},
 		{"a long path", "m", long, "sluice quorum/rule: m (" + strings.Repeat("x", 255-23-3) + "..."},
 		{"control characters", "a\nb\x00c\u0085", "", "sluice quorum/rule: a b c "},
-		{"no UTF-8", "a\xffb", "", "sluice quorum/rule: a\ufffdb"},
-		{"cut between characters", strings.Repeat("é", 200), "", "sluice quorum/rule: " + strings.Repeat("é", 116) + "..."},
+		{"invalid UTF-8", "a\xffb", "", "sluice quorum/rule: a\ufffdb"},
+		{"truncated at a character boundary", strings.Repeat("é", 200), "", "sluice quorum/rule: " + strings.Repeat("é", 116) + "..."},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			var w warnings
@@ -26,7 +26,7 @@ func TestWarning(t *testing.T) {
 				t.Errorf("got  %q\nwant %q", got, test.want)
 			}
 			if _, err := net.NewWarningHeader(299, "", w.list[0]); err != nil || len(w.list[0]) > maxWarning {
-				t.Errorf("the API server would drop it or cut it: %d bytes, %v", len(w.list[0]), err)
+				t.Errorf("the API server would drop or truncate it: %d bytes, %v", len(w.list[0]), err)
 			}
 		})
 	}

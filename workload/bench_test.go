@@ -8,8 +8,8 @@ import (
 	"github.com/sluice-dev/sluice/document"
 )
 
-// kafkaPod is a pod of about 4.6 KB, as the API server sends it: what a chart writes, with
-// the fields that the server fills in.
+// kafkaPod returns a chart's pod of about 4.6 KB, including the defaults that the API server fills
+// in.
 func kafkaPod(b *testing.B, command string) *document.Node {
 	var env []string
 	for _, entry := range []string{
@@ -58,7 +58,7 @@ func BenchmarkRecognise(b *testing.B) {
 			root := kafkaPod(b, command)
 			b.ReportAllocs()
 			for b.Loop() {
-				if recognise(root) == nil {
+				if recognize(root) == nil {
 					b.Fatal("not recognised")
 				}
 			}
@@ -71,14 +71,14 @@ func BenchmarkRecogniseAnotherPod(b *testing.B) {
 	root := pod(b, `{containers: [{name: orders, image: "registry.example.com/team/orders:1.2.3", args: ["--brokers=kafka:9092"], env: [{name: KAFKA_BROKERS, value: "kafka:9092"}]}]}`)
 	b.ReportAllocs()
 	for b.Loop() {
-		if recognise(root) != nil {
+		if recognize(root) != nil {
 			b.Fatal("recognised")
 		}
 	}
 }
 
 func BenchmarkProperty(b *testing.B) {
-	p := recognise(kafkaPod(b, "[/scripts/setup.sh]")).Processes[0]
+	p := recognize(kafkaPod(b, "[/scripts/setup.sh]")).Processes[0]
 	b.ReportAllocs()
 	for b.Loop() {
 		if setting, ok := p.Property("listeners"); !ok || !setting.Known {

@@ -11,9 +11,9 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// TestCarriersAreWhatRoutesTake compares what the catalogue says of a distribution with
-// what is done to the pods of all fixtures.
-func TestCarriersAreWhatRoutesTake(t *testing.T) {
+// TestRoutesUseDeclaredCarriers checks the routes for all fixture pods against the catalogue's
+// config mechanisms.
+func TestRoutesUseDeclaredCarriers(t *testing.T) {
 	inputs, err := filepath.Glob("../test/fixtures/*/input.yaml")
 	if err != nil {
 		t.Fatal(err)
@@ -29,7 +29,7 @@ func TestCarriersAreWhatRoutesTake(t *testing.T) {
 				t.Fatal(err)
 			}
 			for root := range workload.Objects(doc.Root) {
-				found := recognise(root)
+				found := recognize(root)
 				if found == nil {
 					continue
 				}
@@ -37,7 +37,7 @@ func TestCarriersAreWhatRoutesTake(t *testing.T) {
 					route := process.Route("listeners", "PLAINTEXT://:9092")
 					taken[route.Kind] = true
 					if !carries(process, route.Kind) {
-						t.Errorf("%s: the route of %s is %s, which is no carrier of its distribution", input, process.Distribution.Name, route.Kind)
+						t.Errorf("%s: %s uses route %s, which is not among its carriers", input, process.Distribution.Name, route.Kind)
 					}
 				}
 			}
@@ -45,13 +45,13 @@ func TestCarriersAreWhatRoutesTake(t *testing.T) {
 	}
 	for _, kind := range []workload.RouteKind{workload.RouteEnv, workload.RouteEnvList, workload.RouteArgument, workload.RouteNone} {
 		if !taken[kind] {
-			t.Errorf("no fixture takes the route %s", kind)
+			t.Errorf("no fixture uses route %s", kind)
 		}
 	}
 }
 
-// carries reports whether a process's distribution carries properties by a route. A
-// product's own scripts are started in any image.
+// carries reports whether a process's distribution supports a route. Upstream scripts may run in
+// any image.
 func carries(process *workload.Process, kind workload.RouteKind) bool {
 	if kind == workload.RouteNone {
 		return true
@@ -66,11 +66,11 @@ func TestEveryDistributionHasACarrier(t *testing.T) {
 	for _, d := range catalogue.BuiltIn().Distributions() {
 		carriers := d.Carriers()
 		if len(carriers) == 0 {
-			t.Errorf("%s has none", d.Name)
+			t.Errorf("%s has no carrier", d.Name)
 		}
 		for _, c := range carriers {
 			if (c.Kind == catalogue.ByResource) != (c.Resource != "") || (c.Kind == catalogue.ByResource) != (d.Owner != nil) {
-				t.Errorf("%s: %+v, of the owner %v", d.Name, c, d.Owner)
+				t.Errorf("%s: %+v, with owner %v", d.Name, c, d.Owner)
 			}
 		}
 	}
@@ -81,7 +81,7 @@ func TestProductsHaveRoles(t *testing.T) {
 	for _, d := range catalogue.BuiltIn().Distributions() {
 		for _, role := range d.Product.Roles() {
 			if !slices.Contains(all, role) {
-				t.Errorf("%s: %q is no role", d.Name, role)
+				t.Errorf("%s: %q is not a role", d.Name, role)
 			}
 		}
 	}

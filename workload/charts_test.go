@@ -8,8 +8,9 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// What charts and people run, apart from the servers of recognise_test.go.
-func TestWhatIsFoundInChartsIsRecognised(t *testing.T) {
+// These are the containers of common charts and tutorials. recognize_test.go covers the main server
+// images.
+func TestChartContainersAreRecognized(t *testing.T) {
 	for _, test := range []struct {
 		name, fields string
 		want         expectation
@@ -44,15 +45,15 @@ func TestWhatIsFoundInChartsIsRecognised(t *testing.T) {
 			expectation{"wurstmeister-zookeeper", catalogue.ZooKeeper, false, false, "", workload.NoContract}},
 		{"Debezium", `image: "quay.io/debezium/connect:3.0", env: [{name: BOOTSTRAP_SERVERS, value: "kafka:9092"}]`,
 			expectation{"debezium-connect", catalogue.Connect, false, false, "", workload.Read}},
-		{"Debezium past its entrypoint", `image: "debezium/connect:2.7", command: [/kafka/bin/connect-distributed.sh, /config/c.properties]`,
+		{"Debezium bypassing its entrypoint", `image: "debezium/connect:2.7", command: [/kafka/bin/connect-distributed.sh, /config/c.properties]`,
 			expectation{"debezium-connect", catalogue.Connect, false, false, "", workload.Bypassed}},
 		{"Confluent's Connect", `image: "confluentinc/cp-kafka-connect-base:7.9.0"`,
 			expectation{"confluent-connect", catalogue.Connect, false, false, "", workload.Read}},
-		{"Confluent's Connect with a script of the chart's", `image: "confluentinc/cp-kafka-connect:6.1.0", command: [/bin/bash, -c, "/etc/confluent/docker/run &\n$CUSTOM_SCRIPT_PATH\nsleep infinity\n"]`,
+		{"Confluent's Connect with the chart's script", `image: "confluentinc/cp-kafka-connect:6.1.0", command: [/bin/bash, -c, "/etc/confluent/docker/run &\n$CUSTOM_SCRIPT_PATH\nsleep infinity\n"]`,
 			expectation{"confluent-connect", catalogue.Connect, false, false, "2.7", workload.Read}},
 		{"Replicator", `image: "confluentinc/cp-enterprise-replicator:7.9.0"`,
 			expectation{"confluent-connect", catalogue.Connect, false, false, "", workload.Read}},
-		{"Connect out of the Apache image", `image: "apache/kafka:4.1.0", command: [/opt/kafka/bin/connect-distributed.sh, /config/c.properties]`,
+		{"Connect in the Apache image", `image: "apache/kafka:4.1.0", command: [/opt/kafka/bin/connect-distributed.sh, /config/c.properties]`,
 			expectation{"plain-connect", catalogue.Connect, false, false, "", workload.NoContract}},
 		{"Connect by its class", `image: "example/java", command: [java, -cp, "/opt/kafka/libs/*", org.apache.kafka.connect.cli.ConnectDistributed, /config/c.properties]`,
 			expectation{"plain-connect", catalogue.Connect, false, false, "", workload.NoContract}},
@@ -79,12 +80,12 @@ func TestWhatIsFoundInChartsIsRecognised(t *testing.T) {
 	}
 }
 
-func TestTheirVariablesBecomeProperties(t *testing.T) {
+func TestChartVariablesBecomeProperties(t *testing.T) {
 	for _, test := range []struct{ name, fields, property, want string }{
 		{"wurstmeister", `image: wurstmeister/kafka, env: [{name: KAFKA_ADVERTISED_LISTENERS, value: "A://a:1"}]`, "advertised.listeners", "A://a:1"},
 		{"wurstmeister's exceptions", `image: wurstmeister/kafka, env: [{name: KAFKA_OPTS, value: "-Dx"}]`, "opts", ""},
 		{"Debezium's rule", `image: debezium/connect, env: [{name: CONNECT_BOOTSTRAP_SERVERS, value: "b:9092"}]`, "bootstrap.servers", "b:9092"},
-		{"Debezium's own names come last", `image: debezium/connect, env: [{name: CONNECT_GROUP_ID, value: a}, {name: GROUP_ID, value: b}]`, "group.id", "b"},
+		{"Debezium's unprefixed variables win", `image: debezium/connect, env: [{name: CONNECT_GROUP_ID, value: a}, {name: GROUP_ID, value: b}]`, "group.id", "b"},
 		{"Debezium's default", `image: debezium/connect`, "group.id", "1"},
 		{"Confluent's Connect", `image: cp-kafka-connect, env: [{name: CONNECT_REST_ADVERTISED_HOST_NAME, value: c}]`, "rest.advertised.host.name", "c"},
 		{"Confluent's Schema Registry", `image: cp-schema-registry, env: [{name: SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS, value: "PLAINTEXT://k:9092"}]`, "kafkastore.bootstrap.servers", "PLAINTEXT://k:9092"},
@@ -106,7 +107,7 @@ func TestTheirVariablesBecomeProperties(t *testing.T) {
 	}
 }
 
-func TestServiceLinksHarmByTheVariableOfTheImage(t *testing.T) {
+func TestServiceLinkEffectPerImage(t *testing.T) {
 	for _, test := range []struct {
 		fields, service string
 		want            catalogue.ServiceLinks

@@ -12,12 +12,12 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// declaring is a pod with these annotations, and containers.
+// declaring returns a pod with the given annotations and containers.
 func declaring(annotations, containers string) string {
 	return fmt.Sprintf(`{apiVersion: v1, kind: Pod, metadata: {name: p, annotations: {%s}}, spec: {containers: [%s]}}`, annotations, containers)
 }
 
-func TestAPodSaysWhatItRuns(t *testing.T) {
+func TestRoleAnnotation(t *testing.T) {
 	const private = `{name: app, image: "registry.example.com/team/x:1"}`
 	for _, test := range []struct {
 		name, annotations, containers string
@@ -35,24 +35,24 @@ func TestAPodSaysWhatItRuns(t *testing.T) {
 			expectation{"private-image", catalogue.Client, false, false, "", workload.Unclear}},
 		{"the container by name", `sluice.dev/role: connect, sluice.dev/container: app`, `{name: logs, image: x},` + private,
 			expectation{"private-image", catalogue.Connect, false, false, "", workload.Unclear}},
-		{"the container that kubectl takes for the application", `sluice.dev/role: connect, kubectl.kubernetes.io/default-container: app`, `{name: logs, image: x},` + private,
+		{"kubectl's default container", `sluice.dev/role: connect, kubectl.kubernetes.io/default-container: app`, `{name: logs, image: x},` + private,
 			expectation{"private-image", catalogue.Connect, false, false, "", workload.Unclear}},
-		{"beside the proxy", `sluice.dev/role: broker`, `{name: istio-proxy, image: "istio/proxyv2:1.31.0"},` + private,
+		{"with a sidecar", `sluice.dev/role: broker`, `{name: istio-proxy, image: "istio/proxyv2:1.31.0"},` + private,
 			expectation{"private-image", catalogue.Broker, false, false, "", workload.Unclear}},
-		{"a known image that runs something of the user's own", `sluice.dev/role: broker`, `{name: app, image: "bitnami/kafka:3.9.0", command: [/company/start]}`,
+		{"a known image with a custom command", `sluice.dev/role: broker`, `{name: app, image: "bitnami/kafka:3.9.0", command: [/company/start]}`,
 			expectation{"bitnami-kafka", catalogue.Broker, false, false, "3.9.0", workload.Unclear}},
 		{"a known image of another product", `sluice.dev/role: connect`, `{name: app, image: "bitnami/zookeeper:3.9.0", command: [/company/start]}`,
 			expectation{"private-image", catalogue.Connect, false, false, "", workload.Unclear}},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			root := documenttest.Parse(t, declaring(test.annotations, test.containers))
-			found := recognise(root)
+			found := recognize(root)
 			if found == nil || len(found.Processes) != 1 {
 				t.Fatalf("recognised %+v", found)
 			}
 			expect(t, found.Processes[0], test.want)
 			if wrong := workload.Misdeclared(root, found); wrong != nil {
-				t.Errorf("complains of %s", wrong.Message)
+				t.Errorf("unexpected problem: %s", wrong.Message)
 			}
 			if route := found.Processes[0].Route("a", "b"); route.Kind != workload.RouteNone || route.Instead == "" {
 				t.Errorf("has the route %+v", route)
@@ -61,20 +61,20 @@ func TestAPodSaysWhatItRuns(t *testing.T) {
 	}
 }
 
-// Whoever says what he waits for need not say what he is.
+// The wait-for annotation works without a role annotation.
 func TestAPodThatWaitsIsAClient(t *testing.T) {
 	const waits, two = `sluice.dev/wait-for: "kafka:9092"`, `{name: app, image: x}, {name: logs, image: y}`
 	for _, test := range []struct{ name, annotations, containers, container string }{
 		{"one container", waits, `{name: app, image: x}`, "app"},
 		{"several", waits, two, "app"},
-		{"several, of which kubectl means one", waits + `, kubectl.kubernetes.io/default-container: logs`, two, "logs"},
-		{"a default container that is not there", waits + `, kubectl.kubernetes.io/default-container: lgos`, two, "app"},
-		{"beside the proxy and a gate", waits, `{name: istio-proxy, image: x}, {name: sluice-gate, image: x}, ` + two, "app"},
+		{"several containers with a default container", waits + `, kubectl.kubernetes.io/default-container: logs`, two, "logs"},
+		{"a missing default container", waits + `, kubectl.kubernetes.io/default-container: lgos`, two, "app"},
+		{"with a sidecar and a gate", waits, `{name: istio-proxy, image: x}, {name: sluice-gate, image: x}, ` + two, "app"},
 		{"tools in an image of Kafka", waits, `{name: app, image: "bitnami/kafka:3.9.0", command: [kafka-console-consumer.sh, --topic, orders]}`, "app"},
-		{"an annotation that makes no sense", `sluice.dev/wait-for: []`, `{name: app, image: x}`, "app"},
+		{"a malformed annotation", `sluice.dev/wait-for: []`, `{name: app, image: x}`, "app"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			found := recognise(documenttest.Parse(t, declaring(test.annotations, test.containers)))
+			found := recognize(documenttest.Parse(t, declaring(test.annotations, test.containers)))
 			if found == nil || len(found.Processes) != 1 || found.Processes[0].Name() != test.container {
 				t.Fatalf("recognised %+v", found)
 			}
@@ -85,14 +85,14 @@ func TestAPodThatWaitsIsAClient(t *testing.T) {
 		name, annotations, containers string
 		roles                         []catalogue.Role
 	}{
-		{"what can be seen", waits, `{name: logs, image: y}, {name: app, image: "debezium/connect:2.7"}`, []catalogue.Role{catalogue.Connect}},
-		{"what it says as well", waits + `, sluice.dev/role: connect`, `{name: app, image: x}`, []catalogue.Role{catalogue.Connect}},
-		{"a role that is none", waits + `, sluice.dev/role: brokre`, `{name: app, image: x}`, nil},
+		{"a recognized image", waits, `{name: logs, image: y}, {name: app, image: "debezium/connect:2.7"}`, []catalogue.Role{catalogue.Connect}},
+		{"a declared role", waits + `, sluice.dev/role: connect`, `{name: app, image: x}`, []catalogue.Role{catalogue.Connect}},
+		{"an invalid role", waits + `, sluice.dev/role: brokre`, `{name: app, image: x}`, nil},
 		{"no container", waits, `{name: istio-proxy, image: x}`, nil},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			var roles []catalogue.Role
-			if found := recognise(documenttest.Parse(t, declaring(test.annotations, test.containers))); found != nil {
+			if found := recognize(documenttest.Parse(t, declaring(test.annotations, test.containers))); found != nil {
 				for _, process := range found.Processes {
 					roles = append(roles, process.Role)
 				}
@@ -104,35 +104,35 @@ func TestAPodThatWaitsIsAClient(t *testing.T) {
 	}
 }
 
-func TestAPodSaysTheRolesOfAKnownServerWhereTheyCannotBeSeen(t *testing.T) {
-	found := recognise(documenttest.Parse(t, declaring(`sluice.dev/role: controller`, `{name: app, image: x, command: [kafka-server-start.sh, /etc/kafka/server.properties]}`)))
+func TestRoleAnnotationFillsInUnknownRoles(t *testing.T) {
+	found := recognize(documenttest.Parse(t, declaring(`sluice.dev/role: controller`, `{name: app, image: x, command: [kafka-server-start.sh, /etc/kafka/server.properties]}`)))
 	expect(t, found.Processes[0], expectation{"plain-kafka", catalogue.Controller, true, true, "", workload.NoContract})
 	if route := found.Processes[0].Route("a", "b"); route.Kind != workload.RouteArgument {
 		t.Errorf("has the route %+v", route)
 	}
 }
 
-func TestAPodThatDoesNotSayWhatItRunsIsToldSo(t *testing.T) {
+func TestInvalidRoleAnnotationsAreReported(t *testing.T) {
 	const two = `{name: app, image: x}, {name: logs, image: y}`
 	for _, test := range []struct{ name, annotations, containers, want string }{
 		{"no role", `sluice.dev/role: brokre`, `{name: app, image: x}`, `sluice.dev/role is "brokre", which is no role: use one of zookeeper, controller, broker,`},
 		{"an empty role", `sluice.dev/role: ""`, `{name: app, image: x}`, `is "", which is no role`},
-		{"a role that is no string", `sluice.dev/role: [broker]`, `{name: app, image: x}`, `is ["broker"], which is no role`},
-		{"two roles that do not go together", `sluice.dev/role: "broker,zookeeper"`, `{name: app, image: x}`, `which is no role`},
+		{"a non-string role", `sluice.dev/role: [broker]`, `{name: app, image: x}`, `is ["broker"], which is no role`},
+		{"two incompatible roles", `sluice.dev/role: "broker,zookeeper"`, `{name: app, image: x}`, `which is no role`},
 		{"several containers", `sluice.dev/role: broker`, two, `sluice.dev/container must say which of them has the role broker: one of app, logs`},
-		{"a container that is not there", `sluice.dev/role: broker, sluice.dev/container: ap`, two, `sluice.dev/container is "ap", and there is no such container: use one of app, logs`},
+		{"a missing container", `sluice.dev/role: broker, sluice.dev/container: ap`, two, `sluice.dev/container is "ap", and there is no such container: use one of app, logs`},
 		{"a container without a role", `sluice.dev/container: app`, two, `sluice.dev/container without sluice.dev/role says nothing`},
 		{"the proxy", `sluice.dev/role: broker, sluice.dev/container: istio-proxy`, `{name: istio-proxy, image: x}, {name: app, image: x}`, `there is no such container: use one of app`},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			root := documenttest.Parse(t, declaring(test.annotations, test.containers))
-			found := recognise(root)
+			found := recognize(root)
 			if found != nil {
 				t.Errorf("recognised %+v", found.Processes[0])
 			}
 			wrong := workload.Misdeclared(root, found)
 			if wrong == nil {
-				t.Fatal("nothing is said")
+				t.Fatal("no problem reported")
 			}
 			if wrong.Reason != verdict.RoleInvalid || !strings.Contains(wrong.Message, test.want) || wrong.Near == nil {
 				t.Errorf("got %+v\nwant %s", wrong, test.want)
@@ -141,13 +141,13 @@ func TestAPodThatDoesNotSayWhatItRunsIsToldSo(t *testing.T) {
 	}
 }
 
-func TestWhatIsSeenCountsMoreThanWhatAPodSays(t *testing.T) {
+func TestRecognitionOverridesTheRoleAnnotation(t *testing.T) {
 	for _, test := range []struct{ role, container, want string }{
 		{"connect", `{name: app, image: "bitnami/zookeeper:3.9.0"}`, "container app has the role connect, but what can be seen of it has the role zookeeper (Bitnami ZooKeeper)"},
 		{"broker", `{name: app, image: "apache/kafka:3.9.0", env: [{name: KAFKA_PROCESS_ROLES, value: controller}]}`, "has the role broker, but what can be seen of it has the role controller"},
 	} {
 		root := documenttest.Parse(t, declaring("sluice.dev/role: "+test.role, test.container))
-		wrong := workload.Misdeclared(root, recognise(root))
+		wrong := workload.Misdeclared(root, recognize(root))
 		if wrong == nil || wrong.Reason != verdict.RoleContradicted || !strings.Contains(wrong.Message, test.want) {
 			t.Errorf("%s: got %+v\nwant %s", test.container, wrong, test.want)
 		}

@@ -34,7 +34,7 @@ func TestExposureIsADomainWithAPort(t *testing.T) {
 	}
 }
 
-func TestTheListenerForClientsOutside(t *testing.T) {
+func TestExternalListener(t *testing.T) {
 	const (
 		keys     = ", {name: KAFKA_SSL_KEYSTORE_LOCATION, value: /k.pem}"
 		own      = ", {name: KAFKA_LISTENER_NAME_OUTSIDE_SSL_KEYSTORE_LOCATION, value: /k.pem}"
@@ -52,20 +52,20 @@ func TestTheListenerForClientsOutside(t *testing.T) {
 		port                int
 		why                 verdict.Code
 	}{
-		{"certificates for all", keys + asking, "SSL", 9094, ""},
-		{"certificates for it alone", own + ownAsked, "SSL", 9094, ""},
-		{"a login for it alone", keys + logins, "SASL_SSL", 9094, ""},
-		{"a login for all", keys + jaas + protocols("A:SASL_PLAINTEXT"), "SASL_SSL", 9094, ""},
-		{"a JAAS configuration by which nobody logs in", keys + jaas, "", 0, verdict.ExposeAsksNobody},
-		{"the protocol that somebody chose", keys + protocols("A:PLAINTEXT,OUTSIDE:SASL_SSL"), "SASL_SSL", 9094, ""},
+		{"broker-wide client certificates", keys + asking, "SSL", 9094, ""},
+		{"per-listener client certificates", own + ownAsked, "SSL", 9094, ""},
+		{"per-listener SASL", keys + logins, "SASL_SSL", 9094, ""},
+		{"broker-wide SASL", keys + jaas + protocols("A:SASL_PLAINTEXT"), "SASL_SSL", 9094, ""},
+		{"a JAAS config without a SASL listener", keys + jaas, "", 0, verdict.ExposeAsksNobody},
+		{"an explicit protocol", keys + protocols("A:PLAINTEXT,OUTSIDE:SASL_SSL"), "SASL_SSL", 9094, ""},
 		{"a protocol without TLS", keys + asking + protocols("A:PLAINTEXT,OUTSIDE:SASL_PLAINTEXT"), "", 0, verdict.ExposeNoTLS},
-		{"the key store of another listener", asking + protocols("A:SSL"), "SSL", 9094, ""},
-		{"that the other has for itself", asking + protocols("A:SSL") + ", {name: KAFKA_LISTENER_NAME_A_SSL_KEYSTORE_LOCATION, value: /k.pem}", "", 0, verdict.ExposeNoTLS},
-		{"TLS of somebody's own", keys + asking + engine, "", 0, verdict.ExposeNoTLS},
-		{"no certificate is asked for", keys, "", 0, verdict.ExposeAsksNobody},
-		{"no key store", asking, "", 0, verdict.ExposeNoTLS},
-		{"variables from elsewhere", keys + asking + `], envFrom: [{secretRef: {name: s}}`, "", 0, verdict.ExposeUnknownValue},
-		{"a port that is taken", keys + asking + `], ports: [{containerPort: 9094}, {containerPort: 9095}`, "SSL", 9096, ""},
+		{"an implicit keystore of another listener", asking + protocols("A:SSL"), "SSL", 9094, ""},
+		{"a keystore for the other listener only", asking + protocols("A:SSL") + ", {name: KAFKA_LISTENER_NAME_A_SSL_KEYSTORE_LOCATION, value: /k.pem}", "", 0, verdict.ExposeNoTLS},
+		{"a custom SSL engine", keys + asking + engine, "", 0, verdict.ExposeNoTLS},
+		{"no client certificate required", keys, "", 0, verdict.ExposeAsksNobody},
+		{"no keystore", asking, "", 0, verdict.ExposeNoTLS},
+		{"variables from envFrom", keys + asking + `], envFrom: [{secretRef: {name: s}}`, "", 0, verdict.ExposeUnknownValue},
+		{"a port in use", keys + asking + `], ports: [{containerPort: 9094}, {containerPort: 9095}`, "SSL", 9096, ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			manifest := `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: kafka}, spec: {template: {spec: {containers: [{name: kafka, image: "apache/kafka:3.9.1", env: [` +

@@ -7,8 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// FuzzRecognise gives Recognise any object, and asks what it found everything that
-// can be asked.
+// FuzzRecognise passes arbitrary objects to Recognise and calls every accessor on the result.
 func FuzzRecognise(f *testing.F) {
 	for _, spec := range []string{
 		`{}`,
@@ -26,7 +25,7 @@ func FuzzRecognise(f *testing.F) {
 			return
 		}
 		for object := range workload.Objects(root) {
-			found := recognise(object)
+			found := recognize(object)
 			if found == nil {
 				continue
 			}
@@ -43,10 +42,10 @@ func FuzzRecognise(f *testing.F) {
 	})
 }
 
-// use asks for a property and its route, and checks that the answers are whole.
+// use looks up a property and its route, and checks that the results are consistent.
 func use(t *testing.T, p *workload.Process, name string) {
 	if setting, ok := p.Property(name); ok && !setting.Known && setting.Value != "" {
-		t.Errorf("%s is not known and has the value %q", name, setting.Value)
+		t.Errorf("%s is unknown but has the value %q", name, setting.Value)
 	}
 	route := p.Route(name, "true")
 	whole := false

@@ -8,14 +8,14 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-func TestHostileScriptsAreGivenUp(t *testing.T) {
+func TestHostileScriptsAreBounded(t *testing.T) {
 	const size = 30_000
 	for _, piece := range []string{
 		"(", "$(", "{ ", "((", "`", "$((", "${", "if ", "while ", "case x in a) ", "<<a ", "f() ", "! ", "\"$(", "time ", "[[ ( ", "a=(", "sh -c '", "\\",
 		"export A=$A$A;", "A=x kafka-server-start.sh x;", "export A=1; kafka-server-start.sh x;", "echo a=b>f;", "echo abcabcabc>>f; sed -i s/a$X/aab/ f;", "/entrypoint.sh;", ". x;", "A$A",
 	} {
 		script := strings.Repeat(piece, size/len(piece)) + "; kafka-server-start.sh /etc/x"
-		found := recognise(pod(t, container(fmt.Sprintf("image: x, command: [bash, -c, %q]", script))))
+		found := recognize(pod(t, container(fmt.Sprintf("image: x, command: [bash, -c, %q]", script))))
 		if found == nil {
 			continue
 		}
@@ -35,7 +35,7 @@ func TestAScriptThatIsTooLongIsUnclear(t *testing.T) {
 	}
 }
 
-func TestShellsWithinShellsEnd(t *testing.T) {
+func TestNestedShellsAreBounded(t *testing.T) {
 	command := "kafka-server-start.sh x"
 	for range 10 {
 		command = fmt.Sprintf("sh -c %q", command)

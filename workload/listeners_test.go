@@ -7,7 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-func TestListenersAreTheSameInAnyCase(t *testing.T) {
+func TestListenerNamesAreCaseInsensitive(t *testing.T) {
 	p := process(t, container(`image: "apache/kafka:4.1.0", env: [
 		{name: KAFKA_PROCESS_ROLES, value: "broker,controller"},
 		{name: KAFKA_LISTENERS, value: "orders://k-0.k:9092,quorum://k-0.k:9093"},
@@ -20,14 +20,14 @@ func TestListenersAreTheSameInAnyCase(t *testing.T) {
 		t.Errorf("the listeners are %+v", listeners)
 	}
 	if nodes := p.NodeListeners(); !slices.Equal(nodes, []string{"QUORUM", "ORDERS"}) {
-		t.Errorf("nodes talk over %v", nodes)
+		t.Errorf("the inter-node listeners are %v", nodes)
 	}
 	protocols, _ := p.Protocols(listeners)
 	if protocols.Of("orders") != "SASL_PLAINTEXT" || protocols.Of("QUORUM") != "PLAINTEXT" {
 		t.Errorf("the protocols are %s", protocols.String())
 	}
 	protocols.Set("QUORUM", "SSL")
-	if got, want := protocols.String(), "ORDERS:SASL_PLAINTEXT,Quorum:SSL"; got != want { // as it was written
+	if got, want := protocols.String(), "ORDERS:SASL_PLAINTEXT,Quorum:SSL"; got != want { // the original spelling is kept
 		t.Errorf("got %s, want %s", got, want)
 	}
 	if !workload.NamesListeners(setting.Value, p.ControllerListeners()) {

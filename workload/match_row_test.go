@@ -32,8 +32,8 @@ func containerProgram(t testing.TB, expression string) cel.Program {
 	return program
 }
 
-// isSet is what an expression says of a container.
-func isSet(t reporter, program cel.Program, container *document.Node) string {
+// evaluate returns the result of an expression for a container.
+func evaluate(t reporter, program cel.Program, container *document.Node) string {
 	t.Helper()
 	var object map[string]any
 	if err := json.Unmarshal(container.AppendJSON(nil), &object); err != nil {
@@ -51,29 +51,29 @@ func isSet(t reporter, program cel.Program, container *document.Node) string {
 	return result.Value().(string)
 }
 
-// A policy changes what it knows, and nobody can take that back.
-func TestAPolicyKnowsNoContainerThatRecogniseDoesNot(t *testing.T) {
+// A policy acts on whatever it recognizes, so it must not recognize more than Recognise does.
+func TestPolicyRecognizesASubsetOfContainers(t *testing.T) {
 	byImage, byProgram := containerProgram(t, catalogue.RowExpression()), containerProgram(t, catalogue.StartedExpression())
 	rows, products := map[string]int{}, map[string]int{}
 	rapid.Check(t, func(t *rapid.T) {
 		root := drawPod(t)
 		processes := []*workload.Process{}
-		if found := recognise(root); found != nil {
+		if found := recognize(root); found != nil {
 			processes = found.Processes
 		}
 		for _, container := range root.At("spec", "containers").Items() {
-			row, product := isSet(t, byImage, container), isSet(t, byProgram, container)
+			row, product := evaluate(t, byImage, container), evaluate(t, byProgram, container)
 			rows[row]++
 			products[product]++
 			if row != "" && !slices.ContainsFunc(processes, func(p *workload.Process) bool {
 				return p.Container == container && p.Distribution.Name == row && p.Reading != workload.Bypassed && p.Reading != workload.Unclear
 			}) {
-				t.Fatalf("a policy takes it for %s:\n%s", row, container.AppendJSON(nil))
+				t.Fatalf("the policy recognizes it as %s:\n%s", row, container.AppendJSON(nil))
 			}
 			if product != "" && !slices.ContainsFunc(processes, func(p *workload.Process) bool {
 				return p.Container == container && string(p.Distribution.Product) == product
 			}) {
-				t.Fatalf("a policy takes it for %s:\n%s", product, container.AppendJSON(nil))
+				t.Fatalf("the policy recognizes it as %s:\n%s", product, container.AppendJSON(nil))
 			}
 		}
 	})

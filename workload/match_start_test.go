@@ -28,7 +28,7 @@ func startProgram(t testing.TB) cel.Program {
 	return program
 }
 
-func TestAPolicyKnowsWhatStartsABroker(t *testing.T) {
+func TestStartExpression(t *testing.T) {
 	program := startProgram(t)
 	for _, test := range []struct {
 		name, labels, container string
@@ -37,12 +37,12 @@ func TestAPolicyKnowsWhatStartsABroker(t *testing.T) {
 		{"Apache's image", "", `{"image":"apache/kafka:4.1.0"}`, true},
 		{"from a mirror, by digest", "", `{"image":"registry.example:5000/apache/kafka@sha256:00"}`, true},
 		{"Confluent's", "", `{"image":"confluentinc/cp-kafka:7.9.2","env":[{"name":"A","value":"b"}]}`, true},
-		{"a script of one's own, for a server", "", `{"image":"apache/kafka:4.1.0","command":["/scripts/start.sh"],"env":[{"name":"KAFKA_LISTENERS"}]}`, true},
-		{"a mounted configuration in an image of one's own", "", `{"image":"team/our-kafka","volumeMounts":[{"name":"c","mountPath":"/mnt/shared/config"}]}`, true},
-		{"a shell that starts one", "", `{"image":"team/events","command":["sh","-c","exec kafka-server-start.sh /config/server.properties"]}`, true},
+		{"a custom script with server variables", "", `{"image":"apache/kafka:4.1.0","command":["/scripts/start.sh"],"env":[{"name":"KAFKA_LISTENERS"}]}`, true},
+		{"a mounted config in a custom image", "", `{"image":"team/our-kafka","volumeMounts":[{"name":"c","mountPath":"/mnt/shared/config"}]}`, true},
+		{"a shell that starts a broker", "", `{"image":"team/events","command":["sh","-c","exec kafka-server-start.sh /config/server.properties"]}`, true},
 
 		{"a tool", "", `{"image":"apache/kafka:4.1.0","command":["/opt/kafka/bin/kafka-topics.sh","--list"]}`, false},
-		{"a shell to type in", "", `{"image":"apache/kafka:4.1.0","args":["sleep","infinity"]}`, false},
+		{"an interactive shell", "", `{"image":"apache/kafka:4.1.0","args":["sleep","infinity"]}`, false},
 		{"a user interface", "", `{"image":"provectuslabs/kafka-ui"}`, false},
 		{"an exporter", "", `{"image":"danielqsj/kafka-exporter","args":["--kafka.server=kafka:9092"]}`, false},
 		{"ZooKeeper", "", `{"image":"zookeeper:3.9"}`, false},
@@ -53,21 +53,21 @@ func TestAPolicyKnowsWhatStartsABroker(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			root := documenttest.Parse(t, `{"metadata":{"labels":{`+test.labels+`}},"spec":{"containers":[`+test.container+`]}}`)
-			if starts, _ := lets(t, program, root); starts != test.starts {
+			if starts, _ := admits(t, program, root); starts != test.starts {
 				t.Errorf("starts a broker: %t", starts)
 			}
 		})
 	}
-	if starts, _ := lets(t, program, documenttest.Parse(t, `{"metadata":{},"spec":{"restartPolicy":"Never","containers":[{"image":"apache/kafka"}]}}`)); starts {
-		t.Error("a pod that comes to an end is taken for a broker")
+	if starts, _ := admits(t, program, documenttest.Parse(t, `{"metadata":{},"spec":{"restartPolicy":"Never","containers":[{"image":"apache/kafka"}]}}`)); starts {
+		t.Error("a pod that runs to completion is recognized as a broker")
 	}
 }
 
-// A pod of 1.5 MiB, which is the most that etcd takes, is still looked at.
-func TestAPolicyCanAffordToLookAtTheLargestPod(t *testing.T) {
+// A pod at etcd's maximum of 1.5 MiB stays within the cost budget.
+func TestStartExpressionStaysWithinBudget(t *testing.T) {
 	word := strings.Repeat("a kafka ", 64<<10)
 	root := documenttest.Parse(t, `{"metadata":{},"spec":{"containers":[{"image":"team/events","command":["`+word+`"],"args":["`+word+`","`+word+` kafka-server-start"]}]}}`)
-	if starts, cost := lets(t, startProgram(t), root); !starts || cost > perCallLimit {
+	if starts, cost := admits(t, startProgram(t), root); !starts || cost > perCallLimit {
 		t.Errorf("starts: %t, for %d", starts, cost)
 	}
 }

@@ -16,8 +16,8 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// perCallLimit is what one CEL expression may cost in the API server
-// (k8s.io/apiserver/pkg/apis/cel, PerCallLimit).
+// perCallLimit is the API server's cost limit for one CEL expression (PerCallLimit in
+// k8s.io/apiserver/pkg/apis/cel).
 const perCallLimit = 1_000_000
 
 func matchProgram(t testing.TB, catalogue *catalogue.Catalogue) cel.Program {
@@ -40,8 +40,8 @@ func matchProgram(t testing.TB, catalogue *catalogue.Catalogue) cel.Program {
 	return program
 }
 
-// lets evaluates the expression on an object.
-func lets(t reporter, program cel.Program, root *document.Node) (through bool, cost uint64) {
+// admits evaluates the expression on an object.
+func admits(t reporter, program cel.Program, root *document.Node) (through bool, cost uint64) {
 	t.Helper()
 	var object any
 	if err := json.Unmarshal(root.AppendJSON(nil), &object); err != nil {
@@ -54,12 +54,12 @@ func lets(t reporter, program cel.Program, root *document.Node) (through bool, c
 	return result.Value().(bool), *details.ActualCost()
 }
 
-func TestWhatIsRecognisedIsLetThrough(t *testing.T) {
+func TestMatchExpressionAdmitsRecognizedPods(t *testing.T) {
 	program := matchProgram(t, catalogue.BuiltIn())
 	recognised, withoutImage, declared := 0, 0, 0
 	rapid.Check(t, func(t *rapid.T) {
 		root := drawPod(t)
-		found := recognise(root)
+		found := recognize(root)
 		if found == nil {
 			return
 		}
@@ -70,20 +70,20 @@ func TestWhatIsRecognisedIsLetThrough(t *testing.T) {
 		if found.Processes[0].Distribution.Name == "private-image" {
 			declared++
 		}
-		if through, _ := lets(t, program, root); !through {
-			t.Fatalf("recognised as %s, but kept away:\n%s", found.Processes[0].Distribution.Name, root.AppendJSON(nil))
+		if through, _ := admits(t, program, root); !through {
+			t.Fatalf("recognized as %s, but excluded by the match condition:\n%s", found.Processes[0].Distribution.Name, root.AppendJSON(nil))
 		}
 	})
 	if recognised < 10 || withoutImage == 0 || declared == 0 {
-		t.Errorf("only %d pods were recognised, %d without their image, %d by what they say of themselves: the test proves nothing", recognised, withoutImage, declared)
+		t.Errorf("only %d pods were recognized, %d without their image and %d by annotation, so the test proves nothing", recognised, withoutImage, declared)
 	}
 }
 
-func TestEveryRouteOfARecognisedPodLeads(t *testing.T) {
+func TestEveryRouteSetsItsProperty(t *testing.T) {
 	routes := make(map[workload.RouteKind]int)
 	rapid.Check(t, func(t *rapid.T) {
 		root := drawPod(t)
-		found := recognise(root)
+		found := recognize(root)
 		if found == nil {
 			return
 		}
@@ -98,18 +98,18 @@ func TestEveryRouteOfARecognisedPodLeads(t *testing.T) {
 				continue
 			}
 			if setting, ok := p.Property(property); ok && !setting.Known {
-				continue // the mutators leave these alone
+				continue // the mutators skip these
 			}
 			before := string(root.AppendJSON(nil))
 			apply(document.NewEditor(root), p.Container, route)
-			again := recognise(root)
+			again := recognize(root)
 			if again == nil || len(again.Processes) != len(found.Processes) {
-				t.Fatalf("no longer recognised:\n%s\n%s", before, root.AppendJSON(nil))
+				t.Fatalf("no longer recognized:\n%s\n%s", before, root.AppendJSON(nil))
 			}
 			if setting, ok := again.Processes[i].Property(property); !ok || !setting.Known || setting.Value != "true" {
 				t.Fatalf("%+v made of\n%s\nthe property %+v in\n%s", route, before, setting, root.AppendJSON(nil))
 			}
-			return // the others were read before the change
+			return // the other processes were read before the change
 		}
 	})
 	for _, kind := range []workload.RouteKind{workload.RouteEnv, workload.RouteArgument, workload.RouteNone} {
@@ -119,7 +119,7 @@ func TestEveryRouteOfARecognisedPodLeads(t *testing.T) {
 	}
 }
 
-// drawPod builds a pod out of the parts of the catalogue, right and wrong ones.
+// drawPod generates a pod from valid and invalid combinations of catalogue parts.
 func drawPod(t *rapid.T) *document.Node {
 	var containers []string
 	for range rapid.IntRange(1, 2).Draw(t, "containers") {
@@ -158,7 +158,7 @@ func drawContainer(t *rapid.T) string {
 	draw := func(label string, from []string, most int) []string {
 		return rapid.SliceOfN(rapid.SampledFrom(from), 0, most).Draw(t, label)
 	}
-	// Most command lines begin as they should; chance alone seldom gets there.
+	// Start most command lines correctly, since random ones rarely match.
 	asTheImageDoes := []string{}
 	start := rapid.SampledFrom([][]string{nil, asTheImageDoes, {"kafka-server-start.sh", "/etc/kafka/server.properties"}, {"zkServer.sh", "start-foreground"}}).Draw(t, "start")
 	command, args := slices.Concat(start, draw("command", words, 4)), draw("args", words, 4)
@@ -185,21 +185,21 @@ func drawContainer(t *rapid.T) string {
 		rapid.SampledFrom(images).Draw(t, "image"), encode(command), encode(args), strings.Join(env, ","), strings.Join(volumeMounts, ","))
 }
 
-func TestWhoeverSaysWhatAPodRunsIsHeard(t *testing.T) {
+func TestMatchExpressionAdmitsAnnotatedPods(t *testing.T) {
 	program := matchProgram(t, catalogue.BuiltIn())
 	for _, annotations := range []string{`sluice.dev/role: broker`, `sluice.dev/role: nonsense`, `sluice.dev/container: app`, `sluice.dev/wait-for: "kafka:9092"`} {
-		if through, _ := lets(t, program, documenttest.Parse(t, declaring(annotations, `{name: app, image: x}`))); !through {
+		if through, _ := admits(t, program, documenttest.Parse(t, declaring(annotations, `{name: app, image: x}`))); !through {
 			t.Errorf("kept away: %s", annotations)
 		}
 	}
 	for _, annotations := range []string{``, `sluice.dev/mode: shadow`} {
-		if through, _ := lets(t, program, documenttest.Parse(t, declaring(annotations, `{name: app, image: x}`))); through {
+		if through, _ := admits(t, program, documenttest.Parse(t, declaring(annotations, `{name: app, image: x}`))); through {
 			t.Errorf("let through: %s", annotations)
 		}
 	}
 }
 
-func TestOrdinaryPodsAreKeptAway(t *testing.T) {
+func TestMatchExpressionExcludesOrdinaryPods(t *testing.T) {
 	program := matchProgram(t, catalogue.BuiltIn())
 	for _, spec := range []string{
 		`{containers: [{name: nginx, image: "nginx:1.27"}]}`,
@@ -217,26 +217,26 @@ func TestOrdinaryPodsAreKeptAway(t *testing.T) {
 		`{containers: null}`,
 		`{}`,
 	} {
-		if through, _ := lets(t, program, pod(t, spec)); through {
+		if through, _ := admits(t, program, pod(t, spec)); through {
 			t.Errorf("let through: %s", spec)
 		}
 	}
-	if through, _ := lets(t, program, documenttest.Parse(t, `{apiVersion: v1, kind: Pod}`)); through {
-		t.Error("let through: a pod without a spec")
+	if through, _ := admits(t, program, documenttest.Parse(t, `{apiVersion: v1, kind: Pod}`)); through {
+		t.Error("matched a pod without a spec")
 	}
 }
 
 func TestTheExpressionStaysWithinItsBudgetOnTheLargestPods(t *testing.T) {
 	program := matchProgram(t, catalogue.BuiltIn())
 	for name, spec := range largestPods() {
-		_, cost := lets(t, program, pod(t, spec)) // beyond the limit, the evaluation fails
+		_, cost := admits(t, program, pod(t, spec)) // beyond the limit, the evaluation fails
 		t.Logf("%s: %d of %d", name, cost, perCallLimit)
 	}
 }
 
-// largestPods are the pods on which the expression costs most, by what makes them so large.
+// largestPods returns the most expensive pods for the expression, keyed by what makes them large.
 func largestPods() map[string]string {
-	const largest = 1_500_000 // bytes; etcd takes no more in one object
+	const largest = 1_500_000 // etcd's limit for one object, in bytes
 	list := func(item string, count int) string {
 		return strings.TrimSuffix(strings.Repeat(item+",", count), ",")
 	}
@@ -245,20 +245,20 @@ func largestPods() map[string]string {
 	variables := `{"name": "a", "image": "registry.example.com/team/app:1.2.3", "env": [` + list(`{"name": "ORDERS_URL"}`, 256) + `], "args": [` +
 		list(`"`+strings.Repeat("x", largest/32/256-30)+`"`, 256) + `]}`
 	return map[string]string{
-		"many variables":        `{"containers": [` + list(variables, 32) + `]}`,
-		"too many variables":    `{"containers": [{"name": "a", "image": "x", "env": [` + list(`{"name": "A"}`, largest/14) + `]}]}`,
-		"one long script":       `{"containers": [{"name": "a", "image": "x", "command": ["sh", "-c", "` + strings.Repeat("x", largest) + `"]}]}`,
-		"many long scripts":     `{"containers": [` + list(script, 32) + `]}`,
-		"many words":            `{"containers": [` + list(words, 32) + `]}`,
-		"too many words":        `{"containers": [{"name": "a", "image": "x", "args": [` + list(`"x"`, largest/4) + `]}]}`,
-		"too many containers":   `{"containers": [` + list(`{"name": "a", "image": "x"}`, largest/30) + `]}`,
-		"a long word of Kafka":  `{"containers": [{"name": "a", "image": "x", "args": ["kafka ` + strings.Repeat("x", largest) + `"]}]}`,
-		"many words with Kafka": `{"containers": [{"name": "a", "image": "x", "args": [` + list(`"--brokers=kafka-0.kafka:9092"`, 256) + `]}]}`,
+		"many variables":                  `{"containers": [` + list(variables, 32) + `]}`,
+		"too many variables":              `{"containers": [{"name": "a", "image": "x", "env": [` + list(`{"name": "A"}`, largest/14) + `]}]}`,
+		"one long script":                 `{"containers": [{"name": "a", "image": "x", "command": ["sh", "-c", "` + strings.Repeat("x", largest) + `"]}]}`,
+		"many long scripts":               `{"containers": [` + list(script, 32) + `]}`,
+		"many words":                      `{"containers": [` + list(words, 32) + `]}`,
+		"too many words":                  `{"containers": [{"name": "a", "image": "x", "args": [` + list(`"x"`, largest/4) + `]}]}`,
+		"too many containers":             `{"containers": [` + list(`{"name": "a", "image": "x"}`, largest/30) + `]}`,
+		"a long word that mentions Kafka": `{"containers": [{"name": "a", "image": "x", "args": ["kafka ` + strings.Repeat("x", largest) + `"]}]}`,
+		"many words with Kafka":           `{"containers": [{"name": "a", "image": "x", "args": [` + list(`"--brokers=kafka-0.kafka:9092"`, 256) + `]}]}`,
 	}
 }
 
-func TestAnOrdinaryPodCostsNextToNothing(t *testing.T) {
-	_, cost := lets(t, matchProgram(t, catalogue.BuiltIn()), pod(t, `{containers: [{name: orders, image: "registry.example.com/team/orders:1.2.3", args: ["--brokers=kafka:9092"]}]}`))
+func TestMatchExpressionIsCheapForOrdinaryPods(t *testing.T) {
+	_, cost := admits(t, matchProgram(t, catalogue.BuiltIn()), pod(t, `{containers: [{name: orders, image: "registry.example.com/team/orders:1.2.3", args: ["--brokers=kafka:9092"]}]}`))
 	if cost > perCallLimit/1000 {
 		t.Errorf("%d of %d", cost, perCallLimit)
 	}

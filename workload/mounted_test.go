@@ -10,8 +10,8 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// The shape of Bitnami's chart since 24: an init container copies the ConfigMap into an
-// empty directory, from which the server mounts the file.
+// prepared has the layout of Bitnami's chart since version 24: an init container copies the
+// ConfigMap to an emptyDir, from which the server mounts the file.
 const prepared = `{
 	initContainers: [{name: prepare-config, image: "bitnami/kafka:4.0.0", command: [/bin/bash], args: [-ec, %q],
 		env: [{name: KAFKA_CONF_FILE, value: /config/server.properties}, {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}],
@@ -20,7 +20,7 @@ const prepared = `{
 		volumeMounts: [{name: kafka-config, mountPath: /opt/bitnami/kafka/config/server.properties, subPath: server.properties}]}],
 	volumes: [{name: kafka-config, emptyDir: {}}, {name: secret-config, %s}, {name: kafka-configmaps, configMap: {name: kafka}}]}`
 
-func TestWhatAnInitContainerPreparesIsRead(t *testing.T) {
+func TestFileFromAnInitContainerIsRead(t *testing.T) {
 	state := configured(t, configMap("kafka", "server.properties", "listeners=CLIENT://:9092,CONTROLLER://:9093\nadvertised.listeners=CLIENT://advertised-address-placeholder:9092\nprocess.roles=controller,broker\nsasl.jaas.config=x password=\"password-placeholder\";"))
 	const script = `. /opt/bitnami/scripts/libkafka.sh
 configure_sasl() {
@@ -60,7 +60,7 @@ fi`
 	}
 }
 
-func TestAnInitContainerThatCannotBeSeenLeavesAnything(t *testing.T) {
+func TestUnreadableInitContainerMakesTheFileUnknown(t *testing.T) {
 	state := configured(t, configMap("kafka", "server.properties", "listeners=CLIENT://:9092"))
 	for _, script := range []string{"python3 /prepare.py", "cat /unseen/server.properties > /config/server.properties", "fi broken"} {
 		p := processIn(t, state, fmt.Sprintf(prepared, script, "emptyDir: {}"))
@@ -85,8 +85,8 @@ func TestInitContainersBuildOnEachOther(t *testing.T) {
 	}
 }
 
-// The shape of Yolean's manifests: both scripts and files are in one ConfigMap, and
-// the init container runs the one over the other.
+// This is the layout of Yolean's manifests: one ConfigMap holds scripts and config files, and the
+// init container runs a script on a file.
 func TestScriptsInAConfigMapAreFollowed(t *testing.T) {
 	state := configured(t, `
 apiVersion: v1
@@ -129,11 +129,11 @@ data:
 		}
 	}
 	if workload.Recognise(t.Context(), pod(t, fmt.Sprintf(spec, "/scripts/start.py")), "", state) != nil {
-		t.Error("a script of another language was followed")
+		t.Error("a script in another language was interpreted")
 	}
 }
 
-// The script of a known image tells more than its name does.
+// A readable script takes precedence over what its name suggests.
 func TestTheScriptThatAChartMountsIsFollowed(t *testing.T) {
 	state := configured(t, configMap("scripts", "setup.sh", "#!/bin/bash\nexport ZOO_SERVER_ID=1\nexport ZOO_LISTEN_ALLIPS_ENABLED=yes\nexec /entrypoint.sh /run.sh"))
 	p := processIn(t, state, strings.TrimSuffix(container(bitnamiZooKeeper+`, command: [/scripts/setup.sh], volumeMounts: [{name: s, mountPath: /scripts/setup.sh, subPath: setup.sh}]`), "}")+", volumes: [{name: s, configMap: {name: scripts}}]}")
@@ -150,7 +150,7 @@ func TestTheScriptThatAChartMountsIsFollowed(t *testing.T) {
 	}
 }
 
-func TestASettingPointsIntoTheConfigMapThatSaysIt(t *testing.T) {
+func TestSettingPointsIntoItsConfigMap(t *testing.T) {
 	state := configured(t, `apiVersion: v1
 kind: ConfigMap
 metadata: {name: c}
@@ -214,7 +214,7 @@ spec:
 	}
 }
 
-func TestARouteTakesThePlaceOfAConfigMapsVariable(t *testing.T) {
+func TestRouteOverridesAConfigMapVariable(t *testing.T) {
 	state := configured(t, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\ndata: {ZOO_CFG_EXTRA: \"a=b quorumListenOnAllIPs=false c=$(X)\"}\n")
 	p := processIn(t, state, container(officialZooKeeper+", envFrom: [{configMapRef: {name: c}}]"))
 	route := p.Route("quorumListenOnAllIPs", "true")
@@ -223,7 +223,7 @@ func TestARouteTakesThePlaceOfAConfigMapsVariable(t *testing.T) {
 	}
 }
 
-func TestWhereThePodCannotSayItTheRouteNamesTheConfigMap(t *testing.T) {
+func TestRouteAdviceNamesTheConfigMap(t *testing.T) {
 	state := configured(t, configMap("c", "zoo.cfg", "tickTime=3000\nquorumListenOnAllIPs=false"))
 	const spec = `{containers: [{name: zk, image: %q, command: [%s], volumeMounts: [{name: v, mountPath: /conf}]}], volumes: [{name: v, configMap: {name: %s}}]}`
 	for _, test := range []struct{ image, command, configMap, property, want string }{

@@ -29,7 +29,7 @@ func TestAPodIsFoundInEveryKindThatHoldsOne(t *testing.T) {
 	} {
 		t.Run(test.kind+" "+test.apiVersion, func(t *testing.T) {
 			root := documenttest.Parse(t, fmt.Sprintf("apiVersion: %s\nkind: %s\nmetadata: {name: thing, namespace: ns}\n%s\n", test.apiVersion, test.kind, test.body))
-			found := recognise(root)
+			found := recognize(root)
 			if found == nil {
 				t.Fatal("not recognised")
 			}
@@ -55,13 +55,13 @@ func TestAKindOfAnotherGroupHoldsNoPod(t *testing.T) {
 		"apiVersion: v1",
 	} {
 		root := documenttest.Parse(t, head+"\nmetadata: {name: thing}\nspec: {template: "+brokerTemplate+`, containers: [{name: kafka, image: "confluentinc/cp-kafka:7.6.1"}]}`)
-		if recognise(root) != nil {
+		if recognize(root) != nil {
 			t.Errorf("recognised:\n%s", head)
 		}
 	}
 }
 
-func TestAnObjectWithoutAPodIsNotRecognised(t *testing.T) {
+func TestObjectWithoutAPodIsNotRecognized(t *testing.T) {
 	for _, manifest := range []string{
 		"[]", "null", "text", "{}", "kind: Pod\napiVersion: v1",
 		"{apiVersion: v1, kind: Pod, spec: 3}",
@@ -69,7 +69,7 @@ func TestAnObjectWithoutAPodIsNotRecognised(t *testing.T) {
 		"{apiVersion: v1, kind: Pod, spec: {containers: [3, null, {}, {image: 3}, {image: kafka, command: x}]}}",
 		"{apiVersion: apps/v1, kind: Deployment, spec: {template: []}}",
 	} {
-		if recognise(documenttest.Parse(t, manifest)) != nil {
+		if recognize(documenttest.Parse(t, manifest)) != nil {
 			t.Errorf("recognised: %s", manifest)
 		}
 	}
@@ -83,7 +83,7 @@ func TestListsAreFlattenedInTheirOrder(t *testing.T) {
 		{"{kind: List, items: []}", ""},
 		{"{kind: List, items: null}", ""},
 		{"{kind: List, items: [3, null, {kind: Pod, metadata: {name: a}}]}", "a"},
-		// Kinds of somebody's own that only sound like lists.
+		// Custom kinds whose names merely end in List.
 		{"{kind: AllowList, metadata: {name: mine}}", "mine"},
 		{"{kind: AllowList, metadata: {name: mine}, items: {a: b}}", "mine"},
 		{"[]", ""},
@@ -99,7 +99,7 @@ func TestListsAreFlattenedInTheirOrder(t *testing.T) {
 	}
 }
 
-func TestListsOfListsEndSomewhere(t *testing.T) {
+func TestListNestingIsBounded(t *testing.T) {
 	manifest := "{kind: Pod, metadata: {name: deep}}"
 	for range 100 {
 		manifest = "{kind: List, items: [" + manifest + "]}"
@@ -109,7 +109,7 @@ func TestListsOfListsEndSomewhere(t *testing.T) {
 	}
 }
 
-func TestFlatteningCanBeBrokenOff(t *testing.T) {
+func TestObjectsCanStopEarly(t *testing.T) {
 	seen := 0
 	for range workload.Objects(documenttest.Parse(t, "{kind: List, items: [{kind: Pod}, {kind: Pod}, {kind: Pod}]}")) {
 		if seen++; seen == 2 {
@@ -121,7 +121,7 @@ func TestFlatteningCanBeBrokenOff(t *testing.T) {
 	}
 }
 
-func TestAPodThatTheAPIServerIsToNameIsCalledByItsGenerateName(t *testing.T) {
+func TestIdentifyFallsBackToGenerateName(t *testing.T) {
 	got := workload.Identify(documenttest.Parse(t, "{apiVersion: v1, kind: Pod, metadata: {generateName: kafka-0-}}"))
 	if got.Name != "kafka-0-" {
 		t.Errorf("name %q, want kafka-0-", got.Name)

@@ -8,8 +8,8 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// The pods of operators, each as its operator makes it.
-func TestOperatorsPodsAreRecognised(t *testing.T) {
+// Each pod is modeled on what its operator generates.
+func TestOperatorPodsAreRecognized(t *testing.T) {
 	const (
 		strimziImage = `image: "quay.io/strimzi/kafka:0.45.0-kafka-3.9.0"`
 		kafkaRun     = strimziImage + `, command: [/opt/kafka/kafka_run.sh]`
@@ -29,7 +29,7 @@ func TestOperatorsPodsAreRecognised(t *testing.T) {
 			expectation{"strimzi-kafka", catalogue.Broker, true, true, "3.9.0", workload.NoContract}},
 		{"a broker of Strimzi with Kafka 4", `strimzi.io/broker-role: "true"`, `image: "quay.io/strimzi/kafka:1.2.0-kafka-4.2.0", command: [/opt/kafka/kafka_run.sh]`,
 			expectation{"strimzi-kafka", catalogue.Broker, false, true, "4.2.0", workload.NoContract}},
-		{"IBM Event Streams, by args and labels of its own", `eventstreams.ibm.com/controller-role: "true"`,
+		{"IBM Event Streams, by its args and labels", `eventstreams.ibm.com/controller-role: "true"`,
 			`image: "cp.icr.io/cp/ibm-eventstreams-kafka@sha256:0123456789012345678901234567890123456789012345678901234567890123", args: [/opt/kafka/kafka_run.sh]`,
 			expectation{"strimzi-kafka", catalogue.Controller, true, true, "", workload.NoContract}},
 		{"AMQ Streams", `strimzi.io/broker-role: "true"`, `image: "registry.redhat.io/amq-streams/kafka-38-rhel9:2.8.0", command: [/opt/kafka/kafka_run.sh]`,
@@ -46,7 +46,7 @@ func TestOperatorsPodsAreRecognised(t *testing.T) {
 			expectation{"strimzi-mirrormaker", catalogue.MirrorMaker, false, false, "3.9.0", workload.NoContract}},
 		{"MirrorMaker 2 of Strimzi, by its script", `strimzi.io/kind: KafkaMirrorMaker2`, strimziImage + `, command: [/opt/kafka/kafka_mirror_maker_2_run.sh]`,
 			expectation{"strimzi-mirrormaker", catalogue.MirrorMaker, false, false, "3.9.0", workload.NoContract}},
-		{"the first MirrorMaker of Strimzi", ``, strimziImage + `, command: [/opt/kafka/kafka_mirror_maker_run.sh]`,
+		{"Strimzi MirrorMaker 1", ``, strimziImage + `, command: [/opt/kafka/kafka_mirror_maker_run.sh]`,
 			expectation{"strimzi-mirrormaker", catalogue.MirrorMaker, false, false, "3.9.0", workload.NoContract}},
 		{"the bridge of Strimzi", ``, `image: "quay.io/strimzi/kafka-bridge:0.31.1", command: [/opt/strimzi/bin/docker/kafka_bridge_run.sh]`,
 			expectation{"strimzi-bridge", catalogue.Bridge, false, false, "", workload.NoContract}},
@@ -63,7 +63,7 @@ func TestOperatorsPodsAreRecognised(t *testing.T) {
 			expectation{"koperator-kafka", catalogue.Controller, true, true, "3.9.2", workload.NoContract}},
 		{"a combined node of Koperator", `processRoles: broker_controller, isBrokerNode: "true", isControllerNode: "true"`, koperator,
 			expectation{"koperator-kafka", catalogue.Broker, true, true, "3.9.2", workload.NoContract}},
-		{"a broker of Koperator with TLS, long ago", ``, `image: "wurstmeister/kafka:2.12-2.3.0", command: [bash, -c, /opt/kafka/bin/kafka-server-start.sh /mod-config/broker-config]`,
+		{"an old Koperator broker with TLS", ``, `image: "wurstmeister/kafka:2.12-2.3.0", command: [bash, -c, /opt/kafka/bin/kafka-server-start.sh /mod-config/broker-config]`,
 			expectation{"koperator-kafka", catalogue.Broker, false, false, "2.3.0", workload.NoContract}},
 		{"Cruise Control of Koperator", ``, `image: "ghcr.io/banzaicloud/cruise-control:2.5.123"`,
 			expectation{"koperator-cruise-control", catalogue.CruiseControl, false, false, "", workload.NoContract}},
@@ -91,7 +91,7 @@ func TestOperatorsPodsAreRecognised(t *testing.T) {
 			expectation{"cfk-client", catalogue.Client, false, false, "", workload.NoContract}},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			found := recognise(documenttest.Parse(t, `{apiVersion: v1, kind: Pod, metadata: {name: p, labels: {`+test.labels+`}}, spec: {containers: [{name: c, `+test.fields+`}]}}`))
+			found := recognize(documenttest.Parse(t, `{apiVersion: v1, kind: Pod, metadata: {name: p, labels: {`+test.labels+`}}, spec: {containers: [{name: c, `+test.fields+`}]}}`))
 			if found == nil || len(found.Processes) != 1 {
 				t.Fatalf("found %+v", found)
 			}

@@ -19,18 +19,18 @@ const (
 		{name: zookeeper, image: x, command: [/usr/local/bin/zookeeperStart.sh]}]}}`
 )
 
-func TestAnOperatorComparesTheFieldsOfItsRow(t *testing.T) {
+func TestComparedBy(t *testing.T) {
 	for _, test := range []struct{ name, manifest, field, want string }{
 		{"Koperator's annotation", koperatorPod, "metadata annotations proxy.istio.io/config", "Koperator"},
 		{"Koperator's label", koperatorPod, "metadata labels kafka_cr", "Koperator"},
 		{"Koperator's command", koperatorPod, "spec containers 0 command", "Koperator"},
-		{"a word of Koperator's command", koperatorPod, "spec containers 0 command 2", "Koperator"},
-		{"a variable of Koperator's", koperatorPod, "spec containers 0 env 0 value", "Koperator"},
+		{"an argument of Koperator's command", koperatorPod, "spec containers 0 command 2", "Koperator"},
+		{"a Koperator variable", koperatorPod, "spec containers 0 env 0 value", "Koperator"},
 		{"Koperator's grace period", koperatorPod, "spec terminationGracePeriodSeconds", "Koperator"},
-		{"what Koperator does not set", koperatorPod, "spec enableServiceLinks", ""},
+		{"a field that Koperator does not set", koperatorPod, "spec enableServiceLinks", ""},
 		{"the proxy in Koperator's pod", koperatorPod, "spec containers 1 image", ""},
-		{"what is not there yet", koperatorPod, "metadata annotations other", ""},
-		{"what holds compared fields", koperatorPod, "spec", ""},
+		{"a missing field", koperatorPod, "metadata annotations other", ""},
+		{"a parent of reconciled fields", koperatorPod, "spec", ""},
 		{"Strimzi's revision", strimziPod, "metadata annotations strimzi.io/revision", "Strimzi"},
 		{"Strimzi's label", strimziPod, "metadata labels strimzi.io/cluster", "Strimzi"},
 		{"another label of Strimzi's pod", strimziPod, "metadata labels team", ""},
@@ -39,7 +39,7 @@ func TestAnOperatorComparesTheFieldsOfItsRow(t *testing.T) {
 		{"the image of Strimzi's pod", strimziPod, "spec containers 0 image", ""},
 		{"a pod of a StatefulSet", pravegaPod, "metadata annotations proxy.istio.io/config", ""},
 	} {
-		found := recognise(documenttest.Parse(t, test.manifest))
+		found := recognize(documenttest.Parse(t, test.manifest))
 		field := found.Root
 		for step := range strings.FieldsSeq(test.field) {
 			if field.Kind == document.Sequence {
@@ -58,37 +58,37 @@ func TestAnOperatorComparesTheFieldsOfItsRow(t *testing.T) {
 	}
 }
 
-func TestAnOperatorIsKnownByItsLabels(t *testing.T) {
+func TestOperatorIsDetectedByLabels(t *testing.T) {
 	for manifest, want := range map[string]bool{
 		strimziPod: true, koperatorPod: true, pravegaPod: true,
 		strings.Replace(strimziPod, "strimzi.io/cluster: events, ", "", 1): false,
 		strings.Replace(koperatorPod, "kafka_cr: events", "", 1):           false,
 	} {
-		process := recognise(documenttest.Parse(t, manifest)).Processes[0]
+		process := recognize(documenttest.Parse(t, manifest)).Processes[0]
 		if got := process.Owner != nil; got != want {
-			t.Errorf("an operator's: %v, want %v\n%s", got, want, manifest)
+			t.Errorf("operator-managed: %v, want %v\n%s", got, want, manifest)
 		}
 	}
 }
 
-func TestPropertiesOfAnOperatorsPodAreTheResources(t *testing.T) {
+func TestOperatorPodRoutePointsToTheResource(t *testing.T) {
 	for manifest, instead := range map[string]string{
 		koperatorPod: "Koperator makes this pod out of a KafkaCluster; set a=b in spec.readOnlyConfig of that resource",
 		strimziPod:   "Strimzi makes this pod out of a Kafka; set a=b in spec.kafka.config of that resource",
 	} {
-		route := recognise(documenttest.Parse(t, manifest)).Processes[0].Route("a", "b")
+		route := recognize(documenttest.Parse(t, manifest)).Processes[0].Route("a", "b")
 		if route.Kind != workload.RouteNone || route.Why != verdict.OperatorOwned || route.Instead != instead {
 			t.Errorf("route %+v, want %s", route, instead)
 		}
 	}
-	// The same command in a pod of somebody's own is a command line like any other.
+	// Without the operator's labels, the same command is an ordinary command line.
 	own := strings.Replace(koperatorPod, "kafka_cr: events", "", 1)
-	if route := recognise(documenttest.Parse(t, own)).Processes[0].Route("a", "b"); route.Kind != workload.RouteArgument {
+	if route := recognize(documenttest.Parse(t, own)).Processes[0].Route("a", "b"); route.Kind != workload.RouteArgument {
 		t.Errorf("route %+v", route)
 	}
 }
 
-func TestAnOperatorWritesTheObjectsThatMakeItsPods(t *testing.T) {
+func TestWrittenBy(t *testing.T) {
 	template := func(kind, pod string) string {
 		return `{apiVersion: apps/v1, kind: ` + kind + `, metadata: {name: x}, spec: {template: ` + pod + `}}`
 	}
@@ -102,9 +102,9 @@ func TestAnOperatorWritesTheObjectsThatMakeItsPods(t *testing.T) {
 		{"a StatefulSet", template("StatefulSet", pravegaPod), true},
 		{"somebody's Deployment", template("Deployment", strings.Replace(strimziPod, "strimzi.io/cluster: events, ", "", 1)), false},
 	} {
-		found := recognise(documenttest.Parse(t, test.manifest))
+		found := recognize(documenttest.Parse(t, test.manifest))
 		if found == nil {
-			t.Fatalf("%s is not recognised", test.name)
+			t.Fatalf("%s is not recognized", test.name)
 		}
 		if got := found.WrittenBy() != nil; got != test.want {
 			t.Errorf("%s: written by an operator: %v, want %v", test.name, got, test.want)
@@ -115,7 +115,7 @@ func TestAnOperatorWritesTheObjectsThatMakeItsPods(t *testing.T) {
 		`{apiVersion: core.strimzi.io/v1beta2, kind: StrimziPodSet, metadata: {name: x}}`,
 		`{apiVersion: example.com/v1, kind: StrimziPodSet, metadata: {name: x}, spec: {pods: [` + strimziPod + `]}}`,
 	} {
-		if recognise(documenttest.Parse(t, manifest)) != nil {
+		if recognize(documenttest.Parse(t, manifest)) != nil {
 			t.Errorf("recognised: %s", manifest)
 		}
 	}

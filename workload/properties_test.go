@@ -10,20 +10,20 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-// settingsOf reads a text as if a ConfigMap held it.
+// settingsOf parses a text as if it came from a ConfigMap.
 func settingsOf(text string) fileProperties {
 	return readProperties(script.ContentOf(&script.ConfigText{Text: document.Text{Value: text}}, document.NewString("mount")))
 }
 
-func TestPropertiesAreReadAsByJava(t *testing.T) {
+func TestPropertiesParseAsInJava(t *testing.T) {
 	for _, test := range []struct{ name, text, want string }{
 		{"equals sign", "k=v", "v"},
 		{"colon", "k : v", "v"},
 		{"white space", "k \t v w ", "v w"},
 		{"nothing", "k", ""},
-		{"nothing behind the sign", "k=", ""},
+		{"an empty value", "k=", ""},
 		{"an equals sign in the value", "k=a=b:c", "a=b:c"},
-		{"the last one", "k=1\nk=2", "2"},
+		{"the last line wins", "k=1\nk=2", "2"},
 		{"indented", "  \t k=v", "v"},
 		{"on two lines", "k=a,\\\n    b", "a,b"},
 		{"an escaped backslash at the end", "k=a\\\\\nb=c", `a\`},
@@ -31,9 +31,9 @@ func TestPropertiesAreReadAsByJava(t *testing.T) {
 		{"another comment", "! k=x\nk=v\n!k=y", "v"},
 		{"an escape", `k=a\tb\u0041\:`, "a\tbA:"},
 		{"an escaped name", `a\=b=1` + "\nk=v", "v"},
-		{"line ends of Windows", "a=b\r\nk=v\r\n", "v"},
+		{"CRLF line endings", "a=b\r\nk=v\r\n", "v"},
 		{"a name on two lines", "k\\\n  = v", "v"},
-		{"nothing continues it", "k=v\\", "v"},
+		{"a continuation at the end of the file", "k=v\\", "v"},
 		{"Latin-1", "k=\u00e4", "Ã¤"},
 		{"a separator that is escaped", "k=a\\=b", "a=b"},
 		{"a name with a dot", "a.k=1\nk=v", "v"},
@@ -47,18 +47,17 @@ func TestPropertiesAreReadAsByJava(t *testing.T) {
 	}
 }
 
-func TestWhatNoServerCanReadIsNotKnown(t *testing.T) {
+func TestMalformedPropertiesAreUnknown(t *testing.T) {
 	read := settingsOf("a=1\nk=\\u12\nb=2")
 	if read.complete || read.settings["a"].Known || !read.settings["b"].Known {
 		t.Errorf("got %+v", read)
 	}
 }
 
-// loader is the referee: a library that reads a file as a whole. A "${" in a value is
-// not its business.
+// loader is the reference parser, with its ${...} expansion disabled.
 var loader = properties.Loader{Encoding: properties.ISO_8859_1, DisableExpansion: true}
 
-// FuzzProperties compares our reading with that of the library.
+// FuzzProperties compares this package's parser with the reference.
 func FuzzProperties(f *testing.F) {
 	f.Add("a=b\n# c\\\nd : e\\\n  f\ng\nh=\\u0041\ni\\ j=k\n\\\n\nl=m\\\\\n")
 	f.Add("broker.id=0\r\nlisteners=A://:1,\\\r\n B://:2")
@@ -69,10 +68,10 @@ func FuzzProperties(f *testing.F) {
 		whole, err := loader.LoadBytes([]byte(strings.ReplaceAll(text, "\r\n", "\n")))
 		read := settingsOf(text)
 		if strings.Contains(strings.ReplaceAll(text, "\r\n", "\n"), "\\\n") || strings.HasSuffix(text, "\\") {
-			return // the library takes a name on two lines for one with a line break in it
+			return // the reference keeps the line break in a continued name
 		}
 		if err != nil {
-			return // for one, it takes no property without a name, as Java does
+			return // unlike Java, the reference rejects an empty name, for example
 		}
 		compareProperties(t, whole, read)
 	})
@@ -87,10 +86,10 @@ func compareProperties(t *testing.T, whole *properties.Properties, read fileProp
 			if name == ServersProperty || strings.HasPrefix(name, "server.") {
 				continue
 			}
-			t.Errorf("%q is %q for the library and %+v for us", name, value, setting)
+			t.Errorf("%q is %q in the reference and %+v here", name, value, setting)
 		}
 	}
 	if _, servers := read.settings[ServersProperty]; !servers && len(read.settings) != whole.Len() {
-		t.Errorf("the library reads %v, we %+v", whole.Keys(), read.settings)
+		t.Errorf("the reference parses %v, but this package parses %+v", whole.Keys(), read.settings)
 	}
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// show writes a setting in a way that a table of tests can hold: its value, "?" for
-// one that cannot be seen, "-" for none, and where it comes from.
+// show formats a setting for test tables: its value, "?" if unknown or "-" if unset, followed by
+// its source.
 func show(p *workload.Process, name string) string {
 	setting, ok := p.Property(name)
 	switch {
@@ -26,7 +26,7 @@ func show(p *workload.Process, name string) string {
 	}
 }
 
-// container returns the spec of a pod with one container of the given fields.
+// container returns a pod spec with one container that has the given fields.
 func container(fields string) string { return "{containers: [{name: main, " + fields + "}]}" }
 
 const (
@@ -43,10 +43,10 @@ func TestPropertiesComeFromTheEnvironment(t *testing.T) {
 	for _, test := range []struct{ name, fields, property, want string }{
 		{"the default", bitnamiZooKeeper, all, `"false" default`},
 		{"the image's own spelling", bitnamiZooKeeper + `, env: [{name: ZOO_LISTEN_ALLIPS_ENABLED, value: "yes"}]`, all, `"true" env`},
-		{"a spelling that the image takes, too", bitnamiZooKeeper + `, env: [{name: ZOO_LISTEN_ALLIPS_ENABLED, value: "TRUE"}]`, all, `"true" env`},
-		{"what the image takes for false", bitnamiZooKeeper + `, env: [{name: ZOO_LISTEN_ALLIPS_ENABLED, value: "on"}]`, all, `"false" env`},
+		{"another spelling that the image accepts", bitnamiZooKeeper + `, env: [{name: ZOO_LISTEN_ALLIPS_ENABLED, value: "TRUE"}]`, all, `"true" env`},
+		{"a value that the image treats as false", bitnamiZooKeeper + `, env: [{name: ZOO_LISTEN_ALLIPS_ENABLED, value: "on"}]`, all, `"false" env`},
 		{"the last of two", bitnamiZooKeeper + `, env: [{name: ZOO_LISTEN_ALLIPS_ENABLED, value: "yes"}, {name: ZOO_LISTEN_ALLIPS_ENABLED, value: "no"}]`, all, `"false" env`},
-		{"empty is as unset", bitnamiZooKeeper + `, env: [{name: ZOO_TICK_TIME, value: ""}]`, "tickTime", `"2000" default`},
+		{"empty counts as unset", bitnamiZooKeeper + `, env: [{name: ZOO_TICK_TIME, value: ""}]`, "tickTime", `"2000" default`},
 		{"no value at all", bitnamiZooKeeper + `, env: [{name: ZOO_TICK_TIME}]`, "tickTime", `"2000" default`},
 		{"a secret", bitnamiZooKeeper + `, env: [{name: ZOO_LISTEN_ALLIPS_ENABLED, valueFrom: {secretKeyRef: {name: s, key: k}}}]`, all, "? env"},
 		{"a file", bitnamiZooKeeper + `, env: [{name: ZOO_LISTEN_ALLIPS_ENABLED_FILE, value: /secrets/all}]`, all, "? env"},
@@ -56,14 +56,14 @@ func TestPropertiesComeFromTheEnvironment(t *testing.T) {
 		{"the peers", bitnamiZooKeeper + `, env: [{name: ZOO_SERVERS, value: "a:2888:3888::1 b:2888:3888::2"}]`, "servers", `"a:2888:3888::1 b:2888:3888::2" env`},
 		{"a number where a string belongs", bitnamiZooKeeper + `, env: [{name: ZOO_TICK_TIME, value: 3000}]`, "tickTime", `"3000" env`},
 
-		{"envFrom may bring it", bitnamiZooKeeper + `, envFrom: [{configMapRef: {name: c}}]`, all, "? env"},
-		{"envFrom with a fitting prefix may", bitnamiZooKeeper + `, envFrom: [{prefix: ZOO_, secretRef: {name: c}}]`, all, "? env"},
-		{"envFrom with another prefix may not", bitnamiZooKeeper + `, envFrom: [{prefix: JAVA_, secretRef: {name: c}}]`, all, `"false" default`},
-		{"a variable in the open counts more than envFrom", bitnamiZooKeeper + `, envFrom: [{configMapRef: {name: c}}], env: [{name: ZOO_LISTEN_ALLIPS_ENABLED, value: "yes"}]`, all, `"true" env`},
+		{"envFrom may set it", bitnamiZooKeeper + `, envFrom: [{configMapRef: {name: c}}]`, all, "? env"},
+		{"envFrom with a matching prefix may set it", bitnamiZooKeeper + `, envFrom: [{prefix: ZOO_, secretRef: {name: c}}]`, all, "? env"},
+		{"envFrom with another prefix cannot set it", bitnamiZooKeeper + `, envFrom: [{prefix: JAVA_, secretRef: {name: c}}]`, all, `"false" default`},
+		{"an explicit variable overrides envFrom", bitnamiZooKeeper + `, envFrom: [{configMapRef: {name: c}}], env: [{name: ZOO_LISTEN_ALLIPS_ENABLED, value: "yes"}]`, all, `"true" env`},
 
 		{"a switch", bitnamiZooKeeper + `, env: [{name: ZOO_TLS_QUORUM_ENABLE, value: "yes"}]`, "sslQuorum", `"true" env`},
 		{"a switch that is off", bitnamiZooKeeper + `, env: [{name: ZOO_TLS_QUORUM_ENABLE, value: "no"}]`, "sslQuorum", "-"},
-		{"a switch that cannot be seen", bitnamiZooKeeper + `, env: [{name: ZOO_TLS_QUORUM_ENABLE, valueFrom: {secretKeyRef: {name: s, key: k}}}]`, "sslQuorum", "? env"},
+		{"a switch with an unknown value", bitnamiZooKeeper + `, env: [{name: ZOO_TLS_QUORUM_ENABLE, valueFrom: {secretKeyRef: {name: s, key: k}}}]`, "sslQuorum", "? env"},
 		{"a switch of a port", bitnamiZooKeeper + `, env: [{name: ZOO_TLS_CLIENT_ENABLE, value: "true"}]`, "secureClientPort", `"3181" env`},
 		{"a switch of a port that another variable names", bitnamiZooKeeper + `, env: [{name: ZOO_TLS_CLIENT_ENABLE, value: "true"}, {name: ZOO_TLS_PORT_NUMBER, value: "3182"}]`, "secureClientPort", `"3182" env`},
 		{"a port without its switch", bitnamiZooKeeper + `, env: [{name: ZOO_TLS_PORT_NUMBER, value: "3182"}]`, "secureClientPort", "-"},
@@ -80,7 +80,7 @@ func TestPropertiesComeFromTheEnvironment(t *testing.T) {
 		{"a list on several lines", officialZooKeeper + `, env: [{name: ZOO_CFG_EXTRA, value: "a=b\nquorumListenOnAllIPs=true\n"}]`, all, `"true" env`},
 		{"the last entry of a list", officialZooKeeper + `, env: [{name: ZOO_CFG_EXTRA, value: "quorumListenOnAllIPs=true quorumListenOnAllIPs=false"}]`, all, `"false" env`},
 		{"a list without it", officialZooKeeper + `, env: [{name: ZOO_CFG_EXTRA, value: "a=b"}]`, all, `"false" default`},
-		{"a list that cannot be seen", officialZooKeeper + `, env: [{name: ZOO_CFG_EXTRA, valueFrom: {configMapKeyRef: {name: c, key: k}}}]`, all, "? env"},
+		{"a list with an unknown value", officialZooKeeper + `, env: [{name: ZOO_CFG_EXTRA, valueFrom: {configMapKeyRef: {name: c, key: k}}}]`, all, "? env"},
 		{"the list over its table", officialZooKeeper + `, env: [{name: ZOO_MAX_CLIENT_CNXNS, value: "3"}, {name: ZOO_CFG_EXTRA, value: maxClientCnxns=0}]`, "maxClientCnxns", `"0" env`},
 		{"a variable that the image drops", confluentZooKeeper + `, env: [{name: ZOOKEEPER_STANDALONE_ENABLED, value: "false"}]`, "standaloneEnabled", "-"},
 		{"a boolean that is passed on", confluentZooKeeper + `, env: [{name: ZOOKEEPER_QUORUM_LISTEN_ON_ALL_IPS, value: "true"}]`, all, `"true" env`},
@@ -89,26 +89,26 @@ func TestPropertiesComeFromTheEnvironment(t *testing.T) {
 		{"underscores by the rule", confluentKafka + `, env: [{name: KAFKA_LISTENER_NAME_SASL__PLAINTEXT_X___Y, value: v}]`, "listener.name.sasl_plaintext.x-y", `"v" env`},
 		{"an excluded name", confluentKafka + `, env: [{name: KAFKA_HEAP_OPTS, value: "-Xmx1g"}]`, "heap.opts", "-"},
 		{"a name of its own", confluentKafka + `, env: [{name: KAFKA_ZOOKEEPER_CLIENT_CNXN_SOCKET, value: v}]`, "zookeeper.clientCnxnSocket", `"v" env`},
-		{"capitals, which the rule lower-cases", confluentKafka + `, env: [{name: KAFKA_ZOOKEEPER_CLIENTCNXNSOCKET, value: v}]`, "zookeeper.clientCnxnSocket", "-"},
+		{"uppercase letters, which the rule lowercases", confluentKafka + `, env: [{name: KAFKA_ZOOKEEPER_CLIENTCNXNSOCKET, value: v}]`, "zookeeper.clientCnxnSocket", "-"},
 		{"empty is a value", bitnamiKafka + `, env: [{name: KAFKA_CFG_AUTHORIZER_CLASS_NAME}]`, "authorizer.class.name", `"" env`},
 		{"Bitnami respells", bitnamiKafka + `, env: [{name: KAFKA_CFG_LISTENER_NAME_SASL_SSL_X, value: v}]`, "listener.name.sasl_ssl.x", `"v" env`},
 		{"the older name over the newer", bitnamiKafka + `, env: [{name: KAFKA_LISTENERS, value: old}, {name: KAFKA_CFG_LISTENERS, value: new}]`, "listeners", `"old" env`},
 		{"another contract's prefix", bitnamiKafka + `, env: [{name: KAFKA_SUPER_USERS, value: x}]`, "super.users", "-"},
 
-		{"derived from what is advertised", confluentKafka + `, env: [{name: KAFKA_ADVERTISED_LISTENERS, value: "PLAINTEXT://kafka-0.kafka:9092,X://[fe80::1]:9093"}]`, "listeners",
+		{"derived from the advertised listeners", confluentKafka + `, env: [{name: KAFKA_ADVERTISED_LISTENERS, value: "PLAINTEXT://kafka-0.kafka:9092,X://[fe80::1]:9093"}]`, "listeners",
 			`"PLAINTEXT://0.0.0.0:9092,X://0.0.0.0:9093" default`},
-		{"derived from what cannot be seen but for the host", confluentKafka + `, env: [{name: IP, valueFrom: {fieldRef: {}}}, {name: KAFKA_ADVERTISED_LISTENERS, value: "PLAINTEXT://$(IP):9092"}]`, "listeners",
+		{"derived from a value with an unknown host", confluentKafka + `, env: [{name: IP, valueFrom: {fieldRef: {}}}, {name: KAFKA_ADVERTISED_LISTENERS, value: "PLAINTEXT://$(IP):9092"}]`, "listeners",
 			`"PLAINTEXT://0.0.0.0:9092" default`},
-		{"derived from a port that cannot be seen", confluentKafka + `, env: [{name: P, valueFrom: {fieldRef: {}}}, {name: KAFKA_ADVERTISED_LISTENERS, value: "PLAINTEXT://a:$(P)"}]`, "listeners", "? default"},
+		{"derived from a value with an unknown port", confluentKafka + `, env: [{name: P, valueFrom: {fieldRef: {}}}, {name: KAFKA_ADVERTISED_LISTENERS, value: "PLAINTEXT://a:$(P)"}]`, "listeners", "? default"},
 		{"derived from a secret", confluentKafka + `, env: [{name: KAFKA_ADVERTISED_LISTENERS, valueFrom: {secretKeyRef: {name: s, key: k}}}]`, "listeners", "? default"},
-		{"derived from what the command says", confluentKafka + `, command: [sh, -c, "export KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://${POD_NAME}.kafka:9092 && exec /etc/confluent/docker/run"]`, "listeners",
+		{"derived from a value that the command sets", confluentKafka + `, command: [sh, -c, "export KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://${POD_NAME}.kafka:9092 && exec /etc/confluent/docker/run"]`, "listeners",
 			`"PLAINTEXT://0.0.0.0:9092" default`},
 		{"given, not derived", confluentKafka + `, env: [{name: KAFKA_ADVERTISED_LISTENERS, value: "A://a:1"}, {name: KAFKA_LISTENERS, value: "A://:1"}]`, "listeners", `"A://:1" env`},
 
-		{"the configuration of the image", apacheKafka, "process.roles", `"broker,controller" default`},
-		{"which the first variable drops", apacheKafka + `, env: [{name: KAFKA_NODE_ID, value: "1"}]`, "process.roles", "-"},
-		{"but not an excluded one", apacheKafka + `, env: [{name: KAFKA_HEAP_OPTS, value: "-Xmx1g"}]`, "process.roles", `"broker,controller" default`},
-		{"which envFrom may drop", apacheKafka + `, envFrom: [{configMapRef: {name: c}}]`, "process.roles", "? env"},
+		{"the image's default config", apacheKafka, "process.roles", `"broker,controller" default`},
+		{"any variable discards the default config", apacheKafka + `, env: [{name: KAFKA_NODE_ID, value: "1"}]`, "process.roles", "-"},
+		{"an excluded variable does not discard it", apacheKafka + `, env: [{name: KAFKA_HEAP_OPTS, value: "-Xmx1g"}]`, "process.roles", `"broker,controller" default`},
+		{"envFrom may discard it", apacheKafka + `, envFrom: [{configMapRef: {name: c}}]`, "process.roles", "? env"},
 		{"a mounted file below the variables", apacheKafka + `, volumeMounts: [{name: c, mountPath: /mnt/shared/config}]`, "process.roles", "-"},
 		{"variables over a mounted file", apacheKafka + `, volumeMounts: [{name: c, mountPath: /mnt/shared/config}], env: [{name: KAFKA_NODE_ID, value: "1"}]`, "node.id", `"1" env`},
 	} {
@@ -121,15 +121,15 @@ func TestPropertiesComeFromTheEnvironment(t *testing.T) {
 	}
 }
 
-func TestReferencesAreReplacedAsByTheKubelet(t *testing.T) {
+func TestReferencesExpandAsInTheKubelet(t *testing.T) {
 	for _, test := range []struct{ name, env, want string }{
 		{"an earlier variable", `{name: HOST, value: h}, {name: KAFKA_X, value: "a$(HOST)b"}`, `"ahb" env`},
 		{"a later variable", `{name: KAFKA_X, value: "a$(HOST)b"}, {name: HOST, value: h}`, `"a$(HOST)b" env`},
 		{"itself", `{name: KAFKA_X, value: "1"}, {name: KAFKA_X, value: "$(KAFKA_X)2"}`, `"12" env`},
 		{"an escape", `{name: HOST, value: h}, {name: KAFKA_X, value: "$$(HOST) $$ $x $"}`, `"$(HOST) $ $x $" env`},
 		{"nothing closed", `{name: KAFKA_X, value: "$(HOST"}`, `"$(HOST" env`},
-		{"what comes from the pod", `{name: IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}, {name: KAFKA_X, value: "$(IP):1"}`, "? env"},
-		{"what hangs on that", `{name: IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}, {name: A, value: "$(IP)"}, {name: KAFKA_X, value: "$(A)"}`, "? env"},
+		{"a downward API value", `{name: IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}, {name: KAFKA_X, value: "$(IP):1"}`, "? env"},
+		{"a value that depends on it", `{name: IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}, {name: A, value: "$(IP)"}, {name: KAFKA_X, value: "$(A)"}`, "? env"},
 		{"a Service", `{name: KAFKA_X, value: "$(ZOOKEEPER_SERVICE_HOST):2181"}`, "? env"},
 		{"the text after an escape", `{name: A, value: v}, {name: KAFKA_X, value: "$$$(A)"}`, `"$v" env`},
 	} {
@@ -142,18 +142,18 @@ func TestReferencesAreReplacedAsByTheKubelet(t *testing.T) {
 	}
 }
 
-func TestWithoutServiceLinksAServiceVariableStaysAsItIsWritten(t *testing.T) {
+func TestLinkReferenceIsLiteralWithoutServiceLinks(t *testing.T) {
 	p := process(t, "{enableServiceLinks: false, containers: [{name: main, "+confluentKafka+`, env: [
 		{name: KAFKA_X, value: "$(ZOOKEEPER_SERVICE_HOST)"}, {name: KAFKA_Y, value: "$(KUBERNETES_SERVICE_HOST)"}]}]}`)
 	if got, want := show(p, "x"), `"$(ZOOKEEPER_SERVICE_HOST)" env`; got != want {
 		t.Errorf("%s, want %s", got, want)
 	}
 	if got, want := show(p, "y"), "? env"; got != want {
-		t.Errorf("the API server's own Service is always announced: %s, want %s", got, want)
+		t.Errorf("the kubernetes Service is always linked: %s, want %s", got, want)
 	}
 }
 
-func TestReferencesThatGrowAreGivenUp(t *testing.T) {
+func TestExpansionIsBounded(t *testing.T) {
 	entries := []string{`{name: A0, value: 0123456789}`}
 	for i := range 60 {
 		entries = append(entries, fmt.Sprintf("{name: A%d, value: \"$(A%d)$(A%d)\"}", i+1, i, i))
@@ -177,12 +177,12 @@ func TestManyVariablesAreReadInTheirOrder(t *testing.T) {
 	}
 }
 
-func TestTheCommandHasItsSayAboutVariables(t *testing.T) {
+func TestCommandOverridesVariables(t *testing.T) {
 	const env = `, env: [{name: KAFKA_X, value: given}, {name: HOST, value: h}, {name: EMPTY, value: ""}, {name: TWO, value: "one two"}], command: [sh, -c, `
 	for _, test := range []struct{ name, script, want string }{
 		{"nothing said", `exec /etc/confluent/docker/run`, `"given" env`},
 		{"exported", `export KAFKA_X=new && exec /etc/confluent/docker/run`, `"new" env`},
-		{"assigned what is in the environment already", `KAFKA_X=new; /etc/confluent/docker/run`, `"new" env`},
+		{"assigning an exported variable", `KAFKA_X=new; /etc/confluent/docker/run`, `"new" env`},
 		{"in front of the command", `KAFKA_X=new exec /etc/confluent/docker/run`, `"new" env`},
 		{"through env", `exec env KAFKA_X=new /etc/confluent/docker/run`, `"new" env`},
 		{"exported later than assigned", `A=new; export A; export KAFKA_X=$A; /etc/confluent/docker/run`, `"new" env`},
@@ -193,8 +193,8 @@ func TestTheCommandHasItsSayAboutVariables(t *testing.T) {
 		{"in a subshell", `(export KAFKA_X=new); exec /etc/confluent/docker/run`, "? env"},
 		{"of a command's output", `export KAFKA_X=$(hostname -f); exec /etc/confluent/docker/run`, "? env"},
 		{"of the container's variables", `export KAFKA_X=${HOST}-"$HOST"-'$HOST'; exec /etc/confluent/docker/run`, `"h-h-$HOST" env`},
-		{"of what the kubelet replaces", `export KAFKA_X=$(HOST)x; exec /etc/confluent/docker/run`, `"hx" env`},
-		{"of what nothing sets", `export KAFKA_X=$KAFKA_HOME; exec /etc/confluent/docker/run`, "? env"},
+		{"from a kubelet expansion", `export KAFKA_X=$(HOST)x; exec /etc/confluent/docker/run`, `"hx" env`},
+		{"from an unset variable", `export KAFKA_X=$KAFKA_HOME; exec /etc/confluent/docker/run`, "? env"},
 		{"appended", `KAFKA_X+=more; exec /etc/confluent/docker/run`, "? env"},
 		{"arithmetic", `export KAFKA_X=$((1+1)); exec /etc/confluent/docker/run`, "? env"},
 		{"escaped", `export KAFKA_X=a\ b"\"c\""; exec /etc/confluent/docker/run`, `"a b\"c\"" env`},
@@ -208,13 +208,13 @@ func TestTheCommandHasItsSayAboutVariables(t *testing.T) {
 	}
 }
 
-func TestWhatASourcedFileSetsIsUnknown(t *testing.T) {
+func TestSourcedFileMakesVariablesUnknown(t *testing.T) {
 	p := process(t, container(officialZooKeeper+`, env: [{name: ZOO_TICK_TIME, value: "1000"}], command: [bash, -c, ". /env.sh; exec /docker-entrypoint.sh zkServer.sh start-foreground"]`))
 	if got := show(p, "quorumListenOnAllIPs"); got != "? env" {
 		t.Errorf("a variable that the file may set: %s, want ? env", got)
 	}
 	if got := show(p, "tickTime"); got != `"1000" env` {
-		t.Errorf("a variable in the open: %s", got)
+		t.Errorf("an explicit variable: %s", got)
 	}
 }
 
@@ -239,7 +239,7 @@ func TestMountedFilesHideTheVariables(t *testing.T) {
 		{"official ZooKeeper, the directory elsewhere", officialZooKeeper + `, env: [{name: ZOO_CONF_DIR, value: /etc/zk}], volumeMounts: [{name: c, mountPath: /etc/zk}]`, "", workload.Hidden},
 		{"official ZooKeeper, the old directory then", officialZooKeeper + `, env: [{name: ZOO_CONF_DIR, value: /etc/zk}], volumeMounts: [{name: c, mountPath: /conf}]`, "", workload.Read},
 		{"official ZooKeeper, its logging", officialZooKeeper + `, volumeMounts: [{name: c, mountPath: /conf/logback.xml, subPath: logback.xml}]`, "", workload.Read},
-		{"Confluent renders whatever is mounted", confluentKafka + `, volumeMounts: [{name: c, mountPath: /etc/kafka}]`, "", workload.Read},
+		{"Confluent regenerates the file despite a mount", confluentKafka + `, volumeMounts: [{name: c, mountPath: /etc/kafka}]`, "", workload.Read},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			spec := "{containers: [{name: main, " + test.fields + "}]"
@@ -253,7 +253,7 @@ func TestMountedFilesHideTheVariables(t *testing.T) {
 	}
 }
 
-func TestADeadEnvironmentSetsNothing(t *testing.T) {
+func TestIgnoredEnvironmentSetsNothing(t *testing.T) {
 	for name, fields := range map[string]string{
 		"hidden":   bitnamiKafka + `, volumeMounts: [{name: c, mountPath: /bitnami/kafka/config}], env: [{name: KAFKA_CFG_SUPER_USERS, value: "User:a"}]`,
 		"bypassed": confluentKafka + `, command: [kafka-server-start, /etc/x], env: [{name: KAFKA_SUPER_USERS, value: "User:a"}]`,
@@ -267,7 +267,7 @@ func TestADeadEnvironmentSetsNothing(t *testing.T) {
 			ignored = append(ignored, property)
 		}
 		if !slices.Equal(ignored, []string{"super.users"}) {
-			t.Errorf("%s: the ignored are %v", name, ignored)
+			t.Errorf("%s: the ignored variables are %v", name, ignored)
 		}
 	}
 	for range process(t, container(confluentKafka+`, env: [{name: KAFKA_SUPER_USERS, value: x}]`)).Ignored() {
@@ -275,13 +275,13 @@ func TestADeadEnvironmentSetsNothing(t *testing.T) {
 	}
 }
 
-func TestWhetherAScriptOutOfSightReadsAVariableIsUnknown(t *testing.T) {
+func TestUnreadableScriptMakesPropertiesUnknown(t *testing.T) {
 	p := process(t, container(bitnamiZooKeeper+`, command: [/custom/start.sh], ports: [{containerPort: 2181}], env: [{name: ZOO_LISTEN_ALLIPS_ENABLED, value: "yes"}]`))
 	if got := show(p, "quorumListenOnAllIPs"); got != "? env" {
 		t.Errorf("%s, want ? env", got)
 	}
 	if got := show(p, "tickTime"); got != "-" {
-		t.Errorf("a default is claimed: %s", got)
+		t.Errorf("unexpected default: %s", got)
 	}
 }
 
@@ -294,11 +294,11 @@ func TestPropertiesComeFromTheCommandLine(t *testing.T) {
 		{"a reference to the pod", `env: [{name: ID, valueFrom: {fieldRef: {fieldPath: metadata.name}}}], command: [kafka-server-start.sh, x, --override, "broker.id=$(ID)"]`, "broker.id", "? argument"},
 		{"in a script", `command: [sh, -c, "exec kafka-server-start.sh x --override broker.id=${HOSTNAME##*-} \\\n --override a=\"b c\""]`, "a", `"b c" argument`},
 		{"in a script, unknown", `command: [sh, -c, "exec kafka-server-start.sh x --override broker.id=${HOSTNAME##*-} \\\n --override a=b"]`, "broker.id", "? argument"},
-		{"in a script, out of a variable", `env: [{name: O, value: "--override a=b"}], command: [sh, -c, "exec kafka-server-start.sh x $O"]`, "a", `"b" argument`},
+		{"in a script, from a variable", `env: [{name: O, value: "--override a=b"}], command: [sh, -c, "exec kafka-server-start.sh x $O"]`, "a", `"b" argument`},
 		{"missing", `command: [kafka-server-start.sh, x, --override]`, "a", "-"},
 		{"without a value", `command: [kafka-server-start.sh, x, --override, a]`, "a", "-"},
-		{"the file says it", `command: [kafka-server-start.sh, x]`, "listeners", "-"},
-		{"zkServer.sh takes none", `command: [zkServer.sh, start-foreground, --override, a=b]`, "a", "-"},
+		{"set in the file", `command: [kafka-server-start.sh, x]`, "listeners", "-"},
+		{"zkServer.sh takes no overrides", `command: [zkServer.sh, start-foreground, --override, a=b]`, "a", "-"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			if got := show(process(t, container("image: x, "+test.fields)), test.property); got != test.want {
@@ -320,7 +320,7 @@ func TestPropertiesComeFromTheFileThatTheScriptWrites(t *testing.T) {
 		{"a here document for tee", "tee /conf/zoo.cfg <<'EOF'\nquorumListenOnAllIPs=true\nEOF\nzkServer.sh start-foreground", `"true" script`},
 		{"the last line", `echo quorumListenOnAllIPs=true >> /conf/zoo.cfg; echo quorumListenOnAllIPs=false >> /conf/zoo.cfg; zkServer.sh start-foreground`, `"false" script`},
 		{"maybe", `if true; then echo quorumListenOnAllIPs=true >> /conf/zoo.cfg; fi; zkServer.sh start-foreground`, "? script"},
-		{"a value that cannot be seen", `echo quorumListenOnAllIPs=$ALL >> /conf/zoo.cfg; zkServer.sh start-foreground`, "? script"},
+		{"an unknown value", `echo quorumListenOnAllIPs=$ALL >> /conf/zoo.cfg; zkServer.sh start-foreground`, "? script"},
 		{"too late", `zkServer.sh start-foreground; echo quorumListenOnAllIPs=true >> /conf/zoo.cfg`, "-"},
 		{"another file", `echo quorumListenOnAllIPs=true >> /tmp/notes; zkServer.sh start-foreground`, "-"},
 		{"a file that is put in place afterwards", `echo quorumListenOnAllIPs=true >> /conf/zoo.cfg; cp /config/zoo.cfg /conf/; zkServer.sh start-foreground`, "-"},
@@ -371,10 +371,10 @@ func TestAllPropertiesAreListedOnceAndSorted(t *testing.T) {
 	}
 }
 
-func TestASettingPointsAtWhereItIsWritten(t *testing.T) {
+func TestSettingPointsAtItsSource(t *testing.T) {
 	root := pod(t, `{containers: [{name: zk, `+bitnamiZooKeeper+`, env: [{name: A, value: b}, {name: ZOO_LISTEN_ALLIPS_ENABLED, value: "yes"}, {name: ZOO_TICK_TIME, valueFrom: {fieldRef: {}}}],
 		envFrom: [{prefix: ZOO_INIT, configMapRef: {name: c}}]}, {name: k, image: x, command: [kafka-server-start.sh, x, --override, a=b]}]}`)
-	found := recognise(root)
+	found := recognize(root)
 	for _, test := range []struct {
 		process        int
 		property, want string

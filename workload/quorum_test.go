@@ -12,7 +12,7 @@ func TestControllerListenersAreNamedByTheProperty(t *testing.T) {
 	}{
 		{"by a variable", `{containers: [{name: k, image: "confluentinc/cp-kafka:7.9.0", env: [{name: KAFKA_CONTROLLER_LISTENER_NAMES, value: "A, B"}]}]}`, []string{"A", "B"}},
 		{"by nothing", `{containers: [{name: k, image: "confluentinc/cp-kafka:7.9.0"}]}`, []string{"CONTROLLER"}},
-		{"by what cannot be seen", `{containers: [{name: k, image: "confluentinc/cp-kafka:7.9.0",
+		{"an unknown value", `{containers: [{name: k, image: "confluentinc/cp-kafka:7.9.0",
 			env: [{name: KAFKA_CONTROLLER_LISTENER_NAMES, valueFrom: {secretKeyRef: {name: s, key: k}}}]}]}`, []string{"CONTROLLER"}},
 	}
 	for _, test := range tests {

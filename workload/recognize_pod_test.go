@@ -32,7 +32,7 @@ func TestBitnamiKafkaSinceChart24(t *testing.T) {
 		{"broker", "{name: client, containerPort: 9092}",
 			expectation{"bitnami-kafka", catalogue.Broker, false, true, "3.9.0", workload.Hidden}},
 	} {
-		found := recognise(documenttest.Parse(t, template(test.component, test.ports)))
+		found := recognize(documenttest.Parse(t, template(test.component, test.ports)))
 		if found == nil || len(found.Processes) != 1 {
 			t.Fatalf("%s: %+v", test.component, found)
 		}
@@ -44,7 +44,7 @@ func TestBitnamiKafkaSinceChart24(t *testing.T) {
 }
 
 func TestEveryProcessOfAPodIsFoundInOrder(t *testing.T) {
-	found := recognise(pod(t, `{containers: [
+	found := recognize(pod(t, `{containers: [
 		{name: jmx-exporter, image: "bitnami/jmx-exporter:1.0.1"},
 		{name: kafka-1, image: "docker.io/bitnami/kafka:3.4.0-debian-11-r0", ports: [{containerPort: 9092}]},
 		{name: kafka-2, image: "docker.io/bitnami/kafka:3.4.0-debian-11-r0", ports: [{containerPort: 19092}]},
@@ -69,8 +69,8 @@ func TestEveryProcessOfAPodIsFoundInOrder(t *testing.T) {
 	}
 }
 
-func TestANativeSidecarIsSeenBesideABroker(t *testing.T) {
-	found := recognise(pod(t, `{initContainers: [{name: istio-proxy, restartPolicy: Always, image: "istio/proxyv2"}],
+func TestNativeSidecarIsDetected(t *testing.T) {
+	found := recognize(pod(t, `{initContainers: [{name: istio-proxy, restartPolicy: Always, image: "istio/proxyv2"}],
 		containers: [{name: kafka, image: "apache/kafka:3.9.0"}]}`))
 	if found.Sidecar.Kind != mesh.NativeSidecar {
 		t.Errorf("sidecar is %s, want native", found.Sidecar.Kind)

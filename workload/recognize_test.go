@@ -7,7 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// expectation is what is expected of the only process of a pod.
+// expectation describes the only process of a pod.
 type expectation struct {
 	distribution string
 	role         catalogue.Role
@@ -25,7 +25,7 @@ func expect(t *testing.T, p *workload.Process, want expectation) {
 	}
 }
 
-func TestImagesAreRecognised(t *testing.T) {
+func TestImagesAreRecognized(t *testing.T) {
 	const (
 		bitnamiKafka     = "bitnami-kafka"
 		bitnamiZooKeeper = "bitnami-zookeeper"
@@ -82,7 +82,7 @@ func TestImagesAreRecognised(t *testing.T) {
 	}
 }
 
-func TestProcessesAreRecognised(t *testing.T) {
+func TestProcessesAreRecognized(t *testing.T) {
 	for _, test := range []struct {
 		name, spec string
 		want       expectation
@@ -100,7 +100,7 @@ func TestProcessesAreRecognised(t *testing.T) {
 			expectation{"bitnami-zookeeper", catalogue.ZooKeeper, false, false, "3.7.0", workload.Read},
 		},
 		{
-			"Bitnami ZooKeeper under a private name, by what it mounts",
+			"Bitnami ZooKeeper under a private name, by its mounts",
 			`{containers: [{name: zk, image: "registry.example.com/data/our-zookeeper:7", volumeMounts: [{name: data, mountPath: /bitnami/zookeeper}]}]}`,
 			expectation{"bitnami-zookeeper", catalogue.ZooKeeper, false, false, "", workload.Read},
 		},
@@ -136,7 +136,7 @@ func TestProcessesAreRecognised(t *testing.T) {
 			expectation{"bitnami-kafka", catalogue.Broker, false, false, "3.9.0", workload.Read},
 		},
 		{
-			"Bitnami Kafka whose entrypoint is left out",
+			"Bitnami Kafka bypassing its entrypoint",
 			`{containers: [{name: kafka, image: "bitnami/kafka:3.9.0", command: [/opt/bitnami/scripts/kafka/run.sh]}]}`,
 			expectation{"bitnami-kafka", catalogue.Broker, false, false, "3.9.0", workload.Bypassed},
 		},
@@ -162,7 +162,7 @@ func TestProcessesAreRecognised(t *testing.T) {
 			expectation{"confluent-kafka", catalogue.Controller, true, true, "3.9", workload.Read},
 		},
 		{
-			"Kafka 4 has no ZooKeeper, whatever else is to be seen",
+			"Kafka 4 is always in KRaft mode",
 			`{containers: [{name: broker, image: "confluentinc/cp-kafka:8.1.0"}]}`,
 			expectation{"confluent-kafka", catalogue.Broker, false, true, "4.1", workload.Read},
 		},
@@ -172,7 +172,7 @@ func TestProcessesAreRecognised(t *testing.T) {
 			expectation{"confluent-kafka", catalogue.Broker, false, true, "3.6", workload.Read},
 		},
 		{
-			"roles that envFrom may bring",
+			"roles that envFrom may set",
 			`{containers: [{name: broker, image: "confluentinc/cp-kafka:7.6.1", envFrom: [{configMapRef: {name: c}}]}]}`,
 			expectation{"confluent-kafka", catalogue.Broker, false, false, "3.6", workload.Read},
 		},
@@ -187,17 +187,17 @@ func TestProcessesAreRecognised(t *testing.T) {
 			expectation{"apache-kafka", catalogue.Broker, true, true, "3.9.0", workload.Read},
 		},
 		{
-			"the Apache image told to be a broker",
+			"the Apache image configured as a broker",
 			`{containers: [{name: kafka, image: "apache/kafka:3.9.0", env: [{name: KAFKA_PROCESS_ROLES, value: broker}]}]}`,
 			expectation{"apache-kafka", catalogue.Broker, false, true, "3.9.0", workload.Read},
 		},
 		{
-			"the Apache image started past its run script",
+			"the Apache image bypassing its run script",
 			`{containers: [{name: kafka, image: "apache/kafka:3.9.0", command: [/opt/kafka/bin/kafka-server-start.sh, /config/server.properties], env: [{name: KAFKA_PROCESS_ROLES, value: controller}]}]}`,
 			expectation{"apache-kafka", catalogue.Broker, false, false, "3.9.0", workload.Bypassed},
 		},
 		{
-			"the Apache image started past its run script, as a controller",
+			"the Apache image bypassing its run script, as a controller",
 			`{containers: [{name: kafka, image: "apache/kafka:3.9.0", command: [/opt/kafka/bin/kafka-server-start.sh, /opt/kafka/config/kraft/controller.properties]}]}`,
 			expectation{"apache-kafka", catalogue.Controller, true, true, "3.9.0", workload.Bypassed},
 		},
@@ -207,7 +207,7 @@ func TestProcessesAreRecognised(t *testing.T) {
 			expectation{"apache-kafka", catalogue.Controller, true, true, "3.9.0", workload.Read},
 		},
 		{
-			"the official ZooKeeper with arguments of its own",
+			"the official ZooKeeper with custom arguments",
 			`{containers: [{name: zk, image: "zookeeper:3.9.4", args: [zkServer.sh, start-foreground]}]}`,
 			expectation{"official-zookeeper", catalogue.ZooKeeper, false, false, "3.9.4", workload.Read},
 		},
@@ -217,7 +217,7 @@ func TestProcessesAreRecognised(t *testing.T) {
 			expectation{"official-zookeeper", catalogue.ZooKeeper, false, false, "3.9.4", workload.Read},
 		},
 		{
-			"the official ZooKeeper past its entrypoint",
+			"the official ZooKeeper bypassing its entrypoint",
 			`{containers: [{name: zk, image: "zookeeper:3.9.4", command: [sh, -c, "generate > /conf/zoo.cfg && zkServer.sh start-foreground"]}]}`,
 			expectation{"official-zookeeper", catalogue.ZooKeeper, false, false, "3.9.4", workload.Bypassed},
 		},
@@ -232,12 +232,12 @@ func TestProcessesAreRecognised(t *testing.T) {
 			expectation{"plain-zookeeper", catalogue.ZooKeeper, false, false, "", workload.NoContract},
 		},
 		{
-			"ZooKeeper out of a Kafka image",
+			"ZooKeeper in a Kafka image",
 			`{containers: [{name: zk, image: "example/kafka:2.2.1", command: [./bin/zookeeper-server-start.sh, /etc/kafka/zookeeper.properties]}]}`,
 			expectation{"plain-zookeeper", catalogue.ZooKeeper, false, false, "", workload.NoContract},
 		},
 		{
-			"ZooKeeper out of Confluent's Kafka image",
+			"ZooKeeper in Confluent's Kafka image",
 			`{containers: [{name: zk, image: "confluentinc/cp-kafka:7.0.1", command: [zookeeper-server-start, /etc/kafka/zookeeper.properties]}]}`,
 			expectation{"plain-zookeeper", catalogue.ZooKeeper, false, false, "", workload.NoContract},
 		},
@@ -253,17 +253,17 @@ func TestProcessesAreRecognised(t *testing.T) {
 			expectation{"koperator-kafka", catalogue.Broker, false, false, "3.4.1", workload.NoContract},
 		},
 		{
-			"Strimzi's image with a command of somebody's own",
+			"Strimzi's image with a custom command",
 			`{containers: [{name: kafka, image: "quay.io/strimzi/kafka:0.45.0-kafka-3.9.0", command: [bin/kafka-server-start.sh, config/kraft/server.properties]}]}`,
 			expectation{"plain-kafka", catalogue.Broker, true, true, "3.9.0", workload.NoContract},
 		},
 		{
-			"the file tells a controller",
+			"the config file name indicates a controller",
 			`{containers: [{name: kafka, image: "example/kafka", command: [kafka-server-start.sh], args: [/opt/kafka/config/kraft/controller.properties]}]}`,
 			expectation{"plain-kafka", catalogue.Controller, true, true, "", workload.NoContract},
 		},
 		{
-			"an override tells a controller",
+			"an override indicates a controller",
 			`{containers: [{name: kafka, image: "example/kafka", command: [kafka-server-start.sh, /etc/x.properties, --override, process.roles=controller]}]}`,
 			expectation{"plain-kafka", catalogue.Controller, true, true, "", workload.NoContract},
 		},
@@ -298,12 +298,12 @@ func TestProcessesAreRecognised(t *testing.T) {
 			expectation{"plain-kafka", catalogue.Broker, false, false, "", workload.NoContract},
 		},
 		{
-			"Connect out of a broker's image",
+			"Connect in a broker image",
 			`{containers: [{name: c, image: "bitnami/kafka:3.9.0", command: [/opt/bitnami/kafka/bin/connect-distributed.sh, /config/c.properties], ports: [{containerPort: 8083}]}]}`,
 			expectation{"plain-connect", catalogue.Connect, false, false, "", workload.NoContract},
 		},
 		{
-			"a worker of Connect on its own",
+			"a standalone Connect worker",
 			`{containers: [{name: c, image: "example/x", command: [sh, -c, "exec connect-standalone.sh /config/worker.properties /config/sink.properties"]}]}`,
 			expectation{"plain-connect", catalogue.Connect, false, false, "", workload.NoContract},
 		},
@@ -318,12 +318,12 @@ func TestProcessesAreRecognised(t *testing.T) {
 			expectation{"plain-mirrormaker", catalogue.MirrorMaker, false, false, "", workload.NoContract},
 		},
 		{
-			"a script that no shell can read but that says it",
+			"an unparsable script that mentions the start program",
 			`{containers: [{name: kafka, image: "example/x", command: [sh, -c, "if then kafka-server-start.sh /etc/x ((("]}]}`,
 			expectation{"plain-kafka", catalogue.Broker, false, false, "", workload.Unclear},
 		},
 		{
-			"a script out of sight, in an image with its port",
+			"an unreadable script in an image with the server's port",
 			`{containers: [{name: kafka, image: "confluentinc/cp-server:7.9.0", command: [/bin/sh, -xc], args: ["/mnt/scripts/run false true"], ports: [{containerPort: 9092}]}]}`,
 			expectation{"confluent-kafka", catalogue.Broker, false, false, "3.9", workload.Unclear},
 		},

@@ -15,21 +15,21 @@ func TestThePartsOfAnOperatorsResourceAreRead(t *testing.T) {
 	const strimzi, koperator, confluent = "kafka.strimzi.io/v1beta2, kind: ", "kafka.banzaicloud.io/v1beta1, kind: ", "platform.confluent.io/v1beta1, kind: "
 	for _, test := range []struct{ name, object, want string }{
 		{"Strimzi's Kafka", strimzi + "Kafka, spec: {kafka: {}, zookeeper: {}, cruiseControl: {}}", "broker, zookeeper, cruise-control"},
-		{"Strimzi's Kafka of node pools", strimzi + "Kafka, spec: {kafka: {}}", "broker"},
+		{"a Strimzi Kafka with node pools", strimzi + "Kafka, spec: {kafka: {}}", "broker"},
 		{"a pool of brokers with a template", strimzi + "KafkaNodePool, spec: {roles: [broker], template: {pod: {}}}", "broker"},
-		{"a pool that is both", strimzi + "KafkaNodePool, spec: {roles: [broker, controller], template: {pod: {}}}", "broker+controller"},
+		{"a combined pool", strimzi + "KafkaNodePool, spec: {roles: [broker, controller], template: {pod: {}}}", "broker+controller"},
 		{"a pool of controllers without a template", strimzi + "KafkaNodePool, spec: {roles: [controller]}", "controller+controller inherited"},
 		{"a pool whose template is not about pods", strimzi + "KafkaNodePool, spec: {roles: [broker], template: {kafkaContainer: {}}}", "broker inherited"},
 		{"a pool whose template is null", strimzi + "KafkaNodePool, spec: {roles: [broker], template: null}", "broker inherited"},
 		{"Connect", strimzi + "KafkaConnect, spec: {}", "connect"},
 		{"pravega's", "zookeeper.pravega.io/v1beta1, kind: ZookeeperCluster, spec: {}", "zookeeper"},
 		{"Koperator's group, and a broker without one", koperator + "KafkaCluster, spec: {brokerConfigGroups: {a: {}}, brokers: [{id: 0, brokerConfigGroup: a}, {id: 1, brokerConfig: {}}]}", "broker, broker"},
-		{"a broker that says something else than its group", koperator + "KafkaCluster, spec: {brokerConfigGroups: {a: {}}, brokers: [{id: 0, brokerConfigGroup: a, brokerConfig: {brokerAnnotations: {proxy.istio.io/config: '{}'}}}]}", "broker, broker"},
+		{"a broker that overrides its group", koperator + "KafkaCluster, spec: {brokerConfigGroups: {a: {}}, brokers: [{id: 0, brokerConfigGroup: a, brokerConfig: {brokerAnnotations: {proxy.istio.io/config: '{}'}}}]}", "broker, broker"},
 		{"a broker that adds to its group", koperator + "KafkaCluster, spec: {brokerConfigGroups: {a: {}}, brokers: [{id: 0, brokerConfigGroup: a, brokerConfig: {brokerAnnotations: {a: b}}}]}", "broker"},
 		{"Confluent's controllers", confluent + "KRaftController, spec: {}", "controller+controller"},
 		{"no spec", confluent + "Kafka", ""},
-		{"a spec that is a text", confluent + "Kafka, spec: x", ""},
-		{"brokers that are none", koperator + "KafkaCluster, spec: {brokers: [x, null, [y]], brokerConfigGroups: {a: null}}", ""},
+		{"a spec that is a string", confluent + "Kafka, spec: x", ""},
+		{"malformed brokers", koperator + "KafkaCluster, spec: {brokers: [x, null, [y]], brokerConfigGroups: {a: null}}", ""},
 		{"another kind", strimzi + "KafkaTopic, spec: {}", ""},
 		{"another group's Kafka", "example.com/v1, kind: Kafka, spec: {kafka: {}}", ""},
 		{"no group", "v1, kind: Kafka, spec: {kafka: {}}", ""},
@@ -67,7 +67,7 @@ func TestThePartsOfAResourceAreBounded(t *testing.T) {
 	}
 }
 
-func TestWhatAResourceSaysOfAPropertyIsFound(t *testing.T) {
+func TestPartProperty(t *testing.T) {
 	const pravega, confluent = "zookeeper.pravega.io/v1beta1, kind: ZookeeperCluster, spec: ", "platform.confluent.io/v1beta1, kind: Zookeeper, spec: "
 	for object, want := range map[string]string{
 		pravega + "{}": "", pravega + "{config: x}": "",
@@ -84,7 +84,7 @@ func TestWhatAResourceSaysOfAPropertyIsFound(t *testing.T) {
 	}
 }
 
-// Every row of the catalogue that an operator makes names a resource that is read.
+// Every operator entry in the catalogue names a resource that package operators can read.
 func TestEachOwnersResourceIsRead(t *testing.T) {
 	groups := []string{"kafka.strimzi.io", "zookeeper.pravega.io", "kafka.banzaicloud.io", "platform.confluent.io"}
 	for _, row := range catalogue.BuiltIn().Distributions() {

@@ -12,7 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// apply does to a container what a route says.
+// apply applies a route to a container.
 func apply(e *document.Editor, container *document.Node, route workload.Route) {
 	switch route.Kind {
 	case workload.RouteNone:
@@ -42,7 +42,7 @@ func TestARouteMakesThePropertyEffectiveExactlyOnce(t *testing.T) {
 	for _, test := range []struct {
 		name, fields, property, value string
 		kind                          workload.RouteKind
-		// written is what the container must hold afterwards, once.
+		// written must occur exactly once in the container afterward.
 		written string
 	}{
 		{"Bitnami ZooKeeper, not set", bitnamiZooKeeper, all, "true", workload.RouteEnv, `{"name":"ZOO_LISTEN_ALLIPS_ENABLED","value":"yes"}`},
@@ -57,7 +57,7 @@ func TestARouteMakesThePropertyEffectiveExactlyOnce(t *testing.T) {
 		{"official ZooKeeper, an empty list", officialZooKeeper + `, env: [{name: ZOO_CFG_EXTRA, value: " "}]`, all, "true", workload.RouteEnvList, `"value":"quorumListenOnAllIPs=true"`},
 		{"official ZooKeeper, by its table", officialZooKeeper, "maxClientCnxns", "0", workload.RouteEnv, `{"name":"ZOO_MAX_CLIENT_CNXNS","value":"0"}`},
 		{"Bitnami Kafka, the newer name", bitnamiKafka, "listeners", "CONTROLLER://:9093", workload.RouteEnv, `{"name":"KAFKA_CFG_LISTENERS","value":"CONTROLLER://:9093"}`},
-		{"Bitnami Kafka, the name that counts", bitnamiKafka + `, env: [{name: KAFKA_LISTENERS, value: "CONTROLLER://a:9093"}]`, "listeners", "CONTROLLER://:9093", workload.RouteEnv, `{"name":"KAFKA_LISTENERS","value":"CONTROLLER://:9093"}`},
+		{"Bitnami Kafka, the name that takes precedence", bitnamiKafka + `, env: [{name: KAFKA_LISTENERS, value: "CONTROLLER://a:9093"}]`, "listeners", "CONTROLLER://:9093", workload.RouteEnv, `{"name":"KAFKA_LISTENERS","value":"CONTROLLER://:9093"}`},
 		{"Bitnami Kafka, empty", bitnamiKafka + `, env: [{name: KAFKA_CFG_AUTHORIZER_CLASS_NAME}]`, "authorizer.class.name", "x.Y", workload.RouteEnv, `{"name":"KAFKA_CFG_AUTHORIZER_CLASS_NAME","value":"x.Y"}`},
 		{"Confluent Kafka", confluentKafka, "principal.builder.class", "x.Y", workload.RouteEnv, `{"name":"KAFKA_PRINCIPAL_BUILDER_CLASS","value":"x.Y"}`},
 		{"Confluent Kafka, dashes and underscores", confluentKafka, "a.b_c-d", "v", workload.RouteEnv, `{"name":"KAFKA_A_B__C___D","value":"v"}`},
@@ -66,18 +66,18 @@ func TestARouteMakesThePropertyEffectiveExactlyOnce(t *testing.T) {
 		{"the Apache image over a file", apacheKafka + `, volumeMounts: [{name: c, mountPath: /mnt/shared/config}]`, "principal.builder.class", "x.Y", workload.RouteEnv, `{"name":"KAFKA_PRINCIPAL_BUILDER_CLASS","value":"x.Y"}`},
 		{"a command line", `image: x, command: [kafka-server-start.sh, s.properties]`, "a", "b", workload.RouteArgument, `"args":["--override","a=b"]`},
 		{"a command line with args", `image: x, command: [kafka-server-start.sh], args: [s.properties, --override, c=d]`, "a", "b", workload.RouteArgument, `"c=d","--override","a=b"]`},
-		{"an override that is there", `image: x, command: [kafka-server-start.sh, s.properties, --override, a=old, --override, c=d]`, "a", "b", workload.RouteArgument, `"--override","a=b","--override","c=d"]`},
+		{"an existing override", `image: x, command: [kafka-server-start.sh, s.properties, --override, a=old, --override, c=d]`, "a", "b", workload.RouteArgument, `"--override","a=b","--override","c=d"]`},
 		{"an override in one word", `image: x, command: [kafka-server-start.sh, s.properties, --override=a=old]`, "a", "b", workload.RouteArgument, `"--override=a=b"]`},
 		{"an argument that the kubelet would replace", `image: x, command: [kafka-server-start.sh, s.properties]`, "a", "$(HOST)", workload.RouteArgument, `"a=$$(HOST)"]`},
 		{"a script", `image: x, command: [sh, -c, "echo 1; exec kafka-server-start.sh s.properties > /log 2>&1"]`, "a", "b", workload.RouteArgument, `s.properties --override 'a=b' > /log`},
 		{"a script over lines", `image: x, command: [bash, -ec], args: ["exec kafka-server-start.sh s.properties \\\n  --override c=d\necho done\n"]`, "a", "b", workload.RouteArgument, `c=d --override 'a=b'\necho done`},
 		{"an override in a script", `image: x, command: [sh, -c, "kafka-server-start.sh s.properties --override a=$(hostname) --override c=d"]`, "a", "b", workload.RouteArgument, `--override 'a=b' --override c=d`},
-		{"a value that wants quotes", `image: x, command: [sh, -c, "kafka-server-start.sh s.properties"]`, "a", "it's $HOME", workload.RouteArgument, `--override`},
-		{"an image started past its script", bitnamiKafka + `, command: [kafka-server-start.sh, s.properties]`, "a", "b", workload.RouteArgument, `"args":["--override","a=b"]`},
+		{"a value that needs quotes", `image: x, command: [sh, -c, "kafka-server-start.sh s.properties"]`, "a", "it's $HOME", workload.RouteArgument, `--override`},
+		{"an image that bypasses its script", bitnamiKafka + `, command: [kafka-server-start.sh, s.properties]`, "a", "b", workload.RouteArgument, `"args":["--override","a=b"]`},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			root := pod(t, container(test.fields))
-			p := recognise(root).Processes[0]
+			p := recognize(root).Processes[0]
 			route := p.Route(test.property, test.value)
 			if route.Kind != test.kind {
 				t.Fatalf("route %+v, want %s", route, test.kind)
@@ -85,9 +85,9 @@ func TestARouteMakesThePropertyEffectiveExactlyOnce(t *testing.T) {
 			apply(document.NewEditor(root), p.Container, route)
 			text := string(p.Container.AppendJSON(nil))
 			if strings.Count(text, test.written) != 1 {
-				t.Errorf("%s is not there once:\n%s", test.written, text)
+				t.Errorf("%s does not occur exactly once:\n%s", test.written, text)
 			}
-			again := recognise(root).Processes[0]
+			again := recognize(root).Processes[0]
 			setting, ok := again.Property(test.property)
 			if !ok || !setting.Known || setting.Value != test.value {
 				t.Errorf("afterwards the property is %+v in\n%s", setting, text)
@@ -99,7 +99,7 @@ func TestARouteMakesThePropertyEffectiveExactlyOnce(t *testing.T) {
 	}
 }
 
-func TestWhereAPodCannotCarryAPropertyTheRouteSaysWhy(t *testing.T) {
+func TestRouteNoneExplainsWhy(t *testing.T) {
 	const all = "quorumListenOnAllIPs"
 	for _, test := range []struct {
 		name, fields, property string
@@ -111,7 +111,7 @@ func TestWhereAPodCannotCarryAPropertyTheRouteSaysWhy(t *testing.T) {
 		{"a foreign command", officialZooKeeper + `, command: [sh, -c, "zkServer.sh start-foreground"]`, all, verdict.ListenForeignCommand,
 			`the container's command does not run the start script that reads variables; ` +
 				`let it end in "/docker-entrypoint.sh zkServer.sh start-foreground", or add quorumListenOnAllIPs=true to the configuration that it uses`},
-		{"a script out of sight", bitnamiZooKeeper + `, command: [/custom/start.sh], ports: [{containerPort: 2181}]`, all, verdict.ListenForeignCommand,
+		{"an unreadable script", bitnamiZooKeeper + `, command: [/custom/start.sh], ports: [{containerPort: 2181}]`, all, verdict.ListenForeignCommand,
 			"the container runs a script that cannot be seen from the pod; add quorumListenOnAllIPs=true to the configuration that it uses"},
 		{"a command that sets the variable itself", officialZooKeeper + `, command: [bash, -c, "export ZOO_CFG_EXTRA=a=b; exec /docker-entrypoint.sh zkServer.sh start-foreground"]`, all, verdict.ListenForeignCommand,
 			"the container's command sets ZOO_CFG_EXTRA itself; set quorumListenOnAllIPs=true there"},
@@ -119,7 +119,7 @@ func TestWhereAPodCannotCarryAPropertyTheRouteSaysWhy(t *testing.T) {
 			"the container's command sets ZOO_CFG_EXTRA itself; set quorumListenOnAllIPs=true there"},
 		{"a file that a variable names", bitnamiZooKeeper + `, env: [{name: ZOO_LISTEN_ALLIPS_ENABLED_FILE, value: /x}]`, all, verdict.ListenNoRoute,
 			"the image reads ZOO_LISTEN_ALLIPS_ENABLED from the file that ZOO_LISTEN_ALLIPS_ENABLED_FILE names; set quorumListenOnAllIPs=true there"},
-		{"a switch that decides it", bitnamiZooKeeper + `, env: [{name: ZOO_TLS_CLIENT_ENABLE, value: "yes"}]`, "secureClientPort", verdict.ListenNoRoute,
+		{"a switch that controls it", bitnamiZooKeeper + `, env: [{name: ZOO_TLS_CLIENT_ENABLE, value: "yes"}]`, "secureClientPort", verdict.ListenNoRoute,
 			"ZOO_TLS_CLIENT_ENABLE makes the image set secureClientPort, and more with it; change that variable to get secureClientPort=true"},
 		{"a name that no variable can spell", bitnamiKafka, "a.b_c", verdict.ListenNoRoute,
 			"the image has no variable for a.b_c; mount a configuration file that says a.b_c=true"},
@@ -127,7 +127,7 @@ func TestWhereAPodCannotCarryAPropertyTheRouteSaysWhy(t *testing.T) {
 			"the start script writes the configuration, and has no variable for standaloneEnabled; add standaloneEnabled=true to what it writes"},
 		{"the Apache image without variables", apacheKafka, "principal.builder.class", verdict.ListenNoRoute,
 			"the image drops its own configuration as soon as one variable is given, and this pod gives none; give the whole configuration, with principal.builder.class=true in it"},
-		{"the Apache image whose variables may come from elsewhere", apacheKafka + `, envFrom: [{configMapRef: {name: c}}]`, "principal.builder.class", verdict.ListenNoRoute,
+		{"the Apache image with envFrom", apacheKafka + `, envFrom: [{configMapRef: {name: c}}]`, "principal.builder.class", verdict.ListenNoRoute,
 			"the image drops its own configuration as soon as one variable is given, and this pod gives none; give the whole configuration, with principal.builder.class=true in it"},
 		{"a plain ZooKeeper", `image: x, command: [zookeeper-server-start.sh, /etc/kafka/zookeeper.properties]`, all, verdict.ListenNoRoute,
 			"only the configuration file can say it; add quorumListenOnAllIPs=true to /etc/kafka/zookeeper.properties"},
@@ -153,7 +153,7 @@ func TestAListCannotHoldAValueWithItsSeparator(t *testing.T) {
 	}
 }
 
-func TestAnythingCanStandInAListBeside(t *testing.T) {
+func TestListRoutePreservesOtherEntries(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		current := rapid.StringOfN(rapid.SampledFrom([]rune("ab=: \t\n")), 0, 40, -1).Draw(t, "current")
 		current = strings.ReplaceAll(current, "b", "a=x")

@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// FuzzScript follows scripts over a file, whatever they are.
+// FuzzScript interprets arbitrary scripts that operate on a config file.
 func FuzzScript(f *testing.F) {
 	for _, script := range []string{
 		"cp /config/zoo.cfg /conf/zoo.cfg; sed -i -e 's/a/b/g;/x/d' /conf/zoo.cfg",
@@ -50,7 +50,7 @@ func FuzzScript(f *testing.F) {
 	})
 }
 
-// zooCfg is a world with one ConfigMap in it, of one text.
+// zooCfg is cluster state with one single-entry ConfigMap.
 type zooCfg struct {
 	surroundings.None
 	text string

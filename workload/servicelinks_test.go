@@ -6,17 +6,17 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 )
 
-func TestLinksHarmWhereTheImageReadsThem(t *testing.T) {
+func TestLinksHarm(t *testing.T) {
 	tests := []struct {
 		name, spec string
 		want       catalogue.ServiceLinks
 	}{
 		{"Confluent's image stops", `{containers: [{name: k, image: "confluentinc/cp-kafka:7.9.0"}]}`, catalogue.LinksStopStart},
-		{"the official image drops its configuration", `{containers: [{name: k, image: "apache/kafka:4.1.0"}]}`, catalogue.LinksBecomeSettings},
-		{"the official image has no other", `{containers: [{name: k, image: "apache/kafka:4.1.0", env: [{name: KAFKA_NODE_ID, value: "1"}]}]}`, catalogue.LinksIgnored},
+		{"the official image discards its default config", `{containers: [{name: k, image: "apache/kafka:4.1.0"}]}`, catalogue.LinksBecomeSettings},
+		{"the official image already has other variables", `{containers: [{name: k, image: "apache/kafka:4.1.0", env: [{name: KAFKA_NODE_ID, value: "1"}]}]}`, catalogue.LinksIgnored},
 		{"Bitnami's image has another prefix", `{containers: [{name: k, image: "bitnami/kafka:3.9.0"}]}`, catalogue.LinksIgnored},
 		{"the pod sets the variable", `{containers: [{name: k, image: "apache/kafka:4.1.0", env: [{name: KAFKA_PORT, value: "9092"}]}]}`, catalogue.LinksIgnored},
-		{"the command takes the variable away", `{containers: [{name: k, image: "confluentinc/cp-kafka:5.0.1",
+		{"the command unsets the variable", `{containers: [{name: k, image: "confluentinc/cp-kafka:5.0.1",
 			command: [sh, -exc, "unset KAFKA_PORT && export KAFKA_BROKER_ID=1 && exec /etc/confluent/docker/run"]}]}`, catalogue.LinksIgnored},
 		{"the command starts Kafka itself", `{containers: [{name: k, image: "apache/kafka:4.1.0",
 			command: [/opt/kafka/bin/kafka-server-start.sh, /opt/kafka/config/server.properties]}]}`, catalogue.LinksIgnored},

@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-func TestVariablesAreThoseThatTheProcessGets(t *testing.T) {
+func TestVariables(t *testing.T) {
 	p := process(t, container(`image: "apache/kafka:4.1.0", command: [sh, -c, "export B=2 C=$(date); unset D; exec /etc/kafka/docker/run"],
 		env: [{name: A, value: "1"}, {name: B, value: "1"}, {name: D, value: "1"}, {name: S, valueFrom: {secretKeyRef: {name: s, key: k}}}]`))
 	var got []string
@@ -34,14 +34,14 @@ func TestVariablesAreThoseThatTheProcessGets(t *testing.T) {
 	}
 }
 
-func TestVariablesMayComeFromWhereNobodyCanLook(t *testing.T) {
+func TestUnreadableEnvFromMaySetVariables(t *testing.T) {
 	p := process(t, container(`image: "apache/kafka:4.1.0", envFrom: [{secretRef: {name: s}, prefix: KAFKA_}]`))
 	if !p.Bringer("KAFKA_OPTS") || p.Bringer("JAVA_OPTS") {
-		t.Error("the prefix decides what a Secret may bring")
+		t.Error("the prefix limits which variables a Secret may set")
 	}
 }
 
-func TestWhatIsNotSetIsOnlySureInAWholeConfiguration(t *testing.T) {
+func TestComplete(t *testing.T) {
 	whole := configured(t, configMap("c", "server.properties", "process.roles=broker"))
 	const mounted = `image: x, command: [kafka-server-start.sh, /c/server.properties], volumeMounts: [{name: c, mountPath: /c}]}], volumes: [{name: c, configMap: {name: c}`
 	tests := []struct {
@@ -50,10 +50,10 @@ func TestWhatIsNotSetIsOnlySureInAWholeConfiguration(t *testing.T) {
 		want       bool
 	}{
 		{"variables", `image: "apache/kafka:4.1.0"`, nil, true},
-		{"a file that nobody can see", `image: x, command: [kafka-server-start.sh, /c]`, nil, false},
+		{"an unreadable file", `image: x, command: [kafka-server-start.sh, /c]`, nil, false},
 		{"a file in a ConfigMap", mounted, whole, true},
-		{"a file in a ConfigMap that is not at hand", mounted, nil, false},
-		{"a script that nobody can see", `image: "apache/kafka:4.1.0", command: [/run/own.sh], ports: [{containerPort: 9092}]`, nil, false},
+		{"a file in an unavailable ConfigMap", mounted, nil, false},
+		{"an unreadable script", `image: "apache/kafka:4.1.0", command: [/run/own.sh], ports: [{containerPort: 9092}]`, nil, false},
 	}
 	for _, test := range tests {
 		state := test.state
@@ -66,7 +66,7 @@ func TestWhatIsNotSetIsOnlySureInAWholeConfiguration(t *testing.T) {
 	}
 }
 
-func TestLinesAreWhatArgumentsAndFilesSay(t *testing.T) {
+func TestLines(t *testing.T) {
 	state := configured(t, configMap("c", "server.properties", "b=2\na=1"))
 	p := processIn(t, state, container(`image: x, command: [kafka-server-start.sh, /c/server.properties, --override, z=26], volumeMounts: [{name: c, mountPath: /c}]}], volumes: [{name: c, configMap: {name: c}`))
 	var got []string
@@ -105,7 +105,7 @@ func TestOptionsPointIntoTheirVariable(t *testing.T) {
 	}
 }
 
-func TestWordsAreThoseOfTheContainer(t *testing.T) {
+func TestWords(t *testing.T) {
 	p := process(t, container(`image: "apache/kafka:4.1.0", command: [/etc/kafka/docker/run], args: [a, b]`))
 	var got []string
 	for word := range p.Words() {
@@ -126,9 +126,9 @@ func TestProtocolsOfListeners(t *testing.T) {
 		ok              bool
 	}{
 		{"Kafka's default", "", "PLAINTEXT:PLAINTEXT,SASL_SSL:SASL_SSL,CONTROLLER:PLAINTEXT", true},
-		{"controllers by the name of a protocol", `, {name: KAFKA_CONTROLLER_LISTENER_NAMES, value: SASL_PLAINTEXT}`, "PLAINTEXT:PLAINTEXT,SASL_SSL:SASL_SSL,SASL_PLAINTEXT:SASL_PLAINTEXT", true},
+		{"a controller listener named after a protocol", `, {name: KAFKA_CONTROLLER_LISTENER_NAMES, value: SASL_PLAINTEXT}`, "PLAINTEXT:PLAINTEXT,SASL_SSL:SASL_SSL,SASL_PLAINTEXT:SASL_PLAINTEXT", true},
 		{"a map", `, {name: KAFKA_LISTENER_SECURITY_PROTOCOL_MAP, value: "OWN:ssl, CONTROLLER:SASL_PLAINTEXT"}`, "OWN:SSL,CONTROLLER:SASL_PLAINTEXT", true},
-		{"a map out of sight", `, {name: KAFKA_LISTENER_SECURITY_PROTOCOL_MAP, valueFrom: {secretKeyRef: {name: s, key: k}}}`, "", false},
+		{"an unknown protocol map", `, {name: KAFKA_LISTENER_SECURITY_PROTOCOL_MAP, valueFrom: {secretKeyRef: {name: s, key: k}}}`, "", false},
 	}
 	for _, test := range tests {
 		p := process(t, container(image+test.env+"]"))

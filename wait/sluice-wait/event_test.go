@@ -13,8 +13,8 @@ import (
 	"time"
 )
 
-// answering is an API server that answers every request with a status, and keeps the last one.
-func answering(t *testing.T, status int, answer ...string) (*apiServer, *http.Request, *[]byte) {
+// fakeAPIServer responds to every request with a fixed status, and records the last request.
+func fakeAPIServer(t *testing.T, status int, answer ...string) (*apiServer, *http.Request, *[]byte) {
 	t.Helper()
 	var last http.Request
 	var body []byte
@@ -38,8 +38,8 @@ func answering(t *testing.T, status int, answer ...string) (*apiServer, *http.Re
 	}, &last, &body
 }
 
-func TestTheEventIsOneOfThePod(t *testing.T) {
-	r, request, body := answering(t, http.StatusCreated)
+func TestEventRefersToThePod(t *testing.T) {
+	r, request, body := fakeAPIServer(t, http.StatusCreated)
 	if err := r.event(t.Context(), "nobody answered", time.Unix(0, 0)); err != nil {
 		t.Fatal(err)
 	}
@@ -71,12 +71,12 @@ func TestTheEventIsOneOfThePod(t *testing.T) {
 	}
 }
 
-func TestWhyThereIsNoEventIsSaid(t *testing.T) {
-	forbidden, _, _ := answering(t, http.StatusForbidden)
-	broken, _, _ := answering(t, http.StatusInternalServerError)
-	noToken, _, _ := answering(t, http.StatusCreated)
+func TestEventErrors(t *testing.T) {
+	forbidden, _, _ := fakeAPIServer(t, http.StatusForbidden)
+	broken, _, _ := fakeAPIServer(t, http.StatusInternalServerError)
+	noToken, _, _ := fakeAPIServer(t, http.StatusCreated)
 	noToken.credentials = t.TempDir()
-	otherAuthority, _, _ := answering(t, http.StatusCreated)
+	otherAuthority, _, _ := fakeAPIServer(t, http.StatusCreated)
 	if err := os.WriteFile(filepath.Join(otherAuthority.credentials, "ca.crt"), []byte("none"), 0o600); err != nil {
 		t.Fatal(err)
 	}

@@ -14,13 +14,13 @@ import (
 	"time"
 )
 
-// sockets counts the gates of this process, each of which has a socket of its own.
+// sockets gives each gate in this process a unique socket name.
 var sockets atomic.Int64
 
 func socket() string { return fmt.Sprintf("@sluice-wait-test-%d-%d", os.Getpid(), sockets.Add(1)) }
 
-// closed runs a gate until the function that it returns is called.
-func standing(t *testing.T, socket string, arguments ...string) (end func()) {
+// startGate runs a gate until the returned function is called.
+func startGate(t *testing.T, socket string, arguments ...string) (end func()) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan int, 1)
@@ -43,14 +43,14 @@ func standing(t *testing.T, socket string, arguments ...string) (end func()) {
 	return end
 }
 
-// result is how a command ended.
+// result is the outcome of a command.
 type result struct {
 	code   int
 	stdout string
 }
 
-// passing runs a hook.
-func passing(t *testing.T, socket string) <-chan result {
+// startHook runs the hook command in the background.
+func startHook(t *testing.T, socket string) <-chan result {
 	t.Helper()
 	done := make(chan result, 1)
 	go func() {
@@ -60,12 +60,12 @@ func passing(t *testing.T, socket string) <-chan result {
 	return done
 }
 
-func TestTheHookEndsWhenTheGateHasItsAnswer(t *testing.T) {
+func TestHookExitsWhenTheGateOpens(t *testing.T) {
 	server := httptest.NewTLSServer(nil)
 	defer server.Close()
 	s := socket()
-	done := passing(t, s) // before there is a gate, as an exec may be
-	standing(t, s, "tls://"+server.Listener.Addr().String())
+	done := startHook(t, s) // before the gate listens, which can happen in a pod too
+	startGate(t, s, "tls://"+server.Listener.Addr().String())
 	if got := <-done; got.code != 0 || !strings.Contains(got.stdout, "all that was waited for answered after") {
 		t.Errorf("%+v", got)
 	}
@@ -76,11 +76,11 @@ func TestTheHookEndsWhenTheGateHasItsAnswer(t *testing.T) {
 	}
 }
 
-// The kubelet makes an event of the one probe that fails.
-func TestAfterTheTimeoutTheHookEndsAndOneProbeComplains(t *testing.T) {
+// The kubelet records the one failing probe as an Event.
+func TestTimeoutReleasesTheHookAndFailsOneProbe(t *testing.T) {
 	s := socket()
-	standing(t, s, "--timeout", "50ms", silent)
-	if got := <-passing(t, s); got.code != 0 || !strings.Contains(got.stdout, "starts without what it needs: no answer within 50ms: "+silent) {
+	startGate(t, s, "--timeout", "50ms", silent)
+	if got := <-startHook(t, s); got.code != 0 || !strings.Contains(got.stdout, "starts without what it needs: no answer within 50ms: "+silent) {
 		t.Errorf("%+v", got)
 	}
 	for _, want := range []int{exitTimeout, 0, 0} {
@@ -91,12 +91,12 @@ func TestAfterTheTimeoutTheHookEndsAndOneProbeComplains(t *testing.T) {
 	}
 }
 
-// Nothing ends sooner than a gate whose pod is deleted, and its hook with it: the hook
-// may be in a process namespace of the whole pod, so that nobody kills it.
-func TestTheHookEndsWithTheGate(t *testing.T) {
+// When a pod is deleted, the hook must exit with the gate. With a shared process namespace, nothing
+// else would kill it.
+func TestHookExitsWithTheGate(t *testing.T) {
 	s := socket()
-	end := standing(t, s, "--timeout", "1h", silent)
-	done := passing(t, s)
+	end := startGate(t, s, "--timeout", "1h", silent)
+	done := startHook(t, s)
 	if code, stdout, _ := command(t.Context(), "probe", "--socket", s); code != exitTimeout || stdout != "still waiting\n" {
 		t.Errorf("the probe ends with %d: %s", code, stdout)
 	}
@@ -106,14 +106,14 @@ func TestTheHookEndsWithTheGate(t *testing.T) {
 	}
 }
 
-// A gate of an older image may be given what it does not understand. If it ended, the
-// kubelet would start it again and again.
-func TestAGateThatCannotWaitLetsTheApplicationStartAndStays(t *testing.T) {
+// A gate from an older image may get arguments that it does not understand. If it exited, it would
+// crash-loop.
+func TestGateWithInvalidArgumentsOpensAndKeepsRunning(t *testing.T) {
 	for name, arguments := range map[string][]string{"no target": nil, "a flag of a later version": {"--later", silent}} {
 		t.Run(name, func(t *testing.T) {
 			s := socket()
-			end := standing(t, s, arguments...)
-			if got := <-passing(t, s); got.code != 0 || !strings.Contains(got.stdout, "cannot wait, so the application starts at once") {
+			end := startGate(t, s, arguments...)
+			if got := <-startHook(t, s); got.code != 0 || !strings.Contains(got.stdout, "cannot wait, so the application starts at once") {
 				t.Errorf("%+v", got)
 			}
 			code, stdout, _ := command(t.Context(), "probe", "--socket", s)
@@ -125,7 +125,7 @@ func TestAGateThatCannotWaitLetsTheApplicationStartAndStays(t *testing.T) {
 	}
 }
 
-func TestAGateThatMakesNoSenseHoldsNobodyUp(t *testing.T) {
+func TestBrokenGateDoesNotBlockTheHook(t *testing.T) {
 	for name, converse := range map[string]func(net.Conn){
 		"hangs up": func(net.Conn) {},
 		"never ends": func(conn net.Conn) {
@@ -156,7 +156,7 @@ func TestAGateThatMakesNoSenseHoldsNobodyUp(t *testing.T) {
 					}()
 				}
 			}()
-			if got := <-passing(t, s); got.code != 0 {
+			if got := <-startHook(t, s); got.code != 0 {
 				t.Errorf("%+v", got)
 			}
 			if code, _, _ := command(t.Context(), "probe", "--socket", s); code != exitTimeout {
@@ -166,10 +166,10 @@ func TestAGateThatMakesNoSenseHoldsNobodyUp(t *testing.T) {
 	}
 }
 
-// Whoever asks a gate nothing, or nonsense, gets nothing, and takes nothing.
-func TestTheGateAnswersOnlyItsQuestions(t *testing.T) {
+// An empty or invalid request gets no response and has no effect.
+func TestGateIgnoresUnknownRequests(t *testing.T) {
 	s := socket()
-	standing(t, s, "--timeout", "1h", silent)
+	startGate(t, s, "--timeout", "1h", silent)
 	for _, request := range []string{"open\n", strings.Repeat("a", 64<<10), "\n"} {
 		conn, err := dialGate(t.Context(), s)
 		if err != nil {

@@ -11,11 +11,11 @@ import (
 	"testing"
 )
 
-// maxSize is what the program may take, in bytes: each node that runs brokers keeps it,
-// and each pod with a classic sidecar keeps it in memory.
+// maxSize is the size budget of the binary, in bytes. Every node with brokers stores it, and every
+// pod with a classic sidecar keeps it in memory.
 const maxSize = 10_000_000
 
-func TestTheProgramIsSmallAndKnowsNeitherOPANorKubernetes(t *testing.T) {
+func TestBinaryIsSmallAndLinksNeitherOPANorKubernetes(t *testing.T) {
 	program := filepath.Join(t.TempDir(), "sluice-wait")
 	build := exec.CommandContext(t.Context(), "go", "build", "-trimpath", "-ldflags", "-s -w", "-o", program, ".")
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
@@ -27,7 +27,7 @@ func TestTheProgramIsSmallAndKnowsNeitherOPANorKubernetes(t *testing.T) {
 		t.Fatal(err)
 	}
 	if info.Size() >= maxSize {
-		t.Errorf("it has %d bytes, and may have less than %d", info.Size(), maxSize)
+		t.Errorf("the binary has %d bytes, want less than %d", info.Size(), maxSize)
 	}
 	packages, err := exec.CommandContext(t.Context(), "go", "list", "-deps", ".").Output()
 	if err != nil {
@@ -36,7 +36,7 @@ func TestTheProgramIsSmallAndKnowsNeitherOPANorKubernetes(t *testing.T) {
 	for path := range strings.FieldsSeq(string(packages)) {
 		if strings.HasPrefix(path, "k8s.io/") || strings.HasPrefix(path, "sigs.k8s.io/") || strings.Contains(path, "open-policy-agent") ||
 			strings.HasPrefix(path, "github.com/sluice-dev/sluice/") && !strings.HasPrefix(path, "github.com/sluice-dev/sluice/wait") {
-			t.Errorf("it links %s", path)
+			t.Errorf("the binary links %s", path)
 		}
 	}
 }
@@ -48,10 +48,10 @@ func command(ctx context.Context, arguments ...string) (code int, stdout, stderr
 	return code, out.String(), failed.String()
 }
 
-// silent is a target that nobody serves.
+// silent is a target that does not resolve.
 const silent = "kafka://nowhere.invalid:9092"
 
-func TestWaitNeverKeepsAPodFromRunningUnlessItIsTold(t *testing.T) {
+func TestWaitFailsOnlyWithTheFailFlag(t *testing.T) {
 	server := httptest.NewTLSServer(nil)
 	defer server.Close()
 	answering := "tls://" + server.Listener.Addr().String()
@@ -61,16 +61,16 @@ func TestWaitNeverKeepsAPodFromRunningUnlessItIsTold(t *testing.T) {
 		code      int
 		says      string
 	}{
-		{"an answer", []string{answering}, 0, "all that was waited for answered after"},
+		{"a response", []string{answering}, 0, "all that was waited for answered after"},
 		{"one of two", []string{silent + "," + answering}, 0, "all that was waited for answered after"},
-		{"no answer", []string{"--timeout", "50ms", silent}, 0, "the application starts without what it needs: no answer within 50ms: " + silent},
-		{"no answer, to fail", []string{"--fail", "--timeout", "50ms", answering, silent}, 1, "no answer within 50ms: " + silent},
+		{"no response", []string{"--timeout", "50ms", silent}, 0, "the application starts without what it needs: no answer within 50ms: " + silent},
+		{"no response, with --fail", []string{"--fail", "--timeout", "50ms", answering, silent}, 1, "no answer within 50ms: " + silent},
 		{"no target", nil, 0, "cannot wait, so the application starts at once: there is no target"},
-		{"no target, to fail", []string{"-fail"}, 2, "there is no target"},
-		{"a flag of a later version", []string{"--later", silent}, 0, "flag provided but not defined: -later"},
-		{"a flag of a later version, to fail", []string{"--later", "--fail", silent}, 2, "flag provided but not defined: -later"},
-		{"no time", []string{"--timeout", "0s", silent}, 0, "a time-out of 0s is none"},
-		{"no target that makes sense", []string{"kafka:x"}, 0, `"kafka:x": the port`},
+		{"no target, with --fail", []string{"-fail"}, 2, "there is no target"},
+		{"an unknown flag", []string{"--later", silent}, 0, "flag provided but not defined: -later"},
+		{"an unknown flag, with --fail", []string{"--later", "--fail", silent}, 2, "flag provided but not defined: -later"},
+		{"a zero timeout", []string{"--timeout", "0s", silent}, 0, "a time-out of 0s is none"},
+		{"an invalid target", []string{"kafka:x"}, 0, `"kafka:x": the port`},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			last := filepath.Join(t.TempDir(), "termination-log")
@@ -83,17 +83,17 @@ func TestWaitNeverKeepsAPodFromRunningUnlessItIsTold(t *testing.T) {
 				t.Fatal(err)
 			}
 			if code != test.code || !strings.Contains(stdout, test.says) {
-				t.Errorf("ends with %d, and says\n%s", code, stdout)
+				t.Errorf("exit code %d, output:\n%s", code, stdout)
 			}
-			// A flag that cannot be read may be the very one that names the file.
+			// After a flag error, --termination-log may not have been parsed.
 			if !strings.Contains(string(words), test.says) {
-				t.Errorf("the last words are %q", words)
+				t.Errorf("the termination message is %q", words)
 			}
 		})
 	}
 }
 
-func TestTheLastWordsFitIntoTheStatusOfAPod(t *testing.T) {
+func TestTerminationMessageIsBounded(t *testing.T) {
 	last := filepath.Join(t.TempDir(), "termination-log")
 	if err := os.WriteFile(last, nil, 0o600); err != nil {
 		t.Fatal(err)
@@ -107,20 +107,20 @@ func TestTheLastWordsFitIntoTheStatusOfAPod(t *testing.T) {
 	}
 }
 
-// Outside of a container nobody wants a file of that name.
-func TestNoTerminationMessageIsWrittenWhereNobodyReadsIt(t *testing.T) {
+// Outside a container, the file must not be created.
+func TestTerminationLogIsNotCreated(t *testing.T) {
 	last := filepath.Join(t.TempDir(), "termination-log")
 	command(t.Context(), "wait", "--termination-log", last, "--timeout", "10ms", silent)
 	if _, err := os.Stat(last); !os.IsNotExist(err) {
-		t.Errorf("%s is there: %v", last, err)
+		t.Errorf("%s exists: %v", last, err)
 	}
 }
 
-func TestWaitEndsWhenItIsToldTo(t *testing.T) {
+func TestWaitExitsOnCancellation(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	if code, stdout, _ := command(ctx, "wait", "--fail", silent); code != 0 || !strings.Contains(stdout, "told to stop before anything answered") {
-		t.Errorf("ends with %d, and says\n%s", code, stdout)
+		t.Errorf("exit code %d, output:\n%s", code, stdout)
 	}
 }
 

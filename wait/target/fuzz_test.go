@@ -2,7 +2,7 @@ package target
 
 import "testing"
 
-// FuzzParseGroups: what is accepted reads the same once written.
+// FuzzParseGroups checks that accepted input round-trips through String.
 func FuzzParseGroups(f *testing.F) {
 	for _, seed := range []string{"kafka:9092", "zookeeper://[::1]:2181,tls://a:1;b:2", "://:0", ";,"} {
 		f.Add(seed)

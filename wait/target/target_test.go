@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestTargetsAreReadAndWrittenAlike(t *testing.T) {
+func TestTargetsRoundTrip(t *testing.T) {
 	for text, want := range map[string]string{
 		"kafka://kafka-0.kafka:9092":     "",
 		"zookeeper://zookeeper:2181":     "",
@@ -26,7 +26,7 @@ func TestTargetsAreReadAndWrittenAlike(t *testing.T) {
 	}
 }
 
-func TestWhatIsNoTargetIsRefusedWithTheReason(t *testing.T) {
+func TestParseRejectsInvalidTargets(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                              "write host:port",
 		"kafka":                         "write host:port",
@@ -52,14 +52,14 @@ func TestWhatIsNoTargetIsRefusedWithTheReason(t *testing.T) {
 	}
 }
 
-func TestGroupsHaveSemicolonsBetweenThemAndTargetsCommas(t *testing.T) {
+func TestParseGroups(t *testing.T) {
 	groups, err := ParseGroups(" kafka-0:9092 , kafka-1:9092;\n zookeeper://zk:2181 ; ")
 	if err != nil || len(groups) != 2 || groups[0].String() != "kafka://kafka-0:9092,kafka://kafka-1:9092" || groups[1].String() != "zookeeper://zk:2181" {
 		t.Errorf("got %v, %v", groups, err)
 	}
 }
 
-func TestAllThatIsWrongWithGroupsIsSaid(t *testing.T) {
+func TestParseGroupsReportsAllErrors(t *testing.T) {
 	for text, want := range map[string][]string{
 		"":                                 {"there is no target"},
 		";\n;":                             {"there is no target"},

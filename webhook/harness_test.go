@@ -21,28 +21,27 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// desk is an Admission with what a test looks at afterwards.
-type desk struct {
+// harness is an Admission with access to its metrics and log.
+type harness struct {
 	*Admission
 	metrics *Metrics
 	log     *bytes.Buffer
 }
 
-// newDesk answers by the real pipeline, in a mesh.
-func newDesk(t testing.TB, s settings.Settings) desk {
+// newHarness uses the real pipeline and a mesh.
+func newHarness(t testing.TB, s settings.Settings) harness {
 	t.Helper()
-	return deskOf(pipeline.New(s, mesh{}))
+	return harnessFor(pipeline.New(s, mesh{}))
 }
 
-func deskOf(reviewer Reviewer) desk {
-	d := desk{metrics: NewMetrics(), log: &bytes.Buffer{}}
+func harnessFor(reviewer Reviewer) harness {
+	d := harness{metrics: NewMetrics(), log: &bytes.Buffer{}}
 	log := slog.New(slog.NewJSONHandler(d.log, &slog.HandlerOptions{Level: slog.LevelDebug}))
 	d.Admission = NewAdmission(reviewer, "sluice-system", d.metrics, log)
 	return d
 }
 
-// mesh is a cluster with two namespaces, into which Istio injects: kafka, and off,
-// where Sluice is off.
+// mesh is a cluster with two injected namespaces: kafka, and off, in which Sluice is turned off.
 type mesh struct{ surroundings.None }
 
 var namespaces = map[string]surroundings.Namespace{
@@ -64,7 +63,7 @@ func (mesh) Mesh(context.Context) surroundings.Mesh {
 
 func (w mesh) MeshOf(ctx context.Context, _ string) surroundings.Mesh { return w.Mesh(ctx) }
 
-func (d desk) count(path string, outcome Outcome, dryRun string) float64 {
+func (d harness) count(path string, outcome Outcome, dryRun string) float64 {
 	return testutil.ToFloat64(d.metrics.requests.WithLabelValues(path, string(outcome), dryRun))
 }
 
@@ -77,8 +76,8 @@ func post(handler http.Handler, body string) *httptest.ResponseRecorder {
 	return recorder
 }
 
-// asked sends a review and reads the answer as an API server reads it.
-func asked(t *testing.T, handler http.Handler, body string) *admissionv1.AdmissionResponse {
+// send posts a review and decodes the response as an API server would.
+func send(t *testing.T, handler http.Handler, body string) *admissionv1.AdmissionResponse {
 	t.Helper()
 	recorder := post(handler, body)
 	if recorder.Code != http.StatusOK {
@@ -91,34 +90,33 @@ func asked(t *testing.T, handler http.Handler, body string) *admissionv1.Admissi
 	decoder.DisallowUnknownFields()
 	var review admissionv1.AdmissionReview
 	if err := decoder.Decode(&review); err != nil {
-		t.Fatalf("the answer is no AdmissionReview: %v", err)
+		t.Fatalf("the response is not an AdmissionReview: %v", err)
 	}
 	if _, err := decoder.Token(); err != io.EOF {
-		t.Errorf("the answer goes on after its end: %v", err)
+		t.Errorf("trailing data after the response: %v", err)
 	}
 	switch {
 	case review.Kind != "AdmissionReview" || review.APIVersion != "admission.k8s.io/v1":
-		t.Errorf("the answer is a %s of %s", review.Kind, review.APIVersion)
+		t.Errorf("the response has kind %s and apiVersion %s", review.Kind, review.APIVersion)
 	case review.Response == nil:
-		t.Fatal("the answer has no response")
+		t.Fatal("the AdmissionReview has no response")
 	case review.Response.UID != "uid-1":
 		t.Errorf("the UID is %q", review.Response.UID)
 	}
 	return review.Response
 }
 
-// answered sends a review that nobody asks to refuse.
-func answered(t *testing.T, handler http.Handler, body string) *admissionv1.AdmissionResponse {
+// sendAllowed is like send, and requires the object to be admitted.
+func sendAllowed(t *testing.T, handler http.Handler, body string) *admissionv1.AdmissionResponse {
 	t.Helper()
-	response := asked(t, handler, body)
+	response := send(t, handler, body)
 	if !response.Allowed {
-		t.Errorf("the object was refused: %s", response.Result.Message)
+		t.Errorf("the object was denied: %s", response.Result.Message)
 	}
 	return response
 }
 
-// request is an AdmissionReview in the making: JSON by field, so that each test
-// changes what it is about.
+// request is an AdmissionReview request by field, so that each test can override what it needs.
 type request map[string]any
 
 func podReview(t testing.TB) request {
@@ -169,7 +167,7 @@ func statefulSet(t testing.TB, replicas int, pod []byte) json.RawMessage {
 	return object
 }
 
-// with returns the request with one field changed; nil removes it.
+// with returns the request with one field changed. A nil value removes the field.
 func (r request) with(field string, value any) request {
 	changed := maps.Clone(r)
 	if changed[field] = value; value == nil {
@@ -192,7 +190,7 @@ func replaced(t testing.TB, text, old, replacement string) string {
 	return strings.Replace(text, old, replacement, 1)
 }
 
-// String is the whole review.
+// String returns the AdmissionReview as JSON.
 func (r request) String() string { return r.of("admission.k8s.io/v1") }
 
 func (r request) of(apiVersion string) string {

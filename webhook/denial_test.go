@@ -12,7 +12,8 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// denying are settings in which Sluice changes nothing and refuses what starts early.
+// denying returns settings that patch nothing and deny applications that start before their
+// sidecar.
 func denying() settings.Settings {
 	s := settings.Default()
 	s.Mode = settings.Off
@@ -20,13 +21,13 @@ func denying() settings.Settings {
 	return s
 }
 
-// controlled is a review of a StatefulSet that an operator makes.
+// controlled returns a review of an operator-managed StatefulSet.
 func controlled(t *testing.T) request {
 	t.Helper()
 	return statefulSetReview(t).edited(t, `"metadata":{`, `"metadata":{"ownerReferences": [{"apiVersion": "kafka.example.com/v1", "kind": "Kafka", "name": "k", "uid": "7", "controller": true}], `)
 }
 
-func TestOnlyWhatAPersonSubmitsIsRefused(t *testing.T) {
+func TestOnlyUserSubmittedObjectsAreDenied(t *testing.T) {
 	for _, test := range []struct {
 		name    string
 		review  request
@@ -39,28 +40,28 @@ func TestOnlyWhatAPersonSubmitsIsRefused(t *testing.T) {
 		{"a StatefulSet of an operator", controlled(t), false, 1},
 		{"a StatefulSet that is scaled", statefulSetReview(t).with("operation", "UPDATE").with("oldObject", statefulSet(t, 1, podReview(t)["object"].(json.RawMessage))), false, 0},
 		{"the status of a StatefulSet", statefulSetReview(t).with("operation", "UPDATE").with("subResource", "status"), false, 0},
-		{"a pod of the system", orphan(t).with("namespace", "kube-system"), false, 0},
-		{"a pod of Sluice", orphan(t).with("namespace", "sluice-system"), false, 0},
+		{"a pod in kube-system", orphan(t).with("namespace", "kube-system"), false, 0},
+		{"a pod in Sluice's namespace", orphan(t).with("namespace", "sluice-system"), false, 0},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			d, heard := telling(t, denying())
-			dry := asked(t, d.ValidateHandler(), test.review.with("dryRun", true).String())
-			if len(heard.list) > 0 || testutil.ToFloat64(d.metrics.findings.WithLabelValues(startsEarly, string(verdict.Error))) > 0 {
-				t.Errorf("a dry run left a trace: %q", heard.list)
+			d, recorded := harnessWithEvents(t, denying())
+			dry := send(t, d.ValidateHandler(), test.review.with("dryRun", true).String())
+			if len(recorded.list) > 0 || testutil.ToFloat64(d.metrics.findings.WithLabelValues(startsEarly, string(verdict.Error))) > 0 {
+				t.Errorf("a dry run recorded Events: %q", recorded.list)
 			}
-			response := asked(t, d.ValidateHandler(), test.review.with("dryRun", false).String())
+			response := send(t, d.ValidateHandler(), test.review.with("dryRun", false).String())
 			if a, b := fmt.Sprint(dry), fmt.Sprint(response); a != b {
-				t.Errorf("a dry run says %s, the real one %s", a, b)
+				t.Errorf("the dry run returned %s, the real request %s", a, b)
 			}
 			if response.Allowed == test.refused {
 				t.Errorf("allowed is %v: %v", response.Allowed, response.Result)
 			}
-			if len(heard.list) != test.events {
-				t.Errorf("told %q", heard.list)
+			if len(recorded.list) != test.events {
+				t.Errorf("told %q", recorded.list)
 			}
 			for _, warning := range response.Warnings {
 				if strings.Contains(warning, startsEarly) {
-					t.Errorf("warned of what was refused, or of what nobody hears: %q", warning)
+					t.Errorf("unexpected warning for a denied or controller-created object: %q", warning)
 				}
 			}
 			if test.refused && d.count(ValidatePath, Refused, "false") != 1 {
@@ -70,8 +71,8 @@ func TestOnlyWhatAPersonSubmitsIsRefused(t *testing.T) {
 	}
 }
 
-func TestARefusalSaysWhatWhereAndHowToGoOn(t *testing.T) {
-	response := asked(t, newDesk(t, denying()).ValidateHandler(), orphan(t).String())
+func TestDenialNamesRuleLocationAndNextStep(t *testing.T) {
+	response := send(t, newHarness(t, denying()).ValidateHandler(), orphan(t).String())
 	want := "refused by rules:\n  " + startsEarly + ": zookeeper may start before istio-proxy, and then has no network " +
 		"(metadata.annotations[\"proxy.istio.io/config\"])\nsluice explain RULE says how to put it right."
 	if response.Result.Message != want || response.Result.Code != 403 || response.Result.Reason != "Forbidden" {
@@ -82,7 +83,7 @@ func TestARefusalSaysWhatWhereAndHowToGoOn(t *testing.T) {
 	}
 }
 
-func TestARefusalIsBounded(t *testing.T) {
+func TestDenialMessageIsBounded(t *testing.T) {
 	findings := make([]verdict.Finding, 500)
 	for i := range findings {
 		findings[i] = verdict.Finding{Rule: "mesh/x", Action: verdict.ActionDeny, Message: "much is wrong\nhere", Path: fmt.Sprint("spec.containers[", i, "]")}
@@ -93,15 +94,15 @@ func TestARefusalIsBounded(t *testing.T) {
 	}
 }
 
-// What the settings only want recorded is told to nobody: not to an owner either.
-func TestWhatIsOnlyRecordedIsInTheAuditLogAlone(t *testing.T) {
+// Findings with the action audit produce neither warnings nor Events.
+func TestAuditActionOnlyAnnotates(t *testing.T) {
 	s := denying()
 	s.Actions.Rules = map[string]verdict.Action{"mesh": verdict.ActionAudit, "security": verdict.ActionAudit, "quorum": verdict.ActionAudit}
 	for _, review := range []request{orphan(t), owned(t, "2")} {
-		d, heard := telling(t, s)
-		response := answered(t, d.ValidateHandler(), review.String())
-		if len(heard.list) > 0 || len(response.Warnings) > 0 {
-			t.Errorf("told %q, warned %q", heard.list, response.Warnings)
+		d, recorded := harnessWithEvents(t, s)
+		response := sendAllowed(t, d.ValidateHandler(), review.String())
+		if len(recorded.list) > 0 || len(response.Warnings) > 0 {
+			t.Errorf("told %q, warned %q", recorded.list, response.Warnings)
 		}
 		if !strings.Contains(response.AuditAnnotations["findings"], startsEarly) {
 			t.Errorf("audit annotations: %v", response.AuditAnnotations)
@@ -109,18 +110,18 @@ func TestWhatIsOnlyRecordedIsInTheAuditLogAlone(t *testing.T) {
 	}
 }
 
-func TestAWaiverIsHeardThroughTheHandler(t *testing.T) {
+func TestHandlerAppliesWaivers(t *testing.T) {
 	for _, test := range []struct {
 		name, waiver, warning string
 		allowed               bool
 	}{
-		{"one that holds", "[{rule: " + startsEarly + ", reason: why, expires: 2099-12-31}]", "", true},
-		{"one that expired", "[{rule: " + startsEarly + ", reason: why, expires: 2020-12-31}]", "sluice rule/waiver-expired: the waiver of " + startsEarly + " expired on 2020-12-31", false},
-		{"one that is not whole", "[{rule: " + startsEarly + ", expires: 2099-12-31}]", "sluice rule/waiver-malformed: ", false},
+		{"a valid waiver", "[{rule: " + startsEarly + ", reason: why, expires: 2099-12-31}]", "", true},
+		{"an expired waiver", "[{rule: " + startsEarly + ", reason: why, expires: 2020-12-31}]", "sluice rule/waiver-expired: the waiver of " + startsEarly + " expired on 2020-12-31", false},
+		{"an incomplete waiver", "[{rule: " + startsEarly + ", expires: 2099-12-31}]", "sluice rule/waiver-malformed: ", false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			review := orphan(t).edited(t, `"annotations": {`, `"annotations": {"sluice.dev/waive": "`+test.waiver+`", `)
-			response := asked(t, newDesk(t, denying()).ValidateHandler(), review.String())
+			response := send(t, newHarness(t, denying()).ValidateHandler(), review.String())
 			if response.Allowed != test.allowed {
 				t.Errorf("allowed is %v: %v", response.Allowed, response.Result)
 			}

@@ -9,28 +9,28 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// reporter is what the helpers need of testing.TB and of rapid.T.
+// reporter is the subset of testing.TB and rapid.T that the helpers use.
 type reporter interface {
 	Helper()
 	Fatal(args ...any)
 	Fatalf(format string, args ...any)
 }
 
-// recognise recognises an object of whose surroundings nothing is known.
-func recognise(root *document.Node) *workload.Workload {
+// recognize recognizes an object without any cluster state.
+func recognize(root *document.Node) *workload.Workload {
 	return workload.Recognise(context.Background(), root, "", surroundings.None{})
 }
 
-// pod reads a pod of which only the spec is given.
+// pod parses a pod from its spec.
 func pod(t reporter, spec string) *document.Node {
 	t.Helper()
 	return documenttest.Parse(t, "{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: "+spec+"}")
 }
 
-// process recognises the one process of a pod.
+// process recognizes a pod's only process.
 func process(t reporter, spec string) *workload.Process {
 	t.Helper()
-	found := recognise(pod(t, spec))
+	found := recognize(pod(t, spec))
 	if found == nil {
 		t.Fatal("not recognised")
 	}

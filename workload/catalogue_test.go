@@ -11,15 +11,15 @@ import (
 	"github.com/sluice-dev/sluice/script"
 )
 
-func TestEveryRowDescribesItsOwnImage(t *testing.T) {
+func TestEveryEntryMatchesItsOwnImage(t *testing.T) {
 	for _, d := range catalogue.BuiltIn().Distributions() {
 		if !d.Declares() {
-			continue // whoever runs the image gives a command
+			continue // the image has no default command
 		}
 		r := &candidate{Reader: script.ReadCommand(By(catalogue.BuiltIn()), document.NewMapping(), document.NewMapping(), imageEntries{d})}
 		i := slices.IndexFunc(r.Calls, func(c script.Call) bool { return startOf(d, c, nil) != nil })
 		if i < 0 {
-			t.Errorf("%s: the image's own command line is none of its starts", d.Name)
+			t.Errorf("%s: the image's default command matches none of its starts", d.Name)
 			continue
 		}
 		want := Read
@@ -28,12 +28,12 @@ func TestEveryRowDescribesItsOwnImage(t *testing.T) {
 		}
 		f := startMatch{distribution: d, start: startOf(d, r.Calls[i], nil), call: r.Calls[i], row: d}
 		if p := f.process(document.NewMapping(), document.NewMapping(), r); p.Reading != want {
-			t.Errorf("%s: started by itself, the image's variables are %s, want %s", d.Name, p.Reading, want)
+			t.Errorf("%s: with the default command, the environment use is %s, want %s", d.Name, p.Reading, want)
 		}
 	}
 }
 
-func TestEveryVariableOfATableGivesItsProperty(t *testing.T) {
+func TestEveryTableVariableSetsItsProperty(t *testing.T) {
 	for _, d := range catalogue.BuiltIn().Distributions() {
 		if d.Environment == nil {
 			continue
@@ -49,10 +49,10 @@ func TestEveryVariableOfATableGivesItsProperty(t *testing.T) {
 func checkVariable(t *testing.T, d *catalogue.Distribution, name string, entry *catalogue.Variable) {
 	t.Helper()
 	if !syntax.ValidName(name) {
-		t.Errorf("%s: %q is no variable", d.Name, name)
+		t.Errorf("%s: %q is not a valid variable name", d.Name, name)
 	}
 	if entry.Read(entry.Spell("true")) != "true" || entry.Read(entry.Spell("false")) != "false" {
-		t.Errorf("%s: %s does not read what it spells", d.Name, name)
+		t.Errorf("%s: %s does not round-trip its values", d.Name, name)
 	}
 	var properties []string
 	for i := range d.Environment.Sources {

@@ -14,8 +14,8 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// withRows is the catalogue with rows of a user's own.
-func withRows(t testing.TB, text string) *catalogue.Catalogue {
+// withCustomEntries returns the catalogue extended with custom entries.
+func withCustomEntries(t testing.TB, text string) *catalogue.Catalogue {
 	t.Helper()
 	var node yaml.Node
 	if err := yaml.Load([]byte(text), &node); err != nil {
@@ -28,7 +28,7 @@ func withRows(t testing.TB, text string) *catalogue.Catalogue {
 	return catalogue.BuiltIn().With(own)
 }
 
-const ownRows = `
+const customEntries = `
 - name: our-kafka
   title: Our Kafka
   product: kafka
@@ -44,8 +44,8 @@ const ownRows = `
   serviceLinks: ignored
 `
 
-func TestRowsOfOnesOwnAreRecognised(t *testing.T) {
-	rows := withRows(t, ownRows)
+func TestCustomEntriesAreRecognized(t *testing.T) {
+	rows := withCustomEntries(t, customEntries)
 	for _, test := range []struct {
 		name, container string
 		want            expectation
@@ -56,9 +56,9 @@ func TestRowsOfOnesOwnAreRecognised(t *testing.T) {
 			expectation{"our-kafka", catalogue.Broker, false, false, "", workload.Read}},
 		{"by the class", `{name: c, image: x, command: [java, com.example.connect.Main]}`,
 			expectation{"our-connect", catalogue.Connect, false, false, "", workload.NoContract}},
-		{"before a built-in row that fits as well", `{name: c, image: "bitnami/kafka:3.9.0"}`,
+		{"takes precedence over a built-in entry", `{name: c, image: "bitnami/kafka:3.9.0"}`,
 			expectation{"our-kafka", catalogue.Broker, false, false, "", workload.Read}},
-		{"beside the built-in rows", `{name: c, image: "bitnami/zookeeper:3.9.0"}`,
+		{"built-in entries still match", `{name: c, image: "bitnami/zookeeper:3.9.0"}`,
 			expectation{"bitnami-zookeeper", catalogue.ZooKeeper, false, false, "3.9.0", workload.Read}},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -77,12 +77,12 @@ func TestRowsOfOnesOwnAreRecognised(t *testing.T) {
 		t.Errorf("the route is %+v", route)
 	}
 	if workload.Recognise(t.Context(), pod(t, `{containers: [{name: c, image: x, command: [java, com.example.connect.Main]}]}`), "", surroundings.None{}) != nil {
-		t.Error("the built-in catalogue knows the row of somebody")
+		t.Error("the built-in catalogue contains a custom entry")
 	}
 }
 
-func TestRowsOfOnesOwnAreLetThrough(t *testing.T) {
-	rows := withRows(t, ownRows)
+func TestMatchExpressionIncludesCustomEntries(t *testing.T) {
+	rows := withCustomEntries(t, customEntries)
 	program, builtIn := matchProgram(t, rows), matchProgram(t, catalogue.BuiltIn())
 	news := 0
 	rapid.Check(t, func(t *rapid.T) {
@@ -92,27 +92,27 @@ func TestRowsOfOnesOwnAreLetThrough(t *testing.T) {
 		if workload.By(rows).Recognise(t.Context(), root, "", surroundings.None{}) == nil {
 			return
 		}
-		if through, _ := lets(t, program, root); !through {
-			t.Fatalf("recognised, but kept away:\n%s", root.AppendJSON(nil))
+		if through, _ := admits(t, program, root); !through {
+			t.Fatalf("recognized, but excluded by the match condition:\n%s", root.AppendJSON(nil))
 		}
-		if through, _ := lets(t, builtIn, root); !through {
+		if through, _ := admits(t, builtIn, root); !through {
 			news++
 		}
 	})
 	if news == 0 {
-		t.Error("no pod was let through for the sake of the rows: the test proves nothing")
+		t.Error("no pod matched because of a custom entry, so the test proves nothing")
 	}
 }
 
-func TestAsManyRowsAsThereMayBeStayWithinTheBudget(t *testing.T) {
+func TestMaximumCustomEntriesStayWithinBudget(t *testing.T) {
 	var rows strings.Builder
 	for i := range 64 {
 		fmt.Fprintf(&rows, "- {name: r%d, title: R, product: kafka, images: [%s], starts: [{program: start-our-kafka-%d, anywhere: true}], serviceLinks: ignored}\n",
 			i, strings.Repeat(`{repository: "registry*/a*b*`+strings.Repeat("x", 200)+`"}`, i%2), i)
 	}
-	program := matchProgram(t, withRows(t, rows.String()))
+	program := matchProgram(t, withCustomEntries(t, rows.String()))
 	for name, spec := range largestPods() {
-		_, cost := lets(t, program, pod(t, spec)) // beyond the limit, the evaluation fails
+		_, cost := admits(t, program, pod(t, spec)) // beyond the limit, the evaluation fails
 		t.Logf("%s: %d of %d", name, cost, perCallLimit)
 	}
 }
