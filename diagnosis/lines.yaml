@@ -276,7 +276,7 @@
   says: An ACL allows this user to read every topic.
   normal: for backups, mirrors and consoles
   causes: [reads-all, redundant-acl]
-- lines: [Read the limits of clients from]
+- lines: [Loaded client limits from, Read the limits of clients from]
   says: The broker now applies the client limits in this file.
   normal: whenever the file changes; look further only if a client is not limited
   causes: [idle-limit]

@@ -100,7 +100,7 @@ func TestReadDecompressesAndDecodes(t *testing.T) {
 func TestTruncatedGzipLogIsPartlyRead(t *testing.T) {
 	whole := gzipped(t, timedOut+"\n"+strings.Repeat("x\n", 1000))
 	lines, _, err := read(t, strings.NewReader(whole[:len(whole)-9]))
-	if err == nil || !strings.HasPrefix(err.Error(), "unpacking it: ") || len(lines) != 1 {
+	if err == nil || !strings.HasPrefix(err.Error(), "decompressing: ") || len(lines) != 1 {
 		t.Errorf("%v, %+v", err, lines)
 	}
 	if _, _, err := read(t, strings.NewReader("\x1f\x8b, not gzip")); err == nil {
@@ -110,7 +110,7 @@ func TestTruncatedGzipLogIsPartlyRead(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := io.Copy(io.Discard, log); err == nil || !strings.Contains(err.Error(), "unpacks to more") {
+	if _, err := io.Copy(io.Discard, log); err == nil || !strings.Contains(err.Error(), "exceeds 1 GiB") {
 		t.Errorf("got %v", err)
 	}
 }

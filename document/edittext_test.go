@@ -32,15 +32,15 @@ func TestEditTextPreservesUnchangedText(t *testing.T) {
 
 func TestEditTextRejectsNonObjects(t *testing.T) {
 	for text, want := range map[string]string{
-		"":                    "the text holds no object",
-		" # nothing\n":        "the text holds no object",
-		"null":                "the text holds no object",
-		"hello":               "line 1, column 1: an object is expected here, not a string",
-		"[1]":                 "line 1, column 1: an object is expected here, not a list",
-		"a: 1\n---\nb: 2\n":   "line 3, column 1: one document is expected, not several",
-		"a: [":                "line 1, column 5: a value is expected here",
-		"a: 1\na: 2\n":        "line 2, column 1: the key a stands here twice: the first is in line 1",
-		"a: &a [1]\nhold: *a": "line 2, column 1: hold: the value is shared through a YAML alias: write it out here, or change it by hand",
+		"":                    "the text contains no object",
+		" # nothing\n":        "the text contains no object",
+		"null":                "the text contains no object",
+		"hello":               "line 1, column 1: expected an object, found a string",
+		"[1]":                 "line 1, column 1: expected an object, found a list",
+		"a: 1\n---\nb: 2\n":   "line 3, column 1: expected one YAML document, found several",
+		"a: [":                "line 1, column 5: expected a value",
+		"a: 1\na: 2\n":        "line 2, column 1: duplicate key a, first defined on line 1",
+		"a: &a [1]\nhold: *a": "line 2, column 1: hold: the value is shared through a YAML alias: expand the alias, or make the change manually",
 	} {
 		got, err := EditText(text, func(root *Node, e *Editor) {
 			if list := root.Get("hold"); list != nil {

@@ -53,7 +53,7 @@ func TestInvalidUTF16IsNotRewritten(t *testing.T) {
 		if _, err := file.Encode(file.Data); err == nil {
 			t.Errorf("%q was encoded despite data loss", data)
 		}
-		if got := file.Stray(); got == nil || got.Error() != "f:1:8: half a character in UTF-16: save the file as UTF-8" {
+		if got := file.Stray(); got == nil || got.Error() != "f:1:8: invalid UTF-16 character: save the file as UTF-8" {
 			t.Error(got)
 		}
 	}
@@ -75,9 +75,9 @@ func TestInvalidUTF8ParsesAsInKubectl(t *testing.T) {
 
 func TestStrayReportsTheLikelyCharacter(t *testing.T) {
 	for text, want := range map[string]string{
-		"é: 1\n# f\xfcr":     "f:2:4: the byte 0xfc is no UTF-8, but ü in Windows-1252: save the file as UTF-8",
-		"\ufeffa: \x96 \xfc": "f:1:4: the byte 0x96 is no UTF-8, but – in Windows-1252: save the file as UTF-8",
-		"a: \x81":            "f:1:4: the byte 0x81 is no UTF-8: save the file as UTF-8",
+		"é: 1\n# f\xfcr":     "f:2:4: byte 0xfc is not valid UTF-8 (it is ü in Windows-1252): save the file as UTF-8",
+		"\ufeffa: \x96 \xfc": "f:1:4: byte 0x96 is not valid UTF-8 (it is – in Windows-1252): save the file as UTF-8",
+		"a: \x81":            "f:1:4: byte 0x81 is not valid UTF-8: save the file as UTF-8",
 	} {
 		if got := NewFile("f", []byte(text)).Stray(); got == nil || got.Error() != want {
 			t.Errorf("%q: %v", text, got)
@@ -105,7 +105,7 @@ func TestSplicePreservesInvalidBytes(t *testing.T) {
 		if string(got) != test.want || (err == nil) != (test.want != "") {
 			t.Errorf("%q became %q: %v", test.text, got, err)
 		}
-		if err != nil && !strings.Contains(err.Error(), "no UTF-8") {
+		if err != nil && !strings.Contains(err.Error(), "not valid UTF-8") {
 			t.Error(err)
 		}
 	}

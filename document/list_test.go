@@ -36,9 +36,9 @@ func TestItemwiseParsingMatchesWholeParsing(t *testing.T) {
 func TestErrorsInALargeListAreReported(t *testing.T) {
 	for text, want := range map[string]string{
 		"items:\n- a: 1\n- a: @\n":                    "f:3:6: a value cannot begin with @: put it in quotes",
-		"kind: List\nitems:\n- a: 1\nkind: List\n":    "f:4:1: the key kind stands here twice: the first is in line 1",
+		"kind: List\nitems:\n- a: 1\nkind: List\n":    "f:4:1: duplicate key kind, first defined on line 1",
 		"items:\n- a: 1\nb: {\n":                      "f:4:1: ",
-		"items: [1]\n":                                "f:1:1: more than 1000000 values in one document: split it, or take less from the cluster at once",
+		"items: [1]\n":                                "f:1:1: more than 1000000 values in one document: split it, or export less at a time, for example with kubectl get -n NAMESPACE",
 		"items:\n  - a\n":                             "f:1:1: more than 1000000 values",
 		"items:\n- a\n...\nb: 1\n":                    "f:1:1: more than 1000000 values",
 		"a: 1\n":                                      "f:1:1: more than 1000000 values",

@@ -35,7 +35,7 @@ func TestLimitErrorsMatchThePlugin(t *testing.T) {
 
 func TestLongLinesAreTruncatedInErrors(t *testing.T) {
 	got := ReadLimits(strings.Repeat("ä", 1000))
-	if len(got) != 1 || len(got[0].Mistake) > 600 || !strings.Contains(got[0].Mistake, "\"... is no limit") {
+	if len(got) != 1 || len(got[0].Mistake) > 600 || !strings.Contains(got[0].Mistake, "\"... is not a valid limit") {
 		t.Errorf("got %+v", got)
 	}
 }

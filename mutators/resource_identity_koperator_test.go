@@ -24,7 +24,7 @@ func TestKoperatorIdentityBlockers(t *testing.T) {
 		name, spec, more string
 		want             verdict.Code
 	}{
-		{"nothing", "no blocker", "", verdict.PrincipalListener},
+		{"no blocker", "brokers: [{id: 0, brokerConfig: {}}]", "", verdict.PrincipalListener},
 		{"a group without brokers", "brokerConfigGroups: {a: {}}", "", verdict.PrincipalListener},
 		{"the inter-broker listener", "brokers: [{id: 0}]", ", usedForInnerBrokerCommunication: true", verdict.PrincipalNoFilter},
 		{"the operator's listener", "brokers: [{id: 0}]", ", usedForKafkaAdminCommunication: true", verdict.PrincipalNoFilter},

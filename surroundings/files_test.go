@@ -117,7 +117,7 @@ func TestInvalidMeshConfigErrorNamesTheConfigMap(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := NewFiles("istio-system", "")
 			err := f.Add(parse(t, configMap("istio-system", "istio-canary", mesh)))
-			if err == nil || !strings.Contains(err.Error(), "ConfigMap istio-system/istio-canary: reading the mesh configuration") {
+			if err == nil || !strings.Contains(err.Error(), "ConfigMap istio-system/istio-canary: parsing the mesh config") {
 				t.Errorf("got %v", err)
 			}
 			if delivery := f.Mesh(context.Background()).Delivery; delivery != DeliveryUnknown {

@@ -40,21 +40,21 @@ func TestCheckInterpretsResponses(t *testing.T) {
 		want     string
 		counts   bool
 	}{
-		{"a broker", target.Kafka, apiVersions(0, 61), "answers as Kafka, which knows 61 kinds of requests", true},
-		{"a broker with an error", target.Kafka, apiVersions(35, 1), "answers as Kafka, with error 35", false},
-		{"a broker without APIs", target.Kafka, apiVersions(0, 0), "answers as Kafka, but serves no requests", false},
-		{"a wrong correlation ID", target.Kafka, size(10) + size(1) + "\x00\x00\x00\x00\x00\x00", "answers, but not as Kafka", false},
-		{"an array longer than the response", target.Kafka, size(10) + size(correlation) + "\x00\x00\x7f\xff\xff\xff", "answers, but not as Kafka", false},
-		{"a session", target.ZooKeeper, session(4000, 7, "\x00"), "grants a session", true},
-		{"a session of an old server", target.ZooKeeper, session(4000, 7, ""), "grants a session", true},
-		{"a session that has expired", target.ZooKeeper, session(0, 0, "\x00"), "grants no session", false},
-		{"a negative timeout", target.ZooKeeper, session(1<<31, 7, "\x00"), "grants no session", false},
-		{"a read-only server", target.ZooKeeper, session(4000, 7, "\x01"), "without a quorum it only lets read", false},
-		{"a short response", target.ZooKeeper, size(20) + strings.Repeat("\x00", 20), "answers, but not as ZooKeeper", false},
-		{"a password of another size", target.ZooKeeper, strings.Replace(session(4000, 7, "\x00"), size(passwordSize), size(99), 1), "answers, but not as ZooKeeper", false},
-		{"an alert", target.TLS, "\x15\x03\x03\x00\x02\x02\x28", "answers, but refuses the TLS handshake", false},
-		{"a ServerHello and no more", target.TLS, "\x16\x03\x03\x00\x06\x02\x00\x00\x02\x03\x03", "answers with a TLS ServerHello", true},
-		{"another record", target.TLS, "\x17\x03\x03\x00\x01\x00", "answers, but not with TLS", false},
+		{"a broker", target.Kafka, apiVersions(0, 61), "responded as Kafka with 61 supported APIs", true},
+		{"a broker with an error", target.Kafka, apiVersions(35, 1), "responded as Kafka with error code 35", false},
+		{"a broker without APIs", target.Kafka, apiVersions(0, 0), "responded as Kafka but supports no APIs", false},
+		{"a wrong correlation ID", target.Kafka, size(10) + size(1) + "\x00\x00\x00\x00\x00\x00", "sent a response that is not Kafka's", false},
+		{"an array longer than the response", target.Kafka, size(10) + size(correlation) + "\x00\x00\x7f\xff\xff\xff", "sent a response that is not Kafka's", false},
+		{"a session", target.ZooKeeper, session(4000, 7, "\x00"), "granted a session", true},
+		{"a session of an old server", target.ZooKeeper, session(4000, 7, ""), "granted a session", true},
+		{"a session that has expired", target.ZooKeeper, session(0, 0, "\x00"), "granted no session", false},
+		{"a negative timeout", target.ZooKeeper, session(1<<31, 7, "\x00"), "granted no session", false},
+		{"a read-only server", target.ZooKeeper, session(4000, 7, "\x01"), "is read-only because it has no quorum", false},
+		{"a short response", target.ZooKeeper, size(20) + strings.Repeat("\x00", 20), "sent a response that is not ZooKeeper's", false},
+		{"a password of another size", target.ZooKeeper, strings.Replace(session(4000, 7, "\x00"), size(passwordSize), size(99), 1), "sent a response that is not ZooKeeper's", false},
+		{"an alert", target.TLS, "\x15\x03\x03\x00\x02\x02\x28", "rejected the TLS handshake", false},
+		{"a ServerHello and no more", target.TLS, "\x16\x03\x03\x00\x06\x02\x00\x00\x02\x03\x03", "responded with a TLS ServerHello", true},
+		{"another record", target.TLS, "\x17\x03\x03\x00\x01\x00", "sent a response that is not TLS", false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			port := serve(t, func(_ context.Context, conn net.Conn) {
@@ -90,7 +90,7 @@ func TestAnyTLSServerCountsAsUp(t *testing.T) {
 			defer server.Close()
 			at := netip.MustParseAddrPort(server.Listener.Addr().String())
 			answer, err := Check(t.Context(), to(target.TLS, "localhost", at.Port()))
-			if err != nil || answer != "answers with a TLS ServerHello" {
+			if err != nil || answer != "responded with a TLS ServerHello" {
 				t.Errorf("%q, %v", answer, err)
 			}
 		})

@@ -56,8 +56,8 @@ var hostile = []struct {
 	want   string
 }{
 	{"accepts and closes", func(context.Context, net.Conn) {}, false, "the connection"},
-	{"reads and closes", func(_ context.Context, conn net.Conn) { readRequest(conn) }, false, "closes the connection without an answer"},
-	{"accepts and is silent", func(ctx context.Context, _ net.Conn) { <-ctx.Done() }, true, "accepts a connection, but does not answer in time"},
+	{"reads and closes", func(_ context.Context, conn net.Conn) { readRequest(conn) }, false, "closed the connection without responding"},
+	{"accepts and is silent", func(ctx context.Context, _ net.Conn) { <-ctx.Done() }, true, "accepted the connection but did not respond in time"},
 	{"sends half a length prefix", func(_ context.Context, conn net.Conn) {
 		readRequest(conn)
 		_, _ = conn.Write([]byte{0, 0})
@@ -99,11 +99,11 @@ var hostile = []struct {
 	{"speaks HTTP", func(_ context.Context, conn net.Conn) {
 		readRequest(conn)
 		_, _ = io.WriteString(conn, "HTTP/1.1 400 Bad Request\r\n\r\n")
-	}, false, "answers, but not"},
+	}, false, "sent a response that is not"},
 	{"speaks first", func(ctx context.Context, conn net.Conn) {
 		_, _ = io.WriteString(conn, "220 mail.example.com ESMTP\r\n")
 		<-ctx.Done()
-	}, false, "answers, but not"},
+	}, false, "sent a response that is not"},
 	{"echoes", func(_ context.Context, conn net.Conn) { _, _ = io.Copy(conn, conn) }, false, ""},
 }
 
@@ -140,8 +140,8 @@ func TestMisbehavingServerFailsTheCheck(t *testing.T) {
 func TestUnreachableTargetErrors(t *testing.T) {
 	closed := uint16(port.Free(t, 1)[0])
 	for host, want := range map[string]string{
-		"127.0.0.1":       "refuses connections",
-		"nowhere.invalid": "name",
+		"127.0.0.1":       "refused the connection",
+		"nowhere.invalid": "resolve",
 	} {
 		if _, err := Check(t.Context(), to(target.Kafka, host, closed)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", host, err)

@@ -61,7 +61,7 @@ func TestOneTargetPerGroupMustRespond(t *testing.T) {
 	for line := range lines {
 		result = append(result, line)
 	}
-	for _, want := range []string{first.String() + " answers as Kafka", second.String() + " answers as Kafka", second.String() + " closes the connection"} {
+	for _, want := range []string{first.String() + " responded as Kafka", second.String() + " responded as Kafka", second.String() + " closed the connection"} {
 		if n := len(slices.DeleteFunc(slices.Clone(result), func(line string) bool { return !strings.HasPrefix(line, want) })); n != 1 {
 			t.Errorf("%q was logged %d times in %q", want, n, result)
 		}
@@ -79,7 +79,7 @@ func TestTimeoutListsUnresponsiveTargets(t *testing.T) {
 		t.Fatalf("%v", err)
 	}
 	text := err.Error()
-	if strings.Contains(text, open.String()) || !strings.HasPrefix(text, "no answer within 5s: "+closed.String()+" closes the connection without an answer, "+never.String()+" the name ") {
+	if strings.Contains(text, open.String()) || !strings.HasPrefix(text, "no response within 5s: "+closed.String()+" closed the connection without responding, "+never.String()+" ") || !strings.Contains(text, "resolve") {
 		t.Errorf("%s", text)
 	}
 }
@@ -97,7 +97,7 @@ func TestUnresponsiveTargetDoesNotDelayOthers(t *testing.T) {
 func TestShortTimeoutReportsTheLastResult(t *testing.T) {
 	port := serve(t, func(ctx context.Context, _ net.Conn) { <-ctx.Done() })
 	err := For(t.Context(), []target.Group{{to(target.Kafka, "127.0.0.1", port)}}, 50*time.Millisecond, func(string) {})
-	if err == nil || !strings.Contains(err.Error(), "accepts a connection, but does not answer in time") {
+	if err == nil || !strings.Contains(err.Error(), "accepted the connection but did not respond in time") {
 		t.Error(err)
 	}
 }

@@ -73,8 +73,8 @@ func TestOnlyUserSubmittedObjectsAreDenied(t *testing.T) {
 
 func TestDenialNamesRuleLocationAndNextStep(t *testing.T) {
 	response := send(t, newHarness(t, denying()).ValidateHandler(), orphan(t).String())
-	want := "refused by rules:\n  " + startsEarly + ": zookeeper may start before istio-proxy, and then has no network " +
-		"(metadata.annotations[\"proxy.istio.io/config\"])\nsluice explain RULE says how to put it right."
+	want := "denied by rules:\n  " + startsEarly + ": zookeeper may start before istio-proxy is ready and have no network " +
+		"(metadata.annotations[\"proxy.istio.io/config\"])\nRun sluice explain RULE to see how to fix a finding."
 	if response.Result.Message != want || response.Result.Code != 403 || response.Result.Reason != "Forbidden" {
 		t.Errorf("said %q, %d %s\nwant %q", response.Result.Message, response.Result.Code, response.Result.Reason, want)
 	}
@@ -86,10 +86,10 @@ func TestDenialNamesRuleLocationAndNextStep(t *testing.T) {
 func TestDenialMessageIsBounded(t *testing.T) {
 	findings := make([]verdict.Finding, 500)
 	for i := range findings {
-		findings[i] = verdict.Finding{Rule: "mesh/x", Action: verdict.ActionDeny, Message: "much is wrong\nhere", Path: fmt.Sprint("spec.containers[", i, "]")}
+		findings[i] = verdict.Finding{Rule: "mesh/x", Action: verdict.ActionDeny, Message: "something is wrong\nhere", Path: fmt.Sprint("spec.containers[", i, "]")}
 	}
 	why := denialMessage(verdict.Object{}, findings)
-	if len(why) > maxDenial+200 || !strings.Contains(why, "much is wrong here (spec.containers[0])") || !strings.Contains(why, " more\nsluice explain") {
+	if len(why) > maxDenial+200 || !strings.Contains(why, "something is wrong here (spec.containers[0])") || !strings.Contains(why, " more\nRun sluice explain") {
 		t.Errorf("%d bytes: %s", len(why), why)
 	}
 }
@@ -116,7 +116,7 @@ func TestHandlerAppliesWaivers(t *testing.T) {
 		allowed               bool
 	}{
 		{"a valid waiver", "[{rule: " + startsEarly + ", reason: why, expires: 2099-12-31}]", "", true},
-		{"an expired waiver", "[{rule: " + startsEarly + ", reason: why, expires: 2020-12-31}]", "sluice rule/waiver-expired: the waiver of " + startsEarly + " expired on 2020-12-31", false},
+		{"an expired waiver", "[{rule: " + startsEarly + ", reason: why, expires: 2020-12-31}]", "sluice rule/waiver-expired: the waiver for " + startsEarly + " expired on 2020-12-31", false},
 		{"an incomplete waiver", "[{rule: " + startsEarly + ", expires: 2099-12-31}]", "sluice rule/waiver-malformed: ", false},
 	} {
 		t.Run(test.name, func(t *testing.T) {

@@ -47,14 +47,14 @@ func TestOwnerGetsEachEventOnce(t *testing.T) {
 	for range 3 {
 		sendAllowed(t, d.MutateHandler(), owned(t, "2").String())
 	}
-	if len(recorded.list) != 1 || !strings.HasPrefix(recorded.list[0], "Normal SluicePatched: Changed its pods: ") || !strings.Contains(recorded.list[0], "quorum-listen/flipped") {
+	if len(recorded.list) != 1 || !strings.HasPrefix(recorded.list[0], "Normal SluicePatched: Patched pods: ") || !strings.Contains(recorded.list[0], "quorum-listen/flipped") {
 		t.Errorf("told %q", recorded.list)
 	}
 	if want := (corev1.ObjectReference{APIVersion: "apps/v1", Kind: "StatefulSet", Namespace: "kafka", Name: "zookeeper", UID: "2"}); recorded.owners[0] != want {
 		t.Errorf("told %+v", recorded.owners[0])
 	}
 	sendAllowed(t, d.ValidateHandler(), owned(t, "2").String())
-	if len(recorded.list) != 2 || !strings.HasPrefix(recorded.list[1], "Warning SluiceFound: Found in what it makes: ") || !strings.Contains(recorded.list[1], startsEarly) {
+	if len(recorded.list) != 2 || !strings.HasPrefix(recorded.list[1], "Warning SluiceFound: Findings in its pods or templates: ") || !strings.Contains(recorded.list[1], startsEarly) {
 		t.Errorf("told %q", recorded.list)
 	}
 }

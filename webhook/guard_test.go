@@ -117,7 +117,7 @@ func TestOverloadIsShedBeforeTheTimeout(t *testing.T) {
 	request.Header.Set("Content-Type", "application/json")
 	shed := httptest.NewRecorder()
 	handler.ServeHTTP(shed, request)
-	if shed.Code != http.StatusServiceUnavailable || !strings.Contains(shed.Body.String(), "too many reviews at a time") || d.count(MutatePath, Shed, "false") != 1 {
+	if shed.Code != http.StatusServiceUnavailable || !strings.Contains(shed.Body.String(), "too many concurrent reviews") || d.count(MutatePath, Shed, "false") != 1 {
 		t.Errorf("status %d: %s", shed.Code, shed.Body)
 	}
 	close(reviewer.release)

@@ -175,7 +175,7 @@ func TestShadowModeWarnsAndPatchesNothing(t *testing.T) {
 		t.Errorf("warnings: %q", response.Warnings)
 	}
 	for _, warning := range response.Warnings {
-		if !strings.HasPrefix(warning, "sluice ") || !strings.Contains(warning, ": not applied, shadow mode: ") {
+		if !strings.HasPrefix(warning, "sluice ") || !strings.Contains(warning, ": not applied in shadow mode: ") {
 			t.Errorf("warning: %q", warning)
 		}
 	}

@@ -56,7 +56,7 @@ func TestRunReportsStartupErrors(t *testing.T) {
 			_, o.KeyFile = writeCertificate(t, other, time.Now().Add(time.Hour))
 		}, []string{"private key does not match"}},
 		{"missing kubeconfig", func(o *Options) { o.Cluster.Kubeconfig = filepath.Join(directory, "no.config") }, []string{"kubeconfig", "no.config"}},
-		{"no cluster configured", func(o *Options) { o.Cluster.Kubeconfig = "" }, []string{"no cluster is known", "--kubeconfig"}},
+		{"no cluster configured", func(o *Options) { o.Cluster.Kubeconfig = "" }, []string{"no cluster configured", "--kubeconfig"}},
 		{"invalid kubeconfig", func(o *Options) { o.Cluster.Kubeconfig = garbage }, []string{"kubeconfig"}},
 		{"unreachable API server", func(*Options) {}, []string{"connecting to the cluster", closed, "--kubeconfig"}},
 	} {

@@ -115,13 +115,13 @@ func TestRoleAnnotationFillsInUnknownRoles(t *testing.T) {
 func TestInvalidRoleAnnotationsAreReported(t *testing.T) {
 	const two = `{name: app, image: x}, {name: logs, image: y}`
 	for _, test := range []struct{ name, annotations, containers, want string }{
-		{"no role", `sluice.dev/role: brokre`, `{name: app, image: x}`, `sluice.dev/role is "brokre", which is no role: use one of zookeeper, controller, broker,`},
-		{"an empty role", `sluice.dev/role: ""`, `{name: app, image: x}`, `is "", which is no role`},
-		{"a non-string role", `sluice.dev/role: [broker]`, `{name: app, image: x}`, `is ["broker"], which is no role`},
-		{"two incompatible roles", `sluice.dev/role: "broker,zookeeper"`, `{name: app, image: x}`, `which is no role`},
-		{"several containers", `sluice.dev/role: broker`, two, `sluice.dev/container must say which of them has the role broker: one of app, logs`},
-		{"a missing container", `sluice.dev/role: broker, sluice.dev/container: ap`, two, `sluice.dev/container is "ap", and there is no such container: use one of app, logs`},
-		{"a container without a role", `sluice.dev/container: app`, two, `sluice.dev/container without sluice.dev/role says nothing`},
+		{"no role", `sluice.dev/role: brokre`, `{name: app, image: x}`, `sluice.dev/role is "brokre", which is not a valid role: use one of zookeeper, controller, broker,`},
+		{"an empty role", `sluice.dev/role: ""`, `{name: app, image: x}`, `is "", which is not a valid role`},
+		{"a non-string role", `sluice.dev/role: [broker]`, `{name: app, image: x}`, `is ["broker"], which is not a valid role`},
+		{"two incompatible roles", `sluice.dev/role: "broker,zookeeper"`, `{name: app, image: x}`, `which is not a valid role`},
+		{"several containers", `sluice.dev/role: broker`, two, `set sluice.dev/container to the one with the role broker: one of app, logs`},
+		{"a missing container", `sluice.dev/role: broker, sluice.dev/container: ap`, two, `sluice.dev/container is "ap", but there is no such container: use one of app, logs`},
+		{"a container without a role", `sluice.dev/container: app`, two, `sluice.dev/container has no effect without sluice.dev/role`},
 		{"the proxy", `sluice.dev/role: broker, sluice.dev/container: istio-proxy`, `{name: istio-proxy, image: x}, {name: app, image: x}`, `there is no such container: use one of app`},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -143,8 +143,8 @@ func TestInvalidRoleAnnotationsAreReported(t *testing.T) {
 
 func TestRecognitionOverridesTheRoleAnnotation(t *testing.T) {
 	for _, test := range []struct{ role, container, want string }{
-		{"connect", `{name: app, image: "bitnami/zookeeper:3.9.0"}`, "container app has the role connect, but what can be seen of it has the role zookeeper (Bitnami ZooKeeper)"},
-		{"broker", `{name: app, image: "apache/kafka:3.9.0", env: [{name: KAFKA_PROCESS_ROLES, value: controller}]}`, "has the role broker, but what can be seen of it has the role controller"},
+		{"connect", `{name: app, image: "bitnami/zookeeper:3.9.0"}`, "container app has the role connect, but it was recognized as zookeeper (Bitnami ZooKeeper)"},
+		{"broker", `{name: app, image: "apache/kafka:3.9.0", env: [{name: KAFKA_PROCESS_ROLES, value: controller}]}`, "has the role broker, but it was recognized as controller"},
 	} {
 		root := documenttest.Parse(t, declaring("sluice.dev/role: "+test.role, test.container))
 		wrong := workload.Misdeclared(root, recognize(root))

@@ -227,13 +227,13 @@ func TestRouteAdviceNamesTheConfigMap(t *testing.T) {
 	state := configured(t, configMap("c", "zoo.cfg", "tickTime=3000\nquorumListenOnAllIPs=false"))
 	const spec = `{containers: [{name: zk, image: %q, command: [%s], volumeMounts: [{name: v, mountPath: /conf}]}], volumes: [{name: v, configMap: {name: %s}}]}`
 	for _, test := range []struct{ image, command, configMap, property, want string }{
-		{"zookeeper:3.9", "", "c", "quorumListenOnAllIPs", "the configuration is mounted at /conf, and the image ignores its variables then; make it quorumListenOnAllIPs=true in line 2 of zoo.cfg in ConfigMap c"},
-		{"zookeeper:3.9", "", "c", "x", "the configuration is mounted at /conf, and the image ignores its variables then; add x=true to zoo.cfg in ConfigMap c"},
-		{"zookeeper:3.9", "", "d", "x", "the configuration is mounted at /conf, and the image ignores its variables then; add x=true to zoo.cfg in ConfigMap d"},
-		{"x", "zkServer.sh, start-foreground, /conf/zoo.cfg", "c", "x", "only the configuration file can say it; add x=true to zoo.cfg in ConfigMap c"},
-		{"x", "zkServer.sh, start-foreground", "c", "x", "only the configuration file can say it; add x=true to zoo.cfg in ConfigMap c"},
-		{"zookeeper:3.9", "zkServer.sh, start-foreground", "c", "x", "the container's command does not run the start script that reads variables; add x=true to zoo.cfg in ConfigMap c"},
-		{"x", `sh, -c, "echo x=false > /zoo.cfg; zkServer.sh start-foreground /zoo.cfg"`, "c", "x", "only the configuration file can say it, which a script writes; let it write x=true"},
+		{"zookeeper:3.9", "", "c", "quorumListenOnAllIPs", "the config is mounted at /conf, so the image ignores its environment variables; change it to quorumListenOnAllIPs=true in line 2 of zoo.cfg in ConfigMap c"},
+		{"zookeeper:3.9", "", "c", "x", "the config is mounted at /conf, so the image ignores its environment variables; add x=true to zoo.cfg in ConfigMap c"},
+		{"zookeeper:3.9", "", "d", "x", "the config is mounted at /conf, so the image ignores its environment variables; add x=true to zoo.cfg in ConfigMap d"},
+		{"x", "zkServer.sh, start-foreground, /conf/zoo.cfg", "c", "x", "it can only be set in the config file; add x=true to zoo.cfg in ConfigMap c"},
+		{"x", "zkServer.sh, start-foreground", "c", "x", "it can only be set in the config file; add x=true to zoo.cfg in ConfigMap c"},
+		{"zookeeper:3.9", "zkServer.sh, start-foreground", "c", "x", "the container's command bypasses the start script that reads environment variables; add x=true to zoo.cfg in ConfigMap c"},
+		{"x", `sh, -c, "echo x=false > /zoo.cfg; zkServer.sh start-foreground /zoo.cfg"`, "c", "x", "it can only be set in the config file, which a script writes; make the script write x=true"},
 	} {
 		command := test.command
 		route := processIn(t, state, fmt.Sprintf(spec, test.image, command, test.configMap)).Route(test.property, "true")

@@ -73,8 +73,8 @@ func TestOperatorIsDetectedByLabels(t *testing.T) {
 
 func TestOperatorPodRoutePointsToTheResource(t *testing.T) {
 	for manifest, instead := range map[string]string{
-		koperatorPod: "Koperator makes this pod out of a KafkaCluster; set a=b in spec.readOnlyConfig of that resource",
-		strimziPod:   "Strimzi makes this pod out of a Kafka; set a=b in spec.kafka.config of that resource",
+		koperatorPod: "Koperator generates this pod from a KafkaCluster; set a=b in spec.readOnlyConfig of that resource",
+		strimziPod:   "Strimzi generates this pod from a Kafka; set a=b in spec.kafka.config of that resource",
 	} {
 		route := recognize(documenttest.Parse(t, manifest)).Processes[0].Route("a", "b")
 		if route.Kind != workload.RouteNone || route.Why != verdict.OperatorOwned || route.Instead != instead {

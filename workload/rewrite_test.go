@@ -175,7 +175,7 @@ func TestTheOptionsOfAStartScriptAreProperties(t *testing.T) {
 func TestAdviceForACommandThatWritesTheConfig(t *testing.T) {
 	p := process(t, container(`image: "zookeeper:3.9", command: [sh, -c, "echo a=b > /conf/zoo.cfg; exec zkServer.sh start-foreground"]`))
 	route := p.Route("quorumListenOnAllIPs", "true")
-	if route.Kind != workload.RouteScript || route.Why != verdict.ListenForeignCommand || !strings.HasSuffix(route.Instead, "add quorumListenOnAllIPs=true to what it writes") {
+	if route.Kind != workload.RouteScript || route.Why != verdict.ListenForeignCommand || !strings.HasSuffix(route.Instead, "add quorumListenOnAllIPs=true to the config that it writes") {
 		t.Errorf("route %+v", route)
 	}
 }

@@ -33,7 +33,7 @@ func TestLosingAListenerThatSiblingsHaveIsDenied(t *testing.T) {
 		"wrong trust domain": {edits{"identity: {", "identity: {trustDomain: cluster.local, "}, "trust domain is east.example"},
 		"phase moving":       {probe.and(phase("moving")), "principal-builder/probe"},
 		"rule turned off":    {probe.and(edits{"{identity: {", `{actions: {default: "off"}, identity: {`}), "principal-builder/probe"},
-		"unknown image":      {edits{"name: kafka,", "name: main,", "apache/kafka:4.1.0", "example/base:1", "KAFKA_", "X_"}, "does not recognise"},
+		"unknown image":      {edits{"name: kafka,", "name: main,", "apache/kafka:4.1.0", "example/base:1", "KAFKA_", "X_"}, "does not recognize"},
 
 		"no change":        {},
 		"phase plaintext":  {change: phase("plaintext")},

@@ -81,10 +81,10 @@ func TestEventErrors(t *testing.T) {
 		t.Fatal(err)
 	}
 	for want, r := range map[string]*apiServer{
-		"the pod's service account may not create events": forbidden,
-		"the API server answers 500":                      broken,
-		"the pod has no token of a service account":       noToken,
-		"no certificate of the API server's authority":    otherAuthority,
+		"the pod's service account is not allowed to create Events": forbidden,
+		"the API server returned 500":                               broken,
+		"the pod has no service account token":                      noToken,
+		"no CA certificate for the API server":                      otherAuthority,
 	} {
 		if err := r.event(t.Context(), "nobody answered", time.Now()); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("want %q, got %v", want, err)

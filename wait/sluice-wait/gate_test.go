@@ -66,11 +66,11 @@ func TestHookExitsWhenTheGateOpens(t *testing.T) {
 	s := socket()
 	done := startHook(t, s) // before the gate listens, which can happen in a pod too
 	startGate(t, s, "tls://"+server.Listener.Addr().String())
-	if got := <-done; got.code != 0 || !strings.Contains(got.stdout, "all that was waited for answered after") {
+	if got := <-done; got.code != 0 || !strings.Contains(got.stdout, "all dependencies responded after") {
 		t.Errorf("%+v", got)
 	}
 	for range 2 {
-		if code, stdout, _ := command(t.Context(), "probe", "--socket", s); code != 0 || !strings.Contains(stdout, "answered after") {
+		if code, stdout, _ := command(t.Context(), "probe", "--socket", s); code != 0 || !strings.Contains(stdout, "responded after") {
 			t.Errorf("the probe ends with %d: %s", code, stdout)
 		}
 	}
@@ -80,12 +80,12 @@ func TestHookExitsWhenTheGateOpens(t *testing.T) {
 func TestTimeoutReleasesTheHookAndFailsOneProbe(t *testing.T) {
 	s := socket()
 	startGate(t, s, "--timeout", "50ms", silent)
-	if got := <-startHook(t, s); got.code != 0 || !strings.Contains(got.stdout, "starts without what it needs: no answer within 50ms: "+silent) {
+	if got := <-startHook(t, s); got.code != 0 || !strings.Contains(got.stdout, "without its dependencies: no response within 50ms: "+silent) {
 		t.Errorf("%+v", got)
 	}
 	for _, want := range []int{exitTimeout, 0, 0} {
 		code, stdout, _ := command(t.Context(), "probe", "--socket", s)
-		if code != want || !strings.HasPrefix(stdout, "the application starts without what it needs: no answer within 50ms: "+silent) {
+		if code != want || !strings.HasPrefix(stdout, "starting the application without its dependencies: no response within 50ms: "+silent) {
 			t.Errorf("the probe ends with %d, want %d: %s", code, want, stdout)
 		}
 	}
@@ -113,7 +113,7 @@ func TestGateWithInvalidArgumentsOpensAndKeepsRunning(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := socket()
 			end := startGate(t, s, arguments...)
-			if got := <-startHook(t, s); got.code != 0 || !strings.Contains(got.stdout, "cannot wait, so the application starts at once") {
+			if got := <-startHook(t, s); got.code != 0 || !strings.Contains(got.stdout, "cannot wait, starting the application immediately") {
 				t.Errorf("%+v", got)
 			}
 			code, stdout, _ := command(t.Context(), "probe", "--socket", s)

@@ -61,15 +61,15 @@ func TestWaitFailsOnlyWithTheFailFlag(t *testing.T) {
 		code      int
 		says      string
 	}{
-		{"a response", []string{answering}, 0, "all that was waited for answered after"},
-		{"one of two", []string{silent + "," + answering}, 0, "all that was waited for answered after"},
-		{"no response", []string{"--timeout", "50ms", silent}, 0, "the application starts without what it needs: no answer within 50ms: " + silent},
-		{"no response, with --fail", []string{"--fail", "--timeout", "50ms", answering, silent}, 1, "no answer within 50ms: " + silent},
-		{"no target", nil, 0, "cannot wait, so the application starts at once: there is no target"},
-		{"no target, with --fail", []string{"-fail"}, 2, "there is no target"},
+		{"a response", []string{answering}, 0, "all dependencies responded after"},
+		{"one of two", []string{silent + "," + answering}, 0, "all dependencies responded after"},
+		{"no response", []string{"--timeout", "50ms", silent}, 0, "starting the application without its dependencies: no response within 50ms: " + silent},
+		{"no response, with --fail", []string{"--fail", "--timeout", "50ms", answering, silent}, 1, "no response within 50ms: " + silent},
+		{"no target", nil, 0, "cannot wait, starting the application immediately: no target given"},
+		{"no target, with --fail", []string{"-fail"}, 2, "no target given"},
 		{"an unknown flag", []string{"--later", silent}, 0, "flag provided but not defined: -later"},
 		{"an unknown flag, with --fail", []string{"--later", "--fail", silent}, 2, "flag provided but not defined: -later"},
-		{"a zero timeout", []string{"--timeout", "0s", silent}, 0, "a time-out of 0s is none"},
+		{"a zero timeout", []string{"--timeout", "0s", silent}, 0, "invalid timeout 0s"},
 		{"an invalid target", []string{"kafka:x"}, 0, `"kafka:x": the port`},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -119,7 +119,7 @@ func TestTerminationLogIsNotCreated(t *testing.T) {
 func TestWaitExitsOnCancellation(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if code, stdout, _ := command(ctx, "wait", "--fail", silent); code != 0 || !strings.Contains(stdout, "told to stop before anything answered") {
+	if code, stdout, _ := command(ctx, "wait", "--fail", silent); code != 0 || !strings.Contains(stdout, "stopped before the dependencies responded") {
 		t.Errorf("exit code %d, output:\n%s", code, stdout)
 	}
 }
@@ -130,10 +130,10 @@ func TestUsage(t *testing.T) {
 		code           int
 		stdout, stderr string
 	}{
-		{"", 2, "", "say what to do: wait, gate, hook, probe or version"},
-		{"sleep", 2, "", `"sleep" is none of`},
-		{"--help", 0, "examples:", ""},
-		{"gate -h", 0, "examples:", ""},
+		{"", 2, "", "missing command: use wait, gate, hook, probe or version"},
+		{"sleep", 2, "", `unknown command "sleep"`},
+		{"--help", 0, "Examples:", ""},
+		{"gate -h", 0, "Examples:", ""},
 		{"version", 0, "sluice-wait ", ""},
 		{"probe --later", 2, "", "flag provided but not defined"},
 		{"hook --later", 0, "flag provided but not defined", ""},

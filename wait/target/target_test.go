@@ -28,23 +28,23 @@ func TestTargetsRoundTrip(t *testing.T) {
 
 func TestParseRejectsInvalidTargets(t *testing.T) {
 	for text, want := range map[string]string{
-		"":                              "write host:port",
-		"kafka":                         "write host:port",
-		"kafka://kafka":                 "write host:port",
-		"http://kafka:80":               `"http" is none of kafka, zookeeper and tls`,
-		"PLAINTEXT://kafka:9092":        `"PLAINTEXT" is none of`,
-		"kafka:0":                       "the port is a number from 1 to 65535",
-		"kafka:65536":                   "the port is a number",
-		"kafka:-1":                      "the port is a number",
-		"kafka:clients":                 "the port is a number",
-		":9092":                         `"" is neither the name of a host nor an IP address`,
-		"kafka..events:9092":            "is neither the name",
-		".kafka:9092":                   "is neither the name",
-		"kaf ka:9092":                   "is neither the name",
-		"kafka/events:9092":             "is neither the name",
-		"$(HOST):9092":                  "is neither the name",
-		"2001:db8::7:9092":              "write host:port",
-		strings.Repeat("a", 254) + ":1": "is neither the name",
+		"":                              "expected host:port",
+		"kafka":                         "expected host:port",
+		"kafka://kafka":                 "expected host:port",
+		"http://kafka:80":               `unknown protocol "http"; use kafka, zookeeper or tls`,
+		"PLAINTEXT://kafka:9092":        `unknown protocol "PLAINTEXT"`,
+		"kafka:0":                       "the port must be a number from 1 to 65535",
+		"kafka:65536":                   "the port must be a number",
+		"kafka:-1":                      "the port must be a number",
+		"kafka:clients":                 "the port must be a number",
+		":9092":                         `"" is not a valid hostname or IP address`,
+		"kafka..events:9092":            "is not a valid hostname",
+		".kafka:9092":                   "is not a valid hostname",
+		"kaf ka:9092":                   "is not a valid hostname",
+		"kafka/events:9092":             "is not a valid hostname",
+		"$(HOST):9092":                  "is not a valid hostname",
+		"2001:db8::7:9092":              "expected host:port",
+		strings.Repeat("a", 254) + ":1": "is not a valid hostname",
 	} {
 		if _, err := Parse(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v", text, err)
@@ -61,12 +61,12 @@ func TestParseGroups(t *testing.T) {
 
 func TestParseGroupsReportsAllErrors(t *testing.T) {
 	for text, want := range map[string][]string{
-		"":                                 {"there is no target"},
-		";\n;":                             {"there is no target"},
-		"a:1,,b:2":                         {`"": write host:port`},
+		"":                                 {"no target given"},
+		";\n;":                             {"no target given"},
+		"a:1,,b:2":                         {`"": expected host:port`},
 		"a:x;b:y,c:1":                      {`"a:x"`, `"b:y"`},
-		strings.Repeat("a:1,", 64) + "a:1": {"65 targets are more than the 64"},
-		strings.Repeat("a:1;", 16) + "a:1": {"17 groups are more than the 16"},
+		strings.Repeat("a:1,", 64) + "a:1": {"too many targets in a group: 65, the limit is 64"},
+		strings.Repeat("a:1;", 16) + "a:1": {"too many groups: 17, the limit is 16"},
 	} {
 		_, err := ParseGroups(text)
 		for _, part := range want {
