@@ -77,7 +77,7 @@ starts: [{program: x.sh, anywhere: true}]
 serviceLinks: ignored
 `
 	if _, err := readDistribution([]byte(row)); err != nil {
-		t.Fatalf("a right row: %v", err)
+		t.Fatalf("a valid entry: %v", err)
 	}
 	for _, test := range []struct{ change, to, want string }{
 		{"title: X", "titel: X", "titel"},

@@ -52,10 +52,10 @@ func trusted(t *testing.T, now time.Time, s *state, leaf *tls.Certificate, names
 func TestFirstReplicaCreatesCAAndLeaf(t *testing.T) {
 	s, steps := after(t, epoch, state{}, state{})
 	if len(s.authorities) != 1 || len(steps) != 2 {
-		t.Errorf("%d authorities; %v", len(s.authorities), steps)
+		t.Errorf("%d CAs; %v", len(s.authorities), steps)
 	}
 	if got := s.authorities[0]; got.NotAfter != epoch.Add(lifetimes.Authority) || got.NotBefore != epoch.Add(-time.Hour) || !got.MaxPathLenZero {
-		t.Errorf("the authority is valid from %s to %s", got.NotBefore, got.NotAfter)
+		t.Errorf("the CA is valid from %s to %s", got.NotBefore, got.NotAfter)
 	}
 	if got := s.leaf.Leaf; got.NotAfter != epoch.Add(lifetimes.Leaf) || got.IsCA || !slices.Equal(got.ExtKeyUsage, []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}) {
 		t.Errorf("the leaf is valid from %s to %s", got.NotBefore, got.NotAfter)
@@ -72,7 +72,7 @@ func TestRenewalAfterTwoThirdsOfTheLifetime(t *testing.T) {
 		t.Errorf("the leaf was not renewed: %v", steps)
 	}
 	if s, steps = after(t, epoch.Add(40*24*time.Hour), first, state{}); len(s.authorities) != 2 || s.authorities[1] != first.authorities[0] {
-		t.Errorf("the authority was not renewed: %v", steps)
+		t.Errorf("the CA was not renewed: %v", steps)
 	}
 }
 
@@ -83,15 +83,15 @@ func TestCARotationOverlaps(t *testing.T) {
 
 	published, _ := after(t, due, before, state{})
 	if len(published.authorities) != 2 || published.leaf != before.leaf {
-		t.Fatalf("%d authorities, or another leaf", len(published.authorities))
+		t.Fatalf("%d CAs, or the leaf changed", len(published.authorities))
 	}
 	settled := due.Add(lifetimes.Settle)
 	if s, _ := after(t, settled.Add(-time.Second), published, state{}); s.leaf != before.leaf {
-		t.Error("the new authority signed before it had settled")
+		t.Error("the new CA signed before it had settled")
 	}
 	signed, _ := after(t, settled, published, state{})
 	if signed.leaf == before.leaf || issuer(signed.leaf.Leaf, signed.authorities) != 0 {
-		t.Error("the new authority does not sign once it has settled")
+		t.Error("the new CA does not sign once it has settled")
 	}
 	// Replicas that have not reconciled yet still serve the old leaf.
 	trusted(t, before.leaf.Leaf.NotAfter.Add(-time.Second), &signed, before.leaf, wanted...)
@@ -119,7 +119,7 @@ func TestLostPartsAreRecreatedWhileServing(t *testing.T) {
 				t.Errorf("the leaf was replaced: %v", steps)
 			}
 			if s, _ := after(t, later.Add(2*lifetimes.Settle), s, held); issuer(s.leaf.Leaf, s.authorities) != 0 {
-				t.Error("the new authority never signs")
+				t.Error("the new CA never signs")
 			}
 			// A replica that has just started holds no certificate.
 			after(t, later, stored, state{})
@@ -165,10 +165,10 @@ func TestBundleSizeIsBounded(t *testing.T) {
 		s, _ = after(t, epoch.Add(time.Duration(i)*time.Minute), lost, held)
 	}
 	if len(s.authorities) > maxAuthorities || s.leaf != held.leaf {
-		t.Errorf("%d authorities, or another leaf", len(s.authorities))
+		t.Errorf("%d CAs, or the leaf changed", len(s.authorities))
 	}
 	if s, _ := after(t, epoch.Add(8*24*time.Hour), s, held); len(s.authorities) > 1 {
-		t.Errorf("%d authorities stay", len(s.authorities))
+		t.Errorf("%d CAs remain", len(s.authorities))
 	}
 }
 
@@ -192,15 +192,15 @@ func TestDecodeKeepsValidParts(t *testing.T) {
 	}{
 		{"good", authoritiesKey, good[authoritiesKey], 1, true, true, false},
 		{"no authorities", authoritiesKey, nil, 0, true, true, false},
-		{"garbage for authorities", authoritiesKey, garbage, 0, true, true, true},
-		{"an authority and garbage", authoritiesKey, append(slices.Clone(good[authoritiesKey]), garbage...), 1, true, true, true},
-		{"a leaf for an authority", authoritiesKey, good[leafKey], 0, true, true, true},
-		{"a key for an authority", authoritiesKey, good[signerKey], 0, true, true, true},
+		{"garbage instead of CAs", authoritiesKey, garbage, 0, true, true, true},
+		{"a CA and garbage", authoritiesKey, append(slices.Clone(good[authoritiesKey]), garbage...), 1, true, true, true},
+		{"a leaf instead of a CA", authoritiesKey, good[leafKey], 0, true, true, true},
+		{"a key instead of a CA", authoritiesKey, good[signerKey], 0, true, true, true},
 		{"too many authorities", authoritiesKey, bytes.Repeat(good[authoritiesKey], 20), maxAuthorities, true, true, true},
 		{"no signer", signerKey, nil, 1, false, true, false},
 		{"garbage for the signer", signerKey, garbage, 1, false, true, true},
 		{"another CA's key", signerKey, foreign[signerKey], 1, false, true, true},
-		{"a certificate for the signer", signerKey, good[leafKey], 1, false, true, true},
+		{"a certificate instead of the signing key", signerKey, good[leafKey], 1, false, true, true},
 		{"no leaf", leafKey, nil, 1, true, false, true},
 		{"garbage for the leaf", leafKey, garbage, 1, true, false, true},
 		{"the key of another leaf", leafKeyKey, foreign[leafKeyKey], 1, true, false, true},
@@ -210,7 +210,7 @@ func TestDecodeKeepsValidParts(t *testing.T) {
 			data[test.key] = test.value
 			got, err := decode(data)
 			if len(got.authorities) != test.authorities || (got.signer != nil) != test.signer || (got.leaf != nil) != test.leaf || (err != nil) != test.complains {
-				t.Errorf("%d authorities, signer %t, leaf %t, %v", len(got.authorities), got.signer != nil, got.leaf != nil, err)
+				t.Errorf("%d CAs, signer %t, leaf %t, %v", len(got.authorities), got.signer != nil, got.leaf != nil, err)
 			}
 			if err != nil && !strings.Contains(err.Error(), ".crt") && !strings.Contains(err.Error(), ".key") {
 				t.Errorf("the error does not name the key: %v", err)

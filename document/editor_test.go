@@ -83,7 +83,7 @@ func TestEditorChangesTheTreeAndRecordsOperations(t *testing.T) {
 			for _, n := range allNodes(root) {
 				for _, child := range n.Children {
 					if child.Parent() != n {
-						t.Errorf("%s has another parent", child.Path(root))
+						t.Errorf("%s has the wrong parent", child.Path(root))
 					}
 				}
 			}

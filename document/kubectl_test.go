@@ -247,6 +247,6 @@ func TestDocumentsMatchKubectl(t *testing.T) {
 		}
 	})
 	if accepted < generated/2 {
-		t.Errorf("of %d generated documents only %d could be read", generated, accepted)
+		t.Errorf("generated %d documents, but only %d could be parsed", generated, accepted)
 	}
 }

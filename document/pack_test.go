@@ -20,7 +20,7 @@ func comparePacked(t fataler, doc *Document) {
 			t.Fatalf("%s is %+v, not %+v", n.Path(copied.Root), n, other)
 		}
 		if other := moved[i]; n.Key != other.Key || n.Value != other.Value || doc.Position(n) != apart.Position(other) {
-			t.Fatalf("apart, %s is %+v at %v, not %v", n.Path(copied.Root), other, apart.Position(other), doc.Position(n))
+			t.Fatalf("parsed separately, %s is %+v at %v, not %v", n.Path(copied.Root), other, apart.Position(other), doc.Position(n))
 		}
 	}
 }

@@ -46,7 +46,7 @@ func TestRemovedEntriesTakeTheirLinesWithThem(t *testing.T) {
 }
 
 func TestOneRemovalKeepsAllOtherBytes(t *testing.T) {
-	removed, refused := 0, 0
+	removed, rejected := 0, 0
 	rapid.Check(t, func(t *rapid.T) {
 		data := []byte(shapes(t))
 		for doc, err := range Read(NewFile("f", data)) {
@@ -61,7 +61,7 @@ func TestOneRemovalKeepsAllOtherBytes(t *testing.T) {
 			removed++
 			spliced, err := Splice(doc)
 			if err != nil {
-				refused++
+				rejected++
 				if !bytes.ContainsAny(data, "*&!?#") {
 					t.Fatalf("rejected: %v\n%s\nto become %s", err, data, wanted)
 				}
@@ -73,8 +73,8 @@ func TestOneRemovalKeepsAllOtherBytes(t *testing.T) {
 			}
 		}
 	})
-	if removed == 0 || refused > removed/4 {
-		t.Errorf("%d of %d removals were rejected", refused, removed)
+	if removed == 0 || rejected > removed/4 {
+		t.Errorf("%d of %d removals were rejected", rejected, removed)
 	}
 }
 

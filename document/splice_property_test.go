@@ -143,7 +143,7 @@ func isSubsequence(text, longer []byte) bool {
 }
 
 func TestSplicedDocumentsReadAsTheirTreesAndKeepAllOtherBytes(t *testing.T) {
-	edited, refused := 0, 0
+	edited, rejected := 0, 0
 	rapid.Check(t, func(t *rapid.T) {
 		data := []byte(shapes(t))
 		for doc, err := range Read(NewFile("f", data)) {
@@ -165,7 +165,7 @@ func TestSplicedDocumentsReadAsTheirTreesAndKeepAllOtherBytes(t *testing.T) {
 				if _, ok := errors.AsType[*SpliceError](err); !ok {
 					t.Fatalf("%T is not a SpliceError: %v", err, err)
 				}
-				refused++
+				rejected++
 				if !bytes.ContainsAny(data, "*&!") {
 					t.Fatalf("rejected: %v\n%s\nto become %s", err, data, wanted)
 				}
@@ -180,8 +180,8 @@ func TestSplicedDocumentsReadAsTheirTreesAndKeepAllOtherBytes(t *testing.T) {
 			}
 		}
 	})
-	if edited == 0 || refused > edited/4 {
-		t.Errorf("%d of %d edited documents were rejected", refused, edited)
+	if edited == 0 || rejected > edited/4 {
+		t.Errorf("%d of %d edited documents were rejected", rejected, edited)
 	}
 }
 

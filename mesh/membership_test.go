@@ -43,7 +43,7 @@ func TestMembershipMatchesTheInjector(t *testing.T) {
 			mesh.Yes, "namespace kafka has the label istio.io/rev=canary", ""},
 		{"istio-injection overrides the revision label", "spec: {}", namespaceLabels{"istio-injection": "disabled", "istio.io/rev": "canary"},
 			mesh.No, "namespace kafka has the label istio-injection=disabled", ""},
-		{"a silent namespace", "spec: {}", namespaceLabels{},
+		{"an unlabeled namespace", "spec: {}", namespaceLabels{},
 			mesh.No, "neither namespace kafka nor the pod enables sidecar injection", ""},
 		{"an ambient namespace", "spec: {}", namespaceLabels{"istio.io/dataplane-mode": "ambient"},
 			mesh.No, "namespace kafka is in ambient mode, which has no sidecars", ""},

@@ -57,7 +57,7 @@ func TestPeerModePrecedence(t *testing.T) {
 				t.Errorf("got %s of %s, knowledge %d", got.Mode, got.Policy.Root.At("metadata", "name").Text(), known)
 			}
 			if known == surroundings.Found && got.Node.Text() != test.mode {
-				t.Errorf("it is written at %v", got.Node)
+				t.Errorf("located at %v", got.Node)
 			}
 		})
 	}

@@ -30,7 +30,7 @@ func TestProxyConfigIsReadAsIstioReadsIt(t *testing.T) {
 		{"JSON", `{"holdApplicationUntilProxyStarts": true}`, reading{hold: true, holdSet: true}},
 		{"YAML", "holdApplicationUntilProxyStarts: true\n", reading{hold: true, holdSet: true}},
 		{"a YAML 1.1 boolean", "holdApplicationUntilProxyStarts: yes", reading{hold: true, holdSet: true}},
-		{"a refusal", "holdApplicationUntilProxyStarts: false", reading{holdSet: true}},
+		{"set to false", "holdApplicationUntilProxyStarts: false", reading{holdSet: true}},
 		{"a null", "holdApplicationUntilProxyStarts: null", reading{}},
 		{"the protobuf names", "{hold_application_until_proxy_starts: true, termination_drain_duration: 1m}",
 			reading{hold: true, holdSet: true, drain: time.Minute, drainSet: true}},
@@ -75,7 +75,7 @@ func TestInvalidProxyConfigIsAnError(t *testing.T) {
 		{"metadata as a list", "proxyMetadata: []", "mapping of strings"},
 		{"metadata without quotes", "proxyMetadata: {EXIT_ON_ZERO_ACTIVE_CONNECTIONS: true}", "put it in quotes"},
 		{"a drain without a unit", "terminationDrainDuration: 30", `such as "30s"`},
-		{"a drain in words", "terminationDrainDuration: long", `"long"`},
+		{"a non-numeric drain", "terminationDrainDuration: long", `"long"`},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {

@@ -38,7 +38,7 @@ func TestExpectedSidecar(t *testing.T) {
 		name, pod string
 		want      mesh.SidecarKind
 	}{
-		{"nothing said", "spec: {}", mesh.NoSidecar},
+		{"unset", "spec: {}", mesh.NoSidecar},
 		{"native by annotation", "metadata: {annotations: {sidecar.istio.io/nativeSidecar: 'true'}}", mesh.NativeSidecar},
 		{"classic by annotation", "metadata: {annotations: {sidecar.istio.io/nativeSidecar: 'false'}}", mesh.ClassicSidecar},
 		{"nonsense", "metadata: {annotations: {sidecar.istio.io/nativeSidecar: 'yes'}}", mesh.NoSidecar},
@@ -87,7 +87,7 @@ func TestPollsProxy(t *testing.T) {
 		t.Error("the variable is not recognized")
 	}
 	if mesh.PollsProxy(documenttest.Parse(t, "env: [{name: ENVOY_SIDECAR_STATUS, value: injected}]")) {
-		t.Error("a fixed value counts, too")
+		t.Error("a fixed value was treated as polling")
 	}
 }
 

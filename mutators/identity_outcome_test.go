@@ -11,9 +11,9 @@ import (
 
 // summarize runs the webhook's steps, and returns the pod's identity annotation and the
 // principal-builder codes in its summary.
-func summarize(t *testing.T, manifest string, s settings.Settings, world surroundings.Surroundings) (outcome, summary string, root *document.Node) {
+func summarize(t *testing.T, manifest string, s settings.Settings, objects surroundings.Surroundings) (outcome, summary string, root *document.Node) {
 	t.Helper()
-	review, root := mutate(t, manifest, s, world)
+	review, root := mutate(t, manifest, s, objects)
 	Summarise(t.Context(), review, true)
 	annotations := root.At("metadata", "annotations")
 	var ours []string

@@ -33,7 +33,7 @@ func documents(t *testing.T, stream string) *surroundings.Files {
 	t.Helper()
 	state := surroundings.NewFiles("istio-system", "streams")
 	stream += "\n---\napiVersion: v1\nkind: Namespace\nmetadata: {name: streams, labels: {istio-injection: enabled}}\n"
-	for doc, err := range document.Read(document.NewFile("world.yaml", []byte(stream))) {
+	for doc, err := range document.Read(document.NewFile("objects.yaml", []byte(stream))) {
 		if err == nil {
 			err = state.Add(doc)
 		}
@@ -131,8 +131,8 @@ func mutual(service string) string {
 
 func TestABrokerWaitsForItsQuorum(t *testing.T) {
 	for _, test := range []struct {
-		name, container, world string
-		outcome                string
+		name, container, objects string
+		outcome                  string
 		// targets are the expected arguments of the wait container.
 		targets string
 	}{
@@ -179,7 +179,7 @@ func TestABrokerWaitsForItsQuorum(t *testing.T) {
 		{"ZooKeeper", zooKeeperServer, "", "", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			state := cluster{documents(t, streamsServices+test.world)}
+			state := cluster{documents(t, streamsServices+test.objects)}
 			review, root := mutate(t, manifest("labels: {app: own}", native, "", test.container), orderingSettings(), state)
 			if got := outcomes(review, "init-ordering"); got != test.outcome {
 				t.Errorf("got %q, want %q: %v %v", got, test.outcome, review.Changes, review.Skips)

@@ -69,17 +69,17 @@ func injected(annotations ...string) surroundings.Surroundings {
 }
 
 // mutate runs all mutators over a manifest.
-func mutate(t *testing.T, manifest string, s settings.Settings, world surroundings.Surroundings) (*Review, *document.Node) {
+func mutate(t *testing.T, manifest string, s settings.Settings, state surroundings.Surroundings) (*Review, *document.Node) {
 	t.Helper()
 	for doc, err := range document.Read(document.NewFile("pod.yaml", []byte(manifest))) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		w := workload.Recognise(t.Context(), doc.Root, "", world)
+		w := workload.Recognise(t.Context(), doc.Root, "", state)
 		if w == nil {
-			t.Fatal("the pod was not recognised")
+			t.Fatal("the pod was not recognized")
 		}
-		review := NewReview(w, document.NewEditor(doc.Root), &s, world, w.Object.Namespace)
+		review := NewReview(w, document.NewEditor(doc.Root), &s, state, w.Object.Namespace)
 		All().Mutate(t.Context(), review)
 		return review, doc.Root
 	}
@@ -242,7 +242,7 @@ func TestModePrecedence(t *testing.T) {
 		name        string
 		annotations string
 		settings    settings.Settings
-		world       surroundings.Surroundings
+		state       surroundings.Surroundings
 		links       string // outcome of service-links
 		hold        string // outcome of hold-application
 		skipped     string // the codes of "sluice", if any
@@ -264,7 +264,7 @@ func TestModePrecedence(t *testing.T) {
 		{"an unknown namespace blocks nothing", "", settings.Default(), surroundings.None{}, "disabled", "set", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			review, _ := mutate(t, pod(test.annotations, ""), test.settings, test.world)
+			review, _ := mutate(t, pod(test.annotations, ""), test.settings, test.state)
 			for mutator, want := range map[string]string{"service-links": test.links, "hold-application": test.hold, "sluice": test.skipped} {
 				if got := outcomes(review, mutator); got != want {
 					t.Errorf("%s: got %q, want %q", mutator, got, want)

@@ -39,10 +39,10 @@ func TestClientMetricsReplaceOnlyBuiltInClasses(t *testing.T) {
 			}
 			reported := outcomes(review, "principal-builder")
 			if limited := value("KAFKA_SLUICE_CLIENTS_LIMITS") != ""; limited == test.left || limited != (named(root.At("spec", "volumes"), limitsVolume) != nil) {
-				t.Errorf("limited: %t; it said %s", limited, reported)
+				t.Errorf("limited: %t; reported %s", limited, reported)
 			}
 			if strings.Contains(reported, clientsLeft) != test.left {
-				t.Errorf("it said %s", reported)
+				t.Errorf("reported %s", reported)
 			}
 		})
 	}

@@ -41,7 +41,7 @@ spec:
     - {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "0@kafka-0.kafka:9093"}
 `
 
-const world = `
+const objects = `
 apiVersion: v1
 kind: Service
 metadata: {name: kafka, namespace: streams}
@@ -102,18 +102,18 @@ func TestListenerIsConvertedOnlyIfItGetsTheHeader(t *testing.T) {
 		permissive   = "spec: {mtls: {mode: PERMISSIVE}}"
 		disable      = "spec: {mtls: {mode: DISABLE}}"
 		ownStrict    = "---\napiVersion: security.istio.io/v1\nkind: PeerAuthentication\nmetadata: {name: kafka, namespace: streams}\nspec: {selector: {matchLabels: {app: kafka}}, mtls: {mode: STRICT}}\n"
-		dial         = "---\napiVersion: networking.istio.io/v1\nkind: DestinationRule\nmetadata: {name: kafka, namespace: streams}\nspec: {host: kafka.streams.svc.cluster.local, trafficPolicy: {tls: {mode: MODE}}}\n"
+		meshRule     = "---\napiVersion: networking.istio.io/v1\nkind: DestinationRule\nmetadata: {name: kafka, namespace: streams}\nspec: {host: kafka.streams.svc.cluster.local, trafficPolicy: {tls: {mode: MODE}}}\n"
 		elsewhere    = "rootNamespace: istio-config"
 		noController = ", {name: tcp-controller, port: 9093}"
 	)
 	all, none := listenerPorts, []int(nil)
 	type edits []string // pairs of old and new text
 	for _, test := range []struct {
-		name       string
-		pod, world edits
-		filters    string
-		ports      []int
-		wantSkips  string
+		name         string
+		pod, objects edits
+		filters      string
+		ports        []int
+		wantSkips    string
 	}{
 		{name: "the base case", ports: all},
 		{name: "a port is in excludeInboundPorts", pod: edits{annotation, traffic + `excludeInboundPorts: "8080, 9092"`}, ports: []int{9093, 9094}, wantSkips: "-excluded-port"},
@@ -130,26 +130,26 @@ func TestListenerIsConvertedOnlyIfItGetsTheHeader(t *testing.T) {
 		{name: "interception mode NONE", pod: edits{annotation, "sidecar.istio.io/interceptionMode: NONE"}, ports: none, wantSkips: "-redirection"},
 		{name: "TPROXY in the proxy's environment", pod: edits{"value: REDIRECT", "value: TPROXY"}, ports: none, wantSkips: "-redirection"},
 		{name: "TPROXY in the pod's proxy config", pod: edits{annotation, `proxy.istio.io/config: "interceptionMode: 1"`, mode, "", variable, ""}, ports: none, wantSkips: "-redirection"},
-		{name: "TPROXY in the mesh config", pod: edits{mode, "", variable, ""}, world: edits{"interceptionMode: REDIRECT", "interceptionMode: TPROXY"}, ports: none, wantSkips: "-redirection"},
+		{name: "TPROXY in the mesh config", pod: edits{mode, "", variable, ""}, objects: edits{"interceptionMode: REDIRECT", "interceptionMode: TPROXY"}, ports: none, wantSkips: "-redirection"},
 		{name: "REDIRECT in the mesh config", pod: edits{mode, "", variable, ""}, ports: all},
 		{name: "the broker runs with the proxy's UID", pod: edits{"subdomain: kafka", "securityContext: {runAsUser: 1337}"}, ports: none, wantSkips: "-redirection"},
-		{name: "no Service exposes one of the ports", world: edits{noController, ""}, ports: []int{9092, 9094}, wantSkips: "-no-service"},
-		{name: "mTLS is disabled", world: edits{permissive, disable}, ports: none, wantSkips: "-no-mtls -no-mtls -no-mtls"},
-		{name: "mTLS is disabled on one port", world: edits{permissive, "spec: {selector: {matchLabels: {app: kafka}}, portLevelMtls: {9093: {mode: DISABLE}}}"}, ports: []int{9092, 9094}, wantSkips: "-no-mtls"},
-		{name: "mTLS is disabled for clients", world: edits{permissive, disable + "\n" + ownStrict}, ports: none, wantSkips: "-no-mtls -no-mtls -no-mtls"},
-		{name: "auto mTLS is disabled", world: edits{"rootNamespace: istio-system", "enableAutoMtls: false"}, ports: none, wantSkips: "-no-mtls -no-mtls -no-mtls"},
-		{name: "a DestinationRule enables mTLS", world: edits{permissive, disable + "\n" + ownStrict + strings.Replace(dial, "MODE", "ISTIO_MUTUAL", 1)}, ports: all},
-		{name: "a DestinationRule disables mTLS", world: edits{permissive, permissive + "\n" + strings.Replace(dial, "MODE", "DISABLE", 1)}, ports: none, wantSkips: "-no-mtls -no-mtls -no-mtls"},
-		{name: "the filters are not in the root namespace", world: edits{"rootNamespace: istio-system", elsewhere}, ports: none, wantSkips: "-no-filter -no-filter -no-filter"},
-		{name: "the filters are in a custom root namespace", world: edits{"rootNamespace: istio-system", elsewhere}, filters: "istio-config", ports: all},
-		{name: "the filters are in the pod's namespace", world: edits{"rootNamespace: istio-system", elsewhere}, filters: "streams", ports: all},
+		{name: "no Service exposes one of the ports", objects: edits{noController, ""}, ports: []int{9092, 9094}, wantSkips: "-no-service"},
+		{name: "mTLS is disabled", objects: edits{permissive, disable}, ports: none, wantSkips: "-no-mtls -no-mtls -no-mtls"},
+		{name: "mTLS is disabled on one port", objects: edits{permissive, "spec: {selector: {matchLabels: {app: kafka}}, portLevelMtls: {9093: {mode: DISABLE}}}"}, ports: []int{9092, 9094}, wantSkips: "-no-mtls"},
+		{name: "mTLS is disabled for clients", objects: edits{permissive, disable + "\n" + ownStrict}, ports: none, wantSkips: "-no-mtls -no-mtls -no-mtls"},
+		{name: "auto mTLS is disabled", objects: edits{"rootNamespace: istio-system", "enableAutoMtls: false"}, ports: none, wantSkips: "-no-mtls -no-mtls -no-mtls"},
+		{name: "a DestinationRule enables mTLS", objects: edits{permissive, disable + "\n" + ownStrict + strings.Replace(meshRule, "MODE", "ISTIO_MUTUAL", 1)}, ports: all},
+		{name: "a DestinationRule disables mTLS", objects: edits{permissive, permissive + "\n" + strings.Replace(meshRule, "MODE", "DISABLE", 1)}, ports: none, wantSkips: "-no-mtls -no-mtls -no-mtls"},
+		{name: "the filters are not in the root namespace", objects: edits{"rootNamespace: istio-system", elsewhere}, ports: none, wantSkips: "-no-filter -no-filter -no-filter"},
+		{name: "the filters are in a custom root namespace", objects: edits{"rootNamespace: istio-system", elsewhere}, filters: "istio-config", ports: all},
+		{name: "the filters are in the pod's namespace", objects: edits{"rootNamespace: istio-system", elsewhere}, filters: "streams", ports: all},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
 			if test.filters == "" {
 				test.filters = "istio-system"
 			}
-			state := stateWithFilters(t, strings.NewReplacer(test.world...).Replace(world), test.filters)
+			state := stateWithFilters(t, strings.NewReplacer(test.objects...).Replace(objects), test.filters)
 			review, pod := mutate(t, strings.NewReplacer(test.pod...).Replace(node), identifiedNode(), state)
 			var skips []string
 			for code := range strings.FieldsSeq(outcomes(review, "principal-builder")) {
@@ -178,22 +178,22 @@ func TestTemplateReportsBlockersBeforeInjection(t *testing.T) {
 	t.Parallel()
 	begin, end := strings.Index(node, "  initContainers:"), strings.Index(node, "  containers:")
 	template := node[:begin] + node[end:]
-	without := strings.Replace(world, "selector: {app: kafka}, ports", "selector: {app: kafka}, unread", 1)
-	for _, test := range []struct{ name, world, wantSkips string }{
-		{"nothing", world, "-no-proxy"},
+	without := strings.Replace(objects, "selector: {app: kafka}, ports", "selector: {app: kafka}, unread", 1)
+	for _, test := range []struct{ name, objects, wantSkips string }{
+		{"nothing", objects, "-no-proxy"},
 		{"no Service has the ports", without, "-no-service -no-service -no-service"},
 	} {
-		review, _ := mutate(t, template, identifiedNode(), stateWithFilters(t, test.world, "istio-system"))
+		review, _ := mutate(t, template, identifiedNode(), stateWithFilters(t, test.objects, "istio-system"))
 		if reported := outcomes(review, "principal-builder"); reported != test.wantSkips {
-			t.Errorf("%s: it said %s", test.name, reported)
+			t.Errorf("%s: reported %s", test.name, reported)
 		}
 	}
 	// Other ports depend on the webhook's settings and on the filters at admission time.
 	unnamed := identifiedNode()
 	unnamed.Identity = settings.Default().Identity
-	review, _ := mutate(t, template, unnamed, stateWithFilters(t, world, "istio-system"))
+	review, _ := mutate(t, template, unnamed, stateWithFilters(t, objects, "istio-system"))
 	if reported := outcomes(review, "principal-builder"); reported != "-no-proxy" {
-		t.Errorf("without settings it said %s", reported)
+		t.Errorf("without settings: reported %s", reported)
 	}
 }
 
@@ -214,19 +214,19 @@ func (w completeState) Objects(ctx context.Context, kind surroundings.Kind, name
 
 func TestMissingServiceRequiresCompleteState(t *testing.T) {
 	t.Parallel()
-	_, withoutService, _ := strings.Cut(world, "---")
-	unknown, known := stateWithFilters(t, withoutService, "istio-system"), stateWithFilters(t, world, "istio-system")
+	_, withoutService, _ := strings.Cut(objects, "---")
+	unknown, known := stateWithFilters(t, withoutService, "istio-system"), stateWithFilters(t, objects, "istio-system")
 	for _, test := range []struct {
 		name               string
 		state              surroundings.Surroundings
 		complete, creating bool
-		taken, doubts      bool
+		taken, caveat      bool
 	}{
-		{name: "manifests without Services", state: unknown, taken: true, doubts: true},
+		{name: "manifests without Services", state: unknown, taken: true, caveat: true},
 		{name: "complete manifests without Services", state: unknown, complete: true},
 		{name: "manifests with the Service", state: known, taken: true},
 		{name: "a cluster without Services", state: completeState{unknown, false}},
-		{name: "a cluster in which the workload is being created", state: completeState{unknown, false}, creating: true, taken: true, doubts: true},
+		{name: "a cluster in which the workload is being created", state: completeState{unknown, false}, creating: true, taken: true, caveat: true},
 		{name: "a cluster with the Service", state: completeState{known, false}, taken: true},
 		{name: "a cluster with an uncached Service", state: completeState{known, true}, taken: true},
 	} {
@@ -239,10 +239,10 @@ func TestMissingServiceRequiresCompleteState(t *testing.T) {
 				review.Complete = test.complete
 				All().Mutate(t.Context(), review)
 				if taken := labeledPorts(doc.Root) != nil; taken != test.taken {
-					t.Errorf("taken over: %t; it said %s", taken, outcomes(review, "principal-builder"))
+					t.Errorf("converted: %t; reported %s", taken, outcomes(review, "principal-builder"))
 				}
-				if doubts := slices.ContainsFunc(review.Changes, func(c Change) bool { return strings.Contains(c.Message, "provided that a Service exposes the port") }); doubts != test.doubts {
-					t.Errorf("has the Service caveat: %t", doubts)
+				if caveat := slices.ContainsFunc(review.Changes, func(c Change) bool { return strings.Contains(c.Message, "provided that a Service exposes the port") }); caveat != test.caveat {
+					t.Errorf("has the Service caveat: %t", caveat)
 				}
 			}
 		})
@@ -253,12 +253,12 @@ func TestMissingServiceRequiresCompleteState(t *testing.T) {
 // clients.
 func TestConvertedListenerIsNotReverted(t *testing.T) {
 	t.Parallel()
-	_, pod := mutate(t, node, identifiedNode(), stateWithFilters(t, world, "istio-system"))
-	without := strings.Replace(world, ", {name: tcp-controller, port: 9093}", "", 1)
-	for text, wantSkips := range map[string]string{world: "-already", without: "-no-service"} {
+	_, pod := mutate(t, node, identifiedNode(), stateWithFilters(t, objects, "istio-system"))
+	without := strings.Replace(objects, ", {name: tcp-controller, port: 9093}", "", 1)
+	for text, wantSkips := range map[string]string{objects: "-already", without: "-no-service"} {
 		review, _ := mutate(t, string(pod.AppendJSON(nil)), identifiedNode(), stateWithFilters(t, text, "istio-system"))
 		if reported := outcomes(review, "principal-builder"); reported != wantSkips {
-			t.Errorf("it said %s, want %s", reported, wantSkips)
+			t.Errorf("reported %s, want %s", reported, wantSkips)
 		}
 	}
 }
@@ -267,10 +267,10 @@ func TestConvertedListenerIsNotReverted(t *testing.T) {
 func TestBlockedNodeAdmitsAnonymousPeers(t *testing.T) {
 	t.Parallel()
 	moving := strings.Replace(node, "team: events", PhaseAnnotation+": moving", 1)
-	for text, users := range map[string]string{world: anonymous + ";" + ownID, strings.Replace(world, "PERMISSIVE", "DISABLE", 1): anonymous} {
+	for text, users := range map[string]string{objects: anonymous + ";" + ownID, strings.Replace(objects, "PERMISSIVE", "DISABLE", 1): anonymous} {
 		review, pod := mutate(t, moving, identifiedNode(), stateWithFilters(t, text, "istio-system"))
 		if got := document.EnvEntry(pod.At("spec", "containers").Items()[0], "KAFKA_SUPER_USERS").Get("value").Text(); got != users {
-			t.Errorf("the super users are %q, want %q; it said %s", got, users, outcomes(review, "principal-builder"))
+			t.Errorf("the super users are %q, want %q; reported %s", got, users, outcomes(review, "principal-builder"))
 		}
 	}
 }
@@ -280,7 +280,7 @@ func TestBrokerMustReachControllersThroughItsSidecar(t *testing.T) {
 	t.Parallel()
 	broker := strings.NewReplacer(`"broker,controller"`, "broker", ",CONTROLLER://:9093", "").Replace(node)
 	for annotation, ports := range map[string][]int{"team: events": {9092, 9094}, `traffic.sidecar.istio.io/excludeOutboundPorts: "9093"`: nil} {
-		review, pod := mutate(t, strings.Replace(broker, "team: events", annotation, 1), identifiedNode(), stateWithFilters(t, world, "istio-system"))
+		review, pod := mutate(t, strings.Replace(broker, "team: events", annotation, 1), identifiedNode(), stateWithFilters(t, objects, "istio-system"))
 		if got := labeledPorts(pod); !slices.Equal(got, ports) {
 			t.Errorf("with %s: mesh identity on ports %d, reported %s", annotation, got, outcomes(review, "principal-builder"))
 		}
@@ -303,14 +303,14 @@ func TestConfluentServer8RequiresAControllerKeystore(t *testing.T) {
 	} {
 		manifest := strings.ReplaceAll(strings.Replace(node, "apache/kafka:4.1.0", test.image, 1), "CONTROLLER:", test.controllers+":")
 		manifest = strings.Replace(manifest, "value: CONTROLLER}", "value: "+test.controllers+"}", 1)
-		review, pod := mutate(t, manifest, identifiedNode(), stateWithFilters(t, world, "istio-system"))
+		review, pod := mutate(t, manifest, identifiedNode(), stateWithFilters(t, objects, "istio-system"))
 		reported := outcomes(review, "principal-builder")
 		if taken := labeledPorts(pod) != nil; taken != test.taken || !taken && reported != "-no-route" {
-			t.Errorf("%s with the listener %s: taken over: %t; it said %s", test.image, test.controllers, taken, reported)
+			t.Errorf("%s with the listener %s: converted: %t; reported %s", test.image, test.controllers, taken, reported)
 		}
 	}
 	broker := strings.NewReplacer(`"broker,controller"`, "broker", ",CONTROLLER://:9093", "", "apache/kafka:4.1.0", "confluentinc/cp-server:8.0.0").Replace(node)
-	if review, pod := mutate(t, broker, identifiedNode(), stateWithFilters(t, world, "istio-system")); labeledPorts(pod) == nil {
+	if review, pod := mutate(t, broker, identifiedNode(), stateWithFilters(t, objects, "istio-system")); labeledPorts(pod) == nil {
 		t.Errorf("a broker-only node was skipped: %s", outcomes(review, "principal-builder"))
 	}
 }

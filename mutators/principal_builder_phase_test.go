@@ -94,6 +94,6 @@ func TestAnonymousIsKeptWithAPlaintextListener(t *testing.T) {
 	review, pod := mutate(t, manifest, asked, injected())
 	users := document.EnvEntry(pod.At("spec", "containers").Items()[0], "KAFKA_SUPER_USERS").Get("value").Text()
 	if reported := outcomes(review, "principal-builder"); !strings.Contains(reported, "-anonymous-stays") || users != anonymous+";"+ownID {
-		t.Errorf("the super users are %s, and it said %s", users, reported)
+		t.Errorf("the super users are %s, reported %s", users, reported)
 	}
 }

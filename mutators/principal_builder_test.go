@@ -68,7 +68,7 @@ func TestPrincipalBuilderIsOptIn(t *testing.T) {
 			t.Parallel()
 			review, _ := mutate(t, meshed(test.metadata), test.settings, injected(test.namespace...))
 			if reported := outcomes(review, "principal-builder"); (reported == "") != test.silent {
-				t.Errorf("it said %q", reported)
+				t.Errorf("reported %q", reported)
 			}
 		})
 	}
@@ -120,13 +120,13 @@ func TestListenerRequiresItsEnvoyFilter(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			world := filters{injected(), test.seen, test.filters}
-			review, pod := mutate(t, strings.Replace(meshed(""), `"CLIENT://:9092"`, `"PLAINTEXT://:9092"`, 1), asked, world)
+			objects := filters{injected(), test.seen, test.filters}
+			review, pod := mutate(t, strings.Replace(meshed(""), `"CLIENT://:9092"`, `"PLAINTEXT://:9092"`, 1), asked, objects)
 			if labelled := pod.At("metadata", "labels", identity.Label(9092)) != nil; labelled != test.taken {
-				t.Errorf("taken over: %t; it said %s", labelled, outcomes(review, "principal-builder"))
+				t.Errorf("converted: %t; reported %s", labelled, outcomes(review, "principal-builder"))
 			}
 			if reported := outcomes(review, "principal-builder"); !test.taken && reported != "-no-filter" {
-				t.Errorf("it said %s", reported)
+				t.Errorf("reported %s", reported)
 			}
 		})
 	}
@@ -152,7 +152,7 @@ func TestMissingIdentityPropertyIsAddedToScript(t *testing.T) {
 	review, root := mutate(t, start(script), asked, injected())
 	changed := root.At("spec", "containers").Items()[0].Get("command").Items()[2].Text()
 	if want := script + " --override 'super.users=User:" + self + "'"; changed != want {
-		t.Errorf("the script is\n%s\nwant\n%s\nit said %s", changed, want, outcomes(review, "principal-builder"))
+		t.Errorf("the script is\n%s\nwant\n%s\nreported %s", changed, want, outcomes(review, "principal-builder"))
 	}
 
 	without := strings.Replace(script, " --override sluice.identity.self="+self, "", 1)
@@ -219,7 +219,7 @@ func TestTrustDomainsAndPrincipalNameAreRespected(t *testing.T) {
 				t.Errorf("trust domains are %q, super users are %q", domains, users)
 			}
 			if reported := outcomes(review, "principal-builder"); !strings.Contains(reported, test.wantSkips) {
-				t.Errorf("it said %s", reported)
+				t.Errorf("reported %s", reported)
 			}
 		})
 	}

@@ -22,7 +22,7 @@ func TestScriptIsEditedOnlyIfNeededOrRequested(t *testing.T) {
 	for _, test := range []struct {
 		name, annotations, command string
 		settings                   settings.Settings
-		world                      surroundings.Surroundings
+		objects                    surroundings.Surroundings
 		want                       string
 	}{
 		{"unknown delivery", "", script, settings.Default(), injected(), "-script"},
@@ -35,7 +35,7 @@ func TestScriptIsEditedOnlyIfNeededOrRequested(t *testing.T) {
 		{"the general mode does not enable script edits", annotated("sluice.dev/mode: enforce"), script, settings.Default(), injected(), "-script"},
 		{"a plain command line is not a script", "", words, settings.Default(), injected(), "rebound"},
 	} {
-		review, _ := mutate(t, fmt.Sprintf(spec, test.annotations, test.command), test.settings, test.world)
+		review, _ := mutate(t, fmt.Sprintf(spec, test.annotations, test.command), test.settings, test.objects)
 		if got := outcomes(review, "quorum-listen"); got != test.want {
 			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
 		}

@@ -56,7 +56,7 @@ func TestKoperatorIdentityBlockers(t *testing.T) {
 				reported = append(reported, skips[i].Reason)
 			}
 			if taken != (test.want == verdict.PrincipalListener) || !slices.Contains(reported, test.want) {
-				t.Errorf("said %v: %+v", reported, skips)
+				t.Errorf("got %v: %+v", reported, skips)
 			}
 		})
 	}

@@ -88,7 +88,7 @@ func TestDeliveryIsReadFromTheMeshConfiguration(t *testing.T) {
 		objects []string
 		want    Delivery
 	}{
-		{"nothing said", []string{configMap("istio-system", "istio", "trustDomain: cluster.local\n")}, DeliveryPodIP},
+		{"unset", []string{configMap("istio-system", "istio", "trustDomain: cluster.local\n")}, DeliveryPodIP},
 		{"passthrough", []string{configMap("istio-system", "istio", "inboundTrafficPolicy:\n  mode: PASSTHROUGH\n")}, DeliveryPodIP},
 		{"localhost", []string{configMap("istio-system", "istio", "inboundTrafficPolicy:\n  mode: LOCALHOST\n")}, DeliveryLocalhost},
 		{"localhost as a number", []string{configMap("istio-system", "istio", "inboundTrafficPolicy: {mode: 1}")}, DeliveryLocalhost},

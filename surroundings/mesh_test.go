@@ -26,6 +26,6 @@ func TestMeshOfRevision(t *testing.T) {
 		}
 	}
 	if got := OfRevision(t.Context(), None{}, "canary").Mesh(t.Context()); got != (Mesh{Delivery: DeliveryUnknown}) {
-		t.Errorf("of nothing: %+v", got)
+		t.Errorf("for empty input: %+v", got)
 	}
 }

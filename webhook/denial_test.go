@@ -29,10 +29,10 @@ func controlled(t *testing.T) request {
 
 func TestOnlyUserSubmittedObjectsAreDenied(t *testing.T) {
 	for _, test := range []struct {
-		name    string
-		review  request
-		refused bool
-		events  int
+		name   string
+		review request
+		denied bool
+		events int
 	}{
 		{"a pod", orphan(t), true, 0},
 		{"a StatefulSet", statefulSetReview(t), true, 0},
@@ -53,18 +53,18 @@ func TestOnlyUserSubmittedObjectsAreDenied(t *testing.T) {
 			if a, b := fmt.Sprint(dry), fmt.Sprint(response); a != b {
 				t.Errorf("the dry run returned %s, the real request %s", a, b)
 			}
-			if response.Allowed == test.refused {
+			if response.Allowed == test.denied {
 				t.Errorf("allowed is %v: %v", response.Allowed, response.Result)
 			}
 			if len(recorded.list) != test.events {
-				t.Errorf("told %q", recorded.list)
+				t.Errorf("recorded %q", recorded.list)
 			}
 			for _, warning := range response.Warnings {
 				if strings.Contains(warning, startsEarly) {
 					t.Errorf("unexpected warning for a denied or controller-created object: %q", warning)
 				}
 			}
-			if test.refused && d.count(ValidatePath, Refused, "false") != 1 {
+			if test.denied && d.count(ValidatePath, Refused, "false") != 1 {
 				t.Error("not counted as denied")
 			}
 		})
@@ -76,7 +76,7 @@ func TestDenialNamesRuleLocationAndNextStep(t *testing.T) {
 	want := "denied by rules:\n  " + startsEarly + ": zookeeper may start before istio-proxy is ready and have no network " +
 		"(metadata.annotations[\"proxy.istio.io/config\"])\nRun sluice explain RULE to see how to fix a finding."
 	if response.Result.Message != want || response.Result.Code != 403 || response.Result.Reason != "Forbidden" {
-		t.Errorf("said %q, %d %s\nwant %q", response.Result.Message, response.Result.Code, response.Result.Reason, want)
+		t.Errorf("got %q, %d %s\nwant %q", response.Result.Message, response.Result.Code, response.Result.Reason, want)
 	}
 	if got := response.AuditAnnotations["findings"]; !strings.Contains(got, startsEarly) {
 		t.Errorf("audit annotation: %q", got)
@@ -102,7 +102,7 @@ func TestAuditActionOnlyAnnotates(t *testing.T) {
 		d, recorded := harnessWithEvents(t, s)
 		response := sendAllowed(t, d.ValidateHandler(), review.String())
 		if len(recorded.list) > 0 || len(response.Warnings) > 0 {
-			t.Errorf("told %q, warned %q", recorded.list, response.Warnings)
+			t.Errorf("recorded %q, warned %q", recorded.list, response.Warnings)
 		}
 		if !strings.Contains(response.AuditAnnotations["findings"], startsEarly) {
 			t.Errorf("audit annotations: %v", response.AuditAnnotations)

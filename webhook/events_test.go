@@ -48,14 +48,14 @@ func TestOwnerGetsEachEventOnce(t *testing.T) {
 		sendAllowed(t, d.MutateHandler(), owned(t, "2").String())
 	}
 	if len(recorded.list) != 1 || !strings.HasPrefix(recorded.list[0], "Normal SluicePatched: Patched pods: ") || !strings.Contains(recorded.list[0], "quorum-listen/flipped") {
-		t.Errorf("told %q", recorded.list)
+		t.Errorf("recorded %q", recorded.list)
 	}
 	if want := (corev1.ObjectReference{APIVersion: "apps/v1", Kind: "StatefulSet", Namespace: "kafka", Name: "zookeeper", UID: "2"}); recorded.owners[0] != want {
-		t.Errorf("told %+v", recorded.owners[0])
+		t.Errorf("recorded %+v", recorded.owners[0])
 	}
 	sendAllowed(t, d.ValidateHandler(), owned(t, "2").String())
 	if len(recorded.list) != 2 || !strings.HasPrefix(recorded.list[1], "Warning SluiceFound: Findings in its pods or templates: ") || !strings.Contains(recorded.list[1], startsEarly) {
-		t.Errorf("told %q", recorded.list)
+		t.Errorf("recorded %q", recorded.list)
 	}
 }
 
@@ -77,7 +77,7 @@ func TestNoEventWithoutAppliedChanges(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			d, recorded := harnessWithEvents(t, test.settings)
 			if sendAllowed(t, d.MutateHandler(), test.review.String()); len(recorded.list) > 0 {
-				t.Errorf("told %q", recorded.list)
+				t.Errorf("recorded %q", recorded.list)
 			}
 		})
 	}
@@ -89,7 +89,7 @@ func TestEventsAreRateLimited(t *testing.T) {
 		sendAllowed(t, d.MutateHandler(), owned(t, fmt.Sprint("uid-", i)).String())
 	}
 	if len(recorded.list) < eventBurst || len(recorded.list) > 5*eventBurst {
-		t.Errorf("told %d times", len(recorded.list))
+		t.Errorf("recorded %d Events", len(recorded.list))
 	}
 }
 
@@ -104,7 +104,7 @@ func TestOversizedOwnerReferenceIsIgnored(t *testing.T) {
 	} {
 		d, recorded := harnessWithEvents(t, settings.Default())
 		if sendAllowed(t, d.MutateHandler(), review.String()); len(recorded.list) > 0 {
-			t.Errorf("%s: told %q", name, recorded.list)
+			t.Errorf("%s: recorded %q", name, recorded.list)
 		}
 	}
 }

@@ -233,7 +233,7 @@ func (c *deadlineRecorder) SetWriteDeadline(until time.Time) error {
 
 func TestResponsesHaveAWriteDeadline(t *testing.T) {
 	handler := newHarness(t, settings.Default()).MutateHandler()
-	for name, body := range map[string]string{"an answer": podReview(t).String(), "a refusal": ""} {
+	for name, body := range map[string]string{"a review": podReview(t).String(), "a rejected request": ""} {
 		r := httptest.NewRequest(http.MethodPost, "/", strings.NewReader(body))
 		r.Header.Set("Content-Type", "application/json")
 		client := &deadlineRecorder{ResponseRecorder: httptest.NewRecorder()}

@@ -113,10 +113,10 @@ func (r *reviewer) Review(ctx context.Context, request pipeline.Request) (pipeli
 // applySettings switches subsequent reviews to the given settings.
 func (r *reviewer) applySettings(s settings.Settings) {
 	// The permission to read the mesh config is scoped to the initial namespace.
-	if initialSettings := r.initialSettings.Mesh.RootNamespace; s.Mesh.RootNamespace != initialSettings {
+	if inUse := r.initialSettings.Mesh.RootNamespace; s.Mesh.RootNamespace != initialSettings {
 		r.log.Warn("the change to mesh.rootNamespace takes effect after a restart; reinstall Sluice with it to grant permissions in that namespace",
-			"inUse", initialSettings, "written", s.Mesh.RootNamespace)
-		s.Mesh.RootNamespace = initialSettings
+			"inUse", inUse, "written", s.Mesh.RootNamespace)
+		s.Mesh.RootNamespace = inUse
 	}
 	if workload.By(s.Catalogue()).MatchExpression() != workload.By(r.initialSettings.Catalogue()).MatchExpression() {
 		r.log.Warn("the webhook configurations do not match the current distributions setting, so some pods are not reviewed; reinstall Sluice with these settings")

@@ -97,15 +97,15 @@ func TestInvalidSettingsKeepTheLastValidOnes(t *testing.T) {
 	directory, last := mounted(t, "mode: shadow"), &fakeStore{}
 	servers := []replica{newReplica(t, directory, last), newReplica(t, directory, last)}
 	for _, server := range servers {
-		if initialSettings, err := server.initial(t.Context()); err != nil || initialSettings.Mode != settings.Shadow {
-			t.Fatalf("initial mode is %s, %v", initialSettings.Mode, err)
+		if s, err := server.initial(t.Context()); err != nil || s.Mode != settings.Shadow {
+			t.Fatalf("initial mode is %s, %v", s.Mode, err)
 		}
 		server.run(t)
 	}
 	mount(t, directory, "2", "settings.yaml", "actions: {}\nmode: enforced")
 	for _, server := range servers {
 		if reported := next(t, server.reported); !strings.Contains(reported, `settings.yaml:2:7: "enforced" is not allowed here`) {
-			t.Errorf("told %q", reported)
+			t.Errorf("recorded %q", reported)
 		}
 		if broken := testutil.ToFloat64(server.broken); broken != 1 {
 			t.Errorf("the metric is %v while the settings are broken", broken)
@@ -134,12 +134,12 @@ func TestStartupFallsBackToTheLastValidSettings(t *testing.T) {
 	// The stored settings refer to a custom rule that has been removed.
 	last.Keep([]byte("mode: shadow\nactions: {rules: {gone/rule: deny}}"))
 	server := newReplica(t, directory, last)
-	initialSettings, err := server.initial(t.Context())
-	if err != nil || initialSettings.Mode != settings.Shadow || initialSettings.Actions.Rules["gone/rule"] == "" {
-		t.Errorf("initial settings are %+v, %v", initialSettings, err)
+	s, err := server.initial(t.Context())
+	if err != nil || s.Mode != settings.Shadow || s.Actions.Rules["gone/rule"] == "" {
+		t.Errorf("initial settings are %+v, %v", s, err)
 	}
 	if reported := next(t, server.reported); !strings.Contains(reported, "enforced") {
-		t.Errorf("told %q", reported)
+		t.Errorf("recorded %q", reported)
 	}
 	if broken := testutil.ToFloat64(server.broken); broken != 1 {
 		t.Errorf("the metric is %v while the settings are broken", broken)
@@ -159,8 +159,8 @@ func TestStartupFallsBackToTheLastValidSettings(t *testing.T) {
 func TestMissingSettingsFileIsLoadedWhenCreated(t *testing.T) {
 	directory, last := t.TempDir(), &fakeStore{text: []byte("mode: shadow")}
 	server := newReplica(t, directory, last)
-	if initialSettings, err := server.initial(t.Context()); err != nil || initialSettings.Mode != settings.Shadow {
-		t.Fatalf("initial mode is %s, %v", initialSettings.Mode, err)
+	if s, err := server.initial(t.Context()); err != nil || s.Mode != settings.Shadow {
+		t.Fatalf("initial mode is %s, %v", s.Mode, err)
 	}
 	server.run(t)
 	if err := os.WriteFile(server.file, []byte("mode: enforce"), 0o600); err != nil {

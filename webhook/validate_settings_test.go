@@ -20,7 +20,7 @@ func TestInvalidSettingsAreDenied(t *testing.T) {
 	}
 	for _, test := range []struct {
 		name, version, data string
-		refused, warned     string
+		denied, warned      string
 	}{
 		{"valid settings", "0.1.3", data("mode: shadow"), "", ""},
 		{"empty settings", "0.1.3", data(""), "", ""},
@@ -36,7 +36,7 @@ func TestInvalidSettingsAreDenied(t *testing.T) {
 			answer := send(t, handler, fmt.Sprintf(`{"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": {"uid": "uid-1", "operation": "UPDATE",
 				"kind": {"group": "", "version": "v1", "kind": "ConfigMap"}, "namespace": "sluice-system", "name": "sluice",
 				"object": {"metadata": {"name": "sluice", "labels": {"app.kubernetes.io/version": %q}}, "data": %s}}}`, test.version, test.data))
-			if answer.Allowed != (test.refused == "") || !strings.Contains(answer.Result.Message, test.refused) {
+			if answer.Allowed != (test.denied == "") || !strings.Contains(answer.Result.Message, test.denied) {
 				t.Errorf("allowed: %v, %s", answer.Allowed, answer.Result.Message)
 			}
 			if reported := strings.Join(answer.Warnings, "\n"); (reported == "") != (test.warned == "") || !strings.Contains(reported, test.warned) {

@@ -62,7 +62,7 @@ func TestValidateChecksTemplates(t *testing.T) {
 		name     string
 		settings settings.Settings
 		warned   bool
-	}{{"which mutate will patch", settings.Default(), false}, {"which nobody will patch", off, true}} {
+	}{{"which mutate will patch", settings.Default(), false}, {"which will not be patched", off, true}} {
 		t.Run(test.name, func(t *testing.T) {
 			response := sendAllowed(t, newHarness(t, test.settings).ValidateHandler(), review.String())
 			if warned := strings.Contains(response.AuditAnnotations["findings"], startsEarly); warned != test.warned {

@@ -59,7 +59,7 @@ func BenchmarkRecognise(b *testing.B) {
 			b.ReportAllocs()
 			for b.Loop() {
 				if recognize(root) == nil {
-					b.Fatal("not recognised")
+					b.Fatal("not recognized")
 				}
 			}
 			b.ReportMetric(float64(len(root.AppendJSON(nil))), "pod-bytes")
@@ -72,7 +72,7 @@ func BenchmarkRecogniseAnotherPod(b *testing.B) {
 	b.ReportAllocs()
 	for b.Loop() {
 		if recognize(root) != nil {
-			b.Fatal("recognised")
+			b.Fatal("recognized")
 		}
 	}
 }

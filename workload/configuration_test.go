@@ -32,7 +32,7 @@ func processIn(t testing.TB, state surroundings.Surroundings, spec string) *work
 	t.Helper()
 	found := workload.Recognise(t.Context(), pod(t, spec), "", state)
 	if found == nil || len(found.Processes) != 1 {
-		t.Fatalf("not recognised: %+v", found)
+		t.Fatalf("not recognized: %+v", found)
 	}
 	return found.Processes[0]
 }

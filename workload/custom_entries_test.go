@@ -64,7 +64,7 @@ func TestCustomEntriesAreRecognized(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			found := workload.By(rows).Recognise(t.Context(), pod(t, `{containers: [`+test.container+`]}`), "", surroundings.None{})
 			if found == nil {
-				t.Fatal("not recognised")
+				t.Fatal("not recognized")
 			}
 			expect(t, found.Processes[0], test.want)
 		})

@@ -48,7 +48,7 @@ func TestRoleAnnotation(t *testing.T) {
 			root := documenttest.Parse(t, declaring(test.annotations, test.containers))
 			found := recognize(root)
 			if found == nil || len(found.Processes) != 1 {
-				t.Fatalf("recognised %+v", found)
+				t.Fatalf("recognized %+v", found)
 			}
 			expect(t, found.Processes[0], test.want)
 			if wrong := workload.Misdeclared(root, found); wrong != nil {
@@ -76,7 +76,7 @@ func TestAPodThatWaitsIsAClient(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			found := recognize(documenttest.Parse(t, declaring(test.annotations, test.containers)))
 			if found == nil || len(found.Processes) != 1 || found.Processes[0].Name() != test.container {
-				t.Fatalf("recognised %+v", found)
+				t.Fatalf("recognized %+v", found)
 			}
 			expect(t, found.Processes[0], expectation{"private-image", catalogue.Client, false, false, "", workload.Unclear})
 		})
@@ -128,7 +128,7 @@ func TestInvalidRoleAnnotationsAreReported(t *testing.T) {
 			root := documenttest.Parse(t, declaring(test.annotations, test.containers))
 			found := recognize(root)
 			if found != nil {
-				t.Errorf("recognised %+v", found.Processes[0])
+				t.Errorf("recognized %+v", found.Processes[0])
 			}
 			wrong := workload.Misdeclared(root, found)
 			if wrong == nil {

@@ -92,7 +92,7 @@ func TestServerIsPresumedFromImageAndPorts(t *testing.T) {
 			switch {
 			case found == nil:
 				if test.want != "" {
-					t.Errorf("not recognised")
+					t.Errorf("not recognized")
 				}
 			case found.Processes[0].Role != test.want || !found.Processes[0].Presumed:
 				t.Errorf("recognized as %s, presumed: %t", found.Processes[0].Role, found.Processes[0].Presumed)

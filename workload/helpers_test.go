@@ -32,7 +32,7 @@ func process(t reporter, spec string) *workload.Process {
 	t.Helper()
 	found := recognize(pod(t, spec))
 	if found == nil {
-		t.Fatal("not recognised")
+		t.Fatal("not recognized")
 	}
 	if len(found.Processes) != 1 {
 		t.Fatalf("%d processes, want 1", len(found.Processes))

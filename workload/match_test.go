@@ -56,14 +56,14 @@ func admits(t reporter, program cel.Program, root *document.Node) (through bool,
 
 func TestMatchExpressionAdmitsRecognizedPods(t *testing.T) {
 	program := matchProgram(t, catalogue.BuiltIn())
-	recognised, withoutImage, declared := 0, 0, 0
+	recognized, withoutImage, declared := 0, 0, 0
 	rapid.Check(t, func(t *rapid.T) {
 		root := drawPod(t)
 		found := recognize(root)
 		if found == nil {
 			return
 		}
-		recognised++
+		recognized++
 		if strings.HasPrefix(found.Processes[0].Distribution.Name, "plain-") {
 			withoutImage++
 		}
@@ -74,8 +74,8 @@ func TestMatchExpressionAdmitsRecognizedPods(t *testing.T) {
 			t.Fatalf("recognized as %s, but excluded by the match condition:\n%s", found.Processes[0].Distribution.Name, root.AppendJSON(nil))
 		}
 	})
-	if recognised < 10 || withoutImage == 0 || declared == 0 {
-		t.Errorf("only %d pods were recognized, %d without their image and %d by annotation, so the test proves nothing", recognised, withoutImage, declared)
+	if recognized < 10 || withoutImage == 0 || declared == 0 {
+		t.Errorf("only %d pods were recognized, %d without their image and %d by annotation, so the test proves nothing", recognized, withoutImage, declared)
 	}
 }
 
@@ -189,12 +189,12 @@ func TestMatchExpressionAdmitsAnnotatedPods(t *testing.T) {
 	program := matchProgram(t, catalogue.BuiltIn())
 	for _, annotations := range []string{`sluice.dev/role: broker`, `sluice.dev/role: nonsense`, `sluice.dev/container: app`, `sluice.dev/wait-for: "kafka:9092"`} {
 		if through, _ := admits(t, program, documenttest.Parse(t, declaring(annotations, `{name: app, image: x}`))); !through {
-			t.Errorf("kept away: %s", annotations)
+			t.Errorf("excluded: %s", annotations)
 		}
 	}
 	for _, annotations := range []string{``, `sluice.dev/mode: shadow`} {
 		if through, _ := admits(t, program, documenttest.Parse(t, declaring(annotations, `{name: app, image: x}`))); through {
-			t.Errorf("let through: %s", annotations)
+			t.Errorf("not excluded: %s", annotations)
 		}
 	}
 }
@@ -218,7 +218,7 @@ func TestMatchExpressionExcludesOrdinaryPods(t *testing.T) {
 		`{}`,
 	} {
 		if through, _ := admits(t, program, pod(t, spec)); through {
-			t.Errorf("let through: %s", spec)
+			t.Errorf("not excluded: %s", spec)
 		}
 	}
 	if through, _ := admits(t, program, documenttest.Parse(t, `{apiVersion: v1, kind: Pod}`)); through {

@@ -138,11 +138,11 @@ func TestTheScriptThatAChartMountsIsFollowed(t *testing.T) {
 	state := configured(t, configMap("scripts", "setup.sh", "#!/bin/bash\nexport ZOO_SERVER_ID=1\nexport ZOO_LISTEN_ALLIPS_ENABLED=yes\nexec /entrypoint.sh /run.sh"))
 	p := processIn(t, state, strings.TrimSuffix(container(bitnamiZooKeeper+`, command: [/scripts/setup.sh], volumeMounts: [{name: s, mountPath: /scripts/setup.sh, subPath: setup.sh}]`), "}")+", volumes: [{name: s, configMap: {name: scripts}}]}")
 	if got := show(p, "quorumListenOnAllIPs"); got != `"true" env` {
-		t.Errorf("it is %s", got)
+		t.Errorf("got %s", got)
 	}
 	setting, _ := p.Property("quorumListenOnAllIPs")
 	if at := setting.Position(nil).String(); at != "config.yaml:9:38" || setting.Within() != "line 3 of setup.sh in ConfigMap scripts" {
-		t.Errorf("it is written at %s, %s", at, setting.Within())
+		t.Errorf("located at %s, %s", at, setting.Within())
 	}
 	route := p.Route("quorumListenOnAllIPs", "true")
 	if route.Kind != workload.RouteNone || !strings.Contains(route.Instead, "command sets ZOO_LISTEN_ALLIPS_ENABLED itself") {

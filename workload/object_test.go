@@ -31,7 +31,7 @@ func TestAPodIsFoundInEveryKindThatHoldsOne(t *testing.T) {
 			root := documenttest.Parse(t, fmt.Sprintf("apiVersion: %s\nkind: %s\nmetadata: {name: thing, namespace: ns}\n%s\n", test.apiVersion, test.kind, test.body))
 			found := recognize(root)
 			if found == nil {
-				t.Fatal("not recognised")
+				t.Fatal("not recognized")
 			}
 			if path := found.Pod.Path(root); path != test.pod {
 				t.Errorf("the pod is at %q, want %q", path, test.pod)
@@ -56,7 +56,7 @@ func TestAKindOfAnotherGroupHoldsNoPod(t *testing.T) {
 	} {
 		root := documenttest.Parse(t, head+"\nmetadata: {name: thing}\nspec: {template: "+brokerTemplate+`, containers: [{name: kafka, image: "confluentinc/cp-kafka:7.6.1"}]}`)
 		if recognize(root) != nil {
-			t.Errorf("recognised:\n%s", head)
+			t.Errorf("recognized:\n%s", head)
 		}
 	}
 }
@@ -70,7 +70,7 @@ func TestObjectWithoutAPodIsNotRecognized(t *testing.T) {
 		"{apiVersion: apps/v1, kind: Deployment, spec: {template: []}}",
 	} {
 		if recognize(documenttest.Parse(t, manifest)) != nil {
-			t.Errorf("recognised: %s", manifest)
+			t.Errorf("recognized: %s", manifest)
 		}
 	}
 }

@@ -100,7 +100,7 @@ func TestWrittenBy(t *testing.T) {
 		{"a pod set", `{apiVersion: core.strimzi.io/v1beta2, kind: StrimziPodSet, metadata: {name: x}, spec: {pods: [` + strimziPod + `, ` + strimziPod + `]}}`, true},
 		{"a pod set of a fork", `{apiVersion: core.eventstreams.ibm.com/v1beta2, kind: StrimziPodSet, metadata: {name: x}, spec: {pods: [` + strimziPod + `]}}`, true},
 		{"a StatefulSet", template("StatefulSet", pravegaPod), true},
-		{"somebody's Deployment", template("Deployment", strings.Replace(strimziPod, "strimzi.io/cluster: events, ", "", 1)), false},
+		{"an unrelated Deployment", template("Deployment", strings.Replace(strimziPod, "strimzi.io/cluster: events, ", "", 1)), false},
 	} {
 		found := recognize(documenttest.Parse(t, test.manifest))
 		if found == nil {
@@ -116,7 +116,7 @@ func TestWrittenBy(t *testing.T) {
 		`{apiVersion: example.com/v1, kind: StrimziPodSet, metadata: {name: x}, spec: {pods: [` + strimziPod + `]}}`,
 	} {
 		if recognize(documenttest.Parse(t, manifest)) != nil {
-			t.Errorf("recognised: %s", manifest)
+			t.Errorf("recognized: %s", manifest)
 		}
 	}
 }

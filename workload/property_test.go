@@ -54,7 +54,7 @@ func TestPropertiesComeFromTheEnvironment(t *testing.T) {
 		{"the rule after the table", bitnamiZooKeeper + `, env: [{name: ZOO_LISTEN_ALLIPS_ENABLED, value: "yes"}, {name: ZOO_CFG_quorumListenOnAllIPs, value: "false"}]`, all, `"false" env`},
 		{"dots by the rule", bitnamiZooKeeper + `, env: [{name: ZOO_CFG_ssl_quorum_hostnameVerification, value: "false"}]`, "ssl.quorum.hostnameVerification", `"false" env`},
 		{"the peers", bitnamiZooKeeper + `, env: [{name: ZOO_SERVERS, value: "a:2888:3888::1 b:2888:3888::2"}]`, "servers", `"a:2888:3888::1 b:2888:3888::2" env`},
-		{"a number where a string belongs", bitnamiZooKeeper + `, env: [{name: ZOO_TICK_TIME, value: 3000}]`, "tickTime", `"3000" env`},
+		{"a number instead of a string", bitnamiZooKeeper + `, env: [{name: ZOO_TICK_TIME, value: 3000}]`, "tickTime", `"3000" env`},
 
 		{"envFrom may set it", bitnamiZooKeeper + `, envFrom: [{configMapRef: {name: c}}]`, all, "? env"},
 		{"envFrom with a matching prefix may set it", bitnamiZooKeeper + `, envFrom: [{prefix: ZOO_, secretRef: {name: c}}]`, all, "? env"},
@@ -88,7 +88,7 @@ func TestPropertiesComeFromTheEnvironment(t *testing.T) {
 
 		{"underscores by the rule", confluentKafka + `, env: [{name: KAFKA_LISTENER_NAME_SASL__PLAINTEXT_X___Y, value: v}]`, "listener.name.sasl_plaintext.x-y", `"v" env`},
 		{"an excluded name", confluentKafka + `, env: [{name: KAFKA_HEAP_OPTS, value: "-Xmx1g"}]`, "heap.opts", "-"},
-		{"a name of its own", confluentKafka + `, env: [{name: KAFKA_ZOOKEEPER_CLIENT_CNXN_SOCKET, value: v}]`, "zookeeper.clientCnxnSocket", `"v" env`},
+		{"a custom name", confluentKafka + `, env: [{name: KAFKA_ZOOKEEPER_CLIENT_CNXN_SOCKET, value: v}]`, "zookeeper.clientCnxnSocket", `"v" env`},
 		{"uppercase letters, which the rule lowercases", confluentKafka + `, env: [{name: KAFKA_ZOOKEEPER_CLIENTCNXNSOCKET, value: v}]`, "zookeeper.clientCnxnSocket", "-"},
 		{"empty is a value", bitnamiKafka + `, env: [{name: KAFKA_CFG_AUTHORIZER_CLASS_NAME}]`, "authorizer.class.name", `"" env`},
 		{"Bitnami respells", bitnamiKafka + `, env: [{name: KAFKA_CFG_LISTENER_NAME_SASL_SSL_X, value: v}]`, "listener.name.sasl_ssl.x", `"v" env`},
@@ -180,7 +180,7 @@ func TestManyVariablesAreReadInTheirOrder(t *testing.T) {
 func TestCommandOverridesVariables(t *testing.T) {
 	const env = `, env: [{name: KAFKA_X, value: given}, {name: HOST, value: h}, {name: EMPTY, value: ""}, {name: TWO, value: "one two"}], command: [sh, -c, `
 	for _, test := range []struct{ name, script, want string }{
-		{"nothing said", `exec /etc/confluent/docker/run`, `"given" env`},
+		{"unset", `exec /etc/confluent/docker/run`, `"given" env`},
 		{"exported", `export KAFKA_X=new && exec /etc/confluent/docker/run`, `"new" env`},
 		{"assigning an exported variable", `KAFKA_X=new; /etc/confluent/docker/run`, `"new" env`},
 		{"in front of the command", `KAFKA_X=new exec /etc/confluent/docker/run`, `"new" env`},

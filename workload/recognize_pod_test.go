@@ -38,7 +38,7 @@ func TestBitnamiKafkaSinceChart24(t *testing.T) {
 		}
 		expect(t, found.Processes[0], test.want)
 		if setting, ok := found.Processes[0].Property("listeners"); ok {
-			t.Errorf("listeners are %+v, but the file says it and cannot be seen", setting)
+			t.Errorf("listeners are %+v, but they are set in a file that is not visible", setting)
 		}
 	}
 }

@@ -137,7 +137,7 @@ func TestScriptIsEditedOnlyIfTheLineIsCertainToApply(t *testing.T) {
 		{"an unknown volume", tutorialZooKeeper + `, command: [start-zookeeper, --servers=3], volumeMounts: [{name: x, mountPath: /tmp}]`},
 		{"a wrapper", tutorialZooKeeper + `, command: [sh, -c, "nice start-zookeeper --servers=3"]`},
 		{"a wrapper without a shell", tutorialZooKeeper + `, command: [tini, --, start-zookeeper, --servers=3]`},
-		{"a copy already", tutorialZooKeeper + `, command: [bash, /tmp/start-zookeeper, --servers=3]`},
+		{"an existing copy", tutorialZooKeeper + `, command: [bash, /tmp/start-zookeeper, --servers=3]`},
 		{"a script of the image in the background", tutorialZooKeeper + `, command: [sh, -c, "start-zookeeper --servers=3 & wait"]`},
 	} {
 		t.Run(test.name, func(t *testing.T) {

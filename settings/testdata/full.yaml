@@ -1,4 +1,4 @@
-# Every key, each with another value than its default.
+# Sets every key to a non-default value.
 mode: shadow
 mutators:
   hold-application: enforce

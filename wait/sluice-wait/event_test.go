@@ -40,7 +40,7 @@ func fakeAPIServer(t *testing.T, status int, answer ...string) (*apiServer, *htt
 
 func TestEventRefersToThePod(t *testing.T) {
 	r, request, body := fakeAPIServer(t, http.StatusCreated)
-	if err := r.event(t.Context(), "nobody answered", time.Unix(0, 0)); err != nil {
+	if err := r.event(t.Context(), "no response", time.Unix(0, 0)); err != nil {
 		t.Fatal(err)
 	}
 	if request.Method != http.MethodPost || request.URL.Path != "/api/v1/namespaces/kafka/events" || request.Header.Get("Authorization") != "Bearer secret" {
@@ -66,7 +66,7 @@ func TestEventRefersToThePod(t *testing.T) {
 	}
 	of := event.InvolvedObject
 	if event.Metadata.GenerateName != "broker-0." || of.Kind != "Pod" || of.Name != "broker-0" || of.Namespace != "kafka" || of.UID != "b7e0" ||
-		event.Type != "Warning" || event.Reason != "WaitTimedOut" || event.Message != "nobody answered" || event.LastTimestamp != "1970-01-01T00:00:00Z" {
+		event.Type != "Warning" || event.Reason != "WaitTimedOut" || event.Message != "no response" || event.LastTimestamp != "1970-01-01T00:00:00Z" {
 		t.Errorf("%s", *body)
 	}
 }
@@ -86,7 +86,7 @@ func TestEventErrors(t *testing.T) {
 		"the pod has no service account token":                      noToken,
 		"no CA certificate for the API server":                      otherAuthority,
 	} {
-		if err := r.event(t.Context(), "nobody answered", time.Now()); err == nil || !strings.Contains(err.Error(), want) {
+		if err := r.event(t.Context(), "no response", time.Now()); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("want %q, got %v", want, err)
 		}
 	}

@@ -36,7 +36,7 @@ func startGate(t *testing.T, socket string, arguments ...string) (end func()) {
 		ended = true
 		cancel()
 		if code := <-done; code != 0 {
-			t.Errorf("the gate ends with %d", code)
+			t.Errorf("the gate exited with %d", code)
 		}
 	}
 	t.Cleanup(end)
@@ -71,7 +71,7 @@ func TestHookExitsWhenTheGateOpens(t *testing.T) {
 	}
 	for range 2 {
 		if code, stdout, _ := command(t.Context(), "probe", "--socket", s); code != 0 || !strings.Contains(stdout, "responded after") {
-			t.Errorf("the probe ends with %d: %s", code, stdout)
+			t.Errorf("the probe exited with %d: %s", code, stdout)
 		}
 	}
 }
@@ -86,7 +86,7 @@ func TestTimeoutReleasesTheHookAndFailsOneProbe(t *testing.T) {
 	for _, want := range []int{exitTimeout, 0, 0} {
 		code, stdout, _ := command(t.Context(), "probe", "--socket", s)
 		if code != want || !strings.HasPrefix(stdout, "starting the application without its dependencies: no response within 50ms: "+silent) {
-			t.Errorf("the probe ends with %d, want %d: %s", code, want, stdout)
+			t.Errorf("the probe exited with %d, want %d: %s", code, want, stdout)
 		}
 	}
 }
@@ -98,7 +98,7 @@ func TestHookExitsWithTheGate(t *testing.T) {
 	end := startGate(t, s, "--timeout", "1h", silent)
 	done := startHook(t, s)
 	if code, stdout, _ := command(t.Context(), "probe", "--socket", s); code != exitTimeout || stdout != "still waiting\n" {
-		t.Errorf("the probe ends with %d: %s", code, stdout)
+		t.Errorf("the probe exited with %d: %s", code, stdout)
 	}
 	end()
 	if got := <-done; got.code != 0 {
@@ -118,7 +118,7 @@ func TestGateWithInvalidArgumentsOpensAndKeepsRunning(t *testing.T) {
 			}
 			code, stdout, _ := command(t.Context(), "probe", "--socket", s)
 			if code != exitTimeout || !strings.Contains(stdout, "cannot wait") {
-				t.Errorf("the probe ends with %d: %s", code, stdout)
+				t.Errorf("the probe exited with %d: %s", code, stdout)
 			}
 			end()
 		})
@@ -160,7 +160,7 @@ func TestBrokenGateDoesNotBlockTheHook(t *testing.T) {
 				t.Errorf("%+v", got)
 			}
 			if code, _, _ := command(t.Context(), "probe", "--socket", s); code != exitTimeout {
-				t.Errorf("the probe ends with %d", code)
+				t.Errorf("the probe exited with %d", code)
 			}
 		})
 	}

@@ -100,7 +100,7 @@ func TestTerminationMessageIsBounded(t *testing.T) {
 	}
 	targets := strings.TrimSuffix(strings.Repeat("kafka://"+strings.Repeat("a", 60)+".invalid:9092,", 60), ",")
 	if code, _, _ := command(t.Context(), "wait", "--termination-log", last, "--timeout", "10ms", targets); code != 0 {
-		t.Errorf("ends with %d", code)
+		t.Errorf("exited with %d", code)
 	}
 	if words, err := os.ReadFile(last); err != nil || len(words) != maxTerminationMessage {
 		t.Errorf("%d bytes, %v", len(words), err)
@@ -140,7 +140,7 @@ func TestUsage(t *testing.T) {
 	} {
 		code, stdout, stderr := command(t.Context(), strings.Fields(test.arguments)...)
 		if code != test.code || !strings.Contains(stdout, test.stdout) || !strings.Contains(stderr, test.stderr) || test.stderr == "" && stderr != "" {
-			t.Errorf("%q ends with %d:\n%s%s", test.arguments, code, stdout, stderr)
+			t.Errorf("%q exited with %d:\n%s%s", test.arguments, code, stdout, stderr)
 		}
 	}
 }
