@@ -101,7 +101,7 @@ type groupProber struct {
 	logLine func(string)
 }
 
-// run probes until a target responds or the context is done.
+// probe probes until a target responds or the context is done.
 func (a *groupProber) probe(ctx context.Context) (answered bool) {
 	reminded := a.start
 	for pause := minBackoff; ; pause = min(2*pause, maxBackoff) {

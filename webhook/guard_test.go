@@ -136,7 +136,7 @@ func TestQueueTimeoutIsHalfTheWebhookTimeout(t *testing.T) {
 	for query, want := range map[string]time.Duration{
 		"": maxQueueTime, "timeout=1s": 500 * time.Millisecond, "timeout=30s": maxQueueTime, "timeout=-1s": maxQueueTime, "timeout=soon": maxQueueTime, "a=b": maxQueueTime,
 	} {
-		if got := timeout(&url.URL{RawQuery: query}); got != want {
+		if got := queueTimeout(&url.URL{RawQuery: query}); got != want {
 			t.Errorf("%q: %s", query, got)
 		}
 	}

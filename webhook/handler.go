@@ -110,7 +110,7 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		defer h.limit.releaseLarge()
 	}
 	if err == nil {
-		err = h.limit.acquire(r.Context(), timeout(r.URL))
+		err = h.limit.acquire(r.Context(), queueTimeout(r.URL))
 	}
 	if err != nil {
 		h.reject(w, r, err)
@@ -168,7 +168,7 @@ func (h *handler) readBody(into *bytes.Buffer, w http.ResponseWriter, r *http.Re
 	body := http.MaxBytesReader(w, r.Body, MaxBody)
 	_, err = into.ReadFrom(io.LimitReader(body, largeBody+1))
 	if err == nil && into.Len() > largeBody {
-		if err := h.limit.acquireLarge(r.Context(), timeout(r.URL)); err != nil {
+		if err := h.limit.acquireLarge(r.Context(), queueTimeout(r.URL)); err != nil {
 			// Drain the body, because a client that is still sending would miss the response.
 			_, _ = io.Copy(io.Discard, body)
 			return false, err

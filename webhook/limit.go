@@ -70,7 +70,7 @@ func acquireSlot(ctx context.Context, slots chan<- struct{}, timeout time.Durati
 
 // queueTimeout returns half of the timeout that the API server passes in the URL, at most
 // maxQueueTime. The other half is left for the review.
-func timeout(address *url.URL) time.Duration {
+func queueTimeout(address *url.URL) time.Duration {
 	if address.RawQuery == "" {
 		return maxQueueTime
 	}

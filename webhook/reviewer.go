@@ -113,7 +113,7 @@ func (r *reviewer) Review(ctx context.Context, request pipeline.Request) (pipeli
 // applySettings switches subsequent reviews to the given settings.
 func (r *reviewer) applySettings(s settings.Settings) {
 	// The permission to read the mesh config is scoped to the initial namespace.
-	if inUse := r.initialSettings.Mesh.RootNamespace; s.Mesh.RootNamespace != initialSettings {
+	if inUse := r.initialSettings.Mesh.RootNamespace; s.Mesh.RootNamespace != inUse {
 		r.log.Warn("the change to mesh.rootNamespace takes effect after a restart; reinstall Sluice with it to grant permissions in that namespace",
 			"inUse", inUse, "written", s.Mesh.RootNamespace)
 		s.Mesh.RootNamespace = inUse

@@ -41,7 +41,7 @@ func withPrefix(prefix string, names []string) []string {
 
 // inferRole infers a container's role from its variables, or from its image name and ports. A pod
 // that runs to completion is assumed to run a tool.
-func evaluate(pod, container *document.Node, ref catalogue.Reference) declaration {
+func inferRole(pod, container *document.Node, ref catalogue.Reference) declaration {
 	if policy := pod.At("spec", "restartPolicy").Text(); policy != "" && policy != "Always" {
 		return declaration{}
 	}

@@ -112,7 +112,7 @@ func (c Recogniser) read(pod, container *document.Node, declared declaration) *c
 	if declared.container != container {
 		declared = declaration{}
 		if byImage == nil {
-			declared = evaluate(pod, container, ref)
+			declared = inferRole(pod, container, ref)
 			byItself = declared.container != nil
 		}
 	}
