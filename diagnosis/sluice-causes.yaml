@@ -34,7 +34,7 @@ proxy-without-secret:
   title: The broker's istio-proxy was not given the secret
   look: kubectl describe pod POD | grep "in secret 'sluice-identity'"
   shows: no environment variable from that Secret
-  fix: Recreate the pod so that the webhook patches it, or set the variable as docs/identity.md describes.
+  fix: Recreate the pod so that the webhook patches it, or set the variable as docs/plugin.md describes.
 foreign-header:
   title: The header did not come from Sluice's EnvoyFilter
   look: kubectl get envoyfilters,destinationrules -A -o yaml | grep -iE '^    name:|proxy_?protocol'
@@ -69,7 +69,7 @@ plugin-property:
   title: A plugin property is misspelled, missing or invalid
   look: kubectl logs --previous POD | grep ConfigException
   shows: the property and what is wrong with it
-  fix: Correct the property. They are listed in docs/identity.md and docs/clients.md.
+  fix: Correct the property. They are listed in docs/plugin.md.
 zookeeper-authorizer:
   title: The broker config still names the authorizer for ZooKeeper mode
   look: kubectl get pods,configmaps -o yaml | grep CountingAclAuthorizer

@@ -30,7 +30,7 @@
 - lines: ['several-ids: the client', 'malformed-id: the client', 'no-service-account: the client']
   says: The broker cannot derive a principal from the client's certificate.
   causes: [unusable-spiffe-id]
-- lines: ['Refused ... more connections, too many to say why']
+- lines: ['Refused ... more connections without logging each', 'Refused ... more connections, too many to say why']
   says: The plugin rejected more connections than it logs per minute.
   causes: [identity-rejected]
 
@@ -45,19 +45,24 @@
   says: The plugin reloaded the mesh certificates.
   normal: whenever Istio rotates them
   causes: [unreadable-certificates]
-- lines: ['for configuration sluice.', 'Missing required configuration "sluice.', 'There is no property ...; there are ']
+- lines: ['for configuration sluice.', 'Missing required configuration "sluice.', 'Unknown property ...; valid properties are ', 'There is no property ...; there are ']
   says: The broker does not start because of a plugin property.
   causes: [plugin-property]
 - lines: ['this Kafka has no kafka.security.authorizer.AclAuthorizer']
   says: The broker does not start, because CountingAclAuthorizer needs ZooKeeper mode, which Kafka 4 removed.
   causes: [zookeeper-authorizer]
-- lines: ["which does not carry the mesh's identity", has no proof of who the client is, the listener has another ssl.engine.factory.class]
+- lines:
+    - which cannot carry mesh identity
+    - 'did not authenticate the client: set its ssl.engine.factory.class'
+    - the listener has another ssl.engine.factory.class
+    - which does not carry the mesh's identity
+    - has no proof of who the client is
   says: The listener closes every connection, because MeshPrincipalBuilder gets no identity from it.
   causes: [builder-without-engine]
 - lines: ['This node connects to itself, as']
   says: The node's connections to itself bypass istio-proxy and will be rejected.
   causes: [missing-self]
-- lines: [is the name of this node and of others]
+- lines: [resolves to both this node and other nodes, is the name of this node and of others]
   says: A hostname resolves to this node and to others. Connections that pick this node fail and are retried.
   causes: [shared-hostname]
 - lines: [Cannot tell whether ... is an address of this machine]
@@ -82,14 +87,14 @@
 - lines: ['unknown part of a quota: ']
   says: The plugin could not apply a Kafka quota because it does not know the entity type.
   causes: [outdated-plugin]
-- lines: [Clients do more than is counted in detail]
+- lines: [Reached the maximum number of client counters, Clients do more than is counted in detail]
   says: Some client activity is counted under the label "other".
   causes: [series-limit]
 - lines: [The client limits file ... does not exist]
   says: The broker has no limits file, so only quotas set in Kafka apply.
   normal: when the optional limits ConfigMap does not exist
   causes: [unread-limits]
-- lines: ['is registered already: the plug-in was loaded twice']
+- lines: ['is already registered: the plugin was loaded twice', 'is registered already: the plug-in was loaded twice']
   says: Some of the plugin's metrics are missing.
   causes: [duplicate-plugin]
 - lines: ['Cannot register dev.sluice.kafka:']

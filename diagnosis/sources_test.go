@@ -40,9 +40,9 @@ var exemptMessages = []string{
 	// Unreachable: HeaderReader passes only addresses of 4 or 16 bytes.
 	"IllegalArgumentException: VALUE",
 	// These fulfill the JSSE contract for calls that Kafka does not make, or whose exceptions it handles.
-	"CertificateException: Kafka uses engines only",
-	"IllegalStateException: the proxy has not said yet who the client is",
-	"SSLException: nothing may be written before the proxy has said who the client is",
+	"CertificateException: only SSLEngine connections are supported",
+	"IllegalStateException: the PROXY header has not been received yet",
+	"SSLException: cannot write before the PROXY header has been received",
 	"SSLPeerUnverifiedException: the proxy has the certificates",
 	"SSLPeerUnverifiedException: the proxy verifies the server",
 }

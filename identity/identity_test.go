@@ -102,7 +102,7 @@ func TestTLVTypesMatchThePlugin(t *testing.T) {
 
 func TestImageContainsThePluginPath(t *testing.T) {
 	t.Parallel()
-	source, err := os.ReadFile("../release/image/plug_in.go")
+	source, err := os.ReadFile("../release/image/plugin.go")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -45,15 +45,43 @@ type Member struct {
 	// underReview is false for context. absent is true for pods that an operator has not created
 	// yet.
 	underReview, absent bool
-	// aliases are its other names, strimziLinks its connections for Strimzi resources, and kind its
-	// role in them.
-	aliases      []verdict.Object
-	strimziLinks []strimziLink
-	kind         objects.ClientKind
+	// kind is its role in Strimzi's connections.
+	kind objects.ClientKind
+	// strimzi is a pointer, so that Member stays comparable. It is nil until a list is added to.
+	strimzi *strimziDetails
+}
+
+// strimziDetails holds what Strimzi resources add to a Member.
+type strimziDetails struct {
+	// aliases are the member's other names.
+	aliases []verdict.Object
+	// links are the connections that it makes for Strimzi resources.
+	links []strimziLink
+}
+
+// details returns the member's Strimzi details for modification.
+func (m *Member) details() *strimziDetails {
+	if m.strimzi == nil {
+		m.strimzi = &strimziDetails{}
+	}
+	return m.strimzi
+}
+
+func (m *Member) strimziLinks() []strimziLink {
+	if m.strimzi == nil {
+		return nil
+	}
+	return m.strimzi.links
 }
 
 // Names returns all objects by which a user may refer to the member.
-func (m *Member) Names() []verdict.Object { return append([]verdict.Object{m.Named()}, m.aliases...) }
+func (m *Member) Names() []verdict.Object {
+	names := []verdict.Object{m.Named()}
+	if m.strimzi != nil {
+		names = append(names, m.strimzi.aliases...)
+	}
+	return names
+}
 
 // Named returns the member's primary name: the KEDA resource for a scaler, otherwise the workload.
 func (m *Member) Named() verdict.Object {
@@ -215,8 +243,8 @@ func (n *Network) targets(ctx context.Context, from *Member) []Address {
 		return nil
 	}
 	all := n.configuredAddresses(ctx, from)
-	for i := range from.strimziLinks {
-		if d := &from.strimziLinks[i]; from.underReview || n.reviewed[d.of.Object] {
+	for i := range from.strimziLinks() {
+		if d := &from.strimziLinks()[i]; from.underReview || n.reviewed[d.of.Object] {
 			all = append(all, d.Address)
 		}
 	}

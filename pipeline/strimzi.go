@@ -82,7 +82,7 @@ func (n *Network) addManaged(ctx context.Context, m *managed) (services []surrou
 		n.enroll(ctx, m, g, members[i])
 	}
 	if at := slices.IndexFunc(groups, func(g *strimzi.Group) bool { return g.Broker || len(m.Nodes()) == 0 }); at >= 0 {
-		members[at].aliases = append(members[at].aliases, m.Object)
+		members[at].details().aliases = append(members[at].details().aliases, m.Object)
 	}
 	switch {
 	case m.ambiguous, n.extent == Running && len(adopted) > 0: // unknown, or the live Services are visible
@@ -106,7 +106,7 @@ func missingServices(ctx context.Context, m *strimzi.Model, state surroundings.S
 // enroll gives a member the ports and connections of its group.
 func (n *Network) enroll(ctx context.Context, m *managed, g *strimzi.Group, member *Member) {
 	state := n.pipeline.surroundings
-	member.aliases = append(member.aliases, g.Workload)
+	member.details().aliases = append(member.details().aliases, g.Workload)
 	if server := strimzinet.Server(ctx, m.running, g, member.End, state); server != nil {
 		n.servers, n.sources[server] = append(n.servers, server), m.request
 	}
@@ -164,18 +164,18 @@ func (m *Member) superseded() bool {
 func (m *Member) assign(of *managed, targets []strimzi.Target, ports func(strimzi.Component) []int) {
 	for _, to := range targets {
 		if to.Host != "" {
-			m.strimziLinks = append(m.strimziLinks, strimziLink{Address{Host: to.Host, Port: to.Port}, of, ports(to.Group.Component)})
+			m.details().links = append(m.details().links, strimziLink{Address{Host: to.Host, Port: to.Port}, of, ports(to.Group.Component)})
 		}
 	}
 }
 
 // linkTo returns the member's strimziLink for a connection's server and port, or nil.
 func (m *Member) linkTo(c *links.Connection) *strimziLink {
-	at := slices.IndexFunc(m.strimziLinks, func(d strimziLink) bool { return c.Server != nil && d.of.Object == c.Server.Object && d.Port == c.Port })
+	at := slices.IndexFunc(m.strimziLinks(), func(d strimziLink) bool { return c.Server != nil && d.of.Object == c.Server.Object && d.Port == c.Port })
 	if at < 0 {
 		return nil
 	}
-	return &m.strimziLinks[at]
+	return &m.strimziLinks()[at]
 }
 
 // applyStrimzi adds Strimzi-specific results to a connection: the fix for an internal connection,
@@ -185,7 +185,7 @@ func (n *Network) applyStrimzi(ctx context.Context, from *Member, c *links.Conne
 	switch d, failed := from.linkTo(c), objects.Ending(c); {
 	case d != nil && failed != nil:
 		c.Fix = strimzinet.Fix(ctx, c, failed, d.ports, n.state)
-	case at >= 0 && failed == nil && from.kind == objects.OtherClient && len(from.strimziLinks) == 0 && from.client != nil:
+	case at >= 0 && failed == nil && from.kind == objects.OtherClient && len(from.strimziLinks()) == 0 && from.client != nil:
 		strimzinet.RejectForeign(n.managed[at].Model, from.client, c)
 	}
 }

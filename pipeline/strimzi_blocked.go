@@ -16,9 +16,9 @@ import (
 // block.
 func (n *Network) addBlockedStrimzi(ctx context.Context, all *blockedCollector) {
 	for _, member := range n.Members {
-		for i := range member.strimziLinks {
-			if found := n.blockedLink(ctx, member, &member.strimziLinks[i]); found != nil {
-				n.report(ctx, all, member, &member.strimziLinks[i], found)
+		for i := range member.strimziLinks() {
+			if found := n.blockedLink(ctx, member, &member.strimziLinks()[i]); found != nil {
+				n.report(ctx, all, member, &member.strimziLinks()[i], found)
 			}
 		}
 	}
@@ -29,9 +29,9 @@ func (n *Network) addBlockedStrimzi(ctx context.Context, all *blockedCollector) 
 		// The stand-in has a sidecar and any identity, so a policy that denies it denies every operator.
 		standIn := &Member{End: &links.End{Object: verdict.Object{Name: "the Cluster Operator"}, Proxy: mesh.Membership{Answer: mesh.Yes}}, kind: objects.OperatorClient}
 		standIn.assign(m, m.running.OperatorTargets(ctx, n.pipeline.surroundings), strimzi.OperatorPorts)
-		for i := range standIn.strimziLinks {
-			if found := n.blockedStandIn(ctx, standIn, &standIn.strimziLinks[i]); found != nil {
-				n.report(ctx, all, standIn, &standIn.strimziLinks[i], found)
+		for i := range standIn.strimziLinks() {
+			if found := n.blockedStandIn(ctx, standIn, &standIn.strimziLinks()[i]); found != nil {
+				n.report(ctx, all, standIn, &standIn.strimziLinks()[i], found)
 			}
 		}
 	}

@@ -295,7 +295,7 @@ var reasons = []Reason{
 		Title: "The pod is not in the mesh",
 		Why:   "Sidecar injection is disabled for the pod or its namespace, so the mesh-related changes do not apply.",
 		Do: "No action is needed if this is intended. The message shows why the pod gets no sidecar. If the namespace's " +
-			"injection label is set outside these manifests, pass the Namespace with --context to enable the mesh rules.",
+			"injection label is set outside these manifests, pass the Namespace with --context-file to enable the mesh rules.",
 	},
 	{
 		Code: NotRecognised, Outcome: OutcomeSkip,

@@ -97,7 +97,7 @@ var companionReasons = []Reason{
 		Title: "No clients were found for the port",
 		Why: "Sluice finds clients by looking for the port's address in the variables, command lines and ConfigMaps of " +
 			"workloads. No workload in the manifests references it, and a policy without clients would block all of them.",
-		Do: "Pass the clients as manifests or with --context. To export them, run kubectl get -o yaml deployment,statefulset,job,cronjob -A.",
+		Do: "Pass the clients as manifests or with --context-file. To export them, run kubectl get -o yaml deployment,statefulset,job,cronjob -A.",
 	},
 	{
 		Code: CompanionControlled, Outcome: OutcomeCompanion,
@@ -169,7 +169,7 @@ var companionReasons = []Reason{
 		Why: "The pods' Namespace or its labels are not in the manifests. Objects that require mTLS would cut off pods " +
 			"without a sidecar, so they are not generated. A policy also needs the namespace name to refer to service " +
 			"accounts. The PodDisruptionBudget does not depend on the mesh and is still generated.",
-		Do: "Pass the Namespace with --context. If the manifests set no namespace, also pass --namespace.",
+		Do: "Pass the Namespace with --context-file. If the manifests set no namespace, also pass --namespace.",
 	},
 	{
 		Code: CompanionNameTaken, Outcome: OutcomeCompanion,
@@ -225,7 +225,7 @@ var companionReasons = []Reason{
 		Why: "The Cluster Operator connects to Kafka nodes on ports 9090, 9091 and 8443, and to ZooKeeper on 2181. STRICT mTLS would cut it off unless it has a sidecar, " +
 			"and an AuthorizationPolicy has to name its service account. The same holds for the Entity Operator, Cruise Control and the exporter on 9091. " +
 			"These ports stay protected by Strimzi's own mutual TLS.",
-		Do: "Run the operator with a sidecar, pass its Deployment and its Namespace with --context, and generate the objects again in place of the earlier ones.",
+		Do: "Run the operator with a sidecar, pass its Deployment and its Namespace with --context-file, and generate the objects again in place of the earlier ones.",
 	},
 	{
 		Code: CompanionOutside, Outcome: OutcomeCompanion,

@@ -85,6 +85,6 @@ var exposeReasons = []Reason{
 		Code: ExposeUnknownValue, Outcome: OutcomeSkip,
 		Title: "The broker's listeners are unknown",
 		Why:   "Sluice needs the existing listeners to add one. They come from a Secret, or from a file or script that is not in the manifests.",
-		Do:    "Pass the ConfigMap with --context, or set the listeners, advertised listeners and protocol map as literal values.",
+		Do:    "Pass the ConfigMap with --context-file, or set the listeners, advertised listeners and protocol map as literal values.",
 	},
 }

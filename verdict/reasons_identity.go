@@ -60,7 +60,7 @@ var identityReasons = []Reason{
 		Title: "The User Operator's ignore pattern cannot be evaluated",
 		Why: "STRIMZI_IGNORED_USERS_PATTERN comes from a Secret or from a ConfigMap that is not visible, or it is not a valid Go regular expression. " +
 			"If it does not match service accounts, the User Operator deletes their ACLs.",
-		Do: "Write the pattern as a value in the resource, or pass its ConfigMap with --context. End a pattern that uses Java-only syntax with |spiffe://.* so that Sluice can rely on it.",
+		Do: "Write the pattern as a value in the resource, or pass its ConfigMap with --context-file. End a pattern that uses Java-only syntax with |spiffe://.* so that Sluice can rely on it.",
 	},
 	{
 		Code: PrincipalAlready, Outcome: OutcomeSkip,
@@ -77,7 +77,7 @@ var identityReasons = []Reason{
 			"client of a listener without authentication has full access. Sluice never adds it to a Strimzi resource, whose " +
 			"nodes authenticate with certificates.",
 		Do: "Before you apply a step that widens access, close or authenticate the listeners that the message marks as external or as staying open. " +
-			"Continue with the next phase when all nodes have restarted: docs/identity.md.",
+			"Continue with the next phase when all nodes have restarted: docs/identity-migration.md.",
 	},
 	{
 		Code: PrincipalAnonymousStays, Outcome: OutcomeSkip,
@@ -95,7 +95,7 @@ var identityReasons = []Reason{
 		Code: PrincipalClients, Outcome: OutcomeChange,
 		Title: "Enabled client metrics or limits per service account",
 		Why:   "The settings identity.clients and identity.limits enable this. Plugin classes replace Kafka's built-in ones and return the same results.",
-		Do:    "No action is needed. See docs/clients.md for the available metrics.",
+		Do:    "No action is needed. See docs/metrics.md for the available metrics.",
 	},
 	{
 		Code: PrincipalClientsLeft, Outcome: OutcomeSkip,
@@ -127,7 +127,7 @@ var identityReasons = []Reason{
 		Code: PrincipalListener, Outcome: OutcomeChange,
 		Title: "The listener now uses mesh identity",
 		Why:   whyPrincipal,
-		Do:    "Write ACLs for User:spiffe://TRUST-DOMAIN/ns/NAMESPACE/sa/SERVICE-ACCOUNT. Migrate a running cluster in phases; see docs/identity.md.",
+		Do:    "Write ACLs for User:spiffe://TRUST-DOMAIN/ns/NAMESPACE/sa/SERVICE-ACCOUNT. Migrate a running cluster in phases; see docs/identity-migration.md.",
 	},
 	{
 		Code: PrincipalNoFilter, Outcome: OutcomeSkip,
@@ -159,7 +159,7 @@ var identityReasons = []Reason{
 		Code: PrincipalNoRoute, Outcome: OutcomeSkip,
 		Title: "The plugin cannot be configured for this broker",
 		Why:   "The distribution has no way to set the plugin's properties, its start script fails on an SSL listener without a keystore, or the settings specify no plugin image. A partial config would prevent the broker from starting.",
-		Do: "Set the properties in the broker config and add the labels, as shown in docs/identity.md. If an operator " +
+		Do: "Set the properties in the broker config and add the labels, as shown in docs/plugin.md. If an operator " +
 			"generates the config, the message names the field of its resource to set or remove.",
 	},
 	{
@@ -190,7 +190,7 @@ var identityReasons = []Reason{
 		Code: PrincipalProbe, Outcome: OutcomeSkip,
 		Title: "The broker would reject a probe",
 		Why:   "Connections from a container to its own broker bypass the sidecar and have no identity header. A probe that connects this way would always fail.",
-		Do:    "Use a tcpSocket probe, or pass --command-config to the tool as shown in docs/identity.md.",
+		Do:    "Use a tcpSocket probe, or pass --command-config to the tool as shown in docs/plugin.md.",
 	},
 	{
 		Code: PrincipalProxySecret, Outcome: OutcomeChange,
@@ -215,7 +215,7 @@ var identityReasons = []Reason{
 		Title: "The Strimzi version is unknown",
 		Why: "Mesh identity needs Strimzi 0.46, or 0.48 if a User Operator manages ACLs. Older versions make brokers crash-loop or delete ACLs. " +
 			"The visible evidence does not show the version, or is contradictory.",
-		Do: "Pass the Cluster Operator's Deployment or the live Kafka resource with --context. During a Strimzi upgrade, wait until status.operatorLastSuccessfulVersion shows the new version. " +
+		Do: "Pass the Cluster Operator's Deployment or the live Kafka resource with --context-file. During a Strimzi upgrade, wait until status.operatorLastSuccessfulVersion shows the new version. " +
 			"docs/identity-strimzi.md lists all evidence.",
 	},
 	{

@@ -114,7 +114,7 @@ var orderReasons = []Reason{
 		Title: "The Service was not found",
 		Why: "The hostname looks like a Service or a pod behind one, but that Service is not in the cluster yet or not in " +
 			"the manifests. Sluice needs to know whether it is headless before it can wait for it.",
-		Do: "Check the hostname for typos. Create Services before the pods that need them, and pass them to the command as manifests or with --context.",
+		Do: "Check the hostname for typos. Create Services before the pods that need them, and pass them to the command as manifests or with --context-file.",
 	},
 	{
 		Code: OrderNotAsked, Outcome: OutcomeSkip,

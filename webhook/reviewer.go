@@ -61,7 +61,7 @@ func setUpReviewer(ctx context.Context, config *rest.Config, m manager.Manager, 
 		mounted.last = last
 		started = append(started, last)
 	}
-	initialSettings := settings.Default()
+	initialSettings := options.fixedSettings()
 	if mounted.file != "" {
 		var err error
 		if initialSettings, err = mounted.initial(ctx); err != nil {

@@ -25,6 +25,7 @@ import (
 	"github.com/sluice-dev/sluice/certs"
 	"github.com/sluice-dev/sluice/identity/keeper"
 	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/settings"
 )
 
 // Options configures the webhook server.
@@ -66,6 +67,15 @@ type Options struct {
 	Drain time.Duration
 	// Logger receives all logs, including those of libraries.
 	Logger *slog.Logger
+
+	// Kubeconfig is used if Cluster names no kubeconfig.
+	//
+	// Deprecated: Use Cluster.
+	Kubeconfig string
+	// Settings are fixed settings, used if SettingsFile is empty.
+	//
+	// Deprecated: Use SettingsFile.
+	Settings settings.Settings
 }
 
 // Cluster selects a kubeconfig and one of its contexts.
@@ -88,7 +98,7 @@ func Run(ctx context.Context, options *Options) error {
 			return err
 		}
 	}
-	config, err := options.Cluster.Config()
+	config, err := options.cluster().Config()
 	if err != nil {
 		return err
 	}

@@ -95,7 +95,7 @@ func (u IgnoredUsers) IgnoresServiceAccounts(trustDomain string) mesh.Answer {
 // Remedy explains how to make an unreadable pattern readable.
 func (u IgnoredUsers) Remedy() string {
 	if u.Pattern == "" {
-		return "Write the pattern as a value in the resource, or keep it in a ConfigMap and pass that with --context."
+		return "Write the pattern as a value in the resource, or keep it in a ConfigMap and pass that with --context-file."
 	}
 	return "End the pattern with |" + AllServiceAccounts + " and apply it."
 }

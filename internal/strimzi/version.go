@@ -132,7 +132,7 @@ func pinnedUserOperator(resource, image *document.Node) Support {
 func decide(resource *document.Node, all []evidence, first release) Support {
 	yes := slices.IndexFunc(all, func(e evidence) bool { return e.oldest >= first })
 	no := slices.IndexFunc(all, func(e evidence) bool { return e.newest < first })
-	const showOperator = "Pass the Cluster Operator's Deployment or the live Kafka resource with --context"
+	const showOperator = "Pass the Cluster Operator's Deployment or the live Kafka resource with --context-file"
 	support := Support{Answer: mesh.Unknown, Remedy: showOperator + "."}
 	switch {
 	case yes >= 0 && no >= 0:

@@ -190,6 +190,7 @@ broker_security := {
 	"copies_new_topics": false,
 	"copy_count": 0,
 	"copies_in_sync": 0,
+	"copies_in_sync_property": "",
 	"copies_to_keep": 0,
 	"brokers": 3,
 	"without_rack": false,

@@ -41,8 +41,8 @@ var reportedName = regexp.MustCompile(`^(\S+): (?:.*, method set of \*?(\w+)|([^
 func qualifiedName(change string) string {
 	match := reportedName.FindStringSubmatch(change)
 	name := strings.NewReplacer("(*", "", ")", "").Replace(match[2] + match[3])
-	if strings.Count(name, ".") == 2 { // a method of an interface embedded from another package
-		return name
+	if strings.Contains(name, "/") { // a method of an interface embedded from another package
+		return path.Base(name)
 	}
 	return path.Base(match[1]) + "." + name
 }

@@ -1,6 +1,6 @@
 package e2e
 
-// Proves: companions/outside.go companions/gateway.go mutators/expose.go workload/outside.go
+// Proves: companions/external_access.go companions/gateway.go mutators/expose.go workload/external_listener.go
 
 import (
 	"context"

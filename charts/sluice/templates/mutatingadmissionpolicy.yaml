@@ -3,7 +3,7 @@
 {{- $possible := .Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1/MutatingAdmissionPolicy" }}
 {{- if not .Values.replicas }}
 {{- if .Values.settings.identity.ports }}
-{{- fail "replicas: 0 removes the webhook, but settings.identity.ports requires it: brokers that request mesh identity would be denied. Keep a replica, or first migrate the brokers back to plaintext and remove the ports, as described in docs/identity.md" }}
+{{- fail "replicas: 0 removes the webhook, but settings.identity.ports requires it: brokers that request mesh identity would be denied. Keep a replica, or first migrate the brokers back to plaintext and remove the ports, as described in docs/identity-migration.md" }}
 {{- else if not (and $possible $enabled) }}
 {{- fail "replicas: 0 installs only the MutatingAdmissionPolicy, which requires Kubernetes 1.36 or later and admissionPolicy.enabled; keep a replica" }}
 {{- end }}

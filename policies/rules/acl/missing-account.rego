@@ -17,7 +17,7 @@ package sluice.acl
 #     create the account later. Manifests rarely include every service account, so the rule only
 #     checks namespaces whose accounts were listed from the cluster. To enable it, pass the
 #     output of `sluice context export` or `kubectl get serviceaccounts -o yaml` to
-#     `sluice check` with --context.
+#     `sluice check` with --context-file.
 #   fix: |
 #     Use the service account from spec.serviceAccountName of the application's pods. Delete the
 #     ACLs of applications that no longer exist.

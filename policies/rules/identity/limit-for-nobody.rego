@@ -13,7 +13,7 @@ package sluice.identity
 #     The name is misspelled, the application was moved or removed, or the limit was added
 #     before the client. Manifests rarely include every namespace and service account, so the
 #     rule only checks against lists from the cluster. To enable it, pass the output of
-#     `sluice context export` to `sluice check` with --context.
+#     `sluice context export` to `sluice check` with --context-file.
 #   fix: |
 #     Use the namespace of the client's pods and the service account from their
 #     spec.serviceAccountName.

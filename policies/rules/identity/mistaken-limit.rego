@@ -10,8 +10,8 @@ package sluice.identity
 #   severity: error
 #   subjects: [client-limit]
 #   symptom: |
-#     ERROR The client limits in /etc/sluice/limits/limits.properties are invalid, so the previous limits stay in effect: [line 3: "10MiB" is no number greater than 0, such as 1048576 or 12.5]
-#     ERROR The limits of clients in /etc/sluice/limits/limits.properties have mistakes, and stay as they were: [line 3: "10MiB" is no number greater than 0, such as 1048576 or 12.5]  (older plugin versions)
+#     ERROR The client limits in /etc/sluice/limits/limits.properties are invalid, so the previous limits stay in effect: [line 3: "10MiB" is not a positive number such as 1048576 or 12.5]
+#     ERROR The limits of clients in /etc/sluice/limits/limits.properties have mistakes, and stay as they were: [line 3: "10MiB" is not a positive number such as 1048576 or 12.5]  (older plugin versions)
 #   signs:
 #     - 'The client limits in ... are invalid'
 #     - 'The limits of clients in ... have mistakes'

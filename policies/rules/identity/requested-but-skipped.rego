@@ -22,7 +22,7 @@ package sluice.identity
 #     Fix the reason in the message and restart the pods. If the node should not use mesh
 #     identity, annotate its pod template with sluice.dev/principal-builder: "off".
 #   versions: All Kafka versions with Sluice's plugin.
-#   source: https://github.com/sluice-dev/sluice/blob/main/docs/identity.md#let-sluice-configure-it
+#   source: https://github.com/sluice-dev/sluice/blob/main/docs/identity.md#listeners-that-are-skipped
 findings contains {
 	"rule": "identity/requested-but-skipped",
 	"fact": "problem",

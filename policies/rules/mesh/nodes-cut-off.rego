@@ -48,7 +48,7 @@ findings contains {
 	"rule": "mesh/nodes-cut-off",
 	"fact": "because",
 	"severity": "warning",
-	"message": sprintf("%s; this applies if the nodes have sidecars, so pass their Namespace with --context", [input.because]),
+	"message": sprintf("%s; this applies if the nodes have sidecars, so pass their Namespace with --context-file", [input.because]),
 	"advice": input.mend,
 } if {
 	input.depends_on == "sidecars"

@@ -68,7 +68,7 @@ findings contains {
 	"fact": "because",
 	"severity": "info",
 	"message": input.because,
-	"advice": "pass the Cluster Operator's Deployment and its Namespace with --context",
+	"advice": "pass the Cluster Operator's Deployment and its Namespace with --context-file",
 } if {
 	input.depends_on == "operator"
 }

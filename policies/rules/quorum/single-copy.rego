@@ -40,7 +40,7 @@ findings contains {
 findings contains {
 	"rule": "quorum/single-copy",
 	"fact": "copies",
-	"message": sprintf("writes with acks=all fail for %s: min.insync.replicas is %d but the replication factor is %d", [input.copied, input.copies_in_sync, input.copy_count]),
+	"message": sprintf("writes with acks=all fail for %s: %s is %d but the replication factor is %d", [input.copied, input.copies_in_sync_property, input.copies_in_sync, input.copy_count]),
 	"fix": {"set": sprintf("%d", [input.copies_to_keep])},
 } if {
 	input.copies == "unwritable"
@@ -50,7 +50,7 @@ findings contains {
 findings contains {
 	"rule": "quorum/single-copy",
 	"fact": "copies",
-	"message": sprintf("writes with acks=all fail for %s: min.insync.replicas is %d but the replication factor is %d", [input.copied, input.copies_in_sync, input.copy_count]),
+	"message": sprintf("writes with acks=all fail for %s: %s is %d but the replication factor is %d", [input.copied, input.copies_in_sync_property, input.copies_in_sync, input.copy_count]),
 	"fix": {"fact": "copies_in_sync", "set": "1"},
 } if {
 	input.copies == "unwritable"
@@ -61,7 +61,7 @@ findings contains {
 findings contains {
 	"rule": "quorum/single-copy",
 	"fact": "copies",
-	"message": sprintf("writes with acks=all fail for %s: min.insync.replicas is %d but the replication factor is %d", [input.copied, input.copies_in_sync, input.copy_count]),
+	"message": sprintf("writes with acks=all fail for %s: %s is %d but the replication factor is %d", [input.copied, input.copies_in_sync_property, input.copies_in_sync, input.copy_count]),
 } if {
 	input.copies == "unwritable"
 	input.copies_to_keep == 0
@@ -71,7 +71,7 @@ findings contains {
 findings contains {
 	"rule": "quorum/single-copy",
 	"fact": "copies",
-	"message": sprintf("every broker restart blocks writes with acks=all for %s: min.insync.replicas and the replication factor are both %d", [input.copied, input.copy_count]),
+	"message": sprintf("every broker restart blocks writes with acks=all for %s: %s and the replication factor are both %d", [input.copied, input.copies_in_sync_property, input.copy_count]),
 	"fix": {"set": sprintf("%d", [input.copies_to_keep])},
 } if {
 	input.copies == "barely"
@@ -81,7 +81,7 @@ findings contains {
 findings contains {
 	"rule": "quorum/single-copy",
 	"fact": "copies",
-	"message": sprintf("every broker restart blocks writes with acks=all for %s: min.insync.replicas and the replication factor are both %d", [input.copied, input.copy_count]),
+	"message": sprintf("every broker restart blocks writes with acks=all for %s: %s and the replication factor are both %d", [input.copied, input.copies_in_sync_property, input.copy_count]),
 } if {
 	input.copies == "barely"
 	input.copies_to_keep == 0

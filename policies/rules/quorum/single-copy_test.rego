@@ -40,3 +40,8 @@ test_single_copy_reports_one_replica if {
 }
 
 test_single_copy_ignores_enough_replicas if count(single_copy_findings({})) == 0
+
+test_single_copy_names_the_min_isr_property if {
+	[finding] := single_copy_findings({"copies": "barely", "copies_in_sync_property": "transaction.state.log.min.isr"})
+	contains(finding.message, "transaction.state.log.min.isr")
+}

@@ -100,8 +100,8 @@ spec:
       secret:
         secretName: kafka-jaas
 ---
-# For Pod events/kafka-0: without it the proxy takes plaintext from anybody, and nobody knows who
-# that is. What connects without a sidecar, such as a Prometheus, needs a port in portLevelMtls.
+# For Pod events/kafka-0: without it, the proxy accepts unauthenticated plaintext from any client. A
+# client without a sidecar, such as Prometheus, needs its port in portLevelMtls.
 # [companions/peer-authentication]
 apiVersion: security.istio.io/v1
 kind: PeerAuthentication

@@ -161,8 +161,8 @@ spec:
           requests:
             storage: 50Gi
 ---
-# For StatefulSet streams/kafka: whoever drains nodes may evict one of its 3 pods at a time, not a
-# majority at once. [companions/disruption-budget]
+# For StatefulSet streams/kafka: a node drain may evict only one of its 3 pods at a time, never a
+# majority. [companions/disruption-budget]
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

@@ -112,8 +112,9 @@ spec:
           requests:
             storage: 50Gi
 ---
-# For StatefulSet streams/kafka: a client whose proxy learns of the headless Service kafka-headless
-# before its pods are there would go on in plaintext, and be reset. [companions/destination-rule]
+# For StatefulSet streams/kafka: a client whose proxy discovers headless Service kafka-headless
+# before its pods exist would keep sending plaintext and get connection resets.
+# [companions/destination-rule]
 apiVersion: networking.istio.io/v1
 kind: DestinationRule
 metadata:

@@ -270,9 +270,9 @@ spec:
           requests:
             storage: 50Gi
 ---
-# For StatefulSet events/kafka: these service accounts dial it, as far as the files show, and nobody
-# else has to. It denies nobody yet: Istio only tries it, until the annotation istio.io/dry-run is
-# taken away. [companions/client-policy]
+# For StatefulSet events/kafka: according to the manifests, only these service accounts need to
+# connect. The policy is a dry run and denies nothing until the annotation istio.io/dry-run is
+# removed. [companions/client-policy]
 apiVersion: security.istio.io/v1
 kind: AuthorizationPolicy
 metadata:

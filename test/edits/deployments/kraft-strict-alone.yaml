@@ -112,8 +112,8 @@ spec:
           requests:
             storage: 50Gi
 ---
-# For StatefulSet archive/kafka: its pods demand mTLS, and without the rule clients in the mesh send
-# plaintext to the Service kafka, and are reset. [companions/destination-rule]
+# For StatefulSet archive/kafka: its pods require mTLS; without this rule, mesh clients send
+# plaintext to Service kafka and get connection resets. [companions/destination-rule]
 apiVersion: networking.istio.io/v1
 kind: DestinationRule
 metadata:

@@ -54,8 +54,9 @@ spec:
     authorization:
       type: simple
 ---
-# For Kafka streams/events: a client whose proxy learns of the headless Service events-kafka-brokers
-# before its pods are there would go on in plaintext, and be reset. [companions/destination-rule]
+# For Kafka streams/events: a client whose proxy discovers headless Service events-kafka-brokers
+# before its pods exist would keep sending plaintext and get connection resets.
+# [companions/destination-rule]
 apiVersion: networking.istio.io/v1
 kind: DestinationRule
 metadata:

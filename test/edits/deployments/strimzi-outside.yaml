@@ -40,8 +40,8 @@ spec:
     authorization:
       type: simple
 ---
-# For Kafka streams/events: its pods have no sidecar, and a rule for all hosts has clients in the
-# mesh send them mTLS, which they cannot read. [companions/server-without-sidecar]
+# For Kafka streams/events: its pods have no sidecar, so they cannot terminate the mTLS that a
+# wildcard rule makes mesh clients send. [companions/server-without-sidecar]
 apiVersion: networking.istio.io/v1
 kind: DestinationRule
 metadata:
@@ -55,8 +55,8 @@ spec:
     tls:
       mode: DISABLE
 ---
-# For Kafka streams/events: its pods have no sidecar, and a rule for all hosts has clients in the
-# mesh send them mTLS, which they cannot read. [companions/server-without-sidecar]
+# For Kafka streams/events: its pods have no sidecar, so they cannot terminate the mTLS that a
+# wildcard rule makes mesh clients send. [companions/server-without-sidecar]
 apiVersion: networking.istio.io/v1
 kind: DestinationRule
 metadata:

@@ -99,9 +99,9 @@ spec:
           requests:
             storage: 10Gi
 ---
-# For StatefulSet events/zookeeper: on port 2888, 3888 ZooKeeper takes whoever comes for a member of
-# its quorum. Only the service account of the members may. Istio takes cluster.local for the mesh's
-# trust domain, whichever that is. [companions/authorization-policy]
+# For StatefulSet events/zookeeper: ZooKeeper treats any client on port 2888, 3888 as a quorum
+# member, so only the members' service account is allowed. Istio reads cluster.local as the mesh's
+# own trust domain. [companions/authorization-policy]
 apiVersion: security.istio.io/v1
 kind: AuthorizationPolicy
 metadata:
@@ -125,9 +125,9 @@ spec:
         - '2888'
         - '3888'
 ---
-# For StatefulSet events/zookeeper: a follower that comes before the leader listens on port 2888 is
-# accepted by the proxy and then cut off, and an election takes half a minute instead of five
-# seconds. For proxies of Istio 1.28 and later, which can wait between attempts.
+# For StatefulSet events/zookeeper: if a follower connects before the leader listens on port 2888,
+# the proxy accepts and then closes the connection, and the election takes half a minute instead of
+# five seconds. Applies to Istio 1.28 and later, whose proxies can back off between attempts.
 # [companions/election-retry]
 apiVersion: networking.istio.io/v1alpha3
 kind: EnvoyFilter

@@ -123,8 +123,8 @@ spec:
           requests:
             storage: 10Gi
 ---
-# For StatefulSet events/zookeeper: its serviceName names this headless Service, and it is not among
-# the files. If it is elsewhere, do not commit this one. [companions/service]
+# For StatefulSet events/zookeeper: its serviceName refers to this headless Service, which is not in
+# the manifests. Do not commit it if it is defined elsewhere. [companions/service]
 apiVersion: v1
 kind: Service
 metadata:

@@ -60,17 +60,17 @@ final class Limits {
     private void add(int number, String line) {
         Matcher parts = LINE.matcher(line);
         if (!parts.matches()) {
-            mistake(number, Quoted.of(line) + " is no limit: write NAMESPACE.LIMIT = NUMBER or NAMESPACE/ACCOUNT.LIMIT = NUMBER");
+            mistake(number, Quoted.of(line) + " is not a valid limit: use NAMESPACE.LIMIT = NUMBER or NAMESPACE/ACCOUNT.LIMIT = NUMBER");
             return;
         }
         String client = parts.group(1);
         ClientQuotaType type = NAMES.get(parts.group(2));
         if (type == null) {
-            mistake(number, "there is no limit " + parts.group(2) + ", only " + String.join(", ", NAMES.keySet()));
+            mistake(number, "unknown limit " + parts.group(2) + "; use one of " + String.join(", ", NAMES.keySet()));
         } else if (!NUMBER.matcher(parts.group(3)).matches() || Double.parseDouble(parts.group(3)) == 0) {
-            mistake(number, Quoted.of(parts.group(3)) + " is no number greater than 0, such as 1048576 or 12.5");
+            mistake(number, Quoted.of(parts.group(3)) + " is not a positive number such as 1048576 or 12.5");
         } else if (limits.get(type).putIfAbsent(client, Double.valueOf(parts.group(3))) != null) {
-            mistake(number, client + " has a " + parts.group(2) + " already");
+            mistake(number, client + " already has a " + parts.group(2));
         }
     }
 
