@@ -282,7 +282,7 @@ func TestContextExportMatchesClusterState(t *testing.T) {
 		t.Fatal(err)
 	}
 	if strings.Contains(text.String(), "hidden") {
-		t.Error("what is nobody's business leaves the cluster")
+		t.Error("the export contains unrelated objects")
 	}
 	files := surroundings.NewFiles(meshNamespace, "")
 	for doc, err := range document.Read(document.NewFile("context.yaml", text.Bytes())) {

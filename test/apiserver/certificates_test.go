@@ -90,7 +90,7 @@ func TestCABundleHasItsOwnFieldManager(t *testing.T) {
 			return err
 		}
 		if !bytes.Equal(again.Webhooks[0].ClientConfig.CABundle, bundle) || *again.Webhooks[0].TimeoutSeconds != 1 {
-			return errors.New("another bundle or time-out")
+			return errors.New("unexpected caBundle or timeout")
 		}
 		return nil
 	})
@@ -119,7 +119,7 @@ func TestDeletedConfigurationIsNotRecreated(t *testing.T) {
 	k.clock.Step(time.Hour)
 	absent(t, k.mutating())
 	if err := replica.Check(); err != nil {
-		t.Errorf("nobody calls, and it is not ready: %v", err)
+		t.Errorf("not ready without a webhook configuration: %v", err)
 	}
 	if err := plane.client.Create(t.Context(), k.mutating()); err != nil {
 		t.Fatal(err)
@@ -171,7 +171,7 @@ func TestServedLeafStaysTrustedWhenTheSecretChanges(t *testing.T) {
 					return err
 				}
 				if secret.ResourceVersion == version || secret.ResourceVersion == damaged {
-					return errors.New("nobody has put it right")
+					return errors.New("the Secret was not repaired")
 				}
 				return nil
 			})
@@ -186,7 +186,7 @@ func TestServedLeafStaysTrustedWhenTheSecretChanges(t *testing.T) {
 			})
 			k.mutex.Lock()
 			if warned := strings.Contains(strings.Join(k.warned, "\n"), "CertificatesDamaged: The Secret "+k.options.Secret.String()); warned != test.warns {
-				t.Errorf("told a person: %v", k.warned)
+				t.Errorf("unexpected warning Events: %v", k.warned)
 			}
 			if !strings.Contains(k.log.String(), "certificates renewed") {
 				t.Errorf("the log says nothing: %s", k.log.String())
@@ -210,7 +210,7 @@ func TestForeignSecretIsReportedAndUntouched(t *testing.T) {
 		t.Fatal(err)
 	}
 	replica, _ := k.start(t)
-	eventually(t, "a call for a person", func(context.Context) error {
+	eventually(t, "a warning Event", func(context.Context) error {
 		k.mutex.Lock()
 		defer k.mutex.Unlock()
 		if !strings.Contains(strings.Join(k.warned, "\n"), "is of type Opaque and not ours") {
@@ -225,7 +225,7 @@ func TestForeignSecretIsReportedAndUntouched(t *testing.T) {
 		t.Error("a certificate out of nothing")
 	}
 	if err := plane.client.Get(t.Context(), k.options.Secret, foreign); err != nil || len(foreign.Data) != 1 {
-		t.Errorf("somebody else's Secret was changed: %v, %v", foreign.Data, err)
+		t.Errorf("the foreign Secret was changed: %v, %v", foreign.Data, err)
 	}
 	if err := plane.client.Delete(t.Context(), foreign); err != nil {
 		t.Fatal(err)
@@ -269,7 +269,7 @@ func TestForbiddenRequestsAreReported(t *testing.T) {
 	config := rest.AnonymousClientConfig(plane.config)
 	replica, _ := k.startWith(t, config, k.options)
 	k.replicas = nil
-	eventually(t, "a call for a person", func(context.Context) error {
+	eventually(t, "a warning Event", func(context.Context) error {
 		k.clock.Step(time.Minute)
 		k.mutex.Lock()
 		defer k.mutex.Unlock()

@@ -93,7 +93,7 @@ func TestPodsSurviveCombinedFailures(t *testing.T) {
 		switch pod.Spec.Containers[0].Name {
 		case "kafka":
 			if pod.Annotations[mutators.IdentityAnnotation] == "" {
-				t.Errorf("the broker %s was created, and nobody looked whether it gets the identity", pod.Name)
+				t.Errorf("the broker %s was created, without a review of its mesh identity", pod.Name)
 			}
 		case "zookeeper":
 			if *pod.Spec.EnableServiceLinks || env(&pod.Spec.Containers[0], "ZOO_LISTEN_ALLIPS_ENABLED") != "yes" {

@@ -44,7 +44,7 @@ func TestCanConnectUsesRunningPods(t *testing.T) {
 		arguments, says string
 		code            int
 	}{
-		{"deploy/shop zookeeper:2181", "yes: shop comes through", 0},
+		{"deploy/shop zookeeper:2181", "yes: shop can connect", 0},
 		{"missed zookeeper:2181", "no: missed sends plaintext, but zookeeper demands the mesh's mTLS", 1},
 		{"missed zookeeper:2182", "no: Service zookeeper has no port 2182", 1},
 		{"missed kafka:9092", "no: kafka does not resolve to a Service from namespace " + namespace, 1},
@@ -63,7 +63,7 @@ func TestCanConnectUsesRunningPods(t *testing.T) {
 			t.Errorf("%s: exit code %d, not %d, or not %q:\n%s", question.arguments, code, question.code, question.says, output.String())
 		}
 		if strings.Contains(output.String(), "cannot read the webhook's settings") {
-			t.Errorf("%s: it looks for the servers' settings in the wrong place:\n%s", question.arguments, output.String())
+			t.Errorf("%s: the webhook's settings were read from the wrong place:\n%s", question.arguments, output.String())
 		}
 	}
 }

@@ -71,7 +71,7 @@ func TestLargestKafkaPodsReachTheWebhook(t *testing.T) {
 				t.Fatal(err)
 			}
 			if len(g.seen(webhook.ValidatePath)) != 1 {
-				t.Error("its template was not judged")
+				t.Error("its template was not validated")
 			}
 			if after := metric(t, evaluationErrors); after != before {
 				t.Errorf("the API server could not evaluate the match conditions:\n%s", after)

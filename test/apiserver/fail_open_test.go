@@ -87,7 +87,7 @@ func TestHangingWebhookFailsOpen(t *testing.T) {
 			t.Fatalf("refused: %v", err)
 		}
 		if len(called) == 0 {
-			return errors.New("nobody was called")
+			return errors.New("the webhook was not called")
 		}
 		return nil
 	})

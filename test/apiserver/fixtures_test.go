@@ -179,7 +179,7 @@ func (f *fixture) admit(t *testing.T) (all []*admitted) {
 			continue
 		}
 		if _, known := templatePaths[object.GetKind()]; !known {
-			t.Fatalf("%s: nobody has said where a %s keeps its pod", f.name, object.GetKind())
+			t.Fatalf("%s: templatePaths has no entry for %s", f.name, object.GetKind())
 		}
 		labels, annotations := inMesh, map[string]string(nil)
 		if like, ok := f.namespaces[object.GetNamespace()]; ok {

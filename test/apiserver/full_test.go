@@ -114,7 +114,7 @@ func TestTenThousandPodsAtOnce(t *testing.T) {
 		needs := resident(t, replica)
 		t.Logf("server %d needs %s", at, &needs)
 	}
-	eventually(t, "the servers, ready as before", func(ctx context.Context) error {
+	eventually(t, "the webhook is ready again", func(ctx context.Context) error {
 		for _, replica := range i.replicas {
 			if status, _, err := replica.get(ctx, replica.health, "/readyz"); err != nil || status != 200 {
 				return errors.Join(err, fmt.Errorf("status %d", status))

@@ -286,7 +286,7 @@ func TestAdmissionWebhookGoodPractices(t *testing.T) {
 		if !slices.ContainsFunc(validating.Webhooks, func(w admissionregistrationv1.ValidatingWebhook) bool {
 			return slices.Contains(w.Rules[0].Resources, "pods")
 		}) {
-			t.Error("nobody validates pods")
+			t.Error("no webhook validates pods")
 		}
 	})
 	t.Run("install-enable-mutating-webhook", func(t *testing.T) {
@@ -330,7 +330,7 @@ func TestAdmissionWebhookGoodPractices(t *testing.T) {
 			t.Errorf("without a server no pod is created: %v", err)
 		}
 		if warnings := strings.Join(given.all(), "\n"); !strings.Contains(warnings, "Sluice did not see the pod zookeeper-1") {
-			t.Errorf("nobody warns: %s", warnings)
+			t.Errorf("no warning: %s", warnings)
 		}
 	})
 }

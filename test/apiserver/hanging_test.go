@@ -32,7 +32,7 @@ func TestHangingAPIServerDoesNotBlockReviews(t *testing.T) {
 	}{
 		{"a namespace that is known", zookeeperPod(namespace, "known"), "quorum-listen/flipped"},
 		{"a ConfigMap that cannot be read", configured, "quorum-listen/"},
-		{"a namespace that nobody has heard of", zookeeperPod(young, "young"), "/"},
+		{"an uncached namespace", zookeeperPod(young, "young"), "/"},
 	} {
 		if err := plane.client.Create(t.Context(), test.pod, client.DryRunAll); err != nil {
 			t.Errorf("%s: no answer: %v", test.name, err)

@@ -66,7 +66,7 @@ func TestPolicyDeniesUnpatchedIdentityBrokers(t *testing.T) {
 		{"that asks by itself", brokerPod(silent, "a"), []func(*corev1.Pod){annotate("sluice.dev/principal-builder", "enforce")}, refused},
 		{"that was seen before its proxy came, and not after", brokerPod(asking, "a"), []func(*corev1.Pod){proxied, annotate("sluice.dev/identity", "principal-builder/no-proxy")}, refused},
 
-		{"a broker of Strimzi's whose resource names the plug-in", operatedPod(silent, "a"),
+		{"a Strimzi broker whose resource names the plugin", operatedPod(silent, "a"),
 			[]func(*corev1.Pod){annotate("sluice.dev/principal-builder", "enforce"), annotate("sluice.dev/plug-in-needed", "true")}, refused},
 
 		{"a broker of Strimzi's", operatedPod(asking, "a"), nil, ""},

@@ -101,7 +101,7 @@ func TestLabelsFiltersAndSecretsStayWhileBrokersRelyOnThem(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := plane.client.Delete(t.Context(), secret); err != nil {
-		t.Errorf("a Secret that nobody uses: %v", err)
+		t.Errorf("an unused Secret: %v", err)
 	}
 
 	// kubectl delete on the output of sluice install --dry-run deletes the filters first.
@@ -112,7 +112,7 @@ func TestLabelsFiltersAndSecretsStayWhileBrokersRelyOnThem(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := plane.client.Delete(t.Context(), filter.DeepCopy()); err != nil {
-		t.Errorf("a filter that nobody uses: %v", err)
+		t.Errorf("an unused filter: %v", err)
 	}
 	if err := plane.client.Delete(t.Context(), broker, client.GracePeriodSeconds(0)); err != nil {
 		t.Errorf("a pod that goes: %v", err)

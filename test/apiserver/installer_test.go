@@ -90,7 +90,7 @@ func TestInstallAndVerify(t *testing.T) {
 	}
 	cluster := webhook.Cluster{Kubeconfig: adminConfig(t)}
 	if _, err := install.Verify(t.Context(), cluster, "default", 0); err == nil || !strings.Contains(err.Error(), "the webhook did not receive the test ZooKeeper pod") {
-		t.Errorf("nobody can have answered: %v", err)
+		t.Errorf("verify without a webhook: %v", err)
 	}
 
 	i := installChart(t, map[string]any{})

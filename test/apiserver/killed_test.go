@@ -67,7 +67,7 @@ func TestAuditFindsPodsCreatedDuringACrash(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	count("pods that nobody saw", func(_, unseen int) bool { return unseen >= 20 })
+	count("unreviewed pods", func(_, unseen int) bool { return unseen >= 20 })
 	cancel()
 	for name, done := range map[string]chan *tally{"Kafka pods": ours, "other pods": others, "leases": leases} {
 		if y := <-done; len(y.failed) > 0 {

@@ -220,7 +220,7 @@ func TestShadowModeWarnsAndPatchesNothing(t *testing.T) {
 		t.Errorf("warnings: %q", told)
 	}
 	if !slices.ContainsFunc(told, func(w string) bool { return strings.HasPrefix(w, "sluice mesh/app-before-proxy: ") }) {
-		t.Errorf("nobody warns of what is not patched: %q", told)
+		t.Errorf("no warning about the withheld patch: %q", told)
 	}
 }
 

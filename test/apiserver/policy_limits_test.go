@@ -3,7 +3,7 @@ package apiserver
 // webhookOnlyChanges lists the fixture changes that only the webhook makes, grouped by the limitation of
 // the admission policy.
 var webhookOnlyChanges = map[string][]string{
-	"it may be in a ConfigMap, which a policy does not read": {
+	"the config may be in a ConfigMap, which a policy cannot read": {
 		"bitnami-kafka-chart-23/StatefulSet-kafka service-links/disabled",
 		"bitnami-kafka-chart-32/StatefulSet-kafka-controller service-links/disabled",
 		"bitnami-zookeeper-flipped/StatefulSet-zookeeper service-links/disabled",
@@ -28,7 +28,7 @@ var webhookOnlyChanges = map[string][]string{
 		"yolean/StatefulSet-kafka service-links/disabled",
 		"yolean/StatefulSet-pzoo service-links/disabled",
 	},
-	"a shell starts it, and an expression follows no script": {
+	"CEL cannot analyze a start script": {
 		"confluent-kafka-zookeeper-mode/StatefulSet-cp-kafka hold-application/set",
 		"confluent-kafka-zookeeper-mode/StatefulSet-cp-kafka service-links/disabled",
 		"confluent-operator/StatefulSet-connect hold-application/set",
@@ -117,11 +117,11 @@ var webhookOnlyChanges = map[string][]string{
 		"rows-of-ones-own/StatefulSet-coordinator quorum-listen/flipped",
 		"rows-of-ones-own/StatefulSet-coordinator service-links/disabled",
 	},
-	"what an image makes of arguments beside its own is for a parser to say": {
+	"extra arguments need a parser": {
 		"kroxylicious/Deployment-events hold-application/set",
 		"kroxylicious/Pod-checkout hold-application/set",
 	},
-	"to change one item of a list takes a parser": {
+	"changing one list item needs a parser": {
 		"bitnami-kafka-kraft-rebound/StatefulSet-kafka quorum-listen/rebound",
 		"confluent-kafka-kraft-rebound/Deployment-kafka quorum-listen/rebound",
 		"kraft-dynamic-quorum/StatefulSet-controller-advertised quorum-listen/rebound",
@@ -129,7 +129,7 @@ var webhookOnlyChanges = map[string][]string{
 		"plain-kafka-override/PodTemplate-controller quorum-listen/rebound",
 		"three-brokers-in-one-pod/Deployment-kafka quorum-listen/rebound",
 	},
-	"the pod has its proxy already, beside which a server puts the containers in order": {
+	"the pod already has a sidecar, so its containers must be reordered": {
 		"init-ordering-classic/Job-broker-for-a-test hold-application/set",
 		"init-ordering-classic/Pod-gated hold-application/set",
 		"principal-builder-volume/Pod-kafka-0 hold-application/set",
@@ -138,7 +138,7 @@ var webhookOnlyChanges = map[string][]string{
 		"sidecar-behind-the-broker/Pod-kafka-0 hold-application/waits",
 		"sidecar-in-front-with-own-hook/Pod-kafka-0 hold-application/set",
 	},
-	"variables, ports or several names tell it only together, and to look for them all would cost other pods": {
+	"recognition needs several signals, which would be too costly for unrelated pods": {
 		"presumed-by-its-image/StatefulSet-broker hold-application/set",
 		"presumed-by-its-image/StatefulSet-ensemble hold-application/set",
 		"schema-registries/Deployment-own-registry hold-application/set",
@@ -146,7 +146,7 @@ var webhookOnlyChanges = map[string][]string{
 		"told-by-variables/StatefulSet-broker hold-application/set",
 		"told-by-variables/StatefulSet-broker service-links/disabled",
 	},
-	"what the variable of a Service does to it depends on a table of versions": {
+	"the effect of service links depends on the image version": {
 		"cp-helm-charts/Deployment-cp-cp-kafka-connect service-links/disabled",
 	},
 }

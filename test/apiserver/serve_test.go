@@ -30,7 +30,7 @@ func TestServeIsReadyOnceItHasReadTheNamespacesAndDrainsWhenStopped(t *testing.T
 	eventually(t, "an answer before the namespaces are read", func(ctx context.Context) error {
 		response, err := s.mutate(ctx, t, namespace)
 		if err == nil && response.Patch == nil {
-			err = errors.New("the mode of a namespace counts that nobody has read")
+			err = errors.New("the mode of an unread namespace was applied")
 		}
 		return err
 	})

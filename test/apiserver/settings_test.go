@@ -86,7 +86,7 @@ func TestInvalidSettingsAreReportedAndIgnored(t *testing.T) {
 		})
 		server.stop()
 		if ended := server.wait(t); strings.Contains(ended.stderr, "forbidden") {
-			t.Errorf("the rights do not suffice: %s", ended.stderr)
+			t.Errorf("the chart's RBAC is insufficient: %s", ended.stderr)
 		}
 	}
 }
@@ -117,7 +117,7 @@ func TestVerifyAndAuditReportInvalidSettings(t *testing.T) {
 			[]byte(`{"metadata": {"labels": {`+labels+`}}, "data": {"settings.yaml": "mode: enforced\nactions: {rules: {mash: deny}}"}}`)))
 	}
 	if err := patch(""); err == nil || !strings.Contains(err.Error(), `denied the request: `) || !strings.Contains(err.Error(), `settings.yaml:1:7: "enforced" is not allowed here`) {
-		t.Errorf("whoever writes a mistake is told %v", err)
+		t.Errorf("an invalid edit returned %v", err)
 	}
 	// Settings for another version are not validated.
 	if err := patch(`"app.kubernetes.io/version": "0.0.1"`); err != nil {

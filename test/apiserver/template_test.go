@@ -77,7 +77,7 @@ func TestATemplateAndItsPodDifferByWhatAnotherWebhookAdds(t *testing.T) {
 			pods(t, "the StatefulSet", namespace, 1)
 			passes, judged := g.seen(webhook.MutatePath), g.seen(webhook.ValidatePath)
 			if len(passes) != 2 || len(judged) != 2 {
-				t.Fatalf("%d passes and %d judgements, want two of each", len(passes), len(judged))
+				t.Fatalf("%d mutations and %d validations, want two of each", len(passes), len(judged))
 			}
 			template := judged[0].result.Verdict
 			template.Findings = nil // the pod's findings come from the validating review

@@ -225,7 +225,7 @@ func TestUpgradeFailsBeforeItsFirstWrite(t *testing.T) {
 		}
 	}
 	if strings.Contains(output, "9093 has") {
-		t.Error("nobody uses 9093")
+		t.Error("port 9093 is unused, but was reported")
 	}
 	if output := person.refused(t, "--set", "certificates.provider=cert-manager"); !strings.Contains(output, "the cluster does not serve kind Certificate in cert-manager.io/v1") {
 		t.Error("it does not say what is missing")

@@ -43,7 +43,7 @@ func decode(t *testing.T, values map[string]any) (issuers []cmapi.Issuer, certif
 			}
 			certificates[certificate.Name] = certificate
 		default:
-			t.Errorf("nobody looks at %s", kind.Kind)
+			t.Errorf("the test does not check %s", kind.Kind)
 		}
 	}
 	return issuers, certificates

@@ -56,7 +56,7 @@ func TestClientMetricsAndQuotas(t *testing.T) {
 			rates, err := g.measured(ctx, produced, rate)
 			for bean := range rates {
 				if !strings.Contains(bean, "user=ANONYMOUS") {
-					t.Fatalf("the broker knows somebody: %s", bean)
+					t.Fatalf("the broker reports a named user: %s", bean)
 				}
 			}
 			return err
@@ -91,7 +91,7 @@ func TestClientMetricsAndQuotas(t *testing.T) {
 		eventually(t, "the old client's name", func(ctx context.Context) error {
 			old, err := g.of(ctx, oldClient, requested, count)
 			if err == nil && old == 0 {
-				err = errors.New("nobody has counted it")
+				err = errors.New("it was not counted")
 			}
 			return err
 		})

@@ -81,7 +81,7 @@ func electLate(t *testing.T, namespace, version string) (leader *debugger, follo
 		return strings.Contains(follower.String(), followerDials), nil
 	})
 	if err != nil {
-		t.Fatalf("the follower has not dialled: %v\n%s", err, tail(follower.String(), 60))
+		t.Fatalf("the follower has not connected: %v\n%s", err, tail(follower.String(), 60))
 	}
 	return leader, follower
 }

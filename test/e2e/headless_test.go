@@ -59,7 +59,7 @@ func firstPod(t *testing.T, namespace string, values map[string]any) {
 	eventually(t, "ZooKeeper answers", func(ctx context.Context) error {
 		place, err := mode(ctx, namespace, zooKeepers[0])
 		if err == nil && place == "" {
-			err = errors.New("it serves nobody yet")
+			err = errors.New("it is not serving yet")
 		}
 		return err
 	})

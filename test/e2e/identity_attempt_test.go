@@ -70,7 +70,7 @@ func (s *attackTarget) attempt(from *securedCluster, account string, port int, b
 	answer := make([]byte, 8) // size and correlation ID
 	switch _, err := io.ReadFull(connection, answer); {
 	case errors.Is(err, os.ErrDeadlineExceeded):
-		return errors.New("the connection stays open, and nobody answers")
+		return errors.New("the connection stays open, without a response")
 	case connection.err != nil:
 		return connection.err
 	case err != nil:

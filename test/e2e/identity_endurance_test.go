@@ -48,7 +48,7 @@ func (g *securedCluster) endures(t *testing.T) {
 	for _, pod := range g.pods {
 		g.replace(t, pod, 30)
 		if image := g.plugInImage(t, pod); image != nextImage() {
-			t.Errorf("%s has the plug-in of %s", pod, image)
+			t.Errorf("%s has the plugin from %s", pod, image)
 		}
 		g.assertAuthorization(t, "after the upgrade of "+pod)
 	}

@@ -52,7 +52,7 @@ func TestIdentityMigrationAndRollback(t *testing.T) {
 		if next.proven {
 			g.assertAuthorization(t, "once all are "+next.name)
 		} else if err := produce(t.Context(), t, g, bob); err != nil {
-			t.Errorf("in plaintext everybody is a super user, and %s got %v", bob, err)
+			t.Errorf("in plaintext every client is a super user, and %s got %v", bob, err)
 		}
 	}
 	work.nothingLost(t)
@@ -147,7 +147,7 @@ func (p phase) fits(pod *corev1.Pod) error {
 		}
 	}
 	if _, proven := pod.Labels[identity.Label(filtered)]; proven != p.proven || anonymous != p.anonymous {
-		return fmt.Errorf("%s takes the identity: %t, and ANONYMOUS is a super user: %t, which is not %s", pod.Name, proven, anonymous, p.name)
+		return fmt.Errorf("%s uses mesh identity: %t, and ANONYMOUS is a super user: %t, which is not %s", pod.Name, proven, anonymous, p.name)
 	}
 	return nil
 }

@@ -72,12 +72,12 @@ func (g *securedCluster) comesInPlaintext(t *testing.T, name string) {
 	if err := testCluster.Delete(t.Context(), binding); err != nil {
 		t.Fatal(err)
 	}
-	eventually(t, "a pod that nobody refuses", func(ctx context.Context) error { return g.tries(ctx, name) })
+	eventually(t, "the pod is admitted", func(ctx context.Context) error { return g.tries(ctx, name) })
 	g.remove(t, name)
 	eventually(t, name+" is in plaintext", func(ctx context.Context) error {
 		pod, err := getPod(ctx, g.namespace, name)
 		if err == nil && pod.Labels["sluice.dev/identity-9092"] != "" {
-			err = errors.New("it takes the identity")
+			err = errors.New("it uses mesh identity")
 		}
 		return err
 	})

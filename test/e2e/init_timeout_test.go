@@ -20,7 +20,7 @@ func TestInitOrderingTimesOut(t *testing.T) {
 		for _, pod := range startWithMissingDependency(t, namespace) {
 			running(t, namespace, pod, "app")
 			if output := complaints(t, namespace, pod); output != "" {
-				t.Errorf("somebody says %s", output)
+				t.Errorf("unexpected Event: %s", output)
 			}
 		}
 	})

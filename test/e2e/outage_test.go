@@ -41,16 +41,16 @@ func TestPodsAreCreatedDuringAnOutage(t *testing.T) {
 			warned.take()
 			create(t, pod)
 			if touched(pod) {
-				t.Error("somebody answered in Sluice's place")
+				t.Error("the pod was patched while the webhook was down")
 			}
 			if done := pod.Annotations[mutators.PolicyAnnotation]; !strings.Contains(done, "service-links/disabled") {
 				t.Errorf("the policy did %q", done)
 			}
 			if output := strings.Join(warned.take(), "\n"); !strings.Contains(output, "Sluice") {
-				t.Errorf("nobody warns that the pod slipped by: %q", output)
+				t.Errorf("no warning about the unreviewed pod: %q", output)
 			}
 			if failedOpen(t) == before {
-				t.Error("the API server has not noticed that Sluice is away")
+				t.Error("the API server has not noticed that the webhook is unavailable")
 			}
 		})
 	}
@@ -170,7 +170,7 @@ func hangSluice(t *testing.T, namespace string) {
 	})
 	// The API server reuses connections, on which the webhook would still respond.
 	stopSluice(t, namespace)
-	eventually(t, "calls that nobody answers", func(ctx context.Context) error {
+	eventually(t, "calls that fail open", func(ctx context.Context) error {
 		pod := zooKeeperPod(namespace)
 		if err := testCluster.Create(ctx, pod, client.DryRunAll); err != nil {
 			return err

@@ -68,7 +68,7 @@ func TestClientsOutsideReachEachBrokerByItsName(t *testing.T) {
 			v.writesAndReads(t)
 			for _, pod := range exposedBrokers {
 				if name := pod + "." + exposedDomain; !slices.Contains(v.names(), name) {
-					t.Errorf("%s was not dialled: %v", name, v.names())
+					t.Errorf("%s was not connected to: %v", name, v.names())
 				}
 			}
 		})

@@ -128,7 +128,7 @@ func listensOnAll(ctx context.Context, namespace, pod, container, port string) (
 			return strings.Trim(address, "0") == "", nil
 		}
 	}
-	return false, errors.New("nobody listens on the port")
+	return false, errors.New("the port is not bound")
 }
 
 // A transcript streams a container's log, which would be lost when the pod is deleted.

@@ -88,7 +88,7 @@ func TestKoperatorSeesNoDifferenceInBrokersWithTheIdentity(t *testing.T) {
 			return c.Name == "sluice-principal" && len(c.VolumeMounts) > 0 && c.VolumeMounts[0].Name == "extensions"
 		})
 		if !brought || current.Labels["sluice.dev/identity-9092"] != "mesh" {
-			t.Errorf("native=%v: the broker does not take the identity: %v", native, current.Annotations)
+			t.Errorf("native=%v: the broker does not use mesh identity: %v", native, current.Annotations)
 		}
 	}
 }

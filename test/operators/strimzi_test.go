@@ -74,7 +74,7 @@ func TestStrimziSeesNoReasonToRestartBrokersWithTheIdentity(t *testing.T) {
 			t.Errorf("native=%v: %q", native, reasons)
 		}
 		if current.Labels["sluice.dev/identity-9092"] != "mesh" {
-			t.Errorf("native=%v: the broker does not take the identity: %v", native, current.Annotations)
+			t.Errorf("native=%v: the broker does not use mesh identity: %v", native, current.Annotations)
 		}
 		was, is := kafka(desired), kafka(current)
 		if !slices.Equal(is.Command, was.Command) || !slices.Equal(is.Args, was.Args) || !slices.Equal(is.VolumeMounts[:len(was.VolumeMounts)], was.VolumeMounts) {

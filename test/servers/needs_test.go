@@ -62,7 +62,7 @@ func (g *guarded) asks(t *testing.T, c *tried, needs []access.Requirement) {
 			}
 		}
 		if idle != nil {
-			return fmt.Errorf("nobody has asked whether %v", idle)
+			return fmt.Errorf("unused permissions: %v", idle)
 		}
 		return nil
 	})

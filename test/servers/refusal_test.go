@@ -134,7 +134,7 @@ func (g *guarded) refuses(t *testing.T, all []lacking) {
 			}
 		}
 		if missed != nil {
-			return fmt.Errorf("nobody refuses %s", strings.Join(missed, ", "))
+			return fmt.Errorf("not denied: %s", strings.Join(missed, ", "))
 		}
 		return nil
 	})

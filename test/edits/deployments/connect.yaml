@@ -1,5 +1,5 @@
-# Kafka Connect from Confluent's image, three workers, in a namespace that enforces the level
-# restricted, which Istio's CNI plug-in makes possible.
+# Three Kafka Connect workers from Confluent's image, in a namespace that enforces
+# the restricted Pod Security Standard, which Istio's CNI plugin makes possible.
 apiVersion: v1
 kind: Namespace
 metadata:

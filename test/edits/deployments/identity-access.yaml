@@ -1,4 +1,4 @@
-# Who may look at brokers that take the mesh's identity, and may not get into their pods.
+# RBAC that allows viewing brokers with mesh identity, but not exec into their pods.
 apiVersion: v1
 kind: Namespace
 metadata:

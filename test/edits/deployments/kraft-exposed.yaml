@@ -1,5 +1,5 @@
-# Three KRaft nodes that clients outside of the mesh reach by its gateway: each by its own name, with TLS of its own there, and
-# by SCRAM.
+# Three KRaft nodes that external clients reach through the
+# gateway, each by its own hostname, with TLS and SCRAM.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,5 +1,5 @@
-# Three KRaft nodes that know their clients by the identity which the mesh has proved, and limit them by it, set up by hand as
-# docs/identity.md and docs/clients.md say.
+# Three KRaft nodes with mesh identity and client quotas, configured
+# manually as docs/plugin.md and docs/clients.md describe.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# Three KRaft nodes that learn from the mesh who connects, and a worker of Kafka Connect beside them.
+# Three KRaft nodes with mesh identity, and a Kafka Connect worker.
 apiVersion: v1
 kind: Namespace
 metadata:

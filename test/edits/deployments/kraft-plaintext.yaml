@@ -1,4 +1,4 @@
-# Three KRaft nodes without authentication of their own: the mesh says who may connect.
+# Three KRaft nodes without Kafka authentication. An AuthorizationPolicy controls access.
 apiVersion: v1
 kind: Namespace
 metadata:

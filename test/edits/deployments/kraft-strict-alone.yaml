@@ -1,4 +1,4 @@
-# Three KRaft nodes that demand mTLS in a namespace whose other pods do without it.
+# Three KRaft nodes that require mTLS, in a namespace where other pods do not use it.
 apiVersion: v1
 kind: Namespace
 metadata:

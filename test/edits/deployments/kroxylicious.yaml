@@ -1,5 +1,5 @@
-# An application with Kroxylicious as a sidecar: as the webhooks of Istio and of Kroxylicious leave its pod, and with the
-# sidecar written into the manifest.
+# An application with a Kroxylicious sidecar: once as the Istio and Kroxylicious
+# webhooks leave its pod, and once with the sidecar in the manifest.
 apiVersion: v1
 kind: Namespace
 metadata:

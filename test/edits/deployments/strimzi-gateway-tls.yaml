@@ -1,5 +1,5 @@
-# Brokers of Strimzi's that clients outside of the cluster reach by an Istio gateway, which takes off their TLS. They log in
-# by SCRAM, and each broker has a server of its own in the Gateway.
+# Strimzi brokers behind an Istio gateway that terminates TLS. Clients
+# authenticate with SCRAM, and each broker has its own Gateway server.
 apiVersion: v1
 kind: Namespace
 metadata:

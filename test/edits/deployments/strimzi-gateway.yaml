@@ -1,4 +1,4 @@
-# Brokers of Strimzi's that clients outside of the cluster reach by an Istio gateway, which passes their TLS on.
+# Strimzi brokers behind an Istio gateway with TLS passthrough.
 apiVersion: v1
 kind: Namespace
 metadata:

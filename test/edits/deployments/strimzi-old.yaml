@@ -1,4 +1,4 @@
-# A user of an old cluster of Strimzi's, whose brokers ask for a right to write idempotently.
+# A user of an old Strimzi cluster, whose brokers require IdempotentWrite.
 apiVersion: kafka.strimzi.io/v1beta1
 kind: Kafka
 metadata:

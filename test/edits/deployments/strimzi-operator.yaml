@@ -1,4 +1,4 @@
-# Strimzi's operator in a namespace of its own, and a cluster that demands mTLS.
+# Strimzi's operator in its own namespace, and a cluster that requires mTLS.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,5 +1,5 @@
-# What clients in a mesh may do, as Supertubes and Calisti have it declared: roles on what
-# selectors select.
+# ACLs as Supertubes and Calisti declare
+# them: roles on resource selectors.
 apiVersion: kafka.banzaicloud.io/v1beta1
 kind: KafkaCluster
 metadata:
