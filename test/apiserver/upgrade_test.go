@@ -224,7 +224,7 @@ func TestUpgradeFailsBeforeItsFirstWrite(t *testing.T) {
 			t.Errorf("it does not say %q", want)
 		}
 	}
-	if strings.Contains(output, "9093 has") {
+	if strings.Contains(output, "9093 is still needed") {
 		t.Error("port 9093 is unused, but was reported")
 	}
 	if output := person.refused(t, "--set", "certificates.provider=cert-manager"); !strings.Contains(output, "the cluster does not serve kind Certificate in cert-manager.io/v1") {
