@@ -109,7 +109,7 @@ func TestACLCommandsReadTheCluster(t *testing.T) {
 		{"can-i delete topic audit --principal User:root --cluster " + namespace + "/kafka-0", "super user", 0},
 		{"principal deployment/checkout", "Deployment " + namespace + "/checkout  events-kafka-bootstrap." + namespace + ":9093  User:CN=checkout ", 0},
 		{"principal pod/checkout-5d4f-abcde --to kafka:9092", "Pod " + namespace + "/checkout-5d4f-abcde  kafka." + namespace + ":9092  User:ANONYMOUS ", 0},
-		{"principal deployment/nobody", "no pod of deployment/nobody runs", 2},
+		{"principal deployment/nobody", "deployment/nobody has no running pods", 2},
 		{"can-i read topic orders --principal User:a --context x.yaml", "--context-file can only be used with manifests", 2},
 	} {
 		asked(t, question.arguments, namespace, administrator, question.says, question.code)

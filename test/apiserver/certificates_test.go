@@ -185,7 +185,7 @@ func TestServedLeafStaysTrustedWhenTheSecretChanges(t *testing.T) {
 				return nil
 			})
 			k.mutex.Lock()
-			if warned := strings.Contains(strings.Join(k.warned, "\n"), "CertificatesDamaged: The Secret "+k.options.Secret.String()); warned != test.warns {
+			if warned := strings.Contains(strings.Join(k.warned, "\n"), "CertificatesDamaged: Secret "+k.options.Secret.String()); warned != test.warns {
 				t.Errorf("unexpected warning Events: %v", k.warned)
 			}
 			if !strings.Contains(k.log.String(), "certificates renewed") {
@@ -213,7 +213,7 @@ func TestForeignSecretIsReportedAndUntouched(t *testing.T) {
 	eventually(t, "a warning Event", func(context.Context) error {
 		k.mutex.Lock()
 		defer k.mutex.Unlock()
-		if !strings.Contains(strings.Join(k.warned, "\n"), "is of type Opaque and not ours") {
+		if !strings.Contains(strings.Join(k.warned, "\n"), "has type Opaque and is not managed by Sluice") {
 			return fmt.Errorf("warned: %v", k.warned)
 		}
 		return nil
@@ -273,7 +273,7 @@ func TestForbiddenRequestsAreReported(t *testing.T) {
 		k.clock.Step(time.Minute)
 		k.mutex.Lock()
 		defer k.mutex.Unlock()
-		if !strings.Contains(strings.Join(k.warned, "\n"), "reading the Secret") {
+		if !strings.Contains(strings.Join(k.warned, "\n"), "reading Secret") {
 			return fmt.Errorf("warned: %v", k.warned)
 		}
 		return nil

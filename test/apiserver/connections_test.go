@@ -45,7 +45,7 @@ func TestCanConnectUsesRunningPods(t *testing.T) {
 		code            int
 	}{
 		{"deploy/shop zookeeper:2181", "yes: shop can connect", 0},
-		{"missed zookeeper:2181", "no: missed sends plaintext, but zookeeper demands the mesh's mTLS", 1},
+		{"missed zookeeper:2181", "no: missed sends plaintext, but zookeeper requires Istio mTLS", 1},
 		{"missed zookeeper:2182", "no: Service zookeeper has no port 2182", 1},
 		{"missed kafka:9092", "no: kafka does not resolve to a Service from namespace " + namespace, 1},
 		{"absent zookeeper:2181", "workload absent not found", 2},

@@ -28,7 +28,7 @@ func TestToHelmAndBack(t *testing.T) {
 	shell(t, "helm upgrade sluice charts/sluice --namespace sluice-system --reuse-values --set drain=20s")
 
 	if output, want := person.install(t, "--set", "replicas=2", "--set", "policies.configMap="), []string{"policies.configMap: rules -> none", "replicas: 3 -> 2"}; !slices.Equal(output, want) {
-		t.Errorf("said %q", output)
+		t.Errorf("output: %q", output)
 	}
 	d := server(t)
 	if !slices.Contains(d.Spec.Template.Spec.Containers[0].Args, "--drain=20s") || len(d.Spec.Template.Spec.Volumes) != 1 || d.Annotations["meta.helm.sh/release-name"] != "" {
@@ -80,7 +80,7 @@ func TestDocumentedHelmHandover(t *testing.T) {
 	}
 	shell(t, back)
 	if output := person.install(t, "--set", "settings.mode=enforce"); !slices.Equal(output, []string{"settings.mode: shadow -> enforce"}) {
-		t.Errorf("said %q", output)
+		t.Errorf("output: %q", output)
 	}
 	if binding := get(t, &admissionregistrationv1.ValidatingAdmissionPolicyBinding{}, "", "sluice-guard"); binding.Spec.ValidationActions[0] != admissionregistrationv1.Deny {
 		t.Errorf("it is %v", binding.Spec.ValidationActions)

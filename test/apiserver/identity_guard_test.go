@@ -122,7 +122,7 @@ func TestIdentityPolicyStaysWhileBrokersNeedIt(t *testing.T) {
 		t.Errorf("with a broker: %q", person.output)
 	}
 	relying, err := person.installer.Relying(t.Context(), "", 0)
-	if want := "1 running pod: pod kafka-0 in " + broker.Namespace; err != nil || relying != want {
+	if want := "1 running pod (pod kafka-0 in " + broker.Namespace + ")"; err != nil || relying != want {
 		t.Errorf("%q relies on it: %v", relying, err)
 	}
 	if err := plane.client.Delete(t.Context(), broker, client.GracePeriodSeconds(0)); err != nil {

@@ -244,7 +244,7 @@ func TestForbiddenKindIsUnknownAndLoggedOnce(t *testing.T) {
 		}
 		return nil
 	})
-	for _, kind := range []string{"kind Service,", "kind Namespace,", "kind LimitRange,", "kind ConfigMap,"} {
+	for _, kind := range []string{"watch Service objects", "watch Namespace objects", "watch LimitRange objects", "watch ConfigMap objects"} {
 		if n := strings.Count(strings.Join(output.lines(), "\n"), kind); n != 1 {
 			t.Errorf("%d lines of %s in %q", n, kind, output.lines())
 		}

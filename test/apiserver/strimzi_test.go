@@ -89,5 +89,5 @@ func TestAuditChecksStrimzisOwnConnections(t *testing.T) {
 	_, controller, _ := strings.Cut(strimziCluster(namespace), "{apiVersion: v1, kind: Pod, metadata: {name: orders-vote-1,")
 	controller, _, _ = strings.Cut(controller, "\n---")
 	applyText(t, `{apiVersion: v1, kind: Pod, metadata: {name: orders-vote-2, annotations: {traffic.sidecar.istio.io/excludeInboundPorts: "9090"},`+controller)
-	asked(t, "can-connect strimzipodset/orders-data orders-kafka-brokers:9090", namespace, config, "orders-vote keeps port 9090 from its proxy", 1)
+	asked(t, "can-connect strimzipodset/orders-data orders-kafka-brokers:9090", namespace, config, "orders-vote excludes port 9090 from its proxy", 1)
 }

@@ -129,9 +129,9 @@ func TestUpgradeKeepsValues(t *testing.T) {
 	if err := plane.client.SubResource("scale").Update(t.Context(), server(t), client.WithSubResourceBody(scale), client.FieldOwner("kubectl")); err != nil {
 		t.Fatal(err)
 	}
-	want := []string{"replicas: 5 -> 3", "set back deployment sluice in sluice-system: .spec.replicas (kubectl)"}
+	want := []string{"replicas: 5 -> 3", "reverted deployment sluice in sluice-system: .spec.replicas (kubectl)"}
 	if output := person.install(t); !slices.Equal(output, want) {
-		t.Errorf("said %q", output)
+		t.Errorf("output: %q", output)
 	}
 	if text := settingsOf(t).Data["settings.yaml"]; !strings.Contains(text, "mode: shadow") || !strings.Contains(text, "mesh: deny") {
 		t.Errorf("the settings are\n%s", text)
@@ -144,7 +144,7 @@ func TestUpgradeKeepsValues(t *testing.T) {
 		t.Fatal(err)
 	}
 	if output := strings.Join(person.install(t), "\n"); !strings.Contains(output, "settings.mode: enforced -> shadow") {
-		t.Errorf("said %s", output)
+		t.Errorf("output: %s", output)
 	}
 
 	// A values file replaces all stored values.
@@ -185,8 +185,8 @@ func TestUpgradeRecoversValuesFromLiveObjects(t *testing.T) {
 		t.Error("it does not say what to do")
 	}
 	output := person.install(t, "--set", "settings.mode=enforce", "--set", "image.tag=v2")
-	if want := []string{"image.tag: v1 -> v2", "settings.mode: enforced -> enforce", "set back configmap sluice in sluice-system: .data.settings.yaml (kubectl-edit)"}; !slices.Equal(output, want) {
-		t.Errorf("said %q", output)
+	if want := []string{"image.tag: v1 -> v2", "settings.mode: enforced -> enforce", "reverted configmap sluice in sluice-system: .data.settings.yaml (kubectl-edit)"}; !slices.Equal(output, want) {
+		t.Errorf("output: %q", output)
 	}
 	if output := person.install(t); len(output) > 0 {
 		t.Errorf("the second time it said %q", output)
@@ -217,7 +217,7 @@ func TestUpgradeFailsBeforeItsFirstWrite(t *testing.T) {
 
 	output := person.refused(t, "--set", "settings.identity.ports=[]", "--set", "identity.namespaces=[orders]", "--set", "settings.mesh.rootNamespace=nowhere")
 	for _, want := range []string{
-		"settings.identity.ports: 9092 is still needed by 1 running pod: pod kafka-0 in payments", "identity.namespaces: payments has to stay",
+		"settings.identity.ports: 9092 is still needed by 1 running pod (pod kafka-0 in payments)", "identity.namespaces: payments is still needed",
 		"role sluice-mesh in nowhere, rolebinding sluice-mesh in nowhere: the namespace does not exist",
 	} {
 		if !strings.Contains(output, want) {
@@ -250,13 +250,13 @@ func TestUpgradeFailsBeforeItsFirstWrite(t *testing.T) {
 	if output, want := person.install(t, "--set", "settings.identity.ports=[9092]", "--set", "metrics.serviceMonitor.enabled=true"), []string{
 		"metrics.serviceMonitor.enabled: false -> true",
 		"settings.identity.ports: [9092,9093] -> [9092]",
-		"left out role sluice-identity in orders, rolebinding sluice-identity in orders: the namespace does not exist",
+		"skipped role sluice-identity in orders, rolebinding sluice-identity in orders: the namespace does not exist",
 		"skipped servicemonitor sluice in sluice-system: the cluster does not serve kind ServiceMonitor in monitoring.coreos.com/v1",
 	}; !slices.Equal(output, want) {
-		t.Errorf("said %q", output)
+		t.Errorf("output: %q", output)
 	}
 	if output := person.install(t, "--set", "identity.namespaces=[payments]"); !slices.Contains(output, "identity.namespaces: [\"payments\",\"orders\"] -> [\"payments\"]") {
-		t.Errorf("said %q", output)
+		t.Errorf("output: %q", output)
 	}
 }
 
@@ -271,7 +271,7 @@ func TestUpgradeAdoptsKubectlObjects(t *testing.T) {
 	if output, want := person.install(t, "--set", "policies.configMap=", "--set", "podLabels=null", "--set", "replicas=3"), []string{
 		"podLabels.a: b -> none", "policies.configMap: rules -> none", "replicas: 2 -> 3",
 	}; !slices.Equal(output, want) {
-		t.Errorf("said %q", output)
+		t.Errorf("output: %q", output)
 	}
 	d := server(t)
 	if pod := d.Spec.Template; len(pod.Spec.Volumes) != 1 || pod.Labels["a"] != "" || *d.Spec.Replicas != 3 {

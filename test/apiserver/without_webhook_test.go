@@ -14,7 +14,7 @@ func TestScaleWebhookToZeroAndBack(t *testing.T) {
 	person := newUpgrading(t)
 	person.install(t, "--set", "settings.mutators.quorum-listen=shadow")
 	if output := person.install(t, "--set", "replicas=0"); !slices.Equal(output, []string{"replicas: 2 -> 0"}) {
-		t.Errorf("said %q", output)
+		t.Errorf("output: %q", output)
 	}
 	want := []string{"ConfigMap sluice-system/sluice", "ConfigMap sluice-system/sluice-values", "MutatingAdmissionPolicy /sluice", "MutatingAdmissionPolicyBinding /sluice"}
 	left := remaining(t)
@@ -46,7 +46,7 @@ func TestScaleWebhookToZeroAndBack(t *testing.T) {
 	if err := plane.client.Update(t.Context(), settings, client.FieldOwner("kubectl-edit")); err != nil {
 		t.Fatal(err)
 	}
-	if output, _ := person.output(t, "audit"); !strings.Contains(output, "hold-application is enforce and not shadow, service-links is enforce and not shadow") {
+	if output, _ := person.output(t, "audit"); !strings.Contains(output, "hold-application is enforce instead of shadow, service-links is enforce instead of shadow") {
 		t.Error("audit does not say that the policy differs")
 	}
 	person.install(t)
@@ -55,7 +55,7 @@ func TestScaleWebhookToZeroAndBack(t *testing.T) {
 	}
 
 	if output := person.install(t, "--set", "replicas=2"); !slices.Equal(output, []string{"replicas: 0 -> 2"}) {
-		t.Errorf("said %q", output)
+		t.Errorf("output: %q", output)
 	}
 	if d := server(t); *d.Spec.Replicas != 2 {
 		t.Errorf("there are %d servers", *d.Spec.Replicas)
@@ -78,13 +78,13 @@ func TestAnOlderClusterIsInstalledWithoutThePolicy(t *testing.T) {
 	freshPlaneLike(t, "1.35")
 	person := upgrading{config: adminConfig(t)}
 	if output := person.install(t); len(output) != 1 || !strings.HasPrefix(output[0], "skipped the MutatingAdmissionPolicy, which requires Kubernetes 1.36 or later") {
-		t.Errorf("said %q", output)
+		t.Errorf("output: %q", output)
 	}
 	if output := person.refused(t, "--set", "replicas=0"); !strings.Contains(output, "requires Kubernetes 1.36 or later") {
 		t.Error("it does not say why")
 	}
 	if output := person.install(t, "--set", "admissionPolicy.enabled=false"); !slices.Equal(output, []string{"admissionPolicy.enabled: true -> false"}) {
-		t.Errorf("said %q", output)
+		t.Errorf("output: %q", output)
 	}
 	if err := plane.client.Create(t.Context(), zookeeperPod("default", "zookeeper-0"), client.DryRunAll); err != nil {
 		t.Error(err)
