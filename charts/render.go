@@ -53,7 +53,7 @@ func Render(release Release, values ...map[string]any) ([]byte, error) {
 		}
 		var text strings.Builder
 		err := templates.ExecuteTemplate(&text, name, data)
-		if failure := templateFailure(""); errors.As(err, &failure) {
+		if failure := templateError(""); errors.As(err, &failure) {
 			return nil, fmt.Errorf("invalid chart values: %w", failure)
 		}
 		if err != nil {
@@ -206,7 +206,7 @@ func parse(files fs.FS, lacked []Kind) (*template.Template, error) {
 		"trimPrefix": func(prefix, text string) string { return strings.TrimPrefix(text, prefix) },
 		"trimSuffix": func(suffix, text string) string { return strings.TrimSuffix(text, suffix) },
 		"contains":   func(part, text string) bool { return strings.Contains(text, part) },
-		"fail":       func(message string) (string, error) { return "", templateFailure(message) },
+		"fail":       func(message string) (string, error) { return "", templateError(message) },
 		"toJson": func(value any) (string, error) {
 			text, err := json.Marshal(value)
 			return string(text), err
@@ -232,10 +232,10 @@ func parse(files fs.FS, lacked []Kind) (*template.Template, error) {
 	return root, nil
 }
 
-// templateFailure is the error from a template's fail function.
-type templateFailure string
+// templateError is the error from a template's fail function.
+type templateError string
 
-func (r templateFailure) Error() string { return string(r) }
+func (r templateError) Error() string { return string(r) }
 
 func indent(spaces int, text string) string {
 	margin := strings.Repeat(" ", spaces)

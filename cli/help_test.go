@@ -28,7 +28,7 @@ func TestHelpIsCompleteAndFitsDefaultWidth(t *testing.T) {
 				t.Error("a command needs Short, Long and Example")
 			}
 			var stdout, stderr bytes.Buffer
-			arguments := append(strings.Fields(command.CommandPath())[1:], "--help")
+			arguments := strings.Fields(command.CommandPath() + " --help")[1:]
 			if code := Run(t.Context(), arguments, nil, &stdout, &stderr); code != 0 || stderr.Len() > 0 {
 				t.Fatalf("exit code %d: %s", code, stderr.String())
 			}

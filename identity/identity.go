@@ -5,7 +5,7 @@ package identity
 
 import "strconv"
 
-// LabelPrefix, followed by a port number, is the pod label that selects the EnvoyFilter for that
+// LabelPrefix plus a port number is the pod label that selects the EnvoyFilter for that
 // port. Each port has its own label and filter, because editing a shared filter would affect
 // running brokers.
 const LabelPrefix = "sluice.dev/identity-"

@@ -49,7 +49,7 @@ func (enabledExpose) Mutate(ctx context.Context, review *Review) {
 			listener.Name, listener.Process.Name(), to.Host))
 		return
 	}
-	message := fmt.Sprintf("added an external listener to container %s", listener.Process.Name())
+	message := "added an external listener to container " + listener.Process.Name()
 	var properties []property
 	for _, list := range listener.Lists {
 		properties = append(properties, property{

@@ -9,28 +9,60 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// These types moved to package facts.
+// Class is an alias of [facts.Class].
 //
-// Deprecated: Use package facts.
-type (
-	Class      = facts.Class
-	Companion  = facts.Companion
-	Definition = facts.Definition
-	Fact       = facts.Fact
-	Kind       = facts.Kind
-	Sheet      = facts.Sheet
-	Subject    = facts.Subject
-)
+// Deprecated: Use [facts.Class].
+type Class = facts.Class
 
-// These types moved to package pods.
+// Companion is an alias of [facts.Companion].
 //
-// Deprecated: Use package pods.
-type (
-	Port      = pods.Port
-	Reach     = pods.SelectingService
-	ReachPort = pods.ServicePort
-	Surface   = pods.Surface
-)
+// Deprecated: Use [facts.Companion].
+type Companion = facts.Companion
+
+// Definition is an alias of [facts.Definition].
+//
+// Deprecated: Use [facts.Definition].
+type Definition = facts.Definition
+
+// Fact is an alias of [facts.Fact].
+//
+// Deprecated: Use [facts.Fact].
+type Fact = facts.Fact
+
+// Kind is an alias of [facts.Kind].
+//
+// Deprecated: Use [facts.Kind].
+type Kind = facts.Kind
+
+// Sheet is an alias of [facts.Sheet].
+//
+// Deprecated: Use [facts.Sheet].
+type Sheet = facts.Sheet
+
+// Subject is an alias of [facts.Subject].
+//
+// Deprecated: Use [facts.Subject].
+type Subject = facts.Subject
+
+// Port is an alias of [pods.Port].
+//
+// Deprecated: Use [pods.Port].
+type Port = pods.Port
+
+// Reach is an alias of [pods.SelectingService].
+//
+// Deprecated: Use [pods.SelectingService].
+type Reach = pods.SelectingService
+
+// ReachPort is an alias of [pods.ServicePort].
+//
+// Deprecated: Use [pods.ServicePort].
+type ReachPort = pods.ServicePort
+
+// Surface is an alias of [pods.Surface].
+//
+// Deprecated: Use [pods.Surface].
+type Surface = pods.Surface
 
 // These constants moved to package facts.
 //

@@ -118,7 +118,7 @@ func carriers(d *catalogue.Distribution) string {
 		case c.Kind == catalogue.ByEnvList:
 			texts[i] = fmt.Sprintf("the variable %s, which holds multiple properties", code(c.Through))
 		case c.Kind == catalogue.ByScript && c.Through != "":
-			texts[i] = fmt.Sprintf("a line appended to the output of %s", code(c.Through))
+			texts[i] = "a line appended to the output of " + code(c.Through)
 		case c.Kind == catalogue.ByScript:
 			texts[i] = "a line appended to the configuration file, if a script in the command writes it"
 		case c.Kind == catalogue.ByFile && c.Through != "":

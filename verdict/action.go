@@ -30,7 +30,7 @@ func (a Action) AtMost(limit Action) Action {
 func (a Action) AtLeast(threshold Action) bool { return a.AtMost(threshold) == threshold }
 
 // Counts reports whether the finding meets a severity threshold: either it is denied, or its
-// severity is at least least and its rule is not configured as audit-only.
+// severity reaches the threshold and its rule is not configured as audit-only.
 func (f *Finding) Counts(least Severity) bool {
 	return f.Action == ActionDeny || f.Asked != ActionAudit && f.Severity.AtLeast(least)
 }

@@ -28,56 +28,170 @@ type Lever = Toggle
 // Deprecated: Use [EnvironmentUse].
 type Reading = EnvironmentUse
 
-// These types moved to package catalogue.
+// Carrier is an alias of [catalogue.Carrier].
 //
-// Deprecated: Use package catalogue.
-type (
-	Carrier           = catalogue.Carrier
-	CarrierKind       = catalogue.CarrierKind
-	ConfigurationFile = catalogue.ConfigurationFile
-	Derived           = catalogue.Derived
-	Distribution      = catalogue.Distribution
-	Environment       = catalogue.Environment
-	FieldPath         = catalogue.FieldPath
-	FileEffect        = catalogue.FileEffect
-	Image             = catalogue.Image
-	Owner             = catalogue.Owner
-	Pair              = catalogue.Pair
-	Product           = catalogue.Product
-	Rewrite           = catalogue.Rewrite
-	Role              = catalogue.Role
-	RoleHint          = catalogue.RoleHint
-	RowError          = catalogue.RowError
-	Rule              = catalogue.Rule
-	ServiceLinks      = catalogue.ServiceLinks
-	Setter            = catalogue.Setter
-	Source            = catalogue.Source
-	Start             = catalogue.Start
-	Variable          = catalogue.Variable
-	Version           = catalogue.Version
-)
+// Deprecated: Use [catalogue.Carrier].
+type Carrier = catalogue.Carrier
 
-// These types moved to package mesh.
+// CarrierKind is an alias of [catalogue.CarrierKind].
 //
-// Deprecated: Use package mesh.
-type (
-	Answer      = mesh.Answer
-	Membership  = mesh.Membership
-	ProxyConfig = mesh.ProxyConfig
-	Sidecar     = mesh.Sidecar
-	SidecarKind = mesh.SidecarKind
-)
+// Deprecated: Use [catalogue.CarrierKind].
+type CarrierKind = catalogue.CarrierKind
 
-// These types moved to package script.
+// ConfigurationFile is an alias of [catalogue.ConfigurationFile].
 //
-// Deprecated: Use package script.
-type (
-	ConfigText = script.ConfigText
-	Pipeline   = script.Pipeline
-	Place      = script.Place
-	Provenance = script.Provenance
-	Word       = script.Word
-)
+// Deprecated: Use [catalogue.ConfigurationFile].
+type ConfigurationFile = catalogue.ConfigurationFile
+
+// Derived is an alias of [catalogue.Derived].
+//
+// Deprecated: Use [catalogue.Derived].
+type Derived = catalogue.Derived
+
+// Distribution is an alias of [catalogue.Distribution].
+//
+// Deprecated: Use [catalogue.Distribution].
+type Distribution = catalogue.Distribution
+
+// Environment is an alias of [catalogue.Environment].
+//
+// Deprecated: Use [catalogue.Environment].
+type Environment = catalogue.Environment
+
+// FieldPath is an alias of [catalogue.FieldPath].
+//
+// Deprecated: Use [catalogue.FieldPath].
+type FieldPath = catalogue.FieldPath
+
+// FileEffect is an alias of [catalogue.FileEffect].
+//
+// Deprecated: Use [catalogue.FileEffect].
+type FileEffect = catalogue.FileEffect
+
+// Image is an alias of [catalogue.Image].
+//
+// Deprecated: Use [catalogue.Image].
+type Image = catalogue.Image
+
+// Owner is an alias of [catalogue.Owner].
+//
+// Deprecated: Use [catalogue.Owner].
+type Owner = catalogue.Owner
+
+// Pair is an alias of [catalogue.Pair].
+//
+// Deprecated: Use [catalogue.Pair].
+type Pair = catalogue.Pair
+
+// Product is an alias of [catalogue.Product].
+//
+// Deprecated: Use [catalogue.Product].
+type Product = catalogue.Product
+
+// Rewrite is an alias of [catalogue.Rewrite].
+//
+// Deprecated: Use [catalogue.Rewrite].
+type Rewrite = catalogue.Rewrite
+
+// Role is an alias of [catalogue.Role].
+//
+// Deprecated: Use [catalogue.Role].
+type Role = catalogue.Role
+
+// RoleHint is an alias of [catalogue.RoleHint].
+//
+// Deprecated: Use [catalogue.RoleHint].
+type RoleHint = catalogue.RoleHint
+
+// RowError is an alias of [catalogue.RowError].
+//
+// Deprecated: Use [catalogue.RowError].
+type RowError = catalogue.RowError
+
+// Rule is an alias of [catalogue.Rule].
+//
+// Deprecated: Use [catalogue.Rule].
+type Rule = catalogue.Rule
+
+// ServiceLinks is an alias of [catalogue.ServiceLinks].
+//
+// Deprecated: Use [catalogue.ServiceLinks].
+type ServiceLinks = catalogue.ServiceLinks
+
+// Setter is an alias of [catalogue.Setter].
+//
+// Deprecated: Use [catalogue.Setter].
+type Setter = catalogue.Setter
+
+// Source is an alias of [catalogue.Source].
+//
+// Deprecated: Use [catalogue.Source].
+type Source = catalogue.Source
+
+// Start is an alias of [catalogue.Start].
+//
+// Deprecated: Use [catalogue.Start].
+type Start = catalogue.Start
+
+// Variable is an alias of [catalogue.Variable].
+//
+// Deprecated: Use [catalogue.Variable].
+type Variable = catalogue.Variable
+
+// Version is an alias of [catalogue.Version].
+//
+// Deprecated: Use [catalogue.Version].
+type Version = catalogue.Version
+
+// Answer is an alias of [mesh.Answer].
+//
+// Deprecated: Use [mesh.Answer].
+type Answer = mesh.Answer
+
+// Membership is an alias of [mesh.Membership].
+//
+// Deprecated: Use [mesh.Membership].
+type Membership = mesh.Membership
+
+// ProxyConfig is an alias of [mesh.ProxyConfig].
+//
+// Deprecated: Use [mesh.ProxyConfig].
+type ProxyConfig = mesh.ProxyConfig
+
+// Sidecar is an alias of [mesh.Sidecar].
+//
+// Deprecated: Use [mesh.Sidecar].
+type Sidecar = mesh.Sidecar
+
+// SidecarKind is an alias of [mesh.SidecarKind].
+//
+// Deprecated: Use [mesh.SidecarKind].
+type SidecarKind = mesh.SidecarKind
+
+// ConfigText is an alias of [script.ConfigText].
+//
+// Deprecated: Use [script.ConfigText].
+type ConfigText = script.ConfigText
+
+// Pipeline is an alias of [script.Pipeline].
+//
+// Deprecated: Use [script.Pipeline].
+type Pipeline = script.Pipeline
+
+// Place is an alias of [script.Place].
+//
+// Deprecated: Use [script.Place].
+type Place = script.Place
+
+// Provenance is an alias of [script.Provenance].
+//
+// Deprecated: Use [script.Provenance].
+type Provenance = script.Provenance
+
+// Word is an alias of [script.Word].
+//
+// Deprecated: Use [script.Word].
+type Word = script.Word
 
 // These constants moved to package catalogue.
 //

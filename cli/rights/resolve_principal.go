@@ -138,7 +138,7 @@ func only(principals []string) (string, error) {
 func validatePrincipal(principal string) error {
 	switch {
 	case principal == access.Everybody:
-		return errors.New("User:* is a wildcard, not a client; use sluice who-can to see what all principals may do")
+		return errors.New("the principal User:* is a wildcard, not a client; use sluice who-can to see what all principals may do")
 	case !strings.Contains(principal, ":"):
 		return fmt.Errorf("principal %s has no type; use User:%[1]s", principal)
 	default:

@@ -78,7 +78,7 @@ func (m module) changes(before, after *types.Package) []string {
 	var messages []string
 	for _, change := range apidiff.Changes(before, after).Changes {
 		sides := typeChange.FindStringSubmatch(change.Message)
-		sameType := sides != nil && m.resolve(before.Path(), sides[1]) == m.resolve(after.Path(), sides[2])
+		sameType := len(sides) == 3 && m.resolve(before.Path(), sides[1]) == m.resolve(after.Path(), sides[2])
 		if !change.Compatible && !sameType {
 			messages = append(messages, change.Message)
 		}

@@ -7,7 +7,7 @@ import (
 )
 
 var (
-	codeBlock      = regexp.MustCompile("(?ms)^ *```.*?^ *```")
+	codeBlock      = regexp.MustCompile("(?ms)^ *```.*?\n *```")
 	heading        = regexp.MustCompile(`(?m)^#+ (.*)$`)
 	explicitAnchor = regexp.MustCompile(`<a id="([^"]+)">`)
 	notInAnchor    = regexp.MustCompile(`[^a-z0-9_-]`)

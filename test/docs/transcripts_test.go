@@ -26,7 +26,7 @@ func TestMain(m *testing.M) {
 }
 
 var (
-	consoleBlock = regexp.MustCompile("(?ms)^```console\n.*?^```$")
+	consoleBlock = regexp.MustCompile("(?ms)^```console\n.*?\n```$")
 	// A command continues on the next line after a backslash or a pipe.
 	command = regexp.MustCompile(`(?m)^\$ ((?:.*[\\|]\n)*.*)\n`)
 )
