@@ -81,7 +81,8 @@ $(tested:%=%/tested): %/tested:
 	$(GO) test -C $* -vet=off -timeout 30m $(test_flags) ./...
 
 # This test reads the source through go list, so Go's test cache cannot tell when it has changed.
-test/api/tested: test_flags := -count=1
+# -v shows if it was skipped for lack of git history.
+test/api/tested: test_flags := -count=1 -v
 
 .PHONY: test-api
 test-api: test/api/tested ## Compare the exported Go API with the releases; also part of test-integration

@@ -47,15 +47,18 @@ func qualifiedName(change string) string {
 	return path.Base(match[1]) + "." + name
 }
 
-// release loads a commit from the git history. A checkout without it fails the test: skipping
-// would report an unchecked API as compatible.
+// release loads a commit from the git history. Without the history, as in a source archive, the
+// test is skipped, and only test/surface checks that the top-level names still exist.
 func release(t *testing.T, commit string) module {
 	t.Helper()
+	if err := exec.CommandContext(t.Context(), "git", "-C", root, "cat-file", "-e", commit).Run(); err != nil {
+		t.Skipf("API compatibility is unknown: this checkout has no commit %s (%v); run git fetch --unshallow", commit, err)
+	}
 	dir := t.TempDir()
 	archive := filepath.Join(t.TempDir(), "release.tar")
 	for _, command := range [][]string{{"git", "-C", root, "archive", "--output", archive, commit}, {"tar", "-xf", archive, "-C", dir}} {
 		if output, err := exec.CommandContext(t.Context(), command[0], command[1:]...).CombinedOutput(); err != nil {
-			t.Fatalf("extracting release %s: %v: %s\nIn a shallow clone, run git fetch --unshallow.", commit, err, output)
+			t.Fatalf("extracting release %s: %v: %s", commit, err, output)
 		}
 	}
 	return load(t, dir)

@@ -2,6 +2,9 @@ package surface
 
 import (
 	"encoding/json"
+	"go/ast"
+	"go/parser"
+	"go/token"
 	"io/fs"
 	"path"
 	"reflect"
@@ -42,6 +45,7 @@ func surface(t *testing.T) []string {
 	}
 	n.addConfiguration(t)
 	n.addSourceMatches(t)
+	n.addGoNames(t)
 	n.addPages(t)
 	slices.Sort(*n)
 	return slices.Compact(*n)
@@ -202,6 +206,44 @@ func (n *names) addSourceMatches(t *testing.T) {
 			}
 		}
 	}
+}
+
+// addGoNames adds the exported top-level names of the importable packages.
+func (n *names) addGoNames(t *testing.T) {
+	t.Helper()
+	for name, source := range docs.Sources(t, `\.go$`) {
+		file, err := parser.ParseFile(token.NewFileSet(), name, source, parser.SkipObjectResolution)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if file.Name.Name == "main" || strings.HasPrefix(name, "internal/") {
+			continue
+		}
+		for _, identifier := range topLevelNames(file) {
+			if identifier.IsExported() {
+				n.add("go", path.Dir(name)+"."+identifier.Name)
+			}
+		}
+	}
+}
+
+func topLevelNames(file *ast.File) (identifiers []*ast.Ident) {
+	ast.Inspect(file, func(node ast.Node) bool {
+		switch node := node.(type) {
+		case *ast.FuncDecl:
+			if node.Recv == nil {
+				identifiers = append(identifiers, node.Name)
+			}
+		case *ast.TypeSpec:
+			identifiers = append(identifiers, node.Name)
+		case *ast.ValueSpec:
+			identifiers = append(identifiers, node.Names...)
+		default:
+			return true
+		}
+		return false
+	})
+	return identifiers
 }
 
 // addPages adds every page of the manual, and the anchors of the README and the guides. Messages

@@ -1,6 +1,6 @@
 // Package surface checks that no released name is removed: commands, flags, codes, output fields,
 // settings, chart values, annotations, metrics, plugin classes, and the manual's pages and anchors.
-// The Go API is checked in test/api.
+// It also lists the top-level Go names; test/api checks their signatures and members.
 package surface
 
 import (

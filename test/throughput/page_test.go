@@ -47,8 +47,8 @@ func TestPageMatchesTheFigures(t *testing.T) {
 		"slower": {measured(50, 160, 168, 170), []string{
 			"With batches of 16 KiB, compared with Kafka's own TLS, the mesh transfers 0.83 times as much when producing, and 0.83 times as much when consuming.",
 			"For a producer, the batch size matters more than the transport: in the mesh, batches of 256 KiB transfer 3.00 times as much as those of 16, and with small batches plaintext transfers 1.43 times as much as the mesh.",
-			"Rounds left out before these, until the brokers were warm: 2.",
-			"in the first round producers moved 2.80 times as much through the mesh as over Kafka's TLS with large batches, and later 0.83 (0.82 to 0.83).",
+			"Warm-up rounds discarded: 2.",
+			"in the first round producers transferred 2.80 times as much through the mesh as over Kafka's TLS with large batches, and later 0.83 (0.82 to 0.83).",
 			"| 16 KiB | Kafka's TLS 1.3, mutual, outside the mesh | 169.0 | 1.00 (1.00 to 1.00) | 10.0 |",
 			"2 interleaved rounds; Kafka 4.3.1.",
 		}},
