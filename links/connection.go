@@ -99,6 +99,10 @@ type Connection struct {
 	// Next is the client's follow-up connection to the advertised address, or nil if that is
 	// unknown.
 	Next *Connection
+	// Brokers holds the follow-up connection to each broker whose advertised address was traced.
+	Brokers []*Connection
+	// Usage is what the client's config says about the address.
+	Usage Usage
 	// path is the ingress path of an external client, or nil for a client in the cluster.
 	path *IngressPath
 	// isFollowUp is true for a Next connection, which has no follow-up itself.

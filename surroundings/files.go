@@ -91,6 +91,9 @@ func (f *Files) add(apiVersion, kindName string, object Object, item int, into o
 	kind := kindOf(apiVersion, kindName)
 	metadata := object.Root.Get("metadata")
 	name, namespace := metadata.Get("name").Text(), cmp.Or(metadata.Get("namespace").Text(), f.namespace)
+	if kind.ClusterScoped() {
+		namespace = ""
+	}
 	switch {
 	case apiVersion == "" || name == "":
 	case kind == NamespaceKind:

@@ -110,7 +110,7 @@ func (r kindInfo) served() schema.GroupVersionResource {
 
 // isIndexed reports whether Files indexes objects of a kind.
 func isIndexed(kind Kind) bool {
-	return slices.Contains(manifestOnlyKinds, kind) || slices.ContainsFunc(kinds, func(r kindInfo) bool { return r.kind == kind })
+	return slices.Contains(manifestOnlyKinds, kind) || slices.Contains(ConnectionKinds, kind) || slices.ContainsFunc(kinds, func(r kindInfo) bool { return r.kind == kind })
 }
 
 // KindOf returns an object's Kind.
@@ -242,7 +242,8 @@ func Relevant(text []byte) bool {
 			asked = append(asked, name)
 			continue
 		}
-		if name == configMapKind.Name || slices.ContainsFunc(manifestOnlyKinds, func(kind Kind) bool { return kind.Name == name }) ||
+		named := func(kind Kind) bool { return kind.Name == name }
+		if name == configMapKind.Name || slices.ContainsFunc(manifestOnlyKinds, named) || slices.ContainsFunc(ConnectionKinds, named) ||
 			slices.ContainsFunc(kinds, func(r kindInfo) bool { return r.kind.Name == name }) {
 			return true
 		}

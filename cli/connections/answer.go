@@ -21,6 +21,7 @@ type connectionJSON struct {
 	Principal string         `json:"principal,omitempty"`
 	Fix       string         `json:"fix,omitempty"`
 	Hops      []hop          `json:"hops"`
+	Observed  *observation   `json:"observed,omitempty"`
 }
 
 // hop is one step of a connection. Answer is empty if the step is not reached.
@@ -43,12 +44,12 @@ func newHop(from links.Hop) hop {
 }
 
 // write prints the connections. single selects the step-by-step view of one connection.
-func (q *options) write(all []*pipeline.Connection, single bool) error {
+func (q *options) write(all []*pipeline.Connection, observed *observation, single bool) error {
 	switch {
 	case q.output == "json":
 		list := app.Array{To: q.Stdout, Opening: "[", Closing: "]\n"}
 		for _, one := range all {
-			item := connectionJSON{one.From.Object, one.To, one.Answer, one.Because, one.Principal, one.Fix, nil}
+			item := connectionJSON{one.From.Object, one.To, one.Answer, one.Because, one.Principal, one.Fix, nil, observed}
 			for _, step := range one.Hops {
 				item.Hops = append(item.Hops, newHop(step))
 			}
@@ -58,7 +59,10 @@ func (q *options) write(all []*pipeline.Connection, single bool) error {
 		}
 		return list.End()
 	case single:
-		return q.explain(all[0])
+		if err := q.explain(all[0]); err != nil || observed == nil {
+			return err
+		}
+		return q.writeObservation(observed, all[0])
 	}
 	rows := make([][]string, len(all))
 	for i, one := range all {

@@ -22,6 +22,7 @@ type options struct {
 	files      []string
 	connection cluster.ConnectionFlags
 	output     string
+	probe      probeOptions
 }
 
 func canConnectCommand(a *app.App) *cobra.Command {
@@ -54,7 +55,7 @@ For a host outside the cluster, only egress from the mesh is checked.
 NetworkPolicies, policies with the CUSTOM action, ambient mode, and
 VirtualServices for in-cluster clients are not evaluated.
 
-Exit codes:
+` + probeHelp + `Exit codes:
   0  yes
   1  no
   2  unknown, invalid usage or unreadable input`,
@@ -84,6 +85,7 @@ Exit codes:
 	_ = command.MarkFlagFilename("filename", app.ManifestExtensions...)
 	a.ReviewFlags(command)
 	flags.Lookup("namespace").Usage = "`NAMESPACE` of FROM, and for objects that do not specify one"
+	q.addProbeFlags(command)
 	cluster.Flags(command, &q.connection.Cluster)
 	app.Choose(command, &q.output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command
@@ -92,6 +94,9 @@ Exit codes:
 func (q *options) run(ctx context.Context, arguments []string) error {
 	if len(q.files) == 0 && len(q.ContextFiles) > 0 {
 		return errors.New("--context-file can only be used with manifests; pass them with -f")
+	}
+	if err := q.checkProbeFlags(arguments); err != nil {
+		return err
 	}
 	var to app.Address
 	if len(arguments) > 0 {
@@ -106,12 +111,7 @@ func (q *options) run(ctx context.Context, arguments []string) error {
 	outcome := app.Tally{App: q.App}
 	outcome.Count(problems)
 	if len(arguments) > 0 {
-		one, err := q.connect(ctx, network, arguments[0], to)
-		if err != nil {
-			return err
-		}
-		err = q.write([]*pipeline.Connection{one}, true)
-		return q.exit([]*pipeline.Connection{one}, &outcome, err)
+		return q.answerOne(ctx, network, arguments[0], to, &outcome)
 	}
 	var all []*pipeline.Connection
 	for _, member := range network.Members {
@@ -129,22 +129,39 @@ func (q *options) run(ctx context.Context, arguments []string) error {
 		return errors.New("no workload refers to a known Service; add the missing objects with --context-file, or specify FROM and HOST:PORT")
 	}
 	sortConnections(all)
-	return q.exit(all, &outcome, q.write(all, false))
+	return q.exit(all, &outcome, q.write(all, nil, false))
 }
 
 // outside is the FROM argument for a client outside the cluster.
 const outside = "outside"
 
-// connect traces the connection given on the command line.
-func (q *options) connect(ctx context.Context, network *pipeline.Network, named string, to app.Address) (*pipeline.Connection, error) {
+// answerOne traces, probes and prints the connection given on the command line. What a probe
+// observes takes precedence for the exit code.
+func (q *options) answerOne(ctx context.Context, network *pipeline.Network, named string, to app.Address, outcome *app.Tally) error {
 	if named == outside {
-		return network.Enter(ctx, to.Host, to.Port), nil
+		all := []*pipeline.Connection{network.Enter(ctx, to.Host, to.Port)}
+		return q.exit(all, outcome, q.write(all, nil, true))
 	}
 	from, err := find(network.Members, named, q.Namespace)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	return network.Connect(ctx, from, to.Host, to.Port)
+	one, err := network.Connect(ctx, from, to.Host, to.Port)
+	if err != nil {
+		return err
+	}
+	var observed *observation
+	if q.probe.enabled {
+		if observed, err = q.observe(ctx, from, one); err != nil {
+			return err
+		}
+	}
+	all := []*pipeline.Connection{one}
+	err = q.write(all, observed, true)
+	if observed != nil && observed.Answer != mesh.Unknown {
+		one.Answer = observed.Answer
+	}
+	return q.exit(all, outcome, err)
 }
 
 // exit returns err if it is set, or else the exit status. A failed connection takes precedence over

@@ -1,0 +1,46 @@
+package surroundings
+
+import "slices"
+
+// The kinds that only the connection model reads. The webhook does not watch them.
+var (
+	NetworkPolicy = Kind{"networking.k8s.io", "NetworkPolicy"}
+	ProxyConfig   = Kind{"networking.istio.io", "ProxyConfig"}
+	WasmPlugin    = Kind{"extensions.istio.io", "WasmPlugin"}
+	WorkloadEntry = Kind{"networking.istio.io", "WorkloadEntry"}
+
+	KubernetesGateway = Kind{gatewayAPI, "Gateway"}
+	ReferenceGrant    = Kind{gatewayAPI, "ReferenceGrant"}
+	TCPRoute          = Kind{gatewayAPI, "TCPRoute"}
+	TLSRoute          = Kind{gatewayAPI, "TLSRoute"}
+
+	CiliumPolicy        = Kind{"cilium.io", "CiliumNetworkPolicy"}
+	CiliumClusterPolicy = Kind{"cilium.io", "CiliumClusterwideNetworkPolicy"}
+	// Calico serves its policies in two groups.
+	CalicoPolicy          = Kind{"projectcalico.org", "NetworkPolicy"}
+	CalicoClusterPolicy   = Kind{"projectcalico.org", "GlobalNetworkPolicy"}
+	CalicoCRDPolicy       = Kind{"crd.projectcalico.org", "NetworkPolicy"}
+	CalicoCRDGlobalPolicy = Kind{"crd.projectcalico.org", "GlobalNetworkPolicy"}
+	AdminPolicy           = Kind{networkPolicyAPI, "AdminNetworkPolicy"}
+	BaselineAdminPolicy   = Kind{networkPolicyAPI, "BaselineAdminNetworkPolicy"}
+	ClusterPolicy         = Kind{networkPolicyAPI, "ClusterNetworkPolicy"}
+)
+
+const gatewayAPI, networkPolicyAPI = "gateway.networking.k8s.io", "policy.networking.k8s.io"
+
+// ForeignPolicyKinds are the network policies other than NetworkPolicy. Only their selectors are read.
+var ForeignPolicyKinds = []Kind{
+	CiliumPolicy, CiliumClusterPolicy, CalicoPolicy, CalicoClusterPolicy, CalicoCRDPolicy, CalicoCRDGlobalPolicy, AdminPolicy, BaselineAdminPolicy, ClusterPolicy,
+}
+
+// ConnectionKinds are the kinds that the connection model reads in addition to the watched ones.
+var ConnectionKinds = append([]Kind{
+	AuthorizationPolicy, Gateway, ServiceEntry, Sidecar, VirtualService,
+	NetworkPolicy, ProxyConfig, WasmPlugin, WorkloadEntry, KubernetesGateway, ReferenceGrant, TCPRoute, TLSRoute,
+}, ForeignPolicyKinds...)
+
+// ClusterScoped reports whether objects of the kind have no namespace. They are looked up with an
+// empty one.
+func (k Kind) ClusterScoped() bool {
+	return slices.Contains([]Kind{NamespaceKind, CiliumClusterPolicy, CalicoClusterPolicy, CalicoCRDGlobalPolicy, AdminPolicy, BaselineAdminPolicy, ClusterPolicy}, k)
+}
