@@ -98,6 +98,9 @@ type Problem struct {
 
 // Audit checks a cluster against the given Sluice settings.
 func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error) {
+	if c.forbidden != nil {
+		return nil, c.forbidden
+	}
 	report := &Report{Cluster: c.Address, Time: time.Now().UTC().Truncate(time.Second), Meshes: c.meshes(), Namespaces: []Namespace{}, Pods: []Pod{}, Zones: []ZoneSpread{}, Connections: []Connection{}, Webhooks: []Webhook{}, Problems: []Problem{}}
 	s = c.effective(s)
 	state := surroundings.WithSettings(c, s.Mesh)

@@ -37,6 +37,9 @@ type blockedSearch struct {
 
 // FindBlocked predicts the next pod of every Kafka workload under the given settings.
 func FindBlocked(ctx context.Context, c *Cluster, s settings.Settings) ([]BlockedWorkload, error) {
+	if c.forbidden != nil {
+		return nil, c.forbidden
+	}
 	s = c.effective(s)
 	state, catalogue := surroundings.WithSettings(c, s.Mesh), workload.By(s.Catalogue())
 	search := &blockedSearch{c, s, state, pipeline.New(s, state), []BlockedWorkload{}, map[verdict.Object]*workload.Workload{}}

@@ -13,6 +13,7 @@ import (
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -47,6 +48,8 @@ type Cluster struct {
 	// policy is Sluice's MutatingAdmissionPolicy, or nil.
 	policy  *admissionregistrationv1.MutatingAdmissionPolicy
 	webhook deployedWebhook
+	// forbidden is the error for the control planes or webhook configurations that ReadState left out.
+	forbidden error
 	// secrets and podLists cache the results of identitySecret and PodsWith.
 	secrets, podLists sync.Map
 }
@@ -76,6 +79,19 @@ type Names struct {
 
 // Read loads the state of a cluster and keeps watching it until ctx is done.
 func Read(ctx context.Context, config *rest.Config, names Names) (*Cluster, error) {
+	c, err := ReadState(ctx, config, names)
+	if err == nil {
+		err = c.forbidden
+	}
+	if err != nil {
+		return nil, err
+	}
+	return c, nil
+}
+
+// ReadState is like Read, but works without permission to read istiod's Deployment and the webhook
+// configurations. Only audits and restart plans need those, and they then fail.
+func ReadState(ctx context.Context, config *rest.Config, names Names) (*Cluster, error) {
 	reader, err := kube.NewClient(config)
 	if err != nil {
 		return nil, err
@@ -85,16 +101,21 @@ func Read(ctx context.Context, config *rest.Config, names Names) (*Cluster, erro
 		return nil, err
 	}
 	c := &Cluster{Cluster: state, Address: config.Host, reader: reader, names: names, namespaces: map[string]namespaceMetadata{}}
+	if err := c.readNamespaces(ctx); err != nil {
+		return nil, fmt.Errorf("reading namespaces: %w", err)
+	}
 	for _, step := range []struct {
 		what string
 		read func(context.Context) error
 	}{
-		{"namespaces", c.readNamespaces},
 		{"istiod", c.readControlPlanes},
 		{"webhook configurations", c.readWebhooks},
 	} {
 		if err := step.read(ctx); err != nil {
-			return nil, fmt.Errorf("reading %s: %w", step.what, err)
+			if err = fmt.Errorf("reading %s: %w", step.what, err); !apierrors.IsForbidden(err) {
+				return nil, err
+			}
+			c.forbidden = errors.Join(c.forbidden, err)
 		}
 	}
 	for _, name := range names.Namespaces {
@@ -109,8 +130,8 @@ func Read(ctx context.Context, config *rest.Config, names Names) (*Cluster, erro
 	return c, nil
 }
 
-// readTimeout limits the wait for the initial sync. Kinds that the user may not read remain
-// unknown, and the audit continues without them.
+// readTimeout limits the wait for the initial sync. Kinds that have failed or not synced by then
+// are gaps, and the audit continues without them.
 const readTimeout = 20 * time.Second
 
 // watch starts the informers, which run until ctx is done, and waits for them to sync.
@@ -118,7 +139,7 @@ func (c *Cluster) watch(ctx context.Context) error {
 	go func() { _ = c.Start(ctx) }() // a failure shows up as unknown lookups
 	ticker := time.NewTicker(50 * time.Millisecond)
 	defer ticker.Stop()
-	for end := time.Now().Add(readTimeout); !c.Complete() && time.Now().Before(end); {
+	for end := time.Now().Add(readTimeout); !c.Settled() && time.Now().Before(end); {
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
@@ -126,7 +147,7 @@ func (c *Cluster) watch(ctx context.Context) error {
 		}
 	}
 	if !c.Synced() {
-		return errors.New("cannot watch namespaces; an audit requires permission to list and watch them")
+		return errors.New("cannot watch namespaces; check the permission to list and watch them, and try again")
 	}
 	return nil
 }

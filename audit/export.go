@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"io"
@@ -18,80 +19,118 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Export writes the cluster state for offline checks as YAML documents for --context-file: the
-// relevant labels and annotations of namespaces, the mesh config, service account names, and the
-// name and spec of the kinds that Sluice watches, AuthorizationPolicies and Istio's routing kinds.
-// Nothing else leaves the cluster.
+// Export is like ExportAllowed, but does not return the omissions.
 func (c *Cluster) Export(ctx context.Context, to io.Writer) error {
-	for _, name := range slices.Sorted(maps.Keys(c.namespaces)) {
-		namespace := c.namespaces[name]
-		err := write(to, map[string]any{
-			"apiVersion": "v1", "kind": "Namespace",
-			"metadata": map[string]any{"name": name, "labels": relevant(namespace.labels), "annotations": relevant(namespace.annotations)},
-		})
-		if err != nil {
-			return err
-		}
-	}
-	configs, err := c.meshConfigMaps(ctx)
-	if err != nil {
-		return fmt.Errorf("reading the mesh configuration: %w", err)
-	}
-	for i := range configs {
-		err := write(to, map[string]any{
-			"apiVersion": "v1", "kind": "ConfigMap",
-			"metadata": map[string]any{"name": configs[i].Name, "namespace": configs[i].Namespace},
-			"data":     map[string]string{surroundings.MeshConfigKey: configs[i].Data[surroundings.MeshConfigKey]},
-		})
-		if err != nil {
-			return err
-		}
-	}
-	return c.exportObjects(ctx, to)
+	_, err := c.ExportAllowed(ctx, to)
+	return err
 }
 
-// exportObjects writes everything except namespaces and the mesh config.
-func (c *Cluster) exportObjects(ctx context.Context, to io.Writer) error {
-	policies := schema.GroupResource{Group: surroundings.AuthorizationPolicy.Group, Resource: "authorizationpolicies"}
-	all := append(surroundings.Watched(), policies, schema.GroupResource{Resource: "serviceaccounts"})
-	for _, resource := range append(all, routingResources...) {
-		if resource.Resource == "namespaces" {
-			continue
+// ExportAllowed writes the cluster state for offline checks as YAML documents for --context-file:
+// namespaces with their labels, the mesh config, service account names, and the spec, creation time
+// and Istio metadata of the other surroundings.ExportedKinds. Nothing else leaves the cluster.
+//
+// Kinds that the user may not list are omitted, named in the first document and returned. After any
+// other failure nothing is written, because a truncated export would pass for a complete one.
+func (c *Cluster) ExportAllowed(ctx context.Context, to io.Writer) (omitted []error, err error) {
+	var body bytes.Buffer
+	if err := c.exportNamespaces(&body); err != nil {
+		return nil, err
+	}
+	listed, forbidden := []string{}, []string{}
+	for _, kind := range append([]surroundings.Kind{surroundings.MeshConfig}, surroundings.ExportedKinds()...) {
+		resource := kind.Resource()
+		if kind == surroundings.MeshConfig {
+			resource, err = "configmaps in namespace "+c.names.RootNamespace, c.exportMeshConfigs(ctx, &body)
+		} else {
+			err = c.exportKind(ctx, &body, kind)
 		}
-		kind, err := c.reader.RESTMapper().KindFor(resource.WithVersion(""))
-		if meta.IsNoMatchError(err) {
-			continue // Istio's CRDs are not installed
+		switch {
+		case err == nil:
+			listed = append(listed, kind.Qualified())
+		case apierrors.IsForbidden(err):
+			forbidden = append(forbidden, kind.Qualified())
+			omitted = append(omitted, fmt.Errorf("the export omits %s, so results that depend on them are unknown; ask for permission to list them", resource))
+		default:
+			return nil, fmt.Errorf("reading %s: %w", resource, err)
 		}
-		if err != nil {
-			return fmt.Errorf("reading %s: %w", resource, err)
-		}
-		err = c.each(ctx, kind, metav1.NamespaceAll, func(object *unstructured.Unstructured) error {
-			metadata := map[string]any{"name": object.GetName(), "namespace": object.GetNamespace()}
-			written := map[string]any{"apiVersion": kind.GroupVersion().String(), "kind": kind.Kind, "metadata": metadata}
-			if kind.Kind == surroundings.ServiceAccount.Name {
-				metadata["uid"] = object.GetUID() // tells rules that the namespace's list is complete
-			} else {
-				written["spec"] = object.Object["spec"]
-			}
-			return write(to, written)
-		})
-		if apierrors.IsForbidden(err) && slices.Contains(routingResources, resource) {
-			_, err = fmt.Fprintf(to, "---\n# %s omitted: no permission to list them\n", resource)
-		}
-		if err != nil {
-			return fmt.Errorf("reading %s: %w", resource, err)
+	}
+	err = write(to, map[string]any{
+		"apiVersion": surroundings.ContextExport.Group + "/v1", "kind": surroundings.ContextExport.Name,
+		"metadata": map[string]any{"name": "cluster"}, "listed": listed, "forbidden": forbidden,
+	})
+	if err == nil {
+		_, err = body.WriteTo(to)
+	}
+	return omitted, err
+}
+
+func (c *Cluster) exportNamespaces(to io.Writer) error {
+	for _, name := range slices.Sorted(maps.Keys(c.namespaces)) {
+		metadata := exportedMetadata(surroundings.NamespaceKind, name, c.namespaces[name].labels, c.namespaces[name].annotations)
+		if err := write(to, map[string]any{"apiVersion": "v1", "kind": "Namespace", "metadata": metadata}); err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-// routingResources are Istio's routing kinds. Only can-connect needs them, so an export omits those
-// that the user may not list.
-var routingResources = []schema.GroupResource{
-	{Group: surroundings.Sidecar.Group, Resource: "sidecars"},
-	{Group: surroundings.ServiceEntry.Group, Resource: "serviceentries"},
-	{Group: surroundings.Gateway.Group, Resource: "gateways"},
-	{Group: surroundings.VirtualService.Group, Resource: "virtualservices"},
+func (c *Cluster) exportMeshConfigs(ctx context.Context, to io.Writer) error {
+	configs, err := c.meshConfigMaps(ctx)
+	for i := 0; i < len(configs) && err == nil; i++ {
+		err = write(to, map[string]any{
+			"apiVersion": "v1", "kind": "ConfigMap",
+			"metadata": map[string]any{"name": configs[i].Name, "namespace": configs[i].Namespace},
+			"data":     map[string]string{surroundings.MeshConfigKey: configs[i].Data[surroundings.MeshConfigKey]},
+		})
+	}
+	return err
+}
+
+// exportKind writes the objects of a kind, if the cluster serves it.
+func (c *Cluster) exportKind(ctx context.Context, to io.Writer, kind surroundings.Kind) error {
+	mapping, err := c.reader.RESTMapper().RESTMapping(schema.GroupKind{Group: kind.Group, Kind: kind.Name})
+	if meta.IsNoMatchError(err) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	return c.each(ctx, mapping.GroupVersionKind, metav1.NamespaceAll, func(object *unstructured.Unstructured) error {
+		metadata := exportedMetadata(kind, object.GetName(), object.GetLabels(), object.GetAnnotations())
+		if namespace := object.GetNamespace(); namespace != "" {
+			metadata["namespace"] = namespace
+		}
+		if created := object.GetCreationTimestamp(); kind == surroundings.ServiceAccount {
+			metadata["uid"] = object.GetUID() // tells rules that the namespace's list is complete
+		} else if !created.IsZero() {
+			metadata["creationTimestamp"] = created // among conflicting rules, Istio uses the oldest
+		}
+		if kind == surroundings.WasmPlugin { // these can hold credentials
+			unstructured.RemoveNestedField(object.Object, "spec", "pluginConfig")
+			unstructured.RemoveNestedField(object.Object, "spec", "vmConfig")
+		}
+		written := map[string]any{"apiVersion": mapping.GroupVersionKind.GroupVersion().String(), "kind": kind.Name, "metadata": metadata}
+		for _, field := range []string{"spec", "specs"} { // Cilium's policies have either
+			if value, ok := object.Object[field]; ok {
+				written[field] = value
+			}
+		}
+		return write(to, written)
+	})
+}
+
+// exportedMetadata returns the metadata of an object with the labels and annotations that have an effect.
+func exportedMetadata(kind surroundings.Kind, name string, labels, annotations map[string]string) map[string]any {
+	metadata := map[string]any{"name": name}
+	if !kind.Selectable() {
+		labels = relevant(labels)
+	}
+	for field, kept := range map[string]map[string]string{"labels": labels, "annotations": relevant(annotations)} {
+		if len(kept) > 0 {
+			metadata[field] = kept
+		}
+	}
+	return metadata
 }
 
 // relevant returns the labels or annotations that Sluice or Istio read.

@@ -2,10 +2,10 @@ package audit
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -36,7 +36,8 @@ func (c *Cluster) ObjectsOf(ctx context.Context, kind surroundings.Kind) (all []
 	return all, nil
 }
 
-// Network builds the connection graph of the running cluster.
+// Network builds the connection graph of the running cluster. A kind that cannot be listed is a gap
+// in its state.
 func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.Network, error) {
 	requests, err := c.podGroups(ctx)
 	if err != nil {
@@ -45,33 +46,31 @@ func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.N
 	for _, pod := range c.operatorsElsewhere(ctx) {
 		requests = append(requests, pipeline.Request{Root: pod.Root, SkipMutators: true})
 	}
-	resources, err := c.objectsOfKinds(ctx,
-		[]surroundings.Kind{surroundings.StrimziKafka, surroundings.StrimziUser, surroundings.ServiceEntry, surroundings.VirtualService},
-		// These are optional: the pods of Strimzi's other resources show enough.
-		[]surroundings.Kind{surroundings.ScaledObject, surroundings.ScaledJob, surroundings.StrimziConnect, surroundings.StrimziMirrorMaker, surroundings.StrimziBridge})
-	if err != nil {
-		return nil, err
+	var listed []surroundings.Object
+	gaps := map[surroundings.Kind]surroundings.Gap{}
+	for _, kind := range slices.Concat(surroundings.ConnectionKinds, resourceKinds, []surroundings.Kind{surroundings.StrimziNodePool}) {
+		found, err := c.ObjectsOf(ctx, kind)
+		if ctx.Err() != nil {
+			return nil, ctx.Err()
+		}
+		if err != nil {
+			gaps[kind] = surroundings.ListGap(kind, errors.Unwrap(err))
+		}
+		if !slices.Contains(resourceKinds, kind) {
+			listed = append(listed, found...)
+		}
+		if slices.Contains(resourceKinds, kind) || kind == surroundings.ServiceEntry || kind == surroundings.VirtualService {
+			for _, resource := range found {
+				requests = append(requests, pipeline.Request{Root: resource.Root, SkipMutators: true})
+			}
+		}
 	}
-	for _, resource := range resources {
-		requests = append(requests, pipeline.Request{Root: resource.Root, SkipMutators: true})
-	}
-	policies, err := c.objectsOfKinds(ctx,
-		[]surroundings.Kind{surroundings.AuthorizationPolicy, surroundings.Gateway, surroundings.Sidecar}, []surroundings.Kind{surroundings.StrimziNodePool})
-	if err != nil {
-		return nil, err
-	}
-	state := surroundings.With(surroundings.WithSettings(c, s.Mesh), policies...)
+	state := surroundings.WithGaps(surroundings.With(surroundings.WithSettings(&snapshot{Cluster: c}, s.Mesh), listed...), gaps)
 	return pipeline.New(s, state).Network(ctx, requests, nil, pipeline.Running)
 }
 
-// objectsOfKinds lists the objects of several kinds. It leaves out an optional kind that is forbidden.
-func (c *Cluster) objectsOfKinds(ctx context.Context, required, optional []surroundings.Kind) (all []surroundings.Object, err error) {
-	for _, kind := range slices.Concat(required, optional) {
-		found, err := c.ObjectsOf(ctx, kind)
-		if err != nil && (!apierrors.IsForbidden(err) || !slices.Contains(optional, kind)) {
-			return nil, err
-		}
-		all = append(all, found...)
-	}
-	return all, nil
+// resourceKinds are the resources that describe clients, servers and users.
+var resourceKinds = []surroundings.Kind{
+	surroundings.StrimziKafka, surroundings.StrimziUser, surroundings.ScaledObject, surroundings.ScaledJob,
+	surroundings.StrimziConnect, surroundings.StrimziMirrorMaker, surroundings.StrimziBridge, {Group: "dapr.io", Name: "Component"},
 }

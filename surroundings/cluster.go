@@ -30,6 +30,7 @@ type Cluster struct {
 	istiod  string
 	timeout time.Duration
 	recent  configMapCache
+	failed  fetchFailures
 }
 
 // NewCluster returns a Cluster, which must be started before it has any data. istiod is the control
@@ -110,8 +111,7 @@ func (c *Cluster) Namespace(ctx context.Context, name string) (Namespace, Knowle
 	if known != Found {
 		return Namespace{}, known
 	}
-	metadata := object.Root.Get("metadata")
-	return Namespace{Labels: stringMap(metadata.Get("labels")), Annotations: stringMap(metadata.Get("annotations"))}, Found
+	return readNamespace(object.Root.Get("metadata")), Found
 }
 
 // Mesh returns the cached mesh config of the default revision.
@@ -164,7 +164,8 @@ func (c *Cluster) ConfigMap(ctx context.Context, namespace, name string) (Config
 		return ConfigMap{}, Unknown
 	}
 	return c.recent.get(objectKey{namespace, name}, func() (ConfigMap, Knowledge) {
-		object, known := c.fetch(ctx, configMapInfo.served(), namespace, name)
+		object, known, err := c.fetch(ctx, configMapInfo.served(), namespace, name)
+		c.noteConfigMap(namespace, name, err)
 		if known != Found {
 			return ConfigMap{}, known
 		}
@@ -193,25 +194,26 @@ func (c *Cluster) Object(ctx context.Context, kind Kind, namespace, name string)
 	if object, ok := store.get(namespace, name); ok {
 		return Object{Root: object.tree()}, Found
 	}
-	return c.fetch(ctx, w.watched(), namespace, name)
+	object, known, _ := c.fetch(ctx, w.watched(), namespace, name)
+	return object, known
 }
 
-// fetch gets an object from the API server.
-func (c *Cluster) fetch(ctx context.Context, resource schema.GroupVersionResource, namespace, name string) (Object, Knowledge) {
+// fetch gets an object from the API server. The error explains Unknown.
+func (c *Cluster) fetch(ctx context.Context, resource schema.GroupVersionResource, namespace, name string) (Object, Knowledge, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
 	read, err := c.live.Resource(resource).Namespace(namespace).Get(ctx, name, metav1.GetOptions{})
 	switch {
 	case apierrors.IsNotFound(err):
-		return Object{}, Absent
+		return Object{}, Absent, nil
 	case err != nil:
-		return Object{}, Unknown
+		return Object{}, Unknown, err
 	}
 	object, err := strip(read)
 	if err != nil {
-		return Object{}, Unknown
+		return Object{}, Unknown, err
 	}
-	return Object{Root: object.tree()}, Found
+	return Object{Root: object.tree()}, Found, nil
 }
 
 // Objects reads from the cache.

@@ -44,3 +44,7 @@ var ConnectionKinds = append([]Kind{
 func (k Kind) ClusterScoped() bool {
 	return slices.Contains([]Kind{NamespaceKind, CiliumClusterPolicy, CalicoClusterPolicy, CalicoCRDGlobalPolicy, AdminPolicy, BaselineAdminPolicy, ClusterPolicy}, k)
 }
+
+// Selectable reports whether label selectors on a connection's path can match objects of the kind, so
+// that all of their labels count.
+func (k Kind) Selectable() bool { return k == NamespaceKind || k == WorkloadEntry || k == podInfo.kind }

@@ -33,9 +33,15 @@ type Files struct {
 	// recent caches parsed ConfigMaps.
 	recent configMapCache
 
-	// sorted caches the results of Objects.
-	mutex  sync.Mutex
-	sorted map[scope][]Object
+	// conflicts holds the names of the objects that may have conflicting definitions.
+	conflicts map[scope]map[string]bool
+	exports   []*export
+
+	// sorted, knownGaps and holders cache the results of Objects, gaps and NamespacesWith.
+	mutex     sync.Mutex
+	sorted    map[scope][]Object
+	knownGaps map[scope][]Gap
+	holders   map[Kind]map[string][]string
 }
 
 // maxSorted limits the cached results of Objects. A run processes one namespace at a time.
@@ -53,7 +59,10 @@ func NewFiles(istiod, namespace string) *Files {
 		given:      objectIndex{},
 		known:      objectIndex{},
 		offers:     map[string][]ServicePorts{},
+		conflicts:  map[scope]map[string]bool{},
 		sorted:     map[scope][]Object{},
+		knownGaps:  map[scope][]Gap{},
+		holders:    map[Kind]map[string][]string{},
 	}
 }
 
@@ -67,6 +76,8 @@ func (f *Files) AddContext(doc *document.Document) error { return f.addAll(doc, 
 
 func (f *Files) addAll(doc *document.Document, into objectIndex) error {
 	clear(f.sorted)
+	clear(f.knownGaps)
+	clear(f.holders)
 	f.recent = configMapCache{}
 	object := doc.Root
 	apiVersion, kind := object.Get("apiVersion").Text(), object.Get("kind").Text()
@@ -94,22 +105,29 @@ func (f *Files) add(apiVersion, kindName string, object Object, item int, into o
 	if kind.ClusterScoped() {
 		namespace = ""
 	}
+	if apiVersion == "" || name == "" || !isIndexed(kind) {
+		return nil
+	}
+	f.observe(kind, object)
+	at := scope{kind, namespace}
+	conflicting := into.add(at, name, object, item)
 	switch {
-	case apiVersion == "" || name == "":
 	case kind == NamespaceKind:
 		f.addNamespace(name, metadata)
-	case kind == configMapKind:
-		into.add(scope{kind, namespace}, name, object, item)
-		if MeshConfigMap(name) && namespace == f.istiod {
-			return f.addMesh(name, object.Root)
-		}
-	case isIndexed(kind):
-		into.add(scope{kind, namespace}, name, object, item)
-		if kind == Service {
-			f.addOffer(name, namespace, object)
-		}
+		at.namespace = name
+	case kind == Service && !isPatch(object.Root):
+		f.addOffer(name, namespace, object)
 	}
-	return nil
+	if conflicting {
+		f.noteConflict(at, name)
+	}
+	if kind != ConfigMapKind || !MeshConfigMap(name) || namespace != f.istiod {
+		return nil
+	}
+	if conflicting {
+		f.noteConflict(scope{kind: MeshConfig}, name)
+	}
+	return f.addMesh(name, object.Root)
 }
 
 func (f *Files) addMesh(name string, object *document.Node) error {
@@ -141,8 +159,7 @@ func (f *Files) addNamespace(name string, metadata *document.Node) {
 		namespace = Namespace{Labels: map[string]string{}, Annotations: map[string]string{}}
 		f.namespaces[name] = namespace
 	}
-	maps.Copy(namespace.Labels, stringMap(metadata.Get("labels")))
-	maps.Copy(namespace.Annotations, stringMap(metadata.Get("annotations")))
+	namespace.apply(readNamespace(metadata))
 }
 
 func stringMap(mapping *document.Node) map[string]string {
@@ -169,7 +186,7 @@ func (f *Files) Namespace(_ context.Context, name string) (Namespace, Knowledge)
 // do, the result is Unknown.
 func (f *Files) ConfigMap(ctx context.Context, namespace, name string) (ConfigMap, Knowledge) {
 	return f.recent.get(objectKey{namespace, name}, func() (ConfigMap, Knowledge) {
-		object, known := f.Object(ctx, configMapKind, namespace, name)
+		object, known := f.Object(ctx, ConfigMapKind, namespace, name)
 		if known != Found {
 			return ConfigMap{}, known
 		}
@@ -206,6 +223,13 @@ func (f *Files) Object(_ context.Context, kind Kind, namespace, name string) (Ob
 			}
 			if kind == StrimziNodePool || kind == StrimziKafka {
 				found.Root = withStatus(found.Root, f.known[at][name].object().Root)
+			}
+			if kind == Service && isPatch(found.Root) { // a Service needs a spec, so the base is elsewhere
+				base := f.known[at][name].object()
+				if base.Root == nil || isPatch(base.Root) {
+					return Object{}, Unknown
+				}
+				found = patched(base, found.Root)
 			}
 			return found, Found
 		}
@@ -257,16 +281,33 @@ func (f *Files) NamespacesWith(kind Kind, name string) []string {
 	if kind == NamespaceKind {
 		return slices.Sorted(maps.Keys(f.namespaces))
 	}
-	var all []string
+	f.mutex.Lock()
+	defer f.mutex.Unlock()
+	if f.holders[kind] == nil {
+		f.holders[kind] = f.namespacesByName(kind)
+	}
+	return slices.Clone(f.holders[kind][name])
+}
+
+// namespacesByName returns the results of NamespacesWith for a kind.
+func (f *Files) namespacesByName(kind Kind) map[string][]string {
+	all := map[string][]string{}
 	for _, layer := range []objectIndex{f.given, f.known} {
 		for at, objects := range layer {
-			if _, ok := objects[name]; at.kind == kind && (ok || name == "") {
-				all = append(all, at.namespace)
+			if at.kind != kind {
+				continue
+			}
+			all[""] = append(all[""], at.namespace)
+			for name := range objects {
+				all[name] = append(all[name], at.namespace)
 			}
 		}
 	}
-	slices.Sort(all)
-	return slices.Compact(all)
+	for name, namespaces := range all {
+		slices.Sort(namespaces)
+		all[name] = slices.Compact(namespaces)
+	}
+	return all
 }
 
 // sort returns the objects in a scope, sorted by name.

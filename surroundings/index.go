@@ -1,6 +1,10 @@
 package surroundings
 
-import "github.com/sluice-dev/sluice/document"
+import (
+	"slices"
+
+	"github.com/sluice-dev/sluice/document"
+)
 
 // objectIndex indexes the objects in manifests by scope and name.
 type objectIndex map[scope]map[string]objectRef
@@ -17,6 +21,8 @@ type objectRef struct {
 	in *document.Packed
 	// item is the object's index in a list, or wholeDocument.
 	item int
+	// all is set if the object has several different definitions.
+	all *definitions
 }
 
 // wholeDocument is the item index of an object that is not in a list.
@@ -35,22 +41,47 @@ func (d objectRef) object() Object {
 	return Object{doc.Root.Get("items").Items()[d.item], doc}
 }
 
-func (o objectIndex) add(at scope, name string, object Object, item int) {
+// add indexes a definition, and reports whether the object now has conflicting ones.
+func (o objectIndex) add(at scope, name string, object Object, item int) (conflicting bool) {
 	if o[at] == nil {
 		o[at] = map[string]objectRef{}
 	}
-	described := objectRef{object.Document.Pack(), item}
-	if before, ok := o[at][name]; ok && !same(at.kind, before.object(), object) {
-		described.in = nil
+	ref := objectRef{in: object.Document.Pack(), item: item}
+	if before, ok := o[at][name]; ok {
+		all := before.all
+		if all == nil {
+			all = &definitions{refs: []objectRef{before}}
+		}
+		all.add(at.kind, ref)
+		ref = objectRef{all: all}
+		if versions := all.versions(at.kind); len(versions) == 1 && !all.truncated {
+			ref.in, ref.item = versions[0].from.in, versions[0].from.item
+		}
 	}
-	o[at][name] = described
+	o[at][name] = ref
+	return ref.in == nil
 }
 
-// same reports whether two definitions of an object are equal. For ConfigMaps it compares only the
-// data.
-func same(kind Kind, a, b Object) bool {
-	if a.Root != nil && kind == configMapKind {
-		return readConfigMap(a).same(readConfigMap(b))
+// maxDefinitions limits the different definitions that are kept of one object.
+const maxDefinitions = 16
+
+// definitions holds the different definitions of one object.
+type definitions struct {
+	refs []objectRef
+	// truncated is true if there are more than maxDefinitions.
+	truncated bool
+}
+
+// add keeps a definition. It replaces an earlier one that is equivalent.
+func (d *definitions) add(kind Kind, ref objectRef) {
+	object := ref.object()
+	at := slices.IndexFunc(d.refs, func(other objectRef) bool { return same(kind, other.object(), object) })
+	switch {
+	case at >= 0:
+		d.refs[at] = ref
+	case len(d.refs) == maxDefinitions:
+		d.truncated = true
+	default:
+		d.refs = append(d.refs, ref)
 	}
-	return a.Root != nil && document.Equal(a.Root, b.Root)
 }

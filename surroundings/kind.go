@@ -43,6 +43,7 @@ var (
 	PravegaCluster      = Kind{"zookeeper.pravega.io", "ZookeeperCluster"}
 	ScaledJob           = Kind{"keda.sh", "ScaledJob"}
 	ScaledObject        = Kind{"keda.sh", "ScaledObject"}
+	Secret              = Kind{"", "Secret"}
 	ServiceAccount      = Kind{"", "ServiceAccount"}
 	Sidecar             = Kind{"networking.istio.io", "Sidecar"}
 	ServiceEntry        = Kind{"networking.istio.io", "ServiceEntry"}
@@ -59,13 +60,14 @@ var (
 	manifestOnlyKinds = []Kind{
 		AuthorizationPolicy, Certificate, Deployment, Gateway, Job, KoperatorCluster, KoperatorUser, PravegaCluster, ServiceAccount, ServiceEntry, Sidecar, StatefulSet,
 		StrimziConnect, StrimziKafka, StrimziMirrorMaker, StrimziNodePool, SupertubesSelector, VirtualService, podInfo.kind,
+		ConfigMapKind, ContextExport, Secret,
 	}
 )
 
 // These kinds have dedicated methods, because definitions of a namespace are merged and ConfigMaps
 // keep the source positions of their data.
 var (
-	configMapKind = Kind{"", "ConfigMap"}
+	ConfigMapKind = Kind{"", "ConfigMap"}
 	NamespaceKind = Kind{"", "Namespace"}
 )
 
@@ -101,7 +103,7 @@ func Watched() []schema.GroupResource {
 
 // configMapInfo describes ConfigMaps, which are too many and too large to watch and are read on
 // demand.
-var configMapInfo = kindInfo{configMapKind, "configmaps", "v1"}
+var configMapInfo = kindInfo{ConfigMapKind, "configmaps", "v1"}
 
 // served returns the resource of a built-in kind.
 func (r kindInfo) served() schema.GroupVersionResource {
@@ -243,7 +245,7 @@ func Relevant(text []byte) bool {
 			continue
 		}
 		named := func(kind Kind) bool { return kind.Name == name }
-		if name == configMapKind.Name || slices.ContainsFunc(manifestOnlyKinds, named) || slices.ContainsFunc(ConnectionKinds, named) ||
+		if slices.ContainsFunc(manifestOnlyKinds, named) || slices.ContainsFunc(ConnectionKinds, named) ||
 			slices.ContainsFunc(kinds, func(r kindInfo) bool { return r.kind.Name == name }) {
 			return true
 		}

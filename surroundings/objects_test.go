@@ -49,7 +49,7 @@ func TestConflictingObjectsAreUnknown(t *testing.T) {
 	f := NewFiles("istio-system", "events")
 	addTo(t, f.AddContext, "cluster.yaml", service)
 	addTo(t, f.Add, "a.yaml", service)
-	addTo(t, f.Add, "b.yaml", strings.Replace(service, ", namespace: events", "", 1))
+	addTo(t, f.Add, "b.yaml", strings.Replace(service, "None", "192.0.2.7", 1))
 	addTo(t, f.Add, "c.yaml", service)
 	if found, known := f.Object(t.Context(), Service, "events", "kafka"); known != Unknown {
 		t.Errorf("%s", found.Root.AppendJSON(nil))

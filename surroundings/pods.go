@@ -25,28 +25,19 @@ type podLister interface {
 // PodsWith returns the unfinished pods of a namespace that have at least one of the label keys.
 // complete is false if a lookup failed or was truncated. Files are complete: they have no other pods.
 func PodsWith(ctx context.Context, state Surroundings, namespace string, labels []string) (pods []Object, complete bool) {
-	for {
-		switch source := state.(type) {
-		case podLister:
-			return source.PodsWith(ctx, namespace, labels)
-		case interface{ unwrap() Surroundings }:
-			state = source.unwrap()
-		default:
-			all, _ := state.Objects(ctx, podInfo.kind, namespace)
-			return slices.DeleteFunc(slices.Clone(all), func(pod Object) bool {
-				phase := pod.Root.At("status", "phase").Text()
-				return phase == "Succeeded" || phase == "Failed" ||
-					!slices.ContainsFunc(labels, func(label string) bool { return pod.Root.At("metadata", "labels", label) != nil })
-			}), true
+	for source := state; source != nil; source = unwrap(source) {
+		if lister, ok := source.(podLister); ok {
+			return lister.PodsWith(ctx, namespace, labels)
 		}
+		state = source
 	}
+	all, _ := state.Objects(ctx, podInfo.kind, namespace)
+	return slices.DeleteFunc(slices.Clone(all), func(pod Object) bool {
+		phase := pod.Root.At("status", "phase").Text()
+		return phase == "Succeeded" || phase == "Failed" ||
+			!slices.ContainsFunc(labels, func(label string) bool { return pod.Root.At("metadata", "labels", label) != nil })
+	}), true
 }
-
-func (r revisionView) unwrap() Surroundings { return r.Surroundings }
-func (s overrideView) unwrap() Surroundings { return s.Surroundings }
-func (d trustDomain) unwrap() Surroundings  { return d.Surroundings }
-func (m *overlay) unwrap() Surroundings     { return m.Surroundings }
-func (w completeView) unwrap() Surroundings { return w.Surroundings }
 
 // PodsWith lists pods from the API server; see the function of the same name. A label selector has
 // no "or", so it makes one request per label, each excluding the pods of the earlier ones.

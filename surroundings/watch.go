@@ -1,6 +1,7 @@
 package surroundings
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -38,7 +39,9 @@ type watch struct {
 	current schema.GroupVersionResource
 	// absent is true if the cluster does not serve the kind.
 	absent bool
-	// lastError is the last logged error. A failing watch repeats the same one.
+	// failed is the last error of discovery or of the initial list.
+	failed error
+	// text is the last logged error. A failing watch repeats the same one.
 	text string
 }
 
@@ -60,6 +63,19 @@ func (w *watch) missing() bool {
 	return w.absent
 }
 
+// failure returns why the objects are unknown, or nil if they are known.
+func (w *watch) failure() error {
+	if _, synced := w.synced(); synced {
+		return nil
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.absent {
+		return nil
+	}
+	return cmp.Or(w.failed, errNotSynced)
+}
+
 // watched returns the resource being watched.
 func (w *watch) watched() schema.GroupVersionResource {
 	w.mu.Lock()
@@ -75,7 +91,7 @@ func (w *watch) run(ctx context.Context) {
 			err = w.runInformer(ctx, resource)
 		}
 		w.mu.Lock()
-		w.informer, w.absent = nil, isMissing(err)
+		w.informer, w.absent, w.failed = nil, isMissing(err), err
 		w.mu.Unlock()
 		if err != nil && !isMissing(err) {
 			w.logError(err)
@@ -113,10 +129,15 @@ func (w *watch) runInformer(ctx context.Context, resource schema.GroupVersionRes
 		}).Informer()
 	err := errors.Join(
 		informer.SetTransform(func(object any) (any, error) { return strip(object) }),
-		informer.SetWatchErrorHandlerWithContext(func(_ context.Context, _ *cache.Reflector, err error) {
+		informer.SetWatchErrorHandlerWithContext(func(_ context.Context, reflector *cache.Reflector, err error) {
 			if isMissing(err) {
 				cancel(err)
 				return
+			}
+			if reflector.LastSyncResourceVersion() == "" { // otherwise the list worked, and only the watch failed
+				w.mu.Lock()
+				w.failed = err
+				w.mu.Unlock()
 			}
 			w.logError(err)
 		}))

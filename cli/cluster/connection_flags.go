@@ -56,6 +56,6 @@ func (l *ConnectionFlags) Look(ctx context.Context, a *app.App) (*audit.Cluster,
 		}
 	}
 	l.Names.RootNamespace = read.Mesh.RootNamespace
-	cluster, err := audit.Read(ctx, config, l.Names)
+	cluster, err := audit.ReadState(ctx, config, l.Names)
 	return cluster, read, err
 }

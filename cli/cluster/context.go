@@ -28,9 +28,13 @@ func contextExport(a *app.App) *cobra.Command {
 		Use:   "export",
 		Short: "Print the cluster state as YAML for --context-file",
 		Long: `Print the cluster state that offline checks need, as YAML for --context-file:
-the namespace labels and annotations that Istio and Sluice read, the mesh
-config, Istio policies, Services, PodDisruptionBudgets, LimitRanges, and service
-account names.
+namespaces with their labels, the mesh config, Istio's policies and routes,
+network policies, Gateway API routes, Services, PodDisruptionBudgets,
+LimitRanges, and service account names. Only the annotations that Istio and
+Sluice read are kept, and Secrets are never read.
+
+A kind that you may not list is omitted with a warning. The export records this,
+and results that depend on the kind are unknown.
 
 Commit the file so that checks on pull requests give the same results as the
 webhook in the cluster.`,
@@ -44,7 +48,11 @@ webhook in the cluster.`,
 			if err != nil {
 				return err
 			}
-			return cluster.Export(ctx, a.Stdout)
+			omitted, err := cluster.ExportAllowed(ctx, a.Stdout)
+			for _, warning := range omitted {
+				a.Warn(warning)
+			}
+			return err
 		}),
 	}
 	installationFlags(a, command, &l)

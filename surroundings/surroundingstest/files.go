@@ -30,17 +30,17 @@ func Files(t testing.TB, texts ...string) *surroundings.Files {
 // Whole treats Files as the complete cluster state.
 type Whole struct{ *surroundings.Files }
 
-// Object returns Absent for an object that is not in the files.
-func (w Whole) Object(ctx context.Context, kind surroundings.Kind, namespace, name string) (surroundings.Object, surroundings.Knowledge) {
-	object, known := w.Files.Object(ctx, kind, namespace, name)
-	if known == surroundings.Unknown {
-		known = surroundings.Absent
-	}
-	return object, known
+// Unwrap returns the equivalent view of the files.
+func (w Whole) Unwrap() surroundings.Surroundings {
+	return surroundings.Whole(w.Files, surroundings.Absent)
 }
 
-// Objects returns the objects as a complete list.
+// Object returns Absent for an object that is not in the files.
+func (w Whole) Object(ctx context.Context, kind surroundings.Kind, namespace, name string) (surroundings.Object, surroundings.Knowledge) {
+	return w.Unwrap().Object(ctx, kind, namespace, name)
+}
+
+// Objects returns the objects as a complete list, unless it has gaps.
 func (w Whole) Objects(ctx context.Context, kind surroundings.Kind, namespace string) (objects []surroundings.Object, complete bool) {
-	objects, _ = w.Files.Objects(ctx, kind, namespace)
-	return objects, true
+	return w.Unwrap().Objects(ctx, kind, namespace)
 }
