@@ -13,6 +13,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"github.com/sluice-dev/sluice/internal/probe/wire"
 	"github.com/sluice-dev/sluice/wait/target"
 )
 
@@ -22,7 +23,7 @@ func apiVersions(errorCode int16, kinds int) string {
 	response.ErrorCode = errorCode
 	response.ApiKeys = make([]kmsg.ApiVersionsResponseApiKey, kinds)
 	body := response.AppendTo(nil)
-	return size(uint32(len(body)+4)) + size(correlation) + string(body)
+	return size(uint32(len(body)+4)) + size(wire.Correlation) + string(body)
 }
 
 // session encodes a server's response to probeZooKeeper.
@@ -44,7 +45,7 @@ func TestCheckInterpretsResponses(t *testing.T) {
 		{"a broker with an error", target.Kafka, apiVersions(35, 1), "responded as Kafka with error code 35", false},
 		{"a broker without APIs", target.Kafka, apiVersions(0, 0), "responded as Kafka but supports no APIs", false},
 		{"a wrong correlation ID", target.Kafka, size(10) + size(1) + "\x00\x00\x00\x00\x00\x00", "sent a response that is not Kafka's", false},
-		{"an array longer than the response", target.Kafka, size(10) + size(correlation) + "\x00\x00\x7f\xff\xff\xff", "sent a response that is not Kafka's", false},
+		{"an array longer than the response", target.Kafka, size(10) + size(wire.Correlation) + "\x00\x00\x7f\xff\xff\xff", "sent a response that is not Kafka's", false},
 		{"a session", target.ZooKeeper, session(4000, 7, "\x00"), "granted a session", true},
 		{"a session of an old server", target.ZooKeeper, session(4000, 7, ""), "granted a session", true},
 		{"a session that has expired", target.ZooKeeper, session(0, 0, "\x00"), "granted no session", false},

@@ -3,11 +3,13 @@ package wait
 import (
 	"bytes"
 	"testing"
+
+	"github.com/sluice-dev/sluice/internal/probe/wire"
 )
 
 // FuzzReadAPIVersions parses arbitrary bytes as a Kafka response.
 func FuzzReadAPIVersions(f *testing.F) {
-	for _, seed := range []string{apiVersions(0, 3), apiVersions(35, 0), size(1 << 31), size(4) + size(correlation), "HTTP/1.1 400 Bad Request\r\n"} {
+	for _, seed := range []string{apiVersions(0, 3), apiVersions(35, 0), size(1 << 31), size(4) + size(wire.Correlation), "HTTP/1.1 400 Bad Request\r\n"} {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, answer []byte) {

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/sluice-dev/sluice/internal/probe/wire"
 	"github.com/sluice-dev/sluice/test/port"
 	"github.com/sluice-dev/sluice/wait/target"
 )
@@ -68,11 +69,11 @@ var hostile = []struct {
 	}, false, ""},
 	{"sends half a response and stalls", func(ctx context.Context, conn net.Conn) {
 		readRequest(conn)
-		_, _ = io.WriteString(conn, size(37)+size(correlation))
+		_, _ = io.WriteString(conn, size(37)+size(wire.Correlation))
 		<-ctx.Done()
 	}, true, ""},
 	{"drips", func(ctx context.Context, conn net.Conn) {
-		for _, c := range []byte(size(60<<10) + size(correlation) + strings.Repeat("\x16\x03\x03\x3f\xff", 1<<10)) {
+		for _, c := range []byte(size(60<<10) + size(wire.Correlation) + strings.Repeat("\x16\x03\x03\x3f\xff", 1<<10)) {
 			if _, err := conn.Write([]byte{c}); err != nil {
 				return
 			}
@@ -93,7 +94,7 @@ var hostile = []struct {
 	}, false, ""},
 	{"announces a huge response", func(ctx context.Context, conn net.Conn) {
 		readRequest(conn)
-		_, _ = io.WriteString(conn, size(1<<31)+size(correlation))
+		_, _ = io.WriteString(conn, size(1<<31)+size(wire.Correlation))
 		<-ctx.Done()
 	}, false, ""},
 	{"speaks HTTP", func(_ context.Context, conn net.Conn) {

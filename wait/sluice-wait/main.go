@@ -40,6 +40,7 @@ Usage:
   sluice-wait gate [flags] TARGET[,TARGET...]...   wait and keep running (for a container after the sidecar)
   sluice-wait hook [flags]                         block until this pod's gate opens (for its postStart hook)
   sluice-wait probe [flags]                        print the status of this pod's gate (for its startupProbe)
+  sluice-wait trace [--tls] HOST:PORT              connect to every broker and print JSON (for sluice can-connect --probe)
   sluice-wait version
 
 A target is protocol://host:port. Each argument is a comma-separated group of targets, and at least one
@@ -77,7 +78,7 @@ type flags struct {
 // run runs the command and returns its exit code.
 func run(ctx context.Context, arguments []string, stdout, stderr io.Writer) int {
 	if len(arguments) == 0 {
-		return usageError(stderr, "missing command: use wait, gate, hook, probe or version")
+		return usageError(stderr, "missing command: use wait, gate, hook, probe, trace or version")
 	}
 	mode, rest := arguments[0], arguments[1:]
 	var f flags
@@ -108,8 +109,10 @@ func run(ctx context.Context, arguments []string, stdout, stderr io.Writer) int 
 			return usageError(stderr, err.Error())
 		}
 		return probe(ctx, &f, stdout)
+	case "trace":
+		return trace(ctx, rest, stdout, stderr)
 	default:
-		return usageError(stderr, fmt.Sprintf("unknown command %q: use wait, gate, hook, probe or version", mode))
+		return usageError(stderr, fmt.Sprintf("unknown command %q: use wait, gate, hook, probe, trace or version", mode))
 	}
 }
 

@@ -35,7 +35,8 @@ func TestBinaryIsSmallAndLinksNeitherOPANorKubernetes(t *testing.T) {
 	}
 	for path := range strings.FieldsSeq(string(packages)) {
 		if strings.HasPrefix(path, "k8s.io/") || strings.HasPrefix(path, "sigs.k8s.io/") || strings.Contains(path, "open-policy-agent") ||
-			strings.HasPrefix(path, "github.com/sluice-dev/sluice/") && !strings.HasPrefix(path, "github.com/sluice-dev/sluice/wait") {
+			strings.HasPrefix(path, "github.com/sluice-dev/sluice/") && !strings.HasPrefix(path, "github.com/sluice-dev/sluice/wait") &&
+				!strings.HasPrefix(path, "github.com/sluice-dev/sluice/internal/probe") {
 			t.Errorf("the binary links %s", path)
 		}
 	}
@@ -130,7 +131,7 @@ func TestUsage(t *testing.T) {
 		code           int
 		stdout, stderr string
 	}{
-		{"", 2, "", "missing command: use wait, gate, hook, probe or version"},
+		{"", 2, "", "missing command: use wait, gate, hook, probe, trace or version"},
 		{"sleep", 2, "", `unknown command "sleep"`},
 		{"--help", 0, "Examples:", ""},
 		{"gate -h", 0, "Examples:", ""},
