@@ -33,6 +33,21 @@ other-tls:
   rules: [mesh/tls-inside-tls]
   look: kubectl get pods -o yaml | grep -iE -A1 'security.protocol'
   shows: SSL on one side and PLAINTEXT on the other
+no-sasl:
+  title: The listener requires SASL, and the client does not use it
+  look: kubectl get pods -A -o yaml | grep -iE -A1 'security.protocol'
+  shows: SASL_PLAINTEXT or SASL_SSL for the listener, and PLAINTEXT, SSL or nothing for the client
+  fix: Set the client's security.protocol to the listener's protocol, and give it sasl.mechanism and credentials.
+unwanted-sasl:
+  title: The client uses SASL, and the listener does not
+  look: kubectl get pods -A -o yaml | grep -iE -A1 'security.protocol'
+  shows: SASL_PLAINTEXT or SASL_SSL for the client, and PLAINTEXT or SSL for the listener on its port
+  fix: Connect to the port of a SASL listener, or set the client's security.protocol to the listener's protocol.
+other-mechanism:
+  title: The client's SASL mechanism is not enabled on the listener
+  look: kubectl get pods -A -o yaml | grep -iE -A1 'sasl.*mechanism'
+  shows: a sasl.mechanism that is missing from sasl.enabled.mechanisms; the default of both is GSSAPI
+  fix: Set the client's sasl.mechanism to one that the listener enables.
 untrusted:
   title: One side does not trust the other's certificate
   look: kubectl logs --tail=-1 POD | grep -E 'PKIX|certificate'
@@ -91,6 +106,21 @@ no-service:
   rules: [quorum/headless-service-missing]
   look: kubectl get statefulsets -o custom-columns=NAME:.metadata.name,SERVICE:.spec.serviceName && kubectl get services
   shows: a SERVICE that is missing from the list of Services
+short-name:
+  title: The hostname lacks its namespace, and the client is in another namespace
+  look: kubectl get pods -o yaml | grep -i -A1 'advertised'
+  shows: a name such as POD.SERVICE, like the one in the log line, which only resolves in the brokers' namespace
+  fix: Use full names, such as POD.SERVICE.NAMESPACE.svc.cluster.local, in advertised.listeners and bootstrap.servers.
+cluster-domain:
+  title: The hostname has another cluster domain than the cluster
+  look: kubectl exec POD -- cat /etc/resolv.conf
+  shows: a search domain after "svc." that differs from the end of the hostname
+  fix: Use the cluster's domain in advertised.listeners and the quorum's addresses. Most charts call this value clusterDomain.
+dns-blocked:
+  title: A NetworkPolicy blocks the client's DNS queries
+  look: kubectl describe networkpolicies
+  shows: a policy of type Egress that selects the client, and none that allows it UDP port 53
+  fix: Allow egress to the cluster's DNS pods on port 53, for UDP and TCP.
 wrong-member:
   rules: [quorum/unreachable-member]
 outside-names:
@@ -112,6 +142,16 @@ one-route:
   rules: [mesh/one-route-for-all-brokers]
   look: kubectl get gateways.networking.istio.io -A -o yaml | grep -E -A8 'hosts:|mode:'
   shows: one server for the hostnames of several brokers, with mode SIMPLE, MUTUAL or none
+shared-address:
+  title: Several brokers advertise the same address
+  look: kubectl get pods -o yaml | grep -i -A1 'advertised'
+  shows: the same host and port for more than one broker, such as a Service that selects them all
+  fix: Advertise each broker's own address, such as its pod name under the headless Service.
+unreachable-broker:
+  title: The client reaches the bootstrap address, but not the address that a broker advertises
+  look: kubectl get pods -o yaml | grep -i -A1 'advertised'
+  shows: localhost, or a name that the client cannot resolve or reach; sluice can-connect NAMESPACE/CLIENT HOST:PORT checks each broker
+  fix: Advertise an address for each broker that works from the client's pod.
 
 localhost-quorum:
   rules: [quorum/not-listening-where-proxy-delivers]
@@ -199,7 +239,27 @@ unregistered:
   title: The mesh only allows connections to registered services
   look: kubectl get serviceentries,sidecars -A && kubectl get configmap istio -n istio-system -o yaml | grep -A1 outboundTrafficPolicy
   shows: REGISTRY_ONLY, and no ServiceEntry for the address
-  fix: Connect to a Service, or add a ServiceEntry for brokers outside the mesh.
+  fix: Connect to a Service. For brokers outside the mesh, add a ServiceEntry that covers the bootstrap address and every advertised address.
+network-policy:
+  title: A NetworkPolicy drops the connection
+  look: kubectl get networkpolicies -A
+  shows: a policy that selects the client or the server; sluice can-connect NAMESPACE/CLIENT HOST:PORT evaluates it
+  fix: Allow the connection in the client's egress rules and the server's ingress rules. Use the pod's port, not the Service's.
+no-service-port:
+  title: The Service does not have this TCP port
+  look: kubectl get services -A
+  shows: only other ports under PORT(S) for the Service in the log line
+  fix: Connect to one of the Service's ports, or add this one.
+firewall:
+  title: The address is outside the cluster, and a firewall or a missing route drops the packets
+  look: kubectl get services,pods -A -o wide
+  shows: no Service or pod with the IP address that the hostname resolves to
+  fix: Allow the cluster's outgoing addresses to reach every broker's port, for example in the security group of a managed Kafka.
+idle-timeout:
+  title: The broker or a proxy closed the connection while it was idle
+  look: kubectl get pods,destinationrules -A -o yaml | grep -iE -A1 'max.idle|idleTimeout'
+  shows: a timeout shorter than the client's pauses; the defaults are 10 minutes in Kafka and one hour in istio-proxy
+  fix: Nothing, if the client reconnects and retries. Otherwise make it close idle connections sooner than the broker and the proxies do.
 connection-limit:
   title: A DestinationRule limits the number of connections
   rules: [mesh/connection-limit]
@@ -266,6 +326,11 @@ node-principal:
   rules: [identity/node-not-super-user]
   look: kubectl logs --tail=-1 CONTROLLER | grep 'Denied operation = CLUSTER_ACTION'
   shows: the node's principal, such as the service account of another broker pool
+voter-principal:
+  title: The controllers are not super users
+  look: kubectl get pods -o yaml | grep -iE -A1 'super.?users|authorizer'
+  shows: an authorizer, and super.users without the principal that the controllers have on the controller listener
+  fix: Add the principals of all controllers and brokers to super.users on every node. ACLs cannot allow votes, because they load only after the election.
 joined-super-users:
   rules: [identity/super-users-joined-by-comma]
 no-login:

@@ -30,7 +30,7 @@
   causes: [unregistered, unknown-address]
 - lines: ['UF...outbound|', ' UH ', '"UH"', no_healthy_upstream]
   says: The client's istio-proxy cannot reach any endpoint of the Service.
-  causes: [server-gone, mtls-to-outside, no-service]
+  causes: [server-gone, mtls-to-outside, no-service, network-policy]
 - lines: [' UO ', '"UO"', 'upstream_reset_before_response_started{overflow}']
   says: A connection limit in the mesh was reached.
   causes: [connection-limit]
@@ -76,12 +76,18 @@
     - No resolvable bootstrap urls
     - Error connecting to node
     - 'Cannot open channel to ...<unresolved>'
+    - getaddrinfo ENOTFOUND
+    - DNS lookup failed for
+    - 'Unable connect to ...[Errno -2]'
   says: A hostname could not be resolved.
-  causes: [not-ready-names, no-service, wrong-member, first-port]
-- lines: ['RaftManager ...could not be established']
+  causes: [not-ready-names, short-name, no-service, cluster-domain, wrong-member, dns-blocked, first-port]
+- lines: ['lookup ...: i/o timeout', getaddrinfo EAI_AGAIN, 'Unable connect to ...[Errno -3]', "Failed to resolve '...Temporary failure in name resolution"]
+  says: The DNS server did not answer.
+  causes: [dns-blocked, app-first]
+- lines: ['RaftManager ...could not be established', 'RaftManager ...due to socket connection setup timeout']
   says: A node cannot reach a controller.
   normal: until the other nodes have started
-  causes: [server-gone, app-first, not-ready-names, wrong-member, localhost-quorum]
+  causes: [server-gone, app-first, not-ready-names, wrong-member, localhost-quorum, network-policy]
 
 # Strimzi's operators. Ports 9090 and 9091 of its Services are closed to other clients.
 - lines:
@@ -118,6 +124,39 @@
   normal: while a node starts
   causes: [server-gone, operator]
 
+# The client's protocol differs from the listener's
+- lines: ['Unexpected Kafka request of type ... during SASL handshake']
+  says: A client sent a request to a SASL listener without authenticating first.
+  causes: [no-sasl]
+- lines: ['Unexpected handshake request with client mechanism', 'equest is not valid given the current SASL state', 'Request not valid in current SASL state']
+  says: The client tried to authenticate with SASL on a listener that does not use it.
+  causes: [unwanted-sasl]
+- lines:
+    - Client SASL mechanism ... not enabled in the server
+    - 'Failed authentication with ...Unsupported SASL mechanism'
+    - 'Broker: Unsupported SASL mechanism'
+    - broker does not support the requested SASL mechanism
+    - UnsupportedSaslMechanismError
+  says: The listener does not offer the client's SASL mechanism.
+  causes: [other-mechanism]
+- lines: ['is SASL missing?', broker might require SASL authentication]
+  says: The broker, or a proxy in front of it, closed the connection at the client's first request.
+  causes: [no-sasl, plaintext, authorization-policy, server-gone]
+
+# Timeouts. Behind a sidecar the TCP connection always succeeds, so the first request times out instead.
+- lines:
+    - Connection setup timed out in state
+    - due to socket connection setup timeout
+    - 'dial tcp ...: i/o timeout'
+    - 'dial tcp ...: connect: connection timed out'
+    - 'KafkaJSConnectionError: Connection timeout'
+    - '"logger":"kafkajs"...Connection timeout'
+    - connect ETIMEDOUT
+    - Connection attempt timed out
+    - 'Connect to ... failed: Connection timed out'
+  says: The connection attempt got no answer and was not rejected either, which usually means that its packets are dropped.
+  causes: [network-policy, no-service-port, firewall, server-gone]
+
 # Kafka clients
 - lines:
     - Bootstrap broker ... disconnected
@@ -128,10 +167,17 @@
     - ECONNRESET
     - an immediate EOF, which often means
     - received EOF during api versions discovery
+    - broker closed the connection immediately
     - 'at org.apache.kafka.common.network.NetworkReceive.readFrom'
   says: A proxy accepted the connection and then closed it. Run sluice can-connect, or read the logs of the broker and its istio-proxy.
-  causes: [plaintext, no-proxy, authorization-policy, identity-rejected, server-gone, out-of-reach, other-tls, guessed-protocol]
-- lines: [terminated during authentication, Failed to send SSL Close message, WRONG_VERSION_NUMBER]
+  causes: [plaintext, no-proxy, authorization-policy, identity-rejected, server-gone, out-of-reach, other-tls, no-sasl, guessed-protocol, unregistered, network-policy]
+- lines: ['SSL handshake failed...Connection reset by peer', 'SSL handshake failed: Disconnected', socket disconnected before secure TLS connection was established]
+  says: The connection was closed during the TLS handshake, before any certificate was checked. A proxy on the way may have closed it.
+  causes: [unregistered, other-tls, mtls-to-outside, plaintext, authorization-policy]
+- lines: [terminated during authentication]
+  says: The broker, or a proxy on the way, closed the connection during the TLS or SASL handshake.
+  causes: [mtls-to-outside, other-tls, unregistered, network-policy]
+- lines: [Failed to send SSL Close message, WRONG_VERSION_NUMBER]
   says: Only one side uses TLS, or the two sides use different TLS layers.
   causes: [mtls-to-outside, other-tls]
 - lines: [SSL handshake failed]
@@ -152,25 +198,26 @@
 - lines:
     - client has run out of available brokers to talk to
     - NoBrokersAvailable
+    - Unable to bootstrap from
     - 'Connect to ... failed: Connection refused'
     - 'dial tcp ...: connect: connection refused'
     - brokers are down
     - Expected ... brokers but found only
   says: The client could not reach any broker.
-  causes: [app-first, init-first, server-gone, plaintext, no-proxy]
+  causes: [app-first, init-first, server-gone, plaintext, no-proxy, network-policy]
 - lines: [Connection to node -1 ...could not be established]
   says: The address in bootstrap.servers did not respond.
-  causes: [server-gone, app-first, no-proxy, plaintext]
+  causes: [server-gone, app-first, no-proxy, plaintext, network-policy]
 - lines: [could not be established. ... may not be available]
   says: The node at this address did not respond.
   normal: while servers start or restart
-  causes: [server-gone, app-first, unknown-address, no-proxy]
+  causes: [server-gone, app-first, unknown-address, no-proxy, network-policy]
 - lines: [Timed out waiting for a node assignment]
   says: An admin client timed out before it reached a broker.
-  causes: [init-first, operator, empty-check, plaintext, server-gone]
+  causes: [init-first, operator, empty-check, plaintext, server-gone, network-policy]
 - lines: [not present in metadata after]
   says: The producer got no metadata for this topic. Either the topic does not exist or no broker responded.
-  causes: [no-topic, plaintext, server-gone]
+  causes: [no-topic, plaintext, server-gone, network-policy]
 - lines: [=LEADER_NOT_AVAILABLE]
   says: The topic has no reachable leader.
   normal: for a moment after a topic is created
@@ -179,16 +226,25 @@
   says: MirrorMaker created a remote topic to replicate into.
   normal: once per topic
   causes: [mirrored-mirror]
-- lines: ['Error: NOT_LEADER_OR_FOLLOWER']
+- lines:
+    - 'Error: NOT_LEADER_OR_FOLLOWER'
+    - NotLeaderOrFollowerException
+    - NotLeaderForPartition
+    - 'Broker: Not leader for partition'
+    - to a replica that is not the leader for some partition
+    - This server is not the leader for that topic-partition
   says: The client sent a request to a broker that is not the partition's leader.
   normal: for a moment when brokers restart
-  causes: [one-route, server-gone]
+  causes: [one-route, shared-address, shared-port, server-gone]
+- lines: ['Expiring ... record(s) for', 'Local: Message timed out']
+  says: The producer could not deliver records to a partition's leader in time. If only some partitions are affected, check the addresses that their leaders advertise.
+  causes: [unreachable-broker, server-gone, network-policy, shared-address, unregistered]
 - lines: ['Failed to acquire metadata: Local: Broker transport failure', "Failed to resolve '....svc"]
   says: The bootstrap connection may work, but the address that the broker advertises does not.
-  causes: [outside-names, not-ready-names, plaintext]
+  causes: [outside-names, not-ready-names, cluster-domain, plaintext]
 - lines: ["Failed to resolve '"]
   says: The client's DNS server cannot resolve this hostname.
-  causes: [no-gateway, no-service, not-ready-names, first-port]
+  causes: [no-gateway, short-name, no-service, not-ready-names, first-port]
 - lines: [StoreInitializationException, Timed out waiting for join group to complete]
   says: Schema Registry timed out before it reached Kafka.
   causes: [app-first, plaintext, no-proxy, server-gone]
@@ -197,7 +253,7 @@
 - lines: [Cannot open channel to ... at election address]
   says: A ZooKeeper server cannot reach one of its peers.
   normal: until the other servers have started
-  causes: [app-first, localhost-quorum, no-proxy, wrong-member, server-gone]
+  causes: [app-first, localhost-quorum, no-proxy, wrong-member, server-gone, network-policy]
 - lines: ['Connection broken for id ...my id =', QuorumCnxManager$RecvWorker.run]
   says: A connection between ZooKeeper servers was closed.
   normal: when one of them restarts
@@ -228,13 +284,17 @@
 - lines: [Session 0x0 for, Unable to read additional data from server sessionid]
   says: ZooKeeper, or a proxy in front of it, closed the connection before a session was established.
   causes: [plaintext, no-proxy, app-first, server-gone]
+- lines: ['KeeperErrorCode = ConnectionLoss']
+  says: A ZooKeeper client had no connection to a server when it sent a request.
+  normal: for a moment when a ZooKeeper server restarts
+  causes: [server-gone, app-first, plaintext, no-proxy, network-policy]
 - lines: [unable to register with the controller quorum]
   says: The broker could not reach an active controller and gave up.
-  causes: [app-first, impatient, cold-start, server-gone]
+  causes: [app-first, impatient, cold-start, server-gone, network-policy]
 - lines: [Unable to register the broker because the RPC got timed out]
   says: The broker could not reach an active controller.
   normal: while the controllers start
-  causes: [cold-start, app-first, server-gone]
+  causes: [cold-start, app-first, server-gone, network-policy]
 - lines: [Error contacting service. It is probably not running]
   says: This ZooKeeper server has no quorum.
   normal: while the other servers start
@@ -254,6 +314,11 @@
 - lines: [Received cluster authorization error]
   says: A controller denied this node CLUSTER_ACTION, which is fatal. The controller's authorizer log names the principal.
   causes: [node-principal, unknown-nodes, joined-super-users]
+- lines: [UNKNOWN_SERVER_ERROR in VOTE response]
+  says: >-
+    Another controller failed to process this node's vote request. Until a quorum has loaded the ACLs, a controller only
+    serves super users, and logs AuthorizerNotReadyException for all others.
+  causes: [voter-principal, unknown-nodes, joined-super-users]
 - lines: ['Principal = User:ANONYMOUS is Denied']
   says: Kafka denied an unauthenticated client.
   causes: [no-login, unseen-account, blind-builder, no-mapping]
@@ -268,7 +333,7 @@
   causes: [no-acl, no-login, unseen-account, missing-account, acl-address]
 - lines: [AuthorizerNotReadyException]
   says: Kafka has not loaded its ACLs yet, which requires a quorum.
-  causes: [unknown-nodes, other-authorizer]
+  causes: [unknown-nodes, voter-principal, other-authorizer]
 - lines: ['SecurityDisabledException: No Authorizer is configured']
   says: No authorizer is configured, so ACLs are disabled.
   causes: [no-authorizer, controllers-differ]
@@ -324,7 +389,11 @@
   causes: [plaintext, no-proxy, unknown-address, server-gone]
 - lines: [Connection reset by peer, connection reset by peer]
   says: The peer or its istio-proxy reset the connection. Check the log of that proxy.
-  causes: [plaintext, no-proxy, server-gone, old-proxy]
+  causes: [plaintext, no-proxy, server-gone, unregistered, old-proxy]
+- lines: ['write: broken pipe', 'java.io.IOException: Broken pipe', write EPIPE, BrokenPipeError]
+  says: The client wrote to a connection that the peer or a proxy had already closed.
+  normal: when a server restarts, or once after a connection was idle
+  causes: [idle-timeout, server-gone, plaintext, other-tls, no-sasl]
 - lines: [java.io.EOFException]
   says: The peer or a proxy closed the connection. The surrounding lines show which connection it was.
   normal: when a server restarts

@@ -28,7 +28,7 @@ func TestLinesMapToTheirLikeliestCause(t *testing.T) {
 		{"kafka:9092/bootstrap: Disconnected while requesting ApiVersion: might be caused by incorrect security.protocol configuration", "then closed it", "sends plaintext"},
 		{"kafka:9092/bootstrap: Disconnected: requesting ApiVersion: might be caused by broker version < 0.10", "then closed it", "sends plaintext"},
 		{"Bootstrap broker kafka:9092 (id: -1 rack: null) disconnected", "then closed it", "sends plaintext"},
-		{"Connection to node 0 terminated during authentication.", "one side uses TLS", "mTLS to a server without a sidecar"},
+		{"Connection to node 0 terminated during authentication.", "TLS or SASL handshake", "mTLS to a server without a sidecar"},
 		{"[RaftManager id=1] Connection to node 0 (kafka-0.kafka/10.0.1.5:9093) could not be established. Node may not be available.", "a controller", "has not started"},
 		{"Cannot open channel to 2 at election address zk-1.zk/<unresolved>:3888", "could not be resolved", "have no DNS records until"},
 		{"Session 0x0 for server zk/10.0.1.2:2181, unexpected error, closing socket connection java.io.IOException: Connection reset by peer", "before a session was established", "sends plaintext"},
@@ -41,6 +41,23 @@ func TestLinesMapToTheirLikeliestCause(t *testing.T) {
 		{"Readiness probe failed: dial tcp 10.0.1.2:9092: connect: connection refused", "readiness probe", "has not started"},
 		{`Liveness probe failed: Get "http://10.0.1.2:8080/": dial tcp 10.0.1.2:8080: connect: connection refused`, "liveness probe", "starts before"},
 		{"ClusterAuthorizationException: Received cluster authorization error in response InboundResponse(correlationId=3)", "CLUSTER_ACTION", "super users"},
+		{"ERROR [RaftManager id=2] Unexpected error UNKNOWN_SERVER_ERROR in VOTE response: InboundResponse(correlationId=41)", "vote request", "not super users"},
+		{"[RaftManager id=2] Disconnecting from node 0 due to socket connection setup timeout. The timeout value is 9120 ms.", "a controller", "has not started"},
+		{"Failed authentication with /10.0.1.3 (Unexpected Kafka request of type FIND_COORDINATOR during SASL handshake.)", "without authenticating", "requires SASL"},
+		{"broker closed the connection immediately after a request was issued, which often happens when SASL is required but not provided: is SASL missing?", "first request", "requires SASL"},
+		{"broker closed the connection immediately during api versions negotiation, which often happens when the broker requires TLS", "then closed it", "sends plaintext"},
+		{"Unexpected handshake request with client mechanism PLAIN, enabled mechanisms are []", "does not use it", "the listener does not"},
+		{"[34] Illegal SASL State: the request is not valid given the current SASL state", "does not use it", "the listener does not"},
+		{"Client SASL mechanism 'PLAIN' not enabled in the server, enabled mechanisms are [SCRAM-SHA-512]", "does not offer", "not enabled"},
+		{"kafka server: The broker does not support the requested SASL mechanism", "does not offer", "not enabled"},
+		{"sasl_ssl://b-1.example.net:9096/1: SSL handshake failed: Disconnected: connecting to a PLAINTEXT broker listener?", "before any certificate", "registered services"},
+		{"dial tcp: lookup kafka.a.svc on 10.96.0.10:53: read udp 10.0.1.3:40112->10.96.0.10:53: i/o timeout", "DNS server", "DNS queries"},
+		{"Connection error: getaddrinfo ENOTFOUND kafka-0.kafka", "could not be resolved", "have no DNS records until"},
+		{"NotLeaderOrFollowerException: For requests intended only for the leader, this error indicates that the broker is not the current leader.", "not the partition's leader", "to one broker"},
+		{"[6] Not Leader For Partition: the client attempted to send messages to a replica that is not the leader for some partition", "not the partition's leader", "to one broker"},
+		{"TimeoutException: Expiring 12 record(s) for orders-1:120001 ms has passed since batch creation", "could not deliver", "a broker advertises"},
+		{"KeeperException$ConnectionLossException: KeeperErrorCode = ConnectionLoss for /brokers/ids", "ZooKeeper client", "has not started"},
+		{"write tcp 10.0.1.3:40112->10.0.1.2:9092: write: broken pipe", "already closed", "idle"},
 	} {
 		signs := In(test.line)
 		if len(signs) != 1 {
@@ -49,6 +66,38 @@ func TestLinesMapToTheirLikeliestCause(t *testing.T) {
 		}
 		if got := signs[0]; !strings.Contains(got.Says, test.says) || !strings.Contains(got.Causes[0].Title, test.first) {
 			t.Errorf("%s: got meaning %q and first cause %q", test.line, got.Says, got.Causes[0].Title)
+		}
+	}
+}
+
+func TestConnectTimeoutsOfEachClientPointToNetworkPolicy(t *testing.T) {
+	for client, line := range map[string]string{
+		"Java":         "[Producer clientId=p] Disconnecting from node -1 due to socket connection setup timeout. The timeout value is 10231 ms.",
+		"librdkafka":   "kafka:9092/bootstrap: Connection setup timed out in state APIVERSION_QUERY (after 30027ms in state APIVERSION_QUERY)",
+		"sarama":       "kafka: client has run out of available brokers to talk to: dial tcp 10.96.3.4:9092: i/o timeout",
+		"kafka-go":     "failed to dial: failed to open connection to kafka:9092: dial tcp 10.96.3.4:9092: i/o timeout",
+		"franz-go":     "unable to dial: dial tcp 10.96.3.4:9092: i/o timeout",
+		"KafkaJS":      `{"level":"ERROR","logger":"kafkajs","message":"[Connection] Connection timeout","broker":"kafka:9092"}`,
+		"kafka-python": "<BrokerConnection node_id=bootstrap-0 host=kafka:9092 <connecting>>: Connection attempt timed out",
+	} {
+		if signs := In(line); len(signs) != 1 || signs[0].Causes[0].Title != "A NetworkPolicy drops the connection" {
+			t.Errorf("%s: the line matches %q", client, texts(signs))
+		}
+	}
+}
+
+func TestLinesOfferCausesOutsideTheMesh(t *testing.T) {
+	for line, causes := range map[string][]string{
+		"java.net.UnknownHostException: kafka-0.kafka-nodes":                                  {"lacks its namespace", "another cluster domain", "DNS queries"},
+		"Connection to node -1 (example.net/10.1.2.3:9093) terminated during authentication.": {"registered services"},
+		"Error: NOT_LEADER_OR_FOLLOWER":                                                       {"advertise the same address"},
+		"Timed out waiting for a node assignment. Call: listTopics":                           {"NetworkPolicy"},
+	} {
+		signs := In(line)
+		for _, want := range causes {
+			if len(signs) != 1 || !slices.ContainsFunc(signs[0].Causes, func(c Cause) bool { return strings.Contains(c.Title, want) }) {
+				t.Errorf("%s: no cause of %q has %q in its title", line, texts(signs), want)
+			}
 		}
 	}
 }
