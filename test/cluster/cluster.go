@@ -34,7 +34,8 @@ type part interface {
 func (c *Cluster) parts() []part {
 	return []part{
 		node{inert{c}}, network{inert{c}}, etcd(c), apiServer(c), controllerManager(c), scheduler(c),
-		containerd{c}, images{inert{c}}, newKubelet(c), kubeProxy(c), addons{inert{c}}, storage{inert{c}}, istio{inert{c}},
+		containerd{c}, images{inert{c}}, newKubelet(c), kubeProxy(c), newNetworkPolicy(c),
+		addons{inert{c}}, storage{inert{c}}, istio{inert{c}},
 	}
 }
 
@@ -139,7 +140,7 @@ func (c *Cluster) clear(ctx context.Context) error {
 // Status prints one line per program, and returns an error unless all are running.
 func (c *Cluster) Status() error {
 	var missing error
-	for _, name := range []string{"node", "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "containerd", "kubelet", "kube-proxy"} {
+	for _, name := range []string{"node", "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "containerd", "kubelet", "kube-proxy", "networkpolicy"} {
 		if pid, ok := c.pid(name); ok {
 			fmt.Printf("%-24s runs as %d\n", name, pid)
 		} else {

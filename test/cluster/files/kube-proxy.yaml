@@ -1,6 +1,8 @@
 apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration
 mode: iptables
+# The tests change Services in quick succession, and wait for each change.
+iptables: {minSyncPeriod: 100ms}
 clusterCIDR: {{.PodRange}}
 healthzBindAddress: {{.NodeIP}}:10256
 hostnameOverride: {{.NodeName}}
