@@ -3,10 +3,12 @@
 
 cluster_command = GOWORK=off CGO_ENABLED=0 $(GO) run -C test/cluster . -assets $(CURDIR)/bin/assets
 
+nested += test/cluster/networkpolicy
+
 # The binaries of the node and its images. "tool" builds every tool that the module's go.mod lists.
 node_programs := $(addprefix bin/assets/,kube-scheduler kubelet kube-proxy kubeadm)
 istio_programs := $(addprefix bin/assets/,pilot-discovery pilot-agent istioctl)
-cluster_assets := $(assets) $(node_programs) $(istio_programs) bin/assets/coredns bin/assets/envoy_bootstrap.json bin/assets/pause
+cluster_assets := $(assets) $(node_programs) $(istio_programs) bin/assets/coredns bin/assets/networkpolicy bin/assets/envoy_bootstrap.json bin/assets/pause
 
 .PHONY: cluster-assets
 cluster-assets: $(cluster_assets)
@@ -22,6 +24,10 @@ $(istio_programs) &: test/cluster/istio/go.mod test/cluster/istio/go.sum
 bin/assets/coredns: test/coredns/main.go test/coredns/go.mod test/coredns/go.sum
 	@mkdir -p bin/assets
 	$(asset_build) -C test/coredns -ldflags '-s -w' -o $(CURDIR)/$@ .
+
+bin/assets/networkpolicy: $(addprefix test/cluster/networkpolicy/,main.go go.mod go.sum)
+	@mkdir -p bin/assets
+	$(asset_build) -C test/cluster/networkpolicy -ldflags '-s -w' -o $(CURDIR)/$@ .
 
 bin/assets/envoy_bootstrap.json: test/cluster/istio/go.mod test/cluster/istio/go.sum
 	@mkdir -p bin/assets
@@ -59,6 +65,10 @@ e2e_test = HELM=$(helm) KUBECTL=$(wildcard $(CURDIR)/bin/assets/kubectl) $(GO) t
 e2e: build $(helm) ## Run all end-to-end tests, without and with Sluice; update docs/proof.md
 	$(e2e_test) . -args -proof $(CURDIR)/docs/proof.md
 
+.PHONY: e2e-connections
+e2e-connections: ## Compare can-connect with real traffic, and update docs/proof.md; SCENARIOS=REGEXP selects some
+	$(e2e_test) -run TestCanConnectAgrees . -args -proof $(CURDIR)/docs/proof.md -scenarios '$(SCENARIOS)' -scenario-files $(CURDIR)/bin/scenarios
+
 # The halves without Sluice run only if the change touches these tests or their cluster. A failed
 # test is retried once, alone, in case the machine was busy.
 first_claims := TestZooKeeperElects|TestBrokersOutlast|TestBrokersWithANative|TestRollingRestart
@@ -75,7 +85,7 @@ e2e-short: $(gotestsum) $(helm) ## Run the basic end-to-end tests and those that
 # A fixed set, because the claims that a large change touches take longer than CI may.
 .PHONY: e2e-smoke
 e2e-smoke: $(gotestsum) $(helm) ## Run the end-to-end tests that CI runs
-	$(e2e_short) -run '^($(first_claims)|TestForgedHeadersAreRejected|TestInjectedIdentity)'
+	$(e2e_short) -run '^($(first_claims)|TestForgedHeadersAreRejected|TestInjectedIdentity|TestCanConnectAgrees)'
 
 # An earlier revision's programs and plugin, built by its own Makefile.
 bin/releases/%/bin/sluice-principal.jar:

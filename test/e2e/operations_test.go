@@ -5,7 +5,6 @@ package e2e
 import (
 	"flag"
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 )
@@ -79,22 +78,7 @@ func writeOperationsProof(t *testing.T, rows []string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rest, _, err := splitProof()
-	if err != nil {
+	if err := writeSection(operationsHeading, fmt.Sprintf(operationsSection, versions, strings.Join(rows, ""))); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(*proofFile, fmt.Appendf([]byte(rest), operationsSection, versions, strings.Join(rows, "")), 0o644); err != nil {
-		t.Fatal(err)
-	}
-}
-
-// splitProof separates the last section of the proof from the rest, because different
-// runs write them.
-func splitProof() (rest, operations string, err error) {
-	page, err := os.ReadFile(*proofFile)
-	if os.IsNotExist(err) {
-		return "", "", nil
-	}
-	rest, _, _ = strings.Cut(string(page), operationsHeading)
-	return rest, string(page[len(rest):]), err
 }

@@ -41,9 +41,9 @@ and first check that the sidecars are ready and have certificates.
 
 const tableHead = "| claim | without Sluice | with Sluice | tried with | test |\n|---|---|---|---|---|\n"
 
-// writeProof writes the results page.
+// writeProof writes the results page, unless only tests with their own section ran.
 func writeProof(ctx context.Context) error {
-	if *proofFile == "" {
+	if *proofFile == "" || len(claims) == 0 {
 		return nil
 	}
 	parts, err := versionsOfCluster(ctx)
@@ -64,11 +64,38 @@ func writeProof(ctx context.Context) error {
 		}
 		fmt.Fprintf(&page, "| %s | %s | %s | %s | [%s](../test/e2e/%s) |\n", c.title, c.seen[without], c.seen[with], strings.Join(c.with, ", "), c.test, c.file)
 	}
-	_, operations, err := splitProof()
+	page.WriteString(identityPage() + routesPage() + strimziSection)
+	for _, heading := range []string{trafficHeading, operationsHeading} {
+		_, section, _, err := splitProof(heading)
+		if err != nil {
+			return err
+		}
+		page.WriteString(section)
+	}
+	return os.WriteFile(*proofFile, []byte(page.String()), 0o644)
+}
+
+// writeSection replaces or appends a section that one test writes by itself.
+func writeSection(heading, section string) error {
+	before, _, after, err := splitProof(heading)
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(*proofFile, []byte(page.String()+identityPage()+routesPage()+strimziSection+operations), 0o644)
+	return os.WriteFile(*proofFile, []byte(before+section+after), 0o644)
+}
+
+// splitProof separates a section of the current page from the text around it.
+func splitProof(heading string) (before, section, after string, err error) {
+	page, err := os.ReadFile(*proofFile)
+	if err != nil && !os.IsNotExist(err) {
+		return "", "", "", err
+	}
+	before, rest, found := strings.Cut(string(page), heading)
+	if !found {
+		return before, "", "", nil
+	}
+	body, _, _ := strings.Cut(rest, "\n## ")
+	return before, heading + body, rest[len(body):], nil
 }
 
 const routesHead = `

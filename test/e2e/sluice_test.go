@@ -30,6 +30,7 @@ import (
 const (
 	sluiceNamespace = "sluice-e2e"
 	sluiceName      = "sluice"
+	mutatingName    = webhook.MutatingName + "-e2e"
 	webhookPort     = 9443
 )
 
@@ -43,7 +44,7 @@ func installation() []string {
 		"install", "--namespace", sluiceNamespace, "--name", sluiceName, "--values", "-",
 		"--set", "image.repository=" + repository, "--set", "image.tag=" + tag,
 		"--set", "replicas=1", "--set", "drain=1s", "--set", "log.level=debug",
-		"--set", "webhooks.mutatingName=" + webhook.MutatingName + "-e2e", "--set", "webhooks.validatingName=" + sluiceNamespace,
+		"--set", "webhooks.mutatingName=" + mutatingName, "--set", "webhooks.validatingName=" + sluiceNamespace,
 		// Enable mesh identity for pods that request it. The test proxies have no release tag.
 		"--set", "settings.identity.ports=" + string(ports), "--set", "settings.identity.assumeProxy=true",
 		"--set", fmt.Sprintf("webhooks.namespaceRequirements=[{key: %s, operator: In, values: [%s]}]", halfLabel, with),
