@@ -12,6 +12,15 @@ func newKubelet(c *Cluster) part {
 	}, ""}}
 }
 
+// Start gives pods with dnsPolicy Default a resolver that rejects every query. With an empty file,
+// containerd would give them this machine's, to which they have no route.
+func (k kubelet) Start(ctx context.Context) error {
+	if err := k.write("resolv.conf", "nameserver 127.0.0.1\n"); err != nil {
+		return err
+	}
+	return k.program.Start(ctx)
+}
+
 func (k kubelet) Ready(ctx context.Context) error {
 	return k.poll(ctx, k.name, func(ctx context.Context) error {
 		return k.kubectl(ctx, "", "wait", "--for=condition=Ready", "--timeout=1s", "node/"+nodeName)

@@ -17,8 +17,7 @@ failSwapOn: false
 localStorageCapacityIsolation: false
 clusterDNS: ["{{.DNSServiceIP}}"]
 clusterDomain: cluster.local
-# A pod with dnsPolicy Default has no resolver.
-resolvConf: /dev/null
+resolvConf: {{.Run}}/resolv.conf
 volumePluginDir: {{.Run}}/kubelet/plugins
 podLogsDir: {{.Logs}}/pods
 # The images are in no registry, so they must never be garbage-collected.
