@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"regexp"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -168,18 +169,18 @@ func (q *options) writeObservation(observed *observation, predicted *pipeline.Co
 	if err := q.WriteTable(nil, rows); err != nil {
 		return err
 	}
-	var text string
+	var text strings.Builder
 	for _, assumption := range observed.Assumptions {
-		text += "assumed: " + assumption + "\n"
+		fmt.Fprintf(&text, "assumed: %s\n", assumption)
 	}
 	switch {
 	case observed.Disagrees && observed.Answer == mesh.No:
-		text += "The probe disagrees with the predicted yes, and decides the exit code. Look for a cause outside the manifests, such as a firewall, DNS or a broker that is down.\n"
+		text.WriteString("The probe disagrees with the predicted yes, and decides the exit code. Look for a cause outside the manifests, such as a firewall, DNS or a broker that is down.\n")
 	case observed.Disagrees:
-		text += "The probe disagrees with the predicted no, and decides the exit code. The cluster may not enforce the policy above, or not yet.\n"
+		text.WriteString("The probe disagrees with the predicted no, and decides the exit code. The cluster may not enforce the policy above, or not yet.\n")
 	case observed.Answer == mesh.Unknown:
-		text += fmt.Sprintf("The predicted %s decides the exit code.\n", predicted.Answer)
+		fmt.Fprintf(&text, "The predicted %s decides the exit code.\n", predicted.Answer)
 	}
-	_, err := fmt.Fprint(q.Stdout, text)
+	_, err := fmt.Fprint(q.Stdout, text.String())
 	return err
 }

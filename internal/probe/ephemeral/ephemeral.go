@@ -197,7 +197,7 @@ func (c *Cluster) await(ctx context.Context, pod *corev1.Pod, container string, 
 		case apierrors.IsNotFound(err), err == nil && (now.UID != pod.UID || now.Status.Phase != corev1.PodRunning):
 			return false, fmt.Errorf("pod %s/%s stopped during the probe; try again", pod.Namespace, pod.Name)
 		case err != nil:
-			return false, nil // the timeout reports a lasting failure
+			return false, nil //nolint:nilerr // the timeout reports a lasting failure
 		}
 		status := statusOf(&now, container)
 		if status == nil {
