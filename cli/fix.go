@@ -7,8 +7,10 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/companions"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -125,13 +127,26 @@ func (c *checkOptions) fixFile(in *fixable) error {
 	})
 	for i := range fixed {
 		at := fixed[i].Location
-		_, err := fmt.Fprintf(c.Stderr, "%s: fixed: %s [%s]\n",
-			document.Position{File: at.File, Line: at.Line, Column: at.Column}, fixed[i].Message, fixed[i].Rule)
+		_, err := fmt.Fprintf(c.Stderr, "%s: fixed: %s [%s]\n%s",
+			document.Position{File: at.File, Line: at.Line, Column: at.Column}, fixed[i].Message, fixed[i].Rule, warningsOf(fixed[i].Fix))
 		if err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// warningsOf returns the lines about the clients that an object created by a fix may block.
+func warningsOf(fix *verdict.Fix) string {
+	var all strings.Builder
+	for _, edit := range fix.Edits {
+		for line := range strings.Lines(edit.Text) {
+			if warning, ok := strings.CutPrefix(line, companions.WarningPrefix); ok {
+				all.WriteString("warning: " + warning)
+			}
+		}
+	}
+	return all.String()
 }
 
 // newDocuments returns the edits that create new objects, and their findings. Edits at the same

@@ -101,6 +101,9 @@ func (s *generator) usesMTLS(ports []string) bool {
 // hasPolicy reports whether an existing AuthorizationPolicy covers one of the ports, and records an
 // omission if so.
 func (s *generator) hasPolicy(ctx context.Context, ports []string) bool {
+	if s.hiddenPolicy(ctx, surroundings.AuthorizationPolicy) {
+		return true
+	}
 	own, _ := s.inputs.Objects(ctx, surroundings.AuthorizationPolicy, s.namespace())
 	mesh, _ := s.inputs.Objects(ctx, surroundings.AuthorizationPolicy, s.inputs.Mesh(ctx).RootNamespace)
 	for _, one := range slices.Concat(own, mesh) {

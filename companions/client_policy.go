@@ -36,13 +36,14 @@ func (s *generator) access(ctx context.Context) {
 	}
 	found := s.findCallers()
 	var rules []authorizationRule
+	var restricted []pods.Port
 	for i := range open {
 		number := strconv.Itoa(open[i].Number)
 		if s.hasPolicy(ctx, []string{number}) {
 			continue
 		}
 		if accounts, ok := s.allowedPrincipals(ctx, &open[i], own, found); ok && s.usesMTLS([]string{number}) {
-			rules = addRule(rules, accounts, number)
+			rules, restricted = addRule(rules, accounts, number), append(restricted, open[i])
 		}
 	}
 	if len(rules) == 0 {
@@ -55,7 +56,12 @@ func (s *generator) access(ctx context.Context) {
 		policy.Metadata.Annotations = map[string]string{dryRun: "true"}
 		why += ". The policy is a dry run and denies nothing until the annotation " + dryRun + " is removed"
 	}
-	s.write(surroundings.AuthorizationPolicy, verdict.CompanionClients, policy, "%s", why)
+	if s.write(surroundings.AuthorizationPolicy, verdict.CompanionClients, policy, "%s", why) {
+		s.warn(func(client *links.Client) bool { // safe if it only uses ports that the policy leaves alone
+			uses := func(port pods.Port) bool { return s.connectsTo(client, port.Number) }
+			return slices.ContainsFunc(s.surface.Ports, uses) && !slices.ContainsFunc(restricted, uses)
+		})
+	}
 }
 
 // addRule adds a port to the rule with the same accounts, or appends a new rule.
@@ -150,8 +156,14 @@ func (s *generator) allowedPrincipals(ctx context.Context, port *pods.Port, own 
 	case outside != nil:
 		s.omitFor(verdict.CompanionClientOutside, outside.In, nil, "AuthorizationPolicy skipped for port %d: its client %s has no sidecar and therefore no mesh identity", port.Number, outside.Object)
 		return nil, false
+	case s.inputs.AllClients() && by.unknownSidecar(port.Number) != nil:
+		s.omitForUnknownSidecar("AuthorizationPolicy", by.unknownSidecar(port.Number), port.Number)
+		return nil, false
 	}
 	for _, client := range clients {
+		if client.Pod == nil && client.Sidecar() == mesh.Unknown {
+			continue // its service account is unknown, so the dry run gets a warning instead
+		}
 		if client.Object.Namespace == "" {
 			s.omitFor(verdict.CompanionMeshUnknown, client.In, nil, "AuthorizationPolicy skipped for port %d: the namespace of its client %s is unknown, and the policy needs it for the principal; set --namespace", port.Number, client.Object)
 			return nil, false

@@ -26,7 +26,12 @@ type Companion struct {
 	Why string
 
 	manifest any
+	// warnings is a pointer, so that Companion stays comparable.
+	warnings *warnings
 }
+
+// warnings name the clients that a policy may block.
+type warnings struct{ lines []string }
 
 // Omission explains why an object is not generated.
 type Omission struct {
@@ -74,6 +79,8 @@ type generator struct {
 	outside exposed
 	// withheld are ports that get neither STRICT nor an AuthorizationPolicy, because an operator needs them.
 	withheld []int
+	// omitted holds the entries of Left.
+	omitted map[Omission]bool
 }
 
 // Of returns the companions of a workload. Each kind of object is either generated or omitted with
@@ -180,8 +187,11 @@ func (s *generator) omitFor(reason verdict.Code, in surroundings.Object, near *d
 	if near == nil {
 		near = in.Root
 	}
-	if left := (Omission{Reason: reason, Message: fmt.Sprintf(format, arguments...), Near: near, In: in}); !slices.Contains(s.Left, left) {
-		s.Left = append(s.Left, left)
+	if left := (Omission{Reason: reason, Message: fmt.Sprintf(format, arguments...), Near: near, In: in}); !s.omitted[left] {
+		if s.omitted == nil {
+			s.omitted = map[Omission]bool{}
+		}
+		s.Left, s.omitted[left] = append(s.Left, left), true
 	}
 }
 
@@ -192,7 +202,7 @@ func (s *generator) write(kind surroundings.Kind, reason verdict.Code, m manifes
 		return false
 	}
 	s.Missing = append(s.Missing, Companion{
-		Reason: reason, Why: fmt.Sprintf(why, arguments...), manifest: m, Object: m.object(),
+		Reason: reason, Why: fmt.Sprintf(why, arguments...), manifest: m, Object: m.object(), warnings: &warnings{},
 	})
 	return true
 }

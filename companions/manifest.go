@@ -64,6 +64,11 @@ func (c *Companion) YAML(owner verdict.Object) ([]byte, error) {
 		line += " " + word
 	}
 	fmt.Fprintln(&out, line)
+	if c.warnings != nil {
+		for _, warning := range c.warnings.lines {
+			fmt.Fprintln(&out, WarningPrefix+warning)
+		}
+	}
 	text, err := yaml.Dump(c.manifest, yaml.WithIndent(2))
 	if err != nil {
 		return nil, fmt.Errorf("writing %s: %w", c.Object, err)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -35,7 +36,7 @@ func (s *generator) peerAuthentication(ctx context.Context) {
 		s.omit(verdict.CompanionAlready, s.workload.Root, "PeerAuthentications already require mTLS for connections to the pods")
 		return
 	}
-	if s.inPlaintext("PeerAuthentication", s.surface.Services) {
+	if s.hiddenPolicy(ctx, surroundings.PeerAuthentication) || s.inPlaintext("PeerAuthentication", s.surface.Services) {
 		return
 	}
 	if own, ok := s.ownPolicy(ctx); ok {
@@ -65,6 +66,9 @@ func (s *generator) peerAuthentication(ctx context.Context) {
 		case client != nil:
 			s.omitFor(verdict.CompanionClientOutside, client.In, nil,
 				"PeerAuthentication skipped: %s connects to port %d and has no sidecar for mTLS", client.Object, port.Number)
+			return
+		case found.unknownSidecar(port.Number) != nil:
+			s.omitForUnknownSidecar("PeerAuthentication", found.unknownSidecar(port.Number), port.Number)
 			return
 		}
 	}
@@ -96,9 +100,11 @@ func (s *generator) peerAuthentication(ctx context.Context) {
 		}
 		why += ". Clients outside the cluster have no mesh certificate and reach the pods" + onPort(ports)
 	}
-	s.write(surroundings.PeerAuthentication, verdict.CompanionPeerPolicy,
+	if !s.wouldLoosen(ctx, exceptions) && s.write(surroundings.PeerAuthentication, verdict.CompanionPeerPolicy,
 		s.newManifest("security.istio.io/v1", "PeerAuthentication", s.workload.Object.Name,
-			peerSpec{labelSelector{surroundings.Labels(s.labels)}, mtls{"STRICT"}, exceptions}), "%s", why)
+			peerSpec{labelSelector{surroundings.Labels(s.labels)}, mtls{"STRICT"}, exceptions}), "%s", why) {
+		s.warn(func(client *links.Client) bool { return client.Sidecar() == mesh.Yes })
+	}
 }
 
 // portModes returns the ports that are not STRICT yet and should be, and the modes of those that must

@@ -53,6 +53,8 @@ type withClients struct {
 	own []*links.Client
 }
 
+func (a withClients) Unwrap() surroundings.Surroundings { return a.Inputs }
+
 func (a withClients) Clients() []*links.Client { return slices.Concat(a.own, a.Inputs.Clients()) }
 
 // companions selects all node pools with one set of objects, so that a pool added later is covered.

@@ -2,13 +2,13 @@ package links
 
 import (
 	"context"
-	"maps"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/clientconfig"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
@@ -35,6 +35,12 @@ type Client struct {
 	// unresolved holds every possible target of the addresses whose Service does not exist, or not
 	// yet.
 	unresolved map[string]bool
+	// hosts holds the Services that it may refer to without a usable port, as NAMESPACE/NAME.
+	hosts map[string]bool
+	// usages holds an entry for each address in Dials.
+	usages     map[Address]Usage
+	unreadable []Unresolved
+	configMaps []string
 }
 
 // Address is a host and port.
@@ -57,31 +63,58 @@ var (
 )
 
 // NewClient collects the addresses that an end's pods may connect to, from the environment
-// variables and command lines of its containers and from the ConfigMaps it uses. w is the
-// recognized workload, or nil.
+// variables and command lines of its containers and from the ConfigMaps it uses. Secrets among the
+// manifests count only for bootstrap and security settings. w is the recognized workload, or nil.
 func NewClient(ctx context.Context, end *End, w *workload.Workload, state surroundings.Surroundings) *Client {
-	client := &Client{End: end, targets: map[string]bool{}, unresolved: map[string]bool{}}
+	client := newClient(end)
 	if w != nil {
 		client.Processes = w.Processes
 	}
-	spec := end.Pod.Get("spec")
-	read := func(text string) { client.read(ctx, text, state) }
-	eachText(spec, read)
-	client.Secrets = referencedNames(spec, secretReferences)
-	for _, name := range slices.Sorted(maps.Keys(referencedNames(spec, configMapReferences))) {
-		found, _ := state.ConfigMap(ctx, end.Object.Namespace, name)
-		for _, key := range slices.Sorted(maps.Keys(found.Data)) {
-			read(found.Data[key].Value)
-		}
-	}
+	client.Secrets = secretNames(end.Pod.Get("spec"))
+	reader := clientconfig.NewReader(state, end.In, end.Object.Namespace)
+	reader.ReadPod(ctx, end.Pod, client.Processes)
+	client.addConfig(ctx, &reader.Config, state)
 	return client
 }
 
-// NewAsking returns a client that connects to the addresses in text.
+// NewAsking returns a client whose Kafka bootstrap addresses are those in text.
 func NewAsking(ctx context.Context, end *End, text string, state surroundings.Surroundings) *Client {
-	client := &Client{End: end, targets: map[string]bool{}, unresolved: map[string]bool{}}
-	client.read(ctx, text, state)
+	client := newClient(end)
+	for list := range strings.SplitSeq(text, ",") {
+		if addresses, _ := clientconfig.Parse(list, clientconfig.KafkaPort); len(addresses) == 1 && !strings.Contains(list, "spiffe://") {
+			client.add(ctx, Address(addresses[0]), Usage{Protocol: Kafka}, state)
+		}
+	}
+	client.read(ctx, text, Usage{Protocol: Kafka}, state)
 	return client
+}
+
+func newClient(end *End) *Client {
+	return &Client{End: end, targets: map[string]bool{}, unresolved: map[string]bool{}, hosts: map[string]bool{}, usages: map[Address]Usage{}}
+}
+
+// addConfig adds the addresses in a config, bootstrap addresses first.
+func (c *Client) addConfig(ctx context.Context, config *clientconfig.Config, state surroundings.Surroundings) {
+	for i := range config.Bootstraps {
+		found := &config.Bootstraps[i]
+		usage := Usage{Protocol: Kafka, Container: found.Container, Security: Security(found.Security)}
+		if found.ZooKeeper {
+			usage.Protocol = ZooKeeper
+		}
+		for _, to := range found.Addresses {
+			c.add(ctx, Address(to), usage, state)
+		}
+	}
+	for _, text := range config.Texts {
+		c.read(ctx, text.Value, Usage{Container: text.Container}, state)
+	}
+	for _, host := range config.Hosts {
+		c.addHost(host)
+	}
+	for _, setting := range config.Unresolved {
+		c.AddUnresolved(Unresolved(setting))
+	}
+	c.configMaps = config.ConfigMaps
 }
 
 // ServesKafka reports whether the workload runs brokers or controllers.
@@ -89,55 +122,89 @@ func (c *Client) ServesKafka() bool {
 	return slices.ContainsFunc(c.Processes, func(p *workload.Process) bool { return p.Role.ServesKafka() })
 }
 
-// eachText calls read with every string under node. It skips images, which the kubelet pulls, and
-// the sidecar, whose connection to istiod does not go through the mesh.
-func eachText(node *document.Node, read func(text string)) {
-	if node != nil && node.Key == "image" || node.Get("name").Text() == "istio-proxy" && node.Get("image") != nil {
-		return
-	}
-	if text := node.Text(); text != "" {
-		read(text)
-	}
-	for _, children := range [][]*document.Node{node.Entries(), node.Items()} {
-		for _, child := range children {
-			eachText(child, read)
-		}
-	}
-}
-
 // commentForm matches comment lines in a configuration file.
 var commentForm = regexp.MustCompile(`(?m)^[ \t]*#.*$`)
 
 // read extracts addresses, SPIFFE IDs and usernames from text.
-func (c *Client) read(ctx context.Context, text string, state surroundings.Surroundings) {
+func (c *Client) read(ctx context.Context, text string, usage Usage, state surroundings.Surroundings) {
 	if strings.Contains(text, "#") {
 		text = commentForm.ReplaceAllString(text, "")
 	}
-	for _, found := range addressForm.FindAllStringSubmatch(text, maxAddresses) {
-		if port, err := strconv.ParseUint(found[2], 10, 16); err == nil && len(c.Dials) < maxAddresses {
-			if at := (Address{found[1], int(port)}); !slices.Contains(c.Dials, at) {
-				c.Dials = append(c.Dials, at)
-			}
-		}
-		if host, known := mesh.ResolveHost(ctx, state, found[1], c.Object.Namespace); known == surroundings.Found {
-			c.targets[targetOf(host.Namespace, host.Name, found[2])] = true
+	// The expression is slow, and few lines have a port.
+	for line := range strings.Lines(text) {
+		if !mayHavePort(line) {
 			continue
 		}
-		for _, host := range mesh.Meanings(found[1], c.Object.Namespace) {
-			c.unresolved[targetOf(host.Namespace, host.Name, found[2])] = true
+		for _, found := range addressForm.FindAllStringSubmatch(line, maxAddresses) {
+			if port, err := strconv.ParseUint(found[2], 10, 16); err == nil {
+				c.add(ctx, Address{found[1], int(port)}, usage, state)
+			}
 		}
 	}
-	for _, found := range identityForm.FindAllStringSubmatch(text, maxAddresses) {
-		if !slices.Contains(c.Accounts, found[1]) {
-			c.Accounts = append(c.Accounts, found[1])
+	c.Accounts = appendMatches(c.Accounts, identityForm, "spiffe://", text)
+	c.Logins = appendMatches(c.Logins, loginForm, "LoginModule", text)
+}
+
+// mayHavePort reports whether a digit follows a colon.
+func mayHavePort(text string) bool {
+	for {
+		_, rest, ok := strings.Cut(text, ":")
+		if !ok || rest != "" && '0' <= rest[0] && rest[0] <= '9' {
+			return ok
 		}
-	}
-	for _, found := range loginForm.FindAllStringSubmatch(text, maxAddresses) {
-		if !slices.Contains(c.Logins, found[1]) {
-			c.Logins = append(c.Logins, found[1])
-		}
+		text = rest
 	}
 }
+
+// appendMatches appends what an expression captures, without duplicates. Each match contains hint.
+func appendMatches(all []string, form *regexp.Regexp, hint, text string) []string {
+	if !strings.Contains(text, hint) {
+		return all
+	}
+	for _, found := range form.FindAllStringSubmatch(text, maxAddresses) {
+		if !slices.Contains(all, found[1]) {
+			all = append(all, found[1])
+		}
+	}
+	return all
+}
+
+// add records an address and the Service port behind it.
+func (c *Client) add(ctx context.Context, to Address, usage Usage, state surroundings.Surroundings) {
+	if before, ok := c.usages[to]; ok {
+		c.usages[to] = before.merge(usage)
+		return
+	}
+	if len(c.Dials) < maxAddresses {
+		c.Dials, c.usages[to] = append(c.Dials, to), usage
+	}
+	if usage.Protocol != OtherProtocol {
+		c.addHost(to.Host)
+	}
+	port, name := strconv.Itoa(to.Port), to.Host
+	if host, known := mesh.ResolveHost(ctx, state, name, c.Object.Namespace); known == surroundings.Found {
+		c.targets[targetOf(host.Namespace, host.Name, port)] = true
+		if name = host.Service.Root.At("spec", "externalName").Text(); name == "" {
+			return
+		}
+	}
+	for _, host := range mesh.Meanings(name, c.Object.Namespace) {
+		c.unresolved[targetOf(host.Namespace, host.Name, port)] = true
+	}
+}
+
+func (c *Client) addHost(name string) {
+	for _, host := range mesh.Meanings(name, c.Object.Namespace) {
+		c.hosts[host.Namespace+"/"+host.Name] = true
+	}
+}
+
+// NamesHost reports whether the client may refer to a Service, in a bootstrap address with any port
+// or in a hostname without one.
+func (c *Client) NamesHost(namespace, service string) bool { return c.hosts[namespace+"/"+service] }
+
+// ConfigMaps returns the names of the ConfigMaps that the client uses.
+func (c *Client) ConfigMaps() []string { return c.configMaps }
 
 // Names reports whether the client refers to a Service port. The Service does not have to exist.
 func (c *Client) Names(namespace, service string, port int) bool {
@@ -157,32 +224,36 @@ func (c *Client) Shares(other *Client) bool {
 
 func targetOf(namespace, service, port string) string { return namespace + "/" + service + ":" + port }
 
-// references holds the field paths by which a pod refers to objects of one kind: in a volume, a
-// projected volume source, envFrom and env.
-type references struct{ volume, source, from, variable []string }
-
-var (
-	configMapReferences = references{[]string{"configMap", "name"}, []string{"configMap", "name"}, []string{"configMapRef", "name"}, []string{"valueFrom", "configMapKeyRef", "name"}}
-	secretReferences    = references{[]string{"secret", "secretName"}, []string{"secret", "name"}, []string{"secretRef", "name"}, []string{"valueFrom", "secretKeyRef", "name"}}
-)
-
-// referencedNames returns the names of the ConfigMaps or Secrets that a pod uses.
-func referencedNames(spec *document.Node, by references) map[string]bool {
+// secretNames returns the names of the Secrets that a pod uses.
+func secretNames(spec *document.Node) map[string]bool {
 	names := map[string]bool{}
 	for _, volume := range spec.Get("volumes").Items() {
-		names[volume.At(by.volume...).Text()] = true
+		names[volume.At("secret", "secretName").Text()] = true
 		for _, source := range volume.At("projected", "sources").Items() {
-			names[source.At(by.source...).Text()] = true
+			names[source.At("secret", "name").Text()] = true
 		}
 	}
 	for _, container := range slices.Concat(spec.Get("initContainers").Items(), spec.Get("containers").Items()) {
 		for _, from := range container.Get("envFrom").Items() {
-			names[from.At(by.from...).Text()] = true
+			names[from.At("secretRef", "name").Text()] = true
 		}
 		for _, variable := range container.Get("env").Items() {
-			names[variable.At(by.variable...).Text()] = true
+			names[variable.At("valueFrom", "secretKeyRef", "name").Text()] = true
 		}
 	}
 	delete(names, "")
 	return names
+}
+
+// eachText calls read with every string under node, except images.
+func eachText(node *document.Node, read func(text string)) {
+	if node == nil || node.Key == "image" {
+		return
+	}
+	if text := node.Text(); text != "" {
+		read(text)
+	}
+	for _, child := range node.Children {
+		eachText(child, read)
+	}
 }

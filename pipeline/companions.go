@@ -56,6 +56,8 @@ type companionInputs struct {
 	files *Files
 }
 
+func (a companionInputs) Unwrap() surroundings.Surroundings { return a.Surroundings }
+
 func (a companionInputs) Described(kind surroundings.Kind, namespace, name string) bool {
 	return a.files.Described(kind, namespace, name)
 }

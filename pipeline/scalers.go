@@ -1,13 +1,16 @@
 package pipeline
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/clientconfig"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -24,12 +27,13 @@ func (p *Pipeline) scaler(ctx context.Context, request Request) *Member {
 	if kind != surroundings.ScaledObject && kind != surroundings.ScaledJob {
 		return nil
 	}
+	var triggers []*document.Node
 	var servers []string
 	var at *document.Node
 	for _, trigger := range request.Root.At("spec", "triggers").Items() {
-		named := trigger.At("metadata", "bootstrapServers")
+		named := cmp.Or(trigger.At("metadata", "bootstrapServers"), trigger.At("metadata", "bootstrapServersFromEnv"))
 		if slices.Contains([]string{"kafka", "apache-kafka"}, trigger.Get("type").Text()) && named.Text() != "" {
-			servers, at = append(servers, named.Text()), named
+			triggers, servers, at = append(triggers, trigger), append(servers, trigger.At("metadata", "bootstrapServers").Text()), named
 		}
 	}
 	if at == nil {
@@ -44,23 +48,72 @@ func (p *Pipeline) scaler(ctx context.Context, request Request) *Member {
 		In:     surroundings.Object{Root: request.Root, Document: request.Document},
 		Proxy:  mesh.Membership{Answer: mesh.Unknown, Reason: "its Deployment was not found", Node: at},
 	}
-	return &Member{End: end, scales: named, client: links.NewAsking(ctx, end, strings.Join(servers, ","), p.surroundings)}
+	client := links.NewAsking(ctx, end, strings.Join(servers, ","), p.surroundings)
+	for i, trigger := range triggers {
+		if variable := trigger.At("metadata", "bootstrapServersFromEnv"); servers[i] == "" {
+			client.AddUnresolved(links.Unresolved{
+				Setting: variable.Key, In: end.In, Node: variable,
+				Because: "the trigger takes its address from variable " + variable.Text() + " of the scaled workload; pass the address to sluice can-connect",
+			})
+		}
+		addresses, _ := clientconfig.Parse(servers[i], clientconfig.KafkaPort)
+		for _, to := range addresses {
+			client.SetUsage(Address(to), links.Usage{Protocol: links.Kafka, Security: triggerSecurity(trigger, end.In)})
+		}
+	}
+	return &Member{End: end, scales: named, client: client}
 }
 
-// bindScalers gives each scaler the pod of KEDA's operator, if that is a member.
+// kedaMechanisms maps the values of a trigger's sasl field to SASL mechanisms.
+var kedaMechanisms = map[string]string{
+	"plaintext": "PLAIN", "scram_sha256": "SCRAM-SHA-256", "scram_sha512": "SCRAM-SHA-512", "oauthbearer": "OAUTHBEARER", "gssapi": "GSSAPI", "aws_msk_iam": "AWS_MSK_IAM",
+}
+
+// triggerSecurity returns the security config of a Kafka trigger. A TriggerAuthentication can set
+// whatever the trigger does not.
+func triggerSecurity(trigger *document.Node, in surroundings.Object) links.Security {
+	metadata := trigger.Get("metadata")
+	tls, sasl := metadata.Get("tls"), metadata.Get("sasl")
+	security := links.Security{Mechanism: kedaMechanisms[sasl.Text()], In: in, At: script.At(cmp.Or(tls, sasl, metadata))}
+	if trigger.Get("authenticationRef") == nil {
+		security.TLS, security.SASL, security.Certificate = mesh.No, mesh.No, mesh.No
+	}
+	if answer, ok := map[string]mesh.Answer{"enable": mesh.Yes, "disable": mesh.No}[tls.Text()]; ok {
+		security.TLS = answer
+	}
+	switch {
+	case security.Mechanism != "":
+		security.SASL = mesh.Yes
+	case sasl.Text() == "none":
+		security.SASL = mesh.No
+	}
+	return security
+}
+
+// bindScalers gives the scalers and Rollouts their pods, and removes the ConfigMaps that another
+// member uses.
 func (n *Network) bindScalers() {
-	at := slices.IndexFunc(n.Members, func(member *Member) bool {
-		return member.scales.Kind == "" && member.Pod.At("metadata", "labels", "app").Text() == kedaOperator
-	})
+	var clients []*Client
+	for _, member := range n.Members {
+		if member.client != nil {
+			clients = append(clients, member.client)
+		}
+	}
+	redundant := bind(clients)
+	n.Members = slices.DeleteFunc(n.Members, func(member *Member) bool { return redundant[member.client] })
+}
+
+// bindToOperator gives each scaler the pod of KEDA's operator, if that is among the clients.
+func bindToOperator(clients []*Client) {
+	at := slices.IndexFunc(clients, func(client *Client) bool { return client.Pod.At("metadata", "labels", "app").Text() == kedaOperator })
 	if at < 0 {
 		return
 	}
-	for _, member := range n.Members {
-		if member.scales.Kind == "" {
-			continue
+	for _, client := range clients {
+		if client.Pod == nil && client.Object.Kind == "Deployment" && client.Object.Name == kedaOperator {
+			in, named := client.In, client.Proxy.Node
+			*client.End = *clients[at].End
+			client.In, client.Proxy.Node = in, named
 		}
-		in, named := member.In, member.Proxy.Node
-		*member.End = *n.Members[at].End
-		member.In, member.Proxy.Node = in, named
 	}
 }

@@ -104,6 +104,30 @@ func podOf(root *document.Node) *document.Node {
 	return pod
 }
 
+// maxEmbeddedPods limits the pod templates that are read from one object.
+const maxEmbeddedPods = 32
+
+// EmbeddedPods returns the pod templates in the spec of an object of any kind. A pod spec without a
+// template around it gets one. Sluice reads these, but never patches them: their controllers are unknown.
+func EmbeddedPods(root *document.Node) (pods []*document.Node) {
+	var visit func(node *document.Node)
+	visit = func(node *document.Node) {
+		switch {
+		case node == nil || len(node.Children) == 0 || len(pods) == maxEmbeddedPods:
+		case len(node.At("spec", "containers").Items()) > 0:
+			pods = append(pods, node)
+		case len(node.Get("containers").Items()) > 0:
+			pods = append(pods, document.View(node.As("spec")))
+		default:
+			for _, child := range node.Children {
+				visit(child)
+			}
+		}
+	}
+	visit(root.Get("spec"))
+	return pods
+}
+
 // ControllerOf returns an object's controller owner reference, or nil.
 func ControllerOf(root *document.Node) *document.Node {
 	for _, reference := range root.At("metadata", "ownerReferences").Items() {
@@ -114,8 +138,8 @@ func ControllerOf(root *document.Node) *document.Node {
 	return nil
 }
 
-// OwnerOf returns the workload that an object belongs to: its controller, the Deployment if that is
-// a ReplicaSet, or the object itself if it has no controller.
+// OwnerOf returns the workload that an object belongs to: its controller, the Deployment or Argo
+// Rollout if that is a ReplicaSet, or the object itself if it has no controller.
 func OwnerOf(root *document.Node) verdict.Object {
 	object, controller := Identify(root), ControllerOf(root)
 	if controller == nil {
@@ -125,6 +149,11 @@ func OwnerOf(root *document.Node) verdict.Object {
 	if hash := root.At("metadata", "labels", "pod-template-hash").Text(); object.Kind == "ReplicaSet" && hash != "" {
 		if name, ok := strings.CutSuffix(object.Name, "-"+hash); ok {
 			object.Kind, object.Name = "Deployment", name
+		}
+	}
+	if hash := root.At("metadata", "labels", "rollouts-pod-template-hash").Text(); object.Kind == "ReplicaSet" && hash != "" {
+		if name, ok := strings.CutSuffix(object.Name, "-"+hash); ok {
+			object.APIVersion, object.Kind, object.Name = "argoproj.io/v1alpha1", "Rollout", name
 		}
 	}
 	return object

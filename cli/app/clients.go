@@ -14,11 +14,9 @@ import (
 // Clients returns the workloads in the inputs and context files that may open connections. It
 // ignores unreadable documents, which the review reports.
 func (r *Review) Clients(ctx context.Context, inputs []*Input) ([]*pipeline.Client, error) {
-	var all []*pipeline.Client
-	r.EachObject(ctx, inputs, func(object pipeline.Request, _ bool) {
-		if client := r.Pipeline.Client(ctx, object); client != nil {
-			all = append(all, client)
-		}
+	all := r.Pipeline.Clients(ctx, func(yield func(pipeline.Request) bool) {
+		more := true
+		r.EachObject(ctx, inputs, func(object pipeline.Request, _ bool) { more = more && yield(object) })
 	})
 	return all, ctx.Err()
 }

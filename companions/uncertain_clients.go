@@ -1,0 +1,115 @@
+package companions
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/links"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// WarningPrefix starts a comment line that names a client which a generated policy may block.
+const WarningPrefix = "# Warning: "
+
+// maxWarnings limits such lines in one object. The omissions name all clients.
+const maxWarnings = 20
+
+// unknownSidecar returns a client of a port that may lack a sidecar, or nil.
+func (d *callers) unknownSidecar(port int) *links.Client {
+	for _, client := range d.clients(port) {
+		if client.Sidecar() == mesh.Unknown {
+			return client
+		}
+	}
+	return nil
+}
+
+// omitForUnknownSidecar records that a policy would block a client if that has no sidecar.
+func (s *generator) omitForUnknownSidecar(policy string, client *links.Client, port int) {
+	s.omitFor(verdict.CompanionMeshUnknown, client.In, nil, "%s skipped: %s refers to port %d, and it is unknown whether it has a sidecar: %s; add its pods and their Namespace with --context-file",
+		policy, nameOf(client), port, client.Proxy.Reason)
+}
+
+// nameOf names the object that holds a client's config.
+func nameOf(client *links.Client) string {
+	if kind := client.In.Root.Get("kind").Text(); kind != "" && kind != client.Object.Kind {
+		return fmt.Sprintf("%s (for %s %s)", client.Object, kind, client.In.Root.At("metadata", "name").Text())
+	}
+	return client.Object.String()
+}
+
+// warn names the clients that may connect to the pods and that the object written last may block.
+// safe reports whether that object certainly lets a client in.
+func (s *generator) warn(safe func(*links.Client) bool) {
+	written := &s.Missing[len(s.Missing)-1]
+	for _, client := range s.inputs.Clients() {
+		doubt := s.doubtAbout(client)
+		if doubt == "" || client.Object == s.workload.Object || safe(client) {
+			continue
+		}
+		message := fmt.Sprintf("%s %s may block %s: %s", written.Object.Kind, written.Object.Name, nameOf(client), doubt)
+		s.omitFor(verdict.CompanionClientsUnknown, client.In, nil, "%s", message)
+		switch {
+		case len(written.warnings.lines) < maxWarnings:
+			written.warnings.lines = append(written.warnings.lines, strings.Join(strings.Fields(message), " "))
+		case len(written.warnings.lines) == maxWarnings:
+			written.warnings.lines = append(written.warnings.lines, "sluice companions lists more such clients")
+		}
+	}
+}
+
+// doubtAbout returns why a client may connect to the pods without being accounted for, or "".
+func (s *generator) doubtAbout(client *links.Client) string {
+	connects := slices.ContainsFunc(s.surface.Ports, func(port pods.Port) bool { return s.connectsTo(client, port.Number) })
+	switch unresolved := client.UnresolvedBootstraps(); {
+	case connects && client.Sidecar() == mesh.Unknown:
+		return client.Proxy.Reason
+	case connects:
+		return ""
+	case len(unresolved) > 0:
+		return unresolved[0].Because
+	}
+	for i := range s.surface.Services {
+		if name := s.surface.Services[i].Name; client.NamesHost(name.Namespace, name.Name) {
+			return "it refers to Service " + name.Name + ", but not to one of the pods' ports"
+		}
+	}
+	return ""
+}
+
+// hiddenPolicy reports whether a policy of a kind exists or may exist without being readable, and records
+// an omission if so. A new policy could override it.
+func (s *generator) hiddenPolicy(ctx context.Context, kind surroundings.Kind) bool {
+	for _, namespace := range []string{s.namespace(), s.inputs.Mesh(ctx).RootNamespace} {
+		for _, gap := range surroundings.Gaps(ctx, s.inputs, kind, namespace) {
+			if !gap.Partial {
+				s.omit(verdict.CompanionMeshUnknown, s.workload.Root, "%s skipped: %s", kind.Name, gap.Message)
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// wouldLoosen reports whether port exceptions would override a namespace-wide or mesh-wide STRICT
+// policy, and records an omission if so.
+func (s *generator) wouldLoosen(ctx context.Context, exceptions map[int]mtls) bool {
+	if len(exceptions) == 0 || s.surface.Peer == "permissive" || s.surface.Peer == "disable" {
+		return false
+	}
+	for _, namespace := range []string{s.namespace(), s.inputs.Mesh(ctx).RootNamespace} {
+		all, _ := s.inputs.Objects(ctx, surroundings.PeerAuthentication, namespace)
+		for _, one := range all {
+			if spec := one.Root.Get("spec"); len(spec.At("selector", "matchLabels").Entries()) == 0 && spec.At("mtls", "mode").Text() == "STRICT" {
+				s.omitFor(verdict.CompanionOwnPolicy, one, nil, "PeerAuthentication skipped: its port exceptions would override this STRICT policy")
+				return true
+			}
+		}
+	}
+	return false
+}

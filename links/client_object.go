@@ -1,0 +1,51 @@
+package links
+
+import (
+	"context"
+
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/clientconfig"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// NewObjectClient collects the addresses in the fields and pod templates of any object, and in the
+// entries of a ConfigMap.
+func NewObjectClient(ctx context.Context, end *End, state surroundings.Surroundings) *Client {
+	root := end.In.Root
+	reader := clientconfig.NewReader(state, end.In, end.Object.Namespace)
+	if surroundings.KindOf(root) == surroundings.ConfigMapKind {
+		reader.ReadData(root.Get("data"))
+	} else {
+		templates := workload.EmbeddedPods(root)
+		for _, pod := range templates {
+			reader.ReadPod(ctx, pod, nil)
+		}
+		// The kind or type is often all that says what a field such as "brokers" is for.
+		prefix := ""
+		if clientconfig.NamesKafka(end.Object.Kind) || clientconfig.NamesKafka(root.At("spec", "type").Text()) {
+			prefix = "kafka"
+		}
+		if surroundings.KindOf(root) != surroundings.ScaledJob { // KEDA's operator connects to the addresses in its triggers
+			reader.ReadFields(prefix, withoutContainers(root.Get("spec")))
+		}
+	}
+	client := newClient(end)
+	client.addConfig(ctx, &reader.Config, state)
+	return client
+}
+
+// withoutContainers returns a view of a node without the containers of its pod templates.
+func withoutContainers(node *document.Node) *document.Node {
+	if node == nil || len(node.Children) == 0 {
+		return node
+	}
+	view := node.As(node.Key)
+	view.Children = make([]*document.Node, 0, len(node.Children))
+	for _, child := range node.Children {
+		if child.Kind != document.Sequence || child.Key != "containers" && (child.Key != "initContainers" || node.Get("containers") == nil) {
+			view.Children = append(view.Children, withoutContainers(child))
+		}
+	}
+	return view
+}
