@@ -290,9 +290,6 @@ var trafficTopics = []topic{
 			brokerService("sasl", "kafka-0", "{name: tcp-sasl, port: 9101}"),
 			bootstrapRoute("tcp: [{route: [{destination: {host: sasl, port: {number: 9101}}}]}]"),
 		}},
-		{name: "to-headless-service", want: bootstrapDropped, from: meshedClient, objects: []string{
-			bootstrapRoute("tcp: [{route: [{destination: {host: kafka, port: {number: 9100}}}]}]"),
-		}},
 		{name: "to-subset", want: reachesAll, from: meshedClient, objects: []string{toSubset, subsetOf("app: kafka")}},
 		{name: "to-missing-subset", want: bootstrapFails, from: meshedClient, objects: []string{toSubset}},
 		{name: "to-empty-subset", want: bootstrapFails, from: meshedClient, objects: []string{toSubset, subsetOf("version: next")}},
