@@ -44,7 +44,7 @@ func (b *testbed) compare(t *testing.T, s scenario, seen experience) string {
 		answers = append(answers, answerOf(t.Context(), ways[i]))
 	}
 	t.Logf("can-connect answers %s from the cluster, %s from its export, and %s from the manifests", answers[0], answers[1], answers[2])
-	agreed := answers[0] == answers[1] && answers[0] == answers[2]
+	agreed := slices.Min(answers) == slices.Max(answers)
 	if agreed && answers[0] != wrong && (answers[0] == "yes" || answers[0] == "no") {
 		return answers[0]
 	}
