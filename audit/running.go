@@ -17,43 +17,56 @@ func (c *Cluster) Running(ctx context.Context) ([]pipeline.Request, error) {
 	return c.newestPods(ctx, func(*document.Node) string { return "" })
 }
 
-// meshVariant distinguishes the pods of a Strimzi node pool that the mesh treats differently.
-// Strimzi restarts them one at a time, and stops if the mesh cuts it off.
+// podGroups returns a request for each group of pods that the mesh treats alike. A workload has
+// several during a rollout, and for good if the rollout is stuck or its pods predate sidecar injection.
+func (c *Cluster) podGroups(ctx context.Context) ([]pipeline.Request, error) {
+	return c.newestPods(ctx, meshVariant)
+}
+
+// ownLabels differ between the pods of one template.
+var ownLabels = []string{workload.PodNameLabel, "apps.kubernetes.io/pod-index", "strimzi.io/pod-name", "batch.kubernetes.io/job-completion-index"}
+
+// meshVariant is equal for the pods of a workload that policies and proxies cannot tell apart,
+// except by their names.
 func meshVariant(pod *document.Node) string {
-	if workload.OwnerOf(pod).Kind != "StrimziPodSet" {
-		return ""
-	}
 	variant := []string{string(mesh.FindSidecar(pod).Kind)}
 	for _, annotation := range pod.At("metadata", "annotations").Entries() {
 		if strings.HasPrefix(annotation.Key, "traffic.sidecar.istio.io/") {
 			variant = append(variant, annotation.Key+"="+annotation.Text())
 		}
 	}
+	for _, label := range pod.At("metadata", "labels").Entries() {
+		if !slices.Contains(ownLabels, label.Key) {
+			variant = append(variant, label.Key+"="+label.Text())
+		}
+	}
 	return strings.Join(variant, " ")
 }
 
-// newestPods returns the newest pod of each workload and variant.
+// newestPods returns the newest pod of each workload and variant, with all of them as its replicas.
 func (c *Cluster) newestPods(ctx context.Context, variant func(pod *document.Node) string) ([]pipeline.Request, error) {
-	newest := map[string]*document.Node{}
+	groups := map[string]pipeline.Request{}
 	err := c.eachPod(ctx, func(raw []byte) error {
 		root, err := document.ParseJSON(raw)
 		if err != nil || isTerminated(root) {
 			return err
 		}
 		name := workload.OwnerOf(root).String() + " " + variant(root)
-		if before := newest[name]; before == nil || before.At("metadata", "creationTimestamp").Text() < root.At("metadata", "creationTimestamp").Text() {
-			newest[name] = root
+		group := groups[name]
+		if group.Root == nil || group.Root.At("metadata", "creationTimestamp").Text() < root.At("metadata", "creationTimestamp").Text() {
+			group.Root, group.SkipMutators = root, true
 		}
+		replica := workload.ReplicaOf(root)
+		if replica.Labels != nil {
+			replica.Labels = replica.Labels.Clone() // the rest of the pod need not stay in memory
+		}
+		group.Replicas = append(group.Replicas, replica)
+		groups[name] = group
 		return nil
 	})
-	all := make([]pipeline.Request, 0, len(newest))
-	for _, name := range slices.Sorted(maps.Keys(newest)) {
-		all = append(all, pipeline.Request{Root: newest[name], SkipMutators: true})
+	all := make([]pipeline.Request, 0, len(groups))
+	for _, name := range slices.Sorted(maps.Keys(groups)) {
+		all = append(all, groups[name])
 	}
 	return all, err
-}
-
-// podGroups returns a request for each group of pods that the mesh treats alike.
-func (c *Cluster) podGroups(ctx context.Context) ([]pipeline.Request, error) {
-	return c.newestPods(ctx, meshVariant)
 }

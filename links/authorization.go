@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/mesh"
@@ -25,131 +26,218 @@ type Decision struct {
 // caller holds the client attributes that policies match on.
 type caller struct {
 	// authenticated is true if the client uses Istio mTLS. Otherwise it has no identity.
-	authenticated      bool
+	authenticated bool
+	// namespace is empty if the client's identity is unknown.
 	namespace, account string
+	// anyNamespace is true if that is because its manifest names none.
+	anyNamespace bool
 	// domains holds the mesh trust domain and its aliases, or is empty if they are unknown.
 	domains []string
 	port    int
+	// http is true if the proxy handles the connection as HTTP.
+	http bool
 }
 
-// Admits evaluates a pod's AuthorizationPolicies for a client that connects to port over wire.
+func (t *Tracer) callerOf(ctx context.Context, wire Wire, from *End, port int) *caller {
+	client := &caller{authenticated: wire == Mutual, account: from.account(), domains: domainsOf(t.state.Mesh(ctx)), port: port}
+	if from.Pod != nil {
+		client.namespace = from.Object.Namespace
+	}
+	client.anyNamespace = from.Pod != nil && client.namespace == ""
+	return client
+}
+
+// Admits evaluates a pod's AuthorizationPolicies for a TCP client that connects to port over wire.
+func Admits(ctx context.Context, state surroundings.Surroundings, wire Wire, from, pod *End, port int) Decision {
+	t := NewTracer(state, Topology{})
+	return t.authorizerOf(ctx, pod).decide(t.callerOf(ctx, wire, from, port), from)
+}
+
+// authorizer holds the AuthorizationPolicies that apply to a pod, by action.
+type authorizer struct {
+	custom, deny, allow ruleSet
+	// complete is false if there may be more policies. hasHTTP is true if any has an HTTP condition.
+	complete, hasHTTP bool
+	// doubt is set if a policy has a field that is not modeled.
+	doubt outcome
+}
+
+// authorizerOf returns the policies that apply to a pod. It skips dry-run policies and those that
+// target gateways or waypoints.
+func (t *Tracer) authorizerOf(ctx context.Context, pod *End) *authorizer {
+	return cached(t.authorizers, podKey{pod.Pod, pod.Object.Namespace}, func() *authorizer {
+		a := &authorizer{complete: pod.Object.Namespace != "" || t.state.isComplete(ctx, surroundings.AuthorizationPolicy, "")}
+		a.complete = a.complete && t.state.Mesh(ctx).RootNamespace != ""
+		for _, namespace := range t.scopesOf(ctx, pod) {
+			a.complete = a.complete && t.state.isComplete(ctx, surroundings.AuthorizationPolicy, namespace)
+			for _, object := range t.selecting(ctx, surroundings.AuthorizationPolicy, namespace, pod.labels()) {
+				if dryRun, _ := strconv.ParseBool(object.Root.At("metadata", "annotations", "istio.io/dry-run").Text()); !dryRun && !targetsGateway(object) {
+					a.add(cached(t.policies, object.Root, func() *policy { return newPolicy(object, namespace) }))
+					a.doubt.worsen(t.checkFields(object))
+				}
+			}
+		}
+		return a
+	})
+}
+
+func (a *authorizer) add(p *policy) {
+	switch p.Root.At("spec", "action").Text() {
+	case "", "ALLOW":
+		a.allow.add(p)
+	case "DENY":
+		a.deny.add(p)
+	case "CUSTOM":
+		a.custom.add(p)
+	default: // AUDIT decides nothing
+		return
+	}
+	a.hasHTTP = a.hasHTTP || slices.ContainsFunc(p.rules, func(r *rule) bool { return r.hasHTTP })
+}
+
+// decide evaluates the policies for a client.
 //
 // A matching DENY policy takes precedence. Then, if any ALLOW policy applies to the pod, one must
-// match (pilot/pkg/security/authz/builder). A matching CUSTOM policy makes the result unknown.
-func Admits(ctx context.Context, state surroundings.Surroundings, wire Wire, from, pod *End, port int) Decision {
-	client := &caller{wire == Mutual, from.Object.Namespace, from.account(), domainsOf(state.Mesh(ctx)), port}
-	policies, complete := policiesOf(ctx, state, pod)
-	for _, policy := range policies["CUSTOM"] {
-		if fits, node := policy.matches(client, true); fits != mesh.No {
-			return Decision{mesh.Unknown, "", fmt.Sprintf("AuthorizationPolicy %s delegates to an external authorizer", nameOf(policy.Object)), policy.Object, node}
-		}
+// match (pilot/pkg/security/authz/builder). A matching CUSTOM policy leaves a yes unknown.
+func (a *authorizer) decide(client *caller, from *End) Decision {
+	denied, by := a.deny.match(client, true)
+	if denied == mesh.Yes {
+		return Decision{mesh.No, verdict.LinkDenied, fmt.Sprintf("AuthorizationPolicy %s denies %s%s", by.policy.name, from.displayName(), httpConditionNote(by)), by.policy.Object, by.node}
 	}
-	var possibleDeny *Decision
-	for _, policy := range policies["DENY"] {
-		switch fits, node := policy.matches(client, true); fits {
-		case mesh.Yes:
-			return Decision{mesh.No, verdict.LinkDenied, fmt.Sprintf("AuthorizationPolicy %s denies %s%s", nameOf(policy.Object), from.displayName(), httpConditionNote(node)), policy.Object, node}
-		case mesh.Unknown:
-			possibleDeny = &Decision{mesh.Unknown, "", fmt.Sprintf("AuthorizationPolicy %s may deny the client, depending on attributes that are unknown", nameOf(policy.Object)), policy.Object, node}
-		case mesh.No:
-		}
-	}
-	allowed := Decision{Answer: mesh.Yes, Because: "no AuthorizationPolicy blocks the client"}
-	if allows := policies["ALLOW"]; len(allows) > 0 {
-		allowed = Decision{mesh.No, verdict.LinkNotAllowed, notAllowed(allows, client, from), allows[0].Object, allows[0].Root.Get("spec")}
-		for _, policy := range allows {
-			fits, node := policy.matches(client, false)
-			if fits == mesh.Yes {
-				allowed = Decision{Answer: mesh.Yes, Because: fmt.Sprintf("AuthorizationPolicy %s allows the client", nameOf(policy.Object)), In: policy.Object, Node: node}
-				break
-			}
-			if fits == mesh.Unknown {
-				allowed = Decision{mesh.Unknown, "", fmt.Sprintf("AuthorizationPolicy %s may allow the client, depending on attributes that are unknown", nameOf(policy.Object)), policy.Object, node}
-			}
-		}
-	}
-	switch {
-	case allowed.Answer == mesh.No && complete:
+	allowed := a.allows(client, from)
+	switch custom, delegating := a.custom.match(client, true); {
+	case allowed.Answer == mesh.No && a.complete:
 		return allowed
 	case allowed.Answer == mesh.No:
 		return Decision{mesh.Unknown, "", allowed.Because + "; another policy that is not visible may allow it", allowed.In, allowed.Node}
-	case possibleDeny != nil:
-		return *possibleDeny
-	case allowed.Answer == mesh.Yes && !complete:
+	case custom != mesh.No:
+		return delegating.undecided("delegates to an external authorizer; use --probe")
+	case denied == mesh.Unknown:
+		return by.undecided("may deny the client, depending on " + by.dependency(client))
+	case allowed.Answer == mesh.Yes && !a.complete:
 		return Decision{Answer: mesh.Unknown, Because: "not all AuthorizationPolicies are visible"}
 	default:
 		return allowed
 	}
 }
 
-// notAllowed explains that no ALLOW policy matches.
-func notAllowed(allows []policy, client *caller, from *End) string {
-	because := fmt.Sprintf("AuthorizationPolicy %s does not allow %s", nameOf(allows[0].Object), from.displayName())
+// allows evaluates the ALLOW policies.
+func (a *authorizer) allows(client *caller, from *End) Decision {
+	first := a.allow.first
+	if first == nil {
+		return Decision{Answer: mesh.Yes, Because: "no AuthorizationPolicy blocks the client"}
+	}
+	switch answer, by := a.allow.match(client, false); {
+	case answer == mesh.Yes && by.hasHTTP:
+		return Decision{Answer: mesh.Yes, Because: "AuthorizationPolicy " + by.policy.name + " allows some of the client's HTTP requests", In: by.policy.Object, Node: by.node}
+	case answer == mesh.Yes:
+		return Decision{Answer: mesh.Yes, Because: "AuthorizationPolicy " + by.policy.name + " allows the client", In: by.policy.Object, Node: by.node}
+	case answer == mesh.Unknown:
+		return by.undecided("may allow the client, depending on " + by.dependency(client))
+	}
+	because := fmt.Sprintf("AuthorizationPolicy %s does not allow %s", first.name, from.displayName())
 	if !client.authenticated {
 		because += ", which has no identity without Istio mTLS"
 	}
-	return because
+	return Decision{mesh.No, verdict.LinkNotAllowed, because, first.Object, first.Root.Get("spec")}
 }
 
-// policy is an AuthorizationPolicy that applies to a pod.
+func (r *rule) undecided(clause string) Decision {
+	return Decision{mesh.Unknown, "", "AuthorizationPolicy " + r.policy.name + " " + clause, r.policy.Object, r.node}
+}
+
+// dependency names the attribute that leaves a rule undecided, and what would settle it.
+func (r *rule) dependency(client *caller) string {
+	at := slices.IndexFunc(r.conditions, func(one *condition) bool {
+		return !one.forHTTP && one.matches(client, r.policy.namespace) == mesh.Unknown
+	})
+	switch {
+	case at < 0:
+		return "attributes that are unknown"
+	case !strings.HasPrefix(r.conditions[at].key, "source.") || r.conditions[at].key == "source.ip":
+		return r.conditions[at].key + "; use --probe"
+	case client.anyNamespace:
+		return "its namespace; set --namespace"
+	case client.namespace == "":
+		return "its service account; add the manifest of its pods"
+	default:
+		return "the trust domain; add Istio's ConfigMap with --context-file"
+	}
+}
+
+// policy is a parsed AuthorizationPolicy.
 type policy struct {
 	surroundings.Object
-	namespace string
+	name, namespace string
+	rules           []*rule
 }
 
-// policiesOf returns the policies that apply to a pod, keyed by action. It skips dry-run policies
-// and those that target gateways or waypoints.
-func policiesOf(ctx context.Context, state surroundings.Surroundings, pod *End) (by map[string][]policy, complete bool) {
-	namespaces := []string{pod.Object.Namespace, state.Mesh(ctx).RootNamespace}
-	by, complete = map[string][]policy{}, !slices.Contains(namespaces, "")
-	for i, namespace := range namespaces {
-		if namespace == "" || slices.Contains(namespaces[:i], namespace) {
-			continue
+func newPolicy(object surroundings.Object, namespace string) *policy {
+	p := &policy{Object: object, name: nameOf(object), namespace: namespace}
+	for _, node := range object.Root.At("spec", "rules").Items() {
+		p.rules = append(p.rules, newRule(p, node))
+	}
+	return p
+}
+
+// ruleSet holds the rules of the policies with one action. Rules that only match certain namespaces
+// or service accounts are indexed by them, so that a policy per client costs no more than one.
+type ruleSet struct {
+	first *policy
+	all   []*rule
+	// byKey and others hold indexes into all.
+	byKey  map[string][]int
+	others []int
+}
+
+func (s *ruleSet) add(p *policy) {
+	if s.first == nil {
+		s.first, s.byKey = p, map[string][]int{}
+	}
+	for _, r := range p.rules {
+		keys := r.keys()
+		for _, key := range keys {
+			s.byKey[key] = append(s.byKey[key], len(s.all))
 		}
-		all, known := state.Objects(ctx, surroundings.AuthorizationPolicy, namespace)
-		complete = complete && known
-		for _, object := range all {
-			spec := object.Root.Get("spec")
-			dryRun, _ := strconv.ParseBool(object.Root.At("metadata", "annotations", "istio.io/dry-run").Text())
-			if dryRun || spec.Get("targetRef") != nil || len(spec.Get("targetRefs").Items()) > 0 ||
-				!surroundings.HasLabels(pod.labels(), spec.At("selector", "matchLabels")) {
-				continue
-			}
-			action := spec.Get("action").Text()
-			if action == "" {
-				action = "ALLOW"
-			}
-			by[action] = append(by[action], policy{object, namespace})
+		if keys == nil {
+			s.others = append(s.others, len(s.all))
+		}
+		s.all = append(s.all, r)
+	}
+}
+
+// match returns the first rule that matches the client, or else one that may.
+func (s *ruleSet) match(client *caller, denies bool) (answer mesh.Answer, by *rule) {
+	candidates := s.all
+	if len(s.byKey) > 0 && (client.namespace != "" || !client.authenticated) {
+		indexes := slices.Concat(s.others, s.byKey[client.namespace], s.byKey[client.path()])
+		slices.Sort(indexes)
+		candidates = make([]*rule, len(indexes))
+		for i, index := range indexes {
+			candidates[i] = s.all[index]
 		}
 	}
-	return by, complete
-}
-
-// matches reports whether any rule of the policy matches the client, and returns that rule.
-func (p policy) matches(client *caller, denies bool) (answer mesh.Answer, node *document.Node) {
-	answer, node = mesh.No, p.Root.Get("spec")
-	for _, rule := range p.Root.At("spec", "rules").Items() {
-		switch fits := p.matchRule(rule, client, denies); fits {
+	answer = mesh.No
+	for _, r := range candidates {
+		switch r.matches(client, denies) {
 		case mesh.Yes:
-			return mesh.Yes, rule
+			return mesh.Yes, r
 		case mesh.Unknown:
-			answer, node = mesh.Unknown, rule
+			answer, by = mesh.Unknown, r
 		case mesh.No:
 		}
 	}
-	return answer, node
+	return answer, by
 }
 
 // httpConditionNote explains why a DENY rule with HTTP conditions matches a Kafka connection. It
 // returns "" for other rules.
-func httpConditionNote(rule *document.Node) string {
-	if hasHTTPConditions(rule) {
+func httpConditionNote(r *rule) string {
+	if r.hasHTTP {
 		return ": Istio ignores HTTP conditions on this port, and the rest of the rule matches"
 	}
 	return ""
 }
 
 // hasHTTPConditions reports whether a rule has conditions that a TCP connection cannot meet.
-func hasHTTPConditions(rule *document.Node) bool {
-	return slices.ContainsFunc(conditionsOf(rule), func(c condition) bool { return c.forHTTP })
-}
+func hasHTTPConditions(node *document.Node) bool { return newRule(&policy{}, node).hasHTTP }

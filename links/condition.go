@@ -1,6 +1,8 @@
 package links
 
 import (
+	"maps"
+	"net/netip"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,13 +11,34 @@ import (
 	"github.com/sluice-dev/sluice/mesh"
 )
 
-// condition is one attribute that an AuthorizationPolicy rule matches on.
+// rule is a parsed rule of an AuthorizationPolicy.
+type rule struct {
+	policy *policy
+	node   *document.Node
+	// The rule needs all conditions of any source, all of any operation, and all in when.
+	from, to [][]*condition
+	when     []*condition
+	// conditions holds all of them. hasHTTP is true if any is on an attribute of HTTP requests.
+	conditions []*condition
+	hasHTTP    bool
+}
+
+// condition is one attribute that a rule matches on.
 type condition struct {
 	key             string
-	values, without []string
+	values, without valueSet
 	// forHTTP is true for attributes that TCP connections do not have.
 	forHTTP bool
 }
+
+// valueSet holds the values of a condition. exact has those that can only match one namespace or
+// service account, by that namespace or by caller.path.
+type valueSet struct {
+	exact    map[string][]string
+	patterns []string
+}
+
+func (v *valueSet) isEmpty() bool { return len(v.exact)+len(v.patterns) == 0 }
 
 // sources and operations map the fields of a rule's from and to sections to attribute keys
 // (pilot/pkg/security/authz/model).
@@ -27,51 +50,67 @@ var (
 	operations = map[string]string{"ports": "destination.port", "hosts": "request.host", "paths": "request.path", "methods": "request.method"}
 )
 
-// conditionsIn parses the fields of a source or operation. A field such as "notPorts" negates
-// "ports".
-func conditionsIn(node *document.Node, fields map[string]string) (all []condition) {
+func newRule(p *policy, node *document.Node) *rule {
+	r := &rule{policy: p, node: node}
+	for _, from := range node.Get("from").Items() {
+		r.from = append(r.from, r.addFields(from.Get("source"), sources))
+	}
+	for _, to := range node.Get("to").Items() {
+		r.to = append(r.to, r.addFields(to.Get("operation"), operations))
+	}
+	for _, item := range node.Get("when").Items() {
+		r.when = append(r.when, r.add(item.Get("key").Text(), item.Get("values"), item.Get("notValues")))
+	}
+	return r
+}
+
+// addFields parses the fields of a source or operation. A field such as "notPorts" negates "ports".
+func (r *rule) addFields(node *document.Node, fields map[string]string) (all []*condition) {
 	for _, field := range node.Entries() {
 		name, negated := strings.CutPrefix(field.Key, "not")
 		if name != "" {
 			name = strings.ToLower(name[:1]) + name[1:]
 		}
-		key, ok := fields[name]
-		if !ok {
+		switch key, ok := fields[name]; {
+		case ok && negated:
+			all = append(all, r.add(key, nil, field))
+		case ok:
+			all = append(all, r.add(key, field, nil))
+		}
+	}
+	return all
+}
+
+func (r *rule) add(key string, values, without *document.Node) *condition {
+	one := &condition{key: key, values: r.newValueSet(key, values), without: r.newValueSet(key, without)}
+	one.forHTTP = strings.HasPrefix(key, "request.")
+	r.conditions, r.hasHTTP = append(r.conditions, one), r.hasHTTP || one.forHTTP && !(one.values.isEmpty() && one.without.isEmpty())
+	return one
+}
+
+func (r *rule) newValueSet(key string, list *document.Node) (set valueSet) {
+	for _, value := range textsOf(list) {
+		index := ""
+		switch first, rest, both := strings.Cut(value, "/"); {
+		case key == "source.principal" && strings.Count(rest, "/") == 3 && !strings.Contains(rest, "*"):
+			index = rest
+		case key == "source.namespace" && !strings.Contains(value, "*"):
+			index = value
+		case key == "source.serviceAccount" && both:
+			index = "ns/" + first + "/sa/" + rest
+		case key == "source.serviceAccount":
+			index = "ns/" + r.policy.namespace + "/sa/" + value
+		}
+		if index == "" {
+			set.patterns = append(set.patterns, value)
 			continue
 		}
-		one := newCondition(key)
-		if negated {
-			one.without = textsOf(field)
-		} else {
-			one.values = textsOf(field)
+		if set.exact == nil {
+			set.exact = map[string][]string{}
 		}
-		all = append(all, one)
+		set.exact[index] = append(set.exact[index], value)
 	}
-	return all
-}
-
-func newCondition(key string) condition {
-	return condition{key: key, forHTTP: strings.HasPrefix(key, "request.")}
-}
-
-// conditionsOf returns all conditions of a rule.
-func conditionsOf(rule *document.Node) (all []condition) {
-	for _, from := range rule.Get("from").Items() {
-		all = append(all, conditionsIn(from.Get("source"), sources)...)
-	}
-	for _, to := range rule.Get("to").Items() {
-		all = append(all, conditionsIn(to.Get("operation"), operations)...)
-	}
-	return append(all, when(rule)...)
-}
-
-func when(rule *document.Node) (all []condition) {
-	for _, item := range rule.Get("when").Items() {
-		one := newCondition(item.Get("key").Text())
-		one.values, one.without = textsOf(item.Get("values")), textsOf(item.Get("notValues"))
-		all = append(all, one)
-	}
-	return all
+	return set
 }
 
 func textsOf(list *document.Node) (texts []string) {
@@ -81,102 +120,81 @@ func textsOf(list *document.Node) (texts []string) {
 	return texts
 }
 
-// matchRule reports whether a rule matches the client. On a TCP port, an ALLOW rule with an HTTP
-// condition never matches. A DENY rule ignores that condition and therefore denies more.
-func (p policy) matchRule(rule *document.Node, client *caller, denies bool) mesh.Answer {
-	if !denies && slices.ContainsFunc(conditionsOf(rule), func(c condition) bool { return c.forHTTP && len(c.values)+len(c.without) > 0 }) {
+// keys returns the namespaces and service accounts to which the rule is limited, or nil if it is not.
+func (r *rule) keys() (keys []string) {
+	for _, source := range r.from {
+		at := slices.IndexFunc(source, func(one *condition) bool { return len(one.values.exact) > 0 && len(one.values.patterns) == 0 })
+		if at < 0 {
+			return nil
+		}
+		keys = slices.AppendSeq(keys, maps.Keys(source[at].values.exact))
+	}
+	return keys
+}
+
+// matches reports whether a rule matches the client. On a TCP port, an ALLOW rule with an HTTP
+// condition never matches, and a DENY rule ignores that condition and therefore denies more. On an
+// HTTP port it is the other way around, because such a rule applies to some requests only.
+func (r *rule) matches(client *caller, denies bool) mesh.Answer {
+	if !denies && !client.http && r.hasHTTP {
 		return mesh.No
 	}
-	return all(p.matchAny(rule.Get("from").Items(), "source", sources, client), p.matchAny(rule.Get("to").Items(), "operation", operations, client), p.matchAll(when(rule), client))
-}
-
-// matchAny reports whether any of a rule's sources or operations matches. An empty list matches
-// everything.
-func (p policy) matchAny(items []*document.Node, field string, fields map[string]string, client *caller) mesh.Answer {
-	if len(items) == 0 {
-		return mesh.Yes
-	}
-	answer := mesh.No
-	for _, item := range items {
-		switch p.matchAll(conditionsIn(item.Get(field), fields), client) {
-		case mesh.Yes:
-			return mesh.Yes
-		case mesh.Unknown:
-			answer = mesh.Unknown
-		case mesh.No:
+	all := func(conditions []*condition) mesh.Answer {
+		answer := mesh.Yes
+		for _, one := range conditions {
+			if !one.forHTTP {
+				answer = mesh.All(answer, one.matches(client, r.policy.namespace))
+			} else if denies && client.http && !(one.values.isEmpty() && one.without.isEmpty()) {
+				return mesh.No
+			}
 		}
-	}
-	return answer
-}
-
-// all is the three-valued AND of answers.
-func all(answers ...mesh.Answer) mesh.Answer {
-	switch {
-	case slices.Contains(answers, mesh.No):
-		return mesh.No
-	case slices.Contains(answers, mesh.Unknown):
-		return mesh.Unknown
-	default:
-		return mesh.Yes
-	}
-}
-
-// matchAll reports whether the client meets all conditions.
-func (p policy) matchAll(conditions []condition, client *caller) mesh.Answer {
-	answer := mesh.Yes
-	for _, one := range conditions {
-		if one.forHTTP {
-			continue
-		}
-		if len(one.values) > 0 {
-			answer = all(answer, client.has(one.key, one.values, p.namespace))
-		}
-		if len(one.without) > 0 {
-			answer = all(answer, opposite(client.has(one.key, one.without, p.namespace)))
-		}
-	}
-	return answer
-}
-
-func opposite(answer mesh.Answer) mesh.Answer {
-	switch answer {
-	case mesh.Yes:
-		return mesh.No
-	case mesh.No:
-		return mesh.Yes
-	default:
 		return answer
 	}
+	anyOf := func(alternatives [][]*condition) mesh.Answer {
+		none := mesh.AnswerOf(len(alternatives) > 0)
+		for i := 0; i < len(alternatives) && none != mesh.No; i++ {
+			none = mesh.All(none, mesh.Not(all(alternatives[i])))
+		}
+		return mesh.Not(none)
+	}
+	return mesh.All(anyOf(r.from), anyOf(r.to), all(r.when))
 }
 
-// has reports whether the client's attribute key matches one of values. policyNamespace is the
-// policy's namespace. The client's IP address is always unknown.
-func (c *caller) has(key string, values []string, policyNamespace string) mesh.Answer {
-	fits := func(fits func(value string) bool) mesh.Answer {
-		if slices.ContainsFunc(values, fits) {
-			return mesh.Yes
-		}
+func (c *condition) matches(client *caller, policyNamespace string) mesh.Answer {
+	answer := mesh.Yes
+	if !c.values.isEmpty() {
+		answer = client.has(c.key, &c.values, policyNamespace)
+	}
+	if !c.without.isEmpty() {
+		answer = mesh.All(answer, mesh.Not(client.has(c.key, &c.without, policyNamespace)))
+	}
+	return answer
+}
+
+// path returns the client's service account as it appears in a principal.
+func (c *caller) path() string { return "ns/" + c.namespace + "/sa/" + c.account }
+
+// has reports whether the client's attribute key matches one of a set of values. policyNamespace is
+// the policy's namespace.
+func (c *caller) has(key string, set *valueSet, policyNamespace string) mesh.Answer {
+	switch {
+	case key == "destination.port":
+		return mesh.AnswerOf(slices.Contains(set.patterns, strconv.Itoa(c.port)))
+	case key == "source.ip", key == "remote.ip", key == "destination.ip":
+		return hasPodAddress(set.patterns)
+	case !strings.HasPrefix(key, "source."):
+		return mesh.Unknown
+	case !c.authenticated:
 		return mesh.No
-	}
-	if key == "destination.port" {
-		return fits(func(value string) bool { return value == strconv.Itoa(c.port) })
-	}
-	if !strings.HasPrefix(key, "source.") || key == "source.ip" {
+	case c.namespace == "":
 		return mesh.Unknown
 	}
-	if !c.authenticated {
-		return mesh.No
-	}
-	if c.namespace == "" {
-		return mesh.Unknown
-	}
+	values := slices.Concat(set.exact[c.path()], set.exact[c.namespace], set.patterns)
 	switch key {
 	case "source.namespace":
-		return fits(c.inNamespace)
+		return mesh.AnswerOf(slices.ContainsFunc(values, c.inNamespace))
 	case "source.serviceAccount":
-		return fits(func(value string) bool {
-			return value == c.namespace+"/"+c.account || value == c.account && c.namespace == policyNamespace
-		})
+		return mesh.AnswerOf(slices.Contains(values, c.namespace+"/"+c.account) || c.namespace == policyNamespace && slices.Contains(values, c.account))
 	case "source.trustDomain":
 		return c.inEachDomain(values, inTrustDomain)
 	case "source.principal":
@@ -184,4 +202,15 @@ func (c *caller) has(key string, values []string, policyNamespace string) mesh.A
 	default:
 		return mesh.Unknown
 	}
+}
+
+// hasPodAddress reports whether address ranges hold that of a pod. A gateway's clients have other
+// addresses, so only ranges that hold all addresses are certain.
+func hasPodAddress(ranges []string) mesh.Answer {
+	var set mesh.Ranges
+	set.Add(strings.Join(ranges, ","))
+	if set.Holds(netip.Addr{}, true) == mesh.Yes {
+		return mesh.Yes
+	}
+	return mesh.Unknown
 }

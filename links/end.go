@@ -6,6 +6,9 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"net/netip"
+	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/mesh"
@@ -25,6 +28,10 @@ type End struct {
 	Proxy mesh.Membership
 	// Called replaces the name of Object in messages: the node pool of a Kafka resource, for example.
 	Called string
+	// IP is the address of a running pod.
+	IP netip.Addr
+	// Doubt explains why the pod may differ from its manifest, and what would settle it; empty if it does not.
+	Doubt string
 	// ambient is true if the pod uses ambient mode. That is not modeled, so its connections are
 	// unknown.
 	ambient bool
@@ -44,7 +51,27 @@ func NewEnd(ctx context.Context, in surroundings.Object, namespace string, state
 	if end.ambient = end.Proxy.Answer != mesh.Yes && mesh.InAmbient(w.Pod, labels.Labels); end.ambient {
 		end.Proxy.Answer = mesh.Unknown
 	}
+	if w.Sidecar.Container != nil || end.Proxy.OptedOut || w.Pod.At("spec", "hostNetwork").IsTrue() {
+		return end
+	}
+	for _, gap := range surroundings.Gaps(ctx, state, surroundings.NamespaceKind, w.Object.Namespace) {
+		if len(gap.Versions) > 0 {
+			end.Proxy.Answer, end.Proxy.Reason = mesh.Unknown, gap.Message
+		}
+	}
 	return end
+}
+
+// asReplica returns the end with the labels and address of one of its pods.
+func (e *End) asReplica(replica *workload.Replica) *End {
+	pod := *e
+	pod.IP = replica.IP
+	if replica.Labels != nil && replica.Labels != e.labels() {
+		metadata := slices.DeleteFunc(slices.Clone(e.Pod.Get("metadata").Entries()), func(field *document.Node) bool { return field.Key == "labels" })
+		fields := slices.DeleteFunc(slices.Clone(e.Pod.Entries()), func(field *document.Node) bool { return field.Key == "metadata" })
+		pod.Pod = document.View(append(fields, document.View(append(metadata, replica.Labels.As("labels"))...).WithKey("metadata"))...)
+	}
+	return &pod
 }
 
 // Account returns the service account as it appears in Istio principals, without the trust domain:
@@ -65,7 +92,7 @@ func (e *End) Sidecar() mesh.Answer {
 // AsItRuns treats the end as a live pod: it takes its owner's name, and only has a sidecar if the
 // container exists.
 func (e *End) AsItRuns() {
-	e.Object = workload.OwnerOf(e.In.Root)
+	e.Object, e.IP = workload.OwnerOf(e.In.Root), workload.ReplicaOf(e.Pod).IP
 	if e.Sidecar() != mesh.No && e.In.Root.Get("kind").Text() == "Pod" && mesh.FindSidecar(e.Pod).Container == nil {
 		e.Proxy = mesh.Membership{Answer: mesh.No, Reason: "it runs without istio-proxy", Node: e.Pod}
 	}
@@ -76,7 +103,15 @@ func (e *End) unknownSidecarReason() string {
 	if e.ambient {
 		return e.displayName() + " uses ambient mode, which is not evaluated"
 	}
-	return fmt.Sprintf("cannot determine whether %s has a sidecar: %s", e.displayName(), e.Proxy.Reason)
+	reason := fmt.Sprintf("cannot determine whether %s has a sidecar: %s", e.displayName(), e.Proxy.Reason)
+	switch {
+	case e.Pod == nil || strings.Contains(e.Proxy.Reason, ";"):
+		return reason
+	case e.Object.Namespace == "":
+		return reason + "; set --namespace, and add that Namespace with --context-file"
+	default:
+		return reason + "; add that Namespace with --context-file"
+	}
 }
 
 // dialsPods reports whether the end connects directly to the pods of a Service.

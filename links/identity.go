@@ -26,9 +26,10 @@ func (c *caller) inEachDomain(values []string, fits func(value string, domains [
 	possible := [][]string{c.domains}
 	if len(c.domains) == 0 {
 		possible = [][]string{{localDomain}, {"another.example"}}
+		seen := map[string]bool{localDomain: true}
 		for _, value := range values {
-			if domain, _, _ := strings.Cut(value, "/"); strings.Trim(domain, "*") != "" {
-				possible = append(possible, []string{strings.Trim(domain, "*")})
+			if domain, _, _ := strings.Cut(value, "/"); strings.Trim(domain, "*") != "" && !seen[domain] {
+				seen[domain], possible = true, append(possible, []string{strings.Trim(domain, "*")})
 			}
 		}
 	}

@@ -21,14 +21,22 @@ var Outside = verdict.Object{Kind: "client", Name: "outside"}
 // Follow traces an external client's connection to host along the path. pods may include the
 // gateway's pods.
 func (w *IngressPath) Follow(ctx context.Context, state surroundings.Surroundings, host string, pods []*End, servers []*Server) *Connection {
-	c := &Connection{From: w.proxy(pods), To: net.JoinHostPort(host, strconv.Itoa(w.Port)), path: w}
-	c.add(Hop{Answer: mesh.Yes, Message: "Gateway " + nameOf(w.gateway) + " listens on this address", In: w.gateway, Node: w.server})
-	if name, port, ok := c.route(ctx, state); ok {
-		c.follow(ctx, state, name, port, servers)
-	}
-	c.conclude()
-	c.From = &End{Object: Outside}
-	return c
+	return NewTracer(state, Topology{Servers: servers}).Enter(ctx, w, host, pods)
+}
+
+// Enter is like IngressPath.Follow for the Tracer's servers.
+func (t *Tracer) Enter(ctx context.Context, path *IngressPath, host string, pods []*End) *Connection {
+	return t.explore(func(w *world) *Connection {
+		c := newConnection(w, path.proxy(pods), Address{host, path.Port})
+		c.path = path
+		c.add(Hop{Answer: mesh.Yes, Message: "Gateway " + nameOf(path.gateway) + " listens on this address", In: path.gateway, Node: path.server})
+		if name, port, ok := c.route(ctx, w.state); ok {
+			c.follow(ctx, name, port)
+		}
+		c.conclude()
+		c.From = &End{Object: Outside}
+		return c
+	})
 }
 
 // Astray returns an unknown result for an external connection that matches no ingress path.

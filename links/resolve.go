@@ -1,85 +1,308 @@
 package links
 
 import (
+	"context"
 	"fmt"
+	"net/netip"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// podNameLabels are the labels by which a Service selects a single pod.
-var podNameLabels = []string{workload.PodNameLabel, "strimzi.io/pod-name"}
-
-// selected returns the servers whose pods a Service selects.
-func selected(service surroundings.Object, servers []*Server) (behind []*Server) {
-	namespace := service.Root.At("metadata", "namespace").Text()
-	for _, server := range servers {
-		if (namespace == "" || server.Object.Namespace == namespace) && (server.selectedBy(service) || workload.ServesOne(service, server.Object, server.labels())) {
-			behind = append(behind, server)
-		}
-	}
-	return behind
+// destination is where an address leads in the cluster.
+type destination struct {
+	Target
+	// pods holds the pods that the connection can arrive at, and numbers the port on each.
+	pods    []*backend
+	numbers []int
+	// routed is true if a VirtualService chose the Service.
+	routed bool
+	// byIP is true if the client needs no DNS.
+	byIP bool
+	// capture and sent, which has an entry for each pod, are set by the steps that determine them.
+	capture Capture
+	sent    []OutboundDecision
 }
 
-// selectedBy reports whether a Service selects the server's pods, or one of them by name.
-func (s *Server) selectedBy(service surroundings.Object) bool {
-	if s.HasPod == nil {
-		return surroundings.Serves(service, s.labels())
-	}
-	selector := service.Root.At("spec", "selector").Entries()
-	for _, label := range selector {
-		matches := s.labels().Get(label.Key).Text() == label.Text()
-		if slices.Contains(podNameLabels, label.Key) {
-			matches = s.HasPod(label.Text())
-		}
-		if !matches {
-			return false
-		}
-	}
-	return len(selector) > 0
-}
+// maxAliases bounds a chain of ExternalName Services.
+const maxAliases = 4
 
-// reached narrows the servers behind a Service to those that a connection can reach: the owner of
-// the pod that the host names or, for a headless Service, those that listen on the port. Servers
-// with unknown pod names are always kept.
-func reached(host mesh.Host, port int, behind []*Server) []*Server {
-	listens := func(server *Server) bool { return server.on(port) != nil }
-	return slices.DeleteFunc(slices.Clone(behind), func(server *Server) bool {
+// resolve adds the name hop, and returns nil if the connection ends there or leaves the cluster.
+func (c *Connection) resolve(ctx context.Context, host string, port int) *destination {
+	namespace := c.From.Object.Namespace
+	for range maxAliases {
+		if alias := c.From.hostAlias(host); alias != "" {
+			host = alias
+		}
+		if _, err := netip.ParseAddr(host); err == nil || host == workload.PodIPHost || workload.IsLoopback(host) {
+			return c.resolveIP(ctx, host, port)
+		}
+		found, known := c.lookUp(ctx, host, namespace)
 		switch {
-		case server.HasPod == nil:
-			return false
-		case host.Pod != "":
-			return !server.HasPod(host.Pod)
-		default:
-			return surroundings.Headless(host.Service) && !listens(server) && slices.ContainsFunc(behind, listens)
+		case known != surroundings.Found && c.isExternal(ctx, host, port):
+			c.leaveCluster(ctx, host, port)
+			return nil
+		case known != surroundings.Found:
+			c.record(c.unresolved(ctx, host, port, known))
+			return nil
 		}
+		resolver := c.checkResolver(ctx, host)
+		resolver.worsen(c.checkDomain(ctx, host))
+		alias := found.Service.Root.At("spec", "externalName").Text()
+		if resolver.Answer == mesh.No || alias == "" || found.Service.Root.At("spec", "type").Text() != "ExternalName" {
+			return c.resolveService(ctx, found, port, resolver)
+		}
+		if !slices.Contains(strings.Split(alias, "."), "svc") { // a CNAME is not completed with search domains
+			c.leaveCluster(ctx, strings.TrimSuffix(alias, "."), port)
+			return nil
+		}
+		if host = alias; strings.HasSuffix(alias, ".svc") {
+			c.fail(fmt.Sprintf("Service %s is an alias of %s, which lacks the cluster domain", found.Name, alias), "set externalName to "+alias+".cluster.local",
+				Hop{Code: verdict.LinkNoService, Message: alias, In: found.Service, Node: found.Service.Root.At("spec", "externalName")})
+			return nil
+		}
+	}
+	c.record(unknown(host+" is part of a chain of ExternalName Services", surroundings.Object{}, nil))
+	return nil
+}
+
+// lookUp resolves a host with the client's own search domains after those of the cluster.
+func (c *Connection) lookUp(ctx context.Context, host, namespace string) (mesh.Host, surroundings.Knowledge) {
+	found, known := c.lookUpName(ctx, host, namespace)
+	for _, search := range c.From.Pod.At("spec", "dnsConfig", "searches").Items() {
+		if known == surroundings.Found {
+			break
+		}
+		if other, result := c.lookUpName(ctx, host+"."+search.Text(), namespace); result == surroundings.Found && mesh.InCluster(host+"."+search.Text()) {
+			found, known = other, result
+		}
+	}
+	return found, known
+}
+
+// lookUpName is like mesh.ResolveHost, but also finds pods under a Service with a cluster IP, which
+// CoreDNS resolves if that Service is their subdomain.
+func (c *Connection) lookUpName(ctx context.Context, host, namespace string) (mesh.Host, surroundings.Knowledge) {
+	found, known := mesh.ResolveHost(ctx, c.world.state, host, namespace)
+	if known == surroundings.Found {
+		return found, known
+	}
+	for _, candidate := range mesh.Meanings(host, namespace) {
+		if service, result := c.world.state.Object(ctx, surroundings.Service, candidate.Namespace, candidate.Name); result == surroundings.Found {
+			candidate.Service = service
+			if known == surroundings.Absent || len(c.world.index.behind(candidate)) > 0 {
+				return candidate, result
+			}
+		}
+	}
+	return found, known
+}
+
+// unresolved explains a host for which no Service was found.
+func (c *Connection) unresolved(ctx context.Context, host string, port int, known surroundings.Knowledge) outcome {
+	namespace := c.From.Object.Namespace
+	for _, candidate := range mesh.Meanings(host, namespace) {
+		named := func(version surroundings.Object) bool {
+			return version.Root.At("metadata", "name").Text() == candidate.Name
+		}
+		if gap := c.gap(ctx, surroundings.Service, named, candidate.Namespace); gap.Answer != "" {
+			return gap
+		}
+	}
+	failure := outcome{
+		Hop:     Hop{Answer: mesh.No, Code: verdict.LinkNoService, Message: host},
+		because: fmt.Sprintf("%s does not resolve to a Service from %s", host, displayNamespace(namespace)), fix: "use the SERVICE.NAMESPACE name of an existing Service",
+	}
+	nearest, elsewhere := c.nearest(ctx, host, port)
+	if nearest != "" {
+		failure.fix = "use " + nearest
+	}
+	switch {
+	case known == surroundings.Absent:
+		return failure
+	case elsewhere && namespace != "" && (c.broker != nil || c.world.state.isComplete(ctx, surroundings.Service, namespace) && c.isDescribed(ctx, namespace)):
+		c.assume(fmt.Sprintf("%s has no other Service of that name", displayNamespace(namespace)))
+		return failure
+	case c.broker != nil && c.siblingResolves(ctx) && c.world.state.isComplete(ctx, surroundings.Service, c.broker.Object.Namespace):
+		c.assume("the files have the Services of all brokers")
+		failure.fix = "add a Service for " + c.broker.podName()
+		return failure
+	case nearest != "":
+		return unknown(fmt.Sprintf("%s is not a Service in these files; if it exists, add it with --context-file, or else use %s", host, nearest), surroundings.Object{}, nil)
+	default:
+		return unknown(host+" is not a Service in these files; if it exists, add it with --context-file", surroundings.Object{}, nil)
+	}
+}
+
+func (c *Connection) isDescribed(ctx context.Context, namespace string) bool {
+	_, known := c.world.state.Namespace(ctx, namespace)
+	return known == surroundings.Found
+}
+
+// siblingResolves reports whether another pod of the broker's workload advertises a name that resolves.
+func (c *Connection) siblingResolves(ctx context.Context) bool {
+	return slices.ContainsFunc(c.broker.Replicas, func(sibling Replica) bool {
+		host, _, _ := strings.Cut(sibling.Advertised[c.broker.named(c.bootstrap.listenerName()).Number], ":")
+		_, known := mesh.ResolveHost(ctx, c.world.state, host, c.From.Object.Namespace)
+		return known == surroundings.Found
 	})
 }
 
-// resolved returns the name resolution hop. all holds the servers behind the Service, and behind
-// those that the connection can reach.
-func resolved(found mesh.Host, all, behind []*Server) Hop {
-	name := found.Name + "." + found.Namespace
-	hop := Hop{Answer: mesh.Unknown, In: found.Service, Node: found.Service.Root}
-	unknown := slices.IndexFunc(behind, func(server *Server) bool { return server.Unknown != "" })
-	switch {
-	case len(all) == 0:
-		hop.Message = name + " exists, but its pods were not found"
-	case len(behind) == 0:
-		hop.Message = fmt.Sprintf("no known pod behind %s is named %s; if it is running, add it or its node pool's status with --context-file", name, found.Pod)
-	case unknown >= 0:
-		hop.Message = behind[unknown].Unknown
-	default:
-		var names []string
-		for _, server := range behind {
-			if one := strings.TrimSpace(server.Object.Kind + " " + server.Object.Name); server.HasPod == nil || !slices.Contains(names, one) {
-				names = append(names, one)
+// nearest returns the address that was probably meant. elsewhere is true if that is the same name
+// in the namespace of a Kafka or ZooKeeper server.
+func (c *Connection) nearest(ctx context.Context, host string, port int) (address string, elsewhere bool) {
+	if c.broker == nil && c.Usage.Protocol == OtherProtocol && c.world.OnlyFailures {
+		return "", false
+	}
+	offers := c.world.bootstrapServices(ctx)
+	for _, offer := range offers {
+		found, known := c.lookUpName(ctx, host, offer.Namespace)
+		if known == surroundings.Found && found.Namespace == offer.Namespace && offer.Namespace != "" && len(c.world.index.behind(found)) > 0 {
+			return host + "." + offer.Namespace + ":" + strconv.Itoa(port), true
+		}
+	}
+	best := -1
+	for _, offer := range offers {
+		score := 0
+		for _, better := range []bool{offer.port == port, offer.Namespace == c.From.Object.Namespace, !surroundings.Headless(offer.Service)} {
+			if score *= 2; better {
+				score++
 			}
 		}
-		hop.Answer, hop.Message = mesh.Yes, name+" resolves to "+strings.Join(names, ", ")
+		if score > best && offer.protocol == c.Usage.Protocol && c.broker == nil {
+			best, address = score, strings.TrimSuffix(offer.Name+"."+offer.Namespace, ".")+":"+strconv.Itoa(offer.port)
+		}
 	}
-	return hop
+	return address, false
+}
+
+// offer is a Service port that leads to Kafka or ZooKeeper.
+type offer struct {
+	mesh.Host
+	port     int
+	protocol Protocol
+}
+
+// bootstrapServices returns the Service ports that clients can bootstrap from.
+func (t *Tracer) bootstrapServices(ctx context.Context) []offer {
+	if t.offers != nil {
+		return t.offers
+	}
+	t.offers = []offer{}
+	seen := map[string]bool{}
+	for _, server := range t.Servers {
+		if len(server.Ports) == 0 || seen[server.Object.Namespace] {
+			continue
+		}
+		seen[server.Object.Namespace] = true
+		for _, service := range t.servicesIn(ctx, server.Object.Namespace) {
+			behind := t.index.behind(service)
+			for _, port := range service.Service.Root.At("spec", "ports").Items() {
+				number, _ := port.Get("port").Int()
+				if at := slices.IndexFunc(behind, func(b *backend) bool {
+					listening := b.on(workload.TargetPort(b.Pod, port))
+					return listening != nil && !listening.Quorum && !listening.Reserved
+				}); at >= 0 {
+					t.offers = append(t.offers, offer{service, int(number), behind[at].on(workload.TargetPort(behind[at].Pod, port)).protocol()})
+				}
+			}
+		}
+	}
+	return t.offers
+}
+
+func (t *Tracer) servicesIn(ctx context.Context, namespace string) (all []mesh.Host) {
+	services, _ := t.state.Objects(ctx, surroundings.Service, namespace)
+	for _, service := range services {
+		all = append(all, mesh.Host{Service: service, Namespace: namespace, Name: service.Root.At("metadata", "name").Text()})
+	}
+	return all
+}
+
+// servicesOf returns the Services that select a pod.
+func (t *Tracer) servicesOf(ctx context.Context, b *backend) []mesh.Host {
+	return cached(t.services, b, func() []mesh.Host {
+		return filter(t.servicesIn(ctx, b.Object.Namespace), func(service mesh.Host) bool { return b.selectedBy(service.Service) })
+	})
+}
+
+// resolveIP adds the name hop for an IP address.
+func (c *Connection) resolveIP(ctx context.Context, host string, port int) *destination {
+	address, _ := netip.ParseAddr(host)
+	pod := c.world.index.byIP[address]
+	if host == workload.PodIPHost {
+		pod = c.broker
+	}
+	if pod != nil {
+		c.Server = pod.Server
+		c.add(Hop{Answer: mesh.Yes, Message: "the IP address of " + pod.podName()})
+		return &destination{Target: Target{Port: port, direct: true}, pods: []*backend{pod}, byIP: true}
+	}
+	if workload.IsLoopback(host) {
+		c.record(unknown(host+" is the client's own pod, whose listeners are unknown; use --probe", surroundings.Object{}, nil))
+		return nil
+	}
+	for _, offer := range c.world.bootstrapServices(ctx) {
+		if offer.Service.Root.At("spec", "clusterIP").Text() == host {
+			to := c.resolveService(ctx, offer.Host, port, outcome{})
+			if to != nil {
+				to.byIP = true
+			}
+			return to
+		}
+	}
+	c.leaveCluster(ctx, host, port)
+	return nil
+}
+
+// resolveService adds the name hop for a Service, or one of its pods. resolver is what the client's
+// DNS config makes of the name.
+func (c *Connection) resolveService(ctx context.Context, found mesh.Host, port int, resolver outcome) *destination {
+	to := &destination{Target: Target{Service: found, Port: port, direct: found.Pod != "" || c.From.dialsPods(found.Service)}}
+	all, undecided := c.defined(c.world.index.behind(found))
+	to.pods = reached(found, port, all)
+	if len(all) > 0 {
+		c.Server = append(slices.Clip(to.pods), all[0])[0].Server
+		c.noteProtocol(port)
+	}
+	result := c.checkEndpoints(ctx, to, all)
+	if undecided != "" {
+		result = ambiguous(undecided)
+	}
+	certain := result.Answer == mesh.Yes
+	result.worsen(resolver)
+	result.worsen(c.world.checkPod(c.From))
+	result.worsen(c.partial(ctx, found.Service, found.Namespace))
+	if !c.record(result) || !certain {
+		return nil
+	}
+	return to
+}
+
+// noteProtocol records what the server speaks on a port or, if it does not listen there, at all.
+func (c *Connection) noteProtocol(port int) {
+	if listening := c.Server.on(port); listening != nil {
+		c.Protocol = listening.protocol()
+	} else if c.Protocol == OtherProtocol && c.Server.Complete && !mentions(c.Server.Pod, port) {
+		c.Protocol = c.Server.Ports[0].protocol()
+	}
+}
+
+// reached narrows the pods behind a Service to those that a connection can reach: the one that the
+// host names or, for a headless Service, those that listen on the port.
+func reached(host mesh.Host, port int, behind []*backend) []*backend {
+	listens := func(b *backend) bool { return b.on(port) != nil }
+	switch {
+	case host.Pod != "":
+		return filter(behind, func(b *backend) bool { return b.hasRecord(host) })
+	case surroundings.Headless(host.Service) && slices.ContainsFunc(behind, listens):
+		return filter(behind, func(b *backend) bool { return listens(b) || len(b.Ports) == 0 })
+	default:
+		return behind
+	}
 }

@@ -3,6 +3,7 @@ package links
 import (
 	"context"
 	"fmt"
+	"net/netip"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/mesh"
@@ -17,6 +18,9 @@ type Target struct {
 	// Port is the port that the client connects to, and Number is the port on the pods.
 	Port, Number int
 	Pods         []*End
+	// direct is true if the client connects to a pod's IP address instead of a cluster IP. Service is
+	// then the zero Host if no headless Service covers it.
+	direct bool
 	// servicePort is the Service's entry for the port, or nil if the client connects directly to an
 	// undeclared pod port.
 	servicePort *document.Node
@@ -57,6 +61,8 @@ type OutboundDecision struct {
 	Passed bool
 	// Blocked is true if the proxy blocks the connection. Wire is then Unseen.
 	Blocked bool
+	// fix makes the client's proxy handle the connection as part of the mesh, if it has a proxy that does not.
+	fix string
 }
 
 // originating maps DestinationRule TLS modes to transports.
@@ -65,20 +71,25 @@ var originating = map[string]Wire{"ISTIO_MUTUAL": Mutual, "DISABLE": Plain, "SIM
 // Sends returns the transport that a client uses for one pod of a target. A DestinationRule takes
 // precedence over auto mTLS.
 func Sends(ctx context.Context, state surroundings.Surroundings, from *End, to *Target, pod *End) OutboundDecision {
-	switch from.Proxy.Answer {
-	case mesh.No:
+	return NewTracer(state, Topology{}).sends(ctx, from, to, pod, from.Captured(state.Mesh(ctx), nil, to.Port, netip.Addr{}, false))
+}
+
+func (t *Tracer) sends(ctx context.Context, from *End, to *Target, pod *End, capture Capture) OutboundDecision {
+	switch {
+	case from.Proxy.Answer == mesh.No:
 		return OutboundDecision{Wire: Plain, Because: from.displayName() + " has no sidecar", In: from.In, Node: from.Proxy.Node, Passed: true}
-	case mesh.Unknown:
+	case from.Proxy.Answer == mesh.Unknown:
 		return OutboundDecision{Because: from.unknownSidecarReason(), In: from.In, Node: from.Proxy.Node}
-	case mesh.Yes:
+	case capture.Answer == mesh.No:
+		return OutboundDecision{Wire: Plain, Because: capture.Because, In: from.In, Node: capture.Node, Passed: true, fix: capture.Fix}
+	case capture.Answer == mesh.Unknown:
+		return OutboundDecision{Because: capture.Because, In: from.In, Node: capture.Node}
 	}
-	if bypass := mesh.PeerBypass(from.Pod, to.Port); bypass != nil {
-		return OutboundDecision{Wire: Plain, Because: fmt.Sprintf("%s excludes port %d from its proxy", from.displayName(), to.Port), In: from.In, Node: bypass, Passed: true}
-	}
-	if leaving, ok := passthroughEgress(ctx, state, from, to); ok && !from.gateway {
+	if leaving, ok := t.passthroughEgress(ctx, from, to); ok {
 		return leaving
 	}
-	rule, known := mesh.TLSOf(ctx, state, mesh.Outbound{Namespace: from.Object.Namespace, Labels: from.labels(), Service: to.Service, Port: to.Port})
+	state := t.state
+	rule, known := t.tlsOf(ctx, from, to.Service, to.Port)
 	switch {
 	case known == surroundings.Found:
 		return OutboundDecision{Wire: originating[rule.Mode], Because: describeRule(rule), In: rule.Rule, Node: rule.Node}
@@ -129,6 +140,10 @@ func Takes(ctx context.Context, state surroundings.Surroundings, wire Wire, pod 
 	peer, known := mesh.PeerMode(ctx, state, mesh.Inbound{Namespace: pod.Object.Namespace, Labels: pod.labels(), Port: port})
 	at := InboundDecision{In: peer.Policy, Node: peer.Node, Proxied: true}
 	if known == surroundings.Unknown {
+		if peer.Policy.Root != nil {
+			at.Answer, at.Because = mesh.Unknown, "several PeerAuthentications conflict, and the oldest takes precedence"
+			return at
+		}
 		if wire == Mutual {
 			at.Answer = mesh.Yes // only DISABLE would reject it
 			return at

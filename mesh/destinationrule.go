@@ -2,6 +2,7 @@ package mesh
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
@@ -44,12 +45,14 @@ func TLSMode(ctx context.Context, state surroundings.Surroundings, o Outbound) (
 // (destinationRule in pilot/pkg/model). It stops at the first match, even if that rule selects
 // other pods.
 func TLSOf(ctx context.Context, state surroundings.Surroundings, o Outbound) (ClientTLS, surroundings.Knowledge) {
-	result, root := surroundings.Absent, state.Mesh(ctx).RootNamespace
-	own := ruleScope{o.Namespace, ownRules}
+	config := state.Mesh(ctx)
+	result, root := surroundings.Absent, config.RootNamespace
+	private := slices.Contains(textsOf(config.Config.Get("defaultDestinationRuleExportTo")), ".")
+	own := ruleScope{o.Namespace, ownRules, private}
 	if o.Namespace == root {
 		own.kind = privateRules // mesh-wide rules come last, as for any other pod
 	}
-	for _, from := range []ruleScope{own, {o.Service.Namespace, exportedRules}, {root, exportedRules}} {
+	for _, from := range []ruleScope{own, {o.Service.Namespace, exportedRules, private}, {root, exportedRules, private}} {
 		rules, complete := state.Objects(ctx, surroundings.DestinationRule, from.namespace)
 		if groups := o.groups(rules, from); len(groups) > 0 {
 			return o.choose(groups)
@@ -135,6 +138,9 @@ func present(node *document.Node) bool { return node != nil && node.Kind != docu
 
 // NamedBy reports whether a fully qualified or wildcard hostname matches the Service.
 func (h Host) NamedBy(host string) bool { return h.matches(host, "") >= 0 }
+
+// NamedIn is like NamedBy for a host in a rule of that namespace, which may be a short name.
+func (h Host) NamedIn(namespace, host string) bool { return h.matches(host, namespace) >= 0 }
 
 // matches returns how specifically a rule's host matches the Service, or -1 if it does not.
 func (h Host) matches(host, namespace string) int {

@@ -23,16 +23,6 @@ const (
 // IgnoredNamespaces is Istio's list of namespaces that never get sidecars.
 var IgnoredNamespaces = []string{"kube-system", "kube-public", "kube-node-lease", "local-path-storage"}
 
-// Answer is a three-valued result: yes, no or unknown.
-type Answer string
-
-// The values of Answer.
-const (
-	Yes     Answer = "yes"
-	No      Answer = "no"
-	Unknown Answer = "unknown"
-)
-
 // Membership describes whether a pod runs with an Istio sidecar, and why.
 type Membership struct {
 	Answer Answer

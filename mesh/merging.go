@@ -13,6 +13,8 @@ import (
 type ruleScope struct {
 	namespace string
 	kind      scopeKind
+	// privateByDefault is true if defaultDestinationRuleExportTo is ".".
+	privateByDefault bool
 }
 
 type scopeKind int
@@ -27,7 +29,7 @@ const (
 )
 
 func (s ruleScope) holds(exported exports) bool {
-	private := len(exported) == 1 && (exported["."] || exported[s.namespace])
+	private := len(exported) == 1 && (exported["."] || exported[s.namespace]) || len(exported) == 0 && s.privateByDefault
 	switch s.kind {
 	case ownRules:
 		return exported["."] || exported.to(s.namespace)

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/surroundings"
 )
 
 // Redirect is Istio's default interception mode.
@@ -87,12 +88,15 @@ func (s Sidecar) Interception() (mode string, near *document.Node) {
 }
 
 // InboundBypass returns the setting that excludes inbound traffic on a port from the sidecar, or
-// nil.
+// nil. Exclusions count only if all ports are included.
 func InboundBypass(pod *document.Node, port int) *document.Node {
-	if excluded := excludeInbound.of(pod); lists(excluded, port) {
+	included := includeInbound.of(pod)
+	all := included == nil || included.Text() == "*"
+	switch excluded := excludeInbound.of(pod); {
+	case !all && lists(included, port):
+	case lists(excluded, port):
 		return excluded
-	}
-	if included := includeInbound.of(pod); included != nil && included.Text() != "*" && !lists(included, port) {
+	case !all:
 		return included
 	}
 	return nil
@@ -107,7 +111,7 @@ func OutboundBypass(pod *document.Node, port int) *document.Node {
 	return nil
 }
 
-// PeerBypass returns the setting that makes traffic to a port of other pods bypass the sidecar, and
+// PeerBypass returns the setting that may make traffic to a port of other pods bypass the sidecar, and
 // therefore mTLS, or nil.
 func PeerBypass(pod *document.Node, port int) *document.Node {
 	return cmp.Or(OutboundBypass(pod, port), outboundRanges(pod, port))
@@ -142,4 +146,35 @@ func lists(annotation *document.Node, port int) bool {
 		}
 	}
 	return false
+}
+
+// Captures reports whether a pod's outbound connection to a port and address is redirected to its
+// sidecar, and returns the setting that decides against it or leaves it unknown. For an invalid
+// address, see Ranges.Holds. The user that a container runs as is not considered.
+//
+// Source: tools/istio-iptables/pkg/capture/run.go of istio/istio.
+func Captures(pod *document.Node, config surroundings.Mesh, port int, address netip.Addr, external bool) (Answer, *document.Node) {
+	mode, node := FindSidecar(pod).Interception()
+	if mode == "" {
+		defaults := ProxyDefaults(config)
+		mode, node = defaults.Interception(), pod
+	}
+	if mode == "NONE" {
+		return No, node
+	}
+	if bypass := OutboundBypass(pod, port); bypass != nil {
+		return No, bypass
+	}
+	excluded, included := excludeDestination.of(pod), includeDestination.of(pod)
+	var exclusions, inclusions Ranges
+	exclusions.Add(excluded.Text())
+	answer := Not(exclusions.Holds(address, external))
+	if answer == No || included == nil || lists(includeOutbound.of(pod), port) {
+		return answer, excluded
+	}
+	inclusions.Add(included.Text())
+	if holds := inclusions.Holds(address, external); holds != Yes {
+		return holds, included
+	}
+	return answer, excluded
 }

@@ -169,3 +169,9 @@ func (s Sidecar) Version() string {
 		return found[1] + found[2]
 	}
 }
+
+// IsInjected reports whether a container is Istio's proxy or Sluice's gate rather than an application.
+func IsInjected(container *document.Node) bool {
+	name := container.Get("name").Text()
+	return name == SidecarName || name == GateContainer
+}

@@ -16,10 +16,15 @@ import (
 // The failures that connection rules report. Other failures, and TLS between the pods of one
 // workload, are covered by the rules for pods and Services.
 var (
-	byPolicy = []verdict.Code{verdict.LinkDenied, verdict.LinkNotAllowed}
+	byPolicy = []verdict.Code{verdict.LinkDenied, verdict.LinkNotAllowed, verdict.LinkNetworkPolicy}
 	byTLS    = []verdict.Code{verdict.LinkNoSidecar, verdict.LinkPlainToStrict, verdict.LinkTLSDisabled, verdict.LinkBypassed}
 	// byAddress applies only to clients in the cluster.
 	byAddress = []verdict.Code{verdict.LinkOutside, verdict.LinkNoPort, verdict.LinkNotListening, verdict.LinkReserved}
+	// byConfig applies only to clients that are not part of the cluster.
+	byConfig = []verdict.Code{
+		verdict.LinkIdentityRejected, verdict.LinkNoClusterDNS, verdict.LinkNoEndpoints, verdict.LinkNoRecord, verdict.LinkNoRoute,
+		verdict.LinkNoService, verdict.LinkSharedEntry, verdict.LinkWrongProtocol,
+	}
 )
 
 // BlockedConnections maps clients to their connections that are certain to fail or that rely on
@@ -31,27 +36,61 @@ type BlockedConnections map[verdict.Object][]*objects.Connection
 // returns the blocked ones.
 func (n *Network) Endings(ctx context.Context) BlockedConnections {
 	all := &blockedCollector{BlockedConnections{}, map[blockedKey]*objects.Connection{}}
-	record := func(member *Member, to Address, one *links.Connection) {
-		if hop := reportableHop(member, one); hop != nil {
-			home := facts.Home{Object: surroundings.Object{Root: member.In.Root}, Name: member.Named()}
-			all.add(&objects.Connection{Home: home, Connection: one, Missing: n.missingRuleFact(ctx, member, to, one)}, hop)
-		}
-	}
 	for _, member := range n.Members {
-		if !member.underReview {
-			continue
+		if ctx.Err() != nil {
+			return nil
 		}
-		for _, to := range n.configuredAddresses(ctx, member) {
-			one := n.follow(ctx, member, to)
-			record(member, to, one)
-			if one.Next != nil && one.Answer != mesh.No {
-				record(member, to, one.Next)
-			}
+		if member.underReview && !member.patched {
+			n.addBlocked(ctx, all, member)
 		}
 	}
 	n.addBlockedStrimzi(ctx, all)
 	n.addBlockedIngress(ctx, all.BlockedConnections)
 	return all.BlockedConnections
+}
+
+// addBlocked adds the blocked connections to the addresses in a member's config.
+func (n *Network) addBlocked(ctx context.Context, all *blockedCollector, member *Member) {
+	record := func(to Address, one *links.Connection, depends objects.Dependency) {
+		hop := reportableHop(member, one)
+		if hop == nil {
+			return
+		}
+		found := &objects.Connection{
+			Home: facts.Home{Object: surroundings.Object{Root: member.In.Root}, Name: member.Named()}, Connection: one,
+			Missing: n.missingRuleFact(ctx, member, to, one), DependsOn: depends,
+		}
+		if hop.Code == verdict.LinkNetworkPolicy && !member.isApplication() {
+			found.Kind = objects.NodeClient
+		}
+		all.add(found, hop)
+	}
+	addresses := n.configuredAddresses(ctx, member, true)
+	traced := make([]*links.Connection, len(addresses))
+	for i, to := range addresses {
+		traced[i] = n.follow(ctx, n.failures, member, to)
+	}
+	for i, one := range traced {
+		switch to := addresses[i]; {
+		case member.onlyAdvertises(one), isSpare(one, traced):
+		case one.Answer == mesh.Unknown && n.extent == Part && member.server != nil && len(member.server.Ports) > 0 && one.DependsOnPolicies():
+			if whole := n.follow(ctx, n.whole, member, to); objects.Ending(whole) != nil && objects.Ending(whole).Code == verdict.LinkNetworkPolicy {
+				record(to, whole, objects.OnPolicies)
+			}
+		default:
+			record(to, one, "")
+			if one.Next != nil && one.Answer != mesh.No {
+				record(to, one.Next, "")
+			}
+		}
+	}
+}
+
+// isSpare reports whether a bootstrap address fails to resolve while another of the list does not.
+// A client only needs one.
+func isSpare(c *links.Connection, all []*links.Connection) bool {
+	unresolved := func(c *links.Connection) bool { return c.Hops[0].Answer == mesh.No }
+	return unresolved(c) && slices.ContainsFunc(all, func(other *links.Connection) bool { return other.Protocol == c.Protocol && !unresolved(other) })
 }
 
 // blockedCollector builds BlockedConnections, merging connections with the same cause and fix.
@@ -75,7 +114,10 @@ func (e *blockedCollector) add(found *objects.Connection, hop *links.Hop) {
 		key.missing = found.Missing.Text
 	}
 	if found.Kind != objects.OtherClient {
-		key.fix, key.server = found.Fix, found.Server.Object
+		key.fix = found.Fix
+		if found.Server != nil {
+			key.server = found.Server.Object
+		}
 	}
 	if before := e.first[key]; before != nil && (key.at != nil || found.Kind != objects.OtherClient) {
 		if before.Name != found.Name {
@@ -90,15 +132,16 @@ func (e *blockedCollector) add(found *objects.Connection, hop *links.Hop) {
 // reportableHop returns the hop that a rule should report for a connection to Kafka or ZooKeeper:
 // where it fails, or the port that relies on protocol detection. It returns nil if there is none.
 func reportableHop(from *Member, c *links.Connection) *links.Hop {
-	if c.Server == nil || len(c.Server.Ports) == 0 {
-		return nil
-	}
 	failed := objects.Ending(c)
 	switch {
+	case c.Protocol == links.OtherProtocol && (c.Server == nil || len(c.Server.Ports) == 0):
+		return nil
 	case failed == nil:
 		return c.Guessed()
-	case c.Next != nil && len(c.Unruled) == 0: // the server's rules cover failures at the advertised address
-		return nil
+	case from.isApplication() && slices.Contains(byConfig, failed.Code):
+		return failed
+	case c.Next != nil && len(c.Unruled) == 0 && (slices.Contains(byTLS, failed.Code) || !from.isApplication()):
+		return nil // the server's rules cover these failures at the advertised address
 	case slices.Contains(byPolicy, failed.Code), slices.Contains(byAddress, failed.Code), slices.Contains(byTLS, failed.Code) && c.Server.End != from.End:
 		return failed
 	default:

@@ -3,6 +3,7 @@ package pipeline
 import (
 	"context"
 	"fmt"
+	"net/netip"
 	"strings"
 
 	"github.com/sluice-dev/sluice/facts/objects"
@@ -67,6 +68,28 @@ type ClientIdentity struct {
 
 // Arrive returns a client's identity on a listener. users lists the known KafkaUsers.
 func Arrive(client *Client, listener *pods.ClientListener, users []*objects.ACLSource) ClientIdentity {
+	found := arrive(client, listener, users)
+	if listener.By != pods.KnownByMesh || found.Refused {
+		return found
+	}
+	port := listener.Port
+	for _, address := range listener.Addresses {
+		if client.Names(address.Namespace, address.Service, address.Port) {
+			port = address.Port
+		}
+	}
+	switch capture := client.Captured(surroundings.Mesh{}, nil, port, netip.Addr{}, false); capture.Answer {
+	case mesh.No:
+		return ClientIdentity{Refused: true, Fix: capture.Fix, Because: fmt.Sprintf("listener %s uses mesh identity, but %s", listener.Listener, capture.Because)}
+	case mesh.Unknown:
+		return ClientIdentity{Because: capture.Because}
+	default:
+		return found
+	}
+}
+
+// arrive is like Arrive for a connection that is known to pass through the client's sidecar, if it has one.
+func arrive(client *Client, listener *pods.ClientListener, users []*objects.ACLSource) ClientIdentity {
 	switch listener.By {
 	case pods.KnownByMesh:
 		return meshIdentity(client, listener)

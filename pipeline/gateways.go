@@ -32,7 +32,7 @@ func (n *Network) ends() []*links.End {
 // Enter traces a connection from outside the cluster to a gateway's host and port.
 func (n *Network) Enter(ctx context.Context, host string, port int) *Connection {
 	if path := links.Choose(links.WaysBy(ctx, n.state, n.routes), host, port); path != nil {
-		return &Connection{Connection: path.Follow(ctx, n.state, host, n.ends(), n.servers)}
+		return &Connection{Connection: n.tracer.Enter(ctx, path, host, n.ends())}
 	}
 	return &Connection{Connection: links.Astray(host, port)}
 }
@@ -45,7 +45,7 @@ func (n *Network) Entering(ctx context.Context) (all []*Connection) {
 			if i > 0 && links.Choose(paths, host, path.Port) != path {
 				continue // another Gateway server handles this hostname
 			}
-			if one := path.Follow(ctx, n.state, host, ends, n.servers); one.Server != nil && len(one.Server.Ports) > 0 {
+			if one := n.tracer.Enter(ctx, path, host, ends); one.Server != nil && len(one.Server.Ports) > 0 {
 				all = append(all, &Connection{Connection: one})
 			}
 		}

@@ -6,38 +6,85 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
-// server returns an object's pods with their listening ports, after admission unless SkipMutators
-// is set. It returns nil for an object without pods.
-func (p *Pipeline) server(ctx context.Context, request Request) (server *links.Server, err error) {
-	end := links.NewEnd(ctx, surroundings.Object{Root: request.Root, Document: request.Document}, request.Namespace, p.surroundings)
-	if end == nil {
-		return nil, nil
+// server returns the pods at an end with their listening ports, after admission unless SkipMutators
+// is set. w is the recognized workload, or nil.
+func (p *Pipeline) server(ctx context.Context, request Request, end *links.End, w *workload.Workload) (*links.Server, error) {
+	server := &links.Server{End: end}
+	replicas := request.Replicas
+	if replicas == nil {
+		replicas = workload.Replicas(request.Root)
 	}
-	server = &links.Server{End: end}
-	w, state, err := p.admitted(ctx, request)
+	if w != nil && slices.ContainsFunc(w.Processes, func(one *workload.Process) bool { return one.Role.Serves() }) {
+		server.Replicas = []links.Replica{} // other servers are often scaled up from zero
+	}
+	for _, replica := range replicas {
+		server.Replicas = append(server.Replicas, links.Replica{Replica: replica})
+	}
+	if w == nil {
+		return server, nil
+	}
+	w, state, err := p.admit(ctx, request, w)
 	if w == nil || err != nil {
 		return server, err
 	}
 	surface := pods.Look(ctx, w, state)
-	for _, port := range surface.Ports {
-		listening := links.ListeningPort{Number: port.Number, Name: port.Listener, TLS: mesh.Unknown, Advertised: port.Advertised, AdvertisedAt: port.AdvertisedAt, Missed: port.Missed}
-		if port.TLSKnown {
-			listening.TLS = mesh.No
-			if port.TLS {
-				listening.TLS = mesh.Yes
-			}
-		}
-		server.Ports = append(server.Ports, listening)
+	for i := range surface.Ports {
+		server.Ports = append(server.Ports, listeningPort(w, &surface.Ports[i]))
 	}
 	server.Complete = len(surface.Ports) > 0 && !slices.ContainsFunc(surface.Ports, func(port pods.Port) bool { return !port.TLSKnown }) &&
-		len(w.Processes) == len(w.Pod.At("spec", "containers").Items())
+		len(w.Processes) == len(slices.DeleteFunc(slices.Clone(w.Pod.At("spec", "containers").Items()), mesh.IsInjected))
+	if broker := brokerOf(w); broker != nil {
+		// Nodes whose quorum is unknown, or on localhost, still share a cluster with their own workload.
+		server.Broker, server.Cluster = true, end.Object.Namespace+" "+broker.Cluster()
+		if broker.Cluster() == "" || broker.HasLocalQuorum() {
+			server.Cluster = workload.OwnerOf(request.Root).String() + " " + end.Object.Namespace
+		}
+		for i := range server.Replicas {
+			server.Replicas[i].Advertised = p.advertised(ctx, w, state, &server.Replicas[i].Replica, server.Ports)
+		}
+	}
 	return server, nil
+}
+
+func listeningPort(w *workload.Workload, port *pods.Port) links.ListeningPort {
+	listening := links.ListeningPort{
+		Number: port.Number, Name: port.Listener, TLS: mesh.Unknown, Advertised: port.Advertised, AdvertisedAt: port.AdvertisedAt, Missed: port.Missed,
+		Protocol: links.Kafka, SASL: port.SASL, Certificate: port.Certificate, Mechanisms: port.Mechanisms, Quorum: port.Quorum, ClientsOnly: port.ClientsOnly,
+		MeshIdentity: port.MeshIdentity, Labeled: w.Pod.At("metadata", "labels", identity.Label(port.Number)).Text() == identity.LabelValue, Loopback: port.Loopback,
+	}
+	if port.Process.Role == catalogue.ZooKeeper {
+		listening.Protocol = links.ZooKeeper
+	}
+	if port.TLSKnown {
+		listening.TLS = mesh.AnswerOf(port.TLS)
+	}
+	return listening
+}
+
+// advertised returns the addresses that one pod of a workload advertises, by port.
+func (p *Pipeline) advertised(ctx context.Context, w *workload.Workload, state surroundings.Surroundings, replica *workload.Replica, ports []links.ListeningPort) map[int]string {
+	namespace := w.Object.Namespace
+	var byName map[string]string
+	complete := false
+	if broker := brokerOf(p.catalogue.Recognise(ctx, replica.Apply(w.Root, namespace), namespace, state)); broker != nil {
+		byName, complete = broker.Advertised(replica.FQDN(namespace))
+	}
+	byPort := map[int]string{}
+	for i := range ports {
+		address, ok := byName[ports[i].Name]
+		if !ok && complete {
+			address = links.NotAdvertised
+		}
+		byPort[ports[i].Number] = address
+	}
+	return byPort
 }
 
 // admitted returns an object's workload after admission into a mesh, or nil if it runs neither
@@ -47,6 +94,11 @@ func (p *Pipeline) admitted(ctx context.Context, request Request) (*workload.Wor
 	if w == nil {
 		return nil, nil, nil
 	}
+	return p.admit(ctx, request, w)
+}
+
+// admit is like admitted for a workload that is already recognized.
+func (p *Pipeline) admit(ctx context.Context, request Request, w *workload.Workload) (*workload.Workload, surroundings.Surroundings, error) {
 	state := p.stateFor(ctx, w)
 	if request.SkipMutators {
 		return w, state, nil
@@ -58,6 +110,15 @@ func (p *Pipeline) admitted(ctx context.Context, request Request) (*workload.Wor
 	return p.catalogue.Recognise(ctx, admitted.Root, request.Namespace, state), state, nil
 }
 
-func runsBroker(w *workload.Workload) bool {
-	return w != nil && slices.ContainsFunc(w.Processes, func(one *workload.Process) bool { return one.Role == catalogue.Broker })
+// brokerOf returns the broker among a workload's processes, or nil. w may be nil.
+func brokerOf(w *workload.Workload) *workload.Process {
+	if w == nil {
+		return nil
+	}
+	if at := slices.IndexFunc(w.Processes, func(one *workload.Process) bool { return one.Role == catalogue.Broker }); at >= 0 {
+		return w.Processes[at]
+	}
+	return nil
 }
+
+func runsBroker(w *workload.Workload) bool { return brokerOf(w) != nil }

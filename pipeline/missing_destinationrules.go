@@ -17,8 +17,11 @@ import (
 func (n *Network) Unruled(ctx context.Context) (all []ObjectCompanions) {
 	seen := map[*links.Server]bool{}
 	for _, member := range n.Members {
+		if ctx.Err() != nil {
+			break
+		}
 		for _, to := range n.targets(ctx, member) {
-			one := n.follow(ctx, member, to)
+			one := n.follow(ctx, n.failures, member, to)
 			if one.Unruled == nil || seen[one.Server] || !n.isReviewed(one.Server.End) && !n.isReviewed(member.End) {
 				continue
 			}
@@ -65,7 +68,7 @@ func (n *Network) missingRules(ctx context.Context, from *Member, to Address, c 
 		}
 		missing = append(missing, one)
 	}
-	if links.Judge(ctx, surroundings.With(n.state, made...), from.End, to.Host, to.Port, n.servers).Answer == mesh.No {
+	if n.failures.In(surroundings.With(n.state, made...)).Trace(ctx, from.End, to, links.Usage{}).Answer == mesh.No {
 		return nil
 	}
 	return missing

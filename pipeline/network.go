@@ -3,13 +3,11 @@ package pipeline
 import (
 	"cmp"
 	"context"
-	"slices"
 
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/links"
-	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -26,6 +24,10 @@ type Network struct {
 	state    surroundings.Surroundings
 	pipeline *Pipeline
 	servers  []*links.Server
+	// tracer traces connections in state. failures does the same for the rules, and whole as if the
+	// visible policies were the only ones.
+	tracer, failures, whole *links.Tracer
+	listeners               map[*links.Server][]pods.ClientListener
 	// sources maps each server to the object it came from.
 	sources map[*links.Server]Request
 	users   []*objects.ACLSource
@@ -45,6 +47,10 @@ type Member struct {
 	// underReview is false for context. absent is true for pods that an operator has not created
 	// yet.
 	underReview, absent bool
+	// patched is true for a workload with a kustomize patch applied.
+	patched bool
+	// server holds the member's pods as a server, or is nil.
+	server *links.Server
 	// kind is its role in Strimzi's connections.
 	kind objects.ClientKind
 	// strimzi is a pointer, so that Member stays comparable. It is nil until a list is added to.
@@ -91,16 +97,6 @@ func (m *Member) Named() verdict.Object {
 	return m.Object
 }
 
-// Connection is a traced connection with the client's Kafka principal.
-type Connection struct {
-	*links.Connection
-	// Principal is the client's Kafka principal, or empty if it is unknown.
-	Principal string
-	// Rule is the rule that reports a failure of one of Strimzi's internal connections; empty for
-	// other connections.
-	Rule string
-}
-
 // Extent is how completely a set of objects describes the mesh.
 type Extent uint8
 
@@ -117,9 +113,12 @@ const (
 // Network builds the graph of clients and servers. requests are the objects under review, and
 // others are their context.
 func (p *Pipeline) Network(ctx context.Context, requests, others []Request, extent Extent) (*Network, error) {
-	n := &Network{pipeline: p, extent: extent, sources: map[*links.Server]Request{}, reviewed: map[verdict.Object]bool{}}
-	for i, request := range slices.Concat(requests, others) {
-		if err := n.add(ctx, request, i < len(requests)); err != nil {
+	n := &Network{
+		pipeline: p, extent: extent, sources: map[*links.Server]Request{}, reviewed: map[verdict.Object]bool{},
+		listeners: map[*links.Server][]pods.ClientListener{},
+	}
+	for _, one := range definitionsOf(requests, others) {
+		if err := cmp.Or(ctx.Err(), n.add(ctx, &one)); err != nil {
 			return nil, err
 		}
 	}
@@ -138,11 +137,27 @@ func (p *Pipeline) Network(ctx context.Context, requests, others []Request, exte
 		n.state = surroundings.Whole(n.state, surroundings.Absent)
 	}
 	n.state = surroundings.Replacing(n.state, made...)
+	n.useServers(n.servers)
 	return n, nil
 }
 
+// useServers creates the tracers.
+func (n *Network) useServers(servers []*links.Server) {
+	n.servers = servers
+	n.tracer = links.NewTracer(n.state, links.Topology{
+		Servers: servers, Entries: n.entries, Routes: n.routes, Live: n.extent == Running,
+		Reviewed: func(object surroundings.Object) bool {
+			name := workload.Identify(object.Root)
+			return name.Namespace == "" || n.reviewed[name] // an export names the namespace
+		},
+	})
+	n.failures, n.whole = n.tracer.In(n.state), n.tracer.In(surroundings.Whole(n.state, surroundings.Unknown))
+	n.failures.OnlyFailures, n.whole.OnlyFailures = true, true
+}
+
 // add adds one object to the network.
-func (n *Network) add(ctx context.Context, request Request, underReview bool) error {
+func (n *Network) add(ctx context.Context, one *definition) error {
+	request, underReview := one.Request, one.underReview
 	p, object := n.pipeline, surroundings.Object{Root: request.Root, Document: request.Document}
 	if underReview {
 		n.reviewed[nameIn(object, request.Namespace)] = true
@@ -157,7 +172,9 @@ func (n *Network) add(ctx context.Context, request Request, underReview bool) er
 	}
 	if scaler := p.scaler(ctx, request); scaler != nil {
 		scaler.underReview, n.Members = underReview, append(n.Members, scaler)
-		return nil
+		if surroundings.KindOf(request.Root) != surroundings.ScaledJob { // its jobs are clients too
+			return nil
+		}
 	}
 	if source := p.Grants(ctx, request); source != nil {
 		n.users = append(n.users, source)
@@ -166,16 +183,24 @@ func (n *Network) add(ctx context.Context, request Request, underReview bool) er
 		n.addModel(m, request, underReview)
 		return nil
 	}
-	server, err := p.server(ctx, request)
-	if server == nil || err != nil {
+	end := links.NewEnd(ctx, object, request.Namespace, p.surroundings)
+	if end == nil {
+		if client := p.otherClient(ctx, request); client != nil {
+			n.Members = append(n.Members, &Member{End: client.End, client: client, underReview: underReview})
+		}
+		return nil
+	}
+	w := p.catalogue.Recognise(ctx, request.Root, request.Namespace, p.surroundings)
+	server, err := p.server(ctx, request, end, w)
+	if err != nil {
 		return err
 	}
 	if n.extent == Running {
-		server.AsItRuns()
+		end.AsItRuns()
 	}
-	client := links.NewClient(ctx, server.End, p.catalogue.Recognise(ctx, request.Root, request.Namespace, p.surroundings), p.surroundings)
+	end.Doubt, server.Definition, server.Definitions = one.doubt, one.index, one.count
 	n.servers, n.sources[server] = append(n.servers, server), request
-	n.Members = append(n.Members, &Member{End: server.End, client: client, underReview: underReview})
+	n.Members = append(n.Members, &Member{End: end, client: links.NewClient(ctx, end, w, p.surroundings), server: server, underReview: underReview, patched: one.patched})
 	return nil
 }
 
@@ -184,92 +209,4 @@ func nameIn(object surroundings.Object, namespace string) verdict.Object {
 	name := workload.Identify(object.Root)
 	name.Namespace = cmp.Or(name.Namespace, namespace)
 	return name
-}
-
-// Connect traces a connection from a member to host and port, and determines the client's
-// principal.
-func (n *Network) Connect(ctx context.Context, from *Member, host string, port int) (*Connection, error) {
-	c := &Connection{Connection: n.follow(ctx, from, Address{Host: host, Port: port})}
-	if from.linkTo(c.Connection) != nil {
-		c.Rule = from.kind.Rule()
-	}
-	return c, n.authenticate(ctx, from, c)
-}
-
-func (n *Network) follow(ctx context.Context, from *Member, to Address) *links.Connection {
-	if beyond := links.Beyond(ctx, n.state, from.End, to.Host, to.Port, n.entries); beyond != nil {
-		return beyond
-	}
-	c := links.Judge(ctx, n.state, from.End, to.Host, to.Port, n.servers)
-	n.applyStrimzi(ctx, from, c)
-	return c
-}
-
-// authenticate sets the principal of a client that reaches the listener, or fails the connection if
-// the broker rejects it.
-func (n *Network) authenticate(ctx context.Context, from *Member, c *Connection) error {
-	if c.Server == nil || from.client == nil || c.Answer == mesh.No {
-		return nil
-	}
-	listeners, _, err := n.pipeline.Doors(ctx, n.sources[c.Server])
-	at := slices.IndexFunc(listeners, func(listener pods.ClientListener) bool { return listener.Port == c.Port })
-	if at < 0 {
-		return err
-	}
-	clientIdentity := Arrive(from.client, &listeners[at], n.users)
-	if c.Principal = clientIdentity.Principal; clientIdentity.Refused {
-		c.RejectAtListener(clientIdentity.Because, clientIdentity.Fix)
-	}
-	return nil
-}
-
-// Connections traces a member's connections to all Services in its configuration, and those that it
-// makes for Strimzi resources.
-func (n *Network) Connections(ctx context.Context, from *Member) (all []*Connection, err error) {
-	for _, to := range n.targets(ctx, from) {
-		one, err := n.Connect(ctx, from, to.Host, to.Port)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, one)
-	}
-	return all, nil
-}
-
-// targets returns the addresses that a member connects to. Strimzi's internal connections are
-// omitted if both sides are only context.
-func (n *Network) targets(ctx context.Context, from *Member) []Address {
-	if from.absent {
-		return nil
-	}
-	all := n.configuredAddresses(ctx, from)
-	for i := range from.strimziLinks() {
-		if d := &from.strimziLinks()[i]; from.underReview || n.reviewed[d.of.Object] {
-			all = append(all, d.Address)
-		}
-	}
-	return all
-}
-
-// configuredAddresses returns the Service addresses in a member's configuration, once per Service
-// and port.
-func (n *Network) configuredAddresses(ctx context.Context, from *Member) (all []Address) {
-	if from.client == nil {
-		return nil
-	}
-	type target struct {
-		namespace, service string
-		port               int
-	}
-	seen := map[target]bool{}
-	for _, address := range from.client.Dials {
-		host, known := mesh.ResolveHost(ctx, n.state, address.Host, from.Object.Namespace)
-		to := target{host.Namespace, host.Name, address.Port}
-		if known != surroundings.Found || seen[to] {
-			continue
-		}
-		seen[to] = true
-		all = append(all, address)
-	}
-	return all
 }

@@ -94,6 +94,8 @@ type Request struct {
 	Predict bool
 	// Zoneless is true if the webhook's own pod has no zone label.
 	Zoneless bool
+	// Replicas lists the running pods that the object stands for in a Network, if it is one of them.
+	Replicas []workload.Replica
 	// Summarise records the reason codes in an annotation. The object must be a pod.
 	Summarise bool
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
 )
 
 // managed is a Strimzi resource in a network.
@@ -50,9 +51,9 @@ func (n *Network) addModel(m *strimzi.Model, request Request, underReview bool) 
 	}
 }
 
-// addManaged adds the pods of a Strimzi resource, and returns the Services that it gets. Visible pods
+// addManaged adds the pods of a Strimzi resource, and returns the Services and NetworkPolicies that it gets. Visible pods
 // show whether they have a sidecar, and the resource shows what they listen on and connect to.
-func (n *Network) addManaged(ctx context.Context, m *managed) (services []surroundings.Object) {
+func (n *Network) addManaged(ctx context.Context, m *managed) []surroundings.Object {
 	state := n.pipeline.surroundings
 	var adopted []*strimzi.Group
 	var members []*Member
@@ -84,14 +85,17 @@ func (n *Network) addManaged(ctx context.Context, m *managed) (services []surrou
 	if at := slices.IndexFunc(groups, func(g *strimzi.Group) bool { return g.Broker || len(m.Nodes()) == 0 }); at >= 0 {
 		members[at].details().aliases = append(members[at].details().aliases, m.Object)
 	}
-	switch {
-	case m.ambiguous, n.extent == Running && len(adopted) > 0: // unknown, or the live Services are visible
+	switch policies := m.NetworkPolicies(ctx, state); {
+	case m.ambiguous, n.extent == Running && len(adopted) > 0: // unknown, or the live objects are visible
 		return nil
 	case n.extent != Running && n.reviewed[m.Object]:
-		// The operator will update the Services that the context still shows.
-		return slices.DeleteFunc(append(m.Services(), m.BrokerServices()...), func(service surroundings.Object) bool { return n.reviewed[nameIn(service, "")] })
+		// The operator will update the objects that the context still shows.
+		return slices.DeleteFunc(slices.Concat(m.Services(), m.BrokerServices(), policies), func(made surroundings.Object) bool { return n.reviewed[nameIn(made, "")] })
 	default:
-		return missingServices(ctx, m.Model, state)
+		return append(missingServices(ctx, m.Model, state), slices.DeleteFunc(policies, func(policy surroundings.Object) bool {
+			_, known := state.Object(ctx, surroundings.NetworkPolicy, m.Object.Namespace, policy.Root.At("metadata", "name").Text())
+			return known == surroundings.Found
+		})...)
 	}
 }
 
@@ -108,6 +112,11 @@ func (n *Network) enroll(ctx context.Context, m *managed, g *strimzi.Group, memb
 	state := n.pipeline.surroundings
 	member.details().aliases = append(member.details().aliases, g.Workload)
 	if server := strimzinet.Server(ctx, m.running, g, member.End, state); server != nil {
+		var running []workload.Replica
+		if n.extent == Running && member.server != nil {
+			running = n.sources[member.server].Replicas
+		}
+		server.Replicas = strimzinet.Replicas(m.running, g, running)
 		n.servers, n.sources[server] = append(n.servers, server), m.request
 	}
 	if len(m.Nodes()) == 0 {
@@ -185,7 +194,7 @@ func (n *Network) applyStrimzi(ctx context.Context, from *Member, c *links.Conne
 	switch d, failed := from.linkTo(c), objects.Ending(c); {
 	case d != nil && failed != nil:
 		c.Fix = strimzinet.Fix(ctx, c, failed, d.ports, n.state)
-	case at >= 0 && failed == nil && from.kind == objects.OtherClient && len(from.strimziLinks()) == 0 && from.client != nil:
+	case at >= 0 && (failed == nil || failed.Code == verdict.LinkNetworkPolicy) && from.kind == objects.OtherClient && len(from.strimziLinks()) == 0 && from.client != nil:
 		strimzinet.RejectForeign(n.managed[at].Model, from.client, c)
 	}
 }

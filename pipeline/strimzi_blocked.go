@@ -38,7 +38,7 @@ func (n *Network) addBlockedStrimzi(ctx context.Context, all *blockedCollector) 
 }
 
 func (n *Network) blockedLink(ctx context.Context, from *Member, d *strimziLink) *objects.Connection {
-	one := n.follow(ctx, from, d.Address)
+	one := n.follow(ctx, n.failures, from, d.Address)
 	switch hop := reportableHop(from, one); {
 	case hop != nil && hop.Code == verdict.LinkPlainToStrict && from.underReview && from.Sidecar() == mesh.No &&
 		strimzi.ReadOperator(from.In, "") != nil && len(d.of.StrictTargets(ctx, n.pipeline.surroundings)) > 0:
@@ -52,14 +52,14 @@ func (n *Network) blockedLink(ctx context.Context, from *Member, d *strimziLink)
 	case one.Answer != mesh.Unknown || n.extent != Part || from.kind == objects.OtherClient:
 		return nil
 	}
-	if one = n.followWhole(ctx, from, d.Address); objects.Ending(one) != nil && reportableHop(from, one) != nil {
+	if one = n.follow(ctx, n.whole, from, d.Address); objects.Ending(one) != nil && reportableHop(from, one) != nil {
 		return &objects.Connection{Connection: one, DependsOn: objects.OnPolicies}
 	}
 	return nil
 }
 
 func (n *Network) blockedStandIn(ctx context.Context, from *Member, d *strimziLink) *objects.Connection {
-	one := n.followWhole(ctx, from, d.Address)
+	one := n.follow(ctx, n.whole, from, d.Address)
 	at := slices.IndexFunc(one.Hops, func(hop links.Hop) bool { return surroundings.KindOf(hop.In.Root) == surroundings.AuthorizationPolicy })
 	switch {
 	case at < 0 || one.Hops[at].Answer == mesh.Yes:
@@ -78,7 +78,7 @@ func (n *Network) blockedStandIn(ctx context.Context, from *Member, d *strimziLi
 func (n *Network) withoutSidecar(ctx context.Context, from *Member, d *strimziLink) *objects.Connection {
 	outside, end := *from, *from.End
 	outside.End, end.Proxy = &end, mesh.Membership{Answer: mesh.No}
-	one := n.follow(ctx, &outside, d.Address)
+	one := n.follow(ctx, n.failures, &outside, d.Address)
 	if failed := objects.Ending(one); failed == nil || failed.Code != verdict.LinkPlainToStrict {
 		return nil
 	}
@@ -95,24 +95,19 @@ func (n *Network) withSidecars(ctx context.Context, from *Member, d *strimziLink
 		return &end
 	}
 	assumed, client := *n, *from
-	assumed.servers, client.End = nil, injected(*from.End)
+	client.End = injected(*from.End)
+	var servers []*links.Server
 	for _, server := range n.servers {
 		one := *server
 		one.End = injected(*server.End)
-		assumed.servers = append(assumed.servers, &one)
+		servers = append(servers, &one)
 	}
-	one := assumed.followWhole(ctx, &client, d.Address)
+	assumed.useServers(servers)
+	one := assumed.follow(ctx, assumed.whole, &client, d.Address)
 	if failed := objects.Ending(one); failed == nil || !slices.Contains(byPolicy, failed.Code) {
 		return nil
 	}
 	return &objects.Connection{Connection: one, DependsOn: objects.OnSidecars}
-}
-
-// followWhole traces a connection as if the visible policies were the only ones.
-func (n *Network) followWhole(ctx context.Context, from *Member, to Address) *links.Connection {
-	whole := *n
-	whole.state = surroundings.Whole(n.state, surroundings.Unknown)
-	return whole.follow(ctx, from, to)
 }
 
 // report attaches a finding to the first object under review that it concerns: the operator's own

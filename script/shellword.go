@@ -1,6 +1,7 @@
 package script
 
 import (
+	"strconv"
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
@@ -98,17 +99,18 @@ func (s *script) part(part syntax.WordPart, quoted bool) (value string, known bo
 	case *syntax.SglQuoted:
 		return part.Value, !part.Dollar
 	case *syntax.ParamExp:
-		if part.Excl || part.Length || part.Width || part.Index != nil || part.Slice != nil || part.Repl != nil || part.Names != 0 || part.Exp != nil {
+		switch {
+		case part.Excl || part.Length || part.Width || part.Index != nil || part.Slice != nil || part.Repl != nil || part.Names != 0:
 			return "", false
+		case part.Exp != nil:
+			return s.trim(part)
 		}
 		return s.lookUp(part.Param.Value)
 	case *syntax.CmdSubst:
-		// The kubelet expands $(NAME) if NAME is a container variable.
-		if len(part.Stmts) == 1 && !part.Backquotes {
-			if call, ok := part.Stmts[0].Cmd.(*syntax.CallExpr); ok && len(call.Args) == 1 && len(call.Assigns) == 0 {
-				return s.lookUp(call.Args[0].Lit())
-			}
-		}
+		return s.substitution(part)
+	case *syntax.ArithmExp:
+		number, ok := s.arithmetic(part.X)
+		return strconv.FormatInt(number, 10), ok
 	}
 	return "", false
 }

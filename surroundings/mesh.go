@@ -53,6 +53,8 @@ type Mesh struct {
 	TrustDomainAliases *document.Node
 	// Proxy is defaultConfig, the base for each pod's proxy config. It is nil if empty or unknown.
 	Proxy *document.Node
+	// Config is the whole mesh config. It is nil if that is empty or unknown, or if revisions differ.
+	Config *document.Node
 }
 
 // unknownMesh returns the Mesh to assume without a mesh config. The root namespace defaults to
@@ -72,6 +74,7 @@ func parseMesh(text, istiod string) (Mesh, error) {
 		TrustDomain:        cmp.Or(root.Get("trustDomain").Text(), DefaultTrustDomain),
 		TrustDomainAliases: root.Get("trustDomainAliases"),
 		Proxy:              root.Get("defaultConfig"),
+		Config:             root,
 	}
 	if mesh.Delivery, err = deliveryOf(root.Get("inboundTrafficPolicy")); err != nil {
 		err = fmt.Errorf("parsing the mesh config: %w", err)
@@ -118,6 +121,9 @@ func (m Mesh) merge(other Mesh) Mesh {
 	}
 	if m.Proxy == nil || other.Proxy == nil || !document.Equal(m.Proxy, other.Proxy) {
 		m.Proxy = nil
+	}
+	if m.Config == nil || other.Config == nil || !document.Equal(m.Config, other.Config) {
+		m.Config = nil
 	}
 	return m
 }

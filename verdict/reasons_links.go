@@ -6,19 +6,27 @@ const (
 	LinkGatewayTLS       Code = "link/gateway-tls"
 	LinkHTTP             Code = "link/http-port"
 	LinkIdentityRejected Code = "link/identity-rejected"
-	LinkNoService        Code = "link/no-such-service"
-	LinkNoSidecar        Code = "link/no-sidecar"
-	LinkNotAllowed       Code = "link/not-allowed"
-	LinkOneRoute         Code = "link/one-route"
 	LinkOutOfReach       Code = "link/listener-out-of-reach"
+	LinkNetworkPolicy    Code = "link/network-policy"
+	LinkNoClusterDNS     Code = "link/no-cluster-dns"
+	LinkNoEndpoints      Code = "link/no-endpoints"
+	LinkNoRecord         Code = "link/no-pod-record"
+	LinkNoRoute          Code = "link/no-route"
+	LinkNoSidecar        Code = "link/no-sidecar"
+	LinkNoService        Code = "link/no-such-service"
+	LinkNotAllowed       Code = "link/not-allowed"
 	LinkNotListening     Code = "link/not-listening"
+	LinkOneRoute         Code = "link/one-route"
 	LinkOutside          Code = "link/outside-of-mesh"
 	LinkPlainToStrict    Code = "link/plaintext-to-strict"
 	LinkBypassed         Code = "link/port-bypassed"
 	LinkNoPort           Code = "link/port-not-offered"
 	LinkReserved         Code = "link/reserved-port"
+	LinkSharedEntry      Code = "link/shared-service-entry"
 	LinkTLSDisabled      Code = "link/tls-disabled"
 	LinkAdvertised       Code = "link/useless-address"
+	LinkWrongBroker      Code = "link/wrong-broker"
+	LinkWrongProtocol    Code = "link/wrong-protocol"
 )
 
 // linkReasons are sorted by code.
@@ -59,10 +67,40 @@ var linkReasons = []Reason{
 		Do:    "Omit the host in listeners, as in CLIENTS://:9092, and put the hostname for clients in advertised.listeners.",
 	},
 	{
-		Code: LinkNoService, Outcome: OutcomeLink,
-		Title: "The hostname matches no Service",
-		Why:   "From the client's namespace, the hostname does not resolve to a Service. The client reports \"no resolvable bootstrap urls\" or an unknown host.",
-		Do:    "Use SERVICE.NAMESPACE, or include the Service's manifest.",
+		Code: LinkNetworkPolicy, Outcome: OutcomeLink,
+		Title: "A NetworkPolicy drops the connection",
+		Why: "Once a NetworkPolicy selects a pod for ingress or egress, only what a rule lists gets through. Rules name the pod's " +
+			"port, not the Service's. A client also needs egress to cluster DNS, and a sidecar needs egress to istiod on port " +
+			"15012. Packets are dropped, so the client times out.",
+		Do: "Add a rule for this peer and port. For Strimzi, add the client to the listener's networkPolicyPeers.",
+	},
+	{
+		Code: LinkNoClusterDNS, Outcome: OutcomeLink,
+		Title: "The client does not use cluster DNS",
+		Why: "A pod with dnsPolicy Default, or with hostNetwork and without ClusterFirstWithHostNet, asks its node's resolver, " +
+			"which knows no Services. The client reports an unknown host.",
+		Do: "Set dnsPolicy to ClusterFirst, or to ClusterFirstWithHostNet with hostNetwork.",
+	},
+	{
+		Code: LinkNoEndpoints, Outcome: OutcomeLink,
+		Title: "The Service has no endpoints for the port",
+		Why: "The Service's selector matches no pod, no pod is ready, or no container declares the named targetPort. The " +
+			"connection is refused, or the client's sidecar closes it.",
+		Do: "Correct the selector or the targetPort, or find out why the pods are not ready.",
+	},
+	{
+		Code: LinkNoRecord, Outcome: OutcomeLink,
+		Title: "The pod has no DNS record under this name",
+		Why: "A pod only has a record under the Service that its subdomain names, which for a StatefulSet is serviceName. The " +
+			"pods of a Deployment, and ordinals beyond replicas, have none. The client reports an unknown host.",
+		Do: "Use POD.SERVICE.NAMESPACE.svc with the StatefulSet's serviceName, and make that Service headless.",
+	},
+	{
+		Code: LinkNoRoute, Outcome: OutcomeLink,
+		Title: "A VirtualService routes the connection nowhere",
+		Why: "A tcp route names a host, port or subset that does not exist, or a subset that has no pods. The client's sidecar " +
+			"closes the connection.",
+		Do: "Correct the route's destination, or define the subset in a DestinationRule.",
 	},
 	{
 		Code: LinkNoSidecar, Outcome: OutcomeLink,
@@ -71,6 +109,12 @@ var linkReasons = []Reason{
 			"sidecar to terminate it. The server closes the connection, and clients report \"disconnected\" or " +
 			"\"terminated during authentication\".",
 		Do: "Add a DestinationRule with tls.mode DISABLE for these pods' Services, or inject sidecars into the pods.",
+	},
+	{
+		Code: LinkNoService, Outcome: OutcomeLink,
+		Title: "The hostname matches no Service",
+		Why:   "From the client's namespace, the hostname does not resolve to a Service. The client reports \"no resolvable bootstrap urls\" or an unknown host.",
+		Do:    "Use SERVICE.NAMESPACE, or include the Service's manifest.",
 	},
 	{
 		Code: LinkNotAllowed, Outcome: OutcomeLink,
@@ -128,6 +172,13 @@ var linkReasons = []Reason{
 		Do: "Connect to a port from spec.kafka.listeners.",
 	},
 	{
+		Code: LinkSharedEntry, Outcome: OutcomeLink,
+		Title: "A ServiceEntry sends all connections on the port to one host",
+		Why: "Without addresses and without the DNS proxy, a TCP ServiceEntry gets one listener for all destinations on its port. " +
+			"With resolution DNS or STATIC, one host then receives the connections for every broker.",
+		Do: "Set resolution: NONE, or protocol: TLS if the client uses TLS, so that the sidecar routes by SNI.",
+	},
+	{
 		Code: LinkTLSDisabled, Outcome: OutcomeLink,
 		Title: "The pods have mTLS disabled on the port",
 		Why:   "A PeerAuthentication that selects these pods is DISABLE, but client sidecars only follow namespace-wide and mesh-wide policies. The server receives mTLS and closes the connection.",
@@ -139,5 +190,19 @@ var linkReasons = []Reason{
 		Why: "After bootstrapping, a client connects to each broker's address from advertised.listeners. For this client, " +
 			"that address is localhost or a hostname that only resolves inside the cluster.",
 		Do: "Add a separate listener for these clients, with a reachable address in advertised.listeners.",
+	},
+	{
+		Code: LinkWrongBroker, Outcome: OutcomeLink,
+		Title: "An advertised address does not lead to its own broker",
+		Why: "A client must reach the leader of each partition. If a broker advertises a Service for all brokers, or another " +
+			"broker's address, requests fail with NOT_LEADER_OR_FOLLOWER and are retried until they time out.",
+		Do: "Advertise an address per broker, such as the pod's name under a headless Service.",
+	},
+	{
+		Code: LinkWrongProtocol, Outcome: OutcomeLink,
+		Title: "The client's security protocol does not match the listener",
+		Why: "A listener speaks one security protocol, accepts only the SASL mechanisms that it enables, and may require a client " +
+			"certificate. A controller listener serves no clients. The connection is closed during the handshake.",
+		Do: "Set security.protocol and sasl.mechanism as the listener requires, or connect to another listener.",
 	},
 }

@@ -15,3 +15,9 @@ func (p *Process) Cluster() string {
 	}
 	return ""
 }
+
+// HasLocalQuorum reports whether the node finds its quorum on localhost, so that other nodes with the
+// same config form clusters of their own.
+func (p *Process) HasLocalQuorum() bool {
+	return strings.Contains(p.Cluster(), "localhost:") || strings.Contains(p.Cluster(), "127.0.0.1:")
+}

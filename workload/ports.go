@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -17,15 +18,29 @@ func TargetPort(pod, port *document.Node) int {
 		return int(number)
 	}
 	if target.Text() != "" {
-		for _, container := range pod.At("spec", "containers").Items() {
-			if number := ContainerPort(container, target); number != 0 {
-				return number
-			}
-		}
-		return 0
+		return NamedPort(pod, target.Text(), cmp.Or(port.Get("protocol").Text(), "TCP"))
 	}
 	number, _ := port.Get("port").Int()
 	return int(number)
+}
+
+// NamedPort returns the port with that name and protocol in a pod's containers and native sidecars,
+// or 0.
+func NamedPort(pod *document.Node, name, protocol string) int {
+	for i, list := range []string{"containers", "initContainers"} {
+		for _, container := range pod.At("spec", list).Items() {
+			if i > 0 && container.Get("restartPolicy").Text() != "Always" {
+				continue
+			}
+			for _, declared := range container.Get("ports").Items() {
+				if declared.Get("name").Text() == name && cmp.Or(declared.Get("protocol").Text(), "TCP") == protocol {
+					number, _ := declared.Get("containerPort").Int()
+					return int(number)
+				}
+			}
+		}
+	}
+	return 0
 }
 
 // ContainerPort resolves a port number or name against a container. It returns 0 for a name that
@@ -43,10 +58,12 @@ func ContainerPort(container, port *document.Node) int {
 	return 0
 }
 
+// podIndexLabel holds the ordinal of a StatefulSet's pod.
+const podIndexLabel = "apps.kubernetes.io/pod-index"
+
 // ServesOne reports whether a Service selects a single pod of a StatefulSet, using a label that the
 // controller adds. labels are those of the template or of any pod in the set.
 func ServesOne(service surroundings.Object, set verdict.Object, labels *document.Node) bool {
-	const indexLabel = "apps.kubernetes.io/pod-index"
 	name := set.Name
 	if pod := labels.Get(PodNameLabel).Text(); pod != "" {
 		name = pod[:max(0, strings.LastIndexByte(pod, '-'))]
@@ -56,7 +73,7 @@ func ServesOne(service surroundings.Object, set verdict.Object, labels *document
 	one := false
 	for _, label := range service.Root.At("spec", "selector").Entries() {
 		switch {
-		case label.Key == PodNameLabel && IsPodOf(label.Text(), name), label.Key == indexLabel:
+		case label.Key == PodNameLabel && IsPodOf(label.Text(), name), label.Key == podIndexLabel:
 			one = true
 		case labels.Get(label.Key).Text() != label.Text():
 			return false

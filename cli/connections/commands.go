@@ -142,11 +142,11 @@ func (q *options) answerOne(ctx context.Context, network *pipeline.Network, name
 		all := []*pipeline.Connection{network.Enter(ctx, to.Host, to.Port)}
 		return q.exit(all, outcome, q.write(all, nil, true))
 	}
-	from, err := find(network.Members, named, q.Namespace)
+	members, err := find(network.Members, named, q.Namespace)
 	if err != nil {
 		return err
 	}
-	one, err := network.Connect(ctx, from, to.Host, to.Port)
+	one, from, err := network.ConnectAll(ctx, members, to.Host, to.Port)
 	if err != nil {
 		return err
 	}

@@ -13,8 +13,8 @@ import (
 )
 
 // find returns the workload that matches NAME, KIND/NAME or NAMESPACE/NAME. It fails unless there
-// is exactly one.
-func find(members []*pipeline.Member, named, namespace string) (*pipeline.Member, error) {
+// is exactly one, which may have several members.
+func find(members []*pipeline.Member, named, namespace string) ([]*pipeline.Member, error) {
 	first, name, both := strings.Cut(named, "/")
 	if !both {
 		first, name = "", named
@@ -30,15 +30,17 @@ func find(members []*pipeline.Member, named, namespace string) (*pipeline.Member
 			found = append(found, member)
 		}
 	}
-	switch len(found) {
+	var names []string
+	for _, member := range found {
+		if name := member.Named().String(); !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	switch len(names) {
 	case 0:
 		return nil, fmt.Errorf("workload %s not found", named)
 	case 1:
-		return found[0], nil
-	}
-	names := make([]string, len(found))
-	for i, member := range found {
-		names[i] = member.Named().String()
+		return found, nil
 	}
 	return nil, fmt.Errorf("%s is ambiguous: it matches %s; use KIND/NAME and --namespace", named, strings.Join(names, " or "))
 }

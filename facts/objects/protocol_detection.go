@@ -2,6 +2,7 @@ package objects
 
 import (
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -46,7 +47,7 @@ func (c *Connection) portPlace(field string) facts.Place {
 }
 
 func (c *Connection) serves() any {
-	if c.Server != nil && c.Server.SpeaksKafka(c.Port) {
+	if c.Protocol == links.Kafka {
 		return "kafka"
 	}
 	return "zookeeper"

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
@@ -65,6 +66,13 @@ type Port struct {
 	Advertised   string
 	AdvertisedAt script.Place
 	Missed       bool
+	// SASL and Certificate are whether a Kafka listener requires them of clients; empty means unknown.
+	// Mechanisms lists its SASL mechanisms in uppercase, separated by commas, if they are known.
+	SASL, Certificate mesh.Answer
+	Mechanisms        string
+	// MeshIdentity is true if the listener requires the identity header. Loopback is true if it is
+	// bound to a loopback address. ClientsOnly is true if nodes are known to use other listeners.
+	MeshIdentity, Loopback, ClientsOnly bool
 }
 
 // SelectingService is a Service that selects the pods.
@@ -153,9 +161,32 @@ func (p *pod) surfacePort(end *endpoint) Port {
 	port.Missed = slices.ContainsFunc(end.process.listeners(), func(listener workload.Listener) bool {
 		return listener.Name == end.listener && end.listener != "" && end.process.unreachableBinding(listener) != ""
 	})
+	if end.listener != "" {
+		end.process.describeListener(&port, end)
+	}
 	port.Bypass, _ = p.intercepted(end.port)
 	port.Outside, _ = p.exposure(end.port)
 	return port
+}
+
+// describeListener sets what a Kafka listener requires of its clients.
+func (p *process) describeListener(port *Port, end *endpoint) {
+	nodes := p.NodeListeners()
+	port.MeshIdentity, port.ClientsOnly = p.expectsHeader(end.listener), nodes != nil && !slices.Contains(nodes, end.listener)
+	port.Loopback = slices.ContainsFunc(p.listeners(), func(listener workload.Listener) bool {
+		return listener.Name == end.listener && workload.IsLoopback(listener.Host)
+	})
+	if !end.certain {
+		return
+	}
+	protocol := p.listenerConfig().protocols.Of(end.listener)
+	port.SASL, port.Certificate = mesh.AnswerOf(strings.HasPrefix(protocol, "SASL_")), mesh.No
+	if protocol == "SSL" && end.tls {
+		port.Certificate = p.requiresCertificate(end.listener)
+	}
+	if mechanisms := p.textFor(end.listener, "sasl.enabled.mechanisms"); mechanisms != string(mesh.Unknown) {
+		port.Mechanisms = strings.ToUpper(strings.ReplaceAll(mechanisms, " ", ""))
+	}
 }
 
 // isNodeOnly reports whether only cluster nodes use a listener, because mesh clients have another

@@ -1,10 +1,12 @@
 package strimzi
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/mesh"
 )
 
 // UsesMeshIdentity reports whether an item of spec.kafka.listeners names the plugin's SSL engine.
@@ -47,4 +49,34 @@ func ListenerNames(listeners []*document.Node) string {
 		return "listener " + names[0]
 	}
 	return "listeners " + strings.Join(names, ", ")
+}
+
+// Security is the part of Kafka's security config that an authentication block decides.
+type Security struct {
+	// SASL and Certificate are empty if the block does not determine them.
+	SASL, Certificate mesh.Answer
+	// Mechanisms are the SASL mechanisms, separated by commas, if they are known.
+	Mechanisms string
+}
+
+// SecurityOf reads the authentication of a listener or of a client such as KafkaConnect. It may be nil.
+func SecurityOf(authentication *document.Node) Security {
+	switch kind := authentication.Get("type").Text(); kind {
+	case "":
+		return Security{SASL: mesh.No, Certificate: mesh.No}
+	case "tls":
+		return Security{SASL: mesh.No, Certificate: mesh.Yes}
+	case "plain", "scram-sha-256", "scram-sha-512":
+		return Security{mesh.Yes, mesh.No, strings.ToUpper(kind)}
+	case "oauth":
+		if authentication.Get("enablePlain").IsTrue() {
+			return Security{mesh.Yes, mesh.No, "OAUTHBEARER,PLAIN"}
+		}
+		return Security{mesh.Yes, mesh.No, "OAUTHBEARER"}
+	case "custom":
+		mechanisms := cmp.Or(authentication.At("listenerConfig", "sasl.enabled.mechanisms"), authentication.At("config", "sasl.mechanism"))
+		return Security{SASL: mesh.AnswerOf(authentication.Get("sasl").IsTrue()), Mechanisms: strings.ToUpper(strings.ReplaceAll(mechanisms.Text(), " ", ""))}
+	default:
+		return Security{}
+	}
 }

@@ -14,6 +14,8 @@ type Upstream struct {
 	Bootstrap string
 	// User is the SASL user name, and Secret holds the password or the client certificate.
 	User, Secret string
+	// Node holds the settings for the cluster.
+	Node *document.Node
 }
 
 // Upstreams returns the clusters that a resource connects to; none for a Kafka resource.
@@ -42,7 +44,7 @@ func Upstreams(resource *document.Node) (all []Upstream) {
 		if secret == nil {
 			secret = authentication.At("passwordSecret", "secretName")
 		}
-		all = append(all, Upstream{cluster.Get("alias").Text(), cluster.Get("bootstrapServers").Text(), authentication.Get("username").Text(), secret.Text()})
+		all = append(all, Upstream{cluster.Get("alias").Text(), cluster.Get("bootstrapServers").Text(), authentication.Get("username").Text(), secret.Text(), cluster})
 	}
 	return all
 }

@@ -126,15 +126,11 @@ func (m *Model) zooKeeper() (all []Target) {
 
 // pods returns one pod of each group of a component that listens on a port.
 func (m *Model) pods(component Component, port int) (all []Target) {
-	service := m.Object.Name + headlessSuffix
-	if component == ZooKeeper {
-		service = m.Object.Name + zooKeeperNodesSuffix
-	}
 	for _, g := range m.Of(component) {
 		if !slices.ContainsFunc(m.Ports(g), func(open Port) bool { return open.Number == port }) {
 			continue
 		}
-		host := m.host(service)
+		host := m.host(m.Subdomain(g))
 		if len(g.IDs) > 0 {
 			host = g.PodName(g.IDs[0]) + "." + host
 		}

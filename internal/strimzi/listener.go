@@ -160,10 +160,18 @@ func (m *Model) Advertised(g *Group, l Listener) string {
 	} else if brokers := l.Node.At("configuration", "brokers").Items(); len(brokers) > 0 {
 		id, _ = brokers[0].Get("broker").Int()
 	}
+	if len(g.IDs) == 0 && l.AdvertisedHost(g, id) == "" {
+		return ""
+	}
+	return m.AdvertisedBy(g, l, id)
+}
+
+// AdvertisedBy is like Advertised for the broker with an ID.
+func (m *Model) AdvertisedBy(g *Group, l Listener, id int64) string {
 	host := l.AdvertisedHost(g, id)
 	switch {
 	case host != "":
-	case len(g.IDs) == 0 || !l.InCluster():
+	case !l.InCluster():
 		return ""
 	case l.Internal():
 		host = g.PodName(id) + "." + m.host(m.Object.Name+headlessSuffix)

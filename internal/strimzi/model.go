@@ -159,6 +159,27 @@ func (m *Model) Brokers() []*Group {
 // PodName returns the name of the group's pod with that ID.
 func (g *Group) PodName(id int64) string { return fmt.Sprintf("%s-%d", g.Workload.Name, id) }
 
+// Subdomain returns the headless Service under which the pods of a group have DNS records.
+func (m *Model) Subdomain(g *Group) string {
+	if g.Component == ZooKeeper {
+		return m.Object.Name + zooKeeperNodesSuffix
+	}
+	return m.Object.Name + headlessSuffix
+}
+
+// Replicas returns the pods of a group of nodes or ZooKeeper servers whose IDs are known.
+func (m *Model) Replicas(g *Group) (all []workload.Replica) {
+	shared := slices.DeleteFunc(slices.Clone(g.Pod.At("metadata", "labels").Entries()), func(label *document.Node) bool {
+		return label.Key == podNameLabel || label.Key == workload.PodNameLabel
+	})
+	for _, id := range g.IDs {
+		name := g.PodName(id)
+		labels := append(slices.Clip(shared), text(podNameLabel, name), text(workload.PodNameLabel, name))
+		all = append(all, workload.Replica{Name: name, Hostname: name, Subdomain: m.Subdomain(g), Labels: document.View(labels...)})
+	}
+	return all
+}
+
 // HasPod reports whether a pod of that name can belong to the group.
 func (m *Model) HasPod(g *Group, name string) bool {
 	switch {

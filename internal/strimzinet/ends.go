@@ -3,12 +3,14 @@
 package strimzinet
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net"
 	"strconv"
 	"strings"
 
+	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -43,14 +45,23 @@ func Server(ctx context.Context, m *strimzi.Model, g *strimzi.Group, pods *links
 		end.Called = g.Workload.Name
 	}
 	server := &links.Server{End: &end, Complete: true, Config: m.Resource, HasPod: func(name string) bool { return m.HasPod(g, name) }}
+	if server.Broker = g.Broker; g.Broker {
+		server.Cluster = m.Object.String()
+	}
 	for _, port := range ports {
-		listening := links.ListeningPort{Number: port.Number, Name: port.Listener, TLS: mesh.No}
-		if port.TLS {
-			listening.TLS = mesh.Yes
+		listening := links.ListeningPort{Number: port.Number, Name: port.Listener, TLS: mesh.AnswerOf(port.TLS), Reserved: port.Declared == nil}
+		if g.Component == strimzi.ZooKeeper {
+			listening.Protocol = links.ZooKeeper
 		}
 		if l := port.Declared; l != nil {
+			security := strimzi.SecurityOf(l.Node.Get("authentication"))
+			listening.SASL, listening.Certificate, listening.Mechanisms = security.SASL, security.Certificate, security.Mechanisms
+			listening.MeshIdentity = strimzi.UsesMeshIdentity(l.Node)
+			listening.Labeled = g.Pod.At("metadata", "labels", identity.Label(l.Port)).Text() == identity.LabelValue
 			listening.Advertised, listening.AdvertisedAt = m.Advertised(g, *l), script.At(l.Node)
 			listening.Inside = l.InCluster() && len(l.AdvertisedHosts()) == 0
+		} else {
+			listening.Inside = true
 		}
 		server.Ports = append(server.Ports, listening)
 	}
@@ -63,6 +74,30 @@ func Server(ctx context.Context, m *strimzi.Model, g *strimzi.Group, pods *links
 	return server
 }
 
+// Replicas returns the pods of a group of nodes or ZooKeeper servers, or nil if their IDs are
+// unknown. running holds them if they are running.
+func Replicas(m *strimzi.Model, g *strimzi.Group, running []workload.Replica) (all []links.Replica) {
+	if running == nil && !g.Assumed {
+		running = m.Replicas(g)
+	}
+	for _, pod := range running {
+		one := links.Replica{Replica: pod, Advertised: map[int]string{}}
+		id, _ := strconv.ParseInt(pod.Name[strings.LastIndexByte(pod.Name, '-')+1:], 10, 64)
+		if one.Hostname == "" {
+			one.Hostname, one.Subdomain = pod.Name, m.Subdomain(g)
+		}
+		for _, port := range m.Ports(g) {
+			listener := strimzi.Listener{Type: "internal", Port: port.Number}
+			if port.Declared != nil {
+				listener = *port.Declared
+			}
+			one.Advertised[port.Number] = m.AdvertisedBy(g, listener, id)
+		}
+		all = append(all, one)
+	}
+	return all
+}
+
 // Client returns Connect, MirrorMaker 2 or the bridge as a client of the clusters that its resource names.
 func Client(ctx context.Context, m *strimzi.Model, end *links.End, state surroundings.Surroundings) *links.Client {
 	upstreams := strimzi.Upstreams(m.Resource.Root)
@@ -73,6 +108,14 @@ func Client(ctx context.Context, m *strimzi.Model, end *links.End, state surroun
 	client := links.NewAsking(ctx, end, strings.Join(servers, ","), state)
 	client.Secrets = map[string]bool{}
 	for _, upstream := range upstreams {
+		security := strimzi.SecurityOf(upstream.Node.Get("authentication"))
+		usage := links.Usage{Protocol: links.Kafka, Security: links.Security{
+			TLS: mesh.AnswerOf(upstream.Node.Get("tls") != nil), SASL: security.SASL, Certificate: security.Certificate, Mechanism: security.Mechanisms,
+			In: m.Resource, At: script.At(cmp.Or(upstream.Node.Get("authentication"), upstream.Node.Get("tls"), upstream.Node.Get("bootstrapServers"))),
+		}}
+		for _, address := range links.NewAsking(ctx, end, upstream.Bootstrap, state).Dials {
+			client.SetUsage(address, usage)
+		}
 		if upstream.User != "" {
 			client.Logins = append(client.Logins, upstream.User)
 		}

@@ -1,0 +1,66 @@
+package netpol
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
+)
+
+// MaySelect reports whether a policy of one of surroundings.ForeignPolicyKinds may apply to a pod.
+// It is false only if the policy's selector certainly does not match.
+func MaySelect(policy *document.Node, pod *Peer) bool {
+	spec := policy.Get("spec")
+	switch kind := surroundings.KindOf(policy); {
+	case kind.Group == surroundings.CiliumPolicy.Group:
+		rules := append(slices.Clone(policy.Get("specs").Items()), spec)
+		return slices.ContainsFunc(rules, func(rule *document.Node) bool { return ciliumMaySelect(rule, pod) })
+	case kind.Group == surroundings.AdminPolicy.Group:
+		subject := spec.Get("subject")
+		return mesh.All(pod.NamespaceLabels.Match(subject.Get("namespaces")), pod.NamespaceLabels.Match(subject.At("pods", "namespaceSelector")),
+			pod.Labels.Match(subject.At("pods", "podSelector"))) != mesh.No
+	default:
+		return calicoMaySelect(spec.Get("selector").Text(), pod.Labels) && calicoMaySelect(spec.Get("namespaceSelector").Text(), pod.NamespaceLabels)
+	}
+}
+
+func ciliumMaySelect(rule *document.Node, pod *Peer) bool {
+	selector := rule.Get("endpointSelector")
+	if selector == nil {
+		return rule.Get("nodeSelector") != nil && pod.HostNetwork
+	}
+	for _, required := range selector.Get("matchLabels").Entries() {
+		// A key may name its source, and Cilium adds labels of its own to each pod.
+		key := strings.TrimPrefix(strings.TrimPrefix(required.Key, "k8s:"), "any:")
+		switch {
+		case key == "io.kubernetes.pod.namespace" && pod.Namespace != "" && pod.Namespace != required.Value:
+			return false
+		case strings.Contains(key, ":"), strings.HasPrefix(key, "io.cilium."), strings.HasPrefix(key, "io.kubernetes."):
+		case pod.Labels.meets(key, "In", []string{required.Value}) == mesh.No:
+			return false
+		}
+	}
+	return true
+}
+
+// calicoTerm matches the two most common terms of Calico's selectors: KEY == 'VALUE' and has(KEY).
+var calicoTerm = regexp.MustCompile(`^\s*(?:([\w./-]+)\s*==\s*["']([^"']*)["']|has\(\s*([\w./-]+)\s*\))\s*$`)
+
+// calicoMaySelect evaluates a conjunction of simple terms, and assumes that any other selector matches.
+func calicoMaySelect(selector string, labels Labels) bool {
+	if strings.Contains(selector, "||") || strings.Contains(selector, "!") {
+		return true
+	}
+	for term := range strings.SplitSeq(selector, "&&") {
+		switch found := calicoTerm.FindStringSubmatch(term); {
+		case found == nil, strings.Contains(term, "projectcalico.org/"): // Calico adds those labels itself
+		case found[3] != "" && labels.meets(found[3], "Exists", nil) == mesh.No,
+			found[1] != "" && labels.meets(found[1], "In", found[2:3]) == mesh.No:
+			return false
+		}
+	}
+	return true
+}

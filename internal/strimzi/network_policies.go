@@ -1,0 +1,63 @@
+package strimzi
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/surroundings"
+)
+
+// NetworkPolicies returns the policies that the operator creates for the Kafka nodes and ZooKeeper
+// servers, without the rules for metrics and JMX. It returns none if a visible operator has turned
+// that off.
+//
+// Sources: generateNetworkPolicy in KafkaCluster.java, and in ZookeeperCluster.java of release 0.45,
+// of strimzi/strimzi-kafka-operator.
+func (m *Model) NetworkPolicies(ctx context.Context, around surroundings.Surroundings) (all []surroundings.Object) {
+	if len(m.Nodes()) == 0 || slices.ContainsFunc(Operators(ctx, around, m.Object.Namespace), func(o Operator) bool {
+		value, _ := o.variable("STRIMZI_NETWORK_POLICY_GENERATION")
+		return strings.EqualFold(value, "false")
+	}) {
+		return nil
+	}
+	operator := document.View(selectorOf("podSelector", text(kindLabel, OperatorLabels[kindLabel])), document.View().WithKey("namespaceSelector"))
+	pods := func(component Component) *document.Node {
+		return document.View(selectorOf("podSelector", text(NameLabel, m.name(component))))
+	}
+	rules := []*document.Node{
+		ingressRule(ControlPlanePort, pods(Node), operator),
+		ingressRule(ReplicationPort, operator, pods(Node), pods(EntityOperator), pods(Exporter), pods(CruiseControl)),
+		ingressRule(AgentPort, operator),
+	}
+	for _, l := range m.Listeners {
+		rules = append(rules, ingressRule(l.Port, l.Node.Get("networkPolicyPeers").Items()...))
+	}
+	all = append(all, m.networkPolicy(Node, rules...))
+	if len(m.Of(ZooKeeper)) > 0 {
+		all = append(all, m.networkPolicy(ZooKeeper,
+			ingressRule(followerPort, pods(ZooKeeper)), ingressRule(electionPort, pods(ZooKeeper)),
+			ingressRule(zooKeeperPort, pods(Node), pods(ZooKeeper), pods(EntityOperator), operator)))
+	}
+	return all
+}
+
+func selectorOf(key string, labels ...*document.Node) *document.Node {
+	return document.View(document.View(labels...).WithKey("matchLabels")).WithKey(key)
+}
+
+// listOf returns a sequence of nodes that stay part of their own trees.
+func listOf(key string, items ...*document.Node) *document.Node {
+	return &document.Node{Kind: document.Sequence, Key: key, Children: items}
+}
+
+func ingressRule(port int, peers ...*document.Node) *document.Node {
+	return document.View(listOf("ports", document.View(number("port", port))), listOf("from", peers...))
+}
+
+func (m *Model) networkPolicy(component Component, rules ...*document.Node) surroundings.Object {
+	metadata := document.View(text("name", m.Object.Name+"-network-policy-"+string(component)), text("namespace", m.Object.Namespace))
+	spec := document.View(selectorOf("podSelector", m.Selector(component).Entries()...), listOf("ingress", rules...))
+	return surroundings.Object{Root: document.View(text("apiVersion", "networking.k8s.io/v1"), text("kind", "NetworkPolicy"), metadata.WithKey("metadata"), spec.WithKey("spec"))}
+}

@@ -1,0 +1,204 @@
+package links
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// listener adds the hop for the process behind the port on each pod. It returns the first pod's
+// listener, which is nil if it is unknown.
+func (c *Connection) listener(ctx context.Context, to *destination) (listening *ListeningPort, ok bool) {
+	var worst outcome
+	for i, b := range to.pods {
+		one := c.checkListener(ctx, to, b, to.numbers[i], to.sent[i])
+		one.worsen(c.world.checkPod(b.End))
+		worst.worsen(one)
+	}
+	return to.pods[0].on(to.Number), c.record(worst)
+}
+
+func (c *Connection) checkListener(ctx context.Context, to *destination, b *backend, port int, sent OutboundDecision) outcome {
+	listening := b.on(port)
+	if listening == nil {
+		return c.checkUnlisted(to, b, port)
+	}
+	name := cmp.Or(listening.Name, strconv.Itoa(port))
+	failure := outcome{Hop: Hop{Answer: mesh.No, Code: verdict.LinkOutOfReach, Message: name, In: b.In, Node: b.Pod}, fix: "omit the host in listeners, as in CLIENTS://:9092"}
+	switch sidecar := c.withSidecar(b.pod).Proxy.Answer; {
+	case listening.Missed:
+		failure.because = b.displayName() + " binds to an address that istio-proxy does not forward to"
+		return failure
+	case listening.Loopback && (sidecar == mesh.No || c.world.state.Mesh(ctx).Delivery != surroundings.DeliveryLocalhost):
+		failure.because = fmt.Sprintf("%s binds listener %s to localhost", b.displayName(), name)
+		return failure
+	case listening.Quorum && c.Usage.Protocol != OtherProtocol && c.From.Object != b.Object:
+		failure.Code, failure.because = verdict.LinkWrongProtocol, fmt.Sprintf("port %d of %s is for its quorum, and does not serve clients", port, b.displayName())
+		failure.fix = "connect to a client port"
+		if at := slices.IndexFunc(b.Ports, func(other ListeningPort) bool { return !other.Quorum && other.protocol() == c.Usage.Protocol }); at >= 0 {
+			failure.fix = fmt.Sprintf("connect to port %d", b.Ports[at].Number)
+		}
+		return failure
+	case c.Usage.Protocol != OtherProtocol && listening.protocol() != OtherProtocol && c.Usage.Protocol != listening.protocol():
+		failure.Code, failure.fix = verdict.LinkWrongProtocol, "connect to a "+string(c.Usage.Protocol)+" server"
+		failure.because = fmt.Sprintf("the client expects %s, but %s serves %s on port %d", c.Usage.Protocol, b.displayName(), listening.protocol(), port)
+		return failure
+	case listening.protocol() != Kafka:
+		return outcome{Hop: Hop{Answer: mesh.Yes, Message: name}}
+	}
+	result := c.checkSecurity(b, listening, sent.Wire)
+	result.worsen(c.checkIdentity(ctx, b, listening, sent))
+	return result
+}
+
+// checkUnlisted decides a port that is not among the server's known ones.
+func (c *Connection) checkUnlisted(to *destination, b *backend, port int) outcome {
+	switch {
+	case b.Complete && !mentions(b.Pod, port):
+		return outcome{
+			Hop: Hop{
+				Answer: mesh.No, Code: verdict.LinkNotListening, In: to.Service.Service, Node: to.servicePort,
+				Message: "it listens on " + joinFunc(b.Ports, func(port ListeningPort) string { return strconv.Itoa(port.Number) }),
+			},
+			because: fmt.Sprintf("%s does not listen on port %d", b.displayName(), port),
+			fix:     fmt.Sprintf("fix the targetPort of Service %s, or the listeners of %s", to.Service.Name, b.displayName()),
+		}
+	case c.Usage.Protocol != OtherProtocol, len(b.Ports) > 0 && !b.Complete:
+		return unknown(fmt.Sprintf("the listeners of %s cannot be read from its manifest; use --probe", b.displayName()), b.In, b.Pod)
+	case to.servicePort == nil && !mentions(b.Pod, port):
+		return unknown(fmt.Sprintf("nothing shows that %s listens on port %d; declare it as a containerPort", b.displayName(), port), b.In, b.Pod)
+	default:
+		c.assume(fmt.Sprintf("%s listens on port %d", b.displayName(), port))
+		return outcome{Hop: Hop{Answer: mesh.Yes, Message: strconv.Itoa(port)}}
+	}
+}
+
+// mentions reports whether a number appears anywhere in a pod's spec, such as the port of a Java
+// agent.
+func mentions(pod *document.Node, number int) bool {
+	text := strconv.Itoa(number)
+	var search func(node *document.Node) bool
+	search = func(node *document.Node) bool {
+		if node == nil || node.Key == "image" || node.Key == "containerPort" {
+			return false
+		}
+		return strings.Contains(node.Text(), text) && slices.Contains(digits.FindAllString(node.Text(), -1), text) || slices.ContainsFunc(node.Children, search)
+	}
+	return search(pod.Get("spec"))
+}
+
+var digits = regexp.MustCompile(`\b[0-9]+\b`)
+
+// securityProtocol returns the name of a Kafka security protocol, or "" if a part is unknown.
+func securityProtocol(tls, sasl mesh.Answer) string {
+	return map[[2]mesh.Answer]string{
+		{mesh.No, mesh.No}: "PLAINTEXT", {mesh.Yes, mesh.No}: "SSL", {mesh.No, mesh.Yes}: "SASL_PLAINTEXT", {mesh.Yes, mesh.Yes}: "SASL_SSL",
+	}[[2]mesh.Answer{tls, sasl}]
+}
+
+func isCertain(answer mesh.Answer) bool { return answer == mesh.Yes || answer == mesh.No }
+
+// checkSecurity compares the client's security.protocol and SASL mechanism with the listener's.
+func (c *Connection) checkSecurity(b *backend, listening *ListeningPort, wire Wire) outcome {
+	client, tls := c.Usage.Security, listening.TLS
+	if wire == Originated && tls == mesh.Yes {
+		tls = mesh.No // the client's proxy adds it
+	}
+	name, required := cmp.Or(listening.Name, strconv.Itoa(listening.Number)), securityProtocol(tls, listening.SASL)
+	failure := outcome{Hop: Hop{Answer: mesh.No, Code: verdict.LinkWrongProtocol, Message: name, In: client.In, Node: cmp.Or(client.At.Node, client.In.Root), At: client.At}}
+	if required != "" {
+		failure.Message += " (" + required + ")"
+	}
+	differ := func(own, other mesh.Answer) bool { return isCertain(own) && isCertain(other) && own != other }
+	switch mechanisms := strings.Split(listening.Mechanisms, ","); {
+	case differ(client.TLS, tls), differ(client.SASL, listening.SASL):
+		failure.because = fmt.Sprintf("%s uses %s, but listener %s expects %s", c.From.displayName(), describeSecurity(client.TLS, client.SASL), name, describeSecurity(tls, listening.SASL))
+		if required != "" {
+			failure.fix = fmt.Sprintf("set security.protocol of %s to %s", c.From.displayName(), required)
+		}
+		if client.TLS == mesh.Yes && tls == mesh.No || client.SASL == mesh.Yes && listening.SASL == mesh.No {
+			failure.fix = strings.TrimSuffix("connect to a listener with "+describeSecurity(client.TLS, client.SASL)+", or "+failure.fix, ", or ")
+		}
+		return failure
+	case client.SASL == mesh.Yes && listening.SASL == mesh.Yes && client.Mechanism != "" && listening.Mechanisms != "" && !slices.Contains(mechanisms, client.Mechanism):
+		failure.because = fmt.Sprintf("%s uses the SASL mechanism %s, but listener %s enables only %s", c.From.displayName(), client.Mechanism, name, strings.Join(mechanisms, ", "))
+		failure.fix = fmt.Sprintf("set sasl.mechanism of %s to %s", c.From.displayName(), strings.Join(mechanisms, " or "))
+		return failure
+	case client.Certificate == mesh.No && listening.Certificate == mesh.Yes && tls == mesh.Yes:
+		failure.because, failure.fix = fmt.Sprintf("listener %s requires a client certificate, and %s has none", name, c.From.displayName()), "configure a keystore or TLS authentication for "+c.From.displayName()
+		return failure
+	case client.TLS == mesh.Unknown || client.SASL == mesh.Unknown:
+		return unknown(fmt.Sprintf("the client's security.protocol cannot be compared with listener %s: %s", failure.Message, client.Unread), client.In, client.At.Node)
+	case isCertain(client.TLS) && !isCertain(tls), isCertain(client.SASL) && !isCertain(listening.SASL):
+		return unknown(fmt.Sprintf("the security protocol of listener %s cannot be read from the manifest of %s; use --probe", name, b.displayName()), b.config(), b.config().Root)
+	}
+	c.assumeSecurity(listening, tls, failure.Message)
+	return outcome{Hop: Hop{Answer: mesh.Yes, Message: failure.Message}}
+}
+
+// assumeSecurity records what the client's config leaves open about a listener.
+func (c *Connection) assumeSecurity(listening *ListeningPort, tls mesh.Answer, name string) {
+	client := c.Usage.Security
+	switch {
+	case c.broker != nil || c.From.Object == c.Server.Object || listening.Reserved:
+		return
+	case client.TLS == "" || client.SASL == "":
+		c.assume("the client's security.protocol, which is not in its manifest, matches listener " + name)
+	case client.SASL == mesh.Yes && (client.Mechanism == "" || listening.Mechanisms == ""):
+		c.assume("the listener enables the client's SASL mechanism")
+	}
+	if tls == mesh.Yes || listening.SASL == mesh.Yes {
+		c.assume("passwords and certificates are valid")
+	}
+}
+
+func describeSecurity(tls, sasl mesh.Answer) string {
+	if protocol := securityProtocol(tls, sasl); protocol != "" {
+		return protocol
+	}
+	if isCertain(tls) {
+		return map[mesh.Answer]string{mesh.Yes: "TLS", mesh.No: "no TLS"}[tls]
+	}
+	return map[mesh.Answer]string{mesh.Yes: "SASL", mesh.No: "no SASL"}[sasl]
+}
+
+// checkIdentity checks that a listener with mesh identity gets the header that names the client.
+func (c *Connection) checkIdentity(ctx context.Context, b *backend, listening *ListeningPort, sent OutboundDecision) outcome {
+	if !listening.MeshIdentity {
+		return outcome{}
+	}
+	failure := outcome{Hop: Hop{Answer: mesh.No, Code: verdict.LinkIdentityRejected, Message: "mesh identity rejects the client", In: b.config(), Node: b.config().Root}}
+	uses, name := "listener "+listening.Name+" uses mesh identity, but ", identity.FilterName(listening.Number)
+	switch {
+	case !listening.Labeled:
+		failure.because, failure.fix = uses+"the pod lacks the label "+identity.Label(listening.Number), "let Sluice configure the pod, or add that label"
+	case sent.Wire == Unseen:
+		return unknown("depends on the TLS mode", surroundings.Object{}, nil)
+	case c.From.Sidecar() == mesh.No:
+		failure.because, failure.fix = uses+"the client has no sidecar", "inject a sidecar into the client"
+	case sent.Wire != Mutual:
+		failure.because, failure.fix = uses+"the client does not use Istio mTLS: "+sent.Because, c.identityFix(sent)
+	case slices.ContainsFunc(c.world.scopesOf(ctx, b.pod), func(namespace string) bool {
+		_, known := c.world.state.Object(ctx, surroundings.EnvoyFilter, namespace, name)
+		return known == surroundings.Found
+	}):
+		return outcome{}
+	case c.world.Live:
+		failure.because, failure.fix = uses+"EnvoyFilter "+name+" does not exist", fmt.Sprintf("add %d to identity.ports in Sluice's settings", listening.Number)
+		failure.doubt(c.gap(ctx, surroundings.EnvoyFilter, nil, c.world.scopesOf(ctx, b.pod)...))
+	default:
+		c.assume("Sluice's EnvoyFilter " + name + " is installed")
+		return outcome{}
+	}
+	return failure
+}

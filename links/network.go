@@ -1,0 +1,257 @@
+package links
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/internal/netpol"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// firewall holds the network policies that apply to a pod.
+type firewall struct {
+	peer            netpol.Peer
+	ingress, egress *netpol.Rules
+	// doubt is set if a policy that applies is not evaluated.
+	doubt outcome
+}
+
+func (t *Tracer) firewallOf(ctx context.Context, e *End) *firewall {
+	return cached(t.firewalls, podKey{e.Pod, e.Object.Namespace}, func() *firewall {
+		namespace := e.Object.Namespace
+		f := &firewall{peer: netpol.Peer{
+			Namespace: namespace, NamespaceLabels: t.namespaceLabels(ctx, namespace), HostNetwork: e.Pod.At("spec", "hostNetwork").IsTrue(),
+			Labels: netpol.Labels{Known: surroundings.Labels(e.labels()), Complete: e.Pod != nil}, IP: e.IP,
+		}}
+		selecting := filter(t.selecting(ctx, surroundings.NetworkPolicy, namespace, e.labels()), func(policy surroundings.Object) bool {
+			return f.peer.Labels.Match(policy.Root.At("spec", "podSelector")) == mesh.Yes && !f.peer.HostNetwork
+		})
+		f.ingress, f.egress = netpol.Prepare(selecting, namespace, netpol.Ingress), netpol.Prepare(selecting, namespace, netpol.Egress)
+		f.doubt = t.checkFields(selecting...)
+		if all, _ := t.state.Objects(ctx, surroundings.NetworkPolicy, namespace); e.Pod == nil && len(all) > 0 {
+			f.doubt = unknown(fmt.Sprintf("NetworkPolicy %s may select the pods of %s, which are not visible; add their manifest", nameOf(all[0]), e.displayName()), all[0], all[0].Root)
+		}
+		for _, kind := range surroundings.ForeignPolicyKinds {
+			policies, _ := t.state.Objects(ctx, kind, scopeOf(kind, namespace))
+			if at := slices.IndexFunc(policies, func(policy surroundings.Object) bool { return netpol.MaySelect(policy.Root, &f.peer) }); at >= 0 {
+				f.doubt = unknown(fmt.Sprintf("%s.%s %s may apply to %s, and is not evaluated; use --probe", kind.Name, kind.Group, nameOf(policies[at]), e.displayName()), policies[at], policies[at].Root)
+			}
+		}
+		return f
+	})
+}
+
+func scopeOf(kind surroundings.Kind, namespace string) string {
+	if kind.ClusterScoped() {
+		return ""
+	}
+	return namespace
+}
+
+// namespaceLabels returns the labels of a namespace, of which the name is always known.
+func (t *Tracer) namespaceLabels(ctx context.Context, name string) netpol.Labels {
+	return cached(t.namespaces, name, func() netpol.Labels {
+		if name == "" {
+			return netpol.Labels{}
+		}
+		labels := netpol.Labels{Known: map[string]string{netpol.NameLabel: name}}
+		found, known := t.state.Namespace(ctx, name)
+		gaps := t.state.gapsIn(ctx, surroundings.NamespaceKind, name)
+		labels.Complete = known == surroundings.Found && len(gaps) == 0
+		for key, value := range found.Labels {
+			if !slices.ContainsFunc(gaps, func(gap surroundings.Gap) bool { return !gap.Partial }) {
+				labels.Known[key] = value
+			}
+		}
+		return labels
+	})
+}
+
+// firewallDoubt returns unknown if the policies of a pod are not all read and evaluated.
+func (c *Connection) firewallDoubt(ctx context.Context, e *End) outcome {
+	f := c.world.firewallOf(ctx, e)
+	if f.doubt.Answer != "" {
+		return f.doubt
+	}
+	found := c.gap(ctx, surroundings.NetworkPolicy, e.selects(), e.Object.Namespace)
+	for _, kind := range c.world.unreadForeignKinds(ctx, e.Object.Namespace) {
+		found.worsen(c.gap(ctx, kind, func(version surroundings.Object) bool { return netpol.MaySelect(version.Root, &f.peer) }, scopeOf(kind, e.Object.Namespace)))
+	}
+	return found
+}
+
+// unreadForeignKinds returns the kinds of network policy, other than NetworkPolicy, that have gaps.
+func (t *Tracer) unreadForeignKinds(ctx context.Context, namespace string) []surroundings.Kind {
+	return cached(t.foreignGaps, namespace, func() []surroundings.Kind {
+		return filter(surroundings.ForeignPolicyKinds, func(kind surroundings.Kind) bool { return len(t.state.gapsIn(ctx, kind, scopeOf(kind, namespace))) > 0 })
+	})
+}
+
+// network adds the hop for the NetworkPolicies on both ends.
+func (c *Connection) network(ctx context.Context, to *destination) bool {
+	var out, in outcome
+	for i, b := range to.pods {
+		if b.Server.End.In.Root == c.From.In.Root && b.Object == c.From.Object && len(b.Replicas) == 1 {
+			continue // no policy applies between a pod and itself
+		}
+		server := c.world.firewallOf(ctx, b.pod)
+		peer, port := &server.peer, netpol.Port{Number: to.numbers[i], Protocol: "TCP", Pod: b.Pod}
+		out.worsen(c.allow(ctx, c.From, netpol.Egress, peer, port, b.displayName()))
+		one := c.allow(ctx, b.pod, netpol.Ingress, &c.world.firewallOf(ctx, c.From).peer, port, c.From.displayName())
+		one.worsen(c.checkControlPlane(ctx, c.withSidecar(b.pod)))
+		one.doubt(c.firewallDoubt(ctx, b.pod))
+		in.worsen(one)
+	}
+	result := c.egress(ctx, out, !to.byIP)
+	if result.Answer == mesh.Yes && in.Answer == mesh.Yes && result.Node != nil && in.Node != nil {
+		in.Message = result.Message + "; " + in.Message
+	}
+	if in.Answer == mesh.Yes && in.Node != nil && result.Answer == mesh.Yes {
+		result = in
+	}
+	result.worsen(in)
+	if result.Answer == mesh.No {
+		c.assume("the network plugin enforces NetworkPolicies")
+	}
+	return c.record(result)
+}
+
+// egress completes the result for the client's own policies with what it needs before it connects.
+func (c *Connection) egress(ctx context.Context, result outcome, byName bool) outcome {
+	result.worsen(outcome{Hop: Hop{Answer: mesh.Yes, Message: notIsolated}})
+	if byName && !c.From.gateway {
+		result.worsen(c.checkDNSEgress(ctx))
+	}
+	result.worsen(c.checkControlPlane(ctx, c.From))
+	result.doubt(c.firewallDoubt(ctx, c.From))
+	return result
+}
+
+const notIsolated = "no NetworkPolicy isolates either end"
+
+// allow evaluates a pod's policies in one direction. other names the peer.
+func (c *Connection) allow(ctx context.Context, e *End, direction netpol.Direction, peer *netpol.Peer, port netpol.Port, other string) outcome {
+	rules, from := c.world.firewallOf(ctx, e).egress, "to"
+	if direction == netpol.Ingress {
+		rules, from = c.world.firewallOf(ctx, e).ingress, "from"
+	}
+	decided := rules.Allow(peer, port)
+	result := outcome{Hop: Hop{Answer: decided.Answer, Message: notIsolated, In: decided.Policy, Node: decided.Node}}
+	if decided.Policy.Root == nil {
+		return result
+	}
+	c.assume(decided.Assumes)
+	label := "NetworkPolicy " + nameOf(decided.Policy)
+	switch decided.Answer {
+	case mesh.Yes:
+		result.Message = label + " allows " + direction.Rules
+	case mesh.Unknown:
+		result.Message = fmt.Sprintf("%s may allow %s %s %s: %s", label, direction.Rules, from, other, decided.Because)
+	case mesh.No:
+		if len(rules.Policies) > 1 {
+			label += fmt.Sprintf(" (and %d more)", len(rules.Policies)-1)
+		}
+		result.Code, result.Message = verdict.LinkNetworkPolicy, label
+		result.because = fmt.Sprintf("%s does not allow %s of %s %s %s on port %d", label, direction.Rules, e.displayName(), from, other, port.Number)
+		result.fix = describeGrant(e, direction, peer, port, decided.Policy)
+		if !c.world.state.isComplete(ctx, surroundings.NetworkPolicy, e.Object.Namespace) {
+			result.Answer, result.Code, result.Message = mesh.Unknown, "", result.because+"; another policy that is not visible may allow it"
+		}
+	}
+	return result
+}
+
+// identifyingLabels name an application, in order of preference.
+var identifyingLabels = []string{"strimzi.io/name", "k8s-app", "app", "app.kubernetes.io/name"}
+
+// describeGrant returns the narrowest rule that admits a peer.
+func describeGrant(e *End, direction netpol.Direction, peer *netpol.Peer, port netpol.Port, policy surroundings.Object) string {
+	who := "the hosts' address range"
+	if !peer.External {
+		who = "its pods"
+		if at := slices.IndexFunc(identifyingLabels, func(key string) bool { return peer.Labels.Known[key] != "" }); at >= 0 {
+			who = "pods with " + identifyingLabels[at] + "=" + peer.Labels.Known[identifyingLabels[at]]
+		}
+		if peer.Namespace != e.Object.Namespace {
+			who += " in namespace " + peer.Namespace
+		}
+	}
+	if peer.HostNetwork {
+		who = "the nodes' address range"
+	}
+	cluster := e.labels().Get("strimzi.io/cluster").Text()
+	if cluster != "" && direction == netpol.Ingress && strings.HasPrefix(policy.Root.At("metadata", "name").Text(), cluster+"-network-policy-") {
+		return fmt.Sprintf("add %s to networkPolicyPeers of the listener on port %d of Kafka %s", who, port.Number, cluster)
+	}
+	ports := fmt.Sprintf("%s port %d", port.Protocol, port.Number)
+	if port.Protocol == "UDP" {
+		ports = fmt.Sprintf("UDP and TCP port %d", port.Number)
+	}
+	if len(policy.Root.At("spec", "podSelector").Entries()) == 0 { // a rule there would apply to all pods
+		return fmt.Sprintf("add a NetworkPolicy that selects %s, with an %s rule for %s on %s", e.displayName(), direction.Rules, who, ports)
+	}
+	return fmt.Sprintf("add an %s rule for %s on %s to NetworkPolicy %s", direction.Rules, who, ports, nameOf(policy))
+}
+
+// infrastructure is a component of the cluster that pods depend on.
+type infrastructure struct {
+	name, namespace string
+	labels          map[string]string
+	port            netpol.Port
+}
+
+const dnsPort, istiodPort = 53, 15012
+
+// checkDNSEgress checks that the client can reach cluster DNS.
+func (c *Connection) checkDNSEgress(ctx context.Context) outcome {
+	if len(c.world.firewallOf(ctx, c.From).egress.Policies) == 0 {
+		return outcome{}
+	}
+	dns := infrastructure{"cluster DNS", "kube-system", map[string]string{"k8s-app": "kube-dns"}, netpol.Port{Number: dnsPort, Protocol: "UDP"}}
+	result := c.reach(ctx, c.From, dns)
+	if result.Answer == mesh.No && c.From.hasProxy() && c.world.capturesDNS(ctx, c.From) {
+		return unknown(result.because+", but its sidecar may answer the query; use --probe", result.In, result.Node)
+	}
+	return result
+}
+
+// checkControlPlane checks that a pod's sidecar can reach istiod.
+func (c *Connection) checkControlPlane(ctx context.Context, e *End) outcome {
+	if e.Sidecar() == mesh.No || len(c.world.firewallOf(ctx, e).egress.Policies) == 0 {
+		return outcome{}
+	}
+	istiod := infrastructure{"istiod", c.world.state.Mesh(ctx).RootNamespace, map[string]string{"app": "istiod", "istio": "pilot"}, netpol.Port{Number: istiodPort, Protocol: "TCP"}}
+	result := c.reach(ctx, e, istiod)
+	switch {
+	case result.Answer != mesh.No:
+		return result
+	case e.Sidecar() == mesh.Unknown:
+		return unknown(result.because+", and "+e.unknownSidecarReason(), result.In, result.Node)
+	case c.world.Live:
+		return unknown(result.because+", so its sidecar works only until it has to reconnect; "+result.fix, result.In, result.Node)
+	default:
+		result.because += ", so its sidecar cannot start"
+		return result
+	}
+}
+
+// reach evaluates a pod's egress to a component. It returns the zero outcome if that is allowed.
+// The component's labels and address differ between clusters, so a rule for its port counts.
+func (c *Connection) reach(ctx context.Context, e *End, to infrastructure) outcome {
+	peer := &netpol.Peer{Namespace: to.namespace, NamespaceLabels: c.world.namespaceLabels(ctx, to.namespace), Labels: netpol.Labels{Known: to.labels, Complete: true}}
+	result := c.allow(ctx, e, netpol.Egress, peer, to.port, to.name)
+	rules := c.world.firewallOf(ctx, e).egress
+	switch {
+	case result.Answer == mesh.Yes:
+		return outcome{}
+	case rules.Allow(peer, to.port).Answer == mesh.Unknown, rules.NamesPort(to.port):
+		c.assume(fmt.Sprintf("the egress rules of %s for port %d match %s", e.displayName(), to.port.Number, to.name))
+		return outcome{}
+	default:
+		return result
+	}
+}

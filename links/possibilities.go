@@ -1,0 +1,156 @@
+package links
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
+)
+
+// world is one way to answer the questions that the input leaves open, such as whether a namespace
+// has sidecar injection. A connection that has the same result in all worlds has that result.
+type world struct {
+	*Tracer
+	choices map[string]int
+	// open is the first question that a trace met and that choices does not answer.
+	open *question
+}
+
+// question is a fact with several possible values.
+type question struct {
+	// whether completes "the answer is the same", and identifies the question.
+	whether string
+	options int
+	// versions is set for an object with conflicting definitions in namespace.
+	versions  []surroundings.Object
+	namespace string
+}
+
+// choose returns the world's answer to a question. If it has none, the step has to answer unknown.
+func (w *world) choose(q question) (option int, decided bool) {
+	if option, decided = w.choices[q.whether]; !decided && w.open == nil {
+		w.open = &q
+	}
+	return option, decided
+}
+
+// with returns the world that also answers its open question.
+func (w *world) with(option int) *world {
+	q := w.open
+	next := &world{Tracer: w.Tracer, choices: map[string]int{q.whether: option}}
+	maps.Copy(next.choices, w.choices)
+	if q.versions != nil {
+		version := q.versions[option]
+		next.Tracer = cached(w.substitutions, version.Root, func() *Tracer {
+			return w.In(surroundings.Substituting(w.state.Surroundings, version, q.namespace))
+		})
+	}
+	return next
+}
+
+// maxWorlds bounds the traces for one connection. Beyond it the answer stays unknown.
+const maxWorlds = 128
+
+// explore traces a connection, and if open questions make it unknown, tries each of their answers.
+func (t *Tracer) explore(trace func(*world) *Connection) *Connection {
+	start := &world{Tracer: t}
+	undecided := trace(start)
+	if undecided.Answer != mesh.Unknown || start.open == nil {
+		return undecided
+	}
+	s := &search{trace: trace, onlyFailures: t.OnlyFailures}
+	if !s.visit(start) {
+		return undecided
+	}
+	if s.agreed.Answer != mesh.Unknown {
+		for _, whether := range s.asked {
+			s.agreed.assume("the answer is the same " + whether)
+		}
+	}
+	return s.agreed
+}
+
+// search visits all worlds until two of them disagree.
+type search struct {
+	trace        func(*world) *Connection
+	onlyFailures bool
+	visited      int
+	asked        []string
+	// agreed is the result in the first world.
+	agreed *Connection
+}
+
+func (s *search) visit(parent *world) (agree bool) {
+	if !slices.Contains(s.asked, parent.open.whether) {
+		s.asked = append(s.asked, parent.open.whether)
+	}
+	for option := range parent.open.options {
+		if s.visited++; s.visited > maxWorlds {
+			return false
+		}
+		w := parent.with(option)
+		c := s.trace(w)
+		switch {
+		case c.Answer == mesh.Unknown && w.open != nil:
+			if !s.visit(w) {
+				return false
+			}
+		case s.onlyFailures && c.Answer != mesh.No:
+			return false
+		case s.agreed == nil:
+			s.agreed = c
+		case s.agreed.Answer != c.Answer:
+			return false
+		default:
+			s.agreed.assume(c.Assumptions...)
+		}
+	}
+	return true
+}
+
+// withSidecar returns an end whose sidecar is decided by the world, if it is unknown.
+func (c *Connection) withSidecar(e *End) *End {
+	if e.Proxy.Answer != mesh.Unknown || e.ambient {
+		return e
+	}
+	whether := "whether or not " + e.displayName() + " has a sidecar"
+	if e.Pod != nil && e.labels().Get(mesh.InjectLabel) == nil && e.labels().Get(mesh.RevisionLabel) == nil {
+		whether = fmt.Sprintf("with and without sidecar injection in %s", displayNamespace(e.Object.Namespace))
+	}
+	option, decided := c.world.choose(question{whether: whether, options: 2})
+	if !decided {
+		return e
+	}
+	chosen := *e
+	chosen.Proxy.Answer = mesh.AnswerOf(option == 0)
+	return &chosen
+}
+
+func displayNamespace(name string) string {
+	if name == "" {
+		return "the manifests' namespace"
+	}
+	return "namespace " + name
+}
+
+// defined narrows pods to one definition of each workload. It returns the name of a workload whose
+// definition the world has not decided, if any.
+func (c *Connection) defined(pods []*backend) (chosen []*backend, undecided string) {
+	chosen = filter(pods, func(b *backend) bool {
+		if b.Definitions < 2 {
+			return true
+		}
+		option, decided := c.world.choose(question{whether: "for each definition of " + b.Object.String(), options: b.Definitions})
+		if !decided {
+			undecided = b.Object.String()
+		}
+		return option == b.Definition
+	})
+	return chosen, undecided
+}
+
+func ambiguous(name string) outcome {
+	return unknown("the files define "+name+" in several ways; pass one definition, or the output of kustomize build", surroundings.Object{}, nil)
+}

@@ -1,0 +1,97 @@
+package pipeline
+
+import (
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	"k8s.io/apimachinery/pkg/util/strategicpatch"
+
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// definition is one way in which the manifests define an object.
+type definition struct {
+	Request
+	underReview bool
+	// index is its position among the count definitions of the object.
+	index, count int
+	// patched is true if it is a base with a kustomize patch applied, and so is in no file.
+	patched bool
+	// doubt is set if a patch for it could not be applied.
+	doubt string
+}
+
+// maxDefinitions bounds the definitions of one object that are told apart.
+const maxDefinitions = 16
+
+// definitionsOf returns the distinct definitions of the objects. Those under review replace the
+// context's, and a partial definition is applied to each complete one as a strategic merge patch.
+func definitionsOf(requests, others []Request) (all []definition) {
+	var names []verdict.Object
+	byName := map[verdict.Object][]definition{}
+	for i, request := range slices.Concat(requests, others) {
+		name := nameIn(surroundings.Object{Root: request.Root}, request.Namespace)
+		name.APIVersion = surroundings.KindOf(request.Root).Group
+		one, before := definition{Request: request, underReview: i < len(requests)}, byName[name]
+		switch {
+		case len(before) == 0:
+			names = append(names, name)
+		case request.Root.At("metadata", "name") == nil:
+		case before[0].underReview != one.underReview, len(before) == maxDefinitions,
+			slices.ContainsFunc(before, func(other definition) bool { return document.Equal(other.Root, request.Root) }):
+			continue
+		}
+		byName[name] = append(before, one)
+	}
+	for _, name := range names {
+		versions := byName[name]
+		if len(versions) > 1 && versions[0].Root.At("metadata", "name") != nil {
+			versions = applyPatches(versions)
+			for i := range versions {
+				versions[i].index, versions[i].count = i, len(versions)
+			}
+		}
+		all = append(all, versions...)
+	}
+	return all
+}
+
+// patchSchemas gives the merge keys of the workloads.
+var patchSchemas = map[string]any{
+	"Deployment": appsv1.Deployment{}, "StatefulSet": appsv1.StatefulSet{}, "DaemonSet": appsv1.DaemonSet{}, "Job": batchv1.Job{}, "CronJob": batchv1.CronJob{},
+}
+
+func applyPatches(versions []definition) []definition {
+	schema, ok := patchSchemas[versions[0].Root.Get("kind").Text()]
+	hasSelector := slices.ContainsFunc(versions, func(one definition) bool { return one.Root.At("spec", "selector") != nil })
+	isPatch := func(one definition) bool {
+		w := workload.Outline(one.Root, "")
+		return w == nil || hasSelector && one.Root.At("spec", "selector") == nil || len(w.Pod.At("spec", "containers").Items()) == 0 ||
+			slices.ContainsFunc(w.Pod.At("spec", "containers").Items(), func(container *document.Node) bool { return container.Get("image") == nil })
+	}
+	bases := slices.DeleteFunc(slices.Clone(versions), isPatch)
+	if !ok || len(bases) == 0 {
+		return versions
+	}
+	all := slices.Clone(bases)
+	for _, patch := range versions {
+		for i := 0; i < len(bases) && isPatch(patch) && len(all) < maxDefinitions; i++ {
+			merged := bases[i]
+			text, err := strategicpatch.StrategicMergePatch(merged.Root.AppendJSON(nil), patch.Root.AppendJSON(nil), schema)
+			if err == nil {
+				merged.Root, err = document.ParseJSON(text)
+			}
+			if err != nil {
+				all[i].doubt = "a patch for " + workload.Identify(patch.Root).Name + " cannot be applied; pass the output of kustomize build instead"
+				continue
+			}
+			merged.Document, merged.patched = nil, true
+			all = append(all, merged)
+		}
+	}
+	return all
+}
