@@ -136,6 +136,9 @@ func (b *backend) selectedBy(service surroundings.Object) bool {
 // hasRecord reports whether cluster DNS has the name of a host for the pod.
 func (b *backend) hasRecord(host mesh.Host) bool {
 	switch {
+	case b.each && b.replica.Hostname == "" && b.Object.Kind == "StatefulSet":
+		// The controller sets both fields, so this pod's spec is abridged.
+		return b.replica.Name == host.Pod && surroundings.Headless(host.Service)
 	case b.each:
 		return b.replica.Hostname == host.Pod && b.replica.Subdomain == host.Name
 	case b.HasPod != nil:

@@ -157,6 +157,9 @@ func (c *Connection) allow(ctx context.Context, e *End, direction netpol.Directi
 		}
 		result.Code, result.Message = verdict.LinkNetworkPolicy, label
 		result.because = fmt.Sprintf("%s does not allow %s of %s %s %s on port %d", label, direction.Rules, e.displayName(), from, other, port.Number)
+		if other == e.displayName() {
+			result.because = fmt.Sprintf("%s does not allow %s between the pods of %s on port %d", label, direction.Rules, other, port.Number)
+		}
 		result.fix = describeGrant(e, direction, peer, port, decided.Policy)
 		if !c.world.state.isComplete(ctx, surroundings.NetworkPolicy, e.Object.Namespace) {
 			result.Answer, result.Code, result.Message = mesh.Unknown, "", result.because+"; another policy that is not visible may allow it"

@@ -128,6 +128,8 @@ func (c *Connection) unresolved(ctx context.Context, host string, port int, know
 	case elsewhere && namespace != "" && (c.broker != nil || c.world.state.isComplete(ctx, surroundings.Service, namespace) && c.isDescribed(ctx, namespace)):
 		c.assume(fmt.Sprintf("%s has no other Service of that name", displayNamespace(namespace)))
 		return failure
+	case c.Usage.Protocol != OtherProtocol && c.isMisnamed(ctx, host):
+		return failure
 	case c.broker != nil && c.siblingResolves(ctx) && c.world.state.isComplete(ctx, surroundings.Service, c.broker.Object.Namespace):
 		c.assume("the files have the Services of all brokers")
 		failure.fix = "add a Service for " + c.broker.podName()
@@ -137,6 +139,25 @@ func (c *Connection) unresolved(ctx context.Context, host string, port int, know
 	default:
 		return unknown(host+" is not a Service in these files; if it exists, add it with --context-file", surroundings.Object{}, nil)
 	}
+}
+
+// isMisnamed reports whether the name of a Service that is not among complete manifests is wrong
+// rather than defined elsewhere. That takes the Namespace, and also Kafka's own Services in it or a
+// Service of that name in Kafka's namespace.
+func (c *Connection) isMisnamed(ctx context.Context, host string) bool {
+	meanings := mesh.Meanings(host, c.From.Object.Namespace)
+	if len(meanings) == 0 {
+		return false
+	}
+	meant := meanings[len(meanings)-1]
+	if meant.Namespace == "" || !c.isDescribed(ctx, meant.Namespace) || !c.world.state.isComplete(ctx, surroundings.Service, meant.Namespace) ||
+		!slices.ContainsFunc(c.world.bootstrapServices(ctx), func(o offer) bool {
+			return o.protocol == c.Usage.Protocol && (o.Namespace == meant.Namespace || o.Name == meant.Name)
+		}) {
+		return false
+	}
+	c.assume("the files have all Services of namespace " + meant.Namespace)
+	return true
 }
 
 func (c *Connection) isDescribed(ctx context.Context, namespace string) bool {

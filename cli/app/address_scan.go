@@ -14,8 +14,14 @@ import (
 // whether tracing all connections is worthwhile.
 type addresses map[string]struct{}
 
+// brokerMark is among the addresses if the inputs set advertised.listeners.
+const brokerMark = ""
+
 // read adds the addresses found in data.
 func (a addresses) read(data []byte) {
+	if bytes.Contains(data, []byte("advertised.listeners")) || bytes.Contains(data, []byte("ADVERTISED_LISTENERS")) {
+		a[brokerMark] = struct{}{}
+	}
 	for at := 0; ; at++ {
 		next := bytes.IndexByte(data[at:], ':')
 		if next < 0 {
@@ -48,15 +54,16 @@ func isHostChar(c byte) bool {
 
 func isDigit(c byte) bool { return '0' <= c && c <= '9' }
 
-// hasUnknownPort reports whether an address names a Service that does not expose that port. Such a
-// connection fails regardless of policies.
-func (a addresses) hasUnknownPort(state *surroundings.Files) bool {
+// mayFail reports whether an address names a Service that does not expose that port, or any Service
+// if the inputs configure a broker. Such a connection can fail regardless of policies.
+func (a addresses) mayFail(state *surroundings.Files) bool {
+	_, hasBroker := a[brokerMark]
 	for address := range a {
 		host, number, _ := net.SplitHostPort(address)
 		port, _ := strconv.Atoi(number)
 		for _, candidate := range mesh.Meanings(host, "") {
 			if slices.ContainsFunc(state.Offers(candidate.Name), func(service surroundings.ServicePorts) bool {
-				return (candidate.Namespace == "" || candidate.Namespace == service.Namespace) && !service.Headless && !slices.Contains(service.Ports, port)
+				return (candidate.Namespace == "" || candidate.Namespace == service.Namespace) && (hasBroker || !service.Headless && !slices.Contains(service.Ports, port))
 			}) {
 				return true
 			}

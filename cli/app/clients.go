@@ -55,12 +55,13 @@ func (r *Review) mayDetectProtocol(ctx context.Context) bool {
 		slices.ContainsFunc(r.state.NamespacesWith(surroundings.Service, ""), inMesh(mesh.No))
 }
 
-// mayBlockConnections reports whether connections are worth tracing: there are mesh policies, a
+// mayBlockConnections reports whether connections are worth tracing: there are policies, a
 // Strimzi cluster (whose Services are not in the manifests), possible protocol detection, or
-// addresses with an unknown port.
+// addresses that may fail by themselves.
 func (r *Review) mayBlockConnections(ctx context.Context, seen addresses) bool {
 	return r.Has(surroundings.AuthorizationPolicy, surroundings.DestinationRule, surroundings.PeerAuthentication, surroundings.Sidecar, surroundings.VirtualService) ||
-		r.Has(surroundings.StrimziKafka) || r.mayDetectProtocol(ctx) || seen.hasUnknownPort(r.state)
+		r.Has(surroundings.NetworkPolicy, surroundings.ServiceEntry, surroundings.StrimziKafka) || r.mayDetectProtocol(ctx) ||
+		r.state.Mesh(ctx).OnlyKnown || seen.mayFail(r.state)
 }
 
 // blockedConnections returns the connections that are certain to fail.
@@ -73,7 +74,8 @@ func (r *Review) blockedConnections(ctx context.Context, inputs []*Input) (pipel
 	if err != nil {
 		return nil, err
 	}
-	return network.Endings(ctx), nil
+	blocked := network.Endings(ctx)
+	return blocked, ctx.Err()
 }
 
 // EachObject calls visit for every object in the context files (own is false) and then in the

@@ -21,7 +21,18 @@ type connectionJSON struct {
 	Principal string         `json:"principal,omitempty"`
 	Fix       string         `json:"fix,omitempty"`
 	Hops      []hop          `json:"hops"`
-	Observed  *observation   `json:"observed,omitempty"`
+	// Protocol is empty unless the connection is to Kafka or ZooKeeper.
+	Protocol    links.Protocol `json:"protocol,omitempty"`
+	Brokers     []brokerJSON   `json:"brokers,omitempty"`
+	Assumptions []string       `json:"assumptions,omitempty"`
+	Observed    *observation   `json:"observed,omitempty"`
+}
+
+// brokerJSON is the connection to one broker's advertised address.
+type brokerJSON struct {
+	To      string      `json:"to"`
+	Answer  mesh.Answer `json:"answer"`
+	Because string      `json:"because,omitempty"`
 }
 
 // hop is one step of a connection. Answer is empty if the step is not reached.
@@ -49,7 +60,10 @@ func (q *options) write(all []*pipeline.Connection, observed *observation, singl
 	case q.output == "json":
 		list := app.Array{To: q.Stdout, Opening: "[", Closing: "]\n"}
 		for _, one := range all {
-			item := connectionJSON{one.From.Object, one.To, one.Answer, one.Because, one.Principal, one.Fix, nil, observed}
+			item := connectionJSON{one.From.Object, one.To, one.Answer, one.Because, one.Principal, one.Fix, nil, one.Protocol, nil, one.Assumptions, observed}
+			for _, broker := range one.Brokers {
+				item.Brokers = append(item.Brokers, brokerJSON{broker.To, broker.Answer, broker.Because})
+			}
 			for _, step := range one.Hops {
 				item.Hops = append(item.Hops, newHop(step))
 			}
@@ -63,12 +77,9 @@ func (q *options) write(all []*pipeline.Connection, observed *observation, singl
 			return err
 		}
 		return q.writeObservation(observed, all[0])
+	default:
+		return q.writeList(all)
 	}
-	rows := make([][]string, len(all))
-	for i, one := range all {
-		rows[i] = []string{string(one.Answer), one.From.Object.String(), one.To, cmp.Or(one.Because, principalSuffix(one))}
-	}
-	return q.WriteTable([]string{"ANSWER", "FROM", "TO", "REASON"}, rows)
 }
 
 // principalSuffix returns "as PRINCIPAL", or "" if the principal is unknown.
@@ -112,9 +123,10 @@ func (q *options) explain(one *pipeline.Connection) error {
 	if err := q.WriteTable(nil, rows); err != nil {
 		return err
 	}
-	if one.Fix == "" {
-		return nil
+	notes := formatAssumptions(one.Assumptions)
+	if one.Fix != "" {
+		notes += "fix: " + one.Fix + "\n"
 	}
-	_, err := fmt.Fprintf(q.Stdout, "fix: %s\n", one.Fix)
+	_, err := fmt.Fprint(q.Stdout, notes)
 	return err
 }

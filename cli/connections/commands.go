@@ -4,6 +4,7 @@ package connections
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -30,30 +31,29 @@ func canConnectCommand(a *app.App) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "can-connect [FROM HOST:PORT]",
 		Short: "Check whether a workload can reach Kafka through the mesh",
-		Long: `Trace a connection through the mesh step by step: name resolution, the Service
-port, the TLS that the client's sidecar sends and the server's sidecar requires,
-AuthorizationPolicies, the Kafka listener, and its advertised address. The
-output shows where the connection fails and how to fix it.
+		Long: `Trace a Kafka connection step by step: DNS, the Service port, NetworkPolicies,
+the TLS between the sidecars, AuthorizationPolicies, the listener's security
+protocol, and then the address that each broker advertises. The answer is yes
+only if every step is. The output shows where the connection fails and how to
+fix it, or what would settle an unknown answer, and what it assumes.
 
 FROM is a workload (NAME, KIND/NAME or NAMESPACE/NAME), or "outside" for an
-external client that connects through an Istio Gateway and the tcp and tls
-routes of VirtualServices. KafkaConnect, KafkaMirrorMaker2 and KafkaBridge
-resources count as workloads. HOST:PORT is the address in the client's
+external client that connects through a gateway. Resources such as KafkaConnect
+and Rollout count as workloads. HOST:PORT is the address in the client's
 configuration.
 
-Without arguments, list all connections found in environment variables, commands
-and ConfigMaps, failing ones first. This includes the connections of Strimzi's
-nodes and operators.
+Without arguments, list every bootstrap address and the connections between
+Kafka's own nodes, failing ones first. Other connections take one line, and do
+not affect the exit code if they are unknown. JSON has them all.
 
-By default, the command reads the cluster and needs permission to list pods,
-namespaces, Services and Istio policies. KEDA scalers are included if you can
-list them. With -f, it reads manifests instead. The manifests and --context-file
-must then contain all policies and DestinationRules, and the namespaces with
-their labels; "sluice context export" prints these.
+By default, the command reads the cluster. It needs to list pods and namespaces;
+any other kind that you may not list, such as Services, NetworkPolicies or
+Istio's resources, makes the answers that depend on it unknown. With -f, it
+reads manifests instead, and a policy that is not among them or in
+--context-file counts as absent. "sluice context export" prints a cluster's.
 
-For a host outside the cluster, only egress from the mesh is checked.
-NetworkPolicies, policies with the CUSTOM action, ambient mode, and
-VirtualServices for in-cluster clients are not evaluated.
+Ambient mode, Cilium and Calico policies, EnvoyFilters, CUSTOM authorizers and
+the listeners of hosts outside the cluster give unknown.
 
 ` + probeHelp + `Exit codes:
   0  yes
@@ -126,10 +126,11 @@ func (q *options) run(ctx context.Context, arguments []string) error {
 	}
 	all = append(all, network.Entering(ctx)...)
 	if len(all) == 0 && !outcome.Unusable {
-		return errors.New("no workload refers to a known Service; add the missing objects with --context-file, or specify FROM and HOST:PORT")
+		return errors.New("no workload names a bootstrap address or a known Service; add the missing objects with --context-file, or specify FROM and HOST:PORT")
 	}
 	sortConnections(all)
-	return q.exit(all, &outcome, q.write(all, nil, false))
+	err = q.write(all, nil, false)
+	return q.exit(slices.DeleteFunc(all, func(one *pipeline.Connection) bool { return isOther(one) && one.Answer == mesh.Unknown }), &outcome, err)
 }
 
 // outside is the FROM argument for a client outside the cluster.

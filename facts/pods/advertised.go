@@ -30,7 +30,7 @@ var advertisedFacts = []facts.Row{
 		"the listener or property that advertises that address",
 		(*process).advertisedName, (*process).advertisedPlace),
 	facts.Text("shared_name", nil,
-		"the Service hostname that all replicas of a Connect worker or Schema Registry advertise; empty if each has its own address",
+		"the Service hostname that all replicas of a broker, Connect worker or Schema Registry advertise; empty if each has its own address",
 		(*process).sharedName, (*process).sharedNamePlace),
 	facts.Boolean("shares_name",
 		"whether shared_name is set",
@@ -76,21 +76,43 @@ func (p *process) advertisements() []advertisement {
 
 // sharedName returns the advertised host if it is a Service that selects all replicas.
 func (p *process) sharedName() any {
-	setting, _ := p.Property(hostProperties[p.Role])
-	if setting.Written() == "" || p.replicas() < 2 {
+	if p.replicas() < 2 {
 		return ""
 	}
-	meant, known := p.resolve(setting.Written())
-	if known != surroundings.Found || meant.Pod != "" || !surroundings.Serves(meant.Service, p.Pod.At("metadata", "labels")) {
-		return ""
+	setting := p.advertisedSetting()
+	hosts := []string{setting.Written()}
+	if p.Role == catalogue.Broker {
+		hosts = nil
+		for _, listener := range workload.ReadListeners(setting.Written()) {
+			hosts = append(hosts, listener.Host)
+		}
 	}
-	return setting.Written()
+	for _, host := range hosts {
+		if host == "" || strings.ContainsAny(host, "$`") {
+			continue
+		}
+		meant, known := p.resolve(host)
+		if known == surroundings.Found && meant.Pod == "" && surroundings.Serves(meant.Service, p.Pod.At("metadata", "labels")) {
+			return host
+		}
+	}
+	return ""
+}
+
+// advertisedSetting returns the property that holds the host which the process advertises.
+func (p *process) advertisedSetting() workload.Setting {
+	property := hostProperties[p.Role]
+	if p.Role == catalogue.Broker {
+		property = "advertised.listeners"
+	}
+	setting, _ := p.Property(property)
+	return setting
 }
 
 func (p *process) sharesName() any { return p.sharedName() != "" }
 
 func (p *process) sharedNamePlace() facts.Place {
-	if setting, _ := p.Property(hostProperties[p.Role]); setting.Node != nil {
+	if setting := p.advertisedSetting(); setting.Node != nil {
 		return facts.PlaceOf(setting.Place)
 	}
 	return p.container()

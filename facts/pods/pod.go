@@ -94,7 +94,7 @@ func Observe(ctx context.Context, w *workload.Workload, state surroundings.Surro
 	for _, one := range p.processes {
 		all = append(all, one)
 	}
-	return p.clientLimits(ctx, p.certificates(ctx, p.credentials(p.addServices(all)), state), state)
+	return p.clientLimits(ctx, p.certificates(ctx, p.credentials(p.addMemberServices(p.addServices(all))), state), state)
 }
 
 // newPod collects the state of a workload and the related cluster objects.

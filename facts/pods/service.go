@@ -26,6 +26,9 @@ var serviceTable = []facts.Row{
 	facts.Boolean("headless",
 		"whether it is headless",
 		(*service).headless, (*service).headlessPlace),
+	facts.Boolean("names_one_peer",
+		"whether it selects one member of a quorum of two or more, which the others address by the Service's name",
+		(*service).namesOnePeer, (*service).root),
 	facts.Boolean("names_peers",
 		"whether the members of a quorum of two or more address each other by pod DNS names under this Service",
 		(*service).namesPeers, (*service).root),
@@ -88,6 +91,31 @@ func (s *service) namesPeers() any {
 		}
 	}
 	return false
+}
+
+func (s *service) namesOnePeer() any { return s.isMemberService(s.Object) }
+
+// isMemberService reports whether a Service with a cluster IP is the address of one quorum member.
+func (p *pod) isMemberService(service surroundings.Object) bool {
+	if surroundings.Headless(service) || !workload.ServesOne(service, p.Object, p.Pod.At("metadata", "labels")) {
+		return false
+	}
+	name := service.Root.At("metadata", "name").Text()
+	return slices.ContainsFunc(p.processes, func(one *process) bool {
+		members, _ := one.members()
+		return len(members) > 1 && slices.ContainsFunc(members, func(member server) bool { return member.host == name || strings.HasPrefix(member.host, name+".") })
+	})
+}
+
+// addMemberServices appends the Services of single quorum members that do not publish unready
+// addresses. They select no pod template, so addServices does not find them.
+func (p *pod) addMemberServices(all []facts.Instance) []facts.Instance {
+	for _, object := range p.neighbors {
+		if !object.Root.At("spec", "publishNotReadyAddresses").IsTrue() && !surroundings.Serves(object, p.Pod.At("metadata", "labels")) && p.isMemberService(object) {
+			all = append(all, &service{p, facts.HomeOf(object, p.Object.Namespace)})
+		}
+	}
+	return all
 }
 
 // isPodHostname reports whether host is a pod DNS name under the Service.

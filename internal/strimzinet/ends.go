@@ -57,7 +57,8 @@ func Server(ctx context.Context, m *strimzi.Model, g *strimzi.Group, pods *links
 			security := strimzi.SecurityOf(l.Node.Get("authentication"))
 			listening.SASL, listening.Certificate, listening.Mechanisms = security.SASL, security.Certificate, security.Mechanisms
 			listening.MeshIdentity = strimzi.UsesMeshIdentity(l.Node)
-			listening.Labeled = g.Pod.At("metadata", "labels", identity.Label(l.Port)).Text() == identity.LabelValue
+			// A running pod is checked, but a manifest may show it before the webhook has added the label.
+			listening.Labeled = g.Source.Document != nil || g.Pod.At("metadata", "labels", identity.Label(l.Port)).Text() == identity.LabelValue
 			listening.Advertised, listening.AdvertisedAt = m.Advertised(g, *l), script.At(l.Node)
 			listening.Inside = l.InCluster() && len(l.AdvertisedHosts()) == 0
 		} else {

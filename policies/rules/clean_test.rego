@@ -214,6 +214,7 @@ service := {
 	"service": "kafka-headless",
 	"in_mesh": "yes",
 	"headless": true,
+	"names_one_peer": false,
 	"names_peers": true,
 	"publishes_not_ready": true,
 	"readiness": "probed",

@@ -35,6 +35,7 @@ func run(ctx context.Context) error {
 	flag.StringVar(&programs.conftest, "conftest", "", "path to the conftest `binary`")
 	flag.StringVar(&programs.schemas, "schemas", "", "path to the kubernetes-validate `wheel`, which has Kubernetes' JSON schemas")
 	short := flag.Bool("short", false, "measure only once: quicker, but less exact")
+	clients := flag.Bool("clients", false, "measure only how the cost grows with the number of clients")
 	flag.Parse()
 	if programs.sluice == "" || programs.kubeconform == "" || programs.conftest == "" || programs.schemas == "" {
 		return errors.New("sluice, kubeconform, conftest and schemas must be given; use make bench")
@@ -42,6 +43,9 @@ func run(ctx context.Context) error {
 	effort := effort{benchtime: "1s", count: 5, runs: 7}
 	if *short {
 		effort = shortEffort
+	}
+	if *clients {
+		return reportGrowth(ctx, programs, effort)
 	}
 
 	pods, err := measureAdmission(ctx, effort)
@@ -56,7 +60,18 @@ func run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return printTable(os.Stdout, pods, used, program.Size())
+	if err := printTable(os.Stdout, pods, used, program.Size()); err != nil {
+		return err
+	}
+	return reportGrowth(ctx, programs, effort)
+}
+
+func reportGrowth(ctx context.Context, p programs, e effort) error {
+	all, err := measureGrowth(ctx, p, e)
+	if err != nil {
+		return err
+	}
+	return printGrowth(os.Stdout, all)
 }
 
 // effort sets the number of repetitions.

@@ -92,10 +92,7 @@ const titleWidth = 54
 func printGoals(to io.Writer, a costs, c map[string]usage, size int64) error {
 	mutate, validate, noop, istio := a[mutateHandler], a[validateHandler], a[controllerRuntime], a[istioInjector]
 	sluice, kubeconform, conftest := c[sluiceCheck], c[kubeconformCheck], c[conftestCheck]
-	for _, goal := range []struct {
-		text      string
-		got, most float64
-	}{
+	return writeGoals(to, []goal{
 		{"/mutate is no slower than a no-op handler", mutate.nanoseconds / noop.nanoseconds, 1},
 		{"/validate is at most 1.5 times as slow", validate.nanoseconds / noop.nanoseconds, 1.5},
 		{"/mutate takes at most a tenth of the time of Istio's injector", mutate.nanoseconds / istio.nanoseconds, 0.1},
@@ -106,7 +103,17 @@ func printGoals(to io.Writer, a costs, c map[string]usage, size int64) error {
 		{"check takes no more memory than kubeconform", float64(sluice.Memory) / float64(kubeconform.Memory), 1},
 		{"check takes at most a tenth more memory for all files than for a quarter of them", float64(sluice.Memory) / float64(c[fewChecked].Memory), 1.1},
 		{"the binary is at most 45 MB", float64(size) / 1e6, 45},
-	} {
+	})
+}
+
+// goal is a measured value and its upper bound.
+type goal struct {
+	text      string
+	got, most float64
+}
+
+func writeGoals(to io.Writer, goals []goal) error {
+	for _, goal := range goals {
 		answer := "met   "
 		if goal.got > goal.most {
 			answer = "missed"

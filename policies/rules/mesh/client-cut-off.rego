@@ -1,10 +1,10 @@
 package sluice.mesh
 
 # METADATA
-# title: The mesh blocks a client's connection
+# title: A client cannot connect to Kafka or ZooKeeper
 # description: |
-#   The client and server disagree on mTLS, or a policy denies the client. The connection is
-#   closed before it reaches Kafka or ZooKeeper.
+#   The client and server disagree on mTLS or on the security protocol, a policy denies the client,
+#   or the bootstrap address or a broker's advertised address leads nowhere.
 # custom:
 #   rule: mesh/client-cut-off
 #   severity: error

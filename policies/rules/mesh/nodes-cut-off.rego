@@ -1,10 +1,11 @@
 package sluice.mesh
 
 # METADATA
-# title: The nodes of a Strimzi cluster cannot reach each other
+# title: The nodes of a cluster cannot reach each other
 # description: |
-#   A mesh policy blocks the connections between a cluster's own pods: to the controllers on port
-#   9090, between brokers on 9091, or to ZooKeeper. Brokers are fenced and replication stops.
+#   A NetworkPolicy blocks the connections between a cluster's own pods, or a mesh policy does so
+#   on Strimzi: to the controllers on port 9090, between brokers on 9091, or to ZooKeeper. Brokers
+#   are fenced and replication stops.
 # custom:
 #   rule: mesh/nodes-cut-off
 #   severity: error
@@ -20,7 +21,8 @@ package sluice.mesh
 #     Allow the service account NAME-kafka on ports 9090 and 9091, NAME-entity-operator,
 #     NAME-cruise-control and NAME-kafka-exporter on 9091, and the Cluster Operator on 9090, 9091
 #     and 8443. If a DestinationRule with tls.mode DISABLE was applied before the pods bypass their
-#     sidecars, make these ports PERMISSIVE. Both take effect without a restart.
+#     sidecars, make these ports PERMISSIVE. Both take effect without a restart. A
+#     NetworkPolicy needs a rule for the controller and inter-broker ports.
 #   versions: All versions of Strimzi and Istio.
 #   source: https://istio.io/latest/docs/reference/config/security/authorization-policy/
 findings contains {

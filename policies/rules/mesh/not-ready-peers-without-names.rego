@@ -5,7 +5,7 @@ package sluice.mesh
 # description: |
 #   Quorum members connect to each other through the per-pod DNS records of a headless
 #   Service. Without publishNotReadyAddresses, a pod has no record until its readiness probe
-#   succeeds.
+#   succeeds. A Service per member has no endpoint until then.
 # custom:
 #   rule: mesh/not-ready-peers-without-names
 #   severity: warning
@@ -60,4 +60,16 @@ findings contains {
 	input.names_peers == true
 	input.readiness == "always"
 	input.headless == true
+}
+
+findings contains {
+	"rule": "mesh/not-ready-peers-without-names",
+	"fact": "publishes_not_ready",
+	"severity": "error",
+	"message": sprintf("Service %s has no endpoint while its pod is unready, and the pod cannot become ready without a quorum; set publishNotReadyAddresses", [input.service]),
+	"fix": {"set": true},
+} if {
+	input.publishes_not_ready == false
+	input.names_one_peer == true
+	input.readiness == "needs-quorum"
 }

@@ -36,3 +36,9 @@ test_not_ready_peers_without_names_ignores_other_services if {
 		count(not_ready_peers_without_names_findings({"publishes_not_ready": false, "readiness": readiness, "headless": false})) == 0
 	}
 }
+
+test_not_ready_peers_without_names_covers_a_service_per_member if {
+	member := {"publishes_not_ready": false, "headless": false, "names_peers": false, "names_one_peer": true}
+	count(not_ready_peers_without_names_findings(object.union(member, {"readiness": "needs-quorum"}))) == 1
+	count(not_ready_peers_without_names_findings(object.union(member, {"readiness": "always"}))) == 0
+}

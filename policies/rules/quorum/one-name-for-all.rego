@@ -5,11 +5,12 @@ package sluice.quorum
 # description: |
 #   In Kafka Connect and Schema Registry, only the leader applies changes. Other replicas
 #   forward requests to the leader's advertised address. If that is a Service for all
-#   replicas, the request can reach any of them.
+#   replicas, the request can reach any of them. The same goes for a Kafka client's requests to
+#   the leader of a partition.
 # custom:
 #   rule: quorum/one-name-for-all
 #   severity: warning
-#   subjects: [connect, schema-registry]
+#   subjects: [broker, connect, schema-registry]
 #   symptom: |
 #     ERROR Request 'POST /connectors' failed because it couldn't find the target Connect worker within two hops (between workers). (org.apache.kafka.connect.runtime.rest.HerderRequestHandler:101)
 #   signs:
@@ -17,7 +18,8 @@ package sluice.quorum
 #   cause: |
 #     rest.advertised.host.name (Connect) or host.name (Schema Registry) is set to the
 #     client-facing Service. A request only succeeds if it happens to reach the leader.
-#     Otherwise Connect returns 409, and Schema Registry returns 50002 or times out.
+#     Otherwise Connect returns 409, and Schema Registry returns 50002 or times out. Brokers with
+#     such a name in advertised.listeners return NOT_LEADER_OR_FOLLOWER.
 #   fix: |
 #     Advertise a unique address per replica. In a StatefulSet, use the pod's DNS name under its
 #     headless Service. In a Deployment, use the pod IP; in a mesh, this also requires a
