@@ -37,7 +37,7 @@ type Client struct {
 	unresolved map[string]bool
 	// hosts holds the Services that it may refer to without a usable port, as NAMESPACE/NAME.
 	hosts map[string]bool
-	// usages holds an entry for each address in Dials.
+	// usages holds an entry for each address in Dials, and for those of other profiles.
 	usages     map[Address]Usage
 	unreadable []Unresolved
 	configMaps []string
@@ -96,15 +96,20 @@ func newClient(end *End) *Client {
 // addConfig adds the addresses in a config, bootstrap addresses first.
 func (c *Client) addConfig(ctx context.Context, config *clientconfig.Config, state surroundings.Surroundings) {
 	for i := range config.Bootstraps {
-		found := &config.Bootstraps[i]
-		usage := Usage{Protocol: Kafka, Container: found.Container, Security: Security(found.Security)}
-		if found.ZooKeeper {
-			usage.Protocol = ZooKeeper
-		}
-		for _, to := range found.Addresses {
-			c.add(ctx, Address(to), usage, state)
+		for _, to := range config.Bootstraps[i].Addresses {
+			c.add(ctx, Address(to), usageOf(&config.Bootstraps[i]), state)
 		}
 	}
+	// Policies must allow the alternatives, but a failure to reach one is not a finding.
+	certain := len(c.Dials)
+	for i := range config.Alternatives {
+		for _, to := range config.Alternatives[i].Addresses {
+			if !slices.Contains(c.Dials[:certain], Address(to)) {
+				c.add(ctx, Address(to), usageOf(&config.Alternatives[i]), state)
+			}
+		}
+	}
+	c.Dials = c.Dials[:certain]
 	for _, text := range config.Texts {
 		c.read(ctx, text.Value, Usage{Container: text.Container}, state)
 	}
@@ -115,6 +120,14 @@ func (c *Client) addConfig(ctx context.Context, config *clientconfig.Config, sta
 		c.AddUnresolved(Unresolved(setting))
 	}
 	c.configMaps = config.ConfigMaps
+}
+
+func usageOf(found *clientconfig.Bootstrap) Usage {
+	usage := Usage{Protocol: Kafka, Container: found.Container, Security: Security(found.Security)}
+	if found.ZooKeeper {
+		usage.Protocol = ZooKeeper
+	}
+	return usage
 }
 
 // ServesKafka reports whether the workload runs brokers or controllers.

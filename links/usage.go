@@ -52,6 +52,9 @@ type Unresolved struct {
 	// Node is the setting in the object In.
 	In   surroundings.Object
 	Node *document.Node
+	// InProfile is true if the address can be read, but depends on a profile that may not be active.
+	// Setting is then the address.
+	InProfile bool
 }
 
 // UsageOf returns what the client's config says about an address. For one that is not among Dials,

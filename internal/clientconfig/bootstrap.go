@@ -140,7 +140,7 @@ const maxBootstraps = 100
 
 // conclude adds what the container's settings say to the Config.
 func (c *container) conclude() {
-	c.dropInactive()
+	dropped := c.dropInactive()
 	serves := c.process != nil && c.process.Role.Serves()
 	var all []*bootstrap
 	for _, s := range c.settings {
@@ -154,16 +154,29 @@ func (c *container) conclude() {
 			all = append(all, b)
 		}
 	}
-	for i, security := range c.securityOf(all) {
-		if b := all[i]; len(b.addresses) > 0 {
-			c.Bootstraps = append(c.Bootstraps, Bootstrap{b.addresses, b.port == zooKeeperPort, c.node, security})
-		}
-	}
+	c.addBootstraps(all)
+	c.addDropped(dropped)
 	if len(all) == 0 && !serves {
 		c.reportHidden()
 	}
 	for _, text := range c.texts {
 		c.Texts = append(c.Texts, Text{(&expansion{container: c}).expand(text), c.node})
+	}
+}
+
+// addBootstraps adds the settings whose addresses are known to the Config.
+func (c *container) addBootstraps(all []*bootstrap) {
+	for i, security := range c.securityOf(all) {
+		b := all[i]
+		found := Bootstrap{b.addresses, b.port == zooKeeperPort, c.node, security}
+		switch condition := c.conditionOf(b, all); {
+		case len(b.addresses) == 0:
+		case condition == "":
+			c.Bootstraps = append(c.Bootstraps, found)
+		default:
+			c.Alternatives = append(c.Alternatives, found)
+			c.reportCondition(b, condition, all)
+		}
 	}
 }
 
@@ -189,7 +202,7 @@ func (c *container) readBootstrap(s *setting, use purpose, serves bool) *bootstr
 	}
 	// A server's scripts pass its own address to Kafka's tools.
 	if use.port == KafkaPort && !serves && !c.repeats(unread) {
-		c.Unresolved = append(c.Unresolved, Unresolved{s.name, s.name + " " + unread, c.in, s.place.Node})
+		c.Unresolved = append(c.Unresolved, Unresolved{Setting: s.name, Because: s.name + " " + unread, In: c.in, Node: s.place.Node})
 	}
 	return b
 }
@@ -250,7 +263,7 @@ func (c *container) readOtherAddress(s *setting) {
 func (c *container) reportHidden() {
 	for _, h := range c.hidden {
 		if unread := h.missing(""); (h.gap != "" || h.variables && NamesKafka(h.name)) && !c.repeats(unread) {
-			c.Unresolved = append(c.Unresolved, Unresolved{h.String(), "part of the config " + unread, c.in, h.ref})
+			c.Unresolved = append(c.Unresolved, Unresolved{Setting: h.String(), Because: "part of the config " + unread, In: c.in, Node: h.ref})
 		}
 	}
 }

@@ -18,6 +18,9 @@ import (
 type Config struct {
 	Bootstraps []Bootstrap
 	Unresolved []Unresolved
+	// Alternatives holds the bootstrap settings that are overridden, or in a profile that is not known
+	// to be active. A failure to reach their addresses does not show that the client fails.
+	Alternatives []Bootstrap
 	// Texts holds all text that may contain other addresses, with variables expanded. It has nothing
 	// from Secrets.
 	Texts []Text
@@ -59,10 +62,11 @@ type Security struct {
 // Unresolved is a bootstrap setting whose address cannot be read. The fields are those of
 // links.Unresolved.
 type Unresolved struct {
-	Setting string
-	Because string
-	In      surroundings.Object
-	Node    *document.Node
+	Setting   string
+	Because   string
+	In        surroundings.Object
+	Node      *document.Node
+	InProfile bool
 }
 
 // Reader collects the config of one object.

@@ -27,6 +27,8 @@ type container struct {
 	// process may have further variables for another reason.
 	hidden  []hiddenStore
 	partial bool
+	// profilesUnread is true if the config selects profiles, and it is unknown which.
+	profilesUnread bool
 	// expanded is the total size of expansions so far, in bytes.
 	expanded int
 }

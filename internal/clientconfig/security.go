@@ -138,6 +138,10 @@ func (c *container) reaches(s *setting, scope []string, b *bootstrap, all []*boo
 		return true
 	case from.conditional && to.conditional && from.profile != to.profile:
 		return false
+	case from.mayBeInactive() && slices.ContainsFunc(all, func(other *bootstrap) bool {
+		return other.source.profile == from.profile && other.overrides(b.setting) && !slices.Equal(other.addresses, b.addresses)
+	}):
+		return false // the profile has its own address
 	case from.isApplication():
 		return to.file == "" || to.isApplication()
 	case from.file == "":

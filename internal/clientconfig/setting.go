@@ -43,6 +43,9 @@ type source struct {
 // environment is the source of all variables.
 var environment = &source{}
 
+// profileRank is the rank of an active profile.
+const profileRank = 1
+
 // rank orders sources by precedence, as Spring and Quarkus do.
 func (s *source) rank() int {
 	switch {
@@ -51,7 +54,7 @@ func (s *source) rank() int {
 	case s.file == "":
 		return 2
 	case s.profile != "" && !s.conditional:
-		return 1
+		return profileRank
 	default:
 		return 0
 	}
@@ -120,52 +123,4 @@ func cutSuffix(words []string, suffixes ...[]string) (before []string, ok bool) 
 		}
 	}
 	return words, false
-}
-
-// dropInactive removes the settings of inactive profiles, and those that another source overrides.
-func (c *container) dropInactive() {
-	if !slices.ContainsFunc(c.settings, func(s *setting) bool { return s.source.isApplication() || s.source.profile != "" }) {
-		return
-	}
-	active := c.activeProfiles()
-	c.settings = slices.DeleteFunc(c.settings, func(s *setting) bool {
-		profile := s.source.profile
-		if profile == "" {
-			return false
-		}
-		s.source.conditional = active == nil || strings.ContainsAny(profile, "!&|, ")
-		if strings.HasPrefix(profile, "%") && active == nil {
-			s.source.conditional = false
-			return profile != "%prod" // the default of Quarkus
-		}
-		return !s.source.conditional && !slices.Contains(active, strings.TrimPrefix(profile, "%"))
-	})
-	top := map[string]int{}
-	for _, s := range c.settings {
-		top[s.key] = max(top[s.key], s.source.rank())
-	}
-	c.settings = slices.DeleteFunc(c.settings, func(s *setting) bool { return s.source.isApplication() && s.source.rank() < top[s.key] })
-	c.byKey = nil
-}
-
-// activeProfiles returns the active profiles of Spring or Quarkus, or nil if they are unknown.
-func (c *container) activeProfiles() []string {
-	var deciding *setting
-	for _, s := range c.settings {
-		switch {
-		case strings.HasPrefix(s.key, "springprofilesinclude"), strings.HasPrefix(s.key, "springprofilesgroup"):
-			return nil
-		case s.key != "springprofilesactive" && s.key != "quarkusprofile":
-		case deciding == nil || deciding.source.rank() < s.source.rank():
-			deciding = s
-		}
-	}
-	if deciding == nil {
-		return nil
-	}
-	value, unread := c.resolve(deciding)
-	if unread != "" {
-		return nil
-	}
-	return strings.Split(strings.ReplaceAll(value, " ", ""), ",")
 }
