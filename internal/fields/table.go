@@ -1,6 +1,10 @@
 package fields
 
-import "github.com/sluice-dev/sluice/surroundings"
+import (
+	"strings"
+
+	"github.com/sluice-dev/sluice/surroundings"
+)
 
 // tables holds all rows. A test in test/istio compares them with the API types.
 var tables = []map[surroundings.Kind]row{kubernetes, istio}
@@ -93,4 +97,9 @@ var annotations = row{
 			proxyMemory proxyMemoryLimit rewriteAppHTTPProbers statsCompression statsEvictionInterval statsFlushInterval statsHistogramBins statsHistogramBuckets
 			statsInclusionPrefixes statsInclusionRegexps statsInclusionSuffixes status userVolume userVolumeMount`),
 	unmodeled: `sidecar.istio.io/bootstrapOverride traffic.sidecar.istio.io/excludeInterfaces`,
+}
+
+// Annotations returns the names of the annotations in the table.
+func Annotations() []string {
+	return strings.Fields(annotations.modeled + " " + annotations.irrelevant + " " + annotations.unmodeled)
 }
