@@ -73,6 +73,8 @@ type generator struct {
 	// the policy that causes it.
 	plain   surroundings.Knowledge
 	plainBy mesh.PeerTLS
+	// hiddenRules are the gaps in the DestinationRules.
+	hiddenRules []surroundings.Gap
 	// labels select the pods. selector is the workload's complete selector.
 	labels, selector *document.Node
 	// outside describes the requested external access.
@@ -121,6 +123,7 @@ func (s *generator) inMesh(ctx context.Context) bool {
 		s.omit(verdict.CompanionMeshUnknown, member.Node, "mesh objects skipped: %s; add the Namespace with --context-file", member.Reason)
 	default:
 		s.plainBy, s.plain = mesh.PlainClients(ctx, s.inputs, s.namespace())
+		s.hiddenRules = s.hidden(ctx, surroundings.DestinationRule)
 		return true
 	}
 	return false

@@ -35,6 +35,9 @@ func (s *generator) destinationRule(svc *pods.SelectingService) {
 			"DestinationRule skipped for %s: rule %s applies to it and does not set ISTIO_MUTUAL for all ports", label, rule.Root.At("metadata", "name").Text())
 		return
 	}
+	if s.hiddenRule("DestinationRule for "+label, name) {
+		return
+	}
 	required := false
 	for _, port := range svc.Ports {
 		if !s.acceptsMTLS(label, port.Target) {
@@ -63,11 +66,14 @@ func disablesMTLS(svc *pods.SelectingService) bool {
 	return svc.ClientTLS == "disable" || svc.ClientTLS == "other" || svc.ClientTLS == "unknown" && svc.Rule.Root != nil
 }
 
-// withoutMTLS reports whether any of the Services has such a rule. If so, it records that the
+// withoutMTLS reports whether any of the Services has such a rule, or may have one. If so, it records that the
 // policy, which would block their clients, is omitted.
 func (s *generator) withoutMTLS(policy string, services []pods.SelectingService) bool {
 	for i := range services {
 		svc := &services[i]
+		if s.hiddenRule(policy, svc.Name.Name) {
+			return true
+		}
 		if !disablesMTLS(svc) {
 			continue
 		}

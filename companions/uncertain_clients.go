@@ -1,7 +1,6 @@
 package companions
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,7 +8,6 @@ import (
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -66,13 +64,14 @@ func (s *generator) warn(safe func(*links.Client) bool) {
 // doubtAbout returns why a client may connect to the pods without being accounted for, or "".
 func (s *generator) doubtAbout(client *links.Client) string {
 	connects := slices.ContainsFunc(s.surface.Ports, func(port pods.Port) bool { return s.connectsTo(client, port.Number) })
-	switch unresolved := client.UnresolvedBootstraps(); {
+	unresolved := client.UnresolvedBootstraps()
+	switch unread := slices.IndexFunc(unresolved, func(one links.Unresolved) bool { return !one.InProfile }); {
 	case connects && client.Sidecar() == mesh.Unknown:
 		return client.Proxy.Reason
 	case connects:
 		return ""
-	case len(unresolved) > 0:
-		return unresolved[0].Because
+	case unread >= 0:
+		return unresolved[unread].Because
 	}
 	for i := range s.surface.Services {
 		if name := s.surface.Services[i].Name; client.NamesHost(name.Namespace, name.Name) {
@@ -80,36 +79,4 @@ func (s *generator) doubtAbout(client *links.Client) string {
 		}
 	}
 	return ""
-}
-
-// hiddenPolicy reports whether a policy of a kind exists or may exist without being readable, and records
-// an omission if so. A new policy could override it.
-func (s *generator) hiddenPolicy(ctx context.Context, kind surroundings.Kind) bool {
-	for _, namespace := range []string{s.namespace(), s.inputs.Mesh(ctx).RootNamespace} {
-		for _, gap := range surroundings.Gaps(ctx, s.inputs, kind, namespace) {
-			if !gap.Partial {
-				s.omit(verdict.CompanionMeshUnknown, s.workload.Root, "%s skipped: %s", kind.Name, gap.Message)
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// wouldLoosen reports whether port exceptions would override a namespace-wide or mesh-wide STRICT
-// policy, and records an omission if so.
-func (s *generator) wouldLoosen(ctx context.Context, exceptions map[int]mtls) bool {
-	if len(exceptions) == 0 || s.surface.Peer == "permissive" || s.surface.Peer == "disable" {
-		return false
-	}
-	for _, namespace := range []string{s.namespace(), s.inputs.Mesh(ctx).RootNamespace} {
-		all, _ := s.inputs.Objects(ctx, surroundings.PeerAuthentication, namespace)
-		for _, one := range all {
-			if spec := one.Root.Get("spec"); len(spec.At("selector", "matchLabels").Entries()) == 0 && spec.At("mtls", "mode").Text() == "STRICT" {
-				s.omitFor(verdict.CompanionOwnPolicy, one, nil, "PeerAuthentication skipped: its port exceptions would override this STRICT policy")
-				return true
-			}
-		}
-	}
-	return false
 }

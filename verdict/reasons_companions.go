@@ -94,10 +94,14 @@ var companionReasons = []Reason{
 	},
 	{
 		Code: CompanionClientsUnknown, Outcome: OutcomeCompanion,
-		Title: "No clients were found for the port",
-		Why: "Sluice finds clients by looking for the port's address in the variables, command lines and ConfigMaps of " +
-			"workloads. No workload in the manifests references it, and a policy without clients would block all of them.",
-		Do: "Pass the clients as manifests or with --context-file. To export them, run kubectl get -o yaml deployment,statefulset,job,cronjob -A.",
+		Title: "The clients of a port are not all known",
+		Why: "Sluice finds clients by their bootstrap addresses, in workloads, ConfigMaps and custom resources. If no object " +
+			"in the manifests refers to a port, it generates no policy for it, because that would block every client. If a " +
+			"client's address cannot be read, has none of the pods' ports, or belongs to unknown pods, the policy is " +
+			"generated with a warning that names the client.",
+		Do: "Pass the clients, and the ConfigMaps and Secrets with their addresses, as manifests or with --context-file. To " +
+			"export workloads, run kubectl get -o yaml deployment,statefulset,job,cronjob -A. If a client in a warning uses " +
+			"these pods, add its service account to the policy.",
 	},
 	{
 		Code: CompanionControlled, Outcome: OutcomeCompanion,
@@ -165,11 +169,15 @@ var companionReasons = []Reason{
 	},
 	{
 		Code: CompanionMeshUnknown, Outcome: OutcomeCompanion,
-		Title: "It is unknown whether the pods have a sidecar",
-		Why: "The pods' Namespace or its labels are not in the manifests. Objects that require mTLS would cut off pods " +
-			"without a sidecar, so they are not generated. A policy also needs the namespace name to refer to service " +
-			"accounts. The PodDisruptionBudget does not depend on the mesh and is still generated.",
-		Do: "Pass the Namespace with --context-file. If the manifests set no namespace, also pass --namespace.",
+		Title: "It is unknown whether the pods have a sidecar, or which policies apply",
+		Why: "Objects that require mTLS would cut off pods without a sidecar, so they are not generated if the manifests do " +
+			"not show whether the servers and their clients have one. A policy also needs namespace names to refer to " +
+			"service accounts. Nor does Sluice generate an object that could override or depend on a PeerAuthentication, " +
+			"AuthorizationPolicy or DestinationRule that has conflicting definitions or could not be listed. The " +
+			"PodDisruptionBudget does not depend on the mesh and is still generated.",
+		Do: "Pass the Namespaces and the clients' pods with --context-file. If the manifests set no namespace, also pass " +
+			"--namespace. Pass one definition of each object, and export the context with permission to list the kind in " +
+			"the message.",
 	},
 	{
 		Code: CompanionNameTaken, Outcome: OutcomeCompanion,
@@ -235,10 +243,11 @@ var companionReasons = []Reason{
 	},
 	{
 		Code: CompanionOwnPolicy, Outcome: OutcomeCompanion,
-		Title: "An existing PeerAuthentication does not require mTLS",
+		Title: "An existing PeerAuthentication conflicts with the generated object",
 		Why: "A PeerAuthentication that selects these pods accepts plaintext, or disables mTLS on a port. Istio uses the " +
-			"oldest policy that selects a pod, so a new one would have no effect.",
-		Do: "Set mtls.mode to STRICT in that policy.",
+			"oldest policy that selects a pod, so a new one would have no effect. Or the pods need a port exception, which " +
+			"would override a STRICT policy of the namespace or mesh. Sluice never loosens an existing policy.",
+		Do: "Set mtls.mode to STRICT in the policy that selects the pods. If a port needs an exception from STRICT, add it to portLevelMtls yourself.",
 	},
 	{
 		Code: CompanionOwnRule, Outcome: OutcomeCompanion,
