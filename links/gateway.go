@@ -16,8 +16,8 @@ type Routes struct {
 	Namespace string
 }
 
-// Routes returns the VirtualService that routes an external client, or nil for a client in the
-// cluster.
+// Routes returns the VirtualService, TLSRoute or TCPRoute that routes an external client, or nil
+// for a client in the cluster.
 func (c *Connection) Routes() *document.Node {
 	if c.path == nil {
 		return nil
@@ -26,9 +26,9 @@ func (c *Connection) Routes() *document.Node {
 }
 
 // IngressPath is a path from outside the cluster to a Service: a Gateway server and a
-// VirtualService route bound to it.
+// VirtualService route bound to it, or a Gateway API listener and a route attached to it.
 type IngressPath struct {
-	// Host is a hostname that clients use, possibly a wildcard. Port is the gateway's port.
+	// Host is a hostname that clients use, possibly a wildcard. Port is the Gateway server's port.
 	Host string
 	Port int
 
@@ -37,8 +37,17 @@ type IngressPath struct {
 	gatewayName string
 	server      *document.Node
 	routes      Routes
-	// to is the route's destination.
-	to *document.Node
+	// targets lists the route's destinations that have a weight, and to is the one that is traced.
+	targets []*document.Node
+	to      *document.Node
+	// hostnames lists the names that the server and the route share, with wildcards last.
+	hostnames []string
+	// detached is set if the route names the Gateway, but does not apply to it.
+	detached outcome
+	// among lists the VirtualServices that the path was built from.
+	among []Routes
+	// ingress is set on the copy of a path that a connection takes.
+	ingress *Ingress
 	// names lists the SNI names that select the server. It is nil if the server accepts all traffic
 	// on the port.
 	names []string
@@ -62,21 +71,34 @@ const (
 // uses only the route of the oldest VirtualService. If several compete and have no creation
 // timestamps, the server gets a path only if some clients are certain to be misrouted.
 func WaysBy(ctx context.Context, state surroundings.Surroundings, all []Routes) (paths []*IngressPath) {
-	age := func(routes Routes) string { return routes.Root.At("metadata", "creationTimestamp").Text() }
-	all = slices.Clone(all)
-	slices.SortStableFunc(all, func(a, b Routes) int { return cmp.Compare(age(a), age(b)) })
-	claims := map[*document.Node][]*IngressPath{}
+	return withoutShadowed(ctx, state, boundPaths(ctx, state, all))
+}
+
+// boundPaths returns a path for each route of a VirtualService and each server that it is bound to.
+func boundPaths(ctx context.Context, state surroundings.Surroundings, all []Routes) (paths []*IngressPath) {
 	for _, routes := range all {
 		for _, name := range routes.Root.At("spec", "gateways").Items() {
 			namespace, name := parseGatewayRef(name.Text(), routes.Namespace)
 			gateway, _ := state.Object(ctx, surroundings.Gateway, namespace, name)
 			for _, server := range gateway.Root.At("spec", "servers").Items() {
-				found := pathsThrough(IngressPath{gateway: gateway, gatewayName: namespace + "/" + name, server: server, routes: routes})
-				if len(found) > 0 && found[0].tls() != passthrough {
-					claims[server] = append(claims[server], found[0])
-				}
-				paths = append(paths, found...)
+				paths = append(paths, pathsThrough(IngressPath{gateway: gateway, gatewayName: namespace + "/" + name, server: server, routes: routes, among: all})...)
 			}
+		}
+	}
+	return paths
+}
+
+// age returns the creation timestamp of the path's route, or "" for a manifest that has none.
+func (w *IngressPath) age() string { return w.routes.Root.At("metadata", "creationTimestamp").Text() }
+
+// withoutShadowed sorts paths by age, and leaves one for each server without TLS passthrough.
+func withoutShadowed(ctx context.Context, state surroundings.Surroundings, paths []*IngressPath) []*IngressPath {
+	slices.SortStableFunc(paths, func(a, b *IngressPath) int { return cmp.Compare(a.age(), b.age()) })
+	claims := map[*document.Node][]*IngressPath{}
+	for _, path := range paths {
+		claimed := slices.ContainsFunc(claims[path.server], func(other *IngressPath) bool { return other.routes.Root == path.routes.Root })
+		if path.tls() != passthrough && !claimed {
+			claims[path.server] = append(claims[path.server], path)
 		}
 	}
 	return slices.DeleteFunc(paths, func(path *IngressPath) bool {
@@ -84,7 +106,7 @@ func WaysBy(ctx context.Context, state surroundings.Surroundings, all []Routes) 
 		if len(claim) < 2 {
 			return false
 		}
-		path.shadowed, path.orderUnknown = claim[1:], age(all[0]) == ""
+		path.shadowed, path.orderUnknown = claim[1:], claim[0].age() == ""
 		return claim[0] != path || path.orderUnknown && !slices.ContainsFunc(path.shadowed, func(other *IngressPath) bool { return path.misroutes(ctx, state, other) })
 	})
 }
@@ -92,9 +114,14 @@ func WaysBy(ctx context.Context, state surroundings.Surroundings, all []Routes) 
 // misroutes reports whether clients of other's hostname would reach the wrong destination through
 // this path.
 func (w *IngressPath) misroutes(ctx context.Context, state surroundings.Surroundings, other *IngressPath) bool {
+	return w.Host != other.Host && w.leadsElsewhere(ctx, state, other)
+}
+
+// leadsElsewhere reports whether two paths have different destinations.
+func (w *IngressPath) leadsElsewhere(ctx context.Context, state surroundings.Surroundings, other *IngressPath) bool {
 	host, port := w.Leads(ctx, state)
 	otherHost, otherPort := other.Leads(ctx, state)
-	return w.Host != other.Host && (host != otherHost || port != otherPort)
+	return host != otherHost || port != otherPort
 }
 
 // Hosts returns the hostnames whose clients take this path: its own, and those of shadowed
@@ -126,8 +153,10 @@ func (w *IngressPath) Instead(ctx context.Context, state surroundings.Surroundin
 }
 
 // matchLength returns the length of the path's longest hostname that matches host, or 0.
-func (w *IngressPath) matchLength(host string) (longest int) {
-	for _, name := range w.hosts() {
+func (w *IngressPath) matchLength(host string) int { return longestMatch(w.hostnames, host) }
+
+func longestMatch(names []string, host string) (longest int) {
+	for _, name := range names {
 		if covers(name, host) {
 			longest = max(longest, len(name))
 		}
@@ -138,11 +167,13 @@ func (w *IngressPath) matchLength(host string) (longest int) {
 // Choose returns the path that a connection to host and port takes, or nil. The longest matching
 // name wins.
 func Choose(paths []*IngressPath, host string, port int) (chosen *IngressPath) {
+	return chooseByName(filter(paths, func(path *IngressPath) bool { return path.Port == port }), host)
+}
+
+// chooseByName is like Choose for the paths of one port.
+func chooseByName(paths []*IngressPath, host string) (chosen *IngressPath) {
 	longest := -1
 	for _, path := range paths {
-		if path.Port != port {
-			continue
-		}
 		if path.names == nil && longest < 0 {
 			chosen, longest = path, 0
 		}
@@ -174,6 +205,9 @@ func parseGatewayRef(written, own string) (namespace, name string) {
 
 // tls returns the server's TLS mode, or "" if it has no TLS.
 func (w *IngressPath) tls() string {
+	if w.isGatewayAPI() {
+		return listenerTLS(w.server)
+	}
 	tls := w.server.Get("tls")
 	if tls == nil {
 		return ""
@@ -195,13 +229,14 @@ func (w *IngressPath) speaksHTTP() bool {
 func pathsThrough(path IngressPath) (paths []*IngressPath) {
 	number, _ := path.server.At("port", "number").Int()
 	path.Port = int(number)
-	hosts := path.hosts()
-	if len(hosts) == 0 || path.speaksHTTP() || path.tls() == autoPassthrough {
+	path.hostnames = path.sharedHosts()
+	if len(path.hostnames) == 0 || path.speaksHTTP() || path.tls() == autoPassthrough {
 		return nil
 	}
 	add := func(route *document.Node, host string, names []string) {
 		one := path
-		one.Host, one.names, one.to = host, names, route.Get("route").Items()[0].Get("destination")
+		one.Host, one.names, one.targets = host, names, destinationsOf(route)
+		one.to = one.targets[0]
 		paths = append(paths, &one)
 	}
 	if path.tls() == passthrough {
@@ -225,14 +260,27 @@ func pathsThrough(path IngressPath) (paths []*IngressPath) {
 				names = append(names, written[strings.LastIndexByte(written, '/')+1:])
 			}
 		}
-		add(route, hosts[0], names)
+		add(route, path.hostnames[0], names)
 		break // the first matching route wins
 	}
 	return paths
 }
 
-// hosts returns the hostnames that the server and the VirtualService share, with wildcards last.
-func (w *IngressPath) hosts() (names []string) {
+// destinationsOf returns the destinations of a route that receive connections. There is at least one
+// if the route lists any.
+func destinationsOf(route *document.Node) (all []*document.Node) {
+	targets := route.Get("route").Items()
+	if weighted := filter(targets, func(target *document.Node) bool { weight, _ := target.Get("weight").Int(); return weight > 0 }); len(weighted) > 0 {
+		targets = weighted
+	}
+	for _, target := range targets {
+		all = append(all, target.Get("destination"))
+	}
+	return all
+}
+
+// sharedHosts returns the hostnames that the server and the VirtualService share, with wildcards last.
+func (w *IngressPath) sharedHosts() (names []string) {
 	for _, written := range textsOf(w.server.Get("hosts")) {
 		from, name, scoped := strings.Cut(written, "/")
 		if !scoped {
@@ -244,16 +292,22 @@ func (w *IngressPath) hosts() (names []string) {
 		if from != "*" && from != w.routes.Namespace {
 			continue
 		}
-		for _, host := range textsOf(w.routes.Root.At("spec", "hosts")) {
-			switch {
-			case covers(name, host):
-				names = append(names, host)
-			case covers(host, name):
-				names = append(names, name)
-			}
-		}
+		names = append(names, intersect(name, textsOf(w.routes.Root.At("spec", "hosts")))...)
 	}
 	slices.SortStableFunc(names, func(a, b string) int { return strings.Count(a, "*") - strings.Count(b, "*") })
+	return names
+}
+
+// intersect returns the hostnames that match both name and one of hosts.
+func intersect(name string, hosts []string) (names []string) {
+	for _, host := range hosts {
+		switch {
+		case covers(name, host):
+			names = append(names, host)
+		case covers(host, name):
+			names = append(names, name)
+		}
+	}
 	return names
 }
 
@@ -270,7 +324,7 @@ func (w *IngressPath) matches(match *document.Node) bool {
 // covers reports whether name, which may start with a wildcard, matches other.
 func covers(name, other string) bool {
 	if end, wild := strings.CutPrefix(name, "*"); wild {
-		return strings.HasSuffix(other, end)
+		return strings.HasSuffix(strings.ToLower(other), strings.ToLower(end))
 	}
 	return strings.EqualFold(name, other)
 }

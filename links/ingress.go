@@ -9,10 +9,11 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
 )
 
 // Outside represents any client outside the cluster.
@@ -21,48 +22,218 @@ var Outside = verdict.Object{Kind: "client", Name: "outside"}
 // Follow traces an external client's connection to host along the path. pods may include the
 // gateway's pods.
 func (w *IngressPath) Follow(ctx context.Context, state surroundings.Surroundings, host string, pods []*End, servers []*Server) *Connection {
-	return NewTracer(state, Topology{Servers: servers}).Enter(ctx, w, host, pods)
+	in := NewTracer(state, Topology{Servers: servers, Routes: w.among}).Ingress(pods)
+	// State may return a new tree for each lookup, so the path has to be found among the Ingress's own.
+	path, own := w, in.pathsIn(ctx, in.tracer)
+	if at := slices.IndexFunc(own, func(other *IngressPath) bool {
+		return other.to == w.to && other.Host == w.Host && other.gatewayName == w.gatewayName && document.Equal(other.server, w.server)
+	}); at >= 0 {
+		path = own[at]
+	}
+	return in.trace(ctx, path, Address{host, in.portOf(ctx, path)})
 }
 
-// Enter is like IngressPath.Follow for the Tracer's servers.
-func (t *Tracer) Enter(ctx context.Context, path *IngressPath, host string, pods []*End) *Connection {
-	return t.explore(func(w *world) *Connection {
-		c := newConnection(w, path.proxy(pods), Address{host, path.Port})
-		c.path = path
-		c.add(Hop{Answer: mesh.Yes, Message: "Gateway " + nameOf(path.gateway) + " listens on this address", In: path.gateway, Node: path.server})
-		if name, port, ok := c.route(ctx, w.state); ok {
-			c.follow(ctx, name, port)
+// Ingress traces connections from outside the cluster. It is not safe for concurrent use.
+type Ingress struct {
+	tracer *Tracer
+	pods   []*End
+
+	// The rest are caches. Each definition of an object with conflicting ones has its own Tracer.
+	paths     map[*Tracer][]*IngressPath
+	onPort    map[ingressPort][]*IngressPath
+	workloads map[*document.Node][]*End
+	entrances map[ingressServer][]entrance
+}
+
+type ingressPort struct {
+	tracer *Tracer
+	number int
+}
+
+type ingressServer struct {
+	tracer *Tracer
+	server *document.Node
+}
+
+// Ingress returns the Ingress for the Tracer's routes. pods may include the gateways' pods.
+func (t *Tracer) Ingress(pods []*End) *Ingress {
+	return &Ingress{
+		tracer: t, pods: pods, paths: map[*Tracer][]*IngressPath{}, onPort: map[ingressPort][]*IngressPath{},
+		workloads: map[*document.Node][]*End{}, entrances: map[ingressServer][]entrance{},
+	}
+}
+
+// Trace traces a connection to a gateway's address. For a Kafka listener, it goes on to the
+// advertised address of each broker.
+func (in *Ingress) Trace(ctx context.Context, to Address) *Connection { return in.trace(ctx, nil, to) }
+
+// TraceAll traces a connection for each hostname of each ingress path.
+func (in *Ingress) TraceAll(ctx context.Context) (all []*Connection) {
+	for _, path := range in.pathsIn(ctx, in.tracer) {
+		for i, host := range path.Hosts() {
+			to := Address{host, in.portOf(ctx, path)}
+			if (i > 0 || path.detached.Answer != "") && in.choose(ctx, in.tracer, to) != path {
+				continue // another path handles this hostname
+			}
+			all = append(all, in.trace(ctx, path, to))
 		}
-		c.conclude()
-		c.From = &End{Object: Outside}
+	}
+	return all
+}
+
+// trace follows path, or the one that the address selects if path is nil.
+func (in *Ingress) trace(ctx context.Context, path *IngressPath, to Address) *Connection {
+	return in.tracer.explore(func(w *world) *Connection {
+		c, taken := newConnection(w, nil, to), path
+		if taken == nil || w.Tracer != in.tracer {
+			taken = in.choose(ctx, w.Tracer, to)
+		}
+		in.enter(ctx, c, taken, to)
 		return c
 	})
 }
 
+// enter adds all hops of a connection along a path, which is nil if none matches.
+func (in *Ingress) enter(ctx context.Context, c *Connection, path *IngressPath, to Address) {
+	if path == nil {
+		c.path = &IngressPath{}
+		c.record(c.unrouted(ctx))
+	} else {
+		c.path = new(*path)
+		c.path.ingress = in
+		if c.checkGateway(ctx, to) && c.route(ctx, to) {
+			host, port := c.path.Leads(ctx, c.world.state)
+			c.follow(ctx, host, port)
+			c.checkBrokerPath(ctx)
+		} else {
+			c.noteIntendedServer(ctx)
+		}
+	}
+	c.conclude()
+	c.From = &End{Object: Outside}
+}
+
+// noteIntendedServer sets the server that a connection which ends at the gateway was meant for.
+func (c *Connection) noteIntendedServer(ctx context.Context) {
+	host, port := c.path.Leads(ctx, c.world.state)
+	if found, known := mesh.ResolveHost(ctx, c.world.state, host, c.path.routes.Namespace); known == surroundings.Found {
+		if pods := c.world.index.behind(found); len(pods) > 0 {
+			c.Server = pods[0].Server
+			c.noteProtocol(workload.TargetPort(c.Server.Pod, tcpPort(found.Service, port)))
+		}
+	}
+}
+
+// pathsIn returns the ingress paths of both APIs, with the detached ones last.
+func (in *Ingress) pathsIn(ctx context.Context, t *Tracer) []*IngressPath {
+	return cached(in.paths, t, func() []*IngressPath {
+		var attached, detached []*IngressPath
+		for _, path := range slices.Concat(boundPaths(ctx, t.state, in.routesIn(ctx, t)), t.gatewayAPIPaths(ctx)) {
+			if pods := in.workloadsOf(path); len(pods) > 0 && !slices.ContainsFunc(pods, func(pod *End) bool { return t.checkExport(ctx, path, pod).Answer != mesh.No }) {
+				path.detached = t.checkExport(ctx, path, pods[0])
+			}
+			if path.detached.Answer == "" {
+				attached = append(attached, path)
+			} else {
+				detached = append(detached, path)
+			}
+		}
+		// Paths that compete for a server are kept if none is certain to win, so that they are not lost.
+		kept := withoutShadowed(ctx, t.state, slices.Clone(attached))
+		contested := filter(attached, func(path *IngressPath) bool {
+			return path.orderUnknown && !slices.ContainsFunc(kept, func(other *IngressPath) bool { return other.server == path.server })
+		})
+		for _, path := range contested {
+			path.shadowed, path.orderUnknown = nil, false
+		}
+		return slices.Concat(kept, contested, detached)
+	})
+}
+
+// routesIn returns the VirtualServices, each in the definition that a Tracer's state has.
+func (in *Ingress) routesIn(ctx context.Context, t *Tracer) []Routes {
+	if t == in.tracer {
+		return t.Routes
+	}
+	var all []Routes
+	for _, routes := range t.Routes {
+		if defined, known := t.state.Object(ctx, surroundings.VirtualService, routes.Namespace, routes.Root.At("metadata", "name").Text()); known == surroundings.Found {
+			routes.Object = defined
+		}
+		if !slices.Contains(all, routes) {
+			all = append(all, routes)
+		}
+	}
+	return all
+}
+
+// reachable returns the attached paths that receive connections to a port.
+func (in *Ingress) reachable(ctx context.Context, t *Tracer, port int) []*IngressPath {
+	return cached(in.onPort, ingressPort{t, port}, func() []*IngressPath {
+		return filter(in.pathsIn(ctx, t), func(path *IngressPath) bool {
+			return path.detached.Answer == "" && len(in.entrancesOn(ctx, t, path, port)) > 0
+		})
+	})
+}
+
+// choose returns the path that a connection takes, or else one that was meant for it, or nil.
+func (in *Ingress) choose(ctx context.Context, t *Tracer, to Address) *IngressPath {
+	paths := in.reachable(ctx, t, to.Port)
+	chosen := chooseByName(paths, to.Host)
+	if chosen != nil && !chosen.lists(to.Host) { // it may belong to another gateway with the same port
+		return cmp.Or(chooseByName(filter(paths, func(path *IngressPath) bool { return path.lists(to.Host) }), to.Host), chosen)
+	}
+	if chosen != nil {
+		return chosen
+	}
+	return chooseByName(filter(in.pathsIn(ctx, t), func(path *IngressPath) bool {
+		return path.Port == to.Port || len(in.entrancesOn(ctx, t, path, to.Port)) > 0
+	}), to.Host)
+}
+
+// lists reports whether the path, or one that it shadows, is written for a hostname.
+func (w *IngressPath) lists(host string) bool {
+	return w.matchLength(host) > 0 || slices.ContainsFunc(w.shadowed, func(other *IngressPath) bool { return other.matchLength(host) > 0 })
+}
+
+const noIngressPath = "no known Gateway and VirtualService route this address to a Service with tcp or tls routes"
+
 // Astray returns an unknown result for an external connection that matches no ingress path.
 func Astray(host string, port int) *Connection {
 	c := &Connection{From: &End{Object: Outside}, To: net.JoinHostPort(host, strconv.Itoa(port)), path: &IngressPath{}}
-	c.add(Hop{Answer: mesh.Unknown, Message: "no known Gateway and VirtualService route this address to a Service with tcp or tls routes"})
+	c.add(Hop{Answer: mesh.Unknown, Message: noIngressPath})
 	c.conclude()
 	return c
 }
 
-// proxy returns the gateway as a client of the Services behind it. If its pods are not visible, its
-// namespace and service account are unknown.
-func (w *IngressPath) proxy(pods []*End) *End {
-	end := &End{Object: verdict.Object{Name: "the gateway"}, Proxy: mesh.Membership{Answer: mesh.Yes}, gateway: true}
-	selector := w.gateway.Root.At("spec", "selector")
-	if i := slices.IndexFunc(pods, func(pod *End) bool {
-		return len(selector.Entries()) > 0 && surroundings.HasLabels(pod.labels(), selector)
-	}); i >= 0 {
-		end.In, end.Pod, end.Object.Namespace = pods[i].In, pods[i].Pod, pods[i].Object.Namespace
+// unrouted explains an address that matches no ingress path.
+func (c *Connection) unrouted(ctx context.Context) outcome {
+	for _, kind := range []surroundings.Kind{surroundings.Gateway, surroundings.VirtualService, surroundings.KubernetesGateway, surroundings.TLSRoute, surroundings.TCPRoute} {
+		if gap := c.gap(ctx, kind, nil, c.world.state.NamespacesWith(kind, "")...); gap.Answer != "" {
+			return gap
+		}
 	}
-	return end
+	message := noIngressPath
+	if routes := c.world.gatewayAPIRoutes(ctx); len(routes) > 0 {
+		const named = 3
+		message += ", and no known listener attaches " + joinFunc(routes[:min(len(routes), named)], Routes.label)
+		if len(routes) > named {
+			message += fmt.Sprintf(" or %d more", len(routes)-named)
+		}
+		message += " for it"
+	}
+	return unknown(message+"; add the Gateway and its routes with --context-file", surroundings.Object{}, nil)
 }
+
+// label returns the kind and name of a route for messages.
+func (r Routes) label() string { return r.Root.Get("kind").Text() + " " + nameOf(r.Object) }
 
 // Leads returns the fully qualified host and the port of the path's destination. Unlike cluster
 // DNS, Istio treats any name with a dot as fully qualified.
 func (w *IngressPath) Leads(ctx context.Context, state surroundings.Surroundings) (host string, port int) {
+	if w.isGatewayAPI() {
+		return w.to.Get("name").Text() + "." + w.backendNamespace() + ".svc.cluster.local", portNumber(w.to)
+	}
 	host = w.to.Get("host").Text()
 	if !strings.Contains(host, ".") {
 		host += "." + w.routes.Namespace + ".svc.cluster.local"
@@ -78,22 +249,6 @@ func (w *IngressPath) Leads(ctx context.Context, state surroundings.Surroundings
 	return host, w.Port
 }
 
-// route adds the VirtualService hop and returns its destination.
-func (c *Connection) route(ctx context.Context, state surroundings.Surroundings) (host string, port int, ok bool) {
-	host, port = c.path.Leads(ctx, state)
-	label := "VirtualService " + nameOf(c.path.routes.Object)
-	if strings.Contains(host, ".svc.") {
-		return host, port, c.add(Hop{Answer: mesh.Yes, Message: label + " has a matching route", In: c.path.routes.Object, Node: c.path.to})
-	}
-	if found, known := mesh.ResolveHost(ctx, state, host, c.path.routes.Namespace); known == surroundings.Found {
-		c.fail(fmt.Sprintf("%s routes to %s, which Istio treats as a fully qualified name", label, host), fmt.Sprintf("use %s.%s.svc.cluster.local", found.Name, found.Namespace),
-			Hop{Code: verdict.LinkNoService, Message: host, In: c.path.routes.Object, Node: c.path.to.Get("host")})
-	} else {
-		c.add(Hop{Answer: mesh.Unknown, Message: label + " routes to " + host + ", which is not a Service"})
-	}
-	return "", 0, false
-}
-
 // checkGatewayTLS checks that the gateway's TLS mode, passthrough or termination, suits the
 // listener.
 func (c *Connection) checkGatewayTLS(sent Wire, listening *ListeningPort) bool {
@@ -104,6 +259,12 @@ func (c *Connection) checkGatewayTLS(sent Wire, listening *ListeningPort) bool {
 		because, fix = "the gateway passes TLS through, but the listener does not use TLS", "set tls.mode SIMPLE or MUTUAL on the Gateway server"
 	case mode != passthrough && listening.TLS == mesh.Yes:
 		because, fix = "the gateway terminates TLS, but the listener requires it", "set tls.mode PASSTHROUGH on the Gateway server, and use a tls route"
+	}
+	if because != "" && c.path.isGatewayAPI() {
+		fix = "set tls.mode Passthrough on the Gateway's listener, and use a TLSRoute"
+		if mode == passthrough {
+			fix = "set tls.mode Terminate on the Gateway's listener, and use a TCPRoute"
+		}
 	}
 	if because != "" {
 		c.fail(because, fix, Hop{Code: verdict.LinkGatewayTLS, Message: cmp.Or(listening.Name, strconv.Itoa(listening.Number)), In: c.path.gateway, Node: c.path.server})
@@ -128,44 +289,4 @@ func (c *Connection) checkSingleRoute(ctx context.Context, state surroundings.Su
 	}
 	c.fail(because, fix, Hop{Code: verdict.LinkOneRoute, Message: c.To, In: c.path.gateway, Node: cmp.Or(hosts, c.path.server)})
 	return false
-}
-
-// externalAddress checks that an external client can reach the advertised address.
-func (c *Connection) externalAddress(ctx context.Context, state surroundings.Surroundings, listening *ListeningPort) {
-	answer, problem := c.reachableFromOutside(ctx, state, listening)
-	if answer != mesh.No {
-		c.add(Hop{Answer: answer, Message: cmp.Or(problem, listening.displayAddress())})
-		return
-	}
-	hop := Hop{Code: verdict.LinkAdvertised, Message: cmp.Or(listening.displayAddress(), "an in-cluster pod name"), In: c.Server.config(), Node: c.Server.Pod, At: listening.AdvertisedAt}
-	because := fmt.Sprintf("%s advertises %s to external clients, but that address %s", c.Server.displayName(), hop.Message, problem)
-	for i := range c.Server.Ports {
-		other := &c.Server.Ports[i]
-		if reachable, _ := c.reachableFromOutside(ctx, state, other); reachable == mesh.Yes && other.Name != "" {
-			hop.In, hop.Node, hop.At = c.path.routes.Object, c.path.to.Get("host"), script.Place{}
-			c.fail(because, fmt.Sprintf("route to pod port %d, whose listener %s is for external clients", other.Number, other.Name), hop)
-			return
-		}
-	}
-	c.fail(because, "add an external listener that advertises a gateway hostname and port for each broker", hop)
-}
-
-// reachableFromOutside reports whether an external client can reach a listener's advertised
-// address, with a reason.
-func (c *Connection) reachableFromOutside(ctx context.Context, state surroundings.Surroundings, listening *ListeningPort) (answer mesh.Answer, because string) {
-	host, _, _ := net.SplitHostPort(listening.Advertised)
-	labels := strings.Split(host, ".")
-	_, known := mesh.ResolveHost(ctx, state, host, c.Server.Object.Namespace)
-	switch {
-	case listening.Name == "":
-		return mesh.Yes, "no address is advertised on this port"
-	case listening.Inside, slices.Contains(labels[1:], "svc"), host != "" && known == surroundings.Found:
-		return mesh.No, "cannot be resolved outside the cluster"
-	case host == "localhost" || strings.HasPrefix(host, "127."):
-		return mesh.No, "is the client itself"
-	case host == "" || len(labels) == 1 && strings.ContainsAny(host, "$`"):
-		return mesh.Unknown, "the advertised address is unknown"
-	default:
-		return mesh.Yes, ""
-	}
 }

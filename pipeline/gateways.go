@@ -31,23 +31,14 @@ func (n *Network) ends() []*links.End {
 
 // Enter traces a connection from outside the cluster to a gateway's host and port.
 func (n *Network) Enter(ctx context.Context, host string, port int) *Connection {
-	if path := links.Choose(links.WaysBy(ctx, n.state, n.routes), host, port); path != nil {
-		return &Connection{Connection: n.tracer.Enter(ctx, path, host, n.ends())}
-	}
-	return &Connection{Connection: links.Astray(host, port)}
+	return &Connection{Connection: n.tracer.Ingress(n.ends()).Trace(ctx, links.Address{Host: host, Port: port})}
 }
 
 // Entering traces all ingress paths that lead to the servers.
 func (n *Network) Entering(ctx context.Context) (all []*Connection) {
-	ends, paths := n.ends(), links.WaysBy(ctx, n.state, n.routes)
-	for _, path := range paths {
-		for i, host := range path.Hosts() {
-			if i > 0 && links.Choose(paths, host, path.Port) != path {
-				continue // another Gateway server handles this hostname
-			}
-			if one := n.tracer.Enter(ctx, path, host, ends); one.Server != nil && len(one.Server.Ports) > 0 {
-				all = append(all, &Connection{Connection: one})
-			}
+	for _, one := range n.tracer.Ingress(n.ends()).TraceAll(ctx) {
+		if one.Server != nil && len(one.Server.Ports) > 0 {
+			all = append(all, &Connection{Connection: one})
 		}
 	}
 	return all
@@ -67,6 +58,9 @@ func (n *Network) addBlockedIngress(ctx context.Context, all BlockedConnections)
 		hop := objects.Ending(one.Connection)
 		if hop == nil || !slices.Contains(byPolicy, hop.Code) && !slices.Contains(byTLS, hop.Code) && !slices.Contains(byGateway, hop.Code) {
 			continue
+		}
+		if one.Next != nil || hop.Name == "gateway" {
+			continue // a broker's path is traced by itself, and a gateway may be closed on purpose
 		}
 		place := hop.Place()
 		if slices.Contains(seen, failed{hop.Code, place}) {

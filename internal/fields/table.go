@@ -7,7 +7,7 @@ import (
 )
 
 // tables holds all rows. A test in test/istio compares them with the API types.
-var tables = []map[surroundings.Kind]row{kubernetes, istio}
+var tables = []map[surroundings.Kind]row{kubernetes, istio, gateways}
 
 var kubernetes = map[surroundings.Kind]row{
 	Pod: {
