@@ -44,33 +44,8 @@ func (s *generator) peerAuthentication(ctx context.Context) {
 			"PeerAuthentication skipped: %s already selects these pods and does not require mTLS%s", own.Root.At("metadata", "name").Text(), onPort(numbers))
 		return
 	}
-	found := s.findCallers()
-	for i := range lax {
-		port := &lax[i]
-		if port.Bypass != nil {
-			continue
-		}
-		client, bypass := found.outside(port.Number), mesh.PeerBypass(s.workload.Pod, port.Number)
-		switch {
-		case bypass != nil:
-			s.omit(verdict.CompanionBypass, bypass,
-				"PeerAuthentication skipped: traffic between these pods on port %d bypasses their proxies, and would be rejected without mTLS", port.Number)
-			return
-		case port.Outside != "":
-			s.omitForExternalPort(port.Process.Container, pods.ExternalPort{Number: port.Number, Outside: port.Outside})
-			return
-		case s.undeclaredPort(port):
-			s.omit(verdict.CompanionPortUnserved, port.Process.Container,
-				"PeerAuthentication skipped: no headless Service declares port %d, so proxies send plaintext when they connect to a pod by name", port.Number)
-			return
-		case client != nil:
-			s.omitFor(verdict.CompanionClientOutside, client.In, nil,
-				"PeerAuthentication skipped: %s connects to port %d and has no sidecar for mTLS", client.Object, port.Number)
-			return
-		case found.unknownSidecar(port.Number) != nil:
-			s.omitForUnknownSidecar("PeerAuthentication", found.unknownSidecar(port.Number), port.Number)
-			return
-		}
+	if s.strictWouldBlock(lax) {
+		return
 	}
 	if offered := s.surface.Offered; len(s.surface.Ports) == 0 && len(offered) > 0 {
 		s.omitForExternalPort(s.workload.Processes[0].Container, offered[0])
@@ -105,6 +80,40 @@ func (s *generator) peerAuthentication(ctx context.Context) {
 			peerSpec{labelSelector{surroundings.Labels(s.labels)}, mtls{"STRICT"}, exceptions}), "%s", why) {
 		s.warn(func(client *links.Client) bool { return client.Sidecar() == mesh.Yes })
 	}
+}
+
+// strictWouldBlock reports whether STRICT mTLS on one of the ports may block a client, and records an
+// omission if so.
+func (s *generator) strictWouldBlock(lax []pods.Port) bool {
+	found := s.findCallers()
+	for i := range lax {
+		port := &lax[i]
+		if port.Bypass != nil {
+			continue
+		}
+		client, bypass := found.outside(port.Number), mesh.PeerBypass(s.workload.Pod, port.Number)
+		switch {
+		case bypass != nil:
+			s.omit(verdict.CompanionBypass, bypass,
+				"PeerAuthentication skipped: traffic between these pods on port %d bypasses their proxies, and would be rejected without mTLS", port.Number)
+			return true
+		case port.Outside != "":
+			s.omitForExternalPort(port.Process.Container, pods.ExternalPort{Number: port.Number, Outside: port.Outside})
+			return true
+		case s.undeclaredPort(port):
+			s.omit(verdict.CompanionPortUnserved, port.Process.Container,
+				"PeerAuthentication skipped: no headless Service declares port %d, so proxies send plaintext when they connect to a pod by name", port.Number)
+			return true
+		case client != nil:
+			s.omitFor(verdict.CompanionClientOutside, client.In, nil,
+				"PeerAuthentication skipped: %s connects to port %d and has no sidecar for mTLS", client.Object, port.Number)
+			return true
+		case found.unknownSidecar(port.Number) != nil:
+			s.omitForUnknownSidecar("PeerAuthentication", found.unknownSidecar(port.Number), port.Number)
+			return true
+		}
+	}
+	return false
 }
 
 // portModes returns the ports that are not STRICT yet and should be, and the modes of those that must
