@@ -256,9 +256,7 @@ func pathsThrough(path IngressPath) (paths []*IngressPath) {
 		}
 		var names []string
 		if path.tls() != "" {
-			for _, written := range textsOf(path.server.Get("hosts")) {
-				names = append(names, written[strings.LastIndexByte(written, '/')+1:])
-			}
+			names = serverNames(path.server)
 		}
 		add(route, path.hostnames[0], names)
 		break // the first matching route wins

@@ -190,6 +190,7 @@ func (c *Connection) checkGateway(ctx context.Context, to Address) bool {
 	if path.tls() == "ISTIO_MUTUAL" {
 		result.doubt(unknown(label+" requires a certificate of the mesh; ask for a client that has one", path.gateway, path.server))
 	}
+	result.worsen(c.checkWebServers(ctx, to.Host))
 	result.worsen(c.world.checkFields(path.gateway))
 	namespace, _, _ := strings.Cut(path.gatewayName, "/")
 	result.worsen(c.gap(ctx, surroundings.KindOf(path.gateway.Root), sameName(path.gateway), namespace))

@@ -1,8 +1,10 @@
 package links
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
@@ -123,4 +125,52 @@ func (w *IngressPath) sharesProxy(other *IngressPath) bool {
 		return w.gateway.Root == other.gateway.Root
 	}
 	return document.Equal(w.gateway.Root.At("spec", "selector"), other.gateway.Root.At("spec", "selector"))
+}
+
+// checkWebServers returns unknown if an HTTP or HTTPS server of the same proxy competes for an
+// address. Of two servers that conflict, istiod keeps the older (mergeGateways in pilot/pkg/model).
+func (c *Connection) checkWebServers(ctx context.Context, host string) outcome {
+	path := c.path
+	for _, other := range path.ingress.webServersBeside(ctx, c.world.Tracer, path) {
+		names := serverNames(other.server)
+		repeated := slices.ContainsFunc(serverNames(path.server), func(name string) bool { return slices.Contains(names, name) })
+		if path.names == nil || other.server.Get("tls") == nil || repeated || longestMatch(names, host) >= longestMatch(path.names, host) {
+			return unknown(fmt.Sprintf("Gateway %s also serves HTTP on port %d, and may take this address; use another port or distinct hostnames", nameOf(other.gateway), path.Port), other.gateway, other.server)
+		}
+	}
+	return outcome{}
+}
+
+// webServersBeside returns the HTTP and HTTPS servers with a path's proxy and port, as paths without a route.
+func (in *Ingress) webServersBeside(ctx context.Context, t *Tracer, path *IngressPath) []*IngressPath {
+	return cached(in.webServers, ingressServer{t, path.server}, func() (found []*IngressPath) {
+		for _, server := range path.gateway.Root.At("spec", "listeners").Items() {
+			if strings.HasPrefix(server.Get("protocol").Text(), "HTTP") && portNumber(server) == path.Port {
+				found = append(found, &IngressPath{gateway: path.gateway, server: server})
+			}
+		}
+		for _, namespace := range t.state.NamespacesWith(surroundings.Gateway, "") {
+			gateways, _ := t.state.Objects(ctx, surroundings.Gateway, namespace)
+			for _, object := range gateways {
+				for _, server := range object.Root.At("spec", "servers").Items() {
+					other := &IngressPath{gateway: object, server: server}
+					if number, _ := server.At("port", "number").Int(); int(number) == path.Port && other.speaksHTTP() && path.sharesProxy(other) {
+						found = append(found, other)
+					}
+				}
+			}
+		}
+		return found
+	})
+}
+
+// serverNames returns the hostnames of a server, without their namespaces, or of a listener.
+func serverNames(server *document.Node) (names []string) {
+	for _, written := range textsOf(server.Get("hosts")) {
+		names = append(names, written[strings.LastIndexByte(written, '/')+1:])
+	}
+	if names == nil {
+		return []string{cmp.Or(server.Get("hostname").Text(), "*")}
+	}
+	return names
 }

@@ -39,10 +39,11 @@ type Ingress struct {
 	pods   []*End
 
 	// The rest are caches. Each definition of an object with conflicting ones has its own Tracer.
-	paths     map[*Tracer][]*IngressPath
-	onPort    map[ingressPort][]*IngressPath
-	workloads map[*document.Node][]*End
-	entrances map[ingressServer][]entrance
+	paths      map[*Tracer][]*IngressPath
+	onPort     map[ingressPort][]*IngressPath
+	workloads  map[*document.Node][]*End
+	entrances  map[ingressServer][]entrance
+	webServers map[ingressServer][]*IngressPath
 }
 
 type ingressPort struct {
@@ -59,7 +60,7 @@ type ingressServer struct {
 func (t *Tracer) Ingress(pods []*End) *Ingress {
 	return &Ingress{
 		tracer: t, pods: pods, paths: map[*Tracer][]*IngressPath{}, onPort: map[ingressPort][]*IngressPath{},
-		workloads: map[*document.Node][]*End{}, entrances: map[ingressServer][]entrance{},
+		workloads: map[*document.Node][]*End{}, entrances: map[ingressServer][]entrance{}, webServers: map[ingressServer][]*IngressPath{},
 	}
 }
 
