@@ -40,7 +40,8 @@ func (n *Network) Endings(ctx context.Context) BlockedConnections {
 		if ctx.Err() != nil {
 			return nil
 		}
-		if member.underReview && !member.patched {
+		// A ConfigMap that no workload uses may have no client at all.
+		if member.underReview && !member.patched && member.Object.Kind != "ConfigMap" {
 			n.addBlocked(ctx, all, member)
 		}
 	}

@@ -1,6 +1,7 @@
 package pipeline
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -27,7 +28,7 @@ type Connection struct {
 func (n *Network) Connect(ctx context.Context, from *Member, host string, port int) (*Connection, error) {
 	c := &Connection{Connection: n.follow(ctx, n.tracer, from, Address{Host: host, Port: port})}
 	if from.linkTo(c.Connection) != nil {
-		c.Rule = from.kind.Rule()
+		c.Rule, c.Protocol = from.kind.Rule(), cmp.Or(c.Protocol, links.Kafka) // the agent's port belongs to Kafka too
 	}
 	if n.extent == Whole && c.Answer != mesh.Unknown {
 		c.Assumptions = slices.Insert(c.Assumptions, 0, "a policy that is not among the files does not exist")

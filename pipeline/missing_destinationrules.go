@@ -7,6 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/companions"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -68,7 +69,8 @@ func (n *Network) missingRules(ctx context.Context, from *Member, to Address, c 
 		}
 		missing = append(missing, one)
 	}
-	if n.failures.In(surroundings.With(n.state, made...)).Trace(ctx, from.End, to, links.Usage{}).Answer == mesh.No {
+	after := n.failures.In(surroundings.With(n.state, made...)).Trace(ctx, from.End, to, links.Usage{})
+	if failed := objects.Ending(after); failed != nil && (slices.Contains(byTLS, failed.Code) || slices.Contains(byPolicy, failed.Code)) {
 		return nil
 	}
 	return missing
