@@ -163,7 +163,8 @@ func TestCompanionsMatchFixes(t *testing.T) {
 			fixes := created(a.findings(t, map[string]string{input: a.get(input), context: a.get(context)}))
 			var wanted []string
 			for text := range strings.SplitSeq(a.get(written), "---\n") {
-				if text != "" {
+				// --fix never turns off mTLS that a rule asks for.
+				if text != "" && !strings.Contains(text, string(verdict.CompanionPlainServer)) {
 					wanted = append(wanted, text)
 				}
 			}

@@ -41,7 +41,7 @@ func randomStrimzi(r *rand.Rand) (cluster, operator string) {
 	documents = append(documents, fmt.Sprintf("{apiVersion: kafka.strimzi.io/v1beta2, kind: Kafka, metadata: {name: orders, namespace: bus}, "+
 		"spec: {%s %s %s kafka: {%s listeners: [{name: plain, port: 9092, type: internal, tls: false}], %s}}}",
 		zooKeeper, pick("", "entityOperator: {userOperator: {}, "+template()+"},"), pick("", "cruiseControl: {},", "kafkaExporter: {"+template()+"},"), replicas, template()))
-	return strings.Join(documents, "\n---\n"), "{apiVersion: apps/v1, kind: Deployment, metadata: {name: strimzi, namespace: operators}, spec: {template: {spec: " +
+	return strings.Join(documents, "\n---\n"), "{apiVersion: apps/v1, kind: Deployment, metadata: {name: strimzi, namespace: operators}, spec: {template: {metadata: {labels: {strimzi.io/kind: cluster-operator}}, spec: " +
 		"{serviceAccountName: strimzi, containers: [{name: o, args: [/opt/strimzi/bin/cluster_operator_run.sh]}]}}}}"
 }
 

@@ -196,7 +196,9 @@ func TestCommandOverridesVariables(t *testing.T) {
 		{"from a kubelet expansion", `export KAFKA_X=$(HOST)x; exec /etc/confluent/docker/run`, `"hx" env`},
 		{"from an unset variable", `export KAFKA_X=$KAFKA_HOME; exec /etc/confluent/docker/run`, "? env"},
 		{"appended", `KAFKA_X+=more; exec /etc/confluent/docker/run`, "? env"},
-		{"arithmetic", `export KAFKA_X=$((1+1)); exec /etc/confluent/docker/run`, "? env"},
+		{"arithmetic", `export KAFKA_X=$((1+1)); exec /etc/confluent/docker/run`, `"2" env`},
+		{"division", `export KAFKA_X=$((4/2)); exec /etc/confluent/docker/run`, "? env"},
+		{"ordinal", `N=log-a-12; I=${N##*-}; export KAFKA_X=${N%-*}:$((9000+I)); exec /etc/confluent/docker/run`, `"log-a:9012" env`},
 		{"escaped", `export KAFKA_X=a\ b"\"c\""; exec /etc/confluent/docker/run`, `"a b\"c\"" env`},
 	} {
 		t.Run(test.name, func(t *testing.T) {

@@ -97,7 +97,7 @@ func (r *Replica) Apply(root *document.Node, namespace string) *document.Node {
 		"metadata.name": cmp.Or(r.Name, PodNameHost), "metadata.namespace": namespace, "status.podIP": PodIPHost, "status.hostIP": NodeIPHost,
 	}
 	if pod.At("spec", "hostNetwork").IsTrue() {
-		hostname, values["status.podIP"] = NodeIPHost, NodeIPHost
+		hostname, values["status.podIP"] = HiddenPart, NodeIPHost
 	}
 	for _, label := range r.Labels.Entries() {
 		values["metadata.labels['"+label.Key+"']"] = label.Value

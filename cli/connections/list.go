@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -58,10 +59,11 @@ func formatAssumptions(assumptions []string) string {
 	return "assuming:\n  - " + strings.Join(assumptions, "\n  - ") + "\n"
 }
 
-// mergeRows returns one row for the connections of a client that have the same server, port and result.
+// mergeRows returns one row for the connections of a client that have the same Service, port and result.
 func mergeRows(all []*pipeline.Connection) (rows [][]string) {
 	type key struct {
 		from, server verdict.Object
+		service      *document.Node
 		port         int
 		answer       mesh.Answer
 		reason       string
@@ -74,7 +76,7 @@ func mergeRows(all []*pipeline.Connection) (rows [][]string) {
 	for _, one := range all {
 		k := key{from: one.From.Object, port: one.Port, answer: one.Answer, reason: cmp.Or(one.Because, principalSuffix(one))}
 		if k.server.Name = one.To; one.Server != nil {
-			k.server = one.Server.Object
+			k.server, k.service = one.Server.Object, one.Hops[0].In.Root
 		}
 		before := seen[k]
 		if before == nil {

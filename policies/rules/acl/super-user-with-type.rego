@@ -25,7 +25,6 @@ findings contains {
 	"rule": "acl/super-user-with-type",
 	"fact": "super_user",
 	"message": sprintf("Strimzi turns this entry into User:%s, which matches no client; remove the User: prefix", [input.super_user]),
-	"fix": {"set": trim_prefix(input.super_user, "User:")},
 } if {
 	input.super_user_has_type == true
 }

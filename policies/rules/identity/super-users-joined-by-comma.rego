@@ -23,7 +23,6 @@ findings contains {
 	"rule": "identity/super-users-joined-by-comma",
 	"fact": "super_users_joined",
 	"message": sprintf("Kafka parses %q as a single principal; separate super users with semicolons", [input.super_users_joined]),
-	"fix": {"remove": input.super_users_joined, "add": regex.replace(input.super_users_joined, `, *User:`, ";User:")},
 } if {
 	input.super_users == "known"
 	input.super_users_joined != ""

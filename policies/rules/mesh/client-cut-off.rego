@@ -22,7 +22,8 @@ package sluice.mesh
 #     Run sluice can-connect to see which step fails and how to fix it. The fix is a
 #     DestinationRule with tls.mode DISABLE for servers without a sidecar, a sidecar for the
 #     client, adding the client's service account to the policy, or limiting the DENY policy to
-#     HTTP ports.
+#     HTTP ports. check --fix makes none of these changes, because each loosens a policy or
+#     restarts pods; sluice companions writes the DestinationRule.
 #   versions: All Istio versions.
 #   source: https://github.com/istio/istio/issues/4524
 findings contains {
@@ -30,7 +31,6 @@ findings contains {
 	"fact": "because",
 	"message": input.because,
 	"advice": input.mend,
-	"fix": {"fact": "lacks_rule", "set": false},
 } if {
 	input.cut_off == true
 	input.client_kind == "client"

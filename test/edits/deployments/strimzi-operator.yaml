@@ -26,6 +26,7 @@ spec:
     metadata:
       labels:
         name: strimzi-cluster-operator
+        strimzi.io/kind: cluster-operator
     spec:
       serviceAccountName: strimzi-cluster-operator
       containers:
