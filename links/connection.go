@@ -138,13 +138,14 @@ func (c *Connection) RejectAtListener(because, fix string) {
 }
 
 // Overrule replaces the listener's hop with one that is no or unknown. For a connection that ends
-// earlier, it only replaces the reason and fix of a no.
+// earlier, it replaces the fix of a no, and also the failed hop if the new one is no.
 func (c *Connection) Overrule(because, fix string, hop Hop) {
 	at := slices.Index(c.steps(), "listener")
 	if at > len(c.Hops) || c.Hops[at-1].Answer == "" || c.Hops[at-1].Answer == mesh.No {
-		if failed := slices.IndexFunc(c.Hops, func(hop Hop) bool { return hop.Answer == mesh.No }); failed >= 0 && hop.Answer == mesh.No {
-			hop.Name = c.Hops[failed].Name
-			c.Because, c.Fix, c.Hops[failed] = because, fix, hop
+		if failed := slices.IndexFunc(c.Hops, func(hop Hop) bool { return hop.Answer == mesh.No }); failed >= 0 {
+			if c.Fix, hop.Name = fix, c.Hops[failed].Name; hop.Answer == mesh.No {
+				c.Because, c.Hops[failed] = because, hop
+			}
 		}
 		return
 	}
