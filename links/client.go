@@ -257,16 +257,3 @@ func secretNames(spec *document.Node) map[string]bool {
 	delete(names, "")
 	return names
 }
-
-// eachText calls read with every string under node, except images.
-func eachText(node *document.Node, read func(text string)) {
-	if node == nil || node.Key == "image" {
-		return
-	}
-	if text := node.Text(); text != "" {
-		read(text)
-	}
-	for _, child := range node.Children {
-		eachText(child, read)
-	}
-}

@@ -84,7 +84,7 @@ func (r *rule) addFields(node *document.Node, fields map[string]string) (all []*
 func (r *rule) add(key string, values, without *document.Node) *condition {
 	one := &condition{key: key, values: r.newValueSet(key, values), without: r.newValueSet(key, without)}
 	one.forHTTP = strings.HasPrefix(key, "request.")
-	r.conditions, r.hasHTTP = append(r.conditions, one), r.hasHTTP || one.forHTTP && !(one.values.isEmpty() && one.without.isEmpty())
+	r.conditions, r.hasHTTP = append(r.conditions, one), r.hasHTTP || one.forHTTP && (!one.values.isEmpty() || !one.without.isEmpty())
 	return one
 }
 
@@ -144,7 +144,7 @@ func (r *rule) matches(client *caller, denies bool) mesh.Answer {
 		for _, one := range conditions {
 			if !one.forHTTP {
 				answer = mesh.All(answer, one.matches(client, r.policy.namespace))
-			} else if denies && client.http && !(one.values.isEmpty() && one.without.isEmpty()) {
+			} else if denies && client.http && (!one.values.isEmpty() || !one.without.isEmpty()) {
 				return mesh.No
 			}
 		}

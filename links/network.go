@@ -95,7 +95,7 @@ func (t *Tracer) unreadForeignKinds(ctx context.Context, namespace string) []sur
 func (c *Connection) network(ctx context.Context, to *destination) bool {
 	var out, in outcome
 	for i, b := range to.pods {
-		if b.Server.End.In.Root == c.From.In.Root && b.Object == c.From.Object && len(b.Replicas) == 1 {
+		if b.In.Root == c.From.In.Root && b.Object == c.From.Object && len(b.Replicas) == 1 {
 			continue // no policy applies between a pod and itself
 		}
 		server := c.world.firewallOf(ctx, b.pod)

@@ -1,7 +1,6 @@
 package links
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
@@ -117,7 +116,7 @@ func (c *Connection) withSidecar(e *End) *End {
 	}
 	whether := "whether or not " + e.displayName() + " has a sidecar"
 	if e.Pod != nil && e.labels().Get(mesh.InjectLabel) == nil && e.labels().Get(mesh.RevisionLabel) == nil {
-		whether = fmt.Sprintf("with and without sidecar injection in %s", displayNamespace(e.Object.Namespace))
+		whether = "with and without sidecar injection in " + displayNamespace(e.Object.Namespace)
 	}
 	option, decided := c.world.choose(question{whether: whether, options: 2})
 	if !decided {

@@ -85,22 +85,29 @@ func (c *Connection) lookUp(ctx context.Context, host, namespace string) (mesh.H
 	return found, known
 }
 
-// lookUpName is like mesh.ResolveHost, but also finds pods under a Service with a cluster IP, which
-// CoreDNS resolves if that Service is their subdomain.
+// lookUpName is like mesh.ResolveHost, but knows which pods have DNS records. That includes pods
+// under a Service with a cluster IP, which CoreDNS resolves if that Service is their subdomain.
+// If the name can only mean a pod that has no record, it is returned for the explanation.
 func (c *Connection) lookUpName(ctx context.Context, host, namespace string) (mesh.Host, surroundings.Knowledge) {
-	found, known := mesh.ResolveHost(ctx, c.world.state, host, namespace)
-	if known == surroundings.Found {
-		return found, known
-	}
-	for _, candidate := range mesh.Meanings(host, namespace) {
-		if service, result := c.world.state.Object(ctx, surroundings.Service, candidate.Namespace, candidate.Name); result == surroundings.Found {
-			candidate.Service = service
-			if known == surroundings.Absent || len(c.world.index.behind(candidate)) > 0 {
-				return candidate, result
-			}
+	var recordless mesh.Host
+	result, meanings := surroundings.Absent, mesh.Meanings(host, namespace)
+	for _, candidate := range meanings {
+		service, known := c.world.state.Object(ctx, surroundings.Service, candidate.Namespace, candidate.Name)
+		candidate.Service = service
+		switch {
+		case known == surroundings.Unknown:
+			result = known
+		case known == surroundings.Absent:
+		case candidate.Pod == "", len(reached(candidate, 0, c.world.index.behind(candidate))) > 0:
+			return candidate, known
+		case len(meanings) == 1, candidate.HasOrdinal():
+			recordless = candidate
 		}
 	}
-	return found, known
+	if recordless.Pod != "" {
+		return recordless, surroundings.Found
+	}
+	return mesh.Host{}, result
 }
 
 // unresolved explains a host for which no Service was found.
@@ -126,7 +133,7 @@ func (c *Connection) unresolved(ctx context.Context, host string, port int, know
 	case known == surroundings.Absent:
 		return failure
 	case elsewhere && namespace != "" && (c.broker != nil || c.world.state.isComplete(ctx, surroundings.Service, namespace) && c.isDescribed(ctx, namespace)):
-		c.assume(fmt.Sprintf("%s has no other Service of that name", displayNamespace(namespace)))
+		c.assume(displayNamespace(namespace) + " has no other Service of that name")
 		return failure
 	case c.Usage.Protocol != OtherProtocol && c.isMisnamed(ctx, host):
 		return failure

@@ -129,7 +129,7 @@ func (c *Connection) serverDoubt(ctx context.Context, pod *End, port int) (found
 func (c *Connection) checkDiscovery(ctx context.Context, e *End) outcome {
 	switch namespace := e.Object.Namespace; c.world.discovers(ctx, namespace) {
 	case mesh.No:
-		return notModeled(fmt.Sprintf("%s has a sidecar in a namespace that discoverySelectors leave out", e.displayName()), e.In, e.Pod)
+		return notModeled(e.displayName()+" has a sidecar in a namespace that discoverySelectors leave out", e.In, e.Pod)
 	case mesh.Unknown:
 		return unknown(fmt.Sprintf("discoverySelectors depend on the labels of %s, which are unknown; add that Namespace with --context-file", displayNamespace(namespace)), surroundings.Object{}, nil)
 	default:

@@ -3,6 +3,7 @@ package mesh
 import (
 	"context"
 	"net/netip"
+	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/surroundings"
@@ -23,7 +24,11 @@ type Host struct {
 // invalid. A candidate that is found takes precedence over an earlier one that is unknown.
 func ResolveHost(ctx context.Context, state surroundings.Surroundings, host, namespace string) (Host, surroundings.Knowledge) {
 	result := surroundings.Absent
-	for _, candidate := range Meanings(host, namespace) {
+	meanings := Meanings(host, namespace)
+	if len(meanings) > 1 && !meanings[0].HasOrdinal() {
+		slices.Reverse(meanings) // DNS moves on if there is no such pod, as for bootstrap.kafka beside a Service kafka
+	}
+	for _, candidate := range meanings {
 		service, known := state.Object(ctx, surroundings.Service, candidate.Namespace, candidate.Name)
 		if known == surroundings.Found && candidate.Pod != "" && !surroundings.Headless(service) {
 			known = surroundings.Absent // only headless Services have per-pod DNS records
@@ -38,6 +43,12 @@ func ResolveHost(ctx context.Context, state surroundings.Surroundings, host, nam
 		}
 	}
 	return Host{}, result
+}
+
+// HasOrdinal reports whether the host names a pod in the way that a StatefulSet does.
+func (h Host) HasOrdinal() bool {
+	stem := strings.TrimRight(h.Pod, "0123456789")
+	return stem != h.Pod && strings.HasSuffix(stem, "-")
 }
 
 // Meanings returns the Services and pods that a hostname could refer to from a namespace, in search

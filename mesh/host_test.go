@@ -22,6 +22,11 @@ apiVersion: v1
 kind: Service
 metadata: {name: events, namespace: brokers}
 spec: {clusterIP: None}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: events-1, namespace: brokers}
+spec: {clusterIP: 192.0.2.8}
 `
 
 func TestResolveHostUsesSearchDomains(t *testing.T) {
@@ -44,7 +49,8 @@ func TestResolveHostUsesSearchDomains(t *testing.T) {
 		{"kafka-0.brokers.events", "orders", "kafka-0/events/brokers", surroundings.Found},
 		{"kafka-0.brokers.events.svc.cluster.local", "orders", "kafka-0/events/brokers", surroundings.Found},
 		{"brokers.events", "orders", "events/brokers", surroundings.Found},
-		{"events.brokers", "events", "events/events/brokers", surroundings.Found}, // a pod with that name takes precedence
+		{"events.brokers", "events", "brokers/events", surroundings.Found},            // not the name of a StatefulSet's pod
+		{"events-1.brokers", "events", "events-1/events/brokers", surroundings.Found}, // a pod with that name takes precedence
 		{"events.brokers", "orders", "brokers/events", surroundings.Found},
 		{"kafka-0.kafka", "events", "", surroundings.Unknown}, // not headless, so it has no per-pod records
 		{"kafka.", "events", "", surroundings.Absent},

@@ -155,6 +155,29 @@ func TestConnectionsNeedEvidenceAtEveryHop(t *testing.T) {
 	}
 }
 
+func TestNameOfTwoLabelsFallsThroughToTheService(t *testing.T) {
+	// In namespace data, X.data is first tried as pod X of the headless Service data.
+	files := strings.NewReplacer("name: peers", "name: data", "serviceName: peers", "serviceName: data", ".peers.", ".data.", "cart, namespace: web", "cart, namespace: data").Replace(brokersAndClient) +
+		"---\n{apiVersion: v1, kind: Service, metadata: {name: log-7, namespace: data}, spec: {selector: {app: log}, ports: [{name: tcp, port: 9000, targetPort: 9092}]}}\n"
+	network, err := networkOf(t.Context(), t, files)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, test := range []struct {
+		host string
+		port int
+		want mesh.Answer
+	}{{"log.data", 9000, mesh.Yes}, {"log-7.data", 9000, mesh.Yes}, {"log-2.data", 9092, mesh.Yes}, {"log-3.data", 9092, mesh.No}, {"cache.data", 6379, mesh.Unknown}} {
+		got, err := network.Connect(t.Context(), network.Members[1], test.host, test.port)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got.Answer != test.want {
+			t.Errorf("%s: got %s, want %s: %s", test.host, got.Answer, test.want, got.Because)
+		}
+	}
+}
+
 func TestTracingStopsWhenCanceled(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	network, err := networkOf(ctx, t, brokersAndClient)

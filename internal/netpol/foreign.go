@@ -14,11 +14,11 @@ import (
 // It is false only if the policy's selector certainly does not match.
 func MaySelect(policy *document.Node, pod *Peer) bool {
 	spec := policy.Get("spec")
-	switch kind := surroundings.KindOf(policy); {
-	case kind.Group == surroundings.CiliumPolicy.Group:
+	switch surroundings.KindOf(policy).Group {
+	case surroundings.CiliumPolicy.Group:
 		rules := append(slices.Clone(policy.Get("specs").Items()), spec)
 		return slices.ContainsFunc(rules, func(rule *document.Node) bool { return ciliumMaySelect(rule, pod) })
-	case kind.Group == surroundings.AdminPolicy.Group:
+	case surroundings.AdminPolicy.Group:
 		subject := spec.Get("subject")
 		return mesh.All(pod.NamespaceLabels.Match(subject.Get("namespaces")), pod.NamespaceLabels.Match(subject.At("pods", "namespaceSelector")),
 			pod.Labels.Match(subject.At("pods", "podSelector"))) != mesh.No

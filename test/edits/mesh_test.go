@@ -87,7 +87,7 @@ var meshEdits = []edit{
 	{rule: "mesh/operator-cut-off", deployment: "zookeeper-operator",
 		old: "        name: zookeeper-operator\n    spec:", new: "        name: zookeeper-operator\n        sidecar.istio.io/inject: \"false\"\n    spec:", at: "sidecar.istio.io/inject"},
 	{rule: "mesh/operator-cut-off", deployment: "strimzi-operator",
-		old: "        name: strimzi-cluster-operator\n    spec:", new: "        name: strimzi-cluster-operator\n        sidecar.istio.io/inject: \"false\"\n    spec:", at: "sidecar.istio.io/inject"},
+		old: "        strimzi.io/kind: cluster-operator\n    spec:", new: "        strimzi.io/kind: cluster-operator\n        sidecar.istio.io/inject: \"false\"\n    spec:", at: "sidecar.istio.io/inject"},
 	{rule: "mesh/nodes-cut-off", deployment: "strimzi-operator",
 		old: "        - cluster.local/ns/streams/sa/events-kafka\n", new: "", at: "- from:"},
 	{rule: "mesh/strimzi-objects-missing", deployment: "strimzi-operator", without: "DestinationRule events-kafka-brokers", at: "name: events\n"},
