@@ -2,6 +2,7 @@ package links
 
 import (
 	"context"
+	"slices"
 
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -13,6 +14,7 @@ type cachedState struct {
 	lists      map[objectKey]listing
 	namespaces map[string]namespaceLookup
 	gaps       map[objectKey][]surroundings.Gap
+	namespaced map[surroundings.Kind][]surroundings.Object
 	mesh       *surroundings.Mesh
 }
 
@@ -38,7 +40,7 @@ type namespaceLookup struct {
 
 func newCachedState(state surroundings.Surroundings) *cachedState {
 	return &cachedState{
-		Surroundings: state, objects: map[objectKey]lookup{}, lists: map[objectKey]listing{},
+		Surroundings: state, objects: map[objectKey]lookup{}, lists: map[objectKey]listing{}, namespaced: map[surroundings.Kind][]surroundings.Object{},
 		namespaces: map[string]namespaceLookup{}, gaps: map[objectKey][]surroundings.Gap{},
 	}
 }
@@ -92,8 +94,23 @@ func (s *cachedState) gapsIn(ctx context.Context, kind surroundings.Kind, namesp
 	})
 }
 
-// isComplete reports whether the objects of a kind that are not visible count as absent.
+// isComplete reports whether the objects of a kind that are not visible count as absent. Objects with
+// conflicting definitions are left to Connection.gap, which knows whether they matter.
 func (s *cachedState) isComplete(ctx context.Context, kind surroundings.Kind, namespace string) bool {
 	_, complete := s.Objects(ctx, kind, namespace)
-	return complete
+	return complete || surroundings.IsWhole(s.Surroundings) &&
+		!slices.ContainsFunc(s.gapsIn(ctx, kind, namespace), func(gap surroundings.Gap) bool { return !gap.Partial && len(gap.Versions) == 0 })
+}
+
+// namespacedObjects returns the objects of a kind that name a namespace other than the mesh's root.
+func (s *cachedState) namespacedObjects(ctx context.Context, kind surroundings.Kind) []surroundings.Object {
+	return cached(s.namespaced, kind, func() (all []surroundings.Object) {
+		for _, namespace := range s.NamespacesWith(kind, "") {
+			if namespace != "" && namespace != s.Mesh(ctx).RootNamespace {
+				objects, _ := s.Objects(ctx, kind, namespace)
+				all = append(all, objects...)
+			}
+		}
+		return all
+	})
 }

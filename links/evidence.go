@@ -1,6 +1,7 @@
 package links
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -33,8 +34,30 @@ func (c *Connection) gap(ctx context.Context, kind surroundings.Kind, applies fu
 			}
 			return unknown(gap.Message, surroundings.Object{}, nil)
 		}
+		if found := c.unplaced(ctx, kind, applies, namespace); found.Answer != "" {
+			return found
+		}
 	}
 	return outcome{}
+}
+
+// unplaced returns unknown if an object would apply once the manifests without a namespace have
+// been applied to one that other manifests name.
+func (c *Connection) unplaced(ctx context.Context, kind surroundings.Kind, applies func(surroundings.Object) bool, namespace string) outcome {
+	if applies == nil || kind.ClusterScoped() || c.world.Live || namespace == c.world.state.Mesh(ctx).RootNamespace {
+		return outcome{}
+	}
+	candidates, _ := c.world.state.Objects(ctx, kind, "")
+	if namespace == "" {
+		candidates = c.world.state.namespacedObjects(ctx, kind)
+	}
+	at := slices.IndexFunc(candidates, applies)
+	if at < 0 {
+		return outcome{}
+	}
+	object := candidates[at]
+	return unknown(fmt.Sprintf("%s %s applies if the manifests without a namespace go into %s; set --namespace, or pass the output of kustomize build",
+		kind.Name, nameOf(object), cmp.Or(namespace, object.Root.At("metadata", "namespace").Text())), object, object.Root)
 }
 
 // partial returns unknown if an object may have lost its annotations in an export.

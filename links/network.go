@@ -96,7 +96,10 @@ func (c *Connection) network(ctx context.Context, to *destination) bool {
 	var out, in outcome
 	for i, b := range to.pods {
 		if b.In.Root == c.From.In.Root && b.Object == c.From.Object && len(b.Replicas) == 1 {
-			continue // no policy applies between a pod and itself
+			if len(to.pods) == 1 && len(c.world.firewallOf(ctx, b.pod).ingress.Policies) > 0 {
+				in = outcome{Hop: Hop{Answer: mesh.Yes, Message: "no NetworkPolicy applies between a pod and itself", In: b.In, Node: b.In.Root}}
+			}
+			continue
 		}
 		server := c.world.firewallOf(ctx, b.pod)
 		peer, port := &server.peer, netpol.Port{Number: to.numbers[i], Protocol: "TCP", Pod: b.Pod}

@@ -29,6 +29,11 @@ func tcpPort(service surroundings.Object, port int) *document.Node {
 	return nil
 }
 
+// IsDatagramPort reports whether a Service has a port, but not for TCP.
+func IsDatagramPort(service surroundings.Object, port int) bool {
+	return tcpPort(service, port) == nil && slices.ContainsFunc(service.Root.At("spec", "ports").Items(), func(entry *document.Node) bool { return portNumber(entry) == port })
+}
+
 // port adds the hop that maps the client's port to one on each pod.
 func (c *Connection) port(ctx context.Context, to *destination) bool {
 	if to.direct {
@@ -92,7 +97,7 @@ func (c *Connection) mapPort(to *destination) outcome {
 			Hop:     Hop{Answer: mesh.No, Code: verdict.LinkNoPort, Message: "its ports are " + joinFunc(ports.Items(), describePort), In: service, Node: ports},
 			because: fmt.Sprintf("Service %s has no port %d", to.Service.Name, to.Port), fix: fmt.Sprintf("use a port of Service %s, or add port %d to it", to.Service.Name, to.Port),
 		}
-		if slices.ContainsFunc(ports.Items(), func(port *document.Node) bool { return portNumber(port) == to.Port }) {
+		if IsDatagramPort(service, to.Port) {
 			failure.because, failure.fix = fmt.Sprintf("port %d of Service %s is not a TCP port", to.Port, to.Service.Name), "set its protocol to TCP"
 		}
 		return failure

@@ -104,9 +104,17 @@ func (s *search) visit(parent *world) (agree bool) {
 			return false
 		default:
 			s.agreed.assume(c.Assumptions...)
+			s.agreed.mergeTransport(c)
 		}
 	}
 	return true
+}
+
+// mergeTransport keeps the TLS hop from stating as a fact what holds in only one world.
+func (c *Connection) mergeTransport(other *Connection) {
+	if at := slices.Index(c.steps(), "TLS"); c.Wire != other.Wire && c.Hops[at].Answer == mesh.Yes && other.Hops[at].Answer == mesh.Yes {
+		c.Hops[at] = Hop{Name: "TLS", Answer: mesh.Yes, Message: "the server accepts what the client sends, with Istio mTLS or without"}
+	}
 }
 
 // withSidecar returns an end whose sidecar is decided by the world, if it is unknown.

@@ -47,6 +47,9 @@ func (c *Connection) resolve(ctx context.Context, host string, port int) *destin
 		case known != surroundings.Found && c.isExternal(ctx, host, port):
 			c.leaveCluster(ctx, host, port)
 			return nil
+		case known != surroundings.Found && c.From.Doubt != "":
+			c.record(c.world.checkPod(c.From))
+			return nil
 		case known != surroundings.Found:
 			c.record(c.unresolved(ctx, host, port, known))
 			return nil
@@ -228,7 +231,13 @@ func (t *Tracer) bootstrapServices(ctx context.Context) []offer {
 			continue
 		}
 		seen[server.Object.Namespace] = true
-		for _, service := range t.servicesIn(ctx, server.Object.Namespace) {
+		services := t.servicesIn(ctx, server.Object.Namespace)
+		for _, gap := range t.state.gapsIn(ctx, surroundings.Service, server.Object.Namespace) {
+			if len(gap.Versions) > 0 {
+				services = append(services, mesh.Host{Service: gap.Versions[0], Namespace: server.Object.Namespace, Name: gap.Name})
+			}
+		}
+		for _, service := range services {
 			behind := t.index.behind(service)
 			for _, port := range service.Service.Root.At("spec", "ports").Items() {
 				number, _ := port.Get("port").Int()

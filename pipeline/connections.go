@@ -33,6 +33,9 @@ func (n *Network) Connect(ctx context.Context, from *Member, host string, port i
 	if n.extent == Whole && c.Answer != mesh.Unknown {
 		c.Assumptions = slices.Insert(c.Assumptions, 0, "a policy that is not among the files does not exist")
 	}
+	if n.assumption != "" && c.Answer != mesh.Unknown {
+		c.Assumptions = slices.Insert(c.Assumptions, 0, n.assumption)
+	}
 	return c, n.authenticate(ctx, from, c)
 }
 
@@ -171,7 +174,7 @@ func (n *Network) configuredAddresses(ctx context.Context, from *Member, onlySer
 		case from.client.UsageOf(address).Protocol != links.OtherProtocol:
 		case known != surroundings.Found && !n.tracer.IsAmbiguous(ctx, address.Host, from.Object.Namespace):
 			continue
-		case known == surroundings.Found && (seen[to] || onlyServers && !n.tracer.Serves(host)):
+		case known == surroundings.Found && (seen[to] || (onlyServers || links.IsDatagramPort(host.Service, address.Port)) && !n.tracer.Serves(host)):
 			continue
 		}
 		seen[to], all = true, append(all, address)

@@ -33,7 +33,11 @@ const maxDefinitions = 16
 func definitionsOf(requests, others []Request) (all []definition) {
 	var names []verdict.Object
 	byName := map[verdict.Object][]definition{}
+	clusters := kafkaNames(requests, others)
 	for i, request := range slices.Concat(requests, others) {
+		if isKafka(request) && !hasListeners(request) && clusters[request.Root.At("metadata", "name").Text()] {
+			continue // a patch, which may leave out the namespace
+		}
 		name := nameIn(surroundings.Object{Root: request.Root}, request.Namespace)
 		name.APIVersion = surroundings.KindOf(request.Root).Group
 		one, before := definition{Request: request, underReview: i < len(requests)}, byName[name]
@@ -58,6 +62,23 @@ func definitionsOf(requests, others []Request) (all []definition) {
 		all = append(all, versions...)
 	}
 	return all
+}
+
+func isKafka(request Request) bool {
+	return surroundings.KindOf(request.Root) == surroundings.StrimziKafka
+}
+
+func hasListeners(kafka Request) bool { return kafka.Root.At("spec", "kafka", "listeners") != nil }
+
+// kafkaNames returns the names of the Kafka resources that are complete.
+func kafkaNames(requests, others []Request) map[string]bool {
+	names := map[string]bool{}
+	for _, request := range slices.Concat(requests, others) {
+		if isKafka(request) && hasListeners(request) {
+			names[request.Root.At("metadata", "name").Text()] = true
+		}
+	}
+	return names
 }
 
 // patchSchemas gives the merge keys of the workloads.

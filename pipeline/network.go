@@ -36,6 +36,8 @@ type Network struct {
 	reviewedRoutes int
 	// entries lists the ServiceEntries.
 	entries []surroundings.Object
+	// assumption applies to all connections. It may be empty.
+	assumption string
 }
 
 // Member is a workload in a Network.
@@ -117,7 +119,10 @@ func (p *Pipeline) Network(ctx context.Context, requests, others []Request, exte
 		pipeline: p, extent: extent, sources: map[*links.Server]Request{}, reviewed: map[verdict.Object]bool{},
 		listeners: map[*links.Server][]pods.ClientListener{},
 	}
+	kustomized := readKustomizations(requests)
+	n.assumption = kustomized.assumption
 	for _, one := range definitionsOf(requests, others) {
+		one.doubt = cmp.Or(one.doubt, kustomized.doubts[one.Root])
 		if err := cmp.Or(ctx.Err(), n.add(ctx, &one)); err != nil {
 			return nil, err
 		}

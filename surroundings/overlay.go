@@ -74,7 +74,7 @@ func (m *overlay) Objects(ctx context.Context, kind Kind, namespace string) ([]O
 	}
 	if m.replaces && !complete {
 		// The replaced objects may have been the only gaps.
-		complete = isWhole(m.Surroundings) && !hides(m.gaps(ctx, kind, namespace), "")
+		complete = IsWhole(m.Surroundings) && !hides(m.gaps(ctx, kind, namespace), "")
 	}
 	if len(all) == 0 {
 		return added, complete
@@ -119,8 +119,8 @@ type completeView struct {
 	missing Knowledge
 }
 
-// isWhole reports whether state is a result of Whole, or a view of one.
-func isWhole(state Surroundings) bool {
+// IsWhole reports whether state is a result of Whole, or a view of one.
+func IsWhole(state Surroundings) bool {
 	for ; state != nil; state = unwrap(state) {
 		if _, ok := state.(completeView); ok {
 			return true

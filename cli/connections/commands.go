@@ -128,6 +128,9 @@ func (q *options) run(ctx context.Context, arguments []string) error {
 	if len(all) == 0 && !outcome.Unusable {
 		return errors.New("no workload names a bootstrap address or a known Service; add the missing objects with --context-file, or specify FROM and HOST:PORT")
 	}
+	if len(all) == 0 && q.output != "json" {
+		return outcome.Exit() // the unreadable input has been reported
+	}
 	sortConnections(all)
 	err = q.write(all, nil, false)
 	return q.exit(slices.DeleteFunc(all, func(one *pipeline.Connection) bool { return isOther(one) && one.Answer == mesh.Unknown }), &outcome, err)
