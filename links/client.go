@@ -53,8 +53,9 @@ type Address struct {
 const maxAddresses = 1000
 
 var (
-	// addressForm matches HOST:PORT in URLs, lists and properties.
-	addressForm = regexp.MustCompile(`([A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?):([0-9]{2,5})\b`)
+	// addressForm matches HOST:PORT in URLs, lists and properties. A ZooKeeper server's entry has a
+	// second port, for leader election.
+	addressForm = regexp.MustCompile(`([A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?):([0-9]{2,5})\b(?::([0-9]{3,5})\b)?`)
 	// identityForm captures the service account of a SPIFFE ID.
 	identityForm = regexp.MustCompile(`spiffe://[^/\s"']+/(ns/[a-z0-9-]+/sa/[a-z0-9.-]+)`)
 	// loginForm captures the username in a client's JAAS configuration, unless it comes from a
@@ -149,8 +150,10 @@ func (c *Client) read(ctx context.Context, text string, usage Usage, state surro
 			continue
 		}
 		for _, found := range addressForm.FindAllStringSubmatch(line, maxAddresses) {
-			if port, err := strconv.ParseUint(found[2], 10, 16); err == nil {
-				c.add(ctx, Address{found[1], int(port)}, usage, state)
+			for _, number := range found[2:] {
+				if port, err := strconv.ParseUint(number, 10, 16); err == nil {
+					c.add(ctx, Address{found[1], int(port)}, usage, state)
+				}
 			}
 		}
 	}
