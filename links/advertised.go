@@ -23,7 +23,7 @@ func (c *Connection) listenerName() string { return c.Server.on(c.Port).Name }
 // advertises for the listener. listening is nil if the listener is unknown.
 func (c *Connection) address(ctx context.Context, listening *ListeningPort) {
 	switch {
-	case c.Protocol == Kafka && (listening == nil || listening.Name == ""):
+	case c.Protocol == Kafka && (listening == nil || listening.Name == "" && !listening.Quorum):
 		c.record(unknown(fmt.Sprintf("advertised.listeners of %s cannot be read from its manifest; use --probe", c.Server.displayName()), c.Server.In, c.Server.Pod))
 		return
 	case listening == nil || listening.Name == "" || listening.Quorum:

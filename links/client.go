@@ -111,8 +111,13 @@ func (c *Client) addConfig(ctx context.Context, config *clientconfig.Config, sta
 		}
 	}
 	c.Dials = c.Dials[:certain]
-	for _, text := range config.Texts {
-		c.read(ctx, text.Value, Usage{Container: text.Container}, state)
+	// A row shows the first address of a Service port, so a script's "${POD}.SERVICE" comes last.
+	for _, scripted := range []bool{false, true} {
+		for _, text := range config.Texts {
+			if strings.Contains(text.Value, "}.") == scripted {
+				c.read(ctx, text.Value, Usage{Container: text.Container}, state)
+			}
+		}
 	}
 	for _, host := range config.Hosts {
 		c.addHost(host)

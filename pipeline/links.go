@@ -3,6 +3,7 @@ package pipeline
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts/pods"
@@ -34,6 +35,8 @@ func (p *Pipeline) server(ctx context.Context, request Request, end *links.End, 
 	if w == nil || err != nil {
 		return server, err
 	}
+	template := w
+	w = p.withPodListeners(ctx, w, state, replicas)
 	surface := pods.Look(ctx, w, state)
 	for i := range surface.Ports {
 		server.Ports = append(server.Ports, listeningPort(w, &surface.Ports[i]))
@@ -47,10 +50,35 @@ func (p *Pipeline) server(ctx context.Context, request Request, end *links.End, 
 			server.Cluster = workload.OwnerOf(request.Root).String() + " " + end.Object.Namespace
 		}
 		for i := range server.Replicas {
-			server.Replicas[i].Advertised = p.advertised(ctx, w, state, &server.Replicas[i].Replica, server.Ports)
+			server.Replicas[i].Advertised = p.advertised(ctx, template, state, &server.Replicas[i].Replica, server.Ports)
 		}
 	}
 	return server, nil
+}
+
+// withPodListeners returns the workload as its first pod runs it, if that reveals listeners which the
+// template does not, and which the last pod has too. Otherwise it returns w.
+func (p *Pipeline) withPodListeners(ctx context.Context, w *workload.Workload, state surroundings.Surroundings, replicas []workload.Replica) *workload.Workload {
+	at := slices.IndexFunc(w.Processes, func(one *workload.Process) bool { return one.Role.ServesKafka() })
+	if at < 0 || len(replicas) == 0 || w.Processes[at].Complete() {
+		return w
+	}
+	read := func(replica *workload.Replica) (pod *workload.Workload, listeners string) {
+		pod = p.catalogue.Recognise(ctx, replica.Apply(w.Root, w.Object.Namespace), w.Object.Namespace, state)
+		if pod == nil || len(pod.Processes) != len(w.Processes) || !pod.Processes[at].Complete() {
+			return nil, ""
+		}
+		setting, _ := pod.Processes[at].Property("listeners")
+		return pod, setting.Value
+	}
+	first, listeners := read(&replicas[0])
+	if listeners == "" || strings.Contains(listeners, ".invalid") {
+		return w
+	}
+	if _, last := read(&replicas[len(replicas)-1]); last != listeners {
+		return w
+	}
+	return first
 }
 
 func listeningPort(w *workload.Workload, port *pods.Port) links.ListeningPort {

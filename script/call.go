@@ -26,7 +26,8 @@ func (s *script) call(expr *syntax.CallExpr) {
 		}
 		at.environment = changed
 	}
-	if s.function(words[0].Text) || s.handlesText(words, expr.Args) {
+	s.affectFrame(words)
+	if s.function(words[0].Text, expr.Args) || s.handlesText(words, expr.Args) {
 		return
 	}
 	switch path.Base(words[0].Text) {
@@ -49,7 +50,7 @@ func (s *script) call(expr *syntax.CallExpr) {
 
 // function interprets the body of a declared shell function, and returns false if there is none
 // with that name. Recursive calls are skipped.
-func (s *script) function(name string) bool {
+func (s *script) function(name string, args []*syntax.Word) bool {
 	body, ok := s.functions[name]
 	if !ok {
 		return false
@@ -57,7 +58,7 @@ func (s *script) function(name string) bool {
 	s.used[name] = true
 	if !s.running[name] && len(s.running) < maxShells {
 		s.running[name] = true
-		s.statement(body)
+		s.callFunction(body, args)
 		delete(s.running, name)
 	}
 	return true
@@ -71,7 +72,7 @@ func (s *script) unusedFunctions() {
 	}
 	var unused []*syntax.Stmt
 	for name, body := range s.functions {
-		if !s.used[name] {
+		if !s.used[name] && !s.isUnreachable(name) {
 			unused = append(unused, body)
 		}
 	}
@@ -81,6 +82,7 @@ func (s *script) unusedFunctions() {
 
 // sourced interprets a file that the script includes with "source" or ".".
 func (s *script) sourced(operands []Word) {
+	s.sources = true
 	if len(operands) > 0 && s.reader.depth < maxShells {
 		if included := s.reader.findScript(operands[0].Text); included != nil {
 			if file := s.reader.parse(included.Text); file != nil {

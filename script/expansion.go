@@ -22,28 +22,21 @@ var hostnameOptions = map[string]string{
 }
 
 // substitution evaluates $(NAME), which the kubelet expands if NAME is a container variable, and the
-// hostname command.
+// commands that take a pod's name apart.
 func (s *script) substitution(part *syntax.CmdSubst) (value string, known bool) {
 	if len(part.Stmts) != 1 {
 		return "", false
 	}
 	call, ok := part.Stmts[0].Cmd.(*syntax.CallExpr)
-	if !ok || len(call.Assigns) > 0 || len(call.Args) == 0 || len(call.Args) > 2 {
-		return "", false
-	}
-	name, option := call.Args[0].Lit(), ""
-	if len(call.Args) == 2 {
-		if option = call.Args[1].Lit(); option == "" {
-			return "", false
+	if ok && len(call.Assigns) == 0 && len(call.Args) == 1 && !part.Backquotes {
+		if name := call.Args[0].Lit(); name != "hostname" || !s.forPod() {
+			return s.lookUp(name)
 		}
 	}
-	if _, forPod := s.at.environment.Get(ShortHostname); name == "hostname" && forPod {
-		return s.lookUp(hostnameOptions[option])
-	}
-	if option != "" || part.Backquotes {
+	if !s.forPod() {
 		return "", false
 	}
-	return s.lookUp(name)
+	return s.piped(part.Stmts[0])
 }
 
 // maxTrimmed bounds the values and patterns of ${NAME#PATTERN} and its relatives, whose cost is

@@ -55,7 +55,14 @@ func (s *script) outputOf(words []*syntax.Word) output {
 func (s *script) marked(w *syntax.Word) string { return s.markedParts(w.Parts, false) }
 
 func (s *script) markedParts(parts []syntax.WordPart, quoted bool) string {
-	text, _ := s.partsWith(parts, quoted, func(syntax.WordPart) string { return HiddenMark })
+	text, _ := s.partsWith(parts, quoted, func(part syntax.WordPart) string {
+		if parameter, ok := part.(*syntax.ParamExp); ok && (parameter.Exp == nil || parameter.Exp.Op != syntax.DefaultUnsetOrNull) {
+			if partly, ok := s.localPart(part); ok {
+				return partly
+			}
+		}
+		return HiddenMark
+	})
 	return text
 }
 

@@ -88,12 +88,12 @@ func (s *script) sedInPlace(file string, edits []sedCommand, known bool) {
 }
 
 // replaceInFile interprets Bitnami's replace_in_file (libfile.sh). Its arguments are a file, a sed
-// -E pattern and a replacement, which is applied globally.
+// -E pattern and a replacement, which is applied globally. A fourth one of false selects basic patterns.
 func (s *script) replaceInFile(args []*syntax.Word) {
 	if len(args) < 3 {
 		return
 	}
-	pattern, ok := compile(s.marked(args[1]), true, false)
+	pattern, ok := compile(s.marked(args[1]), len(args) == 3 || s.marked(args[3]) != "false" || !s.forPod(), false)
 	found := sedCommand{pattern: pattern, guessed: strings.Contains(s.marked(args[1]), HiddenMark), replacement: s.marked(args[2]), all: true}
 	s.sedInPlace(s.word(args[0]).Text, []sedCommand{found}, ok)
 }

@@ -97,10 +97,17 @@ func (s *script) part(part syntax.WordPart, quoted bool) (value string, known bo
 	case *syntax.Lit:
 		return unescape(part.Value, quoted), true
 	case *syntax.SglQuoted:
-		return part.Value, !part.Dollar
+		if !part.Dollar {
+			return part.Value, true
+		}
+		value, err := strconv.Unquote(`"` + part.Value + `"`) // Go has most of the escapes of $'...'
+		return value, err == nil && !strings.Contains(value, HiddenMark) && s.forPod()
 	case *syntax.ParamExp:
+		if value, ok := s.localPart(part); ok {
+			return value, !strings.Contains(value, HiddenMark)
+		}
 		switch {
-		case part.Excl || part.Length || part.Width || part.Index != nil || part.Slice != nil || part.Repl != nil || part.Names != 0:
+		case isTransformed(part):
 			return "", false
 		case part.Exp != nil:
 			return s.trim(part)
@@ -115,9 +122,17 @@ func (s *script) part(part syntax.WordPart, quoted bool) (value string, known bo
 	return "", false
 }
 
+// isTransformed reports whether an expansion uses an operator that is not evaluated.
+func isTransformed(part *syntax.ParamExp) bool {
+	return part.Excl || part.Length || part.Width || part.Index != nil || part.Slice != nil || part.Repl != nil || part.Names != 0
+}
+
 // lookUp returns a variable's value. A variable that the pod does not set is unknown, because the
 // image may set it.
 func (s *script) lookUp(name string) (value string, known bool) {
+	if value, ok := s.local(name); ok {
+		return value, !strings.Contains(value, HiddenMark)
+	}
 	set, ok := s.locals.Get(name)
 	if !ok {
 		set, ok = s.at.environment.Get(name)

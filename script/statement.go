@@ -29,6 +29,10 @@ type script struct {
 	// those that have not returned.
 	functions     map[string]*syntax.Stmt
 	used, running map[string]bool
+	// frames holds the calls that have not returned, if the script is read for one pod.
+	frames []*frame
+	// sources is true if the script includes another file.
+	sources bool
 
 	// in and out are the statement's standard input and output. A nil out discards the output.
 	in  Content
@@ -119,6 +123,9 @@ func (s *script) command(command syntax.Command) {
 	case *syntax.WhileClause:
 		s.inBranch(func() { s.statements(command.Cond); s.statements(command.Do) })
 	case *syntax.ForClause:
+		if loop, ok := command.Loop.(*syntax.WordIter); ok {
+			s.forget(loop.Name.Value)
+		}
 		s.inBranch(func() { s.statements(command.Do) })
 	case *syntax.IfClause:
 		for clause := command; clause != nil; clause = clause.Else {
@@ -175,6 +182,7 @@ func (s *script) declare(clause *syntax.DeclClause) {
 	for _, assign := range clause.Args {
 		switch {
 		case assign.Name == nil: // an option
+		case s.assignLocal(assign, clause.Variant.Value == "local"):
 		case assign.Naked:
 			if local, ok := s.locals.Get(assign.Name.Value); ok && exports {
 				s.environment().Set(local)
@@ -187,6 +195,9 @@ func (s *script) declare(clause *syntax.DeclClause) {
 
 // assign sets a variable, in the environment if it is exported, and locally otherwise.
 func (s *script) assign(assign *syntax.Assign, exports bool) {
+	if s.assignLocal(assign, false) {
+		return
+	}
 	set := s.value(assign)
 	if _, exported := s.at.environment.Get(set.Name); exports || exported {
 		s.environment().Set(set)

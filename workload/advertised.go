@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -37,6 +38,9 @@ func (p *Process) Advertised(fqdn string) (addresses map[string]string, complete
 	addresses = map[string]string{}
 	listeners := ReadListeners(text)
 	for _, listener := range listeners {
+		if !setting.Known && p.isContested(listener.Name, setting.Shape) {
+			listener.Host = HiddenPart
+		}
 		port := HiddenPart
 		if listener.Port != 0 {
 			port = strconv.Itoa(listener.Port)
@@ -44,4 +48,14 @@ func (p *Process) Advertised(fqdn string) (addresses map[string]string, complete
 		addresses[listener.Name] = net.JoinHostPort(cmp.Or(strings.Trim(listener.Host, "[]"), fqdn), port)
 	}
 	return addresses, setting.Known && len(listeners) == strings.Count(text, ",")+1
+}
+
+// isContested reports whether a script may leave advertised.listeners with another address for a
+// listener than the one in written.
+func (p *Process) isContested(listener, written string) bool {
+	entries := func(text string) []Listener {
+		return slices.DeleteFunc(ReadListeners(text), func(other Listener) bool { return other.Name != listener })
+	}
+	own := entries(written)
+	return slices.ContainsFunc(p.file.rivals["advertised.listeners"], func(rival string) bool { return !slices.Equal(entries(rival), own) })
 }

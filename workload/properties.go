@@ -22,6 +22,8 @@ type fileProperties struct {
 	hidden []hiddenName
 	// complete is true if the file cannot contain any other property.
 	complete bool
+	// rivals holds, by name, the earlier values that apply if a later line turns out not to be written.
+	rivals map[string][]string
 }
 
 // hiddenName is a pattern for a partly unknown property name, with the setting on that line.
@@ -32,18 +34,19 @@ type hiddenName struct {
 
 // readProperties parses a config file. The last line for a property wins.
 func readProperties(file script.Content) fileProperties {
-	read := fileProperties{settings: map[string]Setting{}, complete: true}
+	read := fileProperties{settings: map[string]Setting{}, rivals: map[string][]string{}, complete: true}
 	var servers []string
 	for i := 0; i < len(file); {
 		count := logicalLine(file[i:])
 		name, setting, ok := readProperty(file[i : i+count])
+		sure := file[i].Sure
 		i += count
 		switch {
 		case !ok:
 		case strings.Contains(name, script.HiddenMark):
 			read.hide(hiddenName{strings.Split(name, script.HiddenMark), setting.withUnknownValue()})
 		default:
-			read.settings[name] = setting
+			read.set(name, setting, sure)
 			if strings.HasPrefix(name, "server.") {
 				servers = append(servers, name)
 			}
@@ -55,6 +58,16 @@ func readProperties(file script.Content) fileProperties {
 
 // ReadSettings parses the properties of a config file. The last line for a property wins.
 func ReadSettings(file script.Content) map[string]Setting { return readProperties(file).settings }
+
+// set records a line. sure is false if the line may be absent.
+func (f *fileProperties) set(name string, setting Setting, sure bool) {
+	if before, ok := f.settings[name]; ok && !sure {
+		f.rivals[name] = append(f.rivals[name], before.Written())
+	} else {
+		delete(f.rivals, name)
+	}
+	f.settings[name] = setting
+}
 
 // hide records a line with a partly unknown name. Earlier properties that it may override become
 // unknown.
