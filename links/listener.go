@@ -139,6 +139,10 @@ func (c *Connection) checkSecurity(b *backend, listening *ListeningPort, wire Wi
 		return failure
 	case client.TLS == mesh.Unknown || client.SASL == mesh.Unknown:
 		return unknown(fmt.Sprintf("the client's security.protocol cannot be compared with listener %s: %s", failure.Message, client.Unread), client.In, client.At.Node)
+	case client.TLS == "" && client.TLSHint != "" && tls == mesh.No:
+		return unknown(describeHint(client.TLSHint, "TLS", failure.Message), client.In, client.At.Node)
+	case client.SASL == "" && client.SASLHint != "" && listening.SASL == mesh.No:
+		return unknown(describeHint(client.SASLHint, "SASL", failure.Message), client.In, client.At.Node)
 	case isCertain(client.TLS) && !isCertain(tls), isCertain(client.SASL) && !isCertain(listening.SASL):
 		return unknown(fmt.Sprintf("the security protocol of listener %s cannot be read from the manifest of %s; use --probe", name, b.displayName()), b.config(), b.config().Root)
 	}
@@ -153,13 +157,34 @@ func (c *Connection) assumeSecurity(listening *ListeningPort, tls mesh.Answer, n
 	case c.broker != nil || c.From.Object == c.Server.Object || listening.Reserved:
 		return
 	case client.TLS == "" || client.SASL == "":
-		c.assume("the client's security.protocol, which is not in its manifest, matches listener " + name)
+		c.assume(assumedProtocol(&client, name))
 	case client.SASL == mesh.Yes && (client.Mechanism == "" || listening.Mechanisms == ""):
 		c.assume("the listener enables the client's SASL mechanism")
 	}
 	if tls == mesh.Yes || listening.SASL == mesh.Yes {
 		c.assume("passwords and certificates are valid")
 	}
+}
+
+// assumedProtocol returns the assumption for a client whose config does not settle its protocol.
+func assumedProtocol(client *Security, listener string) string {
+	switch hint := cmp.Or(client.SASLHint, client.TLSHint); {
+	case client.TLS != "":
+		return "the client's use of SASL matches listener " + listener
+	case client.SASL != "":
+		return "the client's use of TLS matches listener " + listener
+	case hint != "":
+		return "the client's security.protocol, which " + hint + " does not settle, matches listener " + listener
+	case client.Unread != "":
+		return "the client's security.protocol matches listener " + listener + "; " + client.Unread
+	default:
+		return "the client's security.protocol, which is not in its manifest, matches listener " + listener
+	}
+}
+
+// describeHint explains the doubt about a client that may use a layer which the listener lacks.
+func describeHint(setting, layer, listener string) string {
+	return fmt.Sprintf("%s suggests that the client uses %s, which listener %s does not; set security.protocol unconditionally in its config, or remove that setting", setting, layer, listener)
 }
 
 func describeSecurity(tls, sasl mesh.Answer) string {

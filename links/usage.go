@@ -37,7 +37,10 @@ type Security struct {
 	// Mechanism is sasl.mechanism in uppercase, or empty.
 	Mechanism string
 	// Unread explains an unknown answer, as in "KAFKA_SECURITY_PROTOCOL comes from Secret kafka".
+	// It may also explain an empty one.
 	Unread string
+	// TLSHint and SASLHint name a setting that suggests the part, if its answer is empty.
+	TLSHint, SASLHint string
 	// At is the position of the deciding setting in the object In.
 	In surroundings.Object
 	At script.Place
@@ -110,12 +113,12 @@ func (u Usage) merge(other Usage) Usage {
 		return u
 	}
 	a, b := &u.Security, &other.Security
-	if a.TLS != "" && b.TLS != "" && (a.TLS != b.TLS || a.SASL != b.SASL) {
+	if a.TLS != "" && b.TLS != "" && a.TLS != b.TLS || a.SASL != "" && b.SASL != "" && a.SASL != b.SASL {
 		a.TLS, a.SASL = mesh.Unknown, mesh.Unknown
 		a.Unread = cmp.Or(a.Unread, b.Unread, "the config has this address more than once, with different security protocols")
 	}
 	if a.TLS == "" && u.Container == other.Container {
-		a.TLS, a.SASL, a.Unread, a.At = b.TLS, b.SASL, b.Unread, b.At
+		a.TLS, a.SASL, a.Unread, a.At = b.TLS, cmp.Or(a.SASL, b.SASL), cmp.Or(b.Unread, a.Unread), b.At
 	}
 	if a.Mechanism != b.Mechanism && b.Mechanism != "" {
 		a.Mechanism = ""

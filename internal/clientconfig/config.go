@@ -55,6 +55,7 @@ type Security struct {
 	TLS, SASL, Certificate mesh.Answer
 	Mechanism              string
 	Unread                 string
+	TLSHint, SASLHint      string
 	In                     surroundings.Object
 	At                     script.Place
 }

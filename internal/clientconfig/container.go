@@ -138,7 +138,8 @@ func (c *container) readVariable(ctx context.Context, entry *document.Node) {
 
 // readCommand reads the flags and assignments on the command line.
 func (c *container) readCommand() {
-	p := parser{source: &source{command: true}}
+	image := c.node.Get("image").Text()
+	p := parser{source: &source{command: true}, kcat: strings.Contains(image, "kcat") || strings.Contains(image, "kafkacat")}
 	for _, item := range slices.Concat(c.node.Get("command").Items(), c.node.Get("args").Items()) {
 		word := &setting{}
 		c.addText(c.expandReferences(word, script.Scalar(item)))

@@ -24,6 +24,8 @@ type parser struct {
 	// flag is the preceding flag, if it still lacks a value. kcat is true after that program's name.
 	flag string
 	kcat bool
+	// toggle is the preceding flag if it is a switch, which needs no value.
+	toggle *setting
 }
 
 func (p *parser) add(name, value string, node *document.Node, offset int) {
@@ -232,25 +234,37 @@ func (p *parser) words(text string) {
 	}
 }
 
+// propertyFlags take NAME=VALUE in Kafka's tools.
+var propertyFlags = setOf("command-property consumer-property producer-property producer-props")
+
 func (p *parser) word(word string, offset int) {
 	if word == "" {
 		return
 	}
-	flag := p.flag
-	p.flag = ""
+	flag, toggle := p.flag, p.toggle
+	p.flag, p.toggle = "", nil
+	p.source.expands = p.source.expands || word[0] == '$' || word[0] == '@'
 	name, value, assigns := strings.Cut(word, "=")
+	if word[0] == '-' && strings.Contains(value, "=") && propertyFlags[strings.TrimLeft(name, "-")] {
+		name, value, _ = strings.Cut(strings.Trim(value, `"'`), "=")
+	}
 	switch {
 	case assigns:
-		p.add(strings.TrimLeft(strings.TrimPrefix(name, "-D"), "-"), strings.Trim(value, `"'`), nil, offset)
+		p.add(strings.TrimLeft(strings.TrimPrefix(strings.TrimPrefix(name, "-D"), "-X"), "-"), strings.Trim(value, `"'`), nil, offset)
+	case toggle != nil && (word[0] == '$' || booleans[strings.ToUpper(word)] != ""):
+		toggle.value = word
+	case word[0] == '-' && isSwitch(word) && len(p.settings) < maxSettings:
+		name, negated := strings.CutPrefix(strings.TrimLeft(word, "-"), "no-")
+		p.add(name, strconv.FormatBool(!negated), nil, offset)
+		p.toggle = p.settings[len(p.settings)-1]
 	case word == "-b" && p.kcat:
 		p.flag = "bootstrap-server"
 	case word[0] == '-':
 		p.flag = strings.TrimLeft(word, "-")
 	case flag != "":
 		p.add(flag, word, nil, offset)
-	case word == "if" || word == "case":
-		p.source.conditional = true
-	default:
-		p.kcat = p.kcat || path.Base(word) == "kcat" || path.Base(word) == "kafkacat"
 	}
+	// The first word of a script also looks like the value of the shell's -c.
+	p.source.conditional = p.source.conditional || word == "if" || word == "case"
+	p.kcat = p.kcat || path.Base(word) == "kcat" || path.Base(word) == "kafkacat"
 }

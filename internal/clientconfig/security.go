@@ -38,8 +38,11 @@ var (
 	// frameworks are the prefixes under which an application's only cluster is configured.
 	frameworks = setOf("binder client cloud connect connector kafka messaging mp quarkus smallrye spring stream")
 
-	protocols  = map[string][2]mesh.Answer{"PLAINTEXT": {mesh.No, mesh.No}, "SSL": {mesh.Yes, mesh.No}, "SASL_PLAINTEXT": {mesh.No, mesh.Yes}, "SASL_SSL": {mesh.Yes, mesh.Yes}}
-	mechanisms = setOf("AWS_MSK_IAM GSSAPI OAUTHBEARER PLAIN SCRAM-SHA-256 SCRAM-SHA-512")
+	protocols = map[string][2]mesh.Answer{"PLAINTEXT": {mesh.No, mesh.No}, "SSL": {mesh.Yes, mesh.No}, "SASL_PLAINTEXT": {mesh.No, mesh.Yes}, "SASL_SSL": {mesh.Yes, mesh.Yes}}
+	// mechanisms is keyed without punctuation, in which programs differ.
+	mechanisms = map[string]string{
+		"AWSMSKIAM": "AWS_MSK_IAM", "GSSAPI": "GSSAPI", "OAUTHBEARER": "OAUTHBEARER", "PLAIN": "PLAIN", "SCRAMSHA256": "SCRAM-SHA-256", "SCRAMSHA512": "SCRAM-SHA-512",
+	}
 )
 
 // affinity is how closely the name of a security setting matches that of a bootstrap setting.
@@ -90,7 +93,7 @@ func (c *container) securityOf(all []*bootstrap) []Security {
 			}
 		}
 	}
-	result := make([]Security, len(all))
+	result, switches := make([]Security, len(all)), c.layersOf(all)
 	for i, b := range all {
 		if b.port != KafkaPort {
 			continue
@@ -98,6 +101,8 @@ func (c *container) securityOf(all []*bootstrap) []Security {
 		result[i] = c.security(b, stated[i])
 		if c.isWorkerOf(b) {
 			c.applyDefaults(&result[i], b, mentioned)
+		} else {
+			c.applyLayers(&result[i], b, switches[i])
 		}
 	}
 	return result
@@ -171,13 +176,12 @@ func (c *container) security(b *bootstrap, stated [aspects][]*setting) Security 
 		result.TLS, result.SASL, result.Unread = mesh.Unknown, mesh.Unknown, unread
 	case value == "PLAINTEXT" && (deciding == nil || deciding.source.file != "") && c.mayHaveOtherVariables():
 		// Such a default is often overridden together with the credentials.
+		result.Unread = mayOverride(cmp.Or(deciding, b.setting))
 	default:
 		result.TLS, result.SASL = parts[0], parts[1]
 	}
 	value, _, _ = c.agreed(b, stated[mechanism])
-	if value = strings.Replace(value, "SCRAM_SHA_", "SCRAM-SHA-", 1); mechanisms[value] {
-		result.Mechanism = value
-	}
+	result.Mechanism = mechanisms[strings.NewReplacer("-", "", "_", "").Replace(value)]
 	if slices.ContainsFunc(stated[keystore], func(s *setting) bool { value, unread := c.resolve(s); return value != "" || unread != "" }) {
 		result.Certificate = mesh.Yes
 	}

@@ -38,6 +38,8 @@ type source struct {
 	profile string
 	// conditional is true if it is unknown whether the settings apply.
 	conditional bool
+	// expands is true if a variable may add flags to a command line.
+	expands bool
 }
 
 // environment is the source of all variables.
