@@ -5,6 +5,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/clientconfig"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -14,9 +15,12 @@ import (
 func NewObjectClient(ctx context.Context, end *End, state surroundings.Surroundings) *Client {
 	root := end.In.Root
 	reader := clientconfig.NewReader(state, end.In, end.Object.Namespace)
-	if surroundings.KindOf(root) == surroundings.ConfigMapKind {
+	switch surroundings.KindOf(root) {
+	case surroundings.ConfigMapKind:
 		reader.ReadData(root.Get("data"))
-	} else {
+	case strimzi.ConnectorKind: // despite the kind, a plain "hosts" or "connection.url" is another system's
+		reader.ReadFields("", root.At("spec", "config"))
+	default:
 		templates := workload.EmbeddedPods(root)
 		for _, pod := range templates {
 			reader.ReadPod(ctx, pod, nil)
@@ -33,6 +37,14 @@ func NewObjectClient(ctx context.Context, end *End, state surroundings.Surroundi
 	client := newClient(end)
 	client.addConfig(ctx, &reader.Config, state)
 	return client
+}
+
+// ReadProperties adds the addresses in a mapping of properties, which is part of the object in.
+func (c *Client) ReadProperties(ctx context.Context, in surroundings.Object, properties *document.Node, state surroundings.Surroundings) {
+	reader := clientconfig.NewReader(state, in, c.Object.Namespace)
+	reader.ConfigMaps = c.configMaps
+	reader.ReadFields("", properties)
+	c.addConfig(ctx, &reader.Config, state)
 }
 
 // withoutContainers returns a view of a node without the containers of its pod templates.

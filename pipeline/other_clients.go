@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
@@ -71,6 +72,8 @@ func mayConfigureClient(kind surroundings.Kind, root *document.Node) bool {
 	switch group := kind.Group; {
 	case kind == surroundings.ConfigMapKind:
 		return len(root.At("metadata", "ownerReferences").Items()) == 0 // otherwise the owner is the client
+	case kind == strimzi.ConnectorKind:
+		return true
 	case kind == surroundings.ScaledObject, group == "", group == "policy", slices.Contains(surroundings.ForeignPolicyKinds, kind):
 		return false
 	default:
@@ -133,6 +136,7 @@ func workloadRef(client *Client) *document.Node {
 // ConfigMaps that a client uses.
 func bind(clients []*Client) (redundant map[*Client]bool) {
 	bindToOperator(clients)
+	bindConnectors(clients)
 	known := map[verdict.Object]*Client{}
 	for _, client := range clients {
 		if client.Pod != nil {

@@ -108,6 +108,9 @@ func Client(ctx context.Context, m *strimzi.Model, end *links.End, state surroun
 	}
 	client := links.NewAsking(ctx, end, strings.Join(servers, ","), state)
 	client.Secrets = map[string]bool{}
+	for _, config := range strimzi.ConnectorConfigs(m.Resource.Root) {
+		client.ReadProperties(ctx, m.Resource, config, state)
+	}
 	for _, upstream := range upstreams {
 		security := strimzi.SecurityOf(upstream.Node.Get("authentication"))
 		usage := links.Usage{Protocol: links.Kafka, Security: links.Security{

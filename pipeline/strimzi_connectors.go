@@ -1,0 +1,56 @@
+package pipeline
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/sluice-dev/sluice/internal/clientconfig"
+	"github.com/sluice-dev/sluice/internal/strimzi"
+	"github.com/sluice-dev/sluice/links"
+	"github.com/sluice-dev/sluice/surroundings"
+)
+
+// bindConnectors gives each KafkaConnector the pods of the KafkaConnect that runs it.
+func bindConnectors(clients []*Client) {
+	workers := map[[2]string]*Client{}
+	for _, client := range clients {
+		if name := strimzi.ConnectOf(client.Pod); name != "" && len(client.Dials) > 0 {
+			workers[[2]string{client.Object.Namespace, name}] = client
+		}
+	}
+	for _, client := range clients {
+		if client.Pod != nil || surroundings.KindOf(client.In.Root) != strimzi.ConnectorKind {
+			continue
+		}
+		name := client.In.Root.At("metadata", "labels", strimzi.ClusterLabel).Text()
+		switch worker := workers[[2]string{client.Object.Namespace, name}]; {
+		case name == "":
+			client.Doubt = fmt.Sprintf("KafkaConnector %s does not name the KafkaConnect that runs it; add the label %s", client.Object.Name, strimzi.ClusterLabel)
+		case worker == nil:
+			client.Doubt = fmt.Sprintf("KafkaConnect %s, which runs connector %s, was not found; add it with --context-file", name, client.Object.Name)
+		default:
+			end := *worker.End
+			end.Object, end.In, end.Called, end.Proxy.Node = client.Object, client.In, "", client.In.Root
+			*client.End = end
+			inheritSecurity(client, worker)
+		}
+	}
+}
+
+// inheritSecurity applies the worker's security config to the addresses in producer.override and its
+// relatives, unless the connector overrides that too. A connector's own clients inherit nothing.
+func inheritSecurity(connector, worker *Client) {
+	inherited := worker.UsageOf(worker.Dials[0]).Security
+	for _, entry := range connector.In.Root.At("spec", "config").Entries() {
+		if !strings.HasSuffix(entry.Key, ".override.bootstrap.servers") {
+			continue
+		}
+		addresses, _ := clientconfig.Parse(entry.Text(), clientconfig.KafkaPort)
+		for _, to := range addresses {
+			if usage := connector.UsageOf(Address(to)); usage.Security == (links.Security{}) {
+				usage.Security = inherited
+				connector.SetUsage(Address(to), usage)
+			}
+		}
+	}
+}
