@@ -115,15 +115,22 @@ func TestACLCommandsReadTheCluster(t *testing.T) {
 		asked(t, question.arguments, namespace, administrator, question.says, question.code)
 	}
 	// A user who cannot list KafkaUsers gets an error that names the missing permission.
-	createForTest(t, &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: namespace}, Rules: []rbacv1.PolicyRule{
+	config := restrictedConfig(t, namespace, []rbacv1.PolicyRule{
 		{APIGroups: []string{"", "apps", "admissionregistration.k8s.io", "policy", "batch"}, Resources: []string{"*"}, Verbs: []string{"get", "list", "watch"}},
 		{APIGroups: []string{"kafka.strimzi.io"}, Resources: []string{"kafkas"}, Verbs: []string{"list"}},
-	}})
-	createForTest(t, &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: namespace}, Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: namespace}},
-		RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: namespace},
 	})
-	somebody, err := plane.environment.AddUser(envtest.User{Name: namespace}, nil)
+	asked(t, "can-i read topic orders --principal User:a", namespace, config, `cannot list resource "kafkausers" in API group "kafka.strimzi.io"`, 2)
+}
+
+// restrictedConfig returns the kubeconfig of a new user who has only the given permissions.
+func restrictedConfig(t *testing.T, user string, rules []rbacv1.PolicyRule) string {
+	t.Helper()
+	createForTest(t, &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: user}, Rules: rules})
+	createForTest(t, &rbacv1.ClusterRoleBinding{
+		ObjectMeta: metav1.ObjectMeta{Name: user}, Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: user}},
+		RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: user},
+	})
+	somebody, err := plane.environment.AddUser(envtest.User{Name: user}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -135,7 +142,7 @@ func TestACLCommandsReadTheCluster(t *testing.T) {
 	if err := os.WriteFile(config, text, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	asked(t, "can-i read topic orders --principal User:a", namespace, config, `cannot list resource "kafkausers" in API group "kafka.strimzi.io"`, 2)
+	return config
 }
 
 func asked(t *testing.T, arguments, namespace, config, says string, code int) {

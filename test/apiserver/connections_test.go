@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -66,4 +67,11 @@ func TestCanConnectUsesRunningPods(t *testing.T) {
 			t.Errorf("%s: the webhook's settings were read from the wrong place:\n%s", question.arguments, output.String())
 		}
 	}
+
+	// This user sees everything but Istio's security policies.
+	viewer := restrictedConfig(t, namespace, []rbacv1.PolicyRule{{
+		APIGroups: []string{"", "apps", "batch", "policy", "networking.k8s.io", "networking.istio.io"}, Resources: []string{"*"}, Verbs: []string{"get", "list", "watch"},
+	}})
+	asked(t, "can-connect missed zookeeper:2181", namespace, viewer, "peerauthentications", 2)
+	asked(t, "can-connect missed zookeeper:2182", namespace, viewer, "no: Service zookeeper has no port 2182", 1)
 }
