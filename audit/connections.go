@@ -51,8 +51,11 @@ func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Se
 			return
 		}
 		for _, one := range connections {
-			if one.Server != nil && len(one.Server.Ports) > 0 {
+			switch {
+			case one.Server != nil && len(one.Server.Ports) > 0:
 				r.addConnection(one)
+			case one.Protocol != links.OtherProtocol && one.Answer == mesh.No && c.covers(one.From.Object.Namespace):
+				r.Problems = append(r.Problems, Problem{verdict.AuditClientBlocked, verdict.Error, fmt.Sprintf("%s cannot connect to %s: %s", one.From.Object, one.To, one.Because)})
 			}
 		}
 	}

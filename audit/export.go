@@ -105,9 +105,8 @@ func (c *Cluster) exportKind(ctx context.Context, to io.Writer, kind surrounding
 		} else if !created.IsZero() {
 			metadata["creationTimestamp"] = created // among conflicting rules, Istio uses the oldest
 		}
-		if kind == surroundings.WasmPlugin { // these can hold credentials
-			unstructured.RemoveNestedField(object.Object, "spec", "pluginConfig")
-			unstructured.RemoveNestedField(object.Object, "spec", "vmConfig")
+		for _, path := range confidentialFields[kind] {
+			unstructured.RemoveNestedField(object.Object, path...)
 		}
 		written := map[string]any{"apiVersion": mapping.GroupVersionKind.GroupVersion().String(), "kind": kind.Name, "metadata": metadata}
 		for _, field := range []string{"spec", "specs"} { // Cilium's policies have either
@@ -117,6 +116,12 @@ func (c *Cluster) exportKind(ctx context.Context, to io.Writer, kind surrounding
 		}
 		return write(to, written)
 	})
+}
+
+// confidentialFields can hold credentials, and are not exported.
+var confidentialFields = map[surroundings.Kind][][]string{
+	surroundings.TrafficExtension: {{"spec", "lua"}, {"spec", "wasm", "pluginConfig"}, {"spec", "wasm", "vmConfig"}},
+	surroundings.WasmPlugin:       {{"spec", "pluginConfig"}, {"spec", "vmConfig"}},
 }
 
 // exportedMetadata returns the metadata of an object with the labels and annotations that have an effect.

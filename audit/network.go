@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -66,11 +67,20 @@ func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.N
 		}
 	}
 	state := surroundings.WithGaps(surroundings.With(surroundings.WithSettings(&snapshot{Cluster: c}, s.Mesh), listed...), gaps)
-	return pipeline.New(s, state).Network(ctx, requests, nil, pipeline.Running)
+	network, err := pipeline.New(s, state).Network(ctx, requests, nil, pipeline.Running)
+	if err != nil {
+		return nil, err
+	}
+	for _, kind := range resourceKinds {
+		if gap, ok := gaps[kind]; ok && kind != surroundings.StrimziUser {
+			network.Unlisted = append(network.Unlisted, gap.Message)
+		}
+	}
+	return network, nil
 }
 
 // resourceKinds are the resources that describe clients, servers and users.
 var resourceKinds = []surroundings.Kind{
 	surroundings.StrimziKafka, surroundings.StrimziUser, surroundings.ScaledObject, surroundings.ScaledJob,
-	surroundings.StrimziConnect, surroundings.StrimziMirrorMaker, surroundings.StrimziBridge, {Group: "dapr.io", Name: "Component"},
+	surroundings.StrimziConnect, surroundings.StrimziMirrorMaker, surroundings.StrimziBridge, strimzi.ConnectorKind, {Group: "dapr.io", Name: "Component"},
 }

@@ -280,7 +280,7 @@
     - 'Timed out waiting for connection while in state: CONNECTING'
     - Timed out waiting for connection to Zookeeper server
   says: The broker timed out connecting to ZooKeeper.
-  causes: [app-first, impatient, plaintext, no-proxy, server-gone]
+  causes: [app-first, impatient, plaintext, no-proxy, network-policy, server-gone]
 - lines: [Session 0x0 for, Unable to read additional data from server sessionid]
   says: ZooKeeper, or a proxy in front of it, closed the connection before a session was established.
   causes: [plaintext, no-proxy, app-first, server-gone]

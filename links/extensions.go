@@ -1,6 +1,7 @@
 package links
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -19,8 +20,8 @@ const (
 	gateway  proxySide = "GATEWAY"
 )
 
-// checkExtensions returns unknown if an EnvoyFilter or WasmPlugin may change how a proxy handles TCP
-// connections on a port.
+// checkExtensions returns unknown if an EnvoyFilter or a Wasm module may change how a proxy handles
+// TCP connections on a port.
 func (c *Connection) checkExtensions(ctx context.Context, e *End, side proxySide, port int) outcome {
 	scopes := c.world.scopesOf(ctx, e)
 	for _, namespace := range scopes {
@@ -29,17 +30,28 @@ func (c *Connection) checkExtensions(ctx context.Context, e *End, side proxySide
 				return notModeled("EnvoyFilter "+nameOf(filter)+" patches the proxy of "+e.displayName(), filter, patch)
 			}
 		}
-		for _, plugin := range c.world.selecting(ctx, surroundings.WasmPlugin, namespace, e.labels()) {
-			if kind := plugin.Root.At("spec", "type"); kind.Text() == "NETWORK" && !targetsGateway(plugin) {
-				return notModeled("WasmPlugin "+nameOf(plugin)+" adds a network filter to the proxy of "+e.displayName(), plugin, kind)
+		for _, plugin := range slices.Concat(c.world.selecting(ctx, surroundings.WasmPlugin, namespace, e.labels()), c.world.selecting(ctx, surroundings.TrafficExtension, namespace, e.labels())) {
+			if kind := networkType(plugin); kind != nil {
+				return notModeled(plugin.Root.Get("kind").Text()+" "+nameOf(plugin)+" adds a network filter to the proxy of "+e.displayName(), plugin, kind)
 			}
 		}
 	}
 	found := c.gap(ctx, surroundings.EnvoyFilter, func(version surroundings.Object) bool {
 		return e.selects()(version) && tcpPatch(version, side, port) != nil
 	}, scopes...)
-	found.worsen(c.gap(ctx, surroundings.WasmPlugin, e.selects(), scopes...))
+	for _, kind := range []surroundings.Kind{surroundings.WasmPlugin, surroundings.TrafficExtension} {
+		found.worsen(c.gap(ctx, kind, func(version surroundings.Object) bool { return e.selects()(version) && networkType(version) != nil }, scopes...))
+	}
 	return found
+}
+
+// networkType returns the field that makes a Wasm module a network filter of sidecars, or nil.
+func networkType(plugin surroundings.Object) *document.Node {
+	spec := plugin.Root.Get("spec")
+	if kind := cmp.Or(spec.Get("wasm"), spec).Get("type"); kind.Text() == "NETWORK" && !targetsGateway(plugin) {
+		return kind
+	}
+	return nil
 }
 
 var (

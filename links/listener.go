@@ -154,7 +154,7 @@ func (c *Connection) checkSecurity(b *backend, listening *ListeningPort, wire Wi
 func (c *Connection) assumeSecurity(listening *ListeningPort, tls mesh.Answer, name string) {
 	client := c.Usage.Security
 	switch {
-	case c.broker != nil || c.From.Object == c.Server.Object || listening.Reserved:
+	case c.broker != nil || c.From.Object == c.Server.Object || listening.Reserved || listening.Quorum:
 		return
 	case client.TLS == "" || client.SASL == "":
 		c.assume(assumedProtocol(&client, name))

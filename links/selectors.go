@@ -16,6 +16,7 @@ var selectorPaths = map[surroundings.Kind][]string{
 	surroundings.PeerAuthentication:  {"selector", "matchLabels"},
 	surroundings.ProxyConfig:         {"selector", "matchLabels"},
 	surroundings.Sidecar:             {"workloadSelector", "labels"},
+	surroundings.TrafficExtension:    {"selector", "matchLabels"},
 	surroundings.WasmPlugin:          {"selector", "matchLabels"},
 }
 

@@ -16,6 +16,9 @@ import (
 // Network is the graph of clients and servers in a set of objects.
 type Network struct {
 	Members []*Member
+	// Unlisted holds a message for each kind of client that could not be listed, so that members may
+	// be missing.
+	Unlisted []string
 
 	// reviewed marks the objects under review. The others are only context.
 	reviewed map[verdict.Object]bool

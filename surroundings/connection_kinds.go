@@ -4,10 +4,11 @@ import "slices"
 
 // The kinds that only the connection model reads. The webhook does not watch them.
 var (
-	NetworkPolicy = Kind{"networking.k8s.io", "NetworkPolicy"}
-	ProxyConfig   = Kind{"networking.istio.io", "ProxyConfig"}
-	WasmPlugin    = Kind{"extensions.istio.io", "WasmPlugin"}
-	WorkloadEntry = Kind{"networking.istio.io", "WorkloadEntry"}
+	NetworkPolicy    = Kind{"networking.k8s.io", "NetworkPolicy"}
+	ProxyConfig      = Kind{"networking.istio.io", "ProxyConfig"}
+	TrafficExtension = Kind{"extensions.istio.io", "TrafficExtension"}
+	WasmPlugin       = Kind{"extensions.istio.io", "WasmPlugin"}
+	WorkloadEntry    = Kind{"networking.istio.io", "WorkloadEntry"}
 
 	KubernetesGateway = Kind{gatewayAPI, "Gateway"}
 	ReferenceGrant    = Kind{gatewayAPI, "ReferenceGrant"}
@@ -36,7 +37,7 @@ var ForeignPolicyKinds = []Kind{
 // ConnectionKinds are the kinds that the connection model reads in addition to the watched ones.
 var ConnectionKinds = append([]Kind{
 	AuthorizationPolicy, Gateway, ServiceEntry, Sidecar, VirtualService,
-	NetworkPolicy, ProxyConfig, WasmPlugin, WorkloadEntry, KubernetesGateway, ReferenceGrant, TCPRoute, TLSRoute,
+	NetworkPolicy, ProxyConfig, TrafficExtension, WasmPlugin, WorkloadEntry, KubernetesGateway, ReferenceGrant, TCPRoute, TLSRoute,
 }, ForeignPolicyKinds...)
 
 // ClusterScoped reports whether objects of the kind have no namespace. They are looked up with an

@@ -113,6 +113,9 @@ func (q *options) run(ctx context.Context, arguments []string) error {
 	if len(arguments) > 0 {
 		return q.answerOne(ctx, network, arguments[0], to, &outcome)
 	}
+	for _, message := range network.Unlisted {
+		q.Warn(errors.New("connections may be missing: " + message))
+	}
 	var all []*pipeline.Connection
 	for _, member := range network.Members {
 		if len(q.files) == 0 && q.Namespace != "" && member.Named().Namespace != q.Namespace {

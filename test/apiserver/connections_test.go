@@ -68,6 +68,11 @@ func TestCanConnectUsesRunningPods(t *testing.T) {
 		}
 	}
 
+	lost := webPod(namespace, "lost")
+	lost.Spec.Containers[0].Env = []corev1.EnvVar{{Name: "KAFKA_BOOTSTRAP_SERVERS", Value: "kafka:9092"}}
+	createForTest(t, lost)
+	asked(t, "audit", namespace, config, "Pod "+namespace+"/lost cannot connect to kafka:9092: kafka does not resolve", 1)
+
 	// This user sees everything but Istio's security policies.
 	viewer := restrictedConfig(t, namespace, []rbacv1.PolicyRule{{
 		APIGroups: []string{"", "apps", "batch", "policy", "networking.k8s.io", "networking.istio.io"}, Resources: []string{"*"}, Verbs: []string{"get", "list", "watch"},

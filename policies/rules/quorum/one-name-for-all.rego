@@ -29,7 +29,7 @@ package sluice.quorum
 findings contains {
 	"rule": "quorum/one-name-for-all",
 	"fact": "shared_name",
-	"message": sprintf("all replicas of %s advertise %s, which can resolve to any of them: changes fail unless they reach the leader", [input.container, input.shared_name]),
+	"message": sprintf("all replicas of %s advertise %s, which can resolve to any of them: requests fail unless they reach the leader", [input.container, input.shared_name]),
 } if {
 	input.shares_name == true
 }
