@@ -182,6 +182,8 @@ func (c *Connection) assume(assumptions ...string) {
 type outcome struct {
 	Hop
 	because, fix string
+	// doubted is true if the message names the input that is missing or not modeled.
+	doubted bool
 }
 
 func unknown(message string, in surroundings.Object, node *document.Node) outcome {
@@ -196,9 +198,11 @@ func (o *outcome) worsen(other outcome) {
 }
 
 // doubt replaces any result with an unknown one, for a reason that can turn no into yes as well.
+// The first such reason stays.
 func (o *outcome) doubt(other outcome) {
-	if other.Answer == mesh.Unknown && o.Answer != mesh.Unknown {
+	if other.Answer == mesh.Unknown && !o.doubted {
 		*o = other
+		o.doubted = true
 	}
 }
 

@@ -140,8 +140,8 @@ func (c *Connection) matchEntry(ctx context.Context, entry surroundings.Object, 
 	switch kind := entryKind(entry, port); {
 	case kind == "http" && named != "" && c.Usage.Protocol != OtherProtocol && (allocated || c.world.registryOnly(ctx, c.From)):
 		return outcome{
-			Hop{Answer: mesh.No, Code: verdict.LinkHTTP, Message: label, In: entry, Node: entryPort(entry, port)},
-			fmt.Sprintf("%s declares port %d as HTTP", label, port), "set its protocol to TLS if the client uses TLS, and otherwise to TCP",
+			Hop:     Hop{Answer: mesh.No, Code: verdict.LinkHTTP, Message: label, In: entry, Node: entryPort(entry, port)},
+			because: fmt.Sprintf("%s declares port %d as HTTP", label, port), fix: "set its protocol to TLS if the client uses TLS, and otherwise to TCP",
 		}
 	case kind == "tls" && c.Usage.Security.TLS == mesh.No, kind == "http" && named == "":
 		return outcome{}
@@ -177,8 +177,8 @@ func (c *Connection) matchCatchAll(entries []surroundings.Object, host string, p
 		return unknown(fmt.Sprintf("%s has no addresses, so it sends all connections on port %d to %s, which only works for a single broker; %s", label, port, host, fix), first, first.Root)
 	default:
 		return outcome{
-			Hop{Answer: mesh.No, Code: verdict.LinkSharedEntry, Message: label, In: first, Node: first.Root.At("spec", "resolution")},
-			fmt.Sprintf("%s is TCP without addresses, so the client's proxy sends all connections on port %d to one host", label, port), fix,
+			Hop:     Hop{Answer: mesh.No, Code: verdict.LinkSharedEntry, Message: label, In: first, Node: first.Root.At("spec", "resolution")},
+			because: fmt.Sprintf("%s is TCP without addresses, so the client's proxy sends all connections on port %d to one host", label, port), fix: fix,
 		}
 	}
 }

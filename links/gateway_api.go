@@ -120,7 +120,7 @@ func (t *Tracer) checkAttachment(ctx context.Context, path *IngressPath) outcome
 	routes, allowed := path.routes, path.server.Get("allowedRoutes")
 	listener := fmt.Sprintf("listener %s of Gateway %s", path.server.Get("name").Text(), nameOf(path.gateway))
 	refusal := func(because, fix string) outcome {
-		return outcome{Hop{Answer: mesh.No, Code: verdict.LinkNoRoute, Message: routes.label(), In: path.gateway, Node: cmp.Or(allowed, path.server)}, listener + " " + because, fix}
+		return outcome{Hop: Hop{Answer: mesh.No, Code: verdict.LinkNoRoute, Message: routes.label(), In: path.gateway, Node: cmp.Or(allowed, path.server)}, because: listener + " " + because, fix: fix}
 	}
 	kind, kinds := surroundings.KindOf(routes.Root), allowed.Get("kinds").Items()
 	switch {

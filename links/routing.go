@@ -134,7 +134,7 @@ func (c *Connection) redirect(ctx context.Context, to *destination, routes Route
 	label := "VirtualService " + nameOf(routes.Object)
 	host, port := (&IngressPath{routes: routes, to: target, Port: to.Port}).Leads(ctx, c.world.state)
 	failure := func(because, fix string) routing {
-		return routing{outcome: outcome{Hop{Answer: mesh.No, Code: verdict.LinkNoRoute, Message: label, In: routes.Object, Node: target}, label + " " + because, fix}}
+		return routing{outcome: outcome{Hop: Hop{Answer: mesh.No, Code: verdict.LinkNoRoute, Message: label, In: routes.Object, Node: target}, because: label + " " + because, fix: fix}}
 	}
 	found, known := mesh.ResolveHost(ctx, c.world.state, host, routes.Namespace)
 	if routes.Namespace == "" && to.Service.NamedIn("", target.Get("host").Text()) {

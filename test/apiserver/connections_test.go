@@ -10,9 +10,25 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	ctrl "sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/cli"
 )
+
+// markRunning does for the pods of a namespace what a kubelet would.
+func markRunning(t *testing.T, namespace string) {
+	t.Helper()
+	var pods corev1.PodList
+	if err := plane.client.List(t.Context(), &pods, ctrl.InNamespace(namespace)); err != nil {
+		t.Fatal(err)
+	}
+	for i := range pods.Items {
+		pods.Items[i].Status.Phase = corev1.PodRunning
+		if err := plane.client.Status().Update(t.Context(), &pods.Items[i]); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
 
 // In a cluster, can-connect uses the running pods, not their namespace's injection label.
 func TestCanConnectUsesRunningPods(t *testing.T) {
@@ -31,6 +47,7 @@ func TestCanConnectUsesRunningPods(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	markRunning(t, namespace)
 	createForTest(t, &corev1.Service{ObjectMeta: named(namespace, "zookeeper"), Spec: corev1.ServiceSpec{
 		Selector: server.Labels, Ports: []corev1.ServicePort{{Name: "tcp-client", Port: 2181}},
 	}})

@@ -49,6 +49,7 @@ func TestAuditChecksStrimzisOwnConnections(t *testing.T) {
 	}
 	namespace, operators := newNamespace(t, inMesh, nil), newNamespace(t, inMesh, nil)
 	applyText(t, strimziCluster(namespace))
+	markRunning(t, namespace)
 	expect := func(when string, want ...string) {
 		t.Helper()
 		cluster, err := audit.Read(t.Context(), plane.config, audit.Names{RootNamespace: meshNamespace, Namespaces: []string{namespace}})
@@ -89,5 +90,6 @@ func TestAuditChecksStrimzisOwnConnections(t *testing.T) {
 	_, controller, _ := strings.Cut(strimziCluster(namespace), "{apiVersion: v1, kind: Pod, metadata: {name: orders-vote-1,")
 	controller, _, _ = strings.Cut(controller, "\n---")
 	applyText(t, `{apiVersion: v1, kind: Pod, metadata: {name: orders-vote-2, annotations: {traffic.sidecar.istio.io/excludeInboundPorts: "9090"},`+controller)
+	markRunning(t, namespace)
 	asked(t, "can-connect strimzipodset/orders-data orders-kafka-brokers:9090", namespace, config, "orders-vote excludes port 9090 from its proxy", 1)
 }
