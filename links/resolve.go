@@ -138,7 +138,7 @@ func (c *Connection) unresolved(ctx context.Context, host string, port int, know
 	case elsewhere && namespace != "" && (c.broker != nil || c.world.state.isComplete(ctx, surroundings.Service, namespace) && c.isDescribed(ctx, namespace)):
 		c.assume(displayNamespace(namespace) + " has no other Service of that name")
 		return failure
-	case c.Usage.Protocol != OtherProtocol && c.isMisnamed(ctx, host):
+	case c.isMisnamed(ctx, host, port):
 		return failure
 	case c.broker != nil && c.siblingResolves(ctx) && c.world.state.isComplete(ctx, surroundings.Service, c.broker.Object.Namespace):
 		c.assume("the files have the Services of all brokers")
@@ -153,8 +153,8 @@ func (c *Connection) unresolved(ctx context.Context, host string, port int, know
 
 // isMisnamed reports whether the name of a Service that is not among complete manifests is wrong
 // rather than defined elsewhere. That takes the Namespace, and also Kafka's own Services in it or a
-// Service of that name in Kafka's namespace.
-func (c *Connection) isMisnamed(ctx context.Context, host string) bool {
+// Service of that name in Kafka's namespace. An address of unknown purpose must have Kafka's port.
+func (c *Connection) isMisnamed(ctx context.Context, host string, port int) bool {
 	meanings := mesh.Meanings(host, c.From.Object.Namespace)
 	if len(meanings) == 0 {
 		return false
@@ -162,7 +162,7 @@ func (c *Connection) isMisnamed(ctx context.Context, host string) bool {
 	meant := meanings[len(meanings)-1]
 	if meant.Namespace == "" || !c.isDescribed(ctx, meant.Namespace) || !c.world.state.isComplete(ctx, surroundings.Service, meant.Namespace) ||
 		!slices.ContainsFunc(c.world.bootstrapServices(ctx), func(o offer) bool {
-			return o.protocol == c.Usage.Protocol && (o.Namespace == meant.Namespace || o.Name == meant.Name)
+			return (o.protocol == c.Usage.Protocol || c.Usage.Protocol == OtherProtocol && o.port == port) && (o.Namespace == meant.Namespace || o.Name == meant.Name)
 		}) {
 		return false
 	}

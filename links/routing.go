@@ -142,7 +142,7 @@ func (c *Connection) redirect(ctx context.Context, to *destination, routes Route
 	}
 	same := found.Name == to.Service.Name && found.Namespace == to.Service.Namespace
 	switch {
-	case known != surroundings.Found && mesh.InCluster(host) && c.world.entryNamed(host).Root == nil && (known == surroundings.Absent || c.isMisnamed(ctx, host)):
+	case known != surroundings.Found && mesh.InCluster(host) && c.world.entryNamed(host).Root == nil && (known == surroundings.Absent || c.isMisnamed(ctx, host, to.Port)):
 		return failure("routes to "+host+", which is not a Service", "correct the route's destination.host")
 	case known != surroundings.Found, !same && found.Pod != "":
 		return routing{outcome: unknown(label+" routes to "+host+", which is not a Service in these files; add it with --context-file", routes.Object, target), stops: true}

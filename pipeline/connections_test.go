@@ -170,7 +170,7 @@ func TestNameOfTwoLabelsFallsThroughToTheService(t *testing.T) {
 		host string
 		port int
 		want mesh.Answer
-	}{{"log.data", 9000, mesh.Yes}, {"log-7.data", 9000, mesh.Yes}, {"log-2.data", 9092, mesh.Yes}, {"log-3.data", 9092, mesh.No}, {"cache.data", 6379, mesh.Unknown}} {
+	}{{"log.data", 9000, mesh.Yes}, {"log-7.data", 9000, mesh.Yes}, {"log-2.data", 9092, mesh.Yes}, {"log-3.data", 9092, mesh.No}, {"cache.data", 6379, mesh.Unknown}, {"lag.data", 9000, mesh.No}} {
 		got, err := network.Connect(t.Context(), network.Members[1], test.host, test.port)
 		if err != nil {
 			t.Fatal(err)
