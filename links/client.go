@@ -123,13 +123,13 @@ func (c *Client) addConfig(ctx context.Context, config *clientconfig.Config, sta
 		c.addHost(host)
 	}
 	for _, setting := range config.Unresolved {
-		c.AddUnresolved(Unresolved(setting))
+		c.AddUnresolved(setting)
 	}
 	c.configMaps = config.ConfigMaps
 }
 
 func usageOf(found *clientconfig.Bootstrap) Usage {
-	usage := Usage{Protocol: Kafka, Container: found.Container, Security: Security(found.Security)}
+	usage := Usage{Protocol: Kafka, Container: found.Container, Security: found.Security}
 	if found.ZooKeeper {
 		usage.Protocol = ZooKeeper
 	}

@@ -4,9 +4,8 @@ import (
 	"cmp"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/clientconfig"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/script"
-	"github.com/sluice-dev/sluice/surroundings"
 )
 
 // Protocol is the application protocol of a connection.
@@ -28,37 +27,11 @@ type Usage struct {
 	Security  Security
 }
 
-// Security is a Kafka client's security config. Each answer is empty if the config does not state
-// it, and unknown if it does so in a way that cannot be read.
-type Security struct {
-	// TLS and SASL are the two parts of security.protocol. Certificate is whether the client has a
-	// keystore.
-	TLS, SASL, Certificate mesh.Answer
-	// Mechanism is sasl.mechanism in uppercase, or empty.
-	Mechanism string
-	// Unread explains an unknown answer, as in "KAFKA_SECURITY_PROTOCOL comes from Secret kafka".
-	// It may also explain an empty one.
-	Unread string
-	// TLSHint and SASLHint name a setting that suggests the part, if its answer is empty.
-	TLSHint, SASLHint string
-	// At is the position of the deciding setting in the object In.
-	In surroundings.Object
-	At script.Place
-}
+// Security is a Kafka client's security config.
+type Security = clientconfig.Security
 
 // Unresolved is a bootstrap setting whose address cannot be read.
-type Unresolved struct {
-	// Setting is its name, such as KAFKA_BOOTSTRAP_SERVERS.
-	Setting string
-	// Because is a clause that says where the value is, followed after a semicolon by what would settle it.
-	Because string
-	// Node is the setting in the object In.
-	In   surroundings.Object
-	Node *document.Node
-	// InProfile is true if the address can be read, but depends on a profile that may not be active.
-	// Setting is then the address.
-	InProfile bool
-}
+type Unresolved = clientconfig.Unresolved
 
 // UsageOf returns what the client's config says about an address. For one that is not among Dials,
 // Security and Container are set if they are the same for all of the client's bootstrap addresses.
@@ -77,7 +50,7 @@ func (c *Client) UsageOf(to Address) Usage {
 			if usage.Container != other.Container {
 				usage.Container = nil
 			}
-			if !usage.Security.sameAs(&other.Security) {
+			if !sameSecurity(&usage.Security, &other.Security) {
 				usage.Security = Security{}
 			}
 		}
@@ -126,7 +99,7 @@ func (u Usage) merge(other Usage) Usage {
 	return u
 }
 
-// sameAs reports whether two configs are equal, apart from their positions.
-func (s *Security) sameAs(other *Security) bool {
+// sameSecurity reports whether two configs are equal, apart from their positions.
+func sameSecurity(s, other *Security) bool {
 	return s.TLS == other.TLS && s.SASL == other.SASL && s.Certificate == other.Certificate && s.Mechanism == other.Mechanism
 }

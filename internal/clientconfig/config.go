@@ -50,23 +50,35 @@ type Bootstrap struct {
 	Security  Security
 }
 
-// Security is a Kafka client's security config. The fields are those of links.Security.
+// Security is a Kafka client's security config. Each answer is empty if the config does not state
+// it, and unknown if it does so in a way that cannot be read.
 type Security struct {
+	// TLS and SASL are the two parts of security.protocol. Certificate is whether the client has a
+	// keystore.
 	TLS, SASL, Certificate mesh.Answer
-	Mechanism              string
-	Unread                 string
-	TLSHint, SASLHint      string
-	In                     surroundings.Object
-	At                     script.Place
+	// Mechanism is sasl.mechanism in uppercase, or empty.
+	Mechanism string
+	// Unread explains an unknown answer, as in "KAFKA_SECURITY_PROTOCOL comes from Secret kafka".
+	// It may also explain an empty one.
+	Unread string
+	// TLSHint and SASLHint name a setting that suggests the part, if its answer is empty.
+	TLSHint, SASLHint string
+	// At is the position of the deciding setting in the object In.
+	In surroundings.Object
+	At script.Place
 }
 
-// Unresolved is a bootstrap setting whose address cannot be read. The fields are those of
-// links.Unresolved.
+// Unresolved is a bootstrap setting whose address cannot be read.
 type Unresolved struct {
-	Setting   string
-	Because   string
-	In        surroundings.Object
-	Node      *document.Node
+	// Setting is its name, such as KAFKA_BOOTSTRAP_SERVERS.
+	Setting string
+	// Because is a clause that says where the value is, followed after a semicolon by what would settle it.
+	Because string
+	// Node is the setting in the object In.
+	In   surroundings.Object
+	Node *document.Node
+	// InProfile is true if the address can be read, but depends on a profile that may not be active.
+	// Setting is then the address.
 	InProfile bool
 }
 
