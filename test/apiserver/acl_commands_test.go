@@ -130,11 +130,11 @@ func restrictedConfig(t *testing.T, user string, rules []rbacv1.PolicyRule) stri
 		ObjectMeta: metav1.ObjectMeta{Name: user}, Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: user}},
 		RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: user},
 	})
-	somebody, err := plane.environment.AddUser(envtest.User{Name: user}, nil)
+	account, err := plane.environment.AddUser(envtest.User{Name: user}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	text, err := somebody.KubeConfig()
+	text, err := account.KubeConfig()
 	if err != nil {
 		t.Fatal(err)
 	}
