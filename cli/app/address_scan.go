@@ -14,12 +14,14 @@ import (
 // whether tracing all connections is worthwhile.
 type addresses map[string]struct{}
 
-// brokerMark is among the addresses if the inputs set advertised.listeners.
+// brokerMark is among the addresses if the inputs mention Kafka or a listener setting.
 const brokerMark = ""
+
+var brokerWords = []string{"kafka", "KAFKA", "advertised.listeners", "ADVERTISED_LISTENERS"}
 
 // read adds the addresses found in data.
 func (a addresses) read(data []byte) {
-	if bytes.Contains(data, []byte("advertised.listeners")) || bytes.Contains(data, []byte("ADVERTISED_LISTENERS")) {
+	if slices.ContainsFunc(brokerWords, func(word string) bool { return bytes.Contains(data, []byte(word)) }) {
 		a[brokerMark] = struct{}{}
 	}
 	for at := 0; ; at++ {
@@ -55,7 +57,7 @@ func isHostChar(c byte) bool {
 func isDigit(c byte) bool { return '0' <= c && c <= '9' }
 
 // mayFail reports whether an address names a Service that does not expose that port, or any Service
-// if the inputs configure a broker. Such a connection can fail regardless of policies.
+// if the inputs may have a broker. Such a connection can fail regardless of policies.
 func (a addresses) mayFail(state *surroundings.Files) bool {
 	_, hasBroker := a[brokerMark]
 	for address := range a {
