@@ -68,7 +68,7 @@ Exit codes:
 }
 
 func (r *aclOptions) diff(ctx context.Context, arguments []string, asJSON bool) error {
-	switch live := r.bootstrap.Host != ""; {
+	switch live := r.brokers.given(); {
 	case live && len(arguments) != 1:
 		return errors.New("with --bootstrap, specify exactly one set of ACLs to compare with the broker's")
 	case !live && len(arguments) != 2:
@@ -76,11 +76,11 @@ func (r *aclOptions) diff(ctx context.Context, arguments []string, asJSON bool) 
 	case !live && arguments[0] == app.StandardInput && arguments[1] == app.StandardInput:
 		return errors.New("standard input can be read only once; save one of the two sets to a file")
 	}
-	before, err := r.read(ctx, arguments[:1], app.Address{})
+	before, err := r.read(ctx, arguments[:1], false)
 	if err != nil {
 		return err
 	}
-	after, err := r.read(ctx, arguments[1:], r.bootstrap)
+	after, err := r.read(ctx, arguments[1:], r.brokers.given())
 	if err != nil {
 		return err
 	}

@@ -134,7 +134,7 @@ func (q *canIOptions) run(ctx context.Context, arguments []string) error {
 		}
 	}
 	switch {
-	case q.principal == "" && q.as == "" && q.bootstrap.Host != "":
+	case q.principal == "" && q.as == "" && q.brokers.given():
 		result, err := q.queryBroker(ctx, want.needs)
 		if err != nil {
 			return err

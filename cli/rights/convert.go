@@ -64,10 +64,10 @@ Exit codes:
   sluice acl convert --to commands acls | BOOTSTRAP=other:9092 sh -e`,
 		ValidArgsFunction: app.CompleteManifests,
 		RunE: app.Running(func(ctx context.Context, arguments []string) error {
-			if len(arguments) == 0 && w.bootstrap.Host == "" {
+			if len(arguments) == 0 && !w.brokers.given() {
 				return errors.New("specify at least one file or directory, - for standard input, or a broker with --bootstrap")
 			}
-			all, err := w.read(ctx, arguments, w.bootstrap)
+			all, err := w.read(ctx, arguments, w.brokers.given())
 			if err != nil {
 				return err
 			}

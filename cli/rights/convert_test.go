@@ -24,7 +24,7 @@ func readBack(t *testing.T, text string) []access.Binding {
 		t.Fatal(err)
 	}
 	a := &app.App{Stderr: &app.Screen{Writer: io.Discard}, Stdout: &app.Screen{Writer: io.Discard}, ContextRead: map[string]*document.File{}, Warned: map[string]bool{}}
-	all, err := (&aclOptions{App: a, trustDomain: "cluster.local"}).read(t.Context(), []string{file}, app.Address{})
+	all, err := (&aclOptions{App: a, trustDomain: "cluster.local"}).read(t.Context(), []string{file}, false)
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/access/broker"
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/facts/objects"
@@ -20,7 +19,7 @@ import (
 type aclOptions struct {
 	*app.App
 	acls       []string
-	bootstrap  app.Address
+	brokers    brokerFlags
 	cluster    string
 	superUsers string
 	openToAll  bool
@@ -62,11 +61,6 @@ func (r *aclOptions) aclsFlag(command *cobra.Command) {
 	_ = command.MarkFlagFilename("acls")
 }
 
-// bootstrapFlag adds --bootstrap.
-func (r *aclOptions) bootstrapFlag(command *cobra.Command) {
-	command.Flags().Var(&r.bootstrap, "bootstrap", "`HOST:PORT` of a broker to read ACLs from; the listener must be plaintext without authentication")
-}
-
 // clusterFlags adds the flags that select a Kafka cluster and describe its authorizer config.
 func (r *aclOptions) clusterFlags(command *cobra.Command) {
 	flags := command.Flags()
@@ -88,22 +82,6 @@ func (r *aclOptions) inClusterFlags(command *cobra.Command) {
 	r.queriesCluster = true
 }
 
-// load reads the ACLs from --acls and --bootstrap, or else from the Kubernetes cluster. wanted
-// lists the workloads to load from that cluster as well.
-func (r *aclOptions) load(ctx context.Context, wanted ...objectRef) (*aclSet, error) {
-	switch fromFiles := len(r.acls) > 0 || r.bootstrap.Host != ""; {
-	case !fromFiles && r.queriesCluster:
-		return r.loadFromCluster(ctx, wanted...)
-	case !fromFiles:
-		return nil, errors.New("specify the source of the ACLs with --acls or --bootstrap")
-	}
-	all, err := r.read(ctx, r.acls, r.bootstrap)
-	if err != nil {
-		return nil, err
-	}
-	return all, all.undecided
-}
-
 // printWarnings prints the unknown settings that may allow more than the ACLs do.
 func (r *aclOptions) printWarnings(all *aclSet) {
 	for _, warning := range all.warnings {
@@ -111,22 +89,9 @@ func (r *aclOptions) printWarnings(all *aclSet) {
 	}
 }
 
-// hiddenConfig warns if the broker sets properties that allow more than its ACLs. A broker reports
-// that they are set to clients that may describe its config, but hides their values.
-func (r *aclOptions) hiddenConfig(ctx context.Context, address string, failed error) (warnings []error) {
-	if failed != nil || r.superUsers != "" || r.openToAll {
-		return nil
-	}
-	set, err := broker.Set(ctx, address, "super.users", "allow.everyone.if.no.acl.found")
-	if err != nil || len(set) == 0 {
-		return nil
-	}
-	return []error{fmt.Errorf("%s sets %s but hides the value; pass it with --super-users and --allow-if-none", address, strings.Join(set, " and "))}
-}
-
-// read loads ACLs from the named files and, if from is set, from a broker. Any unreadable source is
+// read loads ACLs from the named files and, if fromBrokers is set, from the brokers. Any unreadable source is
 // an error, because it might contain a Deny ACL.
-func (r *aclOptions) read(ctx context.Context, names []string, from app.Address) (*aclSet, error) {
+func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool) (*aclSet, error) {
 	all := &aclSet{inventory: &inventory{roles: newRoles(r.trustDomain)}}
 	var problems []error
 	var manifests []*app.Input
@@ -161,14 +126,15 @@ func (r *aclOptions) read(ctx context.Context, names []string, from app.Address)
 	problems = append(problems, r.choose(all))
 	byRoles, err := all.inventory.roles.bindings(r.cluster, r.trustDomain)
 	problems, all.bindings = append(problems, err), append(all.bindings, byRoles...)
-	if from.Host != "" {
-		live, err := broker.ACLs(ctx, from.String())
-		problems, all.bindings = append(problems, err), append(all.bindings, live...)
-		all.warnings = append(all.warnings, r.hiddenConfig(ctx, from.String(), err)...)
-		names = append(slices.Clone(names), from.String())
-	}
 	if err := errors.Join(problems...); err != nil {
 		return nil, err
+	}
+	if fromBrokers {
+		source, err := r.readBrokers(ctx, all)
+		if err != nil {
+			return nil, err
+		}
+		names = append(slices.Clone(names), source)
 	}
 	if len(all.bindings) == 0 {
 		r.Warn(fmt.Errorf("no ACLs found in %s; check whether the command that produced it failed", strings.Join(names, ", ")))

@@ -26,11 +26,11 @@ func (q *canIOptions) queryBroker(ctx context.Context, needs []access.Requiremen
 		if need.Resource == access.Cluster {
 			topic = ""
 		}
-		own, err := broker.Own(ctx, q.bootstrap.String(), topic)
+		own, err := broker.Own(ctx, q.brokers.bootstrap.String(), topic)
 		if err != nil {
 			return result, err
 		}
-		one := reasonFor(need, own&need.Operation != 0, "reported by "+q.bootstrap.String())
+		one := reasonFor(need, own&need.Operation != 0, "reported by "+q.brokers.bootstrap.String())
 		if !one.Allowed {
 			result.Answer = no
 		}
