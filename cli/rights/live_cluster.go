@@ -160,7 +160,8 @@ func (r *aclOptions) loadFromCluster(ctx context.Context, wanted ...objectRef) (
 	case len(all.objects) == 0:
 		return nil, errors.New("no objects in this cluster define ACLs; pass the output of kafka-acls.sh --list with --acls, or query a broker with --bootstrap")
 	default:
-		r.Warn(errors.New("manually created ACLs are not visible in the cluster's objects; use --bootstrap or --acls to include them"))
+		all.doubts = append(all.doubts, errors.New("manually created ACLs are not visible in the cluster's objects; use --bootstrap or --acls to include them"))
 	}
+	r.printDoubts(all)
 	return all, all.undecided
 }

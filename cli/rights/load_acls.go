@@ -49,6 +49,9 @@ type aclSet struct {
 	// allow more.
 	undecided error
 	warnings  []error
+	// doubts lists the reasons why the declared ACLs may not be in force, or why the set may be
+	// incomplete. Loading prints them, because they qualify every answer.
+	doubts    []error
 	inventory *inventory
 }
 
@@ -86,6 +89,13 @@ func (r *aclOptions) inClusterFlags(command *cobra.Command) {
 func (r *aclOptions) printWarnings(all *aclSet) {
 	for _, warning := range all.warnings {
 		r.Warn(warning)
+	}
+}
+
+// printDoubts prints the reasons why the set may differ from the ACLs in force.
+func (r *aclOptions) printDoubts(all *aclSet) {
+	for _, doubt := range all.doubts {
+		r.Warn(doubt)
 	}
 }
 
@@ -136,6 +146,7 @@ func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool)
 		}
 		names = append(slices.Clone(names), source)
 	}
+	r.printDoubts(all)
 	if len(all.bindings) == 0 {
 		r.Warn(fmt.Errorf("no ACLs found in %s; check whether the command that produced it failed", strings.Join(names, ", ")))
 	}
