@@ -19,7 +19,8 @@ const (
 type RoleRule struct{ Resources, Names, Verbs []string }
 
 // Bindings returns the ACLs that the rule represents. A trailing "*" makes a name a prefix, and a
-// rule without names matches all resources.
+// rule without names matches all resources. In a rule with several resources, each gets only the
+// verbs and names that apply to it.
 func (r RoleRule) Bindings(principal string) (bindings []Binding, err error) {
 	operations, err := readWords(r.Verbs, []Operations{All}, OperationNamed)
 	if err != nil {
@@ -37,16 +38,35 @@ func (r RoleRule) Bindings(principal string) (bindings []Binding, err error) {
 	}
 	for _, resource := range resources {
 		for _, name := range names {
-			pattern := Pattern{Resource: resource, Name: name}
-			if start, ok := strings.CutSuffix(name, "*"); ok && start != "" {
-				pattern.Name, pattern.Prefixed = start, true
+			pattern, ok := patternInRule(resource, name)
+			if !ok && len(resources) == 1 {
+				return nil, fmt.Errorf("the cluster resource is always named %s, not %q; remove resourceNames", ClusterName, name)
 			}
 			for _, operation := range operations {
-				bindings = append(bindings, Binding{Pattern: pattern, Principal: principal, Host: Anywhere, Operation: operation})
+				if ok && (len(resources) == 1 || operation&(resource.Operations()|All) != 0) {
+					bindings = append(bindings, Binding{Pattern: pattern, Principal: principal, Host: Anywhere, Operation: operation})
+				}
 			}
 		}
 	}
 	return bindings, nil
+}
+
+// patternInRule parses an entry of resourceNames. ok is false if no resource can have that name.
+func patternInRule(resource Resource, name string) (pattern Pattern, ok bool) {
+	pattern = Pattern{Resource: resource, Name: name}
+	if start, prefixed := strings.CutSuffix(name, "*"); prefixed && start != "" {
+		pattern.Name, pattern.Prefixed = start, true
+	}
+	if only := (Pattern{Resource: Cluster, Name: ClusterName}); resource == Cluster {
+		return only, pattern.Covers(only)
+	}
+	return pattern, true
+}
+
+// Covers reports whether p matches every resource that other matches.
+func (p Pattern) Covers(other Pattern) bool {
+	return p == other || p.contains(other) && !other.everything()
 }
 
 // readWords parses the words of a rule, expanding "*" to all.
@@ -87,14 +107,30 @@ func subjectOf(principal, trustDomain string) RoleSubject {
 	return RoleSubject{Kind: "User", Name: principal}
 }
 
+// Account returns the service account that the subject refers to, by kind or by its Kubernetes user
+// name. ok is false for any other subject.
+func (s RoleSubject) Account() (namespace, name string, ok bool) {
+	if s.Kind == "ServiceAccount" {
+		return s.Namespace, s.Name, true
+	}
+	rest, isAccount := strings.CutPrefix(s.Name, "system:serviceaccount:")
+	namespace, name, _ = strings.Cut(rest, ":")
+	return namespace, name, s.Kind == "User" && isAccount && namespace != "" && name != "" && !strings.Contains(name, ":")
+}
+
 // Principal returns the subject's Kafka principal.
 func (s RoleSubject) Principal(trustDomain string) (string, error) {
-	switch {
-	case s.Kind == "ServiceAccount":
-		return "User:spiffe://" + trustDomain + "/ns/" + s.Namespace + "/sa/" + s.Name, nil
+	if namespace, name, ok := s.Account(); ok {
+		return "User:spiffe://" + trustDomain + "/ns/" + namespace + "/sa/" + name, nil
+	}
+	switch kind, name, _ := strings.Cut(s.Name, ":"); {
 	case s.Kind == "Group" && s.Name == authenticated:
 		return Everybody, nil
-	case s.Kind == "User" && strings.Contains(s.Name, ":"):
+	case s.Kind == "Group":
+		return "", fmt.Errorf("%s %s is not a Kafka principal, because Kafka has no groups of clients; bind each service account", s.Kind, s.Name)
+	case s.Kind == "User" && kind+":" == receiptType:
+		return "", fmt.Errorf("the principal type of %s is reserved for ownership receipts", s.Name)
+	case s.Kind == "User" && kind != "" && kind != "system" && name != "":
 		return s.Name, nil
 	default:
 		return "", fmt.Errorf("%s %s is not a Kafka principal; a User's name must be the full principal, as in User:CN=alice", s.Kind, s.Name)
@@ -103,6 +139,12 @@ func (s RoleSubject) Principal(trustDomain string) (string, error) {
 
 // fitsRule reports whether a Role rule can express the ACL.
 func (b Binding) fitsRule() bool {
+	if _, err := (RoleSubject{Kind: "User", Name: b.Principal}).Principal(""); err != nil || strings.HasPrefix(b.Principal, "system:") {
+		return false
+	}
+	if b.Resource == Cluster && (b.Prefixed || b.Name != ClusterName) {
+		return false
+	}
 	return !b.Deny && b.Host == Anywhere && (b.everything() || !strings.Contains(b.Name, "*"))
 }
 
@@ -134,7 +176,7 @@ func Roles(bindings []Binding, namespace, trustDomain string) string {
 		}
 		place := "apiGroup: rbac.authorization.k8s.io"
 		if subject.Kind == "ServiceAccount" {
-			place = "namespace: " + subject.Namespace
+			place = "namespace: " + quoteYAML(subject.Namespace)
 		}
 		name, _, _ := strings.Cut(metadata, ",")
 		fmt.Fprintf(&out, "---\napiVersion: rbac.authorization.k8s.io/v1\nkind: RoleBinding\nmetadata: {%s}\nroleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, %s}\nsubjects:\n- {kind: %s, %s, name: %s}\n",

@@ -7,13 +7,15 @@ import (
 )
 
 // Merge combines sorted ACLs that differ only in their operation, as kafka-acls.sh commands and
-// KafkaUsers do.
+// KafkaUsers do. An operation that does not apply to the resource is not combined with those that
+// do, because both reject it.
 func Merge(bindings []Binding) (merged []Binding) {
 	for _, b := range bindings {
 		operation := b.Operation
 		if len(merged) > 0 {
 			last := &merged[len(merged)-1]
-			if b.Operation = last.Operation; b == *last {
+			alike := b.meaningless() == last.meaningless()
+			if b.Operation = last.Operation; b == *last && alike {
 				last.Operation |= operation
 				continue
 			}
@@ -23,6 +25,9 @@ func Merge(bindings []Binding) (merged []Binding) {
 	}
 	return merged
 }
+
+// meaningless reports whether the ACL has an operation that does not apply to its resource.
+func (b Binding) meaningless() bool { return b.Operation&^(b.Resource.Operations()|All) != 0 }
 
 // resourceOptions maps resource types to kafka-acls.sh options.
 var resourceOptions = map[Resource]string{

@@ -68,6 +68,9 @@ type Settings struct {
 	Mesh Mesh `json:"mesh"`
 	// Identity configures mesh identity, which the principal-builder mutator enables.
 	Identity Identity `json:"identity"`
+	// Roles describes the controller that turns Roles into ACLs. The chart sets it if
+	// rbacSync.enabled is true.
+	Roles Roles `json:"roles,omitzero"`
 	// Distributions adds custom catalogue entries, in the format of catalogue/distributions. The
 	// webhook's match conditions are derived from them.
 	Distributions []*catalogue.Distribution `json:"distributions,omitempty"`
@@ -106,6 +109,15 @@ type Identity struct {
 // Unconfigured reports whether a command runs without the webhook's identity settings. The webhook
 // itself always has an image.
 func (i *Identity) Unconfigured() bool { return len(i.Ports) == 0 && i.Image == "" }
+
+// Roles describes where Roles grant Kafka permissions.
+type Roles struct {
+	// Namespaces lists the namespaces of the Kafka clusters whose ACLs follow Roles.
+	Namespaces []string `json:"namespaces,omitempty"`
+	// Controller is the controller's service account, as NAMESPACE/NAME. Generated
+	// AuthorizationPolicies admit it.
+	Controller string `json:"controller,omitempty"`
+}
 
 // Mesh describes the Istio installation.
 type Mesh struct {

@@ -1,0 +1,167 @@
+// Package kafkaroles turns Kubernetes Roles and RoleBindings into Kafka ACLs. The CLI, the rules
+// and the controller all use it, so that they agree on what a Role grants.
+package kafkaroles
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/surroundings"
+)
+
+// ClusterLabel limits a RoleBinding, or the annotation of a Role, to the Kafka cluster of that name.
+const ClusterLabel = access.RoleGroup + "/cluster"
+
+// The RBAC kinds.
+var (
+	RoleKind        = surroundings.Kind{Group: "rbac.authorization.k8s.io", Name: "Role"}
+	BindingKind     = surroundings.Kind{Group: RoleKind.Group, Name: "RoleBinding"}
+	ClusterRoleKind = surroundings.Kind{Group: RoleKind.Group, Name: "ClusterRole"}
+)
+
+// Object identifies a Role, ClusterRole or RoleBinding.
+type Object struct {
+	Kind, Namespace, Name string
+	// Cluster is the value of ClusterLabel.
+	Cluster string
+	// UID and Created are only set for objects from the API server, and Document only for manifests.
+	UID      string
+	Created  time.Time
+	Document *document.Document
+}
+
+func (o *Object) String() string {
+	if o.Namespace == "" {
+		return o.Kind + " " + o.Name
+	}
+	return o.Kind + " " + o.Namespace + "/" + o.Name
+}
+
+// Role is the part of a Role or ClusterRole that concerns Kafka.
+type Role struct {
+	Object
+	Rules []Rule
+	// Listed is the value of access.RoleAnnotation, and ListedAt its node in a manifest.
+	Listed   string
+	ListedAt *document.Node
+}
+
+// Relevant reports whether the Role has anything to do with Kafka.
+func (r *Role) Relevant() bool { return len(r.Rules) > 0 || r.Listed != "" }
+
+// Binding is a RoleBinding.
+type Binding struct {
+	Object
+	RoleKind, Role string
+	Subjects       []Subject
+}
+
+// Subject is a subject of a RoleBinding. At is its node in a manifest.
+type Subject struct {
+	access.RoleSubject
+	At *document.Node
+}
+
+// Objects holds the Roles that concern Kafka, and the bindings that may refer to them.
+type Objects struct {
+	Roles    []*Role
+	Bindings []*Binding
+}
+
+// IsKafkaRule reports whether a rule with these API groups concerns Kafka. A wildcard does not, or
+// every cluster administrator would be a Kafka administrator.
+func IsKafkaRule(apiGroups []string) bool { return slices.Contains(apiGroups, access.RoleGroup) }
+
+// Aggregates reports whether a ClusterRole's Kafka rules only exist to let namespace administrators
+// write Roles: it is aggregated into others, or is the result of aggregation.
+func Aggregates(labels map[string]string, hasAggregationRule bool) bool {
+	return hasAggregationRule || slices.ContainsFunc([]string{"admin", "edit", "view"}, func(role string) bool {
+		return labels[RoleKind.Group+"/aggregate-to-"+role] == "true"
+	})
+}
+
+// Add records an object if it is a RoleBinding, or a Role or ClusterRole that concerns Kafka. doc
+// may be nil, and namespace is used if the object has none.
+func (o *Objects) Add(doc *document.Document, root *document.Node, namespace string) {
+	if role := ReadRole(doc, root, namespace); role != nil {
+		o.Roles = append(o.Roles, role)
+	}
+	if surroundings.KindOf(root) != BindingKind {
+		return
+	}
+	binding := &Binding{Object: readObject(doc, root, namespace), RoleKind: root.At("roleRef", "kind").Text(), Role: root.At("roleRef", "name").Text()}
+	for _, subject := range root.Get("subjects").Items() {
+		binding.Subjects = append(binding.Subjects, Subject{access.RoleSubject{
+			Kind: subject.Get("kind").Text(), Namespace: subject.Get("namespace").Text(), Name: subject.Get("name").Text(),
+		}, subject})
+	}
+	o.Bindings = append(o.Bindings, binding)
+}
+
+// ReadRole returns nil unless the object is a Role or ClusterRole that concerns Kafka.
+func ReadRole(doc *document.Document, root *document.Node, namespace string) *Role {
+	switch surroundings.KindOf(root) {
+	case RoleKind:
+	case ClusterRoleKind:
+		if Aggregates(surroundings.Labels(root.At("metadata", "labels")), root.Get("aggregationRule") != nil) {
+			return nil
+		}
+	default:
+		return nil
+	}
+	role := &Role{Object: readObject(doc, root, namespace), ListedAt: root.At("metadata", "annotations", access.RoleAnnotation)}
+	role.Listed = role.ListedAt.Text()
+	for _, rule := range root.Get("rules").Items() {
+		if IsKafkaRule(textsOf(rule.Get("apiGroups"))) {
+			role.Rules = append(role.Rules, Rule{access.RoleRule{
+				Resources: textsOf(rule.Get("resources")), Names: textsOf(rule.Get("resourceNames")), Verbs: textsOf(rule.Get("verbs")),
+			}, rule})
+		}
+	}
+	if !role.Relevant() {
+		return nil
+	}
+	return role
+}
+
+func readObject(doc *document.Document, root *document.Node, namespace string) Object {
+	metadata := root.Get("metadata")
+	object := Object{
+		Kind: root.Get("kind").Text(), Name: metadata.Get("name").Text(),
+		Cluster: metadata.At("labels", ClusterLabel).Text(), Document: doc,
+	}
+	if object.Kind != ClusterRoleKind.Name {
+		object.Namespace = cmp.Or(metadata.Get("namespace").Text(), namespace)
+	}
+	return object
+}
+
+func textsOf(list *document.Node) (texts []string) {
+	for _, item := range list.Items() {
+		texts = append(texts, item.Text())
+	}
+	return texts
+}
+
+// mistyped returns an error if a manifest's node has a field that the API server rejects for its
+// type. Read as absent, a namespace would default to another one, and resourceNames to all names.
+func mistyped(node *document.Node, texts, lists []string) error {
+	isText := func(n *document.Node) bool { return n == nil || n.Kind == document.String || n.Kind == document.Null }
+	for _, key := range texts {
+		if !isText(node.Get(key)) {
+			return fmt.Errorf("%s is not a string; put it in quotes", key)
+		}
+	}
+	for _, key := range lists {
+		list := node.Get(key)
+		if list != nil && list.Kind != document.Null && list.Kind != document.Sequence ||
+			slices.ContainsFunc(list.Items(), func(item *document.Node) bool { return !isText(item) }) {
+			return fmt.Errorf("%s is not a list of strings; write it as ['NAME', ...]", key)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,294 @@
+package kafkaroles
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/document"
+)
+
+// Target is the Kafka cluster to compute ACLs for.
+type Target struct {
+	// Namespace is where the brokers run. Name is compared with ClusterLabel.
+	Namespace, Name string
+	// Account returns the principal of a service account.
+	Account func(namespace, name string) string
+	// ListedAllows accepts Allow ACLs in a Role's annotation. The controller does not, because the
+	// API server's escalation check does not see them.
+	ListedAllows bool
+}
+
+// Reason classifies a Problem. The values are also the reasons of the controller's Events.
+type Reason string
+
+// The reasons why part of an object grants nothing.
+const (
+	Invalid           Reason = "InvalidRole"
+	NotDelegated      Reason = "NotDelegated"
+	ClusterRoleUnused Reason = "ClusterRoleIgnored"
+	AllowInAnnotation Reason = "AllowInAnnotation"
+	TooManyACLs       Reason = "TooManyACLs"
+)
+
+// Problem is a part of an object that grants nothing.
+type Problem struct {
+	Reason Reason
+	Err    error
+	// In and At locate the cause, which for a binding may be in its Role.
+	In *Object
+	At *document.Node
+}
+
+// Error returns the message with the position in a manifest, or else the object's name.
+func (p *Problem) Error() string {
+	if p.In.Document != nil && p.At != nil {
+		return fmt.Sprintf("%s: %v", p.In.Document.Position(p.At), p.Err)
+	}
+	return fmt.Sprintf("%s: %v", p.In, p.Err)
+}
+
+// Outcome is the result for a RoleBinding, or for the annotation of a Role.
+type Outcome struct {
+	Object   *Object
+	ACLs     []access.Binding
+	Problems []*Problem
+}
+
+// Result holds the outcomes for one Kafka cluster.
+type Result struct {
+	Outcomes []*Outcome
+	// DeniesUnknown is true if an annotation in Kafka's namespace could not be read, so that Deny
+	// ACLs may be missing.
+	DeniesUnknown bool
+}
+
+// ACLs returns the ACLs of all outcomes, which may repeat.
+func (r *Result) ACLs() (all []access.Binding) {
+	for _, outcome := range r.Outcomes {
+		all = append(all, outcome.ACLs...)
+	}
+	return all
+}
+
+// Limits on the ACLs from one namespace, so that a team cannot exhaust the memory of the brokers.
+const (
+	maxTeamACLs = 20_000
+	maxOwnACLs  = 200_000
+)
+
+// namespaceGroup starts the name of the Kubernetes group of a namespace's service accounts.
+const namespaceGroup = "system:serviceaccounts:"
+
+type roleKey struct{ kind, namespace, name string }
+
+type resolver struct {
+	Target
+	roles    map[roleKey]*Role
+	meanings map[*Role][]Meaning
+	// delegated holds the names that each namespace may grant, and used its number of ACLs.
+	delegated map[string][]access.Pattern
+	used      map[string]int
+}
+
+// Resolve returns what the objects grant on a Kafka cluster. Bindings in its namespace may grant
+// anything. Others count only within the names that are delegated to their namespace.
+func (o *Objects) Resolve(target Target) *Result {
+	r := &resolver{target, map[roleKey]*Role{}, map[*Role][]Meaning{}, map[string][]access.Pattern{}, map[string]int{}}
+	result := &Result{}
+	for _, role := range o.Roles {
+		r.roles[roleKey{role.Kind, role.Namespace, role.Name}] = role
+		if role.Listed != "" && r.selects(&role.Object) {
+			outcome, unknown := r.annotation(role)
+			result.Outcomes, result.DeniesUnknown = append(result.Outcomes, outcome), result.DeniesUnknown || unknown
+		}
+	}
+	// Delegations come first. After that the oldest go first, so that a new binding cannot push an
+	// existing one over the limit.
+	bindings := slices.Clone(o.Bindings)
+	slices.SortStableFunc(bindings, func(a, b *Binding) int {
+		return cmp.Or(cmp.Compare(r.rank(a), r.rank(b)), a.Created.Compare(b.Created))
+	})
+	for _, binding := range bindings {
+		key := roleKey{binding.RoleKind, binding.Namespace, binding.Role}
+		if key.kind == ClusterRoleKind.Name {
+			key.namespace = ""
+		}
+		if role := r.roles[key]; role != nil && len(role.Rules) > 0 && r.selects(&binding.Object) {
+			result.Outcomes = append(result.Outcomes, r.binding(binding, role))
+		}
+	}
+	return result
+}
+
+func (r *resolver) rank(binding *Binding) int {
+	if binding.Namespace == r.Namespace {
+		return 0
+	}
+	return 1
+}
+
+func (r *resolver) selects(object *Object) bool { return object.Cluster == "" || object.Cluster == r.Name }
+
+// annotation resolves the ACLs that a Role lists. unknown is true if some may be missing.
+func (r *resolver) annotation(role *Role) (outcome *Outcome, unknown bool) {
+	outcome = &Outcome{Object: &role.Object}
+	report := func(reason Reason, err error) {
+		outcome.Problems = append(outcome.Problems, &Problem{reason, err, &role.Object, role.ListedAt})
+	}
+	if role.Kind != RoleKind.Name || role.Namespace != r.Namespace {
+		report(NotDelegated, fmt.Errorf("the annotation %s only counts on a Role in Kafka's namespace, %s", access.RoleAnnotation, r.Namespace))
+		return outcome, false
+	}
+	listed, err := role.ReadListed()
+	if err != nil {
+		report(Invalid, err)
+		return outcome, true
+	}
+	for _, b := range listed {
+		switch {
+		case b.Deny || r.ListedAllows:
+			outcome.ACLs = append(outcome.ACLs, b)
+		case outcome.Problems == nil:
+			report(AllowInAnnotation, fmt.Errorf("the annotation %s may only deny, but lists that %s; use a rule and a RoleBinding, or sluice acl apply", access.RoleAnnotation, b))
+		}
+	}
+	return outcome, false
+}
+
+// ErrClusterRole explains why a ClusterRole grants nothing.
+var ErrClusterRole = errors.New("ACLs must be defined in a Role, not in a ClusterRole")
+
+func (r *resolver) binding(binding *Binding, role *Role) *Outcome {
+	outcome := &Outcome{Object: &binding.Object}
+	if role.Kind != RoleKind.Name {
+		outcome.Problems = []*Problem{{ClusterRoleUnused, ErrClusterRole, &role.Object, role.Rules[0].At}}
+		return outcome
+	}
+	granted, delegated := r.permitted(role, outcome)
+	limit := maxTeamACLs
+	if binding.Namespace == r.Namespace {
+		limit = maxOwnACLs
+	}
+	if r.used[binding.Namespace]+len(granted)*len(binding.Subjects) > limit {
+		err := fmt.Errorf("namespace %s would grant more than %d ACLs; use prefixes such as shop.*", binding.Namespace, limit)
+		outcome.Problems = append(outcome.Problems, &Problem{TooManyACLs, err, &binding.Object, nil})
+		granted = nil
+	}
+	for _, subject := range binding.Subjects {
+		if err := r.bind(binding, subject, granted, delegated, outcome); err != nil {
+			outcome.Problems = append(outcome.Problems, &Problem{Invalid, err, &binding.Object, subject.At})
+		}
+	}
+	r.used[binding.Namespace] += len(outcome.ACLs)
+	return outcome
+}
+
+// permitted returns the part of a Role that its namespace may grant, and reports the rest.
+func (r *resolver) permitted(role *Role, outcome *Outcome) (granted []access.Binding, delegated []access.Pattern) {
+	if r.meanings[role] == nil {
+		for i := range role.Rules {
+			r.meanings[role] = append(r.meanings[role], role.Rules[i].Read())
+		}
+	}
+	for i, meaning := range r.meanings[role] {
+		report := func(reason Reason, err error) {
+			outcome.Problems = append(outcome.Problems, &Problem{reason, err, &role.Object, role.Rules[i].At})
+		}
+		for _, err := range meaning.Invalid {
+			report(Invalid, err)
+		}
+		if role.Namespace == r.Namespace {
+			granted, delegated = append(granted, meaning.ACLs...), append(delegated, meaning.Delegated...)
+			continue
+		}
+		if len(meaning.Delegated) > 0 {
+			report(NotDelegated, fmt.Errorf("the verb grant only counts in Kafka's namespace, %s", r.Namespace))
+		}
+		var refused []access.Pattern
+		for _, b := range meaning.ACLs {
+			if slices.ContainsFunc(r.delegated[role.Namespace], func(own access.Pattern) bool { return own.Covers(b.Pattern) }) {
+				granted = append(granted, b)
+			} else {
+				refused = append(refused, b.Pattern)
+			}
+		}
+		if refused = slices.Compact(refused); len(refused) > 0 {
+			report(NotDelegated, r.notDelegated(role.Namespace, refused))
+		}
+	}
+	return granted, delegated
+}
+
+func (r *resolver) notDelegated(namespace string, refused []access.Pattern) error {
+	what := refused[0].String()
+	if len(refused) > 1 {
+		what += fmt.Sprintf(" and %d more", len(refused)-1)
+	}
+	if !Delegable(refused[0].Resource) {
+		return fmt.Errorf("only Kafka's namespace, %s, may grant %s", r.Namespace, what)
+	}
+	return fmt.Errorf("namespace %s may not grant %s; a RoleBinding in %s must give the verb grant on it to the Group %s%[1]s", namespace, what, r.Namespace, namespaceGroup)
+}
+
+// bind gives one subject the ACLs and the delegated names of a Role.
+func (r *resolver) bind(binding *Binding, subject Subject, granted []access.Binding, delegated []access.Pattern, outcome *Outcome) error {
+	if err := mistyped(subject.At, []string{"kind", "namespace", "name"}, nil); err != nil {
+		return fmt.Errorf("the subject's %w", err)
+	}
+	var unusable error
+	if team, ok := strings.CutPrefix(subject.Name, namespaceGroup); ok && subject.Kind == "Group" {
+		r.delegated[team] = append(r.delegated[team], delegated...)
+	} else if len(delegated) > 0 {
+		unusable = fmt.Errorf("the verb grant needs a subject of kind Group named %sNAMESPACE, not %s %s", namespaceGroup, subject.Kind, subject.Name)
+	}
+	if len(granted) == 0 {
+		return unusable
+	}
+	principal, err := r.principal(binding, subject.RoleSubject)
+	if err != nil {
+		return err
+	}
+	for _, b := range granted {
+		b.Principal = principal
+		outcome.ACLs = append(outcome.ACLs, b)
+	}
+	return unusable
+}
+
+func (r *resolver) principal(binding *Binding, subject access.RoleSubject) (string, error) {
+	if err := errors.Join(checkName(subject.Name), checkName(cmp.Or(subject.Namespace, "-"))); err != nil {
+		return "", err
+	}
+	namespace, name, isAccount := subject.Account()
+	if !isAccount {
+		return subject.Principal("")
+	}
+	if namespace = cmp.Or(namespace, binding.Namespace); namespace == "" {
+		return "", fmt.Errorf("the namespace of ServiceAccount %s is unknown; set it in the subject, or pass --namespace", name)
+	}
+	return r.Account(namespace, name), nil
+}
+
+// DelegatingNamespaces returns the sorted namespaces that have a Role with GrantVerb.
+func (o *Objects) DelegatingNamespaces() []string {
+	return o.namespaces(func(role *Role) bool {
+		return slices.ContainsFunc(role.Rules, func(rule Rule) bool { return slices.ContainsFunc(rule.Verbs, isGrant) })
+	})
+}
+
+// Namespaces returns the sorted namespaces that have a Role that concerns Kafka.
+func (o *Objects) Namespaces() []string { return o.namespaces(func(*Role) bool { return true }) }
+
+func (o *Objects) namespaces(fits func(*Role) bool) (all []string) {
+	for _, role := range o.Roles {
+		if role.Kind == RoleKind.Name && fits(role) {
+			all = append(all, role.Namespace)
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}

@@ -1,0 +1,148 @@
+package kafkaroles
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/document"
+)
+
+// GrantVerb delegates names to the namespace of a RoleBinding's subject. The verb "*" does not
+// include it.
+const GrantVerb = "grant"
+
+// Rule is a Role rule in access.RoleGroup. At is its node in a manifest.
+type Rule struct {
+	access.RoleRule
+	At *document.Node
+}
+
+// Meaning is what a rule grants to a subject.
+type Meaning struct {
+	// ACLs have no principal.
+	ACLs []access.Binding
+	// Delegated holds the names that have GrantVerb.
+	Delegated []access.Pattern
+	// Invalid lists the parts of the rule that grant nothing. The other parts still count, so that a
+	// typo in one word does not revoke the rest.
+	Invalid []error
+}
+
+// Limits on one rule. Kafka rejects a whole request for one oversized string, which would let one
+// namespace block the changes of all others.
+const (
+	maxName     = 1024
+	maxRuleACLs = 20_000
+)
+
+// Delegable reports whether Kafka's namespace can delegate names of a resource type.
+func Delegable(resource access.Resource) bool {
+	return resource == access.Topic || resource == access.Group || resource == access.TransactionalID
+}
+
+// Read returns the meaning of the rule.
+func (r *Rule) Read() (m Meaning) {
+	if err := mistyped(r.At, nil, []string{"resources", "resourceNames", "verbs"}); err != nil {
+		return Meaning{Invalid: []error{err}}
+	}
+	for _, field := range r.At.Entries() {
+		if !slices.Contains([]string{"apiGroups", "resources", "resourceNames", "verbs", "nonResourceURLs"}, field.Key) {
+			return Meaning{Invalid: []error{fmt.Errorf("a rule has no field %q; without resourceNames, it would cover all names", field.Key)}}
+		}
+	}
+	valid := access.RoleRule{
+		Resources: m.keep(r.Resources, func(word string) error { return check(access.RoleRule{Resources: []string{word}}) }),
+		Verbs: m.keep(slices.DeleteFunc(slices.Clone(r.Verbs), isGrant), func(word string) error {
+			if check(access.RoleRule{Verbs: []string{word}}) != nil {
+				return fmt.Errorf("unknown Kafka operation %.64q; use read, write, describe, create, delete or another of Kafka's operations", word)
+			}
+			return nil
+		}),
+		Names: m.keep(r.Names, checkName),
+	}
+	switch {
+	case len(r.Names) > 0 && len(valid.Names) == 0: // no names would mean all
+		return m
+	case len(r.Resources) == 0 || len(r.Verbs) == 0:
+		m.Invalid = append(m.Invalid, errors.New("the rule needs both resources and verbs"))
+		return m
+	case len(valid.Resources)*len(valid.Names)*max(len(valid.Verbs), 1) > maxRuleACLs:
+		m.Invalid = append(m.Invalid, fmt.Errorf("the rule stands for more than %d ACLs; use a prefix such as shop.*", maxRuleACLs))
+		return m
+	}
+	var err error
+	if m.ACLs, err = valid.Bindings(""); err != nil {
+		m.Invalid = append(m.Invalid, err)
+	}
+	if slices.ContainsFunc(r.Verbs, isGrant) {
+		m.delegate(valid)
+	}
+	return m
+}
+
+func (m *Meaning) delegate(rule access.RoleRule) {
+	rule.Verbs = []string{"*"}
+	all, _ := rule.Bindings("") // the caller reports the same error
+	for _, b := range all {
+		if Delegable(b.Resource) {
+			m.Delegated = append(m.Delegated, b.Pattern)
+		}
+	}
+	if len(m.Delegated) == 0 && len(rule.Resources) > 0 {
+		m.Invalid = append(m.Invalid, errors.New("the verb grant only applies to topics, groups and transactionalids"))
+	}
+}
+
+// keep returns the distinct valid words, and records an error for each other one.
+func (m *Meaning) keep(words []string, validate func(string) error) (valid []string) {
+	seen := make(map[string]bool, len(words))
+	for _, word := range words {
+		if seen[word] {
+			continue
+		}
+		seen[word] = true
+		if err := validate(word); err != nil {
+			m.Invalid = append(m.Invalid, err)
+		} else {
+			valid = append(valid, word)
+		}
+	}
+	return valid
+}
+
+func isGrant(verb string) bool { return verb == GrantVerb }
+
+func check(rule access.RoleRule) error {
+	_, err := rule.Bindings("")
+	return err
+}
+
+func checkName(name string) error {
+	switch {
+	case name == "":
+		return errors.New("a name is empty")
+	case len(name) > maxName:
+		return fmt.Errorf("the name %.32q... is longer than %d bytes", name, maxName)
+	case strings.ContainsFunc(name, unicode.IsControl):
+		return fmt.Errorf("the name %q contains a control character", name)
+	}
+	return nil
+}
+
+// ReadListed returns the ACLs in the Role's annotation.
+func (r *Role) ReadListed() ([]access.Binding, error) {
+	listed, err := access.ReadList("annotation "+access.RoleAnnotation+", line", r.Listed)
+	for _, b := range listed {
+		if b.IsReceipt() {
+			return nil, fmt.Errorf("annotation %s: the principal type of %s is reserved for ownership receipts", access.RoleAnnotation, b.Principal)
+		}
+		if err := errors.Join(checkName(b.Name), checkName(b.Principal), checkName(b.Host)); err != nil {
+			return nil, fmt.Errorf("annotation %s: %w", access.RoleAnnotation, err)
+		}
+	}
+	return listed, err
+}
