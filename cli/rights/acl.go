@@ -62,7 +62,6 @@ Exit codes:
 	}
 	r.clusterFlags(command)
 	r.bootstrapFlag(command)
-	r.rolesFlag(command)
 	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command
 }

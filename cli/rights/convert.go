@@ -1,9 +1,11 @@
 package rights
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -45,8 +47,8 @@ formats:
   list        the current output format of kafka-acls.sh --list
   commands    kafka-acls.sh commands that add them to the broker at $BOOTSTRAP
   kafkausers  Strimzi KafkaUsers for the Kafka resource named by --cluster
-  roles       Kubernetes Roles and RoleBindings in the namespace of --cluster;
-              convert and diff read these, but Kafka does not
+  roles       Kubernetes Roles and RoleBindings in the namespace of --cluster,
+              for the controller or "sluice acl apply"
 
 ACLs that the format cannot express are listed on standard error. If one of them
 is a Deny ACL, nothing is written, because the rest would allow more than the
@@ -76,7 +78,6 @@ Exit codes:
 	}
 	w.clusterFlags(command)
 	w.bootstrapFlag(command)
-	w.rolesFlag(command)
 	w.formFlag(command, asList, asCommands, asKafkaUsers, asRoles)
 	return command
 }
@@ -86,7 +87,8 @@ func (w *aclWriter) write(bindings []access.Binding) error {
 	if w.form == asKafkaUsers && w.cluster == "" {
 		return errors.New("specify the Kafka resource for the KafkaUsers with --cluster")
 	}
-	text, rest := w.text(bindings)
+	// A receipt belongs to the cluster that it was read from.
+	text, rest := w.text(slices.DeleteFunc(slices.Clone(bindings), access.Binding.IsReceipt))
 	denies := false
 	for _, b := range rest {
 		denies = denies || b.Deny
@@ -112,7 +114,7 @@ func (w *aclWriter) text(bindings []access.Binding) (text string, rest []access.
 	}
 	switch w.form {
 	case asRoles:
-		return access.Roles(bindings, namespace, w.trustDomain), nil
+		return access.Roles(bindings, namespace, cmp.Or(w.trustDomain, defaultTrustDomain)), nil
 	case asKafkaUsers:
 		return access.KafkaUsers(bindings, namespace, name)
 	case asCommands:

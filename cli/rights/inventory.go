@@ -23,8 +23,7 @@ type inventory struct {
 	brokers         []*brokerConfig
 	grants          []aclObject
 	operatorClients []operatorClient
-	// roles is nil if the command does not read Roles.
-	roles *aclRoles
+	roles           roleSource
 }
 
 // origin records where an object came from. own is true for inputs and live objects, and false for
@@ -66,6 +65,7 @@ func (inv *inventory) read(ctx context.Context, a *app.App, inputs []*app.Input)
 	if err != nil {
 		return nil, err
 	}
+	inv.roles.namespaces = review.Settings.Roles.Namespaces
 	var failed []error
 	unread := review.EachObject(ctx, inputs, func(object pipeline.Request, own bool) {
 		if client := review.Pipeline.Client(ctx, object); client != nil && own {
@@ -89,9 +89,7 @@ func (inv *inventory) add(ctx context.Context, p *pipeline.Pipeline, object pipe
 	}
 	inv.addOperatorClient(operators.ReadClient(object.Root), from.object, object.Namespace)
 	if own {
-		if err := inv.roles.add(object.Document, object.Root, object.Namespace); err != nil {
-			return err
-		}
+		inv.roles.Add(object.Document, object.Root, object.Namespace)
 	}
 	listeners, authorization, err := p.Doors(ctx, object)
 	if authorization != nil {

@@ -55,6 +55,7 @@ func (inv *inventory) loadCluster(ctx context.Context, a *app.App, connection *c
 			problems = append(problems, inv.add(ctx, p, pipeline.Request{Root: object.Root, SkipMutators: true}, true))
 		}
 	}
+	inv.loadRoles(ctx, live, config.Roles.Namespaces)
 	pods, err := live.Running(ctx)
 	problems = append(problems, err)
 	for _, pod := range pods {
@@ -152,12 +153,12 @@ func (r *aclOptions) loadFromCluster(ctx context.Context, wanted ...objectRef) (
 	if err := all.inventory.loadCluster(ctx, r.App, &r.connection, wanted...); err != nil {
 		return nil, fmt.Errorf("%w; to read the ACLs from another source, use --acls or --bootstrap", err)
 	}
-	if err := r.choose(all); err != nil {
+	if err := errors.Join(r.choose(all), r.addRoles(all)); err != nil {
 		return nil, err
 	}
 	switch {
 	case all.undecided != nil || all.managed:
-	case len(all.objects) == 0:
+	case len(all.objects)+len(all.bindings) == 0:
 		return nil, errors.New("no objects in this cluster define ACLs; pass the output of kafka-acls.sh --list with --acls, or query a broker with --bootstrap")
 	default:
 		all.doubts = append(all.doubts, errors.New("manually created ACLs are not visible in the cluster's objects; use --bootstrap or --acls to include them"))

@@ -29,9 +29,11 @@ type aclOptions struct {
 	queriesCluster bool
 	// user is the KafkaUser named by --as. It selects the Kafka cluster.
 	user string
-	// trustDomain is the mesh trust domain. Only commands that set it read ACLs from Roles, which
-	// brokers ignore.
+	// trustDomain is the value of --trust-domain.
 	trustDomain string
+	// brokersNamespace and brokersNaming describe the running brokers that Roles are applied to.
+	brokersNamespace string
+	brokersNaming    func(namespace, name string) string
 }
 
 // aclSet holds the loaded ACLs and the related configuration.
@@ -71,12 +73,8 @@ func (r *aclOptions) clusterFlags(command *cobra.Command) {
 	flags.StringVar(&r.superUsers, "super-users", "", "value of the brokers' super.users: `PRINCIPAL;...`")
 	flags.BoolVar(&r.openToAll, "allow-if-none", false, "assume the brokers set allow.everyone.if.no.acl.found=true")
 	flags.StringVarP(&r.Namespace, "namespace", "n", "", "`NAMESPACE` for objects that do not specify one")
+	flags.StringVar(&r.trustDomain, "trust-domain", "", "mesh trust `DOMAIN` of the service accounts in RoleBindings (default: that of the brokers, or cluster.local)")
 	r.ExcludeFlag(command)
-}
-
-// rolesFlag adds --trust-domain and enables reading ACLs from Roles.
-func (r *aclOptions) rolesFlag(command *cobra.Command) {
-	command.Flags().StringVar(&r.trustDomain, "trust-domain", "cluster.local", "mesh trust `DOMAIN`, used for Roles bound to service accounts")
 }
 
 // inClusterFlags adds the kubeconfig flags and enables reading ACLs from the Kubernetes cluster.
@@ -102,7 +100,7 @@ func (r *aclOptions) printDoubts(all *aclSet) {
 // read loads ACLs from the named files and, if fromBrokers is set, from the brokers. Any unreadable source is
 // an error, because it might contain a Deny ACL.
 func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool) (*aclSet, error) {
-	all := &aclSet{inventory: &inventory{roles: newRoles(r.trustDomain)}}
+	all := &aclSet{inventory: &inventory{}}
 	var problems []error
 	var manifests []*app.Input
 	for _, in := range r.Inputs(names) {
@@ -133,9 +131,7 @@ func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool)
 		}
 		problems = append(problems, unread...)
 	}
-	problems = append(problems, r.choose(all))
-	byRoles, err := all.inventory.roles.bindings(r.cluster, r.trustDomain)
-	problems, all.bindings = append(problems, err), append(all.bindings, byRoles...)
+	problems = append(problems, r.choose(all), r.addRoles(all))
 	if err := errors.Join(problems...); err != nil {
 		return nil, err
 	}

@@ -2,129 +2,201 @@ package rights
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/audit"
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/kafkaroles"
+	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// aclRoles holds the Roles that define ACLs, and their bindings.
-type aclRoles struct {
-	// rules maps each Role to its rules.
-	rules  map[roleKey][]access.RoleRule
-	bound  []boundRole
-	listed []listedACLs
+const defaultTrustDomain = "cluster.local"
+
+// roleSource holds the Roles and RoleBindings of an inventory.
+type roleSource struct {
+	kafkaroles.Objects
+	// namespaces lists the Kafka namespaces of the controller, according to the settings.
+	namespaces []string
+	// live is true if the objects come from the Kubernetes cluster. unread is set if that failed.
+	live   bool
+	unread error
 }
 
-// newRoles returns nil if trustDomain is empty, which means that the command ignores Roles.
-func newRoles(trustDomain string) *aclRoles {
-	if trustDomain == "" {
+// loadRoles reads the Roles and RoleBindings of the Kubernetes cluster.
+func (inv *inventory) loadRoles(ctx context.Context, live *audit.Cluster, namespaces []string) {
+	inv.roles = roleSource{namespaces: namespaces, live: true}
+	for _, kind := range []surroundings.Kind{kafkaroles.RoleKind, kafkaroles.BindingKind} {
+		objects, err := live.ObjectsOf(ctx, kind)
+		for _, object := range objects {
+			inv.roles.Add(nil, object.Root, "")
+		}
+		if inv.roles.unread = err; err != nil || len(inv.roles.Roles) == 0 {
+			return
+		}
+	}
+}
+
+// addRoles adds the ACLs that Roles declare for the chosen Kafka cluster.
+func (r *aclOptions) addRoles(all *aclSet) error {
+	source := &all.inventory.roles
+	if source.unread != nil {
+		all.doubts = append(all.doubts, fmt.Errorf("the ACLs that Roles declare are unknown: %w; use --live to read the brokers' ACLs", source.unread))
 		return nil
 	}
-	return &aclRoles{rules: map[roleKey][]access.RoleRule{}}
-}
-
-type roleKey struct{ namespace, name string }
-
-// boundRole is one subject of a RoleBinding.
-type boundRole struct {
-	roleKey
-	access.RoleSubject
-	at document.Position
-}
-
-// listedACLs holds the ACLs in a Role's annotation, which RBAC rules cannot express.
-type listedACLs struct {
-	namespace string
-	bindings  []access.Binding
-}
-
-// add records an object if it is a Role or RoleBinding.
-func (r *aclRoles) add(doc *document.Document, root *document.Node, namespace string) error {
-	if r == nil || !strings.HasPrefix(root.Get("apiVersion").Text(), "rbac.authorization.k8s.io/") {
+	if len(source.Roles) == 0 {
 		return nil
 	}
-	metadata := root.Get("metadata")
-	key := roleKey{cmp.Or(metadata.Get("namespace").Text(), namespace), metadata.Get("name").Text()}
-	if root.Get("kind").Text() == "RoleBinding" && root.At("roleRef", "kind").Text() == "Role" {
-		key.name = root.At("roleRef", "name").Text()
-		for _, subject := range root.Get("subjects").Items() {
-			r.bound = append(r.bound, boundRole{key, access.RoleSubject{
-				Kind: subject.Get("kind").Text(), Namespace: cmp.Or(subject.Get("namespace").Text(), key.namespace), Name: subject.Get("name").Text(),
-			}, doc.Position(subject)})
-		}
-		return nil
-	}
-	for _, rule := range root.Get("rules").Items() {
-		// A wildcard API group does not grant Kafka permissions.
-		if !slices.Contains(textsOf(rule.Get("apiGroups")), access.RoleGroup) {
-			continue
-		}
-		if root.Get("kind").Text() != "Role" {
-			return fmt.Errorf("%s: ACLs must be defined in a Role in the Kafka cluster's namespace, not in a %s", doc.Position(rule), root.Get("kind").Text())
-		}
-		one := access.RoleRule{Resources: textsOf(rule.Get("resources")), Names: textsOf(rule.Get("resourceNames")), Verbs: textsOf(rule.Get("verbs"))}
-		if _, err := one.Bindings(access.Everybody); err != nil {
-			return fmt.Errorf("%s: %w", doc.Position(rule), err)
-		}
-		r.rules[key] = append(r.rules[key], one)
-	}
-	if rest := metadata.At("annotations", access.RoleAnnotation); rest != nil {
-		bindings, err := access.ReadList(doc.Position(rest).String()+", line", rest.Text())
-		r.listed = append(r.listed, listedACLs{key.namespace, bindings})
+	target, err := r.roleTarget(all)
+	if err != nil {
 		return err
+	}
+	result := source.Resolve(target)
+	problems := []error{r.checkClusterLabels(source, target)}
+	for _, outcome := range result.Outcomes {
+		for _, problem := range outcome.Problems {
+			switch {
+			case problem.Reason == kafkaroles.NotDelegated && r.otherCluster(source, problem.In.Namespace):
+				r.Warn(problem)
+			// The controller reports a faulty Role and applies the others.
+			case problem.Reason == kafkaroles.NotDelegated, source.live && !result.DeniesUnknown:
+				all.doubts = append(all.doubts, problem)
+			default:
+				problems = append(problems, problem)
+			}
+		}
+	}
+	problems = append(problems, unboundProblems(source)...)
+	declared := result.ACLs()
+	if source.live && len(declared) > 0 {
+		all.doubts = append(all.doubts, errors.New("this counts the ACLs that Roles declare, whether or not they were applied; use --live to read the brokers' ACLs"))
+	}
+	all.bindings = append(all.bindings, declared...)
+	return joinDistinct(problems)
+}
+
+// otherCluster reports whether the Roles of a namespace are presumably for another Kafka cluster:
+// the user named Kafka's namespace, and nothing in the input delegates names.
+func (r *aclOptions) otherCluster(source *roleSource, namespace string) bool {
+	return strings.Contains(r.cluster, "/") && len(source.DelegatingNamespaces()) == 0 || slices.Contains(source.namespaces, namespace)
+}
+
+// unboundProblems returns the errors in manifests of Roles, also of those that nothing binds yet.
+func unboundProblems(source *roleSource) (problems []error) {
+	if source.live {
+		return nil
+	}
+	for _, role := range source.Roles {
+		for i := range role.Rules {
+			rule := &role.Rules[i]
+			invalid := rule.Read().Invalid
+			if role.Kind == kafkaroles.ClusterRoleKind.Name {
+				invalid = []error{kafkaroles.ErrClusterRole}
+			}
+			for _, err := range invalid {
+				problems = append(problems, &kafkaroles.Problem{Err: err, In: &role.Object, At: rule.At})
+			}
+		}
+	}
+	return problems
+}
+
+// joinDistinct joins the errors, without repeating those of a Role that has several bindings.
+func joinDistinct(all []error) error {
+	seen := map[string]bool{}
+	return errors.Join(slices.DeleteFunc(all, func(err error) bool {
+		if err == nil || seen[err.Error()] {
+			return true
+		}
+		seen[err.Error()] = true
+		return false
+	})...)
+}
+
+// checkClusterLabels fails if objects are limited to a Kafka cluster and --cluster does not say
+// which one is meant. The names are those of the controller's config, not of any object.
+func (r *aclOptions) checkClusterLabels(source *roleSource, target kafkaroles.Target) error {
+	if r.cluster != "" {
+		return nil
+	}
+	var objects []*kafkaroles.Object
+	for _, role := range source.Roles {
+		objects = append(objects, &role.Object)
+	}
+	for _, binding := range source.Bindings {
+		objects = append(objects, &binding.Object)
+	}
+	for _, object := range objects {
+		if object.Cluster != "" {
+			return fmt.Errorf("%s has the label %s=%s; select the Kafka cluster with --cluster %s/NAME", object, kafkaroles.ClusterLabel, object.Cluster, cmp.Or(target.Namespace, "NAMESPACE"))
+		}
 	}
 	return nil
 }
 
-func textsOf(list *document.Node) (texts []string) {
-	for _, item := range list.Items() {
-		texts = append(texts, item.Text())
+// roleTarget determines Kafka's namespace and the principals of service accounts.
+func (r *aclOptions) roleTarget(all *aclSet) (target kafkaroles.Target, err error) {
+	source := &all.inventory.roles
+	// The controller rejects what files may contain.
+	target.ListedAllows = !source.live
+	var named bool
+	if target.Namespace, target.Name, named = strings.Cut(r.cluster, "/"); !named {
+		target.Name = r.cluster
+		if target.Namespace, err = r.kafkaNamespace(all); err != nil {
+			return target, err
+		}
 	}
-	return texts
+	target.Account, err = r.accountNaming(all, target.Namespace)
+	return target, err
 }
 
-// bindings returns the ACLs that Roles define for a cluster. All of them must be in one namespace.
-func (r *aclRoles) bindings(cluster, trustDomain string) (all []access.Binding, err error) {
-	if r == nil {
-		return nil, nil
+// kafkaNamespace returns the namespace whose RoleBindings may grant anything, from the best evidence.
+func (r *aclOptions) kafkaNamespace(all *aclSet) (string, error) {
+	source := &all.inventory.roles
+	var ofBrokers []string
+	_, brokers := r.clusters(all.inventory)
+	for _, one := range brokers {
+		ofBrokers = append(ofBrokers, one.Cluster.Namespace)
 	}
-	wanted, _, chosen := strings.Cut(cluster, "/")
-	var namespaces []string
-	counts := func(namespace string) bool {
-		if chosen && namespace != wanted {
-			return false
-		}
-		namespaces = append(namespaces, namespace)
-		return true
-	}
-	for _, listed := range r.listed {
-		if counts(listed.namespace) {
-			all = append(all, listed.bindings...)
+	slices.Sort(ofBrokers)
+	for _, candidates := range [][]string{{r.brokersNamespace}, slices.Compact(ofBrokers), source.namespaces, source.DelegatingNamespaces()} {
+		if len(candidates) == 1 && candidates[0] != "" {
+			return candidates[0], nil
 		}
 	}
-	var errs []error
-	for _, bound := range r.bound {
-		rules := r.rules[bound.roleKey]
-		if len(rules) == 0 || !counts(bound.namespace) {
+	switch namespaces := source.Namespaces(); {
+	case len(namespaces) > 1:
+		return "", fmt.Errorf("found Roles with ACLs in several namespaces (%s); select one with --cluster NAMESPACE/NAME", strings.Join(namespaces, ", "))
+	case len(namespaces) == 0 || namespaces[0] == "":
+		return "", nil
+	default:
+		r.Warn(fmt.Errorf("assuming that Kafka runs in namespace %s, because Roles elsewhere count only for delegated names; set --cluster NAMESPACE/NAME", namespaces[0]))
+		return namespaces[0], nil
+	}
+}
+
+// accountNaming returns the function that gives a service account's principal on the brokers of a
+// namespace. Their config takes precedence over the default, and --trust-domain over both.
+func (r *aclOptions) accountNaming(all *aclSet, kafkaNamespace string) (func(namespace, name string) string, error) {
+	naming := r.brokersNaming
+	for i := range all.inventory.listeners {
+		listener := &all.inventory.listeners[i]
+		if listener.By != pods.KnownByMesh || listener.Brokers.Namespace != kafkaNamespace || r.brokersNaming != nil {
 			continue
 		}
-		principal, err := bound.Principal(trustDomain)
-		if err != nil {
-			errs = append(errs, fmt.Errorf("%s: %w", bound.at, err))
-			continue
+		if naming != nil && naming("a", "b") != listener.Account("a", "b") && r.trustDomain == "" {
+			return nil, fmt.Errorf("the brokers in namespace %s differ in their trust domain or %s; pass the manifests of one Kafka cluster", kafkaNamespace, identity.NameProperty)
 		}
-		for _, rule := range rules {
-			bindings, err := rule.Bindings(principal)
-			all, errs = append(all, bindings...), append(errs, err)
-		}
+		naming = listener.Account
 	}
-	slices.Sort(namespaces)
-	if namespaces = slices.Compact(namespaces); len(namespaces) > 1 {
-		errs = append(errs, fmt.Errorf("found Roles with ACLs in several namespaces (%s); select one with --cluster NAMESPACE/NAME", strings.Join(namespaces, ", ")))
+	if naming != nil && r.trustDomain == "" {
+		return naming, nil
 	}
-	return all, errors.Join(errs...)
+	return func(namespace, name string) string {
+		return "User:" + identity.ID{TrustDomain: cmp.Or(r.trustDomain, defaultTrustDomain), Namespace: namespace, Account: name}.String()
+	}, nil
 }

@@ -87,17 +87,17 @@ type roleKey struct{ kind, namespace, name string }
 
 type resolver struct {
 	Target
-	roles    map[roleKey]*Role
-	meanings map[*Role][]Meaning
-	// delegated holds the names that each namespace may grant, and used its number of ACLs.
+	roles map[roleKey]*Role
+	// delegated holds the names that each namespace may grant.
 	delegated map[string][]access.Pattern
-	used      map[string]int
+	// used counts the ACLs that each namespace asks for, granted or not, which also bounds the work.
+	used map[string]int
 }
 
 // Resolve returns what the objects grant on a Kafka cluster. Bindings in its namespace may grant
 // anything. Others count only within the names that are delegated to their namespace.
 func (o *Objects) Resolve(target Target) *Result {
-	r := &resolver{target, map[roleKey]*Role{}, map[*Role][]Meaning{}, map[string][]access.Pattern{}, map[string]int{}}
+	r := &resolver{target, map[roleKey]*Role{}, map[string][]access.Pattern{}, map[string]int{}}
 	result := &Result{}
 	for _, role := range o.Roles {
 		r.roles[roleKey{role.Kind, role.Namespace, role.Name}] = role
@@ -131,7 +131,9 @@ func (r *resolver) rank(binding *Binding) int {
 	return 1
 }
 
-func (r *resolver) selects(object *Object) bool { return object.Cluster == "" || object.Cluster == r.Name }
+func (r *resolver) selects(object *Object) bool {
+	return object.Cluster == "" || object.Cluster == r.Name
+}
 
 // annotation resolves the ACLs that a Role lists. unknown is true if some may be missing.
 func (r *resolver) annotation(role *Role) (outcome *Outcome, unknown bool) {
@@ -168,33 +170,32 @@ func (r *resolver) binding(binding *Binding, role *Role) *Outcome {
 		outcome.Problems = []*Problem{{ClusterRoleUnused, ErrClusterRole, &role.Object, role.Rules[0].At}}
 		return outcome
 	}
-	granted, delegated := r.permitted(role, outcome)
-	limit := maxTeamACLs
-	if binding.Namespace == r.Namespace {
-		limit = maxOwnACLs
-	}
-	if r.used[binding.Namespace]+len(granted)*len(binding.Subjects) > limit {
-		err := fmt.Errorf("namespace %s would grant more than %d ACLs; use prefixes such as shop.*", binding.Namespace, limit)
-		outcome.Problems = append(outcome.Problems, &Problem{TooManyACLs, err, &binding.Object, nil})
-		granted = nil
-	}
+	granted, delegated := r.permitted(binding, role, outcome)
 	for _, subject := range binding.Subjects {
 		if err := r.bind(binding, subject, granted, delegated, outcome); err != nil {
 			outcome.Problems = append(outcome.Problems, &Problem{Invalid, err, &binding.Object, subject.At})
 		}
 	}
-	r.used[binding.Namespace] += len(outcome.ACLs)
 	return outcome
 }
 
 // permitted returns the part of a Role that its namespace may grant, and reports the rest.
-func (r *resolver) permitted(role *Role, outcome *Outcome) (granted []access.Binding, delegated []access.Pattern) {
-	if r.meanings[role] == nil {
-		for i := range role.Rules {
-			r.meanings[role] = append(r.meanings[role], role.Rules[i].Read())
-		}
+func (r *resolver) permitted(binding *Binding, role *Role, outcome *Outcome) (granted []access.Binding, delegated []access.Pattern) {
+	limit := maxTeamACLs
+	if role.Namespace == r.Namespace {
+		limit = maxOwnACLs
 	}
-	for i, meaning := range r.meanings[role] {
+	for i := range role.Rules {
+		var meaning Meaning
+		if r.used[role.Namespace] <= limit {
+			meaning = role.Rules[i].Read()
+			r.used[role.Namespace] += len(meaning.ACLs) * max(len(binding.Subjects), 1)
+		}
+		if r.used[role.Namespace] > limit {
+			err := fmt.Errorf("the RoleBindings of namespace %s stand for more than %d ACLs; use prefixes such as shop.*", role.Namespace, limit)
+			outcome.Problems = []*Problem{{TooManyACLs, err, &binding.Object, nil}}
+			return nil, nil
+		}
 		report := func(reason Reason, err error) {
 			outcome.Problems = append(outcome.Problems, &Problem{reason, err, &role.Object, role.Rules[i].At})
 		}

@@ -1,0 +1,271 @@
+package aclsync
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"testing/synctest"
+
+	"github.com/sluice-dev/sluice/access"
+)
+
+// memory stands in for Kafka; test/servers runs the same code against a broker.
+type memory struct {
+	acls map[access.Binding]bool
+	// budget is the number of entries after which a request fails halfway, or -1.
+	budget   int
+	requests []int
+	// observe is called after each entry if the store is not atomic, and otherwise after each request.
+	observe func()
+	atomic  bool
+	// forgets accepts writes without making them.
+	forgets bool
+}
+
+var errInterrupted = errors.New("interrupted")
+
+func holding(acls ...access.Binding) *memory {
+	m := &memory{acls: map[access.Binding]bool{}, budget: -1, observe: func() {}}
+	for _, b := range acls {
+		m.acls[b] = true
+	}
+	return m
+}
+
+func (m *memory) list() []access.Binding {
+	return slices.SortedFunc(maps.Keys(m.acls), access.Binding.Compare)
+}
+
+func (m *memory) ACLs(context.Context) ([]access.Binding, error) { return m.list(), nil }
+
+func (m *memory) CreateACLs(_ context.Context, acls []access.Binding) error {
+	return m.write(acls, func(b access.Binding) { m.acls[b] = true })
+}
+
+func (m *memory) DeleteACLs(_ context.Context, acls []access.Binding) error {
+	return m.write(acls, func(b access.Binding) { delete(m.acls, b) })
+}
+
+func (m *memory) write(acls []access.Binding, change func(access.Binding)) error {
+	m.requests = append(m.requests, len(acls))
+	for _, b := range acls {
+		if m.budget == 0 {
+			return errInterrupted
+		}
+		m.budget--
+		if !m.forgets {
+			change(b)
+		}
+		if !m.atomic {
+			m.observe()
+		}
+	}
+	m.observe()
+	return nil
+}
+
+func (m *memory) sync(t *testing.T, options Options, wanted ...access.Binding) *Plan {
+	t.Helper()
+	plan := NewPlan(m.list(), wanted, options)
+	if err := plan.Apply(t.Context(), m); err != nil {
+		t.Fatal(err)
+	}
+	return plan
+}
+
+func read(principal, topic string) access.Binding {
+	return access.Binding{Pattern: access.Pattern{Resource: access.Topic, Name: topic}, Principal: principal, Host: access.Anywhere, Operation: access.Read}
+}
+
+func (m *memory) expect(t *testing.T, want ...access.Binding) {
+	t.Helper()
+	if got, want := m.list(), holding(want...).list(); !slices.Equal(got, want) {
+		t.Fatalf("got\n%swant\n%s", access.WriteList(got), access.WriteList(want))
+	}
+}
+
+func TestPruneRemovesOnlyOwnACLs(t *testing.T) {
+	manual, same, own, both := read("User:m", "a"), read("User:s", "a"), read("User:o", "a"), read("User:b", "a")
+	kafka := holding(manual, same)
+	blue, green := Options{Owner: "blue", Prune: true}, Options{Owner: "green", Prune: true}
+	if plan := kafka.sync(t, blue, same, own, both); !slices.Equal(plan.Unowned, []access.Binding{same}) {
+		t.Errorf("unowned: %v", plan.Unowned)
+	}
+	kafka.sync(t, green, both)
+	kafka.sync(t, Options{Owner: "blue"})
+	kafka.expect(t, manual, same, own, own.Receipt("blue"), both, both.Receipt("blue"), both.Receipt("green"))
+	if plan := kafka.sync(t, blue); plan.OtherOwners["green"] != 1 {
+		t.Errorf("other owners: %v", plan.OtherOwners)
+	}
+	kafka.expect(t, manual, same, both, both.Receipt("green"))
+	kafka.sync(t, green)
+	kafka.expect(t, manual, same)
+
+	kafka.sync(t, Options{Owner: "blue", Adopt: true}, same)
+	kafka.sync(t, blue)
+	kafka.expect(t, manual)
+}
+
+func TestWithoutOwnerNothingIsClaimedOrRemoved(t *testing.T) {
+	theirs := read("User:t", "a")
+	kafka := holding(theirs, theirs.Receipt("blue"), theirs.Receipt(""))
+	kafka.sync(t, Options{Prune: true, Adopt: true}, read("User:n", "a"), read("User:x", "a").Receipt("blue"))
+	kafka.expect(t, theirs, theirs.Receipt("blue"), theirs.Receipt(""), read("User:n", "a"))
+}
+
+func TestOpenCluster(t *testing.T) {
+	first := read("User:a", "orders")
+	kafka, open := holding(), Options{Owner: "o", Prune: true, Open: true}
+	may := func(principal string) bool {
+		return access.New(kafka.list(), access.Config{AllowIfNone: true}).Decide(access.Requester{Principal: principal}, access.Read, access.Topic, "orders").Allowed
+	}
+	if plan := kafka.sync(t, open, first); len(plan.Withheld) != 1 || len(plan.Closes) != 1 || !may("User:b") {
+		t.Fatalf("closed without consent: %+v", plan)
+	}
+	closing, opening := open, open
+	closing.AllowClosing, opening.AllowOpening = true, true
+	if kafka.sync(t, closing, first); may("User:b") || !may("User:a") {
+		t.Fatal("not closed with consent")
+	}
+	if plan := kafka.sync(t, open); len(plan.Opens) != 1 || may("User:a") || may("User:b") {
+		t.Fatalf("revoking must not open the topic: %v", kafka.list())
+	}
+	if plan := kafka.sync(t, open); !plan.Empty() {
+		t.Errorf("the placeholder is not stable: %+v", plan)
+	}
+	// The topic is still closed, so a new grant needs no consent and replaces the placeholder.
+	kafka.sync(t, open, first)
+	kafka.expect(t, first, first.Receipt("o"))
+	kafka.sync(t, opening)
+	kafka.expect(t)
+}
+
+func TestPrepareAsksOnlyIfItMatters(t *testing.T) {
+	prefix := read("User:a", "or")
+	prefix.Prefixed = true
+	for topic, want := range map[string]bool{"orders": false, "or": false, "o": true, "payments": true, "*": true} {
+		asked := false
+		Prepare([]access.Binding{prefix}, []access.Binding{read("User:b", topic)}, Options{}, func() bool { asked = true; return true })
+		if asked != want {
+			t.Errorf("%s: asked is %t", topic, asked)
+		}
+	}
+}
+
+func TestRequestsStayBelowKafkasLimit(t *testing.T) {
+	var wanted []access.Binding
+	for i := range 9000 {
+		wanted = append(wanted, read(fmt.Sprint("User:", i), fmt.Sprint("t", i%3)))
+	}
+	kafka := holding()
+	kafka.sync(t, Options{Owner: "o"}, wanted...)
+	if want := []int{6000, 6000, 6000}; !slices.Equal(kafka.requests, want) {
+		t.Errorf("got requests of %v entries, want one for each topic", kafka.requests)
+	}
+}
+
+func TestChangesThatDoNotAppearAreAnError(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		kafka := holding()
+		kafka.forgets = true
+		if err := NewPlan(nil, []access.Binding{read("User:a", "t")}, Options{}).Apply(t.Context(), kafka); !errors.Is(err, ErrNotVisible) {
+			t.Errorf("got %v", err)
+		}
+	})
+}
+
+func randomACLs(random *rand.Rand) (all []access.Binding) {
+	for range random.IntN(7) {
+		b := read([]string{"User:a", "User:b", access.Everybody}[random.IntN(3)], []string{"x", "xy", "z", "*"}[random.IntN(4)])
+		b.Prefixed, b.Deny = b.Name != "*" && random.IntN(3) == 0, random.IntN(3) == 0
+		all = append(all, b)
+	}
+	return all
+}
+
+// allowed lists the decisions for every principal and kind of name.
+func allowed(acls []access.Binding, open bool) (all []bool) {
+	index := access.New(acls, access.Config{AllowIfNone: open})
+	for _, principal := range []string{"User:a", "User:b", "User:c"} {
+		for _, topic := range []string{"x", "xa", "xy", "xyz", "z", "za", "other"} {
+			all = append(all, index.Decide(access.Requester{Principal: principal}, access.Read, access.Topic, topic).Allowed)
+		}
+	}
+	return all
+}
+
+func TestInterruptedChangesAreSafeAndConverge(t *testing.T) {
+	random := rand.New(rand.NewPCG(38, 3))
+	for round := range 4000 {
+		manual, old, wanted := randomACLs(random), randomACLs(random), randomACLs(random)
+		// Without consent, an open cluster gives the same guarantee as a closed one.
+		options := Options{Owner: "o", Prune: true, Open: round%2 == 1}
+		kafka := holding(manual...)
+		kafka.sync(t, Options{Owner: "o"}, old...)
+		plan := NewPlan(kafka.list(), wanted, options)
+		result := plan.After()
+		before, after := allowed(kafka.list(), options.Open), allowed(result, options.Open)
+		kafka.observe = func() {
+			for i, now := range allowed(kafka.list(), options.Open) {
+				if before[i] == after[i] && now != before[i] {
+					t.Fatalf("round %d: decision %d changed on the way from\n%v\nto\n%v\nat\n%v", round, i, old, wanted, kafka.list())
+				}
+			}
+		}
+		kafka.budget = random.IntN(12)
+		if err := plan.Apply(t.Context(), kafka); err != nil && !errors.Is(err, errInterrupted) {
+			t.Fatal(err)
+		}
+		kafka.budget = -1
+		kafka.sync(t, options, wanted...)
+		if !slices.Equal(allowed(kafka.list(), options.Open), after) {
+			t.Fatalf("round %d: the rerun ends with\n%v\ninstead of\n%v", round, kafka.list(), result)
+		}
+		if !options.Open {
+			kafka.expect(t, result...)
+		}
+		if again := NewPlan(kafka.list(), wanted, options); !again.Empty() {
+			t.Fatalf("round %d: a second run changes %+v", round, again)
+		}
+		if slices.ContainsFunc(manual, func(b access.Binding) bool { return !kafka.acls[b] }) {
+			t.Fatalf("round %d: a manual ACL was removed", round)
+		}
+	}
+}
+
+func TestClosingATopicDoesNotLockOutItsClients(t *testing.T) {
+	deny := read("User:b", "x")
+	deny.Deny = true
+	kafka := holding()
+	kafka.atomic = true
+	kafka.observe = func() {
+		if !allowed(kafka.list(), true)[0] {
+			t.Errorf("User:a is locked out by %v", kafka.list())
+		}
+	}
+	kafka.sync(t, Options{Owner: "o", Open: true, AllowClosing: true}, deny, read("User:a", "x"))
+	if len(kafka.acls) != 4 {
+		t.Errorf("got %v", kafka.list())
+	}
+}
+
+// What is left out for lack of consent must not make the rest grant or revoke more than declared.
+func TestWithheldChangesLeaveNoGap(t *testing.T) {
+	random := rand.New(rand.NewPCG(38, 4))
+	for round := range 6000 {
+		old, wanted := randomACLs(random), randomACLs(random)
+		kafka := holding()
+		kafka.sync(t, Options{Owner: "o"}, old...)
+		kafka.sync(t, Options{Owner: "o", Prune: true, Open: true}, wanted...)
+		before, declared := allowed(old, true), allowed(wanted, false)
+		for i, now := range allowed(kafka.list(), true) {
+			if before[i] == declared[i] && now != before[i] {
+				t.Fatalf("round %d: decision %d changed from\n%v\nto\n%v\nwith\n%v", round, i, old, wanted, kafka.list())
+			}
+		}
+	}
+}

@@ -1,0 +1,134 @@
+package aclsync
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/sluice-dev/sluice/access"
+)
+
+// Kafka is the part of the admin client that this package uses. Each call is one request.
+type Kafka interface {
+	ACLs(ctx context.Context) ([]access.Binding, error)
+	CreateACLs(ctx context.Context, acls []access.Binding) error
+	DeleteACLs(ctx context.Context, acls []access.Binding) error
+}
+
+// Changes per request. With their receipts, additions stay below KRaft's limit of 10,000 records.
+// Removals are smaller, because the controller compares each filter with every ACL.
+const (
+	addBatch    = 4000
+	removeBatch = 500
+)
+
+// Brokers learn of a change from the metadata log, shortly after the controller has acknowledged it.
+const (
+	visibleWithin = 20 * time.Second
+	firstPoll     = 10 * time.Millisecond
+	slowestPoll   = 500 * time.Millisecond
+)
+
+// ErrNotVisible means that Kafka accepted changes that it does not list.
+var ErrNotVisible = errors.New("the changes were accepted, but the broker does not list them; it may lag behind the controller, or another tool reverts them")
+
+// Prepare plans the changes. It calls open, which reports whether the brokers may allow everything
+// on a resource without ACLs, only if the answer matters: asking makes the brokers log a denial.
+func Prepare(current, wanted []access.Binding, options Options, open func() bool) *Plan {
+	options.Open = false
+	plan := NewPlan(current, wanted, options)
+	if len(plan.Closes)+len(plan.Opens) > 0 && open() {
+		options.Open = true
+		return NewPlan(current, wanted, options)
+	}
+	return plan
+}
+
+// Apply makes the changes and waits until the broker lists them. Denies are added first and removed
+// last, so wherever it stops, no client has access that neither the old nor the new ACLs allow, and
+// none has lost access that both allow.
+func (p *Plan) Apply(ctx context.Context, kafka Kafka) error {
+	if p.Empty() {
+		return nil
+	}
+	first, second := split(p.Add, func(b access.Binding) bool {
+		// On its own, a deny would close an open topic to the clients that its allows are for. In one
+		// request with them it is safe, because even if it fails they had that access before.
+		return b.Deny && (!p.options.Open || b.Prefixed || b.Name == access.Anything || p.before.cover(b.Pattern))
+	})
+	denies, allows := split(p.Remove, func(b access.Binding) bool { return b.Deny })
+	for _, batch := range slices.Concat(batches(first, addBatch), batches(second, addBatch)) {
+		if err := kafka.CreateACLs(ctx, p.entries(batch)); err != nil {
+			return err
+		}
+	}
+	for _, batch := range slices.Concat(batches(allows, removeBatch), batches(denies, removeBatch)) {
+		// ZooKeeper does not apply a request atomically, so the ACL goes before its receipt.
+		entries := p.entries(batch)
+		slices.Reverse(entries)
+		if err := kafka.DeleteACLs(ctx, entries); err != nil {
+			return err
+		}
+	}
+	return p.await(ctx, kafka)
+}
+
+func split(changes []Change, fits func(access.Binding) bool) (yes, no []Change) {
+	for _, change := range changes {
+		if fits(change.ACL) {
+			yes = append(yes, change)
+		} else {
+			no = append(no, change)
+		}
+	}
+	return yes, no
+}
+
+// batches splits sorted changes. It keeps those of one pattern together if it can, because on an
+// open cluster the first of them locks out the principals of the others.
+func batches(changes []Change, size int) (all [][]Change) {
+	for len(changes) > size {
+		end := size
+		for end > 0 && changes[end-1].ACL.Pattern == changes[size].ACL.Pattern {
+			end--
+		}
+		if end == 0 {
+			end = size
+		}
+		all, changes = append(all, changes[:end]), changes[end:]
+	}
+	if len(changes) > 0 {
+		all = append(all, changes)
+	}
+	return all
+}
+
+// await returns when the broker lists the result, so that the next plan does not start from a stale
+// list and miss a revocation.
+func (p *Plan) await(ctx context.Context, kafka Kafka) error {
+	added, removed := p.entries(p.Add), p.entries(p.Remove)
+	deadline := time.Now().Add(visibleWithin)
+	for pause := firstPoll; ; pause = min(2*pause, slowestPoll) {
+		listed, err := kafka.ACLs(ctx)
+		if err != nil {
+			return err
+		}
+		exists := make(map[access.Binding]bool, len(listed))
+		for _, b := range listed {
+			exists[b] = true
+		}
+		if !slices.ContainsFunc(added, func(b access.Binding) bool { return !exists[b] }) &&
+			!slices.ContainsFunc(removed, func(b access.Binding) bool { return exists[b] }) {
+			return nil
+		}
+		if time.Now().After(deadline) {
+			return ErrNotVisible
+		}
+		select {
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		case <-time.After(pause):
+		}
+	}
+}
