@@ -123,27 +123,23 @@ func (p *Plan) want(b access.Binding, own, shared bool) {
 // withholdDependents drops the changes that are only safe together with a withheld ACL: removing an
 // ACL that it replaces, and adding an allow that it would restrict.
 func (p *Plan) withholdDependents() {
-	var wide []access.Binding // only these cover the patterns of other changes
-	for _, b := range p.Withheld {
-		if b.Prefixed || b.Name == access.Anything {
-			wide = append(wide, b)
-		}
-	}
-	within := func(b access.Binding, deny bool) bool {
-		return slices.ContainsFunc(wide, func(withheld access.Binding) bool {
-			return withheld.Deny == deny && withheld.Covers(b.Pattern) &&
-				(withheld.Principal == b.Principal || withheld.Principal == access.Everybody || b.Principal == access.Everybody)
+	// A withheld literal is on an open resource, which no other change concerns.
+	missing := slices.DeleteFunc(slices.Clone(p.Withheld), func(b access.Binding) bool { return !b.Prefixed && b.Name != access.Anything })
+	overlaps := func(b access.Binding, deny bool) bool {
+		return slices.ContainsFunc(missing, func(other access.Binding) bool {
+			return other.Deny == deny && (other.Covers(b.Pattern) || b.Covers(other.Pattern)) &&
+				(other.Principal == b.Principal || other.Principal == access.Everybody || b.Principal == access.Everybody)
 		})
 	}
-	p.Remove = slices.DeleteFunc(p.Remove, func(change Change) bool {
-		return change.ACL.Principal != placeholder && within(change.ACL, change.ACL.Deny)
-	})
 	p.Add = slices.DeleteFunc(p.Add, func(change Change) bool {
-		restricted := change.Itself && !change.ACL.Deny && within(change.ACL, true)
+		restricted := change.Itself && !change.ACL.Deny && overlaps(change.ACL, true)
 		if restricted {
-			p.Withheld = append(p.Withheld, change.ACL)
+			p.Withheld, missing = append(p.Withheld, change.ACL), append(missing, change.ACL)
 		}
 		return restricted
+	})
+	p.Remove = slices.DeleteFunc(p.Remove, func(change Change) bool {
+		return change.ACL.Principal != placeholder && overlaps(change.ACL, change.ACL.Deny)
 	})
 	slices.SortFunc(p.Withheld, access.Binding.Compare)
 }
