@@ -139,8 +139,14 @@ func (p *Plan) withholdDependents() {
 		return restricted
 	})
 	p.Remove = slices.DeleteFunc(p.Remove, func(change Change) bool {
-		return change.ACL.Principal != placeholder && overlaps(change.ACL, change.ACL.Deny)
+		b := change.ACL
+		stays := !b.Deny && b.Principal != placeholder && overlaps(b, false)
+		if b.Deny = true; stays { // so do the denies that restrict it
+			missing = append(missing, b)
+		}
+		return stays
 	})
+	p.Remove = slices.DeleteFunc(p.Remove, func(change Change) bool { return change.ACL.Deny && overlaps(change.ACL, true) })
 	slices.SortFunc(p.Withheld, access.Binding.Compare)
 }
 
