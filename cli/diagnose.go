@@ -97,13 +97,16 @@ func (d *diagnoser) readLog(ctx context.Context, name string) (problems []error,
 		from = file
 	}
 	var writeErr error
-	lines, err := app.Interruptible(ctx, func() (int, error) {
-		return diagnosis.Read(from, func(line diagnosis.Line) error {
+	extent, err := app.Interruptible(ctx, func() (diagnosis.Extent, error) {
+		return diagnosis.Scan(from, diagnosis.EachSign(func(line diagnosis.Line) error {
 			writeErr = d.addLine(name, line)
 			return writeErr
-		})
+		}))
 	})
-	d.lines += lines
+	d.lines += extent.Lines
+	if doubt := extent.Doubt(name); err == nil && doubt != nil {
+		d.Warn(doubt)
+	}
 	if err != nil && ctx.Err() == nil && writeErr == nil {
 		return []error{app.Readable(name, err)}, nil
 	}

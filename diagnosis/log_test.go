@@ -186,3 +186,22 @@ func FuzzRead(f *testing.F) {
 		}
 	})
 }
+
+func TestArchivesAreNotTakenForHealthyLogs(t *testing.T) {
+	for _, start := range append(archiveMagic[:len(archiveMagic)-1:len(archiveMagic)-1], "I\x00N\x00") {
+		if _, err := Read(strings.NewReader(start+"rest\n"), func(Line) error { return nil }); err == nil {
+			t.Errorf("a file that starts with %q was read as text", start)
+		}
+	}
+}
+
+func TestSignsMatchDespiteJSONEscapes(t *testing.T) {
+	var found []string
+	_, err := Read(strings.NewReader(`{"m":"Principal \u003d User:spiffe:\/\/a is Denied"}`), func(line Line) error {
+		found = append(found, line.Sign.Says)
+		return nil
+	})
+	if err != nil || len(found) != 1 || !strings.Contains(found[0], "service account") {
+		t.Errorf("got %q, %v", found, err)
+	}
+}

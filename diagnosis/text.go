@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -34,8 +35,31 @@ func decodeLog(log io.Reader, maxBytes int64) (io.Reader, error) {
 		}
 		log = &limitedGzipReader{unpacked, maxBytes}
 	}
-	return transform.NewReader(log, encoding.BOMOverride(transform.Nop)), nil
+	text := bufio.NewReader(transform.NewReader(log, encoding.BOMOverride(transform.Nop)))
+	// Only what has arrived is examined, because the log may be a live stream.
+	if _, err := text.Peek(1); err != nil && !errors.Is(err, io.EOF) {
+		return nil, err
+	}
+	if start, _ := text.Peek(text.Buffered()); isBinary(start) {
+		return nil, errors.New("not a text log; unpack it first, or convert it to UTF-8. Only gzip is decompressed")
+	}
+	return text, nil
 }
+
+// archiveMagic holds the headers of zip, xz, zstd, bzip2, lz4, 7z and nested gzip files.
+var archiveMagic = []string{"PK\x03\x04", "\xfd7zXZ", "\x28\xb5\x2f\xfd", "BZh", "\x04\x22\x4d\x18", "7z\xbc\xaf", "\x1f\x8b"}
+
+// isBinary recognizes archives, and UTF-16 without a byte order mark. Other zero bytes are
+// tolerated, because a log that was truncated in place starts with them.
+func isBinary(start []byte) bool {
+	if len(start) >= 4 && (start[0] == 0) != (start[1] == 0) && (start[0] == 0) == (start[2] == 0) && (start[1] == 0) == (start[3] == 0) {
+		return true
+	}
+	return slices.ContainsFunc(archiveMagic, func(magic string) bool { return bytes.HasPrefix(start, []byte(magic)) })
+}
+
+// jsonEscapes undoes the optional escapes that JSON loggers apply to characters in signs.
+var jsonEscapes = strings.NewReplacer(`\/`, "/", `\u003d`, "=", `\u003c`, "<", `\u003e`, ">", `\u0026`, "&", `\u0027`, "'")
 
 // limitedGzipReader returns an error once the decompressed data exceeds a limit.
 type limitedGzipReader struct {
