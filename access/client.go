@@ -30,20 +30,45 @@ func (c *Client) Needs() ([]Requirement, error) {
 	needs := slices.Concat(needed(Read, literals(Topic, c.Reads...)...), needed(Write, literals(Topic, c.Writes...)...))
 	switch application, topic := c.Setting("application.id"), c.Setting("config.storage.topic"); {
 	case topic != "":
+		for _, name := range []string{"group.id", "offset.storage.topic", "status.storage.topic"} {
+			if c.Setting(name) == "" {
+				return nil, errors.New("the Connect worker's configuration does not set " + name)
+			}
+		}
 		needs = append(needs, c.connectWorker()...)
 	case len(needs) == 0:
 		return nil, ErrNoTopic
 	case application != "":
 		needs = append(needs, c.streams(application)...)
 	default:
-		if id := c.Setting("transactional.id"); id != "" && len(c.Writes) > 0 {
-			needs = append(needs, needed(Write, literals(TransactionalID, id)...)...)
-		}
-		if group := c.Setting("group.id"); group != "" && len(c.Reads) > 0 {
-			needs = append(needs, needed(Read, literals(Group, group)...)...)
-		}
+		needs = append(needs, c.plain()...)
 	}
 	return append(needs, needed(Read, literals(Group, c.Groups...)...)...), nil
+}
+
+// Request returns the client's Needs as a request, for [Index.Checks].
+func (c *Client) Request() (Request, error) {
+	needs, err := c.Needs()
+	if err != nil {
+		return Request{}, err
+	}
+	// Connect and MirrorMaker turn idempotence off. Other Java producers have it by default.
+	idempotent := len(c.Writes) > 0 && c.Setting("clusters") == "" && c.Setting("config.storage.topic") == "" &&
+		!slices.ContainsFunc(needs, func(need Requirement) bool { return need.Resource == TransactionalID }) &&
+		c.Setting("enable.idempotence") != "false"
+	return Request{Needs: needs, Client: true, Idempotent: idempotent}, nil
+}
+
+// plain returns the requirements of a producer or consumer in addition to its topics. It reads only
+// the properties that matter, because callers report those whose value is unknown.
+func (c *Client) plain() (needs []Requirement) {
+	if len(c.Writes) > 0 && c.Setting("transactional.id") != "" {
+		needs = needed(Write, literals(TransactionalID, c.Setting("transactional.id"))...)
+	}
+	if len(c.Reads) > 0 && c.Setting("group.id") != "" {
+		needs = append(needs, needed(Read, literals(Group, c.Setting("group.id"))...)...)
+	}
+	return needs
 }
 
 // streams returns the requirements of a Kafka Streams application, which has changelog and

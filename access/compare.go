@@ -2,7 +2,6 @@ package access
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 )
@@ -15,6 +14,10 @@ type Change struct {
 	From       Addresses
 	// Rights is empty for principals that the change to Everybody does not affect.
 	Rights []Permission
+	// Inherits is true if the change to Everybody applies to the names that nothing in Rights matches.
+	// Compare sets it only if that change is too long to repeat for each principal. Rights may then
+	// have entries that neither gain nor lose.
+	Inherits bool
 }
 
 // Addresses is a set of client addresses: only those listed, all but those listed, or all if both
@@ -28,27 +31,43 @@ type Permission struct {
 	Gained, Lost Operations
 	// But lists the patterns within On for which nothing changes.
 	But []Pattern
+	// Deletes limits the Delete in Gained or Lost. It is empty if that covers both kinds.
+	Deletes Deletion
 }
 
-// Compare returns the differences in effective permissions between two sets of ACLs. The result is
+// Deletion is one of the two things that Delete on a topic allows. Delete on the cluster allows only
+// the first.
+type Deletion string
+
+// The kinds of Deletion, for the DeleteTopics and DeleteRecords requests.
+const (
+	DeletesTopic   Deletion = "topic"
+	DeletesRecords Deletion = "records"
+)
+
+// deleteTopic stands for DeletesTopic during a comparison, where Delete stands for DeletesRecords.
+// No operation of Kafka has this bit.
+const deleteTopic Operations = 1
+
+// maxRepeated is the number of patterns in the change to Everybody up to which each Change repeats
+// it. Without a limit, the result would grow with principals times ACLs.
+const maxRepeated = 20
+
+// Compare returns the differences in effective permissions between two sets of ACLs, including the
+// topics that Create and Delete on the cluster cover. Receipts are no principals. The result is
 // exact, because the names in the ACLs represent all others: the ACLs that match a name depend only
 // on whether it is one of those names, and otherwise on its longest matching prefix.
-func Compare(before, after *Index) []Change {
+func Compare(before, after *Index) []Change { return compare(before, after, maxRepeated) }
+
+func compare(before, after *Index, repeated int) []Change {
 	c := newComparison(before, after)
 	alike := map[string]*Change{}
 	var order []string
 	for _, principal := range c.principals() {
-		if principal != Everybody && c.followsWildcard(principal) {
-			continue
-		}
-		changes := c.between(principal, principal)
-		if len(changes) == 0 && principal != Everybody {
-			changes = []Change{{}}
-		}
-		for _, change := range changes {
-			key := fmt.Sprint(change.From, change.Rights)
+		for _, change := range c.changesOf(principal, len(c.common) > repeated) {
+			key := fmt.Sprint(change.From, change.Rights, change.Inherits)
 			if alike[key] == nil {
-				alike[key] = &Change{From: change.From, Rights: change.Rights}
+				alike[key] = &change
 				order = append(order, key)
 			}
 			alike[key].Principals = append(alike[key].Principals, principal)
@@ -61,68 +80,61 @@ func Compare(before, after *Index) []Change {
 	return changes
 }
 
-// comparison holds the two indexes being compared.
-type comparison struct {
-	before, after *Index
-	// patterns maps each principal to the patterns of its ACLs in either index.
-	patterns map[string][]Pattern
-	hosts    map[string][]string
-}
-
-func newComparison(before, after *Index) *comparison {
-	c := &comparison{before, after, map[string][]Pattern{}, map[string][]string{}}
-	for _, x := range []*Index{before, after} {
-		for _, b := range x.bindings {
-			c.patterns[b.Principal] = append(c.patterns[b.Principal], b.Pattern)
-			if b.Host != Anywhere {
-				c.hosts[b.Principal] = append(c.hosts[b.Principal], b.Host)
-			}
-		}
+// changesOf returns the changes to list for a principal: none if those of Everybody describe it.
+func (c *comparison) changesOf(principal string, inherits bool) []Change {
+	if principal == Everybody {
+		return slices.Clone(c.everybody)
 	}
-	return c
-}
-
-func (c *comparison) principals() []string {
-	all := slices.Concat(slices.Collect(maps.Keys(c.patterns)), c.before.config.SuperUsers, c.after.config.SuperUsers, []string{Everybody})
-	slices.Sort(all)
-	return slices.Compact(all)
+	own := c.patternsOf(principal, principal)
+	if c.followsWildcard(principal, own) {
+		return nil
+	}
+	if inherits {
+		return c.byHost(principal, principal, own, true)
+	}
+	if changes := c.byHost(principal, principal, sorted(own, c.common), false); len(changes) > 0 {
+		return changes
+	}
+	return []Change{{}}
 }
 
 // between compares the permissions of principal was in the old index with those of principal is in
 // the new one.
-func (c *comparison) between(was, is string) (changes []Change) {
-	patterns := c.patternsOf(was, is)
-	hosts := slices.Concat(c.hosts[was], c.hosts[is], c.hosts[Everybody])
-	slices.Sort(hosts)
-	hosts = slices.Compact(hosts)
-	elsewhere := c.permissions(Requester{was, ""}, Requester{is, ""}, patterns)
-	apart := map[string][]Permission{}
+func (c *comparison) between(was, is string) []Change {
+	return c.byHost(was, is, sorted(c.patternsOf(was, is), c.common), false)
+}
+
+// byHost compares permissions on sorted patterns, from each address that makes a difference.
+func (c *comparison) byHost(was, is string, patterns []Pattern, inherits bool) (changes []Change) {
+	elsewhere := c.permissions(Requester{was, ""}, Requester{is, ""}, patterns, inherits)
 	var but []string
-	for _, host := range hosts {
-		if permissions := c.permissions(Requester{was, host}, Requester{is, host}, patterns); fmt.Sprint(permissions) != fmt.Sprint(elsewhere) {
-			apart[host], but = permissions, append(but, host)
+	for _, host := range c.hostsOf(was, is) {
+		permissions := c.permissions(Requester{was, host}, Requester{is, host}, patterns, inherits)
+		if slices.EqualFunc(permissions, elsewhere, Permission.equal) {
+			continue
+		}
+		if but = append(but, host); len(permissions) > 0 || inherits {
+			changes = append(changes, Change{From: Addresses{Only: []string{host}}, Rights: permissions, Inherits: inherits})
 		}
 	}
-	if len(elsewhere) > 0 {
-		changes = append(changes, Change{From: Addresses{But: but}, Rights: elsewhere})
-	}
-	for _, host := range but {
-		if len(apart[host]) > 0 {
-			changes = append(changes, Change{From: Addresses{Only: []string{host}}, Rights: apart[host]})
-		}
+	if len(elsewhere) > 0 || inherits {
+		changes = slices.Insert(changes, 0, Change{From: Addresses{But: but}, Rights: elsewhere, Inherits: inherits})
 	}
 	return changes
 }
 
+func (p Permission) equal(other Permission) bool {
+	return p.On == other.On && p.Gained == other.Gained && p.Lost == other.Lost && p.Deletes == other.Deletes && slices.Equal(p.But, other.But)
+}
+
 // followsWildcard reports whether the change to Everybody also describes a principal: it gains
 // nothing more, loses the same, and ends up with everything that Everybody gains.
-func (c *comparison) followsWildcard(principal string) bool {
-	patterns := c.patternsOf(principal, Everybody)
-	for _, host := range slices.Concat([]string{""}, c.hosts[principal], c.hosts[Everybody]) {
+func (c *comparison) followsWildcard(principal string, patterns []Pattern) bool {
+	for _, host := range append(c.hostsOf(principal, principal), "") {
 		for _, p := range patterns {
 			gained, lost := c.at(Requester{Everybody, host}, Requester{Everybody, host}, p)
 			own, ownLost := c.at(Requester{principal, host}, Requester{principal, host}, p)
-			if ownLost != lost || own&^gained != 0 || gained&^c.after.Rights(Requester{principal, host}, p.Resource, p.example()) != 0 {
+			if ownLost != lost || own&^gained != 0 || gained&^c.after.effective(Requester{principal, host}, p) != 0 {
 				return false
 			}
 		}
@@ -132,26 +144,21 @@ func (c *comparison) followsWildcard(principal string) bool {
 
 // at returns the operations gained and lost on a pattern.
 func (c *comparison) at(was, is Requester, p Pattern) (gained, lost Operations) {
-	before, after := c.before.Rights(was, p.Resource, p.example()), c.after.Rights(is, p.Resource, p.example())
+	before, after := c.before.effective(was, p), c.after.effective(is, p)
 	return after &^ before, before &^ after
 }
 
-// patternsOf returns the patterns that can affect two principals, plus a catch-all for each
-// resource type. With allow.everyone.if.no.acl.found, the ACLs of all principals are relevant.
-func (c *comparison) patternsOf(was, is string) []Pattern {
-	all := slices.Concat(c.patterns[was], c.patterns[is], c.patterns[Everybody])
-	if c.before.config.AllowIfNone || c.after.config.AllowIfNone {
-		all = slices.Concat(slices.Collect(maps.Keys(c.before.at)), slices.Collect(maps.Keys(c.after.at)))
+// effective returns the operations on the example of a pattern, with those that the cluster gives.
+func (x *Index) effective(requester Requester, p Pattern) Operations {
+	rights := x.Rights(requester, p.Resource, p.example())
+	if p.Resource != Topic {
+		return rights
 	}
-	all = slices.DeleteFunc(all, func(p Pattern) bool { return p.Resource == Cluster })
-	for resource := range Resources() {
-		if resource != Cluster {
-			all = append(all, Pattern{Resource: resource, Name: Anything})
-		}
+	both := rights | x.granted(requester, Cluster, ClusterName)
+	if both&Delete != 0 {
+		rights |= deleteTopic
 	}
-	all = append(all, Pattern{Resource: Cluster, Name: ClusterName})
-	slices.SortFunc(all, Pattern.compare)
-	return slices.Compact(all)
+	return rights | both&Create
 }
 
 // level is an entry in the stack of nested patterns. item is the index of the Permission that
@@ -162,7 +169,7 @@ type level struct {
 	item         int
 }
 
-func (c *comparison) permissions(was, is Requester, patterns []Pattern) (permissions []Permission) {
+func (c *comparison) permissions(was, is Requester, patterns []Pattern, inherits bool) (permissions []Permission) {
 	levels := []level{{item: -1}}
 	for _, p := range patterns {
 		for len(levels) > 1 && !levels[len(levels)-1].contains(p) {
@@ -172,17 +179,38 @@ func (c *comparison) permissions(was, is Requester, patterns []Pattern) (permiss
 		here := level{Pattern: p, item: above.item}
 		here.gained, here.lost = c.at(was, is, p)
 		switch {
+		case inherits && len(levels) == 1 && c.changesForEverybody(p):
+			here.item = len(permissions)
+			permissions = append(permissions, here.permission())
 		case here.gained == above.gained && here.lost == above.lost:
 		case here.gained|here.lost == 0:
 			permissions[above.item].But = append(permissions[above.item].But, p)
 			here.item = -1
 		default:
 			here.item = len(permissions)
-			permissions = append(permissions, Permission{On: p, Gained: here.gained, Lost: here.lost})
+			permissions = append(permissions, here.permission())
 		}
 		levels = append(levels, here)
 	}
 	return permissions
+}
+
+func (l level) permission() Permission {
+	public := func(operations Operations) Operations {
+		if operations&deleteTopic != 0 {
+			return operations&^deleteTopic | Delete
+		}
+		return operations
+	}
+	p := Permission{On: l.Pattern, Gained: public(l.gained), Lost: public(l.lost)}
+	// Whoever may delete records may delete the topic, so the two never change in opposite directions.
+	switch changed := (l.gained | l.lost) & (Delete | deleteTopic); {
+	case changed == deleteTopic:
+		p.Deletes = DeletesTopic
+	case changed == Delete && l.Resource == Topic:
+		p.Deletes = DeletesRecords
+	}
+	return p
 }
 
 // unused is a character that occurs in no resource name.

@@ -3,6 +3,7 @@ package access
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -23,6 +24,7 @@ func formatChanges(changes []Change) string {
 
 func TestCompareEffectivePermissions(t *testing.T) {
 	read := func(name string) Binding { return allow("User:a", Read, Topic, name) }
+	creates := allow("User:a", Create, Cluster, ClusterName)
 	for _, test := range []struct {
 		name          string
 		before, after []Binding
@@ -38,6 +40,9 @@ func TestCompareEffectivePermissions(t *testing.T) {
 		{"for all but one", nil, []Binding{read("x"), allow("User:a", All, Topic, "x").denied().from("10.0.0.1")}, "User:a {[] [10.0.0.1]} topic x +[Read, Describe] -[] but []\n"},
 		{"wildcard added, one principal already had it", []Binding{read("x")}, []Binding{read("x"), allow(Everybody, Read, Topic, "x")}, "User:* {[] []} topic x +[Read, Describe] -[] but []\n"},
 		{"wildcard removed, one principal keeps it", []Binding{read("x"), allow(Everybody, Read, Topic, "x")}, []Binding{read("x")}, "User:* {[] []} topic x +[] -[Read, Describe] but []\nUser:a nothing\n"},
+		{"Create on the cluster", nil, []Binding{creates}, "User:a {[] []} all topics +[Create] -[] but []\nUser:a {[] []} the cluster +[Create] -[] but []\n"},
+		{"a Deny that the cluster overrides", []Binding{creates}, []Binding{creates, allow("User:a", Create, Topic, "x").denied()}, ""},
+		{"a receipt", []Binding{read("x")}, []Binding{read("x"), read("x").Receipt("ci")}, ""},
 		{"two principals with the same change", nil, []Binding{allow("User:b", Alter, Cluster, ClusterName), allow("User:a", Alter, Cluster, "*")}, "User:a User:b {[] []} the cluster +[Alter, Describe] -[] but []\n"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -60,6 +65,12 @@ func random(r *rand.Rand) []Binding {
 		if r.IntN(5) == 0 {
 			b.Host = "10.0.0.1"
 		}
+		switch r.IntN(12) {
+		case 0:
+			b.Pattern, b.Operation = theCluster, []Operations{All, Create, Delete, Alter}[r.IntN(4)]
+		case 1:
+			b = b.Receipt("owner")
+		}
 		bindings[i] = b
 	}
 	return bindings
@@ -73,64 +84,156 @@ func randomName(r *rand.Rand) string {
 	return string(name)
 }
 
-// predicted returns the change for a name according to the longest matching pattern.
-func predicted(changes []Change, principal, host, name string) (gained, lost Operations) {
+// predicted returns the change for a name according to the longest matching pattern. listed is
+// false if no Change names the principal.
+func predicted(changes []Change, who Requester, name string) (gained, lost Operations, listed bool) {
 	for _, change := range changes {
-		if !strings.Contains(strings.Join(change.Principals, " ")+" ", principal+" ") || !change.From.has(host) {
+		if !slices.Contains(change.Principals, who.Principal) {
 			continue
+		}
+		if listed = true; !change.From.has(who.Host) {
+			continue
+		}
+		if change.Inherits {
+			gained, lost, _ = predicted(changes, Requester{Everybody, who.Host}, name)
 		}
 		longest := -1
 		take := func(p Pattern, g, l Operations) {
-			specific := len(p.Name) * 2
-			switch {
-			case p.Resource != Topic:
-				return
-			case p.everything():
-				specific = 0
-			case !p.Prefixed && p.Name != name, p.Prefixed && !strings.HasPrefix(name, p.Name):
-				return
-			case !p.Prefixed:
-				specific++
-			}
-			if specific > longest {
+			if specific := specificity(p, name); specific > longest {
 				longest, gained, lost = specific, g, l
 			}
 		}
 		for _, right := range change.Rights {
-			take(right.On, right.Gained, right.Lost)
+			take(right.On, withDeletion(right.Gained, right.Deletes), withDeletion(right.Lost, right.Deletes))
 			for _, but := range right.But {
 				take(but, 0, 0)
 			}
 		}
 	}
-	return gained, lost
+	return gained, lost, listed
+}
+
+// specificity ranks the patterns that match a topic. It is -1 for others.
+func specificity(p Pattern, topic string) int {
+	switch {
+	case p.Resource != Topic:
+		return -1
+	case p.everything():
+		return 0
+	case p.Prefixed && strings.HasPrefix(topic, p.Name):
+		return 2 * len(p.Name)
+	case !p.Prefixed && p.Name == topic:
+		return 2*len(p.Name) + 1
+	default:
+		return -1
+	}
+}
+
+func withDeletion(operations Operations, kind Deletion) Operations {
+	switch {
+	case operations&Delete == 0 || kind == DeletesRecords:
+		return operations
+	case kind == DeletesTopic:
+		return operations&^Delete | deleteTopic
+	default:
+		return operations | deleteTopic
+	}
+}
+
+// onTopic returns what brokers let a requester do with a topic, from single decisions.
+func onTopic(x *Index, who Requester, name string) Operations {
+	rights := x.Rights(who, Topic, name)
+	if x.Decide(who, Create, Cluster, ClusterName).Allowed {
+		rights |= Create
+	}
+	if rights&Delete != 0 || x.Decide(who, Delete, Cluster, ClusterName).Allowed {
+		rights |= deleteTopic
+	}
+	return rights
 }
 
 func (a Addresses) has(host string) bool {
 	if a.Only != nil {
-		return strings.Contains(fmt.Sprint(a.Only), host)
+		return slices.Contains(a.Only, host)
 	}
-	return !strings.Contains(fmt.Sprint(a.But), host)
+	return !slices.Contains(a.But, host)
+}
+
+func randomConfig(r *rand.Rand) Config {
+	config := Config{AllowIfNone: r.IntN(3) == 0}
+	if r.IntN(10) == 0 {
+		config.SuperUsers = []string{"User:a"}
+	}
+	return config
 }
 
 func TestCompareMatchesRightsForRandomACLs(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
-	for range 600 {
-		before, after := New(random(r), Config{AllowIfNone: r.IntN(4) == 0}), New(random(r), Config{AllowIfNone: r.IntN(4) == 0})
-		changes := Compare(before, after)
-		for range 50 {
-			requester, name := Requester{[]string{"User:a", "User:b"}[r.IntN(2)], []string{"10.0.0.1", "10.0.0.2"}[r.IntN(2)]}, randomName(r)
-			is, was := after.Rights(requester, Topic, name), before.Rights(requester, Topic, name)
-			gained, lost := predicted(changes, requester.Principal, requester.Host, name)
+	for round := range 6000 {
+		shared := random(r)
+		before, after := New(append(random(r), shared...), randomConfig(r)), New(append(random(r), shared...), randomConfig(r))
+		if round%3 == 0 {
+			before, after = New(shared, before.config), New(append(random(r), shared[len(shared)/4:]...), before.config)
+		}
+		changes := compare(before, after, []int{0, maxRepeated}[round%2])
+		if strings.Contains(formatChanges(changes), receiptType) {
+			t.Fatalf("a receipt is listed:\n%s", formatChanges(changes))
+		}
+		for range 40 {
+			who, name := Requester{[]string{"User:a", "User:b", "User:c"}[r.IntN(3)], []string{"10.0.0.1", "10.0.0.2"}[r.IntN(2)]}, randomName(r)
+			is, was := onTopic(after, who, name), onTopic(before, who, name)
+			gained, lost, listed := predicted(changes, who, name)
 			right := gained == is&^was && lost == was&^is
-			if !strings.Contains(formatChanges(changes), requester.Principal+" ") {
-				gained, lost = predicted(changes, Everybody, requester.Host, name)
+			if !listed {
+				gained, lost, _ = predicted(changes, Requester{Everybody, who.Host}, name)
 				right = is&^was&^gained == 0 && gained&^is == 0 && lost == was&^is
 			}
 			if !right {
-				t.Fatalf("%v on %s gains [%s] and loses [%s], but Compare reports [%s] and [%s]:\n%sbefore\n%safter\n%s", requester, name, is&^was, was&^is, gained, lost,
-					formatChanges(changes), WriteList(before.Bindings()), WriteList(after.Bindings()))
+				t.Fatalf("%v on %s gains %b and loses %b, but Compare reports %b and %b:\n%sbefore %v\n%safter %v\n%s", who, name, is&^was, was&^is, gained, lost,
+					formatChanges(changes), before.config, WriteList(before.Bindings()), after.config, WriteList(after.Bindings()))
 			}
 		}
+	}
+}
+
+// fleet returns ten ACLs with receipts for each of many clients, some of them for Everybody.
+func fleet(clients int, operation Operations) (all []Binding) {
+	for client := range clients {
+		for topic := range 10 {
+			b := allow(fmt.Sprint("User:app-", client), operation, Topic, fmt.Sprint("team-", client, ".", topic))
+			if topic == 0 {
+				b.Principal = Everybody
+			}
+			all = append(all, b, b.Receipt("ci"))
+		}
+	}
+	return all
+}
+
+func TestCompareWorkAndResultGrowLinearly(t *testing.T) {
+	const clients = 1000
+	for _, open := range []bool{false, true} {
+		for name, old := range map[string][]Binding{"from nothing": nil, "all edited": fleet(clients, Write), "unchanged": fleet(clients, Read)} {
+			before, after := New(old, Config{AllowIfNone: open}), New(fleet(clients, Read), Config{AllowIfNone: open})
+			c, compared, listed := newComparison(before, after), 0, 0
+			for _, principal := range c.principals() {
+				compared += len(c.patternsOf(principal, principal))
+			}
+			for _, change := range Compare(before, after) {
+				for _, right := range change.Rights {
+					listed += 1 + len(right.But)
+				}
+			}
+			if compared > 30*clients || listed > 30*clients || (listed == 0) != (name == "unchanged") {
+				t.Errorf("%s, open %t: %d patterns compared and %d listed for %d clients", name, open, compared, listed, clients)
+			}
+		}
+	}
+}
+
+func BenchmarkCompareOpenCluster(b *testing.B) {
+	before, after := New(nil, Config{AllowIfNone: true}), New(fleet(1000, Read), Config{AllowIfNone: true})
+	for b.Loop() {
+		Compare(before, after)
 	}
 }

@@ -26,12 +26,15 @@ type Decision struct {
 	Why     DecisionReason
 	// By is the deciding ACL, or nil.
 	By *Binding
+	// Through is the type of the resource that allowed the operation, if that is not the requested one:
+	// Cluster for creating or deleting a topic, and Topic for IdempotentWrite.
+	Through Resource
 }
 
 // Decide authorizes one operation on a resource, as Kafka's StandardAuthorizer does. Deny always
 // overrides Allow.
 func (x *Index) Decide(requester Requester, operation Operations, resource Resource, name string) Decision {
-	if slices.Contains(x.config.SuperUsers, requester.Principal) {
+	if x.isSuperUser(requester.Principal) {
 		return Decision{Allowed: true, Why: SuperUser}
 	}
 	var allows *Binding
@@ -60,8 +63,14 @@ func (x *Index) Decide(requester Requester, operation Operations, resource Resou
 
 // Rights returns all operations that a requester may perform on a resource.
 func (x *Index) Rights(requester Requester, resource Resource, name string) Operations {
-	if slices.Contains(x.config.SuperUsers, requester.Principal) {
-		return resource.Operations()
+	return x.granted(requester, resource, name) & resource.Operations()
+}
+
+// granted is Rights with the operations that the resource type does not list, such as Delete on the
+// cluster.
+func (x *Index) granted(requester Requester, resource Resource, name string) Operations {
+	if x.isSuperUser(requester.Principal) {
+		return every
 	}
 	var allowed, denied Operations
 	others := false
@@ -78,5 +87,21 @@ func (x *Index) Rights(requester Requester, resource Resource, name string) Oper
 	if !others && x.config.AllowIfNone {
 		allowed = every
 	}
-	return allowed &^ denied & resource.Operations()
+	return allowed &^ denied
+}
+
+// isSuperUser is false for Everybody, because super.users has no wildcard.
+func (x *Index) isSuperUser(principal string) bool {
+	return principal != Everybody && slices.Contains(x.config.SuperUsers, principal)
+}
+
+// isOpen reports whether allow.everyone.if.no.acl.found opens a resource.
+func (x *Index) isOpen(resource Resource, name string) bool {
+	if !x.config.AllowIfNone {
+		return false
+	}
+	for range x.matching(resource, name) {
+		return false
+	}
+	return true
 }

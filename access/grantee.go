@@ -1,6 +1,9 @@
 package access
 
-import "slices"
+import (
+	"maps"
+	"slices"
+)
 
 // Grantee is the decision for one super user or principal with an ACL on a resource. Everybody
 // stands for all other principals.
@@ -10,18 +13,21 @@ type Grantee struct {
 	Decision
 }
 
-// Holders returns the decision and client addresses for each Grantee, allowed ones first.
+// Holders returns the decision and client addresses for each Grantee, allowed ones first. It
+// includes the principals that brokers allow through another resource; see [Decision.Through].
 func (x *Index) Holders(need Requirement) (holders []Grantee) {
-	principals := append(slices.Clone(x.config.SuperUsers), Everybody)
-	for found := range x.matching(need.Resource, need.example()) {
-		for i := range found {
-			principals = append(principals, found[i].Principal)
+	relevant := x.alternativeACLs(need)
+	for _, name := range x.names(need.Pattern) {
+		for found := range x.matching(need.Resource, name) {
+			relevant = append(relevant, found...)
 		}
 	}
+	own := byPrincipal(relevant)
+	principals := slices.Concat(slices.Collect(maps.Keys(own)), x.config.SuperUsers, []string{Everybody})
 	slices.Sort(principals)
 	var not []Grantee
 	for _, principal := range slices.Compact(principals) {
-		if holder := x.holder(principal, need); holder.Allowed {
+		if holder := x.holder(principal, need, hostsOf(slices.Concat(own[principal], own[Everybody]), principal)); holder.Allowed {
 			holders = append(holders, holder)
 		} else {
 			not = append(not, holder)
@@ -30,12 +36,23 @@ func (x *Index) Holders(need Requirement) (holders []Grantee) {
 	return append(holders, not...)
 }
 
-func (x *Index) holder(principal string, need Requirement) Grantee {
-	holder := Grantee{Principal: principal, Decision: x.Answer(Requester{Principal: principal}, need)}
+// byPrincipal groups ACLs in their order, without receipts.
+func byPrincipal(bindings []Binding) map[string][]Binding {
+	own := map[string][]Binding{}
+	for _, b := range bindings {
+		if !b.IsReceipt() {
+			own[b.Principal] = append(own[b.Principal], b)
+		}
+	}
+	return own
+}
+
+func (x *Index) holder(principal string, need Requirement, hosts []string) Grantee {
+	holder := Grantee{Principal: principal, Decision: x.either(Requester{Principal: principal}, need)}
 	var others []string
 	var hostDecision Decision
-	for _, host := range x.hostsOn(need, principal) {
-		if decision := x.Answer(Requester{principal, host}, need); decision.Allowed != holder.Allowed {
+	for _, host := range hosts {
+		if decision := x.either(Requester{principal, host}, need); decision.Allowed != holder.Allowed {
 			others, hostDecision = append(others, host), decision
 		}
 	}
@@ -52,11 +69,7 @@ func (x *Index) holder(principal string, need Requirement) Grantee {
 func (x *Index) hostsOn(need Requirement, principal string) (hosts []string) {
 	for _, name := range x.names(need.Pattern) {
 		for found := range x.matching(need.Resource, name) {
-			for i := range found {
-				if b := &found[i]; b.Host != Anywhere && (b.Principal == principal || b.Principal == Everybody) {
-					hosts = append(hosts, b.Host)
-				}
-			}
+			hosts = append(hosts, hostsOf(found, principal)...)
 		}
 	}
 	slices.Sort(hosts)

@@ -47,7 +47,7 @@ func (x *Index) names(p Pattern) []string {
 }
 
 // Answer decides a requirement. For a pattern that matches several resources, it returns the first
-// denial, if there is one.
+// denial, if there is one. A request can take several such decisions; see [Index.Checks].
 func (x *Index) Answer(requester Requester, need Requirement) Decision {
 	var first Decision
 	for i, name := range x.names(need.Pattern) {
@@ -118,22 +118,25 @@ func (x *Index) Elsewhere(principal string, needs []Requirement) string {
 // Remedy returns the Allow ACLs to add and the Deny ACLs to remove so that a requester meets the
 // requirements.
 func (x *Index) Remedy(requester Requester, needs []Requirement) (add, remove []Binding) {
-	for _, need := range needs {
-		for {
-			decision := x.Answer(requester, need)
-			if decision.Allowed {
-				break
-			}
-			if decision.By != nil {
-				denies := *decision.By
-				remove = append(remove, denies)
-				x = New(slices.DeleteFunc(slices.Clone(x.bindings), func(b Binding) bool { return b == denies }), x.config)
-				continue
-			}
-			missing := Binding{need.Pattern, requester.Principal, Anywhere, need.Operation, false}
+	// Under allow.everyone.if.no.acl.found, an added ACL can close the resource of an earlier
+	// requirement, so each step starts again from the first.
+	for i := 0; i < len(needs); i++ {
+		decision := x.Answer(requester, needs[i])
+		missing := Binding{needs[i].Pattern, requester.Principal, Anywhere, needs[i].Operation, false}
+		switch {
+		case decision.Allowed:
+			continue
+		case decision.By != nil:
+			denies := *decision.By
+			remove = append(remove, denies)
+			x = New(slices.DeleteFunc(slices.Clone(x.bindings), func(b Binding) bool { return b == denies }), x.config)
+		case slices.Contains(x.at[missing.Pattern], missing):
+			continue // the wildcard does not match names that start with *
+		default:
 			add = append(add, missing)
 			x = New(append(slices.Clone(x.bindings), missing), x.config)
 		}
+		i = -1
 	}
 	return add, remove
 }

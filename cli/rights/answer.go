@@ -43,39 +43,65 @@ func reasonFor(need access.Requirement, allowed bool, text string) reason {
 	return reason{need.Operation.String(), patternOf(need.Pattern), allowed, text, need}
 }
 
-// answer evaluates the requirements for a principal. If the result depends on the client address,
-// it uses --host, or the sidecar's address for brokers behind a sidecar.
-func (q *canIOptions) answer(all *aclSet, principal string, needs []access.Requirement) (canIResult, error) {
+// answer evaluates a request for a principal. If the result depends on the client address, it uses
+// --host, or the sidecar's address for brokers behind a sidecar.
+func (q *canIOptions) answer(all *aclSet, principal string, request access.Request) (canIResult, error) {
 	index, who := all.index(), access.Requester{Principal: principal, Host: q.host}
-	if other := index.Elsewhere(principal, needs); other != "" && q.host == "" {
+	if other := index.DecidingHost(principal, request); other != "" && q.host == "" {
 		if !all.proxied {
 			return canIResult{}, fmt.Errorf("the answer for %s depends on the client address, because ACLs treat %s differently; specify the address with --host", principal, other)
 		}
 		who.Host = pods.ProxyAddress
 	}
 	result := canIResult{Answer: yes, Principal: who.Principal}
-	for _, need := range needs {
-		decision := index.Answer(who, need)
-		if !decision.Allowed {
+	for _, check := range index.Checks(who, request) {
+		if !check.Allowed {
 			result.Answer = no
 		}
-		text := explainDecision(decision)
-		if decision.By != nil && decision.By.Host != access.Anywhere {
-			text += ", from " + decision.By.Host
-		}
-		result.Because = append(result.Because, reasonFor(need, decision.Allowed, text))
+		result.Because = append(result.Because, reasonFor(check.Requirement, check.Allowed, explainCheck(index, who, check)))
 	}
-	if result.Answer == no {
-		result.Fix = all.remedy(index, who, needs)
+	switch {
+	case result.Answer == no:
+		result.Fix = all.remedy(index, who, request)
+	case !request.Client && lacksDescribe(index, who, request.Needs[0]):
+		q.Warn(fmt.Errorf("an ACL denies Describe on %s, so ordinary clients fail before they send this request", request.Needs[0].Pattern))
 	}
 	return result, nil
 }
 
+// lacksDescribe reports whether a requester may perform an operation, but not the lookup that
+// precedes it.
+func lacksDescribe(index *access.Index, who access.Requester, need access.Requirement) bool {
+	return index.Answer(who, need).Allowed && !access.Allowed(index.Checks(who, access.Request{Needs: []access.Requirement{need}, Client: true}))
+}
+
+// explainCheck describes what decided, with the ACL's host or an ACL that was meant to match.
+func explainCheck(index *access.Index, who access.Requester, check access.Check) string {
+	text := explainDecision(check.Requirement, check.Decision)
+	switch {
+	case check.By != nil && check.By.Host != access.Anywhere:
+		text += ", from " + check.By.Host
+	case check.By == nil && !check.Allowed:
+		if near := index.NearMiss(who, check.Requirement); near != nil {
+			text += fmt.Sprintf("; in the ACL for the %s, * is not a wildcard", describeACL(near))
+		}
+	}
+	return text
+}
+
 // explainDecision returns a short description of what decided.
-func explainDecision(decision access.Decision) string {
+func explainDecision(need access.Requirement, decision access.Decision) string {
 	switch by := decision.By; {
 	case decision.Why == access.SuperUser:
 		return "super user"
+	case decision.Through == access.Cluster && by == nil:
+		return "no ACLs on the cluster, which covers all topics"
+	case decision.Through == access.Cluster:
+		return need.Operation.String() + " on the cluster" + forAll(by)
+	case decision.Through == access.Topic && by == nil:
+		return "Write on topics without ACLs"
+	case decision.Through == access.Topic:
+		return "Write on " + by.Pattern.String() + forAll(by)
 	case by == nil && decision.Allowed:
 		return "no ACLs on this resource"
 	case by == nil:
@@ -87,6 +113,13 @@ func explainDecision(decision access.Decision) string {
 	}
 }
 
+func forAll(by *access.Binding) string {
+	if by.Principal == access.Everybody {
+		return ", for all principals"
+	}
+	return ""
+}
+
 // describeACL describes the resource pattern of an ACL.
 func describeACL(by *access.Binding) string {
 	text := fmt.Sprintf("name %q", by.Name)
@@ -95,10 +128,7 @@ func describeACL(by *access.Binding) string {
 	} else if by.Name == access.Anything {
 		text = by.Pattern.String()
 	}
-	if by.Principal == access.Everybody {
-		text += ", for all principals"
-	}
-	return text
+	return text + forAll(by)
 }
 
 func (q *canIOptions) write(result canIResult) error {
@@ -133,8 +163,8 @@ func (q *canIOptions) write(result canIResult) error {
 
 // remedy returns instructions for granting the requirements, in the form in which the principal's
 // ACLs are defined.
-func (g *aclSet) remedy(index *access.Index, who access.Requester, needs []access.Requirement) string {
-	add, remove := index.Remedy(who, needs)
+func (g *aclSet) remedy(index *access.Index, who access.Requester, request access.Request) string {
+	add, remove := index.Fix(who, request)
 	var steps, lines []string
 	for _, b := range remove {
 		steps, lines = g.step(steps, lines, b, "remove", "remove the Deny ACL", func(o *objects.ACLSource) bool { return slices.Contains(o.ACLs, b) })

@@ -33,7 +33,8 @@ overrides Allow.
 OPERATION is a Kafka operation such as read, write, describe or alter-configs.
 RESOURCE is topic, group, transactional-id, delegation-token, user, or cluster
 (which takes no NAME). "produce" and "consume" check all permissions that a
-producer or consumer needs.
+producer or consumer needs. As in a KRaft cluster, Create and Delete on the
+cluster also allow creating and deleting every topic, despite a Deny ACL on it.
 
 "run" checks all permissions that a client's configuration requires, for Kafka
 Connect workers, MirrorMaker 2, Kafka Streams applications and plain clients.
@@ -135,7 +136,7 @@ func (q *canIOptions) run(ctx context.Context, arguments []string) error {
 	}
 	switch {
 	case q.principal == "" && q.as == "" && q.brokers.given():
-		result, err := q.queryBroker(ctx, want.needs)
+		result, err := q.queryBroker(ctx, want.request.Needs)
 		if err != nil {
 			return err
 		}
@@ -151,11 +152,11 @@ func (q *canIOptions) run(ctx context.Context, arguments []string) error {
 	if err != nil {
 		return err
 	}
-	needs, err := q.needsOf(all.inventory, want)
+	request, err := q.requestOf(all.inventory, want)
 	if err != nil {
 		return err
 	}
-	result, err := q.answer(all, principal, needs)
+	result, err := q.answer(all, principal, request)
 	if err != nil {
 		return err
 	}

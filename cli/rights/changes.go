@@ -15,6 +15,8 @@ type changeJSON struct {
 	Principals []string `json:"principals"`
 	addresses
 	Rights []permissionJSON `json:"rights"`
+	// Inherits is true if the item of User:* applies to the names that nothing in Rights matches.
+	Inherits bool `json:"inherits,omitempty"`
 }
 
 type permissionJSON struct {
@@ -25,6 +27,8 @@ type permissionJSON struct {
 	Lost       []string `json:"lost,omitempty"`
 	// But lists the patterns that are excluded.
 	But []pattern `json:"but,omitempty"`
+	// Deletes is "topic" or "records" if Delete stands for only one of them.
+	Deletes access.Deletion `json:"deletes,omitempty"`
 }
 
 type pattern struct {
@@ -60,9 +64,9 @@ func (r *aclOptions) writeChanges(changes []access.Change, asJSON, whole bool) e
 			}
 			continue
 		}
-		item := changeJSON{Principals: change.Principals, addresses: from, Rights: []permissionJSON{}}
+		item := changeJSON{Principals: change.Principals, addresses: from, Rights: []permissionJSON{}, Inherits: change.Inherits}
 		for _, one := range change.Rights {
-			right := permissionJSON{pattern: patternOf(one.On), Gained: namesOf(one.Gained), Lost: namesOf(one.Lost)}
+			right := permissionJSON{pattern: patternOf(one.On), Gained: namesOf(one.Gained), Lost: namesOf(one.Lost), Deletes: one.Deletes}
 			if whole {
 				right.Operations, right.Gained = right.Gained, nil
 			}
@@ -90,30 +94,51 @@ func (r *aclOptions) printChange(change access.Change, from addresses, whole boo
 		return err
 	}
 	var rows [][]string
-	if len(change.Rights) == 0 {
+	for _, one := range change.Rights {
+		rows = append(rows, permissionRows(one, whole)...)
+	}
+	switch {
+	case change.Inherits:
+		rows = append(rows, []string{"", "as " + access.Everybody, "all other resources"})
+	case len(rows) == 0:
 		rows = append(rows, []string{"", "nothing", ""})
 	}
-	for _, one := range change.Rights {
-		on := one.On.String()
-		if len(one.But) > 0 {
-			but := make([]string, len(one.But))
-			for i := range but {
-				but[i] = one.But[i].String()
-			}
-			on += ", except " + abbreviate(but)
+	return r.WriteTable(nil, rows)
+}
+
+// deletions explains a Delete that stands for only one of its two meanings.
+var deletions = map[access.Deletion]string{
+	access.DeletesTopic:   " (Delete on the cluster: topics, not records)",
+	access.DeletesRecords: " (Delete: records only; Delete on the cluster covers the topic)",
+}
+
+func permissionRows(one access.Permission, whole bool) (rows [][]string) {
+	on := one.On.String()
+	if len(one.But) > 0 {
+		but := make([]string, len(one.But))
+		for i := range but {
+			but[i] = one.But[i].String()
 		}
+		on += ", except " + abbreviate(but)
+	}
+	add := func(mark string, operations access.Operations) {
 		switch {
-		case whole:
-			rows = append(rows, []string{"", operationsOn(one.On, one.Gained), on})
-			continue
-		case one.Gained != 0:
-			rows = append(rows, []string{"+", operationsOn(one.On, one.Gained), on})
-		}
-		if one.Lost != 0 {
-			rows = append(rows, []string{"-", operationsOn(one.On, one.Lost), on})
+		case operations&access.Delete != 0:
+			rows = append(rows, []string{mark, operationsOn(one.On, operations), on + deletions[one.Deletes]})
+		case operations != 0:
+			rows = append(rows, []string{mark, operationsOn(one.On, operations), on})
 		}
 	}
-	return r.WriteTable(nil, rows)
+	if whole {
+		add("", one.Gained)
+	} else {
+		add("+", one.Gained)
+		add("-", one.Lost)
+	}
+	if rows == nil {
+		return [][]string{{"", "nothing", on}}
+	}
+	return rows
 }
 
 // operationsOn formats operations, using All if they are all that the resource type supports.

@@ -10,10 +10,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/cli/app"
-	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/script"
-	"github.com/sluice-dev/sluice/workload"
 )
 
 // clientFlags holds the flags that describe what a client does, in addition to its configuration.
@@ -47,7 +43,7 @@ func (d *clientFlags) client(configured func(name string) string) *access.Client
 // query is the parsed can-i question: either explicit requirements, or a workload whose
 // configuration determines them.
 type query struct {
-	needs []access.Requirement
+	request access.Request
 	objectRef
 }
 
@@ -76,10 +72,10 @@ func (q *canIOptions) parseQuery(arguments []string) (query, error) {
 		return q.queryForClient(arguments[1])
 	case !runs:
 		need, err := readNeed(arguments)
-		return query{needs: []access.Requirement{need}}, err
+		return query{request: access.Request{Needs: []access.Requirement{need}}}, err
 	}
-	needs, err := q.needsBy(nothingSet)
-	return query{needs: needs}, err
+	request, err := q.requestBy(nothingSet)
+	return query{request: request}, err
 }
 
 // queryForClient interprets the argument of run as a workload, or as a properties file if such a
@@ -88,13 +84,19 @@ func (q *canIOptions) queryForClient(client string) (query, error) {
 	if object, ok := parseRef(client); ok && !exists(client) {
 		return query{objectRef: object}, nil
 	}
-	text, err := app.ReadFile(client)
+	file, err := readClientProperties(client)
 	if err != nil {
 		return query{}, err
 	}
-	settings := workload.ReadSettings(script.ContentOf(&script.ConfigText{Text: document.Text{Value: string(text)}}, nil))
-	needs, err := q.needsBy(func(name string) string { return settings[name].Value })
-	return query{needs: needs}, err
+	request, unseen, err := q.requestFrom(file.get)
+	if len(unseen) > 0 {
+		return query{}, fmt.Errorf("%s: cannot determine %s; write the plain value into the file, or pass it with --group, --transactional-id or --application-id",
+			client, file.describe(unseen))
+	}
+	if err == nil && len(q.reads) > 0 && !slices.ContainsFunc(request.Needs, func(need access.Requirement) bool { return need.Resource == access.Group }) && q.alias == "" {
+		q.Warn(fmt.Errorf("%s does not set group.id, so this checks a consumer without a group; pass its group with --group", client))
+	}
+	return query{request: request}, err
 }
 
 // exists reports whether a file or directory exists.
@@ -103,50 +105,59 @@ func exists(file string) bool {
 	return err == nil
 }
 
-// needsBy returns the requirements of a client with the given configuration.
-func (q *canIOptions) needsBy(configured func(name string) string) ([]access.Requirement, error) {
-	needs, err := q.client(configured).Needs()
+// requestBy returns the request of a client with the given configuration.
+func (q *canIOptions) requestBy(configured func(name string) string) (access.Request, error) {
+	request, err := q.client(configured).Request()
 	if err != nil {
-		return nil, fmt.Errorf("%w; use --consume, --produce, --group and --alias for what the configuration does not specify", err)
+		return request, fmt.Errorf("%w; use --consume, --produce, --group and --alias for what the configuration does not specify", err)
 	}
-	return needs, nil
+	return request, nil
 }
 
-// needsOf returns the query's explicit requirements, or derives them from the workload's
-// properties.
-func (q *canIOptions) needsOf(inv *inventory, want query) ([]access.Requirement, error) {
+// requestFrom is requestBy for a configuration with unknown values. unseen lists those that matter.
+func (q *canIOptions) requestFrom(property func(name string) (value string, known bool)) (request access.Request, unseen []string, err error) {
+	worker, _ := property("config.storage.topic")
+	request, err = q.requestBy(func(name string) string {
+		value, known := property(name)
+		// --group stands in for a consumer's group, but a worker has its own besides those of its
+		// sinks. An unknown enable.idempotence counts as the default, which needs more.
+		if !known && name != "enable.idempotence" && (name != "group.id" || len(q.groups) == 0 || worker != "") {
+			unseen = append(unseen, name)
+		}
+		return value
+	})
+	slices.Sort(unseen)
+	return request, slices.Compact(unseen), err
+}
+
+// requestOf returns the query's explicit request, or derives it from the workload's properties.
+func (q *canIOptions) requestOf(inv *inventory, want query) (access.Request, error) {
 	switch {
 	case want.name == "":
-		return want.needs, nil
+		return want.request, nil
 	case isOperatorClient(want.kind):
 		found, err := q.findOperatorClient(inv, want.kind, want.name)
 		if err != nil {
-			return nil, err
+			return access.Request{}, err
 		}
-		return q.needsBy(func(name string) string { return found.Settings[name] })
+		return q.requestBy(func(name string) string { return found.Settings[name] })
 	}
 	client, err := q.find(inv, want.kind, want.name)
 	if err != nil {
-		return nil, err
+		return access.Request{}, err
 	}
-	var unseen []string
-	needs, err := q.needsBy(func(name string) string {
+	request, unseen, err := q.requestFrom(func(name string) (string, bool) {
 		for _, process := range client.Processes {
-			setting, ok := process.Property(name)
-			if ok && !setting.Known {
-				unseen = append(unseen, name)
-			}
-			if setting.Value != "" {
-				return setting.Value
+			if setting, ok := process.Property(name); ok && !setting.Known || setting.Value != "" {
+				return setting.Value, setting.Known
 			}
 		}
-		return ""
+		return "", true
 	})
 	if len(unseen) > 0 {
-		slices.Sort(unseen)
-		return nil, fmt.Errorf("cannot determine %s of %s; pass its properties file instead", strings.Join(slices.Compact(unseen), ", "), client.Object)
+		return request, fmt.Errorf("cannot determine %s of %s; pass its properties file instead", strings.Join(unseen, ", "), client.Object)
 	}
-	return needs, err
+	return request, err
 }
 
 // readNeed parses OPERATION RESOURCE NAME.

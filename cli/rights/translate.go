@@ -4,12 +4,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/facts/pods"
 )
 
 func aclTranslate(a *app.App) *cobra.Command {
@@ -23,7 +26,8 @@ pass several pairs. To roll back, swap the names.
 
 If a new principal would still have different permissions, because it already
 has ACLs or the old one is a super user, the differences are printed on standard
-error and nothing is written.
+error and nothing is written. The same applies if NEW is a mesh identity and an
+ACL depends on the client address, which brokers do not see behind istio-proxy.
 
 Exit codes:
   0  the permissions match once the ACLs are added
@@ -46,14 +50,19 @@ func (w *aclWriter) translate(ctx context.Context, arguments []string) error {
 	if err != nil {
 		return err
 	}
-	index, err := w.index(ctx)
+	all, err := w.load(ctx)
 	if err != nil {
 		return err
 	}
-	for old := range names {
-		if !slices.ContainsFunc(index.Bindings(), func(b access.Binding) bool { return b.Principal == old }) {
+	w.printWarnings(all)
+	index := all.index()
+	for _, old := range slices.Sorted(maps.Keys(names)) {
+		if !slices.ContainsFunc(index.Bindings(), func(b access.Binding) bool { return b.Principal == old && !b.IsReceipt() }) {
 			return fmt.Errorf("no ACLs found for %s", old)
 		}
+	}
+	if !all.proxied && w.losesHosts(index, names) {
+		return app.Exit(app.ExitFindings, nil)
 	}
 	added, changes := index.Translate(names)
 	if len(changes) > 0 {
@@ -65,6 +74,25 @@ func (w *aclWriter) translate(ctx context.Context, arguments []string) error {
 		return app.Exit(app.ExitFindings, nil)
 	}
 	return w.write(added)
+}
+
+// losesHosts reports the host-specific ACLs that stop working when a client moves to mesh identity.
+func (w *aclWriter) losesHosts(index *access.Index, names map[string]string) (lost bool) {
+	const mesh = "User:spiffe://"
+	for _, old := range slices.Sorted(maps.Keys(names)) {
+		if !strings.HasPrefix(names[old], mesh) || strings.HasPrefix(old, mesh) {
+			continue
+		}
+		for _, b := range index.BoundToHosts(old, pods.ProxyAddress) {
+			lost = true
+			w.Complain(fmt.Errorf("%s: this ACL would not match %s, because brokers with mesh identity see every client connect from %s",
+				b, names[old], pods.ProxyAddress))
+		}
+	}
+	if lost {
+		w.Complain(errors.New("nothing was written: remove these ACLs from the input or set their host to *, and restrict clients with an AuthorizationPolicy instead"))
+	}
+	return lost
 }
 
 // pairs parses OLD NEW argument pairs into a map from old to new principal.

@@ -20,7 +20,8 @@ func whoCanCommand(a *app.App) *cobra.Command {
 		Short: "List the principals that Kafka ACLs allow to do something",
 		Long: `List the super users and every principal that has an ACL on a resource, and show
 whether each may perform the operation. User:* stands for all other principals.
-Arguments and ACL sources are the same as for can-i.
+Arguments and ACL sources are the same as for can-i. For creating and deleting a
+topic, the list includes the principals that have this operation on the cluster.
 
 With --all, list the permissions of all principals on all resources. If several
 lines match a name, the one with the longest prefix applies. User:* stands for
@@ -108,7 +109,10 @@ func (r *aclOptions) listHolders(ctx context.Context, arguments []string, asJSON
 	list := app.Array{To: r.Stdout, Opening: "[", Closing: "]\n"}
 	var rows [][]string
 	for _, one := range index.Holders(need) {
-		item := holder{one.Principal, one.Allowed, explainDecision(one.Decision), addresses{one.From.Only, one.From.But}}
+		item := holder{one.Principal, one.Allowed, explainDecision(need, one.Decision), addresses{one.From.Only, one.From.But}}
+		if one.Allowed && one.Through == 0 && one.From.Only == nil && lacksDescribe(index, access.Requester{Principal: one.Principal}, need) {
+			item.Reason += "; Describe is denied, which stops only ordinary clients"
+		}
 		if asJSON {
 			if err := list.Add(item); err != nil {
 				return err
