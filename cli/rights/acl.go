@@ -23,7 +23,7 @@ principals. These commands never modify a broker's ACLs.`,
   sluice acl convert --to commands acls`,
 		Args: cobra.NoArgs,
 	}
-	command.AddCommand(aclDiff(a), aclConvert(a), aclTranslate(a))
+	command.AddCommand(aclDiff(a), aclConvert(a), aclLearn(a), aclTranslate(a))
 	return command
 }
 
