@@ -5,6 +5,7 @@
 package kafka
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -35,8 +36,10 @@ const (
 type Options struct {
 	// Bootstrap lists HOST:PORT addresses, which are tried in order.
 	Bootstrap []string
-	// TLS is nil for plaintext. If it has no ServerName, the host of each address is used.
+	// TLS is nil for plaintext.
 	TLS *tls.Config
+	// ServerNames maps addresses to the names that their certificates must have, where these differ.
+	ServerNames map[string]string
 	// SASL is nil for no SASL authentication.
 	SASL sasl.Mechanism
 	// Dial replaces the network. Bootstrap must then list each broker once, because no other
@@ -95,9 +98,8 @@ func (o Options) dial(ctx context.Context, network, address string) (connection 
 		return connection, nil
 	}
 	config := o.TLS.Clone()
-	if config.ServerName == "" {
-		config.ServerName, _, _ = net.SplitHostPort(address)
-	}
+	host, _, _ := net.SplitHostPort(address)
+	config.ServerName = cmp.Or(o.ServerNames[address], config.ServerName, host)
 	secured := tls.Client(connection, config)
 	if err := secured.HandshakeContext(ctx); err != nil {
 		_ = connection.Close()
