@@ -2,75 +2,58 @@ package rights_test
 
 import (
 	"bytes"
-	"encoding/binary"
 	"io"
-	"net"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli"
+	"github.com/sluice-dev/sluice/internal/kafka/kafkatest"
 )
 
 // fakeBroker starts a broker on loopback. It reports an ACL that lets alice read the topic orders,
-// and allows the caller to read it too.
-func fakeBroker(t *testing.T) string {
+// and allows the caller to read that topic too.
+func fakeBroker(t *testing.T, mayDescribeConfigs bool) string {
 	t.Helper()
-	acls := kmsg.NewPtrDescribeACLsResponse()
-	acls.SetVersion(1)
-	resource := kmsg.NewDescribeACLsResponseResource()
-	resource.ResourceType, resource.ResourceName, resource.ResourcePatternType = kmsg.ACLResourceTypeTopic, "orders", kmsg.ACLResourcePatternTypeLiteral
-	acl := kmsg.NewDescribeACLsResponseResourceACL()
-	acl.Principal, acl.Host, acl.Operation, acl.PermissionType = "User:alice", "*", kmsg.ACLOperationRead, kmsg.ACLPermissionTypeAllow
-	resource.ACLs = append(resource.ACLs, acl)
-	acls.Resources = append(acls.Resources, resource)
-	metadata := kmsg.NewPtrMetadataResponse()
-	metadata.SetVersion(8)
-	topic, name := kmsg.NewMetadataResponseTopic(), "orders"
-	topic.Topic, topic.AuthorizedOperations = &name, 1<<kmsg.ACLOperationRead
-	metadata.Topics = append(metadata.Topics, topic)
-	configuration := kmsg.NewPtrDescribeConfigsResponse()
-	configuration.SetVersion(1)
-	own, users := kmsg.NewDescribeConfigsResponseResource(), kmsg.NewDescribeConfigsResponseResourceConfig()
-	users.Name = "super.users"
-	own.Configs = append(own.Configs, users)
-	configuration.Resources = append(configuration.Resources, own)
-	answers := map[int16][]byte{acls.Key(): acls.AppendTo(nil), metadata.Key(): metadata.AppendTo(nil), configuration.Key(): configuration.AppendTo(nil)}
-
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = listener.Close() })
-	go func() {
-		for {
-			connection, err := listener.Accept()
-			if err != nil {
-				return
+	return kafkatest.Start(t, func(request kmsg.Request, response kmsg.Response) bool {
+		switch response := response.(type) {
+		case *kmsg.DescribeACLsResponse:
+			response.Resources = []kmsg.DescribeACLsResponseResource{{
+				ResourceType: kmsg.ACLResourceTypeTopic, ResourceName: "orders", ResourcePatternType: kmsg.ACLResourcePatternTypeLiteral,
+				ACLs: []kmsg.DescribeACLsResponseResourceACL{{Principal: "User:alice", Host: "*", Operation: kmsg.ACLOperationRead, PermissionType: kmsg.ACLPermissionTypeAllow}},
+			}}
+		case *kmsg.MetadataResponse:
+			response.Brokers = []kmsg.MetadataResponseBroker{{Host: "127.0.0.1"}}
+			for _, asked := range request.(*kmsg.MetadataRequest).Topics {
+				topic := kmsg.MetadataResponseTopic{Topic: asked.Topic, AuthorizedOperations: int32(access.Read | access.Describe)}
+				if *asked.Topic != "orders" {
+					topic.ErrorCode = kerr.TopicAuthorizationFailed.Code
+				}
+				response.Topics = append(response.Topics, topic)
 			}
-			head := make([]byte, 12) // size, API key, version, correlation ID
-			if _, err := io.ReadFull(connection, head); err == nil {
-				_, _ = io.CopyN(io.Discard, connection, int64(binary.BigEndian.Uint32(head))-8)
-				body := answers[int16(binary.BigEndian.Uint16(head[4:]))]
-				_, _ = connection.Write(append(append(binary.BigEndian.AppendUint32(nil, uint32(len(body)+4)), head[8:]...), body...))
+		case *kmsg.DescribeConfigsResponse:
+			response.Resources = []kmsg.DescribeConfigsResponseResource{{Configs: []kmsg.DescribeConfigsResponseResourceConfig{{Name: "super.users"}}}}
+			if !mayDescribeConfigs {
+				response.Resources[0].ErrorCode = kerr.ClusterAuthorizationFailed.Code
 			}
-			_ = connection.Close()
 		}
-	}()
-	return listener.Addr().String()
+		return true
+	})
 }
 
 func TestCommandsQueryBroker(t *testing.T) {
-	broker := fakeBroker(t)
+	broker := fakeBroker(t, true)
 	list := "Current ACLs for resource `ResourcePattern(resourceType=TOPIC, name=orders, patternType=LITERAL)`:\n\t(principal=User:alice, host=*, operation=READ, permissionType=ALLOW)\n"
 	same := filepath.Join(t.TempDir(), "acls")
 	if err := os.WriteFile(same, []byte(list), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	hiddenConfig := "warning: " + broker + " sets super.users but hides the value; pass it with --super-users and --allow-if-none\n"
+	hiddenConfig := "warning: " + broker + " sets super.users but hides the value; pass it with --super-users\n"
 	for _, test := range []struct {
 		arguments string
 		code      int
@@ -92,6 +75,50 @@ func TestCommandsQueryBroker(t *testing.T) {
 		}
 		if code != test.code || out.String() != test.want || failed.String() != warned {
 			t.Errorf("%s: exit code %d\n%s%s", test.arguments, code, out.String(), failed.String())
+		}
+	}
+}
+
+func TestUnreportedPermissionsAreUnknown(t *testing.T) {
+	broker := fakeBroker(t, false)
+	for _, test := range []struct {
+		arguments string
+		code      int
+		want      string
+	}{
+		{"can-i create cluster", 2, "does not reveal whether this client may Create the cluster"},
+		{"can-i describe-configs cluster", 2, "needs Describe on the cluster"},
+		{"can-i describe-configs topic audit", 2, "needs Describe on topic audit"},
+		{"can-i create topic orders", 2, "needs Describe on the topic and on the cluster"},
+		{"can-i delete topic orders", 2, "Delete on the cluster would allow it"},
+		{"can-i describe-configs topic orders", 1, "reported by"},
+		{"can-i describe cluster", 1, "reported by"},
+		{"can-i write topic audit", 1, "denies Describe on it"},
+		{"can-i write topic orders --principal User:admin", 1, "cannot determine super.users"},
+		{"can-i write topic orders --principal User:admin --allow-if-none", 1, "cannot determine super.users"},
+	} {
+		var out bytes.Buffer
+		code := cli.Run(t.Context(), append(strings.Fields(test.arguments), "--bootstrap", broker), strings.NewReader(""), &out, &out)
+		if code != test.code || !strings.Contains(out.String(), test.want) {
+			t.Errorf("%s: exit code %d\n%s", test.arguments, code, out.String())
+		}
+	}
+}
+
+func TestBrokerFlags(t *testing.T) {
+	closes := kafkatest.Listen(t, func(io.ReadWriter) {})
+	for arguments, want := range map[string]string{
+		"who-can read topic orders --bootstrap " + closes + "," + fakeBroker(t, true): "ok  User:alice",
+		"who-can read topic orders --bootstrap " + closes + ",":                       "expected HOST:PORT",
+		"who-can read topic orders --live --bootstrap " + closes:                      "either --bootstrap or --live",
+		"who-can read topic orders --command-config client.properties":                "--command-config needs --bootstrap or --live",
+		"acl convert --listener CLIENTS --bootstrap " + closes:                        "--listener needs --live",
+		"acl convert --command-config absent --bootstrap " + closes:                   "--command-config: absent: no such file",
+		"can-i read topic orders --live":                                              "would answer for their administrator",
+	} {
+		var out bytes.Buffer
+		if cli.Run(t.Context(), strings.Fields(arguments), strings.NewReader(""), &out, &out); !strings.Contains(out.String(), want) {
+			t.Errorf("%s:\n%s", arguments, out.String())
 		}
 	}
 }

@@ -2,44 +2,186 @@ package rights
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"github.com/sluice-dev/sluice/access/broker"
+	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/cli/cluster"
+	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/live"
 )
 
 // brokerFlags holds the flags that say how to reach a Kafka cluster.
-type brokerFlags struct{ bootstrap app.Address }
+type brokerFlags struct {
+	bootstrap               addressList
+	commandConfig, listener string
+	live                    bool
+	// preferred narrows the choice of --live if several Kafka clusters run, and chosen is the result.
+	preferred func(*live.Cluster) bool
+	chosen    *live.Cluster
+}
+
+// addressList is the value of --bootstrap.
+type addressList []string
+
+func (l *addressList) Type() string   { return "HOST:PORT,..." }
+func (l *addressList) String() string { return strings.Join(*l, ",") }
+
+func (l *addressList) Set(text string) error {
+	for item := range strings.SplitSeq(text, ",") {
+		var address app.Address
+		if err := address.Set(strings.TrimSpace(item)); err != nil {
+			return err
+		}
+		*l = append(*l, address.String())
+	}
+	return nil
+}
 
 // given reports whether the flags name a Kafka cluster.
-func (f *brokerFlags) given() bool { return f.bootstrap.Host != "" }
+func (f *brokerFlags) given() bool { return len(f.bootstrap) > 0 || f.live }
 
-// bootstrapFlag adds --bootstrap.
+// validate rejects the flags that would have no effect.
+func (f *brokerFlags) validate() error {
+	switch {
+	case f.live && len(f.bootstrap) > 0:
+		return errors.New("specify either --bootstrap or --live, not both")
+	case f.commandConfig != "" && !f.given():
+		return errors.New("--command-config needs --bootstrap or --live")
+	case f.listener != "" && !f.live:
+		return errors.New("--listener needs --live")
+	default:
+		return nil
+	}
+}
+
+// bootstrapFlag adds --bootstrap, --live, and the flags that they use.
 func (r *aclOptions) bootstrapFlag(command *cobra.Command) {
-	command.Flags().Var(&r.brokers.bootstrap, "bootstrap", "`HOST:PORT` of a broker to read ACLs from; the listener must be plaintext without authentication")
+	flags := command.Flags()
+	flags.Var(&r.brokers.bootstrap, "bootstrap", "addresses of Kafka brokers: `HOST:PORT,...`")
+	flags.StringVar(&r.brokers.commandConfig, "command-config", "", "`FILE` with Kafka client properties for TLS and SASL")
+	_ = command.MarkFlagFilename("command-config")
+	flags.BoolVar(&r.brokers.live, "live", false, "reach the brokers by port-forward; this is full Kafka administration")
+	flags.StringVar(&r.brokers.listener, "listener", "", "`NAME` or port of the listener for --live (default: the first that fits)")
+	r.kubeconfigFlags(command)
+	command.PreRunE = func(*cobra.Command, []string) error { return r.brokers.validate() }
 }
 
-// readBrokers adds the brokers' ACLs to all, and returns a name for their source.
+// kubeconfigFlags adds --kubeconfig and --kube-context, unless the command has them.
+func (r *aclOptions) kubeconfigFlags(command *cobra.Command) {
+	if command.Flags().Lookup("kubeconfig") == nil {
+		cluster.Flags(command, &r.connection.Cluster)
+	}
+}
+
+// brokerSession is a client of a Kafka cluster, with what is known about the brokers. Only --live
+// shows their config.
+type brokerSession struct {
+	*kafka.Client
+	// name identifies the cluster in messages.
+	name string
+	// actsAs is the principal that --live assumes on a listener with mesh identity, or empty.
+	actsAs string
+	// config combines the pods' config with --super-users and --allow-if-none.
+	config                            access.Config
+	superUsersKnown, allowIfNoneKnown bool
+	// undecided is set if ACLs alone do not determine access.
+	undecided error
+	// proxied is true if all brokers see clients connect from their own sidecar.
+	proxied bool
+}
+
+// connect opens a session with the brokers of --bootstrap or --live. The caller closes it.
+func (r *aclOptions) connect(ctx context.Context) (s *brokerSession, err error) {
+	if !r.brokers.given() {
+		return nil, errors.New("specify the brokers with --bootstrap or --live")
+	}
+	s = &brokerSession{name: r.brokers.bootstrap.String(), superUsersKnown: r.superUsers != "", allowIfNoneKnown: r.openToAll}
+	s.config.AllowIfNone = r.openToAll
+	if s.config.SuperUsers, err = access.SuperUsers(r.superUsers); err != nil {
+		return nil, fmt.Errorf("--super-users: %w", err)
+	}
+	var options kafka.Options
+	if r.brokers.commandConfig != "" {
+		if options, err = kafka.ReadCommandConfig(r.brokers.commandConfig); err != nil {
+			return nil, fmt.Errorf("--command-config: %w", err)
+		}
+	}
+	if r.brokers.live {
+		err = r.connectLive(ctx, s, options)
+	} else {
+		options.Bootstrap = r.brokers.bootstrap
+		s.Client, err = kafka.Connect(options)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+// allowIfNone returns allow.everyone.if.no.acl.found, from the flag, the brokers or their pods. acls
+// is the unfiltered result of ACLs.
+func (s *brokerSession) allowIfNone(ctx context.Context, acls []access.Binding) (value, known bool) {
+	if s.config.AllowIfNone || s.allowIfNoneKnown {
+		return s.config.AllowIfNone, true
+	}
+	return s.AllowIfNone(ctx, acls)
+}
+
+// readBrokers adds the brokers' ACLs and config to all, and returns a name for their source.
 func (r *aclOptions) readBrokers(ctx context.Context, all *aclSet) (string, error) {
-	address := r.brokers.bootstrap.String()
-	live, err := broker.ACLs(ctx, address)
-	all.bindings = append(all.bindings, live...)
-	all.warnings = append(all.warnings, r.hiddenConfig(ctx, address, err)...)
-	return address, err
+	s, err := r.connect(ctx)
+	if err != nil {
+		return "", err
+	}
+	defer s.Close()
+	acls, err := s.ACLs(ctx)
+	if err != nil {
+		return "", err
+	}
+	all.bindings = append(all.bindings, acls...)
+	all.warnings = append(all.warnings, s.hiddenConfig(ctx, acls)...)
+	for _, user := range s.config.SuperUsers {
+		if !slices.Contains(all.config.SuperUsers, user) {
+			all.config.SuperUsers = append(all.config.SuperUsers, user)
+		}
+	}
+	all.config.AllowIfNone = all.config.AllowIfNone || s.config.AllowIfNone
+	if r.brokers.live {
+		all.configured, all.proxied = all.configured || s.superUsersKnown && s.allowIfNoneKnown, s.proxied
+	}
+	if s.undecided != nil {
+		all.undecided = s.undecided
+	}
+	return s.name, nil
 }
 
-// hiddenConfig warns if the broker sets properties that allow more than its ACLs. A broker reports
-// that they are set to clients that may describe its config, but hides their values.
-func (r *aclOptions) hiddenConfig(ctx context.Context, address string, failed error) (warnings []error) {
-	if failed != nil || r.superUsers != "" || r.openToAll {
+// hiddenConfig warns of each unknown property that may allow more than the ACLs do. A broker tells
+// a client that may describe its config whether they are set, but hides their values.
+func (s *brokerSession) hiddenConfig(ctx context.Context, acls []access.Binding) (warnings []error) {
+	if s.superUsersKnown && s.allowIfNoneKnown {
 		return nil
 	}
-	set, err := broker.Set(ctx, address, "super.users", "allow.everyone.if.no.acl.found")
-	if err != nil || len(set) == 0 {
-		return nil
+	set, unreadable := s.Set(ctx, kafka.SuperUsersProperty, kafka.AllowIfNoneProperty)
+	warn := func(property, advice string) {
+		if unreadable != nil {
+			warnings = append(warnings, fmt.Errorf("cannot determine %s, which may allow more (%w); %s", property, unreadable, advice))
+		} else {
+			warnings = append(warnings, fmt.Errorf("%s sets %s but hides the value; %s", s.name, property, advice))
+		}
 	}
-	return []error{fmt.Errorf("%s sets %s but hides the value; pass it with --super-users and --allow-if-none", address, strings.Join(set, " and "))}
+	if !s.superUsersKnown && (unreadable != nil || slices.Contains(set, kafka.SuperUsersProperty)) {
+		warn(kafka.SuperUsersProperty, "pass it with --super-users")
+	}
+	if unreadable != nil || slices.Contains(set, kafka.AllowIfNoneProperty) {
+		if s.config.AllowIfNone, s.allowIfNoneKnown = s.allowIfNone(ctx, acls); !s.allowIfNoneKnown {
+			warn(kafka.AllowIfNoneProperty, "if it is true, pass --allow-if-none")
+		}
+	}
+	return warnings
 }

@@ -144,7 +144,7 @@ func (q *canIOptions) run(ctx context.Context, arguments []string) error {
 	case (q.principal == "") == (q.as == ""):
 		return errors.New("specify the client with either --principal or --as")
 	}
-	all, err := q.load(ctx, q.workloads(want)...)
+	all, err := q.loadFor(ctx, q.workloads(want)...)
 	if err != nil {
 		return err
 	}

@@ -3,20 +3,197 @@ package rights
 import (
 	"context"
 	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/live"
+	"github.com/sluice-dev/sluice/pipeline"
 )
 
-// load reads the ACLs from --acls and --bootstrap, or else from the Kubernetes cluster. wanted
+// load reads the ACLs from --acls and the brokers, or else from the Kubernetes cluster. wanted
 // lists the workloads to load from that cluster as well.
 func (r *aclOptions) load(ctx context.Context, wanted ...objectRef) (*aclSet, error) {
 	switch fromFiles := len(r.acls) > 0 || r.brokers.given(); {
 	case !fromFiles && r.queriesCluster:
 		return r.loadFromCluster(ctx, wanted...)
 	case !fromFiles:
-		return nil, errors.New("specify the source of the ACLs with --acls or --bootstrap")
+		return nil, errors.New("specify the source of the ACLs with --acls, --bootstrap or --live")
 	}
 	all, err := r.read(ctx, r.acls, r.brokers.given())
 	if err != nil {
 		return nil, err
 	}
 	return all, all.undecided
+}
+
+// loadFor is like load. If the files do not show who the client of --as is, it also reads that
+// from the Kubernetes cluster.
+func (q *canIOptions) loadFor(ctx context.Context, wanted ...objectRef) (*aclSet, error) {
+	if q.as == "" && len(wanted) == 0 || len(q.ContextFiles) > 0 || len(q.acls) == 0 && !q.brokers.given() {
+		return q.load(ctx, wanted...)
+	}
+	running := &inventory{}
+	if q.brokers.live {
+		if err := running.loadCluster(ctx, q.App, &q.connection, wanted...); err != nil {
+			return nil, fmt.Errorf("--as: %w; to name the client directly, use --principal", err)
+		}
+		q.brokers.preferred = func(cluster *live.Cluster) bool { return q.isClientOf(running, cluster) }
+	}
+	all, err := q.load(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if q.brokers.live {
+		running.keepCluster(q.brokers.chosen)
+		q.addRunning(all, running)
+		return all, nil
+	}
+	if q.showsClient(all, wanted) {
+		return all, nil
+	}
+	config, err := q.connection.Cluster.Config()
+	if err != nil {
+		if q.connection.Cluster.Kubeconfig+q.connection.Cluster.Context == "" {
+			err = nil // there is no cluster, and the caller says what the files lack
+		}
+		return all, err
+	}
+	q.Warn(fmt.Errorf("reading the client and its brokers from the cluster at %s; to work offline, pass their manifests with --context-file", config.Host))
+	if err := running.loadCluster(ctx, q.App, &q.connection, wanted...); err != nil {
+		return nil, err
+	}
+	running.listeners = slices.DeleteFunc(running.listeners, func(listener pods.ClientListener) bool {
+		config := running.configOf(&listener)
+		return config != nil && !q.matchesCluster(config.Cluster)
+	})
+	q.addRunning(all, running)
+	if err := q.addRunningConfig(all, running); err != nil {
+		return nil, err
+	}
+	return all, all.undecided
+}
+
+// showsClient reports whether the files have the objects that determine the principal.
+func (q *canIOptions) showsClient(all *aclSet, wanted []objectRef) bool {
+	inv := all.inventory
+	switch {
+	case q.user != "":
+		return len(inv.users()) > 0
+	case len(wanted) == 0:
+		return len(inv.listeners) > 0
+	}
+	return !slices.ContainsFunc(wanted, func(one objectRef) bool {
+		if isOperatorClient(one.kind) {
+			return len(inv.operatorClients) == 0
+		}
+		return !inv.hasClient(one) || q.principal == "" && len(inv.listeners) == 0
+	})
+}
+
+func (inv *inventory) hasClient(wanted objectRef) bool {
+	return slices.ContainsFunc(slices.Concat(inv.clients, inv.others), func(client *pipeline.Client) bool {
+		return client.Object.Name == wanted.name && strings.EqualFold(client.Object.Kind, wanted.kind)
+	})
+}
+
+// addRunning adds the clients, listeners and KafkaUsers of the Kubernetes cluster where the files
+// have none. It adds no ACLs.
+func (q *canIOptions) addRunning(all *aclSet, running *inventory) {
+	inv := all.inventory
+	inv.clients = append(inv.clients, slices.DeleteFunc(slices.Clone(running.clients), func(client *pipeline.Client) bool {
+		return inv.hasClient(objectRef{client.Object.Kind, client.Object.Name})
+	})...)
+	if len(inv.listeners) == 0 {
+		inv.listeners = running.listeners
+	}
+	if len(inv.operatorClients) == 0 {
+		inv.operatorClients = running.operatorClients
+	}
+	if len(inv.users()) > 0 {
+		return
+	}
+	for _, grant := range running.grants {
+		if grant.Principal != "" && (q.brokers.live || q.matchesCluster(grant.Cluster)) {
+			inv.grants, all.objects = append(inv.grants, grant), append(all.objects, grant.ACLSource)
+		}
+	}
+}
+
+// listenersInUse returns the listeners on which the client of --as may arrive.
+func (q *canIOptions) listenersInUse(inv *inventory) (used []*pods.ClientListener) {
+	for _, client := range inv.clients {
+		if q.Namespace != "" && client.Object.Namespace != q.Namespace {
+			continue
+		}
+		endpoints := inv.endpoints(client)
+		if q.to.Host != "" {
+			endpoints = inv.endpointsAt(q.to.Host, q.to.Port, client.Object.Namespace)
+		}
+		for _, endpoint := range endpoints {
+			used = append(used, endpoint.listener)
+		}
+	}
+	if _, workload := parseRef(q.as); workload {
+		return used
+	}
+	for i := range inv.listeners {
+		listener := &inv.listeners[i]
+		ofUser := func(grant aclObject) bool {
+			return grant.Object.Name == q.user && grant.Cluster == listener.Cluster && (q.Namespace == "" || grant.Object.Namespace == q.Namespace)
+		}
+		if q.user == "" && listener.By == pods.KnownByMesh || q.user != "" && slices.ContainsFunc(inv.grants, ofUser) {
+			used = append(used, listener)
+		}
+	}
+	return used
+}
+
+// configOf returns the authorizer config of a listener's brokers, or nil.
+func (inv *inventory) configOf(listener *pods.ClientListener) *brokerConfig {
+	if at := slices.IndexFunc(inv.brokers, func(config *brokerConfig) bool { return config.object == listener.Brokers }); at >= 0 {
+		return inv.brokers[at]
+	}
+	return nil
+}
+
+// addRunningConfig adds the config of the running brokers that the client uses, unless the files
+// have one.
+func (q *canIOptions) addRunningConfig(all *aclSet, running *inventory) error {
+	if all.configured {
+		return nil
+	}
+	used := &inventory{}
+	for _, listener := range q.listenersInUse(all.inventory) {
+		if config := running.configOf(listener); config != nil && !slices.Contains(used.brokers, config) {
+			used.brokers = append(used.brokers, config)
+		}
+	}
+	names, brokers := q.clusters(used)
+	if len(names) > 1 {
+		return fmt.Errorf("the client may use several Kafka clusters (%s); select one with --cluster", strings.Join(names, ", "))
+	}
+	described := slices.ContainsFunc(brokers, (*brokerConfig).isResource)
+	for _, config := range brokers {
+		q.configure(all, config, described)
+	}
+	all.proxied = len(brokers) > 0 && !slices.ContainsFunc(brokers, func(config *brokerConfig) bool { return !config.Proxied })
+	return nil
+}
+
+// isClientOf reports whether the client of --as may use a Kafka cluster.
+func (q *canIOptions) isClientOf(running *inventory, cluster *live.Cluster) bool {
+	return slices.ContainsFunc(q.listenersInUse(running), func(listener *pods.ClientListener) bool { return belongsTo(listener, cluster) })
+}
+
+// keepCluster drops the listeners and KafkaUsers of other Kafka clusters.
+func (inv *inventory) keepCluster(cluster *live.Cluster) {
+	inv.listeners = slices.DeleteFunc(inv.listeners, func(listener pods.ClientListener) bool { return !belongsTo(&listener, cluster) })
+	inv.grants = slices.DeleteFunc(inv.grants, func(grant aclObject) bool { return !cluster.Matches(grant.Cluster.Name) })
+}
+
+func belongsTo(listener *pods.ClientListener, cluster *live.Cluster) bool {
+	return listener.Brokers.Namespace == cluster.Namespace && (cluster.Matches(listener.Cluster.Name) ||
+		slices.ContainsFunc(cluster.Brokers, func(broker *live.Broker) bool { return broker.Object == listener.Brokers }))
 }

@@ -79,7 +79,7 @@ func (r *aclOptions) clusterFlags(command *cobra.Command) {
 
 // inClusterFlags adds the kubeconfig flags and enables reading ACLs from the Kubernetes cluster.
 func (r *aclOptions) inClusterFlags(command *cobra.Command) {
-	cluster.Flags(command, &r.connection.Cluster)
+	r.kubeconfigFlags(command)
 	r.queriesCluster = true
 }
 
@@ -100,6 +100,9 @@ func (r *aclOptions) printDoubts(all *aclSet) {
 // read loads ACLs from the named files and, if fromBrokers is set, from the brokers. Any unreadable source is
 // an error, because it might contain a Deny ACL.
 func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool) (*aclSet, error) {
+	if err := r.findBrokers(ctx); err != nil {
+		return nil, err
+	}
 	all := &aclSet{inventory: &inventory{}}
 	var problems []error
 	var manifests []*app.Input

@@ -3,38 +3,96 @@ package rights
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/access/broker"
 )
 
 // queryBroker asks a broker which operations the calling client may perform. The broker does not
 // reveal the client's principal.
 func (q *canIOptions) queryBroker(ctx context.Context, needs []access.Requirement) (canIResult, error) {
-	if len(q.acls) > 0 || q.host != "" {
-		return canIResult{}, errors.New("specify the client with either --principal or --as, or use --bootstrap alone to ask the broker about this client")
+	if err := q.checkOwnQuery(needs); err != nil {
+		return canIResult{}, err
 	}
-	if slices.ContainsFunc(needs, func(need access.Requirement) bool {
-		return need.Resource != access.Topic && need.Resource != access.Cluster
-	}) {
-		return canIResult{}, errors.New("a broker only reports a client's own permissions on topics and the cluster; specify the client with either --principal or --as")
+	s, err := q.connect(ctx)
+	if err != nil {
+		return canIResult{}, err
+	}
+	defer s.Close()
+	if s.actsAs != "" {
+		return canIResult{}, errOwnLive
 	}
 	result := canIResult{Answer: yes}
+	var unknown error
 	for _, need := range needs {
-		topic := need.Name
-		if need.Resource == access.Cluster {
-			topic = ""
-		}
-		own, err := broker.Own(ctx, q.brokers.bootstrap.String(), topic)
-		if err != nil {
+		one, known, err := s.own(ctx, need)
+		switch {
+		case err != nil:
 			return result, err
-		}
-		one := reasonFor(need, own&need.Operation != 0, "reported by "+q.brokers.bootstrap.String())
-		if !one.Allowed {
+		case !known:
+			unknown = fmt.Errorf("%s does not reveal whether this client may %s: %s; check the ACLs with --principal or --as", s.name, need, one.Reason)
+			continue
+		case !one.Allowed:
 			result.Answer = no
 		}
 		result.Because = append(result.Because, one)
 	}
-	return result, nil
+	if result.Answer == no {
+		return result, nil
+	}
+	return result, unknown
+}
+
+var errOwnLive = errors.New("specify the client with either --principal or --as; with --live, the brokers would answer for their administrator")
+
+// checkOwnQuery rejects the questions that a broker cannot answer about its client.
+func (q *canIOptions) checkOwnQuery(needs []access.Requirement) error {
+	switch {
+	case q.brokers.live && q.brokers.commandConfig == "":
+		return errOwnLive
+	case len(q.acls) > 0 || q.host != "":
+		return errors.New("specify the client with either --principal or --as, or use --bootstrap alone to ask the broker about this client")
+	case slices.ContainsFunc(needs, func(need access.Requirement) bool {
+		return need.Resource != access.Cluster && (need.Resource != access.Topic || need.Prefixed || need.Name == access.Anything)
+	}):
+		return errors.New("a broker only reports a client's own permissions on topics and the cluster; specify the client with either --principal or --as")
+	default:
+		return nil
+	}
+}
+
+// own returns the broker's decision about this client. If it is not known, the reason says why.
+func (s *brokerSession) own(ctx context.Context, need access.Requirement) (one reason, known bool, err error) {
+	topic := need.Name
+	if need.Resource == access.Cluster {
+		topic = ""
+	}
+	reported, err := s.Own(ctx, topic)
+	if err != nil {
+		return one, false, err
+	}
+	one = reasonFor(need, reported&need.Operation != 0, "reported by "+s.name)
+	switch {
+	case one.Allowed, need.Operation == access.Describe:
+		return one, true, nil
+	case need.Operation == access.Create && topic != "":
+		// Create on the cluster covers all topics.
+		cluster, err := s.Own(ctx, "")
+		if one.Allowed = cluster&access.Create != 0; !one.Allowed && (reported == 0 || cluster == 0) {
+			return reasonFor(need, false, "that needs Describe on the topic and on the cluster"), false, err
+		}
+		return one, true, err
+	case need.Operation == access.Delete:
+		return reasonFor(need, false, "Delete on the cluster would allow it, and is never reported"), false, nil
+	case need.Operation == access.IdempotentWrite:
+		return reasonFor(need, false, "Write on any topic would allow it"), false, nil
+	case reported != 0:
+		return one, true, nil
+	case need.Operation&(access.Read|access.Write) != 0:
+		// Producers and consumers describe a topic before they use it.
+		return reasonFor(need, false, s.name+" denies Describe on it"), true, nil
+	default:
+		return reasonFor(need, false, "that needs Describe on "+need.Pattern.String()), false, nil
+	}
 }

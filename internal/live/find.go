@@ -1,0 +1,158 @@
+// Package live reaches the brokers of a Kafka cluster with only a kubeconfig. It finds their pods,
+// reads their config, and connects through port-forward, which bypasses the sidecar.
+package live
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"log/slog"
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+const pageSize = 500
+
+// Cluster is a Kafka cluster that has broker pods.
+type Cluster struct {
+	Namespace string
+	// Names holds the name of the operator's resource, or else those of the pods' owners, sorted.
+	Names []string
+	// Brokers lists all broker pods by name, whether they run or not.
+	Brokers []*Broker
+
+	config *rest.Config
+}
+
+// Broker is a pod that runs a broker.
+type Broker struct {
+	*workload.Workload
+	Process       *workload.Process
+	Authorization *pods.Authorization
+}
+
+func (c *Cluster) String() string { return c.Namespace + "/" + c.Names[0] }
+
+// Matches reports whether NAME or NAMESPACE/NAME refers to the cluster.
+func (c *Cluster) Matches(name string) bool {
+	return slices.Contains(c.Names, strings.TrimPrefix(name, c.Namespace+"/"))
+}
+
+// Running returns the brokers whose container runs. They need not be ready.
+func (c *Cluster) Running() []*Broker {
+	return slices.DeleteFunc(slices.Clone(c.Brokers), func(b *Broker) bool {
+		return !slices.ContainsFunc(b.Root.At("status", "containerStatuses").Items(), func(status *document.Node) bool {
+			return status.Get("name").Text() == b.Process.Name() && status.At("state", "running") != nil
+		})
+	})
+}
+
+// Find returns the Kafka clusters in a namespace, or in all if it is empty, sorted by name. It
+// lists pods, and gets the ConfigMaps of those that run Kafka.
+func Find(ctx context.Context, config *rest.Config, recogniser workload.Recogniser, namespace string) ([]*Cluster, error) {
+	reader, err := kube.NewClient(config)
+	if err != nil {
+		return nil, err
+	}
+	// The state is never started, so it watches nothing and only fetches ConfigMaps.
+	state, err := surroundings.NewCluster(config, namespace, kube.RequestTimeout, slog.New(slog.DiscardHandler))
+	if err != nil {
+		return nil, err
+	}
+	var brokers []*Broker
+	for next := ""; ; {
+		list := &unstructured.UnstructuredList{}
+		list.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("PodList"))
+		page, cancel := context.WithTimeout(ctx, 3*kube.RequestTimeout)
+		err := reader.List(page, list, client.InNamespace(namespace), client.Limit(pageSize), client.Continue(next))
+		cancel()
+		if err != nil {
+			return nil, fmt.Errorf("listing pods: %w", err)
+		}
+		for i := range list.Items {
+			root, err := parsePod(&list.Items[i])
+			if err != nil {
+				return nil, fmt.Errorf("pod %s/%s: %w", list.Items[i].GetNamespace(), list.Items[i].GetName(), err)
+			}
+			if broker := brokerIn(ctx, recogniser, root, state); broker != nil {
+				brokers = append(brokers, broker)
+			}
+		}
+		if next = list.GetContinue(); next == "" {
+			return group(config, brokers), nil
+		}
+	}
+}
+
+func parsePod(pod *unstructured.Unstructured) (*document.Node, error) {
+	pod.SetManagedFields(nil)
+	raw, err := pod.MarshalJSON()
+	if err != nil {
+		return nil, err
+	}
+	return document.ParseJSON(raw)
+}
+
+// brokerIn returns the broker that a pod runs, or nil.
+func brokerIn(ctx context.Context, recogniser workload.Recogniser, root *document.Node, state surroundings.Surroundings) *Broker {
+	if phase := root.At("status", "phase").Text(); phase == "Succeeded" || phase == "Failed" {
+		return nil
+	}
+	w := recogniser.Recognise(ctx, root, root.At("metadata", "namespace").Text(), state)
+	if w == nil {
+		return nil
+	}
+	at := slices.IndexFunc(w.Processes, func(p *workload.Process) bool { return p.Role == catalogue.Broker })
+	if at < 0 {
+		return nil
+	}
+	_, authorization := pods.Doors(ctx, w, state)
+	if authorization == nil {
+		return nil
+	}
+	return &Broker{w, w.Processes[at], authorization}
+}
+
+// group puts brokers in one cluster if they have the same owner, or the same quorum: a cluster may
+// have several StatefulSets, and the pods of one may differ during a rollout.
+func group(config *rest.Config, brokers []*Broker) []*Cluster {
+	owners := map[pods.ClusterName]*Cluster{}
+	for _, broker := range brokers {
+		name := broker.Authorization.Cluster
+		if owners[name] == nil {
+			owners[name] = &Cluster{Namespace: name.Namespace, Names: []string{name.Name}, config: config}
+		}
+		owners[name].Brokers = append(owners[name].Brokers, broker)
+	}
+	var all []*Cluster
+	for _, one := range slices.SortedFunc(maps.Values(owners), func(a, b *Cluster) int { return cmp.Compare(a.String(), b.String()) }) {
+		if at := slices.IndexFunc(all, one.sharesQuorum); at >= 0 {
+			all[at].Names, all[at].Brokers = append(all[at].Names, one.Names...), append(all[at].Brokers, one.Brokers...)
+		} else {
+			all = append(all, one)
+		}
+	}
+	for _, one := range all {
+		slices.SortFunc(one.Brokers, func(a, b *Broker) int { return cmp.Compare(a.Object.Name, b.Object.Name) })
+	}
+	return all
+}
+
+func (c *Cluster) sharesQuorum(other *Cluster) bool {
+	a, b := c.Brokers[0], other.Brokers[0]
+	return c.Namespace == other.Namespace && !a.Authorization.Operated && !b.Authorization.Operated &&
+		a.Process.Cluster() != "" && !a.Process.HasLocalQuorum() && a.Process.Cluster() == b.Process.Cluster()
+}
