@@ -22,51 +22,109 @@ var listStarts = []string{"Current ACLs for resource ", onePrincipal}
 // onePrincipal starts a listing made with --principal.
 const onePrincipal = "ACLs for principal "
 
-// IsList reports whether text is the output of kafka-acls.sh --list.
+// byteOrderMark is what Windows programs put in front of UTF-8.
+const byteOrderMark = "\ufeff"
+
+// rpkFilters is the title of the section that rpk prints for a filtered or failed request.
+const rpkFilters = "FILTERS"
+
+// IsList reports whether text is a listing that ReadList reads.
 func IsList(text string) bool {
+	text = strings.TrimPrefix(text, byteOrderMark)
 	for _, start := range listStarts {
 		if strings.HasPrefix(text, start) || strings.Contains(text, "\n"+start) {
 			return true
 		}
 	}
-	return false
+	return tableOf(firstLine(text)) != nil || isJSONList(text)
+}
+
+// maxHeader is longer than the header of any table of ACLs.
+const maxHeader = 4096
+
+func firstLine(text string) string {
+	text = strings.TrimSpace(text)
+	line, _, _ := strings.Cut(text[:min(len(text), maxHeader)], "\n")
+	return strings.TrimSpace(line)
 }
 
 // maxListErrors limits the reported errors, since every line of an unrelated file would be one.
 const maxListErrors = 5
 
-// ReadList parses the output of kafka-acls.sh --list; name is the file name for errors. An
-// unrecognized line is an error, because it might be a Deny ACL.
+// ReadList parses the output of kafka-acls.sh --list, the table or JSON of rpk and the confluent CLI,
+// or the CSV of kafka-security-manager; name is the file name for errors. An unrecognized line is an
+// error, because it might be a Deny ACL.
 func ReadList(name, text string) ([]Binding, error) {
+	text = strings.TrimPrefix(text, byteOrderMark)
+	switch {
+	case isJSONList(text):
+		return readJSONList(name, text)
+	case firstLine(text) == rpkFilters:
+		return nil, fmt.Errorf("%s: %w", name, errFiltered)
+	}
 	var all []Binding
 	var errs []error
-	var at *Pattern
+	reader := listReader{table: tableOf(firstLine(text))}
 	number := 0
 	for line := range strings.Lines(text) {
 		number++
-		line = strings.TrimSpace(line)
-		if line == "" {
+		if line = strings.TrimSpace(line); line == "" {
 			continue
 		}
-		pattern, isHeading, err := readHeading(line)
-		if isHeading {
-			at = &pattern
-		} else if err == nil && (at != nil || errs == nil) { // do not report the entries of an unparsable heading
-			var b Binding
-			if b, err = readEntry(line, at); err == nil {
-				all = append(all, b)
-			}
-		}
-		if err != nil {
+		switch b, ok, err := reader.read(line); {
+		case err != nil:
 			if errs = append(errs, fmt.Errorf("%s:%d: %w", name, number, err)); len(errs) == maxListErrors {
-				break
+				return nil, errors.Join(errs...)
 			}
+		case ok:
+			all = append(all, b)
 		}
+	}
+	if errs == nil && reader.bare {
+		errs = append(errs, fmt.Errorf("%s:%d: %w", name, number, errBareHeading))
 	}
 	if errs != nil {
 		return nil, errors.Join(errs...)
 	}
 	return all, nil
+}
+
+var errBareHeading = errors.New("a resource has no ACL entries, so the listing is truncated or filtered; pass the complete output")
+
+// listReader holds the state between the lines of a listing.
+type listReader struct {
+	// table is nil for the output of kafka-acls.sh.
+	table *table
+	// at is the current resource, and bare is true until it has an entry.
+	at            *Pattern
+	bare, started bool
+	// failed is true after an error before the first resource.
+	failed bool
+}
+
+// read parses a line. ok is true if it is an ACL.
+func (r *listReader) read(line string) (b Binding, ok bool, err error) {
+	first := !r.started
+	r.started = true
+	if r.table != nil {
+		if first {
+			return b, false, nil
+		}
+		return r.table.read(line)
+	}
+	pattern, isHeading, err := readHeading(line)
+	switch {
+	case isHeading:
+		if err == nil && r.bare {
+			err = errBareHeading
+		}
+		r.at, r.bare = &pattern, true
+	case err == nil && (r.at != nil || !r.failed): // do not report every line of an unrelated file
+		b, err = readEntry(line, r.at)
+		ok, r.bare = err == nil, false
+	}
+	r.failed = r.failed || err != nil
+	return b, ok, err
 }
 
 func readHeading(line string) (pattern Pattern, isHeading bool, err error) {
