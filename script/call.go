@@ -26,8 +26,14 @@ func (s *script) call(expr *syntax.CallExpr) {
 		}
 		at.environment = changed
 	}
+	if s.exited {
+		at.conditionals++
+	}
 	s.affectFrame(words)
-	if s.function(words[0].Text, expr.Args) || s.handlesText(words, expr.Args) {
+	if s.traced() {
+		s.traceBuiltin(words)
+	}
+	if s.function(words, expr.Args) || s.handlesText(words, expr.Args) {
 		return
 	}
 	switch path.Base(words[0].Text) {
@@ -42,7 +48,7 @@ func (s *script) call(expr *syntax.CallExpr) {
 	default:
 		before := len(s.reader.Calls)
 		s.reader.follow(words, at)
-		s.owned = s.owned && len(s.reader.Calls) == before
+		s.owned = s.owned && len(s.reader.Calls) == before && !s.traced()
 		s.recordConfigurer(words, before)
 		s.unknownProgram(words, expr.Args)
 	}
@@ -50,17 +56,24 @@ func (s *script) call(expr *syntax.CallExpr) {
 
 // function interprets the body of a declared shell function, and returns false if there is none
 // with that name. Recursive calls are skipped.
-func (s *script) function(name string, args []*syntax.Word) bool {
+func (s *script) function(words []Word, args []*syntax.Word) bool {
+	name := words[0].Text
 	body, ok := s.functions[name]
 	if !ok {
 		return false
 	}
 	s.used[name] = true
-	if !s.running[name] && len(s.running) < maxShells {
-		s.running[name] = true
-		s.callFunction(body, args)
-		delete(s.running, name)
+	if s.running[name] || len(s.running) >= maxShells {
+		s.reader.trace.markIncomplete()
+		return true
 	}
+	s.running[name] = true
+	if s.traced() {
+		s.traceFunction(body, words)
+	} else {
+		s.callFunction(body, args)
+	}
+	delete(s.running, name)
 	return true
 }
 
@@ -92,11 +105,13 @@ func (s *script) sourced(operands []Word) {
 				s.statements(file.Stmts)
 				s.source, s.at.source = before, before
 				s.reader.depth--
+				s.reader.trace.markRead(included)
 				return
 			}
 		}
 	}
 	s.reader.sourced = true
+	s.reader.trace.markSkipped(operands)
 	s.setsAnything()
 }
 

@@ -27,6 +27,8 @@ type Call struct {
 	Source          *Source
 	Start           int
 	Certain, Listed bool
+	// Conditional is true if the call may be skipped although the script succeeds. Only a Trace sets it.
+	Conditional bool
 	// Ran lists the config-generating programs that ran earlier in the script or that wrap the
 	// call.
 	Ran []string

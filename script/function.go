@@ -16,6 +16,8 @@ type frame struct {
 	counted   bool
 	// branches is script.branches at the call. An assignment at another depth may not happen.
 	branches int
+	// words is "$@" in a trace.
+	words []Word
 }
 
 // forPod reports whether the script is read for one particular pod, to find its addresses. Only then
@@ -70,7 +72,9 @@ func (s *script) affectFrame(words []Word) {
 	}
 	switch running := s.frames[len(s.frames)-1]; words[0].Text {
 	case "shift", "set":
-		running.arguments, running.counted = nil, false
+		if !s.shift(running, words) {
+			running.arguments, running.counted, running.words = nil, false, []Word{{Text: "$@", Place: words[0].Place}}
+		}
 	case "read", "unset":
 		for _, name := range words[1:] {
 			s.forget(name.Text)
@@ -160,5 +164,5 @@ func (s *script) localPart(part syntax.WordPart) (value string, ok bool) {
 
 // isUnreachable reports whether nothing can call a function, because only its declaration names it.
 func (s *script) isUnreachable(name string) bool {
-	return s.forPod() && !s.sources && strings.Count(s.source.Text, name) == 1
+	return (s.forPod() || s.traced()) && !s.sources && strings.Count(s.source.Text, name) == 1
 }

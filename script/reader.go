@@ -44,6 +44,8 @@ type Reader struct {
 	depth   int
 	// lines counts the lines processed so far.
 	lines int
+	// trace is set by TraceCommand, and receives the calls.
+	trace *Trace
 }
 
 // callContext is the state in which a command line runs.
@@ -113,13 +115,23 @@ func (r *Reader) follow(words []Word, at callContext) {
 			}
 			return
 		}
+		if len(operands) == 0 {
+			r.trace.markDynamic() // the script comes from standard input
+		}
 		words = operands // the script file is the program
 	}
 	if len(words) == 0 {
 		return
 	}
-	r.mountedScript(words[0], at)
-	if len(r.Calls) < maxCalls {
+	r.record(words, at)
+}
+
+// record notes a call, after the calls in the program itself if that is a mounted script.
+func (r *Reader) record(words []Word, at callContext) {
+	interpreted := r.mountedScript(words[0], at)
+	if r.trace != nil {
+		r.trace.add(words, at, interpreted)
+	} else if len(r.Calls) < maxCalls {
 		r.Calls = append(r.Calls, Call{
 			Words: words, Environment: at.environment, Source: at.source,
 			Start: at.start, Certain: at.certain, Listed: at.listed, Ran: at.ran, Wrote: slices.Clip(r.Wrote),
@@ -130,6 +142,9 @@ func (r *Reader) follow(words []Word, at callContext) {
 // script interprets the script passed to a shell, with the given arguments.
 func (r *Reader) script(given Word, arguments []Word, at callContext) {
 	r.scripted = true
+	if !given.Known {
+		r.trace.markDynamic()
+	}
 	script := Source{Text: given.Text, Place: given.Place, arguments: arguments}
 	if node := given.Node; node != nil && given.Place.Text == nil && given.End == 0 {
 		// Parse the text as written, so that offsets stay valid. The kubelet's $(NAME) parses as a
@@ -144,12 +159,15 @@ func (r *Reader) script(given Word, arguments []Word, at callContext) {
 	}
 }
 
-// mountedScript interprets a program if it is a shell script from a ConfigMap.
-func (r *Reader) mountedScript(program Word, at callContext) {
+// mountedScript interprets a program if it is a shell script from a ConfigMap, and reports whether
+// it did.
+func (r *Reader) mountedScript(program Word, at callContext) bool {
 	script := r.findScript(program.Text)
-	if script != nil {
-		r.readScript(script, at)
+	if script == nil || !r.readScript(script, at) {
+		return false
 	}
+	r.trace.markRead(script)
+	return true
 }
 
 // findScript returns the shell script that a ConfigMap provides at a container path, or nil.

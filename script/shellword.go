@@ -11,6 +11,10 @@ import (
 func (s *script) words(args []*syntax.Word) []Word {
 	words := make([]Word, 0, len(args))
 	for _, arg := range args {
+		if s.traced() {
+			words = append(words, s.tracedWords(arg)...)
+			continue
+		}
 		if isArguments(arg) && s.source.arguments != nil {
 			words = append(words, s.arguments()...)
 			continue

@@ -34,6 +34,13 @@ type script struct {
 	// sources is true if the script includes another file.
 	sources bool
 
+	// In a trace, arrays holds the known arrays, and jumps counts the break and continue statements
+	// of the enclosing loops. exited is true if the script may have ended successfully, and shifted if
+	// it has changed its own arguments.
+	arrays          map[string][]Word
+	jumps           int
+	exited, shifted bool
+
 	// in and out are the statement's standard input and output. A nil out discards the output.
 	in  Content
 	out *output
@@ -61,6 +68,9 @@ func (s *script) inSubshell(follow func()) {
 }
 
 func (s *script) statement(statement *syntax.Stmt) {
+	if s.traced() && !s.enter(statement) {
+		return
+	}
 	in, out, background := s.in, s.out, s.background
 	s.current, s.background = statement, background || statement.Background
 	var file string
@@ -97,6 +107,9 @@ func (s *script) statement(statement *syntax.Stmt) {
 }
 
 func (s *script) command(command syntax.Command) {
+	if s.traced() && s.traceCompound(command) {
+		return
+	}
 	switch command := command.(type) {
 	case *syntax.CallExpr:
 		s.call(command)
@@ -151,7 +164,7 @@ func (s *script) binary(command *syntax.BinaryCmd) {
 		s.in = in
 	case syntax.AndStmt:
 		s.statement(command.X)
-		if isTest(command.X) {
+		if isTest(command.X) || s.traced() && endsInTest(command.X) {
 			s.inBranch(func() { s.statement(command.Y) })
 			return
 		}
@@ -197,6 +210,9 @@ func (s *script) declare(clause *syntax.DeclClause) {
 func (s *script) assign(assign *syntax.Assign, exports bool) {
 	if s.assignLocal(assign, false) {
 		return
+	}
+	if s.traced() {
+		s.assignArray(assign)
 	}
 	set := s.value(assign)
 	if _, exported := s.at.environment.Get(set.Name); exports || exported {
