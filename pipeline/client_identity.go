@@ -1,14 +1,18 @@
 package pipeline
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/netip"
+	"slices"
 	"strings"
 
+	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -19,6 +23,7 @@ import (
 // pods after admission into a mesh.
 func (p *Pipeline) Doors(ctx context.Context, request Request) ([]pods.ClientListener, *pods.Authorization, error) {
 	if listeners, authorization := pods.Described(request.Root, request.Namespace); authorization != nil {
+		authorization.UserOperator = strimzi.ReadUserOperator(ctx, request.Root, authorization.Cluster.Namespace, p.surroundings)
 		return inTrustDomain(ctx, listeners, mesh.Sidecar{}, p.surroundings), authorization, nil
 	}
 	w, state, err := p.admitted(ctx, request)
@@ -138,13 +143,38 @@ func meshIdentity(client *Client, listener *pods.ClientListener) ClientIdentity 
 	return ClientIdentity{Principal: listener.Account(client.Object.Namespace, account), Because: because}
 }
 
-// kafkaUserOf returns the Strimzi KafkaUser whose Secret the client uses, or nil unless there is
-// exactly one. The operator creates that Secret in the user's namespace.
+// serves reports whether a listener belongs to the cluster whose User Operator watches a KafkaUser.
+func serves(listener *pods.ClientListener, user *objects.ACLSource) bool {
+	return user.Cluster.Name == listener.Cluster.Name && user.Object.Namespace == cmp.Or(listener.UserNamespace, listener.Cluster.Namespace)
+}
+
+// readsPassword reports whether a client names the Secret and the key from which a KafkaUser takes its
+// password. The Secret alone proves nothing, because users often share one.
+func readsPassword(client *Client, user *objects.ACLSource) bool {
+	if user.PasswordKey == "" || !client.Secrets[user.PasswordSecret] {
+		return false
+	}
+	var reads func(node *document.Node) bool
+	reads = func(node *document.Node) bool {
+		if node.Get("name").Text() == user.PasswordSecret || node.Get("secretName").Text() == user.PasswordSecret {
+			if node.Key == "secretKeyRef" && node.Get("key").Text() == user.PasswordKey ||
+				slices.ContainsFunc(node.Get("items").Items(), func(item *document.Node) bool { return item.Get("key").Text() == user.PasswordKey }) {
+				return true
+			}
+		}
+		return slices.ContainsFunc(node.Children, reads)
+	}
+	return client.Pod != nil && reads(client.Pod)
+}
+
+// kafkaUserOf returns the Strimzi KafkaUser whose Secret or password the client uses, or nil unless
+// there is exactly one. The operator creates that Secret in the user's namespace.
 func kafkaUserOf(client *Client, listener *pods.ClientListener, users []*objects.ACLSource) (found *objects.ACLSource) {
 	for _, user := range users {
 		certified := strings.HasPrefix(user.Principal, "User:CN=")
-		if user.Principal == "" || user.Cluster != listener.Cluster || certified != (listener.By == pods.KnownByCertificate) ||
-			user.Object.Namespace != client.Object.Namespace || !client.Secrets[listener.SecretPrefix+user.Object.Name] {
+		if user.Principal == "" || !serves(listener, user) || certified != (listener.By == pods.KnownByCertificate) ||
+			user.Object.Namespace != client.Object.Namespace ||
+			!client.Secrets[listener.SecretPrefix+user.Object.Name] && !readsPassword(client, user) {
 			continue
 		}
 		if found != nil {

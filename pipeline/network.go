@@ -184,8 +184,8 @@ func (n *Network) add(ctx context.Context, one *definition) error {
 			return nil
 		}
 	}
-	if source := p.Grants(ctx, request); source != nil {
-		n.users = append(n.users, source)
+	if surroundings.KindOf(request.Root) == surroundings.StrimziUser {
+		n.users = append(n.users, p.Grants(ctx, request))
 	}
 	if m := strimzi.Describe(ctx, object, request.Namespace, p.surroundings); m != nil {
 		n.addModel(m, request, underReview)

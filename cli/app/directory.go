@@ -38,12 +38,24 @@ func (a *App) Inputs(arguments []string) []*Input {
 			continue
 		}
 		before := len(all)
-		a.walk(argument, argument, add)
+		a.walk(argument, argument, isManifest, add)
 		if len(all) == before {
 			add(&Input{Name: argument, Failed: a.emptyDirectoryError(argument)})
 		}
 	}
 	return all
+}
+
+// FilesBelow returns the regular files with a wanted name in the directories among arguments.
+func (a *App) FilesBelow(arguments []string, wanted func(name string) bool) (files []string) {
+	for _, argument := range arguments {
+		a.walk(argument, argument, wanted, func(in *Input) {
+			if in.Failed == nil && !in.ReadsOnce() {
+				files = append(files, in.Name)
+			}
+		})
+	}
+	return files
 }
 
 // emptyDirectoryError returns the error for a directory without manifests.
@@ -55,10 +67,10 @@ func (a *App) emptyDirectoryError(directory string) error {
 	return fmt.Errorf("%s: no .yaml, .yml or .json files found in this directory%s", directory, left)
 }
 
-// walk calls found for each manifest under directory, which is top or a descendant of it. It skips
+// walk calls found for each wanted file under directory, which is top or a descendant of it. It skips
 // hidden and excluded entries. It follows symbolic links to files but not to directories, which
 // could form a cycle or leave the tree.
-func (a *App) walk(top, directory string, found func(*Input)) {
+func (a *App) walk(top, directory string, wanted func(name string) bool, found func(*Input)) {
 	entries, err := os.ReadDir(directory)
 	if err != nil {
 		found(&Input{Name: directory, Failed: Readable(directory, err)})
@@ -68,8 +80,8 @@ func (a *App) walk(top, directory string, found func(*Input)) {
 		switch {
 		case strings.HasPrefix(entry.Name(), "."), a.excluded.match(top, path):
 		case entry.IsDir():
-			a.walk(top, path, found)
-		case isManifest(entry.Name()) && !linksToDirectory(path, entry):
+			a.walk(top, path, wanted, found)
+		case wanted(entry.Name()) && !linksToDirectory(path, entry):
 			found(&Input{Name: path, Found: true, regular: entry.Type().IsRegular()})
 		}
 	}

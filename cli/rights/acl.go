@@ -2,11 +2,9 @@ package rights
 
 import (
 	"context"
-	"errors"
 
 	"github.com/spf13/cobra"
 
-	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
 )
 
@@ -36,9 +34,14 @@ func aclDiff(a *app.App) *cobra.Command {
 		Long: `Compare two sets of ACLs by the permissions they grant. Equivalent ACLs that are
 written differently are not a difference.
 
-Each set is a file, a directory, or "-" for standard input. It contains the
-output of kafka-acls.sh --list, KafkaUser manifests, or Roles written by "sluice
-acl convert". With --bootstrap, the second set is read from a broker.
+Each set is a file, a directory, or "-" for standard input. It contains a
+listing, such as the output of kafka-acls.sh --list, or manifests: Roles,
+KafkaUsers, kafka-acls Jobs, or resources of Jikkou or Crossplane. With
+--bootstrap, the second set is read from a broker.
+
+If the manifests include the brokers, their authorizer, super.users and
+allow.everyone.if.no.acl.found are compared too. A listing does not have these
+settings, so use --acls-only to compare it with such manifests.
 
 Each output line covers all matching resource names, except those covered by a
 line with a longer prefix. User:* stands for every principal that is not listed
@@ -46,8 +49,8 @@ separately; some of them may already have had the permissions it gains.
 
 Exit codes:
   0  the permissions are the same
-  1  a principal gains or loses permissions
-  2  invalid usage or unreadable input`,
+  1  a principal gains or loses permissions, or an authorizer setting changes
+  2  unknown, invalid usage or unreadable input`,
 		Example: `  # Review the permissions that a pull request changes
   git worktree add ../main main
   sluice acl diff ../main/users users
@@ -62,39 +65,8 @@ Exit codes:
 	}
 	r.clusterFlags(command)
 	r.bootstrapFlag(command)
+	r.ContextFlag(command)
+	command.Flags().BoolVar(&r.aclsOnly, "acls-only", false, "ignore the brokers' config in the manifests, and compare the ACLs alone")
 	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command
-}
-
-func (r *aclOptions) diff(ctx context.Context, arguments []string, asJSON bool) error {
-	switch live := r.brokers.given(); {
-	case live && len(arguments) != 1:
-		return errors.New("with --bootstrap, specify exactly one set of ACLs to compare with the broker's")
-	case !live && len(arguments) != 2:
-		return errors.New("specify two sets of ACLs: OLD and NEW")
-	case !live && arguments[0] == app.StandardInput && arguments[1] == app.StandardInput:
-		return errors.New("standard input can be read only once; save one of the two sets to a file")
-	}
-	before, err := r.read(ctx, arguments[:1], false)
-	if err != nil {
-		return err
-	}
-	after, err := r.read(ctx, arguments[1:], r.brokers.given())
-	if err != nil {
-		return err
-	}
-	// An ACL listing has no broker config, so assume that it is unchanged.
-	if !before.configured {
-		before.config = after.config
-	} else if !after.configured {
-		after.config = before.config
-	}
-	changes := access.Compare(before.index(), after.index())
-	if err := r.writeChanges(changes, asJSON, false); err != nil {
-		return err
-	}
-	if len(changes) > 0 {
-		return app.Exit(app.ExitFindings, nil)
-	}
-	return nil
 }

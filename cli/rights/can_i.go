@@ -22,7 +22,7 @@ type canIOptions struct {
 }
 
 func canICommand(a *app.App) *cobra.Command {
-	q := &canIOptions{aclOptions: aclOptions{App: a}}
+	q := &canIOptions{aclOptions: aclOptions{App: a, weighs: true}}
 	command := &cobra.Command{
 		Use:   "can-i produce|consume TOPIC | run CLIENT | OPERATION RESOURCE NAME",
 		Short: "Check whether Kafka ACLs allow a client to do something",
@@ -154,6 +154,9 @@ func (q *canIOptions) run(ctx context.Context, arguments []string) error {
 	}
 	request, err := q.requestOf(all.inventory, want)
 	if err != nil {
+		return err
+	}
+	if err := q.settleAnswer(all, principal, request); err != nil {
 		return err
 	}
 	result, err := q.answer(all, principal, request)

@@ -3,14 +3,17 @@ package rights
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/aclsource"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -24,6 +27,13 @@ type inventory struct {
 	grants          []aclObject
 	operatorClients []operatorClient
 	roles           roleSource
+	// tree holds the input files, and configMaps the ConfigMaps in them.
+	tree       aclsource.Tree
+	configMaps []origin
+	// settings lists the authorizer settings in objects and files that are not known to be brokers.
+	settings []string
+	// standaloneOperator is true if a workload runs Strimzi's User Operator.
+	standaloneOperator bool
 }
 
 // origin records where an object came from. own is true for inputs and live objects, and false for
@@ -31,6 +41,7 @@ type inventory struct {
 type origin struct {
 	object   verdict.Object
 	document *document.Document
+	root     *document.Node
 	own      bool
 }
 
@@ -68,6 +79,7 @@ func (inv *inventory) read(ctx context.Context, a *app.App, inputs []*app.Input)
 	inv.roles.namespaces = review.Settings.Roles.Namespaces
 	var failed []error
 	unread := review.EachObject(ctx, inputs, func(object pipeline.Request, own bool) {
+		object.Root = withKind(object.Root)
 		if client := review.Pipeline.Client(ctx, object); client != nil && own {
 			inv.clients = append(inv.clients, client)
 		} else if client != nil {
@@ -81,10 +93,23 @@ func (inv *inventory) read(ctx context.Context, a *app.App, inputs []*app.Input)
 	return slices.Concat(problems, unread, failed), ctx.Err()
 }
 
+// withKind gives an item of a typed list, such as a JobList, the kind that the API server leaves out.
+func withKind(item *document.Node) *document.Node {
+	if item.Get("kind") != nil || item.Parent() == nil {
+		return item
+	}
+	list := item.Parent().Parent()
+	kind := document.NewString(strings.TrimSuffix(list.Get("kind").Text(), "List")).WithKey("kind")
+	view := document.View(append([]*document.Node{kind, document.NewString(list.Get("apiVersion").Text()).WithKey("apiVersion")}, item.Children...)...)
+	view.Source = item.Source
+	return view
+}
+
 // add records the listeners, authorizer config and ACLs that an object defines.
 func (inv *inventory) add(ctx context.Context, p *pipeline.Pipeline, object pipeline.Request, own bool) error {
-	from := origin{workload.Identify(object.Root), object.Document, own}
-	if found := p.Grants(ctx, object); found != nil {
+	from := origin{workload.Identify(object.Root), object.Document, object.Root, own}
+	found := p.Grants(ctx, object)
+	if found != nil {
 		inv.grants = append(inv.grants, aclObject{found, from})
 	}
 	inv.addOperatorClient(operators.ReadClient(object.Root), from.object, object.Namespace)
@@ -96,7 +121,28 @@ func (inv *inventory) add(ctx context.Context, p *pipeline.Pipeline, object pipe
 		inv.brokers = append(inv.brokers, &brokerConfig{authorization, from})
 	}
 	inv.listeners = append(inv.listeners, listeners...)
+	inv.standaloneOperator = inv.standaloneOperator || len(workload.Commands(object.Root, "user_operator_run.sh")) > 0
+	if own && object.Document != nil {
+		inv.note(from, found != nil, authorization != nil)
+	}
 	return err
+}
+
+// note records what a kustomization or a comparison needs to know about an object in a file.
+func (inv *inventory) note(from origin, isSource, isBroker bool) {
+	before := len(inv.settings)
+	if !isBroker {
+		inv.settings = append(inv.settings, aclsource.Settings(from.root)...)
+	}
+	if from.is(surroundings.ConfigMapKind) {
+		inv.configMaps = append(inv.configMaps, from)
+	}
+	inv.tree.Add(from.document.File.Name, from.object, from.root, isSource || isBroker || len(inv.settings) > before)
+}
+
+// noteSettings records the authorizer settings in a file that is not a manifest.
+func (inv *inventory) noteSettings(text string) {
+	inv.settings = append(inv.settings, aclsource.Settings(document.NewString(text))...)
 }
 
 // users returns the KafkaUsers.

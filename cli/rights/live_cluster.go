@@ -1,6 +1,7 @@
 package rights
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/strimzi"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
@@ -157,12 +159,17 @@ func (r *aclOptions) loadFromCluster(ctx context.Context, wanted ...objectRef) (
 		return nil, err
 	}
 	switch {
-	case all.undecided != nil || all.managed:
+	case all.undecided != nil:
+	case all.managed:
+		if slices.ContainsFunc(all.inventory.brokers, func(one *brokerConfig) bool {
+			return r.matchesCluster(one.Cluster) && one.UserOperator != nil && one.UserOperator.SparesWildcard != mesh.No
+		}) {
+			all.doubts = append(all.doubts, errors.New("before Strimzi 0.48, the User Operator keeps manually created ACLs of User:* and User:ANONYMOUS; use --live or --bootstrap to include them"))
+		}
 	case len(all.objects)+len(all.bindings) == 0:
 		return nil, errors.New("no objects in this cluster define ACLs; pass the output of kafka-acls.sh --list with --acls, or query a broker with --bootstrap")
 	default:
 		all.doubts = append(all.doubts, errors.New("manually created ACLs are not visible in the cluster's objects; use --bootstrap or --acls to include them"))
 	}
-	r.printDoubts(all)
-	return all, all.undecided
+	return all, cmp.Or(all.undecided, r.finish(all))
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/aclsource"
 )
 
 // aclOptions holds the flags shared by the commands that evaluate ACLs.
@@ -29,6 +30,11 @@ type aclOptions struct {
 	queriesCluster bool
 	// user is the KafkaUser named by --as. It selects the Kafka cluster.
 	user string
+	// weighs is true for the commands that call settle. For the others, an ACL that may or may not be
+	// in force is an error.
+	weighs bool
+	// aclsOnly ignores the brokers' config in the manifests.
+	aclsOnly bool
 	// trustDomain is the value of --trust-domain.
 	trustDomain string
 	// brokersNamespace and brokersNaming describe the running brokers that Roles are applied to.
@@ -53,7 +59,15 @@ type aclSet struct {
 	warnings  []error
 	// doubts lists the reasons why the declared ACLs may not be in force, or why the set may be
 	// incomplete. Loading prints them, because they qualify every answer.
-	doubts    []error
+	doubts []error
+	// uncertain holds the ACLs that may or may not be in force. They are not in bindings.
+	uncertain []aclsource.Uncertain
+	// declared is true if the set comes from manifests, and described if they include the brokers.
+	declared, described bool
+	// cluster and authorizer are the names of the Kafka cluster and of its authorizer class, if known.
+	cluster, authorizer string
+	// unseen lists the warnings about settings that the brokers' manifests do not show.
+	unseen    []error
 	inventory *inventory
 }
 
@@ -62,7 +76,7 @@ func (g *aclSet) index() *access.Index { return access.New(g.bindings, g.config)
 // aclsFlag adds --acls.
 func (r *aclOptions) aclsFlag(command *cobra.Command) {
 	command.Flags().StringArrayVar(&r.acls, "acls", nil,
-		"`FILE`, directory or - with ACLs: the output of kafka-acls.sh --list, or KafkaUser manifests (repeatable)")
+		"`FILE`, directory or - with ACLs: a listing such as that of kafka-acls.sh --list, or manifests (repeatable)")
 	_ = command.MarkFlagFilename("acls")
 }
 
@@ -90,13 +104,6 @@ func (r *aclOptions) printWarnings(all *aclSet) {
 	}
 }
 
-// printDoubts prints the reasons why the set may differ from the ACLs in force.
-func (r *aclOptions) printDoubts(all *aclSet) {
-	for _, doubt := range all.doubts {
-		r.Warn(doubt)
-	}
-}
-
 // read loads ACLs from the named files and, if fromBrokers is set, from the brokers. Any unreadable source is
 // an error, because it might contain a Deny ACL.
 func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool) (*aclSet, error) {
@@ -104,35 +111,17 @@ func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool)
 		return nil, err
 	}
 	all := &aclSet{inventory: &inventory{}}
-	var problems []error
-	var manifests []*app.Input
-	for _, in := range r.Inputs(names) {
-		file, err := r.Read(ctx, in)
-		if err != nil {
-			problems = append(problems, err)
-			continue
-		}
-		r.Doubt(file, false)
-		text := string(file.Data)
-		switch isManifest := strings.Contains(text, "apiVersion"); {
-		case access.IsList(text), !isManifest && !in.Found:
-			listed, err := access.ReadList(in.Name, text)
-			problems, all.bindings = append(problems, err), append(all.bindings, listed...)
-		case isManifest:
-			// Treat the file as named explicitly, so that a parse error is never skipped.
-			again := &app.Input{Name: in.Name}
-			if in.ReadsOnce() {
-				again.Kept = file
-			}
-			manifests = append(manifests, again)
-		}
-	}
+	manifests, problems := r.readFiles(ctx, names, all)
+	all.declared = len(manifests) > 0
 	if len(manifests)+len(r.ContextFiles) > 0 {
 		unread, err := all.inventory.read(ctx, r.App, manifests)
 		if err != nil {
 			return nil, errors.Join(append(problems, err)...)
 		}
 		problems = append(problems, unread...)
+	}
+	if err := all.inventory.tree.Check(); err != nil {
+		return nil, err // the other problems may be those of patches, which are not whole objects
 	}
 	problems = append(problems, r.choose(all), r.addRoles(all))
 	if err := errors.Join(problems...); err != nil {
@@ -145,8 +134,10 @@ func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool)
 		}
 		names = append(slices.Clone(names), source)
 	}
-	r.printDoubts(all)
-	if len(all.bindings) == 0 {
+	if err := r.finish(all); err != nil {
+		return nil, err
+	}
+	if len(all.bindings)+len(all.uncertain) == 0 {
 		r.Warn(fmt.Errorf("no ACLs found in %s; check whether the command that produced it failed", strings.Join(names, ", ")))
 	}
 	return all, nil

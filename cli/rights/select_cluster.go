@@ -1,13 +1,17 @@
 package rights
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/aclsource"
+	"github.com/sluice-dev/sluice/surroundings"
 )
 
 // matchesCluster reports whether a cluster matches --cluster. All clusters match if the flag is
@@ -24,6 +28,7 @@ func (r *aclOptions) choose(all *aclSet) error {
 	}
 	all.config.AllowIfNone = r.openToAll
 	inv := all.inventory
+	inv.placeUsers()
 	clusters, brokers := r.clusters(inv)
 	if len(clusters) > 1 && r.user != "" {
 		r.chooseFor(inv)
@@ -36,31 +41,34 @@ func (r *aclOptions) choose(all *aclSet) error {
 	switch {
 	case len(clusters) > 1:
 		return fmt.Errorf("the objects belong to several Kafka clusters (%s); select one with --cluster", strings.Join(clusters, ", "))
-	case r.cluster != "" && len(clusters) == 0 && len(inv.grants)+len(inv.brokers) > 0:
+	case r.cluster != "" && len(clusters) == 0 && r.flagTarget(inv) == aclsource.Target{} && inv.namesClusters():
 		return fmt.Errorf("--cluster: Kafka cluster %s not found in the manifests", r.cluster)
 	}
-	chosen := ""
+	var chosen pods.ClusterName
 	if len(clusters) == 1 {
-		chosen, _, _ = strings.Cut(clusters[0], "/")
-	}
-	var problems []error
-	for _, grant := range inv.grants {
-		at := grant.Cluster
-		if !grant.own || at.Name != "" && !r.matchesCluster(at) || at.Name == "" && at.Namespace != "" && chosen != "" && at.Namespace != chosen {
-			continue
+		chosen.Name = clusters[0]
+		if namespace, name, qualified := strings.Cut(clusters[0], "/"); qualified {
+			chosen = pods.ClusterName{Namespace: namespace, Name: name}
 		}
-		if grant.Unreadable != nil {
-			problems = append(problems, fmt.Errorf("%s: %w", grant.place(grant.At), grant.Unreadable))
-		}
-		all.bindings = append(all.bindings, grant.ACLs...)
-		all.objects = append(all.objects, grant.ACLSource)
 	}
+	members, err := r.members(all, chosen)
+	if err != nil {
+		return err
+	}
+	problems := []error{all.gather(members, brokers), inv.checkVersions(members, brokers)}
 	all.proxied = slices.ContainsFunc(brokers, func(s *brokerConfig) bool { return s.Proxied }) && !slices.ContainsFunc(brokers, func(s *brokerConfig) bool { return !s.Proxied && !s.isResource() })
 	resource := slices.ContainsFunc(brokers, (*brokerConfig).isResource)
 	for _, one := range brokers {
-		r.configure(all, one, resource)
+		if !r.aclsOnly {
+			r.configure(all, one, resource)
+		}
 	}
 	return errors.Join(problems...)
+}
+
+// namesClusters reports whether any object says which Kafka cluster it belongs to.
+func (inv *inventory) namesClusters() bool {
+	return len(inv.brokers) > 0 || slices.ContainsFunc(inv.grants, func(g aclObject) bool { return g.Cluster.Name != "" || g.Conditions.Target != aclsource.Target{} })
 }
 
 // chooseFor selects the cluster of the KafkaUser named by --as, if exactly one has that name.
@@ -71,7 +79,7 @@ func (r *aclOptions) chooseFor(inv *inventory) {
 			found = append(found, grant.Cluster.String())
 		}
 	}
-	if len(found) == 1 {
+	if found = slices.Compact(found); len(found) == 1 {
 		r.cluster = found[0]
 	}
 }
@@ -120,17 +128,54 @@ func (inv *inventory) inputsMention(clusters []string) bool {
 		slices.ContainsFunc(inv.brokers, func(s *brokerConfig) bool { return s.own && slices.Contains(clusters, s.Cluster.String()) })
 }
 
+// checkVersions returns an error if the input has two versions of the brokers, or of a ConfigMap with
+// a script, that differ.
+func (inv *inventory) checkVersions(members []aclObject, brokers []*brokerConfig) error {
+	seen := map[string]*brokerConfig{}
+	for _, one := range brokers {
+		key := one.key(one.Cluster.Namespace)
+		if other := seen[key]; other != nil && one.own == other.own && fmt.Sprint(one.Config, one.Authorizer) != fmt.Sprint(other.Config, other.Authorizer) {
+			return versionsError(&other.origin, &one.origin)
+		}
+		seen[key] = one
+	}
+	first := map[string]*origin{}
+	for i := range inv.configMaps {
+		one := &inv.configMaps[i]
+		key := one.key(one.object.Namespace)
+		other := cmp.Or(first[key], one)
+		first[key] = other
+		if !document.Equal(other.root.Get("data"), one.root.Get("data")) &&
+			slices.ContainsFunc(members, func(pod aclObject) bool { return slices.Contains(pod.Conditions.ConfigMaps, one.object.Name) }) {
+			return versionsError(other, one)
+		}
+	}
+	return nil
+}
+
+func versionsError(first, second *origin) error {
+	return fmt.Errorf("%s: %s is another version of it, and only one can be applied; pass the files of one environment", first.where(), second.place(second.root))
+}
+
 // configure merges the brokers' authorizer config into all. If described is true, an operator's
 // resource supplies the values that the pod does not show.
 func (r *aclOptions) configure(all *aclSet, authorization *brokerConfig, described bool) {
-	all.configured, all.managed = true, all.managed || authorization.Keeps
+	all.configured, all.described, all.managed = true, all.described || authorization.own, all.managed || authorization.Keeps
+	all.authorizer = cmp.Or(all.authorizer, authorization.Authorizer)
 	if authorization.Undecided != nil {
 		all.undecided = fmt.Errorf("%s: %w; omit this object to evaluate the ACLs alone", authorization.place(authorization.At), authorization.Undecided)
 	}
 	all.config.SuperUsers = append(all.config.SuperUsers, authorization.SuperUsers...)
 	all.config.AllowIfNone = all.config.AllowIfNone || authorization.AllowIfNone
-	if len(authorization.Unseen) > 0 && !described && r.superUsers == "" && !r.openToAll {
-		all.warnings = append(all.warnings, fmt.Errorf("cannot determine %s of %s, which may allow more; pass the values with --super-users and --allow-if-none",
-			strings.Join(authorization.Unseen, " and "), authorization.Brokers))
+	if len(authorization.Unseen) > 0 && (!described || authorization.isResource()) && r.superUsers == "" && !r.openToAll {
+		unseen := fmt.Errorf("cannot determine %s of %s, which may allow more; pass the values with --super-users and --allow-if-none",
+			strings.Join(authorization.Unseen, " and "), authorization.Brokers)
+		all.warnings, all.unseen = append(all.warnings, unseen), append(all.unseen, unseen)
+	}
+	if authorization.is(surroundings.StrimziKafka) && authorization.UserOperator == nil && authorization.Undecided == nil && !all.inventory.standaloneOperator &&
+		slices.ContainsFunc(all.inventory.grants, func(user aclObject) bool {
+			return user.own && user.Cluster == authorization.Cluster && !aclsource.IsLive(user.root)
+		}) {
+		all.doubts = append(all.doubts, fmt.Errorf("%s has no spec.entityOperator.userOperator, so its KafkaUsers have no effect unless a standalone User Operator applies them", authorization.where()))
 	}
 }

@@ -102,7 +102,7 @@ func (r *aclOptions) listHolders(ctx context.Context, arguments []string, asJSON
 	if err != nil {
 		return err
 	}
-	index, err := r.index(ctx)
+	index, err := r.indexFor(ctx, need)
 	if err != nil {
 		return err
 	}

@@ -90,6 +90,9 @@ func aclsFor(o script.Options, in facts.Home, permission string, principal, host
 		template.host, template.atHost = host.Text, facts.PlaceOf(host.Place)
 	}
 	for _, named := range resourceOptions {
+		if named.resource == "cluster" && template.pattern == "prefixed" {
+			continue // the tool takes --cluster only with the literal pattern type
+		}
 		for _, resource := range o.All(named.option) {
 			for _, operation := range operationsOn(o, named.resource) {
 				one := template

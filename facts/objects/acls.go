@@ -5,24 +5,19 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 
 	"github.com/sluice-dev/sluice/access"
-	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/aclsource"
 	"github.com/sluice-dev/sluice/internal/strimzi"
-	"github.com/sluice-dev/sluice/links"
-	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
-	"github.com/sluice-dev/sluice/workload"
 )
 
-// ACLSource is an object that declares ACLs: an operator's KafkaUser, or a pod that runs
-// kafka-acls.
+// ACLSource is an object that declares ACLs: an operator's KafkaUser, a pod that runs kafka-acls, or
+// a resource of Jikkou or Crossplane.
 type ACLSource struct {
 	Object verdict.Object
 	// Cluster names the cluster's resource. For a pod, only the namespace may be known. Principal
@@ -34,14 +29,15 @@ type ACLSource struct {
 	// ACLs could include a Deny.
 	Unreadable error
 	At         *document.Node
+	// PasswordSecret and PasswordKey locate the password of a Strimzi KafkaUser that brings its own.
+	PasswordSecret, PasswordKey string
+	// Conditions qualify the ACLs. Those that may not be in force are there, and not in ACLs.
+	Conditions aclsource.Conditions
 }
 
 // Granters are the kinds of objects that declare ACLs or enable authorization, other than arbitrary
 // pods.
-var Granters = []surroundings.Kind{surroundings.StrimziKafka, surroundings.StrimziUser, surroundings.KoperatorUser, supertubesACL, surroundings.Job}
-
-// listACLsHint ends the errors for ACLs that cannot be determined from manifests.
-const listACLsHint = "; pass the output of kafka-acls.sh --list instead"
+var Granters = append([]surroundings.Kind{surroundings.StrimziKafka, surroundings.StrimziUser, surroundings.KoperatorUser, supertubesACL, surroundings.Job}, aclsource.CrossplaneKinds...)
 
 // Grants returns the ACLs that an object declares, or nil if it is not an ACL source. References to
 // other objects are resolved in state.
@@ -52,19 +48,50 @@ func Grants(ctx context.Context, root *document.Node, namespace string, state su
 	case surroundings.StrimziUser:
 		g.Cluster = pods.ClusterName{Namespace: in.Name.Namespace, Name: strimzi.ClusterOf(root)}
 		g.Principal = strimziPrincipal(in)
+		password := root.At("spec", "authentication", "password", "valueFrom", "secretKeyRef")
+		g.PasswordSecret, g.PasswordKey = password.Get("name").Text(), password.Get("key").Text()
 		g.add(strimziACLs(in), (*acl).bindings)
+		g.checkRules(root.At("spec", "authorization"))
+		g.Conditions.Reconciled = true
+		g.Conditions.Suspend(&g.ACLs, aclsource.StrimziPending(root))
 	case surroundings.KoperatorUser:
 		g.Cluster, g.Principal = koperatorClusterName(in), koperatorPrincipal(in)
 		g.add(koperatorACLs(ctx, in, state), (*acl).koperatorBindings)
+		g.fail(root.At("spec", "topicGrants"), aclsource.RequireList(root.At("spec", "topicGrants")))
+		g.Conditions.Suspend(&g.ACLs, aclsource.KoperatorPending(root))
 	case supertubesACL:
 		g.Cluster = koperatorClusterName(in)
-		g.Unreadable = errors.New("the permissions of a KafkaACL's roles are unknown" + listACLsHint)
+		g.Unreadable = errors.New("the permissions of a KafkaACL's roles are unknown" + aclsource.ListHint)
 	default:
-		if !g.addCommands(ctx, in, state) {
+		source := aclsource.Read(ctx, in, state)
+		if source == nil {
 			return nil
 		}
+		g.ACLs, g.Unreadable, g.At, g.Conditions = source.ACLs, source.Unreadable, source.At, source.Conditions
+		g.Cluster.Namespace = source.Target.Namespace
 	}
 	return g
+}
+
+// fail records the first reason why the source is unreadable.
+func (g *ACLSource) fail(at *document.Node, err error) {
+	if g.Unreadable == nil && err != nil {
+		g.At, g.Unreadable = cmp.Or(at, g.At), err
+	}
+}
+
+// checkRules rejects the authorization of a Strimzi KafkaUser if a rule in it would yield no ACL.
+func (g *ACLSource) checkRules(authorization *document.Node) {
+	rules := authorization.Get("acls")
+	g.fail(rules, aclsource.RequireList(rules))
+	if kind := authorization.Get("type"); len(rules.Items()) > 0 && kind != nil && kind.Text() != "simple" {
+		g.fail(kind, errors.New("the authorization type of a KafkaUser must be simple"))
+	}
+	for _, rule := range rules.Items() {
+		if (len(rule.Get("operations").Items()) > 0) == (rule.Get("operation") != nil) {
+			g.fail(rule, errors.New("this ACL needs either a list in operations, or one operation"))
+		}
+	}
 }
 
 func koperatorClusterName(in facts.Home) pods.ClusterName {
@@ -76,73 +103,29 @@ func (g *ACLSource) add(all []*acl, read func(*acl) ([]access.Binding, error)) {
 	for _, a := range all {
 		bindings, err := read(a)
 		if err != nil {
-			g.At, g.Unreadable = cmp.Or(a.entry.Place().Node, g.At), err
+			g.fail(a.entry.Place().Node, err)
 			return
 		}
 		g.ACLs = append(g.ACLs, bindings...)
 	}
 }
 
-// addCommands appends the ACLs that a pod's kafka-acls commands add. It reports whether any command
-// adds or removes ACLs.
-func (g *ACLSource) addCommands(ctx context.Context, in facts.Home, state surroundings.Surroundings) (found bool) {
-	for i, command := range workload.Commands(in.Root, catalogue.ACLTools...) {
-		options := script.ReadOptions(command.Words[1:])
-		if at := clusterAt(ctx, links.ReadKafkaTool(command.Words[1:]).Host, in.Name.Namespace, state); i == 0 {
-			g.Cluster.Namespace = at
-		} else if g.Cluster.Namespace != at {
-			g.Cluster.Namespace = ""
-		}
-		if removes := options.First("--remove"); removes != nil {
-			found, g.At = true, removes.Node
-			g.Unreadable = errors.New("this command removes ACLs, and its order relative to other changes is unknown" + listACLsHint)
-			return found
-		}
-		if options.First("--add") != nil {
-			found = true
-			added := aclsOf(options, in)
-			g.add(added, (*acl).bindings)
-			if len(added) > maxACLs {
-				g.Unreadable = fmt.Errorf("these commands add more than %d ACLs%s", maxACLs, listACLsHint)
-			}
-		}
-	}
-	return found
-}
-
-// clusterAt returns the namespace of the cluster at host, or "" if the hostname is ambiguous.
-func clusterAt(ctx context.Context, host, own string, state surroundings.Surroundings) string {
-	if service, known := mesh.ResolveHost(ctx, state, host, own); known == surroundings.Found {
-		return service.Namespace
-	}
-	meanings := mesh.Meanings(host, own)
-	if host == "" || strings.ContainsAny(host, "$`") || len(meanings) != 1 {
-		return ""
-	}
-	return meanings[0].Namespace
-}
-
 // bindings converts the ACL to Kafka ACL bindings. It returns an error if a field is unknown or
 // invalid.
 func (a *acl) bindings() ([]access.Binding, error) {
-	for _, text := range []string{a.principal, a.name, a.operation, a.host} {
-		if strings.ContainsAny(text, "$`") {
-			return nil, fmt.Errorf("the value of %s is unknown%s", text, listACLsHint)
-		}
-	}
 	resource := a.resourceKind
 	if resource == 0 {
 		resource, _ = access.ResourceNamed(a.resource)
 	}
 	if resource == 0 || a.pattern == "filter" || a.permission != "allow" && a.permission != "deny" {
-		return nil, errors.New("this ACL has an unknown resource, pattern or permission type" + listACLsHint)
+		return nil, errors.New("this ACL has an unknown resource, pattern or permission type")
 	}
 	operation, unknownOperation := access.OperationNamed(a.operation)
 	b := access.Binding{
 		Pattern:   access.Pattern{Resource: resource, Name: a.name, Prefixed: a.pattern == "prefixed"},
 		Principal: a.principal, Host: a.host, Operation: operation, Deny: a.permission == "deny",
 	}
-	return []access.Binding{b}, errors.Join(unknownOperation, b.Validate())
+	return []access.Binding{b}, errors.Join(unknownOperation, b.Validate(), aclsource.Unresolved(b))
 }
 
 // koperatorBindings returns the ACLs that Koperator creates for a read or write grant.

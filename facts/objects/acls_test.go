@@ -27,7 +27,11 @@ func TestGrants(t *testing.T) {
 		{"a command", fmt.Sprintf(job, "kafka-acls.sh --add --allow-principal User:a --operation Read --topic t"), " : User:a may Read topic t"},
 		{"command with a namespace", fmt.Sprintf(job, "kafka-acls.sh --bootstrap-server kafka.shop.svc:9092 --add --allow-principal User:a --operation Read --topic t"), "shop/ : User:a may Read topic t"},
 		{"a command with a variable", fmt.Sprintf(job, "kafka-acls.sh --add --allow-principal User:a --operation Read --topic $TOPIC"), "the value of $TOPIC is unknown"},
-		{"remove command", fmt.Sprintf(job, "kafka-acls.sh --remove --allow-principal User:a --topic t"), "this command removes ACLs"},
+		{"a dollar sign in a group", fmt.Sprintf(strimzi, "tls", "{resource: {type: group, name: $Main}, operations: [Read]}"), "kafka/events User:CN=alice: may Read group $Main"},
+		{"a placeholder in a group", fmt.Sprintf(strimzi, "tls", "{resource: {type: group, name: '${STAGE}'}, operations: [Read]}"), "the value of ${STAGE} is unknown"},
+		{"a prefix on the cluster", fmt.Sprintf(strimzi, "tls", "{resource: {type: cluster, patternType: prefix}, operations: [Alter]}"), "kafka/events User:CN=alice: may Alter the cluster"},
+		{"a rule without operations", fmt.Sprintf(strimzi, "tls", "{type: deny, resource: {type: topic, name: t}}"), "needs either a list in operations"},
+		{"operations that are no list", fmt.Sprintf(strimzi, "tls", "{type: deny, resource: {type: topic, name: t}, operations: Read}"), "needs either a list in operations"},
 		{"Supertubes role", "{apiVersion: kafka.banzaicloud.io/v1beta1, kind: KafkaACL, metadata: {name: a, namespace: kafka}, spec: {clusterRef: {name: events}}}", "the permissions of a KafkaACL's roles are unknown"},
 		{"unrelated object", "{apiVersion: v1, kind: Service, metadata: {name: a}}", "nothing"},
 	}

@@ -2,7 +2,6 @@ package objects
 
 import (
 	"context"
-	"encoding/json"
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
@@ -153,7 +152,7 @@ func (l *strimziListener) clusterAuthorizes() any {
 }
 
 func (l *strimziListener) anonymousSuperUser() any {
-	if nodeAuthDisabled(l.Root) {
+	if strimzi.NodeAuthDisabled(l.Root) {
 		return true
 	}
 	for _, user := range l.Root.At("spec", "kafka", "authorization", "superUsers").Items() {
@@ -162,19 +161,6 @@ func (l *strimziListener) anonymousSuperUser() any {
 		}
 	}
 	return false
-}
-
-// nodeAuthDisabled reports whether an annotation disables authentication between a Kafka resource's
-// nodes. Strimzi 1.3 and later then make ANONYMOUS a super user; older versions ignore the
-// annotation.
-func nodeAuthDisabled(kafka *document.Node) bool {
-	var security struct {
-		Authentication struct {
-			Type string `json:"type"`
-		} `json:"authentication"`
-	}
-	written := kafka.At("metadata", "annotations", "strimzi.io/internal-cluster-security").Text()
-	return json.Unmarshal([]byte(written), &security) == nil && security.Authentication.Type == "none"
 }
 
 func (l *strimziListener) offered() any { return l.outside() }

@@ -57,7 +57,7 @@ func (k *kafkaResource) plansIdentity() bool {
 
 // anonymousRemovable reports whether removing ANONYMOUS from superUsers cannot lock a client out.
 func (k *kafkaResource) anonymousRemovable() bool {
-	return len(strimzi.AnonymousListeners(k.Root)) == 0 && len(k.listeners()) > 0 && k.phase != "moving" && k.phase != "plaintext" && !nodeAuthDisabled(k.Root) &&
+	return len(strimzi.AnonymousListeners(k.Root)) == 0 && len(k.listeners()) > 0 && k.phase != "moving" && k.phase != "plaintext" && !strimzi.NodeAuthDisabled(k.Root) &&
 		!slices.ContainsFunc(k.listeners(), func(listener *document.Node) bool { return pending(listener.Get("authentication")) })
 }
 

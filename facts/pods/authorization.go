@@ -10,8 +10,11 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
+	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -36,17 +39,29 @@ type Authorization struct {
 	Proxied bool
 	// Keeps is true if an operator deletes ACLs that no KafkaUser declares.
 	Keeps bool
+	// Authorizer is the simple name of the authorizer class, or empty if it is unset or unknown.
+	Authorizer string
+	// UserOperator is that of a Strimzi Kafka resource, or nil.
+	UserOperator *strimzi.UserOperator
 }
 
-// builtInAuthorizers are the simple names of the classes that decide by ACLs alone.
-var builtInAuthorizers = []string{"StandardAuthorizer", "AclAuthorizer", "SimpleAclAuthorizer"}
+// builtInAuthorizers are the classes that decide by ACLs alone.
+var builtInAuthorizers = []string{
+	"org.apache.kafka.metadata.authorizer.StandardAuthorizer", "kafka.security.authorizer.AclAuthorizer", "kafka.security.auth.SimpleAclAuthorizer",
+}
 
-var errNoAuthorizer = errors.New("this cluster has no authorizer, so it ignores ACLs and allows every request")
+func simpleName(class string) string {
+	class = cmp.Or(countedAuthorizers[class], class)
+	return class[strings.LastIndexByte(class, '.')+1:]
+}
+
+// ErrNoAuthorizer is the value of Undecided for brokers that allow everything.
+var ErrNoAuthorizer = errors.New("this cluster has no authorizer, so it ignores ACLs and allows every request")
 
 // requireACLAuthorizer returns an error unless the class decides by ACLs alone.
 func requireACLAuthorizer(class string) error {
 	class = cmp.Or(countedAuthorizers[class], class)
-	if slices.Contains(builtInAuthorizers, class[strings.LastIndexByte(class, '.')+1:]) {
+	if slices.Contains(builtInAuthorizers, class) {
 		return nil
 	}
 	return fmt.Errorf("this cluster's authorizer is %s, which does not decide by ACLs alone", class)
@@ -82,20 +97,26 @@ func (p *process) authorization() *Authorization {
 			}
 		}
 	}
+	a.readProperties(p.textOf)
+	return a
+}
+
+// readProperties reads the settings from a broker config. textOf returns "unknown" for an unknown value.
+func (a *Authorization) readProperties(textOf func(property string) string) {
 	read := func(property string) string {
-		text := p.textOf(property)
+		text := textOf(property)
 		if text == string(mesh.Unknown) {
 			a.Unseen = append(a.Unseen, property)
 			return ""
 		}
 		return text
 	}
-	switch class := p.authorizerText(); {
-	case class == "":
-		a.Undecided = errNoAuthorizer
-		return a
-	case class != string(mesh.Unknown):
-		a.Undecided = requireACLAuthorizer(class)
+	switch class := read(identity.AuthorizerProperty); {
+	case class != "":
+		a.Authorizer, a.Undecided = simpleName(class), requireACLAuthorizer(class)
+	case len(a.Unseen) == 0:
+		a.Undecided = ErrNoAuthorizer
+		return
 	}
 	for user := range strings.SplitSeq(read(superUsersProperty), ";") {
 		if user = strings.TrimSpace(user); user != "" {
@@ -103,6 +124,25 @@ func (p *process) authorization() *Authorization {
 		}
 	}
 	a.AllowIfNone = strings.EqualFold(read(allowEveryoneProperty), "true")
+}
+
+// koperatorAuthorization reads the authorization settings from a Koperator KafkaCluster. A property
+// that a single broker overrides is unknown.
+func koperatorAuthorization(in facts.Home) *Authorization {
+	spec := in.Root.Get("spec")
+	a := &Authorization{Brokers: in.Name, Cluster: ClusterName{in.Name.Namespace, in.Name.Name}, Operated: true, At: in.Root}
+	settingsOf := func(holder *document.Node) map[string]workload.Setting {
+		return workload.ReadSettings(script.ContentOf(&script.ConfigText{Text: document.Text{Value: holder.Get("readOnlyConfig").Text()}}, holder))
+	}
+	shared := settingsOf(spec)
+	a.readProperties(func(property string) string {
+		for _, broker := range spec.Get("brokers").Items() {
+			if own, set := settingsOf(broker)[property]; set && own.Value != shared[property].Value {
+				return string(mesh.Unknown)
+			}
+		}
+		return strings.TrimSpace(shared[property].Value)
+	})
 	return a
 }
 
@@ -117,30 +157,40 @@ func strimziAuthorization(in facts.Home) *Authorization {
 	case "simple":
 		a.Keeps = managesAllUsers
 	case "custom":
+		a.Authorizer = simpleName(authorization.Get("authorizerClass").Text())
 		if err := requireManagedACLs(authorization); err != nil {
 			a.At, a.Undecided = authorization, err
 		} else {
 			a.Keeps = managesAllUsers
 		}
 	case "":
-		a.Undecided = errNoAuthorizer
+		a.Undecided = ErrNoAuthorizer
 	default:
 		a.At, a.Undecided = authorization, fmt.Errorf("this cluster's authorization type is %s, which does not decide by ACLs alone", kind)
 	}
+	if strimzi.NodeAuthDisabled(in.Root) { // Strimzi's own super users then depend on its version
+		a.Unseen = []string{superUsersProperty}
+	} else {
+		a.SuperUsers = strimzi.OwnSuperUsers(in.Name.Name)
+	}
 	for _, user := range authorization.Get("superUsers").Items() {
-		a.SuperUsers = append(a.SuperUsers, "User:"+user.Text())
+		a.SuperUsers = append(a.SuperUsers, "User:"+script.Scalar(user))
 	}
 	open := kafka.At("config", allowEveryoneProperty)
 	a.AllowIfNone = open.IsTrue() || strings.EqualFold(open.Text(), "true")
 	return a
 }
 
-// Described returns the listeners and authorization settings of a Strimzi Kafka resource, or nil
-// for any other object.
+// Described returns the listeners and authorization settings of a Strimzi Kafka resource, the
+// authorization settings of a Koperator KafkaCluster, or nil for any other object.
 func Described(root *document.Node, namespace string) ([]ClientListener, *Authorization) {
-	if surroundings.KindOf(root) != surroundings.StrimziKafka {
+	switch surroundings.KindOf(root) {
+	case surroundings.StrimziKafka:
+		in := facts.HomeOf(surroundings.Object{Root: root}, namespace)
+		return strimziListeners(in), strimziAuthorization(in)
+	case surroundings.KoperatorCluster:
+		return nil, koperatorAuthorization(facts.HomeOf(surroundings.Object{Root: root}, namespace))
+	default:
 		return nil, nil
 	}
-	in := facts.HomeOf(surroundings.Object{Root: root}, namespace)
-	return strimziListeners(in), strimziAuthorization(in)
 }

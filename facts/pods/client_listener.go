@@ -41,6 +41,8 @@ type ClientListener struct {
 	// prefix of their Secrets. Both are empty unless the listener comes from a Strimzi resource.
 	Cluster      ClusterName
 	SecretPrefix string
+	// UserNamespace is the namespace of those KafkaUsers.
+	UserNamespace string
 	// UntrustedDomain is the mesh's trust domain if the brokers reject it; see SetTrustDomain.
 	UntrustedDomain string
 	// NeedsSettings is true if By is unknown because the webhook's identity settings are.
@@ -166,7 +168,8 @@ func strimziListeners(in facts.Home) (listeners []ClientListener) {
 		}
 		client := ClientListener{
 			Brokers: in.Name, Listener: l.Name, By: by, Port: l.Port, Cluster: ClusterName{in.Name.Namespace, in.Name.Name},
-			SecretPrefix: in.Root.At("spec", "entityOperator", "userOperator", "secretPrefix").Text(),
+			SecretPrefix:  in.Root.At("spec", "entityOperator", "userOperator", "secretPrefix").Text(),
+			UserNamespace: strimzi.WatchedNamespace(in.Root, in.Name.Namespace),
 		}
 		config := in.Root.At("spec", "kafka", "config")
 		if strings.HasSuffix(listener.At("authentication", "listenerConfig", principalBuilderProperty).Text(), ".MeshPrincipalBuilder") {

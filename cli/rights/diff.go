@@ -1,0 +1,212 @@
+package rights
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/surroundings"
+)
+
+func (r *aclOptions) diff(ctx context.Context, arguments []string, asJSON bool) error {
+	switch live := r.brokers.given(); {
+	case live && len(arguments) != 1:
+		return errors.New("with --bootstrap, specify exactly one set of ACLs to compare with the broker's")
+	case !live && len(arguments) != 2:
+		return errors.New("specify two sets of ACLs: OLD and NEW")
+	case !live && arguments[0] == app.StandardInput && arguments[1] == app.StandardInput:
+		return errors.New("standard input can be read only once; save one of the two sets to a file")
+	}
+	before, err := r.read(ctx, arguments[:1], false)
+	if err != nil {
+		return err
+	}
+	after, err := r.read(ctx, arguments[1:], r.brokers.given())
+	if err != nil {
+		return err
+	}
+	return r.compare(before, after, asJSON)
+}
+
+// compare prints the differences. It reports none only if nothing that is unknown could be one.
+func (r *aclOptions) compare(before, after *aclSet, asJSON bool) error {
+	if before.open() != after.open() && before.configured && after.configured {
+		return r.reportSwitch(before, after, asJSON)
+	}
+	if before.undecided != nil || after.undecided != nil {
+		return fmt.Errorf("%w, or pass --acls-only", cmp.Or(after.undecided, before.undecided))
+	}
+	unknown := r.incomparable(before, after)
+	if !before.configured {
+		before.config = after.config
+	} else if !after.configured {
+		after.config = before.config
+	}
+	changes := access.Compare(before.index(), after.index())
+	settings := changedSettings(before, after)
+	if len(changes)+len(settings) == 0 && len(unknown) > 0 {
+		return errors.Join(append(limited(unknown), errors.New("the ACLs that could be read give the same permissions, but other differences cannot be ruled out"))...)
+	}
+	if err := r.writeChanges(changes, asJSON, false); err != nil {
+		return err
+	}
+	if len(changes)+len(settings) == 0 {
+		return nil
+	}
+	for _, note := range slices.Concat(settings, limited(slices.DeleteFunc(unknown, isPrinted)), limited(retained(before, after))) {
+		r.Warn(note)
+	}
+	return app.Exit(app.ExitFindings, nil)
+}
+
+// open reports whether the brokers have no authorizer.
+func (g *aclSet) open() bool { return errors.Is(g.undecided, pods.ErrNoAuthorizer) }
+
+// reportSwitch prints the effect of turning authorization on or off.
+func (r *aclOptions) reportSwitch(before, after *aclSet, asJSON bool) error {
+	everything := access.New(nil, access.Config{AllowIfNone: true})
+	note := errors.New("authorization is turned off: without an authorizer, every client may do everything")
+	var changes []access.Change
+	if before.open() {
+		note = errors.New("authorization is turned on: until now, every client could do everything")
+	}
+	switch {
+	case before.undecided == nil:
+		changes = access.Compare(before.index(), everything)
+	case after.undecided == nil:
+		changes = access.Compare(everything, after.index())
+	}
+	if err := r.writeChanges(changes, asJSON, false); err != nil {
+		return err
+	}
+	r.Warn(note)
+	return app.Exit(app.ExitFindings, nil)
+}
+
+// changedSettings lists the authorizer settings that differ, whether or not a permission changes yet.
+func changedSettings(before, after *aclSet) (notes []error) {
+	if !before.configured || !after.configured {
+		return nil
+	}
+	if was, is := before.authorizer, after.authorizer; was != is && was != "" && is != "" {
+		notes = append(notes, fmt.Errorf("the authorizer changes from %s to %s", was, is))
+	}
+	if len(before.unseen)+len(after.unseen) > 0 {
+		return notes
+	}
+	if before.config.AllowIfNone != after.config.AllowIfNone {
+		notes = append(notes, fmt.Errorf("allow.everyone.if.no.acl.found changes to %t", after.config.AllowIfNone))
+	}
+	if changed := difference(before.config.SuperUsers, after.config.SuperUsers); len(changed) > 0 {
+		notes = append(notes, fmt.Errorf("super.users changes for %s", abbreviate(changed)))
+	}
+	return notes
+}
+
+// difference returns the sorted texts that are in only one of two lists.
+func difference(before, after []string) []string {
+	sides := map[string]int{}
+	for side, texts := range [][]string{before, after} {
+		for _, text := range texts {
+			sides[text] |= 1 << side
+		}
+	}
+	maps.DeleteFunc(sides, func(_ string, in int) bool { return in == 1|2 })
+	return slices.Sorted(maps.Keys(sides))
+}
+
+var errDoubts = errors.New("the ACLs in force may differ from those that were read, as the warnings explain")
+
+func isPrinted(err error) bool { return errors.Is(err, errDoubts) }
+
+// incomparable lists what may differ between two sets although their ACLs do not.
+func (r *aclOptions) incomparable(before, after *aclSet) (reasons []error) {
+	if len(before.doubts)+len(after.doubts) > 0 {
+		reasons = append(reasons, errDoubts)
+	}
+	if before.declared && after.declared {
+		for _, removal := range difference(before.removals(), after.removals()) {
+			reasons = append(reasons, fmt.Errorf("only one side removes %s, which the brokers may have although no object declares it", removal))
+		}
+	}
+	if r.aclsOnly {
+		return reasons
+	}
+	const skip = "; pass --acls-only to compare the ACLs alone"
+	if before.described || after.described {
+		reasons = slices.Concat(reasons, before.unseen, after.unseen)
+	}
+	if before.described && !after.configured || after.described && !before.configured {
+		reasons = append(reasons, errors.New("only one side has the brokers' config, so the authorizer and super.users cannot be compared"+skip))
+	}
+	if before.described && !after.described && after.configured {
+		reasons = append(reasons, after.warnings...) // what the brokers do not reveal
+	}
+	if !before.declared || !after.declared {
+		return reasons
+	}
+	if before.cluster != after.cluster && before.cluster != "" && after.cluster != "" {
+		reasons = append(reasons, fmt.Errorf("the ACLs are for different Kafka clusters, %s and %s%s", before.cluster, after.cluster, skip))
+	}
+	if changed := difference(before.inventory.tree.Namespaces, after.inventory.tree.Namespaces); len(changed) > 0 {
+		reasons = append(reasons, fmt.Errorf("the kustomizations set different namespaces (%s); pipe in the output of kustomize build", abbreviate(changed)))
+	}
+	if changed := difference(before.inventory.settings, after.inventory.settings); len(changed) > 0 {
+		reasons = append(reasons, fmt.Errorf("only one side has %.120q, and no broker is seen to use it%s", changed[0], skip))
+	}
+	return reasons
+}
+
+func (g *aclSet) removals() (texts []string) {
+	for _, object := range g.objects {
+		for i := range object.Conditions.Removals {
+			texts = append(texts, object.Conditions.Removals[i].String())
+		}
+	}
+	return texts
+}
+
+// retained explains which of the ACLs that are no longer declared stay on the brokers.
+func retained(before, after *aclSet) (notes []error) {
+	if !after.declared {
+		return nil
+	}
+	dropped := map[access.Binding]bool{}
+	for _, b := range without(before.bindings, after.bindings) {
+		dropped[b] = !after.removes(b)
+	}
+	for _, object := range before.objects {
+		i := slices.IndexFunc(object.ACLs, func(b access.Binding) bool { return dropped[b] })
+		if i < 0 {
+			continue
+		}
+		group, _, _ := strings.Cut(object.Object.APIVersion, "/")
+		switch {
+		case group == surroundings.KoperatorUser.Group && slices.ContainsFunc(after.objects, func(other *objects.ACLSource) bool { return other.Object == object.Object }):
+			notes = append(notes, fmt.Errorf("%s: Koperator does not delete the ACLs of a removed grant, so %s until you remove that ACL from the brokers", object.Object, object.ACLs[i]))
+		case object.Principal == "" && object.Conditions.Member == "" && !object.Conditions.Reconciled:
+			notes = append(notes, fmt.Errorf("%s: dropping a kafka-acls command does not undo it, so %s until you remove that ACL from the brokers", object.Object, object.ACLs[i]))
+		}
+	}
+	return notes
+}
+
+// removes reports whether an object of the set deletes an ACL.
+func (g *aclSet) removes(b access.Binding) bool {
+	for _, object := range g.objects {
+		for i := range object.Conditions.Removals {
+			if object.Conditions.Removals[i].Matches(b) {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -1,0 +1,272 @@
+package rights
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/aclsource"
+	"github.com/sluice-dev/sluice/internal/strimzi"
+	"github.com/sluice-dev/sluice/surroundings"
+)
+
+// This file works out, from all objects together, which of the declared ACLs are in force.
+
+func (o *origin) is(kind surroundings.Kind) bool { return surroundings.KindOf(o.root) == kind }
+
+// where names an object in messages, with its position if it comes from a file.
+func (o *origin) where() string {
+	if o.document == nil {
+		return o.object.String()
+	}
+	return o.place(o.root) + ": " + o.object.String()
+}
+
+// key is equal for two versions of one object, and empty for an object without a name.
+func (o *origin) key(namespace string) string {
+	if name := o.root.At("metadata", "name").Text(); name != "" {
+		return fmt.Sprint(surroundings.KindOf(o.root), namespace, "/", name)
+	}
+	return ""
+}
+
+func (g *aclObject) suspend(why error) { g.Conditions.Suspend(&g.ACLs, why) }
+
+// placeUsers assigns each Strimzi KafkaUser to the Kafka resource whose User Operator applies it.
+func (inv *inventory) placeUsers() {
+	kafkas := slices.DeleteFunc(slices.Clone(inv.brokers), func(one *brokerConfig) bool { return !one.is(surroundings.StrimziKafka) })
+	for i := range inv.grants {
+		user := &inv.grants[i]
+		switch {
+		case !user.is(surroundings.StrimziUser):
+		case user.Cluster.Name == "":
+			user.Cluster.Namespace = ""
+			user.suspend(fmt.Errorf("it has no %s label, so the User Operator ignores it", strimzi.ClusterLabel))
+		default:
+			user.placeIn(kafkas)
+		}
+	}
+}
+
+func (g *aclObject) placeIn(kafkas []*brokerConfig) {
+	namespace := g.Object.Namespace
+	var named []*brokerConfig
+	for _, kafka := range kafkas {
+		if kafka.Cluster.Name != g.Cluster.Name {
+			continue
+		}
+		if kafka.UserOperator != nil && kafka.UserOperator.Namespace == namespace {
+			g.Cluster = kafka.Cluster
+			return
+		}
+		named = append(named, kafka)
+	}
+	if i := slices.IndexFunc(named, func(kafka *brokerConfig) bool { return kafka.Cluster == g.Cluster }); i >= 0 {
+		named = named[i : i+1]
+	}
+	if len(named) == 0 || namespace == "" && len(named) > 1 {
+		return
+	}
+	if len(named) == 1 {
+		g.Cluster = named[0].Cluster
+	}
+	// A status of Ready shows that a standalone operator has applied it.
+	if operator := named[0].UserOperator; operator != nil && operator.Namespace != "" && namespace != "" && !aclsource.IsLive(g.root) {
+		g.suspend(fmt.Errorf("the User Operator of %s watches only the namespace %s", named[0].Brokers, operator.Namespace))
+	}
+}
+
+// gather combines the objects of the selected cluster into all.
+func (g *aclSet) gather(members []aclObject, brokers []*brokerConfig) error {
+	var problems []error
+	for _, member := range members {
+		if member.Unreadable != nil {
+			problems = append(problems, fmt.Errorf("%s: %w", member.place(member.At), member.Unreadable))
+		}
+	}
+	members, err := withRoles(mergeVersions(members))
+	var declarations []aclsource.Declaration
+	for _, member := range members {
+		if member.is(surroundings.ConfigMapKind) && g.inventory.runs(member) {
+			continue
+		}
+		for _, kafka := range brokers {
+			member.yieldTo(kafka)
+		}
+		conditions := &member.Conditions
+		for _, doubt := range conditions.Doubts {
+			g.doubts = append(g.doubts, fmt.Errorf("%s: %w", member.where(), doubt))
+		}
+		// The earlier ACLs of such an object are not visible, so it qualifies every answer.
+		if len(conditions.Uncertain) > 0 && member.Principal != "" {
+			g.doubts = append(g.doubts, fmt.Errorf("%s: %w", member.where(), conditions.Uncertain[0].Why))
+		}
+		declarations = append(declarations, aclsource.Declaration{Where: member.where(), ACLs: member.ACLs, Conditions: conditions})
+		if member.Principal != "" || len(member.ACLs)+len(conditions.Uncertain)+len(conditions.Removals) > 0 {
+			g.objects = append(g.objects, member.ACLSource)
+		}
+	}
+	certain, uncertain := aclsource.InForce(declarations)
+	g.bindings, g.uncertain = append(g.bindings, certain...), append(g.uncertain, uncertain...)
+	return errors.Join(append(problems, err)...)
+}
+
+// runs reports whether a pod accounts for the scripts in a ConfigMap.
+func (inv *inventory) runs(configMap aclObject) bool {
+	return slices.ContainsFunc(inv.grants, func(pod aclObject) bool {
+		return pod.own && slices.Contains(pod.Conditions.ConfigMaps, configMap.Object.Name) &&
+			(pod.Object.Namespace == configMap.Object.Namespace || pod.Object.Namespace == "" || configMap.Object.Namespace == "")
+	})
+}
+
+// yieldTo makes the ACLs uncertain that a cluster's User Operator deletes because no KafkaUser has them.
+func (g *aclObject) yieldTo(kafka *brokerConfig) {
+	if kafka.UserOperator == nil || kafka.Undecided != nil || g.Principal != "" {
+		return
+	}
+	var spared, deleted []access.Binding
+	for _, b := range g.ACLs {
+		if kafka.UserOperator.Spares(b.Principal) {
+			spared = append(spared, b)
+		} else {
+			deleted = append(deleted, b)
+		}
+	}
+	if len(deleted) > 0 {
+		why := fmt.Errorf("the User Operator of %s deletes the ACLs of %s, unless a KafkaUser has them or %s matches", kafka.Brokers, deleted[0].Principal, strimzi.IgnoredUsersVariable)
+		g.ACLs, g.Conditions.Uncertain = spared, append(g.Conditions.Uncertain, aclsource.Uncertain{ACLs: deleted, Why: why})
+	}
+}
+
+// mergeVersions keeps one version of each object, because only one can be applied. The ACLs in which
+// the versions differ become uncertain.
+func mergeVersions(members []aclObject) (merged []aclObject) {
+	first := map[string]int{}
+	for _, member := range members {
+		key := member.key(member.Object.Namespace)
+		i, seen := first[key]
+		if !seen || key == "" || member.is(surroundings.ConfigMapKind) {
+			first[key], merged = len(merged), append(merged, member)
+			continue
+		}
+		kept := &merged[i]
+		why := fmt.Errorf("%s is another version of it, and only one can be applied; pass the files of one environment", member.place(member.root))
+		differing := slices.Concat(without(kept.ACLs, member.ACLs), without(member.ACLs, kept.ACLs))
+		kept.ACLs = without(kept.ACLs, differing)
+		if len(differing) > 0 {
+			kept.Conditions.Uncertain = append(kept.Conditions.Uncertain, aclsource.Uncertain{ACLs: differing, Why: why})
+		}
+		ours, theirs := &kept.Conditions, &member.Conditions
+		ours.Uncertain, ours.Doubts = append(ours.Uncertain, theirs.Uncertain...), append(ours.Doubts, theirs.Doubts...)
+		if !slices.Equal(ours.Removals, theirs.Removals) || !slices.Equal(ours.Roles, theirs.Roles) {
+			ours.Removals, ours.Roles = append(ours.Removals, theirs.Removals...), append(ours.Roles, theirs.Roles...)
+			kept.suspend(why)
+		}
+	}
+	return merged
+}
+
+// without returns the ACLs that are not among others.
+func without(acls, others []access.Binding) []access.Binding {
+	excluded := make(map[access.Binding]bool, len(others))
+	for _, b := range others {
+		excluded[b] = true
+	}
+	return slices.DeleteFunc(slices.Clone(acls), func(b access.Binding) bool { return excluded[b] })
+}
+
+// withRoles replaces Jikkou's roles with their ACLs in each principal that names them.
+func withRoles(members []aclObject) (rest []aclObject, err error) {
+	roles := map[string]aclObject{}
+	for _, member := range members {
+		if member.Conditions.Role != "" {
+			roles[member.Conditions.Role] = member
+		} else {
+			rest = append(rest, member)
+		}
+	}
+	for _, member := range rest {
+		conditions := &member.Conditions
+		held := func(acls []access.Binding) []access.Binding {
+			acls = slices.Clone(acls)
+			for i := range acls {
+				acls[i].Principal = conditions.Member
+			}
+			return acls
+		}
+		for _, name := range conditions.Roles {
+			role, found := roles[name]
+			if !found {
+				return rest, fmt.Errorf("%s: its KafkaPrincipalRole %s is not in the input", member.where(), name)
+			}
+			acls := held(role.ACLs)
+			for _, b := range acls {
+				if err := cmp.Or(b.Validate(), aclsource.Unresolved(b)); err != nil {
+					return rest, fmt.Errorf("%s: %w", member.where(), err)
+				}
+			}
+			if len(conditions.Uncertain) > 0 {
+				conditions.Suspend(&acls, conditions.Uncertain[0].Why)
+			}
+			for _, group := range role.Conditions.Uncertain {
+				conditions.Uncertain = append(conditions.Uncertain, aclsource.Uncertain{ACLs: held(group.ACLs), Why: fmt.Errorf("its role %s: %w", name, group.Why)})
+			}
+			member.ACLs = append(member.ACLs, acls...)
+		}
+	}
+	return rest, nil
+}
+
+// members returns the objects that belong to the chosen cluster, which is zero if no object names one.
+func (r *aclOptions) members(all *aclSet, chosen pods.ClusterName) (members []aclObject, err error) {
+	wanted := aclsource.Target{Namespace: chosen.Namespace}
+	if slices.ContainsFunc(all.inventory.grants, func(g aclObject) bool { return g.is(surroundings.StrimziUser) && g.Cluster == chosen }) ||
+		slices.ContainsFunc(all.inventory.brokers, func(one *brokerConfig) bool { return one.is(surroundings.StrimziKafka) && one.Cluster == chosen }) {
+		wanted.Strimzi = chosen.Name
+	}
+	wanted = wanted.Join(r.flagTarget(all.inventory))
+	var joined aclsource.Target
+	for _, grant := range all.inventory.grants {
+		target := grant.Conditions.Target
+		switch {
+		case !grant.own || grant.Cluster.Name != "" && !r.matchesCluster(grant.Cluster):
+			continue
+		case target.Conflicts(wanted):
+			if r.cluster == "" {
+				all.doubts = append(all.doubts, fmt.Errorf("%s: its ACLs are left out, because it connects to another cluster than %s; confirm that with --cluster", grant.where(), chosen))
+			}
+			continue
+		case target.Conflicts(joined):
+			return nil, fmt.Errorf("the objects belong to several Kafka clusters (%s, %s); select one with --cluster", joined, target)
+		}
+		joined, members = joined.Join(target), append(members, grant)
+	}
+	all.cluster = cmp.Or(chosen.Name, joined.String())
+	return members, nil
+}
+
+// flagTarget returns what --cluster selects among the objects that name no cluster resource. It is
+// zero if none of them fits.
+func (r *aclOptions) flagTarget(inv *inventory) aclsource.Target {
+	namespace, name, qualified := strings.Cut(r.cluster, "/")
+	if !qualified {
+		namespace, name = "", r.cluster
+	}
+	var found aclsource.Target
+	for _, grant := range inv.grants {
+		switch target := grant.Conditions.Target; {
+		case name == "" || !grant.own:
+		case target.Provider == name:
+			found.Provider = name
+		case target.Strimzi == name && (!qualified || target.Namespace == namespace):
+			found = found.Join(aclsource.Target{Namespace: namespace, Strimzi: name})
+		case qualified && target.Namespace == namespace && target.Strimzi == "":
+			found.Namespace = namespace
+		}
+	}
+	return found
+}

@@ -1,0 +1,109 @@
+package rights
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/aclsource"
+)
+
+// readFiles adds the ACLs of the listings among the named files to all, and returns the manifests.
+func (r *aclOptions) readFiles(ctx context.Context, names []string, all *aclSet) (manifests []*app.Input, problems []error) {
+	files := map[string]*document.File{}
+	all.inventory.tree.Files = files
+	for _, in := range r.Inputs(names) {
+		file, err := r.Read(ctx, in)
+		if err != nil {
+			problems = append(problems, err)
+			continue
+		}
+		r.Doubt(file, false)
+		files[filepath.Clean(in.Name)] = file
+		text := string(file.Data)
+		switch isManifest := strings.Contains(text, "apiVersion"); {
+		case aclsource.IsKustomization(in.Name):
+		case access.IsList(text), !isManifest && !in.Found:
+			listed, err := access.ReadList(in.Name, text)
+			problems = append(problems, err)
+			all.addListing(in.Name, listed)
+		case isManifest:
+			// Treat the file as named explicitly, so that a parse error is never skipped.
+			manifests = append(manifests, &app.Input{Name: in.Name, Kept: file})
+		default:
+			all.noteSkipped(in.Name, text)
+		}
+	}
+	for _, name := range r.FilesBelow(names, mayDefineACLs) {
+		if files[filepath.Clean(name)] == nil {
+			problems = append(problems, r.readBeside(ctx, name, all))
+		}
+	}
+	return manifests, problems
+}
+
+// mayDefineACLs selects the files other than manifests that are looked at in a directory.
+func mayDefineACLs(name string) bool {
+	return aclsource.IsKustomization(name) || strings.Contains(strings.ToLower(name), "acl") && filepath.Ext(name) == "" ||
+		slices.Contains([]string{".txt", ".csv", ".tsv", ".acl", ".acls", ".list", ".sh", ".tf"}, filepath.Ext(name))
+}
+
+// readBeside looks at such a file. A listing in it may be an old copy, so it counts only if it is named.
+func (r *aclOptions) readBeside(ctx context.Context, name string, all *aclSet) error {
+	file, err := r.Read(ctx, &app.Input{Name: name})
+	if err != nil {
+		return fmt.Errorf("%w; skip it with --exclude", err)
+	}
+	switch text := string(file.Data); {
+	case aclsource.IsKustomization(name):
+		all.inventory.tree.Files[filepath.Clean(name)] = file
+	case access.IsList(text):
+		listed, err := access.ReadList(name, text)
+		if err != nil {
+			return errors.Join(err, fmt.Errorf("%s: skip it with --exclude if it does not list ACLs that are in force", name))
+		}
+		why := fmt.Errorf("%s: this ACL listing was found in a directory; name it too if its ACLs are in force, or skip it with --exclude", name)
+		all.uncertain = append(all.uncertain, aclsource.Uncertain{ACLs: listed, Why: why})
+	default:
+		all.noteSkipped(name, text)
+	}
+	return nil
+}
+
+// foreignACLs matches the ACLs of Terraform, JulieOps, kafka-gitops and Helm values.
+var foreignACLs = regexp.MustCompile(`(?m)^\s*resource\s+"\w*kafka\w*_acl"|^[\s-]*principal:\s*["']?User:|^\s*acls:\s*\n\s*-`)
+
+// noteSkipped records a doubt if a file that is not read appears to define ACLs.
+func (g *aclSet) noteSkipped(name, text string) {
+	if aclsource.MayChangeACLs(text) || foreignACLs.MatchString(text) {
+		g.doubts = append(g.doubts, fmt.Errorf("%s: this file appears to define ACLs in a form that Sluice does not read; skip it with --exclude if they are not in force", name))
+	}
+	g.inventory.noteSettings(text)
+}
+
+// addListing adds the ACLs of a listing, and notes the principals that stand for others.
+func (g *aclSet) addListing(name string, listed []access.Binding) {
+	g.bindings = append(g.bindings, listed...)
+	for _, deny := range []bool{true, false} {
+		i := slices.IndexFunc(listed, func(b access.Binding) bool {
+			kind, _, _ := strings.Cut(b.Principal, ":")
+			return b.Deny == deny && slices.Contains([]string{"RedpandaRole", "Group", "UserV2"}, kind)
+		})
+		if i < 0 {
+			continue
+		}
+		err := fmt.Errorf("%s: the ACLs of %s may also apply to its members, which the listing does not show", name, listed[i].Principal)
+		if deny {
+			g.doubts = append(g.doubts, err)
+		} else {
+			g.warnings = append(g.warnings, err)
+		}
+	}
+}
