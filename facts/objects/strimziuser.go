@@ -30,9 +30,18 @@ func strimziCluster(ctx context.Context, in facts.Home, state surroundings.Surro
 		settings := kafka.Root.At("spec", "entityOperator", operator)
 		return settings == nil || settings.Get("watchedNamespace").Text() == in.Name.Namespace
 	})
-	if kafka, known := state.Object(ctx, surroundings.StrimziKafka, in.Name.Namespace, cluster.name); known == surroundings.Found {
+	for _, namespace := range append([]string{in.Name.Namespace}, state.NamespacesWith(surroundings.StrimziKafka, cluster.name)...) {
+		kafka, known := state.Object(ctx, surroundings.StrimziKafka, namespace, cluster.name)
+		watched := cmp.Or(kafka.Root.At("spec", "entityOperator", operator, "watchedNamespace").Text(), namespace)
+		if known != surroundings.Found || namespace != in.Name.Namespace && watched != in.Name.Namespace {
+			continue
+		}
 		cluster.setAuthorizes(kafka.Root.At("spec", "kafka", "authorization") != nil)
 		cluster.version = kafka.Root.At("spec", "kafka", "version").Text()
+		for _, entry := range kafka.Root.At("spec", "kafka", "authorization", "superUsers").Items() {
+			cluster.superUsers = append(cluster.superUsers, entry.Text())
+		}
+		break
 	}
 	return cluster
 }
@@ -56,7 +65,7 @@ func strimziACLs(in facts.Home) (all []*acl) {
 			atName: facts.Nearest(entry, "resource", "name"), atPattern: facts.Nearest(entry, "resource", "patternType"), atHost: facts.Nearest(entry, "host"),
 		}
 		if template.resource = resourceNamed(resource.Get("type").Text()); template.resource == "cluster" {
-			template.name, template.atName = "kafka-cluster", template.atResource
+			template.name, template.pattern, template.atName = "kafka-cluster", "literal", template.atResource
 		}
 		written := entry.Get("operations").Items()
 		if single := entry.Get("operation"); single != nil {

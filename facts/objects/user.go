@@ -31,6 +31,9 @@ var userTable = []facts.Row{
 	facts.Text("cluster_authorizes", facts.Answers,
 		"whether that cluster has an authorizer",
 		(*user).clusterAuthorizes, (*user).authorizationPlace),
+	facts.Text("super_user_without_cn", nil,
+		"the name of a Strimzi user with TLS authentication if its cluster's superUsers list that name, but not CN=NAME; empty otherwise",
+		(*user).superUserWithoutCN, (*user).authenticationPlace),
 	facts.Boolean("reads_without_group",
 		"whether the user can read a topic but has no ACL on any group; Koperator grants its users access to all groups",
 		(*user).readsWithoutGroup, (*user).readPlace),
@@ -71,6 +74,7 @@ type userCluster struct {
 	foundIn    string
 	authorizes mesh.Answer
 	version    string
+	superUsers []string
 }
 
 func (c *userCluster) setAuthorizes(enabled bool) {
@@ -110,6 +114,18 @@ func (u *user) namespacePlace() facts.Place     { return u.cluster.in }
 func (u *user) hasACLs() any                    { return len(u.acls) > 0 }
 func (u *user) authorizationPlace() facts.Place { return u.grants }
 func (u *user) clusterAuthorizes() any          { return string(u.cluster.authorizes) }
+
+func (u *user) authenticationPlace() facts.Place {
+	return facts.Nearest(u.Root, "spec", "authentication", "type")
+}
+
+func (u *user) superUserWithoutCN() any {
+	name, listed := u.Name.Name, u.cluster.superUsers
+	if u.kind != facts.StrimziUser || strimziPrincipal(u.Home) != "User:CN="+name || !slices.Contains(listed, name) || slices.Contains(listed, "CN="+name) {
+		return ""
+	}
+	return name
+}
 
 // allowed returns the operations that the user's ACLs allow on at least one resource that matches.
 func (u *user) allowed(resource access.Resource, name string) access.Operations {

@@ -366,6 +366,7 @@ strimzi_user := {
 	"cluster_namespace": "",
 	"has_acls": true,
 	"cluster_authorizes": "yes",
+	"super_user_without_cn": "",
 	"reads_without_group": false,
 	"transaction_without_write": "",
 	"writes_without_idempotence": false,

@@ -67,6 +67,7 @@ var aclEdits = []edit{
 	{rule: "acl/resource-of-no-cluster", deployment: "strimzi",
 		old: "  labels:\n    strimzi.io/cluster: events\nspec:\n  partitions", new: "spec:\n  partitions", at: "metadata:\n  name: checkout.results"},
 	{rule: "acl/super-user-with-type", deployment: "strimzi", old: "- CN=administrator", new: "- User:CN=administrator"},
+	{rule: "acl/super-user-without-cn", deployment: "strimzi", old: "- CN=administrator", new: "- administrator", at: "tls-external"},
 	{rule: "acl/transaction-without-write", deployment: "strimzi", old: "          - Write\n", new: "", at: "          - Describe"},
 	{rule: "acl/unknowable-account", deployment: "kraft", old: "User:checkout", new: "User:spiffe://cluster.local/ns/shop/sa/checkout"},
 	{rule: "acl/user-of-two-namespaces", deployment: "koperator-user", old: "  name: archive\n", new: "  name: team-checkout\n"},

@@ -132,3 +132,8 @@ metadata:
 spec:
   partitions: 12
   replicas: 3
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaUser
+metadata: {name: administrator, namespace: streams, labels: {"strimzi.io/cluster": events}}
+spec: {authentication: {"type": "tls-external"}}
