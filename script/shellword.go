@@ -110,6 +110,11 @@ func (s *script) part(part syntax.WordPart, quoted bool) (value string, known bo
 		if value, ok := s.localPart(part); ok {
 			return value, !strings.Contains(value, HiddenMark)
 		}
+		if s.traced() {
+			if value, ok := s.tracedPart(part); ok {
+				return value, true
+			}
+		}
 		switch {
 		case isTransformed(part):
 			return "", false

@@ -1,7 +1,6 @@
 package script
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,6 +24,8 @@ type Trace struct {
 	Scripts []*ConfigText
 	// Skipped lists the script files that are run or sourced but could not be read.
 	Skipped []string
+	// Written lists the files that the scripts write.
+	Written []string
 	// Dynamic is true if text that is computed at run time is run as a command, as with eval.
 	Dynamic bool
 	// Incomplete is true if a script could not be parsed or exceeds a limit.
@@ -41,6 +42,9 @@ func TraceCommand(disk *Disk, container *document.Node) *Trace {
 	r := &Reader{images: disk.Images, Container: container, Environment: t.Environment, Outside: disk, trace: t}
 	r.follow(commandLine(container, nil, r.Environment), callContext{environment: r.Environment})
 	t.Incomplete = t.Incomplete || r.Unreadable
+	for _, write := range r.Wrote {
+		t.Written = append(t.Written, write.File)
+	}
 	return t
 }
 
@@ -152,8 +156,10 @@ func (s *script) repeat(body []*syntax.Stmt) {
 func (s *script) unroll(clause *syntax.ForClause) {
 	loop, ok := clause.Loop.(*syntax.WordIter)
 	if !ok {
-		s.forgetAssigned(clause.Loop)
-		s.repeat(clause.Do)
+		if counter, counts := clause.Loop.(*syntax.CStyleLoop); !counts || !s.count(counter, clause.Do) {
+			s.forgetAssigned(clause.Loop)
+			s.repeat(clause.Do)
+		}
 		return
 	}
 	items := s.words(loop.Items)
@@ -171,6 +177,52 @@ func (s *script) unroll(clause *syntax.ForClause) {
 	}
 	if s.branches > 0 {
 		s.bind(loop.Name.Value, Word{})
+	}
+}
+
+// count unrolls "for ((i = FIRST; i < END; i++))". It returns false if the rest of the loop is unknown.
+func (s *script) count(loop *syntax.CStyleLoop, body []*syntax.Stmt) bool {
+	start, _ := loop.Init.(*syntax.BinaryArithm)
+	test, _ := loop.Cond.(*syntax.BinaryArithm)
+	if start == nil || test == nil || start.Op != syntax.Assgn || test.Op != syntax.Lss && test.Op != syntax.Leq {
+		return false
+	}
+	name := nameOf(start.X)
+	next, known := s.arithmetic(start.Y)
+	for known && name != "" && increments(loop.Post, name) && s.reader.trace.statements <= maxTracedStatements {
+		s.reader.trace.statements++
+		s.bind(name, Word{Text: strconv.FormatInt(next, 10), Known: true})
+		left, leftKnown := s.arithmetic(test.X)
+		right, rightKnown := s.arithmetic(test.Y)
+		if !leftKnown || !rightKnown {
+			return false
+		}
+		if left > right || left == right && test.Op == syntax.Lss {
+			s.bind(name, Word{})
+			return true
+		}
+		s.statements(body)
+		next, known = s.arithmetic(start.X)
+		next++
+	}
+	return false
+}
+
+func nameOf(expression syntax.ArithmExpr) string {
+	if word, ok := expression.(*syntax.Word); ok {
+		return word.Lit()
+	}
+	return ""
+}
+
+func increments(step syntax.ArithmExpr, name string) bool {
+	switch step := step.(type) {
+	case *syntax.UnaryArithm:
+		return step.Op == syntax.Inc && nameOf(step.X) == name
+	case *syntax.BinaryArithm:
+		return step.Op == syntax.AddAssgn && nameOf(step.X) == name && nameOf(step.Y) == "1"
+	default:
+		return false
 	}
 }
 
@@ -256,84 +308,6 @@ func (s *script) shift(running *frame, words []Word) bool {
 	}
 	running.arguments, running.words = running.arguments[count:], running.words[count:]
 	return true
-}
-
-// assignArray records NAME=(WORD...), and forgets an array after any other assignment to it.
-func (s *script) assignArray(assign *syntax.Assign) {
-	name := assign.Name.Value
-	before, known := s.arrays[name]
-	delete(s.arrays, name)
-	if assign.Array == nil || s.branches > 0 || len(s.frames) > 0 || assign.Append && !known {
-		return
-	}
-	var words []Word
-	if assign.Append {
-		words = slices.Clone(before)
-	}
-	for _, element := range assign.Array.Elems {
-		if element.Index != nil || element.Value == nil {
-			return
-		}
-		words = append(words, s.words([]*syntax.Word{element.Value})...)
-	}
-	if s.arrays == nil {
-		s.arrays = map[string][]Word{}
-	}
-	s.arrays[name] = words
-}
-
-// expandList returns the words of "$@" or "${NAME[@]}". ok is false for any other word.
-func (s *script) expandList(w *syntax.Word) (words []Word, ok bool) {
-	part, quoted := w.Parts[0], false
-	if inner, isQuoted := part.(*syntax.DblQuoted); isQuoted && len(inner.Parts) == 1 {
-		part, quoted = inner.Parts[0], true
-	}
-	parameter, ok := part.(*syntax.ParamExp)
-	if !ok || len(w.Parts) != 1 || parameter.Param == nil || parameter.Exp != nil || parameter.Slice != nil || parameter.Repl != nil || parameter.Excl || parameter.Length {
-		return nil, false
-	}
-	switch index, _ := parameter.Index.(*syntax.Word); {
-	case index != nil && index.Lit() == "@" && s.frameOf(parameter.Param.Value) == nil:
-		words, ok = s.arrays[parameter.Param.Value]
-	case parameter.Param.Value != "@":
-		return nil, false
-	case len(s.frames) > 0:
-		words = s.frames[len(s.frames)-1].words
-	default:
-		words, ok = s.source.arguments, s.source.arguments != nil && !s.shifted
-	}
-	for _, word := range words {
-		s.grown += len(word.Text) + 1
-		ok = ok && s.grown <= maxExpanded && (quoted || !strings.ContainsAny(word.Text, " \t\n") && word.Text != "*")
-	}
-	if !ok {
-		return []Word{s.word(w)}, true
-	}
-	return words, true
-}
-
-// tracedWords evaluates one argument. A word that the shell would expand further is unknown.
-func (s *script) tracedWords(w *syntax.Word) (words []Word) {
-	if list, ok := s.expandList(w); ok {
-		return list
-	}
-	word := s.word(w)
-	if _, alone := w.Parts[0].(*syntax.ParamExp); !alone || len(w.Parts) > 1 || !word.Known {
-		word.Known = word.Known && isExact(w, word.Text)
-		return []Word{word}
-	}
-	for field := range strings.FieldsSeq(word.Text) {
-		words = append(words, Word{Text: field, Known: field != "*", Place: word.Place})
-	}
-	return words
-}
-
-// expandsFurther matches an unquoted literal that the shell replaces with file names or several words.
-var expandsFurther = regexp.MustCompile(`^\*$|\{.*(,|\.\.).*\}`)
-
-// isExact reports whether the program receives the evaluated text of a word as one argument.
-func isExact(w *syntax.Word, text string) bool {
-	return !expandsFurther.MatchString(w.Lit()) && (len(w.Parts) == 1 || !maySplit(w) || !strings.ContainsAny(text, " \t\n"))
 }
 
 // endsInTest reports whether the status of a pipeline or list is that of a condition.

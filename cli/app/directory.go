@@ -38,7 +38,7 @@ func (a *App) Inputs(arguments []string) []*Input {
 			continue
 		}
 		before := len(all)
-		a.walk(argument, argument, isManifest, add)
+		a.walk(argument, argument, add, func(string, fs.DirEntry) {})
 		if len(all) == before {
 			add(&Input{Name: argument, Failed: a.emptyDirectoryError(argument)})
 		}
@@ -46,16 +46,19 @@ func (a *App) Inputs(arguments []string) []*Input {
 	return all
 }
 
-// FilesBelow returns the regular files with a wanted name in the directories among arguments.
-func (a *App) FilesBelow(arguments []string, wanted func(name string) bool) (files []string) {
+// FilesBelow returns the regular files with a wanted name in the directories among arguments, and
+// the symbolic links to directories, which are not followed.
+func (a *App) FilesBelow(arguments []string, wanted func(name string) bool) (files, links []string) {
 	for _, argument := range arguments {
-		a.walk(argument, argument, wanted, func(in *Input) {
-			if in.Failed == nil && !in.ReadsOnce() {
-				files = append(files, in.Name)
+		a.walk(argument, argument, func(*Input) {}, func(path string, entry fs.DirEntry) {
+			if linksToDirectory(path, entry) {
+				links = append(links, path)
+			} else if wanted(entry.Name()) && !(&Input{Name: path}).ReadsOnce() {
+				files = append(files, path)
 			}
 		})
 	}
-	return files
+	return files, links
 }
 
 // emptyDirectoryError returns the error for a directory without manifests.
@@ -67,10 +70,10 @@ func (a *App) emptyDirectoryError(directory string) error {
 	return fmt.Errorf("%s: no .yaml, .yml or .json files found in this directory%s", directory, left)
 }
 
-// walk calls found for each wanted file under directory, which is top or a descendant of it. It skips
-// hidden and excluded entries. It follows symbolic links to files but not to directories, which
-// could form a cycle or leave the tree.
-func (a *App) walk(top, directory string, wanted func(name string) bool, found func(*Input)) {
+// walk calls found for each manifest under directory, which is top or a descendant of it, and other
+// for the remaining files. It skips hidden and excluded entries. It follows symbolic links to files
+// but not to directories, which could form a cycle or leave the tree.
+func (a *App) walk(top, directory string, found func(*Input), other func(path string, entry fs.DirEntry)) {
 	entries, err := os.ReadDir(directory)
 	if err != nil {
 		found(&Input{Name: directory, Failed: Readable(directory, err)})
@@ -80,9 +83,11 @@ func (a *App) walk(top, directory string, wanted func(name string) bool, found f
 		switch {
 		case strings.HasPrefix(entry.Name(), "."), a.excluded.match(top, path):
 		case entry.IsDir():
-			a.walk(top, path, wanted, found)
-		case wanted(entry.Name()) && !linksToDirectory(path, entry):
+			a.walk(top, path, found, other)
+		case isManifest(entry.Name()) && !linksToDirectory(path, entry):
 			found(&Input{Name: path, Found: true, regular: entry.Type().IsRegular()})
+		default:
+			other(path, entry)
 		}
 	}
 }

@@ -41,7 +41,7 @@ func (r *aclOptions) compare(before, after *aclSet, asJSON bool) error {
 	if before.open() != after.open() && before.configured && after.configured {
 		return r.reportSwitch(before, after, asJSON)
 	}
-	if before.undecided != nil || after.undecided != nil {
+	if (before.undecided != nil || after.undecided != nil) && !r.aclsOnly {
 		return fmt.Errorf("%w, or pass --acls-only", cmp.Or(after.undecided, before.undecided))
 	}
 	unknown := r.incomparable(before, after)
@@ -142,7 +142,7 @@ func (r *aclOptions) incomparable(before, after *aclSet) (reasons []error) {
 	}
 	const skip = "; pass --acls-only to compare the ACLs alone"
 	if before.described || after.described {
-		reasons = slices.Concat(reasons, before.unseen, after.unseen)
+		reasons = slices.CompactFunc(slices.Concat(reasons, before.unseen, after.unseen), func(a, b error) bool { return a.Error() == b.Error() })
 	}
 	if before.described && !after.configured || after.described && !before.configured {
 		reasons = append(reasons, errors.New("only one side has the brokers' config, so the authorizer and super.users cannot be compared"+skip))

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -34,14 +33,22 @@ func (r *aclOptions) readFiles(ctx context.Context, names []string, all *aclSet)
 			listed, err := access.ReadList(in.Name, text)
 			problems = append(problems, err)
 			all.addListing(in.Name, listed)
+			continue
 		case isManifest:
 			// Treat the file as named explicitly, so that a parse error is never skipped.
 			manifests = append(manifests, &app.Input{Name: in.Name, Kept: file})
 		default:
 			all.noteSkipped(in.Name, text)
 		}
+		all.declared = true
 	}
-	for _, name := range r.FilesBelow(names, mayDefineACLs) {
+	others, links := r.FilesBelow(names, mayDefineACLs)
+	for _, link := range links {
+		if !slices.ContainsFunc(names, func(name string) bool { return filepath.Clean(name) == link }) {
+			all.doubts = append(all.doubts, fmt.Errorf("%s: a link to a directory is not followed; name it too, or skip it with --exclude", link))
+		}
+	}
+	for _, name := range others {
 		if files[filepath.Clean(name)] == nil {
 			problems = append(problems, r.readBeside(ctx, name, all))
 		}
@@ -52,7 +59,7 @@ func (r *aclOptions) readFiles(ctx context.Context, names []string, all *aclSet)
 // mayDefineACLs selects the files other than manifests that are looked at in a directory.
 func mayDefineACLs(name string) bool {
 	return aclsource.IsKustomization(name) || strings.Contains(strings.ToLower(name), "acl") && filepath.Ext(name) == "" ||
-		slices.Contains([]string{".txt", ".csv", ".tsv", ".acl", ".acls", ".list", ".sh", ".tf"}, filepath.Ext(name))
+		slices.Contains([]string{".txt", ".csv", ".tsv", ".acl", ".acls", ".list", ".sh", ".tf", ".tpl", ".tmpl", ".gotmpl", ".template", ".j2"}, filepath.Ext(name))
 }
 
 // readBeside looks at such a file. A listing in it may be an old copy, so it counts only if it is named.
@@ -77,12 +84,9 @@ func (r *aclOptions) readBeside(ctx context.Context, name string, all *aclSet) e
 	return nil
 }
 
-// foreignACLs matches the ACLs of Terraform, JulieOps, kafka-gitops and Helm values.
-var foreignACLs = regexp.MustCompile(`(?m)^\s*resource\s+"\w*kafka\w*_acl"|^[\s-]*principal:\s*["']?User:|^\s*acls:\s*\n\s*-`)
-
 // noteSkipped records a doubt if a file that is not read appears to define ACLs.
 func (g *aclSet) noteSkipped(name, text string) {
-	if aclsource.MayChangeACLs(text) || foreignACLs.MatchString(text) {
+	if aclsource.MayDefineACLs(text) {
 		g.doubts = append(g.doubts, fmt.Errorf("%s: this file appears to define ACLs in a form that Sluice does not read; skip it with --exclude if they are not in force", name))
 	}
 	g.inventory.noteSettings(text)

@@ -112,7 +112,6 @@ func (r *aclOptions) read(ctx context.Context, names []string, fromBrokers bool)
 	}
 	all := &aclSet{inventory: &inventory{}}
 	manifests, problems := r.readFiles(ctx, names, all)
-	all.declared = len(manifests) > 0
 	if len(manifests)+len(r.ContextFiles) > 0 {
 		unread, err := all.inventory.read(ctx, r.App, manifests)
 		if err != nil {

@@ -169,7 +169,7 @@ func (r *aclOptions) configure(all *aclSet, authorization *brokerConfig, describ
 	all.config.AllowIfNone = all.config.AllowIfNone || authorization.AllowIfNone
 	if len(authorization.Unseen) > 0 && (!described || authorization.isResource()) && r.superUsers == "" && !r.openToAll {
 		unseen := fmt.Errorf("cannot determine %s of %s, which may allow more; pass the values with --super-users and --allow-if-none",
-			strings.Join(authorization.Unseen, " and "), authorization.Brokers)
+			strings.Join(authorization.Unseen, ", "), authorization.Brokers)
 		all.warnings, all.unseen = append(all.warnings, unseen), append(all.unseen, unseen)
 	}
 	if authorization.is(surroundings.StrimziKafka) && authorization.UserOperator == nil && authorization.Undecided == nil && !all.inventory.standaloneOperator &&

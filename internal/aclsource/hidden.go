@@ -37,6 +37,16 @@ func MayChangeACLs(text string) bool {
 	return strings.Contains(text, toolName) && changeOption.MatchString(text) || otherTools.MatchString(text) && kafkaTool.MatchString(text)
 }
 
+// foreignACLs matches the ACLs of Terraform, JulieOps, kafka-gitops, Helm values and embedded manifests.
+var foreignACLs = regexp.MustCompile(`(?m)^\s*resource\s+"\w*kafka\w*_acl"|^[\s-]*principal:\s*["']?User:|^\s*(acls|topicGrants):\s*(\n\s*(-|\{[{%])|\[\s*\{)|^KafkaPrincipal,`)
+
+// MayDefineACLs reports whether a text that is not read has ACLs, or commands that change them.
+func MayDefineACLs(text string) bool {
+	return MayChangeACLs(text) || aboutKafka.MatchString(text) && foreignACLs.MatchString(text)
+}
+
+var aboutKafka = regexp.MustCompile(`(?i)kafka|topic`)
+
 // kafkaTool keeps the ACL commands of Redis, Consul and cloud providers apart.
 var kafkaTool = regexp.MustCompile(`(?i)kafka|\brpk\b|jikkou|julie-ops`)
 
@@ -50,7 +60,7 @@ func (p *podReader) account(container *document.Node, trace *script.Trace) {
 	for _, text := range trace.Scripts {
 		p.ConfigMaps = append(p.ConfigMaps, text.ConfigMap)
 	}
-	opaque := trace.Dynamic || len(trace.Skipped) > 0
+	opaque := trace.Dynamic || p.runsOwnScript(container, trace)
 	switch whole := strings.Join(texts, "\n"); {
 	case trace.Incomplete && (mentions > 0 || MayChangeACLs(whole)):
 		p.failAt(script.At(container), errors.New("a script of this container mentions ACL commands, but is too long or cannot be parsed"))
@@ -100,6 +110,14 @@ func directCalls(trace *script.Trace) int {
 		}
 	}
 	return len(places)
+}
+
+// runsOwnScript reports whether a container runs a script that was not read and is not part of its image.
+func (p *podReader) runsOwnScript(container *document.Node, trace *script.Trace) bool {
+	return slices.ContainsFunc(trace.Skipped, func(file string) bool {
+		_, mounted := p.disk.Locate(container, file)
+		return mounted || !path.IsAbs(file) || strings.ContainsAny(file, "$`") || slices.Contains(trace.Written, path.Clean(file))
+	})
 }
 
 // findIndirectCalls rejects other tools, and kafka-acls as the argument of a program such as xargs or kubectl.

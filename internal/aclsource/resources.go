@@ -103,8 +103,8 @@ func RequireList(node *document.Node) error {
 // readConfigMap returns a source with only a doubt, which stands unless a pod accounts for the ConfigMap.
 func readConfigMap(in facts.Home) *Source {
 	for _, entry := range in.Root.Get("data").Entries() {
-		if text := entry.Text(); MayChangeACLs(text) || strings.Contains(text, "kind: KafkaPrincipalAuthorization") {
-			doubt := fmt.Errorf("%s appears to change ACLs, but no pod in the input is seen to run it; add the Job", entry.Key)
+		if MayDefineACLs(entry.Text()) {
+			doubt := fmt.Errorf("%s appears to define ACLs, but no pod in the input is seen to run it as a script", entry.Key)
 			return &Source{At: entry, Conditions: Conditions{Doubts: []error{doubt}}}
 		}
 	}
@@ -126,6 +126,21 @@ func definesACLs(object *document.Node) bool {
 	return spec != nil && (aclKind.MatchString(kind.Name) || spec.Get("acls") != nil || spec.At("authorization", "acls") != nil || spec.Get("topicGrants") != nil)
 }
 
+// holdsACLs reports whether a node within any object declares ACLs, runs kafka-acls or patches a KafkaUser.
+func holdsACLs(node *document.Node) bool {
+	switch node.Key {
+	case "acls", "topicGrants":
+		return len(node.Children) > 0 && aboutKafka.MatchString(flatten(node))
+	case "command":
+		if slices.ContainsFunc(node.Items(), func(word *document.Node) bool { return isTool(word.Text()) }) {
+			return true
+		}
+	case "target":
+		return node.Get("kind").Text() == surroundings.StrimziUser.Name
+	}
+	return definesACLs(node) || MayDefineACLs(node.Text())
+}
+
 // readOther rejects an object that defines ACLs in a way that is not read: the resource of another
 // tool, or a template, workflow or Helm release with such resources or with commands in it.
 func readOther(root *document.Node) *Source {
@@ -135,7 +150,7 @@ func readOther(root *document.Node) *Source {
 	}
 	var find func(node *document.Node) *document.Node
 	find = func(node *document.Node) *document.Node {
-		if definesACLs(node) || MayChangeACLs(node.Text()) || node.Key == "command" && slices.ContainsFunc(node.Items(), func(word *document.Node) bool { return isTool(word.Text()) }) {
+		if holdsACLs(node) {
 			return node
 		}
 		for _, child := range node.Children {

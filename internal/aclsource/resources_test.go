@@ -28,6 +28,10 @@ func TestResourcesOfOtherTools(t *testing.T) {
 		"{apiVersion: v1, kind: ConfigMap, data: {run: 'kafka-acls.sh --add --topic a'}}":                                                                          "doubt: no pod in the input",
 		"{apiVersion: v1, kind: ConfigMap, data: {run: '# kafka-acls.sh --add --topic a'}}":                                                                        "nothing",
 		"{apiVersion: v1, kind: ConfigMap, data: {run: 'consul acl create'}}":                                                                                      "nothing",
+		"{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, spec: {values: {users: [{acls: [{topic: a}]}]}}}":                                              "error: cannot read",
+		"{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, spec: {patches: [{target: {kind: KafkaUser}}]}}":                                        "error: cannot read",
+		`{apiVersion: argoproj.io/v1alpha1, kind: Application, spec: {source: {helm: {values: "acls:\n- topic: a"}}}}`:                                             "error: cannot read",
+		"{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, spec: {values: {acls: [{src: admins, action: accept}]}}}":                                      "nothing",
 		"{apiVersion: ec2.aws.upbound.io/v1beta1, kind: NetworkACL, spec: {}}":                                                                                     "nothing",
 	} {
 		t.Run(want, func(t *testing.T) { expect(t, summary(read(t, manifest, "")), want) })

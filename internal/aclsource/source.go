@@ -73,7 +73,7 @@ func Read(ctx context.Context, in facts.Home, state surroundings.Surroundings) *
 	switch kind := surroundings.KindOf(in.Root); {
 	case slices.Contains(CrossplaneKinds, kind):
 		return readCrossplane(in.Root)
-	case kind.Group == jikkouGroup && strings.HasPrefix(kind.Name, "KafkaPrincipal"):
+	case kind.Group == jikkouGroup && (kind.Name == "KafkaPrincipalAuthorization" || kind.Name == "KafkaPrincipalRole"):
 		return readJikkou(in.Root)
 	case kind == surroundings.ConfigMapKind:
 		return readConfigMap(in)
