@@ -112,6 +112,11 @@ series-limit:
   look: kubectl logs --tail=-1 POD | grep sluice.clients.series
   shows: the current limit; one client gets a tenth of it
   fix: Raise sluice.clients.series in the broker config.
+first-use-limit:
+  title: A client uses many generated names, or a name that cannot be logged
+  look: kubectl logs --tail=-1 POD | sluice acl learn --to list -
+  shows: warnings about names that look generated
+  fix: Raise sluice.clients.learn.limit in the broker config, or write the ACLs of that client yourself.
 unread-limits:
   rules: [identity/limits-without-effect]
 duplicate-plugin:

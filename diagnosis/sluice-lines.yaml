@@ -90,6 +90,9 @@
 - lines: [Reached the maximum number of client counters, Clients do more than is counted in detail]
   says: Some client activity is counted under the label "other".
   causes: [series-limit]
+- lines: [The log of first uses is incomplete]
+  says: The plugin does not log every permission that clients use, so sluice acl learn will miss some.
+  causes: [first-use-limit]
 - lines: [The client limits file ... does not exist]
   says: The broker has no limits file, so only quotas set in Kafka apply.
   normal: when the optional limits ConfigMap does not exist

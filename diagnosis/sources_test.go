@@ -63,7 +63,10 @@ func TestEveryPluginMessageIsRecognized(t *testing.T) {
 			t.Errorf("the plugin no longer emits the exempt message %q", exempt)
 		}
 	}
-	requireRecognized(t, slices.DeleteFunc(messages, func(message string) bool { return slices.Contains(exemptMessages, message) }))
+	requireRecognized(t, slices.DeleteFunc(messages, func(message string) bool {
+		// A first use is the input of sluice acl learn, and no symptom.
+		return slices.Contains(exemptMessages, message) || strings.HasSuffix(message, "based on rule FirstUse")
+	}))
 }
 
 func TestEveryRejectionReasonIsRecognized(t *testing.T) {

@@ -10,6 +10,8 @@ const (
 	SelectorProperty = "replica.selector.class"
 	// LimitsProperty is the path of the client limits file.
 	LimitsProperty = "sluice.clients.limits"
+	// LearnProperty makes the counting authorizers log the first use of each permission.
+	LearnProperty = "sluice.clients.learn"
 )
 
 // The plugin's classes for these properties, and the Kafka classes that they replace.

@@ -19,26 +19,24 @@ import (
 type classOverride struct {
 	property string
 	classes  map[string]string
-	// limits is true if client limits need this override too.
-	limits bool
-	of     func(catalogue.Role) bool
+	of       func(catalogue.Role) bool
 }
 
 var classOverrides = []classOverride{
-	{identity.QuotaProperty, map[string]string{"": identity.QuotaCallback}, true, catalogue.Role.ServesKafka},
+	{identity.QuotaProperty, map[string]string{"": identity.QuotaCallback}, catalogue.Role.ServesKafka},
 	{identity.AuthorizerProperty, map[string]string{
 		identity.StandardAuthorizer: identity.CountingAuthorizer, identity.ACLAuthorizer: identity.CountingACLAuthorizer,
-	}, false, catalogue.Role.ServesKafka},
-	{identity.SelectorProperty, map[string]string{identity.RackSelector: identity.CountingSelector}, false, func(r catalogue.Role) bool { return r == catalogue.Broker }},
+	}, catalogue.Role.ServesKafka},
+	{identity.SelectorProperty, map[string]string{identity.RackSelector: identity.CountingSelector}, func(r catalogue.Role) bool { return r == catalogue.Broker }},
 }
 
-// enableClientMetrics enables per-identity client metrics and limits on a node with mesh identity,
-// if the settings request them. Each plugin class behaves like the Kafka class it replaces, so
-// nodes with and without it are compatible, and an override that cannot be applied does not block
-// the others.
+// enableClientMetrics enables per-identity client metrics, limits and the log of first uses on a node
+// with mesh identity, if the settings request them. Each plugin class behaves like the Kafka class it
+// replaces, so nodes with and without it are compatible, and an override that cannot be applied does
+// not block the others.
 func enableClientMetrics(review *Review, process *workload.Process) {
 	asked := review.Settings.Identity
-	if !asked.Clients && asked.Limits == "" {
+	if !asked.Clients && !asked.Learn && asked.Limits == "" {
 		return
 	}
 	if !catalogue.KafkaSupportsLimits.Of(process.VersionNumber()) {
@@ -46,20 +44,36 @@ func enableClientMetrics(review *Review, process *workload.Process) {
 			"client metrics and limits not enabled for container %s: its image tag does not show a Kafka version that they were tested with", process.Name()))
 		return
 	}
-	counting := asked.Clients && catalogue.KafkaIsCounted.Of(process.VersionNumber())
-	if asked.Clients && !counting {
+	counted := catalogue.KafkaIsCounted.Of(process.VersionNumber())
+	if (asked.Clients || asked.Learn) && !counted {
 		review.skip(verdict.PrincipalClientsLeft, process.Container, fmt.Sprintf(
 			"container %s does not count requests and reads: the plugin was not tested with Kafka %s; rates and limits are unaffected", process.Name(), process.Version))
 	}
-	limiting := false
-	for i := range classOverrides {
-		if each := &classOverrides[i]; each.of(process.Role) && (counting || each.limits) {
-			there := each.apply(review, process)
-			limiting = limiting || there && each.limits
-		}
+	wanted := map[string]bool{
+		identity.QuotaProperty:      asked.Clients || asked.Limits != "",
+		identity.AuthorizerProperty: counted && (asked.Clients || asked.Learn),
+		identity.SelectorProperty:   counted && asked.Clients,
 	}
-	if _, set := process.Property(identity.LimitsProperty); asked.Limits != "" && limiting && (!set || process.Owner != nil) {
+	there := map[string]bool{}
+	for i := range classOverrides {
+		each := &classOverrides[i]
+		there[each.property] = wanted[each.property] && each.of(process.Role) && each.apply(review, process)
+	}
+	if _, set := process.Property(identity.LimitsProperty); asked.Limits != "" && there[identity.QuotaProperty] && (!set || process.Owner != nil) {
 		limitClients(review, process)
+	}
+	if asked.Learn && counted && process.Role.ServesKafka() {
+		logFirstUses(review, process, there[identity.AuthorizerProperty])
+	}
+}
+
+// logFirstUses turns on the log for sluice acl learn, unless the broker config decides that itself.
+func logFirstUses(review *Review, process *workload.Process, counting bool) {
+	if !counting {
+		review.skip(verdict.PrincipalClientsLeft, process.Container, fmt.Sprintf(
+			"container %s does not log the permissions that clients use: that requires Kafka's own authorizer in %s", process.Name(), identity.AuthorizerProperty))
+	} else if _, set := process.Property(identity.LearnProperty); !set {
+		setClientProperty(review, process, identity.LearnProperty, "true", fmt.Sprintf("container %s now logs the first use of each permission", process.Name()))
 	}
 }
 

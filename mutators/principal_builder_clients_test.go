@@ -67,3 +67,25 @@ func TestCountingAndLimitsByKafkaVersion(t *testing.T) {
 		}
 	}
 }
+
+func TestLearningNeedsAnAuthorizerAndChangesNothingElse(t *testing.T) {
+	t.Parallel()
+	const authorizer = "    - {name: KAFKA_AUTHORIZER_CLASS_NAME, value: org.apache.kafka.metadata.authorizer.StandardAuthorizer}\n"
+	for variables, want := range map[string]string{
+		authorizer: "true",
+		authorizer + "    - {name: KAFKA_SLUICE_CLIENTS_LEARN, value: 'false'}\n": "false",
+		"": "",
+	} {
+		asked := identitySettings(9092)
+		asked.Identity.Learn = true
+		manifest := strings.NewReplacer("CLIENT://", "PLAINTEXT://", "    env:\n", "    env:\n"+variables).Replace(meshed(""))
+		review, root := mutate(t, manifest, asked, injected())
+		value := func(name string) string {
+			return document.EnvEntry(root.At("spec", "containers").Items()[0], name).Get("value").Text()
+		}
+		counting, reported := strings.HasSuffix(value("KAFKA_AUTHORIZER_CLASS_NAME"), "CountingAuthorizer"), outcomes(review, "principal-builder")
+		if value("KAFKA_SLUICE_CLIENTS_LEARN") != want || counting != (want != "") || strings.Contains(reported, clientsLeft) == counting || value("KAFKA_CLIENT_QUOTA_CALLBACK_CLASS") != "" {
+			t.Errorf("with %q: learn is %q, counting %t, reported %s", variables, value("KAFKA_SLUICE_CLIENTS_LEARN"), counting, reported)
+		}
+	}
+}

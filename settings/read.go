@@ -122,6 +122,8 @@ func (r *reader) identity(n *yaml.Node, into *Identity) {
 		r.boolean(n, &into.Clients)
 	}}, field{"limits", func(n *yaml.Node) {
 		r.matching(n, &into.Limits, nameRegexp, "a ConfigMap name")
+	}}, field{"learn", func(n *yaml.Node) {
+		r.boolean(n, &into.Learn)
 	}})
 }
 

@@ -40,7 +40,7 @@ func TestEveryKeyIsRead(t *testing.T) {
 		Mesh: settings.Mesh{RootNamespace: "mesh-system", InboundDelivery: settings.DeliveryLocalhost},
 		Identity: settings.Identity{
 			Ports: []int{9092, 9093}, TrustDomain: "example.org", Image: "registry.example.org/sluice:1", ImageVolume: true, AssumeProxy: true,
-			Clients: true, Limits: "kafka-limits",
+			Clients: true, Limits: "kafka-limits", Learn: true,
 		},
 		Images: settings.Images{
 			Registry: "mirror.example.com:5000/sluice", PullSecrets: []string{"mirror"},

@@ -104,6 +104,9 @@ type Identity struct {
 	// Limits names the ConfigMap with the client limits. It must be in the brokers' namespace and
 	// have the key limits.properties.
 	Limits string `json:"limits,omitempty"`
+	// Learn makes brokers and controllers with mesh identity and an authorizer log the first use of
+	// each permission, for sluice acl learn.
+	Learn bool `json:"learn,omitempty"`
 }
 
 // Unconfigured reports whether a command runs without the webhook's identity settings. The webhook

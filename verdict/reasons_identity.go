@@ -94,7 +94,7 @@ var identityReasons = []Reason{
 	{
 		Code: PrincipalClients, Outcome: OutcomeChange,
 		Title: "Enabled client metrics or limits per service account",
-		Why:   "The settings identity.clients and identity.limits enable this. Plugin classes replace Kafka's built-in ones and return the same results.",
+		Why:   "The settings identity.clients, identity.limits and identity.learn enable this. Plugin classes replace Kafka's built-in ones and return the same results.",
 		Do:    "No action is needed. See docs/metrics.md for the available metrics.",
 	},
 	{

@@ -55,8 +55,12 @@ func New(options Options) *Learner {
 	return l
 }
 
-// pluginGap starts the plugin's warnings that it does not log everything.
-const pluginGap = "The log of first uses is incomplete"
+// pluginGap starts the plugin's warnings that it does not log everything, and pluginFailure the error
+// after which it logs nothing.
+const (
+	pluginGap     = "The log of first uses is incomplete"
+	pluginFailure = "Clients are not counted any more"
+)
 
 // maxText limits the principal and name of a decision, in bytes. Clients choose group names freely.
 const maxText = 2048
@@ -76,7 +80,7 @@ func (l *Learner) Read(name string, log io.Reader) error {
 	extent, err := diagnosis.Scan(log, func(number int, text string) error {
 		decision, err := access.ReadLogged(text)
 		if errors.Is(err, access.ErrNoDecision) {
-			if strings.Contains(text, pluginGap) {
+			if strings.Contains(text, pluginGap) || strings.Contains(text, pluginFailure) {
 				stopped.add(number)
 			}
 			return nil

@@ -34,6 +34,7 @@ identity:
   assumeProxy: true
   clients: true
   limits: kafka-limits
+  learn: true
 images:
   registry: mirror.example.com:5000/sluice
   pullSecrets: [mirror]

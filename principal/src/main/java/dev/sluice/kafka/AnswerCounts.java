@@ -10,16 +10,21 @@ import org.apache.kafka.server.authorizer.AuthorizationResult;
 
 /**
  * Counts an authorizer's decisions. Kafka also calls the authorizer to filter lists and to report
- * authorized operations. Only the actions that Kafka marks for audit logging are counted.
+ * authorized operations. Only the actions that Kafka marks for audit logging are counted,
+ * and passed to the {@link FirstUseLog}.
  */
 final class AnswerCounts {
     /** Kafka's maximum length of a topic name. */
     private static final int LONGEST_NAME = 249;
 
     private final Observer observer = new Observer();
+    /** Null unless learning is on. */
+    private volatile FirstUseLog firstUses;
 
     void configure(Map<String, ?> properties) {
         observer.configure(properties);
+        int limit = ClientsConfig.read(properties).firstUses();
+        firstUses = limit == 0 ? null : new FirstUseLog(limit, properties);
     }
 
     void answered(AuthorizableRequestContext context, List<Action> actions, List<AuthorizationResult> answers) {
@@ -30,6 +35,9 @@ final class AnswerCounts {
                 boolean denied = answer == AuthorizationResult.DENIED;
                 if ((denied ? action.logIfDenied() : action.logIfAllowed()) && !isProbe(action)) {
                     count(clients, counts, context, action.resourcePattern().resourceType(), action.resourcePattern().name(), answer);
+                    if (firstUses != null) {
+                        firstUses.record(context, action, answer);
+                    }
                 }
             }
         });

@@ -11,20 +11,28 @@ final class ClientsConfig {
     static final String PREFIX = "sluice.clients.";
     static final String SERIES = PREFIX + "series";
     static final String LIMITS = PREFIX + "limits";
+    static final String LEARN = PREFIX + "learn";
+    static final String LEARN_LIMIT = LEARN + ".limit";
 
     private static final ConfigDef DEFINITION = new ConfigDef()
         .define(SERIES, Type.INT, 5000, ConfigDef.Range.between(100, 1_000_000), Importance.LOW,
             "The maximum number of client counters per node. One client gets at most a tenth of them. The overflow is "
                 + "counted as other.")
         .define(LIMITS, Type.STRING, "", Importance.HIGH,
-            "The file with the limits for namespaces and service accounts. It is reloaded when it changes.");
+            "The file with the limits for namespaces and service accounts. It is reloaded when it changes.")
+        .define(LEARN, Type.BOOLEAN, false, Importance.MEDIUM,
+            "Whether the counting authorizers log the first use of each permission, for sluice acl learn.")
+        .define(LEARN_LIMIT, Type.INT, 20_000, ConfigDef.Range.between(1, 1_000_000), Importance.LOW,
+            "The maximum number of first uses that a broker or controller logs until it restarts. It warns once when there are more.");
 
     private final int series;
     private final String limits;
+    private final int firstUses;
 
     private ClientsConfig(Map<String, Object> values) {
         this.series = (Integer) values.get(SERIES);
         this.limits = (String) values.get(LIMITS);
+        this.firstUses = (Boolean) values.get(LEARN) ? (Integer) values.get(LEARN_LIMIT) : 0;
     }
 
     /**
@@ -43,6 +51,11 @@ final class ClientsConfig {
 
     int series() {
         return series;
+    }
+
+    /** Returns how many first uses to log, which is 0 unless learning is on. */
+    int firstUses() {
+        return firstUses;
     }
 
     /** Returns the path of the limits file, or "" if there is none. */
