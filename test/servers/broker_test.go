@@ -2,6 +2,7 @@ package servers
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -25,6 +26,25 @@ type guarded struct {
 // anonymously runs a guarded node with these users and an administrator. Its authorizer logs
 // denials at INFO and all decisions at DEBUG.
 func anonymously(t *testing.T, r Release, level string, users ...string) *guarded {
+	t.Helper()
+	g := prepare(t, r, level, users...)
+	g.start(t, "")
+	return g
+}
+
+// start runs the node with further properties, which take precedence over all earlier ones.
+func (g *guarded) start(t *testing.T, properties string) {
+	t.Helper()
+	before, err := os.ReadFile(filepath.Join(g.directory, "server.properties"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	g.process = start(t, g.release, g.directory, "kafka.Kafka", write(t, g.directory, "server.properties", "%s%s", before, properties))
+	answers(t, target.Kafka, g.clients)
+}
+
+// prepare configures and formats a guarded node.
+func prepare(t *testing.T, r Release, level string, users ...string) *guarded {
 	t.Helper()
 	free := port.Free(t, 3)
 	g := &guarded{release: r, clients: free[0], administrators: free[1], directory: t.TempDir()}
@@ -64,8 +84,6 @@ appender.out.layout.pattern=%d{ISO8601} %p %m (%c{1})%n
 logger.authorizer.name=kafka.authorizer.logger
 logger.authorizer.level=`+level+"\n")
 	format(t, r, file)
-	g.process = start(t, r, g.directory, "kafka.Kafka", file)
-	answers(t, target.Kafka, g.clients)
 	return g
 }
 
