@@ -95,9 +95,9 @@ func explainDecision(need access.Requirement, decision access.Decision) string {
 	case decision.Why == access.SuperUser:
 		return "super user"
 	case decision.Through == access.Cluster && by == nil:
-		return "no ACLs on the cluster, which covers all topics"
+		return "no ACLs on the cluster, which covers all topics" + kraftOnly(need)
 	case decision.Through == access.Cluster:
-		return need.Operation.String() + " on the cluster" + forAll(by)
+		return need.Operation.String() + " on the cluster" + forAll(by) + kraftOnly(need)
 	case decision.Through == access.Topic && by == nil:
 		return "Write on topics without ACLs"
 	case decision.Through == access.Topic:
@@ -111,6 +111,14 @@ func explainDecision(need access.Requirement, decision access.Decision) string {
 	default:
 		return describeACL(by)
 	}
+}
+
+// kraftOnly qualifies Delete on the cluster, which brokers in ZooKeeper mode do not check.
+func kraftOnly(need access.Requirement) string {
+	if need.Operation == access.Delete {
+		return " (KRaft only)"
+	}
+	return ""
 }
 
 func forAll(by *access.Binding) string {

@@ -58,9 +58,10 @@ func TestLearnsLeastPrivilege(t *testing.T) {
 		{name: "a producer", log: logOf("a IDEMPOTENT_WRITE "+cluster+" InitProducerId", "a WRITE Topic:hardcode InitProducerId", "a DESCRIBE Topic:t Metadata", writes), acls: written},
 		{name: "an idle producer", log: logOf("a IDEMPOTENT_WRITE " + cluster + " InitProducerId"), acls: "User:a may IdempotentWrite the cluster", note: "wrote nothing"},
 		{
-			name: "a consumer after a leader change", acls: "User:a may Read group g",
+			name: "a consumer after a leader change", acls: "User:a may Read group g", note: "read no topic",
 			log: logOf("a DESCRIBE Group:g FindCoordinator", "a READ Group:g JoinGroup", "a CLUSTER_ACTION "+cluster+" OffsetForLeaderEpoch"),
 		},
+		{name: "a consumer whose start is not logged", log: logOf("a READ Topic:t Fetch"), acls: "User:a may Read topic t", note: "without a group"},
 		{name: "a lag monitor", log: logOf("a DESCRIBE Topic:t ListOffsets", "a DESCRIBE Group:g OffsetFetch"), acls: "User:a may Describe topic t User:a may Describe group g"},
 		{name: "listings", log: logOf(writes, "a DESCRIBE Topic:x Metadata", "a DESCRIBE Group:g ListGroups", "a DESCRIBE TransactionalId:i ListTransactions"), acls: written, note: "saw topic x only in Metadata"},
 		{name: "a lookup on request", options: Options{Lookups: true}, log: logOf("a DESCRIBE Topic:x Metadata"), acls: "User:a may Describe topic x"},
@@ -106,9 +107,9 @@ func TestLearnsLeastPrivilege(t *testing.T) {
 func TestOneClientCannotCrowdOutOthers(t *testing.T) {
 	var entries []string
 	for i := range maxPerPrincipal + 1 {
-		entries = append(entries, fmt.Sprintf("a READ Group:job-%d JoinGroup", i))
+		entries = append(entries, fmt.Sprintf("a DESCRIBE Group:job-%d OffsetFetch", i))
 	}
-	log := logOf(append(entries, "b READ Group:g JoinGroup")...)
+	log := logOf(append(entries, "b DESCRIBE Group:g OffsetFetch")...)
 	acls, notes := learned(t, Options{}, log)
 	if len(acls) != maxPerPrincipal+1 || acls[0].Principal != "User:b" || !strings.Contains(notes, "!permissions were left out") || !strings.Contains(notes, "--prefix group:job-") {
 		t.Errorf("%d ACLs, with the notes\n%s", len(acls), notes)

@@ -43,6 +43,7 @@ func (l *Learner) Result() ([]access.Binding, []Note, error) {
 	} else {
 		l.noteMissing(index, &l.denied, "%s was denied %s; to grant that, pass --include-denied")
 	}
+	l.noteHalfConsumers(acls)
 	l.suggestPrefixes(acls)
 	switch {
 	case l.allowed == 0 && len(acls) == 0:
@@ -131,6 +132,32 @@ func (l *Learner) noteOverflow() {
 	if i := slices.IndexFunc(granted, func(s *set) bool { return s.overflow != "" }); i >= 0 {
 		l.note(true, "permissions were left out, starting with those of %s: the limits are %d for one principal and %d in total; combine names with --prefix",
 			granted[i].overflow, maxPerPrincipal, maxEntries)
+	}
+}
+
+// noteHalfConsumers notes the consumers whose topics or groups the logs lack. A consumer that assigns
+// its partitions names its group only when it starts or commits.
+func (l *Learner) noteHalfConsumers(acls []access.Binding) {
+	topics, groups, joins := map[string]bool{}, map[string]bool{}, map[string]bool{}
+	for _, b := range acls {
+		topics[b.Principal] = topics[b.Principal] || b.Resource == access.Topic && b.Operation == access.Read
+		groups[b.Principal] = groups[b.Principal] || b.Resource == access.Group
+		joins[b.Principal] = joins[b.Principal] || b.Resource == access.Group && b.Operation == access.Read
+	}
+	var noGroup, noTopic []string
+	for _, principal := range slices.Sorted(maps.Keys(topics)) {
+		switch {
+		case topics[principal] && !groups[principal]:
+			noGroup = append(noGroup, principal)
+		case joins[principal] && !topics[principal]:
+			noTopic = append(noTopic, principal)
+		}
+	}
+	if noGroup != nil {
+		l.note(false, "%s read topics without a group; if it has one, restart it while you log, and include all brokers' logs", abbreviate(noGroup))
+	}
+	if noTopic != nil {
+		l.note(false, "%s joined a group but read no topic; include all brokers' logs, and a time when it has partitions", abbreviate(noTopic))
 	}
 }
 
