@@ -345,6 +345,8 @@ acl-address:
   rules: [acl/host-behind-proxy]
 twice-typed:
   rules: [acl/super-user-with-type]
+bare-super-user:
+  rules: [acl/super-user-without-cn]
 no-mapping:
   rules: [identity/mapping-rules-never-match]
 blind-builder:

@@ -327,7 +327,7 @@
   causes: [no-acl, deleted-acl, missing-account, impossible-account]
 - lines: ['Principal = ... is Denied']
   says: Kafka denied this user.
-  causes: [no-acl, acl-address, twice-typed]
+  causes: [no-acl, acl-address, twice-typed, bare-super-user]
 - lines: ['TopicAuthorizationException: Not authorized to access topics:']
   says: Kafka denied the client. The broker's authorizer log shows its principal.
   causes: [no-acl, no-login, unseen-account, missing-account, acl-address]

@@ -45,7 +45,8 @@ settings, so use --acls-only to compare it with such manifests.
 
 Each output line covers all matching resource names, except those covered by a
 line with a longer prefix. User:* stands for every principal that is not listed
-separately; some of them may already have had the permissions it gains.
+separately; some of them may already have had the permissions it gains. If its
+list is long, the others end with "as User:*" instead of repeating it.
 
 Exit codes:
   0  the permissions are the same

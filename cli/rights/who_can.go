@@ -25,7 +25,8 @@ topic, the list includes the principals that have this operation on the cluster.
 
 With --all, list the permissions of all principals on all resources. If several
 lines match a name, the one with the longest prefix applies. User:* stands for
-every principal that is not listed separately.`,
+every principal that is not listed separately. If its list is long, the others
+end with "as User:*" instead of repeating it.`,
 		Example: `  # List who can read a topic, according to the cluster's KafkaUsers
   sluice who-can read topic orders
 

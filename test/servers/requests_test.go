@@ -67,7 +67,7 @@ var attempts = []struct {
 		return errors.Join(err, topics.Error())
 	})},
 	{"alter topic NAME", asAdmin(func(ctx context.Context, a *attempt, c *kadm.Client) error {
-		results, err := c.ValidateCreatePartitions(ctx, 1, a.name)
+		results, err := c.ValidateUpdatePartitions(ctx, 2, a.name)
 		return errors.Join(err, results.Error())
 	})},
 	{"describe-configs topic NAME", asAdmin(func(ctx context.Context, a *attempt, c *kadm.Client) error {
@@ -202,6 +202,10 @@ func compareRequests(t *testing.T, r Release, open bool, sets int) {
 	admin := node.client(t, "admin")
 	defer admin.Close()
 	fill(t, admin, attemptNames...)
+	eventually(t, "the group coordinator", func() error {
+		_, err := kadm.NewClient(admin).FetchOffsets(t.Context(), "any")
+		return err
+	})
 	g := &generator{Rand: rand.New(rand.NewPCG(*seed, uint64(r.Version[0])))}
 	results := map[bool]int{}
 	for range sets {
