@@ -19,7 +19,7 @@ var commandGroups = []struct {
 	{"manifests", "Work with manifests:", []string{"check", "companions", "facts", "inject", "waivers"}},
 	{"troubleshoot", "Inspect and troubleshoot:", []string{"audit", "can-connect", "context", "diagnose", "plan"}},
 	{"access", "Kafka identity and ACLs:", []string{"acl", "can-i", "identity", "principal", "who-can"}},
-	{"webhook", "Manage the webhook:", []string{"install", "serve", "uninstall", "verify"}},
+	{"webhook", "Manage the webhook:", []string{"install", "rbac-sync", "serve", "uninstall", "verify"}},
 	{"reference", "Rules and reference:", []string{"catalogue", "explain", "policies"}},
 }
 
@@ -46,7 +46,7 @@ that the admission webhook runs in the cluster.`,
 	for _, command := range []*cobra.Command{injectCommand(a), checkCommand(a), companionsCommand(a), diagnoseCommand(a), factsCommand(a), waiversCommand(a)} {
 		root.AddCommand(withFilenameFlag(command))
 	}
-	root.AddCommand(serveCommand(a), explainCommand(a), policiesCommand(a), catalogueCommand(a), versionCommand(a))
+	root.AddCommand(serveCommand(a), rbacSyncCommand(a), explainCommand(a), policiesCommand(a), catalogueCommand(a), versionCommand(a))
 	root.AddCommand(cluster.Commands(a)...)
 	root.AddCommand(rights.Commands(a)...)
 	root.AddCommand(connections.Commands(a)...)

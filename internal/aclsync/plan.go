@@ -44,9 +44,21 @@ type Change struct {
 	Itself, Receipt bool
 }
 
+// CountACLs returns the number of changes that are not only to a receipt.
+func CountACLs(changes []Change) (count int) {
+	for _, change := range changes {
+		if change.Itself {
+			count++
+		}
+	}
+	return count
+}
+
 // Plan holds the changes that lead from the current ACLs to the wanted ones. All lists are sorted.
 type Plan struct {
 	Add, Remove []Change
+	// Wanted is the number of distinct wanted ACLs.
+	Wanted int
 	// Unowned lists the wanted ACLs that exist without any receipt, and that pruning never removes.
 	Unowned []access.Binding
 	// Closes lists the patterns that get their first ACL, and Opens those that lose their last. They
@@ -86,6 +98,7 @@ func NewPlan(current, wanted []access.Binding, options Options) *Plan {
 	slices.SortFunc(wanted, access.Binding.Compare)
 	for _, b := range slices.Compact(wanted) {
 		p.want(b, own[b], shared[b])
+		p.Wanted++
 		delete(own, b)
 	}
 	if options.Prune {

@@ -53,9 +53,11 @@ func (p *Problem) Error() string {
 
 // Outcome is the result for a RoleBinding, or for the annotation of a Role.
 type Outcome struct {
-	Object   *Object
-	ACLs     []access.Binding
-	Problems []*Problem
+	Object *Object
+	ACLs   []access.Binding
+	// Delegated counts the names and prefixes that it delegates to namespaces.
+	Delegated int
+	Problems  []*Problem
 }
 
 // Result holds the outcomes for one Kafka cluster.
@@ -243,6 +245,7 @@ func (r *resolver) bind(binding *Binding, subject Subject, granted []access.Bind
 	var unusable error
 	if team, ok := strings.CutPrefix(subject.Name, namespaceGroup); ok && subject.Kind == "Group" {
 		r.delegated[team] = append(r.delegated[team], delegated...)
+		outcome.Delegated += len(delegated)
 	} else if len(delegated) > 0 {
 		unusable = fmt.Errorf("the verb grant needs a subject of kind Group named %sNAMESPACE, not %s %s", namespaceGroup, subject.Kind, subject.Name)
 	}

@@ -1,0 +1,90 @@
+package rbacsync
+
+import (
+	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/sluice-dev/sluice/internal/aclsync"
+)
+
+// Metrics is a prometheus.Collector for the controller. Only the leader's series change.
+type Metrics struct {
+	lastSuccess, acls, warnings *prometheus.GaugeVec
+	rounds, changes             *prometheus.CounterVec
+}
+
+// NewMetrics returns zeroed metrics for the clusters. The caller must register them.
+func NewMetrics(clusters ...Cluster) *Metrics {
+	m := &Metrics{
+		lastSuccess: prometheus.NewGaugeVec(prometheus.GaugeOpts{
+			Name: "sluice_rbac_sync_last_success_timestamp_seconds",
+			Help: "Time of the last round that read all Roles and ACLs and wrote the difference; 0 before the first.",
+		}, []string{"kafka"}),
+		rounds: prometheus.NewCounterVec(prometheus.CounterOpts{
+			Name: "sluice_rbac_sync_rounds_total",
+			Help: "Number of rounds by result: success or error.",
+		}, []string{"kafka", "result"}),
+		changes: prometheus.NewCounterVec(prometheus.CounterOpts{
+			Name: "sluice_rbac_sync_changes_total",
+			Help: "Number of ACLs by operation: added or removed. Receipts are not counted.",
+		}, []string{"kafka", "operation"}),
+		acls: prometheus.NewGaugeVec(prometheus.GaugeOpts{
+			Name: "sluice_rbac_sync_acls",
+			Help: "Number of ACLs by state: declared by Roles, withheld, unowned (declared, but existed before), other_owner, or pending in shadow mode.",
+		}, []string{"kafka", "state"}),
+		warnings: prometheus.NewGaugeVec(prometheus.GaugeOpts{
+			Name: "sluice_rbac_sync_objects_with_warnings",
+			Help: "Number of RoleBindings and Roles whose latest Events include a warning.",
+		}, []string{"kafka"}),
+	}
+	for _, cluster := range clusters {
+		m.lastSuccess.WithLabelValues(cluster.Name)
+		m.rounds.WithLabelValues(cluster.Name, "success")
+		m.rounds.WithLabelValues(cluster.Name, "error")
+		m.changes.WithLabelValues(cluster.Name, "added")
+		m.changes.WithLabelValues(cluster.Name, "removed")
+	}
+	return m
+}
+
+func (m *Metrics) all() []prometheus.Collector {
+	return []prometheus.Collector{m.lastSuccess, m.rounds, m.changes, m.acls, m.warnings}
+}
+
+// Describe implements prometheus.Collector.
+func (m *Metrics) Describe(to chan<- *prometheus.Desc) {
+	for _, collector := range m.all() {
+		collector.Describe(to)
+	}
+}
+
+// Collect implements prometheus.Collector.
+func (m *Metrics) Collect(to chan<- prometheus.Metric) {
+	for _, collector := range m.all() {
+		collector.Collect(to)
+	}
+}
+
+func (m *Metrics) finished(kafka string, err error) {
+	if err != nil {
+		m.rounds.WithLabelValues(kafka, "error").Inc()
+		return
+	}
+	m.rounds.WithLabelValues(kafka, "success").Inc()
+	m.lastSuccess.WithLabelValues(kafka).SetToCurrentTime()
+}
+
+func (m *Metrics) planned(kafka string, s *state, shadow bool) {
+	added, removed := aclsync.CountACLs(s.plan.Add), aclsync.CountACLs(s.plan.Remove)
+	states := map[string]int{"declared": s.plan.Wanted, "withheld": len(s.held), "unowned": len(s.plan.Unowned), "other_owner": 0, "pending": 0}
+	for _, count := range s.plan.OtherOwners {
+		states["other_owner"] += count
+	}
+	if shadow {
+		states["pending"], added, removed = added+removed, 0, 0
+	}
+	m.changes.WithLabelValues(kafka, "added").Add(float64(added))
+	m.changes.WithLabelValues(kafka, "removed").Add(float64(removed))
+	for name, count := range states {
+		m.acls.WithLabelValues(kafka, name).Set(float64(count))
+	}
+}

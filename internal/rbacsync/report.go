@@ -1,0 +1,198 @@
+package rbacsync
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/kafkaroles"
+)
+
+// Event reasons, in addition to those of kafkaroles.
+const (
+	reasonApplied    = "Applied"
+	reasonShadow     = "Shadow"
+	reasonNotApplied = "NotApplied"
+	reasonWouldClose = "WouldCloseResource"
+	reasonStrimzi    = "ManagedByStrimzi"
+	reasonNotOwned   = "NotOwned"
+	reasonDenied     = "Denied"
+	reasonOtherACL   = "AlsoAllowed"
+)
+
+// repeatWarnings is shorter than the hour for which the API server keeps Events.
+const repeatWarnings = 50 * time.Minute
+
+// notice is the content of an Event.
+type notice struct{ reason, note string }
+
+func (n notice) isWarning() bool {
+	return n.reason != reasonApplied && n.reason != reasonShadow && n.reason != reasonOtherACL
+}
+
+// reported records the last Events of an object, so that an idle round writes none.
+type reported struct {
+	// declared and notices are fingerprints.
+	declared, notices string
+	at                time.Time
+}
+
+func fingerprint(values ...any) string {
+	hash := sha256.New()
+	_, _ = fmt.Fprint(hash, values...) // a hash does not fail
+	return string(hash.Sum(nil))
+}
+
+// report records an Event on each object whose result has changed. failed is the round's error.
+func (r *reconciler) report(s *state, failed error) {
+	var e *effects
+	if failed == nil {
+		e = newEffects(s, r.owner, r.options.Shadow)
+	}
+	next, warned := make(map[string]reported, len(s.Outcomes)), 0
+	for _, outcome := range s.Outcomes {
+		last, notices := r.reported[outcome.Object.UID], problemsOf(outcome)
+		now := reported{declared: fingerprint(outcome.ACLs, notices), at: time.Now()}
+		switch {
+		case failed == nil:
+			notices = append(notices, e.of(outcome)...)
+			now.notices = fingerprint(notices)
+		case now.declared == last.declared: // an outage changes nothing for it
+			next[outcome.Object.UID] = last
+			continue
+		default:
+			notices = append(notices, notice{reasonNotApplied, "the ACLs could not be read or written, and will be retried: " + failed.Error()})
+		}
+		warns := slices.ContainsFunc(notices, notice.isWarning)
+		if warns {
+			warned++
+		}
+		if now.declared == last.declared && now.notices == last.notices && (!warns || time.Since(last.at) < repeatWarnings) {
+			now = last
+		} else {
+			r.events.record(outcome.Object, r.cluster.Name, notices)
+		}
+		next[outcome.Object.UID] = now
+	}
+	r.reported = next
+	if failed == nil {
+		r.metrics.warnings.WithLabelValues(r.cluster.Name).Set(float64(warned))
+	}
+}
+
+// problemsOf returns the first problem of each reason.
+func problemsOf(outcome *kafkaroles.Outcome) (notices []notice) {
+	for _, problem := range outcome.Problems {
+		notices = addNotice(notices, notice{string(problem.Reason), problem.Error()})
+	}
+	return notices
+}
+
+func addNotice(notices []notice, n notice) []notice {
+	if slices.ContainsFunc(notices, func(other notice) bool { return other.reason == n.reason }) {
+		return notices
+	}
+	return append(notices, n)
+}
+
+// effects describes what a round's ACLs do for their principals.
+type effects struct {
+	*state
+	shadow bool
+	// after holds the resulting ACLs without receipts. foreign holds those that outlive the Roles,
+	// and pending those that shadow mode leaves out.
+	after            *access.Index
+	foreign, pending map[access.Binding]bool
+}
+
+func newEffects(s *state, owner string, shadow bool) *effects {
+	e := &effects{state: s, shadow: shadow, foreign: map[access.Binding]bool{}, pending: map[access.Binding]bool{}}
+	after := s.plan.After()
+	claims := map[access.Binding]bool{}
+	for _, b := range after {
+		if claimed, by, ok := b.Claim(); ok && by == owner {
+			claims[claimed] = true
+		} else if ok {
+			e.foreign[claimed] = true
+		}
+	}
+	after = slices.DeleteFunc(after, access.Binding.IsReceipt)
+	for _, b := range after {
+		if !claims[b] {
+			e.foreign[b] = true
+		}
+	}
+	for _, change := range s.plan.Add {
+		e.pending[change.ACL] = change.Itself
+	}
+	e.after = access.New(after, access.Config{})
+	return e
+}
+
+// of returns the Events for the ACLs of one object.
+func (e *effects) of(outcome *kafkaroles.Outcome) (notices []notice) {
+	var applied []access.Binding
+	missing := 0
+	for _, b := range outcome.ACLs {
+		if n, held := e.held[b]; held {
+			notices = addNotice(notices, notice{n.reason, fmt.Sprintf("not added: %s: %s", b, n.note)})
+			continue
+		}
+		if applied = append(applied, b); e.pending[b] {
+			missing++
+		}
+		if n, ok := e.caveat(b); ok {
+			notices = addNotice(notices, n)
+		}
+	}
+	switch {
+	case len(applied) > 0 && e.shadow:
+		return append(notices, notice{reasonShadow, fmt.Sprintf("shadow mode would add %d of %s", missing, describe(applied))})
+	case len(applied) > 0:
+		return append(notices, notice{reasonApplied, "Kafka has " + describe(applied)})
+	case outcome.Delegated > 0:
+		return append(notices, notice{reasonApplied, fmt.Sprintf("it delegates %d names or prefixes", outcome.Delegated)})
+	}
+	return notices
+}
+
+// caveat reports that an ACL does not decide alone: it is overridden, or access outlives it.
+func (e *effects) caveat(b access.Binding) (n notice, ok bool) {
+	var by *access.Binding
+	if !b.Deny {
+		by, _ = e.after.Void(b)
+	}
+	switch _, unowned := slices.BinarySearchFunc(e.plan.Unowned, b, access.Binding.Compare); {
+	case by != nil && by.Deny:
+		return notice{reasonDenied, fmt.Sprintf("the ACL %q is overridden by %q", b, by)}, true
+	case unowned:
+		return notice{reasonNotOwned, fmt.Sprintf("the ACL %q existed before, and stays when this object is deleted; to take it over, set rbacSync.adopt", b)}, true
+	case e.foreign[b]:
+		return notice{reasonOtherACL, fmt.Sprintf("the ACL %q has another owner too, and stays when this object is deleted", b)}, true
+	case by != nil && e.foreign[*by]:
+		return notice{reasonOtherACL, fmt.Sprintf("the ACL %q does not come from a Role, and allows this too", by)}, true
+	}
+	return n, false
+}
+
+// maxDescribed is the number of ACLs that an Event lists.
+const maxDescribed = 3
+
+func describe(acls []access.Binding) string {
+	text := fmt.Sprintf("its %d ACLs: ", len(acls))
+	if len(acls) == 1 {
+		text = "its ACL: "
+	}
+	for i, b := range acls[:min(len(acls), maxDescribed)] {
+		if i > 0 {
+			text += "; "
+		}
+		text += b.String()
+	}
+	if len(acls) > maxDescribed {
+		text += "; ..."
+	}
+	return text
+}

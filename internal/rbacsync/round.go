@@ -1,0 +1,206 @@
+package rbacsync
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"maps"
+	"slices"
+	"sync"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/aclsync"
+	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/kafkaroles"
+)
+
+// reconciler keeps the ACLs of one Kafka cluster in line with the Roles.
+type reconciler struct {
+	options *Options
+	cluster Cluster
+	// reader is not cached.
+	reader  client.Reader
+	mapper  meta.RESTMapper
+	metrics *Metrics
+	log     *slog.Logger
+	events  *eventWriter
+	// clusterIDs maps the ID of each Kafka cluster to the name under which it is reconciled.
+	clusterIDs *sync.Map
+
+	// kafka is nil until the first round, and after a failed one. bootstrap holds its addresses.
+	kafka     *kafka.Client
+	bootstrap []string
+	owner     string
+	// reported holds the last Events for each object, by UID. logged holds the last of the log
+	// messages that would otherwise repeat in every round.
+	reported map[string]reported
+	logged   struct{ owners, shadow string }
+}
+
+// state is what a round has found.
+type state struct {
+	*kafkaroles.Result
+	account func(namespace, name string) string
+	current []access.Binding
+	plan    *aclsync.Plan
+	// held explains why a declared ACL that does not exist is not added.
+	held map[access.Binding]notice
+	// frozen is true if a Deny ACL may be missing, so that nothing may widen access.
+	frozen bool
+}
+
+var errFrozen = errors.New("the Deny ACLs in a Role's annotation cannot be read or written, so no access is added and no Deny ACL is removed; " +
+	"see the Events in Kafka's namespace")
+
+// round reads the Roles and the ACLs, and writes the difference.
+func (r *reconciler) round(ctx context.Context) error {
+	s, err := r.declared(ctx)
+	if err == nil {
+		if err = r.reconcile(ctx, s); err != nil {
+			r.disconnect()
+		}
+		if ctx.Err() == nil {
+			r.report(s, err)
+		}
+	}
+	if err == nil && s.frozen {
+		err = errFrozen
+	}
+	r.metrics.finished(r.cluster.Name, err)
+	return err
+}
+
+// declared returns what the Roles grant on this Kafka cluster.
+func (r *reconciler) declared(ctx context.Context) (*state, error) {
+	trustDomain, err := r.trustDomain(ctx)
+	if err != nil {
+		return nil, err
+	}
+	objects, err := snapshot(ctx, r.reader)
+	if err != nil {
+		return nil, err
+	}
+	target := r.cluster.target(trustDomain)
+	s := &state{Result: objects.Resolve(target), account: target.Account, held: map[access.Binding]notice{}}
+	for _, other := range r.options.Clusters {
+		if other.Name != r.cluster.Name {
+			s.excuse(objects.Resolve(other.target(trustDomain)))
+		}
+	}
+	return s, nil
+}
+
+// excuse drops the complaints about delegation for objects that are valid on another cluster.
+func (s *state) excuse(other *kafkaroles.Result) {
+	notDelegated := func(p *kafkaroles.Problem) bool { return p.Reason == kafkaroles.NotDelegated }
+	valid := map[*kafkaroles.Object]bool{}
+	for _, outcome := range other.Outcomes {
+		valid[outcome.Object] = !slices.ContainsFunc(outcome.Problems, notDelegated)
+	}
+	s.Outcomes = slices.DeleteFunc(s.Outcomes, func(outcome *kafkaroles.Outcome) bool {
+		return valid[outcome.Object] && len(outcome.ACLs) == 0 && slices.ContainsFunc(outcome.Problems, notDelegated)
+	})
+}
+
+func (r *reconciler) reconcile(ctx context.Context, s *state) (err error) {
+	if err := r.connect(ctx); err != nil {
+		return err
+	}
+	if s.current, err = r.kafka.ACLs(ctx); err != nil {
+		return withAdvice(err)
+	}
+	if err := r.checkNaming(ctx, s); err != nil {
+		return err
+	}
+	operator, err := r.userOperator(ctx)
+	if err != nil {
+		return err
+	}
+	options := aclsync.Options{Owner: r.owner, Prune: true, Adopt: r.options.Adopt, AllowClosing: r.options.AllowClosing, AllowOpening: r.options.AllowOpening}
+	s.plan = aclsync.Prepare(s.current, s.wanted(r.owner, operator), options, func() bool {
+		open, known := r.kafka.AllowIfNone(ctx, s.current)
+		return open || !known
+	})
+	for _, b := range s.plan.Withheld {
+		s.held[b] = notice{reasonWouldClose, "the brokers may have allow.everyone.if.no.acl.found=true, so a first ACL would lock out all other clients; to consent, set rbacSync.allowClosing"}
+	}
+	if !r.options.Shadow {
+		if err := s.plan.Apply(ctx, r.kafka); err != nil {
+			return withAdvice(err)
+		}
+	}
+	r.logPlan(s.plan)
+	r.metrics.planned(r.cluster.Name, s, r.options.Shadow)
+	return nil
+}
+
+// wanted returns the ACLs that should exist. A declared ACL that cannot be added is still kept if
+// it exists.
+func (s *state) wanted(owner string, operator userOperators) []access.Binding {
+	exists := make(map[access.Binding]bool, len(s.current))
+	for _, b := range s.current {
+		exists[b] = true
+	}
+	s.frozen = s.DeniesUnknown
+	wanted := slices.DeleteFunc(s.ACLs(), func(b access.Binding) bool {
+		why := operator.objection(b.Principal)
+		if why == "" || exists[b] {
+			return false
+		}
+		s.held[b], s.frozen = notice{reasonStrimzi, why}, s.frozen || b.Deny
+		return true
+	})
+	if !s.frozen {
+		return wanted
+	}
+	wanted = slices.DeleteFunc(wanted, func(b access.Binding) bool {
+		if b.Deny || exists[b] {
+			return false
+		}
+		s.held[b] = notice{reasonNotApplied, errFrozen.Error()}
+		return true
+	})
+	for _, b := range s.current {
+		if b.Deny && exists[b.Receipt(owner)] {
+			wanted = append(wanted, b)
+		}
+	}
+	return wanted
+}
+
+func withAdvice(err error) error {
+	if errors.Is(err, kafka.ErrPermissionDenied) {
+		return fmt.Errorf("%w; grant the controller its access with: sluice acl allow-controller --live", err)
+	}
+	return err
+}
+
+// maxLogged is the number of added or removed ACLs that a round logs one by one.
+const maxLogged = 200
+
+func (r *reconciler) logPlan(plan *aclsync.Plan) {
+	if owners := slices.Sorted(maps.Keys(plan.OtherOwners)); fmt.Sprint(owners) != r.logged.owners {
+		r.logged.owners = fmt.Sprint(owners)
+		r.log.Info("only ACLs with this owner's receipt are removed", "owner", r.owner, "otherOwners", owners)
+	}
+	if r.options.Shadow {
+		summary := fingerprint(plan.Add, plan.Remove)
+		if summary == r.logged.shadow {
+			return
+		}
+		r.logged.shadow = summary
+	}
+	if plan.Empty() {
+		return
+	}
+	r.log.Info("changed ACLs", "added", len(plan.Add), "removed", len(plan.Remove), "shadow", r.options.Shadow)
+	for message, changes := range map[string][]aclsync.Change{"added": plan.Add, "removed": plan.Remove} {
+		for _, change := range changes[:min(len(changes), maxLogged)] {
+			r.log.Info(message, "acl", change.ACL.String(), "onlyReceipt", !change.Itself, "shadow", r.options.Shadow)
+		}
+	}
+}
