@@ -3,15 +3,15 @@ package charts
 import "fmt"
 
 // Namespace returns the release's namespace as a YAML document; with Helm, it is created outside
-// the chart. It enforces the restricted Pod Security level, or privileged with hostNetwork, which
-// no other level allows.
+// the chart. It enforces the restricted Pod Security level, or privileged for what no other level
+// allows: hostNetwork, and the init container of the controller's sidecar.
 func Namespace(release Release, values ...map[string]any) ([]byte, error) {
 	merged, err := merge(Sluice(), values)
 	if err != nil {
 		return nil, err
 	}
 	level := "restricted"
-	if merged["hostNetwork"] == true {
+	if merged["hostNetwork"] == true || mappingOf(merged["rbacSync"])["enabled"] == true && mappingOf(merged["istio"])["cni"] != true {
 		level = "privileged"
 	}
 	return fmt.Appendf(nil, `---

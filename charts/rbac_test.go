@@ -69,7 +69,7 @@ func TestEachRBACVerbHasComment(t *testing.T) {
 		for _, match := range all {
 			found++
 			for verb := range strings.SplitSeq(match[2], ", ") {
-				if !regexp.MustCompile(`\b` + verb + `\b`).MatchString(match[1]) {
+				if !regexp.MustCompile(`\W` + regexp.QuoteMeta(verb) + `\W`).MatchString(match[1]) {
 					t.Errorf("%s: no comment explains %s:\n%s", path, verb, match[0])
 				}
 			}

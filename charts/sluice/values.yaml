@@ -106,6 +106,40 @@ identity:
   # -- Broker namespaces, such as `[kafka]`, in which the webhook manages the Secret that brokers share with their sidecars. They must already exist. The webhook gets permission to read that one Secret and to create Secrets there.
   namespaces: []
 
+rbacSync:
+  # -- Run the controller that [turns Roles and RoleBindings into Kafka ACLs](roles.md). It has its own service account and an Istio sidecar. The webhook then also validates Roles that have Kafka rules.
+  enabled: false
+  # -- The Kafka clusters, such as `[{namespace: kafka, name: events, bootstrap: "events.kafka:9092"}]`. The default is one for each of `identity.namespaces`. `name` defaults to the namespace, and `bootstrap` to its Services on `settings.identity.ports`. `principalName` repeats the brokers' `sluice.identity.principal.name`. `secret` names a Secret in Sluice's namespace with `client.properties` for TLS or SASL, mounted at `/kafka/NAME`.
+  clusters: []
+  # -- Report the changes in Events, logs and metrics without making them.
+  shadow: false
+  # -- Take over existing ACLs that a Role also declares, so that deleting its binding revokes them.
+  adopt: false
+  # -- Under `allow.everyone.if.no.acl.found`, add the first ACL of a resource, which locks out all other clients.
+  allowClosing: false
+  # -- Under `allow.everyone.if.no.acl.found`, remove the last ACL of a resource, which opens it to all clients.
+  allowOpening: false
+  # -- Name in the [ownership receipts](roles.md#ownership). The default is derived from the UID of `kube-system` and Kafka's namespace.
+  owner: ""
+  # -- Time between rounds that repair drift, at most `5m`. A change to a Role or RoleBinding starts a round at once.
+  interval: 1m
+  # -- Number of controller pods. One is the leader, and the others take over within 15 seconds.
+  replicas: 1
+  # -- Labels to add to the controller pods, such as `istio.io/rev`. The webhook's scheduling settings apply to them too, except for affinity and topology spread.
+  podLabels: {}
+  # -- Annotations to add to the controller pods.
+  podAnnotations: {}
+  # -- Resources of a controller pod.
+  resources:
+    requests:
+      # -- CPU request.
+      cpu: 20m
+      # -- Memory request.
+      memory: 64Mi
+    limits:
+      # -- Memory limit. 10,000 ACLs need about a third of it.
+      memory: 384Mi
+
 policies:
   # -- Name of a ConfigMap with custom rules (`.rego` files). The webhook reloads them on change. If they are invalid, it reports the error and keeps the last valid rules.
   configMap: ""
@@ -184,6 +218,8 @@ networkPolicy:
 istio:
   # -- Inject an Istio sidecar into the webhook pods. Without one, they do not depend on the mesh. With one, the webhook port bypasses the proxy, because the API server is not in the mesh. In a `restricted` namespace, such as the one that `sluice install` creates, this requires the Istio CNI plugin, because Istio's init container does not meet that level.
   sidecar: false
+  # -- The mesh uses the Istio CNI plugin. Without it, the sidecar of the `rbacSync` controller needs a privileged init container, so `sluice install` lowers the Pod Security level of its namespace from `restricted` to `privileged`.
+  cni: false
 
 metrics:
   serviceMonitor:

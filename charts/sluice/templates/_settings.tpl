@@ -32,5 +32,8 @@ reads the same ConfigMap during an upgrade, and rejects keys that it does not kn
 {{- with include "sluice.waitImage" . }}
   {{- $settings = set $settings "images" (set (omit (or $settings.images dict)) "wait" .) }}
 {{- end }}
+{{- if (.Values.rbacSync).enabled }}
+  {{- $settings = set $settings "roles" (include "sluice.rbacSync.settings" . | fromYaml) }}
+{{- end }}
 {{- toYaml $settings }}
 {{- end }}

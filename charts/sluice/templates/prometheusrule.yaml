@@ -12,4 +12,7 @@ metadata:
 spec:
   {{- .Files.Get "files/alerts.yaml" | nindent 2 }}
     {{- .Files.Get "files/alerts-clients.yaml" | nindent 4 }}
+{{- if (.Values.rbacSync).enabled }}
+    {{- .Files.Get "files/alerts-rbac-sync.yaml" | nindent 4 }}
+{{- end }}
 {{- end }}

@@ -32,6 +32,34 @@ webhooks:
     timeoutSeconds: {{ $.Values.webhooks.timeoutSeconds }}
 {{- end }}
 {{- end }}
+{{- if (.Values.rbacSync).enabled }}
+  - name: roles.sluice.dev
+    admissionReviewVersions: [v1]
+    clientConfig:
+      service:
+        name: {{ include "sluice.name" . }}
+        namespace: {{ .Release.Namespace }}
+        path: /validate
+        port: 443
+    # The controller enforces who may grant what, so failing open grants nothing extra.
+    failurePolicy: Ignore
+    matchConditions:
+      - name: concerns-kafka
+        expression: >-
+          has(object.metadata.annotations) && 'kafka.sluice.dev/acls' in object.metadata.annotations ||
+          has(object.rules) && object.rules != null && object.rules.exists(rule, has(rule.apiGroups) && 'kafka.sluice.dev' in rule.apiGroups)
+    matchPolicy: Equivalent
+    namespaceSelector:
+      {{- include "sluice.namespaces" . | nindent 6 }}
+    rules:
+      - apiGroups: [rbac.authorization.k8s.io]
+        apiVersions: [v1]
+        operations: [CREATE, UPDATE]
+        resources: [roles, clusterroles]
+        scope: "*"
+    sideEffects: NoneOnDryRun
+    timeoutSeconds: {{ .Values.webhooks.timeoutSeconds }}
+{{- end }}
   - name: settings.sluice.dev
     admissionReviewVersions: [v1]
     clientConfig:

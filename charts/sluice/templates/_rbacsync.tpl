@@ -1,0 +1,54 @@
+{{- /* With helm upgrade --reuse-values, any key under rbacSync may be missing. */ -}}
+
+{{- define "sluice.rbacSync.name" -}}
+{{- $name := printf "%s-rbac-sync" (include "sluice.name" .) }}
+{{- if gt (len $name) 63 }}{{ fail "rbacSync needs a release name or fullnameOverride of at most 53 characters" }}{{ end }}
+{{- $name }}
+{{- end }}
+
+{{- /* Selector labels for the controller's pods. The webhook's selector must not match them. */ -}}
+{{- define "sluice.rbacSync.selector" -}}
+app.kubernetes.io/name: sluice-rbac-sync
+app.kubernetes.io/instance: {{ include "sluice.name" . }}
+{{- end }}
+
+{{- /* The Kafka clusters, as in the controller's config file. */ -}}
+{{- define "sluice.rbacSync.clusters" -}}
+clusters:
+{{- range .Values.rbacSync.clusters }}
+  {{- if and (not .bootstrap) (not $.Values.settings.identity.ports) }}
+    {{- fail (printf "rbacSync.clusters: the cluster in namespace %s needs a bootstrap address, because settings.identity.ports is empty" .namespace) }}
+  {{- end }}
+  {{- $cluster := omit . "secret" }}
+  {{- if .secret }}{{ $cluster = set $cluster "commandConfig" (printf "/kafka/%s/client.properties" (or .name .namespace)) }}{{ end }}
+  - {{ toJson $cluster }}
+{{- else }}
+  {{- if not (and .Values.identity.namespaces .Values.settings.identity.ports) }}
+    {{- fail "rbacSync.enabled needs a Kafka cluster: set identity.namespaces and settings.identity.ports for mesh identity, or list it in rbacSync.clusters" }}
+  {{- end }}
+  {{- range .Values.identity.namespaces }}
+  - namespace: {{ . | quote }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* The controller's config file. */ -}}
+{{- define "sluice.rbacSync.config" -}}
+{{- $config := omit .Values.rbacSync "enabled" "replicas" "podLabels" "podAnnotations" "resources" }}
+{{- $config = set $config "clusters" (include "sluice.rbacSync.clusters" . | fromYaml).clusters }}
+{{- $config = set $config "rootNamespace" .Values.settings.mesh.rootNamespace }}
+{{- with (include "sluice.configuredSettings" . | fromYaml).identity }}
+  {{- with .ports }}{{ $config = set $config "identityPorts" . }}{{ end }}
+  {{- with .trustDomain }}{{ $config = set $config "trustDomain" . }}{{ end }}
+{{- end }}
+{{- toYaml $config }}
+{{- end }}
+
+{{- /* The key roles in the webhook's settings. */ -}}
+{{- define "sluice.rbacSync.settings" -}}
+controller: {{ printf "%s/%s" .Release.Namespace (include "sluice.rbacSync.name" .) | quote }}
+namespaces:
+{{- range (include "sluice.rbacSync.clusters" . | fromYaml).clusters }}
+  - {{ .namespace | quote }}
+{{- end }}
+{{- end }}
