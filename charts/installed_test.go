@@ -57,6 +57,21 @@ var samples = map[string]string{
 	"identity.filters":                            "{identity: {filters: false}, settings: {identity: {ports: [9092]}}}",
 	"identity.policies":                           "{identity: {policies: false}, settings: {identity: {ports: [9092]}}}",
 	"identity.namespaces":                         "{identity: {namespaces: [kafka, payments]}}",
+	"rbacSync.enabled":                            withController(""),
+	"rbacSync.clusters":                           "{rbacSync: {enabled: true, clusters: [{namespace: a, bootstrap: 'a:1', secret: s}, {namespace: b, name: c, bootstrap: 'b:1'}]}}",
+	"rbacSync.shadow":                             withController(", shadow: true"),
+	"rbacSync.adopt":                              withController(", adopt: true"),
+	"rbacSync.allowClosing":                       withController(", allowClosing: true"),
+	"rbacSync.allowOpening":                       withController(", allowOpening: true"),
+	"rbacSync.owner":                              withController(", owner: blue"),
+	"rbacSync.interval":                           withController(", interval: 20s"),
+	"rbacSync.replicas":                           withController(", replicas: 2"),
+	"rbacSync.podLabels":                          withController(", podLabels: {istio.io/rev: next}"),
+	"rbacSync.podAnnotations":                     withController(", podAnnotations: {a: b}"),
+	"rbacSync.resources.requests.cpu":             withController(", resources: {requests: {cpu: 100m}}"),
+	"rbacSync.resources.requests.memory":          withController(", resources: {requests: {memory: 100Mi}}"),
+	"rbacSync.resources.limits.memory":            withController(", resources: {limits: {memory: 1Gi}}"),
+	"istio.cni":                                   withController("}, istio: {cni: true"),
 	"policies.configMap":                          "{policies: {configMap: rules}}",
 	"guard.enabled":                               "{guard: {enabled: false}}",
 	"guard.action":                                "{guard: {action: Deny}}",
@@ -91,6 +106,11 @@ var samples = map[string]string{
 	"metrics.rules.labels":                        "{metrics: {rules: {enabled: true, labels: {a: b}}}}",
 	"metrics.dashboards.enabled":                  "{metrics: {dashboards: {enabled: true}}}",
 	"metrics.dashboards.labels.grafana_dashboard": "{metrics: {dashboards: {enabled: true, labels: {grafana_dashboard: null, dashboards: mine}}}}",
+}
+
+// withController returns values that enable the controller, with more keys under rbacSync.
+func withController(more string) string {
+	return "{identity: {namespaces: [kafka]}, settings: {identity: {ports: [9092]}}, rbacSync: {enabled: true" + more + "}}"
 }
 
 // leaves returns the paths of all values that are not maps, or are empty maps.

@@ -1,6 +1,7 @@
 package charts
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
 
@@ -25,7 +26,7 @@ func (f *liveObjects) prepare() {
 		f.name = each
 	}
 	if f.deployment = f.one("Deployment", f.name); f.deployment == nil {
-		// An installation has only one Deployment, whatever its name.
+		// An installation has only one webhook Deployment, whatever its name.
 		if f.deployment = f.one("Deployment", ""); f.deployment != nil {
 			f.name, _ = f.deployment.at("metadata", "name").(string)
 		}
@@ -41,10 +42,11 @@ func (f *liveObjects) prepare() {
 }
 
 // one returns the object with that kind and name, or nil. An empty name matches the first object of
-// the kind.
+// the kind that is not the controller's.
 func (f *liveObjects) one(kind, name string) object {
 	for _, each := range f.objects {
-		if each["kind"] == kind && (name == "" || each.at("metadata", "name") == name) {
+		own, _ := each.at("metadata", "name").(string)
+		if each["kind"] == kind && (name == "" && !strings.HasSuffix(own, controllerSuffix) || own == name) {
 			return each
 		}
 	}
@@ -113,6 +115,25 @@ func (f *liveObjects) ours(of object, value string, mapping map[string]any, path
 	return left
 }
 
+// resources returns the resources of a Deployment's container, or nil. value is their path in the
+// chart's values.
+func (f *liveObjects) resources(deployment, container object, value string) any {
+	resources := mappingOf(container.at("resources"))
+	if resources == nil {
+		return nil
+	}
+	read := map[string]any{}
+	for name, quantities := range resources {
+		if mapping, ok := quantities.(map[string]any); ok {
+			read[name] = canonical(f.ours(deployment, value+"."+name, mapping,
+				"f:spec", "f:template", "f:spec", "f:containers", fmt.Sprintf(`k:{"name":%q}`, container["name"]), "f:resources", "f:"+name))
+		} else {
+			read[name] = quantities
+		}
+	}
+	return read
+}
+
 // flag returns the value of a webhook argument, or nil if it is not set.
 func (f *liveObjects) flag(name string) any {
 	if all := f.flags(name); len(all) > 0 {
@@ -143,6 +164,7 @@ func (f *liveObjects) parsedSettings() any {
 	if image, ok := f.chartWaitImage(); ok && at(settings, "images", "wait") == image {
 		delete(mappingOf(settings["images"]), "wait")
 	}
+	delete(settings, "roles") // the chart derives it from rbacSync
 	return settings
 }
 

@@ -96,6 +96,7 @@ var valueReaders = []struct {
 		}
 		return f.flags("--identity-namespace")
 	}},
+	{path: "rbacSync", read: (*liveObjects).rbacSync},
 	{path: "policies.configMap", read: func(f *liveObjects) any {
 		for _, volume := range listOf(f.deployment.at("spec", "template", "spec", "volumes")) {
 			if at(volume, "name") == "policies" {
@@ -123,22 +124,7 @@ var valueReaders = []struct {
 		}
 		return actions[0]
 	}},
-	{path: "resources", read: func(f *liveObjects) any {
-		resources := mappingOf(f.container.at("resources"))
-		if resources == nil {
-			return nil
-		}
-		read := map[string]any{}
-		for name, quantities := range resources {
-			if mapping, ok := quantities.(map[string]any); ok {
-				read[name] = canonical(f.ours(f.deployment, "resources."+name, mapping,
-					"f:spec", "f:template", "f:spec", "f:containers", `k:{"name":"sluice"}`, "f:resources", "f:"+name))
-			} else {
-				read[name] = quantities
-			}
-		}
-		return read
-	}},
+	{path: "resources", read: func(f *liveObjects) any { return f.resources(f.deployment, f.container, "resources") }},
 	{path: "goMemoryLimit", read: func(f *liveObjects) any {
 		for _, variable := range listOf(f.container.at("env")) {
 			if at(variable, "name") == "GOMEMLIMIT" {
@@ -231,6 +217,7 @@ var valueReaders = []struct {
 		}
 		return f.sidecar()
 	}},
+	{path: "istio.cni", read: (*liveObjects).usesCNI},
 	{path: "metrics.serviceMonitor.enabled", byPresence: true, read: func(f *liveObjects) any { return f.one("ServiceMonitor", f.name) != nil }},
 	{path: "metrics.serviceMonitor.labels", read: func(f *liveObjects) any {
 		return f.extraLabels("ServiceMonitor", f.name, "metrics.serviceMonitor.labels")

@@ -138,6 +138,20 @@ func (s *generator) connectsTo(client *links.Client, number int) bool {
 	})
 }
 
+// administered is implemented by Inputs that know of clients which are not in the manifests.
+type administered interface {
+	// Administrators returns the service accounts that manage the brokers of a namespace, as
+	// ns/NAMESPACE/sa/NAME.
+	Administrators(namespace string) []string
+}
+
+func administratorsOf(inputs Inputs, namespace string) []string {
+	if known, ok := inputs.(administered); ok {
+		return known.Administrators(namespace)
+	}
+	return nil
+}
+
 // allowedPrincipals returns the sorted principals that need a port. If they are unknown, it records
 // an omission and ok is false.
 func (s *generator) allowedPrincipals(ctx context.Context, port *pods.Port, own string, by callers) (accounts []string, ok bool) {
@@ -175,6 +189,9 @@ func (s *generator) allowedPrincipals(ctx context.Context, port *pods.Port, own 
 		if !port.Nodes {
 			accounts = append(accounts, client.Accounts...)
 		}
+	}
+	if port.Process.Role == catalogue.Broker && !port.Quorum && (!port.Nodes || len(clients) > len(by.nodes)) {
+		accounts = append(accounts, s.administrators...)
 	}
 	for i := range accounts {
 		accounts[i] = s.principal(ctx, accounts[i])

@@ -79,6 +79,8 @@ type generator struct {
 	labels, selector *document.Node
 	// outside describes the requested external access.
 	outside exposed
+	// administrators are the service accounts that may reach the brokers' client ports.
+	administrators []string
 	// withheld are ports that get neither STRICT nor an AuthorizationPolicy, because an operator needs them.
 	withheld []int
 	// omitted holds the entries of Left.
@@ -88,7 +90,7 @@ type generator struct {
 // Of returns the companions of a workload. Each kind of object is either generated or omitted with
 // a reason.
 func Of(ctx context.Context, w *workload.Workload, inputs Inputs) Companions {
-	s := &generator{workload: w, inputs: inputs}
+	s := &generator{workload: w, inputs: inputs, administrators: administratorsOf(inputs, w.Object.Namespace)}
 	if !s.applicable() {
 		return s.Companions
 	}

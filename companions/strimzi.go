@@ -94,6 +94,7 @@ func (c *strimziGenerator) generatorFor(ctx context.Context, g *strimzi.Group, o
 	}
 	self := links.NewAsking(ctx, &links.End{Object: object}, strings.Join(superUsers, " "), c.inputs)
 	s := &generator{workload: w, inputs: withClients{c.inputs, append(slices.Clone(own), self)}, labels: c.model.Selector(c.component)}
+	s.administrators = administratorsOf(c.inputs, object.Namespace)
 
 	all := c.model.AllPorts(c.component)
 	ports := make([]pods.Port, len(all))

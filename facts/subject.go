@@ -31,6 +31,8 @@ const (
 	EnvoyPatch Subject = "envoy-patch"
 	// Job is the pod of a Job or CronJob.
 	Job Subject = "job"
+	// KafkaRule is a Kafka rule in a Role or ClusterRole, or its ACL annotation.
+	KafkaRule Subject = "kafka-rule"
 	// MeshIdentity is a problem with the mesh identity of a Kafka node.
 	MeshIdentity Subject = "mesh-identity"
 	// Mirror is a MirrorMaker replication flow between two clusters.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/companions"
 	"github.com/sluice-dev/sluice/document"
@@ -13,6 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/script"
+	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -54,6 +56,17 @@ type Files struct {
 type companionInputs struct {
 	surroundings.Surroundings
 	files *Files
+	roles settings.Roles
+}
+
+// Administrators returns the account of the controller that turns Roles into ACLs, if the settings
+// or an exported context show that it is installed.
+func (a companionInputs) Administrators(namespace string) []string {
+	home, name, _ := strings.Cut(cmp.Or(a.roles.Controller, settings.DefaultController), "/")
+	if a.roles.Controller == "" && a.Described(surroundings.ServiceAccount, home, name) || a.roles.Controller != "" && slices.Contains(a.roles.Namespaces, namespace) {
+		return []string{"ns/" + home + "/sa/" + name}
+	}
+	return nil
 }
 
 func (a companionInputs) Unwrap() surroundings.Surroundings { return a.Surroundings }
@@ -87,7 +100,7 @@ func (p *Pipeline) Beside(ctx context.Context, request Request, files *Files) Ob
 	if w == nil {
 		return p.resourceCompanions(ctx, request, files)
 	}
-	return locateCompanions(w.Object, companions.Of(ctx, w, companionInputs{p.stateFor(ctx, w), files}), request.Document)
+	return locateCompanions(w.Object, companions.Of(ctx, w, companionInputs{p.stateFor(ctx, w), files, p.settings.Roles}), request.Document)
 }
 
 // resourceCompanions returns the companion objects of an operator's resource.
@@ -102,7 +115,7 @@ func (p *Pipeline) resourceCompanions(ctx context.Context, request Request, file
 	if m := strimzi.Describe(ctx, surroundings.Object{Root: request.Root}, request.Namespace, state); m != nil {
 		state = surroundings.With(state, missingServices(ctx, m, state)...)
 	}
-	result := locateCompanions(object, companions.OfResource(ctx, resource, object, companionInputs{state, files}), request.Document)
+	result := locateCompanions(object, companions.OfResource(ctx, resource, object, companionInputs{state, files, p.settings.Roles}), request.Document)
 	result.Recognised = len(result.Missing)+len(result.Left) > 0
 	return result
 }
@@ -130,7 +143,7 @@ func (p *Pipeline) missing(ctx context.Context, w *workload.Workload, state surr
 	if files == nil {
 		return nil, nil
 	}
-	return factsOf(w.Object, companions.Of(ctx, w, companionInputs{state, files}).Missing)
+	return factsOf(w.Object, companions.Of(ctx, w, companionInputs{state, files, p.settings.Roles}).Missing)
 }
 
 // missingForResource is like missing, for an operator's resource.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/rolefacts"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/operators"
@@ -238,7 +239,8 @@ func (p *Pipeline) withoutProcess(ctx context.Context, request *Request) (Result
 	named := result.Object
 	named.Namespace = cmp.Or(named.Namespace, request.Namespace)
 	identity := p.checkObjectIdentity(ctx, request, named.Namespace)
-	problems := slices.Concat(request.Endings.of(request.Root, named), identity.Problems, widening)
+	kafkaRules := rolefacts.Of(facts.Home{Object: surroundings.Object{Root: request.Root}, Name: named}, p.settings.Roles.Namespaces)
+	problems := slices.Concat(request.Endings.of(request.Root, named), identity.Problems, widening, kafkaRules)
 	missing, err := p.missingForResource(ctx, request)
 	if err != nil {
 		return result, err
@@ -261,12 +263,12 @@ func (p *Pipeline) withoutProcess(ctx context.Context, request *Request) (Result
 		err = fmt.Errorf("evaluating rules for %s: %w", result.Object, err)
 	}
 	hasResults := len(result.Verdict.Findings)+len(result.Verdict.Skips) > 0
-	result.Recognised = result.Recognised || hasResults || configures(request.Root)
+	result.Recognised = result.Recognised || hasResults || configures(request.Root) || kafkaRules != nil
 	return result, err
 }
 
-// configures reports whether a checked object counts as recognized by its kind alone. Roles and
-// unrelated pods are only checked for their effect on Kafka and ZooKeeper, and count only if they
+// configures reports whether a checked object counts as recognized by its kind alone. Other Roles
+// and unrelated pods are only checked for their effect on Kafka and ZooKeeper, and count only if they
 // have a finding or skip.
 func configures(root *document.Node) bool {
 	return workload.Outline(root, "") == nil && surroundings.KindOf(root).Group != "rbac.authorization.k8s.io"

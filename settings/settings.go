@@ -113,6 +113,9 @@ type Identity struct {
 // itself always has an image.
 func (i *Identity) Unconfigured() bool { return len(i.Ports) == 0 && i.Image == "" }
 
+// DefaultController is Roles.Controller in an installation with the default name and namespace.
+const DefaultController = "sluice-system/sluice-rbac-sync"
+
 // Roles describes where Roles grant Kafka permissions.
 type Roles struct {
 	// Namespaces lists the namespaces of the Kafka clusters whose ACLs follow Roles.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/kafkaroles"
 )
 
 // URL paths of the handlers.
@@ -45,6 +46,12 @@ func (a *Admission) outOfScope(r *review, handled bool) (response Response, ok b
 // isPod reports whether the request creates a pod.
 func (r *review) isPod() bool {
 	return r.operation == create && r.subresource == "" && r.group == "" && r.kind == "Pod"
+}
+
+// isRole reports whether the request creates or updates a Role or ClusterRole.
+func (r *review) isRole() bool {
+	return (r.operation == create || r.operation == update) && r.subresource == "" && r.group == kafkaroles.RoleKind.Group &&
+		(r.kind == kafkaroles.RoleKind.Name || r.kind == kafkaroles.ClusterRoleKind.Name)
 }
 
 // template returns the matching entry of templates if the request creates or updates a kind with a

@@ -8,13 +8,13 @@ import (
 	"github.com/sluice-dev/sluice/pipeline"
 )
 
-// validate checks pods after all mutating webhooks have run, and templates as their pods will look
-// after mutation. It denies a Kafka node that would lose mesh identity. Other objects are denied
+// validate checks pods after all mutating webhooks have run, templates as their pods will look
+// after mutation, and Roles. It denies a Kafka node that would lose mesh identity. Other objects are denied
 // only if the settings require it and no controller created them.
 func (a *Admission) validate(ctx context.Context, r *review) (Response, error) {
 	pod := r.isPod()
 	template, ok := r.template()
-	if response, ok := a.outOfScope(r, pod || ok); ok {
+	if response, ok := a.outOfScope(r, pod || ok || r.isRole()); ok {
 		return response, nil
 	}
 	object, err := r.objectOf()
@@ -22,7 +22,7 @@ func (a *Admission) validate(ctx context.Context, r *review) (Response, error) {
 		return Response{}, err
 	}
 	// Skip updates such as scaling, where repeated warnings would only be noise.
-	if !pod && r.unchanged(template) {
+	if ok && r.unchanged(template) {
 		return Allowed(Unchanged, "not reviewed: the pod template is unchanged"), nil
 	}
 	result, err := a.reviewer.Review(ctx, pipeline.Request{Root: object, Namespace: r.namespace, SkipMutators: pod, Creating: r.operation == create})

@@ -11,9 +11,10 @@ import (
 func aclCommand(a *app.App) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "acl",
-		Short: "Compare, convert and translate Kafka ACLs",
-		Long: `Compare sets of Kafka ACLs, convert them between formats, and copy them to new
-principals. These commands never modify a broker's ACLs.`,
+		Short: "Apply, compare, convert and learn Kafka ACLs",
+		Long: `Apply Kafka ACLs, compare them, convert them between formats, learn them from
+logs, and copy them to new principals. Only apply and allow-controller modify a
+cluster's ACLs.`,
 		Example: `  # Compare KafkaUser manifests with a broker's ACLs
   sluice acl diff users --bootstrap kafka.kafka:9092
 
@@ -21,7 +22,7 @@ principals. These commands never modify a broker's ACLs.`,
   sluice acl convert --to commands acls`,
 		Args: cobra.NoArgs,
 	}
-	command.AddCommand(aclDiff(a), aclConvert(a), aclLearn(a), aclTranslate(a))
+	command.AddCommand(aclAllowController(a), aclApply(a), aclDiff(a), aclConvert(a), aclLearn(a), aclTranslate(a))
 	return command
 }
 

@@ -55,8 +55,12 @@ func (r *aclOptions) addRoles(all *aclSet) error {
 	if err != nil {
 		return err
 	}
+	if slices.Equal(source.Namespaces(), []string{""}) && target.Namespace != "" {
+		r.Warn(fmt.Errorf("assuming that the Roles go into Kafka's namespace, %s; if not, set --namespace", target.Namespace))
+		target.Namespace = ""
+	}
 	result := source.Resolve(target)
-	problems := []error{r.checkClusterLabels(source, target)}
+	problems := []error{r.checkClusterLabels(all, target), source.Conflict()}
 	for _, outcome := range result.Outcomes {
 		for _, problem := range outcome.Problems {
 			switch {
@@ -119,21 +123,13 @@ func joinDistinct(all []error) error {
 
 // checkClusterLabels fails if objects are limited to a Kafka cluster and --cluster does not say
 // which one is meant. The names are those of the controller's config, not of any object.
-func (r *aclOptions) checkClusterLabels(source *roleSource, target kafkaroles.Target) error {
-	if r.cluster != "" {
-		return nil
-	}
-	var objects []*kafkaroles.Object
-	for _, role := range source.Roles {
-		objects = append(objects, &role.Object)
-	}
-	for _, binding := range source.Bindings {
-		objects = append(objects, &binding.Object)
-	}
-	for _, object := range objects {
-		if object.Cluster != "" {
-			return fmt.Errorf("%s has the label %s=%s; select the Kafka cluster with --cluster %s/NAME", object, kafkaroles.ClusterLabel, object.Cluster, cmp.Or(target.Namespace, "NAMESPACE"))
-		}
+func (r *aclOptions) checkClusterLabels(all *aclSet, target kafkaroles.Target) error {
+	switch names := all.inventory.roles.Clusters(); {
+	case len(names) == 0 || slices.Contains(names, target.Name):
+	case r.cluster == "":
+		return fmt.Errorf("the label %s limits some objects to a Kafka cluster (%s); select one with --cluster", kafkaroles.ClusterLabel, abbreviate(names))
+	default:
+		r.Warn(fmt.Errorf("left out the objects whose label %s is not %s (%s)", kafkaroles.ClusterLabel, target.Name, abbreviate(names)))
 	}
 	return nil
 }

@@ -42,6 +42,8 @@ func CheckOwner(name string) error {
 type Change struct {
 	ACL             access.Binding
 	Itself, Receipt bool
+	// Shared is true for an ACL that is not removed, because another owner claims it too.
+	Shared bool
 }
 
 // CountACLs returns the number of changes that are not only to a receipt.
@@ -103,7 +105,7 @@ func NewPlan(current, wanted []access.Binding, options Options) *Plan {
 	}
 	if options.Prune {
 		for b := range own {
-			p.Remove = append(p.Remove, Change{b, p.current[b] && !shared[b], true})
+			p.Remove = append(p.Remove, Change{ACL: b, Itself: p.current[b] && !shared[b], Receipt: true, Shared: p.current[b] && shared[b]})
 		}
 		slices.SortFunc(p.Remove, compareChanges)
 	}
@@ -129,7 +131,7 @@ func (p *Plan) want(b access.Binding, own, shared bool) {
 		}
 	}
 	if !exists || claims {
-		p.Add = append(p.Add, Change{b, !exists, claims})
+		p.Add = append(p.Add, Change{ACL: b, Itself: !exists, Receipt: claims})
 	}
 }
 

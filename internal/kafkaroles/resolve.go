@@ -276,23 +276,3 @@ func (r *resolver) principal(binding *Binding, subject access.RoleSubject) (stri
 	}
 	return r.Account(namespace, name), nil
 }
-
-// DelegatingNamespaces returns the sorted namespaces that have a Role with GrantVerb.
-func (o *Objects) DelegatingNamespaces() []string {
-	return o.namespaces(func(role *Role) bool {
-		return slices.ContainsFunc(role.Rules, func(rule Rule) bool { return slices.ContainsFunc(rule.Verbs, isGrant) })
-	})
-}
-
-// Namespaces returns the sorted namespaces that have a Role that concerns Kafka.
-func (o *Objects) Namespaces() []string { return o.namespaces(func(*Role) bool { return true }) }
-
-func (o *Objects) namespaces(fits func(*Role) bool) (all []string) {
-	for _, role := range o.Roles {
-		if role.Kind == RoleKind.Name && fits(role) {
-			all = append(all, role.Namespace)
-		}
-	}
-	slices.Sort(all)
-	return slices.Compact(all)
-}

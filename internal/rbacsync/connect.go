@@ -50,11 +50,12 @@ func (r *reconciler) connect(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	if r.kafka, err = kafka.Connect(options); err != nil {
+	connected, err := kafka.Connect(options)
+	if err != nil {
 		return err
 	}
-	r.bootstrap = options.Bootstrap
-	id, err := r.kafka.ClusterID(ctx)
+	r.kafka, r.bootstrap = connected, options.Bootstrap
+	id, err := connected.ClusterID(ctx)
 	if err != nil {
 		return err
 	}

@@ -18,6 +18,14 @@ import (
 	"github.com/sluice-dev/sluice/internal/kafkaroles"
 )
 
+// admin is the part of kafka.Client that a round uses.
+type admin interface {
+	aclsync.Kafka
+	AllowIfNone(ctx context.Context, acls []access.Binding) (value, known bool)
+	Own(ctx context.Context, topic string) (access.Operations, error)
+	Close()
+}
+
 // reconciler keeps the ACLs of one Kafka cluster in line with the Roles.
 type reconciler struct {
 	options *Options
@@ -32,7 +40,7 @@ type reconciler struct {
 	clusterIDs *sync.Map
 
 	// kafka is nil until the first round, and after a failed one. bootstrap holds its addresses.
-	kafka     *kafka.Client
+	kafka     admin
 	bootstrap []string
 	owner     string
 	// reported holds the last Events for each object, by UID. logged holds the last of the log

@@ -250,6 +250,20 @@ access := {
 	"pods_are_trusted": "yes",
 }
 
+kafka_rule := {
+	"subject": "kafka-rule",
+	"source": "rule",
+	"in_cluster_role": false,
+	"in_kafka_namespace": "yes",
+	"invalid": "",
+	"reserved": "",
+	"allows": true,
+	"resources": "topic orders",
+	"operations": "Read",
+	"administration": "",
+	"changes_all": "",
+}
+
 envoy_patch := {
 	"subject": "envoy-patch",
 	"filter": "envoy.filters.network.zookeeper_proxy",

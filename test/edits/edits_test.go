@@ -64,7 +64,7 @@ func check(t *testing.T, manifest []byte, flags ...string) []verdict.Finding {
 		t.Fatal(err)
 	}
 	var out, failed bytes.Buffer
-	arguments := append([]string{"check", "-o", "json", "--fail-on", "never", file}, flags...)
+	arguments := append([]string{"check", "-o", "json", "--fail-on", "never", "--settings", "settings.yaml", file}, flags...)
 	if code := cli.Run(t.Context(), arguments, strings.NewReader(""), &out, &failed); code != 0 || failed.Len() > 0 {
 		t.Fatalf("exit code %d: %s", code, failed.String())
 	}

@@ -18,6 +18,9 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "sluice.labels" . | nindent 4 }}
+  annotations:
+    # sluice install reads these values back, because no other field shows them.
+    sluice.dev/chart-values: {{ printf "{clusters: %s, cni: %s}" (toJson (or .Values.rbacSync.clusters list)) (toJson (or .Values.istio.cni false)) | quote }}
 spec:
   replicas: {{ or .Values.rbacSync.replicas 1 }}
   revisionHistoryLimit: 3

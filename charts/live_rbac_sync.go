@@ -1,0 +1,54 @@
+package charts
+
+import "sigs.k8s.io/yaml"
+
+// controllerSuffix ends the names of the objects of the rbacSync controller.
+const controllerSuffix = "-rbac-sync"
+
+// rbacSync infers the values under rbacSync.
+func (f *liveObjects) rbacSync() any {
+	deployment := f.one("Deployment", f.name+controllerSuffix)
+	if deployment == nil {
+		return map[string]any{"enabled": false}
+	}
+	values := map[string]any{}
+	text, _ := f.one("ConfigMap", f.name+controllerSuffix).at("data", "config.yaml").(string)
+	if yaml.Unmarshal([]byte(text), &values) != nil || values == nil {
+		values = map[string]any{}
+	}
+	for _, derived := range []string{"rootNamespace", "identityPorts", "trustDomain"} {
+		delete(values, derived)
+	}
+	// The config file has the defaults filled in, and paths instead of Secrets.
+	if text, ok := deployment.at("metadata", "annotations", "sluice.dev/chart-values").(string); ok {
+		_ = yaml.Unmarshal([]byte(text), &values) // on an error, the config file's clusters remain
+	}
+	delete(values, "cni")
+	pod := func(value, field string, own map[string]any) map[string]any {
+		return f.ours(deployment, "rbacSync."+value,
+			without(without(mappingOf(deployment.at("spec", "template", "metadata", field)), f.labels), own), "f:spec", "f:template", "f:metadata", "f:"+field)
+	}
+	values["enabled"], values["replicas"] = true, deployment.at("spec", "replicas")
+	values["podLabels"] = pod("podLabels", "labels", map[string]any{"sidecar.istio.io/inject": nil})
+	values["podAnnotations"] = pod("podAnnotations", "annotations", map[string]any{
+		"sluice.dev/settings-checksum": nil, "sluice.dev/installer-version": nil, "traffic.sidecar.istio.io/excludeInboundPorts": nil, "proxy.istio.io/config": nil,
+	})
+	for _, container := range listOf(deployment.at("spec", "template", "spec", "containers")) {
+		if resources := f.resources(deployment, mappingOf(container), "rbacSync.resources"); at(container, "name") == "rbac-sync" && resources != nil {
+			values["resources"] = resources
+		}
+	}
+	return values
+}
+
+// usesCNI infers istio.cni, which only matters to the controller.
+func (f *liveObjects) usesCNI() any {
+	var values struct {
+		CNI *bool `json:"cni"`
+	}
+	text, _ := f.one("Deployment", f.name+controllerSuffix).at("metadata", "annotations", "sluice.dev/chart-values").(string)
+	if yaml.Unmarshal([]byte(text), &values) != nil || values.CNI == nil {
+		return nil
+	}
+	return *values.CNI
+}

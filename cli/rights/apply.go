@@ -1,0 +1,212 @@
+package rights
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/aclsync"
+	"github.com/sluice-dev/sluice/internal/strimzi"
+	"github.com/sluice-dev/sluice/report"
+)
+
+// applyOptions holds the flags of the commands that change a Kafka cluster's ACLs.
+type applyOptions struct {
+	aclOptions
+	sync               aclsync.Options
+	dryRun, allowEmpty bool
+	output             string
+}
+
+func aclApply(a *app.App) *cobra.Command {
+	o := &applyOptions{aclOptions: aclOptions{App: a}}
+	command := &cobra.Command{
+		Use:   "apply FILE|DIR|-... --live | --bootstrap HOST:PORT",
+		Short: "Apply ACLs to a Kafka cluster",
+		Long: `Print the change in effective permissions, and add the ACLs of the files to a
+Kafka cluster. The files hold Roles, or anything else that "sluice acl diff"
+reads. If any of it is unreadable or ambiguous, nothing is changed.
+
+With --owner, each new ACL gets a receipt in Kafka, and --prune removes that
+owner's ACLs that the files no longer have. It keeps those that another owner
+also claims, and those that existed before, unless --adopt took them over.
+
+Deny ACLs are added first and removed last. Running the command again changes
+nothing, or completes an interrupted run.
+
+With allow.everyone.if.no.acl.found=true, a resource's first ACL locks out all
+other clients, and removing its last opens it to everyone. If the setting is
+true or cannot be read, these need --allow-closing and --allow-opening.
+
+Exit codes:
+  0  the ACLs were applied, or would be with --dry-run
+  2  invalid usage, unreadable input, missing consent or a failed request`,
+		Example: `  # Preview what a directory of Roles changes
+  sluice acl apply roles/ --live --dry-run
+
+  # Apply it from a pipeline, and revoke what was removed from it
+  sluice acl apply roles/ --owner pipeline --prune --cluster kafka/events \
+    --bootstrap events.kafka:9093 --command-config admin.properties
+
+  # Remove all ACLs of an owner
+  sluice acl apply /dev/null --owner pipeline --prune --allow-empty --live`,
+		ValidArgsFunction:     app.CompleteManifests,
+		DisableFlagsInUseLine: true,
+		RunE:                  app.Running(o.applyFiles),
+	}
+	o.changeFlags(command)
+	o.ContextFlag(command)
+	o.SettingsFlag(command)
+	flags := command.Flags()
+	flags.StringVar(&o.sync.Owner, "owner", "", "`NAME` to record as the owner of new ACLs")
+	flags.BoolVar(&o.sync.Prune, "prune", false, "remove the owner's ACLs that are not in the files")
+	flags.BoolVar(&o.sync.Adopt, "adopt", false, "make the owner claim existing ACLs that are in the files")
+	flags.BoolVar(&o.allowEmpty, "allow-empty", false, "accept files without ACLs, so that --prune removes all of the owner's")
+	flags.BoolVar(&o.sync.AllowOpening, "allow-opening", false, "remove a resource's last ACL even if that may open it to everyone")
+	return command
+}
+
+// changeFlags adds the flags that all commands that change ACLs have.
+func (o *applyOptions) changeFlags(command *cobra.Command) {
+	o.clusterFlags(command)
+	o.bootstrapFlag(command)
+	command.Flags().BoolVar(&o.dryRun, "dry-run", false, "print the change without making it")
+	command.Flags().BoolVar(&o.sync.AllowClosing, "allow-closing", false, "add a resource's first ACL even if that may lock out all other clients")
+	app.Choose(command, &o.output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
+}
+
+func (o *applyOptions) applyFiles(ctx context.Context, names []string) error {
+	switch {
+	case len(names) == 0:
+		return errors.New("specify at least one file or directory, or - for standard input")
+	case !o.brokers.given():
+		return errors.New("specify the Kafka cluster with --live or --bootstrap")
+	case o.sync.Owner == "" && (o.sync.Prune || o.sync.Adopt):
+		return errors.New("--prune and --adopt require --owner NAME, which determines the ACLs that may be removed")
+	case o.sync.Owner != "":
+		if err := aclsync.CheckOwner(o.sync.Owner); err != nil {
+			return fmt.Errorf("--owner: %w", err)
+		}
+	}
+	wanted, err := o.read(ctx, names, false)
+	switch {
+	case err != nil:
+		return err
+	case len(wanted.uncertain) > 0:
+		return fmt.Errorf("nothing was changed, because it is unclear whether to apply some ACLs: %w", wanted.uncertain[0].Why)
+	case len(wanted.doubts) > 0:
+		return errors.New("nothing was changed, because the files may not declare what you expect; resolve the warnings above")
+	case len(wanted.bindings) == 0 && !o.allowEmpty:
+		return errors.New("nothing was changed, because the files have no ACLs; if that is intended, pass --allow-empty")
+	}
+	return o.apply(ctx, wanted.bindings)
+}
+
+// apply prints and makes the change that gives the brokers the wanted ACLs.
+func (o *applyOptions) apply(ctx context.Context, wanted []access.Binding) error {
+	s, err := o.connect(ctx)
+	if err != nil {
+		return err
+	}
+	defer s.Close()
+	current, err := s.ACLs(ctx)
+	if err != nil {
+		return err
+	}
+	open, known := s.config.AllowIfNone, true
+	plan := aclsync.Prepare(current, wanted, o.consenting(), func() bool {
+		open, known = s.allowIfNone(ctx, current)
+		return open || !known
+	})
+	// An unknown setting is shown as true, where a change has the most side effects.
+	config := access.Config{SuperUsers: s.config.SuperUsers, AllowIfNone: open || !known}
+	if err := o.writeChanges(access.Compare(access.New(current, config), access.New(plan.After(), config)), o.output == "json", false); err != nil {
+		return err
+	}
+	o.warnAbout(s, plan, known)
+	if config.AllowIfNone {
+		if err := o.checkConsent(plan, known); err != nil {
+			return err
+		}
+	}
+	if !o.dryRun {
+		if err := plan.Apply(ctx, s); err != nil {
+			return fmt.Errorf("%w; part of the change may be applied, so run the command again", err)
+		}
+	}
+	_, err = fmt.Fprintf(o.Stderr, "%s: %s\n", s.name, o.summary(plan))
+	return err
+}
+
+// consenting returns the options for the complete change. The command prints that, and then makes
+// all of it or none.
+func (o *applyOptions) consenting() aclsync.Options {
+	options := o.sync
+	options.AllowClosing, options.AllowOpening = true, true
+	return options
+}
+
+func (o *applyOptions) checkConsent(plan *aclsync.Plan, known bool) error {
+	setting := "the brokers have allow.everyone.if.no.acl.found=true"
+	if !known {
+		setting = "allow.everyone.if.no.acl.found cannot be read and may be true"
+	}
+	var problems []error
+	if len(plan.Closes) > 0 && !o.sync.AllowClosing {
+		problems = append(problems, fmt.Errorf("the first ACL on %s locks out all clients that have none; to consent, pass --allow-closing", patternList(plan.Closes)))
+	}
+	if len(plan.Opens) > 0 && !o.sync.AllowOpening {
+		problems = append(problems, fmt.Errorf("removing the last ACL on %s opens it to all clients; to consent, pass --allow-opening", patternList(plan.Opens)))
+	}
+	if problems == nil {
+		return nil
+	}
+	return errors.Join(append(problems, errors.New("nothing was changed: "+setting))...)
+}
+
+func patternList(patterns []access.Pattern) string {
+	names := make([]string, len(patterns))
+	for i, pattern := range patterns {
+		names[i] = pattern.String()
+	}
+	return abbreviate(names)
+}
+
+// warnAbout prints what the change in permissions does not show.
+func (o *applyOptions) warnAbout(s *brokerSession, plan *aclsync.Plan, known bool) {
+	if s.undecided != nil {
+		o.Warn(fmt.Errorf("%w; the printed permissions assume that it does", s.undecided))
+	}
+	if !known {
+		o.Warn(errors.New("the printed permissions assume allow.everyone.if.no.acl.found=true, because the brokers do not show its value"))
+	}
+	if o.sync.Owner != "" && len(plan.Unowned) > 0 {
+		o.Warn(fmt.Errorf("--prune will not remove %s that existed before, such as %q; to take them over, pass --adopt", report.Count(len(plan.Unowned), "ACL"), plan.Unowned[0]))
+	}
+	if at := slices.IndexFunc(plan.Remove, func(change aclsync.Change) bool { return change.Shared }); at >= 0 {
+		o.Warn(fmt.Errorf("ACLs that another owner also claims are kept, such as %q", plan.Remove[at].ACL))
+	}
+	if chosen := o.brokers.chosen; chosen != nil && len(plan.Add) > 0 && strimzi.ClusterOf(chosen.Brokers[0].Root) != "" {
+		o.Warn(fmt.Errorf("if this cluster has Strimzi's User Operator, it deletes the ACLs of all users that %s does not match", strimzi.IgnoredUsersVariable))
+	}
+}
+
+func (o *applyOptions) summary(plan *aclsync.Plan) string {
+	if plan.Empty() {
+		return "nothing to change"
+	}
+	added := aclsync.CountACLs(plan.Add)
+	text := fmt.Sprintf("%s added, %d removed", report.Count(added, "ACL"), aclsync.CountACLs(plan.Remove))
+	if claimed := len(plan.Add) - added; claimed > 0 {
+		text += fmt.Sprintf(", %d adopted", claimed)
+	}
+	if o.dryRun {
+		text += " (dry run)"
+	}
+	return text
+}

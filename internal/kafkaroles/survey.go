@@ -1,0 +1,69 @@
+package kafkaroles
+
+import (
+	"errors"
+	"slices"
+)
+
+// DelegatingNamespaces returns the sorted namespaces that have a Role with GrantVerb.
+func (o *Objects) DelegatingNamespaces() []string {
+	return o.namespaces(func(role *Role) bool {
+		return slices.ContainsFunc(role.Rules, func(rule Rule) bool { return slices.ContainsFunc(rule.Verbs, isGrant) })
+	})
+}
+
+// Namespaces returns the sorted namespaces that have a Role that concerns Kafka.
+func (o *Objects) Namespaces() []string { return o.namespaces(func(*Role) bool { return true }) }
+
+func (o *Objects) namespaces(fits func(*Role) bool) (all []string) {
+	for _, role := range o.Roles {
+		if role.Kind == RoleKind.Name && fits(role) {
+			all = append(all, role.Namespace)
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// Clusters returns the sorted values of ClusterLabel.
+func (o *Objects) Clusters() (all []string) {
+	for _, role := range o.Roles {
+		all = append(all, role.Cluster)
+	}
+	for _, binding := range o.Bindings {
+		all = append(all, binding.Cluster)
+	}
+	slices.Sort(all)
+	return slices.DeleteFunc(slices.Compact(all), func(name string) bool { return name == "" })
+}
+
+// Conflict returns an error if the manifests have two different versions of a Kafka Role or of one
+// of its bindings, as those of two environments do.
+func (o *Objects) Conflict() error {
+	conflict := func(object *Object) error {
+		return &Problem{In: object, Err: errors.New("the input has two different versions of it, and only one can be applied; pass the files of one environment")}
+	}
+	roles := map[roleKey]*Role{}
+	for _, role := range o.Roles {
+		key := roleKey{role.Kind, role.Namespace, role.Name}
+		if other := roles[key]; other != nil && (other.Listed != role.Listed || other.Cluster != role.Cluster || !slices.EqualFunc(other.Rules, role.Rules, sameRule)) {
+			return conflict(&role.Object)
+		}
+		roles[key] = role
+	}
+	bindings := map[roleKey]*Binding{}
+	grants := func(b *Binding) bool { return roles[roleKey{b.RoleKind, b.Namespace, b.Role}] != nil }
+	for _, b := range o.Bindings {
+		key := roleKey{b.Kind, b.Namespace, b.Name}
+		if other := bindings[key]; other != nil && (grants(b) || grants(other)) && (other.Role != b.Role || other.Cluster != b.Cluster ||
+			!slices.EqualFunc(other.Subjects, b.Subjects, func(x, y Subject) bool { return x.RoleSubject == y.RoleSubject })) {
+			return conflict(&b.Object)
+		}
+		bindings[key] = b
+	}
+	return nil
+}
+
+func sameRule(a, b Rule) bool {
+	return slices.Equal(a.Resources, b.Resources) && slices.Equal(a.Names, b.Names) && slices.Equal(a.Verbs, b.Verbs)
+}

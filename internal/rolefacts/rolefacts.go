@@ -1,0 +1,176 @@
+// Package rolefacts computes the facts about the Kafka rules of a Role. They depend only on the Role
+// and the settings, so that CI and admission give the same verdict.
+package rolefacts
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/kafkaroles"
+	"github.com/sluice-dev/sluice/mesh"
+)
+
+// Class describes the subject facts.KafkaRule.
+var Class = facts.Class{
+	Subjects: []facts.Subject{facts.KafkaRule},
+	Meaning:  "a rule for the API group kafka.sluice.dev in a Role or ClusterRole, or its annotation kafka.sluice.dev/acls",
+	Table: []facts.Row{
+		facts.Text("subject", []string{string(facts.KafkaRule)},
+			"the subject name (constant)",
+			func(*rule) any { return string(facts.KafkaRule) }, (*rule).place),
+		facts.Text("source", []string{"rule", "annotation"},
+			"where the permissions are written",
+			func(r *rule) any { return r.source }, (*rule).place),
+		facts.Boolean("in_cluster_role",
+			"whether it is in a ClusterRole; those that are aggregated into admin, edit or view are not subjects",
+			func(r *rule) any { return r.Name.Kind == kafkaroles.ClusterRoleKind.Name }, (*rule).place),
+		facts.Text("in_kafka_namespace", facts.Answers,
+			"whether the setting roles.namespaces lists the Role's namespace; unknown if either is unset",
+			func(r *rule) any { return string(r.inKafkaNamespace) }, (*rule).place),
+		facts.Text("invalid", nil,
+			"why part of it grants nothing; empty if all of it is valid",
+			func(r *rule) any { return r.invalid }, (*rule).place),
+		facts.Text("reserved", nil,
+			"the first thing in it that only counts in Kafka's namespace, such as the verb grant; empty if there is none",
+			(*rule).reserved, (*rule).place),
+		facts.Boolean("allows",
+			"whether it has an Allow ACL",
+			func(r *rule) any { return r.allowed(func(access.Binding) bool { return true }) != "" }, (*rule).place),
+		facts.Text("resources", nil,
+			"the resources that it allows access to, such as \"topic orders, groups shop.*\"; at most 20 are listed",
+			(*rule).resources, (*rule).place),
+		facts.Text("operations", nil,
+			"the operations that it allows, such as \"Read, Write\"",
+			(*rule).operations, (*rule).place),
+		facts.Text("administration", nil,
+			"the first operation that makes a subject a Kafka administrator: Alter, ClusterAction or All on the cluster; empty if there is none",
+			(*rule).administration, (*rule).place),
+		facts.Text("changes_all", nil,
+			"the first operation that modifies all topics, such as Write; empty if there is none",
+			(*rule).changesAll, (*rule).place),
+	},
+}
+
+// rule is a Kafka rule of a Role, or its annotation.
+type rule struct {
+	facts.Home
+	at               *document.Node
+	source, invalid  string
+	acls             []access.Binding
+	delegates        bool
+	inKafkaNamespace mesh.Answer
+}
+
+// maxRules is the number of rules that are checked in one Role.
+const maxRules = 512
+
+// Of returns the instances in an object, or nil if it is no Role with Kafka rules.
+func Of(in facts.Home, kafkaNamespaces []string) (all []facts.Instance) {
+	role := kafkaroles.ReadRole(nil, in.Root, in.Name.Namespace)
+	if role == nil {
+		return nil
+	}
+	template := rule{Home: in, source: "rule", inKafkaNamespace: mesh.Unknown}
+	if slices.Contains(kafkaNamespaces, role.Namespace) {
+		template.inKafkaNamespace = mesh.Yes
+	} else if len(kafkaNamespaces) > 0 && role.Namespace != "" {
+		template.inKafkaNamespace = mesh.No
+	}
+	for i := range role.Rules[:min(len(role.Rules), maxRules)] {
+		one, meaning := template, role.Rules[i].Read()
+		one.at, one.acls, one.delegates = role.Rules[i].At, summarize(meaning.ACLs), len(meaning.Delegated) > 0
+		if len(meaning.Invalid) > 0 {
+			one.invalid = meaning.Invalid[0].Error()
+		}
+		all = append(all, &one)
+	}
+	if role.Listed != "" {
+		listed, err := role.ReadListed()
+		template.source, template.at, template.acls = "annotation", role.ListedAt, summarize(listed)
+		if err != nil {
+			template.invalid, _, _ = strings.Cut(err.Error(), "\n")
+		}
+		all = append(all, &template)
+	}
+	return all
+}
+
+// summarize returns the Allow ACLs, with one entry for all operations on a pattern.
+func summarize(acls []access.Binding) (allows []access.Binding) {
+	for _, b := range acls {
+		switch last := len(allows) - 1; {
+		case b.Deny:
+		case last >= 0 && allows[last].Pattern == b.Pattern:
+			allows[last].Operation |= b.Operation
+		default:
+			allows = append(allows, b)
+		}
+	}
+	return allows
+}
+
+func (r *rule) Named() facts.Subject { return facts.KafkaRule }
+func (r *rule) Called() string       { return "a Kafka " + r.source + " in " + r.Name.String() }
+func (r *rule) Within() facts.Home   { return r.Home }
+func (r *rule) place() facts.Place   { return facts.At(r.at) }
+
+// allowed returns the first single operation that fits, or "".
+func (r *rule) allowed(fits func(access.Binding) bool) string {
+	for _, b := range r.acls {
+		for b.Operation = range b.Operation.Each() {
+			if fits(b) {
+				return b.Operation.String()
+			}
+		}
+	}
+	return ""
+}
+
+func (r *rule) reserved() any {
+	if r.source == "annotation" {
+		return "the annotation " + access.RoleAnnotation
+	}
+	if r.delegates {
+		return "the verb " + kafkaroles.GrantVerb
+	}
+	for _, b := range r.acls {
+		if !kafkaroles.Delegable(b.Resource) {
+			return "the resource " + strings.ToLower(b.Resource.String()) + "s"
+		}
+	}
+	return ""
+}
+
+const maxListed = 20
+
+func (r *rule) resources() any {
+	var names []string
+	for _, b := range r.acls[:min(len(r.acls), maxListed)] {
+		names = append(names, b.Pattern.String())
+	}
+	return strings.Join(names, ", ")
+}
+
+func (r *rule) operations() any {
+	var all access.Operations
+	for _, b := range r.acls {
+		all |= b.Operation
+	}
+	return all.String()
+}
+
+func (r *rule) administration() any {
+	return r.allowed(func(b access.Binding) bool {
+		return b.Resource == access.Cluster && b.Operation&(access.All|access.Alter|access.ClusterAction) != 0
+	})
+}
+
+func (r *rule) changesAll() any {
+	return r.allowed(func(b access.Binding) bool {
+		return b.Pattern == access.Pattern{Resource: access.Topic, Name: access.Anything} &&
+			b.Operation&(access.All|access.Write|access.Delete|access.Alter|access.AlterConfigs) != 0
+	})
+}

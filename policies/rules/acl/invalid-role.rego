@@ -1,0 +1,29 @@
+package sluice.acl
+
+# METADATA
+# title: Part of a Role grants nothing in Kafka
+# description: |
+#   A Kafka rule has an unknown resource or verb, or an invalid name, or the Role's ACL
+#   annotation cannot be parsed. The controller applies the valid parts of a rule. While an
+#   annotation is unreadable it adds no access at all, because a Deny ACL may be missing.
+# custom:
+#   rule: acl/invalid-role
+#   severity: error
+#   subjects: [kafka-rule]
+#   symptom: |
+#     Warning  InvalidRole  rolebinding/checkout  Kafka cluster kafka: Role shop/checkout: unknown Kafka operation "produce"
+#   cause: |
+#     The API server accepts any word as a resource or verb.
+#   fix: |
+#     Use the resources topics, groups, transactionalids, clusters, delegationtokens and users,
+#     and Kafka's operations as verbs, such as read, write and describe.
+#   versions: All Kafka and Kubernetes versions.
+#   source: https://kubernetes.io/docs/reference/access-authn-authz/rbac/
+findings contains {
+	"rule": "acl/invalid-role",
+	"fact": "invalid",
+	"message": input.invalid,
+} if {
+	input.in_cluster_role == false
+	input.invalid != ""
+}

@@ -1,0 +1,1 @@
+roles: {namespaces: [kafka]}
