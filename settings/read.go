@@ -75,6 +75,8 @@ func Parse(data []byte, name string, names Names) (Settings, error) {
 			}})
 		}}, field{"identity", func(n *yaml.Node) {
 			r.identity(n, &settings.Identity)
+		}}, field{"roles", func(n *yaml.Node) {
+			r.roles(n, &settings.Roles)
 		}}, field{"distributions", func(n *yaml.Node) {
 			r.distributions(n, &settings.Distributions)
 		}}, field{"images", func(n *yaml.Node) {
@@ -127,6 +129,30 @@ func (r *reader) identity(n *yaml.Node, into *Identity) {
 	}})
 }
 
+var accountRegexp = lazyRegexp(AccountPattern)
+
+func (r *reader) roles(n *yaml.Node, into *Roles) {
+	r.mapping(n, "roles", field{"namespaces", func(n *yaml.Node) {
+		r.nameList(n, &into.Namespaces, "namespaces", "namespace")
+	}}, field{"controller", func(n *yaml.Node) {
+		r.matching(n, &into.Controller, accountRegexp, "a service account as NAMESPACE/NAME")
+	}})
+}
+
+// nameList parses the value of key, a list of names of Kubernetes objects.
+func (r *reader) nameList(n *yaml.Node, into *[]string, key, kind string) {
+	n = resolve(n)
+	if n.Kind != yaml.SequenceNode {
+		r.fail(n.Line, n.Column, "%s must be a list of %s names", key, kind)
+		return
+	}
+	for _, item := range n.Content {
+		var name string
+		r.matching(item, &name, nameRegexp, "a "+kind+" name")
+		*into = append(*into, name)
+	}
+}
+
 // distributions parses custom catalogue entries.
 func (r *reader) distributions(n *yaml.Node, into *[]*catalogue.Distribution) {
 	own, err := catalogue.ReadRows(n)
@@ -158,16 +184,7 @@ func (r *reader) images(n *yaml.Node, into *Images) {
 	r.mapping(n, "images", field{"registry", func(n *yaml.Node) {
 		r.matching(n, &into.Registry, registryRegexp, "a registry such as mirror.example.com:5000/sluice")
 	}}, field{"pullSecrets", func(n *yaml.Node) {
-		n = resolve(n)
-		if n.Kind != yaml.SequenceNode {
-			r.fail(n.Line, n.Column, "pullSecrets must be a list of Secret names")
-			return
-		}
-		for _, item := range n.Content {
-			var name string
-			r.matching(item, &name, nameRegexp, "a Secret name")
-			into.PullSecrets = append(into.PullSecrets, name)
-		}
+		r.nameList(n, &into.PullSecrets, "pullSecrets", "Secret")
 	}}, field{"wait", func(n *yaml.Node) {
 		r.matching(n, &into.Wait, imageRegexp, "an image with a digest, or with a tag other than latest")
 		if strings.HasSuffix(into.Wait, latestTag) {

@@ -116,6 +116,9 @@ func (i *Identity) Unconfigured() bool { return len(i.Ports) == 0 && i.Image == 
 // DefaultController is Roles.Controller in an installation with the default name and namespace.
 const DefaultController = "sluice-system/sluice-rbac-sync"
 
+// AccountPattern matches a valid Roles.Controller.
+const AccountPattern = `^[a-z0-9][a-z0-9-]*/[a-z0-9][a-z0-9.-]*$`
+
 // Roles describes where Roles grant Kafka permissions.
 type Roles struct {
 	// Namespaces lists the namespaces of the Kafka clusters whose ACLs follow Roles.

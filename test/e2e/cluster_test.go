@@ -47,8 +47,8 @@ func TestMain(m *testing.M) {
 			fmt.Fprintln(os.Stderr, err)
 			return 1
 		}
-		if *releases != "" {
-			return m.Run() // TestRoutineOperations installs Sluice itself
+		if *releases != "" || *provesRoles {
+			return m.Run() // these tests install Sluice themselves
 		}
 		remove, err := installSluice(context.Background())
 		defer remove()

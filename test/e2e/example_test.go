@@ -126,6 +126,13 @@ func startExample(t *testing.T) *example {
 		// The example has no admin pod. checkout may describe the topic, which is enough to see its ISR.
 		clientPods: map[string]types.NamespacedName{alice: checkout, bob: reports, nodes: checkout},
 	}}
+	e.startClients(t)
+	return e
+}
+
+// startClients starts a producer, and a client without an ACL that keeps trying to write.
+func (e *example) startClients(t *testing.T) {
+	t.Helper()
 	e.producer = e.work(t)
 	unauthorized := e.client(t, bob, kgo.DefaultProduceTopic("orders"), kgo.DisableIdempotentWrite())
 	go func() {
@@ -137,11 +144,11 @@ func startExample(t *testing.T) *example {
 			}
 		}
 	}()
-	return e
 }
 
 // reserveExample checks that the example's namespaces are free, and removes everything afterwards.
-func reserveExample(t *testing.T) {
+// flags are those of sluice install that add objects.
+func reserveExample(t *testing.T, flags ...string) {
 	t.Helper()
 	for _, name := range []string{"kafka", "shop", "sluice-system"} {
 		if err := testCluster.Get(t.Context(), client.ObjectKey{Name: name}, &corev1.Namespace{}); !apierrors.IsNotFound(err) {
@@ -155,7 +162,7 @@ func reserveExample(t *testing.T) {
 		if t.Failed() && *keep {
 			return
 		}
-		if err := removeInstallation(context.Background(), "install", "-f", exampleDirectory+"/values.yaml"); err != nil {
+		if err := removeInstallation(context.Background(), append([]string{"install", "-f", exampleDirectory + "/values.yaml"}, flags...)...); err != nil {
 			t.Error(err)
 		}
 	})

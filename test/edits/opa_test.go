@@ -29,7 +29,7 @@ func TestOPAFindsTheSame(t *testing.T) {
 			}
 			edited, _ := e.apply(t, string(manifest))
 			var out, failed bytes.Buffer
-			if code := cli.Run(t.Context(), append([]string{"facts", "-o", "json", "-"}, e.flags()...), strings.NewReader(edited), &out, &failed); code != 0 {
+			if code := cli.Run(t.Context(), append([]string{"facts", "-o", "json", "--settings", "settings.yaml", "-"}, e.flags()...), strings.NewReader(edited), &out, &failed); code != 0 {
 				t.Fatalf("exit code %d: %s", code, failed.String())
 			}
 			var input any
