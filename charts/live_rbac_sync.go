@@ -5,11 +5,11 @@ import "sigs.k8s.io/yaml"
 // controllerSuffix ends the names of the objects of the rbacSync controller.
 const controllerSuffix = "-rbac-sync"
 
-// rbacSync infers the values under rbacSync.
+// rbacSync infers the values under rbacSync. It returns nil if the controller is not installed.
 func (f *liveObjects) rbacSync() any {
 	deployment := f.one("Deployment", f.name+controllerSuffix)
 	if deployment == nil {
-		return map[string]any{"enabled": false}
+		return nil
 	}
 	values := map[string]any{}
 	text, _ := f.one("ConfigMap", f.name+controllerSuffix).at("data", "config.yaml").(string)

@@ -38,12 +38,14 @@ func all(directory string) (pages, error) {
 	if err := p.addValues(); err != nil {
 		return nil, err
 	}
-	rbac, err := rbacTable()
-	if err != nil {
-		return nil, err
-	}
-	if err := p.addSection(directory, "threat-model.md", "rbac", rbac); err != nil {
-		return nil, err
+	for section, roles := range map[string][]string{"rbac": {"sluice", "sluice-mesh", "sluice-identity"}, "rbac-sync": {"sluice-rbac-sync"}} {
+		table, err := rbacTable(roles...)
+		if err == nil {
+			err = p.addSection(directory, "threat-model.md", section, table)
+		}
+		if err != nil {
+			return nil, err
+		}
 	}
 	return p, p.addCommands()
 }

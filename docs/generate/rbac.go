@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v4"
@@ -12,11 +13,14 @@ import (
 	"github.com/sluice-dev/sluice/charts"
 )
 
-// rbacTable returns one row per rule of the chart's Roles and ClusterRoles. The comment above a
-// rule in the template becomes its purpose.
-func rbacTable() ([]byte, error) {
+// rbacTable returns one row per rule of the Roles and ClusterRoles with one of the names. The comment
+// above a rule in the template becomes its purpose.
+func rbacTable(names ...string) ([]byte, error) {
 	rendered, err := charts.Render(charts.Release{Name: "sluice", Namespace: "sluice-system"},
-		map[string]any{"identity": map[string]any{"namespaces": []any{"kafka"}}})
+		map[string]any{
+			"identity": map[string]any{"namespaces": []any{"kafka"}}, "rbacSync": map[string]any{"enabled": true},
+			"settings": map[string]any{"identity": map[string]any{"ports": []any{9092}}},
+		})
 	if err != nil {
 		return nil, err
 	}
@@ -25,13 +29,16 @@ func rbacTable() ([]byte, error) {
 	for decoder := yaml.NewDecoder(bytes.NewReader(rendered)); ; {
 		var role struct {
 			Kind     string
-			Metadata struct{ Namespace string }
+			Metadata struct{ Name, Namespace string }
 			Rules    []yaml.Node
 		}
 		if err := decoder.Decode(&role); errors.Is(err, io.EOF) {
 			return table.Bytes(), nil
 		} else if err != nil {
 			return nil, fmt.Errorf("parsing the rendered chart: %w", err)
+		}
+		if !slices.Contains(names, role.Metadata.Name) {
+			continue
 		}
 		scope := "cluster"
 		if role.Kind == "Role" {

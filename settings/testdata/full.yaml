@@ -52,3 +52,6 @@ distributions:
         - variables: {OUR_LISTENERS: listeners, OUR_AUTO: {property: auto.create.topics.enable, "true": "yes", "false": "no"}}
         - rule: {prefix: OUR_, replace: [{from: _, to: .}]}
     serviceLinks: ignored
+roles:
+  namespaces: [kafka]
+  controller: sluice-system/sluice-rbac-sync
