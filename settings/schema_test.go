@@ -78,7 +78,7 @@ func generate(t *testing.T) []byte {
 	domain := property(t, identity, "trustDomain")
 	domain.Default, domain.MinLength = defaults.Identity.TrustDomain, root.MinLength
 	property(t, identity, "image").MinLength = root.MinLength
-	roles := property(t, root, "roles")
+	roles := property(t, schema, "roles")
 	property(t, roles, "namespaces").Items.Pattern, property(t, roles, "controller").Pattern = settings.NamePattern, settings.AccountPattern
 	property(t, identity, "limits").Pattern = settings.NamePattern
 	port := property(t, identity, "ports").Items

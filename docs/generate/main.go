@@ -52,9 +52,12 @@ func all(directory string) (pages, error) {
 
 // addSection adds a hand-written page, with the section between its markers replaced by content.
 func (p pages) addSection(directory, name, section string, content []byte) error {
-	page, err := os.ReadFile(filepath.Join(directory, name))
-	if err != nil {
-		return err
+	page, updated := p[name]
+	if !updated {
+		var err error
+		if page, err = os.ReadFile(filepath.Join(directory, name)); err != nil {
+			return err
+		}
 	}
 	start, end := []byte("<!-- generated: "+section+" -->\n"), []byte("<!-- end -->\n")
 	before, rest, _ := bytes.Cut(page, start)

@@ -32,7 +32,7 @@ type groupConsumer struct {
 	read, denied atomic.Int64
 }
 
-func consume(t *testing.T, g *securedCluster) *groupConsumer {
+func startConsumer(t *testing.T, g *securedCluster) *groupConsumer {
 	t.Helper()
 	c := &groupConsumer{client: g.client(t, bob, kgo.ConsumeTopics("orders"), kgo.ConsumerGroup("reports"), kgo.DisableAutoCommit())}
 	go func() {
@@ -75,7 +75,7 @@ func (e *rolesExample) learnAndEnforce(t *testing.T) string {
 	if _, err := kadm.NewClient(open.client(t, alice)).CreateTopics(t.Context(), 3, 1, nil, "orders", "timed"); err != nil {
 		t.Fatal(err)
 	}
-	producer, consumer := open.work(t), consume(t, open)
+	producer, consumer := open.work(t), startConsumer(t, open)
 	consumer.progresses(t)
 
 	roles := filepath.Join(t.TempDir(), "roles.yaml")
@@ -99,7 +99,7 @@ func (e *rolesExample) learnAndEnforce(t *testing.T) string {
 	succeeds(t, "kubectl set env -n events statefulset/kafka KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND=false\nkubectl rollout status -n events statefulset/kafka")
 	consumer.progresses(t)
 	consumer.client.Close()
-	consume(t, open).progresses(t)
+	startConsumer(t, open).progresses(t)
 	producer.stop()
 	<-producer.done
 	if err := errors.Join(producer.err, open.client(t, alice).ProduceSync(t.Context(), &kgo.Record{Topic: "orders"}).FirstErr()); err != nil {
