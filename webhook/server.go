@@ -139,6 +139,8 @@ func Run(ctx context.Context, options *Options) error {
 	}
 
 	counters := NewMetrics()
+	// controller-runtime registers the same process metrics in a program that also has a controller.
+	metrics.Registry.Unregister(counters.process)
 	reported := collectorPair{counters, serverCerts.Collector()}
 	if err := metrics.Registry.Register(reported); err != nil {
 		return err
