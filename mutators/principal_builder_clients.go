@@ -71,7 +71,7 @@ func enableClientMetrics(review *Review, process *workload.Process) {
 func logFirstUses(review *Review, process *workload.Process, counting bool) {
 	if !counting {
 		review.skip(verdict.PrincipalClientsLeft, process.Container, fmt.Sprintf(
-			"container %s does not log the permissions that clients use: that requires Kafka's own authorizer in %s", process.Name(), identity.AuthorizerProperty))
+			"container %s does not log the permissions that clients use: its %s is not %s", process.Name(), identity.AuthorizerProperty, identity.CountingAuthorizer))
 	} else if _, set := process.Property(identity.LearnProperty); !set {
 		setClientProperty(review, process, identity.LearnProperty, "true", fmt.Sprintf("container %s now logs the first use of each permission", process.Name()))
 	}

@@ -31,16 +31,17 @@ func learned(t *testing.T, options Options, log string) (acls []access.Binding, 
 		t.Fatal(err)
 	}
 	acls, all, err := l.Result()
+	var text strings.Builder
 	for _, note := range all {
 		if note.Incomplete {
-			notes += "!"
+			text.WriteString("!")
 		}
-		notes += note.Text + "\n"
+		fmt.Fprintln(&text, note.Text)
 	}
 	if err != nil {
-		notes += err.Error()
+		fmt.Fprintln(&text, err)
 	}
-	return acls, notes
+	return acls, text.String()
 }
 
 // A test in test/servers learns from a real broker and enforces the result.

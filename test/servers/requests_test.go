@@ -180,6 +180,7 @@ func (g *generator) requestACLs() []access.Binding {
 }
 
 func TestCanIMatchesRealRequests(t *testing.T) {
+	t.Parallel()
 	for i, r := range KafkaReleases {
 		for _, open := range []bool{false, true} {
 			sets := 150
