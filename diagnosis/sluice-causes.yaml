@@ -152,3 +152,28 @@ protected-secret:
   look: kubectl get pods --show-labels | grep sluice.dev/identity-
   shows: the pods that use the Secret
   fix: To change the value, rotate it as docs/identity.md describes. Once no pod uses the Secret, annotate it with sluice.dev/unused=true and delete it.
+allow-in-annotation:
+  rules: [acl/allow-in-annotation]
+  look: kubectl get roles,rolebindings -A -o yaml | sluice check -
+  shows: acl/allow-in-annotation
+kafka-cluster-role:
+  rules: [acl/cluster-role]
+  look: kubectl get clusterroles -o yaml | sluice check -
+  shows: acl/cluster-role
+invalid-role:
+  rules: [acl/invalid-role]
+  look: kubectl get roles,rolebindings -A -o yaml | sluice check -
+  shows: acl/invalid-role
+undelegated-name:
+  title: The name is not delegated to the Role's namespace
+  look: kubectl get roles -n KAFKA_NAMESPACE -o yaml | grep -B8 grant
+  shows: no rule with the verb grant that covers the name
+  fix: Delegate the name to the namespace as shown in docs/roles.md, or move the Role to Kafka's namespace.
+role-outside-kafka:
+  rules: [acl/role-outside-kafka-namespace]
+  look: kubectl describe rolebinding NAME
+  shows: an Event that says only Kafka's namespace may grant this
+broad-role:
+  rules: [acl/broad-role]
+  look: kubectl get roles,rolebindings -A -o yaml | sluice check -
+  shows: acl/broad-role

@@ -124,3 +124,21 @@
 - lines: [Brokers in this namespace use this Secret, By this Secret the brokers in the namespace]
   says: The policy sluice-identity-secrets denied deleting the header secret.
   causes: [protected-secret]
+
+# Events of the Roles controller
+- lines: ['AllowInAnnotation...Kafka cluster ']
+  says: The controller ignored an Allow ACL in a Role's annotation.
+  causes: [allow-in-annotation]
+- lines: ['ClusterRoleIgnored...Kafka cluster ']
+  says: The controller ignored the Kafka rules of a ClusterRole.
+  causes: [kafka-cluster-role]
+- lines: ['InvalidRole...Kafka cluster ']
+  says: A part of a Role or RoleBinding is invalid, and grants nothing.
+  causes: [invalid-role]
+- lines: ['NotDelegated...Kafka cluster ']
+  says: A Role grants something that its namespace may not grant.
+  causes: [undelegated-name, role-outside-kafka]
+- lines: ['Kafka cluster ...: Kafka has ... may ... all topics']
+  says: A Role grants an operation on every topic.
+  normal: for backups, mirrors and consoles
+  causes: [broad-role]
