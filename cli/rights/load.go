@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/live"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -47,7 +48,10 @@ func (q *canIOptions) loadFor(ctx context.Context, wanted ...objectRef) (*aclSet
 	}
 	if q.brokers.live {
 		running.keepCluster(q.brokers.chosen)
-		q.addRunning(all, running)
+		if err := q.addRunning(all, running, wanted); err != nil {
+			return nil, err
+		}
+		q.assumeListener(all.inventory)
 		return all, nil
 	}
 	if q.showsClient(all, wanted) {
@@ -68,8 +72,7 @@ func (q *canIOptions) loadFor(ctx context.Context, wanted ...objectRef) (*aclSet
 		config := running.configOf(&listener)
 		return config != nil && !q.matchesCluster(config.Cluster)
 	})
-	q.addRunning(all, running)
-	if err := q.addRunningConfig(all, running); err != nil {
+	if err := errors.Join(q.addRunning(all, running, wanted), q.addRunningConfig(all, running)); err != nil {
 		return nil, err
 	}
 	return all, all.undecided
@@ -88,22 +91,22 @@ func (q *canIOptions) showsClient(all *aclSet, wanted []objectRef) bool {
 		if isOperatorClient(one.kind) {
 			return len(inv.operatorClients) == 0
 		}
-		return !inv.hasClient(one) || q.principal == "" && len(inv.listeners) == 0
+		return !q.hasClient(inv, one) || q.principal == "" && len(inv.listeners) == 0
 	})
 }
 
-func (inv *inventory) hasClient(wanted objectRef) bool {
+func (q *canIOptions) hasClient(inv *inventory, wanted objectRef) bool {
 	return slices.ContainsFunc(slices.Concat(inv.clients, inv.others), func(client *pipeline.Client) bool {
-		return client.Object.Name == wanted.name && strings.EqualFold(client.Object.Kind, wanted.kind)
+		return client.Object.Name == wanted.name && strings.EqualFold(client.Object.Kind, wanted.kind) && (q.Namespace == "" || client.Object.Namespace == q.Namespace)
 	})
 }
 
 // addRunning adds the clients, listeners and KafkaUsers of the Kubernetes cluster where the files
 // have none. It adds no ACLs.
-func (q *canIOptions) addRunning(all *aclSet, running *inventory) {
+func (q *canIOptions) addRunning(all *aclSet, running *inventory, wanted []objectRef) error {
 	inv := all.inventory
 	inv.clients = append(inv.clients, slices.DeleteFunc(slices.Clone(running.clients), func(client *pipeline.Client) bool {
-		return inv.hasClient(objectRef{client.Object.Kind, client.Object.Name})
+		return q.hasClient(inv, objectRef{client.Object.Kind, client.Object.Name})
 	})...)
 	if len(inv.listeners) == 0 {
 		inv.listeners = running.listeners
@@ -111,13 +114,32 @@ func (q *canIOptions) addRunning(all *aclSet, running *inventory) {
 	if len(inv.operatorClients) == 0 {
 		inv.operatorClients = running.operatorClients
 	}
-	if len(inv.users()) > 0 {
+	if len(inv.users()) == 0 {
+		for _, grant := range running.grants {
+			if grant.Principal != "" && (q.brokers.live || q.matchesCluster(grant.Cluster)) {
+				inv.grants, all.objects = append(inv.grants, grant), append(all.objects, grant.ACLSource)
+			}
+		}
+	}
+	for _, one := range wanted {
+		if !isOperatorClient(one.kind) && !q.hasClient(inv, one) {
+			return fmt.Errorf("%s has no running pods; check its name and --namespace", one)
+		}
+	}
+	return nil
+}
+
+// assumeListener sets --to for a workload whose config shows no broker, if the brokers have only one
+// kind of listener: it has the same principal on all of them.
+func (q *canIOptions) assumeListener(inv *inventory) {
+	reachable := slices.DeleteFunc(slices.Clone(inv.listeners), func(listener pods.ClientListener) bool { return len(listener.Addresses) == 0 })
+	if q.to.Host != "" || len(reachable) == 0 || slices.ContainsFunc(reachable, func(listener pods.ClientListener) bool { return listener.By != reachable[0].By }) {
 		return
 	}
-	for _, grant := range running.grants {
-		if grant.Principal != "" && (q.brokers.live || q.matchesCluster(grant.Cluster)) {
-			inv.grants, all.objects = append(inv.grants, grant), append(all.objects, grant.ACLSource)
-		}
+	if _, workload := parseRef(q.as); workload && len(q.listenersInUse(inv)) == 0 {
+		at := reachable[0].Addresses[0]
+		q.to = app.Address{Host: at.Service + "." + at.Namespace, Port: at.Port}
+		q.Warn(fmt.Errorf("%s refers to no address of these brokers, so the answer is for %s", q.as, at))
 	}
 }
 
