@@ -98,6 +98,7 @@ test-browser: ## Test the audit page in Chromium, and save screenshots in bin/sc
 .PHONY: screenshot
 screenshot: test-browser ## Update the audit screenshot in the docs
 	cp bin/screenshots/first-screen.png docs/images/audit.png
+	cp bin/screenshots/flow-3.png docs/images/flow.png
 
 .PHONY: test-servers
 test-servers: ## Test against real Kafka and ZooKeeper servers and Strimzi's CRDs; needs Maven, Java 17, and a JDK 21 or later for Strimzi

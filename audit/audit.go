@@ -12,6 +12,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/flow"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -45,11 +46,17 @@ type Report struct {
 	// first. ConnectionsUnread holds the error if they could not be determined.
 	Connections       []Connection `json:"connections"`
 	ConnectionsUnread string       `json:"connectionsUnread,omitempty"`
+	// Flows lists the clients of each Kafka cluster, with the topics that they may write and read. It
+	// is set by AddFlows.
+	Flows []flow.Cluster `json:"flows,omitempty"`
 	// Webhooks lists the webhooks that receive these pods: the mutating ones in call order, then
 	// the validating ones.
 	Webhooks []Webhook `json:"webhooks"`
 	// Problems lists the cluster-wide problems.
 	Problems []Problem `json:"problems"`
+
+	// toKafka lists the connections of Kafka clients, also those that reach no broker.
+	toKafka []flow.Connection
 }
 
 // Mesh is an Istio control plane.

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"github.com/sluice-dev/sluice/internal/flow"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -51,6 +52,7 @@ func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Se
 			return
 		}
 		for _, one := range connections {
+			r.noteKafkaClient(c, one, network.PrincipalIfConnected(ctx, member, one))
 			switch {
 			case one.Server != nil && len(one.Server.Ports) > 0:
 				r.addConnection(one)
@@ -77,6 +79,25 @@ func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Se
 func (r *Report) addConnection(c *pipeline.Connection) {
 	r.Connections = append(r.Connections, Connection{c.From.Object, c.To, c.Server.Object, c.Answer, c.Because, c.Fix, c.Principal, c.Rule})
 }
+
+// noteKafkaClient records a connection for the graph, unless it is between the parts of a cluster.
+func (r *Report) noteKafkaClient(c *Cluster, one *pipeline.Connection, principal string) {
+	noted := flow.Connection{From: one.From.Object, To: one.To, Principal: principal, Because: one.Because, Answer: one.Answer}
+	switch server := one.Server; {
+	case one.Rule != "":
+		return
+	case server != nil && len(server.Ports) > 0:
+		if noted.Server = server.Object; !server.Broker || server.IsForQuorum(one.Port) || one.Protocol != links.Kafka {
+			return
+		}
+	case one.Protocol != links.Kafka || !c.covers(one.From.Object.Namespace):
+		return
+	}
+	r.toKafka = append(r.toKafka, noted)
+}
+
+// AddFlows evaluates the ACLs of the Kafka clusters for their clients.
+func (r *Report) AddFlows(sources []flow.Source) { r.Flows = flow.Build(sources, r.toKafka) }
 
 // reportConnections adds a problem for each failed connection. Strimzi's internal connections
 // between two workloads are reported once per fix.

@@ -10,11 +10,15 @@ import (
 
 	template "github.com/DataDog/datadog-agent/pkg/template/html"
 
+	"github.com/sluice-dev/sluice/internal/flow"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
 //go:embed page.html
 var page string
+
+//go:embed flow.html
+var flowSection string
 
 // pageTemplate is parsed on first use, since few runs need it. The template engine cannot call
 // methods, so they are registered as functions.
@@ -25,7 +29,7 @@ var pageTemplate = sync.OnceValues(func() (*template.Template, error) {
 		"sentence": (*Report).Sentence, "served": (*Report).Served, "spread": (*ZoneSpread).Sentence,
 		"urgent": (*Issue).Urgent, "zonesUnknown": (*Report).ZonesUnknown,
 		"identityRows": (*Report).identityRows, "spans": spans, "hostAndPort": hostAndPort,
-	}).Parse(page)
+	}).Parse(page + flowSection)
 })
 
 // WriteHTML writes the reports of one or more clusters as a self-contained page.
@@ -34,7 +38,27 @@ func WriteHTML(to io.Writer, reports ...*Report) error {
 	if err != nil {
 		return err
 	}
-	return parsed.Execute(to, reports)
+	var view pageView
+	for _, report := range reports {
+		graph := flow.Draw(report.Flows)
+		view.Reports = append(view.Reports, reportView{report, graph})
+		for graph != nil && len(view.Filters) < len(graph.Namespaces) {
+			view.Filters = append(view.Filters, len(view.Filters))
+		}
+	}
+	return parsed.Execute(to, view)
+}
+
+// pageView is the template's data. The page has no script, so each choice of the namespace filter
+// needs a CSS rule; Filters numbers them.
+type pageView struct {
+	Reports []reportView
+	Filters []int
+}
+
+type reportView struct {
+	Report *Report
+	Graph  *flow.Graph
 }
 
 // span is a part of a text. Code marks one that was between backticks.

@@ -47,7 +47,7 @@ that the admission webhook runs in the cluster.`,
 		root.AddCommand(withFilenameFlag(command))
 	}
 	root.AddCommand(serveCommand(a), rbacSyncCommand(a), explainCommand(a), policiesCommand(a), catalogueCommand(a), versionCommand(a))
-	root.AddCommand(cluster.Commands(a)...)
+	root.AddCommand(cluster.CommandsWithACLs(a, rights.AuditACLs)...)
 	root.AddCommand(rights.Commands(a)...)
 	root.AddCommand(connections.Commands(a)...)
 	for _, group := range commandGroups {

@@ -9,10 +9,16 @@ import (
 
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/flow"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-func auditCommand(a *app.App) *cobra.Command {
+// ACLReader returns the ACLs of each Kafka cluster, from its brokers or from the objects that declare
+// them. The package that implements it imports this one.
+type ACLReader func(ctx context.Context, a *app.App, connection *ConnectionFlags, fromBrokers bool) ([]flow.Source, error)
+
+func auditCommand(a *app.App, acls ACLReader) *cobra.Command {
+	var live bool
 	var l ConnectionFlags
 	var contexts []string
 	var output, failOn string
@@ -28,7 +34,9 @@ report also covers:
   - the Istio version and mode of each namespace
   - Kafka and ZooKeeper clients, their principals, and blocked connections
 
-Use -o dot to draw the connections with Graphviz.
+With -o html and -o json, the report also has the topics that each client may
+write and read, as Roles, KafkaUsers and Jobs declare them. With --live they come
+from the brokers' ACLs. Use -o dot to draw the connections with Graphviz.
 
 With mesh identity, the report lists each broker's identity listeners, its
 plugin version, and whether its proxy holds the current secret. Blocked clients,
@@ -53,7 +61,18 @@ your $PATH.`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: app.Running(func(ctx context.Context, _ []string) error {
-			reports, failed := auditAll(ctx, a, l, contexts)
+			drawsFlows := acls != nil && (output == "html" || output == "json")
+			if live && !drawsFlows {
+				return errors.New("--live needs -o html or -o json, which show the clients' topics")
+			}
+			reports, failed := auditAll(ctx, a, l, contexts, func(l *ConnectionFlags, report *audit.Report) error {
+				if !drawsFlows || len(report.Pods) == 0 {
+					return nil
+				}
+				sources, err := acls(ctx, a, l, live)
+				report.AddFlows(sources)
+				return err
+			})
 			if len(reports) > 0 {
 				if err := writeAudit(a, reports, len(contexts) > 1, output); err != nil {
 					return err
@@ -73,6 +92,7 @@ your $PATH.`,
 	installationFlags(a, command, &l)
 	multiClusterFlags(command, &l.Cluster, &contexts)
 	l.podsFlag(command)
+	command.Flags().BoolVar(&live, "live", false, "read the brokers' ACLs by port-forward; this is full Kafka administration")
 	app.Choose(command, &output, "output", "o", "output format: `text|json|html|dot`", "text", "json", "html", "dot")
 	severities := []string{string(verdict.Error), string(verdict.Warning), string(verdict.Info), app.Never}
 	app.Choose(command, &failOn, "fail-on", "", "lowest severity that causes exit code 1: `error|warning|info|never`", severities...)
@@ -81,16 +101,20 @@ your $PATH.`,
 
 // auditAll audits the clusters in turn. A cluster that fails is omitted from the reports and
 // included in the error.
-func auditAll(ctx context.Context, a *app.App, l ConnectionFlags, contexts []string) (reports []*audit.Report, failed error) {
+func auditAll(ctx context.Context, a *app.App, l ConnectionFlags, contexts []string, complete func(*ConnectionFlags, *audit.Report) error) (reports []*audit.Report, failed error) {
 	if len(contexts) == 0 {
 		contexts = []string{""}
 	}
 	for _, name := range contexts {
-		l.Cluster.Context = name
+		l.Cluster.Context, l.loaded = name, nil
 		cluster, settings, err := l.Look(ctx, a)
 		var report *audit.Report
 		if err == nil {
 			report, err = audit.Audit(ctx, cluster, settings)
+		}
+		if err == nil {
+			l.loaded = &loadedState{cluster, settings}
+			err = complete(&l, report)
 		}
 		switch {
 		case err == nil:

@@ -8,6 +8,9 @@ import (
 )
 
 // Commands returns the package's top-level commands.
-func Commands(a *app.App) []*cobra.Command {
-	return []*cobra.Command{auditCommand(a), contextCommand(a), identityCommand(a), installCommand(a), planCommand(a), uninstallCommand(a), verifyCommand(a)}
+func Commands(a *app.App) []*cobra.Command { return CommandsWithACLs(a, nil) }
+
+// CommandsWithACLs is like Commands, but the audit also draws the data flow.
+func CommandsWithACLs(a *app.App, acls ACLReader) []*cobra.Command {
+	return []*cobra.Command{auditCommand(a, acls), contextCommand(a), identityCommand(a), installCommand(a), planCommand(a), uninstallCommand(a), verifyCommand(a)}
 }

@@ -17,6 +17,13 @@ import (
 type ConnectionFlags struct {
 	Cluster webhook.Cluster
 	Names   audit.Names
+	// loaded, if set, is what Look returns without reading the cluster again.
+	loaded *loadedState
+}
+
+type loadedState struct {
+	cluster  *audit.Cluster
+	settings settings.Settings
 }
 
 // installationFlags adds the flags that locate the Sluice installation and its settings.
@@ -36,6 +43,9 @@ func (l *ConnectionFlags) podsFlag(command *cobra.Command) {
 // Look loads the settings and then the cluster state, which depends on the mesh root namespace in
 // the settings. Without --settings it uses the settings of the installed webhook.
 func (l *ConnectionFlags) Look(ctx context.Context, a *app.App) (*audit.Cluster, settings.Settings, error) {
+	if l.loaded != nil {
+		return l.loaded.cluster, l.loaded.settings, nil
+	}
 	read, err := a.Settings()
 	if err != nil {
 		return nil, read, err

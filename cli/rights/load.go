@@ -40,6 +40,7 @@ func (q *canIOptions) loadFor(ctx context.Context, wanted ...objectRef) (*aclSet
 		if err := running.loadCluster(ctx, q.App, &q.connection, wanted...); err != nil {
 			return nil, fmt.Errorf("--as: %w; to name the client directly, use --principal", err)
 		}
+		running.placeUsers()
 		q.brokers.preferred = func(cluster *live.Cluster) bool { return q.isClientOf(running, cluster) }
 	}
 	all, err := q.load(ctx)
@@ -68,6 +69,7 @@ func (q *canIOptions) loadFor(ctx context.Context, wanted ...objectRef) (*aclSet
 	if err := running.loadCluster(ctx, q.App, &q.connection, wanted...); err != nil {
 		return nil, err
 	}
+	running.placeUsers()
 	running.listeners = slices.DeleteFunc(running.listeners, func(listener pods.ClientListener) bool {
 		config := running.configOf(&listener)
 		return config != nil && !q.matchesCluster(config.Cluster)

@@ -51,6 +51,7 @@ func sample() *audit.Report {
 		{From: client("shop", long), To: hostile, Server: brokers("events"), Answer: mesh.Unknown, Because: hostile},
 		{From: client("shop", "billing"), To: "kafka.events:9092", Server: brokers("events"), Answer: mesh.Yes, Principal: "User:spiffe://cluster.local/ns/shop/sa/" + long},
 	}
+	report.Flows = oddFlows()
 	report.Conclude()
 	return report
 }

@@ -1,10 +1,11 @@
 package e2e
 
-// Proves: internal/live cli/rights/live_brokers.go cli/rights/load.go
+// Proves: internal/live cli/rights/live_brokers.go cli/rights/load.go cli/rights/audit_flows.go
 
 import (
 	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -21,6 +22,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/cli"
 	"github.com/sluice-dev/sluice/identity"
 )
@@ -89,6 +91,18 @@ func TestLiveReachesBrokersWithOnlyAKubeconfig(t *testing.T) {
 		expect(t, "acl diff "+save(strings.ReplaceAll(list, "/bob", "/eve"))+live, 1, g.principal(bob))
 		expect(t, "can-i produce orders --acls "+save(list)+" --as deployment/till -n "+namespace, 0, "yes: "+g.principal(alice))
 		expect(t, "can-i produce orders --acls "+save(list)+" --as "+namespace+"/"+nodes, 0, "super user")
+	})
+
+	t.Run("audit", func(t *testing.T) {
+		var report audit.Report
+		if err := json.Unmarshal([]byte(expect(t, "audit --live -o json --fail-on never -n "+namespace, 0, administration)), &report); err != nil {
+			t.Fatal(err)
+		}
+		const want = "[{orders false yes yes }]"
+		if len(report.Flows) != 1 || report.Flows[0].ACLs != "brokers" || len(report.Flows[0].Clients) != 1 || fmt.Sprint(report.Flows[0].Clients[0].Topics) != want {
+			t.Errorf("the flows are %+v", report.Flows)
+		}
+		expect(t, "audit -o html --fail-on never", 0, "no Role, KafkaUser or Job declares ACLs", "unknown topics")
 	})
 
 	t.Run("listeners without mesh identity", func(t *testing.T) {

@@ -1,0 +1,143 @@
+package rights
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/cli/cluster"
+	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/flow"
+	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/live"
+	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// AuditACLs reads the ACLs of each Kafka cluster for the audit's graph, from the same sources as
+// can-i. It is a cluster.ACLReader.
+func AuditACLs(ctx context.Context, a *app.App, connection *cluster.ConnectionFlags, fromBrokers bool) ([]flow.Source, error) {
+	clusters, err := findClusters(ctx, a, connection)
+	if err != nil || len(clusters) == 0 {
+		return nil, err
+	}
+	inv := &inventory{}
+	unread := inv.loadCluster(ctx, a, connection)
+	sources := make([]flow.Source, len(clusters))
+	for i, one := range clusters {
+		r := &aclOptions{App: a, cluster: one.String(), brokersNamespace: one.Namespace, brokersNaming: one.Naming(), brokers: brokerFlags{live: true, chosen: one}}
+		source := &sources[i]
+		*source = describeCluster(one)
+		if source.Open || source.Unknown != "" {
+			continue
+		}
+		if fromBrokers {
+			err := r.addLiveACLs(ctx, source)
+			if err == nil {
+				continue
+			}
+			err = fmt.Errorf("cannot read the ACLs from the brokers of %s, so the declared ones are shown: %w", one, err)
+			a.Warn(err)
+			source.Notes = append(source.Notes, err.Error())
+		}
+		r.addDeclaredACLs(source, inv, unread)
+		if label := inv.roles.foreignLabel(clusters); label != "" {
+			source.Notes = append(source.Notes, fmt.Sprintf("RoleBindings with the label %s=%s are left out, because no brokers have that name", kafkaroles.ClusterLabel, label))
+		}
+	}
+	return sources, nil
+}
+
+// findClusters returns the Kafka clusters in the audited namespaces.
+func findClusters(ctx context.Context, a *app.App, connection *cluster.ConnectionFlags) (all []*live.Cluster, err error) {
+	_, settings, err := connection.Look(ctx, a)
+	if err != nil {
+		return nil, err
+	}
+	config, err := connection.Cluster.Config()
+	if err != nil {
+		return nil, err
+	}
+	namespaces := slices.Compact(slices.Sorted(slices.Values(connection.Names.Namespaces)))
+	if len(namespaces) == 0 {
+		namespaces = []string{""}
+	}
+	for _, namespace := range namespaces {
+		found, err := live.Find(ctx, config, workload.By(settings.Catalogue()), namespace)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, found...)
+	}
+	return all, nil
+}
+
+// describeCluster returns what the broker pods show.
+func describeCluster(c *live.Cluster) flow.Source {
+	authorization := c.Authorization()
+	source := flow.Source{Name: c.String(), Config: authorization.Config, Open: errors.Is(authorization.Undecided, pods.ErrNoAuthorizer)}
+	for _, broker := range c.Brokers {
+		source.Nodes = append(source.Nodes, broker.Object, broker.Authorization.Brokers)
+		if broker.Authorization.Operated {
+			source.Nodes = append(source.Nodes, verdict.Object{Kind: "Kafka", Namespace: c.Namespace, Name: c.Names[0]})
+		}
+	}
+	if authorization.Proxied {
+		source.Host = pods.ProxyAddress
+	}
+	if authorization.Undecided != nil && !source.Open {
+		source.Unknown = authorization.Undecided.Error()
+	}
+	return source
+}
+
+func (r *aclOptions) addLiveACLs(ctx context.Context, source *flow.Source) error {
+	all := &aclSet{}
+	_, err := r.readBrokers(ctx, all)
+	if source.Open = errors.Is(err, kafka.ErrNoAuthorizer); err != nil && !source.Open {
+		return err
+	}
+	source.Live, source.ACLs, source.Config, source.Notes = true, all.bindings, all.config, texts(all.warnings)
+	return nil
+}
+
+// addDeclaredACLs adds the ACLs in the cluster's objects. unread is the error from listing them.
+func (r *aclOptions) addDeclaredACLs(source *flow.Source, inv *inventory, unread error) {
+	all := &aclSet{inventory: inv}
+	err := errors.Join(unread, inv.roles.unread, r.choose(all), r.addRoles(all))
+	if err == nil && !all.managed && len(all.objects)+len(all.bindings) == 0 {
+		err = errors.New("no Role, KafkaUser or Job declares ACLs")
+	}
+	if err != nil {
+		source.Unknown = err.Error() + "; sluice audit --live reads the brokers' ACLs"
+	}
+	source.ACLs = all.bindings
+	source.Config.SuperUsers = append(source.Config.SuperUsers, all.config.SuperUsers...)
+	reasons := slices.Concat(all.doubts, all.warnings)
+	for _, group := range all.uncertain {
+		source.Uncertain, reasons = append(source.Uncertain, group.ACLs...), append(reasons, group.Why)
+	}
+	source.Notes = append(source.Notes, texts(limited(reasons))...)
+}
+
+// foreignLabel returns a cluster label of a RoleBinding that names none of the clusters, or "".
+func (s *roleSource) foreignLabel(clusters []*live.Cluster) string {
+	for _, binding := range s.Bindings {
+		if binding.Cluster != "" && !slices.ContainsFunc(clusters, func(c *live.Cluster) bool { return c.Names[0] == binding.Cluster }) {
+			return binding.Cluster
+		}
+	}
+	return ""
+}
+
+func texts(errs []error) (all []string) {
+	for _, err := range errs {
+		if !slices.Contains(all, err.Error()) {
+			all = append(all, err.Error())
+		}
+	}
+	return all
+}

@@ -1,0 +1,107 @@
+package live
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/document/documenttest"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// broker returns a pod of the StatefulSet NAMESPACE/NAME, with properties as NAME=VALUE.
+func broker(t *testing.T, set, labels string, properties ...string) *Broker {
+	t.Helper()
+	namespace, name, _ := strings.Cut(set, "/")
+	var env strings.Builder
+	for _, property := range append(properties, "process.roles=broker", "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer") {
+		name, value, _ := strings.Cut(property, "=")
+		fmt.Fprintf(&env, "{name: KAFKA_%s, value: %q}, ", strings.ToUpper(strings.ReplaceAll(name, ".", "_")), value)
+	}
+	root := documenttest.Parse(t, fmt.Sprintf(`apiVersion: v1
+kind: Pod
+metadata: {name: %[2]s-0, namespace: %[1]s, labels: {%[3]s}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: %[2]s, controller: true}]}
+spec:
+  serviceAccountName: nodes
+  subdomain: headless
+  containers: [{name: kafka, image: "apache/kafka:4.1.0", env: [%[4]s]}]
+`, namespace, name, labels, env.String()))
+	return brokerIn(t.Context(), workload.By(catalogue.BuiltIn()), root, surroundings.None{})
+}
+
+func TestChoosingACluster(t *testing.T) {
+	const shared, local = "controller.quorum.voters=1@controller:9093", "controller.quorum.voters=1@localhost:9093"
+	all := group(nil, []*Broker{
+		broker(t, "events/hot", "", shared), broker(t, "events/cold", "", shared), broker(t, "logs/hot", "", shared),
+		broker(t, "test/one", "", local), broker(t, "test/two", "", local),
+	})
+	inTest := func(c *Cluster) bool { return c.Namespace == "test" }
+	for _, test := range []struct {
+		choice Choice
+		want   string
+	}{
+		{Choice{}, "several Kafka clusters (events/cold, logs/hot, test/one, test/two)"},
+		{Choice{Name: "events/hot"}, "chose events/cold"},
+		{Choice{Name: "hot"}, "several Kafka clusters (events/cold, logs/hot)"},
+		{Choice{Name: "hot", Namespace: "logs"}, "chose logs/hot"},
+		{Choice{Name: "two", Namespace: "shop"}, "chose test/two"},
+		{Choice{Namespace: "logs", Preferred: inTest}, "several Kafka clusters (test/one, test/two)"},
+		{Choice{Name: "cold", Preferred: inTest}, "chose events/cold"},
+		{Choice{Name: "logs/cold"}, "logs/cold has no broker pods"},
+	} {
+		chosen, err := test.choice.among(all)
+		if got := fmt.Sprint("chose ", chosen, err); !strings.Contains(got, test.want) {
+			t.Errorf("%+v: %s", test.choice, got)
+		}
+	}
+}
+
+func TestChoosingAListener(t *testing.T) {
+	b := broker(t, "events/kafka", "sluice.dev/identity-9090: mesh, sluice.dev/identity-9095: mesh",
+		"listeners=CONTROLLER://:9090,REPLICATION://:9091,OPEN://:9092,TLS://:9093,MESH://:9095", "advertised.listeners=TLS://tls.example.org:443",
+		"listener.security.protocol.map=CONTROLLER:SSL,REPLICATION:SSL,OPEN:PLAINTEXT,TLS:SSL,MESH:SSL",
+		"controller.listener.names=CONTROLLER", "inter.broker.listener.name=REPLICATION")
+	for _, test := range []struct{ wanted, protocol, want string }{
+		{"", "PLAINTEXT", "MESH:9095 (mesh identity)"},
+		{"open", "PLAINTEXT", "OPEN:9092 (PLAINTEXT)"},
+		{"", "SSL", "TLS:9093 (SSL) as tls.example.org"},
+		{"9091", "SSL", "REPLICATION:9091 (SSL) as kafka-0.headless.events.svc.cluster.local"},
+		{"tls", "PLAINTEXT", "pass the client properties with --command-config"},
+		{"controller", "PLAINTEXT", "has no client listener controller"},
+		// Credentials are never replaced by the super user's, or sent without the TLS that they ask for.
+		{"", "SASL_SSL", "sets security.protocol=SASL_SSL, but"},
+		{"mesh", "SSL", "sets security.protocol=SSL, but"},
+	} {
+		chosen, err := b.chooseListener(test.wanted, test.protocol)
+		got := chosen.String() + " as " + b.serverName(chosen)
+		if err != nil {
+			got = err.Error()
+		}
+		if !strings.Contains(got, test.want) {
+			t.Errorf("%+v: %s", test, got)
+		}
+	}
+}
+
+func TestAdministratorIsASuperUser(t *testing.T) {
+	const domains, own, admin = "sluice.identity.trust.domains=corp", "spiffe://corp/ns/events/sa/nodes", "spiffe://corp/ns/ops/sa/admin"
+	for _, test := range []struct {
+		properties    []string
+		id, principal string
+	}{
+		{[]string{domains, "sluice.identity.self=" + own, "super.users=User:" + admin + ";User:" + own}, own, own},
+		{[]string{domains, "super.users=User:CN=operator;User:spiffe://other/ns/a/sa/b;User:" + admin}, admin, admin},
+		{[]string{domains, "sluice.identity.principal.name={namespace}/{service-account}", "super.users=User:CN=operator;User:ops/admin"}, admin, "ops/admin"},
+		{[]string{domains, "super.users=User:CN=operator"}, own, own},
+	} {
+		b := broker(t, "events/kafka", "", test.properties...)
+		if id, principal := b.administrator(); id.String() != test.id || principal != "User:"+test.principal {
+			t.Errorf("%q: %s as %s", test.properties, id, principal)
+		}
+		if got := (&Cluster{Brokers: []*Broker{b}}).Naming()("ops", "admin"); got != "User:"+admin && got != "User:"+test.principal {
+			t.Errorf("%q: an account is named %s", test.properties, got)
+		}
+	}
+}
