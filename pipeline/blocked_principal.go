@@ -2,7 +2,11 @@ package pipeline
 
 import (
 	"context"
+	"slices"
+	"strconv"
+	"strings"
 
+	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -14,7 +18,8 @@ func (n *Network) PrincipalIfConnected(ctx context.Context, from *Member, c *Con
 	}
 	listeners, _, _ := n.pipeline.Doors(ctx, n.sources[c.Server]) // there are none after an error
 	for i := range listeners {
-		if listeners[i].Port == c.Port {
+		// A connection that fails before a Service picks a pod has no pod port.
+		if listeners[i].Port == c.Port || c.Port == 0 && slices.ContainsFunc(listeners[i].Addresses, func(at pods.Address) bool { return strings.HasSuffix(c.To, ":"+strconv.Itoa(at.Port)) }) {
 			return arrive(from.client, &listeners[i], n.users).Principal
 		}
 	}

@@ -107,7 +107,9 @@ func (r *aclOptions) addLiveACLs(ctx context.Context, source *flow.Source) error
 // addDeclaredACLs adds the ACLs in the cluster's objects. unread is the error from listing them.
 func (r *aclOptions) addDeclaredACLs(source *flow.Source, inv *inventory, unread error) {
 	all := &aclSet{inventory: inv}
-	err := errors.Join(unread, inv.roles.unread, r.choose(all), r.addRoles(all))
+	err := errors.Join(unread, inv.roles.unread, r.choose(all))
+	r.cluster = r.brokersNamespace + "/" + inv.roles.labelOf(r.brokers.chosen)
+	err = errors.Join(err, r.addRoles(all))
 	if err == nil && !all.managed && len(all.objects)+len(all.bindings) == 0 {
 		err = errors.New("no Role, KafkaUser or Job declares ACLs")
 	}
@@ -123,11 +125,23 @@ func (r *aclOptions) addDeclaredACLs(source *flow.Source, inv *inventory, unread
 	source.Notes = append(source.Notes, texts(limited(reasons))...)
 }
 
-// foreignLabel returns a cluster label of a RoleBinding that names none of the clusters, or "".
+// labelOf returns the cluster label that stands for a Kafka cluster. By default, the controller names
+// a cluster after its namespace.
+func (s *roleSource) labelOf(c *live.Cluster) string {
+	labels := s.Clusters()
+	for _, name := range append(slices.Clone(c.Names), c.Namespace) {
+		if slices.Contains(labels, name) {
+			return name
+		}
+	}
+	return c.Names[0]
+}
+
+// foreignLabel returns a cluster label that stands for none of the clusters, or "".
 func (s *roleSource) foreignLabel(clusters []*live.Cluster) string {
-	for _, binding := range s.Bindings {
-		if binding.Cluster != "" && !slices.ContainsFunc(clusters, func(c *live.Cluster) bool { return c.Names[0] == binding.Cluster }) {
-			return binding.Cluster
+	for _, label := range s.Clusters() {
+		if !slices.ContainsFunc(clusters, func(c *live.Cluster) bool { return s.labelOf(c) == label }) {
+			return label
 		}
 	}
 	return ""
