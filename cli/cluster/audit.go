@@ -35,8 +35,8 @@ report also covers:
   - Kafka and ZooKeeper clients, their principals, and blocked connections
 
 With -o html and -o json, the report also has the topics that each client may
-write and read, as Roles, KafkaUsers and Jobs declare them. With --live they come
-from the brokers' ACLs. Use -o dot to draw the connections with Graphviz.
+write and read, as Roles, KafkaUsers and Jobs declare them. With --live they
+come from the brokers' ACLs. Use -o dot to draw the connections with Graphviz.
 
 With mesh identity, the report lists each broker's identity listeners, its
 plugin version, and whether its proxy holds the current secret. Blocked clients,

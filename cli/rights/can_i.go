@@ -49,7 +49,8 @@ manifests. An unparsable line is an error, because it might be a Deny ACL.
 --bootstrap reads the ACLs from a broker, which requires Describe on the
 cluster. They are combined with any from --acls. Without --principal and --as,
 the broker reports what the calling client may do with a topic or the cluster,
-which requires no permission.
+which requires no permission. --live reaches the brokers by port-forward
+instead, with only a kubeconfig; this is full Kafka administration.
 
 Without --acls and --bootstrap, ACLs are read from the KafkaUsers, KafkaACLs and
 kafka-acls Jobs in the Kubernetes cluster, and principals from its pods. You

@@ -56,8 +56,9 @@ func (r *aclOptions) connectLive(ctx context.Context, s *brokerSession, security
 	authorization := chosen.Authorization()
 	s.config.SuperUsers = append(s.config.SuperUsers, authorization.SuperUsers...)
 	s.config.AllowIfNone = s.config.AllowIfNone || authorization.AllowIfNone
-	s.superUsersKnown = s.superUsersKnown || !slices.Contains(authorization.Unseen, kafka.SuperUsersProperty)
-	s.allowIfNoneKnown = s.config.AllowIfNone || !slices.Contains(authorization.Unseen, kafka.AllowIfNoneProperty)
+	unseen := slices.Concat(authorization.Unseen, chosen.Outdated(ctx, connection.Client))
+	s.superUsersKnown = s.superUsersKnown || !slices.Contains(unseen, kafka.SuperUsersProperty)
+	s.allowIfNoneKnown = s.config.AllowIfNone || !slices.Contains(unseen, kafka.AllowIfNoneProperty)
 	s.proxied, s.undecided = authorization.Proxied, authorization.Undecided
 	return nil
 }

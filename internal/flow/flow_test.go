@@ -87,9 +87,9 @@ func TestClientsOfACluster(t *testing.T) {
 		got = append(got, fmt.Sprint(group.Namespace, ": ", group.Title, " ", group.Broken, group.Unknown))
 	}
 	want := []string{
-		"kafka: in events", "ord*: read by billing", "unknown topics: its principal is unknown", "shop: 2 clients of events/kafka 1 0",
+		"kafka: in events", "ord*: readers: billing", "unknown topics: its principal is unknown", "shop: 2 clients of events/kafka 1 0",
 		"nowhere:9092: no brokers found", "unknown topics: the ACLs are unknown", "shop: 1 client of other addresses 0 1",
-		"orders: written by shop", "billing: 1 client of events/kafka 0 0",
+		"orders: writers: shop", "billing: 1 client of events/kafka 0 0",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got\n%s", strings.Join(got, "\n"))

@@ -230,7 +230,7 @@ func (u users) others(topics Topics, namespace string) string {
 			names = count(len(namespaces), "namespace")
 		}
 		if names != "" {
-			parts = append(parts, []string{"written by ", "read by "}[i]+names)
+			parts = append(parts, []string{"writers: ", "readers: "}[i]+names)
 		}
 	}
 	return strings.Join(parts, "; ")

@@ -10,6 +10,8 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -92,4 +94,19 @@ func (c *Cluster) Authorization() pods.Authorization {
 	slices.Sort(merged.SuperUsers)
 	merged.SuperUsers = slices.Compact(merged.SuperUsers)
 	return merged
+}
+
+// Outdated returns the authorizer properties that a running broker sets although no pod's config
+// does, as after editing a ConfigMap without a restart. A changed value cannot be detected.
+func (c *Cluster) Outdated(ctx context.Context, client *kafka.Client) []string {
+	ctx, cancel := context.WithTimeout(ctx, kube.RequestTimeout)
+	defer cancel()
+	// A client that may not read the broker's config has only the pods to go by.
+	set, _ := client.Set(ctx, kafka.SuperUsersProperty, kafka.AllowIfNoneProperty)
+	return slices.DeleteFunc(set, func(property string) bool {
+		return slices.ContainsFunc(c.Brokers, func(broker *Broker) bool {
+			_, configured := broker.Process.Property(property)
+			return configured
+		})
+	})
 }

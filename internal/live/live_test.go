@@ -5,8 +5,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/twmb/franz-go/pkg/kmsg"
+
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document/documenttest"
+	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/kafka/kafkatest"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -103,5 +107,25 @@ func TestAdministratorIsASuperUser(t *testing.T) {
 		if got := (&Cluster{Brokers: []*Broker{b}}).Naming()("ops", "admin"); got != "User:"+admin && got != "User:"+test.principal {
 			t.Errorf("%q: an account is named %s", test.properties, got)
 		}
+	}
+}
+
+func TestPropertiesThatOnlyTheRunningBrokerSetsAreOutdated(t *testing.T) {
+	address := kafkatest.Start(t, func(_ kmsg.Request, response kmsg.Response) bool {
+		if response, is := response.(*kmsg.DescribeConfigsResponse); is {
+			response.Resources = []kmsg.DescribeConfigsResponseResource{{
+				Configs: []kmsg.DescribeConfigsResponseResourceConfig{{Name: kafka.SuperUsersProperty}, {Name: kafka.AllowIfNoneProperty}},
+			}}
+		}
+		return true
+	})
+	client, err := kafka.Connect(kafka.Options{Bootstrap: []string{address}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer client.Close()
+	cluster := &Cluster{Brokers: []*Broker{broker(t, "events/kafka", "", "super.users=User:admin")}}
+	if got := cluster.Outdated(t.Context(), client); len(got) != 1 || got[0] != kafka.AllowIfNoneProperty {
+		t.Errorf("got %q", got)
 	}
 }

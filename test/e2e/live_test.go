@@ -5,13 +5,20 @@ package e2e
 import (
 	"bytes"
 	"context"
+	"crypto/ecdsa"
+	"crypto/elliptic"
+	"crypto/rand"
+	"crypto/x509"
+	"crypto/x509/pkix"
 	"encoding/json"
+	"encoding/pem"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
@@ -46,7 +53,8 @@ func TestLiveReachesBrokersWithOnlyAKubeconfig(t *testing.T) {
 	namespace, other := newNamespace(t, with), newNamespace(t, without)
 	g := layout{separate: true, brokers: 2, accounts: []string{nodes, alice, bob}}.apply(t, namespace)
 	apply(t, namespace, "live-client.yaml", map[string]any{"Version": kafkaNewest, "Bootstrap": g.bootstrap[0]})
-	apply(t, other, "live-sasl.yaml", map[string]any{"Version": kafkaNewest})
+	certificate, key := oneLinePair(t, "legacy.invalid")
+	apply(t, other, "live-legacy.yaml", map[string]any{"Version": kafkaNewest, "Certificate": certificate, "Key": key})
 	g.ready(t)
 	g.grant(t, 2)
 	waitForLog(t, other, "legacy", "kafka", kraftStarted)
@@ -114,6 +122,7 @@ func TestLiveReachesBrokersWithOnlyAKubeconfig(t *testing.T) {
 		expect(t, "can-i write topic orders"+login("carol-secret"), 1, "LOGIN:9094", "no: this client")
 		expect(t, "acl convert"+login("carol-secret"), 2, "requires Describe on the cluster")
 		expect(t, "acl convert"+login("wrong"), 2, "rejected the SASL credentials")
+		expect(t, "who-can write topic orders --live --cluster legacy --command-config "+save("security.protocol=SSL\nssl.truststore.certificates="+certificate), 0, "TLS:9095")
 		expect(t, "acl convert --live --cluster legacy --listener login", 2, "--command-config")
 		expect(t, "acl convert --live --cluster legacy --listener 9999", 2, "nothing listens on localhost:9999")
 	})
@@ -152,6 +161,25 @@ func TestLiveReachesBrokersWithOnlyAKubeconfig(t *testing.T) {
 		}
 		expect(t, "acl convert"+live, 0, g.principal(alice))
 	})
+}
+
+// oneLinePair returns a self-signed certificate and its key, as PEM without line breaks.
+func oneLinePair(t *testing.T, host string) (certificate, key string) {
+	t.Helper()
+	private, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
+	if err != nil {
+		t.Fatal(err)
+	}
+	template := &x509.Certificate{Subject: pkix.Name{CommonName: host}, DNSNames: []string{host}, NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().Add(time.Hour)}
+	signed, err := x509.CreateCertificate(rand.Reader, template, template, private.Public(), private)
+	encoded, keyErr := x509.MarshalPKCS8PrivateKey(private)
+	if err := errors.Join(err, keyErr); err != nil {
+		t.Fatal(err)
+	}
+	oneLine := func(kind string, der []byte) string {
+		return strings.ReplaceAll(string(pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: der})), "\n", " ")
+	}
+	return oneLine("CERTIFICATE", signed), oneLine("PRIVATE KEY", encoded)
 }
 
 // kubeconfigAs writes a kubeconfig that impersonates a user.
