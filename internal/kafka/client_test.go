@@ -189,7 +189,6 @@ func TestAllowIfNoneNeedsEvidenceFromEveryBroker(t *testing.T) {
 		"every name has an ACL":                 {acls: []access.Binding{wildcard(access.Topic), wildcard(access.Group), wildcard(access.TransactionalID)}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
 			var brokers []kmsg.MetadataResponseBroker
 			var addresses []string
 			for id, one := range []node{{}, test.second} {
