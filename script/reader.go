@@ -130,7 +130,8 @@ func (r *Reader) follow(words []Word, at callContext) {
 func (r *Reader) record(words []Word, at callContext) {
 	interpreted := r.mountedScript(words[0], at)
 	if r.trace != nil {
-		r.trace.add(words, at, interpreted)
+		_, mounted := r.Outside.Locate(r.Container, words[0].Text)
+		r.trace.add(words, at, interpreted, mounted)
 	} else if len(r.Calls) < maxCalls {
 		r.Calls = append(r.Calls, Call{
 			Words: words, Environment: at.environment, Source: at.source,

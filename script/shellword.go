@@ -105,7 +105,7 @@ func (s *script) part(part syntax.WordPart, quoted bool) (value string, known bo
 			return part.Value, true
 		}
 		value, err := strconv.Unquote(`"` + part.Value + `"`) // Go has most of the escapes of $'...'
-		return value, err == nil && !strings.Contains(value, HiddenMark) && s.forPod()
+		return value, err == nil && !strings.Contains(value, HiddenMark) && (s.forPod() || s.traced())
 	case *syntax.ParamExp:
 		if value, ok := s.localPart(part); ok {
 			return value, !strings.Contains(value, HiddenMark)

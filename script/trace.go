@@ -48,8 +48,9 @@ func TraceCommand(disk *Disk, container *document.Node) *Trace {
 	return t
 }
 
-// add records a call. interpreted is true if the program is a script whose own calls were recorded.
-func (t *Trace) add(words []Word, at callContext, interpreted bool) {
+// add records a call. interpreted is true if the program is a script whose own calls were
+// recorded, and mounted if it is on a volume.
+func (t *Trace) add(words []Word, at callContext, interpreted, mounted bool) {
 	program := words[0].Text
 	switch {
 	case interpreted:
@@ -59,7 +60,7 @@ func (t *Trace) add(words []Word, at callContext, interpreted bool) {
 		return
 	case program == "alias", !words[0].Known && strings.ContainsAny(program[strings.LastIndexByte(program, '/')+1:], "$`)}"):
 		t.Dynamic = true
-	case isScriptFile(program):
+	case mounted, isScriptFile(program):
 		t.Skipped = append(t.Skipped, program)
 	}
 	t.Calls = append(t.Calls, Call{Words: words, Environment: at.environment, Source: at.source, Start: at.start, Conditional: at.conditionals > 0})

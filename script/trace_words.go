@@ -24,11 +24,11 @@ func (s *script) tracedWords(w *syntax.Word) []Word {
 	switch part := w.Parts[0].(type) {
 	case *syntax.ParamExp:
 		if word.Known {
-			return fieldsOf(word)
+			return s.fieldsOf(word)
 		}
 		if partly, ok := s.partlyKnown(part); ok {
 			partly.Place = word.Place
-			return fieldsOf(partly)
+			return s.fieldsOf(partly)
 		}
 	case *syntax.CmdSubst:
 		if numbers, ok := s.sequence(part); ok {
@@ -40,8 +40,15 @@ func (s *script) tracedWords(w *syntax.Word) []Word {
 }
 
 // fieldsOf splits the value of an unquoted variable. Unknown parts are as written.
-func fieldsOf(value Word) (words []Word) {
-	for field := range strings.FieldsSeq(value.Text) {
+func (s *script) fieldsOf(value Word) (words []Word) {
+	separators, known := s.lookUp("IFS")
+	if _, set := s.locals.Get("IFS"); !known && !set && s.frameOf("IFS") == nil {
+		separators = " \t\n"
+	} else if !known {
+		value.Known = false
+		return []Word{value}
+	}
+	for field := range strings.FieldsFuncSeq(value.Text, func(letter rune) bool { return strings.ContainsRune(separators, letter) }) {
 		words = append(words, Word{Text: field, Known: field != "*" && (value.Known || !strings.ContainsAny(field, "$`")), Place: value.Place})
 	}
 	return words
@@ -197,5 +204,5 @@ var expandsFurther = regexp.MustCompile(`^\*$|\{.*(,|\.\.).*\}`)
 
 // isExact reports whether the program receives the evaluated text of a word as one argument.
 func isExact(w *syntax.Word, text string) bool {
-	return !expandsFurther.MatchString(w.Lit()) && (len(w.Parts) == 1 || !maySplit(w) || !strings.ContainsAny(text, " \t\n"))
+	return !expandsFurther.MatchString(w.Lit()) && (!maySplit(w) || !strings.ContainsAny(text, " \t\n"))
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/aclsource"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -133,7 +134,7 @@ func (r *aclOptions) incomparable(before, after *aclSet) (reasons []error) {
 		reasons = append(reasons, errDoubts)
 	}
 	if before.declared && after.declared {
-		for _, removal := range difference(before.removals(), after.removals()) {
+		for _, removal := range difference(before.removalTexts(), after.removalTexts()) {
 			reasons = append(reasons, fmt.Errorf("only one side removes %s, which the brokers may have although no object declares it", removal))
 		}
 	}
@@ -165,11 +166,16 @@ func (r *aclOptions) incomparable(before, after *aclSet) (reasons []error) {
 	return reasons
 }
 
-func (g *aclSet) removals() (texts []string) {
+func (g *aclSet) removals() (all []aclsource.Removal) {
 	for _, object := range g.objects {
-		for i := range object.Conditions.Removals {
-			texts = append(texts, object.Conditions.Removals[i].String())
-		}
+		all = append(all, object.Conditions.Removals...)
+	}
+	return all
+}
+
+func (g *aclSet) removalTexts() (texts []string) {
+	for _, removal := range g.removals() {
+		texts = append(texts, removal.String())
 	}
 	return texts
 }
@@ -179,9 +185,9 @@ func retained(before, after *aclSet) (notes []error) {
 	if !after.declared {
 		return nil
 	}
-	dropped := map[access.Binding]bool{}
+	dropped, removals := map[access.Binding]bool{}, after.removals()
 	for _, b := range without(before.bindings, after.bindings) {
-		dropped[b] = !after.removes(b)
+		dropped[b] = !slices.ContainsFunc(removals, func(removal aclsource.Removal) bool { return removal.Matches(b) })
 	}
 	for _, object := range before.objects {
 		i := slices.IndexFunc(object.ACLs, func(b access.Binding) bool { return dropped[b] })
@@ -197,16 +203,4 @@ func retained(before, after *aclSet) (notes []error) {
 		}
 	}
 	return notes
-}
-
-// removes reports whether an object of the set deletes an ACL.
-func (g *aclSet) removes(b access.Binding) bool {
-	for _, object := range g.objects {
-		for i := range object.Conditions.Removals {
-			if object.Conditions.Removals[i].Matches(b) {
-				return true
-			}
-		}
-	}
-	return false
 }

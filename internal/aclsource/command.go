@@ -32,7 +32,7 @@ func (c command) has(option string) bool { return c[option] != nil }
 
 // onlyReads reports whether a call cannot change ACLs. The tool rejects a second action.
 func onlyReads(words []script.Word) bool {
-	return slices.ContainsFunc(words, func(word script.Word) bool {
+	return len(words) == 1 || slices.ContainsFunc(words, func(word script.Word) bool {
 		return slices.Contains([]string{"--list", "-list", "--help", "--version"}, word.Text)
 	})
 }

@@ -124,7 +124,7 @@ func (p *podReader) runsOwnScript(container *document.Node, trace *script.Trace)
 func (p *podReader) findIndirectCalls(container *document.Node, trace *script.Trace) {
 	for _, call := range trace.Calls {
 		program := path.Base(call.Words[0].Text)
-		if isTool(program) || onlyReads(call.Words) || slices.Contains([]string{"which", "type", "whereis"}, program) {
+		if isTool(program) || len(call.Words) > 1 && onlyReads(call.Words) || slices.Contains([]string{"which", "type", "whereis"}, program) {
 			continue
 		}
 		texts := make([]string, len(call.Words))

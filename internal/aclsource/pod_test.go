@@ -78,6 +78,8 @@ func TestScriptsYieldTheirACLsOrAnError(t *testing.T) {
 		`T=a; GRANT --topic ${T:-b}`:                                         one,
 		`L=("GRANT --topic a" "GRANT --topic b --command-config $F"); for ((i=0; i < ${#L[@]}; i+=1)); do for j in $(seq $i $((i+0))); do ${L[j]} & done; wait; done`: two,
 		`for ((i=0; i < 0; i++)); do GRANT --topic b; done; GRANT --topic a`:                                                                                          one,
+		`IFS=,; T=a,b; for t in $T; do GRANT --topic $t; done`:                                                                                                        two,
+		`IFS=$'\n\t'; command -v kafka-acls.sh; T=a; GRANT --topic $T`:                                                                                                one,
 		"out=$(GRANT --topic a)":                                           one,
 		"until GRANT --topic a; do sleep 1; done":                          one,
 		"for i in 1 2; do GRANT --topic a && break; done; GRANT --topic b": two,
@@ -106,6 +108,7 @@ func TestScriptsYieldTheirACLsOrAnError(t *testing.T) {
 		`C="GRANT --command-config $(ls a b) --topic a"; $C`:     "error: through eval",
 		`for ((i=0; i < $N; i++)); do GRANT --topic t$i; done`:   "error: t$i is unknown",
 		`for ((i=0; i < 9; i++)); do i=0; GRANT --topic a; done`: "error: too long",
+		`IFS=$X; T=a,b; for t in $T; do GRANT --topic $t; done`:  "error: $t is unknown",
 		"GRANT --topic *":                                        "error: * is unknown",
 		"GRANT --topic {a,b}":                                    "error: {a,b} is unknown",
 		"t=a; while read t; do GRANT --topic $t; done </list":    "error: $t is unknown",
@@ -150,6 +153,7 @@ func TestScriptsInConfigMaps(t *testing.T) {
 		{"setup", "python, /bin2/kafka-acls.sh", scripts, "error: only direct calls"},
 		{"setup", "sleep, infinity", scripts, "doubt: whether or how container main runs it"},
 		{"setup", "sh, /bin2/run.sh", "", "doubt: /bin2/run.sh cannot be read"},
+		{"setup", "/bin2/kafka-acls.sh", "", "error: not in a ConfigMap of the input"},
 		{"add-acls", "sh, /bin2/run.sh", "", "error: not in a ConfigMap of the input"},
 		{"add-acls", "java, -jar, tool.jar", "", "doubt: no kafka-acls command is visible"},
 	} {
@@ -204,4 +208,22 @@ func TestRemovalsOfOtherObjects(t *testing.T) {
 			expect(t, summary(&result), test.want)
 		})
 	}
+}
+
+func FuzzScriptsDoNotPanic(f *testing.F) {
+	f.Add(`A=(x "y $z"); f() { shift; ` + grant + ` "$@"; }; for ((i=0; i<${#A[@]}; i++)); do f 1 --topic ${A[i]} $(seq 2); done`)
+	f.Add("while read a; do eval $a | sh; done < <(kafka-acls.sh --remove --force --topic ${T:-a}); coproc x; for i; do break 2; done")
+	f.Fuzz(func(t *testing.T, text string) {
+		root := documenttest.Parse(t, fmt.Sprintf(job, ""))
+		root.At("spec", "template", "spec", "containers").Items()[0].Get("command").Items()[2].Value = text
+		source := aclsource.Read(t.Context(), facts.HomeOf(surroundings.Object{Root: root}, "port"), surroundings.None{})
+		if source == nil {
+			return
+		}
+		for _, b := range source.ACLs {
+			if err := b.Validate(); err != nil {
+				t.Error(err)
+			}
+		}
+	})
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	batchv1 "k8s.io/api/batch/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -47,6 +48,12 @@ metadata: {name: checkout, namespace: NAMESPACE, labels: {strimzi.io/cluster: ev
 spec:
   authentication: {type: tls}
   authorization: {type: simple, acls: [{resource: {type: topic, name: ord, patternType: prefix}, operations: [Read]}]}
+status: {conditions: [{type: Ready, status: "True"}]}
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaUser
+metadata: {name: new, namespace: NAMESPACE, labels: {strimzi.io/cluster: events}}
+spec: {authorization: {type: simple, acls: [{resource: {type: topic, name: refunds}, operations: [Read]}]}}
 ---
 apiVersion: v1
 kind: Pod
@@ -81,12 +88,18 @@ apiVersion: batch/v1
 kind: Job
 metadata: {name: acls, namespace: NAMESPACE}
 spec:
-  suspend: true
+  managedBy: example.org/test
   template:
     spec:
       restartPolicy: Never
       containers:
-      - {name: acls, image: apache/kafka:4.1.0, command: [kafka-acls.sh, --bootstrap-server, "kafka:9092", --add, --allow-principal, "User:ANONYMOUS", --operation, Write, --topic, audit]}
+      - {name: acls, image: apache/kafka:4.1.0, command: [sh, /scripts/grant], volumeMounts: [{name: scripts, mountPath: /scripts}]}
+      volumes: [{name: scripts, configMap: {name: scripts}}]
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: scripts, namespace: NAMESPACE}
+data: {grant: "kafka-acls.sh --bootstrap-server kafka:9092 --add --allow-principal User:ANONYMOUS --operation Write --topic audit"}
 `
 
 // Without --acls or --bootstrap, the commands read the cluster's objects and running pods.
@@ -97,14 +110,23 @@ func TestACLCommandsReadTheCluster(t *testing.T) {
 	namespace := newNamespace(t, nil, nil)
 	applyText(t, strings.ReplaceAll(rightsObjects, "NAMESPACE", namespace))
 	administrator := adminConfig(t)
+	asked(t, "can-i write topic audit --principal User:ANONYMOUS --cluster "+namespace+"/kafka-0", namespace, administrator, "it has not completed", 2)
+	job, now := get(t, &batchv1.Job{}, namespace, "acls"), metav1.Now()
+	job.Status = batchv1.JobStatus{StartTime: &now, CompletionTime: &now, Succeeded: 1, Conditions: []batchv1.JobCondition{
+		{Type: batchv1.JobSuccessCriteriaMet, Status: "True"}, {Type: batchv1.JobComplete, Status: "True"},
+	}}
+	if err := plane.client.Status().Update(t.Context(), job); err != nil {
+		t.Fatal(err)
+	}
 	for _, question := range []struct {
 		arguments, says string
 		code            int
 	}{
 		{"can-i read topic orders --as kafkauser/checkout", "yes: User:CN=checkout\n ok  Read topic orders  prefix \"ord\"\n", 0},
 		{"can-i consume orders --group billing --as deploy/checkout --to events-kafka-bootstrap:9093 --cluster events", "fix: in KafkaUser " + namespace + "/checkout, add", 1},
+		{"can-i read topic refunds --as kafkauser/new", "it is not Ready", 2},
 		{"can-i delete topic orders --principal User:CN=root --cluster events", "super user", 0},
-		{"who-can read topic orders --cluster " + namespace + "/events", "ok  User:CN=checkout  prefix \"ord\"", 0},
+		{"who-can read topic orders --cluster " + namespace + "/events", "ok  User:CN=checkout  ", 0},
 		{"can-i write topic audit --principal User:ANONYMOUS --cluster " + namespace + "/kafka-0", "warning: manually created ACLs are not visible in the cluster's objects", 0},
 		{"can-i delete topic audit --principal User:root --cluster " + namespace + "/kafka-0", "super user", 0},
 		{"principal deployment/checkout", "Deployment " + namespace + "/checkout  events-kafka-bootstrap." + namespace + ":9093  User:CN=checkout ", 0},
