@@ -190,35 +190,44 @@ func withRoles(members []aclObject) (rest []aclObject, err error) {
 		}
 	}
 	for _, member := range rest {
-		conditions := &member.Conditions
-		held := func(acls []access.Binding) []access.Binding {
-			acls = slices.Clone(acls)
-			for i := range acls {
-				acls[i].Principal = conditions.Member
-			}
-			return acls
-		}
-		for _, name := range conditions.Roles {
+		for _, name := range member.Conditions.Roles {
 			role, found := roles[name]
 			if !found {
 				return rest, fmt.Errorf("%s: its KafkaPrincipalRole %s is not in the input", member.where(), name)
 			}
-			acls := held(role.ACLs)
-			for _, b := range acls {
-				if err := cmp.Or(b.Validate(), aclsource.Unresolved(b)); err != nil {
-					return rest, fmt.Errorf("%s: %w", member.where(), err)
-				}
+			if err := member.inherit(role); err != nil {
+				return rest, fmt.Errorf("%s: %w", member.where(), err)
 			}
-			if len(conditions.Uncertain) > 0 {
-				conditions.Suspend(&acls, conditions.Uncertain[0].Why)
-			}
-			for _, group := range role.Conditions.Uncertain {
-				conditions.Uncertain = append(conditions.Uncertain, aclsource.Uncertain{ACLs: held(group.ACLs), Why: fmt.Errorf("its role %s: %w", name, group.Why)})
-			}
-			member.ACLs = append(member.ACLs, acls...)
 		}
 	}
 	return rest, nil
+}
+
+// inherit gives the principal of a Jikkou resource the ACLs of a role.
+func (g *aclObject) inherit(role aclObject) error {
+	conditions := &g.Conditions
+	held := func(acls []access.Binding) []access.Binding {
+		acls = slices.Clone(acls)
+		for i := range acls {
+			acls[i].Principal = conditions.Member
+		}
+		return acls
+	}
+	acls := held(role.ACLs)
+	for _, b := range acls {
+		if err := cmp.Or(b.Validate(), aclsource.Unresolved(b)); err != nil {
+			return err
+		}
+	}
+	if len(conditions.Uncertain) > 0 {
+		conditions.Suspend(&acls, conditions.Uncertain[0].Why)
+	}
+	for _, group := range role.Conditions.Uncertain {
+		why := fmt.Errorf("its role %s: %w", role.Conditions.Role, group.Why)
+		conditions.Uncertain = append(conditions.Uncertain, aclsource.Uncertain{ACLs: held(group.ACLs), Why: why})
+	}
+	g.ACLs = append(g.ACLs, acls...)
+	return nil
 }
 
 // members returns the objects that belong to the chosen cluster, which is zero if no object names one.

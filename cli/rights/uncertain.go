@@ -124,7 +124,7 @@ func (r *aclOptions) indexFor(ctx context.Context, need access.Requirement) (*ac
 	return all.index(), all.settle(func(variant *aclSet) string {
 		var holders strings.Builder
 		for _, one := range variant.index().Holders(need) {
-			if one.Principal != bystander && (one.Allowed || one.Decision.By != nil) {
+			if one.Principal != bystander && (one.Allowed || one.By != nil) {
 				fmt.Fprintln(&holders, one.Principal, one.Allowed, one.From)
 			}
 		}

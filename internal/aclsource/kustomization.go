@@ -41,7 +41,7 @@ func (t *Tree) Add(file string, object verdict.Object, root *document.Node, affe
 		t.objects, t.bindings = map[string][]verdict.Object{}, map[string][]verdict.Object{}
 	}
 	file = filepath.Clean(file)
-	isRole := object.Kind == "Role" && strings.Contains(joined(root)+keysOf(root), access.RoleGroup)
+	isRole := object.Kind == "Role" && strings.Contains(flatten(root), access.RoleGroup)
 	t.hasRoles = t.hasRoles || isRole
 	if affectsAccess || isRole {
 		t.objects[file] = append(t.objects[file], object)
@@ -165,7 +165,7 @@ func (t *Tree) checkFields(k *kustomization, files []string) error {
 		case "namePrefix", "nameSuffix":
 			changes = changes && len(objects) > 0
 		case "labels", "commonLabels", "commonAnnotations":
-			changes = sensitiveText.MatchString(keysOf(field))
+			changes = sensitiveText.MatchString(flatten(field))
 		case "replicas":
 			changes = slices.ContainsFunc(field.Items(), func(entry *document.Node) bool {
 				return isZero(entry.Get("count")) && selects("", entry.Get("name").Text(), objects)
@@ -184,14 +184,6 @@ func (t *Tree) checkFields(k *kustomization, files []string) error {
 		}
 	}
 	return nil
-}
-
-func keysOf(node *document.Node) string {
-	keys := node.Key
-	for _, child := range node.Children {
-		keys += " " + keysOf(child)
-	}
-	return keys
 }
 
 // moves reports whether a namespace overrides that of an object, decides the principals of a Role, or
