@@ -233,7 +233,7 @@ func (e *rolesExample) stopKafka(t *testing.T) string {
 	e.duringOutage(t, "stopped", func() {
 		succeeds(t, "kubectl scale -n kafka statefulset/kafka --replicas 0\nkubectl delete pod -n kafka -l app=kafka --grace-period 5")
 	}, func() {
-		prints(t, "kubectl describe rolebinding -n kafka stopped-new", "NotApplied")
+		prints(t, "kubectl events -n kafka --for rolebinding/stopped-new", "NotApplied")
 		succeeds(t, "kubectl scale -n kafka statefulset/kafka --replicas 3\nkubectl rollout status -n kafka statefulset/kafka")
 	})
 	return "a new binding gets a `NotApplied` Event; when the brokers are back, declared access is intact, and the changes made meanwhile are applied"

@@ -130,7 +130,7 @@ func startRoles(t *testing.T) *rolesExample {
 		clientPods: map[string]types.NamespacedName{alice: clientPod(t, "checkout"), bob: clientPod(t, "reports"), nodes: {Namespace: "kafka", Name: "admin"}},
 	}}}
 	e.admin = kadm.NewClient(e.client(t, nodes))
-	e.reports = e.client(t, bob, kgo.DisableIdempotentWrite(), kgo.MetadataMinAge(10*time.Millisecond), kgo.RecordRetries(0))
+	e.reports = e.client(t, bob, kgo.DisableIdempotentWrite(), kgo.MetadataMinAge(50*time.Millisecond), kgo.RecordRetries(0))
 	if _, err := kadm.NewClient(e.client(t, alice)).CreateTopic(t.Context(), 3, 3, nil, "orders"); err != nil {
 		t.Fatal(err)
 	}
@@ -225,9 +225,9 @@ func (e *rolesExample) delegate(t *testing.T) string {
 	t.Helper()
 	succeeds(t, "kubectl create rolebinding team-admin -n shop --clusterrole admin --user team-admin\nkubectl apply -f ../roles/team.yaml")
 	e.awaitAccess(t, "shop.reports", true)
-	prints(t, "kubectl describe rolebinding -n shop reports", "Applied", "may Write topic shop.reports")
+	prints(t, "kubectl events -n shop --for rolebinding/reports", "Applied", "may Write topic shop.reports")
 	prints(t, stealOrders, "rolebinding.rbac.authorization.k8s.io/steal")
-	prints(t, "kubectl describe rolebinding -n shop steal", "NotDelegated")
+	prints(t, "kubectl events -n shop --for rolebinding/steal", "NotDelegated")
 	fails(t, "sluice can-i produce orders --as deployment/reports -n shop --live", "no: "+reportsPrincipal)
 	succeeds(t, "kubectl delete -n shop role/steal rolebinding/steal")
 	return "a namespace admin's Role for a delegated prefix works; its Role for another team's topic is accepted by the API server, grants nothing, and gets a `NotDelegated` Event"
@@ -288,7 +288,7 @@ func (e *rolesExample) driftAndManualACLs(t *testing.T) string {
 	role, binding := kafkaRole("kafka", "manual", reportsAccount, "write", "manual", "marker")
 	create(t, role)
 	create(t, binding)
-	prints(t, "kubectl describe rolebinding -n kafka manual", "NotOwned")
+	prints(t, "kubectl events -n kafka --for rolebinding/manual", "NotOwned")
 	deleteBinding(t, binding)
 	e.awaitCount(t, "marker", 0)
 	e.awaitCount(t, "manual", 1)
