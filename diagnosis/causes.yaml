@@ -310,7 +310,7 @@ strimzi-host:
 
 no-acl:
   title: No ACL allows this operation for the user
-  look: kubectl exec POD -- kafka-acls.sh --bootstrap-server localhost:9092 --list
+  look: sluice who-can --all --live
   shows: no ACL for the principal in the broker's log, and no wildcard ACL
   fix: Add an ACL for this user and resource.
 deleted-acl:
