@@ -42,7 +42,7 @@ KafkaUsers, kafka-acls Jobs, or resources of Jikkou or Crossplane. With
 
 If the manifests include the brokers, their authorizer, super.users and
 allow.everyone.if.no.acl.found are compared too. A listing does not have these
-settings, so use --acls-only to compare it with such manifests.
+settings, so only its ACLs are compared, with a warning.
 
 Each output line covers all matching resource names, except those covered by a
 line with a longer prefix. User:* stands for every principal that is not listed

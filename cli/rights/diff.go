@@ -142,18 +142,21 @@ func (r *aclOptions) incomparable(before, after *aclSet) (reasons []error) {
 		return reasons
 	}
 	const skip = "; pass --acls-only to compare the ACLs alone"
+	var settings []error
 	if before.described || after.described {
-		reasons = slices.CompactFunc(slices.Concat(reasons, before.unseen, after.unseen), func(a, b error) bool { return a.Error() == b.Error() })
+		settings = slices.CompactFunc(slices.Concat(before.unseen, after.unseen), func(a, b error) bool { return a.Error() == b.Error() })
 	}
 	if before.described && !after.configured || after.described && !before.configured {
-		reasons = append(reasons, errors.New("only one side has the brokers' config, so the authorizer and super.users cannot be compared"+skip))
-	}
-	if before.described && !after.described && after.configured {
-		reasons = append(reasons, after.warnings...) // what the brokers do not reveal
+		settings = append(settings, errors.New("only one side has the brokers' config, so the authorizer and super.users cannot be compared"+skip))
 	}
 	if !before.declared || !after.declared {
+		// A listing never has these settings, so comparing with one is a question about the ACLs.
+		for _, unknown := range limited(settings) {
+			r.Warn(unknown)
+		}
 		return reasons
 	}
+	reasons = append(reasons, settings...)
 	if before.cluster != after.cluster && before.cluster != "" && after.cluster != "" {
 		reasons = append(reasons, fmt.Errorf("the ACLs are for different Kafka clusters, %s and %s%s", before.cluster, after.cluster, skip))
 	}

@@ -8,7 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/audit"
+	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/kafkaroles"
@@ -24,7 +26,7 @@ type roleSource struct {
 	namespaces []string
 	// live is true if the objects come from the Kubernetes cluster. unread is set if that failed.
 	live   bool
-	unread error
+	unread []error
 }
 
 // loadRoles reads the Roles and RoleBindings of the Kubernetes cluster.
@@ -35,7 +37,10 @@ func (inv *inventory) loadRoles(ctx context.Context, live *audit.Cluster, namesp
 		for _, object := range objects {
 			inv.roles.Add(nil, object.Root, "")
 		}
-		if inv.roles.unread = err; err != nil || len(inv.roles.Roles) == 0 {
+		if err != nil {
+			inv.roles.unread = []error{fmt.Errorf("the ACLs that Roles declare are unknown: %w; use --live to read the brokers' ACLs", err)}
+		}
+		if err != nil || len(inv.roles.Roles) == 0 {
 			return
 		}
 	}
@@ -44,11 +49,8 @@ func (inv *inventory) loadRoles(ctx context.Context, live *audit.Cluster, namesp
 // addRoles adds the ACLs that Roles declare for the chosen Kafka cluster.
 func (r *aclOptions) addRoles(all *aclSet) error {
 	source := &all.inventory.roles
-	if source.unread != nil {
-		all.doubts = append(all.doubts, fmt.Errorf("the ACLs that Roles declare are unknown: %w; use --live to read the brokers' ACLs", source.unread))
-		return nil
-	}
-	if len(source.Roles) == 0 {
+	all.doubts = append(all.doubts, source.unread...)
+	if len(source.Roles) == 0 || len(source.unread) > 0 {
 		return nil
 	}
 	target, err := r.roleTarget(all)
@@ -79,8 +81,19 @@ func (r *aclOptions) addRoles(all *aclSet) error {
 	if source.live && len(declared) > 0 {
 		all.doubts = append(all.doubts, errors.New("this counts the ACLs that Roles declare, whether or not they were applied; use --live to read the brokers' ACLs"))
 	}
-	all.bindings = append(all.bindings, declared...)
+	all.bindings = append(all.bindings, r.sparedByStrimzi(all, declared)...)
 	return joinDistinct(problems)
+}
+
+// sparedByStrimzi returns the ACLs that no User Operator deletes, and makes the others uncertain.
+func (r *aclOptions) sparedByStrimzi(all *aclSet, declared []access.Binding) []access.Binding {
+	roles := aclObject{ACLSource: &objects.ACLSource{ACLs: declared}}
+	_, brokers := r.clusters(all.inventory)
+	for _, kafka := range brokers {
+		roles.yieldTo(kafka)
+	}
+	all.uncertain = append(all.uncertain, roles.Conditions.Uncertain...)
+	return roles.ACLs
 }
 
 // otherCluster reports whether the Roles of a namespace are presumably for another Kafka cluster:

@@ -166,6 +166,11 @@ func TestRequestsStayBelowKafkasLimit(t *testing.T) {
 	if want := []int{6000, 6000, 6000}; !slices.Equal(kafka.requests, want) {
 		t.Errorf("got requests of %v entries, want one for each topic", kafka.requests)
 	}
+	kafka.requests = nil
+	kafka.sync(t, Options{Owner: "o", Prune: true}, wanted[100:]...)
+	if largest := slices.Max(kafka.requests); largest*2*len(wanted) > maxComparisons || len(kafka.acls) != 2*len(wanted[100:]) {
+		t.Errorf("%d ACLs are left after requests with up to %d filters", len(kafka.acls), largest)
+	}
 }
 
 func TestChangesThatDoNotAppearAreAnError(t *testing.T) {
@@ -217,6 +222,7 @@ func TestInterruptedChangesAreSafeAndConverge(t *testing.T) {
 			}
 		}
 		kafka.budget = random.IntN(12)
+		plan.LimitRemovals(random.IntN(8))
 		if err := plan.Apply(t.Context(), kafka); err != nil && !errors.Is(err, errInterrupted) {
 			t.Fatal(err)
 		}

@@ -16,11 +16,15 @@ type Kafka interface {
 	DeleteACLs(ctx context.Context, acls []access.Binding) error
 }
 
-// Changes per request. With their receipts, additions stay below KRaft's limit of 10,000 records.
-// Removals are smaller, because the controller compares each filter with every ACL.
+// addBatch is the number of changes in one request. With their receipts, they stay below KRaft's
+// limit of 10,000 records.
+const addBatch = 4000
+
+// KRaft compares each filter of a removal with every ACL, on the thread that also handles the
+// brokers' heartbeats. maxComparisons bounds how long one request blocks it.
 const (
-	addBatch    = 4000
-	removeBatch = 500
+	maxComparisons = 500_000
+	maxRemoveBatch = 500
 )
 
 // Brokers learn of a change from the metadata log, shortly after the controller has acknowledged it.
@@ -57,12 +61,14 @@ func (p *Plan) Apply(ctx context.Context, kafka Kafka) error {
 		// request with them it is safe, because even if it fails they had that access before.
 		return b.Deny && (!p.options.Open || b.Prefixed || b.Name == access.Anything || p.before.cover(b.Pattern))
 	})
-	denies, allows := split(p.Remove, func(b access.Binding) bool { return b.Deny })
 	for _, batch := range slices.Concat(batches(first, addBatch), batches(second, addBatch)) {
 		if err := kafka.CreateACLs(ctx, p.entries(batch)); err != nil {
 			return err
 		}
 	}
+	denies, allows := split(p.Remove, isDeny)
+	const entriesPerChange = 2
+	removeBatch := min(max(maxComparisons/entriesPerChange/(len(p.current)+entriesPerChange*len(p.Add)+1), 1), maxRemoveBatch)
 	for _, batch := range slices.Concat(batches(allows, removeBatch), batches(denies, removeBatch)) {
 		// ZooKeeper does not apply a request atomically, so the ACL goes before its receipt.
 		entries := p.entries(batch)
@@ -73,6 +79,20 @@ func (p *Plan) Apply(ctx context.Context, kafka Kafka) error {
 	}
 	return p.await(ctx, kafka)
 }
+
+// LimitRemovals keeps the first removals in the order of Apply, and reports whether it dropped any.
+// The next plan has the rest.
+func (p *Plan) LimitRemovals(limit int) (limited bool) {
+	if len(p.Remove) <= limit {
+		return false
+	}
+	denies, allows := split(p.Remove, isDeny)
+	p.Remove = slices.Concat(allows, denies)[:limit]
+	slices.SortFunc(p.Remove, compareChanges)
+	return true
+}
+
+func isDeny(b access.Binding) bool { return b.Deny }
 
 func split(changes []Change, fits func(access.Binding) bool) (yes, no []Change) {
 	for _, change := range changes {

@@ -43,6 +43,8 @@ type reconciler struct {
 	kafka     admin
 	bootstrap []string
 	owner     string
+	// unfinished is true if the last round left removals for the next.
+	unfinished bool
 	// reported holds the last Events for each object, by UID. logged holds the last of the log
 	// messages that would otherwise repeat in every round.
 	reported map[string]reported
@@ -60,6 +62,9 @@ type state struct {
 	// frozen is true if a Deny ACL may be missing, so that nothing may widen access.
 	frozen bool
 }
+
+// maxRemovals bounds one round, because removing is slow and other changes would wait behind it.
+const maxRemovals = 1000
 
 var errFrozen = errors.New("the Deny ACLs in a Role's annotation cannot be read or written, so no access is added and no Deny ACL is removed; " +
 	"see the Events in Kafka's namespace")
@@ -137,6 +142,7 @@ func (r *reconciler) reconcile(ctx context.Context, s *state) (err error) {
 		s.held[b] = notice{reasonWouldClose, "the brokers may have allow.everyone.if.no.acl.found=true, so a first ACL would lock out all other clients; to consent, set rbacSync.allowClosing"}
 	}
 	if !r.options.Shadow {
+		r.unfinished = s.plan.LimitRemovals(maxRemovals)
 		if err := s.plan.Apply(ctx, r.kafka); err != nil {
 			return withAdvice(err)
 		}

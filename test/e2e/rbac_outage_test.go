@@ -161,9 +161,18 @@ func (e *rolesExample) killDuringRound(t *testing.T) string {
 	if err != nil || left == 0 {
 		t.Fatalf("the round was not interrupted: %d ACLs are left, %v", left, err)
 	}
-	e.awaitCount(t, "many.", 0)
+	begin := time.Now()
+	eventually(t, "the controller has removed the rest", func(ctx context.Context) error {
+		count, err := e.count(ctx, "many.")
+		if err == nil && count > 0 {
+			time.Sleep(3 * time.Second) // the list is large
+			return fmt.Errorf("%d are left", count)
+		}
+		return err
+	})
+	took := time.Since(begin)
 	succeeds(t, "kubectl delete --raw /apis/rbac.authorization.k8s.io/v1/namespaces/shop/rolebindings?labelSelector=many >/dev/null")
-	return "SIGKILL while it revokes those ACLs; the restarted controller removes the rest, and other clients keep their access"
+	return fmt.Sprintf("SIGKILL while it revokes those ACLs; %.0f s later the restarted controller has removed the rest, and other clients kept their access", took.Seconds())
 }
 
 // duringOutage declares one grant and one revocation while the controller cannot work, and checks
