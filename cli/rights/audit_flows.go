@@ -107,7 +107,7 @@ func (r *aclOptions) addLiveACLs(ctx context.Context, source *flow.Source) error
 // addDeclaredACLs adds the ACLs in the cluster's objects. unread is the error from listing them.
 func (r *aclOptions) addDeclaredACLs(source *flow.Source, inv *inventory, unread error) {
 	all := &aclSet{inventory: inv}
-	err := errors.Join(unread, inv.roles.unread, r.choose(all))
+	err := errors.Join(unread, errors.Join(inv.roles.unread...), r.choose(all))
 	r.cluster = r.brokersNamespace + "/" + inv.roles.labelOf(r.brokers.chosen)
 	err = errors.Join(err, r.addRoles(all))
 	if err == nil && !all.managed && len(all.objects)+len(all.bindings) == 0 {

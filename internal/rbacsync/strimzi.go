@@ -1,7 +1,6 @@
 package rbacsync
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -10,22 +9,18 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/util/version"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/strimzi"
-	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
 // userOperator is a Strimzi User Operator that manages the cluster's ACLs. It deletes those that no
 // KafkaUser declares, so writing them would start a fight.
 type userOperator struct {
-	kafka   string
-	ignored strimzi.IgnoredUsers
-	// old is true if the operator predates the pattern of ignored users.
-	old bool
+	*strimzi.UserOperator
+	kafka string
 	// users holds the principals that KafkaUsers may stand for.
 	users map[string]bool
 }
@@ -34,19 +29,12 @@ type userOperators []userOperator
 
 // objection explains why the ACLs of a principal must be left to Strimzi, or is empty.
 func (all userOperators) objection(principal string) string {
-	name, isUser := strings.CutPrefix(principal, "User:")
 	for _, o := range all {
-		switch ignored := o.ignored.Ignores(name); {
-		case !isUser:
+		switch {
 		case o.users[principal]:
-			return fmt.Sprintf("%s belongs to a KafkaUser; declare its ACLs there", principal)
-		case o.old:
-			return fmt.Sprintf("the User Operator of Kafka %s would delete the ACLs of %s; upgrade to Strimzi 0.48 or later and set %s", o.kafka, principal, strimzi.IgnoredUsersVariable)
-		case ignored == mesh.No:
-			return fmt.Sprintf("the User Operator of Kafka %s would delete the ACLs of %s; make %s match it, as %s does for service accounts",
-				o.kafka, principal, strimzi.IgnoredUsersVariable, strimzi.AllServiceAccounts)
-		case ignored == mesh.Unknown:
-			return fmt.Sprintf("the User Operator of Kafka %s may delete the ACLs of %s; write %s as a plain value that ends with |%s",
+			return principal + " belongs to a KafkaUser; declare its ACLs there"
+		case !o.Spares(principal):
+			return fmt.Sprintf("the User Operator of Kafka %s may delete the ACLs of %s; on Strimzi 0.48 or later, write %s as a plain value that matches it, as %s does for service accounts",
 				o.kafka, principal, strimzi.IgnoredUsersVariable, strimzi.AllServiceAccounts)
 		}
 	}
@@ -75,13 +63,11 @@ func (r *reconciler) userOperator(ctx context.Context) (all userOperators, err e
 		if err != nil {
 			return nil, fmt.Errorf("reading Kafka %s: %w", resource.GetName(), err)
 		}
-		if !strimzi.ManagesACLs(root) {
+		operator := userOperator{strimzi.ReadUserOperator(ctx, root, r.cluster.Namespace, surroundings.None{}), resource.GetName(), map[string]bool{}}
+		if operator.UserOperator == nil || !strimzi.ManagesACLs(root) {
 			continue
 		}
-		operator := userOperator{kafka: resource.GetName(), ignored: strimzi.ReadIgnoredUsers(ctx, root, r.cluster.Namespace, surroundings.None{}), users: map[string]bool{}}
-		running, err := version.ParseGeneric(root.At("status", "operatorLastSuccessfulVersion").Text())
-		operator.old = err == nil && running.LessThan(version.MajorMinor(0, 48))
-		users, err := r.list(ctx, surroundings.StrimziUser, cmp.Or(root.At("spec", "entityOperator", "userOperator", "watchedNamespace").Text(), r.cluster.Namespace))
+		users, err := r.list(ctx, surroundings.StrimziUser, operator.Namespace)
 		if err != nil {
 			return nil, err
 		}
