@@ -273,7 +273,7 @@ func TestABindingForAnotherKafkaGetsNoComplaint(t *testing.T) {
 }
 
 func TestStrimzisUsersAreLeftToItsOperator(t *testing.T) {
-	const kafka = `{apiVersion: kafka.strimzi.io/v1, kind: Kafka, metadata: {name: main}, status: {operatorLastSuccessfulVersion: %s}, spec: {kafka: {authorization: {type: simple}},
+	const kafka = `{apiVersion: kafka.strimzi.io/v1beta2, kind: Kafka, metadata: {name: main}, status: {operatorLastSuccessfulVersion: %s}, spec: {kafka: {authorization: {type: simple}},
 	  entityOperator: {userOperator: {}, template: {userOperatorContainer: {env: [{name: STRIMZI_IGNORED_USERS_PATTERN, value: '%s'}]}}}}}`
 	for _, test := range []struct{ version, pattern, acls, events string }{
 		{"0.50.0", "", "", "a ManagedByStrimzi, b ManagedByStrimzi"},
