@@ -24,7 +24,7 @@ type applyOptions struct {
 }
 
 func aclApply(a *app.App) *cobra.Command {
-	o := &applyOptions{aclOptions: aclOptions{App: a}}
+	o := &applyOptions{aclOptions: aclOptions{App: a, changesACLs: true}}
 	command := &cobra.Command{
 		Use:   "apply FILE|DIR|-... --live | --bootstrap HOST:PORT",
 		Short: "Apply ACLs to a Kafka cluster",

@@ -97,6 +97,9 @@ func (w *aclWriter) write(bindings []access.Binding) error {
 	if denies {
 		return errors.New("nothing was written: without the Deny ACLs, the rest would allow more than the original")
 	}
+	if w.form == asRoles && strings.Contains(text, "permissionType=ALLOW") {
+		w.Warn(errors.New("some Allow ACLs only fit in the annotation " + access.RoleAnnotation + ", where sluice acl apply reads them, but the controller does not"))
+	}
 	if _, err := w.Stdout.Write([]byte(text)); err != nil {
 		return err
 	}

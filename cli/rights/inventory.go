@@ -115,6 +115,8 @@ func (inv *inventory) add(ctx context.Context, p *pipeline.Pipeline, object pipe
 	inv.addOperatorClient(operators.ReadClient(object.Root), from.object, object.Namespace)
 	if own {
 		inv.roles.Add(object.Document, object.Root, object.Namespace)
+	} else {
+		inv.roles.AddContext(object.Document, object.Root, object.Namespace)
 	}
 	listeners, authorization, err := p.Doors(ctx, object)
 	if authorization != nil {

@@ -37,6 +37,8 @@ type aclOptions struct {
 	aclsOnly bool
 	// trustDomain is the value of --trust-domain.
 	trustDomain string
+	// changesACLs is true for acl apply.
+	changesACLs bool
 	// brokersNamespace and brokersNaming describe the running brokers that Roles are applied to.
 	brokersNamespace string
 	brokersNaming    func(namespace, name string) string

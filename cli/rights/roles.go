@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/aclsource"
 	"github.com/sluice-dev/sluice/internal/kafkaroles"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -50,7 +51,7 @@ func (inv *inventory) loadRoles(ctx context.Context, live *audit.Cluster, namesp
 func (r *aclOptions) addRoles(all *aclSet) error {
 	source := &all.inventory.roles
 	all.doubts = append(all.doubts, source.unread...)
-	if len(source.Roles) == 0 || len(source.unread) > 0 {
+	if !slices.ContainsFunc(source.Roles, func(role *kafkaroles.Role) bool { return !role.Context }) || len(source.unread) > 0 {
 		return nil
 	}
 	target, err := r.roleTarget(all)
@@ -58,7 +59,7 @@ func (r *aclOptions) addRoles(all *aclSet) error {
 		return err
 	}
 	if slices.Equal(source.Namespaces(), []string{""}) && target.Namespace != "" {
-		r.Warn(fmt.Errorf("assuming that the Roles go into Kafka's namespace, %s; if not, set --namespace", target.Namespace))
+		r.caution(all, fmt.Errorf("assuming that the Roles go into Kafka's namespace, %s; if not, set --namespace", target.Namespace))
 		target.Namespace = ""
 	}
 	result := source.Resolve(target)
@@ -66,8 +67,10 @@ func (r *aclOptions) addRoles(all *aclSet) error {
 	for _, outcome := range result.Outcomes {
 		for _, problem := range outcome.Problems {
 			switch {
-			case problem.Reason == kafkaroles.NotDelegated && r.otherCluster(source, problem.In.Namespace):
-				r.Warn(problem)
+			case problem.Reason == kafkaroles.NotDelegated && slices.Contains(source.namespaces, problem.In.Namespace):
+				// It is for the Kafka cluster of that namespace.
+			case problem.Reason == kafkaroles.ImpossibleName, problem.Reason == kafkaroles.NotDelegated && r.mayBeOtherCluster(source, target):
+				r.caution(all, problem)
 			// The controller reports a faulty Role and applies the others.
 			case problem.Reason == kafkaroles.NotDelegated, source.live && !result.DeniesUnknown:
 				all.doubts = append(all.doubts, problem)
@@ -77,6 +80,9 @@ func (r *aclOptions) addRoles(all *aclSet) error {
 		}
 	}
 	problems = append(problems, unboundProblems(source)...)
+	if unbound := source.Unbound(); len(unbound) > 0 && !source.live {
+		r.caution(all, fmt.Errorf("%s grants nothing, because no RoleBinding in the input refers to it", unbound[0]))
+	}
 	declared := result.ACLs()
 	if source.live && len(declared) > 0 {
 		all.doubts = append(all.doubts, errors.New("this counts the ACLs that Roles declare, whether or not they were applied; use --live to read the brokers' ACLs"))
@@ -91,15 +97,35 @@ func (r *aclOptions) sparedByStrimzi(all *aclSet, declared []access.Binding) []a
 	_, brokers := r.clusters(all.inventory)
 	for _, kafka := range brokers {
 		roles.yieldTo(kafka)
+		if kafka.UserOperator == nil {
+			continue
+		}
+		roles.ACLs = slices.DeleteFunc(roles.ACLs, func(b access.Binding) bool {
+			i := slices.IndexFunc(all.objects, func(user *objects.ACLSource) bool { return user.Principal == b.Principal })
+			if i >= 0 {
+				why := fmt.Errorf("a Role grants to %s, whose ACLs the User Operator replaces with those of %s", b.Principal, all.objects[i].Object)
+				all.uncertain = append(all.uncertain, aclsource.Uncertain{ACLs: []access.Binding{b}, Why: why})
+			}
+			return i >= 0
+		})
 	}
 	all.uncertain = append(all.uncertain, roles.Conditions.Uncertain...)
 	return roles.ACLs
 }
 
-// otherCluster reports whether the Roles of a namespace are presumably for another Kafka cluster:
-// the user named Kafka's namespace, and nothing in the input delegates names.
-func (r *aclOptions) otherCluster(source *roleSource, namespace string) bool {
-	return strings.Contains(r.cluster, "/") && len(source.DelegatingNamespaces()) == 0 || slices.Contains(source.namespaces, namespace)
+// caution reports an assumption about Roles. A command that changes ACLs does not act on one.
+func (r *aclOptions) caution(all *aclSet, assumption error) {
+	if r.changesACLs {
+		all.doubts = append(all.doubts, assumption)
+	} else {
+		r.Warn(assumption)
+	}
+}
+
+// mayBeOtherCluster reports whether Roles in other namespaces are presumably for other Kafka
+// clusters: --cluster names one of several namespaces with Roles, and none delegates names.
+func (r *aclOptions) mayBeOtherCluster(source *roleSource, target kafkaroles.Target) bool {
+	return strings.Contains(r.cluster, "/") && slices.Contains(source.Namespaces(), target.Namespace) && len(source.DelegatingNamespaces()) == 0
 }
 
 // unboundProblems returns the errors in manifests of Roles, also of those that nothing binds yet.
@@ -108,6 +134,9 @@ func unboundProblems(source *roleSource) (problems []error) {
 		return nil
 	}
 	for _, role := range source.Roles {
+		if role.Context {
+			continue
+		}
 		for i := range role.Rules {
 			rule := &role.Rules[i]
 			invalid := rule.Read().Invalid
@@ -142,7 +171,7 @@ func (r *aclOptions) checkClusterLabels(all *aclSet, target kafkaroles.Target) e
 	case r.cluster == "":
 		return fmt.Errorf("the label %s limits some objects to a Kafka cluster (%s); select one with --cluster", kafkaroles.ClusterLabel, abbreviate(names))
 	default:
-		r.Warn(fmt.Errorf("left out the objects whose label %s is not %s (%s)", kafkaroles.ClusterLabel, target.Name, abbreviate(names)))
+		all.doubts = append(all.doubts, fmt.Errorf("left out the objects whose label %s is not %s (%s)", kafkaroles.ClusterLabel, target.Name, abbreviate(names)))
 	}
 	return nil
 }
@@ -172,18 +201,22 @@ func (r *aclOptions) kafkaNamespace(all *aclSet) (string, error) {
 		ofBrokers = append(ofBrokers, one.Cluster.Namespace)
 	}
 	slices.Sort(ofBrokers)
-	for _, candidates := range [][]string{{r.brokersNamespace}, slices.Compact(ofBrokers), source.namespaces, source.DelegatingNamespaces()} {
+	for _, candidates := range [][]string{{r.brokersNamespace}, slices.Compact(ofBrokers), source.namespaces} {
 		if len(candidates) == 1 && candidates[0] != "" {
 			return candidates[0], nil
 		}
 	}
-	switch namespaces := source.Namespaces(); {
+	namespaces := source.Namespaces()
+	if delegating := source.DelegatingNamespaces(); len(delegating) == 1 {
+		namespaces = delegating
+	}
+	switch {
 	case len(namespaces) > 1:
 		return "", fmt.Errorf("found Roles with ACLs in several namespaces (%s); select one with --cluster NAMESPACE/NAME", strings.Join(namespaces, ", "))
 	case len(namespaces) == 0 || namespaces[0] == "":
 		return "", nil
 	default:
-		r.Warn(fmt.Errorf("assuming that Kafka runs in namespace %s, because Roles elsewhere count only for delegated names; set --cluster NAMESPACE/NAME", namespaces[0]))
+		r.caution(all, fmt.Errorf("assuming that Kafka runs in namespace %s, because Roles elsewhere count only for delegated names; set --cluster NAMESPACE/NAME", namespaces[0]))
 		return namespaces[0], nil
 	}
 }

@@ -19,7 +19,7 @@ func aclTranslate(a *app.App) *cobra.Command {
 	w := &aclWriter{aclOptions: aclOptions{App: a}}
 	command := &cobra.Command{
 		Use:   "translate OLD NEW...",
-		Short: "Copy ACLs to new principals and verify that they are equivalent",
+		Short: "Copy ACLs to new principals and verify the result",
 		Long: `Print the ACLs to add so that each NEW principal has exactly the permissions of
 the corresponding OLD one, including Deny ACLs. Existing ACLs are kept. You can
 pass several pairs. To roll back, swap the names.

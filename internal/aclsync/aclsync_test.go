@@ -7,6 +7,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 
@@ -222,7 +223,7 @@ func TestInterruptedChangesAreSafeAndConverge(t *testing.T) {
 			}
 		}
 		kafka.budget = random.IntN(12)
-		plan.LimitRemovals(random.IntN(8))
+		plan.LimitRemovals(random.IntN(8), func(b access.Binding) int { return len(b.Name) })
 		if err := plan.Apply(t.Context(), kafka); err != nil && !errors.Is(err, errInterrupted) {
 			t.Fatal(err)
 		}
@@ -245,7 +246,7 @@ func TestInterruptedChangesAreSafeAndConverge(t *testing.T) {
 
 func TestClosingATopicDoesNotLockOutItsClients(t *testing.T) {
 	deny := read("User:b", "x")
-	deny.Deny = true
+	deny.Deny, deny.Prefixed = true, true
 	kafka := holding()
 	kafka.atomic = true
 	kafka.observe = func() {
@@ -259,19 +260,43 @@ func TestClosingATopicDoesNotLockOutItsClients(t *testing.T) {
 	}
 }
 
-// What is left out for lack of consent must not make the rest grant or revoke more than declared.
-func TestWithheldChangesLeaveNoGap(t *testing.T) {
+// What is left out for lack of consent must not make the rest grant more than declared, or hold up
+// a revocation.
+func TestWithheldChangesGrantNothingExtra(t *testing.T) {
 	random := rand.New(rand.NewPCG(38, 4))
 	for round := range 6000 {
 		old, wanted := randomACLs(random), randomACLs(random)
 		kafka := holding()
 		kafka.sync(t, Options{Owner: "o"}, old...)
-		kafka.sync(t, Options{Owner: "o", Prune: true, Open: true}, wanted...)
-		before, declared := allowed(old, true), allowed(wanted, false)
+		plan := kafka.sync(t, Options{Owner: "o", Prune: true, Open: true}, wanted...)
+		before, declared, closed := allowed(old, true), allowed(wanted, false), allowed(kafka.list(), false)
 		for i, now := range allowed(kafka.list(), true) {
-			if before[i] == declared[i] && now != before[i] {
-				t.Fatalf("round %d: decision %d changed from\n%v\nto\n%v\nwith\n%v", round, i, old, wanted, kafka.list())
+			if !declared[i] && (now && !before[i] || closed[i] && !slices.ContainsFunc(plan.Withheld, isDeny)) {
+				t.Fatalf("round %d: decision %d is allowed after going from\n%v\nto\n%v\nwith\n%v", round, i, old, wanted, kafka.list())
 			}
 		}
+	}
+}
+
+func TestAnACLStaysOnlyIfAWithheldOneDeclaresIt(t *testing.T) {
+	old := read("User:a", "shop.orders")
+	for operation, stays := range map[access.Operations]bool{access.Read: true, access.All: true, access.Describe: false} {
+		wider := read(access.Everybody, "shop.")
+		wider.Prefixed, wider.Operation = true, operation
+		kafka := holding(old, old.Receipt("o"))
+		if kafka.sync(t, Options{Owner: "o", Prune: true, Open: true}, wider); kafka.acls[old] != stays {
+			t.Errorf("%s: got %v", operation, kafka.list())
+		}
+	}
+}
+
+func TestRequestsWithLongNamesAreSplit(t *testing.T) {
+	var wanted []access.Binding
+	for i := range 4000 {
+		wanted = append(wanted, read("User:"+strings.Repeat("p", 1000), fmt.Sprint(strings.Repeat("t", 1000), i)))
+	}
+	kafka := holding()
+	if kafka.sync(t, Options{Owner: "o"}, wanted...); slices.Max(kafka.requests)*2100 > 8<<20 || len(kafka.acls) != 8000 {
+		t.Errorf("got %d ACLs in requests of %v", len(kafka.acls), kafka.requests)
 	}
 }

@@ -1,6 +1,7 @@
 package aclsync
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -16,9 +17,12 @@ type Kafka interface {
 	DeleteACLs(ctx context.Context, acls []access.Binding) error
 }
 
-// addBatch is the number of changes in one request. With their receipts, they stay below KRaft's
-// limit of 10,000 records.
-const addBatch = 4000
+// Limits on the changes in one request. With their receipts, they stay below KRaft's limits of
+// 10,000 records and 8 MiB.
+const (
+	addBatch   = 4000
+	batchBytes = 2 << 20
+)
 
 // KRaft compares each filter of a removal with every ACL, on the thread that also handles the
 // brokers' heartbeats. maxComparisons bounds how long one request blocks it.
@@ -51,7 +55,8 @@ func Prepare(current, wanted []access.Binding, options Options, open func() bool
 
 // Apply makes the changes and waits until the broker lists them. Denies are added first and removed
 // last, so wherever it stops, no client has access that neither the old nor the new ACLs allow, and
-// none has lost access that both allow.
+// none has lost access that both allow. The exception is a prefix that is partly open: its deny
+// closes the rest for the moment until its allows follow.
 func (p *Plan) Apply(ctx context.Context, kafka Kafka) error {
 	if p.Empty() {
 		return nil
@@ -59,7 +64,7 @@ func (p *Plan) Apply(ctx context.Context, kafka Kafka) error {
 	first, second := split(p.Add, func(b access.Binding) bool {
 		// On its own, a deny would close an open topic to the clients that its allows are for. In one
 		// request with them it is safe, because even if it fails they had that access before.
-		return b.Deny && (!p.options.Open || b.Prefixed || b.Name == access.Anything || p.before.cover(b.Pattern))
+		return b.Deny && (!p.options.Open || p.before.overlap(b.Pattern))
 	})
 	for _, batch := range slices.Concat(batches(first, addBatch), batches(second, addBatch)) {
 		if err := kafka.CreateACLs(ctx, p.entries(batch)); err != nil {
@@ -80,16 +85,16 @@ func (p *Plan) Apply(ctx context.Context, kafka Kafka) error {
 	return p.await(ctx, kafka)
 }
 
-// LimitRemovals keeps the first removals in the order of Apply, and reports whether it dropped any.
-// The next plan has the rest.
-func (p *Plan) LimitRemovals(limit int) (limited bool) {
+// LimitRemovals keeps the allows with the lowest rank, and denies only if all allows fit. The next
+// plan has the rest.
+func (p *Plan) LimitRemovals(limit int, rank func(access.Binding) int) {
 	if len(p.Remove) <= limit {
-		return false
+		return
 	}
 	denies, allows := split(p.Remove, isDeny)
+	slices.SortStableFunc(allows, func(a, b Change) int { return cmp.Compare(rank(a.ACL), rank(b.ACL)) })
 	p.Remove = slices.Concat(allows, denies)[:limit]
 	slices.SortFunc(p.Remove, compareChanges)
-	return true
 }
 
 func isDeny(b access.Binding) bool { return b.Deny }
@@ -108,18 +113,17 @@ func split(changes []Change, fits func(access.Binding) bool) (yes, no []Change) 
 // batches splits sorted changes. It keeps those of one pattern together if it can, because on an
 // open cluster the first of them locks out the principals of the others.
 func batches(changes []Change, size int) (all [][]Change) {
-	for len(changes) > size {
-		end := size
-		for end > 0 && changes[end-1].ACL.Pattern == changes[size].ACL.Pattern {
+	for len(changes) > 0 {
+		fits := 0
+		for bytes := 0; fits < min(size, len(changes)) && bytes < batchBytes; fits++ {
+			bytes += len(changes[fits].ACL.Name) + len(changes[fits].ACL.Principal) + len(changes[fits].ACL.Host)
+		}
+		end := fits
+		for end > 0 && fits < len(changes) && changes[end-1].ACL.Pattern == changes[fits].ACL.Pattern {
 			end--
 		}
-		if end == 0 {
-			end = size
-		}
+		end = cmp.Or(end, fits)
 		all, changes = append(all, changes[:end]), changes[end:]
-	}
-	if len(changes) > 0 {
-		all = append(all, changes)
 	}
 	return all
 }
@@ -130,6 +134,7 @@ func (p *Plan) await(ctx context.Context, kafka Kafka) error {
 	added, removed := p.entries(p.Add), p.entries(p.Remove)
 	deadline := time.Now().Add(visibleWithin)
 	for pause := firstPoll; ; pause = min(2*pause, slowestPoll) {
+		begin := time.Now()
 		listed, err := kafka.ACLs(ctx)
 		if err != nil {
 			return err
@@ -148,7 +153,7 @@ func (p *Plan) await(ctx context.Context, kafka Kafka) error {
 		select {
 		case <-ctx.Done():
 			return context.Cause(ctx)
-		case <-time.After(pause):
+		case <-time.After(max(pause, time.Since(begin))): // leave a busy broker time to catch up
 		}
 	}
 }

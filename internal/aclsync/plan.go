@@ -140,28 +140,30 @@ func (p *Plan) want(b access.Binding, own, shared bool) {
 func (p *Plan) withholdDependents() {
 	// A withheld literal is on an open resource, which no other change concerns.
 	missing := slices.DeleteFunc(slices.Clone(p.Withheld), func(b access.Binding) bool { return !b.Prefixed && b.Name != access.Anything })
-	overlaps := func(b access.Binding, deny bool) bool {
-		return slices.ContainsFunc(missing, func(other access.Binding) bool {
-			return other.Deny == deny && (other.Covers(b.Pattern) || b.Covers(other.Pattern)) &&
-				(other.Principal == b.Principal || other.Principal == access.Everybody || b.Principal == access.Everybody)
+	restricted := func(b access.Binding) bool {
+		return slices.ContainsFunc(missing, func(deny access.Binding) bool {
+			return deny.Deny && (deny.Covers(b.Pattern) || b.Covers(deny.Pattern)) &&
+				(deny.Principal == b.Principal || deny.Principal == access.Everybody || b.Principal == access.Everybody)
 		})
 	}
 	p.Add = slices.DeleteFunc(p.Add, func(change Change) bool {
-		restricted := change.Itself && !change.ACL.Deny && overlaps(change.ACL, true)
-		if restricted {
+		waits := change.Itself && !change.ACL.Deny && restricted(change.ACL)
+		if waits {
 			p.Withheld, missing = append(p.Withheld, change.ACL), append(missing, change.ACL)
 		}
-		return restricted
+		return waits
 	})
 	p.Remove = slices.DeleteFunc(p.Remove, func(change Change) bool {
 		b := change.ACL
-		stays := !b.Deny && b.Principal != placeholder && overlaps(b, false)
-		if b.Deny = true; stays { // so do the denies that restrict it
-			missing = append(missing, b)
+		if b.Deny {
+			return restricted(b)
 		}
-		return stays
+		// An allow only stays if all of it is still declared, so that no revocation waits.
+		return b.Principal != placeholder && slices.ContainsFunc(missing, func(allow access.Binding) bool {
+			return !allow.Deny && allow.Covers(b.Pattern) && (allow.Principal == b.Principal || allow.Principal == access.Everybody) &&
+				(allow.Operation == b.Operation || allow.Operation == access.All) && (allow.Host == b.Host || allow.Host == access.Anywhere)
+		})
 	})
-	p.Remove = slices.DeleteFunc(p.Remove, func(change Change) bool { return change.ACL.Deny && overlaps(change.ACL, true) })
 	slices.SortFunc(p.Withheld, access.Binding.Compare)
 }
 
@@ -251,6 +253,19 @@ func (s patterns) cover(pattern access.Pattern) bool {
 	}
 	for length := 1; pattern != all && length <= len(pattern.Name); length++ {
 		if s[access.Pattern{Resource: pattern.Resource, Name: pattern.Name[:length], Prefixed: true}] {
+			return true
+		}
+	}
+	return false
+}
+
+// overlap reports whether some resource matches both pattern and one in the set.
+func (s patterns) overlap(pattern access.Pattern) bool {
+	if s.cover(pattern) || !pattern.Prefixed && pattern.Name != access.Anything {
+		return s.cover(pattern)
+	}
+	for other := range s {
+		if pattern.Covers(other) {
 			return true
 		}
 	}

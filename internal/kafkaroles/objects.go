@@ -4,8 +4,10 @@ package kafkaroles
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/sluice-dev/sluice/access"
@@ -32,6 +34,8 @@ type Object struct {
 	UID      string
 	Created  time.Time
 	Document *document.Document
+	// Context is true for an object that only counts for the names that it delegates.
+	Context bool
 }
 
 func (o *Object) String() string {
@@ -51,13 +55,18 @@ type Role struct {
 }
 
 // Relevant reports whether the Role has anything to do with Kafka.
-func (r *Role) Relevant() bool { return len(r.Rules) > 0 || r.Listed != "" }
+func (r *Role) Relevant() bool { return len(r.Rules) > 0 || r.HasListed() }
+
+// HasListed reports whether the Role's annotation has any content.
+func (r *Role) HasListed() bool { return r.Listed != "" || !isText(r.ListedAt) }
 
 // Binding is a RoleBinding.
 type Binding struct {
 	Object
 	RoleKind, Role string
 	Subjects       []Subject
+	// At is its root in a manifest.
+	At *document.Node
 }
 
 // Subject is a subject of a RoleBinding. At is its node in a manifest.
@@ -84,6 +93,18 @@ func Aggregates(labels map[string]string, hasAggregationRule bool) bool {
 	})
 }
 
+// AddContext is like Add for an object that only counts for the names that it delegates.
+func (o *Objects) AddContext(doc *document.Document, root *document.Node, namespace string) {
+	roles, bindings := len(o.Roles), len(o.Bindings)
+	o.Add(doc, root, namespace)
+	for _, role := range o.Roles[roles:] {
+		role.Context = true
+	}
+	for _, binding := range o.Bindings[bindings:] {
+		binding.Context = true
+	}
+}
+
 // Add records an object if it is a RoleBinding, or a Role or ClusterRole that concerns Kafka. doc
 // may be nil, and namespace is used if the object has none.
 func (o *Objects) Add(doc *document.Document, root *document.Node, namespace string) {
@@ -93,7 +114,7 @@ func (o *Objects) Add(doc *document.Document, root *document.Node, namespace str
 	if surroundings.KindOf(root) != BindingKind {
 		return
 	}
-	binding := &Binding{Object: readObject(doc, root, namespace), RoleKind: root.At("roleRef", "kind").Text(), Role: root.At("roleRef", "name").Text()}
+	binding := &Binding{Object: readObject(doc, root, namespace), RoleKind: root.At("roleRef", "kind").Text(), Role: root.At("roleRef", "name").Text(), At: root}
 	for _, subject := range root.Get("subjects").Items() {
 		binding.Subjects = append(binding.Subjects, Subject{access.RoleSubject{
 			Kind: subject.Get("kind").Text(), Namespace: subject.Get("namespace").Text(), Name: subject.Get("name").Text(),
@@ -115,11 +136,17 @@ func ReadRole(doc *document.Document, root *document.Node, namespace string) *Ro
 	}
 	role := &Role{Object: readObject(doc, root, namespace), ListedAt: root.At("metadata", "annotations", access.RoleAnnotation)}
 	role.Listed = role.ListedAt.Text()
+	for _, field := range root.Entries() {
+		if field.Key != "metadata" && (field.Key != "rules" || field.Kind != document.Sequence) && mentionsGroup(field) {
+			role.Rules = append(role.Rules, Rule{At: field, misplaced: true})
+		}
+	}
 	for _, rule := range root.Get("rules").Items() {
-		if IsKafkaRule(textsOf(rule.Get("apiGroups"))) {
-			role.Rules = append(role.Rules, Rule{access.RoleRule{
+		// A rule whose apiGroups is malformed is kept, so that it is reported.
+		if groups := rule.Get("apiGroups"); IsKafkaRule(textsOf(groups)) || len(groups.Items()) == 0 && mentionsGroup(rule) {
+			role.Rules = append(role.Rules, Rule{At: rule, RoleRule: access.RoleRule{
 				Resources: textsOf(rule.Get("resources")), Names: textsOf(rule.Get("resourceNames")), Verbs: textsOf(rule.Get("verbs")),
-			}, rule})
+			}})
 		}
 	}
 	if !role.Relevant() {
@@ -147,21 +174,39 @@ func textsOf(list *document.Node) (texts []string) {
 	return texts
 }
 
-// mistyped returns an error if a manifest's node has a field that the API server rejects for its
-// type. Read as absent, a namespace would default to another one, and resourceNames to all names.
-func mistyped(node *document.Node, texts, lists []string) error {
-	isText := func(n *document.Node) bool { return n == nil || n.Kind == document.String || n.Kind == document.Null }
-	for _, key := range texts {
-		if !isText(node.Get(key)) {
-			return fmt.Errorf("%s is not a string; put it in quotes", key)
-		}
-	}
-	for _, key := range lists {
-		list := node.Get(key)
-		if list != nil && list.Kind != document.Null && list.Kind != document.Sequence ||
-			slices.ContainsFunc(list.Items(), func(item *document.Node) bool { return !isText(item) }) {
-			return fmt.Errorf("%s is not a list of strings; write it as ['NAME', ...]", key)
+func mentionsGroup(node *document.Node) bool {
+	return node.Text() == access.RoleGroup || slices.ContainsFunc(node.Children, mentionsGroup)
+}
+
+func isText(n *document.Node) bool {
+	return n == nil || n.Kind == document.String || n.Kind == document.Null
+}
+
+// malformed returns an error if a manifest's node has a field that the API server rejects, other
+// than texts, lists of strings and others. Read as absent, a namespace would default to another one,
+// and resourceNames to all names.
+func malformed(node *document.Node, texts, lists, others []string) error {
+	for _, field := range node.Entries() {
+		switch {
+		case slices.Contains(texts, field.Key):
+			if !isText(field) {
+				return fmt.Errorf("%s is not a string; put it in quotes", field.Key)
+			}
+		case slices.Contains(lists, field.Key):
+			if field.Kind != document.Null && field.Kind != document.Sequence || slices.ContainsFunc(field.Items(), func(item *document.Node) bool { return !isText(item) }) {
+				return fmt.Errorf("%s is not a list of strings; write it as ['NAME', ...]", field.Key)
+			}
+		case !slices.Contains(others, field.Key):
+			return fmt.Errorf("unknown field %.64q; use %s", field.Key, strings.Join(slices.Concat(texts, lists, others), ", "))
 		}
 	}
 	return nil
+}
+
+// malformed returns an error if the binding's manifest would be read as having no subjects.
+func (b *Binding) malformed() error {
+	if subjects := b.At.Get("subjects"); subjects != nil && subjects.Kind != document.Null && subjects.Kind != document.Sequence {
+		return errors.New("subjects is not a list")
+	}
+	return malformed(b.At, []string{"apiVersion", "kind"}, nil, []string{"metadata", "roleRef", "subjects"})
 }

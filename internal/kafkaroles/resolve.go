@@ -17,6 +17,8 @@ type Target struct {
 	Namespace, Name string
 	// Account returns the principal of a service account.
 	Account func(namespace, name string) string
+	// Names lists all Kafka clusters, if they are known, so that a mistyped label is reported.
+	Names []string
 	// ListedAllows accepts Allow ACLs in a Role's annotation. The controller does not, because the
 	// API server's escalation check does not see them.
 	ListedAllows bool
@@ -32,6 +34,8 @@ const (
 	ClusterRoleUnused Reason = "ClusterRoleIgnored"
 	AllowInAnnotation Reason = "AllowInAnnotation"
 	TooManyACLs       Reason = "TooManyACLs"
+	ImpossibleName    Reason = "ImpossibleName"
+	UnknownCluster    Reason = "UnknownCluster"
 )
 
 // Problem is a part of an object that grants nothing.
@@ -58,6 +62,12 @@ type Outcome struct {
 	// Delegated counts the names and prefixes that it delegates to namespaces.
 	Delegated int
 	Problems  []*Problem
+}
+
+func (o *Outcome) report(reason Reason, err error, in *Object, at *document.Node) {
+	if len(o.Problems) < maxErrors {
+		o.Problems = append(o.Problems, &Problem{reason, err, in, at})
+	}
 }
 
 // Result holds the outcomes for one Kafka cluster.
@@ -102,15 +112,17 @@ func (o *Objects) Resolve(target Target) *Result {
 	r := &resolver{target, map[roleKey]*Role{}, map[string][]access.Pattern{}, map[string]int{}}
 	result := &Result{}
 	for _, role := range o.Roles {
-		r.roles[roleKey{role.Kind, role.Namespace, role.Name}] = role
-		if role.Listed != "" && r.selects(&role.Object) {
+		if key := (roleKey{role.Kind, role.Namespace, role.Name}); !role.Context || r.roles[key] == nil {
+			r.roles[key] = role
+		}
+		if role.HasListed() && !role.Context && r.selects(&role.Object) {
 			outcome, unknown := r.annotation(role)
 			result.Outcomes, result.DeniesUnknown = append(result.Outcomes, outcome), result.DeniesUnknown || unknown
 		}
 	}
 	// Delegations come first. After that the oldest go first, so that a new binding cannot push an
 	// existing one over the limit.
-	bindings := slices.Clone(o.Bindings)
+	bindings := o.withoutReplaced()
 	slices.SortStableFunc(bindings, func(a, b *Binding) int {
 		return cmp.Or(cmp.Compare(r.rank(a), r.rank(b)), a.Created.Compare(b.Created))
 	})
@@ -120,7 +132,9 @@ func (o *Objects) Resolve(target Target) *Result {
 			key.namespace = ""
 		}
 		if role := r.roles[key]; role != nil && len(role.Rules) > 0 && r.selects(&binding.Object) {
-			result.Outcomes = append(result.Outcomes, r.binding(binding, role))
+			if outcome := r.binding(binding, role); !binding.Context {
+				result.Outcomes = append(result.Outcomes, outcome)
+			}
 		}
 	}
 	return result
@@ -133,19 +147,29 @@ func (r *resolver) rank(binding *Binding) int {
 	return 1
 }
 
+// selects reports whether an object is for this cluster, or has a label that names none.
 func (r *resolver) selects(object *Object) bool {
-	return object.Cluster == "" || object.Cluster == r.Name
+	return object.Cluster == "" || object.Cluster == r.Name || r.unknownCluster(object) != nil
+}
+
+func (r *resolver) unknownCluster(object *Object) error {
+	if object.Cluster == "" || r.Names == nil || slices.Contains(r.Names, object.Cluster) {
+		return nil
+	}
+	return fmt.Errorf("its label %s is %s, but the Kafka clusters are %s", ClusterLabel, object.Cluster, strings.Join(r.Names, ", "))
 }
 
 // annotation resolves the ACLs that a Role lists. unknown is true if some may be missing.
 func (r *resolver) annotation(role *Role) (outcome *Outcome, unknown bool) {
 	outcome = &Outcome{Object: &role.Object}
-	report := func(reason Reason, err error) {
-		outcome.Problems = append(outcome.Problems, &Problem{reason, err, &role.Object, role.ListedAt})
-	}
+	report := func(reason Reason, err error) { outcome.report(reason, err, &role.Object, role.ListedAt) }
 	if role.Kind != RoleKind.Name || role.Namespace != r.Namespace {
 		report(NotDelegated, fmt.Errorf("the annotation %s only counts on a Role in Kafka's namespace, %s", access.RoleAnnotation, r.Namespace))
 		return outcome, false
+	}
+	if err := r.unknownCluster(&role.Object); err != nil {
+		report(UnknownCluster, err)
+		return outcome, true
 	}
 	listed, err := role.ReadListed()
 	if err != nil {
@@ -172,10 +196,17 @@ func (r *resolver) binding(binding *Binding, role *Role) *Outcome {
 		outcome.Problems = []*Problem{{ClusterRoleUnused, ErrClusterRole, &role.Object, role.Rules[0].At}}
 		return outcome
 	}
+	if err := r.unknownCluster(&binding.Object); err != nil {
+		outcome.report(UnknownCluster, err, &binding.Object, nil)
+		return outcome
+	}
+	if err := binding.malformed(); err != nil {
+		outcome.report(Invalid, err, &binding.Object, binding.At)
+	}
 	granted, delegated := r.permitted(binding, role, outcome)
 	for _, subject := range binding.Subjects {
 		if err := r.bind(binding, subject, granted, delegated, outcome); err != nil {
-			outcome.Problems = append(outcome.Problems, &Problem{Invalid, err, &binding.Object, subject.At})
+			outcome.report(Invalid, err, &binding.Object, subject.At)
 		}
 	}
 	return outcome
@@ -183,23 +214,15 @@ func (r *resolver) binding(binding *Binding, role *Role) *Outcome {
 
 // permitted returns the part of a Role that its namespace may grant, and reports the rest.
 func (r *resolver) permitted(binding *Binding, role *Role, outcome *Outcome) (granted []access.Binding, delegated []access.Pattern) {
-	limit := maxTeamACLs
-	if role.Namespace == r.Namespace {
-		limit = maxOwnACLs
-	}
 	for i := range role.Rules {
-		var meaning Meaning
-		if r.used[role.Namespace] <= limit {
-			meaning = role.Rules[i].Read()
-			r.used[role.Namespace] += len(meaning.ACLs) * max(len(binding.Subjects), 1)
-		}
-		if r.used[role.Namespace] > limit {
-			err := fmt.Errorf("the RoleBindings of namespace %s stand for more than %d ACLs; use prefixes such as shop.*", role.Namespace, limit)
+		meaning, err := r.charge(binding, &role.Rules[i])
+		if err != nil {
 			outcome.Problems = []*Problem{{TooManyACLs, err, &binding.Object, nil}}
 			return nil, nil
 		}
-		report := func(reason Reason, err error) {
-			outcome.Problems = append(outcome.Problems, &Problem{reason, err, &role.Object, role.Rules[i].At})
+		report := func(reason Reason, err error) { outcome.report(reason, err, &role.Object, role.Rules[i].At) }
+		if meaning.Impossible != nil {
+			report(ImpossibleName, meaning.Impossible)
 		}
 		for _, err := range meaning.Invalid {
 			report(Invalid, err)
@@ -226,6 +249,33 @@ func (r *resolver) permitted(binding *Binding, role *Role, outcome *Outcome) (gr
 	return granted, delegated
 }
 
+// bytesPerACL is the size of a name and a subject beyond which an ACL counts as several.
+const bytesPerACL = 256
+
+// charge reads a rule, and counts what it means for a binding against the limit of its namespace.
+func (r *resolver) charge(binding *Binding, rule *Rule) (meaning Meaning, err error) {
+	limit := maxTeamACLs
+	if binding.Namespace == r.Namespace {
+		limit = maxOwnACLs
+	}
+	if r.used[binding.Namespace] <= limit {
+		meaning = rule.Read()
+		longest, acls := 0, 0
+		for _, subject := range binding.Subjects {
+			longest = max(longest, len(subject.Namespace)+len(subject.Name))
+		}
+		for _, b := range meaning.ACLs {
+			acls += (1 + (len(b.Name)+longest)/bytesPerACL) * max(len(binding.Subjects), 1)
+		}
+		// Words that grant nothing take work too.
+		r.used[binding.Namespace] += max(acls, len(rule.Resources), len(rule.Names), len(rule.Verbs), len(binding.Subjects))
+	}
+	if r.used[binding.Namespace] > limit {
+		return meaning, fmt.Errorf("the RoleBindings of namespace %s stand for more than %d ACLs; use prefixes such as shop.*", binding.Namespace, limit)
+	}
+	return meaning, nil
+}
+
 func (r *resolver) notDelegated(namespace string, refused []access.Pattern) error {
 	what := refused[0].String()
 	if len(refused) > 1 {
@@ -239,8 +289,8 @@ func (r *resolver) notDelegated(namespace string, refused []access.Pattern) erro
 
 // bind gives one subject the ACLs and the delegated names of a Role.
 func (r *resolver) bind(binding *Binding, subject Subject, granted []access.Binding, delegated []access.Pattern, outcome *Outcome) error {
-	if err := mistyped(subject.At, []string{"kind", "namespace", "name"}, nil); err != nil {
-		return fmt.Errorf("the subject's %w", err)
+	if err := malformed(subject.At, []string{"kind", "apiGroup", "namespace", "name"}, nil, nil); err != nil {
+		return fmt.Errorf("in a subject: %w", err)
 	}
 	var unusable error
 	if team, ok := strings.CutPrefix(subject.Name, namespaceGroup); ok && subject.Kind == "Group" {

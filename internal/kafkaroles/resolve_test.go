@@ -44,7 +44,7 @@ func annotated(namespace, permission, principal string) string {
 
 const till = "kind: ServiceAccount, name: till"
 
-var target = Target{Namespace: "bus", Name: "main", Account: func(namespace, name string) string { return "User:" + namespace + "/" + name }}
+var target = Target{Namespace: "bus", Name: "main", Names: []string{"main", "other"}, Account: func(namespace, name string) string { return "User:" + namespace + "/" + name }}
 
 var delegation = []string{
 	role("bus", "shop", "resources: [topics, groups], resourceNames: ['shop.*', news], verbs: [grant]"),
@@ -63,21 +63,29 @@ func TestResolve(t *testing.T) {
 		acls     string
 		problems []Reason
 	}{
-		"delegated name":     {in("shop", "resources: [topics], resourceNames: [shop.a, news], verbs: [read]"), "User:shop/till may Read topic shop.a, User:shop/till may Read topic news", nil},
-		"delegated prefix":   {in("shop", "resources: [groups], resourceNames: ['shop.*'], verbs: ['*']"), "User:shop/till may All groups shop.*", nil},
-		"wider prefix":       {in("shop", "resources: [topics], resourceNames: ['shop*', 'news*', '*', '**'], verbs: [read]"), "", []Reason{NotDelegated}},
-		"no names":           {in("shop", "resources: [topics], verbs: [read]"), "", []Reason{NotDelegated}},
-		"partly delegated":   {in("shop", "resources: [topics, transactionalids], resourceNames: [shop.a], verbs: [write]"), "User:shop/till may Write topic shop.a", []Reason{NotDelegated}},
-		"other team":         {in("shopping", "resources: [topics], resourceNames: [shop.a], verbs: [read]"), "", []Reason{NotDelegated}},
-		"cluster in a team":  {in("shop", "resources: [clusters], verbs: [alter]"), "", []Reason{NotDelegated}},
-		"cluster in Kafka's": {in("bus", "resources: [clusters], verbs: [alter]"), "User:bus/till may Alter the cluster", nil},
-		"cluster by name":    {in("bus", "resources: [clusters], resourceNames: [main], verbs: [alter]"), "", []Reason{Invalid}},
-		"verbs per resource": {in("bus", "resources: [topics, groups, clusters], resourceNames: [a], verbs: [write, describe]"), "User:bus/till may Write topic a, User:bus/till may Describe topic a, User:bus/till may Describe group a", nil},
-		"one wrong verb":     {in("bus", "resources: [topics], resourceNames: [a], verbs: [get, read]"), "User:bus/till may Read topic a", []Reason{Invalid}},
-		"only invalid names": {in("bus", `resources: [topics], resourceNames: ['', "a\nb", `+strings.Repeat("x", 2000)+"], verbs: [read]"), "", []Reason{Invalid, Invalid, Invalid}},
-		"names not a list":   {in("bus", "resources: [topics], resourceNames: a, verbs: [read]"), "", []Reason{Invalid}},
-		"misspelled field":   {in("bus", "resources: [topics], resourcenames: [a], verbs: [read]"), "", []Reason{Invalid}},
-		"wildcard API group": {[]string{"kind: Role\nmetadata: {namespace: bus, name: r}\nrules: [{apiGroups: ['*'], resources: ['*'], verbs: ['*']}]", binding("bus", "r", till)}, "", nil},
+		"delegated name":       {in("shop", "resources: [topics], resourceNames: [shop.a, news], verbs: [read]"), "User:shop/till may Read topic shop.a, User:shop/till may Read topic news", nil},
+		"delegated prefix":     {in("shop", "resources: [groups], resourceNames: ['shop.*'], verbs: ['*']"), "User:shop/till may All groups shop.*", nil},
+		"wider prefix":         {in("shop", "resources: [topics], resourceNames: ['shop*', 'news*', '*', '**'], verbs: [read]"), "", []Reason{NotDelegated}},
+		"no names":             {in("shop", "resources: [topics], verbs: [read]"), "", []Reason{NotDelegated}},
+		"partly delegated":     {in("shop", "resources: [topics, transactionalids], resourceNames: [shop.a], verbs: [write]"), "User:shop/till may Write topic shop.a", []Reason{NotDelegated}},
+		"other team":           {in("shopping", "resources: [topics], resourceNames: [shop.a], verbs: [read]"), "", []Reason{NotDelegated}},
+		"cluster in a team":    {in("shop", "resources: [clusters], verbs: [alter]"), "", []Reason{NotDelegated}},
+		"cluster in Kafka's":   {in("bus", "resources: [clusters], verbs: [alter]"), "User:bus/till may Alter the cluster", nil},
+		"cluster by name":      {in("bus", "resources: [clusters], resourceNames: [main], verbs: [alter]"), "", []Reason{Invalid}},
+		"verbs per resource":   {in("bus", "resources: [topics, groups, clusters], resourceNames: [a], verbs: [write, describe]"), "User:bus/till may Write topic a, User:bus/till may Describe topic a, User:bus/till may Describe group a", nil},
+		"one wrong verb":       {in("bus", "resources: [topics], resourceNames: [a], verbs: [get, read]"), "User:bus/till may Read topic a", []Reason{Invalid}},
+		"only invalid names":   {in("bus", `resources: [topics], resourceNames: ['', "a\nb", `+strings.Repeat("x", 2000)+"], verbs: [read]"), "", []Reason{Invalid, Invalid, Invalid}},
+		"names not a list":     {in("bus", "resources: [topics], resourceNames: a, verbs: [read]"), "", []Reason{Invalid}},
+		"misspelled field":     {in("bus", "resources: [topics], resourcenames: [a], verbs: [read]"), "", []Reason{Invalid}},
+		"pattern in a name":    {in("bus", "resources: [topics], resourceNames: ['*.dlq'], verbs: [read]"), "User:bus/till may Read topic *.dlq", []Reason{ImpossibleName}},
+		"group as a string":    {[]string{strings.Replace(reader(till)[0], "[kafka.sluice.dev]", "kafka.sluice.dev", 1), reader(till)[1]}, "", []Reason{Invalid}},
+		"misspelled apiGroups": {[]string{strings.Replace(reader(till)[0], "apiGroups", "apiGroup", 1), reader(till)[1]}, "", []Reason{Invalid}},
+		"misspelled rules":     {[]string{strings.Replace(reader(till)[0], "rules", "rule", 1), reader(till)[1]}, "", []Reason{Invalid}},
+		"misspelled subjects":  {[]string{reader(till)[0], strings.Replace(reader(till)[1], "subjects", "subject", 1)}, "", []Reason{Invalid}},
+		"misspelled namespace": {reader(till + ", namspace: shop"), "", []Reason{Invalid}},
+		"listed as YAML":       {[]string{"kind: Role\nmetadata: {namespace: bus, name: l, annotations: {kafka.sluice.dev/acls: [deny]}}"}, "", []Reason{Invalid}},
+		"label of no Kafka":    {[]string{reader(till)[0], strings.Replace(reader(till)[1], "name: r}", "name: r, labels: {kafka.sluice.dev/cluster: mian}}", 1)}, "", []Reason{UnknownCluster}},
+		"wildcard API group":   {[]string{"kind: Role\nmetadata: {namespace: bus, name: r}\nrules: [{apiGroups: ['*'], resources: ['*'], verbs: ['*']}]", binding("bus", "r", till)}, "", nil},
 		"ClusterRole": {[]string{
 			"kind: ClusterRole\nmetadata: {name: r}\nrules: [{apiGroups: [kafka.sluice.dev], resources: [topics], verbs: [read]}]",
 			strings.Replace(binding("bus", "r", till), "kind: Role,", "kind: ClusterRole,", 1),
@@ -154,5 +162,23 @@ func TestConflict(t *testing.T) {
 		if err := parse(t, objects...).Conflict(); (err == nil) != (want == "") || err != nil && !strings.HasPrefix(err.Error(), want+":") {
 			t.Errorf("got %v, want %q", err, want)
 		}
+	}
+}
+
+func TestInvalidWordsCountAgainstTheLimit(t *testing.T) {
+	var verbs []string
+	for i := range 5000 {
+		verbs = append(verbs, fmt.Sprint("verb", i))
+	}
+	objects := parse(t, role("team", "r", "resources: [topics], verbs: ["+strings.Join(verbs, ",")+"]"), binding("team", "r", till))
+	objects.Bindings = slices.Repeat(objects.Bindings, 100)
+	problems := map[Reason]int{}
+	for _, outcome := range objects.Resolve(target).Outcomes {
+		for _, problem := range outcome.Problems {
+			problems[problem.Reason]++
+		}
+	}
+	if problems[Invalid] != 4*maxErrors || problems[TooManyACLs] != 96 {
+		t.Errorf("got %v", problems)
 	}
 }

@@ -3,6 +3,7 @@ package kafkaroles
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -19,6 +20,8 @@ const GrantVerb = "grant"
 type Rule struct {
 	access.RoleRule
 	At *document.Node
+	// misplaced is true for Kafka rules that are not in the list under rules.
+	misplaced bool
 }
 
 // Meaning is what a rule grants to a subject.
@@ -30,6 +33,8 @@ type Meaning struct {
 	// Invalid lists the parts of the rule that grant nothing. The other parts still count, so that a
 	// typo in one word does not revoke the rest.
 	Invalid []error
+	// Impossible is set if an ACL is for a name that no topic can have.
+	Impossible error
 }
 
 // Limits on one rule. Kafka rejects a whole request for one oversized string, which would let one
@@ -39,6 +44,11 @@ const (
 	maxRuleACLs = 20_000
 )
 
+var topicName = regexp.MustCompile(`^(\*|[a-zA-Z0-9._-]+)$`)
+
+// maxErrors is the number of errors that are kept for one rule or binding.
+const maxErrors = 8
+
 // Delegable reports whether Kafka's namespace can delegate names of a resource type.
 func Delegable(resource access.Resource) bool {
 	return resource == access.Topic || resource == access.Group || resource == access.TransactionalID
@@ -46,13 +56,11 @@ func Delegable(resource access.Resource) bool {
 
 // Read returns the meaning of the rule.
 func (r *Rule) Read() (m Meaning) {
-	if err := mistyped(r.At, nil, []string{"resources", "resourceNames", "verbs"}); err != nil {
-		return Meaning{Invalid: []error{err}}
+	if r.misplaced {
+		return Meaning{Invalid: []error{errors.New("the rules must be a list under the field rules")}}
 	}
-	for _, field := range r.At.Entries() {
-		if !slices.Contains([]string{"apiGroups", "resources", "resourceNames", "verbs", "nonResourceURLs"}, field.Key) {
-			return Meaning{Invalid: []error{fmt.Errorf("a rule has no field %q; without resourceNames, it would cover all names", field.Key)}}
-		}
+	if err := malformed(r.At, nil, []string{"apiGroups", "resources", "resourceNames", "verbs", "nonResourceURLs"}, nil); err != nil {
+		return Meaning{Invalid: []error{err}}
 	}
 	valid := access.RoleRule{
 		Resources: m.keep(r.Resources, func(word string) error { return check(access.RoleRule{Resources: []string{word}}) }),
@@ -77,6 +85,12 @@ func (r *Rule) Read() (m Meaning) {
 	var err error
 	if m.ACLs, err = valid.Bindings(""); err != nil {
 		m.Invalid = append(m.Invalid, err)
+	}
+	if i := slices.IndexFunc(m.ACLs, func(b access.Binding) bool {
+		// A name that only suits groups may share their rule, but not an attempt at a pattern.
+		return b.Resource == access.Topic && !topicName.MatchString(b.Name) && (len(valid.Resources) == 1 || strings.ContainsAny(b.Name, "*$"))
+	}); i >= 0 {
+		m.Impossible = fmt.Errorf("no topic can match %.64q; a name has only letters, digits, dots, dashes and underscores, and * only at its end", m.ACLs[i].Name)
 	}
 	if slices.ContainsFunc(r.Verbs, isGrant) {
 		m.delegate(valid)
@@ -105,10 +119,10 @@ func (m *Meaning) keep(words []string, validate func(string) error) (valid []str
 			continue
 		}
 		seen[word] = true
-		if err := validate(word); err != nil {
-			m.Invalid = append(m.Invalid, err)
-		} else {
+		if err := validate(word); err == nil {
 			valid = append(valid, word)
+		} else if len(m.Invalid) < maxErrors {
+			m.Invalid = append(m.Invalid, err)
 		}
 	}
 	return valid
@@ -135,6 +149,9 @@ func checkName(name string) error {
 
 // ReadListed returns the ACLs in the Role's annotation.
 func (r *Role) ReadListed() ([]access.Binding, error) {
+	if !isText(r.ListedAt) {
+		return nil, fmt.Errorf("annotation %s is not a string; write it as a block that starts with |", access.RoleAnnotation)
+	}
 	listed, err := access.ReadList("annotation "+access.RoleAnnotation+", line", r.Listed)
 	for _, b := range listed {
 		if b.IsReceipt() {

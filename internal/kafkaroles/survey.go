@@ -3,12 +3,33 @@ package kafkaroles
 import (
 	"errors"
 	"slices"
+	"strings"
 )
 
-// DelegatingNamespaces returns the sorted namespaces that have a Role with GrantVerb.
+// DelegatingNamespaces returns the sorted namespaces that bind a Role with GrantVerb to another one.
 func (o *Objects) DelegatingNamespaces() []string {
+	toOthers := map[roleKey]bool{}
+	for _, b := range o.Bindings {
+		if slices.ContainsFunc(b.Subjects, func(s Subject) bool {
+			return strings.HasPrefix(s.Name, namespaceGroup) && s.Name != namespaceGroup+b.Namespace
+		}) {
+			toOthers[roleKey{b.RoleKind, b.Namespace, b.Role}] = true
+		}
+	}
 	return o.namespaces(func(role *Role) bool {
-		return slices.ContainsFunc(role.Rules, func(rule Rule) bool { return slices.ContainsFunc(rule.Verbs, isGrant) })
+		return toOthers[roleKey{role.Kind, role.Namespace, role.Name}] &&
+			slices.ContainsFunc(role.Rules, func(rule Rule) bool { return slices.ContainsFunc(rule.Verbs, isGrant) })
+	})
+}
+
+// Unbound returns the Roles with Kafka rules that no binding refers to.
+func (o *Objects) Unbound() []*Role {
+	bound := map[roleKey]bool{}
+	for _, b := range o.Bindings {
+		bound[roleKey{b.RoleKind, b.Namespace, b.Role}] = true
+	}
+	return slices.DeleteFunc(slices.Clone(o.Roles), func(role *Role) bool {
+		return role.Context || role.Kind != RoleKind.Name || len(role.Rules) == 0 || bound[roleKey{role.Kind, role.Namespace, role.Name}]
 	})
 }
 
@@ -45,6 +66,9 @@ func (o *Objects) Conflict() error {
 	}
 	roles := map[roleKey]*Role{}
 	for _, role := range o.Roles {
+		if role.Context { // the input may be a change to it
+			continue
+		}
 		key := roleKey{role.Kind, role.Namespace, role.Name}
 		if other := roles[key]; other != nil && (other.Listed != role.Listed || other.Cluster != role.Cluster || !slices.EqualFunc(other.Rules, role.Rules, sameRule)) {
 			return conflict(&role.Object)
@@ -54,6 +78,9 @@ func (o *Objects) Conflict() error {
 	bindings := map[roleKey]*Binding{}
 	grants := func(b *Binding) bool { return roles[roleKey{b.RoleKind, b.Namespace, b.Role}] != nil }
 	for _, b := range o.Bindings {
+		if b.Context {
+			continue
+		}
 		key := roleKey{b.Kind, b.Namespace, b.Name}
 		if other := bindings[key]; other != nil && (grants(b) || grants(other)) && (other.Role != b.Role || other.Cluster != b.Cluster ||
 			!slices.EqualFunc(other.Subjects, b.Subjects, func(x, y Subject) bool { return x.RoleSubject == y.RoleSubject })) {
@@ -66,4 +93,15 @@ func (o *Objects) Conflict() error {
 
 func sameRule(a, b Rule) bool {
 	return slices.Equal(a.Resources, b.Resources) && slices.Equal(a.Names, b.Names) && slices.Equal(a.Verbs, b.Verbs)
+}
+
+// withoutReplaced returns the bindings, except for those of the context that the input has too.
+func (o *Objects) withoutReplaced() []*Binding {
+	own := map[roleKey]bool{}
+	for _, b := range o.Bindings {
+		if !b.Context {
+			own[roleKey{b.Kind, b.Namespace, b.Name}] = true
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(o.Bindings), func(b *Binding) bool { return b.Context && own[roleKey{b.Kind, b.Namespace, b.Name}] })
 }

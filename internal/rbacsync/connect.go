@@ -3,7 +3,6 @@ package rbacsync
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"net"
 	"slices"
@@ -107,7 +106,7 @@ func (r *reconciler) discover(ctx context.Context, options kafka.Options) (found
 	attempts.Wait()
 	first := slices.Index(failures, nil)
 	if first < 0 {
-		return nil, fmt.Errorf("no broker responds in namespace %s: %w", r.cluster.Namespace, failures[0])
+		return nil, fmt.Errorf("no broker responds in namespace %s; check that they run and that their policies admit the controller (%w)", r.cluster.Namespace, failures[0])
 	}
 	for i, address := range addresses {
 		if failures[i] != nil {
@@ -152,48 +151,56 @@ func clusterIDAt(ctx context.Context, options kafka.Options, address string) (st
 	return c.ClusterID(ctx)
 }
 
-// trustDomain returns the configured trust domain, or else that of the mesh config.
-func (r *reconciler) trustDomain(ctx context.Context) (string, error) {
+// trustDomain returns the configured trust domain, or else that of the mesh config. known is
+// false if there is neither, as with Istio revisions.
+func (r *reconciler) trustDomain(ctx context.Context) (domain string, known bool, err error) {
 	if r.options.TrustDomain != "" {
-		return r.options.TrustDomain, nil
+		return r.options.TrustDomain, true, nil
 	}
 	var configMap corev1.ConfigMap
 	var mesh struct {
 		TrustDomain string `json:"trustDomain"`
 	}
-	err := r.reader.Get(ctx, client.ObjectKey{Namespace: r.options.RootNamespace, Name: "istio"}, &configMap)
+	err = r.reader.Get(ctx, client.ObjectKey{Namespace: r.options.RootNamespace, Name: "istio"}, &configMap)
 	if err == nil {
 		err = yaml.Unmarshal([]byte(configMap.Data["mesh"]), &mesh)
 	}
-	if err != nil && !apierrors.IsNotFound(err) { // checkNaming detects a wrong default
-		return "", fmt.Errorf("reading the trust domain from ConfigMap %s/istio: %w; or set settings.identity.trustDomain", r.options.RootNamespace, err)
+	if err != nil && !apierrors.IsNotFound(err) {
+		return "", false, fmt.Errorf("reading the trust domain from ConfigMap %s/istio: %w; or set settings.identity.trustDomain", r.options.RootNamespace, err)
 	}
-	return cmp.Or(mesh.TrustDomain, "cluster.local"), nil
+	return cmp.Or(mesh.TrustDomain, "cluster.local"), err == nil, nil
 }
 
-func (c *Cluster) target(trustDomain string) kafkaroles.Target {
-	return kafkaroles.Target{Namespace: c.Namespace, Name: c.Name, Account: func(namespace, name string) string {
-		return "User:" + identity.ID{TrustDomain: trustDomain, Namespace: namespace, Account: name}.Name(c.PrincipalName)
+func (c *Config) target(cluster Cluster, trustDomain string) kafkaroles.Target {
+	target := kafkaroles.Target{Namespace: cluster.Namespace, Name: cluster.Name, Account: func(namespace, name string) string {
+		return "User:" + identity.ID{TrustDomain: trustDomain, Namespace: namespace, Account: name}.Name(cluster.PrincipalName)
 	}}
+	for _, each := range c.Clusters {
+		target.Names = append(target.Names, each.Name)
+	}
+	return target
 }
 
-var errNaming = errors.New("its ACLs would apply to no client; set settings.identity.trustDomain, or principalName in rbacSync.clusters, to match the brokers")
-
-// checkNaming fails if the brokers name service accounts differently than the controller does. The
-// evidence is its own account: it has listed the ACLs, so one of them must allow that.
+// checkNaming fails if the brokers may name service accounts differently than the controller does.
+// Its ACLs would then apply to no client, and replace those that do. The evidence is its own
+// account: whatever it may do with the cluster, the ACLs must allow under that name.
 func (r *reconciler) checkNaming(ctx context.Context, s *state) error {
-	if r.cluster.CommandConfig != "" || r.options.Account == "" {
-		return nil // it does not authenticate as its service account
-	}
-	self, cluster := s.account(r.options.Namespace, r.options.Account), access.Pattern{Resource: access.Cluster, Name: access.ClusterName}
-	if slices.ContainsFunc(s.current, func(b access.Binding) bool {
-		return b.Pattern == cluster && !b.Deny && (b.Principal == self || b.Principal == access.Everybody)
-	}) {
+	cluster := access.Pattern{Resource: access.Cluster, Name: access.ClusterName}
+	onCluster := slices.DeleteFunc(slices.Clone(s.current), func(b access.Binding) bool { return b.Pattern != cluster })
+	meshIdentity := r.cluster.CommandConfig == "" && r.options.Account != ""
+	switch {
+	case meshIdentity && slices.ContainsFunc(onCluster, func(b access.Binding) bool { return b.Principal == s.self && !b.Deny }):
+		return nil
+	case s.guessed:
+		return fmt.Errorf("the mesh's trust domain is unknown, because namespace %s has no ConfigMap istio; set settings.identity.trustDomain", r.options.RootNamespace)
+	case !meshIdentity:
 		return nil
 	}
 	own, err := r.kafka.Own(ctx, "")
-	if err != nil || own&access.ClusterAction != 0 { // a super user, or the cluster resource is open
+	explained := access.New(onCluster, access.Config{}).Somewhere(s.self, cluster)
+	// ClusterAction means that it is a super user, or that the cluster resource is open.
+	if err != nil || own&access.ClusterAction != 0 || own&^explained&(access.Alter|access.Describe) == 0 {
 		return err
 	}
-	return fmt.Errorf("the brokers do not know the controller as %s, so %w", self, errNaming)
+	return fmt.Errorf("the brokers do not know the controller as %s; set settings.identity.trustDomain, or principalName in rbacSync.clusters, to match them", s.self)
 }

@@ -13,6 +13,7 @@ import (
 // Event reasons, in addition to those of kafkaroles.
 const (
 	reasonApplied    = "Applied"
+	reasonRevoked    = "Revoked"
 	reasonShadow     = "Shadow"
 	reasonNotApplied = "NotApplied"
 	reasonWouldClose = "WouldCloseResource"
@@ -29,7 +30,7 @@ const repeatWarnings = 50 * time.Minute
 type notice struct{ reason, note string }
 
 func (n notice) isWarning() bool {
-	return n.reason != reasonApplied && n.reason != reasonShadow && n.reason != reasonOtherACL
+	return !slices.Contains([]string{reasonApplied, reasonRevoked, reasonShadow, reasonOtherACL}, n.reason)
 }
 
 // reported records the last Events of an object, so that an idle round writes none.
@@ -75,6 +76,16 @@ func (r *reconciler) report(s *state, failed error) {
 			r.events.record(outcome.Object, r.cluster.Name, notices)
 		}
 		next[outcome.Object.UID] = now
+	}
+	for _, binding := range s.bindings {
+		last, was := r.reported[binding.UID]
+		switch _, is := next[binding.UID]; {
+		case is || !was:
+		case failed != nil || len(r.backlog) > 0: // its ACLs may still exist
+			next[binding.UID] = last
+		case !r.options.Shadow:
+			r.events.record(&binding.Object, r.cluster.Name, []notice{{reasonRevoked, "it no longer grants anything here; its Role is gone or has no Kafka rules, or it is for another cluster"}})
+		}
 	}
 	r.reported = next
 	if failed == nil {

@@ -1,6 +1,7 @@
 package rbacsync
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -43,8 +44,9 @@ type reconciler struct {
 	kafka     admin
 	bootstrap []string
 	owner     string
-	// unfinished is true if the last round left removals for the next.
-	unfinished bool
+	// backlog holds the removals that the last round left for the next, each with the number of
+	// removals that became due together with it.
+	backlog map[access.Binding]int
 	// reported holds the last Events for each object, by UID. logged holds the last of the log
 	// messages that would otherwise repeat in every round.
 	reported map[string]reported
@@ -54,7 +56,11 @@ type reconciler struct {
 // state is what a round has found.
 type state struct {
 	*kafkaroles.Result
-	account func(namespace, name string) string
+	bindings []*kafkaroles.Binding
+	// self is the controller's principal under mesh identity. guessed is true if ACLs depend on a trust
+	// domain that is only Istio's default.
+	self    string
+	guessed bool
 	current []access.Binding
 	plan    *aclsync.Plan
 	// held explains why a declared ACL that does not exist is not added.
@@ -64,7 +70,7 @@ type state struct {
 }
 
 // maxRemovals bounds one round, because removing is slow and other changes would wait behind it.
-const maxRemovals = 1000
+const maxRemovals = 250
 
 var errFrozen = errors.New("the Deny ACLs in a Role's annotation cannot be read or written, so no access is added and no Deny ACL is removed; " +
 	"see the Events in Kafka's namespace")
@@ -83,25 +89,31 @@ func (r *reconciler) round(ctx context.Context) error {
 	if err == nil && s.frozen {
 		err = errFrozen
 	}
-	r.metrics.finished(r.cluster.Name, err)
+	r.metrics.finished(r.cluster.Name, err, len(r.backlog) == 0)
 	return err
 }
 
 // declared returns what the Roles grant on this Kafka cluster.
 func (r *reconciler) declared(ctx context.Context) (*state, error) {
-	trustDomain, err := r.trustDomain(ctx)
+	trustDomain, known, err := r.trustDomain(ctx)
 	if err != nil {
 		return nil, err
 	}
-	objects, err := snapshot(ctx, r.reader)
+	objects, err := snapshot(ctx, r.reader, r.reported)
 	if err != nil {
 		return nil, err
 	}
-	target := r.cluster.target(trustDomain)
-	s := &state{Result: objects.Resolve(target), account: target.Account, held: map[access.Binding]notice{}}
+	target := r.options.target(r.cluster, trustDomain)
+	account := target.Account
+	s := &state{bindings: objects.Bindings, self: account(r.options.Namespace, r.options.Account), held: map[access.Binding]notice{}}
+	target.Account = func(namespace, name string) string {
+		s.guessed = !known
+		return account(namespace, name)
+	}
+	s.Result = objects.Resolve(target)
 	for _, other := range r.options.Clusters {
 		if other.Name != r.cluster.Name {
-			s.excuse(objects.Resolve(other.target(trustDomain)))
+			s.excuse(objects.Resolve(r.options.target(other, trustDomain)))
 		}
 	}
 	return s, nil
@@ -142,18 +154,38 @@ func (r *reconciler) reconcile(ctx context.Context, s *state) (err error) {
 		s.held[b] = notice{reasonWouldClose, "the brokers may have allow.everyone.if.no.acl.found=true, so a first ACL would lock out all other clients; to consent, set rbacSync.allowClosing"}
 	}
 	if !r.options.Shadow {
-		r.unfinished = s.plan.LimitRemovals(maxRemovals)
+		r.limitRemovals(s.plan)
 		if err := s.plan.Apply(ctx, r.kafka); err != nil {
 			return withAdvice(err)
 		}
 	}
 	r.logPlan(s.plan)
-	r.metrics.planned(r.cluster.Name, s, r.options.Shadow)
+	r.metrics.planned(r.cluster.Name, s, r.options.Shadow, len(r.backlog))
 	return nil
 }
 
+// limitRemovals moves removals to the backlog. Small revocations go first, so that deleting one
+// binding does not wait for thousands of ACLs.
+func (r *reconciler) limitRemovals(plan *aclsync.Plan) {
+	fresh := 0
+	for _, change := range plan.Remove {
+		if r.backlog[change.ACL] == 0 {
+			fresh++
+		}
+	}
+	due := make(map[access.Binding]int, len(plan.Remove))
+	for _, change := range plan.Remove {
+		due[change.ACL] = cmp.Or(r.backlog[change.ACL], fresh)
+	}
+	plan.LimitRemovals(maxRemovals, func(b access.Binding) int { return due[b] })
+	for _, change := range plan.Remove {
+		delete(due, change.ACL)
+	}
+	r.backlog = due
+}
+
 // wanted returns the ACLs that should exist. A declared ACL that cannot be added is still kept if
-// it exists.
+// the controller owns it.
 func (s *state) wanted(owner string, operator userOperators) []access.Binding {
 	exists := make(map[access.Binding]bool, len(s.current))
 	for _, b := range s.current {
@@ -161,12 +193,15 @@ func (s *state) wanted(owner string, operator userOperators) []access.Binding {
 	}
 	s.frozen = s.DeniesUnknown
 	wanted := slices.DeleteFunc(s.ACLs(), func(b access.Binding) bool {
-		why := operator.objection(b.Principal)
-		if why == "" || exists[b] {
+		if exists[b] && exists[b.Receipt(owner)] {
 			return false
 		}
-		s.held[b], s.frozen = notice{reasonStrimzi, why}, s.frozen || b.Deny
-		return true
+		if why := operator.objection(b.Principal); why != "" {
+			s.held[b], s.frozen = notice{reasonStrimzi, why}, s.frozen || b.Deny && !exists[b]
+			return true
+		}
+		// If it adopted its own access, deleting a Role could lock it out.
+		return exists[b] && b.Principal == s.self && b.Resource == access.Cluster
 	})
 	if !s.frozen {
 		return wanted

@@ -13,6 +13,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -27,7 +28,6 @@ import (
 
 // world stands in for the API server and for Kafka. test/e2e runs the controller against both.
 type world struct {
-	client.Reader
 	t        *testing.T
 	r        *reconciler
 	roles    []rbacv1.Role
@@ -62,6 +62,10 @@ func newWorld(t *testing.T, config string) *world {
 	}
 	t.Cleanup(w.r.events.queue.ShutDown)
 	return w
+}
+
+func (w *world) Get(_ context.Context, key client.ObjectKey, _ client.Object, _ ...client.GetOption) error {
+	return apierrors.NewNotFound(schema.GroupResource{}, key.Name)
 }
 
 // List returns one object on each page.
@@ -181,6 +185,43 @@ func TestGrantRepairAndRevoke(t *testing.T) {
 	w.round(false, both, "")
 	w.bindings = w.bindings[:1]
 	w.round(false, "bus/app may Read topic a", "")
+	w.roles = nil
+	w.round(false, "", "a Revoked")
+	w.round(false, "", "")
+}
+
+func TestASmallRevocationDoesNotWaitForALargeOne(t *testing.T) {
+	w := newWorld(t, "")
+	w.grant("bus", "z", "read", app)
+	w.round(false, "bus/app may Read topic z", "z Applied")
+	for i := range 3 * maxRemovals {
+		b := readACL("User:old", fmt.Sprint("a", i))
+		w.acls[b], w.acls[b.Receipt("o")] = true, true
+	}
+	for round, left := range []int{2*maxRemovals + 1, maxRemovals + 1, 1, 0} {
+		if err := w.r.round(t.Context()); err != nil || len(w.acls) != 2*left || w.acls[readACL("User:bus/app", "z")] != (round == 0) {
+			t.Fatalf("round %d leaves %d ACLs and receipts: %v", round, len(w.acls), err)
+		}
+		w.bindings = nil
+	}
+}
+
+func TestTheControllerDoesNotAdoptItsOwnAccess(t *testing.T) {
+	w := newWorld(t, "adopt: true")
+	w.r.options.Namespace, w.r.options.Account = "bus", "app"
+	w.acls[access.Binding{Pattern: access.Pattern{Resource: access.Cluster, Name: access.ClusterName}, Principal: "User:bus/app", Host: "*", Operation: access.Alter}] = true
+	w.grant("bus", access.ClusterName, "alter", app)
+	w.roles[0].Rules[0].Resources = []string{"clusters"}
+	w.round(false, "bus/app may Alter the cluster", "kafka-cluster AlsoAllowed, kafka-cluster Applied")
+	w.bindings = nil
+	w.round(false, "bus/app may Alter the cluster", "")
+}
+
+func TestAGuessedTrustDomainIsNotUsed(t *testing.T) {
+	w := newWorld(t, "")
+	w.r.options.TrustDomain = ""
+	w.grant("bus", "a", "read", app)
+	w.round(true, "", "a NotApplied")
 }
 
 func TestAFailedListChangesNothing(t *testing.T) {

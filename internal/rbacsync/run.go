@@ -136,7 +136,7 @@ func (all reconcilers) Reconcile(ctx context.Context, request reconcile.Request)
 	if err := r.round(ctx); err != nil {
 		return reconcile.Result{}, err
 	}
-	if r.unfinished {
+	if len(r.backlog) > 0 {
 		return reconcile.Result{RequeueAfter: firstRetry}, nil
 	}
 	return reconcile.Result{RequeueAfter: r.options.interval}, nil

@@ -16,8 +16,8 @@ const pageSize = 500
 
 // snapshot lists the Roles that concern Kafka and their bindings, all as of one resource version.
 // Two caches could each lag, and together show a grant that never existed or miss one that still
-// does. Any failure fails the whole snapshot.
-func snapshot(ctx context.Context, reader client.Reader) (*kafkaroles.Objects, error) {
+// does. Any failure fails the whole snapshot. It also has the bindings whose UID is a key of known.
+func snapshot(ctx context.Context, reader client.Reader, known map[string]reported) (*kafkaroles.Objects, error) {
 	objects := &kafkaroles.Objects{}
 	type key struct{ kind, namespace, name string }
 	relevant := map[key]bool{}
@@ -48,7 +48,8 @@ func snapshot(ctx context.Context, reader client.Reader) (*kafkaroles.Objects, e
 	if _, err = eachPage(ctx, reader, version, func(page *rbacv1.RoleBindingList) {
 		for i := range page.Items {
 			binding := &page.Items[i]
-			if ref := binding.RoleRef; relevant[key{ref.Kind, binding.Namespace, ref.Name}] || relevant[key{ref.Kind, "", ref.Name}] {
+			_, wasRelevant := known[string(binding.UID)]
+			if ref := binding.RoleRef; wasRelevant || relevant[key{ref.Kind, binding.Namespace, ref.Name}] || relevant[key{ref.Kind, "", ref.Name}] {
 				objects.Bindings = append(objects.Bindings, bindingOf(binding))
 			}
 		}

@@ -3,6 +3,7 @@
 package rolefacts
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -84,10 +85,15 @@ func Of(in facts.Home, kafkaNamespaces []string) (all []facts.Instance) {
 		one.at, one.acls, one.delegates = role.Rules[i].At, summarize(meaning.ACLs), len(meaning.Delegated) > 0
 		if len(meaning.Invalid) > 0 {
 			one.invalid = meaning.Invalid[0].Error()
+		} else if meaning.Impossible != nil {
+			one.invalid = meaning.Impossible.Error()
+		}
+		if i == maxRules-1 && len(role.Rules) > maxRules {
+			one.invalid = fmt.Sprintf("only the first %d Kafka rules of a Role are checked; split it", maxRules)
 		}
 		all = append(all, &one)
 	}
-	if role.Listed != "" {
+	if role.HasListed() {
 		listed, err := role.ReadListed()
 		template.source, template.at, template.acls = "annotation", role.ListedAt, summarize(listed)
 		if err != nil {

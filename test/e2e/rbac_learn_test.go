@@ -96,15 +96,15 @@ func (e *rolesExample) learnAndEnforce(t *testing.T) string {
 	}
 	noDenials()
 
+	producer.stop() // it gives up if no broker responds
+	if <-producer.done; producer.err != nil {
+		t.Error(producer.err)
+	}
 	succeeds(t, "kubectl set env -n events statefulset/kafka KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND=false\nkubectl rollout status -n events statefulset/kafka")
+	open.work(t)
 	consumer.progresses(t)
 	consumer.client.Close()
 	startConsumer(t, open).progresses(t)
-	producer.stop()
-	<-producer.done
-	if err := errors.Join(producer.err, open.client(t, alice).ProduceSync(t.Context(), &kgo.Record{Topic: "orders"}).FirstErr()); err != nil {
-		t.Error(err)
-	}
 	noDenials()
 
 	// One controller now serves both clusters, each from its own namespace.

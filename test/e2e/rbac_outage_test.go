@@ -92,13 +92,22 @@ func (e *rolesExample) grantMany(t *testing.T) string {
 
 	role, binding := manyDelegation()
 	create(t, role)
+	const added = `changes_total{kafka="kafka",operation="added"}`
 	begin := time.Now()
 	create(t, binding)
-	e.awaitCount(t, "many.", 2*manyACLs)
+	// The controller counts ACLs once a broker lists them. Polling that list would slow the brokers.
+	eventually(t, "the controller has added the ACLs", func(ctx context.Context) error {
+		count, err := metric(ctx, added)
+		if err == nil && count < manyACLs {
+			return errors.New("not yet")
+		}
+		return err
+	})
 	took := time.Since(begin)
+	e.awaitCount(t, "many.", 2*manyACLs)
 	awaitEvents(t, "Applied", manyBindings)
 
-	events, added := countEvents(t, ""), `changes_total{kafka="kafka",operation="added"}`
+	events := countEvents(t, "")
 	before, err := metric(t.Context(), added)
 	awaitRounds(t, "success")
 	awaitRounds(t, "success")
@@ -239,11 +248,13 @@ func (e *rolesExample) cutOffAPIServer(t *testing.T) string {
 
 func (e *rolesExample) stopKafka(t *testing.T) string {
 	t.Helper()
+	e.producer.nothingLost(t) // it gives up if no broker responds
 	e.duringOutage(t, "stopped", func() {
 		succeeds(t, "kubectl scale -n kafka statefulset/kafka --replicas 0\nkubectl delete pod -n kafka -l app=kafka --grace-period 5")
 	}, func() {
 		prints(t, "kubectl events -n kafka --for rolebinding/stopped-new", "NotApplied")
 		succeeds(t, "kubectl scale -n kafka statefulset/kafka --replicas 3\nkubectl rollout status -n kafka statefulset/kafka")
 	})
+	e.producer = e.work(e.run)
 	return "a new binding gets a `NotApplied` Event; when the brokers are back, declared access is intact, and the changes made meanwhile are applied"
 }

@@ -56,7 +56,6 @@ func TestRoles(t *testing.T) {
 			return
 		}
 	}
-	e.producer.nothingLost(t)
 	if t.Failed() || *proofFile == "" || len(rows) < len(roleSteps) {
 		return
 	}
@@ -91,6 +90,8 @@ type rolesExample struct {
 	// admin acts as the brokers' super user, and reports as the account without a Role for orders.
 	admin   *kadm.Client
 	reports *kgo.Client
+	// run is the test that all steps belong to.
+	run *testing.T
 }
 
 const (
@@ -125,7 +126,7 @@ func startRoles(t *testing.T) *rolesExample {
 	prints(t, commands[3], checkoutPrincipal)
 	succeeds(t, "kubectl rollout status -n kafka statefulset/kafka\n"+fmt.Sprintf(adminPod, "kafka"))
 
-	e := &rolesExample{example: &example{securedCluster: &securedCluster{
+	e := &rolesExample{run: t, example: &example{securedCluster: &securedCluster{
 		namespace: "kafka", pods: []string{"kafka-0", "kafka-1", "kafka-2"}, bootstrap: []string{"bootstrap.kafka:9092"},
 		clientPods: map[string]types.NamespacedName{alice: clientPod(t, "checkout"), bob: clientPod(t, "reports"), nodes: {Namespace: "kafka", Name: "admin"}},
 	}}}

@@ -15,7 +15,12 @@ app.kubernetes.io/instance: {{ include "sluice.name" . }}
 {{- /* The Kafka clusters, as in the controller's config file. */ -}}
 {{- define "sluice.rbacSync.clusters" -}}
 clusters:
+{{- $names := " " }}
 {{- range .Values.rbacSync.clusters }}
+  {{- if contains (printf " %s " (or .name .namespace)) $names }}
+    {{- fail (printf "rbacSync.clusters: the name %s is used twice; give each cluster its own name" (or .name .namespace)) }}
+  {{- end }}
+  {{- $names = printf "%s%s " $names (or .name .namespace) }}
   {{- if and (not .bootstrap) (not $.Values.settings.identity.ports) }}
     {{- fail (printf "rbacSync.clusters: the cluster in namespace %s needs a bootstrap address, because settings.identity.ports is empty" .namespace) }}
   {{- end }}
@@ -37,7 +42,7 @@ clusters:
 {{- $config := omit .Values.rbacSync "enabled" "replicas" "podLabels" "podAnnotations" "resources" }}
 {{- $config = set $config "clusters" (include "sluice.rbacSync.clusters" . | fromYaml).clusters }}
 {{- $config = set $config "rootNamespace" .Values.settings.mesh.rootNamespace }}
-{{- with (include "sluice.configuredSettings" . | fromYaml).identity }}
+{{- with .Values.settings.identity }}
   {{- with .ports }}{{ $config = set $config "identityPorts" . }}{{ end }}
   {{- with .trustDomain }}{{ $config = set $config "trustDomain" . }}{{ end }}
 {{- end }}
