@@ -133,7 +133,7 @@ func TestEveryAmbiguousCauseIsComplete(t *testing.T) {
 		}
 		for _, cause := range sign.Causes {
 			program, _, _ := strings.Cut(cause.Look, " ")
-			if program != "kubectl" || cause.Shows == "" || cause.Title == "" {
+			if program != "kubectl" && program != "sluice" || cause.Shows == "" || cause.Title == "" {
 				t.Errorf("%s: cause %q has no command to confirm it", sign.Text, cause.Title)
 			}
 			if (len(cause.Rules) == 0 || len(sign.Causes) == 1) && cause.Fix == "" {

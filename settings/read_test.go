@@ -42,6 +42,7 @@ func TestEveryKeyIsRead(t *testing.T) {
 			Ports: []int{9092, 9093}, TrustDomain: "example.org", Image: "registry.example.org/sluice:1", ImageVolume: true, AssumeProxy: true,
 			Clients: true, Limits: "kafka-limits", Learn: true,
 		},
+		Roles: settings.Roles{Namespaces: []string{"kafka"}, Controller: settings.DefaultController},
 		Images: settings.Images{
 			Registry: "mirror.example.com:5000/sluice", PullSecrets: []string{"mirror"},
 			Wait: "ghcr.io/sluice-dev/sluice:v1.2.3",

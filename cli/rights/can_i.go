@@ -74,9 +74,8 @@ Exit codes:
   # Check whether a running Deployment can produce
   sluice can-i produce payments --as deployment/checkout -n shop
 
-  # Use the ACLs stored on the brokers
-  kubectl exec kafka-0 -- \
-    kafka-acls.sh --bootstrap-server localhost:9092 --list > acls
+  # Use a listing of the ACLs
+  kafka-acls.sh --bootstrap-server "$BOOTSTRAP" --list > acls
   sluice can-i consume orders --group billing \
     --principal User:CN=checkout --acls acls
 

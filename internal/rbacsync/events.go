@@ -98,7 +98,7 @@ func (w *eventWriter) create(ctx context.Context, key *eventKey, n notice) bool 
 	event := &eventsv1.Event{
 		// The name of a RoleBinding need not be valid in an Event's.
 		ObjectMeta: metav1.ObjectMeta{Namespace: key.regarding.Namespace, Name: fmt.Sprintf("sluice-rbac-sync.%x", time.Now().UnixNano())},
-		EventTime:  metav1.NewMicroTime(time.Now()), ReportingController: "sluice.dev/rbac-sync", ReportingInstance: w.options.Name,
+		EventTime:  metav1.NewMicroTime(time.Now()), ReportingController: "sluice-rbac-sync", ReportingInstance: w.options.Name,
 		Action: "Reconcile", Type: corev1.EventTypeNormal, Reason: n.reason, Note: note, Regarding: key.regarding,
 	}
 	if n.isWarning() {
