@@ -43,8 +43,9 @@ KafkaMirrorMaker2 in the manifests, which also becomes the default for --as. Add
 topics that are not in the configuration with --consume and --produce. Without
 CLIENT, only those are checked.
 
---acls takes the complete output of kafka-acls.sh --list, or KafkaUser
-manifests. An unparsable line is an error, because it might be a Deny ACL.
+--acls takes a complete listing, such as that of kafka-acls.sh --list, or
+manifests, such as Roles and KafkaUsers. An unparsable line is an error, because
+it might be a Deny ACL.
 
 --bootstrap reads the ACLs from a broker, which requires Describe on the
 cluster. They are combined with any from --acls. Without --principal and --as,
@@ -52,15 +53,15 @@ the broker reports what the calling client may do with a topic or the cluster,
 which requires no permission. --live reaches the brokers by port-forward
 instead, with only a kubeconfig; this is full Kafka administration.
 
-Without --acls and --bootstrap, ACLs are read from the KafkaUsers, KafkaACLs and
-kafka-acls Jobs in the Kubernetes cluster, and principals from its pods. You
+Without these flags, ACLs are read from the Roles, KafkaUsers, kafka-acls Jobs
+and similar objects in the Kubernetes cluster, and principals from its pods. You
 need permission to list those, namespaces, Services, and whatever else "sluice
 audit" reads. Missing permissions are reported.
 
 Identify the client with --principal, or with --as and a KafkaUser, a workload
-such as deployment/checkout, or a service account. With --acls, the last two
-also need the brokers' manifests, in --acls or --context-file, because the
-listener determines the principal. See "sluice principal".
+such as deployment/checkout, or a service account. The listener determines the
+principal of the last two, so the brokers are read from --acls, --context-file
+or else the Kubernetes cluster. See "sluice principal".
 
 The output starts with "yes" or "no".
 
@@ -73,6 +74,9 @@ Exit codes:
 
   # Check whether a running Deployment can produce
   sluice can-i produce payments --as deployment/checkout -n shop
+
+  # Use the ACLs that the brokers have
+  sluice can-i produce payments --as deployment/checkout -n shop --live
 
   # Use a listing of the ACLs
   kafka-acls.sh --bootstrap-server "$BOOTSTRAP" --list > acls

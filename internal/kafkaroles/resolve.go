@@ -39,7 +39,7 @@ const (
 )
 
 // Problem is a part of an object that grants nothing.
-type Problem struct {
+type Problem struct { //nolint:errname // a result that can also be printed as an error
 	Reason Reason
 	Err    error
 	// In and At locate the cause, which for a binding may be in its Role.

@@ -45,7 +45,7 @@ type eventKey struct {
 }
 
 func newEventWriter(c client.Writer, options *Options) *eventWriter {
-	return &eventWriter{client: c, options: options, queue: workqueue.TypedNewDelayingQueue[eventKey](), pending: map[eventKey][]notice{}}
+	return &eventWriter{client: c, options: options, queue: workqueue.NewTypedDelayingQueue[eventKey](), pending: map[eventKey][]notice{}}
 }
 
 func (w *eventWriter) record(object *kafkaroles.Object, kafka string, notices []notice) {

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/sluice-dev/sluice/access"
@@ -192,18 +193,15 @@ func (e *effects) caveat(b access.Binding) (n notice, ok bool) {
 const maxDescribed = 3
 
 func describe(acls []access.Binding) string {
-	text := fmt.Sprintf("its %d ACLs: ", len(acls))
 	if len(acls) == 1 {
-		text = "its ACL: "
+		return "its ACL: " + acls[0].String()
 	}
-	for i, b := range acls[:min(len(acls), maxDescribed)] {
-		if i > 0 {
-			text += "; "
-		}
-		text += b.String()
+	var texts []string
+	for _, b := range acls[:min(len(acls), maxDescribed)] {
+		texts = append(texts, b.String())
 	}
 	if len(acls) > maxDescribed {
-		text += "; ..."
+		texts = append(texts, "...")
 	}
-	return text
+	return fmt.Sprintf("its %d ACLs: %s", len(acls), strings.Join(texts, "; "))
 }

@@ -106,7 +106,7 @@ func TestLiveReachesBrokersWithOnlyAKubeconfig(t *testing.T) {
 		if err := json.Unmarshal([]byte(expect(t, "audit --live -o json --fail-on never -n "+namespace, 0, administration)), &report); err != nil {
 			t.Fatal(err)
 		}
-		const want = "[{orders false yes yes }]"
+		const want = "[{orders false yes yes }]" //nolint:dupword // the answers in a row
 		if len(report.Flows) != 1 || report.Flows[0].ACLs != "brokers" || len(report.Flows[0].Clients) != 1 || fmt.Sprint(report.Flows[0].Clients[0].Topics) != want {
 			t.Errorf("the flows are %+v", report.Flows)
 		}
