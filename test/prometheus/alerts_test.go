@@ -38,7 +38,10 @@ func promtool(t *testing.T, stdin string, arguments ...string) {
 func ruleFile(t *testing.T) (file string, rules []rule) {
 	t.Helper()
 	text, err := charts.Render(charts.Release{Name: "sluice", Namespace: "sluice-system", Service: "sluice"},
-		map[string]any{"metrics": map[string]any{"rules": map[string]any{"enabled": true}}})
+		map[string]any{
+			"metrics":  map[string]any{"rules": map[string]any{"enabled": true}},
+			"rbacSync": map[string]any{"enabled": true, "clusters": []any{map[string]any{"namespace": "kafka", "bootstrap": "kafka:9092"}}},
+		})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -19,6 +19,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/sluice-dev/sluice/certs"
+	"github.com/sluice-dev/sluice/internal/rbacsync"
 	"github.com/sluice-dev/sluice/webhook"
 )
 
@@ -69,6 +70,7 @@ func series(t *testing.T) []labels.Labels {
 	for _, collector := range counted(t) {
 		registry.MustRegister(collector)
 	}
+	registry.MustRegister(rbacsync.NewMetrics(rbacsync.Cluster{Name: "kafka"}))
 	families, err := registry.Gather()
 	if err != nil {
 		t.Fatal(err)

@@ -16,6 +16,35 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations: {summary: "No Sluice webhook pod is running, or Prometheus cannot scrape it."}
 
+  - name: the leader reaches one of two Kafka clusters, and its standby none
+    interval: 1m
+    input_series:
+      - series: sluice_rbac_sync_last_success_timestamp_seconds{kafka="kafka",instance="a"}
+        values: 0+60x30
+      - series: sluice_rbac_sync_last_success_timestamp_seconds{kafka="kafka",instance="b"}
+        values: 0x30
+      - series: sluice_rbac_sync_last_success_timestamp_seconds{kafka="ledger",instance="a"}
+        values: 0 60x29
+    alert_rule_test:
+      - alertname: SluiceRBACSyncStale
+        eval_time: 15m
+        exp_alerts: []
+      - alertname: SluiceRBACSyncStale
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: critical, kafka: ledger}
+            exp_annotations: {summary: The ACLs of Kafka cluster ledger have stopped following the Roles.}
+
+  - name: no controller pod runs
+    interval: 1m
+    input_series: []
+    alert_rule_test:
+      - alertname: SluiceRBACSyncStale
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: The ACLs of Kafka cluster (unknown) have stopped following the Roles.}
+
   - name: one of two replicas does not get the new certificate
     interval: 1m
     input_series:
