@@ -130,6 +130,9 @@ func startRoles(t *testing.T) *rolesExample {
 		namespace: "kafka", pods: []string{"kafka-0", "kafka-1", "kafka-2"}, bootstrap: []string{"bootstrap.kafka:9092"},
 		clientPods: map[string]types.NamespacedName{alice: clientPod(t, "checkout"), bob: clientPod(t, "reports"), nodes: {Namespace: "kafka", Name: "admin"}},
 	}}}
+	if err := noteEnvoy(t.Context(), "kafka", "kafka-0"); err != nil {
+		t.Fatal(err)
+	}
 	e.admin = kadm.NewClient(e.client(t, nodes))
 	e.reports = e.client(t, bob, kgo.DisableIdempotentWrite(), kgo.MetadataMinAge(50*time.Millisecond), kgo.RecordRetries(0))
 	if _, err := kadm.NewClient(e.client(t, alice)).CreateTopic(t.Context(), 3, 3, nil, "orders"); err != nil {

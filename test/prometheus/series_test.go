@@ -70,7 +70,7 @@ func series(t *testing.T) []labels.Labels {
 	for _, collector := range counted(t) {
 		registry.MustRegister(collector)
 	}
-	registry.MustRegister(rbacsync.NewMetrics(rbacsync.Cluster{Name: "kafka"}))
+	registry.MustRegister(rbacsync.NewMetrics(rbacsync.Cluster{Name: "kafka"}, rbacsync.Cluster{Name: "ledger"}))
 	families, err := registry.Gather()
 	if err != nil {
 		t.Fatal(err)

@@ -1,8 +1,8 @@
 {{- if and .Values.settings.identity.ports .Values.identity.filters }}
-# Makes the sidecars of labeled pods send the client's identity. Keep in sync with identity.Filter.
-# Upgrades and uninstalls never delete a filter, because brokers may depend on it.
 {{- range .Values.settings.identity.ports }}
 ---
+# Makes the sidecars of labeled pods send the client's identity. Keep in sync with identity.Filter.
+# Upgrades and uninstalls never delete a filter, because brokers may depend on it.
 apiVersion: networking.istio.io/v1alpha3
 kind: EnvoyFilter
 metadata:
