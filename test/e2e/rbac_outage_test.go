@@ -104,7 +104,6 @@ func (e *rolesExample) grantMany(t *testing.T) string {
 		return err
 	})
 	took := time.Since(begin)
-	t.Logf("converged from %s to %s", begin.Format(time.RFC3339Nano), time.Now().Format(time.RFC3339Nano))
 	e.awaitCount(t, "many.", 2*manyACLs)
 	awaitEvents(t, "Applied", manyBindings)
 

@@ -80,7 +80,10 @@ produced under its Role without an authorization error, and a client without one
 | step | outcome |
 |---|---|
 %s
-Times and memory are from one run, with three brokers and the whole Kubernetes cluster on one machine. Strimzi's User Operator did not run: the controller's handling of it
+Times and memory are from one run, with three brokers and the whole Kubernetes cluster on one machine. The time for 10,000 ACLs varies with the brokers' share of it:
+in a profiled run on 2 cores it took 7.0 s, with 7.1 CPU seconds in the brokers, 1.5 for their logs and 0.6 in the controller.
+
+Strimzi's User Operator did not run: the controller's handling of it
 is tested on ` + "`Kafka`" + ` and ` + "`KafkaUser`" + ` resources in a stand-in for the API server.
 `
 
