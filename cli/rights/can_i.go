@@ -130,6 +130,9 @@ func (q *canIOptions) run(ctx context.Context, arguments []string) error {
 	if err != nil {
 		return err
 	}
+	if namespace, name, ok := (access.RoleSubject{Kind: "User", Name: q.as}).Account(); ok {
+		q.as = namespace + "/" + name // kubectl's spelling, system:serviceaccount:NAMESPACE:NAME
+	}
 	if want.name != "" && q.principal == "" && q.as == "" {
 		q.as = want.String()
 	}
