@@ -203,7 +203,8 @@ func (l level) permission() Permission {
 		return operations
 	}
 	p := Permission{On: l.Pattern, Gained: public(l.gained), Lost: public(l.lost)}
-	// Whoever may delete records may delete the topic, so the two never change in opposite directions.
+	// A principal that may delete records may delete the topic, so the two never change in opposite
+	// directions.
 	switch changed := (l.gained | l.lost) & (Delete | deleteTopic); {
 	case changed == deleteTopic:
 		p.Deletes = DeletesTopic
