@@ -1,5 +1,5 @@
-// Package mesh models Istio's behavior: whether a pod gets a sidecar and of which kind, which
-// traffic the sidecar intercepts, and which TLS settings apply to a port or Service.
+// Package mesh models Istio's behavior: whether a pod has a sidecar or is in ambient mode, which
+// traffic its proxy intercepts, and which TLS settings apply to a port or Service.
 package mesh
 
 import (
@@ -17,14 +17,14 @@ const (
 	InjectLabel    = "sidecar.istio.io/inject"
 	RevisionLabel  = "istio.io/rev"
 	InjectionLabel = "istio-injection"
-	ambientName    = "istio.io/dataplane-mode"
 )
 
 // IgnoredNamespaces is Istio's list of namespaces that never get sidecars.
 var IgnoredNamespaces = []string{"kube-system", "kube-public", "kube-node-lease", "local-path-storage"}
 
-// Membership describes whether a pod runs with an Istio sidecar, and why.
+// Membership describes how a pod takes part in the mesh, and why. Mode, In and Meshed interpret it.
 type Membership struct {
+	// Answer is whether the pod has a sidecar.
 	Answer Answer
 	// Reason is a lowercase clause, such as "the pod uses hostNetwork".
 	Reason string
@@ -32,12 +32,39 @@ type Membership struct {
 	Node *document.Node
 	// OptedOut is true if the pod explicitly disables injection.
 	OptedOut bool
+	// Ambient is whether ztunnel handles the pod if it has no sidecar. Empty means no.
+	Ambient Answer
 }
 
-// Of determines whether a pod will have a sidecar, using the same checks as Istio's injector.
-// Installation options that are not visible, such as injection in all namespaces, are assumed to be
-// off.
+// Of determines whether a pod will have a sidecar or be in ambient mode, using the same checks as
+// Istio's injector and istio-cni. Installation options that are not visible, such as injection in all
+// namespaces, are assumed to be off.
 func Of(ctx context.Context, proxy Sidecar, namespace string, state surroundings.Surroundings) Membership {
+	m := injection(ctx, proxy, namespace, state)
+	if m.Ambient = No; proxy.Container != nil || namespace == "kube-system" {
+		return m
+	}
+	enrolled := Unknown
+	if found, known := state.Namespace(ctx, namespace); namespace != "" && known == surroundings.Found {
+		enrolled = AnswerOf(found.Labels[DataplaneModeLabel] == "ambient")
+	}
+	m.Ambient = ambient(proxy.Pod, enrolled)
+	if label := proxy.Pod.At("metadata", "labels", DataplaneModeLabel); m.Answer == No && m.Node == proxy.Pod {
+		switch {
+		case m.Ambient == Yes && enrolled == Yes:
+			m.Reason = fmt.Sprintf("namespace %s is in ambient mode, which has no sidecars", namespace)
+		case m.Ambient == Yes:
+			m.Reason, m.Node = "the pod is in ambient mode, which has no sidecars", cmp.Or(label, m.Node)
+		case enrolled == Yes && label.Text() == "none":
+			m.Reason, m.Node = fmt.Sprintf(`the pod's label %s is "none"`, DataplaneModeLabel), label
+		case enrolled == Yes:
+			m.Reason = "istio-cni has not enrolled the running pod in ambient mode"
+		}
+	}
+	return m
+}
+
+func injection(ctx context.Context, proxy Sidecar, namespace string, state surroundings.Surroundings) Membership {
 	pod := proxy.Pod
 	if proxy.Container != nil {
 		return Membership{Answer: Yes, Reason: "the pod has an istio-proxy container", Node: proxy.Container}
@@ -91,16 +118,6 @@ func OfNamespace(ctx context.Context, namespace string, state surroundings.Surro
 	}
 }
 
-// InAmbient reports whether a pod uses ztunnel instead of a sidecar, according to its own label or
-// else its namespace's.
-func InAmbient(pod *document.Node, namespace map[string]string) bool {
-	mode := pod.At("metadata", "labels", ambientName).Text()
-	if mode == "" {
-		mode = namespace[ambientName]
-	}
-	return mode == "ambient" && !pod.At("spec", "hostNetwork").IsTrue()
-}
-
 func byLabels(pod *document.Node, namespace string, labels map[string]string) Membership {
 	if injection, ok := labels[InjectionLabel]; ok {
 		answer := No
@@ -117,9 +134,6 @@ func byLabels(pod *document.Node, namespace string, labels map[string]string) Me
 	}
 	if revision := pod.At("metadata", "labels", RevisionLabel); revision != nil {
 		return Membership{Answer: Yes, Reason: fmt.Sprintf("the pod's label %s is %q", RevisionLabel, revision.Text()), Node: revision}
-	}
-	if labels[ambientName] == "ambient" {
-		return Membership{Answer: No, Reason: fmt.Sprintf("namespace %s is in ambient mode, which has no sidecars", namespace), Node: pod}
 	}
 	return Membership{Answer: No, Reason: fmt.Sprintf("neither namespace %s nor the pod enables sidecar injection", namespace), Node: pod}
 }
