@@ -19,6 +19,10 @@ func Label(port int) string { return LabelPrefix + strconv.Itoa(port) }
 // FilterName returns the name of the EnvoyFilter for a port.
 func FilterName(port int) string { return "sluice-identity-" + strconv.Itoa(port) }
 
+// HBONEFilterName returns the name of a port's second EnvoyFilter, which passes the identity of
+// clients that connect over HBONE, as ambient clients do.
+func HBONEFilterName(port int) string { return FilterName(port) + "-hbone" }
+
 // The shared secret that authenticates the PROXY header of a pod's own sidecar.
 const (
 	// SecretName is the name of the Secret in each namespace with mesh identity brokers.
