@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
@@ -91,6 +92,7 @@ func pages() []page {
 				{heading: "Cause", text: rule.Cause},
 				{heading: "Fix", text: fix},
 				{heading: "Waivers", text: rule.Unwaivable},
+				{heading: "Mesh modes", text: mesh.JoinModes(rule.Modes)},
 				{heading: "Versions", text: rule.Versions},
 				{heading: "Reference", text: rule.Source, verbatim: true},
 			},

@@ -5,11 +5,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -37,6 +39,8 @@ type listedRule struct {
 	Title    string           `json:"title"`
 	Severity verdict.Severity `json:"severity"`
 	Subjects []facts.Subject  `json:"subjects"`
+	// Modes are the data plane modes in which the rule applies.
+	Modes []mesh.Mode `json:"modes"`
 	// Fixable is true if check --fix may be able to fix the rule's findings.
 	Fixable bool `json:"fixable"`
 	// Policy is the --policy path that defines the rule, or empty for a built-in rule.
@@ -49,9 +53,9 @@ func policiesList(a *app.App) *cobra.Command {
 		Use:   "list",
 		Short: "List built-in and custom rules",
 		Long: `List the built-in rules and, with --policy, your custom rules. Each line shows
-the ID to use in settings and waivers, the severity, and whether "check --fix"
-supports the rule. Run "sluice explain RULE" for the documentation of a built-in
-rule.`,
+the ID to use in settings and waivers, the severity, whether "check --fix"
+supports the rule, and the mesh modes in which it applies. Run "sluice explain
+RULE" for the documentation of a built-in rule.`,
 		Example: `  # Verify that custom rules load correctly
   sluice policies list --policy policies/
 
@@ -66,7 +70,7 @@ rule.`,
 			var all []listedRule
 			add := func(rules []policies.Rule, path string) {
 				for _, rule := range rules {
-					all = append(all, listedRule{rule.ID, rule.Title, rule.Severity, rule.Subjects, rule.Mechanical, path})
+					all = append(all, listedRule{rule.ID, rule.Title, rule.Severity, rule.Subjects, rule.Modes, rule.Mechanical, path})
 				}
 			}
 			add(policies.Rules(), "")
@@ -88,7 +92,7 @@ rule.`,
 				if rule.Fixable {
 					fix = "--fix"
 				}
-				rows = append(rows, []string{rule.Rule, string(rule.Severity), fix, rule.Title})
+				rows = append(rows, []string{rule.Rule, string(rule.Severity), fix, strings.ReplaceAll(mesh.JoinModes(rule.Modes), " ", ""), rule.Title})
 			}
 			return a.WriteTable(nil, rows)
 		}),

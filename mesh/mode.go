@@ -2,6 +2,7 @@ package mesh
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 )
@@ -112,4 +113,13 @@ func ambient(pod *document.Node, namespace Answer) Answer {
 	default:
 		return namespace
 	}
+}
+
+// JoinModes formats modes as a comma-separated list.
+func JoinModes(modes []Mode) string {
+	names := make([]string, len(modes))
+	for i, mode := range modes {
+		names[i] = string(mode)
+	}
+	return strings.Join(names, ", ")
 }

@@ -63,7 +63,7 @@ func Load(path string) (*Bundle, error) {
 		if err != nil {
 			return nil, fmt.Errorf("rule %s: %w", rule.ID, err)
 		}
-		b.set.add(rule, outlineOf(module), func() (*program, error) { return prepared, nil })
+		b.set.add(rule, outlineOf(module).restrictedTo(&rule), func() (*program, error) { return prepared, nil })
 		b.set.libraries = append(b.set.libraries, libraries)
 	}
 	if len(b.set.rules) == 0 {
@@ -138,8 +138,11 @@ func (b *Bundle) validate(rule *Rule) error {
 	if _, err := verdict.ParseSeverity(string(rule.Severity)); err != nil {
 		return fmt.Errorf("custom.severity: %w", err)
 	}
+	if len(rule.Modes) == 0 {
+		rule.Modes = slices.Clone(allModes)
+	}
 	rule.Since = ""
-	return nil
+	return rule.validateModes()
 }
 
 // librariesFor returns all modules except own, with their findings rules removed so that each rule

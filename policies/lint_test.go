@@ -55,6 +55,7 @@ func lint(rule Rule, module *ast.Module) []string {
 		l.finding(rule)
 		l.comparisons(rule)
 	}
+	l.modes(module)
 	return l.complaints
 }
 
@@ -246,6 +247,7 @@ func TestLintReportsViolations(t *testing.T) {
 #   rule: mesh/some-rule
 #   severity: error
 #   subjects: [broker]
+#   modes: [sidecar]
 #   symptom: a line of a log
 #   cause: why
 #   fix: how
@@ -266,6 +268,12 @@ findings contains {"rule": "mesh/some-rule", "fact": "hold", "message": "text"} 
 		{"an unknown severity", "severity: error", "severity: fatal", `unknown severity "fatal"`},
 		{"an unknown subject", "[broker]", "[registrar]", `"registrar"`},
 		{"no subject", "[broker]", "[]", "custom.subjects is missing"},
+		{"no modes", "#   modes: [sidecar]\n", "", "custom.modes is missing"},
+		{"an unknown mode", "[sidecar]", "[sidecar, waypoint]", `unknown mode "waypoint"`},
+		{"a mode that no body allows", "[sidecar]", "[sidecar, ambient]", "lists ambient, but no finding is possible"},
+		{"a mode that is not listed", `input.in_mesh != "no"`, `input.mesh_mode != "none"`, "a finding is possible in mode ambient"},
+		{"modes of a subject without one", "[broker]", "[mirror]", "has no fact mesh_mode"},
+		{"a sidecar in an ambient message", "\"text\"} if {\n\tinput.hold == false\n\tinput.in_mesh != \"no\"", "\"the sidecar is late\"} if {\n\tinput.hold == false", "mentions a sidecar"},
 		{"source without https", "https://", "http://", "https URL"},
 		{"a helper", "findings contains {", "helper contains {", "findings contains"},
 		{"no literal", `{"rule": "mesh/some-rule", "fact": "hold", "message": "text"}`, `sprintf("%s", ["x"])`, "object literal"},

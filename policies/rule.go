@@ -14,6 +14,7 @@ import (
 	"github.com/open-policy-agent/opa/v1/ast"
 
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -31,6 +32,10 @@ type Rule struct {
 	Severity verdict.Severity `json:"severity"`
 	// Subjects are what the rule checks. All of them must have the facts that it reads.
 	Subjects []facts.Subject `json:"subjects"`
+	// Modes are the data plane modes in which the rule applies, as in its subject's fact mesh_mode. A
+	// rule is not evaluated for a subject that is known to be in another mode. A custom rule applies in
+	// all modes unless it lists some.
+	Modes []mesh.Mode `json:"modes"`
 	// Symptom holds example log lines, one per line.
 	Symptom string `json:"symptom"`
 	// Signs are fragments of Symptom lines that identify the problem in a log, where "..." matches

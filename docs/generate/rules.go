@@ -1,19 +1,24 @@
 package main
 
-import "github.com/sluice-dev/sluice/policies"
+import (
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/policies"
+)
 
 // addRules writes one page for each rule and an index.
 func (p pages) addRules() {
 	index := newPage("Rules")
 	index.paragraph("Rules check Kafka and ZooKeeper processes, their Services, and related Kafka and Istio objects. By default they\n" +
 		"check the pod as the webhook would patch it, so they do not report what a mutator fixes. `sluice explain RULE` prints the same text.")
-	index.table("rule", "severity", "applies to", "title")
+	index.paragraph("The mesh modes are those of the pod that a rule checks: `sidecar`, `ambient`, or `none` for a pod outside the mesh.\n" +
+		"For a Service they are those of its pods, and for a connection those of the client.")
+	index.table("rule", "severity", "applies to", "mesh modes", "title")
 	for _, rule := range policies.Rules() {
 		file := rule.ID + ".md"
-		index.row("["+rule.ID+"]("+file+")", string(rule.Severity), codes(rule.Subjects), rule.Title)
+		index.row("["+rule.ID+"]("+file+")", string(rule.Severity), codes(rule.Subjects), mesh.JoinModes(rule.Modes), rule.Title)
 
 		page := newPage(rule.ID)
-		page.paragraph("**" + rule.Title + ".** Severity: " + string(rule.Severity) + ". Applies to " + codes(rule.Subjects) + ".")
+		page.paragraph("**" + rule.Title + ".** Severity: " + string(rule.Severity) + ". Applies to " + codes(rule.Subjects) + ". Mesh modes: " + mesh.JoinModes(rule.Modes) + ".")
 		page.paragraph(rule.Description)
 		page.heading(2, "Symptoms")
 		page.verbatim(rule.Symptom)

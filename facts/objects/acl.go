@@ -19,6 +19,7 @@ var aclTable = []facts.Row{
 	facts.Text("namespace_in_mesh", facts.Answers,
 		"whether the pods in the namespace have a sidecar",
 		(*acl).namespaceInMesh, (*acl).whole),
+	facts.MeshMode("pods in the namespace that have no label of their own", func(a *acl) mesh.Mode { return a.mode }, (*acl).whole),
 	facts.Text("principal", nil,
 		"the principal, such as User:alice; variables that cannot be resolved are left as written",
 		(*acl).principalName, (*acl).principalPlace),
@@ -101,6 +102,7 @@ type acl struct {
 	exists   mesh.Answer
 
 	inMesh mesh.Answer
+	mode   mesh.Mode
 	void   string
 	// voids are the grant's operations that void applies to, and changes are those that modify a
 	// resource. broader is true if the covering ACL grants more than this one, and implied if it

@@ -25,6 +25,7 @@ func finishACLs(ctx context.Context, all []*acl, state surroundings.Surroundings
 	for i, a := range all {
 		subjects[i] = a
 		a.inMesh = mesh.OfNamespace(ctx, a.Name.Namespace, state)
+		a.mode = mesh.Of(ctx, mesh.FindSidecar(nil), a.Name.Namespace, state).Mode()
 		a.accounts = accountsOf(ctx, a, state)
 		a.exists = a.anyAccountExists(ctx, state)
 		written, err := a.bindings()

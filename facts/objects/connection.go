@@ -61,6 +61,7 @@ var connectionTable = []facts.Row{
 	facts.Text("in_mesh", facts.Answers,
 		"whether the client has a sidecar",
 		(*Connection).inMesh, (*Connection).place),
+	facts.MeshMode("the client", func(c *Connection) mesh.Mode { return c.From.Proxy.Mode() }, (*Connection).place),
 }
 
 // Connection is an outbound connection from a pod that rules should report, usually because it is

@@ -37,6 +37,7 @@ var dialTable = []facts.Row{
 	facts.Text("in_mesh", facts.Answers,
 		"whether the pod will have a sidecar",
 		(*dial).inMesh, (*dial).place),
+	facts.MeshMode("the pod", func(d *dial) mesh.Mode { return d.membership.Mode() }, (*dial).place),
 }
 
 // dial is a container command that opens a network connection.

@@ -22,6 +22,7 @@ var jobTable = []facts.Row{
 	facts.Text("in_mesh", facts.Answers,
 		"whether the pod will have a sidecar",
 		(*job).inMesh, (*job).pod),
+	facts.MeshMode("the pod", func(j *job) mesh.Mode { return j.membership.Mode() }, (*job).pod),
 	facts.Text("sidecar", []string{"native", "classic", "unknown"},
 		"the sidecar type, from the injected container or the annotation; unknown if the mesh default applies",
 		(*job).sidecar, (*job).sidecarPlace),

@@ -28,6 +28,7 @@ var operatorTable = []facts.Row{
 	facts.Text("in_mesh", facts.Answers,
 		"whether the pod will have a sidecar",
 		(*operator).inMesh, (*operator).inMeshPlace),
+	facts.MeshMode("the pod", func(o *operator) mesh.Mode { return o.membership.Mode() }, (*operator).inMeshPlace),
 	facts.Text("strict_cluster", nil,
 		"the first cluster in the input that it manages and whose servers require mTLS; empty if there is none",
 		(*operator).strictCluster, (*operator).inMeshPlace),

@@ -32,6 +32,7 @@ var sidecarTable = []facts.Row{
 	facts.Text("in_mesh", facts.Answers,
 		"whether the pod will have istio-proxy",
 		(*sidecar).inMesh, (*sidecar).place),
+	facts.MeshMode("the pod", func(s *sidecar) mesh.Mode { return s.membership.Mode() }, (*sidecar).place),
 }
 
 // sidecar is an init container that keeps running alongside the application. The kubelet does not

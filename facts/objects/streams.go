@@ -34,6 +34,7 @@ var streamsTable = []facts.Row{
 	facts.Text("in_mesh", facts.Answers,
 		"whether the pod will have a sidecar",
 		(*streams).inMesh, (*streams).place),
+	facts.MeshMode("the pod", func(s *streams) mesh.Mode { return s.inside.Mode() }, (*streams).place),
 }
 
 // streams is a Kafka Streams application whose instances query each other's state at the address in

@@ -131,7 +131,7 @@ func (p *process) exposedListener() exposedListener {
 			continue
 		}
 		if identified := p.expectsHeader(listener.Name); identified || p.listenerAuth(listener.Name) == "nothing" {
-			refuses := identified || p.membership.Answer != mesh.No && p.mtlsOf(listener.Port) == "strict"
+			refuses := identified || (p.membership.Answer != mesh.No || p.isAmbient()) && p.mtlsOf(listener.Port) == "strict"
 			return exposedListener{listener.Name, way, refuses, at}
 		}
 	}

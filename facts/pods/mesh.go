@@ -15,6 +15,7 @@ var meshFacts = []facts.Row{
 	facts.Text("in_mesh", []string{"yes", "no", "unknown"},
 		"whether the pod will have a sidecar, based on its labels and those of its namespace",
 		(*process).inMesh, (*process).inMeshPlace),
+	facts.MeshMode("the pod", func(p *process) mesh.Mode { return p.membership.Mode() }, (*process).inMeshPlace),
 	facts.Boolean("hold",
 		"whether the process starts after its sidecar, because of the annotation, a native sidecar, a postStart hook on an earlier istio-proxy container, or the image's own script",
 		(*process).hold, (*process).holdPlace),
@@ -46,7 +47,7 @@ var meshFacts = []facts.Row{
 		"whether that Service exists in the namespace: no if it is headless and produces no variables, unknown if it was not found",
 		(*process).linkServiceSeen, (*process).container),
 	facts.Text("inbound_delivery", []string{"pod-ip", "localhost", "unknown"},
-		"the address to which sidecars forward inbound connections",
+		"the address to which sidecars forward inbound connections; pod-ip in ambient mode",
 		(*process).inboundDelivery, (*process).container),
 }
 
@@ -60,9 +61,14 @@ func (p *process) container() facts.Place { return facts.At(p.Container) }
 func (p *process) inMesh() any              { return string(p.membership.Answer) }
 func (p *process) inMeshPlace() facts.Place { return facts.At(p.membership.Node) }
 
+func (p *pod) isAmbient() bool { return p.membership.Mode() == mesh.AmbientMode }
+
 // inboundDelivery checks the injected sidecar first, because versions before 1.10 forward to
 // localhost regardless of the mesh config.
 func (p *process) inboundDelivery() any {
+	if p.isAmbient() {
+		return string(surroundings.DeliveryPodIP)
+	}
 	if version := catalogue.VersionNumber(p.Sidecar.Version()); catalogue.IstioDeliversToLocalhost.Of(version) {
 		return string(surroundings.DeliveryLocalhost)
 	}

@@ -95,9 +95,12 @@ func (p *process) plainMTLSPlace() facts.Place {
 	return p.container()
 }
 
-// intercepted reports whether inbound traffic to a port goes through the sidecar. If not, at is the
-// node that excludes it.
+// intercepted reports whether inbound traffic to a port goes through the mesh's proxy. If not, at
+// is the node that excludes it.
 func (p *pod) intercepted(port int) (at *document.Node, ok bool) {
+	if p.isAmbient() {
+		return nil, true // istio-cni ignores the traffic.sidecar.istio.io annotations
+	}
 	at = mesh.InboundBypass(p.Pod, port)
 	return at, at == nil
 }
@@ -114,7 +117,7 @@ func (p *pod) mtlsOf(port int) string {
 // to use the same ports as this process.
 func (p *process) excluded() (end endpoint, way string, at *document.Node) {
 	for _, end := range p.ownEndpoints() {
-		if !end.certain || end.mutual || end.serves == servesHTTP {
+		if p.isAmbient() || !end.certain || end.mutual || end.serves == servesHTTP {
 			continue
 		}
 		if at, ok := p.intercepted(end.port); !ok {
@@ -175,20 +178,27 @@ func (p *process) tlsInsidePlace() facts.Place {
 	return p.settingPlace(protocolMapProperty, listenersProperty)
 }
 
-// reservedPorts are the ports that Istio's proxy and agent use in every pod:
+// reservedPorts are the ports that Istio's proxy and agent use in a pod with a sidecar:
 // https://istio.io/latest/docs/ops/deployment/application-requirements/
 var reservedPorts = []int{15000, 15001, 15002, 15004, 15006, 15008, 15020, 15021, 15053, 15090}
+
+// ztunnelPorts are the ports on which ztunnel listens in the network namespace of an ambient pod.
+var ztunnelPorts = []int{15001, 15006, mesh.HBONEPort, 15053}
 
 // reserved returns the first reserved port that the process uses, and where it is declared or
 // configured.
 func (p *process) reserved() (port int, at facts.Place) {
+	taken := reservedPorts
+	if p.isAmbient() {
+		taken = ztunnelPorts
+	}
 	for _, declared := range p.Container.Get("ports").Items() {
-		if number, ok := declared.Get("containerPort").Int(); ok && slices.Contains(reservedPorts, int(number)) {
+		if number, ok := declared.Get("containerPort").Int(); ok && slices.Contains(taken, int(number)) {
 			return int(number), facts.Nearest(declared, "containerPort")
 		}
 	}
 	for _, end := range p.ownEndpoints() {
-		if slices.Contains(reservedPorts, end.port) {
+		if slices.Contains(taken, end.port) {
 			return end.port, p.settingPlace(listenersProperty, "clientPort")
 		}
 	}

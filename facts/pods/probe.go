@@ -34,7 +34,7 @@ var requests = [][]string{{"startupProbe"}, {"readinessProbe"}, {"livenessProbe"
 // plainRequests returns the kubelet requests that reach the sidecar without mTLS. TCP probes are
 // omitted, because they succeed in any mTLS mode.
 func (p *pod) plainRequests() []request {
-	if p.probesRewritten() {
+	if p.probesRewritten() || p.isAmbient() { // the kubelet bypasses ztunnel
 		return nil
 	}
 	var all []request

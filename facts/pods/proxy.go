@@ -35,6 +35,9 @@ var proxyFacts = []facts.Row{
 	facts.Boolean("injection_asked",
 		"whether the namespace or pod enables injection, even if no sidecar is injected",
 		(*process).injectionAsked, (*process).container),
+	facts.Text("ambient_label", []string{"", "enrolls", "opts-out"},
+		"what istio.io/dataplane-mode asks for, even if it has no effect: enrolls if the pod or its namespace has the value ambient, opts-out if the pod has none in such a namespace",
+		(*process).ambientLabel, (*process).ambientLabelPlace),
 	facts.Boolean("runs_as_proxy",
 		"whether the container runs as UID or GID 1337, whose traffic bypasses the sidecar",
 		(*process).runsAsProxy, (*process).runsAsProxyPlace),
@@ -108,6 +111,22 @@ func (p *process) injectionAsked() any {
 	labels := p.Pod.At("metadata", "labels")
 	return p.namespace.Labels["istio-injection"] == "enabled" || p.namespace.Labels["istio.io/rev"] != "" ||
 		labels.Get("sidecar.istio.io/inject").Text() == "true" || labels.Get("istio.io/rev") != nil
+}
+
+func (p *process) ambientLabel() any {
+	own := p.Pod.At("metadata", "labels", mesh.DataplaneModeLabel).Text()
+	switch {
+	case own != "ambient" && p.namespace.Labels[mesh.DataplaneModeLabel] != "ambient":
+		return ""
+	case own == "none":
+		return "opts-out"
+	default:
+		return "enrolls"
+	}
+}
+
+func (p *process) ambientLabelPlace() facts.Place {
+	return facts.Nearest(p.Pod, "metadata", "labels", mesh.DataplaneModeLabel)
 }
 
 func (p *process) runsAsProxy() any { return workload.RunsAsProxy(p.Pod, p.Container) != nil }

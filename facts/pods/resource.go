@@ -13,7 +13,7 @@ import (
 // use only these facts also check the resource. Anything that the operator adds is checked on the
 // pods.
 var resourceFacts = []string{
-	"subject", "container", "in_mesh",
+	"subject", "container", "in_mesh", facts.MeshModeFact,
 	"authorizer", "allow_everyone", "super_users", "super_users_anonymous", "anonymous_removable", "anonymous_remedy", "super_user_malformed",
 	"super_users_joined", "super_user_default_account", "super_user_gateway",
 	"grace", "grace_seconds", "pre_stop_seconds",

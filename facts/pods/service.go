@@ -8,6 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -23,6 +24,7 @@ var serviceTable = []facts.Row{
 	facts.Text("in_mesh", []string{"yes", "no", "unknown"},
 		"whether the pods that it selects have a sidecar",
 		(*service).inMesh, (*service).root),
+	facts.MeshMode("the pods that it selects", func(s *service) mesh.Mode { return s.membership.Mode() }, (*service).root),
 	facts.Boolean("headless",
 		"whether it is headless",
 		(*service).headless, (*service).headlessPlace),

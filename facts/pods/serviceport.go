@@ -20,6 +20,7 @@ var servicePortTable = []facts.Row{
 	facts.Text("in_mesh", []string{"yes", "no", "unknown"},
 		"whether the pods behind it have a sidecar",
 		(*servicePort).inMesh, (*servicePort).root),
+	facts.MeshMode("the pods behind it", func(s *servicePort) mesh.Mode { return s.membership.Mode() }, (*servicePort).root),
 	facts.Number("port",
 		"the port number",
 		(*servicePort).number, (*servicePort).numberPlace),

@@ -125,7 +125,7 @@ func (p *process) brokenCipherPlace() facts.Place {
 
 func (p *process) clearPasswordListener() any {
 	read := p.listenerConfig()
-	if !read.known || mesh.InAmbient(p.Pod, p.namespace.Labels) {
+	if !read.known || p.membership.Ambient == mesh.Yes {
 		return ""
 	}
 	for _, listener := range read.listeners {

@@ -21,8 +21,14 @@ zookeeper := object.union(broker, {
 	"snapshots_purged": "yes",
 })
 
+# ambient and no_mesh change the mode of any subject that has one.
+ambient := {"in_mesh": "no", "mesh_mode": "ambient"}
+
+no_mesh := {"in_mesh": "no", "mesh_mode": "none"}
+
 broker_mesh := {
 	"in_mesh": "yes",
+	"mesh_mode": "sidecar",
 	"hold": true,
 	"proxy_config": "valid",
 	"proxy_config_error": "",
@@ -44,6 +50,7 @@ broker_proxy := {
 	"namespace_mtls": "strict",
 	"host_network": false,
 	"injection_asked": true,
+	"ambient_label": "",
 	"runs_as_proxy": false,
 	"tcp_probe": "readinessProbe",
 	"rewrites_probes": true,
@@ -213,6 +220,7 @@ service := {
 	"subject": "service",
 	"service": "kafka-headless",
 	"in_mesh": "yes",
+	"mesh_mode": "sidecar",
 	"headless": true,
 	"names_one_peer": false,
 	"names_peers": true,
@@ -230,6 +238,7 @@ service_port := {
 	"subject": "service-port",
 	"service": "kafka-headless",
 	"in_mesh": "yes",
+	"mesh_mode": "sidecar",
 	"port": 9092,
 	"protocol": "tcp",
 	"protocol_kind": "tcp",
@@ -294,6 +303,7 @@ connection := {
 	"app_protocol": "",
 	"serves": "kafka",
 	"in_mesh": "yes",
+	"mesh_mode": "sidecar",
 }
 
 streams := {
@@ -303,6 +313,7 @@ streams := {
 	"advertised_name": "APPLICATION_SERVER",
 	"advertised_mtls": "strict",
 	"in_mesh": "yes",
+	"mesh_mode": "sidecar",
 }
 
 mirror := {
@@ -321,11 +332,13 @@ dial := {
 	"proxy": "there",
 	"refused": "",
 	"in_mesh": "yes",
+	"mesh_mode": "sidecar",
 }
 
 operator := {
 	"subject": "operator",
 	"in_mesh": "yes",
+	"mesh_mode": "sidecar",
 	"strict_cluster": "",
 	"cut_off": false,
 	"because": "",
@@ -346,12 +359,14 @@ job := {
 	"sidecar": "native",
 	"quits_proxy": false,
 	"in_mesh": "yes",
+	"mesh_mode": "sidecar",
 }
 
 acl := {
 	"subject": "acl",
 	"origin": "strimzi",
 	"namespace_in_mesh": "yes",
+	"mesh_mode": "sidecar",
 	"principal": "User:alice",
 	"principal_kind": "named",
 	"principal_is_gateway": false,
@@ -476,4 +491,5 @@ sidecar := {
 	"startup_port": 0,
 	"startup_refused": false,
 	"in_mesh": "yes",
+	"mesh_mode": "sidecar",
 }

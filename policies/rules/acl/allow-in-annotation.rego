@@ -10,6 +10,7 @@ package sluice.acl
 #   rule: acl/allow-in-annotation
 #   severity: error
 #   subjects: [kafka-rule]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Warning  AllowInAnnotation  role/checkout  Kafka cluster kafka: Role kafka/checkout: the annotation kafka.sluice.dev/acls may only deny
 #   cause: |

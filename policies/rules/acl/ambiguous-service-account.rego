@@ -9,6 +9,7 @@ package sluice.acl
 #   rule: acl/ambiguous-service-account
 #   severity: warning
 #   subjects: [acl]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Error from server (AlreadyExists): error when creating "user.yaml": kafkausers.kafka.banzaicloud.io "team-a-billing" already exists
 #   signs:

@@ -9,6 +9,7 @@ package sluice.acl
 #   rule: acl/broad-role
 #   severity: warning
 #   subjects: [kafka-rule]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Normal  Applied  rolebinding/checkout  Kafka cluster kafka: Kafka has its ACL: User:spiffe://cluster.local/ns/shop/sa/checkout may Write all topics
 #   cause: |

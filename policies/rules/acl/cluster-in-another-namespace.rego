@@ -9,6 +9,7 @@ package sluice.acl
 #   rule: acl/cluster-in-another-namespace
 #   severity: warning
 #   subjects: [strimzi-user, strimzi-topic, koperator-user, koperator-topic]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     secret "checkout" not found
 #     failed to lookup referenced cluster

@@ -9,6 +9,7 @@ package sluice.acl
 #   rule: acl/cluster-role
 #   severity: error
 #   subjects: [kafka-rule]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Warning  ClusterRoleIgnored  rolebinding/checkout  Kafka cluster kafka: ClusterRole kafka-reader: ACLs must be defined in a Role, not in a ClusterRole
 #   cause: |

@@ -10,6 +10,7 @@ package sluice.acl
 #   rule: acl/cluster-without-authorizer
 #   severity: error
 #   subjects: [strimzi-user, koperator-user, supertubes-acl]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     InvalidResourceException: Simple authorization ACL rules are configured but not supported in the Kafka cluster configuration.
 #   signs:

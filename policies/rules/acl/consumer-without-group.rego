@@ -9,6 +9,7 @@ package sluice.acl
 #   rule: acl/consumer-without-group
 #   severity: warning
 #   subjects: [strimzi-user, supertubes-acl]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     org.apache.kafka.common.errors.GroupAuthorizationException: Not authorized to access group: orders
 #     Principal = User:alice is Denied operation = READ from host = 127.0.0.6 on resource = Group:LITERAL:orders

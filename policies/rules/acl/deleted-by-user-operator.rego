@@ -11,6 +11,7 @@ package sluice.acl
 #   rule: acl/deleted-by-user-operator
 #   severity: error
 #   subjects: [strimzi-entity-operator]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Principal = User:spiffe://cluster.local/ns/shop/sa/checkout is Denied operation = READ from host = 127.0.0.6 on resource = Topic:LITERAL:orders
 #   cause: |

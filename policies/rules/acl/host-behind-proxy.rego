@@ -9,6 +9,7 @@ package sluice.acl
 #   rule: acl/host-behind-proxy
 #   severity: warning
 #   subjects: [acl]
+#   modes: [sidecar]
 #   symptom: |
 #     org.apache.kafka.common.errors.TopicAuthorizationException: Not authorized to access topics: [orders]
 #     Principal = User:alice is Denied operation = READ from host = 127.0.0.6 on resource = Topic:LITERAL:orders

@@ -9,6 +9,7 @@ package sluice.acl
 #   rule: acl/idempotent-producer-without-right
 #   severity: error
 #   subjects: [strimzi-user, koperator-user]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     org.apache.kafka.common.errors.ClusterAuthorizationException: Cluster authorization failed.
 #     Principal = User:alice is Denied operation = IDEMPOTENT_WRITE from host = 127.0.0.6 on resource = Cluster:LITERAL:kafka-cluster

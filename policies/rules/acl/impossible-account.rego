@@ -9,6 +9,7 @@ package sluice.acl
 #   rule: acl/impossible-account
 #   severity: error
 #   subjects: [acl]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Principal = User:spiffe://cluster.local/ns/shop/sa/checkout is Denied operation = READ from host = 127.0.0.6 on resource = Topic:LITERAL:orders
 #   cause: |

@@ -10,6 +10,7 @@ package sluice.acl
 #   rule: acl/invalid-role
 #   severity: error
 #   subjects: [kafka-rule]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Warning  InvalidRole  rolebinding/checkout  Kafka cluster kafka: Role shop/checkout: unknown Kafka operation "produce"
 #   cause: |

@@ -8,6 +8,7 @@ package sluice.acl
 #   rule: acl/listener-without-authentication
 #   severity: warning
 #   subjects: [strimzi-listener]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     org.apache.kafka.common.errors.TopicAuthorizationException: Not authorized to access topics: [orders]
 #     Principal = User:ANONYMOUS is Denied operation = DESCRIBE from host = 127.0.0.6 on resource = Topic:LITERAL:orders

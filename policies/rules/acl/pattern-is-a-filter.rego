@@ -9,6 +9,7 @@ package sluice.acl
 #   rule: acl/pattern-is-a-filter
 #   severity: error
 #   subjects: [acl]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     A '--resource-pattern-type' value of 'MATCH' is not valid when adding acls.
 #     patternType must not be ANY

@@ -9,6 +9,7 @@ package sluice.acl
 #   rule: acl/redundant-grant
 #   severity: info
 #   subjects: [acl]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Principal = User:alice is Allowed operation = READ from host = 127.0.0.6 on resource = Topic:LITERAL:orders for request = Fetch with resourceRefCount = 1 based on rule MatchingAcl(acl=StandardAcl(resourceType=TOPIC, resourceName=*, patternType=LITERAL, principal=User:alice, host=*, operation=READ, permissionType=ALLOW))
 #   cause: |

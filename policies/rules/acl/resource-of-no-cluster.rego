@@ -9,6 +9,7 @@ package sluice.acl
 #   rule: acl/resource-of-no-cluster
 #   severity: error
 #   subjects: [strimzi-user, strimzi-topic]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     secret "alice" not found
 #   cause: |

@@ -10,6 +10,7 @@ package sluice.acl
 #   rule: acl/role-outside-kafka-namespace
 #   severity: error
 #   subjects: [kafka-rule]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Warning  NotDelegated  rolebinding/checkout  Kafka cluster kafka: Role shop/checkout: only Kafka's namespace, kafka, may grant the cluster
 #   cause: |

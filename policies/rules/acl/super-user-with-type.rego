@@ -9,6 +9,7 @@ package sluice.acl
 #   rule: acl/super-user-with-type
 #   severity: error
 #   subjects: [strimzi-super-user]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     [StandardAuthorizer 0] set super.users=User:User:CN=alice, default result=DENIED
 #     Principal = User:CN=alice is Denied operation = CREATE from host = 127.0.0.6 on resource = Cluster:LITERAL:kafka-cluster

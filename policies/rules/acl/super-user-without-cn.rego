@@ -9,6 +9,7 @@ package sluice.acl
 #   rule: acl/super-user-without-cn
 #   severity: warning
 #   subjects: [strimzi-user]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Principal = User:CN=admin is Denied operation = CREATE from host = 127.0.0.6 on resource = Cluster:LITERAL:kafka-cluster
 #   cause: |

@@ -9,6 +9,7 @@ package sluice.acl
 #   rule: acl/transaction-without-write
 #   severity: error
 #   subjects: [strimzi-user]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     org.apache.kafka.common.errors.TransactionalIdAuthorizationException: Transactional Id authorization failed.
 #     Principal = User:alice is Denied operation = WRITE from host = 127.0.0.6 on resource = TransactionalId:LITERAL:orders-1

@@ -9,6 +9,7 @@ package sluice.acl
 #   rule: acl/unknowable-account
 #   severity: error
 #   subjects: [broker]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     org.apache.kafka.common.errors.TopicAuthorizationException: Not authorized to access topics: [orders]
 #     Principal = User:ANONYMOUS is Denied operation = WRITE from host = 127.0.0.6 on resource = Topic:LITERAL:orders

@@ -9,6 +9,7 @@ package sluice.acl
 #   rule: acl/user-of-two-namespaces
 #   severity: error
 #   subjects: [acl]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     (principal=User:CN=checkout, host=*, operation=WRITE, permissionType=ALLOW)
 #   signs:

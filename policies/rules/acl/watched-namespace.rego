@@ -10,6 +10,7 @@ package sluice.acl
 #   rule: acl/watched-namespace
 #   severity: warning
 #   subjects: [strimzi-entity-operator]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Entity Operator deployment deleted because Topic Operator and/or User Operator are configured with watchedNamespace set to a different namespace but the feature is disabled.
 #   signs:

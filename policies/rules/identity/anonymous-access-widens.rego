@@ -10,6 +10,7 @@ package sluice.identity
 #   rule: identity/anonymous-access-widens
 #   severity: warning
 #   subjects: [mesh-identity]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Warning: sluice identity/anonymous-access-widens: access widens: User:ANONYMOUS becomes a super user on EXTERNAL (external, stays open)
 #   signs:

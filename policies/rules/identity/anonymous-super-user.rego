@@ -9,6 +9,7 @@ package sluice.identity
 #   rule: identity/anonymous-super-user
 #   severity: error
 #   subjects: [broker, controller, strimzi-super-user]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     [StandardAuthorizer 1] set super.users=User:ANONYMOUS, default result=DENIED
 #     Principal = User:ANONYMOUS is Allowed operation = WRITE from host = 127.0.0.6 on resource = Topic:LITERAL:orders for request = Produce with resourceRefCount = 1 based on rule SuperUser

@@ -9,6 +9,7 @@ package sluice.identity
 #   rule: identity/authorizer-of-another-mode
 #   severity: error
 #   subjects: [broker, controller]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     java.lang.ClassNotFoundException: kafka.security.authorizer.AclAuthorizer
 #     java.lang.ClassNotFoundException: kafka.security.auth.SimpleAclAuthorizer

@@ -10,6 +10,7 @@ package sluice.identity
 #   rule: identity/controllers-disagree
 #   severity: error
 #   subjects: [broker]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     org.apache.kafka.common.errors.SecurityDisabledException: No Authorizer is configured.
 #     org.apache.kafka.common.errors.TopicAuthorizationException: Authorization failed.

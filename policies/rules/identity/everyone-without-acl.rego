@@ -9,6 +9,7 @@ package sluice.identity
 #   rule: identity/everyone-without-acl
 #   severity: warning
 #   subjects: [broker, controller]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     [StandardAuthorizer 1] set super.users=User:kafka, default result=ALLOWED
 #     Principal = User:ANONYMOUS is Allowed operation = ALTER from host = 127.0.0.6 on resource = Cluster:LITERAL:kafka-cluster for request = CreateAcls with resourceRefCount = 1 based on rule DefaultAllow

@@ -7,6 +7,7 @@ package sluice.identity
 #   rule: identity/limit-for-nobody
 #   severity: info
 #   subjects: [client-limit]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     INFO Loaded client limits from /etc/sluice/limits/limits.properties
 #   cause: |

@@ -9,6 +9,7 @@ package sluice.identity
 #   rule: identity/limit-stalls-consumers
 #   severity: warning
 #   subjects: [client-limit]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     WARN A consumer_byte_rate below 104859 can stall consumers on a large record batch; raise it for [payments] in /etc/sluice/limits/limits.properties
 #   signs:

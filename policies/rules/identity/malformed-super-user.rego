@@ -9,6 +9,7 @@ package sluice.identity
 #   rule: identity/malformed-super-user
 #   severity: error
 #   subjects: [broker, controller]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     java.lang.IllegalArgumentException: expected a string in format principalType:principalName but got kafka
 #   signs:

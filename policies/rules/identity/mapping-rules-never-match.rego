@@ -9,6 +9,7 @@ package sluice.identity
 #   rule: identity/mapping-rules-never-match
 #   severity: warning
 #   subjects: [broker, controller]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Principal = User:ANONYMOUS is Denied operation = DESCRIBE from host = 127.0.0.6
 #   cause: |

@@ -9,6 +9,7 @@ package sluice.identity
 #   rule: identity/no-authorizer
 #   severity: warning
 #   subjects: [broker, controller]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     org.apache.kafka.common.errors.SecurityDisabledException: No Authorizer is configured.
 #   cause: |

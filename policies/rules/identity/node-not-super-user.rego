@@ -10,6 +10,7 @@ package sluice.identity
 #   rule: identity/node-not-super-user
 #   severity: error
 #   subjects: [mesh-identity]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Principal = User:spiffe://cluster.local/ns/kafka/sa/pool is Denied operation = CLUSTER_ACTION from host = 127.0.0.6 on resource = Cluster:LITERAL:kafka-cluster
 #   signs:

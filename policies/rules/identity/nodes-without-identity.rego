@@ -9,6 +9,7 @@ package sluice.identity
 #   rule: identity/nodes-without-identity
 #   severity: error
 #   subjects: [broker, controller]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     org.apache.kafka.common.errors.AuthorizerNotReadyException
 #     org.apache.kafka.common.errors.ClusterAuthorizationException: Request ... is not authorized.

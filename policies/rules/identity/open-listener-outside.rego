@@ -9,6 +9,7 @@ package sluice.identity
 #   rule: identity/open-listener-outside
 #   severity: warning
 #   subjects: [broker, strimzi-listener]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     "securityProtocol":"PLAINTEXT","principal":"User:ANONYMOUS","listener":"EXTERNAL"
 #   signs:

@@ -10,6 +10,7 @@ package sluice.identity
 #   rule: identity/plugin-pinned
 #   severity: warning
 #   subjects: [mesh-identity]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     java.lang.NoClassDefFoundError: org/apache/kafka/common/utils/AppInfoParser
 #   cause: |

@@ -9,6 +9,7 @@ package sluice.identity
 #   rule: identity/principal-builder-missing
 #   severity: error
 #   subjects: [broker, controller]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     org.apache.kafka.common.config.ConfigException: Invalid value ... for configuration principal.builder.class: Class ... could not be found.
 #   signs:

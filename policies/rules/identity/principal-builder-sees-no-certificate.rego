@@ -9,6 +9,7 @@ package sluice.identity
 #   rule: identity/principal-builder-sees-no-certificate
 #   severity: error
 #   subjects: [broker, controller]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Principal = User:ANONYMOUS is Denied operation = DESCRIBE from host = 127.0.0.6
 #     org.apache.kafka.common.KafkaException: Failed to build KafkaPrincipal. SslAuthenticationContext is required.

@@ -9,6 +9,7 @@ package sluice.identity
 #   rule: identity/principal-builder-without-serde
 #   severity: error
 #   subjects: [broker, controller]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     java.lang.IllegalArgumentException: requirement failed: principal.builder.class must implement KafkaPrincipalSerde
 #     java.lang.AbstractMethodError: Receiver class ... does not define or inherit an implementation of the resolved method 'abstract byte[] serialize(org.apache.kafka.common.security.auth.KafkaPrincipal)'

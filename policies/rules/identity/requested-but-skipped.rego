@@ -10,6 +10,7 @@ package sluice.identity
 #   rule: identity/requested-but-skipped
 #   severity: error
 #   subjects: [mesh-identity]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Warning: sluice identity/requested-but-skipped: mesh identity was requested but skipped: no sidecar
 #   signs:

@@ -10,6 +10,7 @@ package sluice.identity
 #   rule: identity/role-enters-brokers
 #   severity: warning
 #   subjects: [access]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     "objectRef":{"resource":"pods","namespace":"kafka","name":"kafka-0","apiVersion":"v1","subresource":"exec"}
 #   signs:

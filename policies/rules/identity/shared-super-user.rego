@@ -9,6 +9,7 @@ package sluice.identity
 #   rule: identity/shared-super-user
 #   severity: error
 #   subjects: [connect, mirrormaker, schema-registry, bridge, client]
+#   modes: [sidecar, ambient]
 #   symptom: |
 #     Principal = User:spiffe://cluster.local/ns/events/sa/kafka is Allowed operation = DELETE from host = 127.0.0.6 on resource = Topic:LITERAL:orders for request = DeleteTopics with resourceRefCount = 1 based on rule SuperUser
 #   signs:
@@ -27,4 +28,13 @@ findings contains {
 } if {
 	input.shares_super_user == true
 	input.in_mesh != "no"
+}
+
+findings contains {
+	"rule": "identity/shared-super-user",
+	"fact": "service_account",
+	"message": sprintf("%s runs as the brokers' service account %s, which makes it a Kafka super user", [input.container, input.service_account]),
+} if {
+	input.shares_super_user == true
+	input.mesh_mode == "ambient"
 }

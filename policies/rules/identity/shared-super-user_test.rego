@@ -18,3 +18,8 @@ test_shared_super_user_ignores_worker_outside_mesh if {
 	}
 	count(shared) == 0
 }
+
+test_shared_super_user_reports_ambient_worker if {
+	some finding in identity.findings with input as object.union_n([worker, clean.ambient, {"shares_super_user": true}])
+	finding.rule == "identity/shared-super-user"
+}

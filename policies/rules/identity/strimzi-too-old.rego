@@ -9,6 +9,7 @@ package sluice.identity
 #   rule: identity/strimzi-too-old
 #   severity: error
 #   subjects: [strimzi-listener]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Configuration option "ssl.engine.factory.class" is forbidden and will be ignored
 #   signs:

@@ -9,6 +9,7 @@ package sluice.identity
 #   rule: identity/super-users-joined-by-comma
 #   severity: error
 #   subjects: [broker, controller]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Principal = User:kafka is Denied operation = CLUSTER_ACTION from host = 127.0.0.6 on resource = Cluster:LITERAL:kafka-cluster
 #   cause: |

@@ -9,6 +9,7 @@ package sluice.identity
 #   rule: identity/trust-domain-mismatch
 #   severity: error
 #   subjects: [mesh-identity]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Refused a connection from 10.244.0.17:41312 (by the proxy at 127.0.0.6): foreign-trust-domain: the client's trust domain is not among sluice.identity.trust.domains
 #   cause: |

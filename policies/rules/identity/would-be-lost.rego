@@ -10,6 +10,7 @@ package sluice.identity
 #   rule: identity/would-be-lost
 #   severity: error
 #   subjects: [mesh-identity]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     admission webhook "pods.sluice.dev" denied the request: identity/would-be-lost: the node would lose mesh identity on CLIENTS:9092, which pod kafka-0 has
 #   signs:

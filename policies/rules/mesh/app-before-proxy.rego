@@ -9,6 +9,7 @@ package sluice.mesh
 #   rule: mesh/app-before-proxy
 #   severity: error
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [sidecar]
 #   symptom: |
 #     kafka.zookeeper.ZooKeeperClientTimeoutException: Timed out waiting for connection while in state: CONNECTING  (Kafka before 4.0)
 #     Shutting down because we were unable to register with the controller quorum.

@@ -9,6 +9,7 @@ package sluice.mesh
 #   rule: mesh/client-cut-off
 #   severity: error
 #   subjects: [connection]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Connection to node -1 (kafka.events/10.96.12.7:9092) terminated during authentication. This may happen due to any of the following reasons
 #     "- - -" 0 - rbac_access_denied_matched_policy[none] - "-" 0 0 0 - "-" "-" "-" "-" "-" inbound|9092|| -

@@ -10,6 +10,7 @@ package sluice.mesh
 #   rule: mesh/clients-without-mtls
 #   severity: error
 #   subjects: [service]
+#   modes: [sidecar]
 #   symptom: |
 #     "- - -" 0 NR filter_chain_not_found - "-" 0 0 0 - "-" "-" "-" "-" "-" - - 10.244.0.8:9092 10.244.0.7:41234 - -
 #     org.apache.kafka.common.errors.DisconnectException
@@ -44,6 +45,7 @@ findings contains {
 	input.lacks_destination_rule == true
 	input.clients_refused == true
 	input.client_tls != "none"
+	input.in_mesh != "no"
 }
 
 findings contains {

@@ -9,6 +9,7 @@ package sluice.mesh
 #   rule: mesh/connection-limit
 #   severity: info
 #   subjects: [service]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     "- - -" 0 UO - - "-" 0 0 0 - "-" "-" "-" "-" "-" outbound|9092||kafka-headless.events.svc.cluster.local -
 #   cause: |

@@ -9,6 +9,7 @@ package sluice.mesh
 #   rule: mesh/destination-rule-without-mtls
 #   severity: error
 #   subjects: [service-port]
+#   modes: [sidecar]
 #   symptom: |
 #     "- - -" 0 NR filter_chain_not_found - "-" 0 0 0 - "-" "-" "-" "-" "-" - - 10.244.0.8:9092 10.244.0.7:41234 - -
 #     org.apache.kafka.common.errors.DisconnectException

@@ -9,6 +9,7 @@ package sluice.mesh
 #   rule: mesh/exposed-without-gateway
 #   severity: warning
 #   subjects: [broker]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Failed to resolve 'kafka-0.kafka.example.com:443': Name or service not known
 #   cause: |

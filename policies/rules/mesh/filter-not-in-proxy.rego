@@ -9,6 +9,7 @@ package sluice.mesh
 #   rule: mesh/filter-not-in-proxy
 #   severity: warning
 #   subjects: [envoy-patch]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     gRPC config for type.googleapis.com/envoy.config.listener.v3.Listener rejected: Error adding/updating listener(s) 10.96.4.11_9092: Didn't find a registered implementation for 'envoy.filters.network.kafka_broker' with type URL: 'envoy.extensions.filters.network.kafka_broker.v3.KafkaBroker'
 #     ADS:LDS: ACK ERROR kafka-0.events-12 Internal:Error adding/updating listener(s) 10.96.4.11_9092: Didn't find a registered implementation for name: 'envoy.filters.network.kafka_broker'

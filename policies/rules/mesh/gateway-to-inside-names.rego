@@ -10,6 +10,7 @@ package sluice.mesh
 #   rule: mesh/gateway-to-inside-names
 #   severity: error
 #   subjects: [connection]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     % ERROR: Failed to acquire metadata: Local: Broker transport failure (Are the brokers reachable? Also try increasing the metadata timeout with -m <timeout>?)
 #     Failed to resolve 'kafka-0.kafka-headless.events.svc.cluster.local:9092': Name or service not known

@@ -10,6 +10,7 @@ package sluice.mesh
 #   rule: mesh/grace-period-too-short
 #   severity: warning
 #   subjects: [broker, controller]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Recovering 120 logs from /var/lib/kafka/data since no clean shutdown file was found
 #     Recovering unflushed segment 1834. 0 recovered for orders-0.

@@ -17,3 +17,8 @@ test_host_network_ignores_no_injection if count(host_network_findings({"host_net
 test_host_network_ignores_opted_out_pod if count(host_network_findings({"host_network": true, "opted_out": true})) == 0
 
 test_host_network_ignores_pod_network if count(host_network_findings({})) == 0
+
+test_host_network_reports_requested_enrollment if {
+	some finding in host_network_findings(object.union(clean.no_mesh, {"host_network": true, "injection_asked": false, "ambient_label": "enrolls"}))
+	contains(finding.message, "ambient mode")
+}

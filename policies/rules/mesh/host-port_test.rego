@@ -25,3 +25,7 @@ test_host_port_defers_to_open_listener if {
 test_host_port_ignores_no_host_port if count(host_port_findings({})) == 0
 
 test_host_port_ignores_pod_outside_mesh if count(host_port_findings({"host_port_mtls": "strict", "in_mesh": "no"})) == 0
+
+test_host_port_reports_ambient_pod if {
+	count(host_port_findings(object.union(clean.ambient, {"host_port_mtls": "strict"}))) == 1
+}

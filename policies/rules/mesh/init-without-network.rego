@@ -9,6 +9,7 @@ package sluice.mesh
 #   rule: mesh/init-without-network
 #   severity: error
 #   subjects: [dial]
+#   modes: [sidecar]
 #   symptom: |
 #     curl: (7) Failed to connect to schema-registry port 8081: Connection refused
 #     curl: (56) Recv failure: Connection reset by peer

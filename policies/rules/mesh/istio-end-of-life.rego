@@ -8,6 +8,7 @@ package sluice.mesh
 #   rule: mesh/istio-end-of-life
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [sidecar]
 #   symptom: |
 #     data plane version: 1.20.8 (12 proxies)
 #     data plane version: 1.14.6 (3 proxies)
@@ -26,4 +27,5 @@ findings contains {
 	"message": sprintf("the sidecar runs Istio %s, which is end of life", [input.istio_version]),
 } if {
 	input.istio_age == "ended"
+	input.in_mesh != "no"
 }

@@ -8,6 +8,7 @@ package sluice.mesh
 #   rule: mesh/job-never-completes
 #   severity: error
 #   subjects: [job]
+#   modes: [sidecar]
 #   symptom: |
 #     create-topics-7x2lq  1/2     NotReady   0          26m
 #     Error: INSTALLATION FAILED: failed post-install: timed out waiting for the condition

@@ -23,3 +23,8 @@ test_listener_out_of_reach_ignores_pod_outside_mesh if {
 }
 
 test_listener_out_of_reach_ignores_reachable_listener if count(listener_out_of_reach_findings({})) == 0
+
+test_listener_out_of_reach_names_ztunnel_in_ambient_mode if {
+	some finding in listener_out_of_reach_findings(object.union(clean.ambient, {"unreached_listener": "CLIENTS", "unreached_address": "loopback"}))
+	endswith(finding.message, "ztunnel forwards to the pod IP")
+}

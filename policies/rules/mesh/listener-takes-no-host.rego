@@ -9,6 +9,7 @@ package sluice.mesh
 #   rule: mesh/listener-takes-no-host
 #   severity: error
 #   subjects: [strimzi-listener]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     listener external cannot configure bootstrap.host because it is not Route or Ingress based listener
 #   cause: |

@@ -7,6 +7,7 @@ package sluice.mesh
 #   rule: mesh/mirror-reads-itself
 #   severity: error
 #   subjects: [mirror]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     INFO Created remote topic here.here.here.orders with 12 partitions. (org.apache.kafka.connect.mirror.MirrorSourceConnector:577)
 #   cause: |

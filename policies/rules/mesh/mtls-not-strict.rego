@@ -4,12 +4,13 @@ package sluice.mesh
 # title: Clients can connect without mTLS
 # description: |
 #   In PERMISSIVE mode, Istio's default, pods accept both plaintext and mTLS. In DISABLE mode,
-#   they only accept plaintext. Unless Kafka or ZooKeeper uses its own TLS on the port, anyone
-#   on the network can connect anonymously.
+#   sidecars only accept plaintext, and ztunnel behaves as in PERMISSIVE mode. Unless Kafka or
+#   ZooKeeper uses its own TLS on the port, anyone on the network can connect anonymously.
 # custom:
 #   rule: mesh/mtls-not-strict
 #   severity: warning
 #   subjects: [broker, controller, zookeeper]
+#   modes: [sidecar, ambient]
 #   symptom: |
 #     istio_tcp_connections_opened_total{reporter="destination",source_principal="unknown",connection_security_policy="none"} 12
 #     Handling request:RequestHeader(apiKey=METADATA, apiVersion=12, clientId=orders, correlationId=1, headerVersion=2) -- MetadataRequestData(topics=null) from connection 10.244.0.8:9092-127.0.0.6:41234-3;securityProtocol:PLAINTEXT,principal:User:ANONYMOUS
@@ -61,6 +62,7 @@ findings contains {
 } if {
 	input.lacks_peer_authentication == true
 	input.plain_mtls == "unknown"
+	input.mesh_mode != "none"
 }
 
 findings contains {
@@ -72,4 +74,15 @@ findings contains {
 } if {
 	input.lacks_peer_authentication == true
 	input.plain_mtls == ""
+	input.mesh_mode != "none"
+}
+
+findings contains {
+	"rule": "mesh/mtls-not-strict",
+	"fact": "plain_mtls",
+	"message": sprintf("port %d of %s accepts plaintext and has no TLS of its own", [input.plain_port, input.container]),
+	"fix": {"fact": "lacks_peer_authentication", "set": false},
+} if {
+	input.plain_mtls == "permissive"
+	input.mesh_mode == "ambient"
 }

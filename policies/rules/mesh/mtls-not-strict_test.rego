@@ -47,3 +47,7 @@ test_mtls_not_strict_is_info_with_application_tls if {
 test_mtls_not_strict_reports_existing_policy_once if {
 	count(mtls_not_strict_findings({"lacks_peer_authentication": true, "plain_mtls": "permissive"})) == 1
 }
+
+test_mtls_not_strict_reports_ambient_pod if {
+	count(mtls_not_strict_findings(object.union(clean.ambient, {"plain_mtls": "permissive"}))) == 1
+}

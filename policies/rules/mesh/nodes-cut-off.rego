@@ -10,6 +10,7 @@ package sluice.mesh
 #   rule: mesh/nodes-cut-off
 #   severity: error
 #   subjects: [connection]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     "- - -" 0 - rbac_access_denied_matched_policy[none] - "-" 0 0 0 - "-" "-" "-" "-" "-" inbound|9090|| -
 #   cause: |

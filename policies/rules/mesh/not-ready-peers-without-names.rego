@@ -10,6 +10,7 @@ package sluice.mesh
 #   rule: mesh/not-ready-peers-without-names
 #   severity: warning
 #   subjects: [service]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     java.net.UnknownHostException: zookeeper-1.zookeeper-headless
 #     Cannot open channel to 2 at election address zookeeper-1.zookeeper-headless/<unresolved>:3888

@@ -9,6 +9,7 @@ package sluice.mesh
 #   rule: mesh/one-route-for-all-brokers
 #   severity: error
 #   subjects: [connection]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Got error produce response with correlation id 12 on topic-partition orders-2, retrying (2147483640 attempts left). Error: NOT_LEADER_OR_FOLLOWER
 #   cause: |

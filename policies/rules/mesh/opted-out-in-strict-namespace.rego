@@ -1,14 +1,15 @@
 package sluice.mesh
 
 # METADATA
-# title: A pod without a sidecar is in a namespace with STRICT mTLS
+# title: A pod outside the mesh is in a namespace with STRICT mTLS
 # description: |
-#   The label sidecar.istio.io/inject: "false" excludes the pod from the mesh, but the other
-#   pods in its namespace accept only mTLS.
+#   The label sidecar.istio.io/inject: "false" excludes the pod from the mesh, or in an ambient
+#   namespace istio.io/dataplane-mode: none does. The other pods in its namespace accept only mTLS.
 # custom:
 #   rule: mesh/opted-out-in-strict-namespace
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [none]
 #   symptom: |
 #     java.io.IOException: Connection reset by peer
 #     EndOfStreamException: Unable to read additional data from server sessionid 0x0, likely server has closed socket
@@ -30,4 +31,17 @@ findings contains {
 } if {
 	input.opted_out == true
 	input.namespace_mtls == "strict"
+	input.ambient_label != "opts-out"
+	input.in_mesh == "no"
+	input.mesh_mode != "ambient"
+}
+
+findings contains {
+	"rule": "mesh/opted-out-in-strict-namespace",
+	"fact": "ambient_label",
+	"message": sprintf("%s opts out of ambient mode, but the other pods in its namespace accept only mTLS", [input.container]),
+} if {
+	input.ambient_label == "opts-out"
+	input.namespace_mtls == "strict"
+	input.mesh_mode == "none"
 }

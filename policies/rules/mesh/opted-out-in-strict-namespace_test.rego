@@ -19,3 +19,12 @@ test_opted_out_in_strict_namespace_ignores_permissive_namespace if {
 }
 
 test_opted_out_in_strict_namespace_ignores_injected_pod if count(opted_out_in_strict_namespace_findings({})) == 0
+
+test_opted_out_in_strict_namespace_ignores_ambient_pod if {
+	count(opted_out_in_strict_namespace_findings(object.union(clean.ambient, {"opted_out": true}))) == 0
+}
+
+test_opted_out_in_strict_namespace_reports_ambient_opt_out_once if {
+	found := opted_out_in_strict_namespace_findings(object.union(clean.no_mesh, {"opted_out": true, "ambient_label": "opts-out"}))
+	{finding.fact | some finding in found} == {"ambient_label"}
+}

@@ -10,6 +10,7 @@ package sluice.mesh
 #   rule: mesh/pod-ip-advertised
 #   severity: error
 #   subjects: [broker, controller, connect, schema-registry, streams]
+#   modes: [sidecar, ambient]
 #   symptom: |
 #     Connection to node 1003 (/10.244.1.7:9092) could not be established. Node may not be available.
 #     Error while fetching metadata with correlation id 7 : {orders=LEADER_NOT_AVAILABLE}
@@ -28,7 +29,7 @@ package sluice.mesh
 #     to their leader, and Kafka Streams instances query each other at application.server. A
 #     node IP is meant for clients outside the mesh, which have no certificate either; that case
 #     is a warning. A pod IP works if a headless Service lists the port with a name that starts
-#     with tcp-.
+#     with tcp-. ztunnel knows every pod IP, so only a node IP is reported for an ambient pod.
 #   fix: |
 #     In a StatefulSet, advertise the pod's DNS name under its headless Service, such as
 #     kafka-0.kafka-headless.events.svc.cluster.local. Pods of a Deployment have no such name.
@@ -65,4 +66,15 @@ findings contains {
 	input.advertised == "host-ip"
 	input.advertised_mtls == "strict"
 	input.in_mesh != "no"
+}
+
+findings contains {
+	"rule": "mesh/pod-ip-advertised",
+	"fact": "advertised",
+	"severity": "warning",
+	"message": sprintf("%s advertises its node IP (%s); clients connect to it without a mesh certificate, which STRICT mTLS rejects", [input.container, input.advertised_name]),
+} if {
+	input.advertised == "host-ip"
+	input.advertised_mtls == "strict"
+	input.mesh_mode == "ambient"
 }

@@ -45,3 +45,8 @@ test_pod_ip_advertised_ignores_pod_outside_mesh if {
 		count(strict_pod_ip_findings({"advertised": address, "in_mesh": "no"})) == 0
 	}
 }
+
+test_pod_ip_advertised_reports_only_node_ip_in_ambient_mode if {
+	count(strict_pod_ip_findings(clean.ambient)) == 0
+	count(strict_pod_ip_findings(object.union(clean.ambient, {"advertised": "host-ip"}))) == 1
+}

@@ -22,3 +22,9 @@ test_port_check_proves_nothing_ignores_check_before_sidecar if {
 test_port_check_proves_nothing_ignores_protocol_request if {
 	count(mesh.findings) == 0 with input as clean.dial
 }
+
+test_port_check_proves_nothing_reports_init_container_in_ambient_mode if {
+	some finding in mesh.findings with input as object.union_n([clean.dial, clean.ambient, {"only_connects": true, "proxy": "unknown"}])
+	contains(finding.message, "ztunnel accepts")
+	not finding.severity
+}

@@ -9,6 +9,7 @@ package sluice.mesh
 #   rule: mesh/proxy-exits-before-broker
 #   severity: warning
 #   subjects: [broker, controller]
+#   modes: [sidecar]
 #   symptom: |
 #     Timed out waiting for the controller to approve controlled shutdown
 #     Proceeding to do an unclean shutdown as all the controlled shutdown attempts failed  (Kafka before 4.0)

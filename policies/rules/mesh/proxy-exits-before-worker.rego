@@ -9,6 +9,7 @@ package sluice.mesh
 #   rule: mesh/proxy-exits-before-worker
 #   severity: warning
 #   subjects: [connect, mirrormaker]
+#   modes: [sidecar]
 #   symptom: |
 #     Graceful stop of task orders-sink-0 failed.
 #   signs:

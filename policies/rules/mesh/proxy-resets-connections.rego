@@ -9,6 +9,7 @@ package sluice.mesh
 #   rule: mesh/proxy-resets-connections
 #   severity: error
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [sidecar]
 #   symptom: |
 #     lds: add/update listener '10.0.0.12_2181'
 #     Expiring session 0x100000b4ac10000, timeout of 6000ms exceeded
@@ -26,4 +27,5 @@ findings contains {
 	"message": sprintf("the sidecar runs Istio %s, which closes all connections on every mesh config change", [input.istio_version]),
 } if {
 	input.istio_age == "resets"
+	input.in_mesh != "no"
 }

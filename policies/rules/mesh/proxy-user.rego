@@ -9,6 +9,7 @@ package sluice.mesh
 #   rule: mesh/proxy-user
 #   severity: error
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [sidecar]
 #   symptom: |
 #     java.io.IOException: Connection reset by peer
 #     org.apache.kafka.common.errors.DisconnectException

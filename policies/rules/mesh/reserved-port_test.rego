@@ -16,3 +16,8 @@ test_reserved_port_reports_istio_port if {
 test_reserved_port_ignores_other_ports if count(reserved_port_findings({})) == 0
 
 test_reserved_port_ignores_pod_outside_mesh if count(reserved_port_findings({"takes_reserved_port": true, "in_mesh": "no"})) == 0
+
+test_reserved_port_names_ztunnel_in_ambient_mode if {
+	some finding in reserved_port_findings(object.union(clean.ambient, {"takes_reserved_port": true, "reserved_port": 15008}))
+	contains(finding.message, "kafka and ztunnel")
+}

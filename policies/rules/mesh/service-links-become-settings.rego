@@ -10,6 +10,7 @@ package sluice.mesh
 #   rule: mesh/service-links-become-settings
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     port is deprecated. Please use KAFKA_ADVERTISED_LISTENERS instead.
 #     PORT is deprecated. Please use SCHEMA_REGISTRY_LISTENERS instead.

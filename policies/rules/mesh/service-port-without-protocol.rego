@@ -10,6 +10,7 @@ package sluice.mesh
 #   rule: mesh/service-port-without-protocol
 #   severity: info
 #   subjects: [service-port, connection]
+#   modes: [sidecar]
 #   symptom: |
 #     Info [IST0118] (Service events/kafka) Port name broker (port: 9092, targetPort: 9092) doesn't follow the naming convention of Istio port.
 #   signs:

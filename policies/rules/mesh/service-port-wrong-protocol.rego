@@ -9,6 +9,7 @@ package sluice.mesh
 #   rule: mesh/service-port-wrong-protocol
 #   severity: error
 #   subjects: [service-port]
+#   modes: [sidecar]
 #   symptom: |
 #     "- - HTTP/1.1" 400 DPE http1.codec_error - "-" 0 11 0 - "-" "-" "-" "-" "-" - - 10.244.0.8:9092 10.244.0.7:41234 - -
 #     Error dispatching received data: http/1.1 protocol error: HPE_INVALID_METHOD

@@ -9,6 +9,7 @@ package sluice.mesh
 #   rule: mesh/services-disagree-on-protocol
 #   severity: warning
 #   subjects: [service-port]
+#   modes: [sidecar]
 #   symptom: |
 #     upstream connect error or disconnect/reset before headers. reset reason: protocol error
 #     Warning [IST0116] (Deployment pipelines/connect) This deployment connect is associated with multiple services using port 8083 but different protocols: [HTTP TCP]

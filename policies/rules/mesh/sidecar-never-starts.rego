@@ -9,6 +9,7 @@ package sluice.mesh
 #   rule: mesh/sidecar-never-starts
 #   severity: error
 #   subjects: [sidecar]
+#   modes: [sidecar]
 #   symptom: |
 #     Startup probe failed: Get "http://10.244.0.8:9082/livez": dial tcp 10.244.0.8:9082: connect: connection refused
 #   cause: |

@@ -10,6 +10,7 @@ package sluice.mesh
 #   rule: mesh/strimzi-objects-missing
 #   severity: info
 #   subjects: [strimzi-companion]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     istio_tcp_connections_opened_total{reporter="destination",source_principal="unknown",connection_security_policy="none"} 3
 #   cause: |

@@ -3,12 +3,13 @@ package sluice.mesh
 # METADATA
 # title: Traffic is encrypted twice
 # description: |
-#   Kafka or ZooKeeper uses its own TLS on a port, and the sidecars wrap it in mTLS. Both the
-#   server and its sidecar spend CPU on encryption.
+#   Kafka or ZooKeeper uses its own TLS on a port, and the mesh wraps it in mTLS. Both the
+#   server and its sidecar or ztunnel spend CPU on encryption.
 # custom:
 #   rule: mesh/tls-inside-tls
 #   severity: info
 #   subjects: [broker, controller, zookeeper]
+#   modes: [sidecar, ambient]
 #   symptom: |
 #     org.apache.kafka.common.errors.SslAuthenticationException: SSL handshake failed
 #   cause: |
@@ -34,4 +35,14 @@ findings contains {
 	input.in_mesh == "yes"
 	input.tls_inside != 0
 	input.quorum_checks_names != "yes"
+}
+
+findings contains {
+	"rule": "mesh/tls-inside-tls",
+	"fact": "tls_inside",
+	"message": sprintf("port %d of %s is encrypted twice: by its own TLS and by the mesh", [input.tls_inside, input.container]),
+	"advice": "Use a plaintext listener for clients in the mesh. Ambient mode cannot exclude a single port.",
+} if {
+	input.mesh_mode == "ambient"
+	input.tls_inside != 0
 }

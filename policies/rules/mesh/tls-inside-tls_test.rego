@@ -21,3 +21,7 @@ test_tls_inside_tls_ignores_pod_outside_mesh if {
 }
 
 test_tls_inside_tls_defers_to_hostname_check if count(tls_inside_tls_findings({"tls_inside": 2888, "quorum_checks_names": "yes"})) == 0
+
+test_tls_inside_tls_reports_ambient_pod if {
+	count(tls_inside_tls_findings(object.union(clean.ambient, {"tls_inside": 2888, "quorum_checks_names": "yes"}))) == 1
+}

@@ -9,6 +9,7 @@ package sluice.quorum
 #   rule: quorum/cold-start-in-order
 #   severity: error
 #   subjects: [broker, controller, zookeeper]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Unable to register the broker because the RPC got timed out before it could be sent.
 #     Error contacting service. It is probably not running.

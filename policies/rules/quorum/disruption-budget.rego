@@ -11,6 +11,7 @@ package sluice.quorum
 #   rule: quorum/disruption-budget
 #   severity: warning
 #   subjects: [broker, controller, zookeeper]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Cannot evict pod as it would violate the pod's disruption budget.
 #     This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.

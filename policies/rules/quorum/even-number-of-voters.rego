@@ -10,6 +10,7 @@ package sluice.quorum
 #   rule: quorum/even-number-of-voters
 #   severity: warning
 #   subjects: [broker, controller, zookeeper]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [1, 2] ]
 #   cause: |

@@ -9,6 +9,7 @@ package sluice.quorum
 #   rule: quorum/gives-up-before-proxies
 #   severity: warning
 #   subjects: [broker, zookeeper]
+#   modes: [sidecar]
 #   symptom: |
 #     kafka.zookeeper.ZooKeeperClientTimeoutException: Timed out waiting for connection while in state: CONNECTING  (Kafka before 4.0)
 #     Shutting down because we were unable to register with the controller quorum.

@@ -10,6 +10,7 @@ package sluice.quorum
 #   rule: quorum/headless-service-missing
 #   severity: error
 #   subjects: [broker, controller, zookeeper]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     java.net.UnknownHostException: zookeeper-1.zookeeper-headless: Name or service not known
 #     Couldn't resolve server kafka-0.kafka-headless:9092 from bootstrap.servers as DNS resolution failed for kafka-0.kafka-headless

@@ -9,6 +9,7 @@ package sluice.quorum
 #   rule: quorum/localhost-advertised
 #   severity: error
 #   subjects: [broker]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Connection to node 1 (localhost/127.0.0.1:9092) could not be established. Node may not be available.
 #   signs:

@@ -10,6 +10,7 @@ package sluice.quorum
 #   rule: quorum/not-listening-where-proxy-delivers
 #   severity: error
 #   subjects: [broker, controller, zookeeper]
+#   modes: [sidecar]
 #   symptom: |
 #     Connection broken for id 1, my id = 2
 #     java.io.EOFException

@@ -9,6 +9,7 @@ package sluice.quorum
 #   rule: quorum/not-spread
 #   severity: info
 #   subjects: [broker, controller, zookeeper]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [1] ]
 #   cause: |

@@ -11,6 +11,7 @@ package sluice.quorum
 #   rule: quorum/one-name-for-all
 #   severity: warning
 #   subjects: [broker, connect, schema-registry]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     ERROR Request 'POST /connectors' failed because it couldn't find the target Connect worker within two hops (between workers). (org.apache.kafka.connect.runtime.rest.HerderRequestHandler:101)
 #   signs:

@@ -11,6 +11,7 @@ package sluice.quorum
 #   rule: quorum/single-copy
 #   severity: warning
 #   subjects: [broker]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     org.apache.kafka.common.errors.InvalidReplicationFactorException: Unable to replicate the partition 3 time(s): The target replication factor of 3 cannot be reached because only 1 broker(s) are registered.
 #   signs:

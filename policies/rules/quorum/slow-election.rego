@@ -10,6 +10,7 @@ package sluice.quorum
 #   rule: quorum/slow-election
 #   severity: warning
 #   subjects: [zookeeper]
+#   modes: [sidecar]
 #   symptom: |
 #     Exception when following the leader
 #     java.io.EOFException
@@ -29,4 +30,5 @@ findings contains {
 	"fix": {"set": false},
 } if {
 	input.lacks_election_retry == true
+	input.in_mesh != "no"
 }

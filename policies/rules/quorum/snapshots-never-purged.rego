@@ -7,6 +7,7 @@ package sluice.quorum
 #   rule: quorum/snapshots-never-purged
 #   severity: warning
 #   subjects: [zookeeper]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Severe unrecoverable error, from thread : SyncThread:1
 #     java.io.IOException: No space left on device

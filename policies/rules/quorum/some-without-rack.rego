@@ -9,6 +9,7 @@ package sluice.quorum
 #   rule: quorum/some-without-rack
 #   severity: warning
 #   subjects: [broker]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Not all brokers have rack information. Add --disable-rack-aware in command line to make replica assignment without rack information.
 #   signs:

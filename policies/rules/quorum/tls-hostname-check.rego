@@ -9,6 +9,7 @@ package sluice.quorum
 #   rule: quorum/tls-hostname-check
 #   severity: error
 #   subjects: [zookeeper]
+#   modes: [sidecar]
 #   symptom: |
 #     Failed to verify host address: 127.0.0.6
 #     Failed to verify hostname: 127.0.0.6

@@ -10,6 +10,7 @@ package sluice.quorum
 #   rule: quorum/unreachable-member
 #   severity: error
 #   subjects: [broker, controller, zookeeper]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Cannot open channel to 2 at election address zookeeper-1.zookeeper/<unresolved>:3888
 #     java.net.UnknownHostException: zookeeper-1.zookeeper

@@ -10,6 +10,7 @@ package sluice.quorum
 #   rule: quorum/wildcard-server-address
 #   severity: error
 #   subjects: [zookeeper]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Have smaller server identifier, so dropping the connection: (myId:1 --> sid:3)
 #   cause: |

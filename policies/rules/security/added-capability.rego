@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/added-capability
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     violates PodSecurity "baseline:latest": non-default capabilities (container "kafka" must not include "SYS_ADMIN" in securityContext.capabilities.add)
 #   signs:

@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/broken-cipher
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     javax.net.ssl.SSLHandshakeException: no cipher suites in common
 #   signs:

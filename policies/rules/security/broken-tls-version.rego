@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/broken-tls-version
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     javax.net.ssl.SSLHandshakeException: The server selected protocol version TLS10 is not accepted by client preferences
 #   signs:

@@ -10,6 +10,7 @@ package sluice.security
 #   rule: security/certificate-expires-unrenewed
 #   severity: warning
 #   subjects: [certificate]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     javax.net.ssl.SSLHandshakeException: PKIX path validation failed: java.security.cert.CertPathValidatorException: validity check failed
 #   signs:

@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/certificate-for-servers-alone
 #   severity: error
 #   subjects: [certificate]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     sun.security.validator.ValidatorException: Extended key usage does not permit use for TLS client authentication
 #   signs:

@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/certificate-lacks-name
 #   severity: error
 #   subjects: [certificate]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     java.security.cert.CertificateException: No subject alternative DNS name matching kafka-0.kafka-headless.events.svc.cluster.local found.
 #   signs:

@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/heap-exceeds-memory-limit
 #   severity: error
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Last State: Terminated, Reason: OOMKilled, Exit Code: 137
 #   signs:

@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/heap-without-memory-limit
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     The node was low on resource: memory. Container kafka was using ..., request is 0
 #     Out of memory: Killed process (java)

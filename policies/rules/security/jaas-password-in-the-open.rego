@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/jaas-password-in-the-open
 #   severity: warning
 #   subjects: [credential]
+#   modes: [sidecar, ambient, none]
 #   secret: true
 #   symptom: |
 #     KAFKA_SASL_JAAS_CONFIG:  org.apache.kafka.common.security.plain.PlainLoginModule required username="kafka" password="..."

@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/moving-image
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Pulling image "apache/kafka:latest"
 #     org.apache.kafka.common.errors.UnsupportedVersionException: Unable to register because the broker does not support finalized version 27 of metadata.version.

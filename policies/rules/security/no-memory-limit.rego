@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/no-memory-limit
 #   severity: info
 #   subjects: [broker, controller, zookeeper]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     The node was low on resource: memory. Threshold quantity: 100Mi, available: 88Mi.
 #     Out of memory: Killed process (java)

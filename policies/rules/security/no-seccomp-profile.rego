@@ -7,6 +7,7 @@ package sluice.security
 #   rule: security/no-seccomp-profile
 #   severity: info
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Warning: would violate PodSecurity "restricted:latest": seccompProfile (pod or container "kafka" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")
 #   signs:

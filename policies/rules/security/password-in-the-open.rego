@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/password-in-the-open
 #   severity: warning
 #   subjects: [credential]
+#   modes: [sidecar, ambient, none]
 #   secret: true
 #   symptom: |
 #     jvm.args = -Xms256M, -Xmx2G, -Djavax.net.ssl.keyStorePassword=...

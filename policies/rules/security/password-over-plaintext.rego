@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/password-over-plaintext
 #   severity: error
 #   subjects: [broker, controller]
+#   modes: [none]
 #   symptom: |
 #     Using SASL mechanism 'PLAIN' provided by client
 #   signs:
@@ -27,4 +28,5 @@ findings contains {
 } if {
 	input.in_mesh == "no"
 	input.password_listener_in_clear != ""
+	input.mesh_mode != "ambient"
 }

@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/privileged-container
 #   severity: error
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     violates PodSecurity "baseline:latest": privileged (container "kafka" must not set securityContext.privileged=true)
 #   signs:

@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/quorum-open-to-mesh
 #   severity: info
 #   subjects: [zookeeper]
+#   modes: [sidecar, ambient]
 #   symptom: |
 #     org.apache.zookeeper.server.quorum.QuorumCnxManager$InitialMessage$InitialMessageException: Got unrecognized protocol version 5135603447292250196
 #   signs:
@@ -29,4 +30,5 @@ findings contains {
 	"fix": {"set": false},
 } if {
 	input.lacks_quorum_policy == true
+	input.mesh_mode != "none"
 }

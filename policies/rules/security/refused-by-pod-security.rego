@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/refused-by-pod-security
 #   severity: error
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Error creating: pods "kafka-0" is forbidden: violates PodSecurity "restricted:latest"
 #   signs:

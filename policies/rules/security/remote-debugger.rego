@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/remote-debugger
 #   severity: error
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     Listening for transport dt_socket at address: 5005
 #   signs:

@@ -8,6 +8,7 @@ package sluice.security
 #   rule: security/remote-jmx
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     ZooKeeper remote JMX authenticate set to false
 #     java.rmi.server.ExportException: Port already in use: 9999; nested exception is:

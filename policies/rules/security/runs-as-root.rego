@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/runs-as-root
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     violates PodSecurity "restricted:latest": runAsUser=0 (container "kafka" must not set runAsUser=0)
 #   signs:

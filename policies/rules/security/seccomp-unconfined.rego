@@ -7,6 +7,7 @@ package sluice.security
 #   rule: security/seccomp-unconfined
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     violates PodSecurity "baseline:latest": seccompProfile (container "kafka" must not set securityContext.seccompProfile.type to "Unconfined")
 #   signs:

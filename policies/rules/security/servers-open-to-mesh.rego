@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/servers-open-to-mesh
 #   severity: info
 #   subjects: [broker, controller, zookeeper]
+#   modes: [sidecar, ambient]
 #   symptom: |
 #     org.apache.kafka.common.network.InvalidReceiveException: Invalid receive (size = 1195725856 larger than 104857600)
 #   signs:
@@ -32,4 +33,5 @@ findings contains {
 	"fix": {"set": false},
 } if {
 	input.lacks_client_policy == true
+	input.mesh_mode != "none"
 }

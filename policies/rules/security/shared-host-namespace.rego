@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/shared-host-namespace
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     violates PodSecurity "baseline:latest": host namespaces (hostPID=true)
 #   signs:

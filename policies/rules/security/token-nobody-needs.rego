@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/token-nobody-needs
 #   severity: info
 #   subjects: [broker, controller, zookeeper]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     validation error: Auto-mounting of Service Account tokens is not allowed.
 #   signs:

@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/zookeeper-admin-server-outside
 #   severity: warning
 #   subjects: [zookeeper]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     "command" : "configuration",
 #   signs:

@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/zookeeper-four-letter-words
 #   severity: warning
 #   subjects: [zookeeper]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     The list of enabled four letter word commands is : [[ruok, wchp, dump, cons, stat, srvr, crst, mntr, conf]]
 #   signs:

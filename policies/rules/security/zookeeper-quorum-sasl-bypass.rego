@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/zookeeper-quorum-sasl-bypass
 #   severity: error
 #   subjects: [zookeeper]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     CVE-2023-44981
 #   signs:

@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/zookeeper-skips-acls
 #   severity: error
 #   subjects: [zookeeper]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     zookeeper.skipACL=="yes", ACL checks will be skipped
 #   signs:

@@ -9,6 +9,7 @@ package sluice.security
 #   rule: security/zookeeper-super-digest
 #   severity: warning
 #   subjects: [zookeeper]
+#   modes: [sidecar, ambient, none]
 #   secret: true
 #   symptom: |
 #     java -Dzookeeper.DigestAuthenticationProvider.superDigest=... org.apache.zookeeper.server.quorum.QuorumPeerMain

@@ -9,6 +9,7 @@ package sluice.versions
 #   rule: versions/old-broker-protocol
 #   severity: info
 #   subjects: [broker]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     java.lang.IllegalArgumentException: requirement failed: Cannot enable ZooKeeper migration without setting 'inter.broker.protocol.version' to 3.4 or higher
 #   signs:

@@ -10,6 +10,7 @@ package sluice.versions
 #   rule: versions/old-protocol
 #   severity: warning
 #   subjects: [client-setting]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     org.apache.kafka.common.errors.UnsupportedVersionException: Received request for api with key 11 (JoinGroup) and unsupported version 1
 #     Local: Required feature not supported by broker

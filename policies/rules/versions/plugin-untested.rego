@@ -9,6 +9,7 @@ package sluice.versions
 #   rule: versions/plugin-untested
 #   severity: warning
 #   subjects: [broker, controller]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     WARN Clients are not counted: this plugin was not tested with Kafka 5.0.0. Kafka's own classes still apply
 #   signs:

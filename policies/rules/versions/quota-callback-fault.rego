@@ -10,6 +10,7 @@ package sluice.versions
 #   rule: versions/quota-callback-fault
 #   severity: warning
 #   subjects: [broker, controller]
+#   modes: [sidecar, ambient, none]
 #   symptom: |
 #     ERROR Encountered metadata publishing fault: Uncaught exception while publishing dynamic topic or cluster changes from MetadataDelta up to 412
 #   signs:
