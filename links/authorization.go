@@ -25,7 +25,7 @@ type Decision struct {
 
 // caller holds the client attributes that policies match on.
 type caller struct {
-	// authenticated is true if the client uses Istio mTLS. Otherwise it has no identity.
+	// authenticated is true if the client uses Istio mTLS or HBONE. Otherwise it has no identity.
 	authenticated bool
 	// namespace is empty if the client's identity is unknown.
 	namespace, account string
@@ -36,10 +36,13 @@ type caller struct {
 	port    int
 	// http is true if the proxy handles the connection as HTTP.
 	http bool
+	// ztunnel is true if ztunnel enforces the policies, instead of a sidecar.
+	ztunnel bool
 }
 
-func (t *Tracer) callerOf(ctx context.Context, wire Wire, from *End, port int) *caller {
-	client := &caller{authenticated: wire == Mutual, account: from.account(), domains: domainsOf(t.state.Mesh(ctx)), port: port}
+func (t *Tracer) callerOf(ctx context.Context, wire Wire, from, pod *End, port int) *caller {
+	client := &caller{account: from.account(), domains: domainsOf(t.state.Mesh(ctx)), port: port, ztunnel: pod.Proxy.Mode() == mesh.AmbientMode}
+	client.authenticated = wire == HBONE || wire == Mutual && !client.ztunnel
 	if from.Pod != nil {
 		client.namespace = from.Object.Namespace
 	}
@@ -50,7 +53,7 @@ func (t *Tracer) callerOf(ctx context.Context, wire Wire, from *End, port int) *
 // Admits evaluates a pod's AuthorizationPolicies for a TCP client that connects to port over wire.
 func Admits(ctx context.Context, state surroundings.Surroundings, wire Wire, from, pod *End, port int) Decision {
 	t := NewTracer(state, Topology{})
-	return t.authorizerOf(ctx, pod).decide(t.callerOf(ctx, wire, from, port), from)
+	return t.authorizerOf(ctx, pod).decide(t.callerOf(ctx, wire, from, pod, port), from)
 }
 
 // authorizer holds the AuthorizationPolicies that apply to a pod, by action.
@@ -110,7 +113,7 @@ func (a *authorizer) decide(client *caller, from *End) Decision {
 		return allowed
 	case allowed.Answer == mesh.No:
 		return Decision{mesh.Unknown, "", allowed.Because + "; another policy that is not visible may allow it", allowed.In, allowed.Node}
-	case custom != mesh.No:
+	case custom != mesh.No && !client.ztunnel: // ztunnel ignores CUSTOM
 		return delegating.undecided("delegates to an external authorizer; use --probe")
 	case denied == mesh.Unknown:
 		return by.undecided("may deny the client, depending on " + by.dependency(client))
@@ -219,7 +222,11 @@ func (s *ruleSet) match(client *caller, denies bool) (answer mesh.Answer, by *ru
 	}
 	answer = mesh.No
 	for _, r := range candidates {
-		switch r.matches(client, denies) {
+		matches := r.matches
+		if client.ztunnel {
+			matches = r.matchesInZtunnel
+		}
+		switch matches(client, denies) {
 		case mesh.Yes:
 			return mesh.Yes, r
 		case mesh.Unknown:

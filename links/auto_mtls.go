@@ -81,7 +81,9 @@ func sharedMode(pods []*End) OutboundDecision {
 	}
 	if without, node := of(mesh.No); without != nil {
 		because := without.displayName() + " has no sidecar"
-		if without.Proxy.Answer == mesh.Yes {
+		if without.Proxy.Mode() == mesh.AmbientMode {
+			because = without.displayName() + " is in ambient mode"
+		} else if without.Proxy.Answer == mesh.Yes {
 			because = fmt.Sprintf("%s has the label %s: %s", without.displayName(), tlsLabel, node.Text())
 		}
 		if len(pods) > 1 {
@@ -90,7 +92,7 @@ func sharedMode(pods []*End) OutboundDecision {
 		return OutboundDecision{Wire: Plain, Because: because, In: without.In, Node: node}
 	}
 	if unknown, node := of(mesh.Unknown); unknown != nil {
-		return OutboundDecision{Because: unknown.unknownSidecarReason(), In: unknown.In, Node: node}
+		return OutboundDecision{Because: unknown.unknownModeReason(), In: unknown.In, Node: node}
 	}
 	if len(pods) == 0 {
 		return OutboundDecision{Wire: Plain, Because: "the Service has no pods yet, so clients send plaintext"}

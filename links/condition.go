@@ -31,6 +31,8 @@ type condition struct {
 	forHTTP bool
 }
 
+func (c *condition) isSet() bool { return !c.values.isEmpty() || !c.without.isEmpty() }
+
 // valueSet holds the values of a condition. exact has those that can only match one namespace or
 // service account, by that namespace or by caller.path.
 type valueSet struct {
@@ -39,6 +41,16 @@ type valueSet struct {
 }
 
 func (v *valueSet) isEmpty() bool { return len(v.exact)+len(v.patterns) == 0 }
+
+// all returns the values, sorted.
+func (v *valueSet) all() []string {
+	values := slices.Clone(v.patterns)
+	for _, exact := range v.exact {
+		values = append(values, exact...)
+	}
+	slices.Sort(values)
+	return values
+}
 
 // sources and operations map the fields of a rule's from and to sections to attribute keys
 // (pilot/pkg/security/authz/model).
@@ -84,7 +96,7 @@ func (r *rule) addFields(node *document.Node, fields map[string]string) (all []*
 func (r *rule) add(key string, values, without *document.Node) *condition {
 	one := &condition{key: key, values: r.newValueSet(key, values), without: r.newValueSet(key, without)}
 	one.forHTTP = strings.HasPrefix(key, "request.")
-	r.conditions, r.hasHTTP = append(r.conditions, one), r.hasHTTP || one.forHTTP && (!one.values.isEmpty() || !one.without.isEmpty())
+	r.conditions, r.hasHTTP = append(r.conditions, one), r.hasHTTP || one.forHTTP && one.isSet()
 	return one
 }
 
@@ -144,20 +156,22 @@ func (r *rule) matches(client *caller, denies bool) mesh.Answer {
 		for _, one := range conditions {
 			if !one.forHTTP {
 				answer = mesh.All(answer, one.matches(client, r.policy.namespace))
-			} else if denies && client.http && (!one.values.isEmpty() || !one.without.isEmpty()) {
+			} else if denies && client.http && one.isSet() {
 				return mesh.No
 			}
 		}
 		return answer
 	}
-	anyOf := func(alternatives [][]*condition) mesh.Answer {
-		none := mesh.AnswerOf(len(alternatives) > 0)
-		for i := 0; i < len(alternatives) && none != mesh.No; i++ {
-			none = mesh.All(none, mesh.Not(all(alternatives[i])))
-		}
-		return mesh.Not(none)
+	return mesh.All(anyOf(r.from, all), anyOf(r.to, all), all(r.when))
+}
+
+// anyOf reports whether any source or operation matches, or there is none.
+func anyOf(alternatives [][]*condition, matches func([]*condition) mesh.Answer) mesh.Answer {
+	none := mesh.AnswerOf(len(alternatives) > 0)
+	for i := 0; i < len(alternatives) && none != mesh.No; i++ {
+		none = mesh.All(none, mesh.Not(matches(alternatives[i])))
 	}
-	return mesh.All(anyOf(r.from), anyOf(r.to), all(r.when))
+	return mesh.Not(none)
 }
 
 func (c *condition) matches(client *caller, policyNamespace string) mesh.Answer {
@@ -192,12 +206,18 @@ func (c *caller) has(key string, set *valueSet, policyNamespace string) mesh.Ans
 	values := slices.Concat(set.exact[c.path()], set.exact[c.namespace], set.patterns)
 	switch key {
 	case "source.namespace":
+		if c.ztunnel {
+			return mesh.AnswerOf(slices.ContainsFunc(values, func(value string) bool { return wildcard(value, c.namespace) }))
+		}
 		return mesh.AnswerOf(slices.ContainsFunc(values, c.inNamespace))
 	case "source.serviceAccount":
 		return mesh.AnswerOf(slices.Contains(values, c.namespace+"/"+c.account) || c.namespace == policyNamespace && slices.Contains(values, c.account))
 	case "source.trustDomain":
 		return c.inEachDomain(values, inTrustDomain)
 	case "source.principal":
+		if c.ztunnel {
+			return c.inEachDomain(values, c.isLiteralPrincipal)
+		}
 		return c.inEachDomain(values, c.isPrincipal)
 	default:
 		return mesh.Unknown

@@ -66,6 +66,8 @@ type Connection struct {
 	External bool
 	// Wire is the transport to the first of the server's pods.
 	Wire Wire
+	// Waypoint is the NAMESPACE/NAME of a waypoint that the connection may pass through, or empty.
+	Waypoint string
 
 	world *world
 	// path is the ingress path of an external client, or nil for a client in the cluster.
@@ -76,6 +78,8 @@ type Connection struct {
 	bootstrap *Connection
 	// reached holds the pods that the connection can arrive at.
 	reached []*backend
+	// innermost is Wire as the application sees it.
+	innermost Wire
 	// domain is the cluster domain in the address, if it has one.
 	domain string
 }
@@ -93,7 +97,11 @@ func (c *Connection) steps() []string {
 // follow adds the hops from name resolution on, until one fails or leaves the rest open.
 func (c *Connection) follow(ctx context.Context, host string, port int) {
 	to := c.resolve(ctx, host, port)
-	if to == nil || !c.port(ctx, to) || !c.network(ctx, to) || !c.transport(ctx, to) || !c.policy(ctx, to) {
+	if to == nil || !c.port(ctx, to) {
+		return
+	}
+	c.decideTransport(ctx, to)
+	if !c.network(ctx, to) || !c.transport(ctx, to) || !c.policy(ctx, to) {
 		return
 	}
 	listening, ok := c.listener(ctx, to)
@@ -103,7 +111,7 @@ func (c *Connection) follow(ctx context.Context, host string, port int) {
 		c.checkSameBroker(to)
 	case c.path == nil || listening == nil:
 		c.address(ctx, listening)
-	case c.checkGatewayTLS(c.Wire, listening) && c.checkSingleRoute(ctx, c.world.state):
+	case c.checkGatewayTLS(c.innermost, listening) && c.checkSingleRoute(ctx, c.world.state):
 		c.externalAddress(ctx, c.world.state, listening)
 	}
 }

@@ -36,8 +36,8 @@ func (c *Connection) checkResolver(ctx context.Context, host string) outcome {
 	switch mode := policy.Text(); {
 	case mode == "None":
 		return notModeled(name+" has dnsPolicy None and its own name servers", c.From.In, policy)
-	case mode == "Default" && c.From.hasProxy() && c.world.capturesDNS(ctx, c.From):
-		return notModeled(name+" has dnsPolicy Default and depends on the DNS proxy of its sidecar", c.From.In, policy)
+	case mode == "Default" && c.world.capturesDNS(ctx, c.From):
+		return notModeled(name+" has dnsPolicy Default and depends on the DNS proxy of "+c.From.proxyName(), c.From.In, policy)
 	case mode == "Default":
 		failure.because, failure.fix = name+" has dnsPolicy Default, so it asks its node's resolver, which knows no Services", "set dnsPolicy: ClusterFirst"
 	case spec.Get("hostNetwork").IsTrue() && mode != "ClusterFirstWithHostNet":
@@ -114,8 +114,15 @@ func (e *End) clusterDomain() string {
 
 const dnsCaptureVariable = "ISTIO_META_DNS_CAPTURE"
 
-// capturesDNS reports whether a pod's sidecar answers its DNS queries.
+// capturesDNS reports whether a pod's sidecar or ztunnel may answer its DNS queries. ztunnel does so by
+// default since Istio 1.25.
 func (t *Tracer) capturesDNS(ctx context.Context, e *End) bool {
+	if e.Proxy.In(mesh.AmbientMode) != mesh.No && e.Pod.At("metadata", "annotations", "ambient.istio.io/dns-capture").Text() != "false" {
+		return true
+	}
+	if !e.hasProxy() {
+		return false
+	}
 	own, _ := mesh.ReadProxyConfig(e.Pod)
 	defaults := mesh.ProxyDefaults(t.state.Mesh(ctx))
 	value := cmp.Or(document.EnvEntry(mesh.FindSidecar(e.Pod).Container, dnsCaptureVariable).Get("value"), own.Field(mesh.MetadataField).Get(dnsCaptureVariable))

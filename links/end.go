@@ -24,7 +24,7 @@ type End struct {
 	In     surroundings.Object
 	// Pod holds the pod's metadata and spec.
 	Pod *document.Node
-	// Proxy is whether the pod has an Istio sidecar, and why.
+	// Proxy is whether the pod has an Istio sidecar or is in ambient mode, and why.
 	Proxy mesh.Membership
 	// Called replaces the name of Object in messages: the node pool of a Kafka resource, for example.
 	Called string
@@ -32,9 +32,10 @@ type End struct {
 	IP netip.Addr
 	// Doubt explains why the pod may differ from its manifest, and what would settle it; empty if it does not.
 	Doubt string
-	// ambient is true if the pod uses ambient mode. That is not modeled, so its connections are
-	// unknown.
-	ambient bool
+	// hbone is set if a world has decided whether the pod's sidecar accepts HBONE.
+	hbone *mesh.HBONE
+	// conflicting is true if only some definitions of its namespace put the pod in ambient mode.
+	conflicting bool
 	// gateway is true for a gateway pod. It sees all Services regardless of Sidecar resources, and
 	// reaches a headless Service through its endpoints.
 	gateway bool
@@ -47,16 +48,17 @@ func NewEnd(ctx context.Context, in surroundings.Object, namespace string, state
 		return nil
 	}
 	end := &End{Object: w.Object, In: in, Pod: w.Pod, Proxy: w.InMesh(ctx, state)}
-	labels, _ := state.Namespace(ctx, w.Object.Namespace)
-	if end.ambient = end.Proxy.Answer != mesh.Yes && mesh.InAmbient(w.Pod, labels.Labels); end.ambient {
-		end.Proxy.Answer = mesh.Unknown
-	}
-	if w.Sidecar.Container != nil || end.Proxy.OptedOut || w.Pod.At("spec", "hostNetwork").IsTrue() {
+	if w.Sidecar.Container != nil || w.Pod.At("spec", "hostNetwork").IsTrue() {
 		return end
 	}
 	for _, gap := range surroundings.Gaps(ctx, state, surroundings.NamespaceKind, w.Object.Namespace) {
-		if len(gap.Versions) > 0 {
-			end.Proxy.Answer, end.Proxy.Reason = mesh.Unknown, gap.Message
+		for _, version := range gap.Versions {
+			if mesh.AnswerOf(mesh.InAmbient(w.Pod, surroundings.Labels(version.Root.At("metadata", "labels")))) != end.Proxy.Ambient {
+				end.Proxy.Ambient, end.Proxy.Reason, end.conflicting = mesh.Unknown, gap.Message, true
+			}
+			if !end.Proxy.OptedOut {
+				end.Proxy.Answer, end.Proxy.Reason = mesh.Unknown, gap.Message
+			}
 		}
 	}
 	return end
@@ -82,28 +84,29 @@ func (e *End) Account() string { return "ns/" + e.Object.Namespace + "/sa/" + e.
 func (e *End) SharesAccount() bool { return e.account() == "default" }
 
 // Sidecar reports whether the pods have a sidecar. In ambient mode they do not.
-func (e *End) Sidecar() mesh.Answer {
-	if e.ambient {
-		return mesh.No
-	}
-	return e.Proxy.Answer
-}
+func (e *End) Sidecar() mesh.Answer { return e.Proxy.Answer }
 
 // AsItRuns treats the end as a live pod: it takes its owner's name, and only has a sidecar if the
 // container exists.
 func (e *End) AsItRuns() {
 	e.Object, e.IP = workload.OwnerOf(e.In.Root), workload.ReplicaOf(e.Pod).IP
 	if e.Sidecar() != mesh.No && e.In.Root.Get("kind").Text() == "Pod" && mesh.FindSidecar(e.Pod).Container == nil {
-		e.Proxy = mesh.Membership{Answer: mesh.No, Reason: "it runs without istio-proxy", Node: e.Pod}
+		e.Proxy = mesh.Membership{Answer: mesh.No, Reason: "it runs without istio-proxy", Node: e.Pod, Ambient: e.Proxy.Ambient}
 	}
 }
 
-// unknownSidecarReason explains why the end's proxy is unknown.
-func (e *End) unknownSidecarReason() string {
-	if e.ambient {
-		return e.displayName() + " uses ambient mode, which is not evaluated"
-	}
+// unknownModeReason explains why the end's mode is unknown.
+func (e *End) unknownModeReason() string {
 	reason := fmt.Sprintf("cannot determine whether %s has a sidecar: %s", e.displayName(), e.Proxy.Reason)
+	switch {
+	case e.Proxy.Answer != mesh.No:
+	case e.IP.IsValid():
+		return fmt.Sprintf("istio-cni has not finished enrolling %s in ambient mode; check the ztunnel on its node", e.displayName())
+	case e.conflicting:
+		return fmt.Sprintf("cannot determine whether %s is in ambient mode: %s", e.displayName(), e.Proxy.Reason)
+	default:
+		reason = fmt.Sprintf("cannot determine whether %s is in ambient mode: the labels of its namespace are unknown", e.displayName())
+	}
 	switch {
 	case e.Pod == nil || strings.Contains(e.Proxy.Reason, ";"):
 		return reason
@@ -112,6 +115,14 @@ func (e *End) unknownSidecarReason() string {
 	default:
 		return reason + "; add that Namespace with --context-file"
 	}
+}
+
+// proxyName names the proxy of a pod in the mesh, for messages.
+func (e *End) proxyName() string {
+	if e.hasProxy() {
+		return "its sidecar"
+	}
+	return "ztunnel"
 }
 
 // dialsPods reports whether the end connects directly to the pods of a Service.

@@ -168,6 +168,12 @@ func (c *Connection) checkNetworks(ctx context.Context, server *End) outcome {
 // hasProxy reports whether an end may have a sidecar, so that Istio's objects matter to it.
 func (e *End) hasProxy() bool { return e.Proxy.Answer != mesh.No }
 
+// intercepts reports whether a sidecar or ztunnel may handle a connection to a port of the pod. HBONE
+// reaches the sidecar even if the port is excluded from it.
+func (e *End) intercepts(port int, wire Wire) bool {
+	return e.Proxy.In(mesh.AmbientMode) != mesh.No || e.hasProxy() && (wire == HBONE || mesh.InboundBypass(e.Pod, port) == nil)
+}
+
 func qualified(namespace, name string) string {
 	if namespace == "" {
 		return name

@@ -8,6 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -45,6 +46,35 @@ func (c *Connection) checkExtensions(ctx context.Context, e *End, side proxySide
 	return found
 }
 
+// checkTunnelPatches returns unknown if an EnvoyFilter may change how a sidecar terminates HBONE. That
+// is an HTTP listener on its own port, so patches for HTTP apply to Kafka's connections too.
+func (c *Connection) checkTunnelPatches(ctx context.Context, pod *End) outcome {
+	for _, namespace := range c.world.scopesOf(ctx, pod) {
+		for _, filter := range c.world.selecting(ctx, surroundings.EnvoyFilter, namespace, pod.labels()) {
+			if patch := cmp.Or(tcpPatch(filter, inbound, mesh.HBONEPort), tunnelPatch(filter)); patch != nil {
+				return notModeled("EnvoyFilter "+nameOf(filter)+" may patch the HBONE listener of "+pod.displayName(), filter, patch)
+			}
+		}
+	}
+	return outcome{}
+}
+
+// tunnelPatch returns the first patch of an HTTP filter that may apply to the HBONE listener, or nil.
+func tunnelPatch(filter surroundings.Object) *document.Node {
+	if targetsGateway(filter) || isHarmless(filter) {
+		return nil
+	}
+	for _, patch := range filter.Root.At("spec", "configPatches").Items() {
+		listener := patch.At("match", "listener")
+		port, hasPort := cmp.Or(listener.Get("portNumber"), listener.At("filterChain", "destinationPort")).Int()
+		if patch.Get("applyTo").Text() == "HTTP_FILTER" && (!hasPort || port == mesh.HBONEPort) &&
+			slices.Contains([]string{"", "ANY", string(inbound)}, patch.At("match", "context").Text()) && slices.Contains([]string{"", "connect_terminate"}, listener.Get("name").Text()) {
+			return patch
+		}
+	}
+	return nil
+}
+
 // networkType returns the field that makes a Wasm module a network filter of sidecars, or nil.
 func networkType(plugin surroundings.Object) *document.Node {
 	spec := plugin.Root.Get("spec")
@@ -69,9 +99,7 @@ var (
 
 // tcpPatch returns the first patch of an EnvoyFilter that may affect a TCP connection, or nil.
 func tcpPatch(filter surroundings.Object, side proxySide, port int) *document.Node {
-	name := filter.Root.At("metadata", "name").Text()
-	if targetsGateway(filter) && side != gateway || isIdentityFilter(name) ||
-		slices.ContainsFunc(telemetryFilters, func(prefix string) bool { return strings.HasPrefix(name, prefix) }) {
+	if targetsGateway(filter) && side != gateway || isHarmless(filter) {
 		return nil
 	}
 	for _, patch := range filter.Root.At("spec", "configPatches").Items() {
@@ -96,8 +124,11 @@ func tcpPatch(filter surroundings.Object, side proxySide, port int) *document.No
 // The ports of the listeners that receive all redirected traffic.
 const virtualOutboundPort, virtualInboundPort = 15001, 15006
 
-func isIdentityFilter(name string) bool {
-	return strings.HasPrefix(name, strings.TrimSuffix(identity.FilterName(0), "0"))
+// isHarmless reports whether an EnvoyFilter is one of Sluice's for mesh identity, or Istio's for telemetry.
+func isHarmless(filter surroundings.Object) bool {
+	name := filter.Root.At("metadata", "name").Text()
+	return strings.HasPrefix(name, strings.TrimSuffix(identity.FilterName(0), "0")) ||
+		slices.ContainsFunc(telemetryFilters, func(prefix string) bool { return strings.HasPrefix(name, prefix) })
 }
 
 func onlyTunes(value *document.Node) bool {

@@ -74,6 +74,9 @@ func (c *Connection) leaveCluster(ctx context.Context, host string, port int) {
 // meshEgress returns what the client's sidecar does with a connection to an external host.
 func (c *Connection) meshEgress(ctx context.Context, host string, port int, address netip.Addr) outcome {
 	capture := c.From.Captured(c.world.state.Mesh(ctx), c.Usage.Container, port, address, true)
+	if c.From.Proxy.Mode() == mesh.AmbientMode {
+		return outcome{Hop: Hop{Answer: mesh.Yes, Message: "ztunnel ignores outboundTrafficPolicy"}}
+	}
 	if c.From.Proxy.Answer == mesh.No || capture.Answer == mesh.No {
 		return outcome{Hop: Hop{Answer: mesh.Yes, Message: "the connection does not pass through a proxy"}}
 	}
@@ -81,7 +84,7 @@ func (c *Connection) meshEgress(ctx context.Context, host string, port int, addr
 	switch {
 	case result.Answer == mesh.Yes:
 	case c.From.Proxy.Answer == mesh.Unknown:
-		return unknown(c.From.unknownSidecarReason(), c.From.In, c.From.Proxy.Node)
+		return unknown(c.From.unknownModeReason(), c.From.In, c.From.Proxy.Node)
 	case capture.Answer == mesh.Unknown:
 		return unknown(capture.Because, c.From.In, capture.Node)
 	}

@@ -135,7 +135,7 @@ func (c *Connection) checkBrokerPath(ctx context.Context) {
 	}
 	last, listening := c.Hops[len(c.Hops)-1], c.Server.on(c.Port)
 	c.Hops = c.Hops[:len(c.Hops)-1]
-	if listening != nil && !c.checkGatewayTLS(c.Wire, listening) || !c.checkSingleRoute(ctx, c.world.state) {
+	if listening != nil && !c.checkGatewayTLS(c.innermost, listening) || !c.checkSingleRoute(ctx, c.world.state) {
 		return
 	}
 	switch expected := c.bootstrap.listenerName(); {

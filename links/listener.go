@@ -35,8 +35,8 @@ func (c *Connection) checkListener(ctx context.Context, to *destination, b *back
 	}
 	name := cmp.Or(listening.Name, strconv.Itoa(port))
 	failure := outcome{Hop: Hop{Answer: mesh.No, Code: verdict.LinkOutOfReach, Message: name, In: b.In, Node: b.Pod}, fix: "omit the host in listeners, as in CLIENTS://:9092"}
-	switch sidecar := c.withSidecar(b.pod).Proxy.Answer; {
-	case listening.Missed:
+	switch sidecar := c.withMode(ctx, b.pod).Proxy.Answer; {
+	case listening.Missed && sidecar != mesh.No:
 		failure.because = b.displayName() + " binds to an address that istio-proxy does not forward to"
 		return failure
 	case listening.Loopback && (sidecar == mesh.No || c.world.state.Mesh(ctx).Delivery != surroundings.DeliveryLocalhost):
@@ -56,7 +56,7 @@ func (c *Connection) checkListener(ctx context.Context, to *destination, b *back
 	case listening.protocol() != Kafka:
 		return outcome{Hop: Hop{Answer: mesh.Yes, Message: name}}
 	}
-	result := c.checkSecurity(b, listening, sent.Wire)
+	result := c.checkSecurity(b, listening, sent.innermost())
 	result.worsen(c.checkIdentity(ctx, b, listening, sent))
 	return result
 }
@@ -204,14 +204,20 @@ func (c *Connection) checkIdentity(ctx context.Context, b *backend, listening *L
 	}
 	failure := outcome{Hop: Hop{Answer: mesh.No, Code: verdict.LinkIdentityRejected, Message: "mesh identity rejects the client", In: b.config(), Node: b.config().Root}}
 	uses, name := "listener "+listening.Name+" uses mesh identity, but ", identity.FilterName(listening.Number)
+	if sent.Wire == HBONE {
+		name = identity.HBONEFilterName(listening.Number)
+	}
 	switch {
+	case c.withMode(ctx, b.pod).Proxy.Mode() == mesh.AmbientMode:
+		failure.because = uses + b.displayName() + " is in ambient mode, where no sidecar sends the identity header"
+		failure.fix = fmt.Sprintf("give %s a sidecar with the label %s: \"true\"", b.displayName(), mesh.InjectLabel)
 	case !listening.Labeled:
 		failure.because, failure.fix = uses+"the pod lacks the label "+identity.Label(listening.Number), "let Sluice configure the pod, or add that label"
 	case sent.Wire == Unseen:
 		return unknown("depends on the TLS mode", surroundings.Object{}, nil)
-	case c.From.Sidecar() == mesh.No:
+	case c.From.Proxy.Mode() == mesh.NoMesh:
 		failure.because, failure.fix = uses+"the client has no sidecar", "inject a sidecar into the client"
-	case sent.Wire != Mutual:
+	case !sent.Wire.Authenticates():
 		failure.because, failure.fix = uses+"the client does not use Istio mTLS: "+sent.Because, c.identityFix(sent)
 	case slices.ContainsFunc(c.world.scopesOf(ctx, b.pod), func(namespace string) bool {
 		_, known := c.world.state.Object(ctx, surroundings.EnvoyFilter, namespace, name)
@@ -220,6 +226,9 @@ func (c *Connection) checkIdentity(ctx context.Context, b *backend, listening *L
 		return outcome{}
 	case c.world.Live:
 		failure.because, failure.fix = uses+"EnvoyFilter "+name+" does not exist", fmt.Sprintf("add %d to identity.ports in Sluice's settings", listening.Number)
+		if sent.Wire == HBONE {
+			failure.fix = fmt.Sprintf("upgrade Sluice, with %d in identity.ports", listening.Number)
+		}
 		failure.doubt(c.gap(ctx, surroundings.EnvoyFilter, nil, c.world.scopesOf(ctx, b.pod)...))
 	default:
 		c.assume("Sluice's EnvoyFilter " + name + " is installed")

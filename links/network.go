@@ -93,6 +93,11 @@ func (t *Tracer) unreadForeignKinds(ctx context.Context, namespace string) []sur
 
 // network adds the hop for the NetworkPolicies on both ends.
 func (c *Connection) network(ctx context.Context, to *destination) bool {
+	if at := slices.IndexFunc(to.sent, func(sent OutboundDecision) bool { return sent.diverted }); at >= 0 {
+		c.Waypoint = to.sent[at].waypoint
+		c.record(unknown(to.sent[at].Because, to.sent[at].In, to.sent[at].Node))
+		return false
+	}
 	var out, in outcome
 	for i, b := range to.pods {
 		if b.In.Root == c.From.In.Root && b.Object == c.From.Object && len(b.Replicas) == 1 {
@@ -103,9 +108,9 @@ func (c *Connection) network(ctx context.Context, to *destination) bool {
 		}
 		server := c.world.firewallOf(ctx, b.pod)
 		peer, port := &server.peer, netpol.Port{Number: to.numbers[i], Protocol: "TCP", Pod: b.Pod}
-		out.worsen(c.allow(ctx, c.From, netpol.Egress, peer, port, b.displayName()))
-		one := c.allow(ctx, b.pod, netpol.Ingress, &c.world.firewallOf(ctx, c.From).peer, port, c.From.displayName())
-		one.worsen(c.checkControlPlane(ctx, c.withSidecar(b.pod)))
+		out.worsen(c.allowSent(ctx, c.From, netpol.Egress, peer, port, b.displayName(), &to.sent[i]))
+		one := c.allowSent(ctx, b.pod, netpol.Ingress, &c.world.firewallOf(ctx, c.From).peer, port, c.From.displayName(), &to.sent[i])
+		one.worsen(c.checkControlPlane(ctx, to.ends[i]))
 		one.doubt(c.firewallDoubt(ctx, b.pod))
 		in.worsen(one)
 	}
@@ -136,6 +141,22 @@ func (c *Connection) egress(ctx context.Context, result outcome, byName bool) ou
 
 const notIsolated = "no NetworkPolicy isolates either end"
 
+// allowSent is like allow, on the port that the transport uses.
+func (c *Connection) allowSent(ctx context.Context, e *End, direction netpol.Direction, peer *netpol.Peer, port netpol.Port, other string, sent *OutboundDecision) outcome {
+	if sent.Wire != HBONE && !sent.mayTunnel {
+		return c.allow(ctx, e, direction, peer, port, other)
+	}
+	tunneled := c.allow(ctx, e, direction, peer, netpol.Port{Number: mesh.HBONEPort, Protocol: port.Protocol, Pod: port.Pod}, other)
+	if sent.Wire == HBONE {
+		return tunneled
+	}
+	direct := c.allow(ctx, e, direction, peer, port, other)
+	if direct.Answer == tunneled.Answer {
+		return direct
+	}
+	return unknown(fmt.Sprintf("NetworkPolicy %s treats port %d and HBONE on port %d differently, and %s", nameOf(direct.In), port.Number, mesh.HBONEPort, sent.Because), direct.In, direct.Node)
+}
+
 // allow evaluates a pod's policies in one direction. other names the peer.
 func (c *Connection) allow(ctx context.Context, e *End, direction netpol.Direction, peer *netpol.Peer, port netpol.Port, other string) outcome {
 	rules, from := c.world.firewallOf(ctx, e).egress, "to"
@@ -164,12 +185,18 @@ func (c *Connection) allow(ctx context.Context, e *End, direction netpol.Directi
 			result.because = fmt.Sprintf("%s does not allow %s between the pods of %s on port %d", label, direction.Rules, other, port.Number)
 		}
 		result.fix = describeGrant(e, direction, peer, port, decided.Policy)
+		if port.Number == mesh.HBONEPort {
+			result.because, result.fix = result.because+", which HBONE uses", result.fix+opensAllPorts
+		}
 		if !c.world.state.isComplete(ctx, surroundings.NetworkPolicy, e.Object.Namespace) {
 			result.Answer, result.Code, result.Message = mesh.Unknown, "", result.because+"; another policy that is not visible may allow it"
 		}
 	}
 	return result
 }
+
+// opensAllPorts follows the advice to allow HBONE.
+const opensAllPorts = "; that opens all ports of the server, so limit them with an AuthorizationPolicy"
 
 // identifyingLabels name an application, in order of preference.
 var identifyingLabels = []string{"strimzi.io/name", "k8s-app", "app", "app.kubernetes.io/name"}
@@ -191,6 +218,9 @@ func describeGrant(e *End, direction netpol.Direction, peer *netpol.Peer, port n
 	}
 	cluster := e.labels().Get("strimzi.io/cluster").Text()
 	if cluster != "" && direction == netpol.Ingress && strings.HasPrefix(policy.Root.At("metadata", "name").Text(), cluster+"-network-policy-") {
+		if port.Number == mesh.HBONEPort { // the operator reverts edits of its policy
+			return fmt.Sprintf("add a NetworkPolicy that selects strimzi.io/cluster=%s, with an ingress rule for TCP port %d", cluster, port.Number)
+		}
 		return fmt.Sprintf("add %s to networkPolicyPeers of the listener on port %d of Kafka %s", who, port.Number, cluster)
 	}
 	ports := fmt.Sprintf("%s port %d", port.Protocol, port.Number)
@@ -219,8 +249,8 @@ func (c *Connection) checkDNSEgress(ctx context.Context) outcome {
 	}
 	dns := infrastructure{"cluster DNS", "kube-system", map[string]string{"k8s-app": "kube-dns"}, netpol.Port{Number: dnsPort, Protocol: "UDP"}}
 	result := c.reach(ctx, c.From, dns)
-	if result.Answer == mesh.No && c.From.hasProxy() && c.world.capturesDNS(ctx, c.From) {
-		return unknown(result.because+", but its sidecar may answer the query; use --probe", result.In, result.Node)
+	if result.Answer == mesh.No && c.world.capturesDNS(ctx, c.From) {
+		return unknown(result.because+", but "+c.From.proxyName()+" may answer the query; use --probe", result.In, result.Node)
 	}
 	return result
 }
@@ -236,7 +266,7 @@ func (c *Connection) checkControlPlane(ctx context.Context, e *End) outcome {
 	case result.Answer != mesh.No:
 		return result
 	case e.Sidecar() == mesh.Unknown:
-		return unknown(result.because+", and "+e.unknownSidecarReason(), result.In, result.Node)
+		return unknown(result.because+", and "+e.unknownModeReason(), result.In, result.Node)
 	case c.world.Live:
 		return unknown(result.because+", so its sidecar works only until it has to reconnect; "+result.fix, result.In, result.Node)
 	default:

@@ -138,9 +138,12 @@ func (c *Connection) checkPortProtocol(ctx context.Context, to *destination) out
 	if first.on(to.Number).protocol() == OtherProtocol {
 		return outcome{}
 	}
-	intercepts := c.withSidecar(first.pod).Proxy.Answer
+	intercepts := c.withMode(ctx, first.pod).Proxy.Answer
 	if mesh.InboundBypass(first.Pod, to.Number) != nil {
-		intercepts = mesh.No
+		// HBONE reaches the sidecar on an excluded port too.
+		if intercepts = mesh.All(intercepts, c.From.Proxy.In(mesh.AmbientMode)); intercepts == mesh.Yes {
+			intercepts = c.asServer(ctx, first.pod).hboneSupport(ctx, c.world.state).Sent
+		}
 	}
 	services := c.world.servicesOf(ctx, first)
 	declaring := func(http bool) int {

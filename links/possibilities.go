@@ -1,6 +1,7 @@
 package links
 
 import (
+	"context"
 	"maps"
 	"slices"
 
@@ -117,21 +118,60 @@ func (c *Connection) mergeTransport(other *Connection) {
 	}
 }
 
-// withSidecar returns an end whose sidecar is decided by the world, if it is unknown.
-func (c *Connection) withSidecar(e *End) *End {
-	if e.Proxy.Answer != mesh.Unknown || e.ambient {
+// withMode returns an end whose mode is decided by the world, if it is unknown.
+func (c *Connection) withMode(ctx context.Context, e *End) *End {
+	if e.Proxy.Mode() != mesh.UnknownMode {
 		return e
 	}
-	whether := "whether or not " + e.displayName() + " has a sidecar"
-	if e.Pod != nil && e.labels().Get(mesh.InjectLabel) == nil && e.labels().Get(mesh.RevisionLabel) == nil {
-		whether = "with and without sidecar injection in " + displayNamespace(e.Object.Namespace)
+	chosen, namespace := *e, displayNamespace(e.Object.Namespace)
+	if e.Proxy.Ambient == mesh.Unknown && !e.conflicting && !e.IP.IsValid() && !c.world.usesAmbient(ctx) {
+		chosen.Proxy.Ambient = mesh.No
+		c.assume("the mesh does not use ambient mode")
 	}
-	option, decided := c.world.choose(question{whether: whether, options: 2})
-	if !decided {
+	if e.Proxy.Answer == mesh.Unknown {
+		whether := "whether or not " + e.displayName() + " has a sidecar"
+		if e.Pod != nil && e.labels().Get(mesh.InjectLabel) == nil && e.labels().Get(mesh.RevisionLabel) == nil {
+			whether = "with and without sidecar injection in " + namespace
+		}
+		if option, decided := c.world.choose(question{whether: whether, options: 2}); decided {
+			chosen.Proxy.Answer = mesh.AnswerOf(option == 0)
+		}
+	}
+	if chosen.Proxy.Answer == mesh.No && chosen.Proxy.Ambient == mesh.Unknown {
+		whether := "with and without ambient mode in " + namespace
+		if e.IP.IsValid() {
+			whether = "whether or not istio-cni has enrolled " + e.displayName()
+		}
+		if option, decided := c.world.choose(question{whether: whether, options: 2}); decided {
+			chosen.Proxy.Ambient = mesh.AnswerOf(option == 0)
+		}
+	}
+	return &chosen
+}
+
+// usesAmbient reports whether anything shows that the mesh has ambient mode: the mesh config of
+// Istio's ambient profile, or a workload that is enrolled.
+func (t *Tracer) usesAmbient(ctx context.Context) bool {
+	if t.ambient == "" {
+		defaults := mesh.ProxyDefaults(t.state.Mesh(ctx))
+		t.ambient = mesh.AnswerOf(defaults.Field(mesh.MetadataField).Get(mesh.HBONEVariable).Text() == "true" ||
+			slices.ContainsFunc(t.Servers, func(server *Server) bool { return server.Proxy.Ambient == mesh.Yes }))
+	}
+	return t.ambient == mesh.Yes
+}
+
+// asServer is like withMode, and also decides whether a sidecar accepts HBONE from an ambient client.
+func (c *Connection) asServer(ctx context.Context, e *End) *End {
+	if e = c.withMode(ctx, e); c.From.Proxy.Mode() != mesh.AmbientMode || e.Proxy.Answer != mesh.Yes {
 		return e
 	}
-	chosen := *e
-	chosen.Proxy.Answer = mesh.AnswerOf(option == 0)
+	chosen, support := *e, e.hboneSupport(ctx, c.world.state)
+	if support.Sent == mesh.Unknown {
+		if option, decided := c.world.choose(question{whether: "whether or not sidecars accept HBONE", options: 2}); decided {
+			support.Sent, support.Accepted = mesh.AnswerOf(option == 0), mesh.AnswerOf(option == 0)
+		}
+	}
+	chosen.hbone = &support
 	return &chosen
 }
 

@@ -24,8 +24,9 @@ type destination struct {
 	routed bool
 	// byIP is true if the client needs no DNS.
 	byIP bool
-	// capture and sent, which has an entry for each pod, are set by the steps that determine them.
+	// capture is set by the first step that needs it. ends and sent have an entry for each pod.
 	capture Capture
+	ends    []*End
 	sent    []OutboundDecision
 }
 

@@ -25,51 +25,77 @@ func (c *Connection) Guessed() *Hop {
 	return &c.Hops[at]
 }
 
-// transport compares the TLS that the client's proxy sends with what each pod accepts, and adds the
-// worst result as a hop.
-func (c *Connection) transport(ctx context.Context, to *destination) bool {
+// decideTransport sets what the client sends to each pod. The network step needs it first, because
+// HBONE has its own port.
+func (c *Connection) decideTransport(ctx context.Context, to *destination) {
 	if to.Service.Service.Root != nil {
 		behind, _ := c.defined(c.world.index.behind(to.Service))
 		for _, b := range behind {
 			if !b.replica.Unready || to.Service.Service.Root.At("spec", "publishNotReadyAddresses").IsTrue() {
-				to.Pods = append(to.Pods, c.withSidecar(b.pod))
+				to.Pods = append(to.Pods, c.withMode(ctx, b.pod))
 			}
 		}
 	}
 	capture := c.captured(ctx, to)
-	client := c.clientDoubt(ctx, to, capture)
+	for i, b := range to.pods {
+		pod, target := c.asServer(ctx, b.pod), to.Target
+		target.Number = to.numbers[i]
+		to.ends, to.sent = append(to.ends, pod), append(to.sent, c.world.sends(ctx, c.From, &target, pod, capture))
+	}
+}
+
+// transport compares the TLS that the client's proxy sends with what each pod accepts, and adds the
+// worst result as a hop.
+func (c *Connection) transport(ctx context.Context, to *destination) bool {
+	client := c.clientDoubt(ctx, to, c.captured(ctx, to))
 	var worst outcome
 	for i, b := range to.pods {
-		pod, target := c.withSidecar(b.pod), to.Target
+		pod, sent, target := to.ends[i], to.sent[i], to.Target
 		target.Number = to.numbers[i]
-		tls := mesh.Unknown
-		if listening := b.on(target.Number); listening != nil {
-			tls = listening.TLS
-		}
-		sent := c.world.sends(ctx, c.From, &target, pod, capture)
-		taken := Takes(ctx, c.world.state, sent.Wire, pod, target.Number, tls)
+		taken := c.takes(ctx, sent, pod, b.on(target.Number), target.Number)
 		one := outcome{Hop: tlsHop(sent, taken)}
 		one.doubt(client)
-		one.doubt(c.serverDoubt(ctx, pod, target.Number))
+		one.doubt(c.serverDoubt(ctx, pod, target.Number, sent.Wire))
 		if one.Answer == mesh.No && worst.Answer != mesh.No {
-			one.because, one.fix = c.describeMismatch(sent, taken, b), c.transportFix(ctx, one.Code, sent, &target, b)
-			if one.Code == verdict.LinkNoSidecar && sent.Wire == Mutual && strings.HasPrefix(sent.In.Root.At("spec", "host").Text(), "*") {
+			one.because, one.fix = c.describeMismatch(sent, taken, b), c.transportFix(ctx, taken.Code, sent, &target, b)
+			if one.Code == verdict.LinkNoSidecar && sent.Wire == Mutual && pod.Proxy.Mode() != mesh.AmbientMode && strings.HasPrefix(sent.In.Root.At("spec", "host").Text(), "*") {
 				c.Unruled = c.servicesWith(ctx, sent.Wire, &target, b)
 			}
 		}
 		if client.Answer != "" {
-			sent.Wire = Unseen
+			to.sent[i].Wire = Unseen
 		}
-		to.sent = append(to.sent, sent)
 		worst.worsen(one)
 	}
-	c.Wire = to.sent[0].Wire
+	c.Wire, c.innermost = to.sent[0].Wire, to.sent[0].innermost()
 	return c.record(worst)
+}
+
+// takes is Takes for everything that is known about what the client sends. listening may be nil.
+func (c *Connection) takes(ctx context.Context, sent OutboundDecision, pod *End, listening *ListeningPort, port int) InboundDecision {
+	tls := mesh.Unknown
+	if listening != nil {
+		tls = listening.TLS
+	}
+	if sent.Wire == Unseen && sent.headless { // STRICT rejects it, whatever the DestinationRules say
+		if taken := Takes(ctx, c.world.state, Plain, pod, port, tls); taken.Answer == mesh.No {
+			return taken
+		}
+	}
+	taken := Takes(ctx, c.world.state, sent.Wire, pod, port, tls)
+	if sent.innerTLS && taken.Answer == mesh.Yes {
+		taken.Code, taken.Because = verdict.LinkNoSidecar, pod.displayName()+" does not terminate the TLS inside the tunnel"
+		return toApplication(Originated, tls, taken)
+	}
+	return taken
 }
 
 // clientDoubt returns unknown if something that is not read or not modeled can change what the
 // client's proxy sends.
 func (c *Connection) clientDoubt(ctx context.Context, to *destination, capture Capture) (found outcome) {
+	if c.From.Proxy.Mode() == mesh.AmbientMode {
+		return c.ambientClientDoubt(ctx, to)
+	}
 	if !c.From.hasProxy() || capture.Answer == mesh.No {
 		return found
 	}
@@ -100,15 +126,31 @@ func (c *Connection) clientDoubt(ctx context.Context, to *destination, capture C
 	return found
 }
 
+// ambientClientDoubt is clientDoubt for ztunnel, which only depends on the pods that istiod knows.
+func (c *Connection) ambientClientDoubt(ctx context.Context, to *destination) (found outcome) {
+	found.worsen(c.checkMeshConfig(ctx))
+	found.worsen(c.checkDiscovery(ctx, c.From))
+	if pod := to.ends[0]; pod.Proxy.Meshed() != mesh.No {
+		found.worsen(c.checkDiscovery(ctx, pod))
+		found.worsen(c.checkNetworks(ctx, pod))
+	}
+	return found
+}
+
 // serverDoubt is like clientDoubt for what a pod's proxy accepts.
-func (c *Connection) serverDoubt(ctx context.Context, pod *End, port int) (found outcome) {
-	if !pod.hasProxy() || mesh.InboundBypass(pod.Pod, port) != nil {
+func (c *Connection) serverDoubt(ctx context.Context, pod *End, port int, wire Wire) (found outcome) {
+	if !pod.intercepts(port, wire) {
 		return found
 	}
-	scopes := c.world.scopesOf(ctx, pod)
-	found.worsen(c.gap(ctx, surroundings.PeerAuthentication, pod.selects(), scopes...))
-	for _, namespace := range scopes {
-		found.worsen(c.world.checkFields(c.world.selecting(ctx, surroundings.PeerAuthentication, namespace, pod.labels())...))
+	if scopes := c.world.scopesOf(ctx, pod); wire != HBONE {
+		found.worsen(c.gap(ctx, surroundings.PeerAuthentication, pod.selects(), scopes...))
+		for _, namespace := range scopes {
+			found.worsen(c.world.checkFields(c.world.selecting(ctx, surroundings.PeerAuthentication, namespace, pod.labels())...))
+		}
+	}
+	if !pod.hasProxy() {
+		found.worsen(c.checkDiscovery(ctx, pod))
+		return found
 	}
 	if mode, node := mesh.FindSidecar(pod.Pod).Interception(); mode == "NONE" {
 		found.worsen(notModeled(pod.displayName()+" has interceptionMode NONE", pod.In, node))
@@ -125,10 +167,13 @@ func (c *Connection) serverDoubt(ctx context.Context, pod *End, port int) (found
 	return found
 }
 
-// checkDiscovery returns unknown if istiod may ignore the namespace of a pod with a sidecar.
+// checkDiscovery returns unknown if istiod may ignore the namespace of a pod in the mesh.
 func (c *Connection) checkDiscovery(ctx context.Context, e *End) outcome {
 	switch namespace := e.Object.Namespace; c.world.discovers(ctx, namespace) {
 	case mesh.No:
+		if !e.hasProxy() {
+			return notModeled(e.displayName()+" is in ambient mode in a namespace that discoverySelectors leave out", e.In, e.Pod)
+		}
 		return notModeled(e.displayName()+" has a sidecar in a namespace that discoverySelectors leave out", e.In, e.Pod)
 	case mesh.Unknown:
 		return unknown(fmt.Sprintf("discoverySelectors depend on the labels of %s, which are unknown; add that Namespace with --context-file", displayNamespace(namespace)), surroundings.Object{}, nil)
@@ -182,10 +227,14 @@ func tlsHop(outbound OutboundDecision, inbound InboundDecision) Hop {
 	switch {
 	case outbound.Blocked:
 		hop.Answer, hop.Code, hop.Message = mesh.No, verdict.LinkOutside, outbound.Because
+	case outbound.Wire == Unseen && inbound.Answer == mesh.No:
+		hop.Code, hop.Message, hop.In, hop.Node = verdict.LinkHeadlessAmbient, inbound.Because, inbound.In, inbound.Node
 	case outbound.Wire == Unseen:
 		hop.Message = outbound.Because
 	case inbound.Answer == mesh.No:
-		hop.Message = outbound.Because
+		if hop.Message = outbound.Because; outbound.headless {
+			hop.Code = verdict.LinkHeadlessAmbient
+		}
 		if inbound.Proxied {
 			hop.Message += "; " + inbound.Because
 		}
@@ -209,6 +258,12 @@ func (c *Connection) describeMismatch(outbound OutboundDecision, inbound Inbound
 	if outbound.Wire != Plain {
 		sends = fmt.Sprintf("%s's proxy sends %s", c.From.displayName(), outbound.Wire.display())
 	}
+	if outbound.headless && inbound.Code == verdict.LinkPlainToStrict {
+		return fmt.Sprintf("%s's sidecar sends no HBONE to the pods of a headless Service, but %s is in ambient mode and requires it", c.From.displayName(), server.displayName())
+	}
+	if outbound.innerTLS {
+		sends = c.From.displayName() + "'s proxy originates TLS"
+	}
 	switch inbound.Code {
 	case verdict.LinkPlainToStrict:
 		return fmt.Sprintf("%s, but %s requires Istio mTLS", sends, server.displayName())
@@ -225,6 +280,18 @@ func (c *Connection) transportFix(ctx context.Context, code verdict.Code, outbou
 	switch {
 	case outbound.fix != "":
 		return outbound.fix
+	case code == verdict.LinkNoHBONE && server.Proxy.Answer == mesh.No:
+		return fmt.Sprintf("remove the label %s from %s", mesh.TunnelLabel, server.displayName())
+	case code == verdict.LinkNoHBONE:
+		return acceptHBONE(server.End)
+	case outbound.headless && code == verdict.LinkPlainToStrict:
+		return headlessFix(c.From, server.End)
+	case outbound.headless && surroundings.KindOf(outbound.In.Root) == surroundings.DestinationRule && !strings.HasPrefix(outbound.In.Root.At("spec", "host").Text(), "*"):
+		return "remove tls from DestinationRule " + nameOf(outbound.In) + ", after which the client sends plaintext; or " + headlessFix(c.From, server.End)
+	case server.Proxy.Mode() == mesh.AmbientMode && code == verdict.LinkPlainToStrict && c.From.hasProxy():
+		return "let the sidecar of " + c.From.displayName() + " send HBONE, or move it to ambient mode"
+	case server.Proxy.Mode() == mesh.AmbientMode && code == verdict.LinkPlainToStrict:
+		return "move " + c.From.displayName() + " to ambient mode"
 	case code == verdict.LinkPlainToStrict && outbound.Passed && (listening != nil && listening.MeshIdentity || c.needsIdentity(ctx, server, to.Number)):
 		return "add a sidecar to " + c.From.displayName() // PERMISSIVE would only move the failure to a later step
 	case code == verdict.LinkPlainToStrict && outbound.Passed:
@@ -243,7 +310,7 @@ func (c *Connection) transportFix(ctx context.Context, code verdict.Code, outbou
 
 // needsIdentity reports whether a pod's AuthorizationPolicies deny the client without mTLS.
 func (c *Connection) needsIdentity(ctx context.Context, server *backend, port int) bool {
-	return c.world.authorizerOf(ctx, server.pod).decide(c.world.callerOf(ctx, Plain, c.From, port), c.From).Answer == mesh.No
+	return c.world.authorizerOf(ctx, server.pod).decide(c.world.callerOf(ctx, Plain, c.From, server.pod, port), c.From).Answer == mesh.No
 }
 
 // servicesWith returns the Services through which the client reaches a server with the same TLS mode.

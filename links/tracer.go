@@ -36,6 +36,7 @@ type Tracer struct {
 	index *backendIndex
 
 	// The rest are caches.
+	ambient       mesh.Answer
 	selectors     map[selectorScope]*selectorIndex
 	rules         map[ruleKey][]surroundings.Object
 	routes        map[serviceKey][]Routes
@@ -89,7 +90,7 @@ func (t *Tracer) Trace(ctx context.Context, from *End, to Address, usage Usage) 
 	return t.explore(func(w *world) *Connection {
 		c := newConnection(w, from, to)
 		c.Usage, c.Protocol = usage, usage.Protocol
-		c.From = c.withSidecar(from)
+		c.From = c.withMode(ctx, from)
 		c.follow(ctx, to.Host, to.Port)
 		c.conclude()
 		c.From = from

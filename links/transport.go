@@ -35,11 +35,16 @@ const (
 	Plain Wire = "plaintext"
 	// Mutual is Istio mTLS.
 	Mutual Wire = "the mesh's mTLS"
+	// HBONE is Istio's mTLS tunnel to port 15008 of the pod, which ambient mode uses.
+	HBONE Wire = "HBONE"
 	// Originated is TLS that the client's proxy originates, other than Istio mTLS.
 	Originated Wire = "TLS"
 	// Unseen means that the transport is unknown.
 	Unseen Wire = ""
 )
+
+// Authenticates reports whether the transport carries the client's mesh identity.
+func (w Wire) Authenticates() bool { return w == Mutual || w == HBONE }
 
 // display returns the name of the transport for messages.
 func (w Wire) display() string {
@@ -63,6 +68,22 @@ type OutboundDecision struct {
 	Blocked bool
 	// fix makes the client's proxy handle the connection as part of the mesh, if it has a proxy that does not.
 	fix string
+	// mayTunnel is true if Wire is Unseen and may be HBONE. innerTLS is true if the client's proxy
+	// originates TLS inside HBONE.
+	mayTunnel, innerTLS bool
+	// headless is true if a sidecar connects to the address of a pod in ambient mode.
+	headless bool
+	// diverted is true if the connection may pass through a waypoint, and waypoint is its name if known.
+	diverted bool
+	waypoint string
+}
+
+// innermost returns the transport that the application sees once a tunnel has been terminated.
+func (d *OutboundDecision) innermost() Wire {
+	if d.innerTLS {
+		return Originated
+	}
+	return d.Wire
 }
 
 // originating maps DestinationRule TLS modes to transports.
@@ -75,21 +96,37 @@ func Sends(ctx context.Context, state surroundings.Surroundings, from *End, to *
 }
 
 func (t *Tracer) sends(ctx context.Context, from *End, to *Target, pod *End, capture Capture) OutboundDecision {
-	switch {
-	case from.Proxy.Answer == mesh.No:
+	switch from.Proxy.Mode() {
+	case mesh.NoMesh:
 		return OutboundDecision{Wire: Plain, Because: from.displayName() + " has no sidecar", In: from.In, Node: from.Proxy.Node, Passed: true}
-	case from.Proxy.Answer == mesh.Unknown:
-		return OutboundDecision{Because: from.unknownSidecarReason(), In: from.In, Node: from.Proxy.Node}
+	case mesh.UnknownMode:
+		mayTunnel := from.Proxy.In(mesh.AmbientMode) != mesh.No || pod.Proxy.In(mesh.AmbientMode) != mesh.No
+		return OutboundDecision{Because: from.unknownModeReason(), In: from.In, Node: from.Proxy.Node, mayTunnel: mayTunnel}
+	case mesh.AmbientMode:
+		return t.sendsFromAmbient(ctx, from, to, pod)
+	case mesh.SidecarMode:
+	}
+	switch {
 	case capture.Answer == mesh.No:
 		return OutboundDecision{Wire: Plain, Because: capture.Because, In: from.In, Node: capture.Node, Passed: true, fix: capture.Fix}
 	case capture.Answer == mesh.Unknown:
-		return OutboundDecision{Because: capture.Because, In: from.In, Node: capture.Node}
+		return OutboundDecision{Because: capture.Because, In: from.In, Node: capture.Node, mayTunnel: pod.Proxy.In(mesh.AmbientMode) != mesh.No}
 	}
 	if leaving, ok := t.passthroughEgress(ctx, from, to); ok {
 		return leaving
 	}
-	state := t.state
+	if from.gateway {
+		if waypoint := t.gatewayWaypoint(ctx, to); waypoint.Answer != mesh.No {
+			return throughWaypoint(from, to, pod, waypoint)
+		}
+	}
 	rule, known := t.tlsOf(ctx, from, to.Service, to.Port)
+	return t.tunnelFromSidecar(ctx, from, to, pod, rule, sidecarTLS(ctx, t.state, from, to, pod, rule, known))
+}
+
+// sidecarTLS returns what a sidecar sends to a pod of a Service that it knows, apart from HBONE. rule
+// and known are the result of tlsOf.
+func sidecarTLS(ctx context.Context, state surroundings.Surroundings, from *End, to *Target, pod *End, rule mesh.ClientTLS, known surroundings.Knowledge) OutboundDecision {
 	switch {
 	case known == surroundings.Found:
 		return OutboundDecision{Wire: originating[rule.Mode], Because: describeRule(rule), In: rule.Rule, Node: rule.Node}
@@ -125,13 +162,16 @@ type InboundDecision struct {
 // Takes reports whether a pod accepts the transport that a client sends. tls is whether the
 // application itself terminates TLS on that port.
 func Takes(ctx context.Context, state surroundings.Surroundings, wire Wire, pod *End, port int, tls mesh.Answer) InboundDecision {
-	if wire == Unseen {
-		return InboundDecision{Answer: mesh.Unknown}
-	}
 	bypass := mesh.InboundBypass(pod.Pod, port)
-	switch {
-	case pod.Proxy.Answer == mesh.Unknown && bypass == nil:
-		return InboundDecision{Answer: mesh.Unknown, Because: pod.unknownSidecarReason(), In: pod.In, Node: pod.Proxy.Node}
+	switch mode := pod.Proxy.Mode(); {
+	case wire == Unseen:
+		return InboundDecision{Answer: mesh.Unknown}
+	case wire == HBONE:
+		return takesHBONE(ctx, state, pod)
+	case mode == mesh.AmbientMode:
+		return takesInAmbient(ctx, state, wire, pod, port, tls)
+	case mode == mesh.UnknownMode && (bypass == nil || pod.Proxy.In(mesh.AmbientMode) != mesh.No):
+		return InboundDecision{Answer: mesh.Unknown, Because: pod.unknownModeReason(), In: pod.In, Node: pod.Proxy.Node}
 	case pod.Proxy.Answer == mesh.No:
 		return toApplication(wire, tls, InboundDecision{Code: verdict.LinkNoSidecar, Because: pod.displayName() + " has no sidecar", In: pod.In, Node: pod.Proxy.Node})
 	case bypass != nil:
@@ -140,16 +180,11 @@ func Takes(ctx context.Context, state surroundings.Surroundings, wire Wire, pod 
 	peer, known := mesh.PeerMode(ctx, state, mesh.Inbound{Namespace: pod.Object.Namespace, Labels: pod.labels(), Port: port})
 	at := InboundDecision{In: peer.Policy, Node: peer.Node, Proxied: true}
 	if known == surroundings.Unknown {
-		if peer.Policy.Root != nil {
-			at.Answer, at.Because = mesh.Unknown, "several PeerAuthentications conflict, and the oldest takes precedence"
-			return at
-		}
-		if wire == Mutual {
+		if peer.Policy.Root == nil && wire == Mutual {
 			at.Answer = mesh.Yes // only DISABLE would reject it
 			return at
 		}
-		at.Answer, at.Because = mesh.Unknown, "not all PeerAuthentications are visible"
-		return at
+		return unknownPeerMode(peer)
 	}
 	at.Because = "the mesh default accepts both plaintext and mTLS"
 	if peer.Policy.Root != nil {
@@ -163,6 +198,14 @@ func Takes(ctx context.Context, state surroundings.Surroundings, wire Wire, pod 
 	default: // the proxy passes TLS that it does not terminate to the application
 		at.Code = verdict.LinkTLSDisabled
 		return toApplication(wire, tls, at)
+	}
+	return at
+}
+
+func unknownPeerMode(peer mesh.PeerTLS) InboundDecision {
+	at := InboundDecision{Answer: mesh.Unknown, Because: "not all PeerAuthentications are visible", In: peer.Policy, Node: peer.Node, Proxied: true}
+	if peer.Policy.Root != nil {
+		at.Because = "several PeerAuthentications conflict, and the oldest takes precedence"
 	}
 	return at
 }

@@ -18,6 +18,8 @@ import (
 var (
 	byPolicy = []verdict.Code{verdict.LinkDenied, verdict.LinkNotAllowed, verdict.LinkNetworkPolicy}
 	byTLS    = []verdict.Code{verdict.LinkNoSidecar, verdict.LinkPlainToStrict, verdict.LinkTLSDisabled, verdict.LinkBypassed}
+	// byTunnel has no rule for pods, so it is reported at an advertised address too.
+	byTunnel = []verdict.Code{verdict.LinkHeadlessAmbient, verdict.LinkNoHBONE}
 	// byAddress applies only to clients in the cluster.
 	byAddress = []verdict.Code{verdict.LinkOutside, verdict.LinkNoPort, verdict.LinkNotListening, verdict.LinkReserved}
 	// byConfig applies only to clients that are not part of the cluster.
@@ -139,7 +141,7 @@ func reportableHop(from *Member, c *links.Connection) *links.Hop {
 		return nil
 	case failed == nil:
 		return c.Guessed()
-	case from.isApplication() && slices.Contains(byConfig, failed.Code):
+	case from.isApplication() && slices.Contains(byConfig, failed.Code), slices.Contains(byTunnel, failed.Code):
 		return failed
 	case c.Next != nil && len(c.Unruled) == 0 && (slices.Contains(byTLS, failed.Code) || !from.isApplication()):
 		return nil // the server's rules cover these failures at the advertised address

@@ -85,7 +85,7 @@ func (n *Network) ConnectAll(ctx context.Context, from []*Member, host string, p
 // authenticate sets the principal of a client that reaches the listener, or fails the connection if
 // the broker rejects it.
 func (n *Network) authenticate(ctx context.Context, from *Member, c *Connection) error {
-	if c.Server == nil || from.client == nil || c.Answer == mesh.No || len(c.Server.Ports) == 0 {
+	if c.Server == nil || from.client == nil || c.Answer == mesh.No || len(c.Server.Ports) == 0 || c.Waypoint != "" {
 		return nil
 	}
 	listeners, known := n.listeners[c.Server]
@@ -104,7 +104,7 @@ func (n *Network) authenticate(ctx context.Context, from *Member, c *Connection)
 	switch c.Principal = clientIdentity.Principal; {
 	case clientIdentity.Refused:
 		c.RejectAtListener(clientIdentity.Because, clientIdentity.Fix)
-	case listeners[at].NeedsSettings && c.Wire != links.Mutual:
+	case listeners[at].NeedsSettings && !c.Wire.Authenticates():
 		c.Overrule(clientIdentity.Because, "", links.Hop{Answer: mesh.Unknown, Message: clientIdentity.Because})
 	}
 	return nil

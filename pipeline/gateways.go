@@ -56,7 +56,7 @@ func (n *Network) addBlockedIngress(ctx context.Context, all BlockedConnections)
 	var seen []failed
 	for _, one := range n.Entering(ctx) {
 		hop := objects.Ending(one.Connection)
-		if hop == nil || !slices.Contains(byPolicy, hop.Code) && !slices.Contains(byTLS, hop.Code) && !slices.Contains(byGateway, hop.Code) {
+		if hop == nil || !slices.Contains(slices.Concat(byPolicy, byTLS, byTunnel, byGateway), hop.Code) {
 			continue
 		}
 		if one.Next != nil || hop.Name == "gateway" {

@@ -26,8 +26,11 @@ func (n *Network) addBlockedStrimzi(ctx context.Context, all *blockedCollector) 
 		if m.operated {
 			continue
 		}
-		// The stand-in has a sidecar and any identity, so a policy that denies it denies every operator.
+		// The stand-in is in the nodes' mode and has any identity, so a policy that denies it denies every operator.
 		standIn := &Member{End: &links.End{Object: verdict.Object{Name: "the Cluster Operator"}, Proxy: mesh.Membership{Answer: mesh.Yes}}, kind: objects.OperatorClient}
+		if slices.ContainsFunc(n.servers, func(s *links.Server) bool { return s.Object == m.Object && s.Proxy.Mode() == mesh.AmbientMode }) {
+			standIn.Proxy = standIn.Proxy.As(mesh.AmbientMode)
+		}
 		standIn.assign(m, m.running.OperatorTargets(ctx, n.pipeline.surroundings), strimzi.OperatorPorts)
 		for i := range standIn.strimziLinks() {
 			if found := n.blockedStandIn(ctx, standIn, &standIn.strimziLinks()[i]); found != nil {
@@ -40,7 +43,7 @@ func (n *Network) addBlockedStrimzi(ctx context.Context, all *blockedCollector) 
 func (n *Network) blockedLink(ctx context.Context, from *Member, d *strimziLink) *objects.Connection {
 	one := n.follow(ctx, n.failures, from, d.Address)
 	switch hop := reportableHop(from, one); {
-	case hop != nil && hop.Code == verdict.LinkPlainToStrict && from.underReview && from.Sidecar() == mesh.No &&
+	case hop != nil && hop.Code == verdict.LinkPlainToStrict && from.underReview && from.Proxy.Mode() == mesh.NoMesh &&
 		strimzi.ReadOperator(from.In, "") != nil && len(d.of.StrictTargets(ctx, n.pipeline.surroundings)) > 0:
 		return nil // the rule finds it in the operator's own facts
 	case hop != nil:
@@ -83,6 +86,9 @@ func (n *Network) withoutSidecar(ctx context.Context, from *Member, d *strimziLi
 		return nil
 	}
 	one.Because = "the port requires mTLS, and it is unknown whether the operator has a sidecar"
+	if one.Server.Proxy.Mode() == mesh.AmbientMode {
+		one.Because = "the port requires HBONE, and it is unknown whether the operator is in ambient mode"
+	}
 	return &objects.Connection{Connection: one, DependsOn: objects.OnOperator}
 }
 

@@ -5,6 +5,7 @@ package report
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/verdict"
@@ -43,7 +44,7 @@ func (o *Object) findings() []verdict.Finding {
 
 // placeOf formats the object and field that a finding refers to.
 func placeOf(finding *verdict.Finding) string {
-	return finding.Object.String() + ", " + finding.Where()
+	return strings.TrimSuffix(finding.Object.String()+", "+finding.Where(), ", ")
 }
 
 // Rules returns the documentation of a rule, or the zero Rule for an unknown ID.

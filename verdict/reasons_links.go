@@ -4,6 +4,8 @@ package verdict
 const (
 	LinkDenied           Code = "link/denied"
 	LinkGatewayTLS       Code = "link/gateway-tls"
+	LinkNoHBONE          Code = "link/hbone-not-accepted"
+	LinkHeadlessAmbient  Code = "link/headless-ambient"
 	LinkHTTP             Code = "link/http-port"
 	LinkIdentityRejected Code = "link/identity-rejected"
 	LinkOutOfReach       Code = "link/listener-out-of-reach"
@@ -48,6 +50,21 @@ var linkReasons = []Reason{
 		Do: "Terminate TLS in exactly one place. For a TLS listener, use tls.mode PASSTHROUGH and a tls route. For a plaintext listener, use SIMPLE or MUTUAL and a tcp route.",
 	},
 	{
+		Code: LinkNoHBONE, Outcome: OutcomeLink,
+		Title: "The client sends HBONE to pods that do not listen for it",
+		Why: "The label networking.istio.io/tunnel: http makes ztunnel connect to port 15008, but the pods have no sidecar, or one " +
+			"without ISTIO_META_ENABLE_HBONE. The client's connection is closed immediately.",
+		Do: "Remove the label from the pod template. Istio's injector sets it on sidecars that accept HBONE.",
+	},
+	{
+		Code: LinkHeadlessAmbient, Outcome: OutcomeLink,
+		Title: "A client with a sidecar connects to ambient pods through a headless Service",
+		Why: "A sidecar sends HBONE only to a Service with a cluster IP. To the pods of a headless Service it sends plaintext, which " +
+			"STRICT rejects, or with ISTIO_MUTUAL its own TLS, which ztunnel passes to the broker. A Kafka client gets metadata " +
+			"from the bootstrap Service, and then every write and fetch times out.",
+		Do: "Move clients to ambient mode before the brokers, keep the brokers' sidecars, or advertise a Service with a cluster IP for each broker.",
+	},
+	{
 		Code: LinkHTTP, Outcome: OutcomeLink,
 		Title: "Istio treats the port as HTTP",
 		Why: "The Service port's name or appProtocol declares HTTP. The proxy parses Kafka or ZooKeeper traffic as HTTP and " +
@@ -58,7 +75,7 @@ var linkReasons = []Reason{
 		Code: LinkIdentityRejected, Outcome: OutcomeLink,
 		Title: "A listener with mesh identity rejects the client",
 		Why:   "The mesh delivers the connection, but the client has no SPIFFE ID, or its trust domain is not in sluice.identity.trust.domains. The broker logs no-id or foreign-trust-domain, and the client times out.",
-		Do:    "Inject a sidecar into the client, and list the mesh's trust domain in sluice.identity.trust.domains. PERMISSIVE mTLS does not help.",
+		Do:    "Give the client a sidecar or move it to ambient mode, and list the mesh's trust domain in sluice.identity.trust.domains. PERMISSIVE mTLS does not help.",
 	},
 	{
 		Code: LinkOutOfReach, Outcome: OutcomeLink,
@@ -71,7 +88,7 @@ var linkReasons = []Reason{
 		Title: "A NetworkPolicy drops the connection",
 		Why: "Once a NetworkPolicy selects a pod for ingress or egress, only what a rule lists gets through. Rules name the pod's " +
 			"port, not the Service's. A client also needs egress to cluster DNS, and a sidecar needs egress to istiod on port " +
-			"15012. Packets are dropped, so the client times out.",
+			"15012. HBONE, which ambient mode uses, arrives on port 15008. Packets are dropped, so the client times out.",
 		Do: "Add a rule for this peer and port. For Strimzi, add the client to the listener's networkPolicyPeers.",
 	},
 	{
@@ -148,9 +165,10 @@ var linkReasons = []Reason{
 	{
 		Code: LinkPlainToStrict, Outcome: OutcomeLink,
 		Title: "The client sends plaintext to pods that require mTLS",
-		Why: "The pods' PeerAuthentication is STRICT, but the client has no sidecar, excludes the port from it, or is " +
-			"configured by a DestinationRule or policy to send plaintext. The server's sidecar resets the connection.",
-		Do: "Inject a sidecar into the client, or set the port to PERMISSIVE in portLevelMtls of a PeerAuthentication for these pods.",
+		Why: "The pods' PeerAuthentication is STRICT, but the client is not in the mesh, excludes the port from its sidecar, or is " +
+			"configured by a DestinationRule or policy to send plaintext. A client in ambient mode sends plaintext to a sidecar " +
+			"that does not accept HBONE. The server's proxy resets the connection.",
+		Do: "Add the client to the mesh, or set the port to PERMISSIVE in portLevelMtls of a PeerAuthentication for these pods.",
 	},
 	{
 		Code: LinkBypassed, Outcome: OutcomeLink,

@@ -32,10 +32,10 @@ func canConnectCommand(a *app.App) *cobra.Command {
 		Use:   "can-connect [FROM HOST:PORT]",
 		Short: "Check whether a workload can reach Kafka through the mesh",
 		Long: `Trace a Kafka connection step by step: DNS, the Service port, NetworkPolicies,
-the TLS between the sidecars, AuthorizationPolicies, the listener's security
-protocol, and then the address that each broker advertises. The answer is yes
-only if every step is. The output shows where the connection fails and how to
-fix it, or what would settle an unknown answer, and what it assumes.
+mTLS or HBONE between the proxies, AuthorizationPolicies, the listener's
+security protocol, and then the address that each broker advertises. The answer
+is yes only if every step is. The output shows where the connection fails and
+how to fix it, or what would settle an unknown answer, and what it assumes.
 
 FROM is a workload (NAME, KIND/NAME or NAMESPACE/NAME), or "outside" for an
 external client that connects through a gateway. Resources such as KafkaConnect
@@ -52,8 +52,9 @@ Istio's resources, makes the answers that depend on it unknown. With -f, it
 reads manifests instead, and a policy that is not among them or in
 --context-file counts as absent. "sluice context export" prints a cluster's.
 
-Ambient mode, Cilium and Calico policies, EnvoyFilters, CUSTOM authorizers and
-the listeners of hosts outside the cluster give unknown.
+Each end may have a sidecar, be in ambient mode, or be outside the mesh.
+Waypoints, Cilium and Calico policies, EnvoyFilters, CUSTOM authorizers and the
+listeners of hosts outside the cluster give unknown.
 
 ` + probeHelp + `Exit codes:
   0  yes

@@ -33,7 +33,7 @@ var operatorTable = []facts.Row{
 		"the first cluster in the input that it manages and whose servers require mTLS; empty if there is none",
 		(*operator).strictCluster, (*operator).inMeshPlace),
 	facts.Boolean("cut_off",
-		"whether there is such a cluster and the pod has no sidecar",
+		"whether there is such a cluster, and the pod is not in the mesh or its mode cannot use mTLS to those servers",
 		(*operator).cutOff, (*operator).inMeshPlace),
 	facts.Text("because", nil,
 		"why it is cut off; empty if it is not",
@@ -54,8 +54,17 @@ type operator struct {
 	facts.Home
 	*workload.Workload
 	membership mesh.Membership
-	// strict returns the first resource that it manages whose pods require mTLS, and the ports that it needs there.
-	strict func() (cluster verdict.Object, ports []int)
+	// strict returns the first resource that it manages whose pods require mTLS, or nil.
+	strict func() *strictCluster
+}
+
+// strictCluster is a resource whose pods require mTLS on the ports that its operator needs.
+type strictCluster struct {
+	name  verdict.Object
+	ports []int
+	// unreachableFrom is a mode of the mesh from which the operator still sends plaintext, or empty. It
+	// is not set for Strimzi, whose connections are traced.
+	unreachableFrom mesh.Mode
 }
 
 // operatorKind describes how to recognize an operator and what it connects to.
@@ -115,7 +124,7 @@ func operatorPods(ctx context.Context, w *workload.Workload, in facts.Home, stat
 	if strict == nil {
 		return nil
 	}
-	return []facts.Instance{&operator{Home: in, Workload: w, membership: w.InMesh(ctx, state), strict: sync.OnceValues(strict)}}
+	return []facts.Instance{&operator{Home: in, Workload: w, membership: w.InMesh(ctx, state), strict: sync.OnceValue(strict)}}
 }
 
 // RunsOperator reports whether an object's pods run a supported operator.
@@ -124,16 +133,16 @@ func RunsOperator(root *document.Node) bool {
 }
 
 // strictSearch returns the search for operator.strict, or nil for an object that runs no operator.
-func strictSearch(ctx context.Context, in facts.Home, state surroundings.Surroundings) func() (verdict.Object, []int) {
+func strictSearch(ctx context.Context, in facts.Home, state surroundings.Surroundings) func() *strictCluster {
 	if found := strimzi.ReadOperator(in.Object, in.Name.Namespace); found != nil {
-		return func() (verdict.Object, []int) { return strictResource(ctx, found, state) }
+		return func() *strictCluster { return strictResource(ctx, found, state) }
 	}
 	for i := range operatorKinds {
 		kind := &operatorKinds[i]
 		for _, command := range workload.Commands(in.Root, kind.program) {
 			if options := script.ReadOptions(command.Words[1:]); kind.option == "" || options.First(kind.option) != nil {
-				return func() (verdict.Object, []int) {
-					return kind.strictCluster(ctx, kind.watchedNamespaces(command.Container, options, in.Name.Namespace, state), state)
+				return func() *strictCluster {
+					return kind.firstStrict(ctx, kind.watchedNamespaces(command.Container, options, in.Name.Namespace, state), state)
 				}
 			}
 		}
@@ -142,7 +151,7 @@ func strictSearch(ctx context.Context, in facts.Home, state surroundings.Surroun
 }
 
 // strictResource finds the first resource whose pods reject Strimzi's operator if it has no sidecar.
-func strictResource(ctx context.Context, operator *strimzi.Operator, state surroundings.Surroundings) (verdict.Object, []int) {
+func strictResource(ctx context.Context, operator *strimzi.Operator, state surroundings.Surroundings) *strictCluster {
 	for _, kind := range strimzi.Kinds {
 		for _, namespace := range state.NamespacesWith(kind, "") {
 			resources, _ := state.Objects(ctx, kind, namespace)
@@ -156,24 +165,24 @@ func strictResource(ctx context.Context, operator *strimzi.Operator, state surro
 					ports = append(ports, strimzi.OperatorPorts(to.Group.Component)...)
 				}
 				if ports != nil {
-					return m.Object, ports
+					return &strictCluster{name: m.Object, ports: ports}
 				}
 			}
 		}
 	}
-	return verdict.Object{}, nil
+	return nil
 }
 
-func (k *operatorKind) strictCluster(ctx context.Context, namespaces []string, state surroundings.Surroundings) (verdict.Object, []int) {
+func (k *operatorKind) firstStrict(ctx context.Context, namespaces []string, state surroundings.Surroundings) *strictCluster {
 	for _, namespace := range namespaces {
 		clusters, _ := state.Objects(ctx, k.clusters, namespace)
 		for _, object := range clusters {
-			if cluster := facts.HomeOf(object, namespace); k.requiresMTLS(ctx, cluster, state) {
-				return cluster.Name, []int{k.port(cluster.Root)}
+			if found := k.requiringMTLS(ctx, facts.HomeOf(object, namespace), state); found != nil {
+				return found
 			}
 		}
 	}
-	return verdict.Object{}, nil
+	return nil
 }
 
 // watchedNamespaces returns the namespaces that an operator watches. If none is configured, it
@@ -198,35 +207,43 @@ func (k *operatorKind) watchedNamespaces(container *document.Node, given script.
 	return all
 }
 
-// requiresMTLS reports whether a cluster's servers are known to have sidecars that require mTLS on
-// the operator's port.
-func (k *operatorKind) requiresMTLS(ctx context.Context, cluster facts.Home, state surroundings.Surroundings) bool {
-	port := k.port(cluster.Root)
+// requiringMTLS returns the cluster if its servers are known to require mTLS on the operator's port,
+// and otherwise nil.
+func (k *operatorKind) requiringMTLS(ctx context.Context, cluster facts.Home, state surroundings.Surroundings) (found *strictCluster) {
+	port, namespace := k.port(cluster.Root), cluster.Name.Namespace
 	read := operators.ReadResource(cluster.Root)
-	if port == 0 || read == nil || mesh.OfNamespace(ctx, cluster.Name.Namespace, state) != mesh.Yes {
-		return false
+	if port == 0 || read == nil {
+		return nil
 	}
-	refused := false
 	for i := range read.Parts {
 		part := &read.Parts[i]
 		if part.Role != k.servers {
 			continue
 		}
 		labels := k.labelsOf(cluster.Name.Name, part)
-		if excludedFromSidecar(part.Node.At(part.Annotations...), port) || labels.Get(injectLabel).Text() == "false" {
-			return false
+		metadata := []*document.Node{labels.WithKey("labels")}
+		if annotations := part.Node.At(part.Annotations...); annotations != nil {
+			metadata = append(metadata, annotations.Copy().WithKey("annotations"))
 		}
-		demanded, known := mesh.PeerMode(ctx, state, mesh.Inbound{Namespace: cluster.Name.Namespace, Labels: labels, Port: port})
-		if known != surroundings.Found || demanded.Mode != "STRICT" {
-			return false
+		proxy := mesh.FindSidecar(document.NewMapping(document.NewMapping(metadata...).WithKey("metadata")))
+		mode, peerMode := mesh.Of(ctx, proxy, namespace, state).Mode(), mesh.PeerMode
+		found = &strictCluster{name: cluster.Name, ports: []int{port}}
+		switch {
+		case mode == mesh.AmbientMode:
+			if peerMode = mesh.ZtunnelPeerMode; cluster.Root.At("spec", "headlessServiceEnabled").IsTrue() {
+				found.unreachableFrom = mesh.SidecarMode
+			}
+		case mode != mesh.SidecarMode || mesh.InboundBypass(proxy.Pod, port) != nil:
+			return nil
+		case mesh.HBONEOf(ctx, proxy, namespace, state).Accepted == mesh.No:
+			found.unreachableFrom = mesh.AmbientMode
 		}
-		refused = true
+		if required, known := peerMode(ctx, state, mesh.Inbound{Namespace: namespace, Labels: labels, Port: port}); known != surroundings.Found || required.Mode != "STRICT" {
+			return nil
+		}
 	}
-	return refused
+	return found
 }
-
-// injectLabel controls sidecar injection. It is also honored as a legacy annotation.
-const injectLabel = "sidecar.istio.io/inject"
 
 // labelsOf returns the labels of the pods that an operator creates for a part of its resource.
 func (k *operatorKind) labelsOf(cluster string, part *operators.Part) *document.Node {
@@ -240,16 +257,6 @@ func (k *operatorKind) labelsOf(cluster string, part *operators.Part) *document.
 	return document.NewMapping(all...)
 }
 
-// excludedFromSidecar reports whether annotations exclude a port, or the whole pod, from the
-// sidecar.
-func excludedFromSidecar(annotations *document.Node, port int) bool {
-	if annotations == nil {
-		return false
-	}
-	pod := document.NewMapping(document.NewMapping(annotations.Copy().WithKey("annotations")).WithKey("metadata"))
-	return annotations.Get(injectLabel).Text() == "false" || mesh.InboundBypass(pod, port) != nil
-}
-
 func (o *operator) Named() facts.Subject { return facts.Operator }
 func (o *operator) Called() string       { return o.Name.String() }
 func (o *operator) Within() facts.Home   { return o.Home }
@@ -261,27 +268,38 @@ func (o *operator) inMesh() any      { return string(o.membership.Answer) }
 func (o *operator) inMeshPlace() facts.Place { return facts.At(o.membership.Node) }
 
 func (o *operator) strictCluster() any {
-	if cluster, ports := o.strict(); ports != nil {
-		return cluster.Namespace + "/" + cluster.Name
+	if cluster := o.strict(); cluster != nil {
+		return cluster.name.Namespace + "/" + cluster.name.Name
 	}
 	return ""
 }
 
 func (o *operator) clientKind() any { return string(OperatorClient) }
 func (o *operator) dependsOn() any  { return "" }
-func (o *operator) cutOff() any     { return o.membership.Answer == mesh.No && o.strictCluster() != "" }
+
+func (o *operator) cutOff() any {
+	mode := o.membership.Mode()
+	return o.strict() != nil && (mode == mesh.NoMesh || mode == o.strict().unreachableFrom)
+}
 
 func (o *operator) because() any {
 	if o.cutOff() == false {
 		return ""
 	}
-	return fmt.Sprintf("this operator has no sidecar, but the servers of %s accept only mTLS", o.strictCluster())
+	return fmt.Sprintf(map[mesh.Mode]string{
+		mesh.NoMesh:      "this operator has no sidecar, but the servers of %s accept only mTLS",
+		mesh.AmbientMode: "this operator is in ambient mode, but the sidecars of %s accept only mTLS, and no HBONE",
+		mesh.SidecarMode: "this operator's sidecar sends no HBONE to a headless Service, but the servers of %s are in ambient mode and require it",
+	}[o.membership.Mode()], o.strictCluster())
 }
 
 func (o *operator) fix() any {
 	if o.cutOff() == false {
 		return ""
 	}
-	_, ports := o.strict()
-	return fmt.Sprintf("restart the operator with a sidecar, or set portLevelMtls to PERMISSIVE for %s in a PeerAuthentication that selects those pods", strimzinet.PortList(ports))
+	restart := "with a sidecar"
+	if o.strict().unreachableFrom == mesh.SidecarMode {
+		restart = "in ambient mode"
+	}
+	return fmt.Sprintf("restart the operator %s, or set portLevelMtls to PERMISSIVE for %s in a PeerAuthentication that selects those pods", restart, strimzinet.PortList(o.strict().ports))
 }

@@ -83,10 +83,10 @@ var istio = map[surroundings.Kind]row{
 
 // annotations classifies Istio's annotations on pods and Services.
 var annotations = row{
-	modeled: `ambient.istio.io/redirection istio.io/dry-run istio.io/rev networking.istio.io/exportTo proxy.istio.io/config
+	modeled: `ambient.istio.io/dns-capture ambient.istio.io/redirection istio.io/dry-run istio.io/rev networking.istio.io/exportTo proxy.istio.io/config
 		sidecar.istio.io/inject sidecar.istio.io/interceptionMode ` +
 		prefixed("traffic.sidecar.istio.io/", `excludeInboundPorts excludeOutboundIPRanges excludeOutboundPorts includeInboundPorts includeOutboundIPRanges includeOutboundPorts`),
-	irrelevant: `alpha.istio.io/canonical-serviceaccounts alpha.istio.io/kubernetes-serviceaccounts ambient.istio.io/bypass-inbound-capture ambient.istio.io/dns-capture
+	irrelevant: `alpha.istio.io/canonical-serviceaccounts alpha.istio.io/kubernetes-serviceaccounts
 		ambient.istio.io/waypoint-inbound-binding galley.istio.io/analyze-suppress gateway.istio.io/controller-version gateway.istio.io/name-override
 		gateway.istio.io/service-account inject.istio.io/templates istio.io/autoRegistrationGroup istio.io/connectedAt istio.io/disconnectedAt
 		istio.io/reroute-virtual-interfaces istio.io/use-waypoint-canary-weight istio.io/workloadController networking.istio.io/service-type
@@ -96,7 +96,7 @@ var annotations = row{
 		prefixed("sidecar.istio.io/", `agentLogLevel componentLogLevel discoveryAddress extraStatTags logLevel nativeSidecar proxyCPU proxyCPULimit proxyImage proxyImageType
 			proxyMemory proxyMemoryLimit rewriteAppHTTPProbers statsCompression statsEvictionInterval statsFlushInterval statsHistogramBins statsHistogramBuckets
 			statsInclusionPrefixes statsInclusionRegexps statsInclusionSuffixes status userVolume userVolumeMount`),
-	unmodeled: `sidecar.istio.io/bootstrapOverride traffic.sidecar.istio.io/excludeInterfaces`,
+	unmodeled: `ambient.istio.io/bypass-inbound-capture sidecar.istio.io/bootstrapOverride traffic.sidecar.istio.io/excludeInterfaces`,
 }
 
 // Annotations returns the names of the annotations in the table.

@@ -26,16 +26,22 @@ func Fix(ctx context.Context, c *links.Connection, failed *links.Hop, ports []in
 	switch {
 	case c.From.Object.Namespace == "":
 		source = "its service account"
-	case c.From.Proxy.Answer == mesh.No:
+	case c.From.Proxy.Meshed() == mesh.No:
 		source = "any source (it has no sidecar, and Strimzi checks its certificate)"
 	}
 	switch failed.Code {
+	case verdict.LinkHeadlessAmbient:
+		return fmt.Sprintf("restart %s in ambient mode, or set portLevelMtls to PERMISSIVE for %s in a PeerAuthentication that selects %s and remove ISTIO_MUTUAL for these pods from DestinationRules",
+			c.From.Object.Name, list, selector)
 	case verdict.LinkNotAllowed:
 		return fmt.Sprintf("add a rule to AuthorizationPolicy %s that allows %s on %s", policy, source, list)
 	case verdict.LinkDenied:
 		return fmt.Sprintf("change AuthorizationPolicy %s so that it does not deny %s on %s", policy, source, list)
 	case verdict.LinkPlainToStrict:
 		permissive := fmt.Sprintf("set portLevelMtls to PERMISSIVE for %s in a PeerAuthentication that selects %s", list, selector)
+		if c.From.Proxy.Mode() == mesh.AmbientMode || c.Server.Proxy.Mode() == mesh.AmbientMode {
+			return c.Fix + ", or " + permissive
+		}
 		if c.From.Proxy.Answer == mesh.No && c.From.Pod.At("metadata", "labels", strimzi.ClusterLabel) == nil {
 			return fmt.Sprintf("restart %s with a sidecar, or %s", c.From.Object.Name, permissive)
 		}
