@@ -11,6 +11,7 @@ import (
 
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
@@ -72,7 +73,10 @@ func pages() []page {
 	for _, reason := range verdict.Reasons() {
 		all = append(all, page{
 			code: string(reason.Code), kind: "reason for a " + string(reason.Outcome), title: reason.Title,
-			sections: []section{{heading: "Why", text: reason.Why}, {heading: "What to do", text: reason.Do}},
+			sections: []section{
+				{heading: "Why", text: reason.Why}, {heading: "What to do", text: reason.Do},
+				{heading: "Mesh modes of " + reason.Code.Subject(), text: mesh.JoinModes(mutators.MeshModes(reason.Code.Subject()))},
+			},
 		})
 	}
 	for _, rule := range policies.Rules() {

@@ -43,7 +43,9 @@ Output formats (-o):
 Mesh identity is normally added to a broker in the cluster, after its sidecar is
 injected. With --istio-version, the complete configuration is written to the
 manifests, so the brokers can start without the webhook. This requires
-identity.ports and identity.image in the settings.
+identity.ports and identity.image in the settings. In an ambient namespace,
+such brokers also get the label that gives them a sidecar, which the webhook
+cannot add.
 
 Exit codes:
   0  all changes were written
@@ -142,7 +144,7 @@ func (in *injectOptions) run(ctx context.Context, arguments []string) error {
 		return err
 	}
 	review.Request.Namespace = in.Namespace
-	review.Request.Istio, review.Request.SkipRules = in.istio, true
+	review.Request.Istio, review.Request.SkipRules, review.Request.PinSidecar = in.istio, true, true
 	review.Objects = in.output != "yaml"
 	review.Splice = !review.Objects
 

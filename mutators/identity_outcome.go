@@ -34,14 +34,14 @@ func recordIdentityOutcome(ctx context.Context, review *Review) {
 	if !asked || chosen.mode != settings.Enforce {
 		return
 	}
-	outcome := noIdentity
+	outcome, noSidecar := noIdentity, slices.IndexFunc(review.Skips, Skip.lacksSidecar)
 	switch {
 	case usesMeshIdentity(review.pod()):
 		outcome = identity.LabelValue
 	case len(review.withoutIdentity) > 0:
 		outcome = joinCodes(review.withoutIdentity)
-	case slices.ContainsFunc(review.Skips, func(skip Skip) bool { return skip.Reason == verdict.NotInMesh }):
-		outcome = string(verdict.NotInMesh)
+	case noSidecar >= 0:
+		outcome = string(review.Skips[noSidecar].Reason)
 	}
 	if value, _ := review.annotation(IdentityAnnotation); value.Text() != outcome {
 		review.editor.SetAnnotation(review.pod(), IdentityAnnotation, outcome)

@@ -11,7 +11,6 @@ import (
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
-	"github.com/sluice-dev/sluice/verdict"
 )
 
 // AllowIdentityLossAnnotation admits a Kafka node that would be denied for losing mesh identity.
@@ -84,7 +83,7 @@ func (r *Review) TryWidening(ctx context.Context) string {
 }
 
 func unmetSkips(skips []Skip) []Skip {
-	return slices.DeleteFunc(skips, func(skip Skip) bool { return !skip.Reason.Unmet() && skip.Reason != verdict.NotInMesh })
+	return slices.DeleteFunc(skips, func(skip Skip) bool { return !skip.Reason.Unmet() && !skip.lacksSidecar() })
 }
 
 // ResourceIdentity is the state of mesh identity in an operator's resource.
@@ -132,7 +131,7 @@ func TryResourceIdentity(
 		}
 		// Node pools may have the sidecar that the resource's own template lacks, and rules report a
 		// listener that already has mesh identity on an unsupported Strimzi.
-		if status.Listener == nil || skip.Reason != verdict.NotInMesh && !isVersionSkip(skip) {
+		if status.Listener == nil || !skip.lacksSidecar() && !isVersionSkip(skip) {
 			status.Unmet = append(status.Unmet, skip)
 		}
 	}

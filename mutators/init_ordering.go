@@ -27,10 +27,10 @@ type InitOrdering struct{}
 // Name returns "init-ordering".
 func (InitOrdering) Name() string { return "init-ordering" }
 
-// Mutate adds an init container after a native sidecar, or a gate container after a classic one. It
-// skips pods without a sidecar, because the kind is unknown until Istio has injected it.
+// Mutate adds an init container in ambient mode or after a native sidecar, and a gate container after
+// a classic one. It skips other pods, because the kind of sidecar is unknown until Istio has injected it.
 func (m InitOrdering) Mutate(ctx context.Context, review *Review) {
-	ordering := &ordering{review: review}
+	ordering := &ordering{review: review, ambient: review.Workload.InMesh(ctx, review.Surroundings).Mode() == mesh.AmbientMode}
 	asked, ok := ordering.readAnnotation()
 	if !ok {
 		return
@@ -51,10 +51,10 @@ func (m InitOrdering) Mutate(ctx context.Context, review *Review) {
 	if len(groups) == 0 {
 		return // the skips are already recorded
 	}
-	switch review.Workload.Sidecar.Kind {
-	case mesh.NativeSidecar:
+	switch kind := review.Workload.Sidecar.Kind; {
+	case ordering.ambient, kind == mesh.NativeSidecar:
 		ordering.initContainer(ctx, groups)
-	case mesh.ClassicSidecar:
+	case kind == mesh.ClassicSidecar:
 		ordering.gate(ctx, groups)
 	default:
 		review.skip(verdict.OrderNoProxy, review.pod(), "no wait added yet: it must run after istio-proxy, which Istio has not injected yet")
@@ -64,6 +64,8 @@ func (m InitOrdering) Mutate(ctx context.Context, review *Review) {
 // ordering holds the state of InitOrdering for one pod.
 type ordering struct {
 	review *Review
+	// ambient is true if ztunnel carries the pod's traffic, which includes that of init containers.
+	ambient bool
 	// parsed holds the target groups from the wait-for annotation.
 	parsed []target.Group
 }

@@ -66,9 +66,9 @@ func (o *ordering) reach(ctx context.Context, near script.Place, to target.Targe
 // Istio decides once whether to use mTLS for such pods, and picks plaintext if the Service has no
 // endpoints yet. A waiting pod's proxy is up at that point, so STRICT peers would reject it for its
 // whole lifetime. The problem does not occur if a DestinationRule sets the TLS mode, or with a
-// ClusterIP Service, where Istio decides per endpoint.
+// ClusterIP Service, where Istio decides per endpoint, or in ambient mode.
 func (o *ordering) safeAddress(ctx context.Context, near script.Place, to target.Target, host mesh.Host) (target.Target, *blocker) {
-	if !surroundings.Headless(host.Service) {
+	if o.ambient || !surroundings.Headless(host.Service) {
 		return to, nil
 	}
 	mode, known := mesh.TLSMode(ctx, o.review.Surroundings, mesh.Outbound{

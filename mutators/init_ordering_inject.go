@@ -1,6 +1,7 @@
 package mutators
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -24,19 +25,30 @@ const (
 	probeFailures = 60
 )
 
-// initContainer inserts the wait container directly after a native sidecar, so that the pod's other
-// init containers wait too.
+// initContainer inserts the wait container directly after a native sidecar, or first in an ambient
+// pod, so that the pod's other init containers wait too.
 func (o *ordering) initContainer(ctx context.Context, groups []target.Group) {
 	review, proxy := o.review, o.review.Workload.Sidecar.Container
-	if there := named(proxy.Parent(), mesh.WaitContainer); there != nil {
+	spec := review.pod().Get("spec")
+	list := spec.Get("initContainers")
+	if there := named(list, mesh.WaitContainer); there != nil {
 		review.skip(verdict.OrderAlready, there, "the pod already waits for its dependencies")
 		return
 	}
-	index := proxy.Index() + 1
+	index := 0
+	if proxy != nil {
+		index = proxy.Index() + 1
+	}
 	container := o.container(ctx, mesh.WaitContainer, "wait", groups)
-	review.change(verdict.OrderInit, proxy, fmt.Sprintf("%s[%d]", review.path(proxy.Parent()), index),
+	review.change(verdict.OrderInit, cmp.Or(proxy, list, spec), fmt.Sprintf("%s[%d]", review.path(spec, "initContainers"), index),
 		"the application now waits for "+describeGroups(groups),
-		func(e *document.Editor) { e.Insert(proxy.Parent(), index, container) })
+		func(e *document.Editor) {
+			if len(list.Items()) == 0 {
+				e.AppendItem(spec, "initContainers", container)
+				return
+			}
+			e.Insert(list, index, container)
+		})
 	review.addPullSecrets(verdict.OrderPullSecret, "sluice-wait")
 }
 

@@ -31,15 +31,13 @@ type Mutator interface {
 // both merge into proxy.istio.io/config, InitOrdering needs a proxy that already delays later
 // containers, and PrincipalBuilder must see the listeners that earlier mutators added or changed.
 func All() Mutator {
-	return Chain{
-		InMesh{Chain{
-			WithMode{HoldApplication{}},
-			WithMode{QuorumListen{}},
-			WithMode{ShutdownOrder{}},
-			WithMode{InitOrdering{}},
-			Expose{},
-			WithMode{PrincipalBuilder{}},
-		}},
+	return byMeshMode{
+		WithMode{HoldApplication{}},
+		WithMode{QuorumListen{}},
+		WithMode{ShutdownOrder{}},
+		WithMode{InitOrdering{}},
+		Expose{},
+		WithMode{PrincipalBuilder{}},
 		WithMode{Rack{}},
 		WithMode{ServiceLinks{}},
 	}

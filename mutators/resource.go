@@ -35,7 +35,10 @@ func Resource(
 		}
 		review := in.review(s, state, namespace)
 		review.Istio = istio
-		Chain{InMesh{Chain{WithMode{HoldApplication{}}, WithMode{resourceQuorum{in}}, WithMode{ShutdownOrder{}}, WithMode{resourceOrdering{in}}, resourceExpose{in}, WithMode{resourceIdentity{in, &identified}}}}, WithMode{resourceRack{in}}, poolRack{in}}.Mutate(ctx, review)
+		byMeshMode{
+			WithMode{HoldApplication{}}, WithMode{resourceQuorum{in}}, WithMode{ShutdownOrder{}}, WithMode{resourceOrdering{in}},
+			resourceExpose{in}, WithMode{resourceIdentity{in, &identified}}, WithMode{resourceRack{in}}, poolRack{in},
+		}.Mutate(ctx, review)
 		in.write(review)
 		changes, skips = append(changes, review.Changes...), append(skips, review.Skips...)
 	}

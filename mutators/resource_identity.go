@@ -176,6 +176,9 @@ func (i resourceIdentity) podChecks(ctx context.Context, review *Review) (missin
 func (i resourceIdentity) findBlocker(ctx context.Context, review, pods *Review) *blocker {
 	if membership := pods.Workload.InMesh(ctx, review.Surroundings); membership.Answer == mesh.No {
 		outside := OutsideMesh(membership)
+		if outside.Reason == verdict.AmbientMode {
+			outside.Message += "; run sluice inject on all of the cluster's node pools to give them one, and then on this resource again"
+		}
 		return &blocker{outside.Reason, outside.Near, outside.Message}
 	}
 	process := &workload.Process{Container: mapping("name", "kafka"), Owner: i.part.Owner()}

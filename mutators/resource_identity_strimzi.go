@@ -6,14 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/settings"
-	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -161,8 +158,8 @@ func (s *strimziIdentity) superUsers(review *Review) {
 // annotatePool makes the pods of a node pool request the plugin if its cluster has, or gets, a
 // listener with mesh identity. If the cluster is not visible, only the version can rule that out.
 func (p *resourcePart) annotatePool(ctx context.Context, review *Review) {
-	found, known := review.Surroundings.Object(ctx, surroundings.StrimziKafka, review.Namespace, strimzi.ClusterOf(p.root))
-	if known != surroundings.Found {
+	part := p.clusterOfPool(ctx, review)
+	if part == nil {
 		if why := engineUnsupported(strimzi.InferVersion(ctx, p.root, review.Namespace, review.Surroundings).Engine); why != nil {
 			review.skip(why.why, p.Node, "plugin not added to the pool's pods: its Kafka resource was not found, and "+why.message)
 			return
@@ -170,11 +167,6 @@ func (p *resourcePart) annotatePool(ctx context.Context, review *Review) {
 		p.requestPlugin(review)
 		return
 	}
-	resource := operators.ReadResource(found.Root)
-	if resource == nil || resource.Parts[0].Role != catalogue.Broker {
-		return
-	}
-	part := &resourcePart{Part: &resource.Parts[0], resource: resource, root: found.Root}
 	clusterReview := part.review(review.Settings, review.Surroundings, review.Namespace)
 	cluster := newStrimziIdentity(ctx, clusterReview, part, phaseOf(ctx, clusterReview))
 	needed := cluster.now != phasePlaintext && cluster.version.Engine.Answer != mesh.No && slices.ContainsFunc(cluster.listeners(), func(listener resourceListener) bool {

@@ -93,6 +93,9 @@ type Request struct {
 	// Predict applies mesh identity as the webhook will after sidecar injection. The patched tree is
 	// for inspection only.
 	Predict bool
+	// PinSidecar gives ambient Kafka nodes the sidecar that mesh identity needs. The webhook cannot do
+	// that, so it is only for callers that write the patch to the manifest.
+	PinSidecar bool
 	// Zoneless is true if the webhook's own pod has no zone label.
 	Zoneless bool
 	// Replicas lists the running pods that the object stands for in a Network, if it is one of them.
@@ -164,6 +167,10 @@ func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) 
 		review := mutators.NewReview(w, editor, &p.settings, state, w.Object.Namespace)
 		review.Skips, review.Complete, w.Creating = misdeclared, request.Complete != nil, request.Creating
 		review.Istio, review.Zoneless = request.Istio, request.Zoneless
+		if request.PinSidecar {
+			mutators.PinSidecar{}.Mutate(ctx, review)
+			review.Surroundings = p.stateFor(ctx, w) // the label may select a revision
+		}
 		if request.Predict {
 			review.Predict(p.identityChecker(&request, state).ProxyImage(ctx, w))
 		}
@@ -190,7 +197,7 @@ func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) 
 			return result, fmt.Errorf("%s is no longer recognized after being patched", result.Object)
 		}
 	}
-	if membership := w.InMesh(ctx, state); request.SkipMutators && membership.Answer == mesh.No {
+	if membership := w.InMesh(ctx, state); request.SkipMutators && membership.Answer == mesh.No && membership.Ambient != mesh.Yes {
 		result.Verdict.Skips = append(result.Verdict.Skips, locations.skips([]mutators.Skip{mutators.OutsideMesh(membership)})...)
 	}
 	w.Creating, w.AwaitsIdentity = request.Creating, awaitsIdentity
@@ -287,11 +294,16 @@ func (p *Pipeline) resource(ctx context.Context, request *Request, result *Resul
 	result.Recognised = true
 	result.Object.Namespace = cmp.Or(result.Object.Namespace, request.Namespace)
 	editor := request.editor(request.Root)
-	changes, skips := mutators.Resource(ctx, resource, request.Root, editor, &p.settings, p.surroundings, result.Object.Namespace, request.Istio)
 	locations := locator{result.Object, request.Document}
+	record := func(changes []mutators.Change, skips []mutators.Skip) {
+		result.Verdict.Changes = append(result.Verdict.Changes, locations.changes(changes)...)
+		result.Verdict.Skips = append(result.Verdict.Skips, locations.skips(skips)...)
+	}
+	if request.PinSidecar {
+		record(mutators.PinResourceSidecars(ctx, resource, editor, &p.settings, p.surroundings, result.Object.Namespace))
+	}
+	record(mutators.Resource(ctx, resource, request.Root, editor, &p.settings, p.surroundings, result.Object.Namespace, request.Istio))
 	result.Operations = editor.Operations()
-	result.Verdict.Changes = append(result.Verdict.Changes, locations.changes(changes)...)
-	result.Verdict.Skips = append(result.Verdict.Skips, locations.skips(skips)...)
 }
 
 // misdeclared returns a skip if a pod's Sluice annotations declare it incorrectly.

@@ -26,10 +26,24 @@ func MeshConfigMap(name string) bool {
 	return name == meshConfigMap || strings.HasPrefix(name, meshConfigMap+"-")
 }
 
+// DefaultRevision is the name of an Istio installation without a revision.
+const DefaultRevision = "default"
+
+// Revisions returns the revisions whose mesh config is in the manifests, given istiod's namespace.
+func Revisions(ctx context.Context, state Surroundings, istiod string) (names []string) {
+	configMaps, _ := state.Objects(ctx, ConfigMapKind, istiod)
+	for _, one := range configMaps {
+		if name := one.Root.At("metadata", "name").Text(); MeshConfigMap(name) && one.Root.At("data", MeshConfigKey) != nil {
+			names = append(names, cmp.Or(strings.TrimPrefix(name[len(meshConfigMap):], "-"), DefaultRevision))
+		}
+	}
+	return names
+}
+
 // meshConfigMapOf returns the name of a revision's mesh ConfigMap. The default revision is
 // "default" or "".
 func meshConfigMapOf(revision string) string {
-	if revision == "" || revision == "default" {
+	if revision == "" || revision == DefaultRevision {
 		return meshConfigMap
 	}
 	return meshConfigMap + "-" + revision

@@ -79,7 +79,7 @@ func (c Code) AwaitsProxy() bool { return c == OrderNoProxy || c == PrincipalNoP
 func (c Code) Unmet() bool {
 	switch c {
 	case PrincipalAccount, PrincipalExcludedPort, PrincipalNoFilter, PrincipalNoMTLS, PrincipalNoRoute, PrincipalNoService,
-		PrincipalOutside, PrincipalProbe, PrincipalProxyVersion, PrincipalRedirection, PrincipalTrustDomain, PrincipalUnknownValue,
+		PrincipalOutside, PrincipalProbe, PrincipalProxyVersion, PrincipalRedirection, PrincipalSidecarBlocked, PrincipalTrustDomain, PrincipalUnknownValue,
 		PrincipalACLsFirst, PrincipalACLsUnknown, PrincipalStrimziUnknown, PrincipalStrimziVersion, PrincipalUserOperatorVersion,
 		RackNamespace, RackNoRoute, RackNoUse, RackNoZone, RackScripted:
 		return true

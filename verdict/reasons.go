@@ -33,6 +33,7 @@ const (
 	ShutdownNative       Code = "shutdown-order/native-sidecar"
 	ShutdownProxyEnv     Code = "shutdown-order/proxy-env"
 	ShutdownSet          Code = "shutdown-order/set"
+	AmbientMode          Code = "sluice/ambient-mode"
 	ModeInvalid          Code = "sluice/invalid-mode"
 	NotInMesh            Code = "sluice/not-in-mesh"
 	NotRecognised        Code = "sluice/not-recognised"
@@ -283,6 +284,14 @@ var reasons = []Reason{
 		Do: "No action is needed. To opt out, set the annotation sluice.dev/shutdown-order: \"off\" on the pod or its namespace.",
 	},
 	{
+		Code: AmbientMode, Outcome: OutcomeSkip,
+		Title: "The pod is in ambient mode and has no sidecar",
+		Why: "The node's ztunnel is running before the pod starts and after it stops, and forwards to the pod IP, so the changes " +
+			"for sidecars are not needed. Mutators that apply in ambient mode still run.",
+		Do: "No action is needed, unless the pod is a Kafka node that should use mesh identity. That needs a sidecar: run sluice " +
+			"inject on its manifest, or label its pod template with sidecar.istio.io/inject: \"true\".",
+	},
+	{
 		Code: ModeInvalid, Outcome: OutcomeSkip,
 		Title: "An annotation has an invalid mode",
 		Why: "The value of a sluice.dev annotation is not enforce, shadow or off. It was presumably meant to override the " +
@@ -293,9 +302,9 @@ var reasons = []Reason{
 	{
 		Code: NotInMesh, Outcome: OutcomeSkip,
 		Title: "The pod is not in the mesh",
-		Why:   "Sidecar injection is disabled for the pod or its namespace, so the mesh-related changes do not apply.",
+		Why:   "The pod gets no sidecar and is not known to be in ambient mode, so the mesh-related changes do not apply.",
 		Do: "No action is needed if this is intended. The message shows why the pod gets no sidecar. If the namespace's " +
-			"injection label is set outside these manifests, pass the Namespace with --context-file to enable the mesh rules.",
+			"injection or ambient label is set outside these manifests, pass the Namespace with --context-file to enable the mesh rules.",
 	},
 	{
 		Code: NotRecognised, Outcome: OutcomeSkip,

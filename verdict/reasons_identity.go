@@ -28,6 +28,8 @@ const (
 	PrincipalProxySecret         Code = "principal-builder/proxy-secret"
 	PrincipalProxyVersion        Code = "principal-builder/proxy-version"
 	PrincipalRedirection         Code = "principal-builder/redirection"
+	PrincipalSidecar             Code = "principal-builder/sidecar"
+	PrincipalSidecarBlocked      Code = "principal-builder/sidecar-blocked"
 	PrincipalStrimziUnknown      Code = "principal-builder/strimzi-unknown"
 	PrincipalStrimziVersion      Code = "principal-builder/strimzi-version"
 	PrincipalTrustDomain         Code = "principal-builder/trust-domain"
@@ -209,6 +211,21 @@ var identityReasons = []Reason{
 		Title: "The pod's traffic interception is not supported",
 		Why:   "With hostNetwork or interception mode NONE, traffic is not redirected to the sidecar. TPROXY has not been tested with the identity header. A process that runs as UID or GID 1337 bypasses the sidecar.",
 		Do:    "Run the brokers in the pod network, with a UID and GID other than 1337 and Istio's default interception mode, REDIRECT. The mode comes from the annotation sidecar.istio.io/interceptionMode or the mesh default.",
+	},
+	{
+		Code: PrincipalSidecar, Outcome: OutcomeChange,
+		Title: "Gave a Kafka node in an ambient namespace a sidecar",
+		Why: "Only a sidecar can pass the client's identity to the broker. Clients can stay in ambient mode. sluice inject writes the label " +
+			"because Istio's injector has already been skipped when the webhook sees the pod. The label is istio.io/rev if the mesh config shows a single named revision.",
+		Do: "If the nodes already run in ambient mode, set their ports to PERMISSIVE until all have restarted: sidecars send plaintext to ambient pods behind a headless Service. " +
+			"If Istio has no default revision, pass its mesh ConfigMap with --context-file, or set istio.io/rev on the pod template yourself.",
+	},
+	{
+		Code: PrincipalSidecarBlocked, Outcome: OutcomeSkip,
+		Title: "A Kafka node in ambient mode cannot be given a sidecar",
+		Why: "Mesh identity needs a sidecar. Sluice does not override sidecar.istio.io/inject: \"false\", no pod label overrides the namespace's label istio-injection, " +
+			"and Sluice does not choose between several Istio revisions.",
+		Do: "Remove the label or annotation that the message names, or set istio.io/rev on the pod template. Then run sluice inject again.",
 	},
 	{
 		Code: PrincipalStrimziUnknown, Outcome: OutcomeSkip,

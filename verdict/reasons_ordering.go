@@ -74,7 +74,7 @@ var orderReasons = []Reason{
 	{
 		Code: OrderInit, Outcome: OutcomeChange,
 		Title: "Added an init container that waits for dependencies",
-		Why: whyOrder + " A native sidecar starts before the other init containers, so they can connect through the mesh. The result is " +
+		Why: whyOrder + " Init containers can connect through the mesh in ambient mode and after a native sidecar. The result is " +
 			"in the init container's termination message. A timeout also emits a Warning Event if the pod's service " +
 			"account can create events.",
 		Do: doOrder,

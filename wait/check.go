@@ -1,6 +1,6 @@
 // Package wait probes Kafka and ZooKeeper using their own protocols, and waits until they respond.
-// A successful TCP connection proves nothing in a mesh, because the local sidecar accepts every
-// connection.
+// A successful TCP connection proves nothing in a mesh, because the sidecar or ztunnel accepts
+// every connection.
 package wait
 
 import (

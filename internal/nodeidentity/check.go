@@ -85,14 +85,20 @@ func (r *Report) add(w *workload.Workload, at script.Place, problem objects.Iden
 	r.Problems = append(r.Problems, &problem)
 }
 
-const sidecarRemedy = `Label the pod template with sidecar.istio.io/inject: "true" (with Istio revisions, istio.io/rev), or enable sidecar injection for the namespace. ` +
-	"Brokers with mesh identity need a sidecar in ambient mode too."
+const sidecarRemedy = `Label the pod template with sidecar.istio.io/inject: "true" (with Istio revisions, istio.io/rev), or enable sidecar injection for the namespace.`
+
+const ambientRemedy = `Brokers with mesh identity need a sidecar in ambient mode too. Run sluice inject, or label the pod template with sidecar.istio.io/inject: "true" ` +
+	"(with Istio revisions, istio.io/rev). The namespace must not have the label istio-injection=disabled."
 
 // remedy explains how to remove the reason for a skip.
 func remedy(code verdict.Code) string {
-	if code == verdict.NotInMesh {
+	switch code {
+	case verdict.NotInMesh:
 		return sidecarRemedy
+	case verdict.AmbientMode:
+		return ambientRemedy
+	default:
+		reason, _ := verdict.Lookup(code)
+		return reason.Do
 	}
-	reason, _ := verdict.Lookup(code)
-	return reason.Do
 }

@@ -43,7 +43,7 @@ func (c *Checker) addMissingSidecar(ctx context.Context, resource *workload.Work
 			continue
 		}
 		problem := objects.IdentityProblem{
-			Kind: objects.IdentityLost, Impact: objects.ImpactOutage, Remedy: sidecarRemedy,
+			Kind: objects.IdentityLost, Impact: objects.ImpactOutage, Remedy: remedy(n.causes[0].Reason),
 			Detail: needsSidecar + ": " + describeCauses(n.causes),
 		}
 		if n.request.LossAllowed {
