@@ -17,8 +17,8 @@ func diagnoseCommand(a *app.App) *cobra.Command {
 		Use:   "diagnose FILE|-...",
 		Short: "Find known problems in logs and suggest fixes",
 		Long: `Find known problems in Kubernetes events and in the logs of brokers, ZooKeeper
-servers, proxies and clients, and explain how to fix them. Messages from
-Sluice's broker plugin and admission policies are recognized too.
+servers, sidecars, ztunnel and clients, and explain how to fix them. Messages
+from Sluice's broker plugin and admission policies are recognized too.
 
 Each symptom is printed as soon as it first appears, and later occurrences are
 counted. Possible causes are listed most likely first, each with a command to

@@ -10,10 +10,10 @@ plaintext:
   look: kubectl get destinationrules -A -o custom-columns=HOST:.spec.host,TLS:.spec.trafficPolicy.tls.mode
   shows: no entry for the host of the Service that the client connects to, or an entry with DISABLE
 no-proxy:
-  title: The client has no istio-proxy, or bypasses it
+  title: The client has no istio-proxy and is not in ambient mode, or bypasses its proxy
   rules: [mesh/opted-out-in-strict-namespace, mesh/port-excluded-from-proxy, mesh/host-network, mesh/proxy-user]
-  look: kubectl describe pods -A | grep -E '^Name:|^  istio-proxy:|/exclude'
-  shows: no istio-proxy under the client's pod, or an annotation that excludes the port or address
+  look: kubectl describe pods -A | grep -E '^Name:|^  istio-proxy:|/redirection|/exclude'
+  shows: neither istio-proxy nor ambient.istio.io/redirection under the client's pod, or an annotation that excludes the port or address
 unknown-address:
   title: The client connects to an IP address that belongs to no Service
   rules: [mesh/pod-ip-advertised, mesh/host-port]

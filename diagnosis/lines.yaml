@@ -14,7 +14,7 @@
   causes: [no-proxy, plaintext]
 - lines: [filter_chain_not_found]
   says: A port that requires mTLS received other traffic.
-  causes: [plaintext, no-proxy, guessed-protocol, unknown-address, other-tls]
+  causes: [plaintext, no-proxy, guessed-protocol, unknown-address, other-tls, no-hbone]
 - lines: ['UF..."127.0.0.1:...inbound|']
   says: istio-proxy forwards to localhost, as it did before Istio 1.10, and nothing is listening there.
   causes: [localhost-quorum, out-of-reach, server-gone]
@@ -30,13 +30,13 @@
   causes: [unregistered, unknown-address]
 - lines: ['UF...outbound|', ' UH ', '"UH"', no_healthy_upstream]
   says: The client's istio-proxy cannot reach any endpoint of the Service.
-  causes: [server-gone, mtls-to-outside, no-service, network-policy]
+  causes: [server-gone, mtls-to-outside, no-service, network-policy, hbone-blocked]
 - lines: [' UO ', '"UO"', 'upstream_reset_before_response_started{overflow}']
   says: A connection limit in the mesh was reached.
   causes: [connection-limit]
 - lines: ['rbac_access_denied_matched_policy[none]']
   says: AuthorizationPolicies apply to this server, and none of them allows the client.
-  causes: [not-allowed, plaintext, no-proxy]
+  causes: [not-allowed, plaintext, no-proxy, no-hbone, waypoint-identity]
 - lines: ['rbac_access_denied_matched_policy[', 'RBAC: access denied']
   says: An AuthorizationPolicy denied the client. The line names it in the form ns[NAMESPACE]-policy[NAME].
   causes: [http-fields, denied]
@@ -87,7 +87,7 @@
 - lines: ['RaftManager ...could not be established', 'RaftManager ...due to socket connection setup timeout']
   says: A node cannot reach a controller.
   normal: until the other nodes have started
-  causes: [server-gone, app-first, not-ready-names, wrong-member, localhost-quorum, network-policy]
+  causes: [server-gone, app-first, not-ready-names, wrong-member, localhost-quorum, network-policy, headless-ambient, hbone-blocked]
 
 # Strimzi's operators. Ports 9090 and 9091 of its Services are closed to other clients.
 - lines:
@@ -170,7 +170,7 @@
     - broker closed the connection immediately
     - 'at org.apache.kafka.common.network.NetworkReceive.readFrom'
   says: A proxy accepted the connection and then closed it. Run sluice can-connect, or read the logs of the broker and its istio-proxy.
-  causes: [plaintext, no-proxy, authorization-policy, identity-rejected, server-gone, out-of-reach, other-tls, no-sasl, guessed-protocol, unregistered, network-policy]
+  causes: [plaintext, no-proxy, authorization-policy, identity-rejected, server-gone, out-of-reach, other-tls, no-sasl, guessed-protocol, unregistered, network-policy, headless-ambient, no-hbone, hbone-blocked]
 - lines: ['SSL handshake failed...Connection reset by peer', 'SSL handshake failed: Disconnected', socket disconnected before secure TLS connection was established]
   says: The connection was closed during the TLS handshake, before any certificate was checked. A proxy on the way may have closed it.
   causes: [unregistered, other-tls, mtls-to-outside, plaintext, authorization-policy]
@@ -214,7 +214,7 @@
   causes: [server-gone, app-first, unknown-address, no-proxy, network-policy]
 - lines: [Timed out waiting for a node assignment]
   says: An admin client timed out before it reached a broker.
-  causes: [init-first, operator, empty-check, plaintext, server-gone, network-policy]
+  causes: [init-first, operator, empty-check, plaintext, server-gone, network-policy, headless-ambient]
 - lines: [not present in metadata after]
   says: The producer got no metadata for this topic. Either the topic does not exist or no broker responded.
   causes: [no-topic, plaintext, server-gone, network-policy]
@@ -238,7 +238,7 @@
   causes: [one-route, shared-address, shared-port, server-gone]
 - lines: ['Expiring ... record(s) for', 'Local: Message timed out']
   says: The producer could not deliver records to a partition's leader in time. If only some partitions are affected, check the addresses that their leaders advertise.
-  causes: [unreachable-broker, server-gone, network-policy, shared-address, unregistered]
+  causes: [unreachable-broker, server-gone, network-policy, shared-address, unregistered, headless-ambient, mutual-to-ambient]
 - lines: ['Failed to acquire metadata: Local: Broker transport failure', "Failed to resolve '....svc"]
   says: The bootstrap connection may work, but the address that the broker advertises does not.
   causes: [outside-names, not-ready-names, cluster-domain, plaintext]
@@ -290,7 +290,7 @@
   causes: [server-gone, app-first, plaintext, no-proxy, network-policy]
 - lines: [unable to register with the controller quorum]
   says: The broker could not reach an active controller and gave up.
-  causes: [app-first, impatient, cold-start, server-gone, network-policy]
+  causes: [app-first, impatient, cold-start, server-gone, network-policy, headless-ambient, hbone-blocked]
 - lines: [Unable to register the broker because the RPC got timed out]
   says: The broker could not reach an active controller.
   normal: while the controllers start
@@ -324,13 +324,13 @@
   causes: [no-login, unseen-account, blind-builder, no-mapping]
 - lines: ['Principal = User:spiffe://... is Denied']
   says: Kafka denied a service account.
-  causes: [no-acl, deleted-acl, missing-account, impossible-account]
+  causes: [no-acl, deleted-acl, missing-account, impossible-account, waypoint-identity]
 - lines: ['Principal = ... is Denied']
   says: Kafka denied this user.
   causes: [no-acl, acl-address, twice-typed, bare-super-user]
 - lines: ['TopicAuthorizationException: Not authorized to access topics:']
   says: Kafka denied the client. The broker's authorizer log shows its principal.
-  causes: [no-acl, no-login, unseen-account, missing-account, acl-address]
+  causes: [no-acl, no-login, unseen-account, missing-account, acl-address, waypoint-identity]
 - lines: [AuthorizerNotReadyException]
   says: Kafka has not loaded its ACLs yet, which requires a quorum.
   causes: [unknown-nodes, voter-principal, other-authorizer]
@@ -383,13 +383,13 @@
 - lines: [The server disconnected before a response was received]
   says: The broker, or a proxy in front of it, closed the connection without responding.
   normal: when a broker restarts
-  causes: [server-gone, old-client, plaintext, no-proxy]
+  causes: [server-gone, old-client, plaintext, no-proxy, headless-ambient]
 - lines: [org.apache.kafka.common.errors.DisconnectException]
   says: The broker, or a proxy in front of it, closed the connection. Check the log of the broker's istio-proxy.
-  causes: [plaintext, no-proxy, unknown-address, server-gone]
+  causes: [plaintext, no-proxy, unknown-address, server-gone, headless-ambient]
 - lines: [Connection reset by peer, connection reset by peer]
   says: The peer or its istio-proxy reset the connection. Check the log of that proxy.
-  causes: [plaintext, no-proxy, server-gone, unregistered, old-proxy]
+  causes: [plaintext, no-proxy, server-gone, unregistered, old-proxy, headless-ambient, hbone-blocked]
 - lines: ['write: broken pipe', 'java.io.IOException: Broken pipe', write EPIPE, BrokenPipeError]
   says: The client wrote to a connection that the peer or a proxy had already closed.
   normal: when a server restarts, or once after a connection was idle

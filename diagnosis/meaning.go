@@ -70,11 +70,11 @@ func load(into any, names ...string) error {
 // ambiguousSigns loads the signs that have several possible causes, in order of precedence.
 func ambiguousSigns() ([]*Sign, error) {
 	var causes map[string]Cause
-	if err := load(&causes, "sluice-causes.yaml", "causes.yaml"); err != nil {
+	if err := load(&causes, "sluice-causes.yaml", "ambient-causes.yaml", "causes.yaml"); err != nil {
 		return nil, err
 	}
 	var entries []lineEntry
-	if err := load(&entries, "sluice-lines.yaml", "lines.yaml"); err != nil {
+	if err := load(&entries, "sluice-lines.yaml", "ambient-lines.yaml", "lines.yaml"); err != nil {
 		return nil, err
 	}
 	var all []*Sign

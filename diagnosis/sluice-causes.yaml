@@ -1,5 +1,5 @@
 # Causes that concern Sluice's broker plugin and admission policies, in the format of causes.yaml.
-# The two files share one set of names.
+# All files share one set of names.
 
 identity-rejected:
   title: A mesh identity listener rejected the connection

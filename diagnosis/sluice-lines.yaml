@@ -22,8 +22,8 @@
   says: The PROXY header did not arrive in full before the timeout.
   causes: [overloaded-pod, foreign-header]
 - lines: ['no-id: the proxy has no SPIFFE id']
-  says: The client connected without Istio mTLS. A mesh identity listener rejects that even in PERMISSIVE mode.
-  causes: [no-proxy, plaintext, unknown-address]
+  says: The broker's istio-proxy passed on no client identity, usually because the client connected without Istio mTLS. A mesh identity listener rejects that even in PERMISSIVE mode.
+  causes: [no-proxy, plaintext, hbone-filter, no-hbone, unknown-address]
 - lines: ['foreign-trust-domain: the client']
   says: The broker does not accept the trust domain in the client's certificate.
   causes: [trust-domain]

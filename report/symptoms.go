@@ -112,14 +112,19 @@ func paragraph(out *bytes.Buffer, lead, text string) {
 // excerptLength is the maximum length of a log excerpt, in characters.
 const excerptLength = 300
 
-// excerpt returns the log line. A long line is clipped, starting at the match.
+// excerpt returns the log line. A long line is clipped to the text from the match on, and to as much
+// of its start as still fits: that is where ztunnel names the client.
 func excerpt(seen *diagnosis.Symptom) string {
 	text := seen.First.Text
-	if len([]rune(text)) <= excerptLength {
+	line := []rune(text)
+	if len(line) <= excerptLength {
 		return text
 	}
-	shown := []rune(text[seen.Sign.Start(text):])
-	return "..." + string(shown[:min(len(shown), excerptLength)]) + "..."
+	matched := []rune(text[seen.Sign.Start(text):])
+	if len(matched) > excerptLength {
+		return "..." + string(matched[:excerptLength]) + "..."
+	}
+	return string(line[:excerptLength-len(matched)]) + "..." + string(matched)
 }
 
 // Flush prints the count and last occurrence of each repeated symptom, which shows whether it is
