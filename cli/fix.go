@@ -127,8 +127,12 @@ func (c *checkOptions) fixFile(in *fixable) error {
 	})
 	for i := range fixed {
 		at := fixed[i].Location
-		_, err := fmt.Fprintf(c.Stderr, "%s: fixed: %s [%s]\n%s",
-			document.Position{File: at.File, Line: at.Line, Column: at.Column}, fixed[i].Message, fixed[i].Rule, warningsOf(fixed[i].Fix))
+		outcome, open := "fixed", commentsOf(fixed[i].Fix, companions.OpenPrefix, "warning: the policy does not cover ")
+		if open != "" {
+			outcome = "incomplete fix"
+		}
+		_, err := fmt.Fprintf(c.Stderr, "%s: %s: %s [%s]\n%s%s", document.Position{File: at.File, Line: at.Line, Column: at.Column},
+			outcome, fixed[i].Message, fixed[i].Rule, open, commentsOf(fixed[i].Fix, companions.WarningPrefix, "warning: "))
 		if err != nil {
 			return err
 		}
@@ -136,13 +140,14 @@ func (c *checkOptions) fixFile(in *fixable) error {
 	return nil
 }
 
-// warningsOf returns the lines about the clients that an object created by a fix may block.
-func warningsOf(fix *verdict.Fix) string {
+// commentsOf returns the comment lines with a prefix in the objects that a fix creates, with that
+// prefix replaced.
+func commentsOf(fix *verdict.Fix, prefix, replacement string) string {
 	var all strings.Builder
 	for _, edit := range fix.Edits {
 		for line := range strings.Lines(edit.Text) {
-			if warning, ok := strings.CutPrefix(line, companions.WarningPrefix); ok {
-				all.WriteString("warning: " + warning)
+			if comment, ok := strings.CutPrefix(line, prefix); ok {
+				all.WriteString(replacement + comment)
 			}
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -37,11 +38,11 @@ type operation struct {
 // unaffected.
 func (s *generator) authorization(ctx context.Context) {
 	var ports []string
-	var members []string
+	var first *pods.Port
 	for i := range s.surface.Ports {
 		if port := &s.surface.Ports[i]; port.Quorum && port.Certain && !port.Process.Role.ServesKafka() {
 			ports = append(ports, strconv.Itoa(port.Number))
-			members = port.Members
+			first = cmp.Or(first, port)
 		}
 	}
 	if len(ports) == 0 {
@@ -55,7 +56,8 @@ func (s *generator) authorization(ctx context.Context) {
 	case !s.usesMTLS(ports):
 	case account == "":
 		s.omit(verdict.CompanionAccount, s.workload.Pod.Get("spec"), "AuthorizationPolicy skipped for %s: the pods have no dedicated service account", quorum)
-	case !s.areOwnPods(members):
+	case s.membersBlocked(ctx, first):
+	case !s.areOwnPods(first.Members):
 		s.omit(verdict.CompanionMembers, s.workload.Root, "AuthorizationPolicy skipped for %s: cannot determine whether all quorum members are pods of this workload", quorum)
 	default:
 		s.write(surroundings.AuthorizationPolicy, verdict.CompanionAuthorization,
@@ -65,13 +67,29 @@ func (s *generator) authorization(ctx context.Context) {
 					[]map[string]operation{{"operation": {ports}}},
 				}},
 			}),
-			"ZooKeeper treats any client on %s as a quorum member, so only the members' service account is allowed. Istio reads cluster.local as the mesh's own trust domain", quorum)
+			"ZooKeeper treats any client on %s as a quorum member, so only the members' service account is allowed%s", quorum, s.trustDomainNote(ctx))
 	}
+}
+
+// membersBlocked reports whether the pods may reach each other under another identity than their own,
+// and records an omission if so.
+func (s *generator) membersBlocked(ctx context.Context, port *pods.Port) bool {
+	if !s.ambient() {
+		return false
+	}
+	reason, because := s.waypointObstacle(ctx, port)
+	if because != "" {
+		s.omit(reason, s.workload.Root, "AuthorizationPolicy skipped for port %d: each of the pods %s", port.Number, because)
+	}
+	return because != ""
 }
 
 // usesMTLS reports whether members reach the ports over Istio mTLS; without it, the policy would
 // deny them too. If not, it records an omission.
 func (s *generator) usesMTLS(ports []string) bool {
+	if s.ambient() {
+		return true
+	}
 	required := true
 	for i := range s.surface.Ports {
 		port := &s.surface.Ports[i]
@@ -125,11 +143,35 @@ func (s *generator) account() string {
 	return "ns/" + s.namespace() + "/sa/" + account
 }
 
-// principal prefixes an account with the trust domain. Sidecars read the default, cluster.local, as
-// the mesh's own trust domain, but ztunnel takes it literally.
+// principal prefixes an account with the trust domain.
 func (s *generator) principal(ctx context.Context, account string) string {
-	domain, _ := mesh.TrustDomain(ctx, s.workload.Sidecar, s.inputs)
+	domain, _ := s.trustDomain(ctx)
 	return domain + "/" + account
+}
+
+// anyTrustDomain makes a principal a suffix match, which sidecars and ztunnel both support.
+const anyTrustDomain = "*"
+
+// trustDomain returns the trust domain for principals. If the real one is unknown, that is cluster.local,
+// which sidecars read as the mesh's own. ztunnel takes it literally, so a mesh with ambient pods gets a wildcard.
+func (s *generator) trustDomain(ctx context.Context) (domain string, known bool) {
+	domain, known = mesh.TrustDomain(ctx, s.workload.Sidecar, s.inputs)
+	if !known && (s.ambient() || slices.ContainsFunc(s.inputs.Clients(), func(client *links.Client) bool { return client.Proxy.Mode() == mesh.AmbientMode })) {
+		domain = anyTrustDomain
+	}
+	return domain, known
+}
+
+// trustDomainNote returns a sentence for the comment of a policy whose trust domain is unknown.
+func (s *generator) trustDomainNote(ctx context.Context) string {
+	switch domain, known := s.trustDomain(ctx); {
+	case known:
+		return ""
+	case domain == anyTrustDomain:
+		return ". The trust domain is unknown, so * matches any; add Istio's ConfigMap with --context-file to name it"
+	default:
+		return ". Sidecars read cluster.local as the mesh's trust domain; ambient mode needs the real one"
+	}
 }
 
 // covers reports whether an AuthorizationPolicy applies to these pods and one of the ports. An
@@ -139,8 +181,11 @@ func (s *generator) covers(policy surroundings.Object, ports []string) bool {
 	if selector := spec.Get("selector"); selector != nil && !surroundings.Selects(selector, s.workload.Pod.At("metadata", "labels")) {
 		return false
 	}
+	if len(spec.Get("targetRefs").Items()) > 0 || spec.Get("targetRef") != nil {
+		return false // they select gateways and waypoints
+	}
 	if cmp.Or(spec.Get("action").Text(), "ALLOW") == "ALLOW" {
-		return spec.Get("targetRefs") == nil // targetRefs select gateways and waypoints
+		return true
 	}
 	for _, rule := range spec.Get("rules").Items() {
 		for _, to := range rule.Get("to").Items() {

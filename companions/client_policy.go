@@ -21,14 +21,9 @@ const dryRun = "istio.io/dry-run"
 // the policy is a dry run unless the user asserts that the list is complete.
 func (s *generator) access(ctx context.Context) {
 	own := s.account()
-	var open []pods.Port
-	for _, port := range s.surface.Ports {
-		if port.Certain && port.Number != s.outside.port() && !slices.Contains(s.withheld, port.Number) && (!port.Quorum || port.Process.Role.ServesKafka()) {
-			open = append(open, port)
-		}
-	}
+	ports, exempt := s.clientPorts()
 	switch {
-	case len(open) == 0:
+	case len(ports) == 0:
 		return
 	case own == "":
 		s.omit(verdict.CompanionAccount, s.workload.Pod.Get("spec"), "AuthorizationPolicy for clients skipped: the pods have no dedicated service account that a policy could allow")
@@ -37,31 +32,74 @@ func (s *generator) access(ctx context.Context) {
 	found := s.findCallers()
 	var rules []authorizationRule
 	var restricted []pods.Port
-	for i := range open {
-		number := strconv.Itoa(open[i].Number)
+	var blocked []openPort
+	for i := range ports {
+		port, number := &ports[i], strconv.Itoa(ports[i].Number)
 		if s.hasPolicy(ctx, []string{number}) {
 			continue
 		}
-		if accounts, ok := s.allowedPrincipals(ctx, &open[i], own, found); ok && s.usesMTLS([]string{number}) {
-			rules, restricted = addRule(rules, accounts, number), append(restricted, open[i])
+		switch accounts, ok := s.allowedPrincipals(ctx, port, own, found); {
+		case ok && s.usesMTLS([]string{number}):
+			rules, restricted = addRule(rules, accounts, number), append(restricted, *port)
+		case port.Outside != "":
+			exempt = append(exempt, s.leftOpen(port.Number))
+		default:
+			blocked = append(blocked, s.leftOpen(port.Number))
 		}
 	}
-	if len(rules) == 0 {
-		return
+	name := s.workload.Object.Name + "-clients"
+	existing, _ := s.inputs.Object(ctx, surroundings.AuthorizationPolicy, s.namespace(), name)
+	completes := existing.Root != nil && slices.ContainsFunc(ports, func(port pods.Port) bool { return s.covers(existing, []string{strconv.Itoa(port.Number)}) })
+	switch {
+	case len(rules) > 0 && completes:
+		s.clientPolicy(ctx, name+"-"+strconv.Itoa(restricted[0].Number), rules, restricted, slices.Concat(blocked, exempt))
+	case len(rules) > 0:
+		s.clientPolicy(ctx, name, rules, restricted, slices.Concat(blocked, exempt))
+	case len(blocked) > 0 && completes:
+		policy := s.newManifest("security.istio.io/v1", "AuthorizationPolicy", name+"-"+strconv.Itoa(blocked[0].number), nil)
+		s.Withheld = append(s.Withheld, Withheld{verdict.CompanionClients, policy.object(), "AuthorizationPolicy " + name + " does not cover " + blocked[0].String()})
 	}
-	policy := s.newManifest("security.istio.io/v1", "AuthorizationPolicy", s.workload.Object.Name+"-clients",
-		authorizationSpec{labelSelector{surroundings.Labels(s.labels)}, "DENY", rules})
+}
+
+// clientPorts returns the ports that the client policy is for, and those that it has to leave open.
+// ZooKeeper's quorum ports and the external listener have policies of their own.
+func (s *generator) clientPorts() (ports []pods.Port, exempt []openPort) {
+	for _, port := range s.surface.Ports {
+		switch {
+		case port.Number == s.outside.port(), port.Quorum && !port.Process.Role.ServesKafka():
+		case !port.Certain:
+			exempt = append(exempt, openPort{port.Number, "it is unknown whether the pods listen on it"})
+		case slices.Contains(s.withheld, port.Number):
+			exempt = append(exempt, openPort{port.Number, withheldForOperators})
+		default:
+			ports = append(ports, port)
+		}
+	}
+	return ports, exempt
+}
+
+// withheldForOperators is why the ports in generator.withheld are left open.
+const withheldForOperators = "Strimzi's operators may connect to it without Istio mTLS"
+
+// clientPolicy writes the policy with the rules for the restricted ports.
+func (s *generator) clientPolicy(ctx context.Context, name string, rules []authorizationRule, restricted []pods.Port, open []openPort) {
+	policy := s.newManifest("security.istio.io/v1", "AuthorizationPolicy", name, authorizationSpec{labelSelector{surroundings.Labels(s.labels)}, "DENY", rules})
 	why := "according to the manifests, only these service accounts need to connect"
 	if !s.inputs.AllClients() {
 		policy.Metadata.Annotations = map[string]string{dryRun: "true"}
 		why += ". The policy is a dry run and denies nothing until the annotation " + dryRun + " is removed"
+		if s.ambient() {
+			why += ". ztunnel evaluates dry runs only if istiod has AMBIENT_ENABLE_DRY_RUN_AUTHORIZATION_POLICY=true"
+		}
 	}
-	if s.write(surroundings.AuthorizationPolicy, verdict.CompanionClients, policy, "%s", why) {
-		s.warn(func(client *links.Client) bool { // safe if it only uses ports that the policy leaves alone
-			uses := func(port pods.Port) bool { return s.connectsTo(client, port.Number) }
-			return slices.ContainsFunc(s.surface.Ports, uses) && !slices.ContainsFunc(restricted, uses)
-		})
+	if !s.write(surroundings.AuthorizationPolicy, verdict.CompanionClients, policy, "%s%s", why, s.trustDomainNote(ctx)) {
+		return
 	}
+	s.noteOpen(open)
+	s.warn(func(client *links.Client) bool { // safe if it only uses ports that the policy leaves alone
+		uses := func(port pods.Port) bool { return s.connectsTo(client, port.Number) }
+		return slices.ContainsFunc(s.surface.Ports, uses) && !slices.ContainsFunc(restricted, uses)
+	})
 }
 
 // addRule adds a port to the rule with the same accounts, or appends a new rule.
@@ -117,24 +155,17 @@ func (s *generator) findCallers() callers {
 // clients returns all workloads that connect to a port.
 func (d *callers) clients(port int) []*links.Client { return slices.Concat(d.ports[port], d.nodes) }
 
-// outside returns a client of a port that has no sidecar, or nil.
-func (d *callers) outside(port int) *links.Client {
-	for _, client := range d.clients(port) {
-		if client.Sidecar() == mesh.No {
-			return client
-		}
-	}
-	return nil
-}
-
 // connectsTo reports whether a client refers to a Service address that reaches the given pod port.
 func (s *generator) connectsTo(client *links.Client, number int) bool {
-	return slices.ContainsFunc(s.surface.Services, func(svc pods.SelectingService) bool {
-		names := func(port int) bool { return client.Names(svc.Name.Namespace, svc.Name.Name, port) }
-		return slices.ContainsFunc(svc.Ports, func(port pods.ServicePort) bool {
-			// With a headless Service, clients use the pod's port directly.
-			return port.Target == number && (names(port.Number) || svc.Headless && names(number))
-		})
+	return slices.ContainsFunc(s.surface.Services, func(svc pods.SelectingService) bool { return namesPort(client, &svc, number) })
+}
+
+// namesPort is like connectsTo for one Service.
+func namesPort(client *links.Client, svc *pods.SelectingService, number int) bool {
+	names := func(port int) bool { return client.Names(svc.Name.Namespace, svc.Name.Name, port) }
+	return slices.ContainsFunc(svc.Ports, func(port pods.ServicePort) bool {
+		// With a headless Service, clients use the pod's port directly.
+		return port.Target == number && (names(port.Number) || svc.Headless && names(number))
 	})
 }
 
@@ -155,7 +186,8 @@ func administratorsOf(inputs Inputs, namespace string) []string {
 // allowedPrincipals returns the sorted principals that need a port. If they are unknown, it records
 // an omission and ok is false.
 func (s *generator) allowedPrincipals(ctx context.Context, port *pods.Port, own string, by callers) (accounts []string, ok bool) {
-	clients, outside := by.clients(port.Number), by.outside(port.Number)
+	clients := by.clients(port.Number)
+	blocked := s.firstObstacle(ctx, clients, port, ownIdentity)
 	alone := port.Nodes && port.Process.Role == catalogue.Broker
 	if accounts = []string{own}; !port.Nodes {
 		accounts = append(accounts, by.named...)
@@ -167,15 +199,14 @@ func (s *generator) allowedPrincipals(ctx context.Context, port *pods.Port, own 
 	case len(clients) == 0 && !alone:
 		s.omit(verdict.CompanionClientsUnknown, port.Process.Container, "AuthorizationPolicy skipped for port %d: no workload in the manifests refers to its address", port.Number)
 		return nil, false
-	case outside != nil:
-		s.omitFor(verdict.CompanionClientOutside, outside.In, nil, "AuthorizationPolicy skipped for port %d: its client %s has no sidecar and therefore no mesh identity", port.Number, outside.Object)
+	case blocked != nil && (!blocked.modeUnknown || s.inputs.AllClients()): // a dry run gets a warning instead
+		s.omitFor(blocked.reason, blocked.client.In, nil, "AuthorizationPolicy skipped for port %d: its client %s %s", port.Number, nameOf(blocked.client), blocked.because)
 		return nil, false
-	case s.inputs.AllClients() && by.unknownSidecar(port.Number) != nil:
-		s.omitForUnknownSidecar("AuthorizationPolicy", by.unknownSidecar(port.Number), port.Number)
+	case s.membersBlocked(ctx, port):
 		return nil, false
 	}
 	for _, client := range clients {
-		if client.Pod == nil && client.Sidecar() == mesh.Unknown {
+		if client.Pod == nil && client.Proxy.Mode() == mesh.UnknownMode {
 			continue // its service account is unknown, so the dry run gets a warning instead
 		}
 		if client.Object.Namespace == "" {

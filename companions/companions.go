@@ -30,8 +30,8 @@ type Companion struct {
 	warnings *warnings
 }
 
-// warnings name the clients that a policy may block.
-type warnings struct{ lines []string }
+// warnings name the clients that a policy may block, and the ports that it leaves open.
+type warnings struct{ lines, open []string }
 
 // Omission explains why an object is not generated.
 type Omission struct {
@@ -45,8 +45,9 @@ type Omission struct {
 
 // Companions holds the generated and omitted objects of one workload.
 type Companions struct {
-	Missing []Companion
-	Left    []Omission
+	Missing  []Companion
+	Left     []Omission
+	Withheld []Withheld
 }
 
 // Inputs provides the cluster state and options for generating companions.
@@ -85,6 +86,8 @@ type generator struct {
 	withheld []int
 	// omitted holds the entries of Left.
 	omitted map[Omission]bool
+	// latestOmission is the message of the last omission, even if that was a duplicate.
+	latestOmission string
 }
 
 // Of returns the companions of a workload. Each kind of object is either generated or omitted with
@@ -116,13 +119,17 @@ func Of(ctx context.Context, w *workload.Workload, inputs Inputs) Companions {
 // not.
 func (s *generator) inMesh(ctx context.Context) bool {
 	switch member := s.surface.Membership; {
-	case member.Answer == mesh.No:
+	case member.Mode() == mesh.NoMesh:
 		s.omit(verdict.CompanionOutside, member.Node, "mesh objects skipped: %s", member.Reason)
 	case s.namespace() == "":
 		// Principals include the namespace.
 		s.omit(verdict.CompanionMeshUnknown, s.workload.Root, "mesh objects skipped: the pod's namespace is unknown; set --namespace")
-	case member.Answer == mesh.Unknown:
+	case member.Mode() == mesh.UnknownMode:
 		s.omit(verdict.CompanionMeshUnknown, member.Node, "mesh objects skipped: %s; add the Namespace with --context-file", member.Reason)
+	case s.ambient():
+		s.ignoreSidecarSettings()
+		s.plain = surroundings.Absent // auto mTLS and DestinationRules do not affect HBONE
+		return true
 	default:
 		s.plainBy, s.plain = mesh.PlainClients(ctx, s.inputs, s.namespace())
 		s.hiddenRules = s.hidden(ctx, surroundings.DestinationRule)
@@ -145,7 +152,11 @@ func (s *generator) inRootNamespace(ctx context.Context) bool {
 // protocols.
 func (s *generator) services() {
 	for i := range s.surface.Services {
-		if svc := &s.surface.Services[i]; svc.Headless && len(svc.Ports) > 0 || svc.Refused {
+		switch svc := &s.surface.Services[i]; {
+		case (!svc.Headless || len(svc.Ports) == 0) && !svc.Refused:
+		case s.ambient():
+			s.omitFor(verdict.CompanionAmbient, svc.Object, nil, "DestinationRule skipped for Service %s: the pods are in ambient mode, where nothing terminates a sidecar's mTLS", svc.Name.Name)
+		default:
 			s.destinationRule(svc)
 		}
 		s.protocols(&s.surface.Services[i])
@@ -192,7 +203,8 @@ func (s *generator) omitFor(reason verdict.Code, in surroundings.Object, near *d
 	if near == nil {
 		near = in.Root
 	}
-	if left := (Omission{Reason: reason, Message: fmt.Sprintf(format, arguments...), Near: near, In: in}); !s.omitted[left] {
+	s.latestOmission = fmt.Sprintf(format, arguments...)
+	if left := (Omission{Reason: reason, Message: s.latestOmission, Near: near, In: in}); !s.omitted[left] {
 		if s.omitted == nil {
 			s.omitted = map[Omission]bool{}
 		}

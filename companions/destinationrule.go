@@ -69,6 +69,9 @@ func disablesMTLS(svc *pods.SelectingService) bool {
 // withoutMTLS reports whether any of the Services has such a rule, or may have one. If so, it records that the
 // policy, which would block their clients, is omitted.
 func (s *generator) withoutMTLS(policy string, services []pods.SelectingService) bool {
+	if s.ambient() {
+		return false // HBONE does not depend on DestinationRules
+	}
 	for i := range services {
 		svc := &services[i]
 		if s.hiddenRule(policy, svc.Name.Name) {

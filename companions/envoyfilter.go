@@ -44,6 +44,10 @@ func (s *generator) electionRetry(ctx context.Context) {
 	if port == 0 {
 		return
 	}
+	if s.ambient() {
+		s.omit(verdict.CompanionAmbient, s.workload.Root, "EnvoyFilter for election retries skipped: the pods are in ambient mode, and EnvoyFilters do not apply to ztunnel")
+		return
+	}
 	for _, namespace := range []string{s.namespace(), s.inputs.Mesh(ctx).RootNamespace} {
 		all, _ := s.inputs.Objects(ctx, surroundings.EnvoyFilter, namespace)
 		for _, one := range all {

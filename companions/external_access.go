@@ -246,6 +246,6 @@ func (s *generator) gatewayPolicy(ctx context.Context, gateway *links.Client) {
 					[]map[string]source{{"source": {[]string{s.principal(ctx, gateway.Account())}}}},
 					[]map[string]operation{{"operation": {[]string{port}}}},
 				}},
-			}), "the listener on port %s is for external clients, which connect through the gateway", port)
+			}), "the listener on port %s is for external clients, which connect through the gateway%s", port, s.trustDomainNote(ctx))
 	}
 }

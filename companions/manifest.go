@@ -68,6 +68,9 @@ func (c *Companion) YAML(owner verdict.Object) ([]byte, error) {
 		for _, warning := range c.warnings.lines {
 			fmt.Fprintln(&out, WarningPrefix+warning)
 		}
+		for _, port := range c.warnings.open {
+			fmt.Fprintln(&out, OpenPrefix+port)
+		}
 	}
 	text, err := yaml.Dump(c.manifest, yaml.WithIndent(2))
 	if err != nil {

@@ -17,7 +17,7 @@ import (
 // cluster, and the routes for external clients if they are requested.
 func OfResource(ctx context.Context, resource *operators.Resource, object verdict.Object, inputs Inputs) Companions {
 	policies, routes := ofStrimzi(ctx, resource, object, inputs), routesOf(ctx, resource, object, inputs)
-	return Companions{append(policies.Missing, routes.Missing...), append(policies.Left, routes.Left...)}
+	return Companions{append(policies.Missing, routes.Missing...), append(policies.Left, routes.Left...), policies.Withheld}
 }
 
 // routesOf generates the objects that route external clients to the brokers.

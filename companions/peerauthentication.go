@@ -44,7 +44,7 @@ func (s *generator) peerAuthentication(ctx context.Context) {
 			"PeerAuthentication skipped: %s already selects these pods and does not require mTLS%s", own.Root.At("metadata", "name").Text(), onPort(numbers))
 		return
 	}
-	if s.strictWouldBlock(lax) {
+	if s.strictWouldBlock(ctx, lax) {
 		return
 	}
 	if offered := s.surface.Offered; len(s.surface.Ports) == 0 && len(offered) > 0 {
@@ -54,7 +54,10 @@ func (s *generator) peerAuthentication(ctx context.Context) {
 	if s.withoutMTLS("PeerAuthentication", s.surface.Services) {
 		return
 	}
-	why := "without it, the proxy accepts unauthenticated plaintext from any client. A client without a sidecar, such as Prometheus, needs its port in portLevelMtls"
+	why := "without it, the proxy accepts unauthenticated plaintext from any client. A client outside the mesh, such as Prometheus, needs its port in portLevelMtls"
+	if s.ambient() {
+		why += ". It also rejects sidecars that connect through a headless Service, so apply it only once the pods and their clients are all in ambient mode"
+	}
 	if withheld {
 		why += ". Strimzi's operators may connect without mTLS" + onPort(s.withheld) + ", where Strimzi checks their certificates"
 	}
@@ -78,22 +81,42 @@ func (s *generator) peerAuthentication(ctx context.Context) {
 	if !s.wouldLoosen(ctx, exceptions) && s.write(surroundings.PeerAuthentication, verdict.CompanionPeerPolicy,
 		s.newManifest("security.istio.io/v1", "PeerAuthentication", s.workload.Object.Name,
 			peerSpec{labelSelector{surroundings.Labels(s.labels)}, mtls{"STRICT"}, exceptions}), "%s", why) {
-		s.warn(func(client *links.Client) bool { return client.Sidecar() == mesh.Yes })
+		s.noteOpen(s.exempted(exceptions))
+		s.warn(func(client *links.Client) bool {
+			return client.Proxy.Meshed() == mesh.Yes &&
+				!slices.ContainsFunc(lax, func(port pods.Port) bool { return s.obstacleFor(ctx, client, &port, anyMTLS) != nil })
+		})
 	}
+}
+
+// exempted returns the Kafka and ZooKeeper ports among the exceptions from STRICT.
+func (s *generator) exempted(exceptions map[int]mtls) (open []openPort) {
+	for _, port := range s.surface.Ports {
+		switch {
+		case exceptions[port.Number].Mode == "":
+		case slices.Contains(s.withheld, port.Number):
+			open = append(open, openPort{port.Number, withheldForOperators})
+		case port.Outside != "":
+			open = append(open, openPort{port.Number, port.Outside + " exposes it outside the cluster"})
+		default:
+			open = append(open, openPort{port.Number, "the kubelet probes it"})
+		}
+	}
+	return open
 }
 
 // strictWouldBlock reports whether STRICT mTLS on one of the ports may block a client, and records an
 // omission if so.
-func (s *generator) strictWouldBlock(lax []pods.Port) bool {
+func (s *generator) strictWouldBlock(ctx context.Context, lax []pods.Port) bool {
 	found := s.findCallers()
 	for i := range lax {
 		port := &lax[i]
 		if port.Bypass != nil {
 			continue
 		}
-		client, bypass := found.outside(port.Number), mesh.PeerBypass(s.workload.Pod, port.Number)
+		blocked, bypass := s.firstObstacle(ctx, found.clients(port.Number), port, anyMTLS), mesh.PeerBypass(s.workload.Pod, port.Number)
 		switch {
-		case bypass != nil:
+		case bypass != nil && !s.ambient():
 			s.omit(verdict.CompanionBypass, bypass,
 				"PeerAuthentication skipped: traffic between these pods on port %d bypasses their proxies, and would be rejected without mTLS", port.Number)
 			return true
@@ -104,12 +127,8 @@ func (s *generator) strictWouldBlock(lax []pods.Port) bool {
 			s.omit(verdict.CompanionPortUnserved, port.Process.Container,
 				"PeerAuthentication skipped: no headless Service declares port %d, so proxies send plaintext when they connect to a pod by name", port.Number)
 			return true
-		case client != nil:
-			s.omitFor(verdict.CompanionClientOutside, client.In, nil,
-				"PeerAuthentication skipped: %s connects to port %d and has no sidecar for mTLS", client.Object, port.Number)
-			return true
-		case found.unknownSidecar(port.Number) != nil:
-			s.omitForUnknownSidecar("PeerAuthentication", found.unknownSidecar(port.Number), port.Number)
+		case blocked != nil:
+			s.omitFor(blocked.reason, blocked.client.In, nil, "PeerAuthentication skipped: %s connects to port %d and %s", nameOf(blocked.client), port.Number, blocked.because)
 			return true
 		}
 	}

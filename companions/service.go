@@ -80,6 +80,9 @@ func (s *generator) generatedService(ctx context.Context, name string, ports []s
 // declares. A proxy only knows such pods by their Service ports, and sends plaintext to any other
 // port.
 func (s *generator) undeclaredPort(port *pods.Port) bool {
+	if s.ambient() {
+		return false // ztunnel knows every pod by its address
+	}
 	if port.Number == s.outside.port() {
 		return false // the gateway connects through a Service for each pod
 	}

@@ -35,6 +35,7 @@ func ofStrimzi(ctx context.Context, resource *operators.Resource, object verdict
 		c.process = resource.Describe(ctx, &resource.Parts[i], object.Namespace, inputs).Processes[0]
 		found := c.companions(ctx)
 		all.Missing, all.Left = append(all.Missing, found.Missing...), append(all.Left, found.Left...)
+		all.Withheld = append(all.Withheld, found.Withheld...)
 	}
 	return all
 }
@@ -69,6 +70,9 @@ func (c *strimziGenerator) companions(ctx context.Context) (all Companions) {
 		}
 		if i == 0 {
 			all.Missing = s.Missing
+		}
+		if all.Withheld == nil {
+			all.Withheld = s.Withheld
 		}
 		all.Missing = slices.DeleteFunc(all.Missing, func(one Companion) bool {
 			return !slices.ContainsFunc(s.Missing, func(other Companion) bool { return reflect.DeepEqual(one.manifest, other.manifest) })
@@ -183,6 +187,15 @@ func (c *strimziGenerator) withoutMTLS(ctx context.Context, from *links.End, tar
 		}
 		service, _ := mesh.ResolveHost(ctx, whole, to.Host, from.Object.Namespace)
 		server := strimzinet.End(ctx, c.model, to.Group, c.inputs)
+		if from.Proxy.Mode() == mesh.AmbientMode {
+			if hbone := mesh.HBONEOf(ctx, mesh.FindSidecar(server.Pod), server.Object.Namespace, whole); server.Proxy.Mode() != mesh.AmbientMode && hbone.Accepted != mesh.Yes {
+				return fmt.Sprintf("%s is in ambient mode, and the nodes' sidecars may not accept HBONE: %s", from.Object, hbone.Reason)
+			}
+			continue
+		}
+		if from.Proxy.Mode() == mesh.SidecarMode && server.Proxy.Mode() == mesh.AmbientMode {
+			return fmt.Sprintf("%s has a sidecar, which sends plaintext to ambient pods behind a headless Service", from.Object)
+		}
 		target := &links.Target{Service: service, Port: to.Port, Number: to.Port, Pods: []*links.End{server}}
 		if sending := links.Sends(ctx, whole, from, target, server); sending.Wire != links.Mutual {
 			return sending.Because

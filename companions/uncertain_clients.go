@@ -17,22 +17,6 @@ const WarningPrefix = "# Warning: "
 // maxWarnings limits such lines in one object. The omissions name all clients.
 const maxWarnings = 20
 
-// unknownSidecar returns a client of a port that may lack a sidecar, or nil.
-func (d *callers) unknownSidecar(port int) *links.Client {
-	for _, client := range d.clients(port) {
-		if client.Sidecar() == mesh.Unknown {
-			return client
-		}
-	}
-	return nil
-}
-
-// omitForUnknownSidecar records that a policy would block a client if that has no sidecar.
-func (s *generator) omitForUnknownSidecar(policy string, client *links.Client, port int) {
-	s.omitFor(verdict.CompanionMeshUnknown, client.In, nil, "%s skipped: %s refers to port %d, and it is unknown whether it has a sidecar: %s; add its pods and their Namespace with --context-file",
-		policy, nameOf(client), port, client.Proxy.Reason)
-}
-
 // nameOf names the object that holds a client's config.
 func nameOf(client *links.Client) string {
 	if kind := client.In.Root.Get("kind").Text(); kind != "" && kind != client.Object.Kind {
@@ -66,7 +50,7 @@ func (s *generator) doubtAbout(client *links.Client) string {
 	connects := slices.ContainsFunc(s.surface.Ports, func(port pods.Port) bool { return s.connectsTo(client, port.Number) })
 	unresolved := client.UnresolvedBootstraps()
 	switch unread := slices.IndexFunc(unresolved, func(one links.Unresolved) bool { return !one.InProfile }); {
-	case connects && client.Sidecar() == mesh.Unknown:
+	case connects && client.Proxy.Mode() == mesh.UnknownMode:
 		return client.Proxy.Reason
 	case connects:
 		return ""

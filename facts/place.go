@@ -86,4 +86,6 @@ type Companion struct {
 	Text string
 	// Behind is the document to insert it after, or nil for the document under review.
 	Behind *document.Document
+	// Refused explains why the object cannot be generated. If it is set, Text is empty.
+	Refused string
 }

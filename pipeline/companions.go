@@ -34,6 +34,8 @@ type ObjectCompanions struct {
 	// Missing lists the objects to generate. Left explains why the others are skipped.
 	Missing []companions.Companion
 	Left    []verdict.Skip
+
+	withheld []companions.Withheld
 }
 
 // Client is a workload that may open connections.
@@ -122,7 +124,7 @@ func (p *Pipeline) resourceCompanions(ctx context.Context, request Request, file
 
 // locateCompanions converts omissions to skips with file locations.
 func locateCompanions(object verdict.Object, found companions.Companions, in *document.Document) ObjectCompanions {
-	result := ObjectCompanions{Object: object, Recognised: true, Missing: found.Missing}
+	result := ObjectCompanions{Object: object, Recognised: true, Missing: found.Missing, withheld: found.Withheld}
 	for _, left := range found.Left {
 		skip := verdict.Skip{
 			Reason: left.Reason, Message: left.Message, Object: object,
@@ -143,7 +145,8 @@ func (p *Pipeline) missing(ctx context.Context, w *workload.Workload, state surr
 	if files == nil {
 		return nil, nil
 	}
-	return factsOf(w.Object, companions.Of(ctx, w, companionInputs{state, files, p.settings.Roles}).Missing)
+	found := companions.Of(ctx, w, companionInputs{state, files, p.settings.Roles})
+	return factsOf(w.Object, found.Missing, found.Withheld)
 }
 
 // missingForResource is like missing, for an operator's resource.
@@ -152,12 +155,12 @@ func (p *Pipeline) missingForResource(ctx context.Context, request *Request) ([]
 		return nil, nil
 	}
 	result := p.resourceCompanions(ctx, *request, request.Complete)
-	return factsOf(result.Object, result.Missing)
+	return factsOf(result.Object, result.Missing, result.withheld)
 }
 
 // factsOf converts missing companions to facts. The DestinationRule of a missing Service is merged
 // into the Service's fact, because there is no Service yet to report it on.
-func factsOf(owner verdict.Object, found []companions.Companion) ([]facts.Companion, error) {
+func factsOf(owner verdict.Object, found []companions.Companion, withheld []companions.Withheld) ([]facts.Companion, error) {
 	all := make([]facts.Companion, 0, len(found))
 	for i := range found {
 		text, err := found[i].YAML(owner)
@@ -179,6 +182,9 @@ func factsOf(owner verdict.Object, found []companions.Companion) ([]facts.Compan
 			continue
 		}
 		all = append(all, one)
+	}
+	for _, one := range withheld {
+		all = append(all, facts.Companion{Reason: one.Reason, Object: one.Object, Refused: one.Because})
 	}
 	return all, nil
 }

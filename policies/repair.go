@@ -112,6 +112,9 @@ func (r *Repair) In(reviewed *document.Document) *document.Document { return cmp
 // made manually.
 func (r *Repair) Edits(doc *document.Document) ([]document.Edit, error) {
 	if missing := r.at.Companion; missing != nil {
+		if missing.Refused != "" {
+			return nil, errors.New(missing.Refused)
+		}
 		return document.Append(doc, missing.Text)
 	}
 	if text := r.at.Written.Text; text != nil {

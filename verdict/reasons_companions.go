@@ -3,6 +3,7 @@ package verdict
 // Reason codes for companion objects.
 const (
 	CompanionAlready         Code = "companions/already"
+	CompanionAmbient         Code = "companions/ambient"
 	CompanionAuthorization   Code = "companions/authorization-policy"
 	CompanionBypass          Code = "companions/bypasses-proxy"
 	CompanionControlled      Code = "companions/controlled"
@@ -22,6 +23,7 @@ const (
 	CompanionNoBudget        Code = "companions/no-budget"
 	CompanionNoSelector      Code = "companions/no-selector"
 	CompanionNoServer        Code = "companions/no-server"
+	CompanionNoTunnel        Code = "companions/no-tunnel"
 	CompanionNotExposed      Code = "companions/not-exposed"
 	CompanionOffered         Code = "companions/offered-outside"
 	CompanionOperator        Code = "companions/operator"
@@ -34,6 +36,7 @@ const (
 	CompanionPortsUnknown    Code = "companions/ports-unknown"
 	CompanionRootNamespace   Code = "companions/root-namespace"
 	CompanionService         Code = "companions/service"
+	CompanionWaypoint        Code = "companions/waypoint"
 	CompanionWrongProtocol   Code = "companions/wrong-protocol"
 )
 
@@ -44,6 +47,13 @@ var companionReasons = []Reason{
 		Title: "The object already exists",
 		Why:   "The companion object is already in the manifests or the context.",
 		Do:    "No action is needed.",
+	},
+	{
+		Code: CompanionAmbient, Outcome: OutcomeCompanion,
+		Title: "The object is only for pods with a sidecar",
+		Why: "The pods are in ambient mode. An EnvoyFilter has no effect on ztunnel. A DestinationRule with ISTIO_MUTUAL for their " +
+			"headless Service would make sidecars send TLS that ztunnel passes on to Kafka or ZooKeeper unchanged.",
+		Do: "No action is needed. Delete such objects if they were generated while the pods had sidecars.",
 	},
 	{
 		Code: CompanionAuthorization, Outcome: OutcomeCompanion,
@@ -65,8 +75,8 @@ var companionReasons = []Reason{
 	},
 	{
 		Code: CompanionClientOutside, Outcome: OutcomeCompanion,
-		Title: "A client has no sidecar",
-		Why: "A client needs a sidecar to use mTLS and present its service account identity. The policies would cut this " +
+		Title: "A client is not in the mesh",
+		Why: "A client needs a sidecar or ambient mode to use mTLS and present its service account identity. The policies would cut this " +
 			"client off, so Sluice generates no AuthorizationPolicy for the port and no PeerAuthentication for the pods.",
 		Do: "Add the client to the mesh and run sluice companions again.",
 	},
@@ -169,9 +179,9 @@ var companionReasons = []Reason{
 	},
 	{
 		Code: CompanionMeshUnknown, Outcome: OutcomeCompanion,
-		Title: "It is unknown whether the pods have a sidecar, or which policies apply",
-		Why: "Objects that require mTLS would cut off pods without a sidecar, so they are not generated if the manifests do " +
-			"not show whether the servers and their clients have one. A policy also needs namespace names to refer to " +
+		Title: "It is unknown whether the pods are in the mesh, or which policies apply",
+		Why: "Objects that require mTLS would cut off pods outside the mesh, so they are not generated if the manifests do " +
+			"not show which mode the servers and their clients are in. A policy also needs namespace names to refer to " +
 			"service accounts. Nor does Sluice generate an object that could override or depend on a PeerAuthentication, " +
 			"AuthorizationPolicy or DestinationRule that has conflicting definitions or could not be listed. The " +
 			"PodDisruptionBudget does not depend on the mesh and is still generated.",
@@ -207,6 +217,15 @@ var companionReasons = []Reason{
 		Do:    "No action is needed.",
 	},
 	{
+		Code: CompanionNoTunnel, Outcome: OutcomeCompanion,
+		Title: "A client in the mesh sends plaintext, because it is in another mode than the pods",
+		Why: "Between a sidecar and an ambient pod, mTLS needs an HBONE tunnel. ztunnel opens none to a sidecar that does not accept " +
+			"HBONE, and a sidecar opens none to pods behind a headless Service. A policy that requires mTLS or an identity would cut " +
+			"off such a client, so it is not generated.",
+		Do: "For servers with a sidecar, set ISTIO_META_ENABLE_HBONE to \"true\" in the mesh's proxyMetadata and restart them. For ambient " +
+			"servers, move the client to ambient mode. Then run sluice companions again.",
+	},
+	{
 		Code: CompanionNotExposed, Outcome: OutcomeCompanion,
 		Title: "The brokers are not reachable from outside the mesh yet",
 		Why: "The annotation sluice.dev/expose or the flag --expose requests external access to each broker. That requires a " +
@@ -230,15 +249,15 @@ var companionReasons = []Reason{
 	{
 		Code: CompanionWithheld, Outcome: OutcomeCompanion,
 		Title: "Strimzi's own ports are left open to its operators",
-		Why: "The Cluster Operator connects to Kafka nodes on ports 9090, 9091 and 8443, and to ZooKeeper on 2181. STRICT mTLS would cut it off unless it has a sidecar, " +
+		Why: "The Cluster Operator connects to Kafka nodes on ports 9090, 9091 and 8443, and to ZooKeeper on 2181. STRICT mTLS would cut it off unless it uses Istio mTLS, " +
 			"and an AuthorizationPolicy has to name its service account. The same holds for the Entity Operator, Cruise Control and the exporter on 9091. " +
 			"These ports stay protected by Strimzi's own mutual TLS.",
-		Do: "Run the operator with a sidecar, pass its Deployment and its Namespace with --context-file, and generate the objects again in place of the earlier ones.",
+		Do: "Run the operator in the mesh, in ambient mode if the nodes are, pass its Deployment and its Namespace with --context-file, and generate the objects again in place of the earlier ones.",
 	},
 	{
 		Code: CompanionOutside, Outcome: OutcomeCompanion,
 		Title: "The pods are not in the mesh",
-		Why:   "The pods get no sidecar, for the reason given in the message. Clients could not reach them over mTLS, so no mesh objects are generated.",
+		Why:   "The pods have neither a sidecar nor ambient mode, for the reason given in the message. Clients could not reach them over mTLS, so no mesh objects are generated.",
 		Do:    "No action is needed if this is intended.",
 	},
 	{
@@ -260,10 +279,10 @@ var companionReasons = []Reason{
 	{
 		Code: CompanionPeerPolicy, Outcome: OutcomeCompanion,
 		Title: "Generated a PeerAuthentication that requires mTLS",
-		Why: "Without such a policy, the sidecar accepts unauthenticated plaintext from anywhere on the network. With it, " +
-			"clients without a sidecar are rejected, such as a Prometheus that scrapes the pod. portLevelMtls exempts ports " +
+		Why: "Without such a policy, the sidecar or ztunnel accepts unauthenticated plaintext from anywhere on the network. With it, " +
+			"clients outside the mesh are rejected, such as a Prometheus that scrapes the pod. portLevelMtls exempts ports " +
 			"that external clients reach over the application's own TLS, and probe ports if Istio does not rewrite probes.",
-		Do: "Before you commit it, check for clients without a sidecar: they have connection_security_policy=none in Istio's metrics. Add any ports that they still need to portLevelMtls.",
+		Do: "Before you commit it, check for clients that send plaintext: they have connection_security_policy=none in Istio's metrics. Add any ports that they still need to portLevelMtls.",
 	},
 	{
 		Code: CompanionPortUnserved, Outcome: OutcomeCompanion,
@@ -294,6 +313,13 @@ var companionReasons = []Reason{
 			"generated Service prefixes its port names with tcp- to avoid protocol detection, and publishes unready pods so " +
 			"that quorum members can find each other.",
 		Do: "Commit it with the StatefulSet. If the Service is defined elsewhere, include that manifest and discard this one.",
+	},
+	{
+		Code: CompanionWaypoint, Outcome: OutcomeCompanion,
+		Title: "A waypoint hides the clients of a port",
+		Why: "Ambient clients reach the port through a waypoint, so the pods see the waypoint's identity. A policy for the clients' " +
+			"service accounts would deny them all, and one for the waypoint would allow them all.",
+		Do: "Label the servers' Services and pods istio.io/use-waypoint: none, and run sluice companions again.",
 	},
 	{
 		Code: CompanionWrongProtocol, Outcome: OutcomeCompanion,
