@@ -30,6 +30,8 @@ type Report struct {
 	Context string `json:"context,omitempty"`
 	// Time is when the audit ran.
 	Time time.Time `json:"time"`
+	// Assumes describes the change that the audit previews. It is empty for the cluster as it is.
+	Assumes string `json:"assumes,omitempty"`
 	// Issues groups all problems and findings by code, most severe first.
 	Issues []Issue `json:"issues"`
 	// Meshes lists the Istio control planes.
@@ -38,6 +40,9 @@ type Report struct {
 	Namespaces []Namespace `json:"namespaces"`
 	// Pods lists the Kafka and ZooKeeper pods, sorted by namespace and name.
 	Pods []Pod `json:"pods"`
+	// PodModes counts those pods by data plane mode, and ClientModes the other workloads that connect to them.
+	PodModes    ModeCounts `json:"podModes"`
+	ClientModes ModeCounts `json:"clientModes"`
 	// Resources are the operators' pods and Strimzi's Kafka resources that have findings of their own.
 	Resources []Resource `json:"resources,omitempty"`
 	// Zones shows how brokers and voters are spread across zones.
@@ -73,6 +78,8 @@ type Namespace struct {
 	// Mode is the Sluice mode in effect.
 	Mode string `json:"mode"`
 	Pods int    `json:"pods"`
+	// PodModes counts the pods by the data plane mode that they are in.
+	PodModes ModeCounts `json:"podModes"`
 }
 
 // Pod is a pod that runs Kafka or ZooKeeper.
@@ -82,6 +89,8 @@ type Pod struct {
 	Owner string `json:"owner,omitempty"`
 	// Runs lists its processes, such as "broker (bitnami-kafka)".
 	Runs []string `json:"runs"`
+	// Mesh is the data plane mode that the pod is in.
+	Mesh mesh.Mode `json:"mesh"`
 	// Sidecar is the kind of Istio sidecar: native, classic or none.
 	Sidecar string `json:"sidecar"`
 	// Summary holds the reason codes from the pod's summary annotation.
@@ -108,12 +117,11 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 	if c.forbidden != nil {
 		return nil, c.forbidden
 	}
-	report := &Report{Cluster: c.Address, Time: time.Now().UTC().Truncate(time.Second), Meshes: c.meshes(), Namespaces: []Namespace{}, Pods: []Pod{}, Zones: []ZoneSpread{}, Connections: []Connection{}, Webhooks: []Webhook{}, Problems: []Problem{}}
+	report := &Report{Cluster: c.Address, Assumes: c.moved.Assumption(), Time: time.Now().UTC().Truncate(time.Second), Meshes: c.meshes(), Namespaces: []Namespace{}, Pods: []Pod{}, Zones: []ZoneSpread{}, Connections: []Connection{}, Webhooks: []Webhook{}, Problems: []Problem{}}
 	s = c.effective(s)
 	state := surroundings.WithSettings(c, s.Mesh)
 	review := pipeline.New(s, state)
 	catalogue := workload.By(s.Catalogue())
-	counts := map[string]int{}
 	var operators []surroundings.Object
 	err := c.eachPod(ctx, func(raw []byte) error {
 		root, err := document.ParseJSON(raw)
@@ -135,16 +143,17 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 			return err
 		}
 		pod := Pod{
-			Object: w.Object, Owner: owner(root), Runs: runs(w), Sidecar: string(w.Sidecar.Kind),
+			Object: w.Object, Owner: owner(root), Runs: runs(w), Mesh: runningMode(ctx, w, state), Sidecar: string(w.Sidecar.Kind),
 			Summary: root.At("metadata", "annotations", mutators.SummaryAnnotation).Text(), Problems: []Problem{}, Findings: result.Verdict.Findings, labels: surroundings.Labels(root.At("metadata", "labels")), member: memberOf(w),
 		}
 		if pod.Findings == nil {
 			pod.Findings = []verdict.Finding{}
 		}
+		pod.checkMode(ctx, w, state)
 		c.checkAdmission(ctx, &pod, w, s, state)
 		c.checkIdentity(ctx, &pod, w, &s)
 		pod.checkContainers(w)
-		counts[w.Object.Namespace]++
+		report.PodModes.add(pod.Mesh)
 		report.Pods = append(report.Pods, pod)
 		return nil
 	})
@@ -155,10 +164,11 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 		return cmp.Or(cmp.Compare(a.Object.Namespace, b.Object.Namespace), cmp.Compare(a.Object.Name, b.Object.Name))
 	})
 	report.checkZones()
-	for name, pods := range counts {
-		report.Namespaces = append(report.Namespaces, c.namespace(name, pods, s))
+	for i := range report.Pods {
+		if name := report.Pods[i].Object.Namespace; i == 0 || name != report.Pods[i-1].Object.Namespace {
+			report.Namespaces = append(report.Namespaces, c.namespace(ctx, name, report.Pods, s))
+		}
 	}
-	slices.SortFunc(report.Namespaces, func(a, b Namespace) int { return cmp.Compare(a.Name, b.Name) })
 	if err := report.checkOperators(ctx, c, s, append(operators, c.operatorsElsewhere(ctx)...)); err != nil {
 		return nil, err
 	}
@@ -177,13 +187,10 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 	return report, nil
 }
 
-// checkAdmission reports a pod that missed sidecar injection or the webhook when it was created.
+// checkAdmission reports a pod that missed the webhook when it was created.
 func (c *Cluster) checkAdmission(ctx context.Context, pod *Pod, w *workload.Workload, s settings.Settings, state surroundings.Surroundings) {
 	add := func(code verdict.Code, severity verdict.Severity, message string) {
 		pod.Problems = append(pod.Problems, Problem{code, severity, message})
-	}
-	if member := w.InMesh(ctx, state); member.Answer == mesh.Yes && w.Sidecar.Container == nil {
-		add(verdict.AuditNotInjected, verdict.Error, "has no sidecar although injection is enabled: "+member.Reason)
 	}
 	if !c.installed() {
 		return

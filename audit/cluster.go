@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/migration"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -52,6 +53,9 @@ type Cluster struct {
 	forbidden error
 	// secrets and podLists cache the results of identitySecret and PodsWith.
 	secrets, podLists sync.Map
+	// moved and before are set by AssumeAmbient: the namespaces, and the cluster as it is.
+	moved  migration.Ambient
+	before *Cluster
 }
 
 // PodsWith caches the pod lists of surroundings.Cluster, because every broker in a namespace
@@ -214,7 +218,7 @@ func (c *Cluster) each(ctx context.Context, kind schema.GroupVersionKind, namesp
 
 // eachPod calls do with the JSON of every audited pod.
 func (c *Cluster) eachPod(ctx context.Context, do func(raw []byte) error) error {
-	return c.eachObject(ctx, corev1.SchemeGroupVersion.WithKind("Pod"), do)
+	return c.eachObject(ctx, corev1.SchemeGroupVersion.WithKind("Pod"), c.restarted(ctx, do))
 }
 
 // eachObject calls do with the JSON of every object of a kind in the audited namespaces.

@@ -22,6 +22,8 @@ import (
 // Connection is a connection from a workload to Kafka or ZooKeeper.
 type Connection struct {
 	From verdict.Object `json:"from"`
+	// FromMesh is the data plane mode of the client.
+	FromMesh mesh.Mode `json:"fromMesh"`
 	// To is the address in the client's configuration, and Server is the workload behind it.
 	To     string         `json:"to"`
 	Server verdict.Object `json:"server"`
@@ -51,7 +53,10 @@ func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Se
 			r.ConnectionsUnread = err.Error()
 			return
 		}
-		for _, one := range connections {
+		if !member.IsServer() && slices.ContainsFunc(connections, func(one *pipeline.Connection) bool { return one.Server != nil && len(one.Server.Ports) > 0 }) {
+			r.ClientModes.add(member.Proxy.Mode())
+		}
+		for _, one := range append(connections, network.DuringRestart(ctx, member)...) {
 			r.noteKafkaClient(c, one, network.PrincipalIfConnected(ctx, member, one))
 			switch {
 			case one.Server != nil && len(one.Server.Ports) > 0:
@@ -77,7 +82,7 @@ func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Se
 }
 
 func (r *Report) addConnection(c *pipeline.Connection) {
-	r.Connections = append(r.Connections, Connection{c.From.Object, c.To, c.Server.Object, c.Answer, c.Because, c.Fix, c.Principal, c.Rule})
+	r.Connections = append(r.Connections, Connection{c.From.Object, c.From.Proxy.Mode(), c.To, c.Server.Object, c.Answer, c.Because, c.Fix, c.Principal, c.Rule})
 }
 
 // noteKafkaClient records a connection for the graph, unless it is between the parts of a cluster.

@@ -28,7 +28,7 @@ var pageTemplate = sync.OnceValues(func() (*template.Template, error) {
 		"noZones": (*Report).NoZones, "rows": (*Report).Rows, "messages": (*Issue).Said,
 		"sentence": (*Report).Sentence, "served": (*Report).Served, "spread": (*ZoneSpread).Sentence,
 		"urgent": (*Issue).Urgent, "zonesUnknown": (*Report).ZonesUnknown,
-		"identityRows": (*Report).identityRows, "spans": spans, "hostAndPort": hostAndPort,
+		"modes": (*Report).modesSentence, "counts": ModeCounts.String, "identityRows": (*Report).identityRows, "spans": spans, "hostAndPort": hostAndPort,
 	}).Parse(page + flowSection)
 })
 
@@ -106,6 +106,8 @@ type Row struct {
 	Pods                         int
 	// Worst is the highest severity of its issues, or empty if it has none.
 	Worst verdict.Severity
+	// Modes counts the pods by data plane mode.
+	Modes ModeCounts
 }
 
 // Rows returns all workloads, sorted by namespace and name.
@@ -120,6 +122,7 @@ func (r *Report) Rows() []Row {
 			rows = append(rows, Row{Workload: name, Namespace: pod.Object.Namespace, Sidecar: pod.Sidecar, Runs: pod.Runs})
 		}
 		row := &rows[at]
+		row.Modes.add(pod.Mesh)
 		if row.Pods++; row.Sidecar != pod.Sidecar {
 			row.Sidecar = "mixed"
 		}

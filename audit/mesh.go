@@ -46,19 +46,13 @@ func (c *Cluster) meshes() []Mesh {
 }
 
 // namespace describes a namespace's mesh membership and Sluice mode.
-func (c *Cluster) namespace(name string, pods int, s settings.Settings) Namespace {
-	labels, annotations := c.namespaces[name].labels, c.namespaces[name].annotations
-	described := Namespace{Name: name, Mesh: "none", Mode: cmp.Or(annotations[mutators.ModeAnnotation], string(s.Mode)), Pods: pods}
-	switch {
-	case labels["istio-injection"] != "":
-		described.Mesh = "sidecar (istio-injection=" + labels["istio-injection"] + ")"
-		if labels["istio-injection"] != "enabled" {
-			described.Mesh = "none (istio-injection=" + labels["istio-injection"] + ")"
+func (c *Cluster) namespace(ctx context.Context, name string, pods []Pod, s settings.Settings) Namespace {
+	described := Namespace{Name: name, Mesh: c.namespaceMode(ctx, name), Mode: cmp.Or(c.namespaces[name].annotations[mutators.ModeAnnotation], string(s.Mode))}
+	for i := range pods {
+		if pods[i].Object.Namespace == name {
+			described.Pods++
+			described.PodModes.add(pods[i].Mesh)
 		}
-	case labels["istio.io/rev"] != "":
-		described.Mesh = "sidecar (istio.io/rev=" + labels["istio.io/rev"] + ")"
-	case labels["istio.io/dataplane-mode"] == "ambient":
-		described.Mesh = "ambient"
 	}
 	return described
 }

@@ -76,6 +76,13 @@ func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.N
 			network.Unlisted = append(network.Unlisted, gap.Message)
 		}
 	}
+	if c.before != nil {
+		before, err := c.before.Network(ctx, s)
+		if err != nil {
+			return nil, err
+		}
+		network.MovesFrom(before, c.moved.Assumption())
+	}
 	return network, nil
 }
 

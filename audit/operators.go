@@ -47,7 +47,7 @@ func (c *Cluster) operatorsElsewhere(ctx context.Context) (all []surroundings.Ob
 	_ = c.each(ctx, corev1.SchemeGroupVersion.WithKind("Pod"), metav1.NamespaceAll, withJSON(func(raw []byte) error {
 		root, err := document.ParseJSON(raw)
 		if err == nil && !isTerminated(root) && !c.covers(workload.Identify(root).Namespace) {
-			all = append(all, surroundings.Object{Root: root})
+			all = append(all, surroundings.Object{Root: c.moved.Restart(ctx, root, "")})
 		}
 		return err
 	}), client.MatchingLabels(strimzi.OperatorLabels))

@@ -15,11 +15,17 @@ import (
 func (r *Report) WriteText(to io.Writer, style report.Style) error {
 	var out strings.Builder
 	fmt.Fprintf(&out, "%s %s, %s\n", style.Heading("Cluster"), r.Cluster, r.Date())
+	if r.Assumes != "" {
+		fmt.Fprintf(&out, "Preview, assuming that %s.\n", r.Assumes)
+	}
 	for _, mesh := range r.Meshes {
 		fmt.Fprintf(&out, "Istio %s, revision %s\n", mesh.Version, mesh.Revision)
 	}
 	if len(r.Meshes) == 0 {
 		out.WriteString("No Istio control plane found.\n")
+	}
+	if sentence := r.modesSentence(); sentence != "" {
+		fmt.Fprintln(&out, sentence)
 	}
 	r.writeTables(&out, style)
 	r.writeIdentity(&out, style)
@@ -79,7 +85,7 @@ func (r *Report) writeTables(out *strings.Builder, style report.Style) {
 		fmt.Fprintf(out, "\n%s\n", style.Heading("Namespaces"))
 		table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 		for _, namespace := range r.Namespaces {
-			fmt.Fprintf(table, "  %s\tmesh: %s\tSluice: %s\tpods: %d\n", namespace.Name, namespace.Mesh, namespace.Mode, namespace.Pods)
+			fmt.Fprintf(table, "  %s\tmesh: %s\tSluice: %s\tpods: %d (%s)\n", namespace.Name, namespace.Mesh, namespace.Mode, namespace.Pods, namespace.PodModes)
 		}
 		_ = table.Flush() // writing to a strings.Builder cannot fail
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/migration"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -66,6 +67,10 @@ exist in the cluster. With --complete, check reports the missing companion
 objects of brokers, controllers and ZooKeeper (see "sluice companions"), and
 --fix appends them to the manifests.
 
+With --assume-ambient, check evaluates the manifests as they will run after a
+namespace has moved to ambient mode. It also reports connections that fail only
+during the rolling restart.
+
 Exit codes:
   0  no findings at or above --fail-on
   1  findings at or above --fail-on
@@ -81,6 +86,9 @@ Exit codes:
 
   # Also add missing companion objects
   sluice check --complete --fix manifests/
+
+  # Find out what would break in ambient mode
+  sluice check --complete --assume-ambient events manifests/
 
   # Record a baseline, then report only new findings
   sluice check -o json=baseline.json --fail-on never manifests/
@@ -101,6 +109,7 @@ Exit codes:
 	a.ReviewFlags(command)
 	a.PolicyFlag(command)
 	a.CompleteFlag(command)
+	a.AssumeAmbientFlag(command)
 	flags := command.Flags()
 	flags.BoolVar(&c.asWritten, "as-written", false, "check the manifests as written, without the webhook's changes")
 	flags.StringVar(&c.istio, "istio-version", "", "Istio proxy `VERSION`, such as 1.29; brokers are checked as inject would write them for that version")
@@ -121,6 +130,9 @@ func (c *checkOptions) validateArgs(command *cobra.Command, arguments []string) 
 	}
 	if !c.fix {
 		return app.AtLeastOneFile(command, arguments)
+	}
+	if len(c.AssumeAmbient) > 0 {
+		return errors.New("--fix cannot be used with --assume-ambient, because a fix for ambient mode may break the pods that run now")
 	}
 	for _, in := range c.Inputs(arguments) {
 		switch {
@@ -148,6 +160,9 @@ func (c *checkOptions) run(ctx context.Context, arguments []string) (failed erro
 	review, problems, err := c.Prepare(ctx, inputs)
 	if err != nil {
 		return err
+	}
+	if assumption := migration.Ambient(c.AssumeAmbient).Assumption(); assumption != "" {
+		_, _ = fmt.Fprintf(c.Stderr, "Preview, assuming that %s.\n", assumption)
 	}
 	reporter, err := c.openReports(inputs)
 	if err != nil {
@@ -185,7 +200,7 @@ func (c *checkOptions) evaluate(ctx context.Context, review *app.Review, inputs 
 	return review.Run(ctx, inputs, func(result *app.ReviewedInput) error {
 		shared.deduplicate(result.Report)
 		known.suppress(result.Report)
-		restrictFixes(result, names)
+		restrictFixes(result, names, len(c.AssumeAmbient) > 0)
 		return emit(result)
 	})
 }

@@ -188,11 +188,14 @@ func touches(edit document.Edit, others []document.Edit) bool {
 }
 
 // restrictFixes disables fixes that would edit a file outside the inputs, such as a context file.
-func restrictFixes(result *app.ReviewedInput, inputs map[string]bool) {
+// A preview has no fixes at all.
+func restrictFixes(result *app.ReviewedInput, inputs map[string]bool, preview bool) {
 	for i := range result.Report.Objects {
 		findings := result.Report.Objects[i].Verdict.Findings
 		for j := range findings {
-			if fix := findings[j].Fix; fix != nil && !inputs[fix.File] {
+			if fix := findings[j].Fix; preview {
+				findings[j].Fix = nil
+			} else if fix != nil && !inputs[fix.File] {
 				findings[j].Fix = &verdict.Fix{File: fix.File, Refused: "it is defined in " + fix.File + ", which is not one of the checked manifests; change it there"}
 			}
 		}

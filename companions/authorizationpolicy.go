@@ -156,7 +156,10 @@ const anyTrustDomain = "*"
 // which sidecars read as the mesh's own. ztunnel takes it literally, so a mesh with ambient pods gets a wildcard.
 func (s *generator) trustDomain(ctx context.Context) (domain string, known bool) {
 	domain, known = mesh.TrustDomain(ctx, s.workload.Sidecar, s.inputs)
-	if !known && (s.ambient() || slices.ContainsFunc(s.inputs.Clients(), func(client *links.Client) bool { return client.Proxy.Mode() == mesh.AmbientMode })) {
+	if s.hasAmbient == "" {
+		s.hasAmbient = mesh.AnswerOf(s.ambient() || slices.ContainsFunc(s.inputs.Clients(), func(client *links.Client) bool { return client.Proxy.Mode() == mesh.AmbientMode }))
+	}
+	if !known && s.hasAmbient == mesh.Yes {
 		domain = anyTrustDomain
 	}
 	return domain, known

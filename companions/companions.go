@@ -86,6 +86,8 @@ type generator struct {
 	withheld []int
 	// omitted holds the entries of Left.
 	omitted map[Omission]bool
+	// hasAmbient caches whether the pods or any workload in the manifests are in ambient mode.
+	hasAmbient mesh.Answer
 	// latestOmission is the message of the last omission, even if that was a duplicate.
 	latestOmission string
 }

@@ -36,6 +36,9 @@ func (n *Network) Connect(ctx context.Context, from *Member, host string, port i
 	if n.assumption != "" && c.Answer != mesh.Unknown {
 		c.Assumptions = slices.Insert(c.Assumptions, 0, n.assumption)
 	}
+	if n.move != nil {
+		c.Assumptions = slices.Insert(c.Assumptions, 0, n.move.assumption)
+	}
 	return c, n.authenticate(ctx, from, c)
 }
 

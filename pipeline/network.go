@@ -41,6 +41,8 @@ type Network struct {
 	entries []surroundings.Object
 	// assumption applies to all connections. It may be empty.
 	assumption string
+	// move is set if the network is a preview.
+	move *move
 }
 
 // Member is a workload in a Network.
@@ -84,6 +86,9 @@ func (m *Member) strimziLinks() []strimziLink {
 	}
 	return m.strimzi.links
 }
+
+// IsServer reports whether the member runs brokers, controllers or ZooKeeper servers.
+func (m *Member) IsServer() bool { return m.server != nil && len(m.server.Ports) > 0 }
 
 // Names returns all objects by which a user may refer to the member.
 func (m *Member) Names() []verdict.Object {

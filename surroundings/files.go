@@ -110,10 +110,12 @@ func (f *Files) add(apiVersion, kindName string, object Object, item int, into o
 	}
 	f.observe(kind, object)
 	at := scope{kind, namespace}
+	_, reviewed := f.given[at][name]
 	conflicting := into.add(at, name, object, item)
 	switch {
 	case kind == NamespaceKind:
-		f.addNamespace(name, metadata)
+		_, reviewedNow := f.given[at][name]
+		f.addNamespace(name, metadata, reviewedNow && !reviewed)
 		at.namespace = name
 	case kind == Service && !isPatch(object.Root):
 		f.addOffer(name, namespace, object)
@@ -152,14 +154,19 @@ func (f *Files) addMesh(name string, object *document.Node) error {
 }
 
 // addNamespace merges a namespace's metadata with earlier definitions, as kubectl apply would.
-// Later values win.
-func (f *Files) addNamespace(name string, metadata *document.Node) {
+// Later values win. The first definition under review replaces the context's mesh labels if it has any,
+// since applying it removes the labels that it dropped.
+func (f *Files) addNamespace(name string, metadata *document.Node, firstReviewed bool) {
 	namespace, ok := f.namespaces[name]
 	if !ok {
 		namespace = Namespace{Labels: map[string]string{}, Annotations: map[string]string{}}
 		f.namespaces[name] = namespace
 	}
-	namespace.apply(readNamespace(metadata))
+	defined := readNamespace(metadata)
+	if firstReviewed {
+		namespace.yieldInjection(defined)
+	}
+	namespace.apply(defined)
 }
 
 func stringMap(mapping *document.Node) map[string]string {

@@ -45,17 +45,22 @@ func (v namespaceVersion) Namespace(ctx context.Context, name string) (Namespace
 	}
 	result := Namespace{Labels: map[string]string{}, Annotations: map[string]string{}}
 	result.apply(merged)
-	if v.version.injection() != (injection{}) {
-		for _, label := range injectionLabels {
-			delete(result.Labels, label)
-		}
-	}
+	result.yieldInjection(v.version)
 	result.apply(v.version)
 	return result, Found
 }
 
 func (v namespaceVersion) gaps(ctx context.Context, kind Kind, namespace string) []Gap {
 	return without(Gaps(ctx, v.Surroundings, kind, namespace), func(gap Gap) bool { return kind == NamespaceKind && gap.Name == v.name })
+}
+
+// yieldInjection removes the labels that decide on mesh membership, if another definition has any of them.
+func (n Namespace) yieldInjection(other Namespace) {
+	if other.injection() != (injection{}) {
+		for _, label := range injectionLabels {
+			delete(n.Labels, label)
+		}
+	}
 }
 
 // apply sets the labels and annotations of another definition.

@@ -7,6 +7,7 @@ const (
 	AuditComesLater      Code = "audit/comes-later"
 	AuditNextPodDenied   Code = "audit/next-pod-denied"
 	AuditNodeDown        Code = "audit/node-down"
+	AuditNotEnrolled     Code = "audit/not-enrolled"
 	AuditNotInjected     Code = "audit/not-injected"
 	AuditNotInstalled    Code = "audit/not-installed"
 	AuditNotSeen         Code = "audit/not-seen"
@@ -58,6 +59,13 @@ var auditReasons = []Reason{
 		Title: "A Kafka or ZooKeeper server is missing or failing",
 		Why:   "A container crashes or cannot start, or a StatefulSet has fewer pods than replicas.",
 		Do:    "Pipe kubectl logs --all-containers --previous into sluice diagnose. For a missing pod, read the StatefulSet's FailedCreate Events.",
+	},
+	{
+		Code: AuditNotEnrolled, Outcome: OutcomeAudit,
+		Title: "A pod that should be in ambient mode is outside the mesh",
+		Why: "The pod's or its namespace's labels select ambient mode, but the pod lacks the annotation ambient.istio.io/redirection, " +
+			"which istio-cni sets. It sends and accepts plaintext, and no PeerAuthentication or AuthorizationPolicy protects it.",
+		Do: "Make sure that Istio is installed with ambient mode, and that istio-cni and ztunnel are ready on the pod's node.",
 	},
 	{
 		Code: AuditNotInjected, Outcome: OutcomeProblem,

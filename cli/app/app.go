@@ -42,6 +42,8 @@ type App struct {
 	Namespace string
 	// complete is the --complete flag: the manifests and context files contain every object.
 	complete bool
+	// AssumeAmbient holds the values of --assume-ambient.
+	AssumeAmbient []string
 	// Judges enables checking the connections between workloads as well.
 	Judges  bool
 	Colours string
@@ -75,6 +77,12 @@ func (a *App) ReviewFlags(command *cobra.Command) {
 func (a *App) CompleteFlag(command *cobra.Command) {
 	command.Flags().BoolVar(&a.complete, "complete", false,
 		"assume the manifests and --context-file contain every object, and report missing companion objects")
+}
+
+// AssumeAmbientFlag adds --assume-ambient to command.
+func (a *App) AssumeAmbientFlag(command *cobra.Command) {
+	command.Flags().StringArrayVar(&a.AssumeAmbient, "assume-ambient", nil,
+		"preview `NAMESPACE` in ambient mode: relabeled, and with its pods restarted (repeatable)")
 }
 
 // Settings loads the custom rules and the settings file. Without --settings it returns the

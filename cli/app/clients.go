@@ -37,7 +37,15 @@ func (r *Review) Network(ctx context.Context, inputs []*Input, extent pipeline.E
 		return nil, nil, ctx.Err()
 	}
 	network, err := r.Pipeline.Network(ctx, checked, others, extent)
-	return network, unread, err
+	if err != nil || len(r.moved) == 0 {
+		return network, unread, err
+	}
+	before, _, err := r.app.newReview(r.Settings, r.state, r.contextInputs, nil).Network(ctx, inputs, extent)
+	if err != nil {
+		return nil, nil, err
+	}
+	network.MovesFrom(before, r.moved.Assumption())
+	return network, unread, nil
 }
 
 // Has reports whether the inputs or context files contain an object of any of the given kinds.
@@ -91,7 +99,7 @@ func (r *Review) EachObject(ctx context.Context, inputs []*Input, visit func(obj
 				continue
 			}
 			for root := range workload.Objects(doc.Root) {
-				visit(pipeline.Request{Root: root, Document: doc, Namespace: r.app.Namespace}, own)
+				visit(pipeline.Request{Root: r.moved.Restart(ctx, root, r.app.Namespace), Document: doc, Namespace: r.app.Namespace}, own)
 			}
 		}
 		return failed

@@ -9,7 +9,9 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/migration"
 	"github.com/sluice-dev/sluice/pipeline"
+	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -34,9 +36,10 @@ func (a *App) Prepare(ctx context.Context, inputs []*Input) (*Review, []error, e
 	if ctx.Err() != nil {
 		return nil, nil, ctx.Err()
 	}
-	pipe := pipeline.New(config, surroundings.WithSettings(state, config.Mesh))
-	pipe.Use(a.customRules...)
-	r := &Review{app: a, Pipeline: pipe, Settings: config, Described: state.Described, state: state, contextInputs: contextInputs}
+	r := a.newReview(config, state, contextInputs, a.AssumeAmbient)
+	if err := r.moved.Validate(ctx, state); err != nil {
+		return nil, nil, fmt.Errorf("--assume-ambient: %w", err)
+	}
 	if a.complete {
 		clients, err := r.Clients(ctx, inputs)
 		if err != nil {
@@ -44,12 +47,18 @@ func (a *App) Prepare(ctx context.Context, inputs []*Input) (*Review, []error, e
 		}
 		r.Request.Complete = &pipeline.Files{Described: r.Described, Clients: clients}
 	}
-	if a.Judges && r.mayBlockConnections(ctx, seen) {
+	if a.Judges && (len(r.moved) > 0 || r.mayBlockConnections(ctx, seen)) {
 		if r.Request.Endings, err = r.blockedConnections(ctx, inputs); err != nil {
 			return nil, nil, err
 		}
 	}
 	return r, problems, nil
+}
+
+func (a *App) newReview(config settings.Settings, state *surroundings.Files, contextInputs []*Input, moved migration.Ambient) *Review {
+	pipe := pipeline.New(config, surroundings.WithSettings(moved.State(state), config.Mesh))
+	pipe.Use(a.customRules...)
+	return &Review{app: a, Pipeline: pipe, Settings: config, Described: state.Described, state: state, contextInputs: contextInputs, moved: moved}
 }
 
 // contextInputs expands the values of --context-file. It omits files found in a directory that

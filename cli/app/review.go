@@ -10,6 +10,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/migration"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/settings"
@@ -28,6 +29,8 @@ type Review struct {
 	state     *surroundings.Files
 	// contextInputs are the context files, with directories expanded.
 	contextInputs []*Input
+	// moved lists the namespaces that are reviewed as if they were in ambient mode.
+	moved migration.Ambient
 	// Request is the template for every pipeline request.
 	Request pipeline.Request
 	// Splice enables writing changes into the file's original bytes.
@@ -177,7 +180,7 @@ func (r *Review) document(ctx context.Context, doc *document.Document, result *R
 	patched := false
 	for root := range workload.Objects(doc.Root) {
 		request := r.Request
-		request.Root, request.Document = root, doc
+		request.Root, request.Document = r.moved.Restart(ctx, root, request.Namespace), doc
 		reviewed, err := r.reviewObject(ctx, request)
 		if err != nil {
 			result.problems = append(result.problems, fmt.Errorf("%s: %w", doc.Position(root), err))

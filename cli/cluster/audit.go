@@ -28,10 +28,10 @@ func auditCommand(a *app.App, acls ACLReader) *cobra.Command {
 		Long: `Check the running pods of a cluster with the same rules as "sluice check". The
 report also covers:
 
-  - pods that should have a sidecar but do not
+  - pods that missed their sidecar, or enrollment in ambient mode
   - pods created during a webhook outage, or excluded by its configuration
   - other webhooks that may undo Sluice's changes, and their total timeout
-  - the Istio version and mode of each namespace
+  - the Istio version, and the data plane mode of namespaces, pods and clients
   - Kafka and ZooKeeper clients, their principals, and blocked connections
 
 With -o html and -o json, the report also has the topics that each client may
@@ -55,6 +55,9 @@ your $PATH.`,
 
   # Write an HTML report for two namespaces
   sluice audit -n streams -n events -o html > audit.html
+
+  # Find out what would break in ambient mode
+  sluice audit --assume-ambient events
 
   # Write one report for two clusters
   sluice audit --kube-context east --kube-context west -o html > audit.html`,
@@ -92,6 +95,7 @@ your $PATH.`,
 	installationFlags(a, command, &l)
 	multiClusterFlags(command, &l.Cluster, &contexts)
 	l.podsFlag(command)
+	a.AssumeAmbientFlag(command)
 	command.Flags().BoolVar(&live, "live", false, "read the brokers' ACLs by port-forward; this is full Kafka administration")
 	app.Choose(command, &output, "output", "o", "output format: `text|json|html|dot`", "text", "json", "html", "dot")
 	severities := []string{string(verdict.Error), string(verdict.Warning), string(verdict.Info), app.Never}

@@ -67,5 +67,11 @@ func (l *ConnectionFlags) Look(ctx context.Context, a *app.App) (*audit.Cluster,
 	}
 	l.Names.RootNamespace = read.Mesh.RootNamespace
 	cluster, err := audit.ReadState(ctx, config, l.Names)
-	return cluster, read, err
+	if err != nil {
+		return nil, read, err
+	}
+	if cluster, err = cluster.AssumeAmbient(ctx, a.AssumeAmbient); err != nil {
+		return nil, read, fmt.Errorf("--assume-ambient: %w", err)
+	}
+	return cluster, read, nil
 }

@@ -87,6 +87,7 @@ listeners of hosts outside the cluster give unknown.
 	a.ReviewFlags(command)
 	flags.Lookup("namespace").Usage = "`NAMESPACE` of FROM, and for objects that do not specify one"
 	q.addProbeFlags(command)
+	a.AssumeAmbientFlag(command)
 	cluster.Flags(command, &q.connection.Cluster)
 	app.Choose(command, &q.output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command
@@ -95,6 +96,9 @@ listeners of hosts outside the cluster give unknown.
 func (q *options) run(ctx context.Context, arguments []string) error {
 	if len(q.files) == 0 && len(q.ContextFiles) > 0 {
 		return errors.New("--context-file can only be used with manifests; pass them with -f")
+	}
+	if q.probe.enabled && len(q.AssumeAmbient) > 0 {
+		return errors.New("--probe cannot be used with --assume-ambient, because it tests the cluster as it is")
 	}
 	if err := q.checkProbeFlags(arguments); err != nil {
 		return err
@@ -126,7 +130,7 @@ func (q *options) run(ctx context.Context, arguments []string) error {
 		if err != nil {
 			return err
 		}
-		all = append(all, connections...)
+		all = append(append(all, connections...), network.DuringRestart(ctx, member)...)
 	}
 	all = append(all, network.Entering(ctx)...)
 	if len(all) == 0 && !outcome.Unusable {
@@ -157,6 +161,9 @@ func (q *options) answerOne(ctx context.Context, network *pipeline.Network, name
 	one, from, err := network.ConnectAll(ctx, members, to.Host, to.Port)
 	if err != nil {
 		return err
+	}
+	for _, blocked := range network.DuringRestart(ctx, from) {
+		q.Warn(errors.New(blocked.From.Object.Name + " cannot connect to " + blocked.To + " " + blocked.Because))
 	}
 	var observed *observation
 	if q.probe.enabled {

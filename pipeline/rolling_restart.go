@@ -1,0 +1,143 @@
+package pipeline
+
+import (
+	"context"
+	"net"
+	"slices"
+	"strconv"
+
+	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/links"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// move describes a network that is a preview: the one that runs now, and what is assumed to change.
+type move struct {
+	before     *Network
+	assumption string
+	// members holds the members of before by name.
+	members map[memberName][]*Member
+}
+
+type memberName struct {
+	object verdict.Object
+	called string
+}
+
+// MovesFrom marks the network as what before becomes when pods restart in another data plane mode.
+// Its connections then include those that fail only while old and new pods run side by side.
+func (n *Network) MovesFrom(before *Network, assumption string) {
+	n.move = &move{before, assumption, map[memberName][]*Member{}}
+	for _, member := range before.Members {
+		name := memberName{member.Named(), member.Called}
+		n.move.members[name] = append(n.move.members[name], member)
+	}
+}
+
+// DuringRestart returns a member's connections to Kafka and ZooKeeper that work before and after the
+// move, but fail between a pod that has restarted and one that has not.
+func (n *Network) DuringRestart(ctx context.Context, member *Member) (all []*Connection) {
+	for _, found := range n.blockedDuringRestart(ctx, member) {
+		if found.DependsOn == "" {
+			all = append(all, &Connection{Connection: found.Connection, Rule: found.Kind.Rule()})
+		}
+	}
+	return all
+}
+
+// addBlockedDuringRestart adds these connections for the members that are, or connect to, a workload
+// under review.
+func (n *Network) addBlockedDuringRestart(ctx context.Context, all *blockedCollector) {
+	for _, member := range n.Members {
+		for _, found := range n.blockedDuringRestart(ctx, member) {
+			if !member.underReview || member.patched {
+				found.Name = found.Server.Object
+			}
+			if member.underReview || n.reviewed[found.Name] {
+				all.add(found, found.Hop())
+			}
+		}
+	}
+}
+
+func (n *Network) blockedDuringRestart(ctx context.Context, member *Member) (all []*objects.Connection) {
+	if n.move == nil || member.absent {
+		return nil
+	}
+	before := n.move.before
+	olds := n.move.members[memberName{member.Named(), member.Called}]
+	at := slices.IndexFunc(olds, func(old *Member) bool { return old.Proxy.Mode() == mesh.SidecarMode })
+	if at < 0 || member.Proxy.Mode() != mesh.AmbientMode {
+		return nil
+	}
+	old := olds[at]
+	for _, to := range n.peerAddresses(ctx, member) {
+		end := n.follow(ctx, n.whole, member, to)
+		if end.Server == nil || len(end.Server.Ports) == 0 || member.onlyAdvertises(end) || failure(end) != nil || failure(before.follow(ctx, before.whole, old, to)) != nil {
+			continue
+		}
+		if found := n.blockedBetween(ctx, old, to); found != nil {
+			found.Because = "during the rolling restart, from a pod that still has its sidecar to one in ambient mode: " + found.Because
+			found.Fix = "restart the clients before the servers. For the servers' own ports, until all of them have restarted, use PERMISSIVE mode, " +
+				"no AuthorizationPolicy that needs an identity, and no DestinationRule with ISTIO_MUTUAL"
+			all = append(all, found)
+		} else if found := before.blockedBetween(ctx, member, to); found != nil {
+			found.Because = "during the rolling restart, from a pod in ambient mode to one that still has its sidecar: " + found.Because
+			all = append(all, found)
+		}
+	}
+	return all
+}
+
+// blockedBetween traces a connection from a member of the other network to this one's servers. It
+// returns nil unless that fails.
+func (n *Network) blockedBetween(ctx context.Context, from *Member, to Address) *objects.Connection {
+	found := &objects.Connection{Home: facts.Home{Object: surroundings.Object{Root: from.In.Root}, Name: from.Named()}, Kind: from.kind}
+	if from.kind == objects.OtherClient && from.IsServer() {
+		found.Kind = objects.NodeClient
+	}
+	if found.Connection = failure(n.follow(ctx, n.failures, from, to)); found.Connection == nil && n.extent == Part && found.Kind != objects.OtherClient {
+		found.Connection, found.DependsOn = failure(n.follow(ctx, n.whole, from, to)), objects.OnPolicies
+	}
+	if found.Connection == nil || found.Server == nil {
+		return nil
+	}
+	return found
+}
+
+// failure returns the part of a connection that fails, which may be the one to an advertised address,
+// or nil.
+func failure(c *links.Connection) *links.Connection {
+	switch {
+	case c.Next != nil && objects.Ending(c.Next) != nil:
+		return c.Next
+	case objects.Ending(c) != nil:
+		return c
+	default:
+		return nil
+	}
+}
+
+// peerAddresses returns the addresses of servers that a member connects to. For a broker they include
+// its advertised ones, which stand for those of its peers and may be in no config.
+func (n *Network) peerAddresses(ctx context.Context, member *Member) []Address {
+	all := n.configuredAddresses(ctx, member, true)
+	for _, link := range member.strimziLinks() {
+		all = append(all, link.Address)
+	}
+	if member.server == nil || len(member.server.Replicas) == 0 || len(member.strimziLinks()) > 0 {
+		return all
+	}
+	for i := range member.server.Ports {
+		port := &member.server.Ports[i]
+		host, text, _ := net.SplitHostPort(member.server.Replicas[0].Advertised[port.Number])
+		number, err := strconv.Atoi(text)
+		if err == nil && !port.ClientsOnly && !slices.Contains(all, Address{Host: host, Port: number}) {
+			all = append(all, Address{Host: host, Port: number})
+		}
+	}
+	return all
+}
