@@ -61,7 +61,7 @@ var auditReasons = []Reason{
 		Do:    "Pipe kubectl logs --all-containers --previous into sluice diagnose. For a missing pod, read the StatefulSet's FailedCreate Events.",
 	},
 	{
-		Code: AuditNotEnrolled, Outcome: OutcomeAudit,
+		Code: AuditNotEnrolled, Outcome: OutcomeProblem,
 		Title: "A pod that should be in ambient mode is outside the mesh",
 		Why: "The pod's or its namespace's labels select ambient mode, but the pod lacks the annotation ambient.istio.io/redirection, " +
 			"which istio-cni sets. It sends and accepts plaintext, and no PeerAuthentication or AuthorizationPolicy protects it.",
