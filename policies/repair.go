@@ -282,7 +282,7 @@ func indexToken(text string, from int, value string) int {
 
 // Creates returns the object that the fix adds, or nil.
 func (r *Repair) Creates() *verdict.Object {
-	if r.at.Companion == nil {
+	if r.at.Companion == nil || r.at.Companion.Refused != "" {
 		return nil
 	}
 	return &r.at.Companion.Object

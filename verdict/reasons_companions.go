@@ -179,7 +179,7 @@ var companionReasons = []Reason{
 	},
 	{
 		Code: CompanionMeshUnknown, Outcome: OutcomeCompanion,
-		Title: "It is unknown whether the pods are in the mesh, or which policies apply",
+		Title: "It is unknown whether the pods have a sidecar or are in ambient mode, or which policies apply",
 		Why: "Objects that require mTLS would cut off pods outside the mesh, so they are not generated if the manifests do " +
 			"not show which mode the servers and their clients are in. A policy also needs namespace names to refer to " +
 			"service accounts. Nor does Sluice generate an object that could override or depend on a PeerAuthentication, " +

@@ -1,5 +1,5 @@
 # A mesh that is installed with Istio's ambient profile, in which all pods still have sidecars.
-# For your own cluster, sluice context export prints these objects.
+# For your own cluster, sluice context export prints it, and the namespaces.
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: istio, namespace: istio-system}
@@ -8,15 +8,3 @@ data:
     trustDomain: example.org
     defaultConfig:
       proxyMetadata: {ISTIO_META_ENABLE_HBONE: "true"}
----
-apiVersion: v1
-kind: Namespace
-metadata:
-  name: events
-  labels: {istio-injection: enabled}
----
-apiVersion: v1
-kind: Namespace
-metadata:
-  name: shop
-  labels: {istio-injection: enabled}

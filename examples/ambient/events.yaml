@@ -1,3 +1,9 @@
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: events
+  labels: {istio-injection: enabled}
+---
 # Three Kafka nodes without mesh identity, which advertise their names in a headless Service.
 apiVersion: apps/v1
 kind: StatefulSet

@@ -1,3 +1,9 @@
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: shop
+  labels: {istio-injection: enabled}
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: checkout, namespace: shop}
@@ -6,6 +12,7 @@ spec:
   template:
     metadata:
       labels: {app: checkout}
+      annotations: {sluice.dev/role: client}
     spec:
       serviceAccountName: checkout
       containers:
