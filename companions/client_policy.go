@@ -41,7 +41,7 @@ func (s *generator) access(ctx context.Context) {
 		switch accounts, ok := s.allowedPrincipals(ctx, port, own, found); {
 		case ok && s.usesMTLS([]string{number}):
 			rules, restricted = addRule(rules, accounts, number), append(restricted, *port)
-		case port.Outside != "":
+		case port.Outside != "", len(found.clients(port.Number)) == 0 && !port.Nodes:
 			exempt = append(exempt, s.leftOpen(port.Number))
 		default:
 			blocked = append(blocked, s.leftOpen(port.Number))
