@@ -48,7 +48,7 @@ func (n *Network) Endings(ctx context.Context) BlockedConnections {
 		}
 	}
 	n.addBlockedStrimzi(ctx, all)
-	n.addBlockedDuringRestart(ctx, all)
+	n.addBlockedByMove(ctx, all)
 	n.addBlockedIngress(ctx, all.BlockedConnections)
 	return all.BlockedConnections
 }

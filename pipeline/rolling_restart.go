@@ -48,11 +48,18 @@ func (n *Network) DuringRestart(ctx context.Context, member *Member) (all []*Con
 	return all
 }
 
-// addBlockedDuringRestart adds these connections for the members that are, or connect to, a workload
-// under review.
-func (n *Network) addBlockedDuringRestart(ctx context.Context, all *blockedCollector) {
+// addBlockedByMove adds the connections that fail during the restart, and those that the move breaks for
+// a client that is only context. The latter are reported on the server.
+func (n *Network) addBlockedByMove(ctx context.Context, all *blockedCollector) {
+	if n.move == nil {
+		return
+	}
 	for _, member := range n.Members {
-		for _, found := range n.blockedDuringRestart(ctx, member) {
+		blocked := n.blockedDuringRestart(ctx, member)
+		if !member.underReview {
+			blocked = append(blocked, n.brokenByMove(ctx, member)...)
+		}
+		for _, found := range blocked {
 			if !member.underReview || member.patched {
 				found.Name = found.Server.Object
 			}
@@ -63,36 +70,64 @@ func (n *Network) addBlockedDuringRestart(ctx context.Context, all *blockedColle
 	}
 }
 
-func (n *Network) blockedDuringRestart(ctx context.Context, member *Member) (all []*objects.Connection) {
-	if n.move == nil || member.absent {
-		return nil
-	}
-	before := n.move.before
-	olds := n.move.members[memberName{member.Named(), member.Called}]
-	at := slices.IndexFunc(olds, func(old *Member) bool { return old.Proxy.Mode() == mesh.SidecarMode })
-	if at < 0 || member.Proxy.Mode() != mesh.AmbientMode {
-		return nil
-	}
-	old := olds[at]
-	for _, to := range n.peerAddresses(ctx, member) {
-		end := n.follow(ctx, n.whole, member, to)
-		if end.Server == nil || len(end.Server.Ports) == 0 || member.onlyAdvertises(end) || failure(end) != nil || failure(before.follow(ctx, before.whole, old, to)) != nil {
-			continue
-		}
-		if found := n.blockedBetween(ctx, old, to); found != nil {
-			found.Because = "during the rolling restart, from a pod that still has its sidecar to one in ambient mode: " + found.Because
-			found.Fix = "restart the clients before the servers. For the servers' own ports, until all of them have restarted, use PERMISSIVE mode, " +
-				"no AuthorizationPolicy that needs an identity, and no DestinationRule with ISTIO_MUTUAL"
-			all = append(all, found)
-		} else if found := before.blockedBetween(ctx, member, to); found != nil {
-			found.Because = "during the rolling restart, from a pod in ambient mode to one that still has its sidecar: " + found.Because
+// brokenByMove returns the connections of a member that work before the move and fail after it.
+func (n *Network) brokenByMove(ctx context.Context, member *Member) (all []*objects.Connection) {
+	before, olds := n.move.before, n.move.earlier(member)
+	for _, to := range n.configuredAddresses(ctx, member, true) {
+		found := n.blockedBetween(ctx, member, to)
+		if found != nil && len(found.Server.Ports) > 0 && slices.ContainsFunc(olds, func(old *Member) bool { return before.blockedBetween(ctx, old, to) == nil }) {
 			all = append(all, found)
 		}
 	}
 	return all
 }
 
-// blockedBetween traces a connection from a member of the other network to this one's servers. It
+// earlier returns what a member is before the move.
+func (m *move) earlier(member *Member) []*Member {
+	return m.members[memberName{member.Named(), member.Called}]
+}
+
+func (n *Network) blockedDuringRestart(ctx context.Context, member *Member) (all []*objects.Connection) {
+	if n.move == nil || member.absent {
+		return nil
+	}
+	before, olds := n.move.before, n.move.earlier(member)
+	at := slices.IndexFunc(olds, func(old *Member) bool { return old.Proxy.Mode() == mesh.SidecarMode })
+	if at < 0 || member.Proxy.Mode() != mesh.AmbientMode {
+		return nil
+	}
+	type destination struct {
+		server verdict.Object
+		port   int
+	}
+	old, blocked := olds[at], map[destination]bool{}
+	for _, to := range n.peerAddresses(ctx, member) {
+		end := n.follow(ctx, n.whole, member, to)
+		if end.Server == nil || len(end.Server.Ports) == 0 || blocked[destination{end.Server.Object, end.Port}] || member.onlyAdvertises(end) {
+			continue
+		}
+		if failure(end) != nil || failure(before.follow(ctx, before.whole, old, to)) != nil {
+			continue
+		}
+		found := n.blockedBetween(ctx, old, to)
+		if found != nil {
+			found.Because = "during the rolling restart, while only some pods are in ambient mode, " + found.Because
+			found.Fix = "move the clients to ambient mode before the servers"
+			if found.Kind == objects.NodeClient {
+				found.Fix = "until all nodes have restarted, make their ports PERMISSIVE, and remove the AuthorizationPolicies that require an identity " +
+					"and the DestinationRules with ISTIO_MUTUAL; or keep their sidecars"
+			}
+		} else if found = before.blockedBetween(ctx, member, to); found != nil {
+			found.Because = "during the rolling restart, while some servers still have sidecars, " + found.Because
+		}
+		if found != nil {
+			all, blocked[destination{end.Server.Object, end.Port}] = append(all, found), true
+		}
+	}
+	return all
+}
+
+// blockedBetween traces a connection from a member of either network to this one's servers. It
 // returns nil unless that fails.
 func (n *Network) blockedBetween(ctx context.Context, from *Member, to Address) *objects.Connection {
 	found := &objects.Connection{Home: facts.Home{Object: surroundings.Object{Root: from.In.Root}, Name: from.Named()}, Kind: from.kind}

@@ -63,7 +63,7 @@ func TestPreviewRestartsTheRunningPodsInAmbientMode(t *testing.T) {
 	config, assume := adminConfig(t), " --assume-ambient "+namespace
 	asked(t, "audit", namespace, config, "pods: 1 sidecar. Client workloads: 1 sidecar.", 0)
 	asked(t, "audit"+assume, namespace, config, "pods: 1 ambient. Client workloads: 1 ambient.", 1)
-	asked(t, "audit"+assume, namespace, config, "during the rolling restart, from a pod that still has its sidecar", 1)
+	asked(t, "audit"+assume, namespace, config, "during the rolling restart, while only some pods are in ambient mode", 1)
 	asked(t, "audit -o json"+assume, namespace, config, `"assumes": "namespace `+namespace+" has the label", 1)
 	asked(t, "can-connect shop zookeeper:2181"+assume, namespace, config, "yes: shop can connect", 0)
 	asked(t, "can-connect"+assume, namespace, config, "during the rolling restart", 1)

@@ -101,7 +101,7 @@ spec:
         secretName: kafka-jaas
 ---
 # For Pod events/kafka-0: without it, the proxy accepts unauthenticated plaintext from any client. A
-# client without a sidecar, such as Prometheus, needs its port in portLevelMtls.
+# client outside the mesh, such as Prometheus, needs its port in portLevelMtls.
 # [companions/peer-authentication]
 apiVersion: security.istio.io/v1
 kind: PeerAuthentication

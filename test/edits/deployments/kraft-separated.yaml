@@ -270,7 +270,8 @@ spec:
 ---
 # For StatefulSet events/kafka: according to the manifests, only these service accounts need to
 # connect. The policy is a dry run and denies nothing until the annotation istio.io/dry-run is
-# removed. [companions/client-policy]
+# removed. Sidecars read cluster.local as the mesh's trust domain; ambient mode needs the real one.
+# [companions/client-policy]
 apiVersion: security.istio.io/v1
 kind: AuthorizationPolicy
 metadata:

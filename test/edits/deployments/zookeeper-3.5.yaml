@@ -100,8 +100,8 @@ spec:
             storage: 10Gi
 ---
 # For StatefulSet events/zookeeper: ZooKeeper treats any client on port 2888, 3888 as a quorum
-# member, so only the members' service account is allowed. Istio reads cluster.local as the mesh's
-# own trust domain. [companions/authorization-policy]
+# member, so only the members' service account is allowed. Sidecars read cluster.local as the mesh's
+# trust domain; ambient mode needs the real one. [companions/authorization-policy]
 apiVersion: security.istio.io/v1
 kind: AuthorizationPolicy
 metadata:
