@@ -17,7 +17,7 @@ func TestLinesMapToTheirLikeliestCause(t *testing.T) {
 		{flags + `NR filter_chain_not_found -` + emptyFields + `"-" - - 10.0.1.2:9092 10.0.1.3:51244 - -`, "requires mTLS", "istio-proxy sends plaintext"},
 		{flags + `"filter_chain_not_found" NR "-"` + emptyFields + `"-" - - 10.0.1.2:9092 10.0.1.3:51244 - -`, "requires mTLS", "istio-proxy sends plaintext"},
 		{flags + `NR filter_chain_not_found -` + emptyFields + `"-" - - 10.0.1.2:9091 10.0.1.3:51244 - -`, "Strimzi", "operator cannot reach"},
-		{flags + `UF,URX - - "delayed_connect_error:_111" 0 0 0 - "-" "-" "-" "-" "10.0.1.2:9092" inbound|9092||`, "cannot connect to the application", "that istio-proxy does not forward to"},
+		{flags + `UF,URX - - "delayed_connect_error:_111" 0 0 0 - "-" "-" "-" "-" "10.0.1.2:9092" inbound|9092||`, "cannot connect to the application", "that the mesh does not forward to"},
 		{flags + `UF,URX - -` + emptyFields + `"127.0.0.1:9092" inbound|9092||`, "before Istio 1.10", "Quorum ports are not bound"},
 		{flags + `UH - -` + emptyFields + `"-" BlackHoleCluster - 10.0.1.10:9092`, "only allows destinations in the mesh's service registry", "only allows connections to registered services"},
 		{flags + `UO - -` + emptyFields + `"-" outbound|9092||kafka.a.svc.cluster.local`, "connection limit", "limits the number of connections"},
