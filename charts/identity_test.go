@@ -24,20 +24,24 @@ func TestChartFilterMatchesCLI(t *testing.T) {
 			made[metadata["name"].(string)] = object["spec"]
 		}
 	}
-	if len(made) != 2 {
+	if len(made) != 4 {
 		t.Fatalf("got %d filters", len(made))
 	}
 	for _, port := range []int{9092, 19093} {
-		text, err := identity.Filter(port, "mesh")
-		if err != nil {
-			t.Fatal(err)
-		}
-		var want map[string]any
-		if err := yaml.Unmarshal([]byte(text), &want); err != nil {
-			t.Fatal(err)
-		}
-		if got := made[identity.FilterName(port)]; !reflect.DeepEqual(got, want["spec"]) {
-			t.Errorf("the chart has\n%v\nthe command prints\n%v", got, want["spec"])
+		for name, filter := range map[string]func(int, string) (string, error){
+			identity.FilterName(port): identity.Filter, identity.HBONEFilterName(port): identity.HBONEFilter,
+		} {
+			text, err := filter(port, "mesh")
+			if err != nil {
+				t.Fatal(err)
+			}
+			var want map[string]any
+			if err := yaml.Unmarshal([]byte(text), &want); err != nil {
+				t.Fatal(err)
+			}
+			if got := made[name]; !reflect.DeepEqual(got, want["spec"]) {
+				t.Errorf("%s: the chart has\n%v\nthe command prints\n%v", name, got, want["spec"])
+			}
 		}
 	}
 }
@@ -58,9 +62,9 @@ func TestGeneratedIdentityPolicies(t *testing.T) {
 func TestIdentityObjectsRequirePorts(t *testing.T) {
 	for values, want := range map[string][2]int{
 		"{}": {0, 0},
-		"{settings: {identity: {ports: [9092]}}}":                                        {1, 4},
+		"{settings: {identity: {ports: [9092]}}}":                                        {2, 4},
 		"{settings: {identity: {ports: [9092]}}, identity: {filters: false}}":            {0, 4},
-		"{settings: {identity: {ports: [9092, 9093]}}, identity: {policies: false}}":     {2, 0},
+		"{settings: {identity: {ports: [9092, 9093]}}, identity: {policies: false}}":     {4, 0},
 		"{identity: {filters: true, policies: true}, settings: {identity: {ports: []}}}": {0, 0},
 	} {
 		var got [2]int

@@ -79,17 +79,75 @@ spec:
                   "@type": type.googleapis.com/envoy.extensions.transport_sockets.raw_buffer.v3.RawBuffer
 `
 
+// hboneFilter is the template of the second EnvoyFilter, with the same arguments. A tunnel ends at
+// the listener connect_terminate, which hands each connection to main_internal without TLS, and the
+// client's identity in the filter state that Istio's own authorization uses.
+//
+//   - It is a separate object because the admission policy of earlier releases denies editing the
+//     first, and because an edit would drain the connections of sidecar clients.
+//   - MERGE appends TLVs, and the plugin rejects two different IDs. So this patch comes first and
+//     renames tcp_proxy, which the first filter's patch then does not match on main_internal.
+//   - It relies on the first filter's cluster patch. Alone, it makes the sidecar send no header.
+const hboneFilter = `apiVersion: networking.istio.io/v1alpha3
+kind: EnvoyFilter
+metadata:
+  name: %[2]s
+  namespace: %[1]s
+  labels:
+    app.kubernetes.io/managed-by: sluice
+spec:
+  priority: -1
+  workloadSelector:
+    labels:
+      %[3]s: %[8]s
+  configPatches:
+    - applyTo: NETWORK_FILTER
+      match:
+        context: SIDECAR_INBOUND
+        listener:
+          name: main_internal
+          filterChain:
+            destinationPort: %[4]d
+            filter:
+              name: envoy.filters.network.tcp_proxy
+      patch:
+        operation: MERGE
+        value:
+          name: sluice.tcp_proxy
+          typed_config:
+            "@type": type.googleapis.com/envoy.extensions.filters.network.tcp_proxy.v3.TcpProxy
+            proxy_protocol_tlvs:
+              - type: %[5]d
+                format_string:
+                  text_format_source:
+                    inline_string: "%%FILTER_STATE(io.istio.peer_principal:PLAIN)%%"
+              - type: %[6]d
+                format_string:
+                  text_format_source:
+                    inline_string: "%%ENVIRONMENT(%[7]s)%%"
+`
+
 // Filter returns the YAML of the EnvoyFilter that makes the sidecars of pods with the port's label
 // send a PROXY header on each connection to that port. In the mesh's root namespace it applies to
 // all namespaces.
 func Filter(port int, namespace string) (string, error) {
+	return renderFilter(filter, FilterName(port), port, namespace)
+}
+
+// HBONEFilter returns the YAML of the EnvoyFilter that puts the identity of ambient clients in the
+// header. It needs Filter for the same port, and does nothing on a sidecar that does not accept HBONE.
+func HBONEFilter(port int, namespace string) (string, error) {
+	return renderFilter(hboneFilter, HBONEFilterName(port), port, namespace)
+}
+
+func renderFilter(template, name string, port int, namespace string) (string, error) {
 	if err := checkPort(port); err != nil {
 		return "", err
 	}
 	if err := checkNamespace(namespace); err != nil {
 		return "", err
 	}
-	return fmt.Sprintf(filter, namespace, FilterName(port), Label(port), port, idTLV, secretTLV, SecretVariable, LabelValue), nil
+	return fmt.Sprintf(template, namespace, name, Label(port), port, idTLV, secretTLV, SecretVariable, LabelValue), nil
 }
 
 func checkPort(port int) error {

@@ -14,50 +14,59 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
-func TestFilterMatchesGolden(t *testing.T) {
+var filters = map[string]func(int, string) (string, error){"filter-9092.yaml": Filter, "filter-9092-hbone.yaml": HBONEFilter}
+
+// The admission policy denies edits, so a change to a released filter makes upgrades fail.
+func TestFiltersMatchGolden(t *testing.T) {
 	t.Parallel()
-	got, err := Filter(9092, "istio-system")
-	if err != nil {
-		t.Fatal(err)
-	}
-	golden := filepath.Join("testdata", "filter-9092.yaml")
-	if *update {
-		if err := os.WriteFile(golden, []byte(got), 0o644); err != nil {
+	for name, filter := range filters {
+		got, err := filter(9092, "istio-system")
+		if err != nil {
 			t.Fatal(err)
 		}
-	}
-	want, err := os.ReadFile(golden)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if got != string(want) {
-		t.Errorf("the filter differs from %s:\n%s", golden, got)
-	}
-}
-
-// Each label selects one filter, which mentions no other port.
-func TestFiltersOfTwoPortsShareNothing(t *testing.T) {
-	t.Parallel()
-	first, _ := Filter(9092, "istio-system")
-	second, _ := Filter(9093, "istio-system")
-	if strings.ReplaceAll(first, "9092", "9093") != second {
-		t.Error("the filters of two ports differ in more than the port")
-	}
-	if strings.Contains(second, "9092") {
-		t.Error("the filter for 9093 mentions 9092")
-	}
-}
-
-func TestFilterRejectsInvalidPortOrNamespace(t *testing.T) {
-	t.Parallel()
-	for _, port := range []int{-1, 0, 65536} {
-		if _, err := Filter(port, "istio-system"); err == nil {
-			t.Errorf("port %d was accepted", port)
+		golden := filepath.Join("testdata", name)
+		if *update {
+			if err := os.WriteFile(golden, []byte(got), 0o644); err != nil {
+				t.Fatal(err)
+			}
+		}
+		want, err := os.ReadFile(golden)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got != string(want) {
+			t.Errorf("the filter differs from %s:\n%s", golden, got)
 		}
 	}
-	for _, namespace := range []string{"", "A", "a_b", "a\nb", "-a", strings.Repeat("a", 64)} {
-		if _, err := Filter(9092, namespace); err == nil {
-			t.Errorf("namespace %q was accepted", namespace)
+}
+
+// Each label selects filters that mention no other port.
+func TestFiltersOfTwoPortsShareNothing(t *testing.T) {
+	t.Parallel()
+	for name, filter := range filters {
+		first, _ := filter(9092, "istio-system")
+		second, _ := filter(9093, "istio-system")
+		if strings.ReplaceAll(first, "9092", "9093") != second {
+			t.Errorf("%s: the filters of two ports differ in more than the port", name)
+		}
+		if strings.Contains(second, "9092") {
+			t.Errorf("%s: the filter for 9093 mentions 9092", name)
+		}
+	}
+}
+
+func TestFiltersRejectInvalidPortOrNamespace(t *testing.T) {
+	t.Parallel()
+	for name, filter := range filters {
+		for _, port := range []int{-1, 0, 65536} {
+			if _, err := filter(port, "istio-system"); err == nil {
+				t.Errorf("%s: port %d was accepted", name, port)
+			}
+		}
+		for _, namespace := range []string{"", "A", "a_b", "a\nb", "-a", strings.Repeat("a", 64)} {
+			if _, err := filter(9092, namespace); err == nil {
+				t.Errorf("%s: namespace %q was accepted", name, namespace)
+			}
 		}
 	}
 }

@@ -99,7 +99,7 @@ webhooks:
   templates: true
 
 identity:
-  # -- Create an EnvoyFilter for each port in `settings.identity.ports`. Helm keeps a filter when its port is removed or Sluice is uninstalled, because brokers that depend on it would otherwise reject all connections.
+  # -- Create two EnvoyFilters for each port in `settings.identity.ports`: one for clients with a sidecar, and one for ambient clients. Helm keeps a filter when its port is removed or Sluice is uninstalled, because brokers that depend on it would otherwise reject all connections.
   filters: true
   # -- Create ValidatingAdmissionPolicies that protect mesh identity, if `settings.identity.ports` is set. They deny changing the filters or the labels of running pods, deleting the filters or broker Secrets, and creating a broker that requests mesh identity but was not patched. They do not depend on the webhook.
   policies: true

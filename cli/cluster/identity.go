@@ -50,11 +50,13 @@ func identityFilter(a *app.App) *cobra.Command {
 	var namespace string
 	command := &cobra.Command{
 		Use:   "filter --port PORT",
-		Short: "Print the EnvoyFilter for a broker port",
-		Long: `Print one EnvoyFilter per port. Each filter applies to the sidecars of pods
-labeled sluice.dev/identity-PORT: mesh, and requires Envoy 1.37.
+		Short: "Print the EnvoyFilters for a broker port",
+		Long: `Print two EnvoyFilters per port. sluice-identity-PORT passes the identity of
+clients with a sidecar, and sluice-identity-PORT-hbone adds that of ambient
+clients. Both apply to the sidecars of pods labeled
+sluice.dev/identity-PORT: mesh, and require Envoy 1.37.
 
-Each port has its own filter so that filters never need to be edited. Editing a
+Each port has its own filters so that filters never need to be edited. Editing a
 filter changes the listeners of running brokers immediately.`,
 		Example: `  # Cover the client (9092), controller (9093) and inter-broker (9094) ports
   sluice identity filter --port 9092 --port 9093 --port 9094 |
@@ -65,24 +67,23 @@ filter changes the listeners of running brokers immediately.`,
 			if len(ports) == 0 {
 				return app.Exit(app.ExitUnusable, errors.New("--port is required, for example --port 9092"))
 			}
-			for i, port := range ports {
-				text, err := identity.Filter(port, namespace)
-				if err != nil {
-					return app.Exit(app.ExitUnusable, err)
-				}
-				if i > 0 {
-					text = "---\n" + text
-				}
-				if _, err := io.WriteString(a.Stdout, text); err != nil {
-					return err
+			var documents []string
+			for _, port := range ports {
+				for _, filter := range []func(int, string) (string, error){identity.Filter, identity.HBONEFilter} {
+					text, err := filter(port, namespace)
+					if err != nil {
+						return app.Exit(app.ExitUnusable, err)
+					}
+					documents = append(documents, text)
 				}
 			}
-			return nil
+			_, err := io.WriteString(a.Stdout, strings.Join(documents, "---\n"))
+			return err
 		}),
 	}
 	command.Flags().IntSliceVar(&ports, "port", nil, "broker listener `PORT` (repeatable)")
 	command.Flags().StringVarP(&namespace, "namespace", "n", settings.Default().Mesh.RootNamespace,
-		"`NAMESPACE` of the filter; a filter in the mesh root namespace applies to all namespaces")
+		"`NAMESPACE` of the filters; a filter in the mesh root namespace applies to all namespaces")
 	_ = command.RegisterFlagCompletionFunc("port", cobra.NoFileCompletions)
 	return command
 }

@@ -27,6 +27,8 @@ func TestUpgradesFromReleases(t *testing.T) {
 			old.build(t)
 			t.Run("install", old.upgradeWithInstall)
 			t.Run("helm", old.upgradeWithHelm)
+			t.Run("identity with install", old.addHBONEFilterWithInstall)
+			t.Run("identity with helm", old.addHBONEFilterWithHelm)
 		})
 	}
 }

@@ -63,6 +63,47 @@ spec:
                 name: envoy.transport_sockets.raw_buffer
                 typed_config:
                   "@type": type.googleapis.com/envoy.extensions.transport_sockets.raw_buffer.v3.RawBuffer
+---
+# Does the same for ambient clients, which connect over HBONE. Keep in sync with identity.HBONEFilter.
+apiVersion: networking.istio.io/v1alpha3
+kind: EnvoyFilter
+metadata:
+  name: sluice-identity-{{ . | int }}-hbone
+  namespace: {{ $.Values.settings.mesh.rootNamespace }}
+  labels:
+    {{- include "sluice.labels" $ | nindent 4 }}
+  annotations:
+    helm.sh/resource-policy: keep
+spec:
+  priority: -1
+  workloadSelector:
+    labels:
+      sluice.dev/identity-{{ . | int }}: mesh
+  configPatches:
+    - applyTo: NETWORK_FILTER
+      match:
+        context: SIDECAR_INBOUND
+        listener:
+          name: main_internal
+          filterChain:
+            destinationPort: {{ . | int }}
+            filter:
+              name: envoy.filters.network.tcp_proxy
+      patch:
+        operation: MERGE
+        value:
+          name: sluice.tcp_proxy
+          typed_config:
+            "@type": type.googleapis.com/envoy.extensions.filters.network.tcp_proxy.v3.TcpProxy
+            proxy_protocol_tlvs:
+              - type: 224
+                format_string:
+                  text_format_source:
+                    inline_string: "%FILTER_STATE(io.istio.peer_principal:PLAIN)%"
+              - type: 225
+                format_string:
+                  text_format_source:
+                    inline_string: "%ENVIRONMENT(SLUICE_IDENTITY_SECRET)%"
 {{- end }}
 {{- end }}
 {{- if and .Values.settings.identity.ports .Values.identity.policies }}
