@@ -38,6 +38,7 @@ var samples = map[string]string{
 	"settings.images":                             "{settings: {images: {wait: 'sluice:v1', pullSecrets: [pull]}}}",
 	"settings.initOrdering.timeout":               "{settings: {initOrdering: {timeout: 90s}}}",
 	"initOrdering.enabled":                        "{initOrdering: {enabled: true}}",
+	"shutdownOrder.closeIdleTunnels":              "{shutdownOrder: {closeIdleTunnels: true}}",
 	"log.format":                                  "{log: {format: text}}",
 	"log.level":                                   "{log: {level: debug}}",
 	"certificates.provider":                       "{certificates: {provider: cert-manager}}",

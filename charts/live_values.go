@@ -88,6 +88,9 @@ var valueReaders = []struct {
 		}
 		return slices.ContainsFunc(listOf(configuration["webhooks"]), func(webhook any) bool { return at(webhook, "name") == "statefulsets.sluice.dev" })
 	}},
+	{path: "shutdownOrder.closeIdleTunnels", byPresence: true, read: func(f *liveObjects) any {
+		return f.one("EnvoyFilter", f.name+"-idle-tunnels") != nil
+	}},
 	{path: "identity.filters", byPresence: true, read: func(f *liveObjects) any { return f.hasIdentityObject("EnvoyFilter") }},
 	{path: "identity.policies", byPresence: true, read: func(f *liveObjects) any { return f.hasIdentityObject("ValidatingAdmissionPolicy") }},
 	{path: "identity.namespaces", read: func(f *liveObjects) any {

@@ -35,7 +35,7 @@ mesh and that are missing from the manifests. The output is YAML to commit.
   PodDisruptionBudget  evicts one pod at a time when nodes are drained
   AuthorizationPolicy  limits ZooKeeper's quorum ports to its members, and every
                        other server port to the service accounts that use it
-  EnvoyFilter          keeps ZooKeeper elections short
+  EnvoyFilter          keeps ZooKeeper elections short, and closes idle tunnels
   Service              the StatefulSet's headless Service, with port protocols
 
 A Strimzi Kafka resource gets the first two and the AuthorizationPolicy. Ports

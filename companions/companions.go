@@ -109,6 +109,7 @@ func Of(ctx context.Context, w *workload.Workload, inputs Inputs) Companions {
 	if !s.inRootNamespace(ctx) {
 		s.peerAuthentication(ctx)
 		s.electionRetry(ctx)
+		s.idleTunnels(ctx)
 		s.authorization(ctx)
 		s.access(ctx)
 	}

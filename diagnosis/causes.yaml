@@ -189,6 +189,10 @@ killed:
   rules: [mesh/proxy-exits-before-broker, mesh/grace-period-too-short]
   look: kubectl get pods -o custom-columns=POD:.metadata.name,SECONDS:.spec.terminationGracePeriodSeconds
   shows: a value below 120 under SECONDS, or a classic sidecar that stops before the broker
+idle-tunnel:
+  rules: [mesh/proxy-waits-for-idle-tunnel]
+  look: kubectl exec POD -c istio-proxy -- pilot-agent request GET 'stats?filter=15008.downstream_cx_active'
+  shows: a value above 0 after the application has exited
 unclean-shutdown:
   title: The shutdown was unclean only if the data logs are recovered too
   look: kubectl logs --tail=-1 POD | grep 'clean shutdown file'

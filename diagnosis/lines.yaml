@@ -363,6 +363,10 @@
     - Exit Code:...137
   says: The server was killed.
   causes: [killed, out-of-memory]
+- lines: [There are still ... active connections]
+  says: A terminating sidecar waits for its last connection to close.
+  normal: until the application has exited
+  causes: [idle-tunnel]
 - lines: [No space left on device]
   says: A volume is full.
   causes: [snapshots, retention]

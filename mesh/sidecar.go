@@ -145,12 +145,17 @@ func (s Sidecar) OutlivesApp(config *ProxyConfig) bool {
 	if s.Expected() == NativeSidecar || s.Container.At("lifecycle", "preStop") != nil {
 		return true
 	}
+	return s.WaitsForConnections(config) || config.drainSet && config.drain >= GracePeriod(s.Pod)-drainSlack
+}
+
+// WaitsForConnections reports whether the proxy has EXIT_ON_ZERO_ACTIVE_CONNECTIONS.
+func (s Sidecar) WaitsForConnections(config *ProxyConfig) bool {
 	waits := config.exitOnZero
 	// After injection, pilot-agent reads the container's variable.
 	if entry := document.EnvEntry(s.Container, ExitOnZeroVariable); entry != nil {
 		waits = proxyBool(entry.Get("value"))
 	}
-	return waits.value || config.drainSet && config.drain >= GracePeriod(s.Pod)-drainSlack
+	return waits.value
 }
 
 // versionTag matches Istio image tags such as "1.29.0" and "1.29.0-distroless".

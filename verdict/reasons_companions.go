@@ -17,6 +17,7 @@ const (
 	CompanionBudget          Code = "companions/disruption-budget"
 	CompanionElectionRetry   Code = "companions/election-retry"
 	CompanionExposed         Code = "companions/exposed"
+	CompanionIdleTunnels     Code = "companions/idle-tunnels"
 	CompanionMembers         Code = "companions/members-unknown"
 	CompanionMeshUnknown     Code = "companions/mesh-unknown"
 	CompanionNameTaken       Code = "companions/name-taken"
@@ -170,6 +171,14 @@ var companionReasons = []Reason{
 			"VirtualService and one Service per broker route the connections, and an AuthorizationPolicy restricts the " +
 			"listener to the gateway.",
 		Do: "Commit them with the workload, point the DNS records for the domain and its subdomains at the gateway, and add these hostnames to the brokers' certificate.",
+	},
+	{
+		Code: CompanionIdleTunnels, Outcome: OutcomeCompanion,
+		Title: "Generated an EnvoyFilter that closes idle HBONE tunnels",
+		Why: "The shutdown-order mutator keeps a classic sidecar running until its last connection closes. The sidecar counts an " +
+			"ambient client's tunnel, which ztunnel keeps for five minutes after its last use. The filter makes the sidecar close " +
+			"a tunnel that has carried no connection for five seconds.",
+		Do: "Commit it with the workload. It is not needed with the chart value shutdownOrder.closeIdleTunnels.",
 	},
 	{
 		Code: CompanionMembers, Outcome: OutcomeCompanion,

@@ -58,6 +58,10 @@ initOrdering:
   # -- Make pods [wait for their dependencies](decisions.md#what-starts-after-kafka), using the webhook's own image, which follows upgrades. Pods in every Kafka namespace must be able to pull it; for a private registry, set `settings.images.pullSecrets`.
   enabled: false
 
+shutdownOrder:
+  # -- Create an EnvoyFilter in the mesh's root namespace, so that a terminating classic sidecar [does not wait for idle HBONE tunnels](rules/mesh/proxy-waits-for-idle-tunnel.md). Set it if the mesh has ambient clients and classic sidecars. It applies to every sidecar with `EXIT_ON_ZERO_ACTIVE_CONNECTIONS`, whose ambient clients reconnect once when you change this value.
+  closeIdleTunnels: false
+
 log:
   # -- Log format: `json` or `text`.
   format: json

@@ -8,6 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
 )
 
 // meshFacts describe a process's mesh membership, sidecar ordering and service links.
@@ -28,6 +29,9 @@ var meshFacts = []facts.Row{
 	facts.Boolean("proxy_outlives_app",
 		"whether the sidecar runs until the process has shut down, because of a native sidecar, EXIT_ON_ZERO_ACTIVE_CONNECTIONS, a drain duration close to the grace period, or a preStop hook on istio-proxy",
 		(*process).proxyOutlivesApp, (*process).proxyOutlivesAppPlace),
+	facts.Boolean("proxy_waits_for_idle_tunnel",
+		"whether a classic sidecar waits for its last connection, accepts HBONE, and has no EnvoyFilter that closes idle tunnels; false if any of these is unknown",
+		(*process).waitsForIdleTunnel, (*process).idleTunnelPlace),
 	facts.Number("proxy_drain_seconds",
 		"how many seconds a classic sidecar drains after SIGTERM",
 		(*process).proxyDrainSeconds, (*process).annotationPlace),
@@ -124,6 +128,17 @@ func (p *process) proxyOutlivesAppPlace() facts.Place {
 		return facts.At(entry)
 	}
 	return p.annotationPlace()
+}
+
+func (p *process) waitsForIdleTunnel() any {
+	return p.Sidecar.WaitsForConnections(&p.config) && (p.companion(verdict.CompanionIdleTunnels, "") != nil || p.keepsIdleTunnels())
+}
+
+func (p *process) idleTunnelPlace() facts.Place {
+	if missing := p.companion(verdict.CompanionIdleTunnels, ""); missing != nil {
+		return missingPlace(missing, p.Root, "metadata", "name")
+	}
+	return p.proxyOutlivesAppPlace()
 }
 
 func (p *process) proxyDrainSeconds() any {

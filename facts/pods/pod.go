@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/idletunnel"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -20,6 +21,8 @@ type pod struct {
 	rewrites  bool
 	config    mesh.ProxyConfig
 	configErr error
+	// keepsIdleTunnels is whether the sidecar is known to leave idle HBONE tunnels open.
+	keepsIdleTunnels func() bool
 	policies
 	// neighbors are all known Services in the namespace, and services are those that select the
 	// pod. The lists are complete for a live cluster but may be partial for manifests.
@@ -105,6 +108,7 @@ func newPod(ctx context.Context, w *workload.Workload, state surroundings.Surrou
 	if w.Sidecar.Container == nil {
 		p.config.Inherit(mesh.ProxyDefaults(whole)) // an injected sidecar already reflects the defaults
 	}
+	p.keepsIdleTunnels = func() bool { return idletunnel.Kept(ctx, w.Sidecar, w.Object.Namespace, state) == mesh.Yes }
 	p.policies = policiesOf(ctx, w, state)
 	p.resolve = func(host string) (mesh.Host, surroundings.Knowledge) {
 		return mesh.ResolveHost(ctx, state, host, w.Object.Namespace)

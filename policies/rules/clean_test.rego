@@ -33,6 +33,7 @@ broker_mesh := {
 	"proxy_config": "valid",
 	"proxy_config_error": "",
 	"proxy_outlives_app": true,
+	"proxy_waits_for_idle_tunnel": false,
 	"proxy_drain_seconds": 5,
 	"service_links": false,
 	"service_links_harm": "become-settings",

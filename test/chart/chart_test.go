@@ -66,6 +66,7 @@ var variants = map[string]string{
 	"rows":          `{settings: {distributions: [{name: r, title: "it's ours: r", product: kafka, images: [{repository: "team*/our-kafka"}], starts: [{program: start-our-kafka.sh, anywhere: true}, {class: com.example.kafka.Main, anywhere: true}, {program: run.sh}], serviceLinks: ignored}]}}`,
 	"init ordering": "{initOrdering: {enabled: true}, settings: {identity: {clients: true, trustDomain: cluster.local}}}",
 	"pinned images": "{initOrdering: {enabled: true}, settings: {images: {wait: 'w:v1'}, identity: {image: 'w:v1'}}}",
+	"idle tunnels":  "{shutdownOrder: {closeIdleTunnels: true}}",
 	"in the mesh":   "{istio: {sidecar: true}}",
 	"names":         "{fullnameOverride: gate, serviceAccount: {name: robot, annotations: {a: b}}, webhooks: {mutatingName: ab, validatingName: cd}, image: {digest: 'sha256:" + strings.Repeat("1", 64) + "'}}",
 	"scheduling":    "{priorityClassName: high, tolerations: [{key: a, operator: Exists}], affinity: {podAntiAffinity: {}}, hostNetwork: true, imagePullSecrets: [a], podLabels: {a: b}, podAnnotations: {c: d}, commonLabels: {e: f}}",

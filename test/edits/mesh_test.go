@@ -131,6 +131,7 @@ var meshEdits = []edit{
 		old: `EXIT_ON_ZERO_ACTIVE_CONNECTIONS: "true"`, new: `EXIT_ON_ZERO_ACTIVE_CONNECTIONS: "false"`, at: "proxy.istio.io/config"},
 	{rule: "mesh/proxy-exits-before-worker", deployment: "connect",
 		old: "          proxyMetadata:\n            EXIT_ON_ZERO_ACTIVE_CONNECTIONS: \"true\"\n", new: "", at: "proxy.istio.io/config"},
+	{rule: "mesh/proxy-waits-for-idle-tunnel", deployment: "kraft-separated", without: "EnvoyFilter kafka-controller-idle-tunnels", at: "name: kafka-controller\n  namespace: events\nspec:\n  serviceName"},
 	{rule: "mesh/tcp-probe-always-passes", deployment: "kraft",
 		old: "        proxy.istio.io/config: |", new: "        sidecar.istio.io/rewriteAppHTTPProbers: \"false\"\n        proxy.istio.io/config: |", at: "tcpSocket"},
 	{rule: "mesh/tcp-probe-always-passes", deployment: "schema-registry",
