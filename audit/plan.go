@@ -47,6 +47,8 @@ type Step struct {
 	// AtInjection lists further possible changes. They depend on the injected sidecar, which a
 	// template does not have.
 	AtInjection []verdict.Skip `json:"atInjection"`
+	// Warning is set if the restart would also move pods between a sidecar and ambient mode.
+	Warning string `json:"warning,omitempty"`
 	// Commands restart the workload and wait for it. Back rolls the step back.
 	Commands []string `json:"commands"`
 	Back     []string `json:"back"`

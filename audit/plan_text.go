@@ -60,6 +60,9 @@ func (s *Step) write(out *strings.Builder, style report.Style, number int) {
 		}
 		fmt.Fprintf(out, "   %s: %s %s\n", what, change.Message, style.Faint("["+string(change.Reason)+"]"))
 	}
+	if s.Warning != "" {
+		fmt.Fprintf(out, "   %s %s\n", style.Doubt("warning:"), s.Warning)
+	}
 	for j := range s.AtInjection {
 		skip := &s.AtInjection[j]
 		fmt.Fprintf(out, "   may change, decided at injection: %s %s\n", skip.Message, style.Faint("["+string(skip.Reason)+"]"))

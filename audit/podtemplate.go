@@ -73,6 +73,7 @@ func (p *planner) addTemplate(ctx context.Context, root *document.Node) error {
 		}
 	}
 	for _, pod := range pods {
+		t.step.Warning = cmp.Or(t.step.Warning, modeChange(runningMode(ctx, pod, p.state), w.InMesh(ctx, p.state).Mode()))
 		if err := p.compare(ctx, t, pod); err != nil {
 			return err
 		}

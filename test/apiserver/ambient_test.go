@@ -3,6 +3,7 @@ package apiserver
 import (
 	"context"
 	"fmt"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -10,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/settings"
 )
 
 // runPod creates a pod and gives it an address, as a kubelet would.
@@ -52,7 +54,8 @@ func TestPreviewRestartsTheRunningPodsInAmbientMode(t *testing.T) {
 	runPod(t, server, 4, injected)
 	runPod(t, client, 5, injected)
 	createForTest(t, &corev1.Service{ObjectMeta: named(namespace, "zookeeper"), Spec: corev1.ServiceSpec{
-		ClusterIP: corev1.ClusterIPNone, PublishNotReadyAddresses: true, Selector: server.Labels, Ports: []corev1.ServicePort{{Name: "tcp-client", Port: 2181}},
+		ClusterIP: corev1.ClusterIPNone, PublishNotReadyAddresses: true, Selector: server.Labels,
+		Ports: []corev1.ServicePort{{Name: "tcp-client", Port: 2181}, {Name: "tcp-follower", Port: 2888}, {Name: "tcp-election", Port: 3888}},
 	}})
 	strict := &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "security.istio.io/v1", "kind": "PeerAuthentication",
@@ -68,4 +71,39 @@ func TestPreviewRestartsTheRunningPodsInAmbientMode(t *testing.T) {
 	asked(t, "can-connect shop zookeeper:2181"+assume, namespace, config, "yes: shop can connect", 0)
 	asked(t, "can-connect"+assume, namespace, config, "during the rolling restart", 1)
 	asked(t, "audit --assume-ambient absent", namespace, config, `--assume-ambient: namespace "absent"`, 2)
+}
+
+func TestPlanLeavesPatchedAmbientPodsAlone(t *testing.T) {
+	namespace := newNamespace(t, map[string]string{mesh.DataplaneModeLabel: "ambient"}, nil)
+	newGate(t, namespace, settings.Default())
+	set := statefulSet(namespace, zookeeper())
+	set.Spec.Template.Annotations = map[string]string{mesh.RedirectionAnnotation: "enabled"} // as istio-cni sets it
+	if err := plane.client.Create(t.Context(), set); err != nil {
+		t.Fatal(err)
+	}
+	running := pods(t, "both", namespace, 2)
+	for i := range running {
+		running[i].Status = corev1.PodStatus{Phase: corev1.PodRunning, PodIP: fmt.Sprintf("10.9.1.%d", i+1)}
+		if err := plane.client.Status().Update(t.Context(), &running[i]); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if steps := planned(t, namespace, settings.Default()); len(steps) > 0 {
+		t.Errorf("%+v", steps)
+	}
+}
+
+func TestPlanWarnsOfARestartThatRemovesSidecars(t *testing.T) {
+	namespace := newNamespace(t, map[string]string{mesh.DataplaneModeLabel: "ambient"}, nil)
+	set := statefulSet(namespace, zookeeper())
+	set.Spec.Replicas = new(int32(0))
+	if err := plane.client.Create(t.Context(), set); err != nil {
+		t.Fatal(err)
+	}
+	old := withSidecar(zookeeperPod(namespace, "old"))
+	old.Labels = set.Spec.Template.Labels
+	runPod(t, old, 6, nil)
+	if steps := planned(t, namespace, settings.Default()); len(steps) != 1 || !strings.Contains(steps[0].Warning, "from sidecar to ambient") {
+		t.Errorf("%+v", steps)
+	}
 }
