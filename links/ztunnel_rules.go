@@ -67,10 +67,12 @@ func (r *rule) aliasedDomain(domains []string) string {
 		if one.key != "source.principal" || len(domains) == 0 {
 			continue
 		}
-		for _, value := range slices.Concat(one.values.all(), one.without.all()) {
-			domain, path, _ := strings.Cut(value, "/")
-			if strings.Count(path, "/") == 3 && domain != domains[0] && (domain == localDomain || slices.Contains(domains, domain)) {
-				return domain
+		for _, values := range [][]string{one.values.all(), one.without.all()} {
+			for _, value := range values {
+				domain, path, _ := strings.Cut(value, "/")
+				if strings.Count(path, "/") == 3 && (domain == localDomain || slices.Contains(domains, domain)) && !slices.Contains(values, domains[0]+"/"+path) {
+					return domain
+				}
 			}
 		}
 	}

@@ -49,6 +49,7 @@ func (n *Network) Endings(ctx context.Context) BlockedConnections {
 	}
 	n.addBlockedStrimzi(ctx, all)
 	n.addBlockedByMove(ctx, all)
+	n.addObstacles(ctx, all)
 	n.addBlockedIngress(ctx, all.BlockedConnections)
 	return all.BlockedConnections
 }

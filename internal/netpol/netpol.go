@@ -3,6 +3,7 @@
 package netpol
 
 import (
+	"cmp"
 	"fmt"
 	"net/netip"
 	"slices"
@@ -145,10 +146,7 @@ func (r *Rules) Allow(peer *Peer, port Port) Result {
 	if len(r.Policies) == 0 {
 		return Result{Answer: mesh.Yes}
 	}
-	best := Result{Answer: mesh.No, Policy: r.Policies[0], Node: r.Policies[0].Root.Get("spec")}
-	if rules := best.Node.Get(r.direction.Rules); rules != nil {
-		best.Node = rules
-	}
+	best := r.denial()
 	for _, g := range r.candidates(peer) {
 		ports := matchPorts(g.rule.Get("ports").Items(), port)
 		if ports == mesh.No {
@@ -168,6 +166,23 @@ func (r *Rules) Allow(peer *Peer, port Port) Result {
 	}
 	return best
 }
+
+// denial returns the result for a connection that no rule admits.
+func (r *Rules) denial() Result {
+	spec := r.Policies[0].Root.Get("spec")
+	return Result{Answer: mesh.No, Policy: r.Policies[0], Node: cmp.Or(spec.Get(r.direction.Rules), spec)}
+}
+
+// AllowAnyPeer reports whether the rules admit some peer on a port.
+func (r *Rules) AllowAnyPeer(port Port) Result {
+	if len(r.Policies) == 0 || slices.ContainsFunc(r.all, func(g grant) bool { return matchPorts(g.rule.Get("ports").Items(), port) != mesh.No }) {
+		return Result{Answer: mesh.Yes}
+	}
+	return r.denial()
+}
+
+// HasRules reports whether the policies admit any connection at all.
+func (r *Rules) HasRules() bool { return len(r.all) > 0 }
 
 func matchPorts(ports []*document.Node, to Port) mesh.Answer {
 	if len(ports) == 0 {

@@ -296,6 +296,8 @@ connection := {
 	"lacks_rule": false,
 	"told_inside": false,
 	"one_route": false,
+	"obstacle": "",
+	"sidecars_seen": false,
 	"because": "",
 	"mend": "",
 	"port": 0,
