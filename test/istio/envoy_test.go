@@ -12,6 +12,7 @@ import (
 	rbac "github.com/envoyproxy/go-control-plane/envoy/config/rbac/v3"
 	rbacfilter "github.com/envoyproxy/go-control-plane/envoy/extensions/filters/network/rbac/v3"
 	tcp "github.com/envoyproxy/go-control-plane/envoy/extensions/filters/network/tcp_proxy/v3"
+	internal "github.com/envoyproxy/go-control-plane/envoy/extensions/transport_sockets/internal_upstream/v3"
 	tls "github.com/envoyproxy/go-control-plane/envoy/extensions/transport_sockets/tls/v3"
 	matcher "github.com/envoyproxy/go-control-plane/envoy/type/matcher/v3"
 	"google.golang.org/protobuf/proto"
@@ -24,6 +25,8 @@ import (
 type wire struct {
 	links.Wire
 	protocols []string
+	// innerTLS is true for TLS inside HBONE, and waypoint for a connection that goes to one.
+	innerTLS, waypoint bool
 }
 
 // sends returns the transport that a cluster uses for an endpoint with that metadata.
@@ -39,15 +42,21 @@ func sends(t *testing.T, c *cluster.Cluster, endpoint *core.Metadata) wire {
 	if socket == nil || socket.GetName() == "envoy.transport_sockets.raw_buffer" {
 		return wire{Wire: links.Plain}
 	}
+	if tunnel := (&internal.InternalUpstreamTransport{}); socket.GetTypedConfig().MessageIs(tunnel) {
+		if err := socket.GetTypedConfig().UnmarshalTo(tunnel); err != nil {
+			t.Fatal(err)
+		}
+		return wire{Wire: links.HBONE, innerTLS: tunnel.GetTransportSocket().GetTypedConfig().MessageIs(&tls.UpstreamTlsContext{})}
+	}
 	settings := &tls.UpstreamTlsContext{}
 	if err := socket.GetTypedConfig().UnmarshalTo(settings); err != nil {
 		t.Fatal(err)
 	}
 	protocols := settings.GetCommonTlsContext().GetAlpnProtocols()
 	if slices.Contains(protocols, "istio") {
-		return wire{links.Mutual, protocols}
+		return wire{Wire: links.Mutual, protocols: protocols}
 	}
-	return wire{links.Originated, protocols}
+	return wire{Wire: links.Originated, protocols: protocols}
 }
 
 // leavingBy returns the cluster for outbound traffic that matches no listener.
@@ -218,6 +227,8 @@ func (c client) is(t *testing.T, principal *rbac.Principal) bool {
 		return !fits(identifier.NotId)
 	case *rbac.Principal_Authenticated_:
 		return c.identity != "" && matches(t, identifier.Authenticated.GetPrincipalName(), c.identity)
+	case *rbac.Principal_FilterState: // behind HBONE
+		return c.identity != "" && identifier.FilterState.GetKey() == "io.istio.peer_principal" && matches(t, identifier.FilterState.GetStringMatch(), c.identity)
 	}
 	t.Fatalf("not read: %v", principal)
 	return false

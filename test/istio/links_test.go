@@ -3,19 +3,24 @@ package istio
 import (
 	"flag"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	cluster "github.com/envoyproxy/go-control-plane/envoy/config/cluster/v3"
 	core "github.com/envoyproxy/go-control-plane/envoy/config/core/v3"
 	listener "github.com/envoyproxy/go-control-plane/envoy/config/listener/v3"
 	"istio.io/istio/pilot/pkg/config/kube/crd"
+	istiofeatures "istio.io/istio/pilot/pkg/features"
 	"istio.io/istio/pilot/pkg/model"
 	"istio.io/istio/pilot/pkg/xds/endpoints"
 	"istio.io/istio/pilot/test/xds"
 	"istio.io/istio/pkg/config/constants"
 	istiomesh "istio.io/istio/pkg/config/mesh"
 	"istio.io/istio/pkg/log"
+	"istio.io/istio/pkg/test"
+	"istio.io/istio/pkg/test/util/retry"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/links"
@@ -34,14 +39,15 @@ var (
 
 // For random meshes, package links must agree with the Envoy config that istiod generates for both
 // ends.
-func TestConnectionsMatchIstio(t *testing.T) {
-	for _, scope := range log.Scopes() {
-		scope.SetOutputLevel(log.NoneLevel)
-	}
+func TestConnectionsMatchIstio(t *testing.T) { compareMeshes(t, false, features) }
+
+// compareMeshes compares random meshes until they have enough connections and all wanted features.
+func compareMeshes(t *testing.T, ambient bool, wanted []string) {
+	t.Helper()
 	had, compared, refused := map[string]int{}, 0, 0
 	for seed := *firstMesh; compared < *connections && !t.Failed(); seed++ {
 		t.Run(fmt.Sprintf("mesh=%d", seed), func(t *testing.T) {
-			c := compare(t, newMesh(seed, had))
+			c := compare(t, newMesh(seed, ambient, had))
 			compared, refused = compared+c.compared, refused+c.refused
 		})
 	}
@@ -52,7 +58,7 @@ func TestConnectionsMatchIstio(t *testing.T) {
 	if 3*refused < compared {
 		t.Errorf("only %d of %d connections are refused: these meshes prove little", refused, compared)
 	}
-	for _, feature := range features {
+	for _, feature := range wanted {
 		if had[feature] == 0 {
 			t.Errorf("no mesh had %s", feature)
 		}
@@ -74,13 +80,18 @@ type comparison struct {
 type proxy struct {
 	*model.Proxy
 	clusters map[string]*cluster.Cluster
-	inbound  *listener.Listener
+	// inbound takes redirected connections, and tunneled those inside HBONE.
+	inbound, tunneled *listener.Listener
 	// leaving is the cluster for unknown destinations.
 	leaving string
 }
 
-func compare(t *testing.T, m *randomMesh) *comparison {
+// startIstiod returns an istiod that has read a mesh.
+func startIstiod(t *testing.T, m *randomMesh) *xds.FakeDiscoveryServer {
 	t.Helper()
+	for _, scope := range log.Scopes() {
+		scope.SetOutputLevel(log.NoneLevel)
+	}
 	config, err := istiomesh.ApplyMeshConfig(m.config, istiomesh.DefaultMeshConfig())
 	if err != nil {
 		t.Fatal(err)
@@ -92,13 +103,29 @@ func compare(t *testing.T, m *randomMesh) *comparison {
 	for i := range objects {
 		objects[i].Domain = "cluster.local" // needed to resolve short names
 	}
-	c := &comparison{randomMesh: m, t: t, ends: map[string]*links.End{}, proxies: map[string]*proxy{}}
-	c.istiod = xds.NewFakeDiscoveryServer(t, xds.FakeOptions{
-		KubernetesObjectString: strings.Join(m.kubernetes, "\n---\n"), Configs: objects, MeshConfig: config,
-	})
+	kubernetes := slices.Clone(m.kubernetes)
+	if m.ambient {
+		for _, feature := range []*bool{&istiofeatures.EnableAmbient, &istiofeatures.EnableAmbientWaypoints, &istiofeatures.EnableHBONESend, &istiofeatures.EnableSidecarHBONEListening} {
+			test.SetForTest(t, feature, true)
+		}
+		// The index for ztunnel reads its policies from Kubernetes.
+		kubernetes = append(kubernetes, slices.DeleteFunc(slices.Clone(m.istio), func(text string) bool { return !strings.Contains(text, "security.istio.io") })...)
+	}
+	istiod := xds.NewFakeDiscoveryServer(t, xds.FakeOptions{KubernetesObjectString: strings.Join(kubernetes, "\n---\n"), Configs: objects, MeshConfig: config})
+	if m.ambient {
+		retry.UntilOrFail(t, istiod.AmbientIndex.HasSynced, retry.Delay(time.Millisecond))
+	}
+	return istiod
+}
+
+func compare(t *testing.T, m *randomMesh) *comparison {
+	t.Helper()
+	c := &comparison{randomMesh: m, t: t, istiod: startIstiod(t, m), ends: map[string]*links.End{}, proxies: map[string]*proxy{}}
 	manifests := []string{"apiVersion: v1\nkind: ConfigMap\nmetadata: {name: istio, namespace: istio-system}\ndata: {mesh: '" + m.config + "'}\n"}
 	for _, namespace := range append([]string{m.root}, m.namespaces...) {
-		manifests = append(manifests, "apiVersion: v1\nkind: Namespace\nmetadata: {name: "+namespace+"}\n")
+		if !m.ambient { // otherwise the mesh has its own
+			manifests = append(manifests, "apiVersion: v1\nkind: Namespace\nmetadata: {name: "+namespace+"}\n")
+		}
 	}
 	manifests = append(append(manifests, m.kubernetes...), m.istio...)
 	c.around = surroundingstest.Whole{Files: surroundingstest.Files(t, manifests...)}
@@ -113,17 +140,21 @@ func compare(t *testing.T, m *randomMesh) *comparison {
 		}
 	}
 	for _, pod := range m.pods {
-		if pod.sidecar {
+		if pod.mode == mesh.SidecarMode {
 			c.proxies[pod.name] = c.proxyOf(pod)
 		}
 	}
 	for _, service := range m.services {
 		for _, port := range service.ports {
 			for _, from := range m.pods {
+				var results []mesh.Answer
 				for _, to := range m.behind(service) {
 					if from.name != to.name {
-						c.connect(from, service, port, to)
+						results = append(results, c.connect(from, service, port, to))
 					}
+				}
+				if m.ambient && len(results) == len(m.behind(service)) {
+					c.trace(from, service, port, results)
 				}
 			}
 		}
@@ -138,7 +169,10 @@ func (c *comparison) proxyOf(pod randomPod) *proxy {
 	p := &proxy{clusters: map[string]*cluster.Cluster{}}
 	p.Proxy = c.istiod.SetupProxy(&model.Proxy{
 		ID: pod.name + "." + pod.namespace, ConfigNamespace: pod.namespace, Labels: pod.labels, IPAddresses: []string{pod.ip},
-		Metadata: &model.NodeMetadata{Namespace: pod.namespace, Labels: pod.labels, ServiceAccount: pod.account, ClusterID: constants.DefaultClusterName, IstioVersion: "1.31.0"},
+		Metadata: &model.NodeMetadata{
+			Namespace: pod.namespace, Labels: pod.labels, ServiceAccount: pod.account, ClusterID: constants.DefaultClusterName, IstioVersion: "1.31.0",
+			EnableHBONE: pod.labels[mesh.TunnelLabel] == "http", DisableHBONESend: model.StringBool(pod.sendsNoHBONE),
+		},
 	})
 	for _, each := range c.istiod.Clusters(p.Proxy) {
 		p.clusters[each.GetName()] = each
@@ -147,6 +181,8 @@ func (c *comparison) proxyOf(pod randomPod) *proxy {
 		switch each.GetName() {
 		case model.VirtualInboundListenerName:
 			p.inbound = each
+		case "main_internal":
+			p.tunneled = each
 		case model.VirtualOutboundListenerName:
 			p.leaving = leavingBy(c.t, each)
 		}
@@ -154,8 +190,8 @@ func (c *comparison) proxyOf(pod randomPod) *proxy {
 	return p
 }
 
-// connect compares one connection, step by step.
-func (c *comparison) connect(from randomPod, service randomService, port randomPort, to randomPod) {
+// connect compares one connection, step by step, and returns whether Istio lets it through.
+func (c *comparison) connect(from randomPod, service randomService, port randomPort, to randomPod) mesh.Answer {
 	c.compared++
 	number := port.target
 	if service.headless {
@@ -169,41 +205,87 @@ func (c *comparison) connect(from randomPod, service randomService, port randomP
 		target.Pods = append(target.Pods, c.ends[pod.name])
 	}
 	as := c.sends(from, service, port, to)
-	if sending := links.Sends(c.t.Context(), c.around, c.ends[from.name], target, c.ends[to.name]); sending.Wire != as.Wire || sending.Blocked != (as.Wire == links.Unseen) {
+	sending := links.Sends(c.t.Context(), surroundings.Whole(c.around, surroundings.Absent), c.ends[from.name], target, c.ends[to.name])
+	if sending.Wire != as.Wire || sending.Blocked != (as.Wire == links.Unseen && !as.waypoint) {
 		c.t.Errorf("%s: Istio sends %q, and we say %q: %s", called, as.Wire, sending.Wire, sending.Because)
+	}
+	if as.waypoint {
+		c.had["through a waypoint"]++
+		return mesh.Unknown
 	}
 	if as.Wire == links.Unseen {
 		c.had["not sent"]++
 		c.refused++
-		return
+		return mesh.No
 	}
 	c.had["sent as "+string(as.Wire)]++
+	c.had[fmt.Sprintf("%s to %s as %s", from.mode, to.mode, as.Wire)]++
 
-	taken, let := as.Wire == links.Plain, true
-	if p := c.proxies[to.name]; p != nil {
-		chain := chainFor(c.t, p.inbound, number, as)
-		if taken = takes(chain, as); taken {
-			let = c.admits(chain, from, as, to, number, called)
-		}
-	}
+	taken, let := c.receives(from, as, to, number, called)
 	if taking := links.Takes(c.t.Context(), c.around, as.Wire, c.ends[to.name], number, mesh.No); taking.Answer != answer(taken) {
 		c.t.Errorf("%s: to take %s Istio says %v, and we %s: %s", called, as.Wire, taken, taking.Answer, taking.Because)
 	}
 	switch {
+	case as.innerTLS:
+		c.had["TLS inside HBONE"]++
 	case taken && let:
-		return
+		return mesh.Yes
 	case !taken:
 		c.had["refused by a proxy"]++
-	case as.Wire == links.Mutual:
+	case as.Authenticates():
 		c.had["refused by a policy with an identity"]++
 	default:
 		c.had["refused by a policy without one"]++
 	}
 	c.refused++
+	return mesh.No
 }
 
-// sends returns the transport from the client's sidecar, or from its application if it has none.
+// receives returns whether a pod takes a transport, and whether its policies then admit the client.
+func (c *comparison) receives(from randomPod, as wire, to randomPod, number int, called string) (taken, let bool) {
+	who := client{port: number}
+	if as.Authenticates() {
+		who.identity = fmt.Sprintf("spiffe://%s/ns/%s/sa/%s", c.trustDomain, from.namespace, from.account)
+	}
+	switch p := c.proxies[to.name]; {
+	case to.mode == mesh.NoMesh:
+		return as.Wire == links.Plain, true
+	case to.mode == mesh.AmbientMode:
+		var strict bool
+		let, strict = ztunnel{c.t, c.istiod.AmbientIndex}.decide(to.ip, who)
+		taken = !strict && (as.Wire == links.HBONE || as.Wire == links.Plain)
+		if strict {
+			c.had["refused by ztunnel's STRICT"]++
+		} else if !let {
+			c.had["refused by a policy in ztunnel"]++
+		}
+	case as.Wire == links.HBONE:
+		chain := chainFor(c.t, p.tunneled, number, wire{Wire: links.Plain})
+		taken, let = chain != nil, admits(c.t, chain, who)
+	default:
+		chain := chainFor(c.t, p.inbound, number, as)
+		taken, let = takes(chain, as), admits(c.t, chain, who)
+	}
+	if decided := links.Admits(c.t.Context(), c.around, as.Wire, c.ends[from.name], c.ends[to.name], number); taken && decided.Answer != answer(let) {
+		c.t.Errorf("%s: to let %q in Istio says %v, and we %s: %s", called, who.identity, let, decided.Answer, decided.Because)
+	}
+	return taken, let
+}
+
+// sends returns the transport from the client's sidecar or ztunnel, or from its application if it has neither.
 func (c *comparison) sends(from randomPod, service randomService, port randomPort, to randomPod) wire {
+	if from.mode == mesh.AmbientMode {
+		address := service.ip
+		if service.headless {
+			address = to.ip
+		}
+		switch waypoint, tunnel := (ztunnel{c.t, c.istiod.AmbientIndex}).route(address, to.ip); {
+		case waypoint:
+			return wire{waypoint: true}
+		case tunnel:
+			return wire{Wire: links.HBONE}
+		}
+	}
 	p := c.proxies[from.name]
 	if p == nil {
 		return wire{Wire: links.Plain}
@@ -221,7 +303,8 @@ func (c *comparison) sends(from randomPod, service randomService, port randomPor
 		builder := endpoints.NewEndpointBuilder(name, p.Proxy, c.istiod.PushContext())
 		for _, locality := range builder.BuildClusterLoadAssignment(c.istiod.Discovery.Env.EndpointIndex).GetEndpoints() {
 			for _, each := range locality.GetLbEndpoints() {
-				if each.GetEndpoint().GetAddress().GetSocketAddress().GetAddress() == to.ip {
+				address := each.GetEndpoint().GetAddress()
+				if address.GetSocketAddress().GetAddress() == to.ip || strings.HasPrefix(address.GetEnvoyInternalAddress().GetEndpointId(), to.ip+":") {
 					metadata = each.GetMetadata()
 				}
 			}
@@ -231,18 +314,6 @@ func (c *comparison) sends(from randomPod, service randomService, port randomPor
 		}
 	}
 	return sends(c.t, dials, metadata)
-}
-
-func (c *comparison) admits(chain *listener.FilterChain, from randomPod, as wire, to randomPod, number int, called string) bool {
-	who := client{port: number}
-	if as.Wire == links.Mutual {
-		who.identity = fmt.Sprintf("spiffe://%s/ns/%s/sa/%s", c.trustDomain, from.namespace, from.account)
-	}
-	let := admits(c.t, chain, who)
-	if decided := links.Admits(c.t.Context(), c.around, as.Wire, c.ends[from.name], c.ends[to.name], number); decided.Answer != answer(let) {
-		c.t.Errorf("%s: to let %q in Istio says %v, and we %s: %s", called, who.identity, let, decided.Answer, decided.Because)
-	}
-	return let
 }
 
 func answer(yes bool) mesh.Answer {

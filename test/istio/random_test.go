@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+
+	"github.com/sluice-dev/sluice/mesh"
 )
 
 // features must each occur in at least one random mesh per run.
@@ -28,13 +30,15 @@ type (
 	randomPod struct {
 		namespace, name, account, ip string
 		labels                       map[string]string
-		sidecar                      bool
+		mode                         mesh.Mode
+		// sendsNoHBONE is true for a sidecar with ISTIO_META_DISABLE_HBONE_SEND.
+		sendsNoHBONE bool
 	}
 	randomPort    struct{ number, target int }
 	randomService struct {
-		namespace, name, app string
-		headless             bool
-		ports                []randomPort
+		namespace, name, app, ip string
+		headless                 bool
+		ports                    []randomPort
 	}
 )
 
@@ -42,6 +46,8 @@ type (
 type randomMesh struct {
 	*rand.Rand
 	had map[string]int
+	// ambient is true if istiod has ambient mode enabled.
+	ambient bool
 
 	namespaces                []string
 	root, trustDomain, config string
@@ -53,9 +59,12 @@ type randomMesh struct {
 }
 
 // newMesh generates a mesh, and counts its features in had.
-func newMesh(seed uint64, had map[string]int) *randomMesh {
-	m := &randomMesh{Rand: rand.New(rand.NewPCG(seed, 0)), had: had, namespaces: []string{"events", "orders", "audit"}[:2+seed%2]}
+func newMesh(seed uint64, ambient bool, had map[string]int) *randomMesh {
+	m := &randomMesh{Rand: rand.New(rand.NewPCG(seed, 0)), had: had, ambient: ambient, namespaces: []string{"events", "orders", "audit"}[:2+seed%2]}
 	m.configure()
+	if ambient {
+		m.addWaypoints()
+	}
 	for i := range 5 {
 		m.addPod(i)
 	}
@@ -81,7 +90,7 @@ func newMesh(seed uint64, had map[string]int) *randomMesh {
 func (m *randomMesh) String() string {
 	var text strings.Builder
 	for _, pod := range m.pods {
-		fmt.Fprintf(&text, "%s.%s: account %s, sidecar %v, %s\n", pod.name, pod.namespace, pod.account, pod.sidecar, flow(pod.labels))
+		fmt.Fprintf(&text, "%s.%s: account %s, %s, %s\n", pod.name, pod.namespace, pod.account, pod.mode, flow(pod.labels))
 	}
 	for _, service := range m.services {
 		fmt.Fprintf(&text, "%s.%s: app %s, headless %v, ports %v\n", service.name, service.namespace, service.app, service.headless, service.ports)
@@ -130,7 +139,7 @@ func (m *randomMesh) configure() {
 }
 
 func (m *randomMesh) addPod(i int) {
-	pod := randomPod{namespace: one(m, m.namespaces...), name: fmt.Sprintf("pod-%d", i), account: one(m, "default", "app"), ip: fmt.Sprintf("10.0.0.%d", i+1), sidecar: true}
+	pod := randomPod{namespace: one(m, m.namespaces...), name: fmt.Sprintf("pod-%d", i), account: one(m, "default", "app"), ip: fmt.Sprintf("10.0.0.%d", i+1), mode: mesh.SidecarMode}
 	if m.some(5, "a pod of the root namespace") {
 		pod.namespace = m.root
 	}
@@ -138,18 +147,34 @@ func (m *randomMesh) addPod(i int) {
 	if i == 1 { // so that most Services have several pods
 		pod.namespace, pod.labels["app"] = m.pods[0].namespace, m.pods[0].labels["app"]
 	}
-	containers := "{name: app, image: app}, {name: istio-proxy, image: 'istio/proxyv2:1.31.0'}"
+	annotations, env := "", ""
 	switch {
+	case m.ambient && m.some(50, "an ambient pod"):
+		pod.mode, annotations = mesh.AmbientMode, ", annotations: {ambient.istio.io/redirection: enabled}"
 	case m.some(20, "a pod without a sidecar"):
-		pod.sidecar, containers = false, "{name: app, image: app}"
-		delete(pod.labels, "security.istio.io/tlsMode")
+		pod.mode = mesh.NoMesh
 	case m.some(5, "a pod with tlsMode disabled"):
 		pod.labels["security.istio.io/tlsMode"] = "disabled"
 	}
+	containers := "{name: app, image: app}"
+	if pod.mode != mesh.SidecarMode {
+		delete(pod.labels, "security.istio.io/tlsMode")
+	} else {
+		if m.ambient && !m.some(25, "a sidecar without HBONE") {
+			pod.labels[mesh.TunnelLabel] = "http"
+		}
+		if pod.sendsNoHBONE = m.ambient && m.some(10, "a sidecar that sends no HBONE"); pod.sendsNoHBONE {
+			env = ", env: [{name: ISTIO_META_DISABLE_HBONE_SEND, value: 'true'}]"
+		}
+		containers += ", {name: istio-proxy, image: 'istio/proxyv2:1.31.0'" + env + "}"
+	}
 	m.pods = append(m.pods, pod)
-	m.kubernetes = append(m.kubernetes, object("v1", "Pod", pod.namespace, pod.name, ", labels: "+flow(pod.labels),
-		"serviceAccountName: "+pod.account, "containers: ["+containers+"]")+
-		fmt.Sprintf("status: {phase: Running, podIP: %s, conditions: [{type: Ready, status: 'True'}]}\n", pod.ip))
+	m.kubernetes = append(m.kubernetes, object("v1", "Pod", pod.namespace, pod.name, ", labels: "+flow(m.waypointLabels(10, "a waypoint of a pod", pod.labels))+annotations,
+		"serviceAccountName: "+pod.account, "containers: ["+containers+"]")+running(pod.ip))
+}
+
+func running(ip string) string {
+	return fmt.Sprintf("status: {phase: Running, podIP: %s, podIPs: [{ip: %[1]s}], conditions: [{type: Ready, status: 'True'}]}\n", ip)
 }
 
 // flow writes labels in one line.
@@ -172,12 +197,15 @@ func (m *randomMesh) behind(service randomService) (pods []randomPod) {
 	return pods
 }
 
+// serviceRange is the prefix of cluster IPs.
+const serviceRange = "10.96.0."
+
 func (m *randomMesh) addService(i int) {
 	like := one(m, m.pods...) // so that it selects a pod
 	service := randomService{namespace: like.namespace, name: fmt.Sprintf("service-%d", i), app: like.labels["app"]}
-	address := fmt.Sprintf("10.96.0.%d", i+1)
+	service.ip = fmt.Sprint(serviceRange, i+1)
 	if m.some(40, "a headless Service") {
-		service.headless, address = true, "None"
+		service.headless, service.ip = true, "None"
 	}
 	port, name := randomPort{9092, 9092}, "tcp-kafka"
 	if m.some(20, "a targetPort") {
@@ -196,7 +224,8 @@ func (m *randomMesh) addService(i int) {
 		service.ports = append(service.ports, randomPort{9099, 9099})
 	}
 	m.services = append(m.services, service)
-	m.kubernetes = append(m.kubernetes, object("v1", "Service", service.namespace, service.name, "", "clusterIP: "+address, "selector: {app: "+service.app+"}", "ports: ["+ports+"]"),
+	m.kubernetes = append(m.kubernetes, object("v1", "Service", service.namespace, service.name, ", labels: "+flow(m.waypointLabels(15, "a waypoint of a Service", map[string]string{})),
+		"clusterIP: "+service.ip, "selector: {app: "+service.app+"}", "ports: ["+ports+"]"),
 		m.endpoints(service, slice))
 }
 
@@ -213,6 +242,9 @@ func (m *randomMesh) endpoints(service randomService, ports string) string {
 // add adds an Istio resource. Creation dates come from a small set, so that ties occur.
 func (m *randomMesh) add(version, kind, namespace, annotations string, spec ...string) {
 	metadata := fmt.Sprintf(", creationTimestamp: '2026-01-0%dT00:00:00Z'%s", 1+m.IntN(4), annotations)
+	if m.ambient && kind == "PeerAuthentication" { // for ztunnel, istiod breaks ties at random
+		metadata = strings.Replace(metadata, "T00:", fmt.Sprintf("T%02d:", len(m.istio)), 1)
+	}
 	m.istio = append(m.istio, object(version, kind, namespace, fmt.Sprintf("%s-%d", strings.ToLower(kind[:4]), len(m.istio)), metadata, spec...))
 }
 
@@ -238,7 +270,11 @@ func (m *randomMesh) addPeerAuthentication() {
 	case m.some(50, "PeerAuthentication: selector"):
 		spec = append(spec, m.selector("selector"))
 		if m.some(50, "PeerAuthentication: portLevelMtls") {
-			spec = append(spec, fmt.Sprintf("portLevelMtls: {%d: %s}", one(m, 9092, 9092, 9093, 19092), mode()))
+			ports := fmt.Sprintf("%d: %s", one(m, 9092, 9092, 9093, 19092), mode())
+			if m.ambient && m.IntN(2) == 0 { // istiod's conversion for ztunnel looks at all ports together
+				ports += ", 9099: " + mode()
+			}
+			spec = append(spec, "portLevelMtls: {"+ports+"}")
 		}
 	case namespace == m.root:
 		m.had["PeerAuthentication: of the mesh"]++
