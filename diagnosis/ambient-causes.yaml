@@ -2,6 +2,7 @@
 
 headless-ambient:
   title: A client with a sidecar connects to an ambient pod through a headless Service, and so sends plaintext
+  rules: [mesh/headless-ambient-brokers]
   look: kubectl get pods -A -o custom-columns='POD:.metadata.name,IP:.status.podIP,AMBIENT:.metadata.annotations.ambient\.istio\.io/redirection,SIDECAR:.metadata.labels.security\.istio\.io/tlsMode'
   shows: enabled under AMBIENT for the server, and istio under SIDECAR for the client
   fix: Move the client to ambient mode, or give the server its sidecar back. During a migration, keep the port PERMISSIVE until all nodes have restarted.
@@ -22,6 +23,7 @@ not-enrolled:
   fix: Make sure that istio-cni and ztunnel run on the pod's node, and recreate the pod.
 literal-domain:
   title: The policy names cluster.local, which ztunnel does not read as the mesh's trust domain
+  rules: [mesh/literal-trust-domain]
   look: kubectl get configmap istio -n istio-system -o yaml | grep trustDomain
   shows: a trust domain other than cluster.local
   fix: Use the real trust domain in principals and notPrincipals.
@@ -42,6 +44,7 @@ waypoint-down:
   fix: Start the waypoint, or label the server's Services and pods istio.io/use-waypoint=none.
 hbone-blocked:
   title: A NetworkPolicy does not allow port 15008, which ambient mode uses instead of the server's port
+  rules: [mesh/hbone-port-closed]
   look: kubectl describe networkpolicies -A
   shows: a policy with a list of ports that selects the client or the server, and none that allows 15008
   fix: First restrict the server's ports with AuthorizationPolicies, because port 15008 leads to all of them. Then allow TCP port 15008.
