@@ -31,7 +31,7 @@ var ownLabels = []string{workload.PodNameLabel, "apps.kubernetes.io/pod-index", 
 func meshVariant(pod *document.Node) string {
 	variant := []string{string(mesh.FindSidecar(pod).Kind)}
 	for _, annotation := range pod.At("metadata", "annotations").Entries() {
-		if strings.HasPrefix(annotation.Key, "traffic.sidecar.istio.io/") {
+		if strings.HasPrefix(annotation.Key, "traffic.sidecar.istio.io/") || annotation.Key == mesh.RedirectionAnnotation {
 			variant = append(variant, annotation.Key+"="+annotation.Text())
 		}
 	}

@@ -190,3 +190,13 @@ func throughWaypoint(from *End, to *Target, pod *End, waypoint mesh.Waypoint) Ou
 	}
 	return decided
 }
+
+// assumeZtunnel records that a label only enrolls pods if the mesh has the components for it. The
+// mesh config of the ambient profile and a running pod both show that it does.
+func (c *Connection) assumeZtunnel(ctx context.Context, ends ...*End) {
+	for _, e := range ends {
+		if e.Proxy.Mode() == mesh.AmbientMode && !e.IP.IsValid() && !mesh.HasAmbientProfile(c.world.state.Mesh(ctx)) {
+			c.assume("istio-cni and ztunnel are installed for ambient mode")
+		}
+	}
+}

@@ -153,8 +153,7 @@ func (c *Connection) withMode(ctx context.Context, e *End) *End {
 // Istio's ambient profile, or a workload that is enrolled.
 func (t *Tracer) usesAmbient(ctx context.Context) bool {
 	if t.ambient == "" {
-		defaults := mesh.ProxyDefaults(t.state.Mesh(ctx))
-		t.ambient = mesh.AnswerOf(defaults.Field(mesh.MetadataField).Get(mesh.HBONEVariable).Text() == "true" ||
+		t.ambient = mesh.AnswerOf(mesh.HasAmbientProfile(t.state.Mesh(ctx)) ||
 			slices.ContainsFunc(t.Servers, func(server *Server) bool { return server.Proxy.Ambient == mesh.Yes }))
 	}
 	return t.ambient == mesh.Yes

@@ -65,6 +65,7 @@ func (c *Connection) transport(ctx context.Context, to *destination) bool {
 		if client.Answer != "" {
 			to.sent[i].Wire = Unseen
 		}
+		c.assumeZtunnel(ctx, c.From, pod)
 		worst.worsen(one)
 	}
 	c.Wire, c.innermost = to.sent[0].Wire, to.sent[0].innermost()

@@ -50,6 +50,12 @@ func HBONEOf(ctx context.Context, proxy Sidecar, namespace string, state surroun
 	}
 }
 
+// HasAmbientProfile reports whether the mesh config is known to enable HBONE for all sidecars.
+func HasAmbientProfile(config surroundings.Mesh) bool {
+	defaults := ProxyDefaults(config)
+	return defaults.Field(MetadataField).Get(HBONEVariable).Text() == "true"
+}
+
 // SendsHBONE reports whether a pod's sidecar tunnels to ambient pods, as it does unless that is
 // switched off for it.
 func SendsHBONE(ctx context.Context, proxy Sidecar, namespace string, state surroundings.Surroundings) bool {
