@@ -108,6 +108,10 @@ e2e-operations: cluster $(foreach revision,976e3f8 5e3bb6e,bin/releases/$(revisi
 e2e-roles: cluster ## Grant and revoke with Roles under load and through outages; update docs/proof.md
 	$(e2e_test) -run 'TestRoles$$' . -args -roles -proof $(CURDIR)/docs/proof.md
 
+.PHONY: e2e-ambient
+e2e-ambient: cluster ## Connect Kafka clients over HBONE, as ambient clients do; update docs/proof.md
+	$(e2e_test) -run TestAmbientClients . -args -ambient -proof $(CURDIR)/docs/proof.md
+
 .PHONY: e2e-perf
 e2e-perf: ## Compare the throughput of plaintext, Kafka's TLS and Istio's mutual TLS; write docs/throughput.md
 	$(e2e_test) -run TestThroughput . -args -rounds 5 -throughput $(CURDIR)/docs/throughput.md

@@ -21,7 +21,17 @@ func (i istio) Start(ctx context.Context) error {
 	if err := i.apply(ctx, "{apiVersion: v1, kind: Namespace, metadata: {name: istio-system}}"); err != nil {
 		return err
 	}
-	return i.apply(ctx, manifest)
+	if err := i.apply(ctx, manifest); err != nil {
+		return err
+	}
+	if err := i.kubectl(ctx, "", "wait", "--for=condition=Established", "crd/envoyfilters.networking.istio.io"); err != nil {
+		return err
+	}
+	hbone, err := i.render("hbone.yaml")
+	if err != nil {
+		return err
+	}
+	return i.apply(ctx, hbone)
 }
 
 // Ready also waits for the injector. Until istiod has set its webhook's caBundle, the API server

@@ -43,6 +43,8 @@ type securedCluster struct {
 	authority string
 	// clientPods overrides the pod that an account connects from, by default ACCOUNT-client.
 	clientPods map[string]types.NamespacedName
+	// tunnels carry the connections of accounts that act as ambient clients.
+	tunnels map[string]*tunnel
 }
 
 // A layout describes the nodes of a test cluster.
@@ -147,14 +149,22 @@ func (g *securedCluster) principal(account string) string {
 	return "User:spiffe://cluster.local/ns/" + g.namespace + "/sa/" + account
 }
 
+// connect opens a connection as an account.
+func (g *securedCluster) connect(account, address string) (net.Conn, error) {
+	if through := g.tunnels[account]; through != nil {
+		return through.dial(address)
+	}
+	from := cmp.Or(g.clientPods[account], types.NamespacedName{Namespace: g.namespace, Name: account + "-client"})
+	return dial(from.Namespace, from.Name, "client", address)
+}
+
 // client returns a Kafka client that connects through an account's pod.
 func (g *securedCluster) client(t *testing.T, account string, options ...kgo.Opt) *kgo.Client {
 	t.Helper()
 	c, err := kgo.NewClient(append([]kgo.Opt{
 		kgo.SeedBrokers(g.bootstrap...), kgo.RecordPartitioner(kgo.RoundRobinPartitioner()), kgo.MetadataMinAge(200 * time.Millisecond),
 		kgo.Dialer(func(ctx context.Context, _, address string) (net.Conn, error) {
-			from := cmp.Or(g.clientPods[account], types.NamespacedName{Namespace: g.namespace, Name: account + "-client"})
-			connection, err := dial(from.Namespace, from.Name, "client", address)
+			connection, err := g.connect(account, address)
 			if err != nil || g.pairs == nil {
 				return connection, err
 			}

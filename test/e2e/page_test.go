@@ -28,6 +28,7 @@ const pageHead = `# Test results
 - **No operator runs.** The Strimzi and Koperator tests simulate the operator's pods and broker config. See also [Strimzi](#strimzi).
 - **The images are stand-ins.** They have the released jars and accept the documented variables of the official images, whose own start scripts did not run.
 - **Envoy is a stock build** without Istio's filters, so telemetry, metadata exchange and ALPN were turned off.
+- **No ztunnel runs.** The test of [ambient clients](#ambient-clients) uses an HBONE client in its place.
 - **Not tested:** multiple nodes, Istio's CNI plugin, cgroup v2, arm64 and cloud load balancers.
 - **KRaft registration timeouts were not reproduced.** They need a sidecar that is more than a minute late. The tests delay it only long enough for a broker in ZooKeeper mode to exit.
 - **The shutdown test slows the broker down with a hook,** to simulate many partitions. A small broker stops within the sidecar's five seconds.
@@ -65,7 +66,7 @@ func writeProof(ctx context.Context) error {
 		fmt.Fprintf(&page, "| %s | %s | %s | %s | [%s](../test/e2e/%s) |\n", c.title, c.seen[without], c.seen[with], strings.Join(c.with, ", "), c.test, c.file)
 	}
 	page.WriteString(identityPage() + routesPage() + strimziSection)
-	for _, heading := range []string{trafficHeading, operationsHeading} {
+	for _, heading := range []string{operationsHeading, trafficHeading, rolesHeading, ambientHeading} {
 		_, section, _, err := splitProof(heading)
 		if err != nil {
 			return err

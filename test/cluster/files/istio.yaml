@@ -20,3 +20,5 @@ spec:
       env:
         PILOT_ENABLE_METADATA_EXCHANGE: "false"
         PILOT_ENABLE_ALPN_FILTER: "false"
+        # Sidecars accept HBONE if their pod asks for it; see hbone.yaml. There is no ztunnel.
+        PILOT_ENABLE_AMBIENT: "true"

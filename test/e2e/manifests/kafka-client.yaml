@@ -10,7 +10,11 @@ metadata:
   name: {{.}}-client
   labels: {sidecar.istio.io/inject: "{{ne . "outsider"}}"}
   annotations:
+    {{- with index $ "Certificates" }}
+    proxy.istio.io/config: '{"proxyMetadata": {"OUTPUT_CERTS": "{{.}}"}}'
+    {{- else }}
     proxy.istio.io/config: '{"proxyMetadata": {"SECRET_TTL": "2m"}}'
+    {{- end }}
 spec:
   serviceAccountName: {{.}}
   enableServiceLinks: false
