@@ -56,8 +56,8 @@ no-hbone:
 hbone-filter:
   title: The client is in ambient mode, and the port has no identity EnvoyFilter for HBONE
   look: kubectl get envoyfilters -A -o yaml | grep io.istio.peer_principal
-  shows: nothing
-  fix: Upgrade Sluice, or apply the output of sluice identity filter again. The brokers need no restart.
+  shows: nothing, or the brokers' sidecars are older than Istio 1.29.2, which that filter skips
+  fix: Upgrade Sluice, or apply the output of sluice identity filter again. The brokers need no restart, unless their sidecars are too old.
 loopback-in-ambient:
   title: The server listens only on localhost, and ztunnel connects to the pod's IP address
   look: kubectl get pods -o yaml | grep -i -A1 'listeners'

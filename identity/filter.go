@@ -79,6 +79,20 @@ spec:
                   "@type": type.googleapis.com/envoy.extensions.transport_sockets.raw_buffer.v3.RawBuffer
 `
 
+// LeastHBONEIstio is the first Istio version that passes the identity of ambient clients safely.
+// Earlier ones pool the connections behind tunnels by address rather than by identity, and take that
+// address from X-Forwarded-For. Two tunnels with the same address then share the first one's identity.
+const LeastHBONEIstio = "1.29.2"
+
+// hboneVersions matches the proxies from LeastHBONEIstio on, and builds without a release version.
+const hboneVersions = `^([^1]|1\.29\.([2-9]|[1-9][0-9])|1\.[3-9][0-9]|1\.[1-9][0-9][0-9])`
+
+var hboneVersion = regexp.MustCompile(hboneVersions)
+
+// TooOldForHBONE reports whether HBONEFilter skips a proxy version, such as "1.29.1". It is false for
+// an empty version.
+func TooOldForHBONE(version string) bool { return version != "" && !hboneVersion.MatchString(version) }
+
 // hboneFilter is the template of the second EnvoyFilter, with the same arguments. A tunnel ends at
 // the listener connect_terminate, which hands each connection to main_internal without TLS, and the
 // client's identity in the filter state that Istio's own authorization uses.
@@ -104,6 +118,8 @@ spec:
     - applyTo: NETWORK_FILTER
       match:
         context: SIDECAR_INBOUND
+        proxy:
+          proxyVersion: '` + hboneVersions + `'
         listener:
           name: main_internal
           filterChain:

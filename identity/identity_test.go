@@ -71,6 +71,18 @@ func TestFiltersRejectInvalidPortOrNamespace(t *testing.T) {
 	}
 }
 
+func TestTooOldForHBONE(t *testing.T) {
+	t.Parallel()
+	for version, want := range map[string]bool{
+		"1.9.30": true, "1.28.12": true, "1.29.0": true, "1.29.1": true, "1.29.1-solo": true,
+		LeastHBONEIstio: false, "1.29.10": false, "1.30.0": false, "1.31-dev": false, "1.100.0": false, "2.0.0": false, "unknown": false, "": false,
+	} {
+		if got := TooOldForHBONE(version); got != want {
+			t.Errorf("%q: got %t", version, got)
+		}
+	}
+}
+
 func TestSecretsAreRandomAndValid(t *testing.T) {
 	t.Parallel()
 	first, err := Secret("kafka", "")

@@ -204,9 +204,17 @@ func (c *Connection) checkIdentity(ctx context.Context, b *backend, listening *L
 	}
 	failure := outcome{Hop: Hop{Answer: mesh.No, Code: verdict.LinkIdentityRejected, Message: "mesh identity rejects the client", In: b.config(), Node: b.config().Root}}
 	uses, name := "listener "+listening.Name+" uses mesh identity, but ", identity.FilterName(listening.Number)
-	if sent.Wire == HBONE {
-		name = identity.HBONEFilterName(listening.Number)
+	exists := func(name string) bool {
+		return slices.ContainsFunc(c.world.scopesOf(ctx, b.pod), func(namespace string) bool {
+			_, known := c.world.state.Object(ctx, surroundings.EnvoyFilter, namespace, name)
+			return known == surroundings.Found
+		})
 	}
+	// An HBONE client needs both filters.
+	if second := identity.HBONEFilterName(listening.Number); sent.Wire == HBONE && (exists(name) || !exists(second)) {
+		name = second
+	}
+	version := mesh.FindSidecar(b.pod.Pod).Version()
 	switch {
 	case c.withMode(ctx, b.pod).Proxy.Mode() == mesh.AmbientMode:
 		failure.because = uses + b.displayName() + " is in ambient mode, where no sidecar sends the identity header"
@@ -219,10 +227,10 @@ func (c *Connection) checkIdentity(ctx context.Context, b *backend, listening *L
 		failure.because, failure.fix = uses+"the client has no sidecar", "inject a sidecar into the client"
 	case !sent.Wire.Authenticates():
 		failure.because, failure.fix = uses+"the client does not use Istio mTLS: "+sent.Because, c.identityFix(sent)
-	case slices.ContainsFunc(c.world.scopesOf(ctx, b.pod), func(namespace string) bool {
-		_, known := c.world.state.Object(ctx, surroundings.EnvoyFilter, namespace, name)
-		return known == surroundings.Found
-	}):
+	case sent.Wire == HBONE && identity.TooOldForHBONE(version):
+		failure.because = uses + "its sidecar, Istio " + version + ", does not pass the identity of ambient clients"
+		failure.fix = "upgrade Istio to " + identity.LeastHBONEIstio + " or later, and restart the brokers"
+	case exists(name):
 		return outcome{}
 	case c.world.Live:
 		failure.because, failure.fix = uses+"EnvoyFilter "+name+" does not exist", fmt.Sprintf("add %d to identity.ports in Sluice's settings", listening.Number)

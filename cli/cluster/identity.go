@@ -54,7 +54,8 @@ func identityFilter(a *app.App) *cobra.Command {
 		Long: `Print two EnvoyFilters per port. sluice-identity-PORT passes the identity of
 clients with a sidecar, and sluice-identity-PORT-hbone adds that of ambient
 clients. Both apply to the sidecars of pods labeled
-sluice.dev/identity-PORT: mesh, and require Envoy 1.37.
+sluice.dev/identity-PORT: mesh. The first requires Istio 1.29 (Envoy 1.37), and
+the second Istio 1.29.2.
 
 Each port has its own filters so that filters never need to be edited. Editing a
 filter changes the listeners of running brokers immediately.`,

@@ -165,7 +165,7 @@ func (g generated) changedListeners(other generated) (names []string) {
 }
 
 func TestIstiodPassesTheTunnelPeerInFilterState(t *testing.T) {
-	for _, version := range []string{fmt.Sprintf("1.%d.0", identity.LeastIstio), "1.31.0"} {
+	for _, version := range []string{identity.LeastHBONEIstio, "1.31.0"} {
 		t.Run(version, func(t *testing.T) {
 			config := brokerSidecar{hbone: true, version: version}.configWith(t)
 			terminate, manager := config.listeners[tunnelListener], config.tunnelManager(t)
@@ -187,6 +187,9 @@ func TestIstiodPassesTheTunnelPeerInFilterState(t *testing.T) {
 			}
 			if from := written[0].GetFormatString().GetTextFormatSource().GetInlineString(); from != "%DOWNSTREAM_PEER_URI_SAN%" {
 				t.Errorf("%s comes from %s, and not from the client's certificate", peerPrincipalKey, from)
+			}
+			if factory := written[0].GetFactoryKey(); !strings.HasSuffix(factory, ".hashable_string") {
+				t.Errorf("%s is of type %s, so Envoy pools the connections of different clients", peerPrincipalKey, factory)
 			}
 			if written[0].GetSharedWithUpstream() == statevalue.FilterStateValue_NONE {
 				t.Errorf("%s does not reach %s", peerPrincipalKey, internalListener)
@@ -239,6 +242,16 @@ func TestOneFilterAloneIdentifiesNoTunneledClient(t *testing.T) {
 	}
 	if writesHeader(brokerSidecar{hbone: true}.configWith(t, second).inbound) {
 		t.Error("with the second filter, the sidecar writes a header")
+	}
+}
+
+func TestSecondFilterSkipsProxiesThatMixUpTunnels(t *testing.T) {
+	first, second := identityFilters(t, "istio-system")
+	for version, id := range map[string]string{"1.29.0": idFromTLS, "1.29.1": idFromTLS, identity.LeastHBONEIstio: idFromTunnel} {
+		got := tlvsOf(brokerSidecar{hbone: true, version: version}.configWith(t, first, second).tunneledProxy(t, 9092))
+		if want := []string{id, headerSecret}; !slices.Equal(got, want) {
+			t.Errorf("%s: got TLVs %q, want %q", version, got, want)
+		}
 	}
 }
 

@@ -83,6 +83,8 @@ spec:
     - applyTo: NETWORK_FILTER
       match:
         context: SIDECAR_INBOUND
+        proxy:
+          proxyVersion: '^([^1]|1\.29\.([2-9]|[1-9][0-9])|1\.[3-9][0-9]|1\.[1-9][0-9][0-9])'
         listener:
           name: main_internal
           filterChain:
