@@ -248,3 +248,11 @@ func (n *Node) Clone() *Node {
 	}
 	return adopt(clone)
 }
+
+// IsBelow reports whether the node is root or one of its descendants.
+func (n *Node) IsBelow(root *Node) bool {
+	for n != nil && n != root {
+		n = n.Parent()
+	}
+	return n != nil
+}

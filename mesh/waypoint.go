@@ -12,7 +12,8 @@ const (
 	// UseWaypointLabel names the waypoint of a Service, pod or namespace. "none" opts out.
 	UseWaypointLabel       = "istio.io/use-waypoint"
 	waypointNamespaceLabel = "istio.io/use-waypoint-namespace"
-	waypointForLabel       = "istio.io/waypoint-for"
+	// WaypointForLabel sets the traffic that a Gateway handles: service (the default), workload, all or none.
+	WaypointForLabel = "istio.io/waypoint-for"
 )
 
 // Waypoint describes whether ambient clients reach an address through a waypoint. Sidecars do not
@@ -59,7 +60,7 @@ func waypointOf(ctx context.Context, state surroundings.Surroundings, labels *do
 	w.Namespace = cmp.Or(w.Namespace, namespace)
 	var known surroundings.Knowledge
 	w.Gateway, known = state.Object(ctx, surroundings.KubernetesGateway, w.Namespace, w.Name)
-	switch handles := cmp.Or(w.Gateway.Root.At("metadata", "labels", waypointForLabel).Text(), "service"); {
+	switch handles := cmp.Or(w.Gateway.Root.At("metadata", "labels", WaypointForLabel).Text(), "service"); {
 	case known == surroundings.Unknown:
 		w.Answer = Unknown
 	case known == surroundings.Absent || handles != traffic && handles != "all":

@@ -1,6 +1,7 @@
 package mutators
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -90,6 +91,8 @@ func unmetSkips(skips []Skip) []Skip {
 type ResourceIdentity struct {
 	// Listener is the first listener that names the plugin, or nil.
 	Listener *document.Node
+	// Ports are those of all such listeners.
+	Ports []int
 	// TrustDomains is the value of sluice.identity.trust.domains, written at TrustDomainsAt.
 	TrustDomains   string
 	TrustDomainsAt *document.Node
@@ -111,9 +114,10 @@ func TryResourceIdentity(
 	review := part.review(s, state, namespace)
 	if adapter := part.adapter(ctx, review, phaseNone); adapter != nil {
 		status.TrustDomains, status.TrustDomainsAt, _ = adapter.setting(identity.TrustDomainsProperty)
-		listeners := adapter.listeners()
-		if first := slices.IndexFunc(listeners, func(listener resourceListener) bool { return listener.usesIdentity }); first >= 0 {
-			status.Listener = listeners[first].node
+		for _, listener := range adapter.listeners() {
+			if listener.usesIdentity {
+				status.Listener, status.Ports = cmp.Or(status.Listener, listener.node), append(status.Ports, listener.port)
+			}
 		}
 	}
 	request := review.IdentityRequest(ctx)
@@ -126,7 +130,7 @@ func TryResourceIdentity(
 		return status
 	}
 	for _, skip := range unmetSkips(review.Skips) {
-		if !isBelow(skip.Near.Node, root) { // it points into the model of the operator's pods
+		if !skip.Near.Node.IsBelow(root) { // it points into the model of the operator's pods
 			skip.Near = script.At(part.Node)
 		}
 		// Node pools may have the sidecar that the resource's own template lacks, and rules report a
@@ -136,11 +140,4 @@ func TryResourceIdentity(
 		}
 	}
 	return status
-}
-
-func isBelow(node, root *document.Node) bool {
-	for node != nil && node != root {
-		node = node.Parent()
-	}
-	return node != nil
 }

@@ -304,12 +304,10 @@ func TestNamesMatchTheChain(t *testing.T) {
 	var collect func(Mutator)
 	collect = func(m Mutator) {
 		switch m := m.(type) {
-		case Chain:
+		case byMeshMode:
 			for _, member := range m {
 				collect(member)
 			}
-		case InMesh:
-			collect(m.Mutator)
 		case WithMode:
 			names = append(names, m.Name())
 		case Expose: // enabled by its domain annotation instead of a mode

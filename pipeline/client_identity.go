@@ -24,6 +24,7 @@ import (
 func (p *Pipeline) Doors(ctx context.Context, request Request) ([]pods.ClientListener, *pods.Authorization, error) {
 	if listeners, authorization := pods.Described(request.Root, request.Namespace); authorization != nil {
 		authorization.UserOperator = strimzi.ReadUserOperator(ctx, request.Root, authorization.Cluster.Namespace, p.surroundings)
+		pods.TraceDescribed(ctx, listeners, request.Root, p.surroundings)
 		return inTrustDomain(ctx, listeners, mesh.Sidecar{}, p.surroundings), authorization, nil
 	}
 	w, state, err := p.admitted(ctx, request)
@@ -69,6 +70,9 @@ type ClientIdentity struct {
 	Because string
 	// Fix describes how to make the brokers accept a rejected client.
 	Fix string
+
+	// mayBeRefused is true if the principal is unknown because the brokers may reject the client.
+	mayBeRefused bool
 }
 
 // Arrive returns a client's identity on a listener. users lists the known KafkaUsers.
@@ -77,11 +81,20 @@ func Arrive(client *Client, listener *pods.ClientListener, users []*objects.ACLS
 	if listener.By != pods.KnownByMesh || found.Refused {
 		return found
 	}
-	port := listener.Port
+	port, named := listener.Port, []pods.Address(nil)
 	for _, address := range listener.Addresses {
 		if client.Names(address.Namespace, address.Service, address.Port) {
-			port = address.Port
+			port, named = address.Port, append(named, address)
 		}
+	}
+	if client.Sidecar() == mesh.No { // ztunnel captures all traffic, and only it uses waypoints
+		if named == nil {
+			named = listener.Addresses
+		}
+		if because := listener.Waypoint(named); because != "" && client.Proxy.Mode() == mesh.AmbientMode {
+			return ClientIdentity{Because: because}
+		}
+		return found
 	}
 	switch capture := client.Captured(surroundings.Mesh{}, nil, port, netip.Addr{}, false); capture.Answer {
 	case mesh.No:
@@ -93,7 +106,8 @@ func Arrive(client *Client, listener *pods.ClientListener, users []*objects.ACLS
 	}
 }
 
-// arrive is like Arrive for a connection that is known to pass through the client's sidecar, if it has one.
+// arrive is like Arrive for a connection that is known to pass through the client's sidecar, if it has
+// one, and through no waypoint.
 func arrive(client *Client, listener *pods.ClientListener, users []*objects.ACLSource) ClientIdentity {
 	switch listener.By {
 	case pods.KnownByMesh:
@@ -125,9 +139,17 @@ func arrive(client *Client, listener *pods.ClientListener, users []*objects.ACLS
 func meshIdentity(client *Client, listener *pods.ClientListener) ClientIdentity {
 	_, account, _ := strings.Cut(client.Account(), "/sa/")
 	because := "the mesh authenticates its service account"
+	rejected, why, fix := listener.RejectsAmbient()
 	switch {
-	case client.Sidecar() == mesh.No:
-		return ClientIdentity{Refused: true, Fix: "inject a sidecar into the client", Because: fmt.Sprintf("listener %s uses mesh identity, but the client has no sidecar", listener.Listener)}
+	case listener.NoSidecar != "":
+		return ClientIdentity{Refused: true, Fix: "give the brokers a sidecar", Because: fmt.Sprintf("listener %s uses mesh identity, but the brokers have no sidecar: %s", listener.Listener, listener.NoSidecar)}
+	case client.Proxy.Meshed() == mesh.No:
+		return ClientIdentity{
+			Refused: true, Fix: "inject a sidecar into the client, or enroll it in ambient mode",
+			Because: fmt.Sprintf("listener %s uses mesh identity, but the client has no sidecar", listener.Listener),
+		}
+	case client.Sidecar() == mesh.No && rejected == mesh.Yes:
+		return ClientIdentity{Refused: true, Fix: fix, Because: fmt.Sprintf("listener %s uses mesh identity, but the client has no sidecar, and %s", listener.Listener, why)}
 	case listener.UntrustedDomain != "":
 		return ClientIdentity{
 			Refused: true, Fix: "add " + listener.UntrustedDomain + " to " + identity.TrustDomainsProperty,
@@ -135,6 +157,10 @@ func meshIdentity(client *Client, listener *pods.ClientListener) ClientIdentity 
 		}
 	case client.Object.Namespace == "":
 		return ClientIdentity{Because: "the principal depends on its namespace, which is unknown; set --namespace"}
+	case client.Sidecar() == mesh.No && client.Proxy.Mode() == mesh.UnknownMode:
+		return ClientIdentity{Because: "it has no sidecar, and whether it is in ambient mode is unknown; add its Namespace with --context-file"}
+	case client.Sidecar() == mesh.No && rejected == mesh.Unknown:
+		return ClientIdentity{mayBeRefused: true, Because: fmt.Sprintf("it is in ambient mode, and %s; %s", why, fix)}
 	case client.SharesAccount():
 		because += ", which is the namespace's shared default account"
 	case client.Sidecar() == mesh.Unknown:

@@ -107,7 +107,7 @@ func (n *Network) authenticate(ctx context.Context, from *Member, c *Connection)
 	switch c.Principal = clientIdentity.Principal; {
 	case clientIdentity.Refused:
 		c.RejectAtListener(clientIdentity.Because, clientIdentity.Fix)
-	case listeners[at].NeedsSettings && !c.Wire.Authenticates():
+	case listeners[at].NeedsSettings && !c.Wire.Authenticates(), clientIdentity.mayBeRefused && c.Answer == mesh.Yes:
 		c.Overrule(clientIdentity.Because, "", links.Hop{Answer: mesh.Unknown, Message: clientIdentity.Because})
 	}
 	return nil

@@ -196,12 +196,14 @@ func (l *linter) known(fact string) bool {
 	})
 }
 
-// row returns a fact of the rule's subjects.
-func (l *linter) row(fact string) (*facts.Row, bool) {
-	if len(l.rule.Subjects) == 0 {
-		return nil, false
+// row returns a fact of the rule's subjects, with the values that it has in any of them.
+func (l *linter) row(fact string) (merged facts.Definition, ok bool) {
+	for _, subject := range l.rule.Subjects {
+		if row, found := classOf(subject).Row(fact); found {
+			merged.Kind, merged.Values, ok = row.Kind, slices.Concat(merged.Values, row.Values), true
+		}
 	}
-	return classOf(l.rule.Subjects[0]).Row(fact)
+	return merged, ok
 }
 
 // comparisons checks that facts exist and are compared with values that they can have.
@@ -225,7 +227,7 @@ func (l *linter) comparisons(rule *ast.Rule) {
 		}
 		if kind := facts.Kind(ast.ValueName(value)); kind != row.Kind {
 			l.complain(expr.Location, "the fact %s is a %s, and can never be %v", fact, row.Kind, value)
-		} else if row.Values != nil && !slices.Contains(row.Values, textOf(ast.NewTerm(value))) {
+		} else if len(row.Values) > 0 && !slices.Contains(row.Values, textOf(ast.NewTerm(value))) {
 			l.complain(expr.Location, "the fact %s can never be %v; valid values are %q", fact, value, row.Values)
 		}
 		return false

@@ -41,6 +41,7 @@ var (
 	KoperatorCluster    = Kind{"kafka.banzaicloud.io", "KafkaCluster"}
 	KoperatorUser       = Kind{"kafka.banzaicloud.io", "KafkaUser"}
 	PravegaCluster      = Kind{"zookeeper.pravega.io", "ZookeeperCluster"}
+	Role                = Kind{"rbac.authorization.k8s.io", "Role"}
 	ScaledJob           = Kind{"keda.sh", "ScaledJob"}
 	ScaledObject        = Kind{"keda.sh", "ScaledObject"}
 	Secret              = Kind{"", "Secret"}
@@ -58,7 +59,7 @@ var (
 	VirtualService      = Kind{"networking.istio.io", "VirtualService"}
 
 	manifestOnlyKinds = []Kind{
-		AuthorizationPolicy, Certificate, Deployment, Gateway, Job, KoperatorCluster, KoperatorUser, PravegaCluster, ServiceAccount, ServiceEntry, Sidecar, StatefulSet,
+		AuthorizationPolicy, Certificate, Deployment, Gateway, Job, KoperatorCluster, KoperatorUser, PravegaCluster, Role, ServiceAccount, ServiceEntry, Sidecar, StatefulSet,
 		StrimziConnect, StrimziKafka, StrimziMirrorMaker, StrimziNodePool, SupertubesSelector, VirtualService, podInfo.kind,
 		ConfigMapKind, ContextExport, Secret,
 	}
@@ -135,6 +136,7 @@ var hints = map[string]func(text []byte) bool{
 	Deployment.Name:    func(text []byte) bool { return namesRack(text) || runsStrimziOperator(text) },
 	Job.Name:           namesIdentity,
 	KoperatorUser.Name: func(text []byte) bool { return bytes.Contains(text, []byte(KoperatorUser.Group)) },
+	Role.Name:          func(text []byte) bool { return bytes.Contains(text, []byte("kafka.sluice.dev")) },
 	StatefulSet.Name: func(text []byte) bool {
 		return namesIdentity(text) || hasOneRole(text) || runsNewKafka(text) || namesRack(text) || mayUseIdentity(text)
 	},

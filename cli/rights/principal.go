@@ -11,6 +11,7 @@ import (
 
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/cli/cluster"
+	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -26,6 +27,9 @@ func principalCommand(a *app.App) *cobra.Command {
 quotas and super.users. The principal depends on the listener. With mesh
 identity it is the client's service account. Otherwise it is the certificate
 subject, the SASL user, or User:ANONYMOUS.
+
+A client in ambient mode has mesh identity too, provided that the broker's
+sidecar accepts HBONE and no waypoint is in between.
 
 KIND/NAME selects a workload in the cluster, represented by its newest pod, or a
 single pod with pod/NAME. KafkaConnect, KafkaMirrorMaker2 and KafkaBridge
@@ -149,7 +153,11 @@ func (inv *inventory) principals(client *pipeline.Client, to app.Address) (all [
 		if endpoint.listener.Brokers == client.Object {
 			continue
 		}
-		identity := pipeline.Arrive(client, endpoint.listener, inv.users())
+		listener := *endpoint.listener
+		if to.Host != "" {
+			listener.Addresses = []pods.Address{endpoint.to}
+		}
+		identity := pipeline.Arrive(client, &listener, inv.users())
 		one := principalJSON{client.Object, endpoint.to.String(), endpoint.listener.Listener, identity.Principal, identity.Refused, identity.Because}
 		// Several StatefulSets may share a Service, and Strimzi pods spell listener names
 		// differently.

@@ -1,11 +1,14 @@
 package objects
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
+	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/kafkaroles"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -24,6 +27,9 @@ var accessTable = []facts.Row{
 	facts.Text("pods_are_trusted", facts.Answers,
 		"whether the namespace enforces principal-builder, so that any process in a broker pod can claim any identity",
 		(*podAccess).podsAreTrusted, (*podAccess).root),
+	facts.Text("waypoint", nil,
+		"the waypoint, as NAMESPACE/NAME, whose service account is bound to a Role with Kafka rules; empty if there is none",
+		func(a *podAccess) any { return a.waypoint }, func(a *podAccess) facts.Place { return a.atWaypoint }),
 }
 
 // podAccess is a Role or RoleBinding and the access to pods that it grants.
@@ -32,6 +38,9 @@ type podAccess struct {
 	trusted mesh.Answer
 	way     string
 	at      facts.Place
+
+	waypoint   string
+	atWaypoint facts.Place
 }
 
 // podSubresources are the subresources and verbs that give access to a running pod.
@@ -51,7 +60,7 @@ var podAccessClusterRoles = []string{"admin", "cluster-admin", "edit"}
 const identityAnnotation = "sluice.dev/principal-builder"
 
 func accesses(ctx context.Context, in facts.Home, state surroundings.Surroundings) []facts.Instance {
-	a := &podAccess{Home: in, trusted: mesh.Unknown, at: facts.At(in.Root)}
+	a := &podAccess{Home: in, trusted: mesh.Unknown, at: facts.At(in.Root), atWaypoint: facts.At(in.Root)}
 	if namespace, seen := state.Namespace(ctx, in.Name.Namespace); seen == surroundings.Found {
 		a.trusted = mesh.No
 		if namespace.Annotations[identityAnnotation] == "enforce" {
@@ -62,6 +71,7 @@ func accesses(ctx context.Context, in facts.Home, state surroundings.Surrounding
 		if name := ref.Get("name"); ref.Get("kind").Text() == "ClusterRole" && slices.Contains(podAccessClusterRoles, name.Text()) {
 			a.way, a.at = "ClusterRole "+name.Text(), facts.At(name)
 		}
+		a.findWaypoint(ctx, state)
 		return []facts.Instance{a}
 	}
 	for _, rule := range in.Root.Get("rules").Items() {
@@ -71,6 +81,26 @@ func accesses(ctx context.Context, in facts.Home, state surroundings.Surrounding
 		}
 	}
 	return []facts.Instance{a}
+}
+
+// findWaypoint looks for a waypoint among the subjects of a RoleBinding whose Role has Kafka rules.
+func (a *podAccess) findWaypoint(ctx context.Context, state surroundings.Surroundings) {
+	if a.Root.At("roleRef", "kind").Text() != surroundings.Role.Name {
+		return
+	}
+	role, _ := state.Object(ctx, surroundings.Role, a.Name.Namespace, a.Root.At("roleRef", "name").Text())
+	if read := kafkaroles.ReadRole(nil, role.Root, a.Name.Namespace); read == nil || len(read.Rules) == 0 {
+		return
+	}
+	for _, subject := range a.Root.Get("subjects").Items() {
+		bound := access.RoleSubject{Kind: subject.Get("kind").Text(), Namespace: cmp.Or(subject.Get("namespace").Text(), a.Name.Namespace), Name: subject.Get("name").Text()}
+		if namespace, name, ok := bound.Account(); ok {
+			if a.waypoint = mesh.WaypointOfAccount(ctx, state, namespace, name); a.waypoint != "" {
+				a.atWaypoint = facts.At(subject.Get("name"))
+				return
+			}
+		}
+	}
 }
 
 // grantedSubresource returns the first of podSubresources that a Role rule grants, and the node

@@ -1,6 +1,7 @@
 package objects
 
 import (
+	"cmp"
 	"context"
 	"regexp"
 	"slices"
@@ -105,6 +106,15 @@ func (a *acl) anyAccountExists(ctx context.Context, state surroundings.Surroundi
 
 func (a *acl) principalIsGateway() any {
 	return a.isAccount() && slices.ContainsFunc(a.accounts, serviceAccount.isGateway)
+}
+
+func (a *acl) allowedWaypoint(ctx context.Context, state surroundings.Surroundings) (waypoint string) {
+	if a.permission == "allow" && a.isAccount() {
+		for _, account := range a.accounts {
+			waypoint = cmp.Or(waypoint, mesh.WaypointOfAccount(ctx, state, account.namespace, account.name))
+		}
+	}
+	return waypoint
 }
 
 // otherNamespace returns the client's namespace if it differs from the cluster's. It returns "" for

@@ -29,6 +29,9 @@ var aclTable = []facts.Row{
 	facts.Boolean("principal_is_gateway",
 		"whether the principal is a gateway's service account, which all of its clients share; recognized by account or namespace name",
 		(*acl).principalIsGateway, (*acl).principalPlace),
+	facts.Text("waypoint", nil,
+		"the waypoint, as NAMESPACE/NAME, whose service account this ACL allows; empty if there is none",
+		func(a *acl) any { return a.waypoint }, (*acl).principalPlace),
 	facts.Text("ambiguous_account", nil,
 		"the two service accounts that a NAMESPACE-ACCOUNT principal can refer to; empty if it is unambiguous",
 		(*acl).ambiguousAccount, (*acl).principalPlace),
@@ -100,6 +103,7 @@ type acl struct {
 	byMesh   bool
 	accounts []serviceAccount
 	exists   mesh.Answer
+	waypoint string
 
 	inMesh mesh.Answer
 	mode   mesh.Mode

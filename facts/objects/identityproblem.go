@@ -1,15 +1,22 @@
 package objects
 
-import "github.com/sluice-dev/sluice/facts"
+import (
+	"cmp"
+
+	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/mesh"
+)
 
 // The kinds of IdentityProblem.
 const (
-	IdentitySkipped      = "skipped"
-	IdentityLost         = "lost"
-	IdentityTrustDomain  = "trust-domain"
-	IdentitySuperUser    = "super-user"
-	IdentityPluginPinned = "plugin-pinned"
-	IdentityWidened      = "widened"
+	IdentitySkipped         = "skipped"
+	IdentityLost            = "lost"
+	IdentityTrustDomain     = "trust-domain"
+	IdentitySuperUser       = "super-user"
+	IdentityPluginPinned    = "plugin-pinned"
+	IdentityWidened         = "widened"
+	IdentityWaypoint        = "waypoint"
+	IdentityAmbientRejected = "ambient-rejected"
 )
 
 // The impacts of an IdentityProblem.
@@ -23,12 +30,13 @@ var identityProblemTable = []facts.Row{
 	facts.Text("subject", []string{string(facts.MeshIdentity)},
 		"the subject name (constant)",
 		func(*IdentityProblem) any { return string(facts.MeshIdentity) }, (*IdentityProblem).place),
-	facts.Text("problem", []string{"", IdentitySkipped, IdentityLost, IdentityTrustDomain, IdentitySuperUser, IdentityPluginPinned, IdentityWidened},
-		"skipped: identity was requested and not applied; lost: admission denies the pod; trust-domain: a setting contradicts the mesh; super-user: one node is not a super user of another; plugin-pinned: the plugin may be too old for the Kafka version; widened: the phase makes ANONYMOUS a super user",
+	facts.Text("problem", []string{"", IdentitySkipped, IdentityLost, IdentityTrustDomain, IdentitySuperUser, IdentityPluginPinned, IdentityWidened, IdentityWaypoint, IdentityAmbientRejected},
+		"skipped: identity was requested and not applied; lost: admission denies the pod; trust-domain: a setting contradicts the mesh; super-user: one node is not a super user of another; plugin-pinned: the plugin may be too old for the Kafka version; widened: the phase makes ANONYMOUS a super user; waypoint: a waypoint replaces the identity of ambient clients; ambient-rejected: their identity does not reach the broker",
 		func(p *IdentityProblem) any { return p.Kind }, (*IdentityProblem).place),
 	facts.Text("impact", []string{ImpactOutage, ImpactPossible, ImpactUnchecked},
 		"outage: the whole node is affected; possible: only some listeners are, the loss is overridden, or an input could not be read; unchecked: no identity settings were given",
 		func(p *IdentityProblem) any { return p.Impact }, (*IdentityProblem).place),
+	facts.MeshMode("the node", func(p *IdentityProblem) mesh.Mode { return cmp.Or(p.Mode, mesh.UnknownMode) }, (*IdentityProblem).place),
 	facts.Text("detail", nil,
 		"the problem and its cause, in one sentence",
 		func(p *IdentityProblem) any { return p.Detail }, (*IdentityProblem).place),
@@ -44,6 +52,8 @@ type IdentityProblem struct {
 	Kind, Impact   string
 	Detail, Remedy string
 	At             facts.Place
+	// Mode is the node's data plane mode. Empty means unknown.
+	Mode mesh.Mode
 }
 
 // Named implements facts.Instance.

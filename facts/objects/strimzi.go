@@ -7,6 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/strimzi"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -79,6 +80,9 @@ var strimziSuperUserTable = []facts.Row{
 	facts.Text("authorizer", nil,
 		"the authorization type",
 		(*strimziSuperUser).authorizer, (*strimziSuperUser).root),
+	facts.Text("waypoint", nil,
+		"the waypoint, as NAMESPACE/NAME, whose service account the entry names; empty if there is none",
+		func(u *strimziSuperUser) any { return u.waypoint }, (*strimziSuperUser).root),
 }
 
 // strimziListener is a listener of a Kafka resource.
@@ -90,7 +94,8 @@ type strimziListener struct {
 // strimziSuperUser is a super user of a Kafka resource.
 type strimziSuperUser struct {
 	*kafkaResource
-	node *document.Node
+	node     *document.Node
+	waypoint string
 }
 
 // strimziKafka returns the listeners, super users and Entity Operator components of a Kafka
@@ -101,7 +106,7 @@ func strimziKafka(ctx context.Context, in facts.Home, state surroundings.Surroun
 		all = append(all, &strimziListener{cluster, node})
 	}
 	for _, node := range kafka.At("authorization", "superUsers").Items() {
-		all = append(all, &strimziSuperUser{cluster, node})
+		all = append(all, &strimziSuperUser{cluster, node, mesh.WaypointOfPrincipal(ctx, state, node.Text())})
 	}
 	return append(all, cluster.entityOperators(ctx, state)...)
 }

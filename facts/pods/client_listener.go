@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/ambientpath"
 	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -47,9 +48,13 @@ type ClientListener struct {
 	UntrustedDomain string
 	// NeedsSettings is true if By is unknown because the webhook's identity settings are.
 	NeedsSettings bool
+	// NoSidecar explains why brokers that depend on mesh identity have no sidecar. It is empty if they may have one.
+	NoSidecar string
 
 	// trusted is sluice.identity.trust.domains of a listener with mesh identity.
 	trusted, trustDomain, form string
+	// paths lead from ambient clients to each kind of broker pod.
+	paths []*ambientpath.Path
 }
 
 // Address is a port of a Service.
@@ -84,6 +89,7 @@ func Doors(ctx context.Context, w *workload.Workload, state surroundings.Surroun
 		}
 		client := ClientListener{Brokers: w.Object, Listener: port.Listener, Port: port.Number}
 		p.processes[i].setAuthMethod(&client)
+		client.trace(ctx, state, ambientpath.Of(ctx, w, state))
 		for _, service := range surface.Services {
 			for _, servicePort := range service.Ports {
 				if servicePort.Target != port.Number {

@@ -42,6 +42,9 @@ var identityFacts = []facts.Row{
 	facts.Text("super_user_gateway", nil,
 		"a super user that is a gateway's SPIFFE ID, recognized by service account or namespace name; empty if there is none",
 		(*process).superUserGateway, (*process).superUsersPlace),
+	facts.Text("waypoint", nil,
+		"the waypoint, as NAMESPACE/NAME, whose service account is a super user; empty if there is none",
+		(*process).superUserWaypoint, (*process).superUsersPlace),
 	facts.Text("super_user_spiffe", nil,
 		"the first super user that is a SPIFFE ID; empty if there is none",
 		(*process).superUserSpiffe, (*process).superUsersPlace),
@@ -144,6 +147,10 @@ func (p *process) superUserDefaultAccount() any {
 }
 
 func (p *process) superUserGateway() any { return p.superUserWith(mesh.IsGateway) }
+
+func (p *process) superUserWaypoint() any {
+	return p.waypointOf(p.superUserWith(func(user string) bool { return p.waypointOf(user) != "" }))
+}
 
 func (p *process) superUserSpiffe() any {
 	return p.superUserWith(func(user string) bool { return strings.HasPrefix(user, "User:spiffe://") })

@@ -38,6 +38,8 @@ type pod struct {
 	namespace   surroundings.Namespace
 	// resolve resolves a hostname to a Service, from the pod's namespace.
 	resolve func(host string) (mesh.Host, surroundings.Knowledge)
+	// waypointOf returns the waypoint that has a principal, or "".
+	waypointOf func(principal string) string
 	// brokers returns the known Kafka processes behind a hostname.
 	brokers func(host string) []*process
 	// budgets are the PodDisruptionBudgets that select the pod. budgetsKnown is false if there may
@@ -117,6 +119,7 @@ func newPod(ctx context.Context, w *workload.Workload, state surroundings.Surrou
 		host, _ := p.resolve(name)
 		return brokersBehind(ctx, host, state)
 	}
+	p.waypointOf = func(principal string) string { return mesh.WaypointOfPrincipal(ctx, state, principal) }
 	p.findServices(ctx, state)
 	p.findBudgets(ctx, state)
 	p.fleet = fleetOf(ctx, w.Object.Namespace, state)

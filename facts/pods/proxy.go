@@ -1,6 +1,7 @@
 package pods
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -38,6 +39,9 @@ var proxyFacts = []facts.Row{
 	facts.Text("ambient_label", []string{"", "enrolls", "opts-out"},
 		"what istio.io/dataplane-mode asks for, even if it has no effect: enrolls if the pod or its namespace has the value ambient, opts-out if the pod has none in such a namespace",
 		(*process).ambientLabel, (*process).ambientLabelPlace),
+	facts.Boolean("proxy_stub",
+		"whether the pod has an istio-proxy container with the image auto, which only Istio's injector replaces",
+		func(p *process) any { return p.proxyStub() != nil }, func(p *process) facts.Place { return p.orContainer(p.proxyStub()) }),
 	facts.Boolean("runs_as_proxy",
 		"whether the container runs as UID or GID 1337, whose traffic bypasses the sidecar",
 		(*process).runsAsProxy, (*process).runsAsProxyPlace),
@@ -127,6 +131,16 @@ func (p *process) ambientLabel() any {
 
 func (p *process) ambientLabelPlace() facts.Place {
 	return facts.Nearest(p.Pod, "metadata", "labels", mesh.DataplaneModeLabel)
+}
+
+// proxyStub returns the image field of a container that customizes the future sidecar, or nil.
+func (p *process) proxyStub() *document.Node {
+	for _, container := range slices.Concat(p.Pod.At("spec", "containers").Items(), p.Pod.At("spec", "initContainers").Items()) {
+		if image := container.Get("image"); container.Get("name").Text() == mesh.SidecarName && image.Text() == mesh.AutoImage {
+			return image
+		}
+	}
+	return nil
 }
 
 func (p *process) runsAsProxy() any { return workload.RunsAsProxy(p.Pod, p.Container) != nil }

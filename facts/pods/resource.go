@@ -5,6 +5,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -15,7 +16,7 @@ import (
 var resourceFacts = []string{
 	"subject", "container", "in_mesh", facts.MeshModeFact,
 	"authorizer", "allow_everyone", "super_users", "super_users_anonymous", "anonymous_removable", "anonymous_remedy", "super_user_malformed",
-	"super_users_joined", "super_user_default_account", "super_user_gateway",
+	"super_users_joined", "super_user_default_account", "super_user_gateway", "waypoint",
 	"grace", "grace_seconds", "pre_stop_seconds",
 	"privileged", "runs_as_root", "capability", "privilege_escalation", "image_tag", "image_moves",
 	"jmx", "debugger", "debugger_open", "heap_mib", "heap_is_share", "heap_fits", "memory_limit_mib", "memory_unbounded",
@@ -40,6 +41,7 @@ func ObserveResource(ctx context.Context, root *document.Node, namespace string,
 		}
 		p := &pod{Workload: described.Workload, described: described, membership: described.InMesh(ctx, state), companions: missing}
 		p.poolWithRack = poolWithRack(ctx, root, described.Object.Namespace, state)
+		p.waypointOf = func(principal string) string { return mesh.WaypointOfPrincipal(ctx, state, principal) }
 		p.limitRanges, _ = state.Objects(ctx, surroundings.LimitRange, described.Object.Namespace)
 		p.processes = []*process{{pod: p, Process: described.Processes[0]}}
 		all = append(all, p.credentials([]facts.Instance{p.processes[0]})...)

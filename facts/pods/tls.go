@@ -27,12 +27,15 @@ func policiesOf(ctx context.Context, w *workload.Workload, state surroundings.Su
 		mesh.PeerTLS
 		surroundings.Knowledge
 	}
-	peers := map[int]answer{}
+	peers, peerMode := map[int]answer{}, mesh.PeerMode
+	if w.InMesh(ctx, state).Mode() == mesh.AmbientMode {
+		peerMode = mesh.ZtunnelPeerMode
+	}
 	return policies{
 		peers: func(port int) (mesh.PeerTLS, surroundings.Knowledge) {
 			known, ok := peers[port]
 			if !ok {
-				known.PeerTLS, known.Knowledge = mesh.PeerMode(ctx, state, mesh.Inbound{Namespace: namespace, Labels: labels, Port: port})
+				known.PeerTLS, known.Knowledge = peerMode(ctx, state, mesh.Inbound{Namespace: namespace, Labels: labels, Port: port})
 				peers[port] = known
 			}
 			return known.PeerTLS, known.Knowledge

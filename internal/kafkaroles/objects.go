@@ -20,7 +20,7 @@ const ClusterLabel = access.RoleGroup + "/cluster"
 
 // The RBAC kinds.
 var (
-	RoleKind        = surroundings.Kind{Group: "rbac.authorization.k8s.io", Name: "Role"}
+	RoleKind        = surroundings.Role
 	BindingKind     = surroundings.Kind{Group: RoleKind.Group, Name: "RoleBinding"}
 	ClusterRoleKind = surroundings.Kind{Group: RoleKind.Group, Name: "ClusterRole"}
 )

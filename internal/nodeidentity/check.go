@@ -9,6 +9,8 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/ambientpath"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -36,6 +38,9 @@ type Report struct {
 	// Deny is true if the checked object itself has to be denied: a pod with a Loss, or a template
 	// whose rollout is certain to remove a working node and fail to replace it.
 	Deny bool
+
+	// mode is that of the pods, or empty if they may differ.
+	mode mesh.Mode
 }
 
 // Pod checks a pod that has passed all mutating webhooks.
@@ -55,6 +60,7 @@ func (c *Checker) check(ctx context.Context, w *workload.Workload, admitted bool
 	if !n.request.Enforced && !n.namesPlugin() && len(running) == 0 && complete {
 		return report
 	}
+	report.mode = w.InMesh(ctx, c.Around).Mode()
 	siblings := siblingsOf(w, running)
 	c.resolve(ctx, n, siblings)
 	if !report.addLoss(n, siblings) {
@@ -65,6 +71,7 @@ func (c *Checker) check(ctx context.Context, w *workload.Workload, admitted bool
 		c.checkTrustDomain(ctx, n, &report)
 		c.checkPinnedPlugin(n, &report)
 		c.checkSuperUsers(ctx, n, running, &report)
+		c.checkAmbientClients(ctx, w, []ambientpath.Brokers{ambientpath.Of(ctx, w, c.Around)}, n.clientPorts(), nil, &report)
 	}
 	return report
 }
@@ -82,6 +89,7 @@ func (r *Report) add(w *workload.Workload, at script.Place, problem objects.Iden
 		at = script.At(w.Pod)
 	}
 	problem.Home, problem.At = facts.Home{Object: surroundings.Object{Root: w.Root}, Name: w.Object}, facts.PlaceOf(at)
+	problem.Mode = r.mode
 	r.Problems = append(r.Problems, &problem)
 }
 

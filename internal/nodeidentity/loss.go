@@ -128,6 +128,8 @@ func (r *Report) addSkips(n *node) {
 	switch {
 	case !n.wantsIdentity() && !n.rejectsAll:
 	case n.keepsTrustDomain() && n.migratesBack(): // a node pool still requests what its cluster has rolled back
+	case n.causedBy(verdict.AmbientMode) && n.authenticatesItself(): // a sidecar would not help
+		r.addSkip(n.Workload, mutators.Skip{Message: "every listener uses Kafka's own TLS or SASL"}, false)
 	case len(n.causes) > 0:
 		for _, cause := range n.causes {
 			r.addSkip(n.Workload, cause, n.rejectsAll || n.deniesAnonymousPeers() || len(n.ports) == 0 && !n.unread && !n.authenticatesItself())

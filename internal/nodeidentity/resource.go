@@ -5,6 +5,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/internal/ambientpath"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/operators"
@@ -26,6 +27,7 @@ func (c *Checker) Resource(ctx context.Context, root *document.Node, namespace s
 		if c.addMissingSidecar(ctx, w, status.Listener, &report) {
 			return report
 		}
+		c.checkAmbientClients(ctx, w, ambientpath.OfResource(ctx, root, namespace, c.Around), status.Ports, status.Listener, &report)
 	}
 	for _, cause := range status.Unmet {
 		// The listeners stay as they are written, so nothing that works is lost.

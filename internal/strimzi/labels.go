@@ -46,14 +46,31 @@ func (m *Model) podLabels(g *Group, owner, template *document.Node, own []*docum
 	if g.Workload.Kind == podSet {
 		own = append(own, text("strimzi.io/controller", "strimzipodset"), text(podSetLabel, g.Workload.Name))
 	}
+	return mergeLabels(template.At("metadata", "labels").Entries(), own, inheritedLabels(owner))
+}
+
+// serviceLabels returns the labels that users set on a Service: in the listener's configuration, in
+// the Kafka resource's template with the given name, or on the resource itself.
+func (m *Model) serviceLabels(template string, configured *document.Node) *document.Node {
+	root := m.Resource.Root
+	return mergeLabels(configured.Entries(), root.At("spec", "kafka", "template", template, "metadata", "labels").Entries(), inheritedLabels(root))
+}
+
+// inheritedLabels returns the labels that the operator copies from a resource to what it creates.
+func inheritedLabels(owner *document.Node) (all []*document.Node) {
 	for _, label := range owner.At("metadata", "labels").Entries() {
 		if !strings.HasPrefix(label.Key, "app.kubernetes.io/") && !strings.HasPrefix(label.Key, "kustomize.toolkit.fluxcd.io") {
-			own = append(own, text(label.Key, label.Text()))
+			all = append(all, text(label.Key, label.Text()))
 		}
 	}
+	return all
+}
+
+// mergeLabels merges lists of labels. Earlier lists take precedence.
+func mergeLabels(lists ...[]*document.Node) *document.Node {
 	var all []*document.Node
 	seen := map[string]bool{}
-	for _, label := range slices.Concat(template.At("metadata", "labels").Entries(), own) {
+	for _, label := range slices.Concat(lists...) {
 		if !seen[label.Key] {
 			seen[label.Key], all = true, append(all, label)
 		}

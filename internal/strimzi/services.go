@@ -85,17 +85,20 @@ func (m *Model) Services() (all []surroundings.Object) {
 	}
 	shared := slices.DeleteFunc(slices.Clone(ports), func(port Port) bool { return port.Declared != nil && !port.Declared.Internal() })
 	bootstrap := slices.DeleteFunc(slices.Clone(shared), func(port Port) bool { return port.Declared == nil && port.Number != ReplicationPort })
-	all = append(all, m.service(name+bootstrapSuffix, brokers(), false, bootstrap...), m.service(name+headlessSuffix, m.Selector(Node), true, shared...))
+	all = append(all,
+		m.service(name+bootstrapSuffix, m.serviceLabels("bootstrapService", nil), brokers(), false, bootstrap...),
+		m.service(name+headlessSuffix, m.serviceLabels("brokersService", nil), m.Selector(Node), true, shared...))
 	for _, port := range ports {
 		if l := port.Declared; l != nil && !l.Internal() {
-			all = append(all, m.service(l.Bootstrap(name), brokers(), false, port))
+			labels := m.serviceLabels("externalBootstrapService", l.Node.At("configuration", "bootstrap", "labels"))
+			all = append(all, m.service(l.Bootstrap(name), labels, brokers(), false, port))
 		}
 	}
 	if len(m.Of(ZooKeeper)) > 0 {
 		ports := m.AllPorts(ZooKeeper)
 		all = append(all,
-			m.service(name+zooKeeperClientSuffix, m.Selector(ZooKeeper), false, ports[0]),
-			m.service(name+zooKeeperNodesSuffix, m.Selector(ZooKeeper), true, ports...))
+			m.service(name+zooKeeperClientSuffix, m.serviceLabels("", nil), m.Selector(ZooKeeper), false, ports[0]),
+			m.service(name+zooKeeperNodesSuffix, m.serviceLabels("", nil), m.Selector(ZooKeeper), true, ports...))
 	}
 	return all
 }
@@ -109,14 +112,20 @@ func (m *Model) BrokerServices() (all []surroundings.Object) {
 			}
 			for _, id := range g.IDs {
 				selector := document.View(append(m.Selector(Node).Entries(), text(podNameLabel, g.PodName(id)))...)
-				all = append(all, m.service(port.Declared.BrokerService(g, id), selector, false, port))
+				var configured *document.Node
+				for _, broker := range port.Declared.Node.At("configuration", "brokers").Items() {
+					if number, ok := broker.Get("broker").Int(); ok && number == id {
+						configured = broker.Get("labels")
+					}
+				}
+				all = append(all, m.service(port.Declared.BrokerService(g, id), m.serviceLabels("perPodService", configured), selector, false, port))
 			}
 		}
 	}
 	return all
 }
 
-func (m *Model) service(name string, selector *document.Node, headless bool, ports ...Port) surroundings.Object {
+func (m *Model) service(name string, labels, selector *document.Node, headless bool, ports ...Port) surroundings.Object {
 	var items []*document.Node
 	for _, port := range ports {
 		items = append(items, document.View(text("name", port.Name), number("port", port.Number), number("targetPort", port.Number), text("protocol", "TCP")))
@@ -125,7 +134,7 @@ func (m *Model) service(name string, selector *document.Node, headless bool, por
 	if headless {
 		spec = append(spec, text("clusterIP", "None"), document.NewBool(true).WithKey("publishNotReadyAddresses"))
 	}
-	metadata := document.View(text("name", name), text("namespace", m.Object.Namespace))
+	metadata := document.View(text("name", name), text("namespace", m.Object.Namespace), labels.WithKey("labels"))
 	return surroundings.Object{Root: document.View(text("apiVersion", "v1"), text("kind", "Service"), metadata.WithKey("metadata"), document.View(spec...).WithKey("spec"))}
 }
 

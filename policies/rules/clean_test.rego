@@ -52,6 +52,7 @@ broker_proxy := {
 	"host_network": false,
 	"injection_asked": true,
 	"ambient_label": "",
+	"proxy_stub": false,
 	"runs_as_proxy": false,
 	"tcp_probe": "readinessProbe",
 	"rewrites_probes": true,
@@ -104,6 +105,7 @@ broker_identity := {
 	"super_users_joined": "",
 	"super_user_default_account": "",
 	"super_user_gateway": "",
+	"waypoint": "",
 	"super_user_spiffe": "User:spiffe://cluster.local/ns/kafka/sa/kafka",
 	"allow_everyone": "no",
 	"coordination": "kraft",
@@ -258,6 +260,7 @@ access := {
 	"enters_pods": false,
 	"way": "",
 	"pods_are_trusted": "yes",
+	"waypoint": "",
 }
 
 kafka_rule := {
@@ -373,6 +376,7 @@ acl := {
 	"principal": "User:alice",
 	"principal_kind": "named",
 	"principal_is_gateway": false,
+	"waypoint": "",
 	"ambiguous_account": "",
 	"account": "",
 	"account_exists": "unknown",
@@ -447,6 +451,7 @@ strimzi_super_user := {
 	"subject": "strimzi-super-user",
 	"super_user": "CN=alice",
 	"super_user_has_type": false,
+	"waypoint": "",
 	"super_users_anonymous": false,
 	"anonymous_removable": false,
 	"anonymous_remedy": "",
@@ -483,6 +488,7 @@ mesh_identity := {
 	"subject": "mesh-identity",
 	"problem": "",
 	"impact": "possible",
+	"mesh_mode": "sidecar",
 	"detail": "",
 	"remedy": "",
 }

@@ -44,7 +44,7 @@ func (e *edit) flags() []string {
 }
 
 // edits maps rule groups to their edits.
-var edits = slices.Concat(aclEdits, identityEdits, meshEdits, quorumEdits, resourceEdits, securityEdits, versionEdits)
+var edits = slices.Concat(aclEdits, ambientEdits, identityEdits, meshEdits, quorumEdits, resourceEdits, securityEdits, versionEdits)
 
 // deployments lists the deployments.
 func deployments(t *testing.T) []string {
