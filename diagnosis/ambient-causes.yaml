@@ -55,6 +55,7 @@ no-hbone:
   fix: Set ISTIO_META_ENABLE_HBONE to "true" in the mesh's proxyMetadata, as Istio's ambient profile does, and restart the server.
 hbone-filter:
   title: The client is in ambient mode, and the port has no identity EnvoyFilter for HBONE
+  rules: [identity/ambient-clients-rejected]
   look: kubectl get envoyfilters -A -o yaml | grep io.istio.peer_principal
   shows: nothing, or the brokers' sidecars are older than Istio 1.29.2, which that filter skips
   fix: Upgrade Sluice, or apply the output of sluice identity filter again. The brokers need no restart, unless their sidecars are too old.

@@ -30,7 +30,7 @@ package sluice.mesh
 #     If clients outside the mesh need a port, enable TLS on that listener and set the port to
 #     PERMISSIVE in portLevelMtls. With Strimzi, pass both the Kafka resource and the operator's
 #     Deployment to `sluice companions`, because STRICT on ports 9090, 9091 and 8443 cuts off an
-#     operator without a sidecar.
+#     operator outside the mesh.
 #   versions: All Istio versions.
 #   source: https://istio.io/latest/docs/concepts/security/#peer-authentication
 findings contains {
