@@ -21,7 +21,7 @@ func fleet(workloads int) *Report {
 			pod := verdict.Object{APIVersion: "v1", Kind: "Pod", Namespace: namespace, Name: fmt.Sprintf("kafka-%d", ordinal)}
 			service := verdict.Object{APIVersion: "v1", Kind: "Service", Namespace: namespace, Name: "kafka"}
 			r.Pods = append(r.Pods, Pod{
-				Object: pod, Owner: "StatefulSet kafka", Runs: []string{"broker (apache-kafka)"}, Sidecar: "classic",
+				Object: pod, Owner: "StatefulSet kafka", Runs: []string{"broker (apache-kafka)"}, Mesh: "sidecar", Sidecar: "classic",
 				Problems: []Problem{{verdict.AuditNotSeen, verdict.Warning, "was created without Sluice"}},
 				Findings: []verdict.Finding{
 					{Rule: "mesh/app-before-proxy", Severity: verdict.Error, Message: "kafka may start before istio-proxy, and finds no network", Object: pod, Path: "metadata.annotations"},

@@ -17,7 +17,7 @@ import (
 func randomStrimzi(r *rand.Rand) (cluster, operator string) {
 	pick := func(options ...string) string { return options[r.IntN(len(options))] }
 	template := func() string {
-		return "template: {pod: {metadata: {" + pick("", "", "", "labels: {team: data}", "labels: {sidecar.istio.io/inject: 'false'}",
+		return "template: {pod: {metadata: {" + pick("", "", "", "labels: {team: data}", "labels: {sidecar.istio.io/inject: 'false'}", "labels: {sidecar.istio.io/inject: 'true'}",
 			"annotations: {traffic.sidecar.istio.io/excludeOutboundPorts: '9090,9091'}") + "}}}"
 	}
 	pool := func(name, roles string) string {
@@ -25,8 +25,9 @@ func randomStrimzi(r *rand.Rand) (cluster, operator string) {
 			name, pick("1", "3"), roles, pick("", "", template()))
 	}
 	documents := []string{
-		"{apiVersion: v1, kind: Namespace, metadata: {name: bus, labels: {istio-injection: enabled}}}",
-		"{apiVersion: v1, kind: Namespace, metadata: {name: operators, labels: {" + pick("", "istio-injection: enabled", "istio-injection: enabled") + "}}}",
+		"{apiVersion: v1, kind: Namespace, metadata: {name: bus, labels: {" + pick(sidecars, sidecars, ambient) + "}}}",
+		meshConfig(pick(hbone, hbone, noHBONE)),
+		"{apiVersion: v1, kind: Namespace, metadata: {name: operators, labels: {" + pick("", sidecars, sidecars, ambient, ambient) + "}}}",
 		"{apiVersion: kafka.strimzi.io/v1beta2, kind: KafkaConnect, metadata: {name: sinks, namespace: " + pick("bus", "operators") + "}, spec: {bootstrapServers: 'orders-kafka-bootstrap.bus:9092'}}",
 	}
 	replicas, zooKeeper := "", ""
@@ -41,6 +42,8 @@ func randomStrimzi(r *rand.Rand) (cluster, operator string) {
 	documents = append(documents, fmt.Sprintf("{apiVersion: kafka.strimzi.io/v1beta2, kind: Kafka, metadata: {name: orders, namespace: bus}, "+
 		"spec: {%s %s %s kafka: {%s listeners: [{name: plain, port: 9092, type: internal, tls: false}], %s}}}",
 		zooKeeper, pick("", "entityOperator: {userOperator: {}, "+template()+"},"), pick("", "cruiseControl: {},", "kafkaExporter: {"+template()+"},"), replicas, template()))
+	// Strimzi's own NetworkPolicies do not allow HBONE.
+	documents = append(documents, "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: hbone, namespace: bus}, spec: {podSelector: {}, ingress: [{}]}}")
 	return strings.Join(documents, "\n---\n"), "{apiVersion: apps/v1, kind: Deployment, metadata: {name: strimzi, namespace: operators}, spec: {template: {metadata: {labels: {strimzi.io/kind: cluster-operator}}, spec: " +
 		"{serviceAccountName: strimzi, containers: [{name: o, args: [/opt/strimzi/bin/cluster_operator_run.sh]}]}}}}"
 }

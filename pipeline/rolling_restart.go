@@ -1,6 +1,7 @@
 package pipeline
 
 import (
+	"cmp"
 	"context"
 	"net"
 	"slices"
@@ -42,6 +43,7 @@ func (n *Network) MovesFrom(before *Network, assumption string) {
 func (n *Network) DuringRestart(ctx context.Context, member *Member) (all []*Connection) {
 	for _, found := range n.blockedDuringRestart(ctx, member) {
 		if found.DependsOn == "" {
+			found.Protocol = cmp.Or(found.Protocol, links.Kafka) // the port of Strimzi's agent
 			all = append(all, &Connection{Connection: found.Connection, Rule: found.Kind.Rule()})
 		}
 	}
@@ -60,10 +62,10 @@ func (n *Network) addBlockedByMove(ctx context.Context, all *blockedCollector) {
 			blocked = append(blocked, n.brokenByMove(ctx, member)...)
 		}
 		for _, found := range blocked {
-			if !member.underReview || member.patched {
+			if !n.reviewed[found.Name] { // context, or pods that an operator creates
 				found.Name = found.Server.Object
 			}
-			if member.underReview || n.reviewed[found.Name] {
+			if n.reviewed[found.Name] {
 				all.add(found, found.Hop())
 			}
 		}
@@ -106,13 +108,16 @@ func (n *Network) blockedDuringRestart(ctx context.Context, member *Member) (all
 		if end.Server == nil || len(end.Server.Ports) == 0 || blocked[destination{end.Server.Object, end.Port}] || member.onlyAdvertises(end) {
 			continue
 		}
+		if end.Server.End == member.End && len(end.Server.Replicas) == 1 {
+			continue // a single pod is never in two modes
+		}
 		if failure(end) != nil || failure(before.follow(ctx, before.whole, old, to)) != nil {
 			continue
 		}
 		found := n.blockedBetween(ctx, old, to)
 		if found != nil {
 			found.Because = "during the rolling restart, while only some pods are in ambient mode, " + found.Because
-			found.Fix = "move the clients to ambient mode before the servers"
+			found.Fix = "restart the clients in ambient mode before the servers"
 			if found.Kind == objects.NodeClient {
 				found.Fix = "until all nodes have restarted, make their ports PERMISSIVE, and remove the AuthorizationPolicies that require an identity " +
 					"and the DestinationRules with ISTIO_MUTUAL; or keep their sidecars"

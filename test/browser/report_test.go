@@ -19,14 +19,14 @@ func sample() *audit.Report {
 	pod := func(name string) audit.Pod {
 		return audit.Pod{
 			Object: verdict.Object{APIVersion: "v1", Kind: "Pod", Namespace: "events", Name: name},
-			Owner:  "StatefulSet zookeeper", Runs: []string{"zookeeper (bitnami-zookeeper)"}, Sidecar: "native",
+			Owner:  "StatefulSet zookeeper", Runs: []string{"zookeeper (bitnami-zookeeper)"}, Mesh: "sidecar", Sidecar: "native",
 			Summary: "hold-application/set quorum-listen/flipped service-links/disabled",
 		}
 	}
 	well, unseen, found, odd := pod("zookeeper-0"), pod("zookeeper-1"), pod(long), pod("zookeeper-2")
 	well.Owner = "StatefulSet observers"
 	found.Identity = &audit.Identity{Listeners: []string{"CLIENTS:9092", "CONTROLLER:9093"}, PluginVersion: "0.1.0", Secret: "older"}
-	unseen.Summary, unseen.Sidecar = "", "none"
+	unseen.Summary, unseen.Mesh, unseen.Sidecar = "", "none", "none"
 	unseen.Problems = []audit.Problem{
 		{Code: "audit/not-injected", Severity: verdict.Error, Message: "the pod has no sidecar, although its namespace enables injection; restart it"},
 		{Code: "audit/not-seen", Severity: verdict.Warning, Message: "Sluice did not see this pod when it was created; restart it"},
@@ -38,7 +38,7 @@ func sample() *audit.Report {
 	odd.Problems = []audit.Problem{{Code: "audit/not-sent", Severity: verdict.Warning, Message: hostile}}
 	report := &audit.Report{
 		Cluster: "https://127.0.0.1:6443", Time: time.Date(2026, 11, 3, 9, 5, 0, 0, time.UTC), Meshes: []audit.Mesh{{Revision: "default", Version: "1.31.1"}},
-		Namespaces: []audit.Namespace{{Name: "events", Mesh: "sidecar (istio-injection=enabled)", Mode: "enforce", Pods: 4}},
+		Namespaces: []audit.Namespace{{Name: "events", Mesh: "sidecar (istio-injection=enabled)", Mode: "enforce", Pods: 4, PodModes: audit.ModeCounts{Sidecar: 3, None: 1}}},
 		Pods:       []audit.Pod{found, well, unseen, odd},
 		Webhooks: []audit.Webhook{
 			{Configuration: "aa-sluice", Name: "mutate.sluice.dev", Kind: "mutating", TimeoutSeconds: 2, FailurePolicy: "Ignore", Ours: true},
@@ -90,7 +90,7 @@ func fleet() *audit.Report {
 			}
 			report.Connections = append(report.Connections, one)
 		}
-		report.Namespaces = append(report.Namespaces, audit.Namespace{Name: namespace, Mesh: "sidecar (istio-injection=enabled)", Mode: "enforce", Pods: 6})
+		report.Namespaces = append(report.Namespaces, audit.Namespace{Name: namespace, Mesh: "sidecar (istio-injection=enabled)", Mode: "enforce", Pods: 6, PodModes: audit.ModeCounts{Sidecar: 6}})
 	}
 	report.Conclude()
 	return report
