@@ -8,7 +8,7 @@
   causes: [headless-ambient, outside-mesh, not-enrolled]
 - lines: ['explicitly denied by: ']
   says: ztunnel denied the client because of an AuthorizationPolicy with action DENY. The line names it as NAMESPACE/NAME.
-  causes: [denied, literal-domain, headless-ambient, waypoint-identity, http-fields]
+  causes: [denied, literal-domain, headless-ambient, waypoint-identity]
 - lines: ['allow policies exist, but none allowed']
   says: AuthorizationPolicies with action ALLOW select the ambient pod, and ztunnel found no rule that allows the client.
   causes: [not-allowed, headless-ambient, http-allow, literal-domain, waypoint-identity]
