@@ -94,6 +94,12 @@ func (b *Brokers) Path(ctx context.Context, state surroundings.Surroundings, por
 
 func (b *Brokers) tunnel(ctx context.Context, state surroundings.Surroundings) *Obstacle {
 	proxy := mesh.FindSidecar(b.Pod)
+	if version := proxy.Version(); identity.TooOldForHBONE(version) {
+		return &Obstacle{
+			Certain: true, Because: "the broker's sidecar, Istio " + version + ", does not pass the identity of HBONE clients", At: proxy.Container.Get("image"),
+			Fix: "upgrade Istio to " + identity.LeastHBONEIstio + " or later, and restart the brokers",
+		}
+	}
 	switch hbone := mesh.HBONEOf(ctx, proxy, b.Namespace, state); hbone.Accepted {
 	case mesh.Yes:
 		return nil

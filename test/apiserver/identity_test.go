@@ -105,14 +105,17 @@ func TestLabelsFiltersAndSecretsStayWhileBrokersRelyOnThem(t *testing.T) {
 	}
 
 	// kubectl delete on the output of sluice install --dry-run deletes the filters first.
-	if err := deniedWith(plane.client.Delete(t.Context(), filter.DeepCopy()), "makes brokers with its label reject all clients"); err != nil {
-		t.Error(err)
-	}
-	if err := patch(t.Context(), filter, `{"metadata":{"annotations":{"sluice.dev/unused":"true"}}}`); err != nil {
-		t.Fatal(err)
-	}
-	if err := plane.client.Delete(t.Context(), filter.DeepCopy()); err != nil {
-		t.Errorf("an unused filter: %v", err)
+	for _, name := range []string{identity.FilterName(9092), identity.HBONEFilterName(9092)} {
+		filter.SetName(name)
+		if err := deniedWith(plane.client.Delete(t.Context(), filter.DeepCopy()), "makes brokers with its label reject all clients"); err != nil {
+			t.Error(err)
+		}
+		if err := patch(t.Context(), filter.DeepCopy(), `{"metadata":{"annotations":{"sluice.dev/unused":"true"}}}`); err != nil {
+			t.Fatal(err)
+		}
+		if err := plane.client.Delete(t.Context(), filter.DeepCopy()); err != nil {
+			t.Errorf("an unused filter: %v", err)
+		}
 	}
 	if err := plane.client.Delete(t.Context(), broker, client.GracePeriodSeconds(0)); err != nil {
 		t.Errorf("a pod that goes: %v", err)

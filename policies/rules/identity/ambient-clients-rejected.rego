@@ -16,8 +16,8 @@ package sluice.identity
 #     ztunnel sends plaintext to a sidecar that was injected without ISTIO_META_ENABLE_HBONE, such as
 #     one that is older than the mesh's ambient profile. Over HBONE, the EnvoyFilter
 #     sluice-identity-PORT-hbone passes the client's identity; earlier versions of Sluice did not
-#     install it. Clients with a sidecar are not affected. The rule is silent unless a namespace with
-#     istio.io/dataplane-mode: ambient is visible.
+#     install it, and it skips sidecars before Istio 1.29.2. Clients with a sidecar are not affected.
+#     The rule is silent unless a namespace with istio.io/dataplane-mode: ambient is visible.
 #   fix: |
 #     Set ISTIO_META_ENABLE_HBONE to "true" in defaultConfig.proxyMetadata of the mesh config, as
 #     Istio's ambient profile does, and restart the brokers. For the filter, upgrade Sluice's chart or
