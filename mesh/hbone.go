@@ -10,7 +10,7 @@ import (
 const (
 	// HBONEPort is the port on which ztunnel, waypoints and sidecars accept HBONE tunnels.
 	HBONEPort = 15008
-	// TunnelLabel, with the value "http", makes ztunnel send HBONE to a pod with a sidecar.
+	// TunnelLabel makes ztunnel send HBONE to a pod with a sidecar if its value is "http".
 	TunnelLabel = "networking.istio.io/tunnel"
 	// HBONEVariable is the proxyMetadata variable that makes a sidecar accept HBONE, and the injector
 	// set TunnelLabel. Istio's ambient profile sets it for the mesh.

@@ -31,25 +31,31 @@ func (c *Checker) checkAmbientClients(ctx context.Context, w *workload.Workload,
 		seen = append(seen, key)
 		report.add(w, script.At(at), problem)
 	}
-	for i := range groups {
-		for _, port := range ports {
-			path := groups[i].Path(ctx, c.Around, port, c.Complete)
-			for j := range path.Waypoints {
-				if waypoint := &path.Waypoints[j]; isReportable(waypoint) {
-					add(waypoint.Namespace+"/"+waypoint.Name, waypoint.Label, waypoint.Answer == mesh.Yes, waypointProblem(waypoint))
-				}
+	for _, path := range c.paths(ctx, groups, ports) {
+		for i := range path.Waypoints {
+			if waypoint := &path.Waypoints[i]; isReportable(waypoint) {
+				add(waypoint.Namespace+"/"+waypoint.Name, waypoint.Label, waypoint.Answer == mesh.Yes, waypointProblem(waypoint))
 			}
-			obstacles := []*ambientpath.Obstacle{path.Filter}
-			if path.Tunnel != nil && path.Tunnel.Certain {
-				obstacles = append(obstacles, path.Tunnel)
-			}
-			for _, obstacle := range obstacles {
-				if problem, matters := c.rejection(ctx, obstacle); matters {
-					add(obstacle.Because, obstacle.At, obstacle.Certain, problem)
-				}
+		}
+		obstacles := []*ambientpath.Obstacle{path.Filter}
+		if path.Tunnel != nil && path.Tunnel.Certain {
+			obstacles = append(obstacles, path.Tunnel)
+		}
+		for _, obstacle := range obstacles {
+			if problem, matters := c.rejection(ctx, obstacle); matters {
+				add(obstacle.Because, obstacle.At, obstacle.Certain, problem)
 			}
 		}
 	}
+}
+
+func (c *Checker) paths(ctx context.Context, groups []ambientpath.Brokers, ports []int) (all []*ambientpath.Path) {
+	for _, brokers := range groups {
+		for _, port := range ports {
+			all = append(all, brokers.Path(ctx, c.Around, port, c.Complete))
+		}
+	}
+	return all
 }
 
 // isReportable leaves out a namespace's waypoint for pod addresses unless its Gateway is visible,
