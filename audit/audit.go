@@ -153,7 +153,7 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 		c.checkAdmission(ctx, &pod, w, s, state)
 		c.checkIdentity(ctx, &pod, w, &s)
 		pod.checkContainers(w)
-		report.PodModes.add(pod.Mesh)
+		report.PodModes = report.PodModes.plus(pod.Mesh)
 		report.Pods = append(report.Pods, pod)
 		return nil
 	})

@@ -54,7 +54,7 @@ func (r *Report) checkConnections(ctx context.Context, c *Cluster, s settings.Se
 			return
 		}
 		if !member.IsServer() && slices.ContainsFunc(connections, func(one *pipeline.Connection) bool { return one.Server != nil && len(one.Server.Ports) > 0 }) {
-			r.ClientModes.add(member.Proxy.Mode())
+			r.ClientModes = r.ClientModes.plus(member.Proxy.Mode())
 		}
 		for _, one := range append(connections, network.DuringRestart(ctx, member)...) {
 			r.noteKafkaClient(c, one, network.PrincipalIfConnected(ctx, member, one))

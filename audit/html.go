@@ -122,7 +122,7 @@ func (r *Report) Rows() []Row {
 			rows = append(rows, Row{Workload: name, Namespace: pod.Object.Namespace, Sidecar: pod.Sidecar, Runs: pod.Runs})
 		}
 		row := &rows[at]
-		row.Modes.add(pod.Mesh)
+		row.Modes = row.Modes.plus(pod.Mesh)
 		if row.Pods++; row.Sidecar != pod.Sidecar {
 			row.Sidecar = "mixed"
 		}

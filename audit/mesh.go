@@ -51,7 +51,7 @@ func (c *Cluster) namespace(ctx context.Context, name string, pods []Pod, s sett
 	for i := range pods {
 		if pods[i].Object.Namespace == name {
 			described.Pods++
-			described.PodModes.add(pods[i].Mesh)
+			described.PodModes = described.PodModes.plus(pods[i].Mesh)
 		}
 	}
 	return described

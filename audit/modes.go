@@ -21,7 +21,8 @@ type ModeCounts struct {
 	Unknown int `json:"unknown,omitempty"`
 }
 
-func (c *ModeCounts) add(mode mesh.Mode) {
+// plus returns the counts with one more in that mode.
+func (c ModeCounts) plus(mode mesh.Mode) ModeCounts {
 	switch mode {
 	case mesh.SidecarMode:
 		c.Sidecar++
@@ -32,6 +33,7 @@ func (c *ModeCounts) add(mode mesh.Mode) {
 	default:
 		c.Unknown++
 	}
+	return c
 }
 
 // String lists the counts that are not zero, as in "2 sidecar, 1 ambient".

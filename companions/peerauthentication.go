@@ -44,7 +44,7 @@ func (s *generator) peerAuthentication(ctx context.Context) {
 			"PeerAuthentication skipped: %s already selects these pods and does not require mTLS%s", own.Root.At("metadata", "name").Text(), onPort(numbers))
 		return
 	}
-	if s.strictWouldBlock(ctx, lax) {
+	if s.strictWouldBlock(ctx, lax) || len(s.surface.Ports) == 0 && s.otherModeOnUnknownPort(ctx) {
 		return
 	}
 	if offered := s.surface.Offered; len(s.surface.Ports) == 0 && len(offered) > 0 {
@@ -133,6 +133,20 @@ func (s *generator) strictWouldBlock(ctx context.Context, lax []pods.Port) bool 
 		}
 	}
 	return false
+}
+
+// otherModeOnUnknownPort is like strictWouldBlock for pods whose ports are unknown. It considers the
+// clients in the mesh that name one of their Services.
+func (s *generator) otherModeOnUnknownPort(ctx context.Context) bool {
+	clients := slices.DeleteFunc(slices.Clone(s.inputs.Clients()), func(client *links.Client) bool {
+		return client.Proxy.Meshed() != mesh.Yes ||
+			!slices.ContainsFunc(s.surface.Services, func(svc pods.SelectingService) bool { return client.NamesHost(svc.Name.Namespace, svc.Name.Name) })
+	})
+	blocked := s.firstObstacle(ctx, clients, &pods.Port{Process: s.workload.Processes[0], Quorum: true}, anyMTLS) // the worst case: reached by pod name
+	if blocked != nil {
+		s.omitFor(blocked.reason, blocked.client.In, nil, "PeerAuthentication skipped: %s refers to the pods and %s", nameOf(blocked.client), blocked.because)
+	}
+	return blocked != nil
 }
 
 // portModes returns the ports that are not STRICT yet and should be, and the modes of those that must

@@ -86,6 +86,7 @@ func (s *generator) obstacleIn(ctx context.Context, mode mesh.Mode, client *link
 		return "", ""
 	case !s.ambient():
 		switch hbone := mesh.HBONEOf(ctx, s.workload.Sidecar, s.namespace(), s.inputs); hbone.Accepted {
+		case mesh.Yes:
 		case mesh.No:
 			return verdict.CompanionNoTunnel, "is in ambient mode and cannot use mTLS, because the servers' sidecar does not accept HBONE: " + hbone.Reason
 		case mesh.Unknown:

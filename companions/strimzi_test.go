@@ -27,6 +27,8 @@ func randomStrimzi(r *rand.Rand) (cluster, operator string) {
 	documents := []string{
 		"{apiVersion: v1, kind: Namespace, metadata: {name: bus, labels: {" + pick(sidecars, sidecars, ambient) + "}}}",
 		meshConfig(pick(hbone, hbone, noHBONE)),
+		// Strimzi's own NetworkPolicies do not allow HBONE.
+		"{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: hbone, namespace: bus}, spec: {podSelector: {}, ingress: [{}]}}",
 		"{apiVersion: v1, kind: Namespace, metadata: {name: operators, labels: {" + pick("", sidecars, sidecars, ambient, ambient) + "}}}",
 		"{apiVersion: kafka.strimzi.io/v1beta2, kind: KafkaConnect, metadata: {name: sinks, namespace: " + pick("bus", "operators") + "}, spec: {bootstrapServers: 'orders-kafka-bootstrap.bus:9092'}}",
 	}
@@ -42,8 +44,6 @@ func randomStrimzi(r *rand.Rand) (cluster, operator string) {
 	documents = append(documents, fmt.Sprintf("{apiVersion: kafka.strimzi.io/v1beta2, kind: Kafka, metadata: {name: orders, namespace: bus}, "+
 		"spec: {%s %s %s kafka: {%s listeners: [{name: plain, port: 9092, type: internal, tls: false}], %s}}}",
 		zooKeeper, pick("", "entityOperator: {userOperator: {}, "+template()+"},"), pick("", "cruiseControl: {},", "kafkaExporter: {"+template()+"},"), replicas, template()))
-	// Strimzi's own NetworkPolicies do not allow HBONE.
-	documents = append(documents, "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: hbone, namespace: bus}, spec: {podSelector: {}, ingress: [{}]}}")
 	return strings.Join(documents, "\n---\n"), "{apiVersion: apps/v1, kind: Deployment, metadata: {name: strimzi, namespace: operators}, spec: {template: {metadata: {labels: {strimzi.io/kind: cluster-operator}}, spec: " +
 		"{serviceAccountName: strimzi, containers: [{name: o, args: [/opt/strimzi/bin/cluster_operator_run.sh]}]}}}}"
 }
