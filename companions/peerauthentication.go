@@ -44,7 +44,7 @@ func (s *generator) peerAuthentication(ctx context.Context) {
 			"PeerAuthentication skipped: %s already selects these pods and does not require mTLS%s", own.Root.At("metadata", "name").Text(), onPort(numbers))
 		return
 	}
-	if s.strictWouldBlock(ctx, lax) || len(s.surface.Ports) == 0 && s.otherModeOnUnknownPort(ctx) {
+	if s.strictWouldBlock(ctx, lax) || s.otherModeOnUnknownPort(ctx) {
 		return
 	}
 	if offered := s.surface.Offered; len(s.surface.Ports) == 0 && len(offered) > 0 {
@@ -138,6 +138,9 @@ func (s *generator) strictWouldBlock(ctx context.Context, lax []pods.Port) bool 
 // otherModeOnUnknownPort is like strictWouldBlock for pods whose ports are unknown. It considers the
 // clients in the mesh that name one of their Services.
 func (s *generator) otherModeOnUnknownPort(ctx context.Context) bool {
+	if len(s.surface.Ports) > 0 && !slices.ContainsFunc(s.surface.Ports, func(port pods.Port) bool { return !port.Certain }) {
+		return false
+	}
 	clients := slices.DeleteFunc(slices.Clone(s.inputs.Clients()), func(client *links.Client) bool {
 		return client.Proxy.Meshed() != mesh.Yes ||
 			!slices.ContainsFunc(s.surface.Services, func(svc pods.SelectingService) bool { return client.NamesHost(svc.Name.Namespace, svc.Name.Name) })
