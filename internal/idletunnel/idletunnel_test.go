@@ -20,7 +20,7 @@ func TestKept(t *testing.T) {
 		filter  = `{apiVersion: networking.istio.io/v1alpha3, kind: EnvoyFilter, metadata: {name: f, namespace: events}, spec: {workloadSelector: {labels: {app: kafka}},
   configPatches: [{match: {listener: {name: connect_terminate}}, patch: {value: {typed_config: {common_http_protocol_options: {idle_timeout: 9s}}}}}]}}`
 	)
-	with := func(old, new string) string { return strings.Replace(filter, old, new, 1) }
+	with := func(from, to string) string { return strings.Replace(filter, from, to, 1) }
 	for _, test := range []struct {
 		name, pod, filter string
 		want              mesh.Answer

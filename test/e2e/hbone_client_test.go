@@ -43,7 +43,8 @@ func (g *securedCluster) tunnel(t *testing.T, account string) *tunnel {
 			return nil, err
 		}
 		connection := tls.Client(raw, config)
-		return connection, connection.HandshakeContext(ctx)
+		err = connection.HandshakeContext(ctx)
+		return connection, err
 	}}
 	connection, err := transport.NewClientConn(t.Context(), "https", net.JoinHostPort(broker.Status.PodIP, strconv.Itoa(mesh.HBONEPort)))
 	if err != nil {
@@ -89,7 +90,7 @@ func (u *tunnel) dial(address string) (net.Conn, error) {
 	target := net.JoinHostPort(u.podIP, port)
 	ctx, cancel := context.WithCancel(context.Background())
 	request := &http.Request{Method: http.MethodConnect, URL: &url.URL{Scheme: "https", Host: target}, Host: target, Header: u.header, Body: untilClosed{theirs}}
-	response, err := u.RoundTrip(request.WithContext(ctx))
+	response, err := u.RoundTrip(request.WithContext(ctx)) //nolint:bodyclose // closed when the connection ends
 	if err == nil && response.StatusCode != http.StatusOK {
 		err = errors.Join(fmt.Errorf("CONNECT %s: %s", target, response.Status), response.Body.Close())
 	}
