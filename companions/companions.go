@@ -88,6 +88,12 @@ type generator struct {
 	omitted map[Omission]bool
 	// hasAmbient caches whether the pods or any workload in the manifests are in ambient mode.
 	hasAmbient mesh.Answer
+	// running holds the result of runningPods.
+	running []*links.Client
+	// advertised returns the address that each broker advertises on a port. brokerServices caches
+	// what they resolve to.
+	advertised     func(context.Context, *pods.Port) []string
+	brokerServices map[int]brokerServices
 	// latestOmission is the message of the last omission, even if that was a duplicate.
 	latestOmission string
 }
@@ -104,8 +110,12 @@ func Of(ctx context.Context, w *workload.Workload, inputs Inputs) Companions {
 	if !s.inMesh(ctx) {
 		return s.Companions
 	}
+	s.running, s.advertised = s.runningPods(), s.advertisedByPods
 	s.outside = s.exposure()
 	s.service(ctx)
+	if s.awaitsRestart(s.ownsPod) {
+		return s.Companions
+	}
 	if !s.inRootNamespace(ctx) {
 		s.peerAuthentication(ctx)
 		s.electionRetry(ctx)

@@ -4,14 +4,12 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"net"
 	"slices"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -78,6 +76,8 @@ func (s *generator) obstacleFor(ctx context.Context, client *links.Client, port 
 
 func (s *generator) obstacleIn(ctx context.Context, mode mesh.Mode, client *links.Client, port *pods.Port, needs requirement) (reason verdict.Code, because string) {
 	switch {
+	case mode == mesh.NoMesh && client.IP.IsValid():
+		return verdict.CompanionClientOutside, "runs outside the mesh, so it has neither mTLS nor a mesh identity; restart it in the mesh first"
 	case mode == mesh.NoMesh:
 		return verdict.CompanionClientOutside, "is not in the mesh, so it has neither mTLS nor a mesh identity"
 	case mode == mesh.SidecarMode && s.ambient():
@@ -87,6 +87,9 @@ func (s *generator) obstacleIn(ctx context.Context, mode mesh.Mode, client *link
 	case !s.ambient():
 		switch hbone := mesh.HBONEOf(ctx, s.workload.Sidecar, s.namespace(), s.inputs); hbone.Accepted {
 		case mesh.Yes:
+			if because := s.runningWithoutTunnel(ctx); because != "" {
+				return verdict.CompanionRestart, because
+			}
 		case mesh.No:
 			return verdict.CompanionNoTunnel, "is in ambient mode and cannot use mTLS, because the servers' sidecar does not accept HBONE: " + hbone.Reason
 		case mesh.Unknown:
@@ -111,19 +114,10 @@ func (s *generator) sidecarWithoutTunnel(ctx context.Context, client *links.Clie
 			return "has a sidecar, which sends plaintext to ambient pods behind headless Service " + svc.Name.Name
 		}
 	}
-	if port.Quorum || port.Process.Role == catalogue.Broker && !s.advertisesClusterIP(ctx, port) {
+	if port.Quorum || port.Process.Role == catalogue.Broker && !s.advertisedServices(ctx, port).all {
 		return "has a sidecar, which sends plaintext to ambient pods unless each of them advertises a Service with a cluster IP"
 	}
 	return ""
-}
-
-func (s *generator) advertisesClusterIP(ctx context.Context, port *pods.Port) bool {
-	host, _, err := net.SplitHostPort(port.Advertised)
-	if err != nil {
-		return false
-	}
-	found, known := mesh.ResolveHost(ctx, s.inputs, host, s.namespace())
-	return known == surroundings.Found && !surroundings.Headless(found.Service) && found.Service.Root.At("spec", "externalName") == nil
 }
 
 // waypointObstacle returns why ambient clients may reach a port under a waypoint's identity, or "".
@@ -134,6 +128,14 @@ func (s *generator) waypointObstacle(ctx context.Context, port *pods.Port) (reas
 		svc := &s.surface.Services[i]
 		if !svc.Headless && slices.ContainsFunc(svc.Ports, func(one pods.ServicePort) bool { return one.Target == port.Number }) {
 			all = append(all, mesh.ServiceWaypoint(ctx, s.inputs, svc.Object, s.namespace()))
+		}
+	}
+	for _, service := range s.advertisedServices(ctx, port).services {
+		all = append(all, mesh.ServiceWaypoint(ctx, s.inputs, service, s.namespace()))
+	}
+	for _, pod := range s.running {
+		if pod.Proxy.Mode() == mesh.AmbientMode {
+			all = append(all, mesh.PodWaypoint(ctx, s.inputs, pod.Pod, s.namespace()))
 		}
 	}
 	for _, waypoint := range all {

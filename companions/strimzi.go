@@ -99,6 +99,7 @@ func (c *strimziGenerator) generatorFor(ctx context.Context, g *strimzi.Group, o
 	self := links.NewAsking(ctx, &links.End{Object: object}, strings.Join(superUsers, " "), c.inputs)
 	s := &generator{workload: w, inputs: withClients{c.inputs, append(slices.Clone(own), self)}, labels: c.model.Selector(c.component)}
 	s.administrators = administratorsOf(c.inputs, object.Namespace)
+	s.running, s.advertised = s.runningPods(), c.advertised
 
 	all := c.model.AllPorts(c.component)
 	ports := make([]pods.Port, len(all))
@@ -129,7 +130,21 @@ func (c *strimziGenerator) applies(ctx context.Context, s *generator, g *strimzi
 		s.omit(verdict.CompanionMeshUnknown, s.workload.Root, "mesh objects skipped: %s", server.Unknown)
 		return false
 	}
-	return s.inMesh(ctx)
+	return s.inMesh(ctx) && !s.awaitsRestart(func(pod *links.Client) bool { return c.model.HasPod(g, pod.Object.Name) })
+}
+
+// advertised returns the address that each broker of the cluster advertises on a port.
+func (c *strimziGenerator) advertised(_ context.Context, port *pods.Port) (addresses []string) {
+	for _, g := range c.model.Brokers() {
+		replicas := strimzinet.Replicas(c.model, g, nil)
+		if replicas == nil {
+			addresses = append(addresses, "") // the node IDs are unknown
+		}
+		for _, replica := range replicas {
+			addresses = append(addresses, replica.Advertised[port.Number])
+		}
+	}
+	return addresses
 }
 
 // policies generates the PeerAuthentication and the AuthorizationPolicy. If uncertainty is not

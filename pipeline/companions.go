@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/companions"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/internal/strimzinet"
 	"github.com/sluice-dev/sluice/links"
@@ -57,18 +58,28 @@ type Files struct {
 // companionInputs implements companions.Inputs.
 type companionInputs struct {
 	surroundings.Surroundings
-	files *Files
-	roles settings.Roles
+	files    *Files
+	pipeline *Pipeline
 }
 
 // Administrators returns the account of the controller that turns Roles into ACLs, if the settings
 // or an exported context show that it is installed.
 func (a companionInputs) Administrators(namespace string) []string {
-	home, name, _ := strings.Cut(cmp.Or(a.roles.Controller, settings.DefaultController), "/")
-	if a.roles.Controller == "" && a.Described(surroundings.ServiceAccount, home, name) || a.roles.Controller != "" && slices.Contains(a.roles.Namespaces, namespace) {
+	roles := a.pipeline.settings.Roles
+	home, name, _ := strings.Cut(cmp.Or(roles.Controller, settings.DefaultController), "/")
+	if roles.Controller == "" && a.Described(surroundings.ServiceAccount, home, name) || roles.Controller != "" && slices.Contains(roles.Namespaces, namespace) {
 		return []string{"ns/" + home + "/sa/" + name}
 	}
 	return nil
+}
+
+// Advertised returns the address that each pod of a workload advertises on a port.
+func (a companionInputs) Advertised(ctx context.Context, w *workload.Workload, port *pods.Port) (addresses []string) {
+	listening := []links.ListeningPort{{Number: port.Number, Name: port.Listener}}
+	for _, replica := range workload.Replicas(w.Root) {
+		addresses = append(addresses, a.pipeline.advertised(ctx, w, a.Surroundings, &replica, listening)[port.Number])
+	}
+	return addresses
 }
 
 func (a companionInputs) Unwrap() surroundings.Surroundings { return a.Surroundings }
@@ -102,7 +113,7 @@ func (p *Pipeline) Beside(ctx context.Context, request Request, files *Files) Ob
 	if w == nil {
 		return p.resourceCompanions(ctx, request, files)
 	}
-	return locateCompanions(w.Object, companions.Of(ctx, w, companionInputs{p.stateFor(ctx, w), files, p.settings.Roles}), request.Document)
+	return locateCompanions(w.Object, companions.Of(ctx, w, companionInputs{p.stateFor(ctx, w), files, p}), request.Document)
 }
 
 // resourceCompanions returns the companion objects of an operator's resource.
@@ -117,7 +128,7 @@ func (p *Pipeline) resourceCompanions(ctx context.Context, request Request, file
 	if m := strimzi.Describe(ctx, surroundings.Object{Root: request.Root}, request.Namespace, state); m != nil {
 		state = surroundings.With(state, missingServices(ctx, m, state)...)
 	}
-	result := locateCompanions(object, companions.OfResource(ctx, resource, object, companionInputs{state, files, p.settings.Roles}), request.Document)
+	result := locateCompanions(object, companions.OfResource(ctx, resource, object, companionInputs{state, files, p}), request.Document)
 	result.Recognised = len(result.Missing)+len(result.Left) > 0
 	return result
 }
@@ -145,7 +156,7 @@ func (p *Pipeline) missing(ctx context.Context, w *workload.Workload, state surr
 	if files == nil {
 		return nil, nil
 	}
-	found := companions.Of(ctx, w, companionInputs{state, files, p.settings.Roles})
+	found := companions.Of(ctx, w, companionInputs{state, files, p})
 	return factsOf(w.Object, found.Missing, found.Withheld)
 }
 

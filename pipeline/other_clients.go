@@ -169,6 +169,11 @@ func bind(clients []*Client) (redundant map[*Client]bool) {
 func (p *Pipeline) Clients(ctx context.Context, objects iter.Seq[Request]) (all []*Client) {
 	for request := range objects {
 		if client := p.Client(ctx, request); client != nil {
+			if isRunningPod(request.Root) { // the labels of its namespace only apply to its successor
+				name := client.Object
+				client.AsItRuns()
+				client.Object = name
+			}
 			all = append(all, client)
 			continue
 		}
@@ -185,4 +190,9 @@ func (p *Pipeline) Clients(ctx context.Context, objects iter.Seq[Request]) (all 
 	}
 	redundant := bind(all)
 	return slices.DeleteFunc(all, func(client *Client) bool { return redundant[client] })
+}
+
+func isRunningPod(root *document.Node) bool {
+	phase := root.At("status", "phase").Text()
+	return root.Get("kind").Text() == "Pod" && root.At("status", "podIP").Text() != "" && phase != "Succeeded" && phase != "Failed"
 }

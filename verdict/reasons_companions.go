@@ -35,6 +35,7 @@ const (
 	CompanionPeerPolicy      Code = "companions/peer-authentication"
 	CompanionPortUnserved    Code = "companions/port-unserved"
 	CompanionPortsUnknown    Code = "companions/ports-unknown"
+	CompanionRestart         Code = "companions/restart-first"
 	CompanionRootNamespace   Code = "companions/root-namespace"
 	CompanionService         Code = "companions/service"
 	CompanionWaypoint        Code = "companions/waypoint"
@@ -224,6 +225,14 @@ var companionReasons = []Reason{
 		Title: "The pod does not run a server",
 		Why:   "Companion objects are only generated for brokers, controllers and ZooKeeper. Their clients do not need any.",
 		Do:    "No action is needed.",
+	},
+	{
+		Code: CompanionRestart, Outcome: OutcomeCompanion,
+		Title: "The running pods differ from their template",
+		Why: "Istio objects take effect at once, but a pod gets or loses its sidecar, and starts to accept HBONE, only when it is " +
+			"created. The manifests include a running pod that is in another mode than its template, or whose sidecar does not accept " +
+			"HBONE from an ambient client. Objects that suit the template could cut off that pod's clients, so they are not generated.",
+		Do: "Restart the pods, export them again, and run sluice companions again.",
 	},
 	{
 		Code: CompanionNoTunnel, Outcome: OutcomeCompanion,
