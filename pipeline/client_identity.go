@@ -149,7 +149,11 @@ func meshIdentity(client *Client, listener *pods.ClientListener) ClientIdentity 
 			Because: fmt.Sprintf("listener %s uses mesh identity, but the client has no sidecar", listener.Listener),
 		}
 	case client.Sidecar() == mesh.No && rejected == mesh.Yes:
-		return ClientIdentity{Refused: true, Fix: fix, Because: fmt.Sprintf("listener %s uses mesh identity, but the client has no sidecar, and %s", listener.Listener, why)}
+		mode := "in ambient mode"
+		if client.Proxy.Mode() != mesh.AmbientMode {
+			mode = "in ambient mode or outside the mesh"
+		}
+		return ClientIdentity{Refused: true, Fix: fix, Because: fmt.Sprintf("listener %s uses mesh identity, but the client is %s, and %s", listener.Listener, mode, why)}
 	case listener.UntrustedDomain != "":
 		return ClientIdentity{
 			Refused: true, Fix: "add " + listener.UntrustedDomain + " to " + identity.TrustDomainsProperty,

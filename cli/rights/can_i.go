@@ -19,6 +19,8 @@ type canIOptions struct {
 	principal, as, host string
 	to                  app.Address
 	output              string
+	// rejected is returned instead of a "yes" for a service account whose workload the brokers reject.
+	rejected error
 }
 
 func canICommand(a *app.App) *cobra.Command {
@@ -169,6 +171,9 @@ func (q *canIOptions) run(ctx context.Context, arguments []string) error {
 	result, err := q.answer(all, principal, request)
 	if err != nil {
 		return err
+	}
+	if result.Answer == yes && q.rejected != nil {
+		return q.rejected
 	}
 	if result.Answer == no {
 		q.printWarnings(all)

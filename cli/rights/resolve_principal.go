@@ -101,6 +101,7 @@ func (q *canIOptions) workload(inv *inventory, kind, name string) (string, error
 // account returns the principal of a service account. Only listeners with mesh identity have one.
 func (q *canIOptions) account(inv *inventory, namespace, name string) (string, error) {
 	var principals []string
+	var meshed []*pods.ClientListener
 	var other *pods.ClientListener
 	for i := range inv.listeners {
 		listener := &inv.listeners[i]
@@ -108,13 +109,16 @@ func (q *canIOptions) account(inv *inventory, namespace, name string) (string, e
 			continue
 		}
 		if listener.By == pods.KnownByMesh {
-			principals = append(principals, listener.Account(namespace, name))
+			principals, meshed = append(principals, listener.Account(namespace, name)), append(meshed, listener)
 		} else {
 			other = listener
 		}
 	}
 	switch {
 	case len(principals) > 0:
+		if err := q.checkWorkloadsOf(inv, namespace, name, meshed); err != nil {
+			return "", err
+		}
 		return only(principals)
 	case other == nil:
 		return "", fmt.Errorf("the principal of service account %s/%s depends on the brokers' manifests; add them with --context-file", namespace, name)
@@ -123,6 +127,60 @@ func (q *canIOptions) account(inv *inventory, namespace, name string) (string, e
 	default:
 		return "", fmt.Errorf("%s does not use mesh identity, so service accounts have no principal; specify the client's principal with --principal", other.Brokers)
 	}
+}
+
+// arrival is a workload's identity on one listener.
+type arrival struct {
+	pipeline.ClientIdentity
+	client *pipeline.Client
+}
+
+// checkWorkloadsOf returns an error if a visible workload with a service account may reach the listeners
+// under another principal. If the brokers reject one, a "no" remains true, so it only sets q.rejected.
+func (q *canIOptions) checkWorkloadsOf(inv *inventory, namespace, name string, listeners []*pods.ClientListener) error {
+	for _, one := range q.arrivals(inv, "ns/"+namespace+"/sa/"+name, listeners) {
+		switch {
+		case one.Refused:
+			q.rejected = fmt.Errorf("--as: the ACLs allow this for service account %s/%s, but the brokers reject %s, which uses it: %s; %s",
+				namespace, name, one.client.Object, one.Because, one.Fix)
+		case one.Principal == "":
+			return fmt.Errorf("cannot determine the principal of %s, which uses service account %s/%s: %s; to check only the ACLs, use --principal %s",
+				one.client.Object, namespace, name, one.Because, listeners[0].Account(namespace, name))
+		}
+	}
+	return nil
+}
+
+// arrivals returns the identities of an account's workloads that refer to the listeners. If none does,
+// the client is presumably one of the others, so they count unless one of them has the account's principal.
+func (q *canIOptions) arrivals(inv *inventory, account string, listeners []*pods.ClientListener) []arrival {
+	var referring, others []arrival
+	for _, client := range slices.Concat(inv.clients, inv.others) {
+		if client.Account() != account {
+			continue
+		}
+		for _, listener := range listeners {
+			if listener.Brokers == client.Object {
+				continue
+			}
+			at := *listener
+			for _, selected := range inv.endpointsAt(q.to.Host, q.to.Port, client.Object.Namespace) {
+				if selected.listener == listener {
+					at.Addresses = []pods.Address{selected.to}
+				}
+			}
+			one := arrival{pipeline.Arrive(client, &at, nil), client}
+			if slices.ContainsFunc(inv.endpoints(client), func(used endpoint) bool { return used.listener == listener }) {
+				referring = append(referring, one)
+			} else {
+				others = append(others, one)
+			}
+		}
+	}
+	if len(referring) > 0 || slices.ContainsFunc(others, func(one arrival) bool { return one.Principal != "" }) {
+		return referring
+	}
+	return others
 }
 
 // only returns the single distinct principal, or an error if the listeners disagree.
