@@ -76,7 +76,7 @@ func (t *Tally) Exit() error {
 		if more := len(t.clients) - 1; more > 0 {
 			others = " (and " + report.Count(more, "other object") + ")"
 		}
-		t.App.Warn(fmt.Errorf("%[1]s%[3]s was not recognized, but its variable %[2]s suggests a Kafka client; annotate client pods with %[4]s: %[5]s so that they start after istio-proxy",
+		t.App.Warn(fmt.Errorf("%[1]s%[3]s was not recognized, but its variable %[2]s suggests a Kafka client; annotate client pods that have a sidecar with %[4]s: %[5]s so that they start after istio-proxy",
 			first.object, first.By, others, workload.RoleAnnotation, catalogue.Client))
 	}
 	for _, chart := range t.charts {

@@ -19,7 +19,8 @@ package sluice.mesh
 #   fix: |
 #     Run `sluice companions` on the Kafka resource, its node pools, its clients and the Cluster
 #     Operator's Deployment, or `sluice check --complete --fix`. All pods of the cluster must
-#     already run with sidecars. The objects take effect without a restart.
+#     already run in the mesh, with sidecars or in ambient mode. The objects take effect without
+#     a restart.
 #   versions: All versions of Strimzi and Istio.
 #   source: https://istio.io/latest/docs/concepts/security/#peer-authentication
 findings contains {
