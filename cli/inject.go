@@ -45,7 +45,7 @@ injected. With --istio-version, the complete configuration is written to the
 manifests, so the brokers can start without the webhook. This requires
 identity.ports and identity.image in the settings. In an ambient namespace,
 such brokers also get the label that gives them a sidecar, which the webhook
-cannot add.
+cannot add. Their controllers and ZooKeeper need sidecars too.
 
 Exit codes:
   0  all changes were written

@@ -6,11 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -25,37 +22,92 @@ type PinSidecar struct{}
 // Name returns the name of PrincipalBuilder, whose mode and reason codes it shares.
 func (PinSidecar) Name() string { return PrincipalBuilder{}.Name() }
 
-// Mutate adds the label, or records why no label would help.
+// Mutate adds the label, or records why it would not help or would break a connection.
 func (PinSidecar) Mutate(ctx context.Context, review *Review) {
-	processes := review.Workload.Processes
-	at := slices.IndexFunc(processes, func(p *workload.Process) bool { return p.Role.ServesKafka() })
-	if at < 0 {
+	if !review.isAmbient(ctx) || review.pod().At("status", "podIP") != nil {
 		return
 	}
-	listeners, _ := processes[at].Property("listeners")
-	mode := review.pinMode(ctx, usesMeshIdentity(review.pod()) || len(identityListeners(processes[at])) > 0, !listeners.Known || inPlaintext(processes[at]))
-	review.pinSidecar(ctx, mode, review.Workload.Root, review.pod(), []string{"metadata", "labels"}, func(key, value string) { review.editor.SetLabel(review.pod(), key, value) })
+	plan := review.planPin(ctx)
+	if !plan.wanted() {
+		return
+	}
+	plan.checkQuorum(ctx, review, quorumTargets(review.kafkaProcess()))
+	plan.apply(ctx, review, review.Workload.Root, review.pod(), []string{"metadata", "labels"}, func(key, value string) { review.editor.SetLabel(review.pod(), key, value) })
 }
 
-// PinResourceSidecars is PinSidecar for an operator's resource, and must run before Resource.
-// Controllers get a sidecar too, because sidecars send plaintext to ambient pods behind a headless
-// Service.
-func PinResourceSidecars(
-	ctx context.Context, resource *operators.Resource, editor *document.Editor, s *settings.Settings, state surroundings.Surroundings, namespace string,
-) (changes []Change, skips []Skip) {
-	for i := range resource.Parts {
-		part := &resourcePart{Part: &resource.Parts[i], resource: resource, root: resource.Root, editor: editor}
-		if part.Inherited || !part.Role.ServesKafka() {
-			continue
-		}
-		review := part.review(s, state, namespace)
-		if review.Workload.InMesh(ctx, state).Mode() != mesh.AmbientMode {
-			continue
-		}
-		review.pinSidecar(ctx, part.pinMode(ctx, review), part.root, part.Node, part.Labels, func(key, value string) { part.set(part.Labels, key, document.NewString(value)) })
-		changes, skips = append(changes, review.Changes...), append(skips, review.Skips...)
+// pin is the decision whether to give ambient Kafka nodes a sidecar.
+type pin struct {
+	mode settings.Mode
+	// required is true if the nodes already use mesh identity. They do not work without a sidecar, so
+	// harms are only reported.
+	required bool
+	// useful is true if the nodes would get mesh identity with a sidecar. Otherwise unmet says why not.
+	useful bool
+	unmet  []Skip
+	// harms lists what a sidecar would break, and caveat is what could not be checked.
+	harms  []string
+	caveat string
+}
+
+func (p *pin) wanted() bool { return p.mode == settings.Enforce || p.mode == settings.Shadow }
+
+func (p *pin) proceeds() bool { return p.required || p.useful && p.harms == nil }
+
+func (p *pin) harm(text string) {
+	if !slices.Contains(p.harms, text) {
+		p.harms = append(p.harms, text)
 	}
-	return changes, skips
+}
+
+func (r *Review) isAmbient(ctx context.Context) bool {
+	return r.Workload.InMesh(ctx, r.Surroundings).Mode() == mesh.AmbientMode
+}
+
+// kafkaProcess returns the workload's broker or controller, or nil.
+func (r *Review) kafkaProcess() *workload.Process {
+	if at := slices.IndexFunc(r.Workload.Processes, func(p *workload.Process) bool { return p.Role.ServesKafka() }); at >= 0 {
+		return r.Workload.Processes[at]
+	}
+	return nil
+}
+
+// planPin decides for an ambient pod, without regard to its quorum.
+func (r *Review) planPin(ctx context.Context) pin {
+	process := r.kafkaProcess()
+	if process == nil {
+		return pin{mode: settings.Off}
+	}
+	listeners, _ := process.Property("listeners")
+	plan := pin{required: usesMeshIdentity(r.pod()) || len(identityListeners(process)) > 0}
+	if plan.mode = r.pinMode(ctx, plan.required, !listeners.Known || inPlaintext(process)); !plan.wanted() {
+		return plan
+	}
+	trial := *r
+	trial.shadow, trial.Changes, trial.Skips = true, nil, nil
+	if key, revision, _ := r.injectionLabel(ctx); key == mesh.RevisionLabel {
+		trial.Surroundings = surroundings.OfRevision(ctx, r.Surroundings, revision)
+	}
+	PrincipalBuilder{}.Mutate(ctx, &trial)
+	plan.unmet = trial.Skips
+	plan.useful = len(trial.identityPorts) > 0 || phaseOf(ctx, r) == phasePlaintext ||
+		slices.ContainsFunc(trial.Skips, func(skip Skip) bool { return skip.Reason == verdict.PrincipalNoProxy })
+	plan.checkSidecar(ctx, r)
+	return plan
+}
+
+// checkSidecar records if an ambient pod cannot get a sidecar, or only one that ambient clients cannot reach.
+func (p *pin) checkSidecar(ctx context.Context, r *Review) {
+	key, value, obstacle := r.injectionLabel(ctx)
+	if obstacle != "" {
+		p.harm(obstacle)
+		return
+	}
+	pod := r.pod().Copy()
+	document.NewEditor(pod).SetLabel(pod, key, value)
+	if hbone := mesh.HBONEOf(ctx, mesh.FindSidecar(pod), r.Namespace, r.Surroundings); hbone.Accepted == mesh.No {
+		p.harm(fmt.Sprintf("ambient clients cannot reach a sidecar that does not accept HBONE: %s; set %s: \"true\" in the proxyMetadata of the mesh or of the pod's annotation %s",
+			hbone.Reason, mesh.HBONEVariable, mesh.ProxyConfigAnnotation))
+	}
 }
 
 // pinMode returns the mode in which to pin a node's sidecar. A node that already uses mesh identity
@@ -71,46 +123,10 @@ func (r *Review) pinMode(ctx context.Context, usesIdentity, convertible bool) se
 	}
 }
 
-// pinMode is Review.pinMode for a part of a resource. A node pool follows its Kafka resource.
-func (p *resourcePart) pinMode(ctx context.Context, review *Review) settings.Mode {
-	if surroundings.KindOf(p.root) != surroundings.StrimziNodePool {
-		adapter := p.adapter(ctx, review, phaseNone)
-		if adapter == nil {
-			return settings.Off
-		}
-		listeners := adapter.listeners()
-		return review.pinMode(ctx, slices.ContainsFunc(listeners, func(l resourceListener) bool { return l.usesIdentity }),
-			slices.ContainsFunc(listeners, func(l resourceListener) bool { return l.plain }))
-	}
-	cluster := p.clusterOfPool(ctx, review)
-	if cluster == nil {
-		return review.pinMode(ctx, false, true)
-	}
-	mode := cluster.pinMode(ctx, cluster.review(review.Settings, review.Surroundings, review.Namespace))
-	if mode != settings.Enforce {
-		return mode
-	}
-	return review.pinMode(ctx, true, true)
-}
-
-// clusterOfPool returns the brokers' part of a node pool's Kafka resource, or nil if it is not visible.
-func (p *resourcePart) clusterOfPool(ctx context.Context, review *Review) *resourcePart {
-	found, _ := review.Surroundings.Object(ctx, surroundings.StrimziKafka, review.Namespace, strimzi.ClusterOf(p.root))
-	resource := operators.ReadResource(found.Root)
-	if resource == nil || resource.Parts[0].Role != catalogue.Broker {
-		return nil
-	}
-	return &resourcePart{Part: &resource.Parts[0], resource: resource, root: found.Root}
-}
-
-// pinSidecar labels an ambient pod through set. Its labels are at the given path below parent, in
-// the object root.
-func (r *Review) pinSidecar(ctx context.Context, mode settings.Mode, root, parent *document.Node, labels []string, set func(key, value string)) {
-	if mode != settings.Enforce && mode != settings.Shadow {
-		return
-	}
-	membership := r.Workload.InMesh(ctx, r.Surroundings)
-	if membership.Mode() != mesh.AmbientMode || r.pod().At("status", "podIP") != nil {
+// apply labels an ambient pod through set. Its labels are at the given path below parent, in the
+// object root.
+func (p *pin) apply(ctx context.Context, r *Review, root, parent *document.Node, labels []string, set func(key, value string)) {
+	if !p.wanted() {
 		return
 	}
 	near := parent
@@ -120,20 +136,34 @@ func (r *Review) pinSidecar(ctx context.Context, mode settings.Mode, root, paren
 		}
 		near = near.Get(key)
 	}
-	key, value, obstacle := r.injectionLabel(ctx, membership)
-	if obstacle != "" {
+	key, value, obstacle := r.injectionLabel(ctx)
+	switch {
+	case obstacle != "":
 		r.skip(verdict.PrincipalSidecarBlocked, near, "mesh identity needs a sidecar, but "+obstacle)
 		return
+	case !p.required && !p.useful:
+		r.Skips = append(r.Skips, p.unmet...)
+		return
+	case !p.proceeds():
+		for _, harm := range p.harms {
+			r.skip(verdict.PrincipalSidecarBlocked, near, "mesh identity needs a sidecar, but "+harm)
+		}
+		return
 	}
-	r.shadow = mode == settings.Shadow
-	r.change(verdict.PrincipalSidecar, near, parent.PathBelow(root, slices.Concat(labels, []string{key})...),
-		fmt.Sprintf("the pods now get a sidecar instead of ambient mode, via the label %s: %q; mesh identity needs one", key, value),
-		func(*document.Editor) { set(key, value) })
+	message := fmt.Sprintf("the pods now get a sidecar instead of ambient mode, via the label %s: %q; mesh identity needs one", key, value)
+	for _, warning := range append(slices.Clone(p.harms), p.caveat) {
+		if warning != "" {
+			message += ". Before you apply this: " + warning
+		}
+	}
+	r.shadow = p.mode == settings.Shadow
+	r.change(verdict.PrincipalSidecar, near, parent.PathBelow(root, slices.Concat(labels, []string{key})...), message, func(*document.Editor) { set(key, value) })
 	r.shadow = false
 }
 
 // injectionLabel returns the pod label that gives an ambient pod a sidecar, or why there is none.
-func (r *Review) injectionLabel(ctx context.Context, membership mesh.Membership) (key, value, obstacle string) {
+func (r *Review) injectionLabel(ctx context.Context) (key, value, obstacle string) {
+	membership := r.Workload.InMesh(ctx, r.Surroundings)
 	namespace, _ := r.Surroundings.Namespace(ctx, r.Namespace)
 	injection, overridden := namespace.Labels[mesh.InjectionLabel]
 	revisions := surroundings.Revisions(ctx, r.Surroundings, r.Settings.Mesh.RootNamespace)

@@ -23,9 +23,16 @@ func Resource(
 	ctx context.Context, resource *operators.Resource, root *document.Node, editor *document.Editor,
 	s *settings.Settings, state surroundings.Surroundings, namespace, istio string,
 ) (changes []Change, skips []Skip) {
+	return mutateParts(ctx, resource, root, editor, s, state, namespace, istio, false)
+}
+
+func mutateParts(
+	ctx context.Context, resource *operators.Resource, root *document.Node, editor *document.Editor,
+	s *settings.Settings, state surroundings.Surroundings, namespace, istio string, pinned bool,
+) (changes []Change, skips []Skip) {
 	identified := false
 	for i := range resource.Parts {
-		in := &resourcePart{Part: &resource.Parts[i], resource: resource, root: root, editor: editor}
+		in := &resourcePart{Part: &resource.Parts[i], resource: resource, root: root, editor: editor, pinned: pinned}
 		if in.Inherited {
 			skips = append(skips, Skip{
 				Reason: verdict.TemplateInherited, Near: script.At(in.Node),
@@ -54,6 +61,9 @@ type resourcePart struct {
 	// pod is a separate tree with the metadata that the resource gives its pods. The pod mutators
 	// run on it.
 	pod *document.Node
+	// pinned is true if all ambient nodes of the cluster get a sidecar in this run, including those of
+	// other resources.
+	pinned bool
 }
 
 func (p *resourcePart) review(s *settings.Settings, state surroundings.Surroundings, namespace string) *Review {

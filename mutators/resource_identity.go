@@ -174,10 +174,10 @@ func (i resourceIdentity) podChecks(ctx context.Context, review *Review) (missin
 // because there is no sidecar to read it from and the listeners are converted regardless of the
 // sidecar that arrives later. With one that is too old, they would reject every client.
 func (i resourceIdentity) findBlocker(ctx context.Context, review, pods *Review) *blocker {
-	if membership := pods.Workload.InMesh(ctx, review.Surroundings); membership.Answer == mesh.No {
+	if membership := pods.Workload.InMesh(ctx, review.Surroundings); membership.Answer == mesh.No && (!i.part.pinned || membership.Mode() != mesh.AmbientMode) {
 		outside := OutsideMesh(membership)
 		if outside.Reason == verdict.AmbientMode {
-			outside.Message += "; run sluice inject on all of the cluster's node pools to give them one, and then on this resource again"
+			outside.Message += "; run sluice inject on this resource and all of its node pools together to give them one"
 		}
 		return &blocker{outside.Reason, outside.Near, outside.Message}
 	}

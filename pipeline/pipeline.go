@@ -300,9 +300,10 @@ func (p *Pipeline) resource(ctx context.Context, request *Request, result *Resul
 		result.Verdict.Skips = append(result.Verdict.Skips, locations.skips(skips)...)
 	}
 	if request.PinSidecar {
-		record(mutators.PinResourceSidecars(ctx, resource, editor, &p.settings, p.surroundings, result.Object.Namespace))
+		record(mutators.PinnedResource(ctx, resource, editor, &p.settings, p.surroundings, result.Object.Namespace, request.Istio))
+	} else {
+		record(mutators.Resource(ctx, resource, request.Root, editor, &p.settings, p.surroundings, result.Object.Namespace, request.Istio))
 	}
-	record(mutators.Resource(ctx, resource, request.Root, editor, &p.settings, p.surroundings, result.Object.Namespace, request.Istio))
 	result.Operations = editor.Operations()
 }
 

@@ -74,6 +74,17 @@ func (f *Files) Add(doc *document.Document) error { return f.addAll(doc, f.given
 // review take precedence over it.
 func (f *Files) AddContext(doc *document.Document) error { return f.addAll(doc, f.known) }
 
+// UnderReview reports whether an object is among the manifests under review, rather than their context.
+func UnderReview(state Surroundings, object Object, namespace string) bool {
+	for ; state != nil; state = unwrap(state) {
+		if files, ok := state.(*Files); ok {
+			_, given := files.given[scope{KindOf(object.Root), namespace}][nameOf(object)]
+			return given
+		}
+	}
+	return false
+}
+
 func (f *Files) addAll(doc *document.Document, into objectIndex) error {
 	clear(f.sorted)
 	clear(f.knownGaps)

@@ -138,7 +138,7 @@ var hints = map[string]func(text []byte) bool{
 	KoperatorUser.Name: func(text []byte) bool { return bytes.Contains(text, []byte(KoperatorUser.Group)) },
 	Role.Name:          func(text []byte) bool { return bytes.Contains(text, []byte("kafka.sluice.dev")) },
 	StatefulSet.Name: func(text []byte) bool {
-		return namesIdentity(text) || hasOneRole(text) || runsNewKafka(text) || namesRack(text) || mayUseIdentity(text)
+		return namesIdentity(text) || hasOneRole(text) || runsNewKafka(text) || namesRack(text) || mayUseIdentity(text) || bytes.Contains(text, []byte("zookeeper"))
 	},
 	podInfo.kind.Name: func(text []byte) bool {
 		return bytes.Contains(text, []byte("sluice.dev/identity-")) || runsStrimziOperator(text)
@@ -240,7 +240,7 @@ func Relevant(text []byte) bool {
 			if slices.Contains(asked, name) {
 				continue
 			}
-			if needed(whole) {
+			if needed(whole) || bytes.Contains(whole, []byte("istio.io/dataplane-mode")) { // a pod can enroll itself in ambient mode
 				return true
 			}
 			asked = append(asked, name)

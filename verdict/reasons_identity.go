@@ -224,8 +224,9 @@ var identityReasons = []Reason{
 		Code: PrincipalSidecarBlocked, Outcome: OutcomeSkip,
 		Title: "A Kafka node in ambient mode cannot be given a sidecar",
 		Why: "Mesh identity needs a sidecar. Sluice does not override sidecar.istio.io/inject: \"false\", no pod label overrides the namespace's label istio-injection, " +
-			"and Sluice does not choose between several Istio revisions.",
-		Do: "Remove the label or annotation that the message names, or set istio.io/rev on the pod template. Then run sluice inject again.",
+			"and Sluice does not choose between several Istio revisions. It also adds no sidecar that would break connections: one that does not accept HBONE from ambient clients, " +
+			"or one that cannot reach controllers, ZooKeeper or node pools that stay in ambient mode behind a headless Service.",
+		Do: "Make the change that the message names. Then run sluice inject again.",
 	},
 	{
 		Code: PrincipalStrimziUnknown, Outcome: OutcomeSkip,

@@ -10,7 +10,9 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/wait/target"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -56,23 +58,37 @@ type dial struct {
 // connections to Kafka or ZooKeeper count.
 func dials(ctx context.Context, w *workload.Workload, in facts.Home, state surroundings.Surroundings) (all []facts.Instance) {
 	if !slices.ContainsFunc(w.Containers(), func(container *document.Node) bool {
-		return workload.Mentions(container, links.DialHints...) || runsNetcat(container)
+		return workload.Mentions(container, links.DialHints...) || runsNetcat(container) || isWait(container)
 	}) {
 		return nil
 	}
 	membership := w.InMesh(ctx, state)
-	for _, command := range workload.Commands(w.Root, links.DialNames...) {
-		to, ok := links.ReadDialled(command.Words)
-		if !ok || len(w.Processes) == 0 && !isKafkaDestination(to) {
-			continue
-		}
+	add := func(container *document.Node, program string, to links.Destination) {
 		all = append(all, &dial{
-			Home: in, Workload: w, container: command.Container, program: path.Base(command.Words[0].Text), to: to, membership: membership,
+			Home: in, Workload: w, container: container, program: program, to: to, membership: membership,
 			requiresMTLS: func() bool { return links.DemandsMTLS(ctx, state, to.Host, w.Object.Namespace) },
 		})
 	}
+	for _, command := range workload.Commands(w.Root, links.DialNames...) {
+		if to, ok := links.ReadDialled(command.Words); ok && (len(w.Processes) > 0 || isKafkaDestination(to)) {
+			add(command.Container, path.Base(command.Words[0].Text), to)
+		}
+	}
+	for _, container := range w.Pod.At("spec", "initContainers").Items() {
+		if !isWait(container) {
+			continue
+		}
+		for _, argument := range container.Get("args").Items() {
+			if group, err := target.ParseGroup(argument.Text()); err == nil && len(group) > 0 {
+				add(container, mesh.WaitContainer, links.Destination{Address: links.Address{Host: group[0].Host, Port: int(group[0].Port)}, At: script.At(argument)})
+			}
+		}
+	}
 	return all
 }
+
+// isWait recognizes the init container of init-ordering. In a manifest, it outlasts a move from ambient mode to sidecars.
+func isWait(container *document.Node) bool { return container.Get("name").Text() == mesh.WaitContainer }
 
 // runsNetcat reports whether the container runs nc directly, without a shell.
 func runsNetcat(container *document.Node) bool {

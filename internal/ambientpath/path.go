@@ -142,7 +142,7 @@ func (b *Brokers) filter(ctx context.Context, state surroundings.Surroundings, p
 	}
 }
 
-// AmbientNamespace returns the first visible namespace in ambient mode, or "".
+// AmbientNamespace returns the first visible namespace that is in ambient mode or has a workload that is, or "".
 func AmbientNamespace(ctx context.Context, state surroundings.Surroundings) string {
 	for _, name := range state.NamespacesWith(surroundings.NamespaceKind, "") {
 		if namespace, _ := state.Namespace(ctx, name); namespace.Labels[mesh.DataplaneModeLabel] == "ambient" {
@@ -153,6 +153,17 @@ func AmbientNamespace(ctx context.Context, state surroundings.Surroundings) stri
 	for _, namespace := range live {
 		if metadata := namespace.Root.Get("metadata"); metadata.At("labels", mesh.DataplaneModeLabel).Text() == "ambient" {
 			return metadata.Get("name").Text()
+		}
+	}
+	for _, kind := range []surroundings.Kind{surroundings.Deployment, surroundings.StatefulSet, surroundings.Job, {Name: "Pod"}} {
+		for _, namespace := range state.NamespacesWith(kind, "") {
+			all, _ := state.Objects(ctx, kind, namespace)
+			if slices.ContainsFunc(all, func(object surroundings.Object) bool {
+				w := workload.Outline(object.Root, namespace)
+				return w != nil && w.InMesh(ctx, state).Mode() == mesh.AmbientMode
+			}) {
+				return namespace
+			}
 		}
 	}
 	return ""

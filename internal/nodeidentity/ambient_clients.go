@@ -34,7 +34,8 @@ func (c *Checker) checkAmbientClients(ctx context.Context, w *workload.Workload,
 	for _, path := range c.paths(ctx, groups, ports) {
 		for i := range path.Waypoints {
 			if waypoint := &path.Waypoints[i]; isReportable(waypoint) {
-				add(waypoint.Namespace+"/"+waypoint.Name, waypoint.Label, waypoint.Answer == mesh.Yes, waypointProblem(waypoint))
+				certain := waypoint.Answer == mesh.Yes && ambientpath.AmbientNamespace(ctx, c.Around) != "" // sidecars do not use waypoints
+				add(waypoint.Namespace+"/"+waypoint.Name, waypoint.Label, certain, waypointProblem(waypoint))
 			}
 		}
 		obstacles := []*ambientpath.Obstacle{path.Filter}

@@ -9,10 +9,13 @@ import (
 )
 
 func meshConfig(t *testing.T, name string) *document.Node {
-	return documenttest.Parse(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: `+name+`, namespace: istio-system}, data: {mesh: "trustDomain: east.example"}}`)
+	return documenttest.Parse(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: `+name+`, namespace: istio-system}, data: {mesh: "`+withHBONE+`"}}`)
 }
 
+const withHBONE = "{trustDomain: east.example, defaultConfig: {proxyMetadata: {ISTIO_META_ENABLE_HBONE: 'true'}}}"
+
 func TestInjectGivesAmbientBrokersTheLabelOfTheirRevision(t *testing.T) {
+	ambient := ambient.and(edits{"trustDomain: east.example", withHBONE})
 	stable := edits{"{name: istio, ", "{name: istio-stable, "}
 	for name, test := range map[string]struct {
 		cluster *cluster
@@ -24,6 +27,7 @@ func TestInjectGivesAmbientBrokersTheLabelOfTheirRevision(t *testing.T) {
 		"several named revisions": {newCluster(t, ambient.and(stable), meshConfig(t, "istio-canary")), `{"app":"log"}`},
 		"phase plaintext":         {newCluster(t, ambient.and(phase("plaintext"))), `{"app":"log","sidecar.istio.io/inject":"true"}`},
 		"shadow mode":             {newCluster(t, ambient.and(edits{"builder: enforce", "builder: shadow"})), `{"app":"log"}`},
+		"a blocking probe":        {newCluster(t, ambient.and(probe)), `{"app":"log"}`},
 		"no request":              {newCluster(t, ambient.and(unasked)), `{"app":"log"}`},
 		"an injected namespace":   {newCluster(t, nil), `{"app":"log"}`},
 	} {

@@ -18,7 +18,8 @@ package sluice.identity
 #     The label istio.io/use-waypoint is on the brokers' namespace, Service or pods. By default a
 #     waypoint only handles Services with a cluster IP, so the bootstrap connection passes through
 #     it and the client fails with TopicAuthorizationException. Clients with a sidecar do not use
-#     waypoints. If the waypoint's Gateway is not visible, as in the webhook, the finding is a warning.
+#     waypoints. The finding is a warning if no namespace or workload in ambient mode is visible, or
+#     if the waypoint's Gateway is not, as in the webhook.
 #   fix: |
 #     Label the brokers' Services with istio.io/use-waypoint: none, and their pod template too if the
 #     waypoint handles workloads. With Strimzi, set the label in template.bootstrapService of

@@ -24,7 +24,8 @@ package sluice.mesh
 #     Annotate the pod with sidecar.istio.io/nativeSidecar: "true", which requires Kubernetes
 #     1.29 or later, or move the command to the application container. An init container with
 #     runAsUser: 1337 bypasses the CNI redirect, but still cannot reach a server that accepts
-#     only mTLS.
+#     only mTLS. If the container is sluice-wait, which sluice inject writes for ambient mode,
+#     remove it from the manifest: the webhook adds the right kind of wait for the sidecar.
 #   versions: All Istio versions, with classic sidecars.
 #   source: https://github.com/istio/cni/issues/77
 findings contains {
