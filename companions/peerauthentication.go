@@ -24,10 +24,6 @@ type peerSpec struct {
 // applies only one workload-level policy to a pod, so an existing one is never duplicated.
 func (s *generator) peerAuthentication(ctx context.Context) {
 	lax, exceptions, withheld := s.portModes()
-	numbers := make([]int, len(lax))
-	for i := range lax {
-		numbers[i] = lax[i].Number
-	}
 	if len(lax) == 0 && len(s.surface.Ports) > 0 && !withheld {
 		s.omit(verdict.CompanionAlready, s.workload.Root, "PeerAuthentications already require mTLS on all Kafka and ZooKeeper ports")
 		return
@@ -41,7 +37,7 @@ func (s *generator) peerAuthentication(ctx context.Context) {
 	}
 	if own, ok := s.ownPolicy(ctx); ok {
 		s.omitFor(verdict.CompanionOwnPolicy, own, own.Root.At("spec", "mtls", "mode"),
-			"PeerAuthentication skipped: %s already selects these pods and does not require mTLS%s", own.Root.At("metadata", "name").Text(), onPort(numbers))
+			"PeerAuthentication skipped: %s already selects these pods and does not require mTLS%s", own.Root.At("metadata", "name").Text(), onPort(numbersOf(lax)))
 		return
 	}
 	if s.strictWouldBlock(ctx, lax) || s.otherModeOnUnknownPort(ctx) {
@@ -189,6 +185,14 @@ func (s *generator) ownPolicy(ctx context.Context) (surroundings.Object, bool) {
 		return surroundings.Object{}, false
 	}
 	return all[i], true
+}
+
+func numbersOf(ports []pods.Port) []int {
+	numbers := make([]int, len(ports))
+	for i := range ports {
+		numbers[i] = ports[i].Number
+	}
+	return numbers
 }
 
 // onPort returns " on port 1, 2", or "" if there are no ports.
