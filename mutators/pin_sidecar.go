@@ -151,10 +151,8 @@ func (p *pin) apply(ctx context.Context, r *Review, root, parent *document.Node,
 		return
 	}
 	message := fmt.Sprintf("the pods now get a sidecar instead of ambient mode, via the label %s: %q; mesh identity needs one", key, value)
-	for _, warning := range append(slices.Clone(p.harms), p.caveat) {
-		if warning != "" {
-			message += ". Before you apply this: " + warning
-		}
+	if warnings := slices.DeleteFunc(append(slices.Clone(p.harms), p.caveat), func(text string) bool { return text == "" }); len(warnings) > 0 {
+		message += ". Before you apply this: " + strings.Join(warnings, ". Also, ")
 	}
 	r.shadow = p.mode == settings.Shadow
 	r.change(verdict.PrincipalSidecar, near, parent.PathBelow(root, slices.Concat(labels, []string{key})...), message, func(*document.Editor) { set(key, value) })
