@@ -34,6 +34,7 @@ http-allow:
   fix: Allow Kafka clients in a rule that has only principals, namespaces, service accounts, ipBlocks and ports.
 waypoint-identity:
   title: The connection passed through a waypoint, so the server sees the waypoint's identity
+  rules: [mesh/waypoint-denied, identity/waypoint-hides-client]
   look: kubectl get namespaces,services,pods -A -L istio.io/use-waypoint
   shows: a waypoint for the server's namespace, Service or pods
   fix: Label the server's Services and pods istio.io/use-waypoint=none. Do not allow the waypoint's identity, which all its clients share.

@@ -52,12 +52,18 @@ func (t *Tracer) sendsFromAmbient(ctx context.Context, from *End, to *Target, po
 		decided.Wire, decided.Because = Plain, pod.displayName()+" is not in the mesh"
 	default:
 		decided.Wire, decided.Because = Plain, fmt.Sprintf("%s is in ambient mode, and the sidecar of %s does not accept HBONE: %s", from.displayName(), pod.displayName(), support.Reason)
-		decided.fix = acceptHBONE(pod)
+		decided.fix = t.acceptHBONE(ctx, pod)
 	}
 	return decided
 }
 
-func acceptHBONE(pod *End) string {
+func (t *Tracer) acceptHBONE(ctx context.Context, pod *End) string {
+	switch label := pod.labels().Get(mesh.TunnelLabel); {
+	case label != nil && label.Text() != "http":
+		return fmt.Sprintf("remove the label %s from %s", mesh.TunnelLabel, pod.displayName())
+	case mesh.FindSidecar(pod.Pod).Container != nil && mesh.HasAmbientProfile(t.state.Mesh(ctx)):
+		return "restart the pods of " + pod.displayName() + ", whose sidecars were injected before the mesh had " + mesh.HBONEVariable
+	}
 	return fmt.Sprintf("set %s: \"true\" in the proxyMetadata of the mesh or of %s, and restart its pods", mesh.HBONEVariable, pod.displayName())
 }
 
@@ -108,6 +114,21 @@ func untunneled(sent OutboundDecision, pod *End, why string, headless bool) Outb
 	return sent
 }
 
+// enrollFix returns the change that puts a client outside the mesh in ambient mode.
+func (c *Connection) enrollFix(ctx context.Context) string {
+	name := c.From.displayName()
+	switch own := c.From.labels().Get(mesh.DataplaneModeLabel).Text(); {
+	case c.From.Pod.At("spec", "hostNetwork").IsTrue():
+		return "remove hostNetwork from " + name + ", which keeps it out of the mesh, and put it in ambient mode"
+	case own == "none":
+		return fmt.Sprintf("remove the label %s=none from %s", mesh.DataplaneModeLabel, name)
+	case c.From.isRunning() && (own == "ambient" || c.world.namespaceLabels(ctx, c.From.Object.Namespace).Known[mesh.DataplaneModeLabel] == "ambient"):
+		return "find out from the logs of istio-cni why it has not enrolled " + name + ", and then restart the pod"
+	default:
+		return "move " + name + " to ambient mode"
+	}
+}
+
 // headlessFix is the fix for a client with a sidecar that connects to the address of an ambient pod.
 func headlessFix(from, pod *End) string {
 	return fmt.Sprintf("move %s to ambient mode first, keep the sidecars of %s, or advertise a Service with a cluster IP for each of its pods", from.displayName(), pod.displayName())
@@ -153,10 +174,20 @@ const ingressWaypointLabel = "istio.io/ingress-use-waypoint"
 // waypointFor returns the waypoint through which ambient clients reach a target. A cluster IP uses
 // that of its Service, and a pod's address that of the pod.
 func (t *Tracer) waypointFor(ctx context.Context, to *Target, pod *End) mesh.Waypoint {
-	if to.direct || surroundings.Headless(to.Service.Service) {
+	if to.addressesPods() {
 		return mesh.PodWaypoint(ctx, t.state, pod.Pod, pod.Object.Namespace)
 	}
 	return mesh.ServiceWaypoint(ctx, t.state, to.Service.Service, to.Service.Namespace)
+}
+
+func (to *Target) addressesPods() bool { return to.direct || surroundings.Headless(to.Service.Service) }
+
+// waypointTarget names what the label of a waypoint belongs on.
+func waypointTarget(to *Target, pod *End) string {
+	if to.addressesPods() {
+		return "the pods of " + pod.displayName()
+	}
+	return "Service " + to.Service.Name
 }
 
 // gatewayWaypoint is like waypointFor for an ingress gateway, which has to be told to use one.
@@ -171,9 +202,9 @@ func (t *Tracer) gatewayWaypoint(ctx context.Context, to *Target) mesh.Waypoint 
 // throughWaypoint returns the unknown decision for a connection that may pass through a waypoint.
 func throughWaypoint(from *End, to *Target, pod *End, waypoint mesh.Waypoint) OutboundDecision {
 	decided := OutboundDecision{In: waypoint.Gateway, Node: waypoint.Gateway.Root, mayTunnel: true, waypoint: qualified(waypoint.Namespace, waypoint.Name), diverted: true}
-	target, holder := "Service "+to.Service.Name, to.Service.Service
-	if to.direct || surroundings.Headless(to.Service.Service) {
-		target, holder = "the pods of "+pod.displayName(), pod.In
+	target, holder := waypointTarget(to, pod), to.Service.Service
+	if to.addressesPods() {
+		holder = pod.In
 	}
 	if waypoint.Label != nil {
 		decided.In, decided.Node = holder, waypoint.Label
@@ -195,7 +226,7 @@ func throughWaypoint(from *End, to *Target, pod *End, waypoint mesh.Waypoint) Ou
 // mesh config of the ambient profile and a running pod both show that it does.
 func (c *Connection) assumeZtunnel(ctx context.Context, ends ...*End) {
 	for _, e := range ends {
-		if e.Proxy.Mode() == mesh.AmbientMode && !e.IP.IsValid() && !mesh.HasAmbientProfile(c.world.state.Mesh(ctx)) {
+		if e.Proxy.Mode() == mesh.AmbientMode && !e.isRunning() && !mesh.HasAmbientProfile(c.world.state.Mesh(ctx)) {
 			c.assume("istio-cni and ztunnel are installed for ambient mode")
 		}
 	}

@@ -96,7 +96,7 @@ func (c *Connection) policyFix(ctx context.Context, decided Decision, sent Outbo
 	case !c.admitsWithIdentity(ctx, pod, port):
 		return ""
 	case pod.Proxy.Mode() == mesh.AmbientMode && c.From.Proxy.Mode() == mesh.NoMesh:
-		return "move " + c.From.displayName() + " to ambient mode"
+		return c.enrollFix(ctx)
 	default:
 		return c.identityFix(sent)
 	}

@@ -284,7 +284,7 @@ func (c *Connection) transportFix(ctx context.Context, code verdict.Code, outbou
 	case code == verdict.LinkNoHBONE && server.Proxy.Answer == mesh.No:
 		return fmt.Sprintf("remove the label %s from %s", mesh.TunnelLabel, server.displayName())
 	case code == verdict.LinkNoHBONE:
-		return acceptHBONE(server.End)
+		return c.world.acceptHBONE(ctx, server.End)
 	case outbound.headless && code == verdict.LinkPlainToStrict:
 		return headlessFix(c.From, server.End)
 	case outbound.headless && surroundings.KindOf(outbound.In.Root) == surroundings.DestinationRule && !strings.HasPrefix(outbound.In.Root.At("spec", "host").Text(), "*"):
@@ -292,7 +292,7 @@ func (c *Connection) transportFix(ctx context.Context, code verdict.Code, outbou
 	case server.Proxy.Mode() == mesh.AmbientMode && code == verdict.LinkPlainToStrict && c.From.hasProxy():
 		return "let the sidecar of " + c.From.displayName() + " send HBONE, or move it to ambient mode"
 	case server.Proxy.Mode() == mesh.AmbientMode && code == verdict.LinkPlainToStrict:
-		return "move " + c.From.displayName() + " to ambient mode"
+		return c.enrollFix(ctx)
 	case code == verdict.LinkPlainToStrict && outbound.Passed && (listening != nil && listening.MeshIdentity || c.needsIdentity(ctx, server, to.Number)):
 		return "add a sidecar to " + c.From.displayName() // PERMISSIVE would only move the failure to a later step
 	case code == verdict.LinkPlainToStrict && outbound.Passed:

@@ -37,6 +37,7 @@ type Tracer struct {
 
 	// The rest are caches.
 	ambient       mesh.Answer
+	enrolled      []*netpol.Peer
 	selectors     map[selectorScope]*selectorIndex
 	rules         map[ruleKey][]surroundings.Object
 	routes        map[serviceKey][]Routes

@@ -11,14 +11,19 @@ import (
 // defaultWaypoint is the name that istioctl waypoint apply uses.
 const defaultWaypoint = "waypoint"
 
+// Account returns the waypoint's service account. Istio names it after the Gateway unless an annotation
+// overrides that.
+func (w *Waypoint) Account() string {
+	return cmp.Or(w.Gateway.Root.At("metadata", "annotations", "gateway.istio.io/service-account").Text(), w.Name)
+}
+
 // WaypointOfAccount returns the NAMESPACE/NAME of the waypoint that runs as a service account, or "" if
-// none is known to. Istio names the account after the Gateway unless an annotation overrides that.
-// Without the Gateway, the namespace's labels are the evidence.
+// none is known to. Without the Gateway, the namespace's labels are the evidence.
 func WaypointOfAccount(ctx context.Context, state surroundings.Surroundings, namespace, account string) string {
 	gateways, complete := state.Objects(ctx, surroundings.KubernetesGateway, namespace)
 	for _, gateway := range gateways {
-		name, annotations := gateway.Root.At("metadata", "name").Text(), gateway.Root.At("metadata", "annotations")
-		if gateway.Root.At("spec", "gatewayClassName").Text() == "istio-waypoint" && cmp.Or(annotations.Get("gateway.istio.io/service-account").Text(), name) == account {
+		name := gateway.Root.At("metadata", "name").Text()
+		if gateway.Root.At("spec", "gatewayClassName").Text() == "istio-waypoint" && (&Waypoint{Name: name, Gateway: gateway}).Account() == account {
 			return namespace + "/" + name
 		}
 		complete = complete || name == account

@@ -39,6 +39,8 @@ type Network struct {
 	reviewedRoutes int
 	// entries lists the ServiceEntries.
 	entries []surroundings.Object
+	// koperated lists Koperator's KafkaClusters.
+	koperated []Request
 	// assumption applies to all connections. It may be empty.
 	assumption string
 	// move is set if the network is a preview.
@@ -176,6 +178,8 @@ func (n *Network) add(ctx context.Context, one *definition) error {
 		n.reviewed[nameIn(object, request.Namespace)] = true
 	}
 	switch surroundings.KindOf(request.Root) {
+	case surroundings.KoperatorCluster:
+		n.koperated = append(n.koperated, request)
 	case surroundings.ServiceEntry:
 		n.entries = append(n.entries, object)
 	case surroundings.VirtualService:

@@ -37,12 +37,12 @@ var connectionTable = []facts.Row{
 	facts.Boolean("one_route",
 		"whether a gateway routes an external client's hostname to the wrong Service, because it terminates TLS or accepts plaintext and has one route for all hostnames",
 		(*Connection).oneRoute, (*Connection).place),
-	facts.Text("obstacle", []string{"", string(links.ClosedHBONEPort), string(links.HeadlessAddress), string(links.LiteralDomain)},
-		"for a server in ambient mode, what blocks a whole class of clients, none of which need be visible; the other facts then describe the server. Empty for the connection of one client",
+	facts.Text("obstacle", []string{"", string(links.ClosedHBONEPort), string(links.HeadlessAddress), string(links.LiteralDomain), string(links.DeniedWaypoint)},
+		"what blocks a whole class of clients in a mesh with ambient mode, none of which need be visible; the other facts then describe the server. Empty for the connection of one client",
 		(*Connection).obstacle, (*Connection).place),
-	facts.Boolean("sidecars_seen",
-		"for the obstacle headless, whether a visible workload with a sidecar may be a client",
-		(*Connection).sidecarsSeen, (*Connection).place),
+	facts.Boolean("clients_seen",
+		"for an obstacle, whether it blocks all clients in the mesh, or a visible workload may be among those that it blocks",
+		(*Connection).clientsSeen, (*Connection).place),
 	facts.Text("because", nil,
 		"why the connection fails, as a sentence fragment",
 		(*Connection).because, (*Connection).place),
@@ -84,9 +84,9 @@ type Connection struct {
 	// undecided step of a connection that has no failed one.
 	DependsOn Dependency
 	Doubt     *links.Hop
-	// Obstacle is set if the connection stands for a class of clients. For SidecarsSeen, see its fact.
-	Obstacle     links.Obstacle
-	SidecarsSeen bool
+	// Obstacle is set if the connection stands for a class of clients. For ClientsSeen, see its fact.
+	Obstacle    links.Obstacle
+	ClientsSeen bool
 }
 
 // ClientKind is the client's role in the server's own cluster.
@@ -148,8 +148,8 @@ func (c *Connection) cutOff() any {
 func (c *Connection) clientKind() any { return cmp.Or(string(c.Kind), "client") }
 func (c *Connection) dependsOn() any  { return string(c.DependsOn) }
 
-func (c *Connection) obstacle() any     { return string(c.Obstacle) }
-func (c *Connection) sidecarsSeen() any { return c.SidecarsSeen }
+func (c *Connection) obstacle() any    { return string(c.Obstacle) }
+func (c *Connection) clientsSeen() any { return c.ClientsSeen }
 
 func (c *Connection) failsWith(code verdict.Code) bool {
 	ending := Ending(c.Connection)

@@ -3,7 +3,6 @@
 package netpol
 
 import (
-	"cmp"
 	"fmt"
 	"net/netip"
 	"slices"
@@ -146,7 +145,10 @@ func (r *Rules) Allow(peer *Peer, port Port) Result {
 	if len(r.Policies) == 0 {
 		return Result{Answer: mesh.Yes}
 	}
-	best := r.denial()
+	best := Result{Answer: mesh.No, Policy: r.Policies[0], Node: r.Policies[0].Root.Get("spec")}
+	if rules := best.Node.Get(r.direction.Rules); rules != nil {
+		best.Node = rules
+	}
 	for _, g := range r.candidates(peer) {
 		ports := matchPorts(g.rule.Get("ports").Items(), port)
 		if ports == mesh.No {
@@ -167,22 +169,52 @@ func (r *Rules) Allow(peer *Peer, port Port) Result {
 	return best
 }
 
-// denial returns the result for a connection that no rule admits.
-func (r *Rules) denial() Result {
-	spec := r.Policies[0].Root.Get("spec")
-	return Result{Answer: mesh.No, Policy: r.Policies[0], Node: cmp.Or(spec.Get(r.direction.Rules), spec)}
+// Uncovered is a rule that admits pods on one port, but not on another through which they connect.
+type Uncovered struct {
+	// Node is the rule in Policy, and Port is the port that it admits.
+	Policy surroundings.Object
+	Node   *document.Node
+	Port   int
+	// Closed is true if no rule admits any peer on the other port.
+	Closed bool
 }
 
-// AllowAnyPeer reports whether the rules admit some peer on a port.
-func (r *Rules) AllowAnyPeer(port Port) Result {
-	if len(r.Policies) == 0 || slices.ContainsFunc(r.all, func(g grant) bool { return matchPorts(g.rule.Get("ports").Items(), port) != mesh.No }) {
-		return Result{Answer: mesh.Yes}
+// Uncovered returns the first rule that admits pods on one of ports while no rule is known to admit
+// the same pods on via, or nil. If among is not nil, the rule has to admit one of those peers.
+func (r *Rules) Uncovered(ports []Port, via Port, among []*Peer) *Uncovered {
+	admits := func(g grant, port Port) bool { return matchPorts(g.rule.Get("ports").Items(), port) != mesh.No }
+	covering := slices.DeleteFunc(slices.Clone(r.all), func(g grant) bool { return !admits(g, via) })
+	for _, g := range r.all {
+		at := slices.IndexFunc(ports, func(port Port) bool { return admits(g, port) })
+		switch {
+		case at < 0, admits(g, via), present(g.peer.Get("ipBlock")):
+		case slices.ContainsFunc(covering, func(other grant) bool { return covers(other.peer, g.peer) }):
+		case among != nil && !slices.ContainsFunc(among, func(peer *Peer) bool {
+			return r.matchPeer(g.peer, peer).Answer != mesh.No && r.Allow(peer, via).Answer != mesh.Yes
+		}):
+		default:
+			return &Uncovered{g.policy, g.rule, ports[at].Number, len(covering) == 0}
+		}
 	}
-	return r.denial()
+	return nil
 }
 
-// HasRules reports whether the policies admit any connection at all.
-func (r *Rules) HasRules() bool { return len(r.all) > 0 }
+// covers reports whether a rule's peer is sure to match all pods that another one matches.
+func covers(peer, other *document.Node) bool {
+	namespaces, pods := peer.Get("namespaceSelector"), peer.Get("podSelector")
+	switch {
+	case peer == nil:
+		return true
+	case present(peer.Get("ipBlock")):
+		return false
+	case len(pods.Entries()) > 0 && !document.Equal(pods, other.Get("podSelector")):
+		return false
+	case !present(namespaces):
+		return other != nil && !present(other.Get("namespaceSelector"))
+	default:
+		return len(namespaces.Entries()) == 0 || document.Equal(namespaces, other.Get("namespaceSelector"))
+	}
+}
 
 func matchPorts(ports []*document.Node, to Port) mesh.Answer {
 	if len(ports) == 0 {

@@ -300,7 +300,7 @@ connection := {
 	"told_inside": false,
 	"one_route": false,
 	"obstacle": "",
-	"sidecars_seen": false,
+	"clients_seen": false,
 	"because": "",
 	"mend": "",
 	"port": 0,

@@ -1,21 +1,23 @@
 package sluice.mesh
 
 # METADATA
-# title: A NetworkPolicy does not allow HBONE to pods in ambient mode
+# title: A NetworkPolicy admits clients on a listener's port, but not over HBONE
 # description: |
-#   Mesh traffic reaches a pod in ambient mode on port 15008, whichever port the client connects to.
-#   A NetworkPolicy that lists only Kafka's or ZooKeeper's ports drops all of it.
+#   Clients in ambient mode connect to port 15008, whichever port they ask for, and also if the
+#   server has a sidecar. A NetworkPolicy that lists only Kafka's or ZooKeeper's ports drops them.
 # custom:
 #   rule: mesh/hbone-port-closed
 #   severity: warning
 #   subjects: [connection]
-#   modes: [ambient]
+#   modes: [sidecar, ambient]
 #   symptom: |
 #     error access connection complete dst.addr=10.244.0.9:15008 dst.hbone_addr=10.244.0.9:9092 direction="outbound" error="connection timed out, maybe a NetworkPolicy is blocking HBONE port 15008: deadline has elapsed"
 #   cause: |
 #     The policy was written for sidecars, whose mTLS keeps the original port. The policies that Strimzi
 #     generates and those of the Bitnami charts have no rule for 15008. Where a visible client or node is
-#     blocked, mesh/client-cut-off or mesh/nodes-cut-off reports the policy instead.
+#     blocked, mesh/client-cut-off or mesh/nodes-cut-off reports the policy instead. The severity is
+#     info if the server has a sidecar or some peers may use 15008, unless a visible ambient workload
+#     may be a client.
 #   fix: |
 #     Allow ingress on TCP port 15008, and egress to it for isolated clients. For Strimzi, add a separate
 #     NetworkPolicy. A peer that may use 15008 reaches every port of the pod, so first replace limits by port
@@ -30,5 +32,18 @@ findings contains {
 	"advice": input.mend,
 } if {
 	input.obstacle == "hbone-port"
-	input.mesh_mode == "ambient"
+	input.clients_seen == true
+	input.mesh_mode != "none"
+}
+
+findings contains {
+	"rule": "mesh/hbone-port-closed",
+	"fact": "because",
+	"severity": "info",
+	"message": input.because,
+	"advice": input.mend,
+} if {
+	input.obstacle == "hbone-port"
+	input.clients_seen == false
+	input.mesh_mode != "none"
 }

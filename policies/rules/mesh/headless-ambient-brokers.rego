@@ -30,7 +30,7 @@ findings contains {
 	"advice": input.mend,
 } if {
 	input.obstacle == "headless"
-	input.sidecars_seen == true
+	input.clients_seen == true
 	input.mesh_mode == "ambient"
 }
 
@@ -42,6 +42,6 @@ findings contains {
 	"advice": input.mend,
 } if {
 	input.obstacle == "headless"
-	input.sidecars_seen == false
+	input.clients_seen == false
 	input.mesh_mode == "ambient"
 }

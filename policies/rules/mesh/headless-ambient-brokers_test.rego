@@ -19,6 +19,6 @@ test_headless_ambient_brokers_ignores_sidecars if {
 test_headless_ambient_brokers_warns_only_with_sidecars if {
 	some informing in mesh.findings with input as headless_ambient_brokers
 	informing.severity == "info"
-	some warning in mesh.findings with input as object.union(headless_ambient_brokers, {"sidecars_seen": true})
+	some warning in mesh.findings with input as object.union(headless_ambient_brokers, {"clients_seen": true})
 	not warning.severity
 }

@@ -169,14 +169,14 @@ kind: NetworkPolicy
 metadata: {name: kafka, namespace: archive}
 spec:
   podSelector: {matchLabels: {app: kafka}}
-  ingress: # from anywhere
+  ingress:
     - ports: [{port: 9092}, {port: 9094}, {port: 15008}]
 ---
 apiVersion: security.istio.io/v1
 kind: AuthorizationPolicy
 metadata: {name: kafka, namespace: archive}
 spec:
-  selector: {matchLabels: {app: kafka}}
+  selector: {matchLabels: {app: kafka}} # the brokers
   rules:
     - from: [{source: {principals: [corp.example/ns/archive/sa/kafka]}}]
     - from: [{source: {principals: [corp.example/ns/shop/sa/checkout]}}]
