@@ -16,7 +16,7 @@ import (
 func TestChartFilterMatchesCLI(t *testing.T) {
 	made := map[string]any{}
 	for _, object := range objects(t, render(t, "{settings: {identity: {ports: [9092, 19093]}, mesh: {rootNamespace: mesh}}}")) {
-		if object["kind"] == "EnvoyFilter" {
+		if object["kind"] == "EnvoyFilter" && at(object, "metadata", "name") != "sluice-idle-tunnels" {
 			metadata := object["metadata"].(map[string]any)
 			if metadata["namespace"] != "mesh" || metadata["annotations"].(map[string]any)["helm.sh/resource-policy"] != "keep" {
 				t.Errorf("%v", metadata)

@@ -19,3 +19,15 @@ func TestIdleTunnelFilterMatchesCompanion(t *testing.T) {
 		t.Errorf("the chart has\n%v\nwant\n%v", got, want)
 	}
 }
+
+// An installation with mesh identity has the filter, but only for pods that start after the upgrade.
+func TestIdleTunnelFilterComesWithIdentity(t *testing.T) {
+	all := objects(t, render(t, "{settings: {identity: {ports: [9092]}}}"))
+	i := slices.IndexFunc(all, func(object map[string]any) bool { return at(object, "metadata", "name") == "sluice-idle-tunnels" })
+	if i < 0 {
+		t.Fatal("the chart has no filter")
+	}
+	if got, want := at(all[i], "spec", "workloadSelector", "labels"), (map[string]any{idletunnel.Label: "true"}); !reflect.DeepEqual(got, want) {
+		t.Errorf("the filter selects %v, want %v", got, want)
+	}
+}

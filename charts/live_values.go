@@ -89,7 +89,8 @@ var valueReaders = []struct {
 		return slices.ContainsFunc(listOf(configuration["webhooks"]), func(webhook any) bool { return at(webhook, "name") == "statefulsets.sluice.dev" })
 	}},
 	{path: "shutdownOrder.closeIdleTunnels", byPresence: true, read: func(f *liveObjects) any {
-		return f.one("EnvoyFilter", f.name+"-idle-tunnels") != nil
+		filter := f.one("EnvoyFilter", f.name+"-idle-tunnels")
+		return filter != nil && filter.at("spec", "workloadSelector") == nil
 	}},
 	{path: "identity.filters", byPresence: true, read: func(f *liveObjects) any { return f.hasIdentityObject("EnvoyFilter") }},
 	{path: "identity.policies", byPresence: true, read: func(f *liveObjects) any { return f.hasIdentityObject("ValidatingAdmissionPolicy") }},

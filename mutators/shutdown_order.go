@@ -1,11 +1,13 @@
 package mutators
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/idletunnel"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -52,6 +54,21 @@ func (m ShutdownOrder) Mutate(ctx context.Context, review *Review) {
 	if review.Workload.Sidecar.Kind == mesh.ClassicSidecar {
 		m.setProxyEnv(review, last)
 	}
+	m.labelForTunnels(ctx, review)
+}
+
+// labelForTunnels selects the EnvoyFilter that keeps idle HBONE tunnels from counting as the last
+// connection. That filter only matches sidecars that wait for it.
+func (ShutdownOrder) labelForTunnels(ctx context.Context, review *Review) {
+	pod := review.pod()
+	config, err := mesh.ReadProxyConfig(pod)
+	if waits, set := config.ExitOnZeroActiveConnections(); err != nil || set && !waits || pod.At("metadata", "labels", idletunnel.Label) != nil ||
+		mesh.HBONEOf(ctx, review.Workload.Sidecar, review.Workload.Object.Namespace, review.Surroundings).Accepted != mesh.Yes {
+		return
+	}
+	review.change(verdict.ShutdownIdleTunnels, cmp.Or(pod.At("metadata", "labels"), pod), review.path(pod, "metadata", "labels", idletunnel.Label),
+		"the pod now selects the chart's EnvoyFilter that keeps istio-proxy from waiting for idle HBONE tunnels",
+		func(e *document.Editor) { e.SetLabel(pod, idletunnel.Label, "true") })
 }
 
 func (ShutdownOrder) annotate(ctx context.Context, review *Review, last string) {

@@ -28,6 +28,7 @@ const (
 	LinksUnseen          Code = "service-links/unseen"
 	ShutdownAlready      Code = "shutdown-order/already"
 	ShutdownDeclined     Code = "shutdown-order/declined"
+	ShutdownIdleTunnels  Code = "shutdown-order/idle-tunnels"
 	ShutdownMalformed    Code = "shutdown-order/malformed-annotation"
 	ShutdownMerged       Code = "shutdown-order/merged"
 	ShutdownNative       Code = "shutdown-order/native-sidecar"
@@ -250,6 +251,14 @@ var reasons = []Reason{
 		Why: "EXIT_ON_ZERO_ACTIVE_CONNECTIONS has a value other than true, in the annotation or on the istio-proxy " +
 			"container. That is not a default, so Sluice treats it as intentional. " + whyShutdown,
 		Do: "Remove the key to let Sluice set it. To keep it, set the annotation sluice.dev/shutdown-order: \"off\".",
+	},
+	{
+		Code: ShutdownIdleTunnels, Outcome: OutcomeChange,
+		Title: "The pod is labeled so that its sidecar closes idle HBONE tunnels",
+		Why: "A sidecar that waits for its last connection also waits for the tunnels of ambient clients, which ztunnel keeps for " +
+			"five minutes. The label sluice.dev/close-idle-tunnels selects an EnvoyFilter that closes a tunnel without connections.",
+		Do: "No action is needed if the chart has settings.identity.ports, because it then creates that filter. Otherwise set " +
+			"the chart value shutdownOrder.closeIdleTunnels, or apply the filter from sluice companions. To opt out, set the label to \"false\".",
 	},
 	{
 		Code: ShutdownMalformed, Outcome: OutcomeSkip,

@@ -59,7 +59,7 @@ initOrdering:
   enabled: false
 
 shutdownOrder:
-  # -- Create an EnvoyFilter in the mesh's root namespace, so that a terminating classic sidecar [does not wait for idle HBONE tunnels](rules/mesh/proxy-waits-for-idle-tunnel.md). Set it if the mesh has ambient clients and classic sidecars. It applies to every sidecar with `EXIT_ON_ZERO_ACTIVE_CONNECTIONS`, whose ambient clients reconnect once when you change this value.
+  # -- Keep every sidecar with `EXIT_ON_ZERO_ACTIVE_CONNECTIONS` from [waiting for idle HBONE tunnels](rules/mesh/proxy-waits-for-idle-tunnel.md), with an EnvoyFilter in the mesh's root namespace. Their ambient clients reconnect once when you change this value. With `settings.identity.ports`, the chart always creates the filter for the pods that `shutdown-order` labels.
   closeIdleTunnels: false
 
 log:

@@ -14,6 +14,10 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
+// Label, with the value "true", selects the chart's EnvoyFilter. Only new pods get it, because
+// patching the listener of a running sidecar closes its open tunnels.
+const Label = "sluice.dev/close-idle-tunnels"
+
 // listener is the sidecar's listener that terminates HBONE.
 const listener = "connect_terminate"
 

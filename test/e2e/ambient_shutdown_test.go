@@ -26,12 +26,12 @@ const (
 	idleTunnelRule = "mesh/proxy-waits-for-idle-tunnel"
 )
 
-// idleTunnelSteps run in this order on a broker without mesh identity.
+// idleTunnelSteps run in this order on a broker without mesh identity that opts out of the chart's filter.
 var idleTunnelSteps = []hboneStep{
-	{"Delete a broker with an idle tunnel", (*securedCluster).waitsForIdleTunnel,
+	{"Delete a broker that has opted out of closing idle tunnels", (*securedCluster).waitsForIdleTunnel,
 		"the webhook warns with `" + idleTunnelRule + "`; after the broker's exit, the sidecar runs until the client closes the tunnel"},
 	{"The same with `shutdownOrder.closeIdleTunnels`", (*securedCluster).chartClosesIdleTunnels,
-		"no warning; an idle tunnel is closed while a silent Kafka connection stays open; the broker shuts down cleanly, and the sidecar exits by itself"},
+		"no warning; the tunnel is closed, and the sidecar exits by itself"},
 	{"The same with the filter from `sluice companions`", (*securedCluster).companionClosesIdleTunnels, "the same"},
 }
 
@@ -147,7 +147,6 @@ func (g *securedCluster) companionClosesIdleTunnels(t *testing.T) {
 }
 
 func (g *securedCluster) closesIdleTunnels(t *testing.T) {
-	t.Helper()
 	g.expectWarning(t, false)
 	g.proxyHas(t, "config_dump?resource=dynamic_listeners", `"idle_timeout": "5s"`)
 	ambient := g.overHBONE(t)

@@ -52,6 +52,12 @@ var hboneIdentitySteps = []hboneStep{
 	{"Delete the first filter and keep the second", (*securedCluster).rejectsWithoutFirstFilter, "the broker rejects a request with `no-header`, and a forged header with `wrong-secret`"},
 }
 
+// defaultShutdownSteps follow them, because they replace the broker.
+var defaultShutdownSteps = []hboneStep{
+	{"Delete that broker while a tunnel is idle, with default values", (*securedCluster).closesIdleTunnels,
+		"an idle tunnel is closed while a silent Kafka connection stays open; the broker shuts down cleanly, and the sidecar exits by itself"},
+}
+
 func TestAmbientClients(t *testing.T) {
 	if !*provesAmbient {
 		t.Skip("run it with make e2e-ambient")
@@ -75,9 +81,12 @@ func TestAmbientClients(t *testing.T) {
 		g.grant(t, 1)
 		runSteps(t, g, hboneIdentitySteps)
 		g.assertNoAnonymous(t)
+		ambient := g.overHBONE(t)
+		eventually(t, "the first filter is back", func(context.Context) error { return ambient.send(alice, request()) })
+		runSteps(t, g, defaultShutdownSteps)
 	})
 	t.Run("shutdown", func(t *testing.T) { runSteps(t, startHBONEBroker(t, false), idleTunnelSteps) })
-	if t.Failed() || *proofFile == "" || len(rows) != len(hboneIdentitySteps)+len(idleTunnelSteps) {
+	if t.Failed() || *proofFile == "" || len(rows) != len(hboneIdentitySteps)+len(defaultShutdownSteps)+len(idleTunnelSteps) {
 		return
 	}
 	versions, err := versionsOfCluster(t.Context())

@@ -45,7 +45,7 @@ var meshEdits = []edit{
 		old: "host: events-kafka-outside-bootstrap\n            port:\n              number: 9094", new: "host: events-kafka-bootstrap\n            port:\n              number: 9093"},
 	{rule: "mesh/hbone-port-closed", deployment: "kraft-ambient-brokers", old: ", {port: 15008}", new: ""},
 	{rule: "mesh/waypoint-denied", deployment: "kraft-ambient-brokers",
-		old: "dataplane-mode: ambient\n", new: "dataplane-mode: ambient\n    istio.io/use-waypoint: edge\n", at: "selector: {matchLabels: {app: kafka}} # the brokers"},
+		old: "dataplane-mode: ambient\n", new: "dataplane-mode: ambient\n    istio.io/use-waypoint: edge\n", at: "spec: # for the brokers"},
 	{rule: "mesh/headless-ambient-brokers", deployment: "kraft-ambient-brokers",
 		old: "CLIENTS://$HOSTNAME.archive.svc", new: "CLIENTS://$HOSTNAME.kafka-headless.archive.svc", at: "mode: STRICT"},
 	{rule: "mesh/literal-trust-domain", deployment: "kraft-ambient-brokers", old: "corp.example/ns/shop", new: "cluster.local/ns/shop"},

@@ -1,4 +1,5 @@
-{{- if (.Values.shutdownOrder).closeIdleTunnels }}
+{{- $everywhere := (.Values.shutdownOrder).closeIdleTunnels }}
+{{- if or $everywhere (and .Values.settings.identity.ports .Values.identity.filters) }}
 # Makes sidecars that wait for their last connection close HBONE tunnels that carry none. Keep in
 # sync with package idletunnel.
 apiVersion: networking.istio.io/v1alpha3
@@ -9,6 +10,11 @@ metadata:
   labels:
     {{- include "sluice.labels" . | nindent 4 }}
 spec:
+  {{- if not $everywhere }}
+  workloadSelector:
+    labels:
+      sluice.dev/close-idle-tunnels: "true"
+  {{- end }}
   configPatches:
     - applyTo: NETWORK_FILTER
       match:

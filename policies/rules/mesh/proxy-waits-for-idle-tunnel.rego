@@ -19,10 +19,11 @@ package sluice.mesh
 #     Istio's ambient profile. For manifests, this rule needs `--complete` and the mesh config.
 #   fix: |
 #     Use a native sidecar, or add an EnvoyFilter that closes a tunnel five seconds after its
-#     last connection. It never closes an open connection, even a silent one. The chart creates
-#     it for the whole mesh with `--set shutdownOrder.closeIdleTunnels=true`, and
-#     `sluice companions` generates it for one workload. Adding or removing the filter makes the
-#     ambient clients of running pods reconnect once.
+#     last connection. It never closes an open connection, even a silent one. With mesh
+#     identity ports, the chart creates it for the pods that shutdown-order has labeled, so restart
+#     older pods. Otherwise set `shutdownOrder.closeIdleTunnels=true` for the whole mesh, or let
+#     `sluice companions` generate it for one workload. These two make the ambient clients of
+#     running pods reconnect once.
 #   versions: Classic sidecars that accept HBONE.
 #   source: https://github.com/istio/istio/blob/release-1.31/pkg/envoy/agent.go
 findings contains {

@@ -20,7 +20,11 @@ spec:
   selector: {matchLabels: {app: kafka}}
   template:
     metadata:
-      labels: {app: kafka}
+      labels:
+        app: kafka
+        {{- if not .Identity }}
+        sluice.dev/close-idle-tunnels: "false"
+        {{- end }}
       annotations:
         {{- if .Identity }}
         sluice.dev/principal-builder: enforce

@@ -175,8 +175,8 @@ spec:
 apiVersion: security.istio.io/v1
 kind: AuthorizationPolicy
 metadata: {name: kafka, namespace: archive}
-spec:
-  selector: {matchLabels: {app: kafka}} # the brokers
+spec: # for the brokers
+  selector: {matchLabels: {app: kafka}}
   rules:
     - from: [{source: {principals: [corp.example/ns/archive/sa/kafka]}}]
     - from: [{source: {principals: [corp.example/ns/shop/sa/checkout]}}]
