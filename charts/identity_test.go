@@ -62,9 +62,9 @@ func TestGeneratedIdentityPolicies(t *testing.T) {
 func TestIdentityObjectsRequirePorts(t *testing.T) {
 	for values, want := range map[string][2]int{
 		"{}": {0, 0},
-		"{settings: {identity: {ports: [9092]}}}":                                        {2, 4},
+		"{settings: {identity: {ports: [9092]}}}":                                        {3, 4},
 		"{settings: {identity: {ports: [9092]}}, identity: {filters: false}}":            {0, 4},
-		"{settings: {identity: {ports: [9092, 9093]}}, identity: {policies: false}}":     {4, 0},
+		"{settings: {identity: {ports: [9092, 9093]}}, identity: {policies: false}}":     {5, 0},
 		"{identity: {filters: true, policies: true}, settings: {identity: {ports: []}}}": {0, 0},
 	} {
 		var got [2]int
