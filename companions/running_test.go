@@ -55,7 +55,7 @@ func TestRunningBrokersCount(t *testing.T) {
 	}{
 		"sidecar without the tunnel label": {sidecars, ambient, "bus", "Running", oldSidecar, false, true},
 		"sidecar with the tunnel label":    {sidecars, ambient, "bus", "Running", newSidecar, true, true},
-		"nobody needs the tunnel":          {sidecars, sidecars, "bus", "Running", oldSidecar, true, true},
+		"no client needs the tunnel":       {sidecars, sidecars, "bus", "Running", oldSidecar, true, true},
 		"finished pod":                     {sidecars, ambient, "bus", "Failed", oldSidecar, true, true},
 		"pod in another namespace":         {sidecars, ambient, "pay", "Running", oldSidecar, true, true},
 		"sidecar is still there":           {ambient, ambient, "bus", "Running", oldSidecar, false, false},

@@ -151,7 +151,7 @@ func (t *Tracer) headlessAddress(ctx context.Context, server *Server) outcome {
 	for _, offer := range t.offersOf(ctx, server) {
 		c := t.Trace(ctx, standIn, Address{offer.Name + "." + offer.Namespace + ".svc", offer.port}, Usage{Protocol: offer.protocol})
 		at := slices.IndexFunc(c.Hops, func(hop Hop) bool { return hop.Code == verdict.LinkHeadlessAmbient && hop.Answer == mesh.No })
-		because := ""
+		var because string
 		switch {
 		case at < 0 || !server.Broker || offer.protocol != Kafka:
 			continue

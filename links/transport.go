@@ -106,10 +106,11 @@ func (t *Tracer) sends(ctx context.Context, from *End, to *Target, pod *End, cap
 		return t.sendsFromAmbient(ctx, from, to, pod)
 	case mesh.SidecarMode:
 	}
-	switch {
-	case capture.Answer == mesh.No:
+	switch capture.Answer {
+	case mesh.Yes:
+	case mesh.No:
 		return OutboundDecision{Wire: Plain, Because: capture.Because, In: from.In, Node: capture.Node, Passed: true, fix: capture.Fix}
-	case capture.Answer == mesh.Unknown:
+	case mesh.Unknown:
 		return OutboundDecision{Because: capture.Because, In: from.In, Node: capture.Node, mayTunnel: pod.Proxy.In(mesh.AmbientMode) != mesh.No}
 	}
 	if leaving, ok := t.passthroughEgress(ctx, from, to); ok {

@@ -14,7 +14,7 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Label, with the value "true", selects the chart's EnvoyFilter. Only new pods get it, because
+// Label selects the chart's EnvoyFilter if its value is "true". Only new pods get it, because
 // patching the listener of a running sidecar closes its open tunnels.
 const Label = "sluice.dev/close-idle-tunnels"
 
