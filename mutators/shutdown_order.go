@@ -53,12 +53,13 @@ func (m ShutdownOrder) Mutate(ctx context.Context, review *Review) {
 	m.annotate(ctx, review, last)
 	if review.Workload.Sidecar.Kind == mesh.ClassicSidecar {
 		m.setProxyEnv(review, last)
+		m.labelForTunnels(ctx, review)
 	}
-	m.labelForTunnels(ctx, review)
 }
 
 // labelForTunnels selects the EnvoyFilter that keeps idle HBONE tunnels from counting as the last
-// connection. That filter only matches sidecars that wait for it.
+// connection. Templates are left to the webhook, which comes with that filter: their labels are often
+// shared with a selector through a YAML alias, which would keep inject from changing the object at all.
 func (ShutdownOrder) labelForTunnels(ctx context.Context, review *Review) {
 	pod := review.pod()
 	config, err := mesh.ReadProxyConfig(pod)

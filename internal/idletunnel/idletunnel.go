@@ -52,12 +52,15 @@ func Kept(ctx context.Context, proxy mesh.Sidecar, namespace string, state surro
 	if proxy.Expected() != mesh.ClassicSidecar || mesh.HBONEOf(ctx, proxy, namespace, state).Accepted != mesh.Yes {
 		return mesh.No
 	}
-	kept := mesh.Yes
+	kept, labels := mesh.Yes, proxy.Pod.At("metadata", "labels")
+	if proxy.Container == nil && labels.Get(Label) == nil { // the webhook adds it after injection
+		labels = document.View(append(slices.Clip(labels.Entries()), document.NewString("true").WithKey(Label))...)
+	}
 	for _, scope := range []string{namespace, state.Mesh(ctx).RootNamespace} {
 		filters, complete := state.Objects(ctx, surroundings.EnvoyFilter, scope)
 		for _, filter := range filters {
 			spec := filter.Root.Get("spec")
-			if surroundings.HasLabels(proxy.Pod.At("metadata", "labels"), spec.At("workloadSelector", "labels")) &&
+			if surroundings.HasLabels(labels, spec.At("workloadSelector", "labels")) &&
 				slices.ContainsFunc(spec.Get("configPatches").Items(), setsIdleTimeout) {
 				return mesh.No
 			}

@@ -14,10 +14,11 @@ import (
 func TestKept(t *testing.T) {
 	t.Parallel()
 	const (
-		classic = `{metadata: {labels: {app: kafka, networking.istio.io/tunnel: http}}, spec: {containers: [{name: istio-proxy, image: proxyv2}]}}`
-		native  = `{metadata: {labels: {networking.istio.io/tunnel: http}}, spec: {initContainers: [{name: istio-proxy, image: proxyv2, restartPolicy: Always}]}}`
-		noHBONE = `{spec: {containers: [{name: istio-proxy, image: proxyv2}]}}`
-		filter  = `{apiVersion: networking.istio.io/v1alpha3, kind: EnvoyFilter, metadata: {name: f, namespace: events}, spec: {workloadSelector: {labels: {app: kafka}},
+		classic  = `{metadata: {labels: {app: kafka, networking.istio.io/tunnel: http}}, spec: {containers: [{name: istio-proxy, image: proxyv2}]}}`
+		native   = `{metadata: {labels: {networking.istio.io/tunnel: http}}, spec: {initContainers: [{name: istio-proxy, image: proxyv2, restartPolicy: Always}]}}`
+		template = `{metadata: {labels: {networking.istio.io/tunnel: http}, annotations: {sidecar.istio.io/nativeSidecar: "false"}}}`
+		noHBONE  = `{spec: {containers: [{name: istio-proxy, image: proxyv2}]}}`
+		filter   = `{apiVersion: networking.istio.io/v1alpha3, kind: EnvoyFilter, metadata: {name: f, namespace: events}, spec: {workloadSelector: {labels: {app: kafka}},
   configPatches: [{match: {listener: {name: connect_terminate}}, patch: {value: {typed_config: {common_http_protocol_options: {idle_timeout: 9s}}}}}]}}`
 	)
 	with := func(from, to string) string { return strings.Replace(filter, from, to, 1) }
@@ -32,6 +33,8 @@ func TestKept(t *testing.T) {
 		{"a filter for other pods", classic, with("app: kafka", "app: web"), mesh.Yes},
 		{"a filter for another listener", classic, with("connect_terminate", "virtualInbound"), mesh.Yes},
 		{"a filter for another option", classic, with("idle_timeout", "max_stream_duration"), mesh.Yes},
+		{"the chart's filter, for a template", template, with("app: kafka", idletunnel.Label+": 'true'"), mesh.No},
+		{"the chart's filter, for a pod from before it", classic, with("app: kafka", idletunnel.Label+": 'true'"), mesh.Yes},
 		{"a native sidecar", native, with("events", "shop"), mesh.No},
 		{"a sidecar without HBONE", noHBONE, with("events", "shop"), mesh.No},
 	} {
