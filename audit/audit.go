@@ -119,7 +119,7 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 	}
 	report := &Report{Cluster: c.Address, Assumes: c.moved.Assumption(), Time: time.Now().UTC().Truncate(time.Second), Meshes: c.meshes(), Namespaces: []Namespace{}, Pods: []Pod{}, Zones: []ZoneSpread{}, Connections: []Connection{}, Webhooks: []Webhook{}, Problems: []Problem{}}
 	s = c.effective(s)
-	state := surroundings.WithSettings(c, s.Mesh)
+	state := c.state(s)
 	review := pipeline.New(s, state)
 	catalogue := workload.By(s.Catalogue())
 	var operators []surroundings.Object

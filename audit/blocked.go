@@ -41,7 +41,7 @@ func FindBlocked(ctx context.Context, c *Cluster, s settings.Settings) ([]Blocke
 		return nil, c.forbidden
 	}
 	s = c.effective(s)
-	state, catalogue := surroundings.WithSettings(c, s.Mesh), workload.By(s.Catalogue())
+	state, catalogue := c.state(s), workload.By(s.Catalogue())
 	search := &blockedSearch{c, s, state, pipeline.New(s, state), []BlockedWorkload{}, map[verdict.Object]*workload.Workload{}}
 	err := c.eachTemplate(ctx, func(root *document.Node) error {
 		w := workload.Outline(root, "")

@@ -66,7 +66,7 @@ func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.N
 			}
 		}
 	}
-	state := surroundings.WithGaps(surroundings.With(surroundings.WithSettings(&snapshot{Cluster: c}, s.Mesh), listed...), gaps)
+	state := surroundings.WithGaps(surroundings.With(surroundings.WithSettings(c.moved.State(&snapshot{Cluster: c}), s.Mesh), listed...), gaps)
 	network, err := pipeline.New(s, state).Network(ctx, requests, nil, pipeline.Running)
 	if err != nil {
 		return nil, err

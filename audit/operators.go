@@ -64,7 +64,7 @@ func (r *Report) checkOperators(ctx context.Context, c *Cluster, s settings.Sett
 		}
 		resources = append(resources, slices.DeleteFunc(found, func(one surroundings.Object) bool { return !c.covers(workload.Identify(one.Root).Namespace) })...)
 	}
-	review := pipeline.New(s, surroundings.With(surroundings.WithSettings(c, s.Mesh), slices.Concat(operators, resources)...))
+	review := pipeline.New(s, surroundings.With(c.state(s), slices.Concat(operators, resources)...))
 	for _, object := range slices.Concat(operators, resources) {
 		name, root := workload.Identify(object.Root), object.Root
 		switch surroundings.KindOf(root) {

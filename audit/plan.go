@@ -91,7 +91,7 @@ func MakePlan(ctx context.Context, c *Cluster, s settings.Settings) (*Plan, erro
 		plan.addUnknown(c.webhook.unread.Error())
 	}
 	s = c.effective(s)
-	state := surroundings.WithSettings(c, s.Mesh)
+	state := c.state(s)
 	p := &planner{
 		cluster: c, settings: s, state: state, review: pipeline.New(s, state), catalogue: workload.By(s.Catalogue()), plan: plan,
 		compared: map[*workload.Workload]bool{},

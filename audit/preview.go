@@ -6,6 +6,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/migration"
+	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -27,9 +28,9 @@ func (c *Cluster) AssumeAmbient(ctx context.Context, namespaces []string) (*Clus
 	return after, nil
 }
 
-// Namespace implements surroundings.Surroundings, with the labels that AssumeAmbient assumes.
-func (c *Cluster) Namespace(ctx context.Context, name string) (surroundings.Namespace, surroundings.Knowledge) {
-	return c.moved.State(c.Cluster).Namespace(ctx, name)
+// state returns the cluster as the rules see it, with the settings and what AssumeAmbient assumes.
+func (c *Cluster) state(s settings.Settings) surroundings.Surroundings {
+	return surroundings.WithSettings(c.moved.State(c), s.Mesh)
 }
 
 // restarted passes each pod to do as AssumeAmbient assumes it.

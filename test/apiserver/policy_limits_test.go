@@ -130,6 +130,12 @@ var webhookOnlyChanges = map[string][]string{
 		"three-brokers-in-one-pod/Deployment-kafka quorum-listen/rebound",
 	},
 	"the pod already has a sidecar, so its containers must be reordered": {
+		"shutdown-with-hbone/Pod-labeled hold-application/reordered",
+		"shutdown-with-hbone/Pod-labeled hold-application/set",
+		"shutdown-with-hbone/Pod-labeled hold-application/waits",
+		"shutdown-with-hbone/Pod-opted-out hold-application/reordered",
+		"shutdown-with-hbone/Pod-opted-out hold-application/set",
+		"shutdown-with-hbone/Pod-opted-out hold-application/waits",
 		"init-ordering-classic/Job-broker-for-a-test hold-application/set",
 		"init-ordering-classic/Pod-gated hold-application/set",
 		"principal-builder-volume/Pod-kafka-0 hold-application/set",

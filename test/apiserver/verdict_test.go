@@ -58,9 +58,13 @@ func notInjected(finding verdict.Finding) bool {
 // ofRules distinguishes the skips of rules from those of mutators.
 func ofRules(skip verdict.Skip) bool { return strings.HasPrefix(string(skip.Reason), "rule/") }
 
+// clusterWideRules depend on all namespaces or all EnvoyFilters of the cluster, which other tests
+// change and the CLI does not get here.
+var clusterWideRules = []string{"identity/ambient-clients-rejected", "mesh/proxy-waits-for-idle-tunnel"}
+
 // written returns findings as reports show them, with their effective action.
 func written(findings []verdict.Finding) []verdict.Finding {
-	findings = slices.Clone(findings)
+	findings = slices.DeleteFunc(slices.Clone(findings), func(finding verdict.Finding) bool { return slices.Contains(clusterWideRules, finding.Rule) })
 	for i := range findings {
 		findings[i].Asked = ""
 	}
