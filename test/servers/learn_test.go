@@ -45,6 +45,7 @@ func TestLearnedACLsKeepClientsWorking(t *testing.T) {
 			defer admin.Close()
 			fill(t, admin, "orders", "totals", "salaries")
 			running := g.runClients(t, 1)
+			defer running.stop()
 			running.progress(t)
 			g.javaClients(t, 1)
 			g.listAndCreate(t)
@@ -67,7 +68,9 @@ func TestLearnedACLsKeepClientsWorking(t *testing.T) {
 			g.start(t, "allow.everyone.if.no.acl.found=false\n")
 			running.progress(t)
 			running.stop()
-			g.runClients(t, 2).progress(t)
+			running = g.runClients(t, 2)
+			defer running.stop()
+			running.progress(t)
 			g.javaClients(t, 2)
 			if _, err := kadm.NewClient(admin).DeleteTopic(t.Context(), "visits"); err != nil {
 				t.Fatal(err)
@@ -161,6 +164,9 @@ type runningClients struct {
 
 // runClients runs a producer, a group consumer and a transactional copier until they are stopped. An
 // authorization error fails the test; other errors are expected while the broker restarts.
+//
+// Stop them before the test ends and kills the broker: a record in flight cannot be canceled, and would
+// wait for that broker forever.
 func (g *guarded) runClients(t *testing.T, round int) *runningClients {
 	t.Helper()
 	group := func(name string) []kgo.Opt {
@@ -180,7 +186,6 @@ func (g *guarded) runClients(t *testing.T, round int) *runningClients {
 		reader.Close()
 		copier.Close()
 	})}
-	t.Cleanup(running.stop)
 	for i, step := range []func() error{
 		func() error { return producer.ProduceSync(ctx, &kgo.Record{Topic: "orders"}).FirstErr() },
 		func() error { return errors.Join(reader.PollFetches(ctx).Err(), reader.CommitUncommittedOffsets(ctx)) },
