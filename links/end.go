@@ -100,7 +100,7 @@ func (e *End) unknownModeReason() string {
 	reason := fmt.Sprintf("cannot determine whether %s has a sidecar: %s", e.displayName(), e.Proxy.Reason)
 	switch {
 	case e.Proxy.Answer != mesh.No:
-	case e.isRunning():
+	case mesh.IsRunning(e.Pod):
 		return fmt.Sprintf("istio-cni has not finished enrolling %s in ambient mode; check the ztunnel on its node", e.displayName())
 	case e.conflicting:
 		return fmt.Sprintf("cannot determine whether %s is in ambient mode: %s", e.displayName(), e.Proxy.Reason)
@@ -116,9 +116,6 @@ func (e *End) unknownModeReason() string {
 		return reason + "; add that Namespace with --context-file"
 	}
 }
-
-// isRunning reports whether the end is a pod that has started, in a cluster or in a dump of one.
-func (e *End) isRunning() bool { return e.Pod.At("status", "podIP").Text() != "" }
 
 // proxyName names the proxy of a pod in the mesh, for messages.
 func (e *End) proxyName() string {

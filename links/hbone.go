@@ -122,7 +122,7 @@ func (c *Connection) enrollFix(ctx context.Context) string {
 		return "remove hostNetwork from " + name + ", which keeps it out of the mesh, and put it in ambient mode"
 	case own == "none":
 		return fmt.Sprintf("remove the label %s=none from %s", mesh.DataplaneModeLabel, name)
-	case c.From.isRunning() && (own == "ambient" || c.world.namespaceLabels(ctx, c.From.Object.Namespace).Known[mesh.DataplaneModeLabel] == "ambient"):
+	case mesh.IsRunning(c.From.Pod) && (own == "ambient" || mesh.IsAmbientNamespace(c.world.namespaceLabels(ctx, c.From.Object.Namespace).Known)):
 		return "find out from the logs of istio-cni why it has not enrolled " + name + ", and then restart the pod"
 	default:
 		return "move " + name + " to ambient mode"
@@ -226,7 +226,7 @@ func throughWaypoint(from *End, to *Target, pod *End, waypoint mesh.Waypoint) Ou
 // mesh config of the ambient profile and a running pod both show that it does.
 func (c *Connection) assumeZtunnel(ctx context.Context, ends ...*End) {
 	for _, e := range ends {
-		if e.Proxy.Mode() == mesh.AmbientMode && !e.isRunning() && !mesh.HasAmbientProfile(c.world.state.Mesh(ctx)) {
+		if e.Proxy.Mode() == mesh.AmbientMode && !mesh.IsRunning(e.Pod) && !mesh.HasAmbientProfile(c.world.state.Mesh(ctx)) {
 			c.assume("istio-cni and ztunnel are installed for ambient mode")
 		}
 	}

@@ -71,7 +71,7 @@ func (t *Tracer) ambientPeers(ctx context.Context) []*netpol.Peer {
 		return t.enrolled
 	}
 	namespaces := filter(t.state.NamespacesWith(surroundings.NamespaceKind, ""), func(name string) bool {
-		return t.namespaceLabels(ctx, name).Known[mesh.DataplaneModeLabel] == "ambient"
+		return mesh.IsAmbientNamespace(t.namespaceLabels(ctx, name).Known)
 	})
 	namespaces = slices.Clone(namespaces)
 	for _, server := range t.Servers {

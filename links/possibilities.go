@@ -124,7 +124,7 @@ func (c *Connection) withMode(ctx context.Context, e *End) *End {
 		return e
 	}
 	chosen, namespace := *e, displayNamespace(e.Object.Namespace)
-	if e.Proxy.Ambient == mesh.Unknown && !e.conflicting && !e.isRunning() && !c.world.usesAmbient(ctx) {
+	if e.Proxy.Ambient == mesh.Unknown && !e.conflicting && !mesh.IsRunning(e.Pod) && !c.world.usesAmbient(ctx) {
 		chosen.Proxy.Ambient = mesh.No
 		c.assume("the mesh does not use ambient mode")
 	}
@@ -139,7 +139,7 @@ func (c *Connection) withMode(ctx context.Context, e *End) *End {
 	}
 	if chosen.Proxy.Answer == mesh.No && chosen.Proxy.Ambient == mesh.Unknown {
 		whether := "with and without ambient mode in " + namespace
-		if e.isRunning() {
+		if mesh.IsRunning(e.Pod) {
 			whether = "whether or not istio-cni has enrolled " + e.displayName()
 		}
 		if option, decided := c.world.choose(question{whether: whether, options: 2}); decided {

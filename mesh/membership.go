@@ -46,7 +46,7 @@ func Of(ctx context.Context, proxy Sidecar, namespace string, state surroundings
 	}
 	enrolled := Unknown
 	if found, known := state.Namespace(ctx, namespace); namespace != "" && known == surroundings.Found {
-		enrolled = AnswerOf(found.Labels[DataplaneModeLabel] == "ambient")
+		enrolled = AnswerOf(IsAmbientNamespace(found.Labels))
 	}
 	m.Ambient = ambient(proxy.Pod, enrolled)
 	if label := proxy.Pod.At("metadata", "labels", DataplaneModeLabel); m.Answer == No && m.Node == proxy.Pod {

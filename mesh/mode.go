@@ -84,9 +84,17 @@ func (m Membership) As(mode Mode) Membership {
 	return m
 }
 
+// IsAmbientNamespace reports whether a namespace's labels put its pods in ambient mode.
+func IsAmbientNamespace(labels map[string]string) bool {
+	return labels[DataplaneModeLabel] == "ambient"
+}
+
+// IsRunning reports whether a pod has started, in a cluster or in a dump of one.
+func IsRunning(pod *document.Node) bool { return pod.At("status", "podIP").Text() != "" }
+
 // InAmbient reports whether ztunnel handles a pod if it has no sidecar, given its namespace's labels.
 func InAmbient(pod *document.Node, namespace map[string]string) bool {
-	return ambient(pod, AnswerOf(namespace[DataplaneModeLabel] == "ambient")) == Yes
+	return ambient(pod, AnswerOf(IsAmbientNamespace(namespace))) == Yes
 }
 
 // ambient mirrors the default enablementSelectors of istio-cni. A running pod is enrolled only if
@@ -95,7 +103,7 @@ func ambient(pod *document.Node, namespace Answer) Answer {
 	if pod.At("spec", "hostNetwork").IsTrue() {
 		return No
 	}
-	if pod.At("status", "podIP").Text() != "" {
+	if IsRunning(pod) {
 		switch pod.At("metadata", "annotations", RedirectionAnnotation).Text() {
 		case "enabled":
 			return Yes

@@ -30,7 +30,7 @@ func WaypointOfAccount(ctx context.Context, state surroundings.Surroundings, nam
 	}
 	found, _ := state.Namespace(ctx, namespace)
 	named := account != "none" && found.Labels[UseWaypointLabel] == account && cmp.Or(found.Labels[waypointNamespaceLabel], namespace) == namespace
-	if !complete && account != "" && (named || account == defaultWaypoint && found.Labels[DataplaneModeLabel] == "ambient") {
+	if !complete && account != "" && (named || account == defaultWaypoint && IsAmbientNamespace(found.Labels)) {
 		return namespace + "/" + account
 	}
 	return ""

@@ -24,7 +24,7 @@ func (PinSidecar) Name() string { return PrincipalBuilder{}.Name() }
 
 // Mutate adds the label, or records why it would not help or would break a connection.
 func (PinSidecar) Mutate(ctx context.Context, review *Review) {
-	if !review.isAmbient(ctx) || review.pod().At("status", "podIP") != nil {
+	if !review.isAmbient(ctx) || mesh.IsRunning(review.pod()) {
 		return
 	}
 	plan := review.planPin(ctx)

@@ -120,7 +120,7 @@ func (p *process) injectionAsked() any {
 func (p *process) ambientLabel() any {
 	own := p.Pod.At("metadata", "labels", mesh.DataplaneModeLabel).Text()
 	switch {
-	case own != "ambient" && p.namespace.Labels[mesh.DataplaneModeLabel] != "ambient":
+	case own != "ambient" && !mesh.IsAmbientNamespace(p.namespace.Labels):
 		return ""
 	case own == "none":
 		return "opts-out"

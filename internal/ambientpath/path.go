@@ -145,7 +145,7 @@ func (b *Brokers) filter(ctx context.Context, state surroundings.Surroundings, p
 // AmbientNamespace returns the first visible namespace that is in ambient mode or has a workload that is, or "".
 func AmbientNamespace(ctx context.Context, state surroundings.Surroundings) string {
 	for _, name := range state.NamespacesWith(surroundings.NamespaceKind, "") {
-		if namespace, _ := state.Namespace(ctx, name); namespace.Labels[mesh.DataplaneModeLabel] == "ambient" {
+		if namespace, _ := state.Namespace(ctx, name); mesh.IsAmbientNamespace(namespace.Labels) {
 			return name
 		}
 	}
