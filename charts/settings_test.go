@@ -32,7 +32,7 @@ func TestWebhookParsesChartSettings(t *testing.T) {
 	if got := read("{}"); !reflect.DeepEqual(got, defaults) {
 		t.Errorf("default settings = %+v", got)
 	}
-	decided := read("{settings: {actions: {default: audit, rules: {mesh: deny}, namespaces: {kafka: {default: 'off'}}}}}").Actions
+	decided := read("{settings: {actions: {denyUpTo: '0.2', default: audit, rules: {mesh: deny}, namespaces: {kafka: {default: 'off'}}}}}").Actions
 	if decided.Default != verdict.ActionAudit || decided.Rules["mesh"] != verdict.ActionDeny || decided.Namespaces["kafka"].Default != verdict.ActionOff {
 		t.Errorf("the actions are %+v", decided)
 	}

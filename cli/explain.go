@@ -97,7 +97,7 @@ func pages() []page {
 				{heading: "Fix", text: fix},
 				{heading: "Waivers", text: rule.Unwaivable},
 				{heading: "Mesh modes", text: mesh.JoinModes(rule.Modes)},
-				{heading: "Versions", text: rule.Versions},
+				{heading: "Versions", text: strings.TrimSpace(rule.Versions + " " + rule.Rollout())},
 				{heading: "Reference", text: rule.Source, verbatim: true},
 			},
 		})

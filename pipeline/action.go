@@ -6,6 +6,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/minor"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -20,12 +21,12 @@ func (p *Pipeline) addFindings(result *Result, findings []policies.Finding, root
 		pod, operator = w.Pod, w.MadeBy()
 	}
 	result.Controlled = workload.ControllerOf(root) != nil
-	limit, namespace, v := maxAction(root), result.Object.Namespace, &result.Verdict
+	exemption, namespace, v := exemptionOf(root), result.Object.Namespace, &result.Verdict
 	located, now := locations.findings(findings), time.Now()
 	result.Waivers = p.waiversFor(root, pod, result.Object, locations)
 	for i := range located {
 		finding := located[i]
-		action, key := p.settings.Actions.Of(finding.Rule, namespace, findings[i].Recent)
+		action, key := p.settings.Actions.Of(finding.Rule, namespace, false)
 		if action == verdict.ActionOff {
 			v.Skips = append(v.Skips, verdict.Skip{
 				Reason: verdict.RuleOff, Message: finding.Rule + " would have reported a finding, but the settings turn it off with " + key + ": off",
@@ -36,10 +37,7 @@ func (p *Pipeline) addFindings(result *Result, findings []policies.Finding, root
 		if waive(result.Waivers, &finding, &findings[i], now) {
 			continue
 		}
-		finding.Asked, finding.Action = action, action.AtMost(limit)
-		if finding.Severity == verdict.Info {
-			finding.Action = action.AtMost(verdict.ActionAudit)
-		}
+		p.setAction(&finding, &findings[i], namespace, exemption)
 		finding.Fix = locations.fix(findings[i].Repair)
 		if operator != nil && locations.document != nil && finding.Object == result.Object {
 			finding.Fix = &verdict.Fix{File: finding.File, Refused: fmt.Sprintf("%s would revert a change here; make it in the %s", operator.Operator, operator.Resource)}
@@ -49,12 +47,43 @@ func (p *Pipeline) addFindings(result *Result, findings []policies.Finding, root
 	v.Skips = append(v.Skips, locations.waived(result.Waivers)...)
 }
 
-// maxAction returns the strictest action allowed for an object. Objects created by a controller are
-// only audited: denying a rescheduled pod would cause an outage, and controllers do not read
-// warnings. Objects being deleted are never blocked.
-func maxAction(root *document.Node) verdict.Action {
-	if workload.ControllerOf(root) != nil || root.At("metadata", "deletionTimestamp") != nil {
-		return verdict.ActionAudit
+// setAction sets a finding's action. A deny that does not apply to it is explained in NotDenied.
+func (p *Pipeline) setAction(finding *verdict.Finding, found *policies.Finding, namespace, exemption string) {
+	actions, rule := &p.settings.Actions, finding.Rule
+	configured, key := actions.Of(rule, namespace, false)
+	// An entry for the rule still counts if a namespace's broader entry asks for the same action.
+	named := actions.Rules[rule] == configured || actions.Namespaces[namespace].Rules[rule] == configured
+	unseen := !named && minor.Compare(found.Since, actions.DenyUpTo) > 0
+	finding.Asked, _ = actions.Of(rule, namespace, found.Recent && unseen)
+	if unseen {
+		finding.Asked = finding.Asked.AtMost(verdict.ActionWarn)
 	}
-	return verdict.ActionDeny
+	finding.Action = finding.Asked
+	quiet := finding.Severity == verdict.Info && (!named || configured != verdict.ActionDeny)
+	if quiet || exemption != "" {
+		finding.Action = finding.Action.AtMost(verdict.ActionAudit)
+	}
+	switch {
+	case configured != verdict.ActionDeny:
+	case exemption != "":
+		finding.NotDenied = key + ": deny does not apply to " + exemption
+	case quiet:
+		finding.NotDenied = key + ": deny does not apply to an info; to deny it, name the rule in actions.rules"
+	case unseen:
+		finding.NotDenied = fmt.Sprintf("%s: deny does not apply to a rule added in Sluice %s; to deny it, name the rule in actions.rules or set actions.denyUpTo to %[2]q", key, found.Since)
+	}
+}
+
+// exemptionOf describes an object that is only audited, and returns "" for any other. Denying a
+// rescheduled pod would cause an outage, and controllers do not read warnings. Objects being deleted
+// are never blocked.
+func exemptionOf(root *document.Node) string {
+	switch {
+	case workload.ControllerOf(root) != nil:
+		return "an object that a controller creates"
+	case root.At("metadata", "deletionTimestamp") != nil:
+		return "an object that is being deleted"
+	default:
+		return ""
+	}
 }

@@ -61,10 +61,68 @@ func TestFindingActions(t *testing.T) {
 			if found := outcome.Findings[at]; found.Action != test.action || found.Asked != test.requested {
 				t.Errorf("action %s, configured %s; want %s, configured %s", found.Action, found.Asked, test.action, test.requested)
 			}
+			if found := outcome.Findings[at]; (found.NotDenied != "") != (test.requested == verdict.ActionDeny && test.action != verdict.ActionDeny) {
+				t.Errorf("not denied: %q", found.NotDenied)
+			}
 			for _, found := range outcome.Findings {
 				if found.Severity == verdict.Info && found.Action.AtLeast(verdict.ActionWarn) {
 					t.Errorf("%s is info, and gets %s", found.Rule, found.Action)
 				}
+			}
+		})
+	}
+}
+
+func TestWhichFindingsADenyAppliesTo(t *testing.T) {
+	const (
+		info      = "mesh/app-before-proxy"
+		released  = "identity/plug-in-missing"
+		outage    = "mesh/proxy-image-not-replaced"
+		informing = "versions/quota-callback-fault"
+	)
+	callback := strings.NewReplacer("bitnami/kafka:3.9.0", "apache/kafka:4.2.0", "{name: KAFKA_CFG_PROCESS_ROLES, value: broker}",
+		"{name: KAFKA_PROCESS_ROLES, value: broker}, {name: KAFKA_CLIENT_QUOTA_CALLBACK_CLASS, value: dev.sluice.kafka.MeshQuotaCallback}").Replace(early)
+	manifests := map[string]string{
+		info:     strings.Replace(early, `sidecar.istio.io/nativeSidecar: "false", `, "", 1),
+		outage:   strings.Replace(early, `nativeSidecar: "false"`, `inject: "false"`, 1) + "  - {name: istio-proxy, image: auto}\n",
+		released: callback, informing: callback,
+	}
+	for _, test := range []struct {
+		rule, actions string
+		want          verdict.Action
+		notDenied     string
+		failsCheck    bool
+	}{
+		{info, "{rules: {RULE: deny}}", verdict.ActionDeny, "", true},
+		{info, "{namespaces: {kafka: {rules: {RULE: deny}}}}", verdict.ActionDeny, "", true},
+		{info, "{rules: {RULE: deny}, namespaces: {kafka: {default: deny}}}", verdict.ActionDeny, "", true},
+		{info, "{rules: {RULE: deny}, namespaces: {kafka: {default: warn}}}", verdict.ActionAudit, "", false},
+		{info, "{rules: {RULE: warn}}", verdict.ActionAudit, "", false},
+		{info, "{rules: {mesh: deny}}", verdict.ActionAudit, "actions.rules.mesh: deny does not apply to an info", false},
+		{released, "{default: deny}", verdict.ActionWarn, `set actions.denyUpTo to "0.1"`, true},
+		{released, "{default: deny, denyUpTo: '0.1'}", verdict.ActionDeny, "", true},
+		{outage, "{}", verdict.ActionWarn, "", true},
+		{outage, "{default: deny}", verdict.ActionWarn, "added in Sluice 0.2", true},
+		{outage, "{rules: {mesh: deny}, denyUpTo: '0.1'}", verdict.ActionWarn, "added in Sluice 0.2", true},
+		{outage, "{namespaces: {kafka: {default: deny}}}", verdict.ActionWarn, "actions.namespaces.kafka.default", true},
+		{outage, "{rules: {RULE: deny}}", verdict.ActionDeny, "", true},
+		{outage, "{default: deny, denyUpTo: '0.10'}", verdict.ActionDeny, "", true},
+		{informing, "{}", verdict.ActionAudit, "", false},
+		{informing, "{default: deny}", verdict.ActionAudit, "added in Sluice 0.2", false},
+		{informing, "{rules: {RULE: warn}}", verdict.ActionWarn, "", true},
+		{informing, "{rules: {RULE: deny}, namespaces: {kafka: {default: deny}}}", verdict.ActionDeny, "", true},
+		{informing, "{default: deny, denyUpTo: '0.2'}", verdict.ActionDeny, "", true},
+	} {
+		t.Run(test.rule+" "+test.actions, func(t *testing.T) {
+			findings := actionsOf(t, manifests[test.rule], "actions: "+strings.ReplaceAll(test.actions, "RULE", test.rule)).Findings
+			at := slices.IndexFunc(findings, func(f verdict.Finding) bool { return f.Rule == test.rule })
+			if at < 0 {
+				t.Fatalf("found %+v", findings)
+			}
+			found := findings[at]
+			if found.Action != test.want || found.Counts(verdict.Warning) != test.failsCheck ||
+				!strings.Contains(found.NotDenied, test.notDenied) || (found.NotDenied == "") != (test.notDenied == "") {
+				t.Errorf("%s with action %s, fails check: %v, not denied: %q", found.Severity, found.Action, found.Counts(verdict.Warning), found.NotDenied)
 			}
 		})
 	}

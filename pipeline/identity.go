@@ -60,7 +60,7 @@ func (r *Result) recordIdentity(report nodeidentity.Report) {
 	r.IdentityLoss, r.DeniedForIdentity = report.Loss, report.Deny
 	for i := range r.Verdict.Findings {
 		if finding := &r.Verdict.Findings[i]; report.Deny && finding.Rule == IdentityLossRule {
-			finding.Asked, finding.Action = verdict.ActionDeny, verdict.ActionDeny
+			finding.Asked, finding.Action, finding.NotDenied = verdict.ActionDeny, verdict.ActionDeny, ""
 		}
 	}
 }

@@ -141,7 +141,7 @@ func (b *Bundle) validate(rule *Rule) error {
 	if len(rule.Modes) == 0 {
 		rule.Modes = slices.Clone(allModes)
 	}
-	rule.Since = ""
+	rule.Since, rule.Proves = "", ""
 	return rule.validateModes()
 }
 

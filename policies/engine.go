@@ -34,8 +34,9 @@ type Finding struct {
 	Container string
 	// Unwaivable explains why the rule cannot be waived. It is empty if it can be.
 	Unwaivable string
-	// Recent is true if the rule is new in this minor version.
+	// Recent is true if the rule is new and only informs. Since is the version that added it.
 	Recent bool
+	Since  string
 	// Object contains the fact's location. It is the object under review or a related one, such as
 	// a workload's Service.
 	Object verdict.Object

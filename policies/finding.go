@@ -44,7 +44,7 @@ func (q *query) finding(rule *Rule, s facts.Instance, raw *ast.Term) (Finding, e
 		return Finding{}, fmt.Errorf("%v %w", raw, err)
 	}
 	finding.Severity, finding.Recent = cmp.Or(finding.Severity, rule.Severity), rule.Recent()
-	finding.Unwaivable = rule.Unwaivable
+	finding.Unwaivable, finding.Since = rule.Unwaivable, rule.Since
 	own := s.Within()
 	in := at.Object(own)
 	finding.Object, finding.In = in.Name, in.Object

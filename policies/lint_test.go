@@ -98,8 +98,8 @@ func (l *linter) metadata() {
 	if _, err := verdict.ParseSeverity(string(l.rule.Severity)); err != nil {
 		l.complain(top, "custom.severity: %v", err)
 	}
-	if since := l.rule.Since; since != "" && !released(since) {
-		l.complain(top, "custom.since is %q: it must be a minor version after 0.1, up to %s", since, Release)
+	if since := l.rule.Since; since != "" && !isCurrentOrNext(since) {
+		l.complain(top, "custom.since is %q: it must be a minor version, up to the one after %s", since, Release)
 	}
 	if len(l.rule.Subjects) == 0 {
 		l.complain(top, "custom.subjects is missing")
@@ -114,11 +114,10 @@ func (l *linter) metadata() {
 	}
 }
 
-// released reports whether a minor version, such as 0.2, is after the first release and not after
-// the current one.
-func released(version string) bool {
+// isCurrentOrNext reports whether a minor version, such as 0.2, is at most the next one.
+func isCurrentOrNext(version string) bool {
 	v, err := semver.ParseMajorMinor(version)
-	return err == nil && v.GreaterThan(semver.MustParseMajorMinor("0.1")) && !v.GreaterThan(semver.MustParseMajorMinor(Release))
+	return err == nil && v.String() == version && !v.GreaterThan(semver.MustParseMajorMinor(Release).AddMinor(1))
 }
 
 // pattern compiles a sign to a regular expression.
@@ -296,7 +295,6 @@ findings contains {"rule": "mesh/some-rule", "fact": "hold", "message": "text"} 
 		{"nested fact reference", `input.in_mesh != "no"`, `input.in_mesh.x != "no"`, "facts are scalars"},
 		{"an impossible value", `input.in_mesh != "no"`, `input.in_mesh != "nope"`, `can never be "nope"`},
 		{"malformed release", "#   cause: why\n", "#   since: v0.2\n#   cause: why\n", `custom.since is "v0.2"`},
-		{"the first release", "#   cause: why\n", "#   since: \"0.1\"\n#   cause: why\n", `custom.since is "0.1"`},
 		{"future release", "#   cause: why\n", "#   since: \"999.1\"\n#   cause: why\n", `custom.since is "999.1"`},
 		{"an impossible type", "input.hold == false", `input.hold == "false"`, "is a boolean"},
 	}

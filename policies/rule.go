@@ -14,6 +14,7 @@ import (
 	"github.com/open-policy-agent/opa/v1/ast"
 
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/minor"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -46,8 +47,11 @@ type Rule struct {
 	// Fix explains how to resolve the problem.
 	Fix string `json:"fix"`
 	// Since is the minor version of Sluice that added the rule, such as "0.2". It is empty for the
-	// first release.
+	// rules of the first release, 976e3f8, and "0.1" for those that 5e3bb6e added.
 	Since string `json:"since,omitempty"`
+	// Proves classifies a rule that was added in 0.2 or later: "outage", "open-access", or "risk" for
+	// any other.
+	Proves string `json:"proves,omitempty"`
 	// Unwaivable explains why the rule cannot be waived. It is empty if it can be.
 	Unwaivable string `json:"unwaivable,omitempty"`
 	// Versions describes the affected versions.
@@ -68,10 +72,26 @@ func IsOfRelease(version string) bool {
 	return strings.HasPrefix(strings.TrimPrefix(version, "v"), Release+".")
 }
 
-// Recent reports whether the rule was added in this minor version. Until the next one, such a rule
-// is audit-only unless it is configured by ID, so that an upgrade does not deny objects that were
-// accepted before.
-func (r *Rule) Recent() bool { return r.Since == Release }
+// Recent reports whether the rule only informs, so that an upgrade does not fail a check that
+// passed before. That applies to a rule that proves neither an outage nor open access, until the
+// minor version after the one that adds it.
+func (r *Rule) Recent() bool { return r.Proves == provesRisk && minor.Compare(r.Since, Release) >= 0 }
+
+// provesRisk is the value of Rule.Proves for a rule that only informs at first.
+const provesRisk = "risk"
+
+// Rollout explains how a rule that was added after the first release takes effect. It is empty
+// for any other rule.
+func (r *Rule) Rollout() string {
+	if r.Since == "" {
+		return ""
+	}
+	text := "Added in Sluice " + r.Since + ". "
+	if r.Recent() {
+		text += "It only informs until the next minor version, unless the settings name it. "
+	}
+	return text + "A deny for its group or as the default only applies to it if actions.denyUpTo is " + r.Since + " or later."
+}
 
 // Rules returns all rules, sorted by ID.
 func Rules() []Rule { return slices.Clone(builtInRules()) }

@@ -75,6 +75,9 @@ func (f *Findings) finding(out *bytes.Buffer, file *File, finding *verdict.Findi
 		f.excerpt(out, file, at)
 	}
 	put(out, "    ", f.style.faint(placeOf(finding)), "\n")
+	if finding.NotDenied != "" {
+		put(out, "    not denied: ", finding.NotDenied, "\n")
+	}
 	if finding.Fix != nil && finding.Fix.Refused != "" {
 		fmt.Fprintf(out, "    cannot be fixed automatically: %s\n", finding.Fix.Refused)
 	}

@@ -263,6 +263,24 @@ then that.
 `)
 }
 
+func TestMarkdownEscapesUsersText(t *testing.T) {
+	for text, want := range map[string]string{
+		"`code`":             "\\`code\\`",
+		"[a](b) ![c](d)":     `\[a\](b) !\[c\](d)`,
+		"[0](b) args[0].x":   `\[0\](b) args[0].x`,
+		"@team fixes #12":    "@&#8203;team fixes #&#8203;12",
+		"R&D &lt; <b>":       "R&amp;D &amp;lt; &lt;b&gt;",
+		`a\|b \*c*`:          `a\\\|b \\\*c\*`,
+		"~~gone~~ $a$ _b_\n": `\~\~gone\~\~ \$a\$ \_b\_ `,
+	} {
+		var out strings.Builder
+		write(t, NewMarkdown(&out, rules), oneFinding(text, text, "a.yaml"))
+		if strings.Count(out.String(), want) != 2 {
+			t.Errorf("want %s as the message and the path of %q:\n%s", want, text, out.String())
+		}
+	}
+}
+
 func TestMarkdownFitsCommentLimit(t *testing.T) {
 	var files []File
 	for range 1000 {

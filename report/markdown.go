@@ -4,7 +4,9 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"regexp"
 	"strings"
+	"sync"
 
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -61,13 +63,20 @@ func (m *Markdown) finding(out *bytes.Buffer, finding *verdict.Finding) {
 }
 
 var (
-	// cellText keeps text inside its table cell and escapes HTML and Markdown.
-	cellText = strings.NewReplacer("\r", " ", "\n", " ", "|", `\|`, "<", "&lt;", ">", "&gt;", "*", `\*`, "_", `\_`)
-	// literal does the same for code spans, in which markup has no effect.
+	// cellText keeps text inside its table cell and escapes HTML and Markdown. GitHub and GitLab
+	// look for mentions and issue references after unescaping, so a zero-width space breaks those.
+	cellText = strings.NewReplacer("\r", " ", "\n", " ", "|", `\|`, "<", "&lt;", ">", "&gt;", "&", "&amp;",
+		`\`, `\\`, "`", "\\`", "*", `\*`, "_", `\_`, "~", `\~`, "$", `\$`, "[", `\[`, "]", `\]`, "@", "@&#8203;", "#", "#&#8203;")
+	// listIndex matches an escaped list index that cannot start a link.
+	listIndex = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\\\[(\d+)\\\]([^(]|$)`) })
+	// literal keeps a code span, in which markup has no effect, inside its table cell.
 	literal = strings.NewReplacer("\r", " ", "\n", " ", "|", `\|`, "`", "'")
 )
 
-func cell(text string) string { return cellText.Replace(text) }
+// cell escapes text. The indexes in field paths stay readable in the source.
+func cell(text string) string {
+	return listIndex().ReplaceAllString(cellText.Replace(text), "[$1]$2")
+}
 
 // Flush writes the fix for each reported rule, and the summary.
 func (m *Markdown) Flush() error {

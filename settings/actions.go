@@ -1,21 +1,30 @@
 package settings
 
 import (
+	"regexp"
 	"strings"
+	"sync"
 
 	"go.yaml.in/yaml/v4"
 
+	"github.com/sluice-dev/sluice/internal/minor"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
 // RulePattern matches the name of a rule or rule group.
 const RulePattern = `^[a-z0-9]+(-[a-z0-9]+)*(/[a-z0-9]+(-[a-z0-9]+)*)?$`
 
+var minorVersion = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(minor.Pattern) })
+
 // Actions configures how findings are handled, cluster-wide and per namespace.
 type Actions struct {
 	RuleActions
 	// Namespaces overrides the cluster-wide actions for individual namespaces, keyed by name.
 	Namespaces map[string]RuleActions `json:"namespaces,omitempty"`
+	// DenyUpTo is a minor version of Sluice, such as "0.2". A deny for a group or as the default also
+	// applies to the rules that were added up to that version. If it is unset, such a deny only applies
+	// to the rules of the first release, so that an upgrade denies nothing new.
+	DenyUpTo string `json:"denyUpTo,omitempty"`
 }
 
 // RuleActions maps rules to actions.
@@ -69,6 +78,8 @@ func (r *reader) actions(n *yaml.Node, into *Actions) {
 			r.mapping(value, what, r.ruleActions(what, &inside)...)
 			into.Namespaces[key.Value] = inside
 		})
+	}}, field{"denyUpTo", func(n *yaml.Node) {
+		r.matching(n, &into.DenyUpTo, minorVersion, `a minor version of Sluice, such as "0.2"`)
 	}})...)
 }
 

@@ -26,6 +26,7 @@ func TestEveryKeyIsRead(t *testing.T) {
 			"shutdown-order": settings.Off, "init-ordering": settings.Enforce, "principal-builder": settings.Shadow, "service-links": settings.Off,
 		},
 		Actions: settings.Actions{
+			DenyUpTo: "0.2",
 			RuleActions: settings.RuleActions{Default: verdict.ActionAudit, Rules: map[string]verdict.Action{
 				"mesh": verdict.ActionDeny, "mesh/host-port": verdict.ActionOff,
 			}},

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/internal/minor"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
@@ -55,6 +56,7 @@ func generate(t *testing.T) []byte {
 		rules.PropertyNames = &jsonschema.Schema{Pattern: settings.RulePattern}
 	}
 	property(t, actions, "default").Default = defaults.Actions.Default
+	property(t, actions, "denyUpTo").Pattern = minor.Pattern
 	waived := property(t, schema, "waivers")
 	waived.MaxItems, waived.Items.Required = new(uint64(waivers.MaxCount)), []string{"rule", "reason", "expires"}
 	property(t, waived.Items, "rule").Pattern = waivers.RulePattern
@@ -218,6 +220,8 @@ func TestSchemaAndReaderAgree(t *testing.T) {
 		{"an image by tag and digest", "images: {wait: 'sluice/sluice:v1@sha256:" + strings.Repeat("0f", 32) + "'}", true},
 		{"an image by its tag", "images: {wait: 'sluice:v1.2.3'}", true},
 		{"actions", "actions: {default: 'off', rules: {mesh: deny}, namespaces: {a: {rules: {mesh/host-port: audit}}}}", true},
+		{"a version for deny", "actions: {denyUpTo: '0.2'}", true},
+		{"a patch version for deny", "actions: {denyUpTo: 0.2.1}", false},
 		{"no such action", "actions: {default: block}", false},
 		{"no such action in a namespace", "actions: {namespaces: {a: {default: block}}}", false},
 		{"an invalid rule name", "actions: {rules: {Mesh: warn}}", false},

@@ -63,8 +63,11 @@ type Finding struct {
 	Action Action `json:"action"`
 	// Asked is the action that the settings configure. Action is less strict for objects created by
 	// a controller, where a warning or denial would not reach a user.
-	Asked   Action `json:"-"`
-	Message string `json:"message"`
+	Asked Action `json:"-"`
+	// NotDenied explains why a deny in the settings does not apply to this finding. It is empty if
+	// there is no such deny, or if it applies.
+	NotDenied string `json:"notDenied,omitempty"`
+	Message   string `json:"message"`
 	// Advice is the fix for this specific finding. It is empty if the rule's general fix applies.
 	Advice string `json:"advice,omitempty"`
 	Location

@@ -8,6 +8,7 @@ mutators:
   principal-builder: shadow
   service-links: "off"
 actions:
+  denyUpTo: "0.2"
   default: audit
   rules:
     mesh: deny

@@ -11,6 +11,8 @@ package sluice.acl
 #   severity: error
 #   subjects: [kafka-rule]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: outage
 #   symptom: |
 #     Warning  AllowInAnnotation  role/checkout  Kafka cluster kafka: Role kafka/checkout: the annotation kafka.sluice.dev/acls may only deny
 #   cause: |

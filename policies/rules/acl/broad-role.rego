@@ -10,6 +10,8 @@ package sluice.acl
 #   severity: warning
 #   subjects: [kafka-rule]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: risk
 #   symptom: |
 #     Normal  Applied  rolebinding/checkout  Kafka cluster kafka: Kafka has its ACL: User:spiffe://cluster.local/ns/shop/sa/checkout may Write all topics
 #   cause: |

@@ -10,6 +10,8 @@ package sluice.acl
 #   severity: error
 #   subjects: [kafka-rule]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: outage
 #   symptom: |
 #     Warning  ClusterRoleIgnored  rolebinding/checkout  Kafka cluster kafka: ClusterRole kafka-reader: ACLs must be defined in a Role, not in a ClusterRole
 #   cause: |

@@ -12,6 +12,7 @@ package sluice.acl
 #   severity: error
 #   subjects: [strimzi-entity-operator]
 #   modes: [sidecar, ambient, none]
+#   since: "0.1"
 #   symptom: |
 #     Principal = User:spiffe://cluster.local/ns/shop/sa/checkout is Denied operation = READ from host = 127.0.0.6 on resource = Topic:LITERAL:orders
 #   cause: |

@@ -11,6 +11,8 @@ package sluice.acl
 #   severity: error
 #   subjects: [kafka-rule]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: outage
 #   symptom: |
 #     Warning  InvalidRole  rolebinding/checkout  Kafka cluster kafka: Role shop/checkout: unknown Kafka operation "produce"
 #   cause: |

@@ -10,6 +10,8 @@ package sluice.acl
 #   severity: warning
 #   subjects: [strimzi-user]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: risk
 #   symptom: |
 #     Principal = User:CN=admin is Denied operation = CREATE from host = 127.0.0.6 on resource = Cluster:LITERAL:kafka-cluster
 #   cause: |

@@ -10,6 +10,8 @@ package sluice.acl
 #   severity: error
 #   subjects: [acl, access, broker, controller, strimzi-super-user]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: open-access
 #   symptom: |
 #     Principal = User:spiffe://cluster.local/ns/events/sa/waypoint is Allowed operation = WRITE from host = 127.0.0.6 on resource = Topic:LITERAL:orders for request = Produce with resourceRefCount = 1 based on rule MatchingAcl
 #   signs:

@@ -10,6 +10,8 @@ package sluice.identity
 #   severity: warning
 #   subjects: [mesh-identity]
 #   modes: [sidecar]
+#   since: "0.2"
+#   proves: outage
 #   symptom: |
 #     Refused a connection from 10.244.0.17:41312 (by the proxy at 127.0.0.6): no-id: the proxy has no SPIFFE id for the client; the client used plaintext, or its certificate has none
 #   cause: |

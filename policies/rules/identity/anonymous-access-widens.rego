@@ -11,6 +11,8 @@ package sluice.identity
 #   severity: warning
 #   subjects: [mesh-identity]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: open-access
 #   symptom: |
 #     Warning: sluice identity/anonymous-access-widens: access widens: User:ANONYMOUS becomes a super user on EXTERNAL (external, stays open)
 #   signs:

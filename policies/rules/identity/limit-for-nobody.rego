@@ -8,6 +8,7 @@ package sluice.identity
 #   severity: info
 #   subjects: [client-limit]
 #   modes: [sidecar, ambient, none]
+#   since: "0.1"
 #   symptom: |
 #     INFO Loaded client limits from /etc/sluice/limits/limits.properties
 #   cause: |

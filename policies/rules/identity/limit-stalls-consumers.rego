@@ -10,6 +10,8 @@ package sluice.identity
 #   severity: warning
 #   subjects: [client-limit]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: risk
 #   symptom: |
 #     WARN A consumer_byte_rate below 104859 can stall consumers on a large record batch; raise it for [payments] in /etc/sluice/limits/limits.properties
 #   signs:

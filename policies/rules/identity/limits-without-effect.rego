@@ -10,6 +10,7 @@ package sluice.identity
 #   severity: error
 #   subjects: [broker, controller]
 #   modes: [sidecar, ambient, none]
+#   since: "0.1"
 #   symptom: |
 #     ERROR The client limits in /etc/sluice/limits/limits.properties are invalid, so only the valid lines apply: [cannot read the file: java.nio.file.NoSuchFileException: /etc/sluice/limits/limits.properties]
 #     ERROR The limits of clients in /etc/sluice/limits/limits.properties have mistakes, and only the lines without one count: [it cannot be read: java.nio.file.NoSuchFileException: /etc/sluice/limits/limits.properties]  (older plugin versions)

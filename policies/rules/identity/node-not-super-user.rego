@@ -11,6 +11,8 @@ package sluice.identity
 #   severity: error
 #   subjects: [mesh-identity]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: outage
 #   symptom: |
 #     Principal = User:spiffe://cluster.local/ns/kafka/sa/pool is Denied operation = CLUSTER_ACTION from host = 127.0.0.6 on resource = Cluster:LITERAL:kafka-cluster
 #   signs:

@@ -10,6 +10,7 @@ package sluice.identity
 #   severity: error
 #   subjects: [broker, controller]
 #   modes: [sidecar, ambient, none]
+#   since: "0.1"
 #   symptom: |
 #     org.apache.kafka.common.config.ConfigException: Invalid value dev.sluice.kafka.MeshQuotaCallback for configuration client.quota.callback.class: Class dev.sluice.kafka.MeshQuotaCallback could not be found.
 #     java.lang.ClassNotFoundException: dev.sluice.kafka.CountingAuthorizer

@@ -11,6 +11,8 @@ package sluice.identity
 #   severity: warning
 #   subjects: [mesh-identity]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: risk
 #   symptom: |
 #     java.lang.NoClassDefFoundError: org/apache/kafka/common/utils/AppInfoParser
 #   cause: |

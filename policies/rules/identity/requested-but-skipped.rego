@@ -11,6 +11,8 @@ package sluice.identity
 #   severity: error
 #   subjects: [mesh-identity]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: outage
 #   symptom: |
 #     Warning: sluice identity/requested-but-skipped: mesh identity was requested but skipped: no sidecar
 #   signs:

@@ -10,6 +10,8 @@ package sluice.identity
 #   severity: error
 #   subjects: [strimzi-listener]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: outage
 #   symptom: |
 #     Configuration option "ssl.engine.factory.class" is forbidden and will be ignored
 #   signs:

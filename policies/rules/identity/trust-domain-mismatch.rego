@@ -10,6 +10,8 @@ package sluice.identity
 #   severity: error
 #   subjects: [mesh-identity]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: outage
 #   symptom: |
 #     Refused a connection from 10.244.0.17:41312 (by the proxy at 127.0.0.6): foreign-trust-domain: the client's trust domain is not among sluice.identity.trust.domains
 #   cause: |

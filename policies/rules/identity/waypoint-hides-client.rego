@@ -10,6 +10,8 @@ package sluice.identity
 #   severity: error
 #   subjects: [mesh-identity]
 #   modes: [sidecar]
+#   since: "0.2"
+#   proves: open-access
 #   symptom: |
 #     Principal = User:spiffe://cluster.local/ns/events/sa/waypoint is Denied operation = DESCRIBE from host = 127.0.0.6 on resource = Topic:LITERAL:orders for request = Metadata with resourceRefCount = 1 based on rule DefaultDeny
 #   signs:

@@ -11,6 +11,8 @@ package sluice.identity
 #   severity: error
 #   subjects: [mesh-identity]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: outage
 #   symptom: |
 #     admission webhook "pods.sluice.dev" denied the request: identity/would-be-lost: the node would lose mesh identity on CLIENTS:9092, which pod kafka-0 has
 #   signs:

@@ -10,6 +10,7 @@ package sluice.mesh
 #   severity: info
 #   subjects: [service]
 #   modes: [sidecar, ambient, none]
+#   since: "0.1"
 #   symptom: |
 #     "- - -" 0 UO - - "-" 0 0 0 - "-" "-" "-" "-" "-" outbound|9092||kafka-headless.events.svc.cluster.local -
 #   cause: |

@@ -10,6 +10,7 @@ package sluice.mesh
 #   severity: warning
 #   subjects: [broker]
 #   modes: [sidecar, ambient, none]
+#   since: "0.1"
 #   symptom: |
 #     Failed to resolve 'kafka-0.kafka.example.com:443': Name or service not known
 #   cause: |

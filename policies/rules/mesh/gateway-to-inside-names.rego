@@ -11,6 +11,7 @@ package sluice.mesh
 #   severity: error
 #   subjects: [connection]
 #   modes: [sidecar, ambient, none]
+#   since: "0.1"
 #   symptom: |
 #     % ERROR: Failed to acquire metadata: Local: Broker transport failure (Are the brokers reachable? Also try increasing the metadata timeout with -m <timeout>?)
 #     Failed to resolve 'kafka-0.kafka-headless.events.svc.cluster.local:9092': Name or service not known

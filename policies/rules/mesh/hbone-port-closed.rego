@@ -10,6 +10,8 @@ package sluice.mesh
 #   severity: warning
 #   subjects: [connection]
 #   modes: [sidecar, ambient]
+#   since: "0.2"
+#   proves: outage
 #   symptom: |
 #     error access connection complete dst.addr=10.244.0.9:15008 dst.hbone_addr=10.244.0.9:9092 direction="outbound" error="connection timed out, maybe a NetworkPolicy is blocking HBONE port 15008: deadline has elapsed"
 #   cause: |

@@ -10,6 +10,8 @@ package sluice.mesh
 #   severity: warning
 #   subjects: [connection]
 #   modes: [ambient]
+#   since: "0.2"
+#   proves: outage
 #   symptom: |
 #     error access connection complete dst.addr=10.244.0.9:9092 direction="inbound" error="connection closed due to policy rejection: explicitly denied by: istio-system/istio_converted_static_strict"
 #     org.apache.kafka.common.errors.TimeoutException: Expiring 200 record(s) for orders-0:120001 ms has passed since batch creation

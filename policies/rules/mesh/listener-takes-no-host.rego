@@ -10,6 +10,7 @@ package sluice.mesh
 #   severity: error
 #   subjects: [strimzi-listener]
 #   modes: [sidecar, ambient, none]
+#   since: "0.1"
 #   symptom: |
 #     listener external cannot configure bootstrap.host because it is not Route or Ingress based listener
 #   cause: |

@@ -8,6 +8,7 @@ package sluice.mesh
 #   severity: error
 #   subjects: [mirror]
 #   modes: [sidecar, ambient, none]
+#   since: "0.1"
 #   symptom: |
 #     INFO Created remote topic here.here.here.orders with 12 partitions. (org.apache.kafka.connect.mirror.MirrorSourceConnector:577)
 #   cause: |

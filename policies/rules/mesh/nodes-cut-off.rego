@@ -11,6 +11,8 @@ package sluice.mesh
 #   severity: error
 #   subjects: [connection]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: outage
 #   symptom: |
 #     "- - -" 0 - rbac_access_denied_matched_policy[none] - "-" 0 0 0 - "-" "-" "-" "-" "-" inbound|9090|| -
 #   cause: |

@@ -10,6 +10,8 @@ package sluice.mesh
 #   severity: error
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
 #   modes: [ambient, none]
+#   since: "0.2"
+#   proves: outage
 #   symptom: |
 #     Failed to pull image "auto": failed to pull and unpack image "docker.io/library/auto:latest": pull access denied
 #   signs:

@@ -11,6 +11,8 @@ package sluice.mesh
 #   severity: warning
 #   subjects: [broker, controller, connect, mirrormaker, zookeeper]
 #   modes: [sidecar]
+#   since: "0.2"
+#   proves: risk
 #   symptom: |
 #     There are still 1 active connections
 #   cause: |

@@ -11,6 +11,8 @@ package sluice.mesh
 #   severity: info
 #   subjects: [strimzi-companion]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: risk
 #   symptom: |
 #     istio_tcp_connections_opened_total{reporter="destination",source_principal="unknown",connection_security_policy="none"} 3
 #   cause: |

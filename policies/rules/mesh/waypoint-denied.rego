@@ -10,6 +10,8 @@ package sluice.mesh
 #   severity: warning
 #   subjects: [connection]
 #   modes: [sidecar, ambient]
+#   since: "0.2"
+#   proves: outage
 #   symptom: |
 #     error access connection complete src.identity="spiffe://cluster.local/ns/events/sa/waypoint" dst.addr=10.244.0.9:15008 direction="inbound" error="connection closed due to policy rejection: allow policies exist, but none allowed"
 #   cause: |

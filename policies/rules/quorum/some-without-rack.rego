@@ -10,6 +10,7 @@ package sluice.quorum
 #   severity: warning
 #   subjects: [broker]
 #   modes: [sidecar, ambient, none]
+#   since: "0.1"
 #   symptom: |
 #     Not all brokers have rack information. Add --disable-rack-aware in command line to make replica assignment without rack information.
 #   signs:

@@ -10,6 +10,7 @@ package sluice.versions
 #   severity: info
 #   subjects: [broker]
 #   modes: [sidecar, ambient, none]
+#   since: "0.1"
 #   symptom: |
 #     java.lang.IllegalArgumentException: requirement failed: Cannot enable ZooKeeper migration without setting 'inter.broker.protocol.version' to 3.4 or higher
 #   signs:

@@ -11,6 +11,7 @@ package sluice.versions
 #   severity: warning
 #   subjects: [client-setting]
 #   modes: [sidecar, ambient, none]
+#   since: "0.1"
 #   symptom: |
 #     org.apache.kafka.common.errors.UnsupportedVersionException: Received request for api with key 11 (JoinGroup) and unsupported version 1
 #     Local: Required feature not supported by broker

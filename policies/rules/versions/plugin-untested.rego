@@ -10,6 +10,8 @@ package sluice.versions
 #   severity: warning
 #   subjects: [broker, controller]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: risk
 #   symptom: |
 #     WARN Clients are not counted: this plugin was not tested with Kafka 5.0.0. Kafka's own classes still apply
 #   signs:

@@ -11,6 +11,8 @@ package sluice.versions
 #   severity: warning
 #   subjects: [broker, controller]
 #   modes: [sidecar, ambient, none]
+#   since: "0.2"
+#   proves: risk
 #   symptom: |
 #     ERROR Encountered metadata publishing fault: Uncaught exception while publishing dynamic topic or cluster changes from MetadataDelta up to 412
 #   signs:

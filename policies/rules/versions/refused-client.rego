@@ -10,6 +10,7 @@ package sluice.versions
 #   severity: warning
 #   subjects: [connect, mirrormaker, schema-registry, cruise-control, bridge, client]
 #   modes: [sidecar, ambient, none]
+#   since: "0.1"
 #   symptom: |
 #     org.apache.kafka.common.errors.NetworkException: The server disconnected before a response was received.
 #     org.apache.kafka.common.errors.UnsupportedVersionException: Received request for api with key 0 (Produce) and unsupported version 2

@@ -1,0 +1,17 @@
+package minor
+
+import (
+	"cmp"
+	"testing"
+)
+
+func TestVersionsAreOrderedByNumber(t *testing.T) {
+	ordered := []string{"", "0.0", "0.1", "0.2", "0.10", "1.0", "10.0"}
+	for i, a := range ordered {
+		for j, b := range ordered {
+			if got := Compare(a, b); got != cmp.Compare(i, j) {
+				t.Errorf("Compare(%q, %q) = %d", a, b, got)
+			}
+		}
+	}
+}
