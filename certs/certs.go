@@ -53,7 +53,7 @@ type Options struct {
 // other types are never modified.
 const SecretType corev1.SecretType = "sluice.dev/webhook-certificates" //nolint:gosec // a type name, not a credential
 
-// FieldManager is the server-side apply field manager that owns caBundle.
+// FieldManager is the field manager that owns caBundle.
 const FieldManager = "sluice-certificates"
 
 // Lifetimes holds the validity periods of the certificates. Each is renewed after two thirds of its
