@@ -23,6 +23,7 @@ tools := $(CURDIR)/bin/tools
 golangci_lint := $(tools)/golangci-lint-$(golangci_lint_version)
 gotestsum := $(tools)/gotestsum-$(gotestsum_version)
 helm := $(tools)/helm
+helm4 := $(tools)/helm4
 kustomize := $(tools)/kustomize
 pre_commit := $(tools)/pre-commit-$(pre_commit_version)
 kubeconform := $(tools)/kubeconform-$(kubeconform_version)
@@ -87,8 +88,12 @@ test/api/tested: test_flags := -count=1 -v
 .PHONY: test-api
 test-api: test/api/tested ## Compare the exported Go API with the releases; also part of test-integration
 
+.PHONY: test-helm
+test-helm: test-assets $(helm) $(helm4) ## Test every upgrade and rollback with Helm 3 and Helm 4; test-integration runs a subset
+	SLUICE_HELM_MATRIX=1 $(GO) test -C test/apiserver -vet=off -count=1 -timeout 30m -run 'Helm|TestUpgradesFromReleases' .
+
 .PHONY: test-tools
-test-tools: $(helm) $(kustomize) $(conftest) $(pre_commit) $(promtool) ## Build the third-party tools that the tests use
+test-tools: $(helm) $(helm4) $(kustomize) $(conftest) $(pre_commit) $(promtool) ## Build the third-party tools that the tests use
 
 .PHONY: test-browser
 test-browser: ## Test the audit page in Chromium, and save screenshots in bin/screenshots
@@ -188,10 +193,11 @@ $(kubeconform):
 # their dependencies out of the root module. promtool is built without cloud service discovery,
 # which is most of its code.
 $(helm): package := helm.sh/helm/v3/cmd/helm
+$(helm4): package := helm.sh/helm/v4/cmd/helm
 $(kustomize): package := sigs.k8s.io/kustomize/kustomize/v5
 $(conftest): package := github.com/open-policy-agent/conftest
 $(promtool): package := github.com/prometheus/prometheus/cmd/promtool
-$(helm) $(kustomize) $(conftest) $(promtool): test/tools/go.mod test/tools/go.sum
+$(helm) $(helm4) $(kustomize) $(conftest) $(promtool): test/tools/go.mod test/tools/go.sum
 	@mkdir -p $(tools)
 	$(asset_build) -C test/tools -ldflags '-s -w' -tags remove_all_sd -o $@ $(package)
 
