@@ -90,6 +90,7 @@ var samples = map[string]string{
 	"podAnnotations":                              "{podAnnotations: {a.b/c: d}}",
 	"podLabels":                                   "{podLabels: {c: d}}",
 	"hostNetwork":                                 "{hostNetwork: true}",
+	"openShift":                                   "{openShift: true}",
 	"drain":                                       "{drain: 20s}",
 	"ports.webhook":                               "{ports: {webhook: 1443}}",
 	"ports.metrics":                               "{ports: {metrics: 1080}}",

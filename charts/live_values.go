@@ -82,11 +82,15 @@ var valueReaders = []struct {
 		return expressions[1:]
 	}},
 	{path: "webhooks.templates", read: func(f *liveObjects) any {
-		configuration := f.one("ValidatingWebhookConfiguration", "")
-		if configuration == nil {
+		if f.one("ValidatingWebhookConfiguration", "") == nil {
 			return nil
 		}
-		return slices.ContainsFunc(listOf(configuration["webhooks"]), func(webhook any) bool { return at(webhook, "name") == "statefulsets.sluice.dev" })
+		// Helm may have kept the webhook without rules, or put it in a configuration of its own.
+		return slices.ContainsFunc(f.objects, func(configuration object) bool {
+			return slices.ContainsFunc(listOf(configuration["webhooks"]), func(webhook any) bool {
+				return at(webhook, "name") == "statefulsets.sluice.dev" && at(webhook, "rules") != nil
+			})
+		})
 	}},
 	{path: "shutdownOrder.closeIdleTunnels", byPresence: true, read: func(f *liveObjects) any {
 		filter := f.one("EnvoyFilter", f.name+"-idle-tunnels")
@@ -180,6 +184,16 @@ var valueReaders = []struct {
 			return nil
 		}
 		return f.deployment.at("spec", "template", "spec", "hostNetwork") == true
+	}},
+	{path: "openShift", byPresence: true, read: func(f *liveObjects) any {
+		if f.deployment == nil {
+			return nil
+		}
+		// Fixed IDs on OpenShift are not a choice: earlier charts always set them.
+		if !f.release.OpenShift && f.deployment.at("spec", "template", "spec", "securityContext", "runAsUser") == nil {
+			return true
+		}
+		return "auto"
 	}},
 	{path: "drain", read: flagValue("--drain")},
 	{path: "ports.webhook", read: port("--listen")},

@@ -32,6 +32,8 @@ type Release struct {
 	Build string
 	// Lacked lists the Optional kinds that the cluster does not serve.
 	Lacked []Kind
+	// OpenShift reports that the cluster serves the API group security.openshift.io.
+	OpenShift bool
 }
 
 // chart holds the fields of Chart.yaml that the templates use.
@@ -97,7 +99,7 @@ func load(release Release, values []map[string]any) (*template.Template, map[str
 	}
 	// A map, as in Helm, so that templates can read keys that only one of the two sets.
 	info := map[string]any{"Name": release.Name, "Namespace": release.Namespace, "Service": release.Service, "Build": release.Build}
-	templates, err := parse(files, release.Lacked)
+	templates, err := parse(files, release)
 	return templates, map[string]any{"Release": info, "Chart": about, "Values": merged}, err
 }
 
@@ -151,7 +153,7 @@ func names(templates *template.Template) []string {
 var methods = strings.NewReplacer(".Files.Get ", "chartFile ", ".Capabilities.APIVersions.Has ", "served ")
 
 // parse parses the templates. They may only use the Helm functions defined here.
-func parse(files fs.FS, lacked []Kind) (*template.Template, error) {
+func parse(files fs.FS, release Release) (*template.Template, error) {
 	root, known := template.New("").Option("missingkey=zero"), map[string]map[string]any{}
 	root.Funcs(template.FuncMap{
 		"chartFile": func(name string) (string, error) {
@@ -159,8 +161,13 @@ func parse(files fs.FS, lacked []Kind) (*template.Template, error) {
 			return string(text), err
 		},
 		"served": func(name string) bool {
-			return !slices.ContainsFunc(lacked, func(kind Kind) bool { return kind.APIVersion+"/"+kind.Name == name })
+			if strings.HasPrefix(name, "security.openshift.io/") {
+				return release.OpenShift
+			}
+			return !slices.ContainsFunc(release.Lacked, func(kind Kind) bool { return kind.APIVersion+"/"+kind.Name == name })
 		},
+		// As in helm template, there is no cluster to look at.
+		"lookup": func(_, _, _, _ string) map[string]any { return nil },
 		"include": func(name string, data any) (string, error) {
 			var text strings.Builder
 			err := root.ExecuteTemplate(&text, name, data)
@@ -199,6 +206,8 @@ func parse(files fs.FS, lacked []Kind) (*template.Template, error) {
 			mapping[key] = value
 			return mapping
 		},
+		"base":       path.Base,
+		"lower":      strings.ToLower,
 		"dict":       func() map[string]any { return map[string]any{} },
 		"list":       func(values ...any) []any { return values },
 		"replace":    func(old, with, text string) string { return strings.ReplaceAll(text, old, with) },
@@ -218,8 +227,8 @@ func parse(files fs.FS, lacked []Kind) (*template.Template, error) {
 		return nil, err
 	}
 	for _, name := range found {
-		if strings.HasSuffix(name, "/tests") || path.Base(name) == "NOTES.txt" {
-			continue
+		if slices.Contains([]string{"tests", "NOTES.txt", "_live.tpl"}, path.Base(name)) {
+			continue // only Helm uses these
 		}
 		text, err := fs.ReadFile(files, name)
 		if err != nil {

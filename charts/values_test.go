@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
@@ -80,5 +81,28 @@ func eachProperty(schema any, path []string, visit func(path []string)) {
 		here := slices.Concat(path, []string{name})
 		visit(here)
 		eachProperty(schema, here, visit)
+	}
+}
+
+func TestImageNames(t *testing.T) {
+	hash := strings.Repeat("a", 64)
+	for image, valid := range map[string]bool{
+		"{repository: sluice, tag: V1.2_x-3}":                        true,
+		"{repository: 'Registry.example.com:5000/a/b__c/d--e.f'}":    true,
+		"{repository: '[fd00::1]:5000/sluice'}":                      true,
+		"{tag: 'v1@sha256:" + hash + "'}":                            true,
+		"{repository: r/sluice@sha256, tag: " + hash + "}":           true,
+		"{repository: 'r/sluice:v1', digest: 'sha256:" + hash + "'}": true,
+		"{repository: 'r/sluice:v1'}":                                false,
+		"{repository: 'r/sluice,image.tag=dev'}":                     false,
+		"{repository: 'https://r/sluice'}":                           false,
+		"{repository: r/Sluice}":                                     false,
+		"{repository: r/}":                                           false,
+		"{tag: 'dev,replicas=3'}":                                    false,
+		"{tag: v1+build}":                                            false,
+	} {
+		if _, err := Render(release, valuesOf(t, "{image: "+image+"}")); (err == nil) != valid {
+			t.Errorf("%s: %v", image, err)
+		}
 	}
 }

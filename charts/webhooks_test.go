@@ -111,9 +111,9 @@ func compareWithCode(t *testing.T, values string, catalogue *catalogue.Catalogue
 		}
 		switch configuration := test.into.(type) {
 		case *admissionregistrationv1.MutatingWebhookConfiguration:
-			configuration.Labels = nil
+			configuration.Labels, configuration.Annotations = nil, nil
 		case *admissionregistrationv1.ValidatingWebhookConfiguration:
-			configuration.Labels = nil
+			configuration.Labels, configuration.Annotations = nil, nil
 		}
 		gotText, err := yaml.Marshal(test.into)
 		if err != nil {

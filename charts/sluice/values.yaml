@@ -1,6 +1,6 @@
 # Default values. docs/values.md is generated from these comments.
 
-# -- Overrides the name of all objects, which defaults to the release name.
+# -- Overrides the name of all objects, which defaults to the release name, or to `RELEASE-sluice` in a [subchart](introduction.md#use-the-chart-as-a-subchart).
 fullnameOverride: ""
 # -- Labels to add to all objects.
 commonLabels: {}
@@ -133,7 +133,7 @@ rbacSync:
   podLabels: {}
   # -- Annotations to add to the controller pods.
   podAnnotations: {}
-  # -- Resources of a controller pod.
+  # -- Resources of a controller pod. If a ResourceQuota requires a CPU limit, set `rbacSync.resources.limits.cpu`.
   resources:
     requests:
       # -- CPU request.
@@ -158,7 +158,7 @@ guard:
   # -- `Warn` returns a warning and writes to the audit log. `Deny` rejects the pod, so no Kafka pod can start while Sluice is down.
   action: Warn
 
-# -- Resources of a webhook pod. A review takes microseconds, so a small CPU request is enough, and a CPU limit would only add latency.
+# -- Resources of a webhook pod. A review takes microseconds, so a small CPU request is enough, and a CPU limit would only add latency. If a ResourceQuota requires one, set `resources.limits.cpu`, such as `500m`. The `helm test` pod uses the same values.
 resources:
   requests:
     # -- CPU request.
@@ -194,6 +194,8 @@ podAnnotations: {}
 podLabels: {}
 # -- Run the webhook on the host network, which some managed control planes need with a custom network plugin. Each node can then run only one webhook pod, and the namespace must not enforce the `baseline` or `restricted` Pod Security level.
 hostNetwork: false
+# -- With `true`, the pods set no user or group IDs, so that OpenShift's `restricted-v2` SCC can assign them. `auto` detects the API group `security.openshift.io`. Set `true` when you render without a cluster, as `helm template` and `sluice install --dry-run` do.
+openShift: auto
 # -- How long a terminating webhook pod keeps serving, so that every API server notices that it is shutting down.
 drain: 10s
 

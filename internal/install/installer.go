@@ -107,10 +107,12 @@ func (i *Installer) Trying() *Installer {
 // depend on. It works in reverse install order, so the webhook configurations go before the
 // webhook.
 func (i *Installer) remove(ctx context.Context, installation string, keep map[string]bool) error {
-	ours := client.MatchingLabels{
-		"app.kubernetes.io/name": "sluice", instanceLabel: installation, "app.kubernetes.io/managed-by": "sluice",
-	}
 	for _, kind := range slices.Backward(i.kinds) {
+		ours := client.MatchingLabels{"app.kubernetes.io/name": "sluice", instanceLabel: installation}
+		// After a takeover, the configurations that Helm split off would duplicate their webhooks.
+		if keep == nil || kind.Kind != "ValidatingWebhookConfiguration" {
+			ours["app.kubernetes.io/managed-by"] = "sluice"
+		}
 		list := &metav1.PartialObjectMetadataList{}
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
 		err := i.client.List(ctx, list, ours)
@@ -155,8 +157,8 @@ func (i *Installer) kept(ctx context.Context, object *metav1.PartialObjectMetada
 }
 
 // pruneWebhooks removes the webhooks that the new version of a configuration no longer has.
-// Server-side apply would keep their caBundle, which the webhook owns, and the API server rejects a
-// webhook with no other fields.
+// Server-side apply would keep their caBundle if cainjector or an earlier release applied it, and the
+// API server rejects a webhook with no other fields.
 func (i *Installer) pruneWebhooks(ctx context.Context, object *unstructured.Unstructured) error {
 	wanted := webhooksOf(object)
 	if wanted == nil {

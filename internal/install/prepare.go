@@ -24,6 +24,8 @@ type Prepared struct {
 	LeftOut []string
 	// Taken lists the fields that others changed and that applying will revert.
 	Taken []string
+	// Delayed lists the Deployments whose new pods must wait for quota.
+	Delayed []string
 }
 
 // Prepare checks, without writing, that the cluster accepts a stream of YAML documents. Objects in
@@ -58,6 +60,11 @@ func (i *Installer) Prepare(ctx context.Context, text []byte, optional []string)
 			taken, err := i.dryRun(ctx, object)
 			if err != nil {
 				failures.add(name, err.Error())
+			}
+			if full, err := i.checkQuotas(ctx, object); err != nil {
+				failures.add(name, err.Error())
+			} else if full != "" {
+				prepared.Delayed = append(prepared.Delayed, name+" cannot create a pod until quota is available: "+full)
 			}
 			if len(taken) > 0 {
 				prepared.Taken = append(prepared.Taken, name+": "+strings.Join(taken, ", "))

@@ -1,5 +1,8 @@
+{{- /* A subchart adds its name or alias, because the parent's objects may have the release's name. */ -}}
 {{- define "sluice.name" -}}
-{{- if .Values.fullnameOverride }}{{ .Values.fullnameOverride }}{{ else }}{{ .Release.Name }}{{ end }}
+{{- if .Values.fullnameOverride }}{{ .Values.fullnameOverride }}
+{{- else if and (contains "/charts/" (print (.Template).BasePath)) (ne .Release.Name .Chart.Name) }}{{ .Release.Name }}-{{ .Chart.Name | lower | replace "_" "-" }}
+{{- else }}{{ .Release.Name }}{{ end }}
 {{- end }}
 
 {{- define "sluice.serviceAccount" -}}
@@ -23,6 +26,9 @@ app.kubernetes.io/part-of: sluice
 {{- end }}
 
 {{- define "sluice.image" -}}
+{{- if and (contains ":" (base (print .Values.image.repository))) (not .Values.image.digest) (not (contains "@" .Values.image.repository)) }}
+  {{- fail (printf "image.repository %s includes a tag; move it to image.tag" .Values.image.repository) }}
+{{- end -}}
 {{ .Values.image.repository }}
 {{- if .Values.image.digest }}@{{ .Values.image.digest }}{{ else }}:{{ if .Values.image.tag }}{{ .Values.image.tag }}{{ else }}{{ .Chart.AppVersion }}{{ end }}{{ end }}
 {{- end }}
@@ -53,11 +59,38 @@ matchExpressions:
 {{- with index $settings.mutators (index . 1) }}{{ . }}{{ else }}{{ $settings.mode }}{{ end }}
 {{- end }}
 
-{{- define "sluice.inject" -}}
+{{- /* The annotations of a webhook configuration. */ -}}
+{{- define "sluice.webhookAnnotations" -}}
+# AKS would otherwise edit namespaceSelector, which conflicts with every later apply.
+admissions.enforcer/disabled: "true"
 {{- if eq .Values.certificates.provider "cert-manager" }}
-  annotations:
-    cert-manager.io/inject-ca-from: {{ .Release.Namespace }}/{{ include "sluice.name" . }}
+cert-manager.io/inject-ca-from: {{ .Release.Namespace }}/{{ include "sluice.name" . }}
 {{- end }}
+{{- end }}
+
+{{- /* Annotations for an object that running brokers depend on. Each tool reads only its own. */ -}}
+{{- define "sluice.keep" -}}
+helm.sh/resource-policy: keep
+argocd.argoproj.io/sync-options: Prune=false,Delete=false
+kustomize.toolkit.fluxcd.io/prune: disabled
+{{- end }}
+
+{{- /* Not empty on OpenShift, whose restricted SCCs assign the IDs and reject all others. With --reuse-values, openShift may be missing. */ -}}
+{{- define "sluice.openShift" -}}
+{{- $detected := or (.Capabilities.APIVersions.Has "security.openshift.io/v1") (.Capabilities.APIVersions.Has "security.openshift.io/v1/SecurityContextConstraints") }}
+{{- if or (eq (print .Values.openShift) "true") (and $detected (ne (print .Values.openShift) "false")) }}true{{ end }}
+{{- end }}
+
+{{- /* The security context of all pods. The image's user is numeric, and its files and mounted volumes are readable by any user. */ -}}
+{{- define "sluice.podSecurityContext" -}}
+runAsNonRoot: true
+{{- if not (include "sluice.openShift" .) }}
+runAsUser: 65532
+runAsGroup: 65532
+fsGroup: 65532
+{{- end }}
+seccompProfile:
+  type: RuntimeDefault
 {{- end }}
 
 {{- /* Match conditions, extended for settings.distributions. Keep them in sync with workload/match.go. */ -}}

@@ -59,7 +59,7 @@ rules:
   # The same for the validating configuration: get and watch read caBundle, and patch updates it.
   - apiGroups: [admissionregistration.k8s.io]
     resources: [validatingwebhookconfigurations]
-    resourceNames: [{{ .Values.webhooks.validatingName | quote }}]
+    resourceNames: [{{ .Values.webhooks.validatingName | quote }}{{ with include "sluice.splitConfigurations" . }}{{ range splitList " " . }}, {{ . | quote }}{{ end }}{{ end }}]
     verbs: [get, watch, patch]
 {{- end }}
 ---

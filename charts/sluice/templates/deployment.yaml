@@ -68,12 +68,7 @@ spec:
       # Must be longer than the drain period.
       terminationGracePeriodSeconds: 60
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 65532
-        runAsGroup: 65532
-        fsGroup: 65532
-        seccompProfile:
-          type: RuntimeDefault
+        {{- include "sluice.podSecurityContext" . | nindent 8 }}
       containers:
         - name: sluice
           image: {{ include "sluice.image" . | quote }}

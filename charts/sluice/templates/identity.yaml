@@ -11,7 +11,7 @@ metadata:
   labels:
     {{- include "sluice.labels" $ | nindent 4 }}
   annotations:
-    helm.sh/resource-policy: keep
+    {{- include "sluice.keep" $ | nindent 4 }}
 spec:
   workloadSelector:
     labels:
@@ -73,7 +73,7 @@ metadata:
   labels:
     {{- include "sluice.labels" $ | nindent 4 }}
   annotations:
-    helm.sh/resource-policy: keep
+    {{- include "sluice.keep" $ | nindent 4 }}
 spec:
   priority: -1
   workloadSelector:

@@ -10,7 +10,7 @@ metadata:
   labels:
     {{- include "sluice.labels" . | nindent 4 }}
   annotations:
-    helm.sh/resource-policy: keep
+    {{- include "sluice.keep" $ | nindent 4 }}
 spec:
   # An error in the policy must not block unrelated pods.
   failurePolicy: Ignore
@@ -36,7 +36,7 @@ metadata:
   labels:
     {{- include "sluice.labels" . | nindent 4 }}
   annotations:
-    helm.sh/resource-policy: keep
+    {{- include "sluice.keep" $ | nindent 4 }}
 spec:
   policyName: sluice-identity-required
   validationActions: [Deny, Audit]

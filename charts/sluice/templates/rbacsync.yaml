@@ -66,12 +66,7 @@ spec:
       priorityClassName: {{ . | quote }}
 {{- end }}
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 65532
-        runAsGroup: 65532
-        fsGroup: 65532
-        seccompProfile:
-          type: RuntimeDefault
+        {{- include "sluice.podSecurityContext" . | nindent 8 }}
       containers:
         - name: rbac-sync
           image: {{ include "sluice.image" . | quote }}

@@ -74,11 +74,7 @@ spec:
 {{- end }}
 {{- end }}
   securityContext:
-    runAsNonRoot: true
-    runAsUser: 65532
-    runAsGroup: 65532
-    seccompProfile:
-      type: RuntimeDefault
+    {{- include "sluice.podSecurityContext" . | nindent 4 }}
   containers:
     - name: verify
       image: {{ include "sluice.image" . | quote }}
