@@ -24,7 +24,7 @@ import (
 type installOptions struct {
 	release charts.Release
 	values  []string
-	set     []string
+	set     setFlags
 	dryRun  bool
 	// kubernetes is the Kubernetes version that a dry run renders for.
 	kubernetes string
@@ -45,6 +45,9 @@ adds to them, and -f replaces them. An upgrade checks for conflicts before its
 first write, prints what changes, and deletes the objects that the new values no
 longer render.
 
+--set and its variants have Helm's syntax and precedence. --set also accepts a
+YAML value, such as [9092] or {a: b}, and KEY= alone removes a value.
+
 The default image tag is the version of this program. If another version pinned
 image.tag or image.digest, the upgrade stops until you select an image; see
 docs/upgrades.md.
@@ -57,6 +60,10 @@ values are not used. They are rendered for Kubernetes 1.36 unless you set
 
   # Install in shadow mode, which reports changes without making them
   sluice install --set settings.mode=shadow
+
+  # Set several values, and a list
+  sluice install --set image.repository=registry.example.com/sluice,image.tag=v1 \
+    --set 'imagePullSecrets={registry}'
 
   # Install without webhook pods; an admission policy makes the simple changes
   sluice install --set replicas=0
@@ -75,7 +82,7 @@ values are not used. They are rendered for Kubernetes 1.36 unless you set
 	flags.StringVarP(&i.release.Namespace, "namespace", "n", "sluice-system", "`NAMESPACE` to install the webhook in")
 	flags.StringVar(&i.release.Name, "name", i.release.Name, "`NAME` of the installation and its objects")
 	flags.StringArrayVarP(&i.values, "values", "f", nil, "`FILE` with chart values, or - for standard input (repeatable; later files take precedence)")
-	flags.StringArrayVar(&i.set, "set", nil, "set a chart value as `KEY=VALUE`, such as settings.mode=shadow; VALUE is parsed as YAML (repeatable)")
+	i.set.register(flags)
 	_ = command.MarkFlagFilename("values", "yaml", "yml", "json")
 	Flags(command, &i.cluster)
 	return command
@@ -85,11 +92,10 @@ func runInstall(ctx context.Context, a *app.App, i *installOptions) error {
 	if err := errors.Join(checkName("--namespace", i.release.Namespace), checkName("--name", i.release.Name)); err != nil {
 		return err
 	}
-	values, err := chartValues(a, i)
+	given, set, err := chartValues(a, i)
 	if err != nil {
 		return err
 	}
-	given := charts.Overlay(values...)
 	if i.kubernetes != "" && !i.dryRun {
 		return errors.New("--kube-version requires --dry-run; otherwise the available APIs are detected from the cluster")
 	}
@@ -111,7 +117,10 @@ func runInstall(ctx context.Context, a *app.App, i *installOptions) error {
 	if i.release.Lacked, err = unsupportedKinds(installer); err != nil {
 		return err
 	}
-	u := &upgrade{app: a, release: i.release, cluster: i.cluster, installer: installer, flags: values[len(values)-1], fromFile: len(i.values) > 0}
+	if i.release.OpenShift, err = installer.Knows(schema.FromAPIVersionAndKind("security.openshift.io/v1", "SecurityContextConstraints")); err != nil {
+		return err
+	}
+	u := &upgrade{app: a, release: i.release, cluster: i.cluster, installer: installer, flags: set, fromFile: len(i.values) > 0}
 	if err := u.load(ctx, given); err != nil {
 		return err
 	}
@@ -190,39 +199,24 @@ func newInstaller(ctx context.Context, a *app.App, cluster webhook.Cluster) (*in
 	})
 }
 
-// chartValues returns the user-supplied values, lowest precedence first. The last element holds the
-// --set values.
-func chartValues(a *app.App, i *installOptions) ([]map[string]any, error) {
-	var all []map[string]any
+// chartValues returns all user-supplied values, and those that the --set flags supplied.
+func chartValues(a *app.App, i *installOptions) (given, set map[string]any, err error) {
+	files := map[string]any{}
 	for _, name := range i.values {
 		text, err := readValues(a, name)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		var values map[string]any
 		if err := yaml.Unmarshal(text, &values); err != nil {
-			return nil, fmt.Errorf("%s: %w", name, err)
+			return nil, nil, fmt.Errorf("%s: %w", name, err)
 		}
-		all = append(all, values)
+		files = charts.Overlay(files, values)
 	}
-	set := map[string]any{}
-	for _, each := range i.set {
-		key, text, ok := strings.Cut(each, "=")
-		if !ok {
-			return nil, fmt.Errorf("--set %s: expected KEY=VALUE", each)
-		}
-		var value any
-		if err := yaml.Unmarshal([]byte(text), &value); err != nil {
-			return nil, fmt.Errorf("--set %s: %w", each, err)
-		}
-		if _, number := value.(float64); number && key == "image.tag" {
-			value = text // a commit hash may look like a number
-		}
-		if err := charts.Set(set, key, value); err != nil {
-			return nil, fmt.Errorf("--set %s: %w", each, err)
-		}
+	if given, set, err = i.set.apply(a, files); err == nil && given["enabled"] == false {
+		err = errors.New("the value enabled only applies to a subchart; to remove Sluice, run sluice uninstall")
 	}
-	return append(all, set), nil
+	return given, set, err
 }
 
 // maxValues is the size limit for a values file, in bytes.

@@ -22,7 +22,7 @@ type upgrade struct {
 	release   charts.Release
 	cluster   webhook.Cluster
 	installer *install.Installer
-	// flags are the values of --set. fromFile reports that -f replaces the stored values.
+	// flags are the values of --set and its variants. fromFile reports that -f replaces the stored values.
 	flags    map[string]any
 	fromFile bool
 	// installed is inferred from the live objects. stored is what the last install saved, or nil.
@@ -150,6 +150,9 @@ func (u *upgrade) run(ctx context.Context, given map[string]any) error {
 	}
 	if u.installed.Service == "Helm" {
 		u.app.Warn(fmt.Errorf("these objects also belong to a Helm release, and helm uninstall would delete them; to remove the release record, run: kubectl -n %s delete secret -l owner=helm,name=%s", u.release.Namespace, u.release.Name))
+	}
+	for _, delayed := range prepared.Delayed {
+		u.app.Warn(errors.New(delayed))
 	}
 	for _, warning := range append(warnings, u.podImageWarnings(next)...) {
 		u.app.Warn(warning)

@@ -17,6 +17,8 @@ require (
 	sigs.k8s.io/yaml v1.6.0
 )
 
+require helm.sh/helm/v4 v4.2.4 // indirect
+
 require (
 	github.com/DataDog/datadog-agent/pkg/template v0.86.1 // indirect
 	github.com/agnivade/levenshtein v1.2.1 // indirect
