@@ -45,6 +45,15 @@ func TestToHelmAndBack(t *testing.T) {
 
 // Runs the commands in docs/upgrades.md verbatim.
 func TestDocumentedHelmHandover(t *testing.T) {
+	for _, helm := range helms {
+		t.Run(helm, func(t *testing.T) {
+			useHelm(t, helm)
+			handOverAndBack(t, map[string]string{helm3: "To Helm 3", helm4: "To Helm 4"}[helm])
+		})
+	}
+}
+
+func handOverAndBack(t *testing.T, comment string) {
 	assets, err := assetsDirectory()
 	if err != nil {
 		t.Fatal(err)
@@ -53,13 +62,15 @@ func TestDocumentedHelmHandover(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, lines, _ := strings.Cut(string(page), "\n## Switch to or from Helm\n")
-	_, lines, _ = strings.Cut(lines, "```sh\n")
-	lines, _, _ = strings.Cut(lines, "```")
-	to, back, ok := strings.Cut(strings.TrimSpace(lines), "\n")
-	if !ok {
-		t.Fatalf("they are %q", lines)
+	command := func(comment string) string {
+		_, rest, ok := strings.Cut(string(page), "\n# "+comment+"\n")
+		if !ok {
+			t.Fatalf("docs/upgrades.md has no command %q", comment)
+		}
+		line, _, _ := strings.Cut(rest, "\n")
+		return line
 	}
+	to, back := command(comment), command("Back, from either version")
 	program, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)
@@ -73,12 +84,21 @@ func TestDocumentedHelmHandover(t *testing.T) {
 	person := newUpgrading(t)
 	person.install(t, "--set", "replicas=3", "--set", "settings.mode=shadow", "--set", "guard.action=Deny")
 	image := webhookContainer(t).Image
+	runWebhook(t, "")
+	waitForBundles(t)
 	shell(t, to)
 	wantImage(t, image)
 	if d := server(t); *d.Spec.Replicas != 3 || d.Labels["app.kubernetes.io/managed-by"] != "Helm" {
 		t.Errorf("%d of %v", *d.Spec.Replicas, d.Labels)
 	}
+	// Helm must be able to change and remove what the CLI set.
+	shell(t, "helm upgrade sluice charts/sluice -n sluice-system --reuse-values --set replicas=4,webhooks.templates=false")
+	if *server(t).Spec.Replicas != 4 {
+		t.Error("the upgrade did not change the replicas")
+	}
+	wantWebhooks(t, withoutTemplates)
 	shell(t, back)
+	wantWebhooks(t, withoutTemplates)
 	if output := person.install(t, "--set", "settings.mode=enforce"); !slices.Equal(output, []string{"settings.mode: shadow -> enforce"}) {
 		t.Errorf("output: %q", output)
 	}

@@ -46,16 +46,7 @@ func installationBlocks(t *testing.T) []string {
 func shell(t *testing.T, lines string) string {
 	t.Helper()
 	programs := t.TempDir()
-	helm := os.Getenv("HELM")
-	if helm == "" {
-		var err error
-		if helm, err = filepath.Abs(root + "/bin/tools/helm"); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if _, err := os.Stat(helm); err != nil {
-		t.Fatalf("%v: run \"make test-tools\" in the root of the project, or set HELM", err)
-	}
+	helm := helmProgram(t, helm3)
 	if err := os.Symlink(helm, filepath.Join(programs, "helm")); err != nil {
 		t.Fatal(err)
 	}

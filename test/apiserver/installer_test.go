@@ -142,7 +142,7 @@ func TestUpgradePrunesObjects(t *testing.T) {
 	}
 }
 
-// Server-side apply alone would keep a removed webhook, because the replicas own its caBundle.
+// A removed webhook must go, although the replicas own its caBundle.
 func TestUpgradePrunesWebhooks(t *testing.T) {
 	person := newInstalling(t)
 	person.install(t, "{}")

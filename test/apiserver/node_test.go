@@ -32,7 +32,13 @@ func freshPlane(t *testing.T) {
 // freshPlaneLike does the same, emulating an earlier Kubernetes version.
 func freshPlaneLike(t *testing.T, version string) {
 	t.Helper()
-	fresh, err := startControlPlane(map[string]string{"enable-aggregator-routing": "true", "emulated-version": version})
+	freshPlaneWith(t, map[string]string{"enable-aggregator-routing": "true", "emulated-version": version})
+}
+
+// freshPlaneWith does the same, with the given kube-apiserver flags.
+func freshPlaneWith(t *testing.T, flags map[string]string) {
+	t.Helper()
+	fresh, err := startControlPlane(flags)
 	if err != nil {
 		t.Fatal(err)
 	}

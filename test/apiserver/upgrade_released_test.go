@@ -26,9 +26,19 @@ func TestUpgradesFromReleases(t *testing.T) {
 		t.Run(old.commit, func(t *testing.T) {
 			old.build(t)
 			t.Run("install", old.upgradeWithInstall)
-			t.Run("helm", old.upgradeWithHelm)
 			t.Run("identity with install", old.addHBONEFilterWithInstall)
-			t.Run("identity with helm", old.addHBONEFilterWithHelm)
+			for _, helm := range helms {
+				t.Run(helm, func(t *testing.T) {
+					useHelm(t, helm)
+					// Together, the subset covers each release, each Helm and each certificate provider.
+					subset := old.tooOld == (helm == helm4)
+					inMatrix(t, "images", subset, old.upgradeWithHelm)
+					inMatrix(t, "identity", subset, old.addHBONEFilterWithHelm)
+					inMatrix(t, "self-managed", subset && helm == helm4, func(t *testing.T) { old.upgradeAndRollBack(t, "self-managed") })
+					inMatrix(t, "cert-manager", subset && helm == helm4, func(t *testing.T) { old.upgradeAndRollBack(t, "cert-manager") })
+					inMatrix(t, "AKS", subset && helm == helm4, old.upgradeAfterAKSEdit)
+				})
+			}
 		})
 	}
 }

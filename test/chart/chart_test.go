@@ -1,4 +1,4 @@
-// Package chart tests the Helm chart with Helm, from $HELM or bin/tools.
+// Package chart tests the Helm chart with Helm 3 and Helm 4, from $HELM and $HELM4 or bin/tools.
 package chart
 
 import (
@@ -25,15 +25,24 @@ const (
 	policy     = "admissionregistration.k8s.io/v1/MutatingAdmissionPolicy"
 )
 
-// helm runs Helm with empty state and no cluster.
+// helm runs Helm 3 with empty state and no cluster.
 func helm(t *testing.T, stdin string, arguments ...string) (stdout, stderr string, err error) {
 	t.Helper()
-	program := os.Getenv("HELM")
+	return run(t, "helm", stdin, arguments...)
+}
+
+// helms lists the Helm versions, by their names in bin/tools.
+var helms = []string{"helm", "helm4"}
+
+// run does the same for one of helms.
+func run(t *testing.T, name, stdin string, arguments ...string) (stdout, stderr string, err error) {
+	t.Helper()
+	program := os.Getenv(strings.ToUpper(name))
 	if program == "" {
-		program = "../../bin/tools/helm"
+		program = "../../bin/tools/" + name
 	}
 	if _, err := os.Stat(program); err != nil {
-		t.Fatalf("%v: run \"make test-tools\" in the root of the project, or set HELM", err)
+		t.Fatalf("%v: run \"make test-tools\" in the root of the project, or set %s", err, strings.ToUpper(name))
 	}
 	home := t.TempDir()
 	command := exec.Command(program, arguments...)
@@ -67,6 +76,7 @@ var variants = map[string]string{
 	"init ordering": "{initOrdering: {enabled: true}, settings: {identity: {clients: true, trustDomain: cluster.local}}}",
 	"pinned images": "{initOrdering: {enabled: true}, settings: {images: {wait: 'w:v1'}, identity: {image: 'w:v1'}}}",
 	"idle tunnels":  "{shutdownOrder: {closeIdleTunnels: true}}",
+	"OpenShift":     "{openShift: true}",
 	"in the mesh":   "{istio: {sidecar: true}}",
 	"names":         "{fullnameOverride: gate, serviceAccount: {name: robot, annotations: {a: b}}, webhooks: {mutatingName: ab, validatingName: cd}, image: {digest: 'sha256:" + strings.Repeat("1", 64) + "'}}",
 	"scheduling":    "{priorityClassName: high, tolerations: [{key: a, operator: Exists}], affinity: {podAntiAffinity: {}}, hostNetwork: true, imagePullSecrets: [a], podLabels: {a: b}, podAnnotations: {c: d}, commonLabels: {e: f}}",
@@ -81,9 +91,11 @@ var variants = map[string]string{
 func TestHelmLintsTheChart(t *testing.T) {
 	for name, values := range variants {
 		t.Run(name, func(t *testing.T) {
-			stdout, stderr, err := helm(t, values, "lint", "--strict", "--kube-version", kubernetes, "--values", "-", directory)
-			if err != nil || strings.Contains(stdout, "[WARNING]") || strings.Contains(stdout, "[ERROR]") {
-				t.Errorf("%v\n%s%s", err, stdout, stderr)
+			for _, version := range helms {
+				stdout, stderr, err := run(t, version, values, "lint", "--strict", "--kube-version", kubernetes, "--values", "-", directory)
+				if err != nil || strings.Contains(stdout, "[WARNING]") || strings.Contains(stdout, "[ERROR]") {
+					t.Errorf("%s: %v\n%s%s", version, err, stdout, stderr)
+				}
 			}
 		})
 	}
