@@ -199,21 +199,9 @@ func (c *Cluster) readWebhooks(ctx context.Context) error {
 // each calls do for every object of a kind, with pagination. An empty namespace means all
 // namespaces.
 func (c *Cluster) each(ctx context.Context, kind schema.GroupVersionKind, namespace string, do func(*unstructured.Unstructured) error, options ...client.ListOption) error {
-	for next := ""; ; {
-		list := &unstructured.UnstructuredList{}
-		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-		if err := c.reader.List(ctx, list, append(slices.Clip(options), client.InNamespace(namespace), client.Limit(pageSize), client.Continue(next))...); err != nil {
-			return err
-		}
-		for i := range list.Items {
-			if err := do(&list.Items[i]); err != nil {
-				return err
-			}
-		}
-		if next = list.GetContinue(); next == "" {
-			return nil
-		}
-	}
+	list := &unstructured.UnstructuredList{}
+	list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
+	return kube.Each(ctx, c.reader, list, pageSize, do, append(slices.Clip(options), client.InNamespace(namespace))...)
 }
 
 // eachPod calls do with the JSON of every audited pod.

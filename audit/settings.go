@@ -24,6 +24,9 @@ import (
 // the configured settings or, if those are invalid, the last valid ones. ok is false if none are
 // found.
 func ServersSettings(ctx context.Context, config *rest.Config, configuration string) (used settings.Settings, ok bool, err error) {
+	if err := kube.Login(ctx, config); err != nil {
+		return used, false, err
+	}
 	reader, err := kube.NewClient(config)
 	if err != nil {
 		return used, false, err

@@ -50,7 +50,7 @@ func (l *ConnectionFlags) Look(ctx context.Context, a *app.App) (*audit.Cluster,
 	if err != nil {
 		return nil, read, err
 	}
-	config, err := l.Cluster.Config()
+	config, err := login(ctx, l.Cluster)
 	if err != nil {
 		return nil, read, err
 	}

@@ -149,7 +149,7 @@ const rotationTimeout = 5 * time.Second
 // only the given value.
 func checkRotation(ctx context.Context, cluster webhook.Cluster, namespace, retained string) error {
 	const unchecked = "cannot check that all brokers were restarted since the last rotation: %w"
-	config, err := cluster.Config()
+	config, err := login(ctx, cluster)
 	if err != nil {
 		return fmt.Errorf(unchecked, err)
 	}

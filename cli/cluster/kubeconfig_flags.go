@@ -1,8 +1,12 @@
 package cluster
 
 import (
-	"github.com/spf13/cobra"
+	"context"
 
+	"github.com/spf13/cobra"
+	"k8s.io/client-go/rest"
+
+	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/webhook"
 )
 
@@ -25,4 +29,14 @@ func kubeconfigFlag(command *cobra.Command, cluster *webhook.Cluster) {
 	_ = command.RegisterFlagCompletionFunc("kube-context", func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 		return cluster.Contexts(), cobra.ShellCompDirectiveNoFileComp
 	})
+}
+
+// login returns the cluster's client configuration once its user has credentials. Call it before any
+// timeout starts.
+func login(ctx context.Context, cluster webhook.Cluster) (*rest.Config, error) {
+	config, err := cluster.Config()
+	if err != nil {
+		return nil, err
+	}
+	return config, kube.Login(ctx, config)
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"k8s.io/client-go/rest"
 
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/cli/app"
@@ -37,12 +38,16 @@ its configured settings because they are invalid.`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: app.Running(func(ctx context.Context, _ []string) error {
+			config, err := login(ctx, cluster)
+			if err != nil {
+				return app.Exit(app.ExitFindings, err)
+			}
 			begin := time.Now()
 			verified, err := install.Verify(ctx, cluster, namespace, wait)
 			if err != nil {
-				return app.Exit(app.ExitFindings, errors.Join(err, failingWebhookPods(ctx, cluster, configuration)))
+				return app.Exit(app.ExitFindings, errors.Join(err, failingWebhookPods(ctx, config, configuration)))
 			}
-			old, replaced := oldWebhookPods(ctx, cluster, configuration, wait-time.Since(begin))
+			old, replaced := oldWebhookPods(ctx, config, configuration, wait-time.Since(begin))
 			if replaced { // the first response may have come from an old pod
 				if verified, err = install.Verify(ctx, cluster, namespace, wait-time.Since(begin)); err != nil {
 					return app.Exit(app.ExitFindings, err)
@@ -52,11 +57,11 @@ its configured settings because they are invalid.`,
 				return err
 			}
 			if old != "" && wait > 0 {
-				return app.Exit(app.ExitFindings, errors.Join(errors.New(old), failingWebhookPods(ctx, cluster, configuration)))
+				return app.Exit(app.ExitFindings, errors.Join(errors.New(old), failingWebhookPods(ctx, config, configuration)))
 			} else if old != "" {
 				a.Warn(errors.New(old))
 			}
-			return verifySettings(ctx, a, cluster, configuration)
+			return verifySettings(ctx, a, config, configuration)
 		}),
 	}
 	flags := command.Flags()
@@ -89,21 +94,14 @@ func showVerified(a *app.App, namespace string, verified *install.Verified) erro
 // oldWebhookPods returns a message if pods from before an upgrade are still serving, and reports
 // whether they were replaced during the wait. Errors are ignored, because a user who can create
 // pods may not be allowed to read the webhook's pods.
-func oldWebhookPods(ctx context.Context, cluster webhook.Cluster, configuration string, wait time.Duration) (old string, replaced bool) {
-	config, err := cluster.Config()
-	if err == nil {
-		old, replaced, err = audit.OldServers(ctx, config, configuration, wait)
-	}
+func oldWebhookPods(ctx context.Context, config *rest.Config, configuration string, wait time.Duration) (old string, replaced bool) {
+	old, replaced, err := audit.OldServers(ctx, config, configuration, wait)
 	return old, replaced && err == nil && old == ""
 }
 
 // failingWebhookPods returns an error that explains why webhook pods are not running, or nil if
 // that is unknown.
-func failingWebhookPods(ctx context.Context, cluster webhook.Cluster, configuration string) error {
-	config, err := cluster.Config()
-	if err != nil {
-		return err
-	}
+func failingWebhookPods(ctx context.Context, config *rest.Config, configuration string) error {
 	failing, err := audit.FailingServers(ctx, config, configuration)
 	if err != nil || len(failing) == 0 {
 		return nil //nolint:nilerr // the user may not be allowed to read the webhook pods
@@ -112,11 +110,7 @@ func failingWebhookPods(ctx context.Context, cluster webhook.Cluster, configurat
 }
 
 // verifySettings returns an error if the webhook is not using its configured settings.
-func verifySettings(ctx context.Context, a *app.App, cluster webhook.Cluster, configuration string) error {
-	config, err := cluster.Config()
-	if err != nil {
-		return err
-	}
+func verifySettings(ctx context.Context, a *app.App, config *rest.Config, configuration string) error {
 	problems, err := audit.WrongSettings(ctx, config, configuration)
 	if err != nil {
 		// A user who can create pods may not be allowed to read the installation.

@@ -39,12 +39,17 @@ func NewClient(config *rest.Config) (client.WithWatch, error) {
 	return c, nil
 }
 
-// Ping sends one request to the API server, to report a wrong address, an untrusted certificate
-// or rejected credentials before any real work starts.
-func Ping(ctx context.Context, config *rest.Config) error {
+// Ping logs in and sends one request to the API server, to report a wrong address, an untrusted
+// certificate or rejected credentials before any real work starts.
+func Ping(ctx context.Context, config *rest.Config) error { return ping(ctx, config, RequestTimeout) }
+
+func ping(ctx context.Context, config *rest.Config, timeout time.Duration) error {
+	if err := Login(ctx, config); err != nil {
+		return err
+	}
 	discoveryClient, err := discovery.NewDiscoveryClientForConfig(config)
 	if err == nil {
-		ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
+		ctx, cancel := context.WithTimeout(ctx, timeout)
 		defer cancel()
 		err = discoveryClient.RESTClient().Get().AbsPath("/api").Do(ctx).Error()
 	}

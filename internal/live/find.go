@@ -63,7 +63,12 @@ func (c *Cluster) Running() []*Broker {
 // Find returns the Kafka clusters in a namespace, or in all if it is empty, sorted by name. It
 // lists pods, and gets the ConfigMaps of those that run Kafka.
 func Find(ctx context.Context, config *rest.Config, recogniser workload.Recogniser, namespace string) ([]*Cluster, error) {
-	reader, err := kube.NewClient(config)
+	if err := kube.Login(ctx, config); err != nil {
+		return nil, err
+	}
+	paging := rest.CopyConfig(config)
+	paging.Timeout = 3 * kube.RequestTimeout
+	reader, err := kube.NewClient(paging)
 	if err != nil {
 		return nil, err
 	}
@@ -73,28 +78,22 @@ func Find(ctx context.Context, config *rest.Config, recogniser workload.Recognis
 		return nil, err
 	}
 	var brokers []*Broker
-	for next := ""; ; {
-		list := &unstructured.UnstructuredList{}
-		list.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("PodList"))
-		page, cancel := context.WithTimeout(ctx, 3*kube.RequestTimeout)
-		err := reader.List(page, list, client.InNamespace(namespace), client.Limit(pageSize), client.Continue(next))
-		cancel()
+	list := &unstructured.UnstructuredList{}
+	list.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("PodList"))
+	err = kube.Each(ctx, reader, list, pageSize, func(pod *unstructured.Unstructured) error {
+		root, err := parsePod(pod)
 		if err != nil {
-			return nil, fmt.Errorf("listing pods: %w", err)
+			return fmt.Errorf("pod %s/%s: %w", pod.GetNamespace(), pod.GetName(), err)
 		}
-		for i := range list.Items {
-			root, err := parsePod(&list.Items[i])
-			if err != nil {
-				return nil, fmt.Errorf("pod %s/%s: %w", list.Items[i].GetNamespace(), list.Items[i].GetName(), err)
-			}
-			if broker := brokerIn(ctx, recogniser, root, state); broker != nil {
-				brokers = append(brokers, broker)
-			}
+		if broker := brokerIn(ctx, recogniser, root, state); broker != nil {
+			brokers = append(brokers, broker)
 		}
-		if next = list.GetContinue(); next == "" {
-			return group(config, brokers), nil
-		}
+		return nil
+	}, client.InNamespace(namespace))
+	if err != nil {
+		return nil, fmt.Errorf("listing pods: %w", err)
 	}
+	return group(config, brokers), nil
 }
 
 func parsePod(pod *unstructured.Unstructured) (*document.Node, error) {

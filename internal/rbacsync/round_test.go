@@ -28,6 +28,7 @@ import (
 
 // world stands in for the API server and for Kafka. test/e2e runs the controller against both.
 type world struct {
+	expireAt int // the list request that gets 410 Gone
 	t        *testing.T
 	r        *reconciler
 	roles    []rbacv1.Role
@@ -72,6 +73,9 @@ func (w *world) Get(_ context.Context, key client.ObjectKey, _ client.Object, _ 
 func (w *world) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
 	if w.lists++; w.lists == w.failAt {
 		return errDown
+	}
+	if w.lists == w.expireAt {
+		return apierrors.NewResourceExpired("too old resource version")
 	}
 	asked := (&client.ListOptions{}).ApplyOptions(options)
 	page := func(total int) (from, to int) {
@@ -232,6 +236,19 @@ func TestAFailedListChangesNothing(t *testing.T) {
 	for request := range w.lists {
 		w.failAt = request + 1
 		w.round(true, both, "")
+	}
+}
+
+func TestAnExpiredListStartsTheSnapshotAgain(t *testing.T) {
+	for request := 1; request <= 5; request++ { // two pages of Roles, the ClusterRoles, two pages of bindings
+		w := newWorld(t, "")
+		w.grant("bus", "a", "read", app)
+		w.grant("bus", "b", "read", app)
+		w.expireAt = request
+		objects, err := snapshot(t.Context(), w, nil)
+		if err != nil || len(objects.Roles) != 2 || len(objects.Bindings) != 2 || w.lists != request+5 {
+			t.Errorf("request %d expired: %+v after %d requests, %v", request, objects, w.lists, err)
+		}
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/kube"
 )
 
 const pageSize = 500
@@ -17,7 +18,17 @@ const pageSize = 500
 // snapshot lists the Roles that concern Kafka and their bindings, all as of one resource version.
 // Two caches could each lag, and together show a grant that never existed or miss one that still
 // does. Any failure fails the whole snapshot. It also has the bindings whose UID is a key of known.
-func snapshot(ctx context.Context, reader client.Reader, known map[string]reported) (*kafkaroles.Objects, error) {
+func snapshot(ctx context.Context, reader client.Reader, known map[string]reported) (objects *kafkaroles.Objects, err error) {
+	// If the version expires, all kinds are listed again, so that versions never mix.
+	err = kube.Relist(pageSize, func(limit int64) error {
+		objects, err = listRoles(ctx, reader, limit, known)
+		return err
+	})
+	return objects, err
+}
+
+// listRoles is one attempt at a snapshot.
+func listRoles(ctx context.Context, reader client.Reader, limit int64, known map[string]reported) (*kafkaroles.Objects, error) {
 	objects := &kafkaroles.Objects{}
 	type key struct{ kind, namespace, name string }
 	relevant := map[key]bool{}
@@ -27,7 +38,7 @@ func snapshot(ctx context.Context, reader client.Reader, known map[string]report
 			relevant[key{role.Kind, role.Namespace, role.Name}] = true
 		}
 	}
-	version, err := eachPage(ctx, reader, "", func(page *rbacv1.RoleList) {
+	version, err := eachPage(ctx, reader, limit, "", func(page *rbacv1.RoleList) {
 		for i := range page.Items {
 			add(roleOf(kafkaroles.RoleKind.Name, &page.Items[i].ObjectMeta, page.Items[i].Rules))
 		}
@@ -36,7 +47,7 @@ func snapshot(ctx context.Context, reader client.Reader, known map[string]report
 		return nil, fmt.Errorf("listing Roles: %w", err)
 	}
 	// ClusterRoles grant nothing. They are only read to say so on their bindings.
-	if _, err = eachPage(ctx, reader, "", func(page *rbacv1.ClusterRoleList) {
+	if _, err = eachPage(ctx, reader, limit, "", func(page *rbacv1.ClusterRoleList) {
 		for i := range page.Items {
 			if role := &page.Items[i]; !kafkaroles.Aggregates(role.Labels, role.AggregationRule != nil) {
 				add(roleOf(kafkaroles.ClusterRoleKind.Name, &role.ObjectMeta, role.Rules))
@@ -45,7 +56,7 @@ func snapshot(ctx context.Context, reader client.Reader, known map[string]report
 	}); err != nil {
 		return nil, fmt.Errorf("listing ClusterRoles: %w", err)
 	}
-	if _, err = eachPage(ctx, reader, version, func(page *rbacv1.RoleBindingList) {
+	if _, err = eachPage(ctx, reader, limit, version, func(page *rbacv1.RoleBindingList) {
 		for i := range page.Items {
 			binding := &page.Items[i]
 			_, wasRelevant := known[string(binding.UID)]
@@ -64,8 +75,8 @@ func snapshot(ctx context.Context, reader client.Reader, known map[string]report
 func eachPage[T any, List interface {
 	*T
 	client.ObjectList
-}](ctx context.Context, reader client.Reader, version string, use func(List)) (string, error) {
-	options := &client.ListOptions{Limit: pageSize}
+}](ctx context.Context, reader client.Reader, limit int64, version string, use func(List)) (string, error) {
+	options := &client.ListOptions{Limit: limit}
 	if version != "" {
 		options.Raw = &metav1.ListOptions{ResourceVersion: version, ResourceVersionMatch: metav1.ResourceVersionMatchExact}
 	}
@@ -78,7 +89,7 @@ func eachPage[T any, List interface {
 		if page.GetContinue() == "" {
 			return page.GetResourceVersion(), nil
 		}
-		options = &client.ListOptions{Limit: pageSize, Continue: page.GetContinue()} // the token holds the version
+		options = &client.ListOptions{Limit: limit, Continue: page.GetContinue()} // the token holds the version
 	}
 }
 

@@ -7,6 +7,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/sluice-dev/sluice/internal/kube"
 )
 
 const (
@@ -23,19 +25,14 @@ const (
 // updates the volume that its broker has already mounted.
 func (h History) Check(ctx context.Context, reader client.Reader, namespace string) error {
 	var names []string
-	for next := ""; ; {
-		var pods corev1.PodList
-		if err := reader.List(ctx, &pods, client.InNamespace(namespace), client.Limit(pageSize), client.Continue(next)); err != nil {
-			return fmt.Errorf("cannot list the pods in namespace %s, whose proxies may still hold the previous value: %w", namespace, err)
+	err := kube.Each(ctx, reader, &corev1.PodList{}, pageSize, func(pod *corev1.Pod) error {
+		if state := h.State(pod); state == Older || state == Unknown {
+			names = append(names, pod.Name)
 		}
-		for i := range pods.Items {
-			if state := h.State(&pods.Items[i]); state == Older || state == Unknown {
-				names = append(names, pods.Items[i].Name)
-			}
-		}
-		if next = pods.Continue; next == "" {
-			break
-		}
+		return nil
+	}, client.InNamespace(namespace))
+	if err != nil {
+		return fmt.Errorf("cannot list the pods in namespace %s, whose proxies may still hold the previous value: %w", namespace, err)
 	}
 	if len(names) == 0 {
 		return nil
