@@ -29,6 +29,18 @@ func build(ctx context.Context, root, source, version, system, architecture, out
 	return nil
 }
 
+// recordGoVersion writes the version of the toolchain that builds the binaries to go.version. Another
+// patch version gives other bytes, and GOTOOLCHAIN selects this one again.
+func (r *release) recordGoVersion(ctx context.Context) error {
+	command := exec.CommandContext(ctx, "go", "env", "GOVERSION")
+	command.Dir = r.root
+	version, err := command.Output()
+	if err != nil {
+		return fmt.Errorf("reading the Go version: %w", err)
+	}
+	return os.WriteFile(filepath.Join(r.out, "go.version"), version, 0o644)
+}
+
 // buildAll compiles the image's binaries for one architecture.
 func buildAll(ctx context.Context, root, directory, version, architecture string) ([]image.Program, error) {
 	var built []image.Program

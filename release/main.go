@@ -1,6 +1,6 @@
 // Command release builds Sluice's release artifacts: a multi-architecture image as an OCI layout,
-// an SBOM per architecture, and CLI archives. The same revision gives the same bytes on any
-// machine.
+// an SBOM per architecture, and CLI archives. The same revision and Go version give the same
+// bytes on any machine.
 package main
 
 import (
@@ -65,6 +65,9 @@ func (r *release) run(ctx context.Context) error {
 		return err
 	}
 	if err := os.MkdirAll(r.out, 0o755); err != nil {
+		return err
+	}
+	if err := r.recordGoVersion(ctx); err != nil {
 		return err
 	}
 	images, sboms, err := r.images(ctx)

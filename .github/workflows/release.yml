@@ -1,5 +1,5 @@
 # Releases a tag vX.Y.Z: the image with its SBOMs, the chart, and the CLI archives. Everything is
-# built with make, so that anyone can reproduce the digests.
+# built with make, so that anyone can reproduce the digests with the Go version in go.version.
 name: release
 on:
   push:
@@ -19,9 +19,13 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
+      # The latest patch of the Go release in go.mod, whose exact version lacks later security fixes.
+      - id: go
+        run: sed -nE 's/^go ([0-9]+\.[0-9]+).*/version=\1.x/p' go.mod >>"$GITHUB_OUTPUT"
       - uses: actions/setup-go@v5
         with:
-          go-version-file: go.mod
+          go-version: ${{ steps.go.outputs.version }}
+          check-latest: true
       - uses: actions/setup-java@v4 # for the Kafka plugin in the image
         with:
           distribution: temurin
@@ -40,6 +44,6 @@ jobs:
       - name: Push the chart
         run: helm push "dist/sluice-${VERSION#v}.tgz" oci://ghcr.io/sluice-dev/charts
       - name: Release
-        run: gh release create "$VERSION" --verify-tag --generate-notes dist/*.tar.gz dist/*.tgz dist/SHA256SUMS dist/*.cdx.json dist/image.digest
+        run: gh release create "$VERSION" --verify-tag --generate-notes dist/*.tar.gz dist/*.tgz dist/SHA256SUMS dist/*.cdx.json dist/image.digest dist/go.version
         env:
           GH_TOKEN: ${{ secrets.GITHUB_TOKEN }}

@@ -1,0 +1,29 @@
+# Looks for known vulnerabilities in the code that Sluice calls, with the Go version of a release.
+#
+# govulncheck does not know that github.com/DataDog/datadog-agent/pkg/template is a fork of text/template
+# and html/template. Check advisories for those two packages against the fork by hand.
+name: govulncheck
+on:
+  schedule:
+    - cron: "23 5 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  govulncheck:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      # The latest patch of the Go release in go.mod, whose exact version lacks later security fixes.
+      - id: go
+        run: sed -nE 's/^go ([0-9]+\.[0-9]+).*/version=\1.x/p' go.mod >>"$GITHUB_OUTPUT"
+      - uses: actions/setup-go@v5
+        with:
+          go-version: ${{ steps.go.outputs.version }}
+          check-latest: true
+      - run: go install golang.org/x/vuln/cmd/govulncheck@v1.11.0
+      - name: Scan Sluice and sluice-wait
+        run: govulncheck ./...
+      - name: Scan the release tool
+        run: govulncheck -C release ./...
