@@ -229,6 +229,9 @@ type Environment struct {
 	// FileSuffix is the suffix of variables that name a file to read the value from, as in
 	// NAME_FILE.
 	FileSuffix string `yaml:"fileSuffix"`
+	// Commands maps a property to a variable with a shell command. The start script uses the command's
+	// output if the property's own variable is empty.
+	Commands map[string]string `yaml:"commands"`
 	// OnlyWith lists variables that identify the releases that read the environment. A container
 	// that sets none of them reads its config file instead.
 	OnlyWith []string `yaml:"onlyWith"`

@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -59,7 +60,8 @@ func enableClientMetrics(review *Review, process *workload.Process) {
 		each := &classOverrides[i]
 		there[each.property] = wanted[each.property] && each.of(process.Role) && each.apply(review, process)
 	}
-	if _, set := process.Property(identity.LimitsProperty); asked.Limits != "" && there[identity.QuotaProperty] && (!set || process.Owner != nil) {
+	if _, set := process.Property(identity.LimitsProperty); asked.Limits != "" && there[identity.QuotaProperty] &&
+		!skipIfUnseen(review, process, identity.LimitsProperty) && (!set || process.Owner != nil) {
 		limitClients(review, process)
 	}
 	if asked.Learn && counted && process.Role.ServesKafka() {
@@ -67,12 +69,24 @@ func enableClientMetrics(review *Review, process *workload.Process) {
 	}
 }
 
+// skipIfUnseen reports whether a source that cannot be read may or may not set a property, and records
+// a skip if so.
+func skipIfUnseen(review *Review, process *workload.Process, name string) bool {
+	setting, set := process.Property(name)
+	unseen := set && process.Sets(name) == mesh.Unknown
+	if unseen {
+		review.skipAt(verdict.PrincipalClientsLeft, near(setting, process), fmt.Sprintf(
+			"%s of container %s not changed: it may come from %s; set it explicitly", name, process.Name(), describeUnknownSource(setting)))
+	}
+	return unseen
+}
+
 // logFirstUses turns on the log for sluice acl learn, unless the broker config decides that itself.
 func logFirstUses(review *Review, process *workload.Process, counting bool) {
 	if !counting {
 		review.skip(verdict.PrincipalClientsLeft, process.Container, fmt.Sprintf(
 			"container %s does not log the permissions that clients use: its %s is not %s", process.Name(), identity.AuthorizerProperty, identity.CountingAuthorizer))
-	} else if _, set := process.Property(identity.LearnProperty); !set {
+	} else if _, set := process.Property(identity.LearnProperty); !skipIfUnseen(review, process, identity.LearnProperty) && !set {
 		setClientProperty(review, process, identity.LearnProperty, "true", fmt.Sprintf("container %s now logs the first use of each permission", process.Name()))
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -57,7 +58,7 @@ func (m QuorumListen) rebind(review *Review, process *workload.Process) {
 // controller.quorum.voters. In a dynamic quorum, controller.quorum.bootstrap.servers is used only
 // for discovery, and each voter advertises its own address (KIP-853).
 func hasStaticVoters(process *workload.Process) bool {
-	return isConfigured(process, "controller.quorum.voters") && !isConfigured(process, "controller.quorum.bootstrap.servers")
+	return process.Sets("controller.quorum.voters") == mesh.Yes && !mayBeSet(process, "controller.quorum.bootstrap.servers")
 }
 
 // advertisesHostname reports whether a leader whose listener has no host advertises its machine's
@@ -83,8 +84,8 @@ func hasResolvableHostname(review *Review, listeners string, controllers []strin
 	})
 }
 
-// isConfigured reports whether a property has a non-empty or unknown value.
-func isConfigured(process *workload.Process, property string) bool {
+// mayBeSet reports whether a property has a non-empty or unknown value.
+func mayBeSet(process *workload.Process, property string) bool {
 	setting, ok := process.Property(property)
 	return ok && (!setting.Known || setting.Value != "")
 }

@@ -1,6 +1,7 @@
 package mutators
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -90,11 +91,14 @@ func (r *rackSetter) skip(why verdict.Code, near *document.Node, reason string) 
 }
 
 func (r *rackSetter) broker(ctx context.Context) {
-	setting, _ := r.process.Property(workload.RackProperty)
+	setting, set := r.process.Property(workload.RackProperty)
 	switch {
 	case r.process.HasRack() == mesh.Yes:
 		r.already(setting)
 	case r.setByScript(ctx):
+		return
+	case set && r.process.HasRack() == mesh.Unknown:
+		r.unknown(workload.RackProperty, setting)
 		return
 	case !r.setToZone(workload.RackProperty, fmt.Sprintf("container %s now uses its node's zone as broker.rack", r.process.Name())):
 		return
@@ -111,6 +115,30 @@ func (r *rackSetter) already(setting workload.Setting) {
 	}
 }
 
+// unknown records that a source that cannot be read may set a property. Setting it anyway would
+// override that source.
+func (r *rackSetter) unknown(name string, setting workload.Setting) {
+	source, settle := cmp.Or(script.SourceName(setting.Node), setting.Within(), "a start script"), "set it there, or remove what may set it"
+	switch {
+	case setting.Node.At("secretRef") != nil || setting.Node.At("configMapRef") != nil:
+		settle = "replace envFrom with the variables that the container needs"
+		if route := r.process.Route(name, ""); route.Kind == workload.RouteEnv {
+			variables := route.Env
+			if command := r.process.Distribution.Environment.Commands[name]; command != "" {
+				variables += " and " + command
+			}
+			settle = "if it does not, add " + variables + " with an empty value to env, and Sluice fills it in"
+		}
+	case script.SourceName(setting.Node) != "":
+		settle = "if the key exists, remove optional from the reference, and otherwise remove the variable"
+	}
+	if setting.Node.At("configMapRef") != nil || setting.Node.At("configMapKeyRef") != nil {
+		settle = "provide that ConfigMap, or, " + settle
+	}
+	r.review.skipAt(verdict.RackUnknownValue, near(setting, r.process), fmt.Sprintf(
+		"%s of container %s not set: %s may set it, which Sluice cannot tell; %s", name, r.process.Name(), source, settle))
+}
+
 // readsZoneLabel reports whether a container reads the pod's zone label through the downward API.
 func readsZoneLabel(container *document.Node) bool {
 	return slices.ContainsFunc(container.Get("env").Items(), func(entry *document.Node) bool {
@@ -120,11 +148,14 @@ func readsZoneLabel(container *document.Node) bool {
 
 // worker lets a Connect worker's sink connectors fetch from the closest replica.
 func (r *rackSetter) worker() {
-	if setting, set := r.process.Property(clientRackProperty); set && (!setting.Known || setting.Value != "") {
+	switch setting, set := r.process.Property(clientRackProperty); {
+	case r.process.Sets(clientRackProperty) == mesh.Yes:
 		r.already(setting)
-		return
+	case set && !setting.Known:
+		r.unknown(clientRackProperty, setting)
+	default:
+		r.setToZone(clientRackProperty, fmt.Sprintf("the consumers of container %s now use their node's zone as client.rack", r.process.Name()))
 	}
-	r.setToZone(clientRackProperty, fmt.Sprintf("the consumers of container %s now use their node's zone as client.rack", r.process.Name()))
 }
 
 // setToZone sets a property to the zone through the distribution's config mechanism, and reports
@@ -133,7 +164,7 @@ func (r *rackSetter) setToZone(name, message string) bool {
 	route := r.process.RouteFrom(name, zoneVariable)
 	given := property{
 		process: r.process, name: name, message: message,
-		set: verdict.RackSet, flipped: verdict.RackSet, appended: verdict.RackSet, unknown: verdict.RackAlready,
+		set: verdict.RackSet, flipped: verdict.RackSet, appended: verdict.RackSet, unknown: verdict.RackUnknownValue,
 	}
 	switch {
 	case route.Kind == workload.RouteEnv && route.Value == workload.Reference(zoneVariable):
@@ -194,7 +225,11 @@ const (
 // setReplicaSelector lets consumers fetch from their own zone, unless a selector is already
 // configured.
 func (r *rackSetter) setReplicaSelector() {
-	if setting, set := r.process.Property(selectorProperty); set && (!setting.Known || setting.Value != "") || !set && r.process.Owner != nil && !r.process.Complete() {
+	switch setting, set := r.process.Property(selectorProperty); {
+	case r.process.Sets(selectorProperty) == mesh.Yes, !set && r.process.Owner != nil && !r.process.Complete():
+		return
+	case set && !setting.Known:
+		r.unknown(selectorProperty, setting)
 		return
 	}
 	route := r.process.Route(selectorProperty, selectorClass)
@@ -209,7 +244,7 @@ func (r *rackSetter) setReplicaSelector() {
 	property{
 		process: r.process, name: selectorProperty, value: selectorClass, rewrites: true,
 		message: fmt.Sprintf("consumers that set client.rack can now fetch from a replica on container %s in their zone", r.process.Name()),
-		set:     verdict.RackSelector, flipped: verdict.RackSelector, appended: verdict.RackSelector, unknown: verdict.RackAlready,
+		set:     verdict.RackSelector, flipped: verdict.RackSelector, appended: verdict.RackSelector, unknown: verdict.RackUnknownValue,
 	}.apply(r.review)
 }
 

@@ -90,3 +90,50 @@ func TestRackKeepsEarlierScriptEdits(t *testing.T) {
 		}
 	}
 }
+
+func TestRackTakesNothingUnseenForSet(t *testing.T) {
+	const (
+		confluent, wurstmeister = `"image":"confluentinc/cp-kafka:7.9.0",`, `"image":"wurstmeister/kafka:2.13-2.8.1",`
+		secret                  = `"envFrom":[{"secretRef":{"name":"s"}}],`
+		emptyRack               = `{"name":"KAFKA_BROKER_RACK","value":""}`
+		emptySelector           = `{"name":"KAFKA_REPLICA_SELECTOR_CLASS","value":""}`
+	)
+	reference := func(more string) string {
+		return `"env":[{"name":"KAFKA_BROKER_RACK","valueFrom":{"secretKeyRef":{"name":"s","key":"k"` + more + `}}}]`
+	}
+	for name, test := range map[string]struct{ container, codes, says string }{
+		"Secret in envFrom":     {confluent + secret + `"env":[]`, "unknown-value", "Secret s may set it, which Sluice cannot tell; if it does not, add KAFKA_BROKER_RACK with"},
+		"unseen ConfigMap":      {confluent + `"envFrom":[{"configMapRef":{"name":"c"}}]`, "unknown-value", "provide that ConfigMap"},
+		"another prefix":        {confluent + `"envFrom":[{"prefix":"DB_","secretRef":{"name":"s"}}]`, "set selector", ""},
+		"rack left to Sluice":   {confluent + secret + `"env":[` + emptyRack + `]`, "set unknown-value", "add KAFKA_REPLICA_SELECTOR_CLASS with"},
+		"both left to Sluice":   {confluent + secret + `"env":[` + emptyRack + `,` + emptySelector + `]`, "set selector", ""},
+		"required key":          {confluent + reference(""), "selector already", ""},
+		"optional key":          {confluent + reference(`,"optional":true`), "unknown-value", "remove optional"},
+		"Connect":               {`"image":"confluentinc/cp-kafka-connect:7.9.0",` + secret + `"env":[]`, "unknown-value", "CONNECT_CONSUMER_CLIENT_RACK"},
+		"RACK_COMMAND":          {wurstmeister + `"env":[{"name":"RACK_COMMAND","value":"cat /rack"}]`, "selector already", ""},
+		"and an empty rack":     {wurstmeister + `"env":[{"name":"RACK_COMMAND","value":"cat /rack"},` + emptyRack + `]`, "selector already", ""},
+		"empty RACK_COMMAND":    {wurstmeister + `"env":[{"name":"RACK_COMMAND","value":""}]`, "set selector", ""},
+		"possible RACK_COMMAND": {wurstmeister + secret + `"env":[` + emptyRack + `]`, "unknown-value", "KAFKA_BROKER_RACK and RACK_COMMAND"},
+		"conditional line": {`"image":"x","command":["sh","-c","echo broker.id=1 >/c; if [ -f /z ]; then echo broker.rack=a >>/c; fi; exec kafka-server-start.sh /c"]`,
+			"unknown-value", "a start script may set it"},
+	} {
+		root, err := document.ParseJSON([]byte(`{"apiVersion":"v1","kind":"Pod","metadata":{"name":"kafka-0","annotations":{"sluice.dev/rack":"enforce"}},
+			"spec":{"containers":[{"name":"kafka",` + test.container + `}]}}`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		s := settings.Default()
+		review := mutators.NewReview(workload.Recognise(t.Context(), root, "", surroundings.None{}), document.NewEditor(root), &s, surroundings.None{}, "events")
+		mutators.Rack{}.Mutate(t.Context(), review)
+		var codes, said string
+		for i := range review.Changes {
+			codes += string(review.Changes[i].Reason) + " "
+		}
+		for i := range review.Skips {
+			codes, said = codes+string(review.Skips[i].Reason)+" ", said+review.Skips[i].Message
+		}
+		if codes = strings.TrimSpace(strings.ReplaceAll(codes, "rack/", "")); codes != test.codes || !strings.Contains(said, test.says) {
+			t.Errorf("%s: got %q, %q; want %q, %q", name, codes, said, test.codes, test.says)
+		}
+	}
+}

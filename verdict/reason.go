@@ -81,7 +81,7 @@ func (c Code) Unmet() bool {
 	case PrincipalAccount, PrincipalExcludedPort, PrincipalNoFilter, PrincipalNoMTLS, PrincipalNoRoute, PrincipalNoService,
 		PrincipalOutside, PrincipalProbe, PrincipalProxyVersion, PrincipalRedirection, PrincipalSidecarBlocked, PrincipalTrustDomain, PrincipalUnknownValue,
 		PrincipalACLsFirst, PrincipalACLsUnknown, PrincipalStrimziUnknown, PrincipalStrimziVersion, PrincipalUserOperatorVersion,
-		RackNamespace, RackNoRoute, RackNoUse, RackNoZone, RackScripted:
+		RackNamespace, RackNoRoute, RackNoUse, RackNoZone, RackScripted, RackUnknownValue:
 		return true
 	default:
 		return false

@@ -2,14 +2,15 @@ package verdict
 
 // Reason codes of the rack mutator.
 const (
-	RackAlready   Code = "rack/already"
-	RackNamespace Code = "rack/namespace"
-	RackNoRoute   Code = "rack/no-route"
-	RackNoUse     Code = "rack/no-use"
-	RackNoZone    Code = "rack/no-zone"
-	RackScripted  Code = "rack/scripted"
-	RackSelector  Code = "rack/selector"
-	RackSet       Code = "rack/set"
+	RackAlready      Code = "rack/already"
+	RackNamespace    Code = "rack/namespace"
+	RackNoRoute      Code = "rack/no-route"
+	RackNoUse        Code = "rack/no-use"
+	RackNoZone       Code = "rack/no-zone"
+	RackScripted     Code = "rack/scripted"
+	RackSelector     Code = "rack/selector"
+	RackSet          Code = "rack/set"
+	RackUnknownValue Code = "rack/unknown-value"
 )
 
 const whyRack = "Kafka spreads a partition's replicas across racks, but cannot detect a broker's zone. Kubernetes 1.35 and " +
@@ -76,5 +77,13 @@ var rackReasons = []Reason{
 		Do: "Do not create topics until every broker has restarted. While only some brokers have a rack, they get most new " +
 			"partitions, and in ZooKeeper mode topic creation fails. Existing replicas are not moved automatically. See " +
 			"docs/zones.md.",
+	},
+	{
+		Code: RackUnknownValue, Outcome: OutcomeSkip,
+		Title: "Cannot tell whether the rack is set",
+		Why: "A source that Sluice cannot read may set the rack or the replica selector, such as a Secret in envFrom or an optional " +
+			"key. A variable in env would override it, and mixing two rack naming schemes in a cluster is harmful.",
+		Do: "No action is needed if that source sets the property. Otherwise add the variable from the message to env with an " +
+			"empty value, which takes precedence over envFrom, and Sluice fills it in. For a ConfigMap, pass it to the command.",
 	},
 }

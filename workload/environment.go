@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 )
 
@@ -111,12 +112,20 @@ func (p *Process) fromEnvironment(name string) (Setting, bool) {
 	if contract.Security != nil && name == contract.Security.Property {
 		return p.securityProtocol(contract.Security), true
 	}
-	if at, ok := p.setBy(name); ok {
+	at, bound := p.setBy(name)
+	if command := contract.Commands[name]; command != "" && (!bound || at.variable.Known && at.variable.Value == "") {
+		if setting, ok := p.Variable(command); ok && p.setsVariable(command) != mesh.No {
+			return Setting{Place: setting.Place, Source: script.FromEnv, doubtful: p.setsVariable(command) == mesh.Unknown}, true
+		} else if node := p.environment.Bringer(command); !ok && node != nil {
+			return Setting{Place: script.At(node), Source: script.FromEnv, doubtful: true}, true
+		}
+	}
+	if bound {
 		return p.settingAt(at, name), true
 	}
 	if contract.FileSuffix != "" || len(p.environment.From) > 0 {
-		if place, ok := p.setIndirectly(name); ok {
-			return Setting{Place: place, Source: script.FromEnv}, true
+		if setting, ok := p.setIndirectly(name); ok {
+			return setting, true
 		}
 	}
 	if p.underlain {
@@ -131,22 +140,22 @@ func (p *Process) fromEnvironment(name string) (Setting, bool) {
 
 // setIndirectly returns the source that may set a property to an unknown value: a file that the
 // image reads the variable from, or envFrom.
-func (p *Process) setIndirectly(name string) (script.Place, bool) {
+func (p *Process) setIndirectly(name string) (Setting, bool) {
 	sources := p.contract()
 	for i := range sources {
 		for candidate := range candidates(&sources[i], name) {
 			if place, ok := p.variableFile(candidate.variable.Name); ok {
-				return place, true
+				return Setting{Place: place, Source: script.FromEnv, doubtful: sources[i].List != nil}, true
 			}
 			if _, set := p.environment.Get(candidate.variable.Name); set {
 				continue // empty, or unset by the command
 			}
 			if node := p.environment.Bringer(candidate.variable.Name); node != nil {
-				return script.At(node), true
+				return Setting{Place: script.At(node), Source: script.FromEnv, doubtful: true}, true
 			}
 		}
 	}
-	return script.Place{}, false
+	return Setting{}, false
 }
 
 // settingAt returns the value that a variable gives a property.
@@ -156,6 +165,7 @@ func (p *Process) settingAt(at envBinding, name string) Setting {
 		return Setting{Place: place, Source: script.FromEnv}
 	}
 	if !setting.Known {
+		setting.doubtful = at.source.List != nil || at.toggle != nil || isOptional(&at.variable)
 		if at.entry == nil && at.toggle == nil && at.source.List == nil {
 			setting.Shape = at.variable.Shape
 		}

@@ -44,6 +44,7 @@ func readProperties(file script.Content) fileProperties {
 		switch {
 		case !ok:
 		case strings.Contains(name, script.HiddenMark):
+			setting.doubtful = true
 			read.hide(hiddenName{strings.Split(name, script.HiddenMark), setting.withUnknownValue()})
 		default:
 			read.set(name, setting, sure)
@@ -61,7 +62,9 @@ func ReadSettings(file script.Content) map[string]Setting { return readPropertie
 
 // set records a line. sure is false if the line may be absent.
 func (f *fileProperties) set(name string, setting Setting, sure bool) {
-	if before, ok := f.settings[name]; ok && !sure {
+	before, ok := f.settings[name]
+	setting.doubtful = !sure && (!ok || before.doubtful)
+	if ok && !sure {
 		f.rivals[name] = append(f.rivals[name], before.Written())
 	} else {
 		delete(f.rivals, name)

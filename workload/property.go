@@ -4,9 +4,11 @@ import (
 	"iter"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 )
 
@@ -35,11 +37,24 @@ func (p *Process) Property(name string) (setting Setting, ok bool) {
 	case Unclear:
 		// It is unknown whether the script reads the variable.
 		if at, ok := p.setBy(name); ok {
-			return Setting{Place: at.variable.Place, Source: script.FromEnv}, true
+			return Setting{Place: at.variable.Place, Source: script.FromEnv, doubtful: true}, true
 		}
 		return Setting{}, false
 	default:
 		return p.fromFile(name)
+	}
+}
+
+// Sets reports whether the config gives a property a value, even one that cannot be read. It is
+// Unknown if a source that cannot be read may or may not set the property.
+func (p *Process) Sets(name string) mesh.Answer {
+	switch setting, ok := p.Property(name); {
+	case setting.doubtful, !ok && !p.Complete():
+		return mesh.Unknown
+	case ok && (!setting.Known || strings.TrimSpace(setting.Value) != ""):
+		return mesh.Yes
+	default:
+		return mesh.No
 	}
 }
 

@@ -24,22 +24,13 @@ func AsksForRack(pod *document.Node) bool {
 // HasRack reports whether a broker's config sets a rack. A rack that an operator reads from an
 // unset variable does not count.
 func (p *Process) HasRack() mesh.Answer {
-	setting, set := p.Property(RackProperty)
 	if p.Owner != nil {
+		setting, _ := p.Property(RackProperty)
 		if variable := p.Owner.Rack.Of(setting.Shape); variable != "" {
-			if _, ok := p.environment.Get(variable); !ok && !p.Bringer(variable) {
-				return mesh.No
-			}
+			return p.setsVariable(variable)
 		}
 	}
-	switch {
-	case set && (!setting.Known || strings.TrimSpace(setting.Value) != ""):
-		return mesh.Yes
-	case !set && !p.Complete():
-		return mesh.Unknown
-	default:
-		return mesh.No
-	}
+	return p.Sets(RackProperty)
 }
 
 // Speaks returns the first occurrence of text in a container's command line or in a ConfigMap that

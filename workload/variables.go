@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 )
 
@@ -33,6 +34,23 @@ func (p *Process) Variables() iter.Seq2[string, Setting] {
 
 func settingOf(v *script.Variable) Setting {
 	return Setting{Value: v.Value, Known: v.Known, Place: v.Place, Source: script.FromEnv}
+}
+
+// setsVariable is like Sets for an environment variable.
+func (p *Process) setsVariable(name string) mesh.Answer {
+	switch v, ok := p.environment.Get(name); {
+	case !ok && p.Bringer(name), ok && isOptional(&v):
+		return mesh.Unknown
+	case ok && !v.Unset && (!v.Known || v.Value != ""):
+		return mesh.Yes
+	default:
+		return mesh.No
+	}
+}
+
+// isOptional reports whether a variable refers to a key that cannot be read and may be missing.
+func isOptional(v *script.Variable) bool {
+	return !v.Known && (v.Place.Node.At("secretKeyRef", "optional").IsTrue() || v.Place.Node.At("configMapKeyRef", "optional").IsTrue())
 }
 
 // Bringer reports whether an unreadable envFrom source may set the named variable.

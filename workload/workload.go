@@ -110,6 +110,8 @@ type Setting struct {
 	script.Place
 	// Source is the mechanism that sets the value.
 	Source script.Provenance
+	// doubtful is true if the source may not set the property at all, as with envFrom.
+	doubtful bool
 }
 
 // HiddenPart marks an unknown part of a Shape that has no source text.

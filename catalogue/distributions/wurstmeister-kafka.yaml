@@ -19,6 +19,9 @@ starts:
   - {program: start-kafka.sh, readsEnvironment: true}
 
 environment:
+  commands:
+    broker.id: BROKER_ID_COMMAND
+    broker.rack: RACK_COMMAND
   sources:
     - rule:
         prefix: KAFKA_
