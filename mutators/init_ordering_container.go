@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/wait/target"
 )
 
@@ -30,7 +31,7 @@ func (o *ordering) container(ctx context.Context, name, mode string, groups []ta
 		fields = append(fields, document.NewSequence(token).WithKey("volumeMounts"))
 	}
 	fields = append(fields, more...)
-	if resources := o.review.smallResources(ctx); resources != nil {
+	if resources := o.review.injectedResources(ctx, name != mesh.GateContainer).node(); resources != nil {
 		fields = append(fields, resources.WithKey("resources"))
 	}
 	return document.NewMapping(append(fields, o.review.restrictedContext().WithKey("securityContext"))...)
@@ -67,7 +68,7 @@ const serviceAccountPath = "/var/run/secrets/kubernetes.io/serviceaccount"
 // containers, but before Sluice adds its own. It returns nil for a template or a pod without a
 // tokenMount.
 func (o *ordering) tokenMount() *document.Node {
-	for _, mount := range o.review.Workload.Processes[0].Container.Get("volumeMounts").Items() {
+	for _, mount := range o.review.application().Get("volumeMounts").Items() {
 		if mount.Get("mountPath").Text() == serviceAccountPath {
 			return document.NewMapping(
 				document.NewString(mount.Get("name").Text()).WithKey("name"),

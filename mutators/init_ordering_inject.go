@@ -71,6 +71,10 @@ func (o *ordering) gate(ctx context.Context, groups []target.Group) {
 		review.skip(verdict.OrderNotHeld, sidecar.Container, "no wait added: istio-proxy does not start first, so the gate container would have no network")
 		return
 	}
+	if exceeded := review.podLimitExceeded(ctx); exceeded != "" {
+		review.skip(verdict.OrderLimitRange, containers, "no wait added: with a gate container, the pod would exceed "+exceeded)
+		return
+	}
 	const index = 1
 	hook := document.NewMapping(execHandler(waitBinary, "hook", "--timeout="+o.timeout()))
 	gate := o.container(ctx, mesh.GateContainer, "gate", groups,

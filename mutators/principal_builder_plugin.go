@@ -20,7 +20,8 @@ const (
 	pluginVolume    = "sluice-principal"
 	secretVolume    = "sluice-identity"
 	limitsVolume    = "sluice-limits"
-	classPath       = "CLASSPATH" // kafka-run-class.sh appends Kafka's own jars to it
+	classPath       = "CLASSPATH"        // kafka-run-class.sh appends Kafka's own jars to it
+	ownClassPath    = "SLUICE_CLASSPATH" // takes over the valueFrom of CLASSPATH
 )
 
 // installPlugin adds the plugin jar to a process's classpath and mounts the header secret.
@@ -57,28 +58,42 @@ func installJar(ctx context.Context, review *Review, process *workload.Process) 
 	if asVolume {
 		jar = identity.PlugInDirectory + identity.PlugInInImage
 	}
-	report := func(message, path string, edit func(*document.Editor)) {
-		review.change(verdict.PrincipalPlugIn, container, path, message, edit)
-	}
 	if !compared {
 		mountVolume(review, process, verdict.PrincipalPlugIn, newPluginVolume(review, asVolume), identity.PlugInDirectory)
 	}
 	if !asVolume && named(spec.Get("initContainers"), pluginContainer) == nil {
-		report("added an init container that installs the plugin", review.path(spec, "initContainers"),
+		review.change(verdict.PrincipalPlugIn, container, review.path(spec, "initContainers"), "added an init container that installs the plugin",
 			func(e *document.Editor) {
 				e.AppendItem(spec, "initContainers", pluginInitContainer(ctx, review, volume))
 			})
 	}
 	review.addPullSecrets(verdict.PrincipalPlugIn, "the plugin")
-	current := document.EnvEntry(container, classPath).Get("value").Text()
-	switch {
-	case compared:
+	if !compared {
+		extendClassPath(review, process, jar)
+	}
+}
+
+// extendClassPath appends the jar to CLASSPATH. A value from a ConfigMap or Secret is kept by
+// reference. If envFrom turns out to have none, the reference stays as an entry that the JVM ignores.
+func extendClassPath(review *Review, process *workload.Process, jar string) {
+	container := process.Container
+	entry := document.EnvEntry(container, classPath)
+	report := func(path string, edit func(*document.Editor)) {
+		review.change(verdict.PrincipalPlugIn, container, path, "added the plugin to the classpath", edit)
+	}
+	inherited, _ := process.Variable(classPath)
+	switch current := entry.Get("value").Text(); {
+	case len(entry.Get("valueFrom").Entries()) > 0:
+		report(review.path(entry), func(e *document.Editor) {
+			e.Insert(entry.Parent(), entry.Index(), mapping("name", ownClassPath, "valueFrom", entry.Get("valueFrom").Copy()))
+			e.SetEnv(container, classPath, workload.Reference(ownClassPath)+":"+jar)
+		})
+	case entry == nil && (process.Bringer(classPath) || inherited.Node.Get("configMapRef") != nil):
+		report(review.path(container, "env"), func(e *document.Editor) { e.SetEnv(container, classPath, workload.Reference(classPath)+":"+jar) })
 	case current == "":
-		report("added the plugin to the classpath", review.path(container, "env"),
-			func(e *document.Editor) { e.SetEnv(container, classPath, jar) })
+		report(review.path(container, "env"), func(e *document.Editor) { e.SetEnv(container, classPath, jar) })
 	case !onClassPath(current, jar):
-		report("added the plugin to the classpath", review.path(document.EnvEntry(container, classPath), "value"),
-			func(e *document.Editor) { e.SetEnv(container, classPath, current+":"+jar) })
+		report(review.path(entry, "value"), func(e *document.Editor) { e.SetEnv(container, classPath, current+":"+jar) })
 	}
 }
 
@@ -144,7 +159,7 @@ func pluginInitContainer(ctx context.Context, review *Review, volume string) *do
 		"securityContext", review.restrictedContext(),
 		"volumeMounts", document.NewSequence(mapping("name", volume, "mountPath", identity.PlugInDirectory)),
 	}
-	if resources := review.smallResources(ctx); resources != nil {
+	if resources := review.injectedResources(ctx, true).node(); resources != nil {
 		fields = append(fields, "resources", resources)
 	}
 	return mapping(fields...)

@@ -9,6 +9,7 @@ const (
 	OrderHeadless         Code = "init-ordering/headless"
 	OrderInit             Code = "init-ordering/init-container"
 	OrderJob              Code = "init-ordering/job"
+	OrderLimitRange       Code = "init-ordering/limit-range"
 	OrderMalformed        Code = "init-ordering/malformed-annotation"
 	OrderNoImage          Code = "init-ordering/no-image"
 	OrderNoProxy          Code = "init-ordering/no-proxy"
@@ -86,6 +87,12 @@ var orderReasons = []Reason{
 			"gate keeps running. With a classic sidecar, an init container cannot wait instead because it has no network. " +
 			"With a native sidecar, Sluice adds an init container.",
 		Do: "Enable native sidecars with the annotation sidecar.istio.io/nativeSidecar: \"true\", or have the application retry.",
+	},
+	{
+		Code: OrderLimitRange, Outcome: OutcomeSkip,
+		Title: "A gate container does not fit the LimitRange",
+		Why:   "The gate keeps running, so its requests and limits add to the pod's. A LimitRange of type Pod would then reject the pod.",
+		Do:    "Raise the LimitRange, lower the pod's resources, or use native sidecars, with which an init container waits instead.",
 	},
 	{
 		Code: OrderMalformed, Outcome: OutcomeSkip,

@@ -9,8 +9,6 @@ import (
 	"time"
 
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/internal/guardpolicy"
@@ -76,10 +74,17 @@ func Verify(ctx context.Context, cluster kube.Cluster, namespace string, wait ti
 }
 
 func verifyOnce(ctx context.Context, c client.Client, namespace string, warnings *warningRecorder) (Verified, error) {
-	pod := testPod(namespace)
-	if err := c.Create(ctx, pod, client.DryRunAll); err != nil {
+	pod, err := createTestPod(ctx, c, namespace, warnings)
+	if err != nil {
 		if strings.Contains(err.Error(), guardpolicy.NotReviewedPrefix) {
 			return Verified{}, errNotReceived
+		}
+		if strings.Contains(err.Error(), "exceeded quota") {
+			// Quotas are checked last, so the webhook has already responded.
+			if said := warnings.take(); len(said) > 0 {
+				return Verified{Warnings: said}, nil
+			}
+			err = fmt.Errorf("%w; a dry run needs room in the quota too, so raise it or choose another --namespace", err)
 		}
 		return Verified{}, fmt.Errorf("creating a pod in namespace %s (dry run): %w", namespace, err)
 	}
@@ -88,23 +93,6 @@ func verifyOnce(ctx context.Context, c client.Client, namespace string, warnings
 		return Verified{ByPolicy: pod.Annotations[mutators.PolicyAnnotation]}, errNotReceived
 	}
 	return verified, nil
-}
-
-// testPod returns a pod that triggers a change or warning in every Sluice installation and meets
-// the restricted Pod Security level. Its image is never pulled.
-func testPod(namespace string) *corev1.Pod {
-	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, GenerateName: "sluice-verify-"},
-		Spec: corev1.PodSpec{
-			SecurityContext: &corev1.PodSecurityContext{
-				RunAsNonRoot: new(true), RunAsUser: new(int64(1000)), SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
-			},
-			Containers: []corev1.Container{{
-				Name: "zookeeper", Image: "zookeeper:3.9",
-				SecurityContext: &corev1.SecurityContext{AllowPrivilegeEscalation: new(false), Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}}},
-			}},
-		},
-	}
 }
 
 // warningRecorder collects Sluice's admission warnings.

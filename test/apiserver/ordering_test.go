@@ -39,6 +39,12 @@ func proxyOf() corev1.Container {
 // waitingNamespace creates a namespace with init ordering and one kind of sidecar.
 func waitingNamespace(t *testing.T, native bool) string {
 	t.Helper()
+	return waitingNamespaceWith(t, native, proxyOf)
+}
+
+// waitingNamespaceWith is like waitingNamespace, with another istio-proxy container.
+func waitingNamespaceWith(t *testing.T, native bool, sidecar func() corev1.Container) string {
+	t.Helper()
 	namespace := newNamespace(t, inMesh, nil)
 	s := settings.Default()
 	s.Images.Wait = "ghcr.io/sluice-dev/sluice:v1"
@@ -48,13 +54,13 @@ func waitingNamespace(t *testing.T, native bool) string {
 			return slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == "istio-proxy" })
 		}
 		afterUs(t, namespace, carries, func(*corev1.Pod) jsonpatch.Operation {
-			proxy := proxyOf()
+			proxy := sidecar()
 			proxy.RestartPolicy = new(corev1.ContainerRestartPolicyAlways)
 			return jsonpatch.NewOperation("add", "/spec/initContainers", []corev1.Container{proxy})
 		})
 	} else {
 		afterUs(t, namespace, carriesProxy, func(*corev1.Pod) jsonpatch.Operation {
-			return jsonpatch.NewOperation("add", "/spec/containers/-", proxyOf())
+			return jsonpatch.NewOperation("add", "/spec/containers/-", sidecar())
 		})
 	}
 	zookeeper := &corev1.Service{ObjectMeta: named(namespace, "zookeeper"), Spec: corev1.ServiceSpec{
@@ -165,29 +171,7 @@ func TestWaitContainerFitsLimitRange(t *testing.T) {
 func TestWaitContainerPassesResourceQuota(t *testing.T) {
 	eachSidecar(t, func(t *testing.T, native bool) {
 		namespace := waitingNamespace(t, native)
-		quota := &corev1.ResourceQuota{ObjectMeta: named(namespace, "quota"), Spec: corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{
-			corev1.ResourceRequestsCPU: resource.MustParse("10"), corev1.ResourceRequestsMemory: resource.MustParse("10Gi"),
-			corev1.ResourceLimitsCPU: resource.MustParse("10"), corev1.ResourceLimitsMemory: resource.MustParse("10Gi"),
-		}}}
-		if err := plane.client.Create(t.Context(), quota); err != nil {
-			t.Fatal(err)
-		}
-		// The quota controller would normally write the status.
-		quota.Status = corev1.ResourceQuotaStatus{Hard: quota.Spec.Hard, Used: corev1.ResourceList{
-			corev1.ResourceRequestsCPU: resource.MustParse("0"), corev1.ResourceRequestsMemory: resource.MustParse("0"),
-			corev1.ResourceLimitsCPU: resource.MustParse("0"), corev1.ResourceLimitsMemory: resource.MustParse("0"),
-		}}
-		if err := plane.client.Status().Update(t.Context(), quota); err != nil {
-			t.Fatal(err)
-		}
-		eventually(t, "the quota", func(ctx context.Context) error {
-			silent := waitingBroker(namespace)
-			silent.Spec.Containers[0].Resources = corev1.ResourceRequirements{}
-			if err := plane.client.Create(ctx, silent, client.DryRunAll); err == nil {
-				return errors.New("a pod that does not say what it takes is let in")
-			}
-			return plane.client.Create(ctx, waitingBroker(namespace), client.DryRunAll)
-		})
+		constrain(t, namespace, computeQuota, "")
 		pod := waitingBroker(namespace)
 		if err := plane.client.Create(t.Context(), pod); err != nil {
 			t.Fatal(err)

@@ -18,7 +18,7 @@ const imageUser int64 = 65532
 // It has no mounts and no variables, and does not share a container's process namespace.
 func newContainer(pod *corev1.Pod, request *Request, result *Result) corev1.EphemeralContainer {
 	result.Container = "sluice-probe-" + rand.String(5)
-	result.chooseUser(pod, request.Container)
+	client := result.chooseUser(pod, request.Container)
 	command := []string{"/sluice-wait", "trace"}
 	if request.TLS {
 		command = append(command, "--tls")
@@ -33,14 +33,26 @@ func newContainer(pod *corev1.Pod, request *Request, result *Result) corev1.Ephe
 			AllowPrivilegeEscalation: new(false),
 			ReadOnlyRootFilesystem:   new(true),
 			Capabilities:             &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
-			SeccompProfile:           &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
+			SeccompProfile:           seccompProfile(pod, client),
 		},
 	}}
 }
 
+// seccompProfile returns the runtime's default, except on OpenShift. There the pod's
+// SecurityContextConstraints may allow no profile but the client's, or none, as anyuid does.
+func seccompProfile(pod *corev1.Pod, client *corev1.Container) *corev1.SeccompProfile {
+	if pod.Annotations["openshift.io/scc"] == "" {
+		return &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault}
+	}
+	if client.SecurityContext != nil {
+		return client.SecurityContext.SeccompProfile // if nil, the pod's applies
+	}
+	return nil
+}
+
 // chooseUser takes the user and group of the client's container, because Istio does not capture the
-// traffic of its proxy's user or group.
-func (r *Result) chooseUser(pod *corev1.Pod, name string) {
+// traffic of its proxy's user or group. It returns that container.
+func (r *Result) chooseUser(pod *corev1.Pod, name string) *corev1.Container {
 	all := slices.Concat(pod.Spec.Containers, pod.Spec.InitContainers)
 	named := func(name string) int {
 		return slices.IndexFunc(all, func(c corev1.Container) bool { return c.Name == name })
@@ -66,6 +78,7 @@ func (r *Result) chooseUser(pod *corev1.Pod, name string) {
 		what := map[bool]string{true: "user", false: "group"}[user == nil]
 		r.Assumptions = append(r.Assumptions, fmt.Sprintf("the image of container %s does not run as %s 1337, which bypasses the sidecar; the pod does not state its %[2]s", all[at].Name, what))
 	}
+	return &all[at]
 }
 
 // idsOf returns a container's user and group, each nil if only its image knows.

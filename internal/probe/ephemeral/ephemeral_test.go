@@ -49,6 +49,20 @@ func TestProbeRunsAsTheClientsUser(t *testing.T) {
 	}
 }
 
+func TestProbeHasASeccompProfileThatTheSCCAllows(t *testing.T) {
+	const onOpenShift = `metadata: {annotations: {openshift.io/scc: some}}, `
+	for pod, want := range map[string]corev1.SeccompProfileType{
+		`spec: {containers: [{name: app}]}`:                                                                     corev1.SeccompProfileTypeRuntimeDefault,
+		onOpenShift + `spec: {containers: [{name: app}]}`:                                                       "",
+		onOpenShift + `spec: {containers: [{name: app, securityContext: {seccompProfile: {type: Localhost}}}]}`: corev1.SeccompProfileTypeLocalhost,
+	} {
+		profile := newContainer(podOf(t, "{"+pod+"}"), &Request{}, &Result{}).SecurityContext.SeccompProfile
+		if got := cmp.Or(profile, &corev1.SeccompProfile{}).Type; got != want {
+			t.Errorf("%s: got %q, want %q", pod, got, want)
+		}
+	}
+}
+
 // fakeAPI serves the pod shop/cart-1 and its replica cart-2.
 type fakeAPI struct {
 	phase, replicaPhase corev1.PodPhase
