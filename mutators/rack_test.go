@@ -125,14 +125,15 @@ func TestRackTakesNothingUnseenForSet(t *testing.T) {
 		s := settings.Default()
 		review := mutators.NewReview(workload.Recognise(t.Context(), root, "", surroundings.None{}), document.NewEditor(root), &s, surroundings.None{}, "events")
 		mutators.Rack{}.Mutate(t.Context(), review)
-		var codes, said string
+		var reasons, messages []string
 		for i := range review.Changes {
-			codes += string(review.Changes[i].Reason) + " "
+			reasons = append(reasons, string(review.Changes[i].Reason))
 		}
 		for i := range review.Skips {
-			codes, said = codes+string(review.Skips[i].Reason)+" ", said+review.Skips[i].Message
+			reasons, messages = append(reasons, string(review.Skips[i].Reason)), append(messages, review.Skips[i].Message)
 		}
-		if codes = strings.TrimSpace(strings.ReplaceAll(codes, "rack/", "")); codes != test.codes || !strings.Contains(said, test.says) {
+		codes, said := strings.ReplaceAll(strings.Join(reasons, " "), "rack/", ""), strings.Join(messages, "\n")
+		if codes != test.codes || !strings.Contains(said, test.says) {
 			t.Errorf("%s: got %q, %q; want %q, %q", name, codes, said, test.codes, test.says)
 		}
 	}

@@ -1,6 +1,7 @@
 package kube
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -26,31 +27,25 @@ func Relist(pageSize int64, list func(limit int64) error) (err error) {
 // empty is a list of the wanted kind, and T the type of its items.
 func Each[T client.Object](ctx context.Context, reader client.Reader, empty client.ObjectList, pageSize int64, do func(T) error, options ...client.ListOption) error {
 	seen := map[client.ObjectKey]bool{}
-	var failed error // from do, so never a reason to list again
 	visit := func(item runtime.Object) error {
 		object := item.(T)
-		if key := client.ObjectKeyFromObject(object); !seen[key] {
-			seen[key] = true
-			failed = do(object)
+		key := client.ObjectKeyFromObject(object)
+		if seen[key] {
+			return nil
 		}
-		return failed
+		seen[key] = true
+		return do(object)
 	}
+	var failed error // from do, so never a reason to list again
 	err := Relist(pageSize, func(limit int64) error {
-		for next := ""; ; {
+		for next, more := "", true; more; more = next != "" && failed == nil {
 			page := empty.DeepCopyObject().(client.ObjectList)
 			if err := reader.List(ctx, page, append(slices.Clip(options), client.Limit(limit), client.Continue(next))...); err != nil {
 				return err
 			}
-			if err := meta.EachListItem(page, visit); err != nil && failed == nil {
-				return err
-			}
-			if next = page.GetContinue(); next == "" || failed != nil {
-				return nil
-			}
+			next, failed = page.GetContinue(), meta.EachListItem(page, visit)
 		}
+		return nil
 	})
-	if failed != nil {
-		return failed
-	}
-	return err
+	return cmp.Or(failed, err)
 }

@@ -49,12 +49,12 @@ func TestEachListsAgainWithoutDuplicates(t *testing.T) {
 		lists    int
 	}{
 		"no expiry":              {"abcde", expired, "abcde", 1},
-		"one expiry":             {"abcde abcde", expired, "abcde", 2},
-		"pods changed meanwhile": {"bcde acef", expired, "bcaef", 2},
-		"pages always expire":    {"abcde abcde abcde abcde abcde", expired, "abcde", 3},
-		"another error":          {"abcde abcde", errors.New("forbidden"), "ab: forbidden", 1},
+		"one expiry":             {"abcde,abcde", expired, "abcde", 2},
+		"pods changed meanwhile": {"bcde,acef", expired, "bcaef", 2},
+		"pages always expire":    {"abcde,abcde,abcde,abcde,abcde", expired, "abcde", 3},
+		"another error":          {"abcde,abcde", errors.New("forbidden"), "ab: forbidden", 1},
 	} {
-		reader, got := &compacting{versions: strings.Fields(test.versions), failure: test.failure}, ""
+		reader, got := &compacting{versions: strings.Split(test.versions, ","), failure: test.failure}, ""
 		if err := Each(t.Context(), reader, &corev1.PodList{}, 2, func(pod *corev1.Pod) error { got += pod.Name; return nil }); err != nil {
 			got += ": " + err.Error()
 		}
