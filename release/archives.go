@@ -57,6 +57,7 @@ func (r *release) packFor(ctx context.Context, system, architecture string) (str
 	err := r.archive(archive, []entry{
 		{program, "sluice" + suffix, 0o755}, {program, "kubectl-sluice" + suffix, 0o755},
 		{filepath.Join(r.root, "LICENSE"), "LICENSE", 0o644}, {filepath.Join(r.root, "README.md"), "README.md", 0o644},
+		{filepath.Join(r.root, "charts", "helm-plugin", "plugin.yaml"), "helm-plugin/plugin.yaml", 0o644},
 	})
 	if err != nil {
 		return "", fmt.Errorf("%s: %w", archive, err)

@@ -72,7 +72,7 @@ func TestArchiveIsReproducibleAndHasKubectlPlugin(t *testing.T) {
 		t.Error("the same revision gives other bytes")
 	}
 	directory, names := unpack(t, archive)
-	if want := []string{"sluice", "kubectl-sluice", "LICENSE", "README.md"}; runtime.GOOS != "windows" && !slices.Equal(names, want) {
+	if want := []string{"sluice", "kubectl-sluice", "LICENSE", "README.md", "helm-plugin/plugin.yaml"}; runtime.GOOS != "windows" && !slices.Equal(names, want) {
 		t.Errorf("in it are %q", names)
 	}
 	// kubectl runs the binary with that name and passes it the remaining arguments.
