@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -81,7 +82,7 @@ func (r *runner) act(t *testing.T, directory string, inputs map[string]string) (
 		entry, cached := filepath.Join(r.cache, expand(step.With["key"])), expand(step.With["path"])
 		switch name, _, _ := strings.Cut(step.Uses, "@"); name {
 		case "actions/cache/restore":
-			values["steps."+step.ID+".outputs.cache-hit"] = fmt.Sprint(os.CopyFS(cached, os.DirFS(entry)) == nil)
+			values["steps."+step.ID+".outputs.cache-hit"] = strconv.FormatBool(os.CopyFS(cached, os.DirFS(entry)) == nil)
 		case "actions/cache/save":
 			err = os.CopyFS(entry, os.DirFS(cached))
 		case "actions/setup-go":
