@@ -17,6 +17,10 @@ import (
 // unspecified matches one resource in the API server's "must specify limits.cpu for: a,b; ...".
 var unspecified = regexp.MustCompile(`(?:(requests|limits)\.)?(cpu|memory) for: ([a-z0-9,-]+)`)
 
+// uncoveredScope starts the API server's message for a priority class that needs a quota. It is not
+// a Forbidden error.
+const uncoveredScope = "insufficient quota to match these scopes"
+
 // resourceValues maps the chart's containers to the values that hold their resources.
 var resourceValues = map[string]string{"sluice": "resources", "rbac-sync": "rbacSync.resources"}
 
@@ -36,7 +40,7 @@ func (i *Installer) checkQuotas(ctx context.Context, object *unstructured.Unstru
 	pod.Namespace, pod.GenerateName = deployment.Namespace, deployment.Name+"-"
 	pod.Spec.ServiceAccountName = "" // it may not exist yet
 	err = i.client.Create(ctx, pod, client.DryRunAll)
-	if !apierrors.IsForbidden(err) && !strings.Contains(fmt.Sprint(err), "insufficient quota") {
+	if !apierrors.IsForbidden(err) && !strings.Contains(fmt.Sprint(err), uncoveredScope) {
 		return "", nil
 	}
 	message := err.Error()
@@ -46,7 +50,7 @@ func (i *Installer) checkQuotas(ctx context.Context, object *unstructured.Unstru
 	switch {
 	case strings.HasPrefix(message, "failed quota"):
 		return "", fmt.Errorf("a ResourceQuota would reject its pods: %s; %s", message, quotaFix(message))
-	case strings.Contains(message, "insufficient quota"):
+	case strings.Contains(message, uncoveredScope):
 		return "", fmt.Errorf("its pods would be rejected: %s; create a ResourceQuota for that scope, or clear priorityClassName", message)
 	case strings.HasPrefix(message, "exceeded quota"):
 		return message, nil

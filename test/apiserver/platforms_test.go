@@ -188,9 +188,15 @@ func TestHelmAndInstallUnderAResourceQuota(t *testing.T) {
 func TestHelmMatrixPriorityClassQuota(t *testing.T) {
 	inMatrix(t, "install", false, func(t *testing.T) {
 		file := t.TempDir() + "/admission.yaml"
-		if err := os.WriteFile(file, []byte(`{apiVersion: apiserver.config.k8s.io/v1, kind: AdmissionConfiguration, plugins: [{name: ResourceQuota, configuration: {
-  apiVersion: apiserver.config.k8s.io/v1, kind: ResourceQuotaConfiguration,
-  limitedResources: [{resource: pods, matchScopes: [{scopeName: PriorityClass, operator: In, values: [system-cluster-critical]}]}]}}]}`), 0o600); err != nil {
+		if err := os.WriteFile(file, []byte(`apiVersion: apiserver.config.k8s.io/v1
+kind: AdmissionConfiguration
+plugins:
+  - name: ResourceQuota
+    configuration:
+      apiVersion: apiserver.config.k8s.io/v1
+      kind: ResourceQuotaConfiguration
+      limitedResources: [{resource: pods, matchScopes: [{scopeName: PriorityClass, operator: In, values: [system-cluster-critical]}]}]
+`), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		freshPlaneWith(t, map[string]string{"admission-control-config-file": file})
