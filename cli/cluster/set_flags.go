@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"regexp"
 	"strconv"
 	"strings"
@@ -92,9 +93,7 @@ func setJSON(argument string, into map[string]any) error {
 	if err := json.Unmarshal([]byte(argument), &object); err != nil {
 		return err
 	}
-	for key, value := range charts.Overlay(into, object) {
-		into[key] = value
-	}
+	maps.Copy(into, charts.Overlay(into, object))
 	return nil
 }
 

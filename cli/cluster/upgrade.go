@@ -83,7 +83,8 @@ func (u *upgrade) userValues() (map[string]any, error) {
 		}
 		if parseErr == nil {
 			edited := u.stored.Edit(live)
-			if parseErr = charts.Fit(edited); parseErr == nil {
+			// Other stored values may be invalid too, such as an image name that an earlier release accepted.
+			if parseErr = charts.Fit(map[string]any{"settings": edited["settings"]}); parseErr == nil {
 				return edited, nil
 			}
 		}

@@ -108,14 +108,9 @@ func (i *Installer) Trying() *Installer {
 // webhook.
 func (i *Installer) remove(ctx context.Context, installation string, keep map[string]bool) error {
 	for _, kind := range slices.Backward(i.kinds) {
-		ours := client.MatchingLabels{"app.kubernetes.io/name": "sluice", instanceLabel: installation}
-		// After a takeover, the configurations that Helm split off would duplicate their webhooks.
-		if keep == nil || kind.Kind != "ValidatingWebhookConfiguration" {
-			ours["app.kubernetes.io/managed-by"] = "sluice"
-		}
 		list := &metav1.PartialObjectMetadataList{}
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-		err := i.client.List(ctx, list, ours)
+		err := i.client.List(ctx, list, removable(installation, kind.Kind, keep != nil))
 		if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
 			continue // the cluster does not serve this kind
 		}
@@ -144,6 +139,16 @@ func (i *Installer) remove(ctx context.Context, installation string, keep map[st
 		}
 	}
 	return nil
+}
+
+// removable selects the objects of a kind that an upgrade or an uninstall may delete.
+func removable(installation, kind string, upgrade bool) client.MatchingLabels {
+	ours := client.MatchingLabels{"app.kubernetes.io/name": "sluice", instanceLabel: installation}
+	// After a takeover, the configurations that Helm split off would duplicate their webhooks.
+	if !upgrade || kind != "ValidatingWebhookConfiguration" {
+		ours["app.kubernetes.io/managed-by"] = "sluice"
+	}
+	return ours
 }
 
 // kept reports whether an object must be kept because brokers may depend on it. The policy that

@@ -60,7 +60,7 @@ func (i *Installer) checkQuotas(ctx context.Context, object *unstructured.Unstru
 
 // quotaFix returns the flags that set the resources which a quota's message asks for.
 func quotaFix(message string) string {
-	var flags string
+	var flags []string
 	for _, match := range unspecified.FindAllStringSubmatch(message, -1) {
 		kind, resource, amount := match[1], match[2], "500m"
 		if kind == "" {
@@ -74,11 +74,11 @@ func quotaFix(message string) string {
 			if !ours {
 				return "add a LimitRange with defaults, which also covers container " + container
 			}
-			flags += fmt.Sprintf(" --set %s.%s.%s=%s", value, kind, resource, amount)
+			flags = append(flags, fmt.Sprintf("--set %s.%s.%s=%s", value, kind, resource, amount))
 		}
 	}
-	if flags == "" {
+	if len(flags) == 0 {
 		return "add a LimitRange with defaults"
 	}
-	return "add" + flags
+	return "add " + strings.Join(flags, " ")
 }

@@ -79,6 +79,14 @@ func (r *oldRelease) upgradeWithInstall(t *testing.T) {
 	user.install(t, "--set", "initOrdering.enabled=false")
 	r.checkCompatibility(t)
 
+	// The release took this for one image name, and stored it.
+	user.sluice(t, "uninstall")
+	shell(t, r.program+" install --set image.repository=registry.example.com/sluice,image.tag=dev")
+	output, _ = user.output(t, "install", "--set", "image.repository=registry.example.com/sluice,image.tag=v3")
+	if wantImage(t, "registry.example.com/sluice:v3"); strings.Contains(output, "is now invalid") {
+		t.Error("the upgrade blames the settings")
+	}
+
 	// A script that pushes the same tag again.
 	user.sluice(t, "uninstall")
 	shell(t, r.program+" install"+pinnedToDev)
