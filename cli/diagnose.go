@@ -26,7 +26,8 @@ confirm it.
 
 For a request denied by Kafka's authorizer, diagnose prints the missing ACL as a
 kafka-acls.sh command, or the ACL that denied it. Decide whether the client
-should have that permission before you run the command.
+should have that permission before you run the command. At most 100 commands are
+printed.
 
 Use "-" for standard input. Only the first 64 KiB of each line are examined.
 Logs may be gzip-compressed, like those rotated by the kubelet, up to 1 GiB
@@ -138,7 +139,7 @@ func (d *diagnoser) finish() error {
 		sign := seen.Sign
 		item := symptomJSON{
 			Sign: sign.Text, Rules: sign.Rules(), Says: sign.Says, Normal: sign.Normal, Log: seen.FirstLog, Line: seen.First.Number, Text: seen.First.Text,
-			LastLog: seen.LastLog, LastLine: seen.Last.Number, Count: seen.Count, ACLs: seen.ACLs,
+			LastLog: seen.LastLog, LastLine: seen.Last.Number, Count: seen.Count, ACLs: seen.ACLs, MoreACLs: seen.MoreACLs,
 		}
 		for i := range sign.Causes {
 			item.Causes = append(item.Causes, causeJSON(sign.Causes[i]))
@@ -166,6 +167,8 @@ type symptomJSON struct {
 	Count    int         `json:"count"`
 	// ACLs would have allowed the requests that Kafka denied.
 	ACLs []string `json:"acls,omitempty"`
+	// MoreACLs is true if ACLs is incomplete.
+	MoreACLs bool `json:"moreAcls,omitempty"`
 }
 
 // causeJSON is one possible cause of a symptom.

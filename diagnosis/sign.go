@@ -80,24 +80,24 @@ func signsOf(rules []policies.Rule) []*Sign {
 	return all
 }
 
+// index holds the signs of rules, followed by those with several causes.
+var index = sync.OnceValue(func() *signIndex { return newSignIndex(slices.Concat(signs().ofRules, signs().ambiguous)) })
+
 // In returns the most specific rule signs that match a line. If there are none, it returns the
 // first matching sign with several causes, or nil.
 func In(line string) []*Sign {
+	all := index()
+	matches := all.matches(line)
 	var found []*Sign
-	for _, sign := range signs().ofRules {
-		if sign.In(line) {
-			found = append(found, sign)
+	for _, i := range matches {
+		if i < len(signs().ofRules) {
+			found = append(found, all.signs[i])
 		}
 	}
-	if len(found) > 0 {
-		return slices.DeleteFunc(found, func(sign *Sign) bool {
-			return slices.ContainsFunc(sign.moreSpecific, func(more *Sign) bool { return more.In(line) })
-		})
+	if len(found) == 0 && len(matches) > 0 {
+		return []*Sign{all.signs[matches[0]]}
 	}
-	for _, sign := range signs().ambiguous {
-		if sign.In(line) {
-			return []*Sign{sign}
-		}
-	}
-	return nil
+	return slices.DeleteFunc(found, func(sign *Sign) bool {
+		return slices.ContainsFunc(sign.moreSpecific, func(more *Sign) bool { return more.In(line) })
+	})
 }

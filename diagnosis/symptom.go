@@ -2,13 +2,14 @@ package diagnosis
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/access"
 )
 
 // maxACLs limits the number of suggested ACLs, because clients can request arbitrary resource
 // names.
-const maxACLs = 10_000
+const maxACLs = 100
 
 // Symptom is a sign that occurred in the logs.
 type Symptom struct {
@@ -21,6 +22,8 @@ type Symptom struct {
 	// ACLs holds the distinct kafka-acls.sh commands that would have allowed the requests denied in
 	// these lines.
 	ACLs []string
+	// MoreACLs is true if further commands were left out, because there are too many.
+	MoreACLs bool
 }
 
 // Symptoms collects the symptoms of one or more logs, in order of first occurrence. The zero value
@@ -28,8 +31,9 @@ type Symptom struct {
 type Symptoms struct {
 	All []*Symptom
 
-	bySign map[*Sign]*Symptom
-	acls   map[access.Binding]bool
+	bySign    map[*Sign]*Symptom
+	acls      map[access.Binding]bool
+	decisions map[string]bool
 }
 
 // Add records a line. It returns the symptom if this is its first occurrence, and the kafka-acls.sh
@@ -46,7 +50,7 @@ func (s *Symptoms) Add(log string, line Line) (fresh *Symptom, acl string) {
 	}
 	seen.Count++
 	seen.Last, seen.LastLog = line, log
-	if acl = s.aclOf(line.Text); acl != "" {
+	if acl = s.aclOf(seen, line.Text); acl != "" {
 		seen.ACLs = append(seen.ACLs, acl)
 	}
 	if known {
@@ -56,10 +60,16 @@ func (s *Symptoms) Add(log string, line Line) (fresh *Symptom, acl string) {
 }
 
 // aclOf returns the command that adds the missing ACL, or removes the Deny ACL, for an authorizer
-// denial. It returns "" for other lines and for ACLs that were already suggested.
-func (s *Symptoms) aclOf(line string) string {
+// denial. It returns "" for other lines, for ACLs that were already suggested, and beyond the limit.
+func (s *Symptoms) aclOf(seen *Symptom, line string) string {
+	if seen.MoreACLs || s.repeats(line) {
+		return ""
+	}
 	b, ok := access.ReadDenial(line)
-	if !ok || s.acls[b] || len(s.acls) == maxACLs {
+	if !ok || s.acls[b] {
+		return ""
+	}
+	if seen.MoreACLs = len(s.acls) == maxACLs; seen.MoreACLs {
 		return ""
 	}
 	if s.acls == nil {
@@ -75,6 +85,23 @@ func (s *Symptoms) aclOf(line string) string {
 		return "" // kafka-acls.sh cannot express this ACL
 	}
 	return command
+}
+
+// maxDecisions limits the memory for decisions that have been read.
+const maxDecisions = 1024
+
+// repeats reports whether a line has no authorizer decision, or the same text for it as an earlier
+// line. A denied client retries, and parsing costs more than all else that is done with a line.
+func (s *Symptoms) repeats(line string) bool {
+	_, decision, ok := strings.Cut(line, "Principal ")
+	if !ok || s.decisions[decision] {
+		return true
+	}
+	if s.decisions == nil || len(s.decisions) == maxDecisions {
+		s.decisions = map[string]bool{}
+	}
+	s.decisions[decision] = true
+	return false
 }
 
 // Sick reports whether any symptom is one that a healthy server never logs.

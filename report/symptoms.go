@@ -136,6 +136,9 @@ func (s *Symptoms) Flush(symptoms []*diagnosis.Symptom, lines int) error {
 			fmt.Fprintf(&out, "%s %d occurrences, last seen here: %s\n",
 				s.style.strong(fmt.Sprintf("%s:%d:", seen.LastLog, seen.Last.Number)), seen.Count, seen.Sign.Text)
 		}
+		if seen.MoreACLs {
+			out.WriteString("    More requests were denied than commands are shown; run sluice acl learn on the log for all of their ACLs.\n")
+		}
 	}
 	sum := Count(lines, "line") + ": "
 	if len(symptoms) == 0 {

@@ -1,0 +1,69 @@
+package diagnosis
+
+import (
+	"cmp"
+	"encoding/binary"
+	"slices"
+)
+
+// signIndex finds the signs in a line in one pass, however many signs there are. Each sign is filed
+// under a fixed-size piece of its text, and is only tried on lines that contain that piece.
+type signIndex struct {
+	signs  []*Sign
+	pieces []uint64
+	// slots maps the hash of a piece to its position in filed, plus one.
+	slots [1 << slotBits]uint16
+	filed [][]int
+	// short are the signs without a piece of that size, which are tried on every line.
+	short []int
+}
+
+const (
+	pieceSize = 8
+	slotBits  = 14
+)
+
+func slotOf(piece uint64) uint64 { return piece * 0x9e3779b97f4a7c15 >> (64 - slotBits) }
+
+func newSignIndex(signs []*Sign) *signIndex {
+	index := &signIndex{signs: signs, pieces: make([]uint64, len(signs))}
+	for i, sign := range signs {
+		part := slices.MaxFunc(sign.parts, func(a, b string) int { return cmp.Compare(len(a), len(b)) })
+		if len(part) < pieceSize {
+			index.short = append(index.short, i)
+			continue
+		}
+		// The ends of a part tend to be words that many lines have.
+		index.pieces[i] = binary.BigEndian.Uint64([]byte(part[(len(part)-pieceSize)/2:]))
+		slot := &index.slots[slotOf(index.pieces[i])]
+		if *slot == 0 {
+			index.filed = append(index.filed, nil)
+			*slot = uint16(len(index.filed))
+		}
+		index.filed[*slot-1] = append(index.filed[*slot-1], i)
+	}
+	return index
+}
+
+// matches returns the positions of the signs that match a line, in ascending order.
+func (x *signIndex) matches(line string) (found []int) {
+	tried := append(make([]int, 0, 32), x.short...)
+	var piece uint64
+	for at := range len(line) {
+		piece = piece<<8 | uint64(line[at])
+		if slot := x.slots[slotOf(piece)]; slot != 0 {
+			for _, i := range x.filed[slot-1] {
+				if x.pieces[i] == piece && !slices.Contains(tried, i) {
+					tried = append(tried, i)
+				}
+			}
+		}
+	}
+	for _, i := range tried {
+		if x.signs[i].In(line) {
+			found = append(found, i)
+		}
+	}
+	slices.Sort(found)
+	return found
+}
