@@ -2,78 +2,81 @@ package cli
 
 import (
 	"bytes"
-	"encoding/json"
-	"errors"
 	"fmt"
-	"maps"
 
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
+	known "github.com/sluice-dev/sluice/internal/baseline"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// baseline counts the findings of an earlier run by fingerprint. Findings of the same rule at the
-// same location share a fingerprint.
+// baseline is one pass over the report of an earlier run. Its Pass is nil if there is no report.
 type baseline struct {
-	file  string
-	known map[string]int
+	file string
+	*known.Pass
 }
 
 // readBaseline reads a JSON report written by check. An empty name yields an empty baseline.
 func readBaseline(name string) (*baseline, error) {
-	b := &baseline{file: name, known: map[string]int{}}
 	if name == "" {
-		return b, nil
+		return &baseline{}, nil
 	}
 	data, err := app.ReadFile(name)
 	if err != nil {
 		return nil, fmt.Errorf("reading the baseline: %w", err)
 	}
-	var earlier struct {
-		Findings *[]struct {
-			Fingerprint string `json:"fingerprint"`
-		} `json:"findings"`
-	}
 	text := document.NewFile(name, data).Data
-	err = json.Unmarshal(bytes.TrimPrefix(text, byteOrderMark), &earlier)
-	if err == nil && earlier.Findings == nil {
-		err = errors.New("the findings field is missing")
-	}
+	earlier, err := known.Parse(bytes.TrimPrefix(text, byteOrderMark))
 	if err != nil {
 		return nil, fmt.Errorf("baseline %s is not a report from `sluice check -o json`: %w", name, err)
 	}
-	for i, finding := range *earlier.Findings {
-		if finding.Fingerprint == "" {
-			return nil, fmt.Errorf("baseline %s is not a report from `sluice check -o json`: finding %d has no fingerprint", name, i+1)
-		}
-		b.known[finding.Fingerprint]++
-	}
-	return b, nil
+	return &baseline{name, earlier.NewPass()}, nil
 }
 
-// clone returns a copy for another pass over the same files.
-func (b *baseline) clone() *baseline { return &baseline{b.file, maps.Clone(b.known)} }
+// restart begins another pass over the same files.
+func (b *baseline) restart() *baseline {
+	if b.Pass != nil {
+		b.Pass = b.NewPass()
+	}
+	return b
+}
 
 // suppress replaces the findings that are in the baseline with skips.
 func (b *baseline) suppress(file report.File) {
-	if len(b.known) == 0 {
+	if b.Pass == nil {
 		return
 	}
+	var all []*verdict.Finding
+	for i := range file.Objects {
+		for j := range file.Objects[i].Verdict.Findings {
+			all = append(all, &file.Objects[i].Verdict.Findings[j])
+		}
+	}
+	matches := b.Match(all)
 	for i := range file.Objects {
 		result := &file.Objects[i].Verdict
 		fresh := result.Findings[:0]
 		for _, finding := range result.Findings {
-			if b.known[finding.Fingerprint] == 0 {
+			match := matches[0]
+			if matches = matches[1:]; !match.Known {
+				finding.Message += match.Note()
 				fresh = append(fresh, finding)
 				continue
 			}
-			b.known[finding.Fingerprint]--
 			result.Skips = append(result.Skips, verdict.Skip{
 				Reason: verdict.RuleKnown, Message: fmt.Sprintf("%s is in the baseline %s: %s", finding.Rule, b.file, finding.Message),
 				Location: finding.Location, Object: finding.Object,
 			})
 		}
 		result.Findings = fresh
+	}
+}
+
+// advise warns if the pass relied on entries that could hide a new problem.
+func (b *baseline) advise(a *app.App) {
+	if b.Pass != nil && b.Unverified > 0 {
+		a.Warn(fmt.Errorf("baseline %s is from an earlier version of Sluice, and does not fully identify %d of the known findings; "+
+			"regenerate it with -o json=FILE and without --baseline", b.file, b.Unverified))
 	}
 }

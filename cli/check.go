@@ -180,6 +180,7 @@ func (c *checkOptions) run(ctx context.Context, arguments []string) (failed erro
 	if err != nil {
 		return err
 	}
+	c.known.advise(c.App)
 	// A write error takes precedence over findings.
 	if err := errors.Join(reporter.Flush(), reporter.close()); err != nil {
 		return err
@@ -193,7 +194,7 @@ func (c *checkOptions) evaluate(ctx context.Context, review *app.Review, inputs 
 	review.Request.Namespace = c.Namespace
 	review.Request.SkipMutators, review.Request.Istio = c.asWritten, c.istio
 	review.Request.Predict = c.istio != "" // the webhook's settings may omit its image
-	shared, known, names := sharedFindings{}, c.known.clone(), map[string]bool{}
+	shared, known, names := sharedFindings{}, c.known.restart(), map[string]bool{}
 	for _, in := range inputs {
 		names[in.Name] = true
 	}

@@ -53,7 +53,7 @@ func (n *Network) addBlockedIngress(ctx context.Context, all BlockedConnections)
 		code verdict.Code
 		at   script.Place
 	}
-	var seen []failed
+	seen := map[failed]*objects.Connection{}
 	for _, one := range n.Entering(ctx) {
 		hop := objects.Ending(one.Connection)
 		if hop == nil || !slices.Contains(slices.Concat(byPolicy, byTLS, byTunnel, byGateway), hop.Code) {
@@ -62,13 +62,16 @@ func (n *Network) addBlockedIngress(ctx context.Context, all BlockedConnections)
 		if one.Next != nil || hop.Name == "gateway" {
 			continue // a broker's path is traced by itself, and a gateway may be closed on purpose
 		}
-		place := hop.Place()
-		if slices.Contains(seen, failed{hop.Code, place}) {
+		key := failed{hop.Code, hop.Place()}
+		if before := seen[key]; before != nil {
+			before.Merged = append(before.Merged, &objects.Connection{Connection: one.Connection})
 			continue
 		}
-		seen = append(seen, failed{hop.Code, place})
+		found := &objects.Connection{Connection: one.Connection}
+		seen[key] = found
 		if home, ok := n.ownerOf(one.Connection, hop); ok {
-			all[home.Name] = append(all[home.Name], &objects.Connection{Home: home, Connection: one.Connection})
+			found.Home = home
+			all[home.Name] = append(all[home.Name], found)
 		}
 	}
 }

@@ -60,7 +60,7 @@ func (w locator) findings(findings []policies.Finding) []verdict.Finding {
 		located[i] = verdict.Finding{
 			Rule: finding.Rule, Severity: finding.Severity, Message: finding.Message, Advice: finding.Advice,
 			Location: locate(finding.Place, cmp.Or(finding.In.Document, w.document)),
-			Object:   finding.Object, Path: finding.Path, Fingerprint: fingerprint(finding),
+			Object:   finding.Object, Path: finding.Path, Fingerprint: fingerprint(finding), About: finding.About,
 		}
 	}
 	return located
@@ -88,7 +88,7 @@ func (w locator) fix(repair *policies.Repair) *verdict.Fix {
 }
 
 // fingerprint hashes a finding's rule, object and field. It uses names and keys rather than line
-// numbers, so it survives unrelated edits.
+// numbers, so it survives unrelated edits. Code scanning tracks alerts by it, so it must not change.
 func fingerprint(f *policies.Finding) string {
 	within := ""
 	if f.Place.Text != nil {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/about"
 	"github.com/sluice-dev/sluice/internal/rolefacts"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
@@ -141,6 +142,9 @@ type Result struct {
 // Review patches one object and evaluates the rules on it. An error means that the rules could not
 // be evaluated; the object is still patched, and the result holds everything else.
 func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) {
+	if request.Document != nil {
+		ctx = about.Want(ctx)
+	}
 	w := p.catalogue.Recognise(ctx, request.Root, request.Namespace, p.surroundings)
 	if w == nil {
 		return p.withoutProcess(ctx, &request)

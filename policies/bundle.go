@@ -132,6 +132,9 @@ func (b *Bundle) validate(rule *Rule) error {
 			return fmt.Errorf("custom.subjects: unknown subject %q; run sluice facts to see the subjects of a manifest", subject)
 		}
 	}
+	if fact := unknownAbout(rule); fact != "" {
+		return fmt.Errorf("custom.about: unknown fact %q; run sluice facts to see the facts of a manifest", fact)
+	}
 	if rule.Severity == "" {
 		rule.Severity = verdict.Warning
 	}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/about"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -51,6 +52,11 @@ type Finding struct {
 	Named string
 	// Repair is the automatic fix, or nil if there is none.
 	Repair *Repair
+	// About identifies the finding in a baseline. It is only computed for objects in files.
+	About verdict.About
+
+	// origin is only set during the evaluation.
+	origin *origin
 }
 
 // Engine evaluates rules. It is safe for concurrent use.
@@ -119,7 +125,14 @@ func (e *Engine) evaluateAll(ctx context.Context, subjects []facts.Instance) ([]
 		return cmp.Or(cmp.Compare(a.Rule, b.Rule), compareObjects(a.Object, b.Object),
 			cmp.Compare(a.Path, b.Path), cmp.Compare(a.Message, b.Message))
 	})
-	return deduplicate(findings), errors.Join(failed...)
+	findings = deduplicate(findings)
+	for i := range findings {
+		if about.IsWanted(ctx) {
+			findings[i].About = findings[i].origin.about()
+		}
+		findings[i].origin = nil
+	}
+	return findings, errors.Join(failed...)
 }
 
 // deduplicate merges findings that several processes of a pod share. A merged finding belongs to no
@@ -129,6 +142,8 @@ func deduplicate(sorted []Finding) []Finding {
 	var last Finding // before its Container was cleared
 	for _, finding := range sorted {
 		if len(all) > 0 && isShared(finding, last) {
+			kept := all[len(all)-1].origin
+			kept.merged = append(kept.merged, finding.origin)
 			if finding.Container != last.Container {
 				all[len(all)-1].Container = ""
 			}
@@ -144,7 +159,7 @@ func isShared(a, b Finding) bool {
 	if a.Container != "" {
 		a.Message = strings.Replace(a.Message, a.Container, b.Container, 1)
 	}
-	a.Container, a.Repair = b.Container, b.Repair
+	a.Container, a.Repair, a.origin = b.Container, b.Repair, b.origin
 	return a == b
 }
 

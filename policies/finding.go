@@ -50,6 +50,7 @@ func (q *query) finding(rule *Rule, s facts.Instance, raw *ast.Term) (Finding, e
 	finding.Object, finding.In = in.Name, in.Object
 	finding.Container = containerOf(s, at.Node)
 	finding.Place, finding.Path, finding.Named = at.Place(), at.Path(own.Root), at.Named(own.Root)
+	finding.origin = &origin{rule: rule, class: q.class, custom: q.custom, subject: s, at: at, container: finding.Container, message: finding.Message}
 	if fix == nil {
 		return finding, nil
 	}

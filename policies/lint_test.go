@@ -101,6 +101,9 @@ func (l *linter) metadata() {
 	if since := l.rule.Since; since != "" && !isCurrentOrNext(since) {
 		l.complain(top, "custom.since is %q: it must be a minor version, up to the one after %s", since, Release)
 	}
+	if fact := unknownAbout(&l.rule); fact != "" {
+		l.complain(top, "custom.about: unknown fact %q", fact)
+	}
 	if len(l.rule.Subjects) == 0 {
 		l.complain(top, "custom.subjects is missing")
 	}

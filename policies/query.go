@@ -23,6 +23,8 @@ type query struct {
 	// facts are the facts that at least one of the rules reads.
 	facts []*facts.Row
 	rules []boundRule
+	// custom is true for the rules of a bundle.
+	custom bool
 	// pool holds factValues for reuse.
 	pool sync.Pool
 }
@@ -61,7 +63,7 @@ type program struct {
 const findingVariable = ast.Var("finding")
 
 func newQuery(subject facts.Subject, rules *ruleSet) *query {
-	q := &query{class: classOf(subject)}
+	q := &query{class: classOf(subject), custom: rules.libraries != nil}
 	for i, rule := range rules.rules {
 		if !slices.Contains(rule.Subjects, subject) {
 			continue

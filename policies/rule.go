@@ -52,6 +52,9 @@ type Rule struct {
 	// Proves classifies a rule that was added in 0.2 or later: "outage", "open-access", or "risk" for
 	// any other.
 	Proves string `json:"proves,omitempty"`
+	// About names the facts that identify a finding in a baseline, besides those that identify its
+	// subject. If a custom rule does not set it, the message identifies the finding.
+	About []string `json:"about,omitempty"`
 	// Unwaivable explains why the rule cannot be waived. It is empty if it can be.
 	Unwaivable string `json:"unwaivable,omitempty"`
 	// Versions describes the affected versions.

@@ -2,6 +2,8 @@ package report
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
 	"fmt"
 	"io"
 	"net/url"
@@ -46,8 +48,22 @@ const openSARIF = `{
       "columnKind": "unicodeCodePoints",
       "results": [`
 
-// sarifFingerprint is the key in a result's partialFingerprints.
-const sarifFingerprint = "sluice/v1"
+// The keys in a result's partialFingerprints. Consumers compare the latest version that both results
+// have, so existing alerts stay matched by the first.
+const (
+	sarifFingerprint = "sluice/v1"
+	sarifIdentity    = "sluice/v2"
+)
+
+// fingerprints returns a finding's partialFingerprints.
+func (s *SARIF) fingerprints(finding *verdict.Finding) map[string]string {
+	all := map[string]string{sarifFingerprint: s.seen.unique(finding.Fingerprint)}
+	if finding.About != "" {
+		sum := sha256.Sum256([]byte(finding.Rule + "\x00" + finding.Object.String() + "\x00" + string(finding.About)))
+		all[sarifIdentity] = s.seen.unique(hex.EncodeToString(sum[:16]))
+	}
+	return all
+}
 
 // sarifLevels maps severities to SARIF levels.
 var sarifLevels = map[verdict.Severity]string{verdict.Error: sarif.LevelError, verdict.Warning: sarif.LevelWarning, verdict.Info: sarif.LevelNote}
@@ -80,7 +96,7 @@ func (s *SARIF) result(finding *verdict.Finding) *sarif.Result {
 		WithLevel(sarifLevels[finding.Severity]).
 		WithMessage(sarif.NewTextMessage(finding.Message)).
 		WithLocations([]*sarif.Location{location}).
-		WithPartialFingerprints(map[string]string{sarifFingerprint: s.seen.unique(finding.Fingerprint)})
+		WithPartialFingerprints(s.fingerprints(finding))
 	result.RuleIndex = s.index(finding.Rule)
 	if fix := finding.Fix; fix != nil && fix.Refused == "" {
 		result.WithFixes([]*sarif.Fix{sarifFix(fix, s.rules.fix(finding))})

@@ -23,8 +23,8 @@ var ruleReasons = []Reason{
 	{
 		Code: RuleKnown, Outcome: OutcomeSkip,
 		Title: "The finding is in the baseline",
-		Why: "The report passed with --baseline has a finding with the same fingerprint, which covers the rule, the object " +
-			"and the location in it. sluice check only reports and fails on new findings.",
+		Why: "The report passed with --baseline has a finding of the same rule on the same object, about the same " +
+			"clients, principals, ports or other subjects, and at no lower severity. sluice check only reports and fails on new findings.",
 		Do: "Fix it when you can. Regenerate the baseline periodically, so that fixed findings cannot return unnoticed.",
 	},
 	{

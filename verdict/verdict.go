@@ -2,6 +2,12 @@
 // webhook and the CLI produce the same Verdict for the same object, settings and cluster state.
 package verdict
 
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+)
+
 // Object identifies the Kubernetes object that a result refers to.
 type Object struct {
 	APIVersion string `json:"apiVersion"`
@@ -74,12 +80,32 @@ type Finding struct {
 	Object Object `json:"object"`
 	// Path is the field that the fact comes from, even if that field is unset.
 	Path string `json:"path"`
-	// Fingerprint is 32 hexadecimal digits that identify the finding across runs. It does not
-	// change when lines or list entries move, or when the message is reworded. Findings of the same
-	// rule at the same location share a fingerprint.
+	// Fingerprint is 32 hexadecimal digits that identify the finding's rule and location across runs.
+	// It does not change when lines or named list entries move, or when the message is reworded.
+	// Findings of the same rule at the same location share a fingerprint.
 	Fingerprint string `json:"fingerprint"`
+	// About identifies the finding in a baseline, along with its rule and object. It is empty for an
+	// object from a cluster.
+	About About `json:"about,omitempty"`
 	// Fix is the automatic fix, or nil if there is none.
 	Fix *Fix `json:"fix,omitempty"`
+}
+
+// About lists what a finding is about, such as each client that is cut off, as a JSON array of
+// objects with string values. It is a string so that findings stay comparable.
+type About string
+
+// MarshalJSON implements json.Marshaler.
+func (a About) MarshalJSON() ([]byte, error) { return []byte(cmp.Or(a, "null")), nil }
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (a *About) UnmarshalJSON(data []byte) error {
+	var compact bytes.Buffer
+	err := json.Compact(&compact, data)
+	if compact.String() != "null" {
+		*a = About(compact.String())
+	}
+	return err
 }
 
 // Fix is a set of file edits that resolves a finding.

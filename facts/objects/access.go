@@ -8,9 +8,11 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/about"
 	"github.com/sluice-dev/sluice/internal/kafkaroles"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
 )
 
 // accessTable holds the facts about a Role or RoleBinding.
@@ -41,6 +43,8 @@ type podAccess struct {
 
 	waypoint   string
 	atWaypoint facts.Place
+	// waypoints are all the waypoints among a RoleBinding's subjects.
+	waypoints []string
 }
 
 // podSubresources are the subresources and verbs that give access to a running pod.
@@ -75,8 +79,8 @@ func accesses(ctx context.Context, in facts.Home, state surroundings.Surrounding
 		return []facts.Instance{a}
 	}
 	for _, rule := range in.Root.Get("rules").Items() {
-		if way, node := grantedSubresource(rule); node != nil {
-			a.way, a.at = way, facts.At(node)
+		if ways, node := grantedSubresources(rule); node != nil {
+			a.way, a.at = ways[0], facts.At(node)
 			break
 		}
 	}
@@ -95,19 +99,20 @@ func (a *podAccess) findWaypoint(ctx context.Context, state surroundings.Surroun
 	for _, subject := range a.Root.Get("subjects").Items() {
 		bound := access.RoleSubject{Kind: subject.Get("kind").Text(), Namespace: cmp.Or(subject.Get("namespace").Text(), a.Name.Namespace), Name: subject.Get("name").Text()}
 		if namespace, name, ok := bound.Account(); ok {
-			if a.waypoint = mesh.WaypointOfAccount(ctx, state, namespace, name); a.waypoint != "" {
-				a.atWaypoint = facts.At(subject.Get("name"))
-				return
+			if waypoint := mesh.WaypointOfAccount(ctx, state, namespace, name); waypoint != "" {
+				if a.waypoints = append(a.waypoints, waypoint); a.waypoint == "" {
+					a.waypoint, a.atWaypoint = waypoint, facts.At(subject.Get("name"))
+				}
 			}
 		}
 	}
 }
 
-// grantedSubresource returns the first of podSubresources that a Role rule grants, and the node
-// that names it.
-func grantedSubresource(rule *document.Node) (string, *document.Node) {
+// grantedSubresources returns those of podSubresources that a Role rule grants, and the node that
+// names the first.
+func grantedSubresources(rule *document.Node) (ways []string, at *document.Node) {
 	if !granted(rule.Get("apiGroups"), "") {
-		return "", nil
+		return nil, nil
 	}
 	for _, way := range podSubresources {
 		if !slices.ContainsFunc(way.verbs, func(verb string) bool { return granted(rule.Get("verbs"), verb) }) {
@@ -115,11 +120,29 @@ func grantedSubresource(rule *document.Node) (string, *document.Node) {
 		}
 		for _, resource := range rule.Get("resources").Items() {
 			if name := resource.Text(); name == way.resource || name == "*" || name == "pods/*" {
-				return way.resource, resource
+				ways, at = append(ways, way.resource), cmp.Or(at, resource)
 			}
 		}
 	}
-	return "", nil
+	return ways, at
+}
+
+// Occurrences implements about.Lister.
+func (a *podAccess) Occurrences(fact string) (all []about.Item) {
+	switch fact {
+	case "waypoint":
+		return about.Values(fact, a.waypoints)
+	case "way":
+		for _, rule := range a.Root.Get("rules").Items() {
+			ways, _ := grantedSubresources(rule)
+			all = append(all, about.Values(fact, ways)...)
+		}
+		for _, subject := range a.Root.Get("subjects").Items() {
+			name := verdict.Object{Kind: subject.Get("kind").Text(), Namespace: subject.Get("namespace").Text(), Name: subject.Get("name").Text()}
+			all = append(all, about.Item{fact: a.way, "principal": name.String()})
+		}
+	}
+	return all
 }
 
 // granted reports whether a list in a Role rule contains item or "*".

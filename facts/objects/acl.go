@@ -1,10 +1,12 @@
 package objects
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/about"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -111,7 +113,7 @@ type acl struct {
 	// voids are the grant's operations that void applies to, and changes are those that modify a
 	// resource. broader is true if the covering ACL grants more than this one, and implied if it
 	// grants an operation that implies this one.
-	voids, changes   []string
+	voids, changes   []*acl
 	broader, implied bool
 	other            string
 
@@ -141,10 +143,36 @@ func (a *acl) operationPlace() facts.Place { return a.atOperation }
 func (a *acl) hostName() any               { return a.host }
 func (a *acl) hostPlace() facts.Place      { return a.atHost }
 func (a *acl) voidBy() any                 { return a.void }
-func (a *acl) voidOperations() any         { return strings.Join(a.voids, ", ") }
-func (a *acl) changedOperations() any      { return strings.Join(a.changes, ", ") }
+func (a *acl) voidOperations() any         { return operationsOf(a.voids) }
+func (a *acl) changedOperations() any      { return operationsOf(a.changes) }
 func (a *acl) writtenTwice() any           { return a.void == "allow" && !a.broader }
 func (a *acl) otherUser() any              { return a.other }
+
+// operationsOf lists the operations of a grant's ACLs, which repeat them for each principal.
+func operationsOf(acls []*acl) string {
+	var operations []string
+	for _, a := range acls {
+		if !slices.Contains(operations, a.operation) {
+			operations = append(operations, a.operation)
+		}
+	}
+	return strings.Join(operations, ", ")
+}
+
+// Occurrences implements about.Lister.
+func (a *acl) Occurrences(fact string) (all []about.Item) {
+	var acls []*acl
+	switch fact {
+	case "changes":
+		acls = a.changes
+	case "void_operations":
+		acls = a.voids
+	}
+	for _, one := range acls {
+		all = append(all, about.Item{"principal": one.principal, "operation": one.operation})
+	}
+	return all
+}
 
 func (a *acl) principalKind() any {
 	switch {

@@ -89,14 +89,14 @@ func groupByGrant(all []*acl) {
 		found.count++
 		if slices.Contains(mutatingOperations[a.resource], a.operation) {
 			found.changes = cmp.Or(found.changes, a)
-			found.changes.changes = append(found.changes.changes, a.operation)
+			found.changes.changes = append(found.changes.changes, a)
 		}
 		if a.implied {
 			found.implied = append(found.implied, a.operation)
 		}
 		if a.void != "" {
 			found.void[a.void] = cmp.Or(found.void[a.void], a)
-			found.void[a.void].voids = append(found.void[a.void].voids, a.operation)
+			found.void[a.void].voids = append(found.void[a.void].voids, a)
 			found.void[a.void].broader = found.void[a.void].broader || a.broader
 		}
 	}
@@ -107,6 +107,6 @@ func groupByGrant(all []*acl) {
 		if void == nil || len(void.voids) == found.count {
 			continue
 		}
-		void.voids = slices.DeleteFunc(void.voids, func(operation string) bool { return !void.broader || slices.Contains(found.implied, operation) })
+		void.voids = slices.DeleteFunc(void.voids, func(a *acl) bool { return !void.broader || slices.Contains(found.implied, a.operation) })
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/about"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
@@ -77,6 +78,8 @@ type Connection struct {
 	*links.Connection
 	// Others is the number of other clients that are blocked in the same way.
 	Others int
+	// Merged holds the other connections that are blocked in the same way, also of the same client.
+	Merged []*Connection
 	// Missing holds the DestinationRules that would fix the connection, or nil.
 	Missing *facts.Companion
 	Kind    ClientKind
@@ -138,6 +141,26 @@ func (c *Connection) Called() string { return "the connection from " + c.Name.St
 
 // Within returns the client workload.
 func (c *Connection) Within() facts.Home { return c.Home }
+
+// Occurrences implements about.Lister. The fact "because" stands for each blocked connection.
+func (c *Connection) Occurrences(fact string) (all []about.Item) {
+	if fact != "because" {
+		return nil
+	}
+	for _, one := range append([]*Connection{c}, c.Merged...) {
+		from, hop := one.From.Object, one.Hop()
+		item := about.Item{
+			about.Client: from.Name, about.ClientKind: from.Kind, about.ClientNamespace: from.Namespace,
+			"target": one.To, about.Cause: cmp.Or(string(hop.Code), hop.Name),
+		}
+		// If no policy allows a connection, the finding is on whichever comes first.
+		if hop.In.Root != nil && hop.Code != verdict.LinkNotAllowed && hop.Code != verdict.LinkNetworkPolicy {
+			item["blocked_by"] = workload.Identify(hop.In.Root).String()
+		}
+		all = append(all, item)
+	}
+	return all
+}
 
 func (c *Connection) subject() any { return string(facts.Connection) }
 func (c *Connection) target() any  { return c.To }

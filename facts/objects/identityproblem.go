@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/about"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
@@ -52,6 +53,9 @@ type IdentityProblem struct {
 	Kind, Impact   string
 	Detail, Remedy string
 	At             facts.Place
+	// Cause identifies the problem in a baseline. It can be empty if Detail has nothing incidental,
+	// such as a version or an example.
+	Cause string
 	// Mode is the node's data plane mode. Empty means unknown.
 	Mode mesh.Mode
 }
@@ -66,3 +70,11 @@ func (p *IdentityProblem) Called() string { return "the mesh identity of " + p.N
 func (p *IdentityProblem) Within() facts.Home { return p.Home }
 
 func (p *IdentityProblem) place() facts.Place { return p.At }
+
+// Occurrences implements about.Lister.
+func (p *IdentityProblem) Occurrences(fact string) []about.Item {
+	if fact != "detail" {
+		return nil
+	}
+	return []about.Item{{fact: cmp.Or(p.Cause, p.Detail)}}
+}

@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/about"
 	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/internal/strimzinet"
 	"github.com/sluice-dev/sluice/mesh"
@@ -280,6 +281,14 @@ func (o *operator) dependsOn() any  { return "" }
 func (o *operator) cutOff() any {
 	mode := o.membership.Mode()
 	return o.strict() != nil && (mode == mesh.NoMesh || mode == o.strict().unreachableFrom)
+}
+
+// Occurrences implements about.Lister. The fact "because" only words what strict_cluster identifies.
+func (*operator) Occurrences(fact string) []about.Item {
+	if fact != "because" {
+		return nil
+	}
+	return []about.Item{{}}
 }
 
 func (o *operator) because() any {

@@ -7,6 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/about"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -156,15 +157,30 @@ func (u *user) readPlace() facts.Place { return u.allowing("topic", "Read", "All
 
 // unwritableTransaction returns an ACL on a transactional ID that the user cannot write to, or nil.
 func (u *user) unwritableTransaction() *acl {
+	if all := u.unwritableTransactions(); len(all) > 0 {
+		return all[0]
+	}
+	return nil
+}
+
+// Occurrences implements about.Lister.
+func (u *user) Occurrences(fact string) []about.Item {
+	if fact != "transaction_without_write" {
+		return nil
+	}
+	return about.Each(fact, u.unwritableTransactions(), func(a *acl) string { return a.name })
+}
+
+func (u *user) unwritableTransactions() (all []*acl) {
 	index := indexOf(u.acls)
 	for _, a := range u.acls {
 		written, err := a.bindings()
 		if err == nil && a.permission == "allow" && written[0].Resource == access.TransactionalID &&
 			index.Somewhere(a.principal, written[0].Pattern)&access.Write == 0 {
-			return a
+			all = append(all, a)
 		}
 	}
-	return nil
+	return all
 }
 
 func (u *user) transactionWithoutWrite() any {

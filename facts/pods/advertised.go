@@ -49,19 +49,26 @@ type advertisement struct {
 // advertises returns an advertised address that is unknown to the mesh, preferring one whose port
 // requires mTLS. It returns the zero value if there is none.
 func (p *process) advertises() advertisement {
-	var first advertisement
+	return first(p.unknownAddresses())
+}
+
+// unknownAddresses returns the advertised addresses that are unknown to the mesh. If the ports of
+// some require mTLS, it returns only those.
+func (p *process) unknownAddresses() []advertisement {
+	var strict, others []advertisement
 	for _, found := range p.advertisements() {
-		if found.kind == "" {
-			continue
-		}
-		if found.mtls == "strict" {
-			return found
-		}
-		if first.kind == "" {
-			first = found
+		switch {
+		case found.kind == "":
+		case found.mtls == "strict":
+			strict = append(strict, found)
+		default:
+			others = append(others, found)
 		}
 	}
-	return first
+	if len(strict) > 0 {
+		return strict
+	}
+	return others
 }
 
 // hostProperties maps a role to the property that sets its advertised host.
@@ -75,9 +82,11 @@ func (p *process) advertisements() []advertisement {
 }
 
 // sharedName returns the advertised host if it is a Service that selects all replicas.
-func (p *process) sharedName() any {
+func (p *process) sharedName() any { return first(p.sharedNames()) }
+
+func (p *process) sharedNames() (names []string) {
 	if p.replicas() < 2 {
-		return ""
+		return nil
 	}
 	setting := p.advertisedSetting()
 	hosts := []string{setting.Written()}
@@ -93,10 +102,10 @@ func (p *process) sharedName() any {
 		}
 		meant, known := p.resolve(host)
 		if known == surroundings.Found && meant.Pod == "" && surroundings.Serves(meant.Service, p.Pod.At("metadata", "labels")) {
-			return host
+			names = append(names, host)
 		}
 	}
-	return ""
+	return names
 }
 
 // advertisedSetting returns the property that holds the host which the process advertises.
@@ -213,9 +222,11 @@ func refersTo(text, variable string) bool {
 
 // advertisesLocalhost returns the first client listener behind a Service if all such listeners
 // advertise localhost.
-func (p *process) advertisesLocalhost() any {
+func (p *process) advertisesLocalhost() any { return first(p.localhostListeners()) }
+
+func (p *process) localhostListeners() (names []string) {
 	setting, _ := p.Property("advertised.listeners")
-	ports, useless := map[string]int{}, ""
+	ports := map[string]int{}
 	for _, listener := range p.listeners() {
 		ports[listener.Name] = listener.Port
 	}
@@ -224,11 +235,11 @@ func (p *process) advertisesLocalhost() any {
 			continue
 		}
 		if !workload.IsLoopback(listener.Host) {
-			return ""
+			return nil
 		}
-		useless = cmp.Or(useless, listener.Name)
+		names = append(names, listener.Name)
 	}
-	return useless
+	return names
 }
 
 func (p *process) advertisesLocalhostPlace() facts.Place {

@@ -36,16 +36,24 @@ func (p *process) unreachedAddress() any {
 // unreached returns the first listener that the sidecar cannot reach. A listener on localhost is
 // assumed to be pod-internal unless it advertises another address.
 func (p *process) unreached() (name, address string) {
+	found := first(p.unreachedListeners())
+	return found.name, found.address
+}
+
+// boundListener is a listener and the kind of address that it is bound to.
+type boundListener struct{ name, address string }
+
+func (p *process) unreachedListeners() (all []boundListener) {
 	if p.Role != catalogue.Broker {
-		return "", ""
+		return nil
 	}
 	controllers := p.ControllerListeners()
 	for _, listener := range p.listeners() {
-		if address = p.unreachableBinding(listener); address != "" && !slices.Contains(controllers, listener.Name) {
-			return listener.Name, address
+		if address := p.unreachableBinding(listener); address != "" && !slices.Contains(controllers, listener.Name) {
+			all = append(all, boundListener{listener.Name, address})
 		}
 	}
-	return "", ""
+	return all
 }
 
 // unreachableBinding returns "pod" or "loopback" if a listener is bound to an address that the

@@ -153,17 +153,19 @@ func (p *process) expectsHeader(listener string) bool {
 	return strings.HasSuffix(p.listenerProperty(listener, engineFactoryProperty), ".MeshIdentitySslEngineFactory")
 }
 
-func (p *process) headerlessPort() any {
+func (p *process) headerlessPort() any { return first(p.headerlessPorts()) }
+
+func (p *process) headerlessPorts() (ports []int) {
 	if !p.Role.ServesKafka() || p.awaitsPlugin() {
-		return 0
+		return nil
 	}
 	labels := p.Pod.At("metadata", "labels")
 	for _, listener := range p.listeners() {
 		if listener.Port != 0 && p.expectsHeader(listener.Name) && labels.Get(identity.Label(listener.Port)).Text() != identity.LabelValue {
-			return listener.Port
+			ports = append(ports, listener.Port)
 		}
 	}
-	return 0
+	return ports
 }
 
 func (p *process) headerlessPlace() facts.Place { return facts.Nearest(p.Pod, "metadata", "labels") }

@@ -148,9 +148,11 @@ func (c *certificate) advertisedHosts() (hosts []string) {
 	return hosts
 }
 
-func (c *certificate) lackingName() any {
+func (c *certificate) lackingName() any { return first(c.lackingNames()) }
+
+func (c *certificate) lackingNames() (hosts []string) {
 	if !c.Role.ServesKafka() {
-		return ""
+		return nil
 	}
 	var names []string
 	for _, name := range c.object.Root.At("spec", "dnsNames").Items() {
@@ -161,10 +163,10 @@ func (c *certificate) lackingName() any {
 	}
 	for _, host := range c.advertisedHosts() {
 		if !slices.ContainsFunc(names, func(name string) bool { return covers(name, host) }) {
-			return host
+			hosts = append(hosts, host)
 		}
 	}
-	return ""
+	return hosts
 }
 
 // covers reports whether a certificate name matches host. If the first label of host is a variable,

@@ -121,9 +121,16 @@ func (p *process) openListenerPlace() facts.Place { return p.exposedListener().a
 
 // exposedListener returns the first such listener. Its listener field is empty if there is none.
 func (p *process) exposedListener() exposedListener {
+	if all := p.exposedListeners(); len(all) > 0 {
+		return all[0]
+	}
+	return exposedListener{at: p.container()}
+}
+
+func (p *process) exposedListeners() (all []exposedListener) {
 	read := p.listenerConfig()
 	if !read.known || p.mayBeBanzaiFork() {
-		return exposedListener{at: p.container()}
+		return nil
 	}
 	for _, listener := range read.listeners {
 		way, at := p.exposure(listener.Port)
@@ -132,10 +139,10 @@ func (p *process) exposedListener() exposedListener {
 		}
 		if identified := p.expectsHeader(listener.Name); identified || p.listenerAuth(listener.Name) == "nothing" {
 			refuses := identified || (p.membership.Answer != mesh.No || p.isAmbient()) && p.mtlsOf(listener.Port) == "strict"
-			return exposedListener{listener.Name, way, refuses, at}
+			all = append(all, exposedListener{listener.Name, way, refuses, at})
 		}
 	}
-	return exposedListener{at: p.container()}
+	return all
 }
 
 // exposure describes the hostPort or Service that exposes a pod port outside the cluster. It

@@ -85,13 +85,15 @@ var baselineCapabilities = []string{
 	"SETFCAP", "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT",
 }
 
-func (p *process) addedCapability() *document.Node {
+func (p *process) addedCapability() *document.Node { return first(p.addedCapabilities()) }
+
+func (p *process) addedCapabilities() (all []*document.Node) {
 	for _, added := range p.security("capabilities", "add").Items() {
 		if !slices.Contains(baselineCapabilities, strings.TrimPrefix(added.Text(), "CAP_")) {
-			return added
+			all = append(all, added)
 		}
 	}
-	return nil
+	return all
 }
 
 func (p *process) capability() any              { return p.addedCapability().Text() }
@@ -105,13 +107,15 @@ func (p *process) privilegeEscalationPlace() facts.Place {
 	return facts.Nearest(p.Container, "securityContext", "allowPrivilegeEscalation")
 }
 
-func (p *process) sharedNamespace() *document.Node {
+func (p *process) sharedNamespace() *document.Node { return first(p.sharedNamespaces()) }
+
+func (p *process) sharedNamespaces() (all []*document.Node) {
 	for _, name := range []string{"hostPID", "hostIPC"} {
 		if shared := p.Pod.At("spec", name); shared.IsTrue() {
-			return shared
+			all = append(all, shared)
 		}
 	}
-	return nil
+	return all
 }
 
 func (p *process) hostNamespace() any {
@@ -212,31 +216,37 @@ func (p *process) podSecurityPlace() facts.Place {
 }
 
 // restrictedViolation returns the first violation of the restricted level that no other rule
-// reports, and the container that has it. See
-// https://kubernetes.io/docs/concepts/security/pod-security-standards/#restricted
+// reports, and the container that has it.
 func (p *process) restrictedViolation() (breach string, at *document.Node) {
+	found := first(p.restrictedViolations())
+	return found.text, found.container
+}
+
+// violation is a container's violation of a Pod Security Standard.
+type violation struct {
+	text      string
+	container *document.Node
+}
+
+// restrictedViolations follows https://kubernetes.io/docs/concepts/security/pod-security-standards/#restricted
+func (p *process) restrictedViolations() (all []violation) {
 	if p.namespace.Labels[podSecurityLabel] != "restricted" {
-		return "", nil
+		return nil
 	}
 	for _, container := range p.Containers() {
 		name := container.Get("name").Text()
-		own := container.Get("securityContext")
 		if strings.HasPrefix(name, "istio-") {
 			continue // Istio configures its own containers
 		}
-		switch {
-		case !workload.EitherSecurity(p.Pod, container, "runAsNonRoot").IsTrue():
-			breach = "does not set runAsNonRoot: true"
-		case !own.Get("allowPrivilegeEscalation").IsFalse():
-			breach = "does not set allowPrivilegeEscalation: false"
-		case !dropsAll(container):
-			breach = "does not drop all capabilities"
-		case !facts.IsOneOf(workload.EitherSecurity(p.Pod, container, "seccompProfile", "type").Text(), "RuntimeDefault", "Localhost"):
-			breach = "has no seccompProfile"
-		default:
-			continue
+		require := func(holds bool, breach string) {
+			if !holds {
+				all = append(all, violation{"container " + name + " " + breach, container})
+			}
 		}
-		return "container " + name + " " + breach, container
+		require(workload.EitherSecurity(p.Pod, container, "runAsNonRoot").IsTrue(), "does not set runAsNonRoot: true")
+		require(container.At("securityContext", "allowPrivilegeEscalation").IsFalse(), "does not set allowPrivilegeEscalation: false")
+		require(dropsAll(container), "does not drop all capabilities")
+		require(facts.IsOneOf(workload.EitherSecurity(p.Pod, container, "seccompProfile", "type").Text(), "RuntimeDefault", "Localhost"), "has no seccompProfile")
 	}
-	return "", nil
+	return all
 }

@@ -86,8 +86,19 @@ func (p *process) inQuorum() bool { return p.Controller || p.Role == catalogue.Z
 
 // findTemporaryData returns the first data directory that is on an emptyDir, and that volume.
 func (p *process) findTemporaryData() (directory string, volume *document.Node) {
+	found := first(p.temporaryDirectories())
+	return found.path, found.volume
+}
+
+// dataDirectory is a data directory and the volume that it is on.
+type dataDirectory struct {
+	path   string
+	volume *document.Node
+}
+
+func (p *process) temporaryDirectories() (all []dataDirectory) {
 	if p.Role != catalogue.ZooKeeper && p.Role != catalogue.Broker && p.Role != catalogue.Controller {
-		return "", nil
+		return nil
 	}
 	for _, property := range dataProperties {
 		setting, _ := p.Property(property)
@@ -100,11 +111,11 @@ func (p *process) findTemporaryData() (directory string, volume *document.Node) 
 				continue
 			}
 			if volume := p.VolumeAt(p.Container, path.Clean(directory)); volume.Get("emptyDir") != nil {
-				return directory, volume
+				all = append(all, dataDirectory{directory, volume})
 			}
 		}
 	}
-	return "", nil
+	return all
 }
 
 func (p *process) dataIsTemporary() any {

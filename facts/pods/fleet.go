@@ -110,49 +110,51 @@ func Grants(ctx context.Context, namespace string, state surroundings.Surroundin
 type disagreement struct{ property, controllers string }
 
 // disagrees compares the broker with its controllers, as both are written in the manifests.
-func (p *process) disagrees() disagreement {
+func (p *process) disagrees() disagreement { return first(p.disagreements()) }
+
+func (p *process) disagreements() (all []disagreement) {
 	if p.Role != catalogue.Broker || !p.KRaft || p.Controller {
-		return disagreement{}
+		return nil
 	}
 	servers := p.fleet.servers()
 	own := slices.IndexFunc(servers, func(other *process) bool { return other.Object.Name == p.Object.Name && other.Name() == p.Name() })
 	if own < 0 {
-		return disagreement{}
+		return nil
 	}
 	members, _ := servers[own].members()
 	for _, other := range servers {
 		if other.Role != catalogue.Controller || !slices.ContainsFunc(members, func(member server) bool { return workload.IsPodOf(member.host, other.Object.Name) }) {
 			continue
 		}
-		if property := servers[own].differsFrom(other); property != "" {
-			return disagreement{property, other.Object.Name}
+		for _, property := range servers[own].differsFrom(other) {
+			all = append(all, disagreement{property, other.Object.Name})
 		}
 	}
-	return disagreement{}
+	return all
 }
 
-// differsFrom returns the first authentication or authorization property that differs between the
-// broker and a controller, or "". Unknown values count as equal.
-func (p *process) differsFrom(controller *process) string {
+// differsFrom returns the authentication and authorization properties that differ between the
+// broker and a controller. Unknown values count as equal.
+func (p *process) differsFrom(controller *process) (properties []string) {
 	for _, each := range []struct{ property, mine, theirs string }{
 		{identity.AuthorizerProperty, p.authorizerText(), controller.authorizerText()},
 		{principalBuilderProperty, p.textOf(principalBuilderProperty), controller.textOf(principalBuilderProperty)},
 	} {
 		if each.mine != each.theirs && each.mine != string(mesh.Unknown) && each.theirs != string(mesh.Unknown) {
-			return each.property
+			properties = append(properties, each.property)
 		}
 	}
 	mine, theirs := p.allowEveryone(), controller.allowEveryone()
 	if mine != theirs && mine != string(mesh.Unknown) && theirs != string(mesh.Unknown) {
-		return allowEveryoneProperty
+		properties = append(properties, allowEveryoneProperty)
 	}
 	if controller.textOf(superUsersProperty) != string(mesh.Unknown) &&
 		p.superUserWith(func(user string) bool {
 			return controller.superUserWith(func(other string) bool { return other == user }) == ""
 		}) != "" {
-		return superUsersProperty
+		properties = append(properties, superUsersProperty)
 	}
-	return ""
+	return properties
 }
 
 func (p *process) controllersDisagree() any       { return p.disagrees().property != "" }
@@ -206,23 +208,28 @@ func (p *process) mayAuthenticateAccounts() bool {
 // unmatchedGrant returns an ACL from the namespace's Jobs that names a service account that this
 // broker cannot authenticate.
 func (p *process) unmatchedGrant() (found Grant, ok bool) {
+	all := p.unmatchedGrants()
+	return first(all), len(all) > 0
+}
+
+func (p *process) unmatchedGrants() (all []Grant) {
 	if p.Role != catalogue.Broker || p.mayAuthenticateAccounts() {
-		return Grant{}, false
+		return nil
 	}
 	for _, grant := range p.fleet.grants() {
 		if !strings.HasPrefix(grant.Principal.Text, "User:spiffe://") {
 			continue
 		}
-		first, _, _ := strings.Cut(grant.Bootstrap, ",")
-		name, _, _ := strings.Cut(first, ":")
+		address, _, _ := strings.Cut(grant.Bootstrap, ",")
+		name, _, _ := strings.Cut(address, ":")
 		host, _ := p.resolve(name)
 		if slices.ContainsFunc(p.services, func(service surroundings.Object) bool {
 			return host.Service.Root != nil && host.Service.Root == service.Root
 		}) {
-			return grant, true
+			all = append(all, grant)
 		}
 	}
-	return Grant{}, false
+	return all
 }
 
 func (p *process) unknowableAccount() any {

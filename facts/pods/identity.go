@@ -109,52 +109,55 @@ func (p *process) superUsersSeen() any {
 	}
 }
 
-// superUserWith returns the first matching entry of super.users, or "". Like Kafka, it splits on
-// semicolons, because a DN contains commas, and skips empty entries.
+// superUserWith returns the first matching entry of super.users, or "".
 func (p *process) superUserWith(fits func(user string) bool) string {
+	return first(p.superUsersWith(fits))
+}
+
+// superUsersWith returns the matching entries of super.users. Like Kafka, it splits on semicolons,
+// because a DN contains commas, and skips empty entries.
+func (p *process) superUsersWith(fits func(user string) bool) (users []string) {
 	setting, _ := p.Property(superUsersProperty)
 	for user := range strings.SplitSeq(setting.Value, ";") {
 		if user = strings.TrimSpace(user); user != "" && fits(user) {
-			return user
+			users = append(users, user)
 		}
 	}
-	return ""
+	return users
 }
 
 func (p *process) superUsersAnonymous() any {
 	return p.superUserWith(func(user string) bool { return user == "User:ANONYMOUS" }) != ""
 }
 
-func (p *process) superUserMalformed() any {
-	return p.superUserWith(func(user string) bool { return !strings.Contains(user, ":") })
+func (p *process) superUserMalformed() any { return p.superUserWith(lacksType) }
+
+func lacksType(user string) bool { return !strings.Contains(user, ":") }
+
+func (p *process) superUsersJoined() any { return p.superUserWith(isJoinedByComma) }
+
+func isJoinedByComma(user string) bool {
+	_, rest, joined := strings.Cut(user, ",")
+	return joined && strings.Contains(strings.ReplaceAll(rest, ", ", ","), "User:")
 }
 
-func (p *process) superUsersJoined() any {
-	return p.superUserWith(func(user string) bool {
-		_, rest, joined := strings.Cut(user, ",")
-		return joined && strings.Contains(strings.ReplaceAll(rest, ", ", ","), "User:")
-	})
-}
+func (p *process) superUserDefaultAccount() any { return p.superUserWith(p.isDefaultAccount) }
 
-// superUserDefaultAccount matches SPIFFE IDs and NAMESPACE-ACCOUNT names. The latter are ambiguous,
-// so they only match for the pod's own namespace.
-func (p *process) superUserDefaultAccount() any {
+func (p *process) isDefaultAccount(user string) bool {
 	joined := "User:" + p.Object.Namespace + "-default"
-	return p.superUserWith(func(user string) bool {
-		return strings.HasPrefix(user, "User:spiffe://") && strings.HasSuffix(user, "/sa/default") ||
-			p.Object.Namespace != "" && (user == joined || user == strings.Replace(joined, ":", ":CN=", 1))
-	})
+	return isSPIFFE(user) && strings.HasSuffix(user, "/sa/default") ||
+		p.Object.Namespace != "" && (user == joined || user == strings.Replace(joined, ":", ":CN=", 1))
 }
 
 func (p *process) superUserGateway() any { return p.superUserWith(mesh.IsGateway) }
 
-func (p *process) superUserWaypoint() any {
-	return p.waypointOf(p.superUserWith(func(user string) bool { return p.waypointOf(user) != "" }))
-}
+func (p *process) superUserWaypoint() any { return p.waypointOf(p.superUserWith(p.isWaypoint)) }
 
-func (p *process) superUserSpiffe() any {
-	return p.superUserWith(func(user string) bool { return strings.HasPrefix(user, "User:spiffe://") })
-}
+func (p *process) isWaypoint(user string) bool { return p.waypointOf(user) != "" }
+
+func (p *process) superUserSpiffe() any { return p.superUserWith(isSPIFFE) }
+
+func isSPIFFE(user string) bool { return strings.HasPrefix(user, "User:spiffe://") }
 
 func (p *process) superUsersPlace() facts.Place { return p.settingPlace(superUsersProperty) }
 

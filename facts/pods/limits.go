@@ -32,7 +32,9 @@ var addressLimits = []struct {
 // addressOverrides is Kafka's property for limits on specific addresses.
 const addressOverrides = "max.connections.per.ip.overrides"
 
-func (p *process) addressLimit() any {
+func (p *process) addressLimit() any { return first(p.addressLimitsSet()) }
+
+func (p *process) addressLimitsSet() (properties []string) {
 	for _, limit := range addressLimits {
 		setting, set := p.Property(limit.property)
 		if !set || !setting.Known || !limit.of(p.Role) {
@@ -42,13 +44,13 @@ func (p *process) addressLimit() any {
 		// overrides.
 		most, err := strconv.Atoi(strings.TrimSpace(setting.Value))
 		if err == nil && most < limit.defaultValue && (most > 0 || p.Role.ServesKafka()) {
-			return limit.property
+			properties = append(properties, limit.property)
 		}
 	}
 	if setting, set := p.Property(addressOverrides); set && setting.Known && p.Role.ServesKafka() && strings.TrimSpace(setting.Value) != "" {
-		return addressOverrides
+		properties = append(properties, addressOverrides)
 	}
-	return ""
+	return properties
 }
 
 // ProxyAddress is the source address of connections from a sidecar to its application.

@@ -34,22 +34,30 @@ func (p *process) unreachableMember() any        { return p.findUnreachable().na
 func (p *process) unreachableWhy() any           { return p.findUnreachable().why }
 func (p *process) unreachablePlace() facts.Place { return p.findUnreachable().at }
 
-// findUnreachable checks the members that the process connects to, and the address that a
-// controller advertises.
+// findUnreachable returns the first of unreachableMembers.
 func (p *process) findUnreachable() unreachable {
+	if all := p.unreachableMembers(); len(all) > 0 {
+		return all[0]
+	}
+	return unreachable{at: p.container()}
+}
+
+// unreachableMembers checks the members that the process connects to, and the address that a
+// controller advertises.
+func (p *process) unreachableMembers() (all []unreachable) {
 	if p.Role != catalogue.ZooKeeper && !p.KRaft && !p.Controller {
-		return unreachable{at: p.container()}
+		return nil
 	}
 	members, _ := p.members()
 	for _, member := range members {
 		if why := p.cannotReach(member, len(members)); why != "" {
-			return unreachable{member.String(), why, p.settingPlace(serversProperty, votersProperty, bootstrapProperty)}
+			all = append(all, unreachable{member.String(), why, p.settingPlace(serversProperty, votersProperty, bootstrapProperty)})
 		}
 	}
 	if advertised := p.advertisedController(len(members)); advertised != "" {
-		return unreachable{advertised, "loopback", p.settingPlace("advertised.listeners")}
+		all = append(all, unreachable{advertised, "loopback", p.settingPlace("advertised.listeners")})
 	}
-	return unreachable{at: p.container()}
+	return all
 }
 
 // String returns the member's host and first port.

@@ -60,6 +60,11 @@ func (p *process) ownEndpoints() []endpoint {
 // weakestPlaintextPort returns the plaintext port with the weakest PeerAuthentication mode, and
 // that mode.
 func (p *process) weakestPlaintextPort() (mode string, port int) {
+	mode, ports := p.weakestPlaintextPorts()
+	return mode, first(ports)
+}
+
+func (p *process) weakestPlaintextPorts() (mode string, ports []int) {
 	order := []string{"disable", "permissive", "unknown", "strict"}
 	for _, end := range p.ownEndpoints() {
 		if !end.certain || end.tls || end.serves == servesHTTP {
@@ -70,10 +75,13 @@ func (p *process) weakestPlaintextPort() (mode string, port int) {
 			found = "unknown"
 		}
 		if mode == "" || slices.Index(order, found) < slices.Index(order, mode) {
-			mode, port = found, end.port
+			mode, ports = found, ports[:0]
+		}
+		if found == mode {
+			ports = append(ports, end.port)
 		}
 	}
-	return mode, port
+	return mode, ports
 }
 
 func (p *process) plainMTLS() any {
@@ -116,18 +124,30 @@ func (p *pod) mtlsOf(port int) string {
 // excluded returns the first port that bypasses the sidecar, and the direction. Peers are assumed
 // to use the same ports as this process.
 func (p *process) excluded() (end endpoint, way string, at *document.Node) {
+	found := first(p.exclusions())
+	return found.end, found.way, found.at
+}
+
+// exclusion is a port that bypasses the sidecar, the direction, and the setting that causes it.
+type exclusion struct {
+	end endpoint
+	way string
+	at  *document.Node
+}
+
+func (p *process) exclusions() (all []exclusion) {
 	for _, end := range p.ownEndpoints() {
 		if p.isAmbient() || !end.certain || end.mutual || end.serves == servesHTTP {
 			continue
 		}
 		if at, ok := p.intercepted(end.port); !ok {
-			return end, "inbound", at
+			all = append(all, exclusion{end, "inbound", at})
 		}
 		if at := mesh.OutboundBypass(p.Pod, end.port); at != nil {
-			return end, "outbound", at
+			all = append(all, exclusion{end, "outbound", at})
 		}
 	}
-	return endpoint{}, "", nil
+	return all
 }
 
 func (p *process) excludedPort() any {
@@ -150,16 +170,18 @@ func (p *process) excludedPlace() facts.Place {
 	return p.orContainer(at)
 }
 
-func (p *process) tlsInside() any {
+func (p *process) tlsInside() any { return first(p.tlsInsidePorts()) }
+
+func (p *process) tlsInsidePorts() (ports []int) {
 	for _, end := range p.ownEndpoints() {
 		if p.Owner != nil && slices.Contains(p.Owner.Ports, end.port) {
 			continue
 		}
 		if _, ok := p.intercepted(end.port); ok && end.certain && end.tls && end.serves != servesHTTP && !p.isExternalListener(end.listener) {
-			return end.port
+			ports = append(ports, end.port)
 		}
 	}
-	return 0
+	return ports
 }
 
 // isExternalListener reports whether listener is the one that the annotation sluice.dev/expose
@@ -188,21 +210,34 @@ var ztunnelPorts = []int{15001, 15006, mesh.HBONEPort, 15053}
 // reserved returns the first reserved port that the process uses, and where it is declared or
 // configured.
 func (p *process) reserved() (port int, at facts.Place) {
+	if all := p.reservedInUse(); len(all) > 0 {
+		return all[0].number, all[0].at
+	}
+	return 0, p.container()
+}
+
+// placedPort is a port and where it is declared or configured.
+type placedPort struct {
+	number int
+	at     facts.Place
+}
+
+func (p *process) reservedInUse() (all []placedPort) {
 	taken := reservedPorts
 	if p.isAmbient() {
 		taken = ztunnelPorts
 	}
 	for _, declared := range p.Container.Get("ports").Items() {
 		if number, ok := declared.Get("containerPort").Int(); ok && slices.Contains(taken, int(number)) {
-			return int(number), facts.Nearest(declared, "containerPort")
+			all = append(all, placedPort{int(number), facts.Nearest(declared, "containerPort")})
 		}
 	}
 	for _, end := range p.ownEndpoints() {
 		if slices.Contains(taken, end.port) {
-			return end.port, p.settingPlace(listenersProperty, "clientPort")
+			all = append(all, placedPort{end.port, p.settingPlace(listenersProperty, "clientPort")})
 		}
 	}
-	return 0, p.container()
+	return all
 }
 
 func (p *process) takesReservedPort() any { return p.reservedPort() != 0 }
@@ -219,8 +254,13 @@ func (p *process) reservedPlace() facts.Place {
 
 // findHostPort returns the first hostPort that maps to Kafka or ZooKeeper, and its declaration.
 func (p *process) findHostPort() (port int, declared *document.Node) {
+	found := first(p.hostPorts())
+	return found.number, found.at.Node
+}
+
+func (p *process) hostPorts() (all []placedPort) {
 	if p.Pod.At("spec", "hostNetwork").IsTrue() {
-		return 0, nil // every port is a host port, and the pod has no sidecar
+		return nil // every port is a host port, and the pod has no sidecar
 	}
 	for _, declared := range p.Container.Get("ports").Items() {
 		host, ok := declared.Get("hostPort").Int()
@@ -229,10 +269,10 @@ func (p *process) findHostPort() (port int, declared *document.Node) {
 		}
 		number, _ := declared.Get("containerPort").Int()
 		if at := p.endpointAt(int(number)); at != nil && at.serves != servesHTTP {
-			return int(host), declared
+			all = append(all, placedPort{int(host), facts.At(declared)})
 		}
 	}
-	return 0, nil
+	return all
 }
 
 func (p *process) hostPort() any {

@@ -54,14 +54,16 @@ func (p *pod) plainRequests() []request {
 
 // rejectedRequest returns the first kubelet request that the sidecar rejects. Requests to
 // containers without a recognized process are attributed to the first process.
-func (p *process) rejectedRequest() request {
+func (p *process) rejectedRequest() request { return first(p.rejectedRequests()) }
+
+func (p *process) rejectedRequests() (all []request) {
 	for _, one := range p.plainRequests() {
 		owner := slices.IndexFunc(p.processes, func(other *process) bool { return other.Container == one.container })
 		if p.processes[max(owner, 0)] == p && p.peerMode(one.port) == "strict" {
-			return one
+			all = append(all, one)
 		}
 	}
-	return request{}
+	return all
 }
 
 func (p *process) refusedProbe() any     { return p.rejectedRequest().name }

@@ -152,13 +152,15 @@ func (p *process) runsAsProxyPlace() facts.Place {
 // probes are a container's probe fields, most important first.
 var probes = []string{"readinessProbe", "livenessProbe", "startupProbe"}
 
-func (p *process) tcpProbe() any {
+func (p *process) tcpProbe() any { return first(p.tcpProbes()) }
+
+func (p *process) tcpProbes() (all []string) {
 	for _, probe := range probes {
 		if p.Container.At(probe, "tcpSocket") != nil {
-			return probe
+			all = append(all, probe)
 		}
 	}
-	return ""
+	return all
 }
 
 func (p *process) tcpProbePlace() facts.Place {

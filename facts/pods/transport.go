@@ -55,14 +55,22 @@ func isBrokenCipher(cipher string) bool {
 
 // findItem returns the first matching item in the given list-valued properties, and its property.
 func (p *process) findItem(properties []string, fits func(string) bool) (item, property string) {
+	found := first(p.findItems(properties, fits))
+	return found.value, found.property
+}
+
+// propertyItem is an item of a list-valued property.
+type propertyItem struct{ value, property string }
+
+func (p *process) findItems(properties []string, fits func(string) bool) (all []propertyItem) {
 	for _, property := range properties {
 		for _, item := range listOf(p.textOf(property)) {
 			if fits(item) {
-				return item, property
+				all = append(all, propertyItem{item, property})
 			}
 		}
 	}
-	return "", ""
+	return all
 }
 
 // listOf splits text on commas and whitespace.
@@ -123,15 +131,17 @@ func (p *process) brokenCipherPlace() facts.Place {
 	return p.settingPlace(property)
 }
 
-func (p *process) clearPasswordListener() any {
+func (p *process) clearPasswordListener() any { return first(p.clearPasswordListeners()) }
+
+func (p *process) clearPasswordListeners() (names []string) {
 	read := p.listenerConfig()
 	if !read.known || p.membership.Ambient == mesh.Yes {
-		return ""
+		return nil
 	}
 	for _, listener := range read.listeners {
 		if read.protocols.Of(listener.Name) == "SASL_PLAINTEXT" && slices.Contains(listOf(p.listenerProperty(listener.Name, "sasl.enabled.mechanisms")), "PLAIN") {
-			return listener.Name
+			names = append(names, listener.Name)
 		}
 	}
-	return ""
+	return names
 }

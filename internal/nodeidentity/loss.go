@@ -37,6 +37,8 @@ func (r *Report) addLoss(n *node, siblings []*workload.Workload) (found bool) {
 	}
 	causes := n.explanation()
 	problem := objects.IdentityProblem{Kind: objects.IdentityLost, Impact: objects.ImpactPossible, Detail: what + ": " + describeCauses(causes), Remedy: remedy(causes[0].Reason)}
+	byPort := func(a, b workload.Listener) int { return a.Port - b.Port }
+	problem.Cause = strings.TrimSpace(fmt.Sprintf("%s %s", causes[0].Reason, Describe(slices.SortedFunc(slices.Values(lost), byPort))))
 	switch {
 	case n.request.LossAllowed:
 		problem.Detail += "; " + mutators.AllowIdentityLossAnnotation + " admits it anyway"

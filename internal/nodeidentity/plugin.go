@@ -34,6 +34,7 @@ func (c *Checker) checkPinnedPlugin(n *node, report *Report) {
 	problem := objects.IdentityProblem{
 		Kind: objects.IdentityPluginPinned, Impact: objects.ImpactUnchecked,
 		Detail: fmt.Sprintf("the manifest pins plugin version %s, and whether that starts on Kafka %s is unknown", pinned, n.process.Version),
+		Cause:  "pinned",
 	}
 	if current != "" {
 		problem.Impact, problem.Detail = objects.ImpactPossible, problem.Detail+"; the current version is "+current

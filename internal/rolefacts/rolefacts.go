@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/about"
 	"github.com/sluice-dev/sluice/internal/kafkaroles"
 	"github.com/sluice-dev/sluice/mesh"
 )
@@ -63,6 +64,8 @@ type rule struct {
 	acls             []access.Binding
 	delegates        bool
 	inKafkaNamespace mesh.Answer
+	// mistakes holds invalid and any further reasons of the same kind.
+	mistakes []string
 }
 
 // maxRules is the number of rules that are checked in one Role.
@@ -84,7 +87,10 @@ func Of(in facts.Home, kafkaNamespaces []string) (all []facts.Instance) {
 		one, meaning := template, role.Rules[i].Read()
 		one.at, one.acls, one.delegates = role.Rules[i].At, summarize(meaning.ACLs), len(meaning.Delegated) > 0
 		if len(meaning.Invalid) > 0 {
-			one.invalid = meaning.Invalid[0].Error()
+			for _, mistake := range meaning.Invalid {
+				one.mistakes = append(one.mistakes, mistake.Error())
+			}
+			one.invalid = one.mistakes[0]
 		} else if meaning.Impossible != nil {
 			one.invalid = meaning.Impossible.Error()
 		}
@@ -109,7 +115,7 @@ func summarize(acls []access.Binding) (allows []access.Binding) {
 	for _, b := range acls {
 		switch last := len(allows) - 1; {
 		case b.Deny:
-		case last >= 0 && allows[last].Pattern == b.Pattern:
+		case last >= 0 && allows[last].Pattern == b.Pattern && allows[last].Principal == b.Principal:
 			allows[last].Operation |= b.Operation
 		default:
 			allows = append(allows, b)
@@ -125,14 +131,35 @@ func (r *rule) place() facts.Place   { return facts.At(r.at) }
 
 // allowed returns the first single operation that fits, or "".
 func (r *rule) allowed(fits func(access.Binding) bool) string {
-	for _, b := range r.acls {
-		for b.Operation = range b.Operation.Each() {
-			if fits(b) {
-				return b.Operation.String()
-			}
+	for b := range r.eachOperation {
+		if fits(b) {
+			return b.Operation.String()
 		}
 	}
 	return ""
+}
+
+func (r *rule) eachOperation(yield func(access.Binding) bool) {
+	for _, b := range r.acls {
+		for b.Operation = range b.Operation.Each() {
+			if !yield(b) {
+				return
+			}
+		}
+	}
+}
+
+// Occurrences implements about.Lister.
+func (r *rule) Occurrences(fact string) (all []about.Item) {
+	if fact == "invalid" {
+		return about.Values(fact, r.mistakes)
+	}
+	for b := range r.eachOperation {
+		if fact == "operations" || fact == "administration" && (administers(b) || changesAllTopics(b)) {
+			all = append(all, about.Item{"principal": b.Principal, "resource": b.Pattern.String(), "operation": b.Operation.String()})
+		}
+	}
+	return all
 }
 
 func (r *rule) reserved() any {
@@ -168,15 +195,14 @@ func (r *rule) operations() any {
 	return all.String()
 }
 
-func (r *rule) administration() any {
-	return r.allowed(func(b access.Binding) bool {
-		return b.Resource == access.Cluster && b.Operation&(access.All|access.Alter|access.ClusterAction) != 0
-	})
+func (r *rule) administration() any { return r.allowed(administers) }
+func (r *rule) changesAll() any     { return r.allowed(changesAllTopics) }
+
+func administers(b access.Binding) bool {
+	return b.Resource == access.Cluster && b.Operation&(access.All|access.Alter|access.ClusterAction) != 0
 }
 
-func (r *rule) changesAll() any {
-	return r.allowed(func(b access.Binding) bool {
-		return b.Pattern == access.Pattern{Resource: access.Topic, Name: access.Anything} &&
-			b.Operation&(access.All|access.Write|access.Delete|access.Alter|access.AlterConfigs) != 0
-	})
+func changesAllTopics(b access.Binding) bool {
+	return b.Pattern == access.Pattern{Resource: access.Topic, Name: access.Anything} &&
+		b.Operation&(access.All|access.Write|access.Delete|access.Alter|access.AlterConfigs) != 0
 }

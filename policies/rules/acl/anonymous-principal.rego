@@ -11,6 +11,7 @@ package sluice.acl
 #   severity: warning
 #   subjects: [acl]
 #   modes: [sidecar, ambient, none]
+#   about: [resource, resource_name, pattern, host, operation]
 #   symptom: |
 #     Principal = User:ANONYMOUS is Allowed operation = WRITE from host = 127.0.0.6 on resource = Topic:LITERAL:orders for request = Produce with resourceRefCount = 1 based on rule MatchingAcl(acl=StandardAcl(resourceType=TOPIC, resourceName=orders, patternType=LITERAL, principal=User:ANONYMOUS, host=*, operation=WRITE, permissionType=ALLOW))
 #     operation = WRITE on resource = ResourcePattern(resourceType=TOPIC, name=orders, patternType=LITERAL) from host = 127.0.0.6 is ALLOW based on acl = User:ANONYMOUS has ALLOW permission for operations: WRITE from hosts: *

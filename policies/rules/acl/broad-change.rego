@@ -11,6 +11,7 @@ package sluice.acl
 #   severity: warning
 #   subjects: [acl]
 #   modes: [sidecar, ambient, none]
+#   about: [resource, resource_name, pattern, host, changes]
 #   symptom: |
 #     Principal = User:alice is Allowed operation = WRITE from host = 127.0.0.6 on resource = Topic:LITERAL:payments for request = Produce with resourceRefCount = 1 based on rule MatchingAcl(acl=StandardAcl(resourceType=TOPIC, resourceName=*, patternType=LITERAL, principal=User:alice, host=*, operation=WRITE, permissionType=ALLOW))
 #     Principal = User:alice is Allowed operation = READ from host = 127.0.0.6 on resource = Group:LITERAL:billing for request = OffsetCommit with resourceRefCount = 1 based on rule MatchingAcl(acl=StandardAcl(resourceType=GROUP, resourceName=*, patternType=LITERAL, principal=User:alice, host=*, operation=READ, permissionType=ALLOW))

@@ -10,6 +10,7 @@ package sluice.acl
 #   severity: warning
 #   subjects: [kafka-rule]
 #   modes: [sidecar, ambient, none]
+#   about: [administration]
 #   since: "0.2"
 #   proves: risk
 #   symptom: |

@@ -11,6 +11,7 @@ package sluice.acl
 #   severity: error
 #   subjects: [acl]
 #   modes: [sidecar, ambient, none]
+#   about: [host, operation]
 #   symptom: |
 #     Principal = User:alice is Allowed operation = ALTER from host = 127.0.0.6 on resource = Cluster:LITERAL:kafka-cluster for request = CreateAcls with resourceRefCount = 1 based on rule MatchingAcl(acl=StandardAcl(resourceType=CLUSTER, resourceName=kafka-cluster, patternType=LITERAL, principal=User:alice, host=*, operation=ALTER, permissionType=ALLOW))
 #   signs:

@@ -10,6 +10,7 @@ package sluice.acl
 #   severity: warning
 #   subjects: [strimzi-user, strimzi-topic, koperator-user, koperator-topic]
 #   modes: [sidecar, ambient, none]
+#   about: [cluster]
 #   symptom: |
 #     secret "checkout" not found
 #     failed to lookup referenced cluster

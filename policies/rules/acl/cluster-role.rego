@@ -10,6 +10,7 @@ package sluice.acl
 #   severity: error
 #   subjects: [kafka-rule]
 #   modes: [sidecar, ambient, none]
+#   about: [operations]
 #   since: "0.2"
 #   proves: outage
 #   symptom: |

@@ -11,6 +11,7 @@ package sluice.acl
 #   severity: error
 #   subjects: [strimzi-user, koperator-user, supertubes-acl]
 #   modes: [sidecar, ambient, none]
+#   about: [cluster]
 #   symptom: |
 #     InvalidResourceException: Simple authorization ACL rules are configured but not supported in the Kafka cluster configuration.
 #   signs:

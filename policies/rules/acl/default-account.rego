@@ -10,6 +10,7 @@ package sluice.acl
 #   severity: warning
 #   subjects: [acl]
 #   modes: [sidecar, ambient, none]
+#   about: [resource, resource_name, pattern, host, operation]
 #   symptom: |
 #     Principal = User:spiffe://cluster.local/ns/shop/sa/default is Allowed operation = WRITE from host = 127.0.0.6 on resource = Topic:LITERAL:orders for request = Produce with resourceRefCount = 1 based on rule MatchingAcl(acl=StandardAcl(resourceType=TOPIC, resourceName=orders, patternType=LITERAL, principal=User:spiffe://cluster.local/ns/shop/sa/default, host=*, operation=WRITE, permissionType=ALLOW))
 #   signs:

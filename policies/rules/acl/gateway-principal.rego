@@ -10,6 +10,7 @@ package sluice.acl
 #   severity: warning
 #   subjects: [acl]
 #   modes: [sidecar, ambient, none]
+#   about: [resource, resource_name, pattern, host, operation]
 #   symptom: |
 #     Principal = User:spiffe://cluster.local/ns/istio-system/sa/istio-ingressgateway is Allowed operation = READ from host = 127.0.0.6 on resource = Topic:LITERAL:orders for request = Fetch with resourceRefCount = 1 based on rule MatchingAcl(acl=StandardAcl(resourceType=TOPIC, resourceName=orders, patternType=LITERAL, principal=User:spiffe://cluster.local/ns/istio-system/sa/istio-ingressgateway, host=*, operation=READ, permissionType=ALLOW))
 #   signs:

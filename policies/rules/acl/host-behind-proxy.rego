@@ -10,6 +10,7 @@ package sluice.acl
 #   severity: warning
 #   subjects: [acl]
 #   modes: [sidecar]
+#   about: [permission, resource, resource_name, pattern, host, operation]
 #   symptom: |
 #     org.apache.kafka.common.errors.TopicAuthorizationException: Not authorized to access topics: [orders]
 #     Principal = User:alice is Denied operation = READ from host = 127.0.0.6 on resource = Topic:LITERAL:orders

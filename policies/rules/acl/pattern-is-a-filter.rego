@@ -10,6 +10,7 @@ package sluice.acl
 #   severity: error
 #   subjects: [acl]
 #   modes: [sidecar, ambient, none]
+#   about: [resource, resource_name]
 #   symptom: |
 #     A '--resource-pattern-type' value of 'MATCH' is not valid when adding acls.
 #     patternType must not be ANY

@@ -10,6 +10,7 @@ package sluice.acl
 #   severity: info
 #   subjects: [acl]
 #   modes: [sidecar, ambient, none]
+#   about: [resource, resource_name, pattern, void_operations]
 #   symptom: |
 #     Principal = User:alice is Allowed operation = READ from host = 127.0.0.6 on resource = Topic:LITERAL:orders for request = Fetch with resourceRefCount = 1 based on rule MatchingAcl(acl=StandardAcl(resourceType=TOPIC, resourceName=*, patternType=LITERAL, principal=User:alice, host=*, operation=READ, permissionType=ALLOW))
 #   cause: |

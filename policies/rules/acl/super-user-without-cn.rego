@@ -10,6 +10,7 @@ package sluice.acl
 #   severity: warning
 #   subjects: [strimzi-user]
 #   modes: [sidecar, ambient, none]
+#   about: [cluster]
 #   since: "0.2"
 #   proves: risk
 #   symptom: |

@@ -10,6 +10,7 @@ package sluice.acl
 #   severity: error
 #   subjects: [strimzi-user]
 #   modes: [sidecar, ambient, none]
+#   about: [transaction_without_write]
 #   symptom: |
 #     org.apache.kafka.common.errors.TransactionalIdAuthorizationException: Transactional Id authorization failed.
 #     Principal = User:alice is Denied operation = WRITE from host = 127.0.0.6 on resource = TransactionalId:LITERAL:orders-1

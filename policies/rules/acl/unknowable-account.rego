@@ -10,6 +10,7 @@ package sluice.acl
 #   severity: error
 #   subjects: [broker]
 #   modes: [sidecar, ambient, none]
+#   about: [unknowable_account]
 #   symptom: |
 #     org.apache.kafka.common.errors.TopicAuthorizationException: Not authorized to access topics: [orders]
 #     Principal = User:ANONYMOUS is Denied operation = WRITE from host = 127.0.0.6 on resource = Topic:LITERAL:orders

@@ -10,6 +10,7 @@ package sluice.acl
 #   severity: error
 #   subjects: [acl]
 #   modes: [sidecar, ambient, none]
+#   about: [other_user]
 #   symptom: |
 #     (principal=User:CN=checkout, host=*, operation=WRITE, permissionType=ALLOW)
 #   signs:

@@ -11,6 +11,7 @@ package sluice.acl
 #   severity: warning
 #   subjects: [strimzi-entity-operator]
 #   modes: [sidecar, ambient, none]
+#   about: [watched_namespace]
 #   since: "0.1"
 #   symptom: |
 #     Entity Operator deployment deleted because Topic Operator and/or User Operator are configured with watchedNamespace set to a different namespace but the feature is disabled.

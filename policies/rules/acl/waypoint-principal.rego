@@ -10,6 +10,7 @@ package sluice.acl
 #   severity: error
 #   subjects: [acl, access, broker, controller, strimzi-super-user]
 #   modes: [sidecar, ambient, none]
+#   about: [waypoint, resource, resource_name, pattern, host, operation]
 #   since: "0.2"
 #   proves: open-access
 #   symptom: |

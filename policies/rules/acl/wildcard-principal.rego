@@ -10,6 +10,7 @@ package sluice.acl
 #   severity: warning
 #   subjects: [acl]
 #   modes: [sidecar, ambient, none]
+#   about: [resource, resource_name, pattern, host, operation]
 #   symptom: |
 #     Principal = User:ANONYMOUS is Allowed operation = READ from host = 127.0.0.6 on resource = Topic:LITERAL:orders for request = Fetch with resourceRefCount = 1 based on rule MatchingAcl(acl=StandardAcl(resourceType=TOPIC, resourceName=orders, patternType=LITERAL, principal=User:*, host=*, operation=READ, permissionType=ALLOW))
 #     operation = READ on resource = ResourcePattern(resourceType=TOPIC, name=orders, patternType=LITERAL) from host = 127.0.0.6 is ALLOW based on acl = User:* has ALLOW permission for operations: READ from hosts: *

@@ -11,6 +11,7 @@ package sluice.identity
 #   severity: error
 #   subjects: [broker]
 #   modes: [sidecar, ambient, none]
+#   about: [disagreement]
 #   symptom: |
 #     org.apache.kafka.common.errors.SecurityDisabledException: No Authorizer is configured.
 #     org.apache.kafka.common.errors.TopicAuthorizationException: Authorization failed.

@@ -10,6 +10,7 @@ package sluice.identity
 #   severity: error
 #   subjects: [broker, controller]
 #   modes: [sidecar, ambient, none]
+#   about: [super_user_default_account]
 #   symptom: |
 #     [StandardAuthorizer 1] set super.users=User:spiffe://cluster.local/ns/kafka/sa/default, default result=DENIED
 #     Principal = User:spiffe://cluster.local/ns/kafka/sa/default is Allowed operation = CREATE from host = 127.0.0.6 on resource = Cluster:LITERAL:kafka-cluster for request = CreateTopics with resourceRefCount = 1 based on rule SuperUser

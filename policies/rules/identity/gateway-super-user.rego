@@ -10,6 +10,7 @@ package sluice.identity
 #   severity: error
 #   subjects: [broker, controller]
 #   modes: [sidecar, ambient, none]
+#   about: [super_user_gateway]
 #   symptom: |
 #     [StandardAuthorizer 1] set super.users=User:spiffe://cluster.local/ns/istio-system/sa/istio-ingressgateway, default result=DENIED
 #     Principal = User:spiffe://cluster.local/ns/istio-system/sa/istio-ingressgateway is Allowed operation = WRITE from host = 127.0.0.6 on resource = Topic:LITERAL:orders for request = Produce with resourceRefCount = 1 based on rule SuperUser

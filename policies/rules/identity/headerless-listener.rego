@@ -11,6 +11,7 @@ package sluice.identity
 #   severity: error
 #   subjects: [broker, controller]
 #   modes: [sidecar]
+#   about: [headerless_port]
 #   symptom: |
 #     Refused a connection from 10.244.0.17:41312 (by the proxy at 127.0.0.6): no-header: it did not begin with the header that the proxy writes
 #   cause: |

@@ -10,6 +10,7 @@ package sluice.identity
 #   severity: error
 #   subjects: [broker, controller]
 #   modes: [sidecar, ambient, none]
+#   about: [super_user_malformed]
 #   symptom: |
 #     java.lang.IllegalArgumentException: expected a string in format principalType:principalName but got kafka
 #   signs:

@@ -10,6 +10,7 @@ package sluice.identity
 #   severity: error
 #   subjects: [client-limit]
 #   modes: [sidecar, ambient, none]
+#   about: [mistake]
 #   since: "0.1"
 #   symptom: |
 #     ERROR The client limits in /etc/sluice/limits/limits.properties are invalid, so the previous limits stay in effect: [line 3: "10MiB" is not a positive number such as 1048576 or 12.5]

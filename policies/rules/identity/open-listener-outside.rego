@@ -10,6 +10,7 @@ package sluice.identity
 #   severity: warning
 #   subjects: [broker, strimzi-listener]
 #   modes: [sidecar, ambient, none]
+#   about: [open_listener_refuses, open_listener]
 #   symptom: |
 #     "securityProtocol":"PLAINTEXT","principal":"User:ANONYMOUS","listener":"EXTERNAL"
 #   signs:

@@ -10,6 +10,7 @@ package sluice.identity
 #   severity: error
 #   subjects: [broker, controller]
 #   modes: [sidecar, ambient, none]
+#   about: [plug_in_class]
 #   since: "0.1"
 #   symptom: |
 #     org.apache.kafka.common.config.ConfigException: Invalid value dev.sluice.kafka.MeshQuotaCallback for configuration client.quota.callback.class: Class dev.sluice.kafka.MeshQuotaCallback could not be found.

@@ -10,6 +10,7 @@ package sluice.identity
 #   severity: error
 #   subjects: [broker, controller]
 #   modes: [sidecar, ambient, none]
+#   about: [principal_builder]
 #   symptom: |
 #     org.apache.kafka.common.config.ConfigException: Invalid value ... for configuration principal.builder.class: Class ... could not be found.
 #   signs:

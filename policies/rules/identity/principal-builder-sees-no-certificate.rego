@@ -10,6 +10,7 @@ package sluice.identity
 #   severity: error
 #   subjects: [broker, controller]
 #   modes: [sidecar, ambient, none]
+#   about: [principal_builder]
 #   symptom: |
 #     Principal = User:ANONYMOUS is Denied operation = DESCRIBE from host = 127.0.0.6
 #     org.apache.kafka.common.KafkaException: Failed to build KafkaPrincipal. SslAuthenticationContext is required.

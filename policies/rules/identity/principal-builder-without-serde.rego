@@ -10,6 +10,7 @@ package sluice.identity
 #   severity: error
 #   subjects: [broker, controller]
 #   modes: [sidecar, ambient, none]
+#   about: [principal_builder]
 #   symptom: |
 #     java.lang.IllegalArgumentException: requirement failed: principal.builder.class must implement KafkaPrincipalSerde
 #     java.lang.AbstractMethodError: Receiver class ... does not define or inherit an implementation of the resolved method 'abstract byte[] serialize(org.apache.kafka.common.security.auth.KafkaPrincipal)'

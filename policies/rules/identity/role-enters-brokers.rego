@@ -11,6 +11,7 @@ package sluice.identity
 #   severity: warning
 #   subjects: [access]
 #   modes: [sidecar, ambient, none]
+#   about: [way]
 #   symptom: |
 #     "objectRef":{"resource":"pods","namespace":"kafka","name":"kafka-0","apiVersion":"v1","subresource":"exec"}
 #   signs:

@@ -10,6 +10,7 @@ package sluice.identity
 #   severity: error
 #   subjects: [connect, mirrormaker, schema-registry, bridge, client]
 #   modes: [sidecar, ambient]
+#   about: [service_account]
 #   symptom: |
 #     Principal = User:spiffe://cluster.local/ns/events/sa/kafka is Allowed operation = DELETE from host = 127.0.0.6 on resource = Topic:LITERAL:orders for request = DeleteTopics with resourceRefCount = 1 based on rule SuperUser
 #   signs:

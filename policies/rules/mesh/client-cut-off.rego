@@ -10,6 +10,7 @@ package sluice.mesh
 #   severity: error
 #   subjects: [connection]
 #   modes: [sidecar, ambient, none]
+#   about: [because]
 #   since: "0.1"
 #   symptom: |
 #     Connection to node -1 (kafka.events/10.96.12.7:9092) terminated during authentication. This may happen due to any of the following reasons

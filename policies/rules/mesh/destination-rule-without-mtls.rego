@@ -10,6 +10,7 @@ package sluice.mesh
 #   severity: error
 #   subjects: [service-port]
 #   modes: [sidecar]
+#   about: [port]
 #   symptom: |
 #     "- - -" 0 NR filter_chain_not_found - "-" 0 0 0 - "-" "-" "-" "-" "-" - - 10.244.0.8:9092 10.244.0.7:41234 - -
 #     org.apache.kafka.common.errors.DisconnectException

@@ -11,6 +11,7 @@ package sluice.mesh
 #   severity: error
 #   subjects: [connection]
 #   modes: [sidecar, ambient, none]
+#   about: [because]
 #   since: "0.1"
 #   symptom: |
 #     % ERROR: Failed to acquire metadata: Local: Broker transport failure (Are the brokers reachable? Also try increasing the metadata timeout with -m <timeout>?)

@@ -10,6 +10,7 @@ package sluice.mesh
 #   severity: warning
 #   subjects: [connection]
 #   modes: [ambient]
+#   about: [because]
 #   since: "0.2"
 #   proves: outage
 #   symptom: |

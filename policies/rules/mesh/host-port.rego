@@ -8,6 +8,7 @@ package sluice.mesh
 #   severity: warning
 #   subjects: [broker, controller, zookeeper]
 #   modes: [sidecar, ambient]
+#   about: [host_port]
 #   symptom: |
 #     org.apache.kafka.common.errors.DisconnectException
 #     "- - -" 0 NR filter_chain_not_found - "-" 0 0 0 - "-" "-" "-" "-" "-" - - 10.244.0.8:9092 10.244.0.7:41234 - -

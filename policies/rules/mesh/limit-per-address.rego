@@ -10,6 +10,7 @@ package sluice.mesh
 #   severity: warning
 #   subjects: [broker, controller, zookeeper]
 #   modes: [sidecar]
+#   about: [address_limit]
 #   symptom: |
 #     Too many connections from /127.0.0.6 - max is 3
 #     Rejected connection from /127.0.0.6, address already has the configured maximum of 100 connections.

@@ -11,6 +11,7 @@ package sluice.mesh
 #   severity: error
 #   subjects: [broker]
 #   modes: [sidecar, ambient]
+#   about: [unreached_listener]
 #   symptom: |
 #     "- - -" 0 UF,URX - - "delayed_connect_error:_111" 0 0 0 - "-" "-" "-" "-" "10.244.0.8:9092" inbound|9092|| - 10.244.0.8:9092 10.244.0.7:41234 - -
 #     "- - -" 0 UF,URX - - "-" 0 0 0 - "-" "-" "-" "-" "127.0.0.1:9092" inbound|9092|| - 10.244.0.8:9092 10.244.0.7:41234 - -  (Istio before 1.10)

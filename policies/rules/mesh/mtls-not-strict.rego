@@ -11,6 +11,7 @@ package sluice.mesh
 #   severity: warning
 #   subjects: [broker, controller, zookeeper]
 #   modes: [sidecar, ambient]
+#   about: [plain_port]
 #   symptom: |
 #     istio_tcp_connections_opened_total{reporter="destination",source_principal="unknown",connection_security_policy="none"} 12
 #     Handling request:RequestHeader(apiKey=METADATA, apiVersion=12, clientId=orders, correlationId=1, headerVersion=2) -- MetadataRequestData(topics=null) from connection 10.244.0.8:9092-127.0.0.6:41234-3;securityProtocol:PLAINTEXT,principal:User:ANONYMOUS

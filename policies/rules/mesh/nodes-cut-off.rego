@@ -11,6 +11,7 @@ package sluice.mesh
 #   severity: error
 #   subjects: [connection]
 #   modes: [sidecar, ambient, none]
+#   about: [because]
 #   since: "0.2"
 #   proves: outage
 #   symptom: |

@@ -10,6 +10,7 @@ package sluice.mesh
 #   severity: error
 #   subjects: [connection]
 #   modes: [sidecar, ambient, none]
+#   about: [because]
 #   since: "0.1"
 #   symptom: |
 #     Got error produce response with correlation id 12 on topic-partition orders-2, retrying (2147483640 attempts left). Error: NOT_LEADER_OR_FOLLOWER

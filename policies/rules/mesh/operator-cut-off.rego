@@ -11,6 +11,7 @@ package sluice.mesh
 #   severity: error
 #   subjects: [operator, connection]
 #   modes: [sidecar, ambient, none]
+#   about: [strict_cluster, because]
 #   symptom: |
 #     [AdminClient clientId=adminclient-4] Connection to node -1 (events-main-0.events-kafka-brokers.streams.svc/10.244.0.9:9091) failed authentication due to: SSL handshake failed
 #     Reconciliation #7(timer) Kafka(streams/events): Will temporarily skip verifying pod events-main-0/0 is up-to-date due to ForceableProblem: Error getting broker config: org.apache.kafka.common.errors.SslAuthenticationException: SSL handshake failed, retrying after at least 250ms

@@ -11,6 +11,7 @@ package sluice.mesh
 #   severity: error
 #   subjects: [broker, controller, connect, schema-registry, streams]
 #   modes: [sidecar, ambient]
+#   about: [advertised_name]
 #   symptom: |
 #     Connection to node 1003 (/10.244.1.7:9092) could not be established. Node may not be available.
 #     Error while fetching metadata with correlation id 7 : {orders=LEADER_NOT_AVAILABLE}

@@ -11,6 +11,7 @@ package sluice.mesh
 #   severity: warning
 #   subjects: [broker, controller, zookeeper]
 #   modes: [sidecar]
+#   about: [excluded_port]
 #   symptom: |
 #     java.io.IOException: Connection reset by peer
 #     "- - -" 0 NR filter_chain_not_found - "-" 0 0 0 - "-" "-" "-" "-" "-" - - 10.244.0.9:3888 10.244.0.8:41234 - -

@@ -10,6 +10,7 @@ package sluice.mesh
 #   severity: error
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
 #   modes: [sidecar]
+#   about: [refused_probe]
 #   since: "0.1"
 #   symptom: |
 #     Liveness probe failed: Get "http://10.244.0.8:8080/commands/ruok": read tcp 10.244.0.1:41234->10.244.0.8:8080: read: connection reset by peer

@@ -11,6 +11,7 @@ package sluice.mesh
 #   severity: error
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
 #   modes: [sidecar, ambient]
+#   about: [reserved_port]
 #   symptom: |
 #     java.net.BindException: Address already in use
 #     error initializing configuration 'etc/istio/proxy/envoy-rev0.json': cannot bind '127.0.0.1:15000': Address already in use

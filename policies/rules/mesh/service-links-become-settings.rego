@@ -11,6 +11,7 @@ package sluice.mesh
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
 #   modes: [sidecar, ambient, none]
+#   about: [link_service]
 #   symptom: |
 #     port is deprecated. Please use KAFKA_ADVERTISED_LISTENERS instead.
 #     PORT is deprecated. Please use SCHEMA_REGISTRY_LISTENERS instead.

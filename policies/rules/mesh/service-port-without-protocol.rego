@@ -11,6 +11,7 @@ package sluice.mesh
 #   severity: info
 #   subjects: [service-port, connection]
 #   modes: [sidecar]
+#   about: [port]
 #   symptom: |
 #     Info [IST0118] (Service events/kafka) Port name broker (port: 9092, targetPort: 9092) doesn't follow the naming convention of Istio port.
 #   signs:

@@ -10,6 +10,7 @@ package sluice.mesh
 #   severity: error
 #   subjects: [service-port]
 #   modes: [sidecar]
+#   about: [port]
 #   symptom: |
 #     "- - HTTP/1.1" 400 DPE http1.codec_error - "-" 0 11 0 - "-" "-" "-" "-" "-" - - 10.244.0.8:9092 10.244.0.7:41234 - -
 #     Error dispatching received data: http/1.1 protocol error: HPE_INVALID_METHOD

@@ -10,6 +10,7 @@ package sluice.mesh
 #   severity: warning
 #   subjects: [service-port]
 #   modes: [sidecar]
+#   about: [port]
 #   symptom: |
 #     upstream connect error or disconnect/reset before headers. reset reason: protocol error
 #     Warning [IST0116] (Deployment pipelines/connect) This deployment connect is associated with multiple services using port 8083 but different protocols: [HTTP TCP]

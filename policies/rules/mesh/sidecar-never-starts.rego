@@ -10,6 +10,7 @@ package sluice.mesh
 #   severity: error
 #   subjects: [sidecar]
 #   modes: [sidecar]
+#   about: [startup_port]
 #   since: "0.1"
 #   symptom: |
 #     Startup probe failed: Get "http://10.244.0.8:9082/livez": dial tcp 10.244.0.8:9082: connect: connection refused

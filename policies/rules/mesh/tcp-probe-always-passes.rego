@@ -10,6 +10,7 @@ package sluice.mesh
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
 #   modes: [sidecar]
+#   about: [tcp_probe]
 #   symptom: |
 #     upstream connect error or disconnect/reset before headers. reset reason: remote connection failure, transport failure reason: delayed connect error: 111
 #     "- - -" 0 UF,URX - - "delayed_connect_error:_111" 0 0 0 - "-" "-" "-" "-" "10.244.0.8:9092" inbound|9092|| - 10.244.0.8:9092 10.244.0.7:41234 - -

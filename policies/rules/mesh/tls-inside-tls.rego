@@ -10,6 +10,7 @@ package sluice.mesh
 #   severity: info
 #   subjects: [broker, controller, zookeeper]
 #   modes: [sidecar, ambient]
+#   about: [tls_inside]
 #   symptom: |
 #     org.apache.kafka.common.errors.SslAuthenticationException: SSL handshake failed
 #   cause: |

@@ -8,6 +8,7 @@ package sluice.quorum
 #   severity: warning
 #   subjects: [broker, controller, zookeeper]
 #   modes: [sidecar, ambient, none]
+#   about: [temporary_data]
 #   symptom: |
 #     currentEpoch not found! Creating with a reasonable default of 0. This should only happen when you are upgrading your installation
 #     Formatting metadata directory /var/lib/kafka/data with metadata.version 4.1-IV1.

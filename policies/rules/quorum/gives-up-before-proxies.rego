@@ -10,6 +10,7 @@ package sluice.quorum
 #   severity: warning
 #   subjects: [broker, zookeeper]
 #   modes: [sidecar]
+#   about: [patience_property]
 #   symptom: |
 #     kafka.zookeeper.ZooKeeperClientTimeoutException: Timed out waiting for connection while in state: CONNECTING  (Kafka before 4.0)
 #     Shutting down because we were unable to register with the controller quorum.

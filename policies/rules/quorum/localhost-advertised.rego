@@ -10,6 +10,7 @@ package sluice.quorum
 #   severity: error
 #   subjects: [broker]
 #   modes: [sidecar, ambient, none]
+#   about: [tells_localhost]
 #   since: "0.1"
 #   symptom: |
 #     Connection to node 1 (localhost/127.0.0.1:9092) could not be established. Node may not be available.

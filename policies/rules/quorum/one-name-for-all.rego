@@ -12,6 +12,7 @@ package sluice.quorum
 #   severity: warning
 #   subjects: [broker, connect, schema-registry]
 #   modes: [sidecar, ambient, none]
+#   about: [shared_name]
 #   since: "0.1"
 #   symptom: |
 #     ERROR Request 'POST /connectors' failed because it couldn't find the target Connect worker within two hops (between workers). (org.apache.kafka.connect.runtime.rest.HerderRequestHandler:101)

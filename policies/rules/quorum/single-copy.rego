@@ -12,6 +12,7 @@ package sluice.quorum
 #   severity: warning
 #   subjects: [broker]
 #   modes: [sidecar, ambient, none]
+#   about: [copies, copied]
 #   since: "0.1"
 #   symptom: |
 #     org.apache.kafka.common.errors.InvalidReplicationFactorException: Unable to replicate the partition 3 time(s): The target replication factor of 3 cannot be reached because only 1 broker(s) are registered.

@@ -11,6 +11,7 @@ package sluice.quorum
 #   severity: error
 #   subjects: [broker, controller, zookeeper]
 #   modes: [sidecar, ambient, none]
+#   about: [unreachable_member]
 #   symptom: |
 #     Cannot open channel to 2 at election address zookeeper-1.zookeeper/<unresolved>:3888
 #     java.net.UnknownHostException: zookeeper-1.zookeeper

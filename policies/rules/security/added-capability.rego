@@ -10,6 +10,7 @@ package sluice.security
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
 #   modes: [sidecar, ambient, none]
+#   about: [capability]
 #   symptom: |
 #     violates PodSecurity "baseline:latest": non-default capabilities (container "kafka" must not include "SYS_ADMIN" in securityContext.capabilities.add)
 #   signs:

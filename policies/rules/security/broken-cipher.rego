@@ -10,6 +10,7 @@ package sluice.security
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker]
 #   modes: [sidecar, ambient, none]
+#   about: [broken_cipher]
 #   symptom: |
 #     javax.net.ssl.SSLHandshakeException: no cipher suites in common
 #   signs:

@@ -10,6 +10,7 @@ package sluice.security
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker]
 #   modes: [sidecar, ambient, none]
+#   about: [broken_tls_version]
 #   symptom: |
 #     javax.net.ssl.SSLHandshakeException: The server selected protocol version TLS10 is not accepted by client preferences
 #   signs:

@@ -10,6 +10,7 @@ package sluice.security
 #   severity: error
 #   subjects: [certificate]
 #   modes: [sidecar, ambient, none]
+#   about: [lacking_name]
 #   symptom: |
 #     java.security.cert.CertificateException: No subject alternative DNS name matching kafka-0.kafka-headless.events.svc.cluster.local found.
 #   signs:

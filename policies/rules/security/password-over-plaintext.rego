@@ -10,6 +10,7 @@ package sluice.security
 #   severity: error
 #   subjects: [broker, controller]
 #   modes: [none]
+#   about: [password_listener_in_clear]
 #   symptom: |
 #     Using SASL mechanism 'PLAIN' provided by client
 #   signs:

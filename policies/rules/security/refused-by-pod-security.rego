@@ -10,6 +10,7 @@ package sluice.security
 #   severity: error
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
 #   modes: [sidecar, ambient, none]
+#   about: [pod_security_breach]
 #   symptom: |
 #     Error creating: pods "kafka-0" is forbidden: violates PodSecurity "restricted:latest"
 #   signs:

@@ -10,6 +10,7 @@ package sluice.security
 #   severity: error
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
 #   modes: [sidecar, ambient, none]
+#   about: [debugger]
 #   symptom: |
 #     Listening for transport dt_socket at address: 5005
 #   signs:

@@ -10,6 +10,7 @@ package sluice.security
 #   severity: warning
 #   subjects: [broker, controller, zookeeper, connect, mirrormaker, schema-registry, cruise-control, bridge, client]
 #   modes: [sidecar, ambient, none]
+#   about: [host_namespace]
 #   symptom: |
 #     violates PodSecurity "baseline:latest": host namespaces (hostPID=true)
 #   signs:

@@ -10,6 +10,7 @@ package sluice.security
 #   severity: warning
 #   subjects: [zookeeper]
 #   modes: [sidecar, ambient, none]
+#   about: [admin_server_way]
 #   symptom: |
 #     "command" : "configuration",
 #   signs:

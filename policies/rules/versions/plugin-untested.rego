@@ -10,6 +10,7 @@ package sluice.versions
 #   severity: warning
 #   subjects: [broker, controller]
 #   modes: [sidecar, ambient, none]
+#   about: [plug_in_class]
 #   since: "0.2"
 #   proves: risk
 #   symptom: |

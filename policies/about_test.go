@@ -1,0 +1,46 @@
+package policies
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/open-policy-agent/opa/v1/ast"
+)
+
+// incidental are the facts that messages may mention without identifying a finding.
+var incidental = strings.Fields(`
+	brokers copies_in_sync copy_count connection_limit evicted_at_once grace_seconds heap_mib memory_limit_mib minimum_consumer_rate
+	patience_ms pre_stop_seconds proxy_drain_seconds quorum_size voters
+
+	broker_version client_version image_tag istio_version kafka_version old_protocol_version version_evidence zookeeper_version
+
+	acl_risk_detail ambiguous_account changes_all cluster_namespace controllers copies_in_sync_property disagrees_with link_variable
+	other_namespace other_protocol plain_by plug_in_property protocol protocol_word proxy_config_error racked_beside refused_probe_port
+	serves super_user_without_cn`)
+
+// A message that names something which about lacks would let one finding hide another in a baseline.
+// The three groups above are amounts, versions, and details that follow from the identity or explain it.
+func TestFindingsAreIdentifiedByWhatTheirMessagesName(t *testing.T) {
+	read, modules, err := readRuleSet(ruleFiles)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, rule := range read.rules {
+		for _, body := range modules[i].Rules {
+			message := body.Head.Key.Value.(ast.Object).Get(ast.StringTerm("message"))
+			ast.WalkRefs(message, func(ref ast.Ref) bool {
+				if len(ref) < 2 || !ref[0].Equal(ast.InputRootDocument) {
+					return false
+				}
+				fact := textOf(ref[1])
+				for _, subject := range rule.Subjects {
+					if !slices.Contains(slices.Concat(identifying[subject], rule.About, incidental, []string{"container"}), fact) {
+						t.Errorf("%s names the fact %s in a message: add it to custom.about, or to the incidental facts in this test", rule.ID, fact)
+					}
+				}
+				return false
+			})
+		}
+	}
+}
