@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -39,7 +40,9 @@ func check(t *testing.T, replace []string, flags ...string) (r run) {
 	if code := cli.Run(t.Context(), arguments, strings.NewReader(edited), &out, &stderr); code != 0 {
 		t.Fatalf("exit code %d: %s", code, &stderr)
 	}
-	var report struct{ Findings []verdict.Finding }
+	var report struct {
+		Findings []verdict.Finding `json:"findings"`
+	}
 	if err := json.Unmarshal(out.Bytes(), &report); err != nil {
 		t.Fatal(err)
 	}
@@ -133,6 +136,34 @@ func TestAFindingThatIsNowDeniedIsNew(t *testing.T) {
 		if got := check(t, nil, append(flags, "--baseline", denied)...); len(got.findings) > 0 {
 			t.Errorf("with a baseline of denials and flags %q: %+v", flags, got.findings)
 		}
+	}
+}
+
+func TestFingerprintsKeepTheirReleasedValues(t *testing.T) {
+	released, err := os.ReadFile("testdata/" + second + ".json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, finding := range check(t, nil).findings {
+		if strings.Contains(string(released), `"`+finding.Rule+`"`) && !strings.Contains(string(released), finding.Fingerprint) {
+			t.Errorf("%s has the new fingerprint %s", finding.Rule, finding.Fingerprint)
+		}
+	}
+}
+
+func TestSARIFIdentityFollowsTheSubject(t *testing.T) {
+	identities := func(replace ...string) []string {
+		file := save(t, "report.sarif", "")
+		check(t, replace, "-o", "sarif="+file)
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return regexp.MustCompile(`"sluice/v2": ?"\w+"`).FindAllString(string(text), -1)
+	}
+	before := identities()
+	if len(before) == 0 || !slices.Equal(before, identities("v1beta2", "v1")) || slices.Equal(before, identities("User:ops", "User:dev")) {
+		t.Errorf("the identities %q must change with a principal, and not with an API version", before)
 	}
 }
 

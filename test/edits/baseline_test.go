@@ -21,7 +21,6 @@ import (
 func TestKnownFindingsSurviveReorderingAndNewAPIVersions(t *testing.T) {
 	for _, e := range edits {
 		t.Run(e.rule+" "+e.deployment, func(t *testing.T) {
-			t.Parallel()
 			manifest, err := os.ReadFile(filepath.Join("deployments", e.deployment+".yaml"))
 			if err != nil {
 				t.Fatal(err)
@@ -118,5 +117,5 @@ func reverse(node *yaml.Node, key string) {
 	}
 	free := slices.DeleteFunc(slices.Clone(node.Content), refers)
 	slices.Reverse(free)
-	node.Content = append(free, slices.DeleteFunc(node.Content, func(entry *yaml.Node) bool { return !refers(entry) })...)
+	node.Content = slices.Concat(free, slices.DeleteFunc(node.Content, func(entry *yaml.Node) bool { return !refers(entry) }))
 }
