@@ -128,7 +128,7 @@ func (e *blockedCollector) add(found *objects.Connection, hop *links.Hop) {
 		if before.Name != found.Name {
 			before.Others++
 		}
-		before.Merged = append(before.Merged, found)
+		found.Merged, before.Merged = before.Merged, found
 		return
 	}
 	e.first[key] = found

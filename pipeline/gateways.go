@@ -64,7 +64,7 @@ func (n *Network) addBlockedIngress(ctx context.Context, all BlockedConnections)
 		}
 		key := failed{hop.Code, hop.Place()}
 		if before := seen[key]; before != nil {
-			before.Merged = append(before.Merged, &objects.Connection{Connection: one.Connection})
+			before.Merged = &objects.Connection{Connection: one.Connection, Merged: before.Merged}
 			continue
 		}
 		found := &objects.Connection{Connection: one.Connection}

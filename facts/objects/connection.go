@@ -78,8 +78,9 @@ type Connection struct {
 	*links.Connection
 	// Others is the number of other clients that are blocked in the same way.
 	Others int
-	// Merged holds the other connections that are blocked in the same way, also of the same client.
-	Merged []*Connection
+	// Merged is the next of the connections that are blocked in the same way, also of the same client.
+	// They form a chain, so that a Connection stays comparable.
+	Merged *Connection
 	// Missing holds the DestinationRules that would fix the connection, or nil.
 	Missing *facts.Companion
 	Kind    ClientKind
@@ -147,7 +148,7 @@ func (c *Connection) Occurrences(fact string) (all []about.Item) {
 	if fact != "because" {
 		return nil
 	}
-	for _, one := range append([]*Connection{c}, c.Merged...) {
+	for one := c; one != nil; one = one.Merged {
 		from, hop := one.From.Object, one.Hop()
 		item := about.Item{
 			about.Client: from.Name, about.ClientKind: from.Kind, about.ClientNamespace: from.Namespace,
