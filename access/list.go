@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
+
+	"github.com/sluice-dev/sluice/internal/input"
 )
 
 // The output of kafka-acls.sh --list has a heading and ACL entries for each resource. Older
@@ -22,15 +24,12 @@ var listStarts = []string{"Current ACLs for resource ", onePrincipal}
 // onePrincipal starts a listing made with --principal.
 const onePrincipal = "ACLs for principal "
 
-// byteOrderMark is what Windows programs put in front of UTF-8.
-const byteOrderMark = "\ufeff"
-
 // rpkFilters is the title of the section that rpk prints for a filtered or failed request.
 const rpkFilters = "FILTERS"
 
 // IsList reports whether text is a listing that ReadList reads.
 func IsList(text string) bool {
-	text = strings.TrimPrefix(text, byteOrderMark)
+	text = input.TrimMark(text)
 	for _, start := range listStarts {
 		if strings.HasPrefix(text, start) || strings.Contains(text, "\n"+start) {
 			return true
@@ -55,7 +54,7 @@ const maxListErrors = 5
 // or the CSV of kafka-security-manager; name is the file name for errors. An unrecognized line is an
 // error, because it might be a Deny ACL.
 func ReadList(name, text string) ([]Binding, error) {
-	text = strings.TrimPrefix(text, byteOrderMark)
+	text = input.TrimMark(text)
 	switch {
 	case isJSONList(text):
 		return readJSONList(name, text)

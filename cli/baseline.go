@@ -1,12 +1,11 @@
 package cli
 
 import (
-	"bytes"
 	"fmt"
 
 	"github.com/sluice-dev/sluice/cli/app"
-	"github.com/sluice-dev/sluice/document"
 	known "github.com/sluice-dev/sluice/internal/baseline"
+	"github.com/sluice-dev/sluice/internal/input"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -26,8 +25,7 @@ func readBaseline(name string) (*baseline, error) {
 	if err != nil {
 		return nil, fmt.Errorf("reading the baseline: %w", err)
 	}
-	text := document.NewFile(name, data).Data
-	earlier, err := known.Parse(bytes.TrimPrefix(text, byteOrderMark))
+	earlier, err := known.Parse(input.Text(data))
 	if err != nil {
 		return nil, fmt.Errorf("baseline %s is not a report from `sluice check -o json`: %w", name, err)
 	}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -37,7 +38,8 @@ applied in memory first, so the rules evaluate what would actually run. Use
 --as-written to check the unpatched manifests.
 
 Directories are searched recursively for .yaml, .yml and .json files. Hidden
-files and symbolic links to directories are skipped. Use "-" for standard input.
+files and symbolic links to directories are skipped. Use "-" for standard input,
+and -k to render a kustomization.
 
 Repeat -o to write several reports. Only one of them can go to standard output.
   text      human-readable, with source excerpts
@@ -78,6 +80,9 @@ Exit codes:
 		Example: `  # Check a Helm chart
   helm template my-kafka ./chart | sluice check -
 
+  # Check a kustomize overlay
+  sluice check -k overlays/prod
+
   # Check manifests for a cluster that does not run the webhook
   sluice check --as-written manifests/
 
@@ -110,6 +115,7 @@ Exit codes:
 	a.PolicyFlag(command)
 	a.CompleteFlag(command)
 	a.AssumeAmbientFlag(command)
+	a.KustomizeFlag(command)
 	flags := command.Flags()
 	flags.BoolVar(&c.asWritten, "as-written", false, "check the manifests as written, without the webhook's changes")
 	flags.StringVar(&c.istio, "istio-version", "", "Istio proxy `VERSION`, such as 1.29; brokers are checked as inject would write them for that version")
@@ -136,6 +142,8 @@ func (c *checkOptions) validateArgs(command *cobra.Command, arguments []string) 
 	}
 	for _, in := range c.Inputs(arguments) {
 		switch {
+		case in.IsRendered():
+			return errors.New("--fix cannot be used with -k, because the objects are generated; run it on the base")
 		case in.IsStandard():
 			return errors.New("--fix cannot modify standard input")
 		case in.Failed == nil && in.ReadsOnce():
@@ -145,7 +153,7 @@ func (c *checkOptions) validateArgs(command *cobra.Command, arguments []string) 
 	return app.AtLeastOneFile(command, arguments)
 }
 
-func (c *checkOptions) run(ctx context.Context, arguments []string) (failed error) {
+func (c *checkOptions) run(ctx context.Context, arguments []string) error {
 	c.Judges = true
 	var err error
 	if c.known, err = readBaseline(c.baselineFile); err != nil {
@@ -156,7 +164,7 @@ func (c *checkOptions) run(ctx context.Context, arguments []string) (failed erro
 			return err
 		}
 	}
-	inputs := c.Inputs(arguments)
+	inputs := c.inputs(ctx, arguments)
 	review, problems, err := c.Prepare(ctx, inputs)
 	if err != nil {
 		return err
@@ -168,7 +176,6 @@ func (c *checkOptions) run(ctx context.Context, arguments []string) (failed erro
 	if err != nil {
 		return err
 	}
-	defer func() { failed = errors.Join(failed, reporter.close()) }()
 	outcome, sources := app.Tally{App: c.App, Hints: c.outputs.includesText()}, sources{app: c.App}
 	outcome.Count(problems)
 	err = c.evaluate(ctx, review, inputs, func(result *app.ReviewedInput) error {
@@ -182,7 +189,7 @@ func (c *checkOptions) run(ctx context.Context, arguments []string) (failed erro
 	}
 	c.known.advise(c.App)
 	// A write error takes precedence over findings.
-	if err := errors.Join(reporter.Flush(), reporter.close()); err != nil {
+	if err := errors.Join(reporter.Flush(), c.save(reporter, inputs)); err != nil {
 		return err
 	}
 	return outcome.Exit()
@@ -194,14 +201,14 @@ func (c *checkOptions) evaluate(ctx context.Context, review *app.Review, inputs 
 	review.Request.Namespace = c.Namespace
 	review.Request.SkipMutators, review.Request.Istio = c.asWritten, c.istio
 	review.Request.Predict = c.istio != "" // the webhook's settings may omit its image
-	shared, known, names := sharedFindings{}, c.known.restart(), map[string]bool{}
+	shared, known, uneditable := sharedFindings{}, c.known.restart(), map[string]string{}
 	for _, in := range inputs {
-		names[in.Name] = true
+		uneditable[in.Name] = cmp.Or(uneditable[in.Name], in.Uneditable())
 	}
 	return review.Run(ctx, inputs, func(result *app.ReviewedInput) error {
 		shared.deduplicate(result.Report)
 		known.suppress(result.Report)
-		restrictFixes(result, names, len(c.AssumeAmbient) > 0)
+		restrictFixes(result, uneditable, len(c.AssumeAmbient) > 0)
 		return emit(result)
 	})
 }

@@ -3,15 +3,14 @@ package cli
 import (
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/atomicfile"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -98,25 +97,19 @@ Exit codes:
 		}),
 	}
 	a.ReviewFlags(command)
+	a.KustomizeFlag(command)
 	outputFileFlag(command, &output)
 	command.Flags().BoolVar(&allClients, "all-clients", false, "assume the manifests include every client, and enforce the client policy instead of a dry run")
 	command.Flags().StringVar(&expose, "expose", "", "`HOST` or HOST:PORT of a gateway; generate the objects that expose each broker as POD.HOST")
 	return command
 }
 
-// create writes content to a new file. It fails if the file exists, and removes the file if the
-// write fails.
+// create writes content to a new file. It fails if the file exists.
 func create(name string, content []byte) error {
-	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644) //nolint:gosec // others may read a manifest
-	switch {
-	case errors.Is(err, fs.ErrExist):
+	if _, err := os.Lstat(name); err == nil {
 		return fmt.Errorf("%s already exists; remove it, or pass it as a manifest and choose another --output-file for the remaining objects", name)
-	case err != nil:
-		return app.Readable(name, err)
 	}
-	_, err = file.Write(content)
-	if err := errors.Join(err, file.Close()); err != nil {
-		_ = os.Remove(name)
+	if err := atomicfile.Write(name, content); err != nil {
 		return app.Readable(name, err)
 	}
 	return nil

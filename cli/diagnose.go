@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"os"
 
 	"github.com/spf13/cobra"
 
@@ -29,9 +28,8 @@ kafka-acls.sh command, or the ACL that denied it. Decide whether the client
 should have that permission before you run the command. At most 100 commands are
 printed.
 
-Use "-" for standard input. Only the first 64 KiB of each line are examined.
-Logs may be gzip-compressed, like those rotated by the kubelet, up to 1 GiB
-uncompressed.
+Use "-" for standard input. Logs may be in a tar archive, and compressed with
+gzip, zstd, xz or bzip2, up to 1 GiB uncompressed.
 
 Exit codes:
   0  no known symptoms, or only ones that are normal during startup
@@ -88,21 +86,17 @@ func diagnoseLogs(ctx context.Context, a *app.App, arguments []string, output st
 
 // readLog diagnoses one log. Read failures are returned as problems; err aborts the run.
 func (d *diagnoser) readLog(ctx context.Context, name string) (problems []error, err error) {
-	from := d.Stdin
-	if name != app.StandardInput {
-		file, err := os.Open(name)
-		if err != nil {
-			return []error{app.Readable(name, err)}, nil
-		}
-		defer func() { _ = file.Close() }()
-		from = file
+	from, err := d.Open(name)
+	if err != nil {
+		return []error{err}, nil
 	}
+	defer func() { _ = from.Close() }()
 	var writeErr error
 	extent, err := app.Interruptible(ctx, func() (diagnosis.Extent, error) {
-		return diagnosis.Scan(from, diagnosis.EachSign(func(line diagnosis.Line) error {
+		return diagnosis.Search(from, func(line diagnosis.Line) error {
 			writeErr = d.addLine(name, line)
 			return writeErr
-		}))
+		})
 	})
 	d.lines += extent.Lines
 	if doubt := extent.Doubt(name); err == nil && doubt != nil {

@@ -36,6 +36,9 @@ func (d *diff) write(result *app.ReviewedInput) error {
 		}
 	}
 	before, after := labels(result.Input.Name)
+	if strings.Contains(before, " ") { // patch takes a space for the end of the name, unless a tab follows
+		before, after = before+"\t", after+"\t"
+	}
 	text, err := udiff.ToUnified(before, after, string(result.File.Data), edits, contextLines)
 	if err != nil {
 		return err

@@ -52,6 +52,7 @@ receives, so you can run the rules with OPA or conftest.`,
 		}),
 	}
 	a.ReviewFlags(command)
+	a.KustomizeFlag(command)
 	a.PolicyFlag(command)
 	a.CompleteFlag(command)
 	command.Flags().BoolVar(&asWritten, "as-written", false, "use the manifests as written, without the webhook's changes")

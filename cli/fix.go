@@ -61,7 +61,7 @@ type fixable struct {
 
 // fixable checks the inputs and returns the files that have fixes.
 func (c *checkOptions) fixable(ctx context.Context, arguments []string) ([]*fixable, error) {
-	inputs := c.Inputs(arguments)
+	inputs := c.inputs(ctx, arguments)
 	review, _, err := c.Prepare(ctx, inputs)
 	if err != nil {
 		return nil, err
@@ -119,6 +119,9 @@ func (c *checkOptions) fixFile(in *fixable) error {
 	if !ok {
 		return fmt.Errorf("%s: two fixes overlap; apply them manually", in.name)
 	}
+	if err := stillParses(file, content); err != nil {
+		return err
+	}
 	if err := rewrite(file, content); err != nil {
 		return err
 	}
@@ -136,6 +139,22 @@ func (c *checkOptions) fixFile(in *fixable) error {
 		if err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// stillParses returns an error if fixes that are valid one by one give a file more syntax errors.
+func stillParses(file *document.File, content []byte) error {
+	errorsIn := func(file *document.File) (all []error) {
+		for _, err := range document.ReadObjects(file, nil) {
+			if err != nil {
+				all = append(all, err)
+			}
+		}
+		return all
+	}
+	if after := errorsIn(document.NewFile(file.Name, content)); len(after) > 0 && len(after) > len(errorsIn(file)) {
+		return fmt.Errorf("%s was not changed, because the fixes would break it (%w); apply them manually", file.Name, after[0])
 	}
 	return nil
 }
@@ -187,16 +206,24 @@ func touches(edit document.Edit, others []document.Edit) bool {
 	return slices.ContainsFunc(others, func(other document.Edit) bool { return edit.Start <= other.End && other.Start <= edit.End })
 }
 
-// restrictFixes disables fixes that would edit a file outside the inputs, such as a context file.
-// A preview has no fixes at all.
-func restrictFixes(result *app.ReviewedInput, inputs map[string]bool, preview bool) {
+// restrictFixes disables fixes that would edit a file outside the inputs, such as a context file, or
+// one that cannot be edited. uneditable has the reason, or "", for each input. A preview has no fixes
+// at all.
+func restrictFixes(result *app.ReviewedInput, uneditable map[string]string, preview bool) {
 	for i := range result.Report.Objects {
 		findings := result.Report.Objects[i].Verdict.Findings
 		for j := range findings {
-			if fix := findings[j].Fix; preview {
+			fix := findings[j].Fix
+			if fix == nil || preview {
 				findings[j].Fix = nil
-			} else if fix != nil && !inputs[fix.File] {
-				findings[j].Fix = &verdict.Fix{File: fix.File, Refused: "it is defined in " + fix.File + ", which is not one of the checked manifests; change it there"}
+				continue
+			}
+			reason, isInput := uneditable[fix.File]
+			if !isInput {
+				reason = "it is defined in " + fix.File + ", which is not one of the checked manifests; change it there"
+			}
+			if reason != "" {
+				findings[j].Fix = &verdict.Fix{File: fix.File, Refused: reason}
 			}
 		}
 	}

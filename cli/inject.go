@@ -73,6 +73,7 @@ Exit codes:
 		RunE:              app.Running(in.run),
 	}
 	a.ReviewFlags(command)
+	a.KustomizeFlag(command)
 	flags := command.Flags()
 	flags.BoolVar(&in.inPlace, "in-place", false, "modify the files in place")
 	flags.BoolVar(&in.diff, "diff", false, "print a unified diff instead of the manifests")
@@ -97,6 +98,9 @@ func checkIstioVersion(version string) error {
 func (in *injectOptions) validateArgs(command *cobra.Command, arguments []string) error {
 	if in.inPlace && slices.Contains(arguments, app.StandardInput) {
 		return errors.New("--in-place cannot modify standard input")
+	}
+	if (in.inPlace || in.diff) && in.Kustomizes() {
+		return errors.New("-k cannot be used with --in-place or --diff, because the objects are generated; run them on the base")
 	}
 	if err := checkIstioVersion(in.istio); err != nil {
 		return err

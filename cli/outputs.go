@@ -1,16 +1,23 @@
 package cli
 
 import (
-	"bufio"
+	"bytes"
+	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/atomicfile"
+	"github.com/sluice-dev/sluice/internal/overlay"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -94,10 +101,10 @@ type reports struct {
 	files   []*reportFile
 }
 
-// reportFile is a buffered report file.
+// reportFile is a report that is written to its file once it is complete.
 type reportFile struct {
-	buffer *bufio.Writer
-	file   *os.File
+	output
+	content bytes.Buffer
 }
 
 // openReports opens the requested reports, or a text report by default. It never overwrites a file
@@ -114,17 +121,50 @@ func (c *checkOptions) openReports(inputs []*app.Input) (*reports, error) {
 			continue
 		}
 		if read := sameFile(c.reads(inputs), wanted.file); read != "" {
-			return nil, errors.Join(fmt.Errorf("%s is an input of this run; write the %s report to another file", read, wanted.name), all.close())
+			return nil, fmt.Errorf("%s is an input of this run; write the %s report to another file", read, wanted.name)
 		}
-		file, err := os.Create(wanted.file)
-		if err != nil {
-			return nil, errors.Join(fmt.Errorf("creating the %s report: %w", wanted.name, app.Readable(wanted.file, err)), all.close())
+		if _, err := os.Stat(filepath.Dir(wanted.file)); err != nil {
+			return nil, wanted.failed(err)
 		}
-		to := &reportFile{bufio.NewWriter(file), file}
+		to := &reportFile{output: wanted}
 		all.files = append(all.files, to)
-		all.writers = append(all.writers, wanted.open(c, to.buffer, report.NewStyle(c.Colours == "always")))
+		all.writers = append(all.writers, wanted.open(c, &to.content, report.NewStyle(c.Colours == "always")))
 	}
 	return all, nil
+}
+
+func (o output) failed(err error) error {
+	return fmt.Errorf("creating the %s report: %w", o.name, app.Readable(o.file, err))
+}
+
+// inputs expands the arguments, without the baseline and the reports of an earlier run that lie in a
+// directory.
+func (c *checkOptions) inputs(ctx context.Context, arguments []string) []*app.Input {
+	own := []string{c.baselineFile}
+	for _, wanted := range c.outputs.outputs {
+		own = append(own, wanted.file)
+	}
+	return slices.DeleteFunc(c.Inputs(arguments), func(in *app.Input) bool {
+		named := func(name string) bool { return filepath.Base(name) == filepath.Base(in.Name) }
+		return in.Found && slices.ContainsFunc(own, named) && sameFile(own, in.Name) != "" && c.isReport(ctx, in)
+	})
+}
+
+// isReport tells a report from a manifest, which has a kind at the top level.
+func (c *checkOptions) isReport(ctx context.Context, in *app.Input) bool {
+	file, err := c.Read(ctx, in)
+	if err != nil {
+		return false
+	}
+	for doc, err := range document.Read(file) {
+		if err != nil {
+			return in.IsForeign(file) || json.Valid(file.Data) // GitLab's report is an array
+		}
+		if doc.Root.Get("kind") != nil {
+			return false
+		}
+	}
+	return in.IsManifest() && !overlay.IsKustomization(in.Name)
 }
 
 // reads returns the names of all files that the run reads.
@@ -170,16 +210,46 @@ func (r *reports) Flush() error {
 	return nil
 }
 
-// close flushes and closes the report files. It is safe to call more than once.
-func (r *reports) close() error {
+// save writes the report files. If an input could not be opened, it keeps those that exist: one may be
+// the baseline, and the path may be mistyped.
+func (c *checkOptions) save(r *reports, inputs []*app.Input) error {
 	var failed []error
+	incomplete := slices.ContainsFunc(inputs, func(in *app.Input) bool { return in.Failed != nil })
 	for _, to := range r.files {
-		if err := errors.Join(to.buffer.Flush(), to.file.Close()); err != nil {
-			failed = append(failed, app.Readable(to.file.Name(), err))
+		if old, err := os.Stat(to.file); incomplete && err == nil && old.Size() > 0 && old.Mode().IsRegular() && !isStandardStream(old) {
+			c.Warn(fmt.Errorf("%s was left unchanged, because an input could not be read", to.file))
+		} else if err := to.write(); err != nil {
+			failed = append(failed, to.failed(err))
 		}
 	}
-	r.files = nil
 	return errors.Join(failed...)
+}
+
+// write replaces the file atomically. It writes directly to one that cannot be replaced: a pipe, a
+// redirected stream, a mount point, or a file in a read-only directory.
+func (r *reportFile) write() error {
+	mode := os.O_TRUNC
+	if old, err := os.Stat(r.file); err == nil && isStandardStream(old) {
+		mode = os.O_APPEND
+	} else if err := atomicfile.Write(r.file, r.content.Bytes()); !slices.ContainsFunc(irreplaceable, func(cause error) bool { return errors.Is(err, cause) }) {
+		return err
+	}
+	file, err := os.OpenFile(r.file, os.O_WRONLY|os.O_CREATE|mode, 0o666) //nolint:gosec // others may read a report
+	if err != nil {
+		return err
+	}
+	_, err = r.content.WriteTo(file)
+	return errors.Join(err, file.Close())
+}
+
+var irreplaceable = []error{atomicfile.ErrNotRegular, fs.ErrPermission, syscall.EBUSY, syscall.EROFS, syscall.ENAMETOOLONG}
+
+// isStandardStream reports whether standard output or error goes to a file.
+func isStandardStream(file fs.FileInfo) bool {
+	return slices.ContainsFunc([]*os.File{os.Stdout, os.Stderr}, func(stream *os.File) bool {
+		info, err := stream.Stat()
+		return err == nil && os.SameFile(info, file)
+	})
 }
 
 // counts reports whether a finding causes exit code 1.

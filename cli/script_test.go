@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"compress/gzip"
 	"context"
 	"errors"
 	"flag"
@@ -40,6 +41,7 @@ func TestScripts(t *testing.T) {
 			"replace":    replace,
 			"repeat":     repeat,
 			"encode":     encode,
+			"gzip":       compress,
 			"brokenpipe": brokenPipe,
 		},
 	})
@@ -115,6 +117,18 @@ func encode(ts *testscript.TestScript, neg bool, args []string) {
 		ts.Check(err)
 		ts.Check(os.WriteFile(ts.MkAbs(name), []byte(content), 0o644))
 	}
+}
+
+// gzip FILE TARGET writes a compressed copy of a file.
+func compress(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 2 {
+		ts.Fatalf("usage: gzip FILE TARGET")
+	}
+	var content bytes.Buffer
+	to := gzip.NewWriter(&content)
+	_, err := to.Write([]byte(ts.ReadFile(args[0])))
+	ts.Check(errors.Join(err, to.Close()))
+	ts.Check(os.WriteFile(ts.MkAbs(args[1]), content.Bytes(), 0o644))
 }
 
 // brokenpipe PROGRAM ARG... runs a program with a closed standard output. The program must fail

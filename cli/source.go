@@ -28,7 +28,7 @@ const excerptRadius = 1000
 
 func (s *sources) line(at verdict.Location) (text string, column int) {
 	file := s.own
-	if at.File != file.Name {
+	if at.File != file.Name || file.IsGenerated() {
 		file = s.read(at.File)
 	}
 	excerpt, column := file.Excerpt(at.Line, at.Column, excerptRadius)

@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/input"
 )
 
 // stream concatenates files into one YAML stream.
@@ -17,14 +18,11 @@ type stream struct {
 	last byte
 }
 
-var (
-	byteOrderMark = []byte("\ufeff")
-	separator     = []byte("---")
-)
+var separator = []byte("---")
 
 func (s *stream) write(result *app.ReviewedInput) error {
 	content := result.Content()
-	if len(content) == 0 {
+	if len(content) == 0 || result.Omitted {
 		return nil
 	}
 	if s.several {
@@ -32,7 +30,7 @@ func (s *stream) write(result *app.ReviewedInput) error {
 	}
 	if s.last != 0 {
 		// A byte order mark is only valid at the start of the stream.
-		content = bytes.TrimPrefix(content, byteOrderMark)
+		content = input.TrimMark(content)
 		var between []byte
 		if s.last != '\n' {
 			between = append(between, '\n')
@@ -57,6 +55,9 @@ func (s *stream) End() error { return nil }
 // file they are parsed as YAML, and kubectl reads only the first object of a document.
 func separateJSON(content []byte) []byte {
 	var all []byte
+	if text := input.TrimMark(content); bytes.HasPrefix(bytes.TrimSpace(text), []byte("{")) {
+		content = text
+	}
 	decoder := json.NewDecoder(bytes.NewReader(content))
 	for at := 0; ; {
 		var object json.RawMessage

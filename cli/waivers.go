@@ -58,6 +58,7 @@ Exit codes:
 		}),
 	}
 	a.ReviewFlags(command)
+	a.KustomizeFlag(command)
 	a.PolicyFlag(command)
 	a.CompleteFlag(command)
 	app.Choose(command, &output, "output", "o", "output format: `text|json`", "text", "json")

@@ -7,17 +7,25 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	"github.com/sluice-dev/sluice/internal/input"
 )
 
-// lineSize limits how much of a line is searched, in bytes. Kafka's longest lines, its config dump
-// and the ACLs of a request, have their signs at the start.
+// lineSize limits how much of a line is held in memory, in bytes.
 const lineSize = 64 << 10
+
+// overlap is how much of a long line is searched twice, so that no sign is cut in two. It is longer
+// than any sign.
+const overlap = 1 << 10
+
+// maxDecompressed limits the decompressed size of a log, in bytes. The kubelet rotates logs at 10 MiB.
+const maxDecompressed = 1 << 30
 
 // Line is a log line that matches a sign.
 type Line struct {
 	// Number is the 1-based line number.
 	Number int
-	// Text is the first 64 KiB of the line, without terminal control sequences.
+	// Text is the line, or the 64 KiB of it that have the sign, without terminal control sequences.
 	Text string
 	Sign *Sign
 }
@@ -25,31 +33,40 @@ type Line struct {
 // Extent describes how much of a log was read.
 type Extent struct {
 	Lines int
-	// Cut is the number of lines of which only the first 64 KiB were read, and FirstCut is the first.
+	// Cut is the number of lines over 64 KiB, and FirstCut is the first.
 	Cut, FirstCut int
+	// searched is true if the rest of those lines was searched in pieces.
+	searched bool
 }
 
 // Doubt returns a warning if a log was empty or only partly examined, or nil.
 func (e Extent) Doubt(name string) error {
+	const split = "if a line holds many entries, split it, for example with jq -c '.[]'"
 	switch {
 	case e.Lines == 0:
 		return fmt.Errorf("%s: the log is empty; check whether the command that produced it failed", name)
+	case e.Cut > 0 && e.searched:
+		return fmt.Errorf("%s:%d: a line over 64 KiB is searched in pieces, so counts and ACLs may be missing (such lines: %d); %s", name, e.FirstCut, e.Cut, split)
 	case e.Cut > 0:
-		return fmt.Errorf("%s:%d: only the first 64 KiB of a line are read (longer lines: %d); if a line holds many entries, split it, for example with jq -c '.[]'", name, e.FirstCut, e.Cut)
+		return fmt.Errorf("%s:%d: only the first 64 KiB of a line are read (longer lines: %d); %s", name, e.FirstCut, e.Cut, split)
 	default:
 		return nil
 	}
 }
 
-// Read streams a log, calls visit for each sign in each line, and returns the number of lines read.
-// It reads the log as [Scan] does.
+// Read is like Search, but returns only the number of lines.
 func Read(log io.Reader, visit func(Line) error) (int, error) {
-	extent, err := Scan(log, EachSign(visit))
+	extent, err := Search(log, visit)
 	return extent.Lines, err
 }
 
-// EachSign returns a visitor for [Scan] that calls visit for each sign in a line.
-func EachSign(visit func(Line) error) func(number int, text string) error {
+// Search streams a log as [Scan] does, and calls visit for each sign in each line. It searches a long
+// line to its end.
+func Search(log io.Reader, visit func(Line) error) (Extent, error) {
+	return scan(log, eachSign(visit), true)
+}
+
+func eachSign(visit func(Line) error) func(number int, text string) error {
 	return func(number int, text string) error {
 		plain := text
 		if strings.IndexByte(text, '\\') >= 0 {
@@ -64,32 +81,40 @@ func EachSign(visit func(Line) error) func(number int, text string) error {
 	}
 }
 
-// Scan streams a log and calls visit for each line, without terminal escape sequences. It stops at
-// the first error from the reader or from visit. Memory use does not depend on the length of the log
-// or its lines. The log may be gzip-compressed, and may be UTF-16 with a byte order mark.
-func Scan(log io.Reader, visit func(number int, text string) error) (extent Extent, err error) {
-	if log, err = decodeLog(log, maxDecompressed); err != nil {
+// Scan streams a log and calls visit for the first 64 KiB of each line, without terminal escape
+// sequences. It stops at the first error from the reader or from visit. Memory use does not depend on
+// the length of the log or its lines. The log may be compressed, in a tar archive, or in UTF-16.
+func Scan(log io.Reader, visit func(number int, text string) error) (Extent, error) {
+	return scan(log, visit, false)
+}
+
+// scan implements Scan. With inPieces, it also calls visit for the rest of a long line.
+func scan(log io.Reader, visit func(number int, text string) error, inPieces bool) (extent Extent, err error) {
+	if log, err = input.Stream(log, maxDecompressed); err != nil {
 		return extent, err
 	}
+	extent.searched = inPieces
 	lines := bufio.NewReaderSize(log, lineSize)
-	for {
-		text, err := lines.ReadSlice('\n')
-		if len(text) > 0 {
-			extent.Lines++
-			if err := visit(extent.Lines, stripEscapes(strings.TrimSuffix(strings.TrimSuffix(string(text), "\n"), "\r"))); err != nil {
+	// before is the end of the previous piece if the line continues.
+	for before := ""; ; {
+		piece, err := lines.ReadSlice('\n')
+		continues := errors.Is(err, bufio.ErrBufferFull)
+		if len(piece) > 0 && before == "" {
+			if extent.Lines++; continues {
+				extent.Cut, extent.FirstCut = extent.Cut+1, cmp.Or(extent.FirstCut, extent.Lines)
+			}
+		}
+		if len(piece) > 0 && (before == "" || inPieces) {
+			if err := visit(extent.Lines, stripEscapes(strings.TrimSuffix(strings.TrimSuffix(before+string(piece), "\n"), "\r"))); err != nil {
 				return extent, err
 			}
 		}
-		if errors.Is(err, bufio.ErrBufferFull) {
-			extent.Cut, extent.FirstCut = extent.Cut+1, cmp.Or(extent.FirstCut, extent.Lines)
-		}
-		for errors.Is(err, bufio.ErrBufferFull) {
-			_, err = lines.ReadSlice('\n')
-		}
-		if errors.Is(err, io.EOF) {
+		switch before = ""; {
+		case continues:
+			before = string(piece[len(piece)-overlap:])
+		case errors.Is(err, io.EOF):
 			return extent, nil
-		}
-		if err != nil {
+		case err != nil:
 			return extent, err
 		}
 	}

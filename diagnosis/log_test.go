@@ -10,6 +10,8 @@ import (
 	"unicode"
 
 	encoding "golang.org/x/text/encoding/unicode"
+
+	"github.com/sluice-dev/sluice/internal/input"
 )
 
 const timedOut = "Timed out waiting for connection while in state: CONNECTING"
@@ -33,13 +35,13 @@ func TestReadNumbersTheLines(t *testing.T) {
 	}
 }
 
-func TestReadTruncatesLongLines(t *testing.T) {
+func TestReadBoundsTheTextOfLongLines(t *testing.T) {
 	long := strings.Repeat("x", 3*lineSize)
 	lines, count, err := read(t, strings.NewReader(timedOut+long+"\n"+long+timedOut+"\n"+timedOut))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if count != 3 || len(lines) != 2 || lines[0].Number != 1 || lines[1].Number != 3 {
+	if count != 3 || len(lines) != 3 || lines[0].Number != 1 || lines[2].Number != 3 {
 		t.Errorf("%d lines, %d with a sign", count, len(lines))
 	}
 	if len(lines[0].Text) > lineSize {
@@ -106,13 +108,6 @@ func TestTruncatedGzipLogIsPartlyRead(t *testing.T) {
 	if _, _, err := read(t, strings.NewReader("\x1f\x8b, not gzip")); err == nil {
 		t.Error("invalid gzip data was accepted")
 	}
-	log, err := decodeLog(strings.NewReader(whole), 1000)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := io.Copy(io.Discard, log); err == nil || !strings.Contains(err.Error(), "exceeds 1 GiB") {
-		t.Errorf("got %v", err)
-	}
 }
 
 func TestReadReturnsErrors(t *testing.T) {
@@ -160,7 +155,7 @@ func FuzzRead(f *testing.F) {
 	f.Add([]byte(gzipped(f, timedOut)))
 	f.Add([]byte("\xff\xfea\x00\n\x00\x1b[31"))
 	f.Fuzz(func(t *testing.T, log []byte) {
-		plain, err := decodeLog(strings.NewReader(string(log)), maxDecompressed)
+		plain, err := input.Stream(strings.NewReader(string(log)), maxDecompressed)
 		if err != nil {
 			return
 		}
@@ -188,9 +183,18 @@ func FuzzRead(f *testing.F) {
 }
 
 func TestArchivesAreNotTakenForHealthyLogs(t *testing.T) {
-	for _, start := range append(archiveMagic[:len(archiveMagic)-1:len(archiveMagic)-1], "I\x00N\x00") {
+	for _, start := range []string{"PK\x03\x04", "\xfd7zXZ\x00", "\x28\xb5\x2f\xfd", "BZh", "I\x00N\x00"} {
 		if _, err := Read(strings.NewReader(start+"rest\n"), func(Line) error { return nil }); err == nil {
 			t.Errorf("a file that starts with %q was read as text", start)
+		}
+	}
+}
+
+func TestLongLineIsSearchedToItsEnd(t *testing.T) {
+	for _, padding := range []int{lineSize - len(timedOut)/2, 3 * lineSize} {
+		lines, count, err := read(t, strings.NewReader("first\n"+strings.Repeat("x", padding)+timedOut+"\nlast\n"))
+		if err != nil || count != 3 || len(lines) != 1 || lines[0].Number != 2 {
+			t.Errorf("after %d bytes: %d signs in %d lines, %v", padding, len(lines), count, err)
 		}
 	}
 }

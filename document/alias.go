@@ -1,6 +1,8 @@
 package document
 
 import (
+	"bytes"
+	"errors"
 	"slices"
 	"strings"
 
@@ -11,6 +13,39 @@ import (
 // expansion limits alias expansion with the same formula as kubectl's parser: up to 400,000 values,
 // and 99% of the values in small documents.
 var expansion = loaderlimits.New()
+
+// errRecursive ends the message for an anchor whose value has an alias of it.
+const errRecursive = " contains itself"
+
+// CheckExpansion returns an error if a file has aliases that are recursive or expand too far, also in
+// YAML within its strings. It guards parsers that have no such limits, and ignores other errors.
+func CheckExpansion(file *File) error {
+	mayExpand := func(text []byte) bool { return bytes.IndexByte(text, '&') >= 0 && bytes.IndexByte(text, '*') >= 0 }
+	if !mayExpand(file.Data) {
+		return nil
+	}
+	var inStrings func(n *Node) error
+	inStrings = func(n *Node) error {
+		if len(n.Value) < len(file.Data) && mayExpand([]byte(n.Value)) {
+			return CheckExpansion(&File{Name: file.Name, Data: []byte(n.Value), before: file.position(n.Source.Start).Line})
+		}
+		for _, child := range n.Children {
+			if err := inStrings(child); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	for doc, err := range Read(file) {
+		if err == nil {
+			err = inStrings(doc.Root)
+		}
+		if syntax, ok := errors.AsType[*SyntaxError](err); ok && (syntax.Message == errAliases || strings.HasSuffix(syntax.Message, errRecursive)) {
+			return err
+		}
+	}
+	return nil
+}
 
 // isPlainAnchor reports whether all YAML libraries parse an anchor alike: a simple word, followed
 // by a space or line break and a non-empty value.
@@ -28,7 +63,7 @@ func (r *yamlReader) isPlainAnchor(start int, y *yaml.Node) bool {
 func (r *yamlReader) alias(y *yaml.Node, parent *Node, start, depth int) (*Node, error) {
 	target := r.anchors[y.Alias]
 	if target == nil {
-		return nil, r.fail(start, "the value of the anchor &"+y.Value+" contains itself")
+		return nil, r.fail(start, "the value of the anchor &"+y.Value+errRecursive)
 	}
 	n, err := r.share(target, parent, start, depth)
 	if err != nil {

@@ -3,56 +3,25 @@ package document
 import (
 	"bytes"
 	"encoding/binary"
-	"errors"
 	"fmt"
 	"slices"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/unicode"
-)
 
-// bomEncodings lists the encodings that are detected by a byte order mark. Otherwise a file is
-// UTF-8, as in kubectl.
-var bomEncodings = []struct {
-	mark string
-	encoding.Encoding
-}{
-	{"\xff\xfe", unicode.UTF16(unicode.LittleEndian, unicode.UseBOM)},
-	{"\xfe\xff", unicode.UTF16(unicode.BigEndian, unicode.UseBOM)},
-}
+	"github.com/sluice-dev/sluice/internal/input"
+)
 
 // NewFile returns a File for the raw bytes of an input, decoding UTF-16 if necessary.
 func NewFile(name string, data []byte) *File {
-	file := &File{Name: name, Data: data}
-	for _, known := range bomEncodings {
-		if !bytes.HasPrefix(data, []byte(known.mark)) {
-			continue
-		}
-		if text, err := known.NewDecoder().Bytes(data); err == nil {
-			file.Data, file.encoding = text, known
-		}
-		if bytes.Contains(file.Data, []byte(replacement)) {
-			again, err := file.Encode(file.Data)
-			file.lossy = err != nil || !bytes.Equal(again, data)
-		}
-	}
+	file := &File{Name: name}
+	file.Data, file.encoding = input.Decode(data)
 	return file
 }
 
 // Encode converts text, an edited version of Data, to the file's original encoding. It returns an
 // error if decoding the file lost data.
-func (f *File) Encode(text []byte) ([]byte, error) {
-	switch {
-	case f.lossy:
-		return nil, errors.New("the file has invalid UTF-16 characters that would be lost: save it as UTF-8 first")
-	case f.encoding == nil:
-		return text, nil
-	default:
-		return f.encoding.NewEncoder().Bytes(text)
-	}
-}
+func (f *File) Encode(text []byte) ([]byte, error) { return f.encoding.Encode(text) }
 
 // replacement is the character that kubectl substitutes for undecodable input.
 const replacement = string(utf8.RuneError)
@@ -78,7 +47,7 @@ func isASCII(text []byte) bool {
 // Stray returns an error with the position and likely encoding of the first undecodable byte, or
 // nil. Manifests are parsed despite such bytes.
 func (f *File) Stray() error {
-	if f.lossy {
+	if f.encoding.Lossy {
 		return &SyntaxError{f.Position(bytes.Index(f.Data, []byte(replacement))), "invalid UTF-16 character: save the file as UTF-8"}
 	}
 	offset := invalidUTF8(f.Data)

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding"
+	"github.com/sluice-dev/sluice/internal/input"
 )
 
 // File is a named input. It is safe for concurrent use.
@@ -16,9 +16,10 @@ type File struct {
 	Name string
 	// Data is the content in UTF-8, with invalid bytes preserved. It is never modified.
 	Data []byte
-	// encoding is the original encoding, or nil for UTF-8. lossy is true if decoding lost data.
-	encoding encoding.Encoding
-	lossy    bool
+	// encoding is the encoding before the conversion to UTF-8.
+	encoding input.Encoding
+	// origin is set if Data was generated from other files.
+	origin *Origin
 
 	// before is the number of lines that precede Data, if Data is one document of a larger file.
 	before int
@@ -57,8 +58,12 @@ func (p Position) String() string {
 	}
 }
 
-// Position converts a byte offset in Data to a Position.
-func (f *File) Position(offset int) Position {
+// Position converts a byte offset in Data to a Position. For a generated file, that is the position
+// in its source.
+func (f *File) Position(offset int) Position { return f.origin.of(f.position(offset)) }
+
+// position returns the line and column of an offset in Data itself.
+func (f *File) position(offset int) Position {
 	f.once.Do(f.index)
 	offset = min(max(offset, 0), len(f.Data))
 	line, found := slices.BinarySearch(f.lines, offset)
@@ -203,17 +208,19 @@ type Document struct {
 
 // Position returns the position of n's value, or of its key if it is a mapping or sequence. For a
 // node without a source it uses the nearest ancestor that has one.
-func (d *Document) Position(n *Node) Position {
+func (d *Document) Position(n *Node) Position { return d.File.Position(d.offset(n)) }
+
+func (d *Document) offset(n *Node) int {
 	for ; n != nil; n = n.parent {
 		if !n.Source.Written {
 			continue
 		}
 		if n.Source.Key >= 0 && (n.Kind == Mapping || n.Kind == Sequence) {
-			return d.File.Position(n.Source.Key)
+			return n.Source.Key
 		}
-		return d.File.Position(n.Source.Start)
+		return n.Source.Start
 	}
-	return d.File.Position(d.Start)
+	return d.Start
 }
 
 // SyntaxError is a parse error with its position.

@@ -17,6 +17,7 @@ type Packed struct {
 	// name is the file name, text is the document's own text, and before is the number of lines
 	// that precede it.
 	name   string
+	origin *Origin
 	before int
 	text   []byte
 	nodes  []byte
@@ -49,7 +50,7 @@ func (p *Packed) detachFromFile(nodes []byte) {
 	doc := &p.document
 	from := bytes.LastIndexByte(doc.File.Data[:doc.Start], '\n') + 1
 	own := slices.Concat(doc.File.Data[from:doc.End], nodes)
-	p.name, p.before = doc.File.Name, doc.File.Position(from).Line-1
+	p.name, p.origin, p.before = doc.File.Name, doc.File.origin, doc.File.position(from).Line-1
 	p.text, p.nodes = own[:doc.End-from], own[doc.End-from:]
 	doc.File, doc.Start, doc.End = nil, doc.Start-from, doc.End-from
 }
@@ -71,7 +72,7 @@ func (p *Packed) Document() *Document {
 func (p *Packed) Copy() *Document {
 	file := p.document.File
 	if file == nil {
-		file = &File{Name: p.name, Data: p.text, before: p.before}
+		file = &File{Name: p.name, Data: p.text, before: p.before, origin: p.origin}
 	}
 	return p.in(file, p.document.Start)
 }

@@ -26,6 +26,9 @@ func (s *splicer) verify() error {
 	if Equal(s.doc.Root, root) {
 		return nil
 	}
+	if implyTypes(root); Equal(s.doc.Root, root) {
+		return nil
+	}
 	wanted, got := difference(s.doc.Root, root)
 	switch {
 	case s.shared != nil:

@@ -3,6 +3,8 @@ package document
 import (
 	"bytes"
 	"iter"
+
+	"github.com/sluice-dev/sluice/internal/input"
 )
 
 // Read yields the documents of a YAML or JSON stream in order. A malformed document yields a
@@ -13,6 +15,7 @@ import (
 //   - Every line that starts with --- separates YAML documents.
 //   - A stream that starts with { is a sequence of JSON objects for as long as it is valid JSON.
 //   - Scalars are resolved as in YAML 1.1.
+//   - An item of a typed list, such as a PodList, gets the list's apiVersion and kind.
 //   - Invalid UTF-8 becomes U+FFFD.
 //   - The last of several duplicate keys wins, and Document.Repeated reports it.
 //
@@ -45,7 +48,7 @@ type stream struct {
 
 func (s *stream) read(wanted func(text []byte) bool) {
 	data := s.file.Data
-	if text := trimSpace(data); bytes.HasPrefix(text, []byte("{")) {
+	if text := trimSpace(input.TrimMark(data)); bytes.HasPrefix(text, []byte("{")) {
 		if wanted != nil && !wanted(data) {
 			return
 		}
@@ -112,7 +115,8 @@ func (s *stream) next() (start, end int, err error) {
 // It returns false if the consumer stops early.
 func (s *stream) readJSON() (more bool) {
 	data := s.file.Data
-	reader := newJSONReader(s.file, 0, data)
+	text := input.TrimMark(data)
+	reader := newJSONReader(s.file, len(data)-len(text), text)
 	defer reader.close()
 	for count := 0; ; count++ {
 		s.offset = len(data) - len(trimSpace(data[reader.offset():]))
@@ -179,6 +183,7 @@ func looksLikeJSON(data []byte) bool {
 // newDocument returns a Document for a tree, which must be a mapping.
 func newDocument(file *File, root *Node, start, end int) (*Document, error) {
 	if root.Kind == Mapping {
+		implyTypes(root)
 		return &Document{File: file, Root: root, Start: start, End: end, repeats: &repeats{}}, nil
 	}
 	expected, found := "an object with apiVersion and kind", root.Kind.String()

@@ -13,8 +13,9 @@ import (
 type Text struct {
 	Value string
 
-	// at is the position where the value starts.
-	at Position
+	// at is the position where the value starts, before origin maps it.
+	at     Position
+	origin *Origin
 	// literal is true for a literal block scalar, whose source lines are the value's lines plus
 	// indentation.
 	literal     bool
@@ -29,13 +30,13 @@ func (d *Document) Text(n *Node) Text {
 		return Text{}
 	}
 	// Clone the value, which in JSON is a substring of the whole document.
-	text := Text{Value: strings.Clone(n.Text())}
+	text := Text{Value: strings.Clone(n.Text()), origin: d.File.origin}
 	if !n.Source.Written || n.Source.Replaced {
-		text.at = d.Position(n)
+		text.at = d.File.position(d.offset(n))
 		return text
 	}
 	start := n.Source.Start
-	text.at = d.File.Position(start)
+	text.at = d.File.position(start)
 	written := d.File.Data[start:min(n.Source.End, len(d.File.Data))]
 	if bytes.HasPrefix(written, []byte("|")) && !newCursor(written, 0).oldBreaks {
 		text.literal = true
@@ -51,7 +52,7 @@ func (d *Document) Text(n *Node) Text {
 func (d *Document) Decoded(n *Node, value string) Text { return Text{Value: value, at: d.Position(n)} }
 
 // Start returns the position of the value's opening quote or block header.
-func (t *Text) Start() Position { return t.at }
+func (t *Text) Start() Position { return t.origin.of(t.at) }
 
 // Position returns the source position of a byte offset in Value. It is exact in a literal block
 // scalar. Elsewhere it is exact except for whitespace, whose origin is lost through folding and
@@ -59,11 +60,11 @@ func (t *Text) Start() Position { return t.at }
 func (t *Text) Position(offset int) Position {
 	switch {
 	case t.literal:
-		return t.inBlock(offset)
+		return t.origin.of(t.inBlock(offset))
 	case t.raw != "":
-		return t.inRaw(offset)
+		return t.origin.of(t.inRaw(offset))
 	default:
-		return t.at
+		return t.Start()
 	}
 }
 

@@ -7,6 +7,8 @@ import (
 	"io"
 
 	"go.yaml.in/yaml/v4"
+
+	"github.com/sluice-dev/sluice/internal/input"
 	"go.yaml.in/yaml/v4/plugin/loaderlimits"
 )
 
@@ -17,7 +19,7 @@ var limits = yaml.WithPlugin(loaderlimits.New(loaderlimits.DepthValue(MaxDepth))
 const longKey = 1000
 
 // byteOrderMark may precede a document, and is not part of it.
-const byteOrderMark = "\ufeff"
+const byteOrderMark = input.Mark
 
 // readYAML parses the YAML document in file.Data[start:end]. It returns nil for an empty or null
 // document, which kubectl ignores too.

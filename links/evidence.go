@@ -56,7 +56,7 @@ func (c *Connection) unplaced(ctx context.Context, kind surroundings.Kind, appli
 		return outcome{}
 	}
 	object := candidates[at]
-	return unknown(fmt.Sprintf("%s %s applies if the manifests without a namespace go into %s; set --namespace, or pass the output of kustomize build",
+	return unknown(fmt.Sprintf("%s %s applies if the manifests without a namespace go into %s; set --namespace, or render the kustomization with -k",
 		kind.Name, nameOf(object), cmp.Or(namespace, object.Root.At("metadata", "namespace").Text())), object, object.Root)
 }
 

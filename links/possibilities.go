@@ -198,5 +198,5 @@ func (c *Connection) defined(pods []*backend) (chosen []*backend, undecided stri
 }
 
 func ambiguous(name string) outcome {
-	return unknown("the files define "+name+" in several ways; pass one definition, or the output of kustomize build", surroundings.Object{}, nil)
+	return unknown("the files define "+name+" in several ways; pass one definition, or render one overlay with -k", surroundings.Object{}, nil)
 }

@@ -80,7 +80,7 @@ func (n *Network) ConnectAll(ctx context.Context, from []*Member, host string, p
 	}
 	if differ && n.extent != Running && worst.Answer == mesh.No {
 		worst.Answer = mesh.Unknown
-		worst.Because = "the files define " + member.Named().Name + " in several ways, and in one of them " + worst.Because + "; pass one definition, or the output of kustomize build"
+		worst.Because = "the files define " + member.Named().Name + " in several ways, and in one of them " + worst.Because + "; pass one definition, or render one overlay with -k"
 	}
 	return worst, member, nil
 }

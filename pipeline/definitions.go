@@ -3,11 +3,8 @@ package pipeline
 import (
 	"slices"
 
-	appsv1 "k8s.io/api/apps/v1"
-	batchv1 "k8s.io/api/batch/v1"
-	"k8s.io/apimachinery/pkg/util/strategicpatch"
-
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/overlay"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -81,13 +78,9 @@ func kafkaNames(requests, others []Request) map[string]bool {
 	return names
 }
 
-// patchSchemas gives the merge keys of the workloads.
-var patchSchemas = map[string]any{
-	"Deployment": appsv1.Deployment{}, "StatefulSet": appsv1.StatefulSet{}, "DaemonSet": appsv1.DaemonSet{}, "Job": batchv1.Job{}, "CronJob": batchv1.CronJob{},
-}
-
+// applyPatches handles workloads that look like patches although no kustomization in the input lists
+// them, as in concatenated files.
 func applyPatches(versions []definition) []definition {
-	schema, ok := patchSchemas[versions[0].Root.Get("kind").Text()]
 	hasSelector := slices.ContainsFunc(versions, func(one definition) bool { return one.Root.At("spec", "selector") != nil })
 	isPatch := func(one definition) bool {
 		w := workload.Outline(one.Root, "")
@@ -95,19 +88,19 @@ func applyPatches(versions []definition) []definition {
 			slices.ContainsFunc(w.Pod.At("spec", "containers").Items(), func(container *document.Node) bool { return container.Get("image") == nil })
 	}
 	bases := slices.DeleteFunc(slices.Clone(versions), isPatch)
-	if !ok || len(bases) == 0 {
+	if len(bases) == 0 {
 		return versions
 	}
 	all := slices.Clone(bases)
 	for _, patch := range versions {
 		for i := 0; i < len(bases) && isPatch(patch) && len(all) < maxDefinitions; i++ {
 			merged := bases[i]
-			text, err := strategicpatch.StrategicMergePatch(merged.Root.AppendJSON(nil), patch.Root.AppendJSON(nil), schema)
+			text, err := overlay.Merge(merged.Root, patch.Root)
 			if err == nil {
 				merged.Root, err = document.ParseJSON(text)
 			}
 			if err != nil {
-				all[i].doubt = "a patch for " + workload.Identify(patch.Root).Name + " cannot be applied; pass the output of kustomize build instead"
+				all[i].doubt = "a patch for " + workload.Identify(patch.Root).Name + " cannot be applied; render the overlay with -k"
 				continue
 			}
 			merged.Document, merged.patched = nil, true

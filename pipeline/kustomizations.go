@@ -7,9 +7,10 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/overlay"
 )
 
-// Kustomizations are not rendered. This file finds out what that leaves open.
+// A kustomization in a plain directory is not rendered. This file finds out what that leaves open.
 
 // kustomizations holds the kustomization files among the manifests, and the manifests by file.
 type kustomizations struct {
@@ -29,8 +30,7 @@ func fileOf(request Request) string {
 }
 
 func isKustomization(request Request) bool {
-	name := filepath.Base(fileOf(request))
-	return name == "kustomization.yaml" || name == "kustomization.yml"
+	return overlay.IsKustomization(fileOf(request)) && !request.Document.File.IsGenerated()
 }
 
 func readKustomizations(requests []Request) *kustomizations {
@@ -47,7 +47,7 @@ func readKustomizations(requests []Request) *kustomizations {
 	}
 	for _, one := range found {
 		if slices.ContainsFunc(one.Root.Entries(), changesObjects) {
-			k.assumption = cmp.Or(k.assumption, "the manifests are applied as written; for the effect of "+fileOf(one)+", pass the output of kustomize build")
+			k.assumption = cmp.Or(k.assumption, "the manifests are applied as written; for the effect of "+fileOf(one)+", use -k "+filepath.Dir(fileOf(one)))
 		}
 		k.noteMoves(one)
 	}
@@ -74,7 +74,7 @@ func (k *kustomizations) noteMoves(kustomization Request) {
 	}
 	for _, object := range objects {
 		if len(stated) > 1 {
-			k.doubts[object.Root] = fmt.Sprintf("%s moves objects of several namespaces into %s; pass the output of kustomize build", fileOf(kustomization), target)
+			k.doubts[object.Root] = fmt.Sprintf("%s moves objects of several namespaces into %s; use -k %s", fileOf(kustomization), target, filepath.Dir(fileOf(kustomization)))
 		}
 	}
 }

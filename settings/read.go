@@ -3,14 +3,13 @@ package settings
 import (
 	"errors"
 	"fmt"
-	"io"
-	"os"
 	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v4"
 
 	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/internal/input"
 )
 
 // maxSize limits a settings file, in bytes. It is over a thousand times the size of a file with
@@ -27,19 +26,13 @@ func Load(file string, names Names) (Settings, error) {
 	return Parse(data, file, names)
 }
 
-// ReadFile returns the content of a settings file. For an oversized file it returns just enough for
-// Parse to reject it.
+// ReadFile returns the decompressed content of a settings file.
 func ReadFile(file string) ([]byte, error) {
-	opened, err := os.Open(file)
+	content, err := input.ReadFile(file, maxSize)
 	if err != nil {
-		return nil, fmt.Errorf("reading the settings: %w", err)
+		return nil, fmt.Errorf("reading the settings: %s: %w", file, err)
 	}
-	defer func() { _ = opened.Close() }()
-	data, err := io.ReadAll(io.LimitReader(opened, maxSize+1))
-	if err != nil {
-		return nil, fmt.Errorf("reading the settings: %w", err)
-	}
-	return data, nil
+	return content.Data, nil
 }
 
 // Parse parses the content of a settings file, using name in errors. Omitted settings get their

@@ -204,7 +204,7 @@ func (f *Files) conflictGaps(at scope, name string) []Gap {
 		versions = ref.all.versions(stored.kind)
 	}
 	object := stored.kind.Name + " " + strings.TrimPrefix(stored.namespace+"/"+name, "/")
-	const remedy = "render the manifests first, for example with kustomize build, or pass only one definition"
+	const remedy = "pass only one definition, or render one overlay with -k"
 	if ref.all.truncated {
 		return []Gap{{Message: fmt.Sprintf("%s has more than %d different definitions; %s", object, maxDefinitions, remedy)}}
 	}

@@ -90,26 +90,28 @@ func (f *Files) addAll(doc *document.Document, into objectIndex) error {
 	clear(f.knownGaps)
 	clear(f.holders)
 	f.recent = configMapCache{}
-	object := doc.Root
-	apiVersion, kind := object.Get("apiVersion").Text(), object.Get("kind").Text()
-	items := object.Get("items")
-	if !strings.HasSuffix(kind, "List") || items == nil {
-		return f.add(apiVersion, kind, Object{object, doc}, wholeDocument, into)
+	return f.addBelow(Object{doc.Root, doc}, nil, nil, into)
+}
+
+// addBelow indexes an object, or the items of a list. path leads to it through the enclosing lists.
+func (f *Files) addBelow(object Object, list *document.Node, path []int, into objectIndex) error {
+	items, isList := object.Root.ListItems()
+	if !isList {
+		apiVersion, kind := object.Root.Get("apiVersion").Text(), object.Root.Get("kind").Text()
+		if kind == "" { // document.Read fills these in for a typed list, but document.ParseJSON does not
+			apiVersion, kind = list.Get("apiVersion").Text(), strings.TrimSuffix(list.Get("kind").Text(), "List")
+		}
+		return f.add(apiVersion, kind, object, path, into)
 	}
 	var failed []error
-	for i, item := range items.Items() {
-		// The API server omits apiVersion and kind from the items of a typed list.
-		itemVersion, itemKind := apiVersion, strings.TrimSuffix(kind, "List")
-		if own := item.Get("kind").Text(); own != "" {
-			itemVersion, itemKind = item.Get("apiVersion").Text(), own
-		}
-		failed = append(failed, f.add(itemVersion, itemKind, Object{item, doc}, i, into))
+	for i, item := range items {
+		failed = append(failed, f.addBelow(Object{item, object.Document}, object.Root, append(slices.Clip(path), i), into))
 	}
 	return errors.Join(failed...)
 }
 
 // add indexes one object.
-func (f *Files) add(apiVersion, kindName string, object Object, item int, into objectIndex) error {
+func (f *Files) add(apiVersion, kindName string, object Object, path []int, into objectIndex) error {
 	kind := kindOf(apiVersion, kindName)
 	metadata := object.Root.Get("metadata")
 	name, namespace := metadata.Get("name").Text(), cmp.Or(metadata.Get("namespace").Text(), f.namespace)
@@ -122,7 +124,7 @@ func (f *Files) add(apiVersion, kindName string, object Object, item int, into o
 	f.observe(kind, object)
 	at := scope{kind, namespace}
 	_, reviewed := f.given[at][name]
-	conflicting := into.add(at, name, object, item)
+	conflicting := into.add(at, name, object, path)
 	switch {
 	case kind == NamespaceKind:
 		_, reviewedNow := f.given[at][name]

@@ -38,7 +38,7 @@ func TestConflictIsAGapInEveryView(t *testing.T) {
 	} {
 		whole := Whole(view, Absent)
 		gaps := Gaps(ctx, whole, PeerAuthentication, "events")
-		if len(gaps) != 1 || gaps[0].Name != "default" || len(gaps[0].Versions) != 2 || !strings.Contains(gaps[0].Message, "in a.yaml:1 and b.yaml:1; render") {
+		if len(gaps) != 1 || gaps[0].Name != "default" || len(gaps[0].Versions) != 2 || !strings.Contains(gaps[0].Message, "in a.yaml:1 and b.yaml:1; pass only one") {
 			t.Fatalf("%s: %+v", name, gaps)
 		}
 		_, conflicting := whole.Object(ctx, PeerAuthentication, "events", "default")

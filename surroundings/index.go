@@ -19,14 +19,11 @@ type scope struct {
 // nil if the object has conflicting definitions.
 type objectRef struct {
 	in *document.Packed
-	// item is the object's index in a list, or wholeDocument.
-	item int
+	// path holds the object's index in each enclosing list, outermost first.
+	path []int
 	// all is set if the object has several different definitions.
 	all *definitions
 }
-
-// wholeDocument is the item index of an object that is not in a list.
-const wholeDocument = -1
 
 // object returns the object, or the zero Object if it has conflicting definitions. Callers share
 // the tree for as long as any of them holds it.
@@ -35,18 +32,19 @@ func (d objectRef) object() Object {
 		return Object{}
 	}
 	doc := d.in.Document()
-	if d.item == wholeDocument {
-		return Object{doc.Root, doc}
+	root := doc.Root
+	for _, item := range d.path {
+		root = root.Get("items").Items()[item]
 	}
-	return Object{doc.Root.Get("items").Items()[d.item], doc}
+	return Object{root, doc}
 }
 
 // add indexes a definition, and reports whether the object now has conflicting ones.
-func (o objectIndex) add(at scope, name string, object Object, item int) (conflicting bool) {
+func (o objectIndex) add(at scope, name string, object Object, path []int) (conflicting bool) {
 	if o[at] == nil {
 		o[at] = map[string]objectRef{}
 	}
-	ref := objectRef{in: object.Document.Pack(), item: item}
+	ref := objectRef{in: object.Document.Pack(), path: path}
 	if before, ok := o[at][name]; ok {
 		all := before.all
 		if all == nil {
@@ -55,7 +53,7 @@ func (o objectIndex) add(at scope, name string, object Object, item int) (confli
 		all.add(at.kind, ref)
 		ref = objectRef{all: all}
 		if versions := all.versions(at.kind); len(versions) == 1 && !all.truncated {
-			ref.in, ref.item = versions[0].from.in, versions[0].from.item
+			ref.in, ref.path = versions[0].from.in, versions[0].from.path
 		}
 	}
 	o[at][name] = ref

@@ -10,44 +10,10 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// maxListDepth limits the nesting of lists. kubectl produces one level.
-const maxListDepth = 8
-
 // Objects yields the Kubernetes objects in a document, in order: the document itself, or the items
 // of a List or a typed list such as StatefulSetList. It yields nothing if the document is not a
 // mapping.
-func Objects(root *document.Node) iter.Seq[*document.Node] {
-	return func(yield func(*document.Node) bool) { eachObject(root, 0, yield) }
-}
-
-func eachObject(root *document.Node, depth int, yield func(*document.Node) bool) bool {
-	if root == nil || root.Kind != document.Mapping {
-		return true
-	}
-	items, list := listItems(root)
-	if !list {
-		return yield(root)
-	}
-	if depth == maxListDepth {
-		return true
-	}
-	for _, item := range items {
-		if !eachObject(item, depth+1, yield) {
-			return false
-		}
-	}
-	return true
-}
-
-// listItems detects a list as apimachinery does: the kind ends in List and there is an items field.
-// A custom kind with such a name but no list of items is an ordinary object.
-func listItems(root *document.Node) (items []*document.Node, list bool) {
-	if !strings.HasSuffix(root.Get("kind").Text(), "List") {
-		return nil, false
-	}
-	node := root.Get("items")
-	return node.Items(), node != nil && (node.Kind == document.Sequence || node.Kind == document.Null)
-}
+func Objects(root *document.Node) iter.Seq[*document.Node] { return document.Objects(root) }
 
 // Identify returns an object's API version, kind, namespace and name. It falls back to generateName
 // if there is no name.

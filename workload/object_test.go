@@ -99,13 +99,13 @@ func TestListsAreFlattenedInTheirOrder(t *testing.T) {
 	}
 }
 
-func TestListNestingIsBounded(t *testing.T) {
+func TestObjectsAreFoundInNestedLists(t *testing.T) {
 	manifest := "{kind: Pod, metadata: {name: deep}}"
 	for range 100 {
 		manifest = "{kind: List, items: [" + manifest + "]}"
 	}
-	if objects := slices.Collect(workload.Objects(documenttest.Parse(t, manifest))); len(objects) != 0 {
-		t.Errorf("%d objects, want none", len(objects))
+	if objects := slices.Collect(workload.Objects(documenttest.Parse(t, manifest))); len(objects) != 1 {
+		t.Errorf("%d objects, want one", len(objects))
 	}
 }
 

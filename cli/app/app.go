@@ -28,6 +28,8 @@ type App struct {
 	// file may be a pipe.
 	cachedSettings *settings.Settings
 	ContextFiles   []string
+	// kustomized lists the kustomization files of the directories given with -k.
+	kustomized []string
 	// excluded holds the --exclude patterns.
 	excluded patterns
 	// PolicyPaths are the values of --policy. customRules holds the bundles loaded from them so

@@ -105,21 +105,27 @@ func (r *Review) EachObject(ctx context.Context, inputs []*Input, visit func(obj
 		return failed
 	}
 	for _, in := range r.contextInputs {
-		if file, err := r.app.readContext(ctx, in); err == nil {
+		if file, err := r.app.readContext(ctx, in); err == nil && (in.IsManifest() || !in.Found) {
 			visitFile(file, false)
 		}
 	}
 	for _, in := range inputs {
-		kept := in.Kept
-		file, err := r.app.Read(ctx, in)
+		if !in.IsManifest() {
+			continue
+		}
+		file, err := r.app.peek(ctx, in)
 		if err != nil {
 			in.Failed = err
 			problems = append(problems, err)
 			continue
 		}
-		in.Kept = kept // Read released it, but the review still needs it
 		if failed := visitFile(file, true); !in.IsForeign(file) && in.Chart() == "" {
 			problems = append(problems, failed...)
+		}
+	}
+	for _, in := range inputs {
+		for _, file := range in.patched {
+			visitFile(file, true)
 		}
 	}
 	return problems

@@ -14,6 +14,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/input"
+	"github.com/sluice-dev/sluice/internal/overlay"
+	"github.com/sluice-dev/sluice/report"
 )
 
 // ManifestExtensions lists the file extensions that are read from a directory.
@@ -24,9 +27,14 @@ var ManifestExtensions = []string{"yaml", "yml", "json"}
 // is read.
 func (a *App) Inputs(arguments []string) []*Input {
 	var all []*Input
-	seen := map[string]bool{}
+	type identity struct {
+		path     string
+		rendered bool
+	}
+	seen := map[identity]bool{}
+	var skipped []string
 	add := func(in *Input) {
-		if key := filepath.Clean(in.Name); !seen[key] {
+		if key := (identity{filepath.Clean(in.Name), in.rendered}); !seen[key] {
 			seen[key] = true
 			all = append(all, in)
 		}
@@ -34,16 +42,44 @@ func (a *App) Inputs(arguments []string) []*Input {
 	for _, argument := range arguments {
 		info, err := os.Stat(argument)
 		if argument == StandardInput || err != nil || !info.IsDir() {
-			add(&Input{Name: argument})
+			add(&Input{Name: argument, rendered: slices.Contains(a.kustomized, argument)})
 			continue
 		}
 		before := len(all)
-		a.walk(argument, argument, add, func(string, fs.DirEntry) {})
+		a.walk(argument, argument, add, func(path string, entry fs.DirEntry) {
+			if mayHoldManifests(path, entry) {
+				skipped = append(skipped, path)
+			}
+		})
 		if len(all) == before {
 			add(&Input{Name: argument, Failed: a.emptyDirectoryError(argument)})
 		}
 	}
+	a.warnOfSkipped(slices.DeleteFunc(skipped, func(path string) bool {
+		return slices.ContainsFunc(arguments, func(argument string) bool { return filepath.Clean(argument) == path })
+	}))
+	markPatches(all)
 	return all
+}
+
+// mayHoldManifests selects the entries of a directory that are skipped with a warning.
+func mayHoldManifests(path string, entry fs.DirEntry) bool {
+	inner, packed := input.Packed(entry.Name())
+	return packed && (inner == "" || isManifest(inner)) || linksToDirectory(path, entry)
+}
+
+// warnOfSkipped warns once of archives, compressed manifests and links to directories. kubectl does
+// not read them either.
+func (a *App) warnOfSkipped(paths []string) {
+	if len(paths) == 0 || a.Warned[paths[0]] {
+		return
+	}
+	a.Warned[paths[0]] = true
+	others := ""
+	if len(paths) > 1 {
+		others = " and " + report.Count(len(paths)-1, "other file")
+	}
+	a.Warn(fmt.Errorf("skipped %s%s: archives, compressed files and links to directories are not read from a directory; unpack or name them, or use --exclude", paths[0], others))
 }
 
 // FilesBelow returns the regular files with a wanted name in the directories among arguments, and
@@ -84,7 +120,7 @@ func (a *App) walk(top, directory string, found func(*Input), other func(path st
 		case strings.HasPrefix(entry.Name(), "."), a.excluded.match(top, path):
 		case entry.IsDir():
 			a.walk(top, path, found, other)
-		case isManifest(entry.Name()) && !linksToDirectory(path, entry):
+		case (isManifest(entry.Name()) || overlay.IsKustomization(path)) && !linksToDirectory(path, entry):
 			found(&Input{Name: path, Found: true, regular: entry.Type().IsRegular()})
 		default:
 			other(path, entry)

@@ -10,6 +10,7 @@ import (
 	"os"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/input"
 )
 
 // maxFileSize is the size limit for one input, in bytes. It fits a dump of a whole cluster but
@@ -40,6 +41,37 @@ type Input struct {
 	Found bool
 	// regular is true if the file is known to be a regular file, which can be read again.
 	regular bool
+	// compression is the format that the file was decompressed from when it was read, if any.
+	compression string
+	// rendered is true for a kustomization given with -k.
+	rendered bool
+	// role is what a kustomization uses the file for. patched holds the objects that a patch applies to,
+	// with the patch applied.
+	role    role
+	patched []*document.File
+	// overlay is the directory of the kustomization that the file belongs to, if that has an effect on
+	// the manifests. buildable is true for a kustomization that no other one includes.
+	overlay   string
+	buildable bool
+}
+
+// IsRendered reports whether the input is the output of a kustomization given with -k.
+func (in *Input) IsRendered() bool { return in.rendered }
+
+// IsManifest is false for a file that a kustomization uses as a patch or as data.
+func (in *Input) IsManifest() bool { return in.role == manifestRole }
+
+// Uneditable returns the reason why changes cannot be written to the file, or "". It is valid once
+// the input has been read.
+func (in *Input) Uneditable() string {
+	switch {
+	case in.rendered || !in.IsManifest():
+		return "kustomize generates this object; make the change in its base or in a patch"
+	case in.compression != "":
+		return "the file is compressed with " + in.compression + "; decompress it first"
+	default:
+		return ""
+	}
 }
 
 // Read returns the content of an input. A cached file is returned once and then released.
@@ -48,12 +80,36 @@ func (a *App) Read(ctx context.Context, in *Input) (*document.File, error) {
 		in.Kept = nil
 		return kept, nil
 	}
-	data, err := a.readData(ctx, in)
+	if in.rendered && in.Failed == nil {
+		return render(ctx, in.Name)
+	}
+	content, err := a.readContent(ctx, in)
 	if err != nil {
 		return nil, err
 	}
-	file := document.NewFile(in.Name, data)
+	in.compression = content.Compression
+	file := document.NewFile(in.Name, content.Data)
 	file.Resume(in.known)
+	return file, nil
+}
+
+// peek is like Read, but keeps a cached file for the review.
+func (a *App) peek(ctx context.Context, in *Input) (*document.File, error) {
+	if in.Kept != nil {
+		return in.Kept, nil
+	}
+	return a.Read(ctx, in)
+}
+
+// Open opens a log, or standard input.
+func (a *App) Open(name string) (io.ReadCloser, error) {
+	if name == StandardInput {
+		return io.NopCloser(a.Stdin), nil
+	}
+	file, err := input.Open(name)
+	if err != nil {
+		return nil, Readable(name, err)
+	}
 	return file, nil
 }
 
@@ -67,22 +123,37 @@ func (a *App) Doubt(file *document.File, required bool) {
 	if stray := file.Stray(); stray != nil {
 		a.Warn(fmt.Errorf("%w; otherwise the cluster receives U+FFFD instead", stray))
 	}
-	if required && len(bytes.TrimSpace(file.Data)) == 0 {
+	switch empty := len(bytes.TrimSpace(input.TrimMark(file.Data))) == 0; {
+	case empty && file.IsGenerated():
+		a.Warn(fmt.Errorf("%s: the kustomization renders no objects", file.Name))
+	case empty && required:
 		a.Warn(fmt.Errorf("%s: the input is empty; check whether the command that produced it failed", file.Name))
 	}
 }
 
-func (a *App) readData(ctx context.Context, in *Input) ([]byte, error) {
+func (a *App) readContent(ctx context.Context, in *Input) (content input.Content, err error) {
 	switch {
 	case in.Failed != nil:
-		return nil, in.Failed
+		return content, in.Failed
 	case in.IsStandard():
-		return Interruptible(ctx, func() ([]byte, error) { return readAll(in.Name, a.Stdin) })
+		content, err = Interruptible(ctx, func() (input.Content, error) { return input.Read(a.Stdin, maxFileSize) })
 	case in.ReadsOnce():
-		return Interruptible(ctx, func() ([]byte, error) { return ReadFile(in.Name) })
+		content, err = Interruptible(ctx, func() (input.Content, error) { return input.ReadFile(in.Name, maxFileSize) })
 	default:
-		return ReadFile(in.Name)
+		content, err = input.ReadFile(in.Name, maxFileSize)
 	}
+	return content, unreadable(in.Name, err)
+}
+
+// unreadable adds the file name to an error of the input layer. It returns nil for nil.
+func unreadable(name string, err error) error {
+	if _, large := errors.AsType[*input.SizeError](err); large {
+		err = fmt.Errorf("%w; split it into smaller files", err)
+	}
+	if err == nil {
+		return nil
+	}
+	return Readable(name, err)
 }
 
 // readContext reads a context file. It caches files that can be read only once, because
@@ -120,45 +191,25 @@ func Interruptible[T any](ctx context.Context, read func() (T, error)) (T, error
 	}
 }
 
-// ReadFile reads a file of at most 64 MiB.
+// ReadFile reads and decompresses a file of at most 64 MiB.
 func ReadFile(name string) ([]byte, error) {
-	file, err := os.Open(name)
-	if err != nil {
-		return nil, Readable(name, err)
-	}
-	defer func() { _ = file.Close() }()
-	return readAll(name, file)
+	content, err := input.ReadFile(name, maxFileSize)
+	return content.Data, unreadable(name, err)
 }
 
 // IsStandard reports whether the input is standard input.
 func (in *Input) IsStandard() bool { return in.Name == StandardInput }
 
-// ReadsOnce reports whether the input can be read only once, like standard input or a pipe.
+// ReadsOnce reports whether the input is read only once: standard input, a pipe or a kustomization.
 func (in *Input) ReadsOnce() bool {
 	if in.regular {
 		return false
 	}
-	if in.IsStandard() {
+	if in.IsStandard() || in.rendered {
 		return true
 	}
 	info, err := os.Stat(in.Name)
 	return err == nil && !info.Mode().IsRegular()
-}
-
-func readAll(name string, from io.Reader) ([]byte, error) {
-	var data bytes.Buffer
-	if file, ok := from.(*os.File); ok {
-		if info, err := file.Stat(); err == nil && info.Mode().IsRegular() {
-			data.Grow(int(min(info.Size(), maxFileSize)) + bytes.MinRead)
-		}
-	}
-	if _, err := data.ReadFrom(io.LimitReader(from, maxFileSize+1)); err != nil {
-		return nil, Readable(name, err)
-	}
-	if data.Len() > maxFileSize {
-		return nil, fmt.Errorf("%s: file exceeds the limit of %d MiB; split it into smaller files", name, maxFileSize>>20)
-	}
-	return data.Bytes(), nil
 }
 
 // Readable prefixes err with the file name and drops the name of the failed system call:

@@ -28,6 +28,7 @@ func (a *App) Prepare(ctx context.Context, inputs []*Input) (*Review, []error, e
 	}
 	state := surroundings.NewFiles(config.Mesh.RootNamespace, a.Namespace)
 	contextInputs := a.contextInputs(inputs)
+	a.warnOfOverlays(slices.Concat(inputs, contextInputs))
 	if err := a.readContexts(ctx, state, contextInputs); err != nil {
 		return nil, nil, err
 	}
@@ -88,6 +89,9 @@ func absolute(path string) string {
 func (a *App) readContexts(ctx context.Context, state *surroundings.Files, inputs []*Input) error {
 	var problems []error
 	for _, in := range inputs {
+		if !in.IsManifest() && in.Found {
+			continue
+		}
 		file, err := a.readContext(ctx, in)
 		if err != nil {
 			problems = append(problems, fmt.Errorf("--context-file: %w", err))
@@ -112,6 +116,9 @@ func (a *App) readContexts(ctx context.Context, state *surroundings.Files, input
 func (a *App) scanInputs(ctx context.Context, state *surroundings.Files, inputs []*Input, seen addresses) (problems []error) {
 	kept := 0
 	for _, in := range inputs {
+		if !in.IsManifest() {
+			continue
+		}
 		file, err := a.Read(ctx, in)
 		if err != nil {
 			in.Failed = err
@@ -131,6 +138,14 @@ func (a *App) scanInputs(ctx context.Context, state *surroundings.Files, inputs 
 			kept, in.Kept = size, file
 		} else {
 			in.known = file.Kept()
+		}
+	}
+	a.applyPatches(ctx, inputs)
+	for _, in := range inputs {
+		for _, file := range in.patched {
+			seen.read(file.Data)
+			_, failed := addAll(ctx, state.Add, document.ReadObjects(file, surroundings.Relevant))
+			problems = append(problems, failed...)
 		}
 	}
 	return problems

@@ -11,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/migration"
+	"github.com/sluice-dev/sluice/internal/overlay"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/settings"
@@ -45,6 +46,8 @@ type ReviewedInput struct {
 	Input *Input
 	// File is nil if the input could not be read.
 	File *document.File
+	// Omitted is true for a file in a directory that is not a manifest, and so is left out of the output.
+	Omitted bool
 	// Spliced lists the changed documents in file order.
 	Spliced []spliced
 	// Unspliced counts the documents whose changes could not be written.
@@ -134,6 +137,13 @@ func (r *Review) review(ctx context.Context, in *Input) *ReviewedInput {
 	}
 	result.File = file
 	defer func() { r.progress.read(len(file.Data) - result.seen) }()
+	if !in.IsManifest() {
+		result.Omitted = in.Found
+		return result
+	}
+	if r.Splice || r.Objects {
+		defer result.omitForeign()
+	}
 	for doc, err := range document.ReadObjects(file, nil) {
 		switch {
 		case ctx.Err() != nil:
@@ -148,10 +158,31 @@ func (r *Review) review(ctx context.Context, in *Input) *ReviewedInput {
 			for _, repeated := range doc.Repeated {
 				result.warnings = append(result.warnings, fmt.Errorf("%w; using the last value", repeated))
 			}
+			if warning := unread(in, doc, doc.Root); warning != nil && len(result.warnings) < maxWarnings {
+				result.warnings = append(result.warnings, warning)
+			}
 			r.document(ctx, doc, result)
 		}
 	}
 	return result
+}
+
+// maxWarnings limits the warnings about unchecked content in one file.
+const maxWarnings = 5
+
+// omitForeign drops the results for a file in a directory that kubectl could not apply.
+func (r *ReviewedInput) omitForeign() {
+	if !r.Input.Found || len(r.problems) > 0 {
+		return
+	}
+	objects := r.Report.Objects
+	isKustomization := overlay.IsKustomization(r.Input.Name)
+	if !isKustomization && r.chart == "" && len(objects) > 0 && !slices.ContainsFunc(objects, func(one report.Object) bool { return one.Object.Kind != "" }) {
+		r.foreign = true
+	}
+	if r.Omitted = r.foreign || r.chart != "" || isKustomization; r.Omitted {
+		r.Spliced, r.Unspliced, r.Objects, r.Report.Objects = nil, 0, nil, nil
+	}
 }
 
 // unusable records that the file, or a document in it, could not be read.

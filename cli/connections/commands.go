@@ -48,8 +48,8 @@ not affect the exit code if they are unknown. JSON has them all.
 
 By default, the command reads the cluster. It needs to list pods and namespaces;
 any other kind that you may not list, such as Services, NetworkPolicies or
-Istio's resources, makes the answers that depend on it unknown. With -f, it
-reads manifests instead, and a policy that is not among them or in
+Istio's resources, makes the answers that depend on it unknown. With -f or -k,
+it reads manifests instead, and a policy that is not among them or in
 --context-file counts as absent. "sluice context export" prints a cluster's.
 
 Each end may have a sidecar, be in ambient mode, or be outside the mesh.
@@ -84,6 +84,7 @@ listeners of hosts outside the cluster give unknown.
 	flags := command.Flags()
 	flags.StringArrayVarP(&q.files, "filename", "f", nil, "read manifests from `FILE`, a directory or - instead of the cluster (repeatable)")
 	_ = command.MarkFlagFilename("filename", app.ManifestExtensions...)
+	a.KustomizeFlagFor(command, &q.files)
 	a.ReviewFlags(command)
 	flags.Lookup("namespace").Usage = "`NAMESPACE` of FROM, and for objects that do not specify one"
 	q.addProbeFlags(command)

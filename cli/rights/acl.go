@@ -56,6 +56,7 @@ Exit codes:
 		Example: `  # Review the permissions that a pull request changes
   git worktree add ../main main
   sluice acl diff ../main/users users
+  sluice acl diff -k ../main/overlays/prod -k overlays/prod
 
   # Detect manual changes to a cluster's ACLs
   kafka-acls.sh --bootstrap-server "$BOOTSTRAP" --list | sluice acl diff users -
@@ -66,6 +67,7 @@ Exit codes:
 		}),
 	}
 	r.clusterFlags(command)
+	r.KustomizeFlag(command)
 	r.bootstrapFlag(command)
 	r.ContextFlag(command)
 	command.Flags().BoolVar(&r.aclsOnly, "acls-only", false, "ignore the brokers' config in the manifests, and compare the ACLs alone")

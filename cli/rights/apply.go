@@ -62,6 +62,7 @@ Exit codes:
 	o.changeFlags(command)
 	o.ContextFlag(command)
 	o.SettingsFlag(command)
+	o.KustomizeFlag(command)
 	flags := command.Flags()
 	flags.StringVar(&o.sync.Owner, "owner", "", "`NAME` to record as the owner of new ACLs")
 	flags.BoolVar(&o.sync.Prune, "prune", false, "remove the owner's ACLs that are not in the files")

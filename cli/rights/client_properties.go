@@ -9,6 +9,7 @@ import (
 
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/input"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -40,7 +41,7 @@ func readClientProperties(name string) (clientProperties, error) {
 	if err != nil {
 		return nil, err
 	}
-	text := strings.TrimPrefix(string(document.NewFile(name, data).Data), "\ufeff")
+	text := string(input.Text(data))
 	file := clientProperties(workload.ReadSettings(script.ContentOf(&script.ConfigText{Text: document.Text{Value: text}}, nil)))
 	if slices.ContainsFunc(slices.Collect(maps.Keys(file)), clientProperty.MatchString) {
 		return file, nil

@@ -77,6 +77,7 @@ Exit codes:
 		}),
 	}
 	w.clusterFlags(command)
+	w.KustomizeFlag(command)
 	w.bootstrapFlag(command)
 	w.formFlag(command, asList, asCommands, asKafkaUsers, asRoles)
 	return command

@@ -161,7 +161,7 @@ func (r *aclOptions) incomparable(before, after *aclSet) (reasons []error) {
 		reasons = append(reasons, fmt.Errorf("the ACLs are for different Kafka clusters, %s and %s%s", before.cluster, after.cluster, skip))
 	}
 	if changed := difference(before.inventory.tree.Namespaces, after.inventory.tree.Namespaces); len(changed) > 0 {
-		reasons = append(reasons, fmt.Errorf("the kustomizations set different namespaces (%s); pipe in the output of kustomize build", abbreviate(changed)))
+		reasons = append(reasons, fmt.Errorf("the kustomizations set different namespaces (%s); render them with -k", abbreviate(changed)))
 	}
 	if changed := difference(before.inventory.settings, after.inventory.settings); len(changed) > 0 {
 		reasons = append(reasons, fmt.Errorf("only one side has %.120q, and no broker is seen to use it%s", changed[0], skip))

@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/aclsource"
+	"github.com/sluice-dev/sluice/internal/overlay"
 )
 
 // readFiles adds the ACLs of the listings among the named files to all, and returns the manifests.
@@ -25,10 +26,14 @@ func (r *aclOptions) readFiles(ctx context.Context, names []string, all *aclSet)
 			continue
 		}
 		r.Doubt(file, false)
+		if in.IsRendered() {
+			manifests, all.declared = append(manifests, &app.Input{Name: in.Name, Kept: file}), true
+			continue
+		}
 		files[filepath.Clean(in.Name)] = file
 		text := string(file.Data)
 		switch isManifest := strings.Contains(text, "apiVersion"); {
-		case aclsource.IsKustomization(in.Name):
+		case overlay.IsKustomization(in.Name), !in.IsManifest() && in.Found: // the tree accounts for these
 		case access.IsList(text), !isManifest && !in.Found:
 			listed, err := access.ReadList(in.Name, text)
 			problems = append(problems, err)
@@ -58,7 +63,7 @@ func (r *aclOptions) readFiles(ctx context.Context, names []string, all *aclSet)
 
 // mayDefineACLs selects the files other than manifests that are looked at in a directory.
 func mayDefineACLs(name string) bool {
-	return aclsource.IsKustomization(name) || strings.Contains(strings.ToLower(name), "acl") && filepath.Ext(name) == "" ||
+	return strings.Contains(strings.ToLower(name), "acl") && filepath.Ext(name) == "" ||
 		slices.Contains([]string{".txt", ".csv", ".tsv", ".acl", ".acls", ".list", ".sh", ".tf", ".tpl", ".tmpl", ".gotmpl", ".template", ".j2"}, filepath.Ext(name))
 }
 
@@ -69,8 +74,6 @@ func (r *aclOptions) readBeside(ctx context.Context, name string, all *aclSet) e
 		return fmt.Errorf("%w; skip it with --exclude", err)
 	}
 	switch text := string(file.Data); {
-	case aclsource.IsKustomization(name):
-		all.inventory.tree.Files[filepath.Clean(name)] = file
 	case access.IsList(text):
 		listed, err := access.ReadList(name, text)
 		if err != nil {

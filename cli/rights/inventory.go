@@ -3,7 +3,6 @@ package rights
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
@@ -79,7 +78,6 @@ func (inv *inventory) read(ctx context.Context, a *app.App, inputs []*app.Input)
 	inv.roles.namespaces = review.Settings.Roles.Namespaces
 	var failed []error
 	unread := review.EachObject(ctx, inputs, func(object pipeline.Request, own bool) {
-		object.Root = withKind(object.Root)
 		if client := review.Pipeline.Client(ctx, object); client != nil && own {
 			inv.clients = append(inv.clients, client)
 		} else if client != nil {
@@ -91,18 +89,6 @@ func (inv *inventory) read(ctx context.Context, a *app.App, inputs []*app.Input)
 	})
 	inv.dropDuplicateListeners()
 	return slices.Concat(problems, unread, failed), ctx.Err()
-}
-
-// withKind gives an item of a typed list, such as a JobList, the kind that the API server leaves out.
-func withKind(item *document.Node) *document.Node {
-	if item.Get("kind") != nil || item.Parent() == nil {
-		return item
-	}
-	list := item.Parent().Parent()
-	kind := document.NewString(strings.TrimSuffix(list.Get("kind").Text(), "List")).WithKey("kind")
-	view := document.View(append([]*document.Node{kind, document.NewString(list.Get("apiVersion").Text()).WithKey("apiVersion")}, item.Children...)...)
-	view.Source = item.Source
-	return view
 }
 
 // add records the listeners, authorizer config and ACLs that an object defines.
@@ -138,6 +124,9 @@ func (inv *inventory) note(from origin, isSource, isBroker bool) {
 	}
 	if from.is(surroundings.ConfigMapKind) {
 		inv.configMaps = append(inv.configMaps, from)
+	}
+	if from.document.File.IsGenerated() {
+		return
 	}
 	inv.tree.Add(from.document.File.Name, from.object, from.root, isSource || isBroker || len(inv.settings) > before)
 }

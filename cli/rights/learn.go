@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 
 	"github.com/spf13/cobra"
 
@@ -98,15 +97,11 @@ func (l *learnOptions) run(ctx context.Context, names []string) (err error) {
 }
 
 func (l *learnOptions) readLog(learner *learn.Learner, name string) error {
-	from := l.Stdin
-	if name != app.StandardInput {
-		file, err := os.Open(name)
-		if err != nil {
-			return app.Readable(name, err)
-		}
-		defer func() { _ = file.Close() }()
-		from = file
+	from, err := l.Open(name)
+	if err != nil {
+		return err
 	}
+	defer func() { _ = from.Close() }()
 	if err := learner.Read(name, from); err != nil {
 		return app.Readable(name, err)
 	}

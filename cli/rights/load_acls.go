@@ -80,6 +80,7 @@ func (r *aclOptions) aclsFlag(command *cobra.Command) {
 	command.Flags().StringArrayVar(&r.acls, "acls", nil,
 		"`FILE`, directory or - with ACLs: a listing such as that of kafka-acls.sh --list, or manifests (repeatable)")
 	_ = command.MarkFlagFilename("acls")
+	r.KustomizeFlagFor(command, &r.acls)
 }
 
 // clusterFlags adds the flags that select a Kafka cluster and describe its authorizer config.

@@ -65,6 +65,7 @@ Exit codes:
 		}),
 	}
 	a.ReviewFlags(command)
+	a.KustomizeFlag(command)
 	cluster.Flags(command, &connection.Cluster)
 	command.Flags().Var(&to, "to", "broker `HOST:PORT`, as the client would configure it")
 	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")

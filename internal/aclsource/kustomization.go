@@ -11,18 +11,14 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/overlay"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
 const kustomizeGroup = "kustomize.config.k8s.io"
 
-// IsKustomization reports whether kustomize reads a file of that name.
-func IsKustomization(file string) bool {
-	return slices.Contains([]string{"kustomization.yaml", "kustomization.yml", "Kustomization"}, filepath.Base(file))
-}
-
 // Tree holds the files of an input, to find out whether its kustomizations could change the ACLs.
-// They are not rendered. All paths are clean.
+// It is for those that were not given with -k. All paths are clean.
 type Tree struct {
 	Files map[string]*document.File
 	// Namespaces is set by Check. It lists the namespaces that kustomizations give to objects without one.
@@ -60,7 +56,7 @@ type kustomization struct {
 func (t *Tree) Check() error {
 	t.kustomizations = map[string]*kustomization{}
 	for name, file := range t.Files {
-		if !IsKustomization(name) {
+		if !overlay.IsKustomization(name) {
 			continue
 		}
 		for doc, err := range document.ReadObjects(file, nil) {
@@ -92,7 +88,7 @@ func (t *Tree) Check() error {
 }
 
 func unrendered(k *kustomization, why error) error {
-	return fmt.Errorf("%s: %w, and Sluice does not render kustomizations; pipe in the output of kustomize build instead", k.file, why)
+	return fmt.Errorf("%s: %w; render one kustomization with -k, as in -k %s", k.file, why, filepath.Dir(k.file))
 }
 
 // resources returns the files that a kustomization lists, directly or through others.

@@ -3,13 +3,12 @@ package kafka
 import (
 	"errors"
 	"fmt"
-	"io"
-	"io/fs"
-	"os"
 	"regexp"
 	"strings"
 
 	"github.com/magiconair/properties"
+
+	"github.com/sluice-dev/sluice/internal/input"
 )
 
 // maxFileSize limits a properties file, keystore or truststore.
@@ -34,11 +33,11 @@ var supportedProperties = map[string]string{
 // ReadCommandConfig reads the security settings of a Kafka client properties file, as taken by
 // kafka-acls.sh --command-config. It ignores other properties, including bootstrap.servers.
 func ReadCommandConfig(path string) (Options, error) {
-	data, err := readFile(path)
+	content, err := input.ReadFile(path, maxFileSize)
 	if err != nil {
 		return Options{}, fmt.Errorf("%s: %w", path, err)
 	}
-	options, err := parseCommandConfig(data)
+	options, err := parseCommandConfig(content.Data)
 	if err != nil {
 		return Options{}, fmt.Errorf("%s: %w", path, err)
 	}
@@ -73,9 +72,9 @@ func parseCommandConfig(data []byte) (options Options, err error) {
 
 // parseProperties returns the security properties, or an error if one is not supported.
 func parseProperties(data []byte) (clientProperties, error) {
-	// Kafka's tools read the file as Latin-1. A byte order mark would hide the first property.
+	// Kafka's tools read the file as Latin-1.
 	loader := properties.Loader{Encoding: properties.ISO_8859_1, DisableExpansion: true}
-	text := strings.ReplaceAll(strings.TrimPrefix(string(data), "\uFEFF"), "\r\n", "\n")
+	text := strings.ReplaceAll(string(input.Text(data)), "\r\n", "\n")
 	if strings.Contains(text, "\x00") {
 		return nil, errors.New("not a text file in Latin-1 or UTF-8; expected Kafka client properties")
 	}
@@ -106,20 +105,14 @@ func parseProperties(data []byte) (clientProperties, error) {
 	return p, nil
 }
 
-// readFile reads a small file. Its errors do not contain the path.
-func readFile(path string) (data []byte, err error) {
-	file, err := os.Open(path)
-	if err == nil {
-		defer func() { _ = file.Close() }()
-		data, err = io.ReadAll(io.LimitReader(file, maxFileSize+1))
+// readStore reads a keystore or truststore. Its errors do not contain the path.
+func readStore(path string) ([]byte, error) {
+	file, err := input.Open(path)
+	if err != nil {
+		return nil, err
 	}
-	if failed, is := errors.AsType[*fs.PathError](err); is {
-		return nil, failed.Err
-	}
-	if len(data) > maxFileSize {
-		return nil, fmt.Errorf("the file is larger than %d MiB", maxFileSize>>20)
-	}
-	return data, err
+	defer func() { _ = file.Close() }()
+	return input.ReadBytes(file, maxFileSize)
 }
 
 // Protocol returns the value of security.protocol that the options amount to.

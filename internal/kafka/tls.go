@@ -124,7 +124,7 @@ func (p clientProperties) store(prefix, inline string) (data []byte, property st
 	case p[location] == "":
 		return nil, "", nil
 	}
-	if data, err = readFile(p[location]); err != nil {
+	if data, err = readStore(p[location]); err != nil {
 		return nil, "", fmt.Errorf("%s: %w", location, err)
 	}
 	return data, location, nil

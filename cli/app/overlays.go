@@ -1,0 +1,193 @@
+package app
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"iter"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/overlay"
+	"github.com/sluice-dev/sluice/report"
+)
+
+// role is what a kustomization uses a file for.
+type role uint8
+
+const (
+	manifestRole role = iota
+	patchRole
+	dataRole
+)
+
+// kustomizations holds the kustomization of each directory by absolute path, or nil if it has none.
+type kustomizations map[string]*overlay.Kustomization
+
+// around loads the kustomizations of a directory and its ancestors. Only those may use its files as
+// patches.
+func (all kustomizations) around(directory string) {
+	for ; ; directory = filepath.Dir(directory) {
+		if _, known := all[directory]; known {
+			return
+		}
+		all[directory] = nil
+		if name := overlay.In(directory); name != "" {
+			data, _ := ReadFile(name) // if it is an input, the review reports the error
+			all[directory] = overlay.Parse(document.NewFile(name, data))
+		}
+	}
+}
+
+// markPatches sets the role of the inputs that kustomizations use as something other than manifests.
+func markPatches(inputs []*Input) {
+	all, paths := kustomizations{}, map[string]*Input{}
+	here := absolute(".")
+	for _, in := range inputs {
+		if in.IsStandard() || in.rendered {
+			continue
+		}
+		path := in.Name
+		if !filepath.IsAbs(path) {
+			path = filepath.Join(here, path)
+		}
+		paths[filepath.Clean(path)] = in
+		all.around(filepath.Dir(path))
+	}
+	maps.DeleteFunc(all, func(_ string, k *overlay.Kustomization) bool { return k == nil })
+	included := map[string]bool{}
+	for _, k := range all {
+		for _, resource := range k.Resources {
+			included[resource] = true
+		}
+	}
+	for directory, k := range all {
+		for as, files := range map[role][]string{patchRole: k.Patches, dataRole: k.Data} {
+			for _, file := range files {
+				if in := paths[file]; in != nil && !included[file] {
+					in.role, in.overlay = as, directory
+				}
+			}
+		}
+		in := paths[k.File]
+		if in == nil {
+			continue
+		}
+		in.buildable = !included[directory] && !k.Component
+		if k.Transforms || slices.ContainsFunc(k.Resources, func(resource string) bool {
+			return paths[resource] == nil && (all[resource] == nil || paths[all[resource].File] == nil)
+		}) {
+			in.overlay = directory
+		}
+	}
+}
+
+// warnOfOverlays tells once that the inputs are read without the effect of their kustomizations.
+func (a *App) warnOfOverlays(inputs []*Input) {
+	const key, shown = "\x00overlays", 3
+	var buildable, owners []string
+	skipped := 0
+	for _, in := range inputs {
+		if in.buildable {
+			buildable = append(buildable, filepath.Dir(in.Name))
+		}
+		if in.overlay != "" && !slices.Contains(owners, relative(in.overlay)) {
+			owners = append(owners, relative(in.overlay))
+		}
+		if in.role == patchRole {
+			skipped++
+		}
+	}
+	if len(owners) == 0 || a.Warned[key] {
+		return
+	}
+	a.Warned[key] = true
+	if len(buildable) == 0 {
+		buildable = owners
+	}
+	advice := "-k " + strings.Join(buildable[:min(shown, len(buildable))], " or -k ")
+	if more := len(buildable) - shown; more > 0 {
+		advice += fmt.Sprintf(" (%d more)", more)
+	}
+	patches := ""
+	if skipped > 0 {
+		patches = ", and skipped " + report.Count(skipped, "patch file")
+	}
+	a.Warn(fmt.Errorf("the input contains kustomize overlays; Sluice read the manifests as written%s; to render an overlay, use %s", patches, advice))
+}
+
+// relative returns a path relative to the working directory if it is below that.
+func relative(path string) string {
+	if below, err := filepath.Rel(absolute("."), path); err == nil && filepath.IsLocal(below) {
+		return below
+	}
+	return path
+}
+
+// applyPatches gives each patch the content of the objects that it patches, with the patch applied.
+// They are other definitions of those objects, so an answer that depends on the overlay is unknown.
+// A patch that selects its objects with a target, or that does not parse, contributes nothing.
+func (a *App) applyPatches(ctx context.Context, inputs []*Input) {
+	type patch struct {
+		*document.Document
+		in *Input
+	}
+	var patches []patch
+	for _, in := range inputs {
+		if in.role != patchRole {
+			continue
+		}
+		if file, err := a.Read(ctx, in); err == nil {
+			for doc, err := range document.Read(file) {
+				if err == nil && doc.Root.Get("$patch") == nil {
+					patches = append(patches, patch{doc, in})
+				}
+			}
+		}
+	}
+	if len(patches) == 0 {
+		return
+	}
+	mentionsPatched := func(text []byte) bool {
+		return slices.ContainsFunc(patches, func(p patch) bool { return bytes.Contains(text, []byte(p.Root.At("metadata", "name").Text())) })
+	}
+	for object := range a.objectsOf(ctx, inputs, mentionsPatched) {
+		for _, p := range patches {
+			if !overlay.Applies(p.Root, object) {
+				continue
+			}
+			if merged, err := overlay.Merge(object, p.Root); err == nil {
+				at := p.Position(p.Root)
+				p.in.patched = append(p.in.patched, document.NewGenerated(p.in.Name, merged, func(document.Position) document.Position { return at }))
+			}
+		}
+	}
+}
+
+// objectsOf yields the objects of the manifests, in the documents whose text is wanted.
+func (a *App) objectsOf(ctx context.Context, inputs []*Input, wanted func([]byte) bool) iter.Seq[*document.Node] {
+	return func(yield func(*document.Node) bool) {
+		for _, in := range inputs {
+			if in.role != manifestRole {
+				continue
+			}
+			file, err := a.peek(ctx, in)
+			if err != nil {
+				continue // the review reports it
+			}
+			for doc, err := range document.ReadObjects(file, wanted) {
+				if err != nil {
+					continue
+				}
+				for object := range document.Objects(doc.Root) {
+					if !yield(object) {
+						return
+					}
+				}
+			}
+		}
+	}
+}
