@@ -12,22 +12,26 @@ type kept struct {
 	*Packed
 }
 
-// Keep caches an unmodified document, so that Read copies it instead of parsing it again. Documents
-// must be passed in file order. Keep must not be called concurrently with Read.
+// Keep caches an unmodified document, so that Read copies it instead of parsing it again. Keep must
+// not be called concurrently with Read.
 func (f *File) Keep(doc *Document) {
 	if doc.within != nil {
 		if f.lists == nil {
 			f.lists = map[int]*items{}
 		}
 		f.lists[doc.within.start] = doc.within
-	} else if f.known(doc.Start) == nil { // piped input is read once but iterated several times
-		f.kept = append(f.kept, kept{doc.Start, doc.Pack()})
+	} else if at, found := f.search(doc.Start); !found {
+		f.kept = slices.Insert(f.kept, at, kept{doc.Start, doc.Pack()})
 	}
+}
+
+func (f *File) search(start int) (at int, found bool) {
+	return slices.BinarySearchFunc(f.kept, start, func(k kept, start int) int { return cmp.Compare(k.start, start) })
 }
 
 // known returns the cached document that starts at an offset, or nil.
 func (f *File) known(start int) *Packed {
-	at, found := slices.BinarySearchFunc(f.kept, start, func(k kept, start int) int { return cmp.Compare(k.start, start) })
+	at, found := f.search(start)
 	if !found {
 		return nil
 	}

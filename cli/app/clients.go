@@ -97,6 +97,8 @@ func (r *Review) EachObject(ctx context.Context, inputs []*Input, visit func(obj
 			case err != nil:
 				failed = append(failed, err)
 				continue
+			case own && r.app.Judges:
+				file.Keep(doc) // the review follows, and parsing is most of its cost
 			}
 			for root := range workload.Objects(doc.Root) {
 				visit(pipeline.Request{Root: r.moved.Restart(ctx, root, r.app.Namespace), Document: doc, Namespace: r.app.Namespace}, own)
@@ -121,6 +123,9 @@ func (r *Review) EachObject(ctx context.Context, inputs []*Input, visit func(obj
 		}
 		if failed := visitFile(file, true); !in.IsForeign(file) && in.Chart() == "" {
 			problems = append(problems, failed...)
+		}
+		if r.app.Judges {
+			in.Kept, in.known = file, nil // the visited objects hold on to it anyway
 		}
 	}
 	for _, in := range inputs {
