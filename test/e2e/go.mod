@@ -17,7 +17,16 @@ require (
 	sigs.k8s.io/yaml v1.6.0
 )
 
-require helm.sh/helm/v4 v4.2.4 // indirect
+require (
+	github.com/blang/semver/v4 v4.0.0 // indirect
+	github.com/go-errors/errors v1.5.1 // indirect
+	github.com/monochromegane/go-gitignore v0.0.0-20200626010858-205db1a8cc00 // indirect
+	github.com/ulikunitz/xz v0.5.17 // indirect
+	github.com/xlab/treeprint v1.2.0 // indirect
+	helm.sh/helm/v4 v4.2.4 // indirect
+	sigs.k8s.io/kustomize/api v0.21.1 // indirect
+	sigs.k8s.io/kustomize/kyaml v0.21.1 // indirect
+)
 
 require (
 	github.com/DataDog/datadog-agent/pkg/template v0.86.1 // indirect
