@@ -133,7 +133,7 @@ func (a *admitted) check(t *testing.T, r *reviewed, flags ...string) verdict.Ver
 	if err := json.Unmarshal(out.Bytes(), &output); err != nil {
 		t.Fatal(err)
 	}
-	// Only the CLI has positions and file fixes.
+	// Only the CLI has positions, file fixes and identities for baselines.
 	for i := range output.Changes {
 		output.Changes[i].Location = verdict.Location{}
 	}
@@ -141,6 +141,7 @@ func (a *admitted) check(t *testing.T, r *reviewed, flags ...string) verdict.Ver
 		output.Skips[i].Location = verdict.Location{}
 	}
 	for i := range output.Findings {
+		output.Findings[i].About = ""
 		output.Findings[i].Location, output.Findings[i].Fix = verdict.Location{}, nil
 	}
 	return output
