@@ -23,6 +23,13 @@ func stripEscapes(line string) string {
 
 // printable removes control characters, so that the text is safe to print to a terminal.
 func printable(text string) string {
+	plain := 0
+	for plain < len(text) && ' ' <= text[plain] && text[plain] <= '~' {
+		plain++
+	}
+	if plain == len(text) {
+		return text // strings.Map would decode every character
+	}
 	return strings.Map(func(r rune) rune {
 		switch {
 		case r == '\t':

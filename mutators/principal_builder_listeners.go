@@ -10,7 +10,6 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
-	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -151,16 +150,12 @@ func (l *listenerPlan) collectProperties(ctx context.Context, review *Review, pr
 		return found
 	}
 	want := [][2]string{{"listener.security.protocol.map", by.String()}}
-	const interBroker = "inter.broker.listener.name"
-	_, named := process.Property(interBroker)
-	// A broker that turns out to rely on the default would no longer find a PLAINTEXT listener.
-	doubtful := named && process.Sets(interBroker) == mesh.Unknown && slices.Contains(names, "PLAINTEXT")
-	if (!named || doubtful) && process.Role == catalogue.Broker {
-		if _, set := process.Property("security.inter.broker.protocol"); set || doubtful || !slices.Contains(names, "PLAINTEXT") {
+	if _, set := process.Property("inter.broker.listener.name"); !set && process.Role == catalogue.Broker {
+		if _, set := process.Property("security.inter.broker.protocol"); set || !slices.Contains(names, "PLAINTEXT") {
 			return &blocker{verdict.PrincipalUnknownValue, script.At(process.Container), fmt.Sprintf(
 				"container %s does not specify its inter-broker listener; set inter.broker.listener.name", process.Name())}
 		}
-		want = append(want, [2]string{interBroker, "PLAINTEXT"})
+		want = append(want, [2]string{"inter.broker.listener.name", "PLAINTEXT"})
 	}
 	for _, name := range names {
 		want = append(want,

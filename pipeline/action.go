@@ -1,6 +1,7 @@
 package pipeline
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -53,7 +54,7 @@ func (p *Pipeline) setAction(finding *verdict.Finding, found *policies.Finding, 
 	configured, key := actions.Of(rule, namespace, false)
 	// An entry for the rule still counts if a namespace's broader entry asks for the same action.
 	named := actions.Rules[rule] == configured || actions.Namespaces[namespace].Rules[rule] == configured
-	unseen := !named && minor.Compare(found.Since, actions.DenyUpTo) > 0
+	unseen := !named && minor.Compare(found.Since, cmp.Or(actions.DenyUpTo, minor.Unset)) > 0
 	finding.Asked, _ = actions.Of(rule, namespace, found.Recent && unseen)
 	if unseen {
 		finding.Asked = finding.Asked.AtMost(verdict.ActionWarn)

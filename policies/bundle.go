@@ -2,8 +2,10 @@ package policies
 
 import (
 	"context"
+	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -16,6 +18,7 @@ import (
 	"github.com/open-policy-agent/opa/v1/bundle"
 
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/input"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -95,7 +98,7 @@ func readFiles(path string, skip func(name string) bool) (*bundle.Bundle, error)
 		base := filepath.Base(name)
 		return isHidden(base) || packed && slices.ContainsFunc(strings.Split(name, "/"), isHidden) || !info.IsDir() && skip(base)
 	}).WithFollowSymlinks(true)
-	reader := bundle.NewCustomReader(from).WithSkipBundleVerification(true).WithProcessAnnotations(true).
+	reader := bundle.NewCustomReader(decoding{from}).WithSkipBundleVerification(true).WithProcessAnnotations(true).
 		WithRegoVersion(ast.RegoV1).WithFollowSymlinks(true).WithSizeLimitBytes(maxBundle)
 	if !packed {
 		reader = reader.WithBaseDir(path)
@@ -105,6 +108,26 @@ func readFiles(path string, skip func(name string) bool) (*bundle.Bundle, error)
 		return nil, fmt.Errorf("reading policies from %s: %w", path, err)
 	}
 	return &read, nil
+}
+
+// decoding passes the files of a bundle through the input layer, for their encoding and byte order mark.
+type decoding struct{ bundle.DirectoryLoader }
+
+func (d decoding) NextFile() (*bundle.Descriptor, error) {
+	file, err := d.DirectoryLoader.NextFile()
+	if err != nil || !slices.Contains([]string{".rego", ".json", ".yaml", ".yml"}, filepath.Ext(file.Path())) {
+		return file, err
+	}
+	defer func() { _ = file.Close() }()
+	var data bytes.Buffer
+	if _, err := file.Read(&data, maxBundle+1); err != nil && !errors.Is(err, io.EOF) {
+		return nil, err
+	}
+	content, err := input.Read(&data, maxBundle)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", file.Path(), err)
+	}
+	return bundle.NewDescriptor(file.URL(), file.Path(), bytes.NewReader(input.Text(content.Data))), nil
 }
 
 // isHidden reports whether a file or directory should be skipped. A mounted ConfigMap has a second

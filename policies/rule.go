@@ -93,6 +93,9 @@ func (r *Rule) Rollout() string {
 	if r.Recent() {
 		text += "It only informs until the next minor version, unless the settings name it. "
 	}
+	if r.Since == minor.Unset {
+		return strings.TrimSpace(text)
+	}
 	return text + "A deny for its group or as the default only applies to it if actions.denyUpTo is " + r.Since + " or later."
 }
 

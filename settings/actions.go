@@ -22,8 +22,8 @@ type Actions struct {
 	// Namespaces overrides the cluster-wide actions for individual namespaces, keyed by name.
 	Namespaces map[string]RuleActions `json:"namespaces,omitempty"`
 	// DenyUpTo is a minor version of Sluice, such as "0.2". A deny for a group or as the default also
-	// applies to the rules that were added up to that version. If it is unset, such a deny only applies
-	// to the rules of the first release, so that an upgrade denies nothing new.
+	// applies to the rules that were added up to that version. It defaults to "0.1" in every later
+	// version, so that an upgrade denies nothing new.
 	DenyUpTo string `json:"denyUpTo,omitempty"`
 }
 

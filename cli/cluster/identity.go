@@ -17,6 +17,7 @@ import (
 
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/atomicfile"
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/rotation"
 	"github.com/sluice-dev/sluice/settings"
@@ -232,21 +233,12 @@ installs the plugin in a broker pod runs this command.`,
 
 // copyFile copies a file atomically, so that a running broker never sees a partial copy.
 func copyFile(from, to string) error {
-	in, err := os.Open(from)
+	jar, err := os.ReadFile(from)
+	if err == nil {
+		err = atomicfile.Write(to, jar)
+	}
 	if err != nil {
 		return err
 	}
-	defer func() { _ = in.Close() }()
-	out, err := os.CreateTemp(filepath.Dir(to), ".plug-in-*")
-	if err != nil {
-		return err
-	}
-	defer func() { _ = os.Remove(out.Name()) }()
-	if _, err = io.Copy(out, in); err == nil {
-		err = out.Chmod(0o644)
-	}
-	if err := errors.Join(err, out.Close()); err != nil {
-		return err
-	}
-	return os.Rename(out.Name(), to)
+	return os.Chmod(to, 0o644) //nolint:gosec // the broker may run as another user
 }

@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"os"
 	"slices"
 	"strings"
 
@@ -16,6 +14,7 @@ import (
 
 	"github.com/sluice-dev/sluice/charts"
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/input"
 	"github.com/sluice-dev/sluice/internal/install"
 	"github.com/sluice-dev/sluice/webhook"
 )
@@ -62,7 +61,7 @@ values are not used. They are rendered for Kubernetes 1.36 unless you set
   sluice install --set settings.mode=shadow
 
   # Set several values, and a list
-  sluice install --set image.repository=registry.example.com/sluice,image.tag=v1 \
+  sluice install --set image.repository=example.com/sluice,image.tag=v1 \
     --set 'imagePullSecrets={registry}'
 
   # Install without webhook pods; an admission policy makes the simple changes
@@ -132,7 +131,7 @@ func runInstall(ctx context.Context, a *app.App, i *installOptions) error {
 		given = charts.Overlay(before, given)
 	}
 	warnUnreleasedImage(a, i.release, given)
-	return u.run(ctx, given)
+	return u.run(ctx, u.keepDenyScope(given))
 }
 
 // warnUnreleasedImage warns that a development build may have no published image, unless the values
@@ -223,23 +222,16 @@ func chartValues(a *app.App, i *installOptions) (given, set map[string]any, err 
 const maxValues = 1 << 20
 
 func readValues(a *app.App, name string) ([]byte, error) {
-	in := a.Stdin
-	if name != "-" {
-		file, err := os.Open(name)
-		if err != nil {
-			return nil, fmt.Errorf("reading values: %w", err)
-		}
-		defer func() { _ = file.Close() }() // read-only file
-		in = file
+	from, err := a.Open(name)
+	if err != nil {
+		return nil, fmt.Errorf("reading values: %w", err)
 	}
-	text, err := io.ReadAll(io.LimitReader(in, maxValues+1))
-	if err == nil && len(text) > maxValues {
-		err = errors.New("file exceeds the limit of 1 MiB")
-	}
+	defer func() { _ = from.Close() }()
+	content, err := input.Read(from, maxValues)
 	if err != nil {
 		return nil, fmt.Errorf("reading values from %s: %w", name, err)
 	}
-	return text, nil
+	return input.Text(content.Data), nil
 }
 
 // valueAt returns the chart value at a dotted path, or nil.

@@ -27,6 +27,7 @@ func TestUpgradesFromReleases(t *testing.T) {
 			old.build(t)
 			t.Run("install", old.upgradeWithInstall)
 			t.Run("identity with install", old.addHBONEFilterWithInstall)
+			t.Run("deny with install", old.keepDenyScopeWithInstall)
 			for _, helm := range helms {
 				t.Run(helm, func(t *testing.T) {
 					useHelm(t, helm)
@@ -36,6 +37,7 @@ func TestUpgradesFromReleases(t *testing.T) {
 					inMatrix(t, "identity", subset, old.addHBONEFilterWithHelm)
 					inMatrix(t, "self-managed", subset && helm == helm4, func(t *testing.T) { old.upgradeAndRollBack(t, "self-managed") })
 					inMatrix(t, "cert-manager", subset && helm == helm4, func(t *testing.T) { old.upgradeAndRollBack(t, "cert-manager") })
+					inMatrix(t, "deny", subset && helm == helm4, old.keepDenyScopeWithHelm)
 					inMatrix(t, "AKS", subset && helm == helm4, old.upgradeAfterAKSEdit)
 				})
 			}

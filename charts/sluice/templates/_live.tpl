@@ -96,6 +96,19 @@ webhooks:
 {{- end }}
 {{- end }}
 
+{{- /* Takes the root context and the live settings ConfigMap. After an upgrade from the first release, whose
+Deployment lacks --settings-configmap, a deny for a group or as a default keeps covering only its rules. */ -}}
+{{- define "sluice.live.denyUpTo" -}}
+{{- $root := index . 0 }}{{ $actions := or $root.Values.settings.actions dict }}
+{{- if and (not $actions.denyUpTo) (regexMatch "(?m)^ *[a-z0-9-]+: deny$" (toYaml $actions)) }}
+  {{- $first := eq (print (((dig "data" "settings.yaml" "" (index . 1) | fromYaml).actions).denyUpTo)) "0.0" }}
+  {{- with lookup "apps/v1" "Deployment" $root.Release.Namespace (include "sluice.name" $root) }}
+    {{- $first = or $first (not (contains "--settings-configmap=" (toJson .spec.template.spec.containers))) }}
+  {{- end }}
+  {{- if $first }}0.0{{ end }}
+{{- end }}
+{{- end }}
+
 {{- /* Takes the root context. Fails if a ResourceQuota requires a request or limit that the pods would lack. */ -}}
 {{- define "sluice.live.checkQuotas" -}}
 {{- $pods := dict }}{{ $missing := list }}
