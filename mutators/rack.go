@@ -95,10 +95,10 @@ func (r *rackSetter) broker(ctx context.Context) {
 	switch {
 	case r.process.HasRack() == mesh.Yes:
 		r.already(setting)
-	case r.setByScript(ctx):
-		return
 	case set && r.process.HasRack() == mesh.Unknown:
+		// The selector is needed if the source sets a rack, and harmless if not.
 		r.unknown(workload.RackProperty, setting)
+	case r.setByScript(ctx):
 		return
 	case !r.setToZone(workload.RackProperty, fmt.Sprintf("container %s now uses its node's zone as broker.rack", r.process.Name())):
 		return
