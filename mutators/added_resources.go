@@ -62,7 +62,7 @@ func (all resources) node() *document.Node {
 func (r *Review) injectedResources(ctx context.Context, isInit bool) (all resources) {
 	pod := r.pod()
 	ranges, complete := r.Surroundings.Objects(ctx, surroundings.LimitRange, r.Namespace)
-	items := limitItems(ranges, "Container")
+	items, podItems := limitItems(ranges, "Container"), limitItems(ranges, "Pod")
 	// The sum over the containers must not exceed pod-level resources.
 	podLevel := pod.At("spec", "resources") != nil
 	if podLevel && !isInit {
@@ -71,14 +71,20 @@ func (r *Review) injectedResources(ctx context.Context, isInit bool) (all resour
 	bestEffort, guaranteed := qosClass(pod, items)
 	for _, needed := range smallAmounts() {
 		own := amountsOf(r.application(), needed.resource, items)
-		if isInit && !complete && len(ranges) == 0 {
-			// Only the application's own amounts are sure to fit a LimitRange that cannot be seen.
+		if !complete && len(ranges) == 0 && r.inAdmission() {
+			// Only another container's amounts are sure to fit a LimitRange that cannot be listed.
+			// Manifests would keep such a copy after the original shrinks, so they get the small ones.
+			if !isInit {
+				own = amountsOf(r.Workload.Sidecar.Container, needed.resource, nil)
+			}
 			all = append(all, own)
 			continue
 		}
-		// A pod's storage limit is the sum over the containers that have one, so ours alone would
-		// get it evicted.
-		if bestEffort || podLevel || needed.resource == ephemeralStorage {
+		podMinimum, podMaximum, podRatio := constrains(podItems, "min", needed.resource), constrains(podItems, "max", needed.resource),
+			constrains(podItems, "maxLimitRequestRatio", needed.resource)
+		// A pod's limit is the sum over the containers that have one, so ours alone could violate a
+		// LimitRange of type Pod, or get the pod evicted for its storage.
+		if bestEffort || podLevel || podMinimum || podMaximum || podRatio || needed.resource == ephemeralStorage {
 			if own.limit == nil {
 				needed.limit = nil
 			}
@@ -86,10 +92,21 @@ func (r *Review) injectedResources(ctx context.Context, isInit bool) (all resour
 				continue
 			}
 		}
-		needed.fit(own, items, guaranteed)
+		needed.fit(own, items, guaranteed || podRatio && !isInit && own.limit != nil)
 		all = append(all, needed)
 	}
 	return all
+}
+
+// inAdmission reports whether the object is a pod that the API server has defaulted but not yet stored.
+func (r *Review) inAdmission() bool {
+	pod := r.pod()
+	return pod.Get("kind").Text() == "Pod" && pod.At("metadata", "uid").Text() == "" && r.application().Get("terminationMessagePath") != nil
+}
+
+// constrains reports whether any LimitRange item has a constraint, such as min, for a resource.
+func constrains(items []*document.Node, constraint, name string) bool {
+	return slices.ContainsFunc(items, func(item *document.Node) bool { return item.At(constraint, name) != nil })
 }
 
 // fit raises the amounts to the minimums of LimitRange items, and lowers them to the application's.

@@ -98,8 +98,12 @@ func TestVerifyPassesQuotasAndLimitRanges(t *testing.T) {
 // Each pod is admitted without Sluice, most of them only just.
 func TestInjectedContainersKeepAdmissionAndQoS(t *testing.T) {
 	const (
-		burstable = "{requests: {cpu: 20m, memory: 1Gi, ephemeral-storage: 1Gi}, limits: {cpu: 200m, memory: 2Gi, ephemeral-storage: 2Gi}}"
-		podMax    = "[{type: Pod, max: {cpu: 400m, memory: 4Gi}}]"
+		burstable    = "{requests: {cpu: 20m, memory: 1Gi, ephemeral-storage: 1Gi}, limits: {cpu: 200m, memory: 2Gi, ephemeral-storage: 2Gi}}"
+		podMax       = "[{type: Pod, max: {cpu: 400m, memory: 4Gi}}]"
+		podMin       = "[{type: Pod, min: {cpu: 300m, memory: 256Mi}}]"
+		podRatio     = "[{type: Pod, maxLimitRequestRatio: {cpu: 2, memory: 2}}]"
+		requestsOnly = "{requests: {cpu: 150m, memory: 128Mi}}"
+		doubled      = "{requests: {cpu: 150m, memory: 128Mi}, limits: {cpu: 300m, memory: 256Mi}}"
 	)
 	for name, test := range map[string]struct {
 		resources, hard, limits string
@@ -110,6 +114,10 @@ func TestInjectedContainersKeepAdmissionAndQoS(t *testing.T) {
 		"Guaranteed by defaults": {"{}", "", "[{type: Container, default: {cpu: 1, memory: 1Gi}}]", false, true},
 		"quota without room": {burstable, "{requests.cpu: 40m, limits.cpu: 400m, limits.memory: 4Gi, limits.ephemeral-storage: 4Gi}",
 			"[{type: Container, min: {ephemeral-storage: 100Mi}, maxLimitRequestRatio: {cpu: 10, ephemeral-storage: 2}}]", true, true},
+		"pod minimum":             {requestsOnly, "", podMin, true, true},
+		"pod minimum with a gate": {requestsOnly, "", podMin, false, true},
+		"pod ratio":               {doubled, "", podRatio, true, true},
+		"pod ratio with a gate":   {doubled, "", podRatio, false, true},
 		"pod maximum":             {burstable, "", podMax, true, true},
 		"pod maximum with a gate": {burstable, "", podMax, false, false},
 	} {
