@@ -5,8 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"maps"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -101,7 +103,8 @@ func setJSON(argument string, into map[string]any) error {
 var yamlSyntax = regexp.MustCompile(`(?s)^\s*(~?$|["'\[]|\{\s*\}|\{.*(:\s|":))`)
 
 // setTyped applies one --set argument, which has Helm's syntax or is one key with a YAML value. If
-// it can be read both ways, the chart's schema decides, and then the look of the value.
+// it can be read both ways, a second key of the chart decides, then the schema, and then the look of
+// the value.
 func setTyped(argument string, into, files map[string]any, warn func(error)) error {
 	key, text, ok := strings.Cut(argument, "=")
 	if !ok && argument != "" {
@@ -116,8 +119,14 @@ func setTyped(argument string, into, files map[string]any, warn func(error)) err
 	if err := charts.Set(asYAML, key, value); err != nil {
 		return err
 	}
+	looksLikeYAML := yamlErr == nil && yamlSyntax.MatchString(text)
+	if !looksLikeYAML && setsAnotherValue(text) {
+		return setAsHelm(argument, into)
+	}
 	helmFits, yamlFits := helmErr == nil && charts.Fit(asHelm) == nil, yamlErr == nil && charts.Fit(asYAML) == nil
-	useYAML := yamlErr == nil && yamlSyntax.MatchString(text)
+	// Helm drops every backslash, but a single value only needs one before a comma.
+	keepsBackslash := value == text && strings.Contains(text, `\`) && !strings.Contains(text, `\,`)
+	useYAML := looksLikeYAML || keepsBackslash
 	if helmFits != yamlFits {
 		useYAML = yamlFits
 	}
@@ -129,8 +138,25 @@ func setTyped(argument string, into, files map[string]any, warn func(error)) err
 	}
 	if value == text && helmErr == nil && strings.Contains(text, ",") {
 		warn(fmt.Errorf("--set %s: the text after the comma is not a valid chart value, so it is part of %s; if you mean that, use --set-literal", argument, key))
+	} else if keepsBackslash {
+		warn(fmt.Errorf("--set %s: the backslash is kept, but Helm would drop it; --set-literal keeps it in both", argument))
 	}
 	return charts.Set(into, key, valueAt(charts.Overlay(files, asYAML), key))
+}
+
+// nextKey matches a comma and the top-level key of an assignment after it.
+var nextKey = regexp.MustCompile(`,\s*(\w+)[.=\[]`)
+
+// setsAnotherValue reports whether an unescaped comma in the text is followed by a key of the chart.
+func setsAnotherValue(text string) bool {
+	var schema struct{ Properties map[string]json.RawMessage }
+	written, err := fs.ReadFile(charts.Sluice(), "values.schema.json")
+	if err != nil || json.Unmarshal(written, &schema) != nil {
+		return false // rendering reports a broken chart
+	}
+	return slices.ContainsFunc(nextKey.FindAllStringSubmatch(strings.ReplaceAll(text, `\,`, ""), -1), func(match []string) bool {
+		return schema.Properties[match[1]] != nil
+	})
 }
 
 func setAsHelm(argument string, into map[string]any) error {

@@ -27,6 +27,9 @@ func TestSetKeepsYAMLValues(t *testing.T) {
 		{set: []string{"image.tag=12e4567"}, want: "{image: {tag: '12e4567'}}"},
 		{set: []string{"podAnnotations.ports=80,443"}, want: "{podAnnotations: {ports: '80,443'}}"},
 		{set: []string{"podAnnotations.a=k=v,l=w"}, want: "{podAnnotations: {a: 'k=v,l=w'}}", warns: true},
+		{set: []string{`podAnnotations.a=^\w+\.log$`}, want: `{podAnnotations: {a: '^\w+\.log$'}}`, warns: true},
+		{set: []string{`podAnnotations.a="x,replicas=3"`}, want: "{podAnnotations: {a: 'x,replicas=3'}}"},
+		{set: []string{`podAnnotations.a=x\,replicas=3`}, want: "{podAnnotations: {a: 'x,replicas=3'}}"},
 	} {
 		var files, want map[string]any
 		if err := yaml.Unmarshal([]byte(test.want), &want); err != nil {
