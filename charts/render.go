@@ -207,7 +207,6 @@ func parse(files fs.FS, release Release) (*template.Template, error) {
 			return mapping
 		},
 		"base":       path.Base,
-		"lower":      strings.ToLower,
 		"dict":       func() map[string]any { return map[string]any{} },
 		"list":       func(values ...any) []any { return values },
 		"replace":    func(old, with, text string) string { return strings.ReplaceAll(text, old, with) },
@@ -227,7 +226,7 @@ func parse(files fs.FS, release Release) (*template.Template, error) {
 		return nil, err
 	}
 	for _, name := range found {
-		if slices.Contains([]string{"tests", "NOTES.txt", "_live.tpl"}, path.Base(name)) {
+		if slices.Contains([]string{"tests", "NOTES.txt", "_live.tpl", "_reused.tpl"}, path.Base(name)) {
 			continue // only Helm uses these
 		}
 		text, err := fs.ReadFile(files, name)

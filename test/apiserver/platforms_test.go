@@ -221,9 +221,9 @@ func installAsSubchart(t *testing.T) {
 	for _, helm := range helms {
 		useHelm(t, helm)
 		release := " platform " + parent + " -n platform --set global.team=events --set sluice.enabled="
-		wantText(t, shell(t, "helm install"+release+"true --create-namespace --render-subchart-notes"), "rollout status deployment/platform-sluice")
+		wantText(t, shell(t, "helm install"+release+"true --create-namespace --render-subchart-notes"), "rollout status deployment/platform\n")
 		shell(t, "helm upgrade"+release+"true --set sluice.replicas=3,sluice.webhooks.templates=false")
-		if replicas := *get(t, &appsv1.Deployment{}, "platform", "platform-sluice").Spec.Replicas; replicas != 3 {
+		if replicas := *get(t, &appsv1.Deployment{}, "platform", "platform").Spec.Replicas; replicas != 3 {
 			t.Errorf("%s: %d replicas", helm, replicas)
 		}
 		wantWebhooks(t, withoutTemplates)

@@ -7,12 +7,13 @@ import (
 	"testing"
 )
 
+// The released charts named a subchart's objects after the release, and an upgrade must keep them.
 func TestSubchart(t *testing.T) {
 	for _, test := range []struct{ release, alias, set, want string }{
-		{"platform", "", "sluice.enabled=true", "platform-sluice"},
+		{"platform", "", "sluice.enabled=true", "platform"},
 		{"platform", "", "sluice.enabled=false", ""},
 		{"platform", "", "sluice.fullnameOverride=gate", "gate"},
-		{"platform", "Kafka_mesh", "Kafka_mesh.replicas=3", "platform-kafka-mesh"},
+		{"platform", "Kafka_mesh", "Kafka_mesh.replicas=3", "platform"},
 		{"sluice", "", "sluice.enabled=true", "sluice"},
 	} {
 		parent := t.TempDir()

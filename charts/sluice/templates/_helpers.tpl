@@ -1,8 +1,11 @@
-{{- /* A subchart adds its name or alias, because the parent's objects may have the release's name. */ -}}
+{{- /* Every template starts with this. Only Helm has .Template, and only its values need repair. */ -}}
+{{- define "sluice.values" -}}
+{{- if .Template }}{{ include "sluice.reused.repair" . }}{{ end }}
+{{- end }}
+
+{{- /* The same in a subchart: another name would replace the objects of existing installations. */ -}}
 {{- define "sluice.name" -}}
-{{- if .Values.fullnameOverride }}{{ .Values.fullnameOverride }}
-{{- else if and (contains "/charts/" (print (.Template).BasePath)) (ne .Release.Name .Chart.Name) }}{{ .Release.Name }}-{{ .Chart.Name | lower | replace "_" "-" }}
-{{- else }}{{ .Release.Name }}{{ end }}
+{{- if .Values.fullnameOverride }}{{ .Values.fullnameOverride }}{{ else }}{{ .Release.Name }}{{ end }}
 {{- end }}
 
 {{- define "sluice.serviceAccount" -}}

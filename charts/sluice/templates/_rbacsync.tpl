@@ -1,5 +1,3 @@
-{{- /* With helm upgrade --reuse-values, any key under rbacSync may be missing. */ -}}
-
 {{- define "sluice.rbacSync.name" -}}
 {{- $name := printf "%s-rbac-sync" (include "sluice.name" .) }}
 {{- if gt (len $name) 63 }}{{ fail "rbacSync needs a release name or fullnameOverride of at most 53 characters" }}{{ end }}
@@ -42,7 +40,7 @@ clusters:
 {{- $config := omit .Values.rbacSync "enabled" "replicas" "podLabels" "podAnnotations" "resources" }}
 {{- $config = set $config "clusters" (include "sluice.rbacSync.clusters" . | fromYaml).clusters }}
 {{- $config = set $config "rootNamespace" .Values.settings.mesh.rootNamespace }}
-{{- with .Values.settings.identity }}
+{{- with (include "sluice.configuredSettings" . | fromYaml).identity }}
   {{- with .ports }}{{ $config = set $config "identityPorts" . }}{{ end }}
   {{- with .trustDomain }}{{ $config = set $config "trustDomain" . }}{{ end }}
 {{- end }}

@@ -1,3 +1,4 @@
+{{- include "sluice.values" . -}}
 {{- if and .Values.replicas (eq .Values.certificates.provider "cert-manager") }}
 {{- $name := include "sluice.name" . }}
 {{- if not .Values.certificates.certManager.issuerRef }}

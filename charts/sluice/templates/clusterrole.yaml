@@ -1,3 +1,4 @@
+{{- include "sluice.values" . -}}
 {{- if .Values.replicas }}
 # The webhook's cluster-wide permissions. They include no Secrets.
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1,3 +1,4 @@
+{{- include "sluice.values" . -}}
 {{- if and .Values.replicas .Values.metrics.dashboards.enabled }}
 apiVersion: v1
 kind: ConfigMap

@@ -1,3 +1,4 @@
+{{- include "sluice.values" . -}}
 {{- if .Values.replicas }}
 apiVersion: apps/v1
 kind: Deployment

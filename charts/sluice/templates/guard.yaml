@@ -1,3 +1,4 @@
+{{- include "sluice.values" . -}}
 {{- if and .Values.replicas .Values.guard.enabled (eq .Values.settings.mode "enforce") }}
 {{- $webhooks := .Files.Get "files/webhooks.yaml" | fromYaml }}
 # Detects pods that should have gone through the webhook but did not. It runs in the API server, so

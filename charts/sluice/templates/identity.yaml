@@ -1,3 +1,4 @@
+{{- include "sluice.values" . -}}
 {{- if and .Values.settings.identity.ports .Values.identity.filters }}
 {{- range .Values.settings.identity.ports }}
 ---

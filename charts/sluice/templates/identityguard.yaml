@@ -1,3 +1,4 @@
+{{- include "sluice.values" . -}}
 {{- if and .Values.settings.identity.ports .Values.identity.policies }}
 {{- $guard := (.Files.Get "files/webhooks.yaml" | fromYaml).identity }}
 # Denies a broker or controller that requests mesh identity but did not get it because the webhook

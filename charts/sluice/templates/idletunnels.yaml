@@ -1,3 +1,4 @@
+{{- include "sluice.values" . -}}
 {{- $everywhere := (.Values.shutdownOrder).closeIdleTunnels }}
 {{- if or $everywhere (and .Values.settings.identity.ports .Values.identity.filters) }}
 # Makes sidecars that wait for their last connection close HBONE tunnels that carry none. Keep in

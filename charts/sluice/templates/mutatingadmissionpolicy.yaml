@@ -1,3 +1,4 @@
+{{- include "sluice.values" . -}}
 {{- /* With --reuse-values from a chart that predates it, admissionPolicy is missing; the default applies. */ -}}
 {{- $enabled := ne (print (.Values.admissionPolicy).enabled) "false" -}}
 {{- $possible := .Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1/MutatingAdmissionPolicy" }}

@@ -1,3 +1,4 @@
+{{- include "sluice.values" . -}}
 {{- if .Values.replicas }}
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration

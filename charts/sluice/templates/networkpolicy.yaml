@@ -1,3 +1,4 @@
+{{- include "sluice.values" . -}}
 {{- if and .Values.replicas .Values.networkPolicy.enabled }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

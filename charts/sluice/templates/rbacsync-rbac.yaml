@@ -1,3 +1,4 @@
+{{- include "sluice.values" . -}}
 {{- if (.Values.rbacSync).enabled }}
 {{- $name := include "sluice.rbacSync.name" . }}
 apiVersion: v1

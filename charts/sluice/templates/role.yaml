@@ -1,3 +1,4 @@
+{{- include "sluice.values" . -}}
 {{- if .Values.replicas }}
 # The webhook's permissions in its own namespace.
 apiVersion: rbac.authorization.k8s.io/v1

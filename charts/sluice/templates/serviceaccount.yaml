@@ -1,3 +1,4 @@
+{{- include "sluice.values" . -}}
 {{- if .Values.replicas }}
 apiVersion: v1
 kind: ServiceAccount

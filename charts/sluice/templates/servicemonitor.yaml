@@ -1,3 +1,4 @@
+{{- include "sluice.values" . -}}
 {{- if and .Values.replicas .Values.metrics.serviceMonitor.enabled }}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor

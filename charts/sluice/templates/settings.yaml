@@ -1,3 +1,4 @@
+{{- include "sluice.values" . -}}
 {{- include "sluice.bounds" .Values.settings.distributions }}
 apiVersion: v1
 kind: ConfigMap

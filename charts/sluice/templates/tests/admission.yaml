@@ -1,3 +1,4 @@
+{{- include "sluice.values" . -}}
 {{- if .Values.replicas }}
 {{- $name := printf "%s-test" (include "sluice.name" .) }}
 # helm test runs a pod that creates a ZooKeeper pod as a dry run and checks that the webhook
