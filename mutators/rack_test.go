@@ -95,6 +95,7 @@ func TestRackTakesNothingUnseenForSet(t *testing.T) {
 	const (
 		confluent, wurstmeister = `"image":"confluentinc/cp-kafka:7.9.0",`, `"image":"wurstmeister/kafka:2.13-2.8.1",`
 		secret                  = `"envFrom":[{"secretRef":{"name":"s"}}],`
+		bothUnknown             = "unknown-value " + "unknown-value" // the rack and the selector
 		emptyRack               = `{"name":"KAFKA_BROKER_RACK","value":""}`
 		emptySelector           = `{"name":"KAFKA_REPLICA_SELECTOR_CLASS","value":""}`
 	)
@@ -102,8 +103,8 @@ func TestRackTakesNothingUnseenForSet(t *testing.T) {
 		return `"env":[{"name":"KAFKA_BROKER_RACK","valueFrom":{"secretKeyRef":{"name":"s","key":"k"` + more + `}}}]`
 	}
 	for name, test := range map[string]struct{ container, codes, says string }{
-		"Secret in envFrom":       {confluent + secret + `"env":[]`, "unknown-value unknown-value", "Secret s may set it, which Sluice cannot tell; if it does not, add KAFKA_BROKER_RACK with"},
-		"unseen ConfigMap":        {confluent + `"envFrom":[{"configMapRef":{"name":"c"}}]`, "unknown-value unknown-value", "provide that ConfigMap"},
+		"Secret in envFrom":       {confluent + secret + `"env":[]`, bothUnknown, "Secret s may set it, which Sluice cannot tell; if it does not, add KAFKA_BROKER_RACK with"},
+		"unseen ConfigMap":        {confluent + `"envFrom":[{"configMapRef":{"name":"c"}}]`, bothUnknown, "provide that ConfigMap"},
 		"another prefix":          {confluent + `"envFrom":[{"prefix":"DB_","secretRef":{"name":"s"}}]`, "set selector", ""},
 		"rack left to Sluice":     {confluent + secret + `"env":[` + emptyRack + `]`, "set unknown-value", "add KAFKA_REPLICA_SELECTOR_CLASS with"},
 		"both left to Sluice":     {confluent + secret + `"env":[` + emptyRack + `,` + emptySelector + `]`, "set selector", ""},
@@ -114,7 +115,7 @@ func TestRackTakesNothingUnseenForSet(t *testing.T) {
 		"RACK_COMMAND":            {wurstmeister + `"env":[{"name":"RACK_COMMAND","value":"cat /rack"}]`, "selector already", ""},
 		"and an empty rack":       {wurstmeister + `"env":[{"name":"RACK_COMMAND","value":"cat /rack"},` + emptyRack + `]`, "selector already", ""},
 		"empty RACK_COMMAND":      {wurstmeister + `"env":[{"name":"RACK_COMMAND","value":""}]`, "set selector", ""},
-		"possible RACK_COMMAND":   {wurstmeister + secret + `"env":[` + emptyRack + `]`, "unknown-value unknown-value", "KAFKA_BROKER_RACK and RACK_COMMAND"},
+		"possible RACK_COMMAND":   {wurstmeister + secret + `"env":[` + emptyRack + `]`, bothUnknown, "KAFKA_BROKER_RACK and RACK_COMMAND"},
 		"conditional line": {`"image":"x","command":["sh","-c","echo broker.id=1 >/c; if [ -f /z ]; then echo broker.rack=a >>/c; fi; exec kafka-server-start.sh /c"]`,
 			"selector unknown-value", "a start script may set it"},
 	} {

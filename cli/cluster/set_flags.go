@@ -149,7 +149,9 @@ var nextKey = regexp.MustCompile(`,\s*(\w+)[.=\[]`)
 
 // setsAnotherValue reports whether an unescaped comma in the text is followed by a key of the chart.
 func setsAnotherValue(text string) bool {
-	var schema struct{ Properties map[string]json.RawMessage }
+	var schema struct {
+		Properties map[string]json.RawMessage `json:"properties"`
+	}
 	written, err := fs.ReadFile(charts.Sluice(), "values.schema.json")
 	if err != nil || json.Unmarshal(written, &schema) != nil {
 		return false // rendering reports a broken chart
