@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"go.yaml.in/yaml/v4"
+
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/links"
@@ -15,9 +17,25 @@ import (
 )
 
 type peerSpec struct {
-	Selector      labelSelector `yaml:"selector"`
-	MTLS          mtls          `yaml:"mtls"`
-	PortLevelMTLS map[int]mtls  `yaml:"portLevelMtls,omitempty"`
+	Selector      labelSelector    `yaml:"selector"`
+	MTLS          mtls             `yaml:"mtls"`
+	PortLevelMTLS map[portKey]mtls `yaml:"portLevelMtls,omitempty"`
+}
+
+// portKey is written as a string, because kustomize cannot render a mapping with integer keys.
+type portKey int
+
+// MarshalYAML implements yaml.Marshaler.
+func (p portKey) MarshalYAML() (any, error) {
+	return &yaml.Node{Kind: yaml.ScalarNode, Style: yaml.DoubleQuotedStyle, Value: strconv.Itoa(int(p))}, nil
+}
+
+func withStringKeys(modes map[int]mtls) map[portKey]mtls {
+	byPort := make(map[portKey]mtls, len(modes))
+	for port, mode := range modes {
+		byPort[portKey(port)] = mode
+	}
+	return byPort
 }
 
 // peerAuthentication generates a policy that requires mTLS for connections to the pods. Istio
@@ -76,7 +94,7 @@ func (s *generator) peerAuthentication(ctx context.Context) {
 	}
 	if !s.wouldLoosen(ctx, exceptions) && s.write(surroundings.PeerAuthentication, verdict.CompanionPeerPolicy,
 		s.newManifest("security.istio.io/v1", "PeerAuthentication", s.workload.Object.Name,
-			peerSpec{labelSelector{surroundings.Labels(s.labels)}, mtls{"STRICT"}, exceptions}), "%s", why) {
+			peerSpec{labelSelector{surroundings.Labels(s.labels)}, mtls{"STRICT"}, withStringKeys(exceptions)}), "%s", why) {
 		s.noteOpen(s.exempted(exceptions))
 		s.warn(func(client *links.Client) bool {
 			return client.Proxy.Meshed() == mesh.Yes &&

@@ -296,7 +296,7 @@ func (c *Connection) transportFix(ctx context.Context, code verdict.Code, outbou
 	case code == verdict.LinkPlainToStrict && outbound.Passed && (listening != nil && listening.MeshIdentity || c.needsIdentity(ctx, server, to.Number)):
 		return "add a sidecar to " + c.From.displayName() // PERMISSIVE would only move the failure to a later step
 	case code == verdict.LinkPlainToStrict && outbound.Passed:
-		return fmt.Sprintf("add a sidecar to %s, or a PeerAuthentication for %s with portLevelMtls %d: PERMISSIVE", c.From.displayName(), server.displayName(), to.Number)
+		return fmt.Sprintf("add a sidecar to %s, or a PeerAuthentication for %s with portLevelMtls \"%d\": {mode: PERMISSIVE}", c.From.displayName(), server.displayName(), to.Number)
 	case code == verdict.LinkPlainToStrict && surroundings.KindOf(outbound.In.Root) == surroundings.DestinationRule && outbound.In.Root.At("metadata", "namespace").Text() == c.From.Object.Namespace &&
 		!strings.HasPrefix(outbound.In.Root.At("spec", "host").Text(), "*"):
 		return "set tls.mode ISTIO_MUTUAL in DestinationRule " + nameOf(outbound.In)

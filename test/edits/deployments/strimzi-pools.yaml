@@ -118,9 +118,9 @@ spec:
   mtls:
     mode: STRICT
   portLevelMtls:
-    8443:
+    "8443":
       mode: PERMISSIVE
-    9090:
+    "9090":
       mode: PERMISSIVE
-    9091:
+    "9091":
       mode: PERMISSIVE

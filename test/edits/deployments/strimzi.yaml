@@ -76,13 +76,13 @@ spec:
   mtls:
     mode: STRICT
   portLevelMtls:
-    8443:
+    "8443":
       mode: PERMISSIVE
-    9090:
+    "9090":
       mode: PERMISSIVE
-    9091:
+    "9091":
       mode: PERMISSIVE
-    9094:
+    "9094":
       mode: PERMISSIVE
 ---
 apiVersion: kafka.strimzi.io/v1
