@@ -250,7 +250,7 @@ func (p *Pipeline) withoutProcess(ctx context.Context, request *Request) (Result
 	named := result.Object
 	named.Namespace = cmp.Or(named.Namespace, request.Namespace)
 	identity := p.checkObjectIdentity(ctx, request, named.Namespace)
-	kafkaRules := rolefacts.Of(facts.Home{Object: surroundings.Object{Root: request.Root}, Name: named}, p.settings.Roles.Namespaces)
+	kafkaRules := rolefacts.Of(ctx, facts.Home{Object: surroundings.Object{Root: request.Root}, Name: named}, p.surroundings, p.settings.Roles.Namespaces)
 	problems := slices.Concat(request.Endings.of(request.Root, named), identity.Problems, widening, kafkaRules)
 	missing, err := p.missingForResource(ctx, request)
 	if err != nil {

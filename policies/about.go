@@ -3,7 +3,6 @@ package policies
 import (
 	"crypto/sha256"
 	"encoding/hex"
-	"maps"
 	"slices"
 	"strings"
 
@@ -71,22 +70,9 @@ func (o *origin) items() []about.Item {
 		if len(all) == 0 {
 			all = []about.Item{{name: about.Text(row.Value(o.subject))}}
 		}
-		items = combine(items, all)
+		items = about.Combine(items, all)
 	}
 	return items
-}
-
-// combine returns each of items extended by each of more.
-func combine(items, more []about.Item) []about.Item {
-	all := make([]about.Item, 0, len(items)*len(more))
-	for _, item := range items {
-		for _, other := range more {
-			both := maps.Clone(item)
-			maps.Copy(both, other)
-			all = append(all, both)
-		}
-	}
-	return all
 }
 
 // whereabouts returns the part of the identity that no fact provides.

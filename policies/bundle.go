@@ -1,8 +1,8 @@
 package policies
 
 import (
-	"context"
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io"

@@ -61,7 +61,7 @@ var (
 	manifestOnlyKinds = []Kind{
 		AuthorizationPolicy, Certificate, Deployment, Gateway, Job, KoperatorCluster, KoperatorUser, PravegaCluster, Role, ServiceAccount, ServiceEntry, Sidecar, StatefulSet,
 		StrimziConnect, StrimziKafka, StrimziMirrorMaker, StrimziNodePool, SupertubesSelector, VirtualService, podInfo.kind,
-		ConfigMapKind, ContextExport, Secret,
+		ConfigMapKind, ContextExport, Secret, {Role.Group, "RoleBinding"},
 	}
 )
 

@@ -45,6 +45,8 @@ type podAccess struct {
 	atWaypoint facts.Place
 	// waypoints are all the waypoints among a RoleBinding's subjects.
 	waypoints []string
+	// bound returns the subjects of a Role. Only baselines need them.
+	bound func() []about.Item
 }
 
 // podSubresources are the subresources and verbs that give access to a running pod.
@@ -65,6 +67,7 @@ const identityAnnotation = "sluice.dev/principal-builder"
 
 func accesses(ctx context.Context, in facts.Home, state surroundings.Surroundings) []facts.Instance {
 	a := &podAccess{Home: in, trusted: mesh.Unknown, at: facts.At(in.Root), atWaypoint: facts.At(in.Root)}
+	a.bound = func() []about.Item { return kafkaroles.BoundTo(ctx, state, in.Name) }
 	if namespace, seen := state.Namespace(ctx, in.Name.Namespace); seen == surroundings.Found {
 		a.trusted = mesh.No
 		if namespace.Annotations[identityAnnotation] == "enforce" {
@@ -135,8 +138,13 @@ func (a *podAccess) Occurrences(fact string) (all []about.Item) {
 	case "way":
 		for _, rule := range a.Root.Get("rules").Items() {
 			ways, _ := grantedSubresources(rule)
-			all = append(all, about.Values(fact, ways)...)
+			pods := about.Each(about.OnlyPod, rule.Get("resourceNames").Items(), (*document.Node).Text)
+			if len(pods) == 0 {
+				pods = []about.Item{{}}
+			}
+			all = append(all, about.Combine(about.Values(fact, ways), pods)...)
 		}
+		all = append(all, a.bound()...)
 		for _, subject := range a.Root.Get("subjects").Items() {
 			name := verdict.Object{Kind: subject.Get("kind").Text(), Namespace: subject.Get("namespace").Text(), Name: subject.Get("name").Text()}
 			all = append(all, about.Item{fact: a.way, "principal": name.String()})

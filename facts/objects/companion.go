@@ -1,7 +1,10 @@
 package objects
 
 import (
+	"strings"
+
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/about"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -53,4 +56,16 @@ func (m *missingCompanion) lackPlace() facts.Place {
 	at := m.name()
 	at.Companion = m.companion
 	return at
+}
+
+// Occurrences implements about.Lister. Without the brokers' policies, nothing protects a listener
+// that has no authentication.
+func (m *missingCompanion) Occurrences(fact string) []about.Item {
+	if fact != "lacks_companion" {
+		return nil
+	}
+	if missing := m.companion.Object; missing.Kind == surroundings.DestinationRule.Name || !strings.HasPrefix(missing.Name, m.Name.Name+"-kafka") {
+		return about.AndEach(nil)
+	}
+	return about.AndEach(anonymousListeners(m.Root))
 }

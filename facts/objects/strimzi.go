@@ -6,6 +6,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/about"
 	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -213,4 +214,22 @@ func (u *strimziSuperUser) remedy() any {
 
 func (u *strimziSuperUser) authorizer() any {
 	return u.Root.At("spec", "kafka", "authorization", "type").Text()
+}
+
+// Occurrences implements about.Lister.
+func (u *strimziSuperUser) Occurrences(fact string) []about.Item {
+	if fact != "super_users_anonymous" {
+		return nil
+	}
+	return about.AndEach(anonymousListeners(u.Root))
+}
+
+// anonymousListeners returns the listeners of a Kafka resource that do not authenticate their clients.
+func anonymousListeners(kafka *document.Node) (all []about.Item) {
+	for _, node := range kafka.At("spec", "kafka", "listeners").Items() {
+		if listener := (strimziListener{node: node}); listener.authenticates() == false {
+			all = append(all, about.Item{"listener": node.Get("name").Text()})
+		}
+	}
+	return all
 }

@@ -33,6 +33,8 @@ type credential struct {
 	kind      string
 	label     string
 	at        script.Place
+	// jaas is the JAAS config that holds it, if any.
+	jaas string
 }
 
 // ContainerName returns the name of the container that has the secret.
@@ -97,12 +99,12 @@ type credentialFinder struct {
 	seen      map[script.Place]bool
 }
 
-func (f *credentialFinder) add(kind, name string, at script.Place) {
+func (f *credentialFinder) add(kind, name, jaas string, at script.Place) {
 	if at.Node == nil || f.seen[at] || len(f.all) == maxCredentials {
 		return
 	}
 	f.seen[at] = true
-	f.all = append(f.all, &credential{f.pod, f.container, kind, name, at})
+	f.all = append(f.all, &credential{f.pod, f.container, kind, name, at, jaas})
 }
 
 // setting checks a variable or property.
@@ -110,13 +112,13 @@ func (f *credentialFinder) setting(name string, set workload.Setting) {
 	switch {
 	case !set.Known || set.Value == "":
 	case strings.Contains(set.Value, "PRIVATE KEY-----"):
-		f.add("key", name, set.Place)
+		f.add("key", name, "", set.Place)
 	case strings.Contains(set.Value, "LoginModule"):
 		if _, ok := jaasPassword(set.Value); ok {
-			f.add("jaas", name, set.Place)
+			f.add("jaas", name, set.Value, set.Place)
 		}
 	case isPasswordName(name) && isLiteralSecret(set.Value):
-		f.add("password", name, set.Place)
+		f.add("password", name, "", set.Place)
 	}
 }
 
@@ -124,7 +126,7 @@ func (f *credentialFinder) setting(name string, set workload.Setting) {
 func (f *credentialFinder) option(text string, at script.Place) {
 	name, value, ok := strings.Cut(strings.TrimLeft(text, "-"), "=")
 	if ok && strings.HasPrefix(text, "-") && isPasswordName(name) && isLiteralSecret(value) {
-		f.add("password", strings.TrimPrefix(name, "D"), at)
+		f.add("password", strings.TrimPrefix(name, "D"), "", at)
 	}
 }
 
@@ -134,7 +136,7 @@ func (f *credentialFinder) word(node *document.Node) {
 	if strings.ContainsAny(text, " \n") {
 		if strings.Contains(text, "LoginModule") {
 			if offset, ok := jaasPassword(text); ok {
-				f.add("jaas", "", script.Place{Node: node, Offset: offset})
+				f.add("jaas", "", text, script.Place{Node: node, Offset: offset})
 			}
 		}
 		return

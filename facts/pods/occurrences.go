@@ -1,7 +1,9 @@
 package pods
 
 import (
+	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/about"
@@ -36,9 +38,9 @@ func (p *process) Occurrences(fact string) []about.Item {
 	case "disagreement":
 		return about.Each(fact, p.disagreements(), func(d disagreement) string { return d.property })
 	case "broken_tls_version":
-		return about.Each(fact, p.findItems(p.versionProperties(), isBrokenVersion), func(i propertyItem) string { return i.value })
+		return inProperties(fact, p.findItems(p.versionProperties(), isBrokenVersion))
 	case "broken_cipher":
-		return about.Each(fact, p.findItems(p.cipherProperties(), isBrokenCipher), func(i propertyItem) string { return i.value })
+		return inProperties(fact, p.findItems(p.cipherProperties(), isBrokenCipher))
 	case "capability":
 		return about.Each(fact, p.addedCapabilities(), (*document.Node).Text)
 	case "host_namespace":
@@ -83,8 +85,9 @@ func (p *process) listenerOccurrences(fact string) []about.Item {
 	case "unreached_listener":
 		return about.Each(fact, p.unreachedListeners(), func(l boundListener) string { return l.name })
 	case "plain_port":
-		_, ports := p.weakestPlaintextPorts()
-		return about.Each(fact, ports, strconv.Itoa)
+		return p.laxPorts()
+	case "super_users_anonymous", "lacks_client_policy":
+		return about.AndEach(p.anonymousListeners())
 	case "excluded_port":
 		var all []about.Item
 		for _, excluded := range p.exclusions() {
@@ -104,10 +107,69 @@ func (p *process) listenerOccurrences(fact string) []about.Item {
 	}
 }
 
+// inProperties names each value with its property, which may be that of one listener.
+func inProperties(fact string, found []propertyItem) (all []about.Item) {
+	for _, one := range found {
+		all = append(all, about.Item{fact: one.value, "property": one.property})
+	}
+	return all
+}
+
+// laxPorts returns the plaintext ports that may not require mTLS. One on which it is disabled has a
+// second item, so that disabling it is new and enabling it is not.
+func (p *process) laxPorts() (all []about.Item) {
+	for port, mode := range p.plaintextModes {
+		if mode != "strict" {
+			all = append(all, about.Item{"plain_port": strconv.Itoa(port)})
+		}
+		if mode == "disable" {
+			all = append(all, about.Item{"plain_port": strconv.Itoa(port), "plain_mtls": mode})
+		}
+	}
+	return all
+}
+
+// anonymousListeners returns the listeners that do not authenticate their clients.
+func (p *process) anonymousListeners() (all []about.Item) {
+	for _, listener := range p.listenerConfig().listeners {
+		if !p.expectsHeader(listener.Name) && p.listenerAuth(listener.Name) == "nothing" {
+			all = append(all, about.Item{"listener": listener.Name})
+		}
+	}
+	return all
+}
+
+// Occurrences implements about.Lister.
+func (s *service) Occurrences(fact string) (all []about.Item) {
+	for _, port := range s.ports() {
+		if fact == "clients_refused" && s.refuses(port) || fact == "client_tls" && s.mtlsOf(s.target(port)) == "strict" && slices.Contains(s.serverPorts(), port) {
+			all = append(all, about.Item{"port": strconv.Itoa(s.target(port))})
+		}
+	}
+	if fact == "client_tls" {
+		return about.AndEach(all)
+	}
+	return all
+}
+
 // Occurrences implements about.Lister.
 func (c *certificate) Occurrences(fact string) []about.Item {
 	if fact != "lacking_name" {
 		return nil
 	}
 	return about.Values(fact, c.lackingNames())
+}
+
+// Occurrences implements about.Lister. A server's JAAS config has a password for each of its users.
+func (c *credential) Occurrences(fact string) (users []about.Item) {
+	if fact != "form" {
+		return nil
+	}
+	for _, found := range jaasSecret.FindAllStringSubmatch(c.jaas, -1) {
+		option, _, _ := strings.Cut(found[0], "=")
+		if user, ok := strings.CutPrefix(strings.TrimSpace(option), "user_"); ok && isLiteralSecret(found[1]) {
+			users = append(users, about.Item{"user": user})
+		}
+	}
+	return about.AndEach(users)
 }

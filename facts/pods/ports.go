@@ -60,28 +60,29 @@ func (p *process) ownEndpoints() []endpoint {
 // weakestPlaintextPort returns the plaintext port with the weakest PeerAuthentication mode, and
 // that mode.
 func (p *process) weakestPlaintextPort() (mode string, port int) {
-	mode, ports := p.weakestPlaintextPorts()
-	return mode, first(ports)
+	order := []string{"disable", "permissive", "unknown", "strict"}
+	for number, found := range p.plaintextModes {
+		if mode == "" || slices.Index(order, found) < slices.Index(order, mode) {
+			mode, port = found, number
+		}
+	}
+	return mode, port
 }
 
-func (p *process) weakestPlaintextPorts() (mode string, ports []int) {
-	order := []string{"disable", "permissive", "unknown", "strict"}
+// plaintextModes yields each plaintext port and its PeerAuthentication mode.
+func (p *process) plaintextModes(yield func(port int, mode string) bool) {
 	for _, end := range p.ownEndpoints() {
 		if !end.certain || end.tls || end.serves == servesHTTP {
 			continue
 		}
-		found := p.peerMode(end.port)
+		mode := p.peerMode(end.port)
 		if _, explicit := p.peerPlace(end.port); !explicit {
-			found = "unknown"
+			mode = "unknown"
 		}
-		if mode == "" || slices.Index(order, found) < slices.Index(order, mode) {
-			mode, ports = found, ports[:0]
-		}
-		if found == mode {
-			ports = append(ports, end.port)
+		if !yield(end.port, mode) {
+			return
 		}
 	}
-	return mode, ports
 }
 
 func (p *process) plainMTLS() any {

@@ -240,15 +240,19 @@ func (s *service) plainPlace() facts.Place {
 // refusedPort returns the first port on which the pods reject the clients' plaintext, or nil.
 func (s *service) refusedPort() *document.Node {
 	for _, port := range s.ports() {
-		if s.mtlsOf(s.target(port)) != "strict" {
-			continue
-		}
-		mode, tls := s.clientMode(s, port)
-		if (mode == "none" || mode == "unknown" && tls.Rule.Root == nil) && s.plainBy() != "" {
+		if s.refuses(port) {
 			return port
 		}
 	}
 	return nil
+}
+
+func (s *service) refuses(port *document.Node) bool {
+	if s.mtlsOf(s.target(port)) != "strict" {
+		return false
+	}
+	mode, tls := s.clientMode(s, port)
+	return (mode == "none" || mode == "unknown" && tls.Rule.Root == nil) && s.plainBy() != ""
 }
 
 func (s *service) clientsRefused() any { return s.refusedPort() != nil }

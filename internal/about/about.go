@@ -29,6 +29,12 @@ const (
 	Cause           = "cause"
 )
 
+// The keys that limit a grant. Without them, it is for all Kafka clusters or pods.
+const (
+	OnlyCluster = "only_cluster"
+	OnlyPod     = "only_pod"
+)
+
 // Lister is a subject with facts that hold only the first of several values, or a summary of them.
 type Lister interface {
 	// Occurrences returns all that such a fact stands for. It returns nil for any other fact.
@@ -77,6 +83,22 @@ func Each[T any](fact string, list []T, value func(T) string) (all []Item) {
 	}
 	return all
 }
+
+// Combine returns each of items extended by each of more.
+func Combine(items, more []Item) []Item {
+	all := make([]Item, 0, len(items)*len(more))
+	for _, item := range items {
+		for _, other := range more {
+			both := maps.Clone(item)
+			maps.Copy(both, other)
+			all = append(all, both)
+		}
+	}
+	return all
+}
+
+// AndEach returns an empty Item, for a problem that exists by itself, and those that it affects.
+func AndEach(affected []Item) []Item { return append([]Item{{}}, affected...) }
 
 // Key returns the Item as a JSON object with sorted keys, which is equal for equal Items.
 func (i Item) Key() string {

@@ -1,6 +1,6 @@
 // Package baseline decides which findings an earlier report already has. A finding is known if the
-// report has everything that it is about, for the same rule and object and at no lower severity.
-// Each entry is used once, so a second finding of the same kind is new.
+// report has everything that it is about, or a wider grant, for the same rule and object and at no
+// lower severity. Each entry is used once, so a second finding of the same kind is new.
 package baseline
 
 import (
@@ -18,6 +18,8 @@ import (
 type Baseline struct {
 	// levels holds the level of each time that an item was reported, lowest first.
 	levels map[itemKey][]level
+	// items holds the distinct items of each rule and object.
+	items map[scope][]keyedItem
 	// older holds the entries of versions that did not record what a finding is about.
 	older map[scope][]*oldEntry
 }
@@ -32,6 +34,11 @@ func scopeOf(f *verdict.Finding) scope {
 type itemKey struct {
 	scope
 	item string
+}
+
+type keyedItem struct {
+	key  itemKey
+	item about.Item
 }
 
 func keyOf(f *verdict.Finding, item about.Item) itemKey {
@@ -78,7 +85,7 @@ func Parse(data []byte) (*Baseline, error) {
 	if report.Findings == nil {
 		return nil, errors.New("the findings field is missing")
 	}
-	b := &Baseline{map[itemKey][]level{}, map[scope][]*oldEntry{}}
+	b := &Baseline{map[itemKey][]level{}, map[scope][]keyedItem{}, map[scope][]*oldEntry{}}
 	for i := range *report.Findings {
 		if err := b.add(&(*report.Findings)[i]); err != nil {
 			return nil, fmt.Errorf("finding %d %w", i+1, err)
@@ -116,6 +123,9 @@ func (b *Baseline) add(f *verdict.Finding) error {
 	}
 	for _, item := range items {
 		key := keyOf(f, item)
+		if b.levels[key] == nil {
+			b.items[key.scope] = append(b.items[key.scope], keyedItem{key, item})
+		}
 		b.levels[key] = append(b.levels[key], levelOf(f))
 	}
 	return nil
@@ -148,36 +158,44 @@ type Match struct {
 // Match returns the result for each of the findings.
 func (p *Pass) Match(findings []*verdict.Finding) []Match {
 	matches, items := make([]Match, len(findings)), make([][]about.Item, len(findings))
+	counts := make([]int, len(findings))
 	for i, f := range findings {
-		all, err := about.Decode(f.About)
-		if err != nil || len(all) == 0 {
-			continue
+		if all, err := about.Decode(f.About); err == nil {
+			counts[i] = len(all)
+			items[i] = slices.DeleteFunc(all, func(item about.Item) bool { return p.take(keyOf(f, item), levelOf(f)) })
 		}
-		items[i] = slices.DeleteFunc(slices.Clone(all), func(item about.Item) bool { return p.take(keyOf(f, item), levelOf(f)) })
-		if matches[i].Known = len(items[i]) == 0; len(items[i]) < len(all) {
-			matches[i].Added = items[i]
+	}
+	for i, f := range findings {
+		if len(items[i]) > 0 {
+			items[i] = p.withoutNarrowed(f, items[i])
+		}
+		if len(items[i]) < counts[i] {
+			matches[i] = Match{Known: len(items[i]) == 0, Added: items[i]}
 		}
 	}
 	if len(p.older) == 0 {
 		return matches
 	}
-	// An older entry may fit several findings. One that has not moved has the first claim to it.
-	for _, unmoved := range []bool{true, false} {
+	for _, how := range []likeness{unmoved, moved, narrowed} {
 		for i, f := range findings {
 			if len(items[i]) > 0 && !matches[i].Known {
-				matches[i] = p.matchOlder(f, items[i], unmoved, matches[i])
+				matches[i] = p.matchOlder(f, items[i], how, matches[i])
 			}
 		}
 	}
 	return matches
 }
 
+func (p *Pass) unusedLevels(key itemKey) []level {
+	if levels, ok := p.unused[key]; ok {
+		return levels
+	}
+	return p.levels[key]
+}
+
 // take uses the least serious entry for an item that covers it, and reports whether there is one.
 func (p *Pass) take(key itemKey, now level) bool {
-	levels, ok := p.unused[key]
-	if !ok {
-		levels = p.levels[key]
-	}
+	levels := p.unusedLevels(key)
 	at := slices.IndexFunc(levels, func(before level) bool { return before.covers(now) })
 	switch {
 	case at == 0:

@@ -25,7 +25,7 @@ type run struct {
 }
 
 // check checks manifests.yaml after replacing pairs of strings in it.
-func check(t *testing.T, replace []string, flags ...string) (r run) {
+func check(t *testing.T, replace []string, flags ...string) run {
 	t.Helper()
 	text, err := os.ReadFile("testdata/manifests.yaml")
 	if err != nil {
@@ -35,9 +35,14 @@ func check(t *testing.T, replace []string, flags ...string) (r run) {
 	if len(replace) > 0 && edited == string(text) {
 		t.Fatalf("%q changes nothing", replace)
 	}
+	return checkText(t, edited, flags...)
+}
+
+func checkText(t *testing.T, manifests string, flags ...string) run {
+	t.Helper()
 	var out, stderr bytes.Buffer
 	arguments := append([]string{"check", "--as-written", "--complete", "-o", "json", "--fail-on", "never", "-"}, flags...)
-	if code := cli.Run(t.Context(), arguments, strings.NewReader(edited), &out, &stderr); code != 0 {
+	if code := cli.Run(t.Context(), arguments, strings.NewReader(manifests), &out, &stderr); code != 0 {
 		t.Fatalf("exit code %d: %s", code, &stderr)
 	}
 	var report struct {
@@ -92,7 +97,10 @@ func TestWhatIsNew(t *testing.T) {
 		{"another operation", "acl/broad-change", all, []string{"[Write, Alter]", "[Delete]"}, "Delete"},
 		{"an operation removed", "acl/broad-change", all, []string{"[Write, Alter]", "[Alter]"}, ""},
 		{"operations reordered", "acl/broad-change", all, []string{"[Write, Alter]", "[Alter, Write]"}, ""},
-		{"another resource", "acl/broad-change", all, []string{`name: "*"}`, "name: a, patternType: prefix}"}, `prefix "a"`},
+		{"another resource", "acl/broad-change", all, []string{`topic, name: "*"}`, `group, name: "*"}`, "[Write, Alter]", "[Delete]"}, "every group"},
+		{"a wildcard narrowed to a prefix", "acl/broad-change", all, []string{`name: "*"}`, "name: a, patternType: prefix}"}, ""},
+		{"a prefix beside the wildcard", "acl/broad-change", all, []string{"[Write, Alter]}\n", "[Write, Alter]}\n      - {resource: {type: topic, name: a, patternType: prefix}, operations: [Write]}\n"}, `prefix "a"`},
+		{"operations widened to All", "acl/broad-change", all, []string{"[Write, Alter]", "[All]"}, "All"},
 		{"an ACL above, in a new API version", "acl/broad-change", all, []string{"v1beta2", "v1", "    acls:\n", "    acls:\n      - {resource: {type: group, name: abc}, operations: [Read]}\n"}, ""},
 		{"a further principal", "acl/broad-change", now, []string{"User:ops", "User:ops --allow-principal User:dev"}, "principal=User:dev"},
 		{"a further capability", "security/added-capability", now, []string{"NET_ADMIN]", "NET_ADMIN, SYS_PTRACE]"}, "capability=SYS_PTRACE"},

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/about"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -36,10 +37,20 @@ func oldEntriesOf(f *verdict.Finding) (all []*oldEntry) {
 	return all
 }
 
+// likeness is how closely a finding must resemble an older entry. An entry may fit several findings,
+// and the closest has the first claim to it.
+type likeness int
+
+const (
+	unmoved likeness = iota // it has the same fingerprint
+	moved
+	narrowed
+)
+
 // fits reports whether an item agrees with all that the entry's message names.
-func (e *oldEntry) fits(item about.Item) bool {
+func (e *oldEntry) fits(item about.Item, how likeness) bool {
 	for key, value := range e.subject {
-		if item[key] != value && (item[key] != "" || !mayBeAbsent(key)) {
+		if item[key] != value && (item[key] != "" || !mayBeAbsent(key)) && (how != narrowed || !includes(e.subject, item, key)) {
 			return false
 		}
 	}
@@ -66,18 +77,18 @@ const clientRule = "mesh/client-cut-off"
 // claim is one finding's attempt to use older entries. Nothing is used up unless it succeeds.
 type claim struct {
 	*Pass
+	how        likeness
 	entries    []*oldEntry
 	uses       map[*oldEntry]int
 	unverified bool
 }
 
-// matchOlder matches a finding with older entries, and returns before if none fits. If unmoved is
-// true, it only considers those with the finding's fingerprint.
-func (p *Pass) matchOlder(f *verdict.Finding, items []about.Item, unmoved bool, before Match) Match {
-	c := claim{Pass: p, uses: map[*oldEntry]int{}}
+// matchOlder matches a finding with older entries, and returns before if none fits.
+func (p *Pass) matchOlder(f *verdict.Finding, items []about.Item, how likeness, before Match) Match {
+	c := claim{Pass: p, how: how, uses: map[*oldEntry]int{}}
 	custom := items[0]["message"] != ""
 	for _, entry := range slices.Concat(p.older[scopeOf(f)], p.older[scope{name: f.Fingerprint}]) {
-		if entry.level.covers(levelOf(f)) && c.isFree(entry) && (!unmoved || entry.fingerprint == f.Fingerprint) &&
+		if entry.level.covers(levelOf(f)) && c.isFree(entry) && (how != unmoved || entry.fingerprint == f.Fingerprint) &&
 			(!custom || entry.message == "" || entry.message == items[0]["message"]) {
 			c.entries = append(c.entries, entry)
 		}
@@ -112,8 +123,11 @@ func (c *claim) isFree(e *oldEntry) bool { return c.used[e]+c.uses[e] < max(e.ot
 // first of a process's ports or capabilities, so an entry covers all of the items.
 func (c *claim) use(items []about.Item, wanted func(*oldEntry) bool) bool {
 	for _, entry := range c.entries {
-		if c.isFree(entry) && wanted(entry) && slices.ContainsFunc(items, entry.fits) {
-			c.uses[entry]++
+		if c.isFree(entry) && wanted(entry) && slices.ContainsFunc(items, func(item about.Item) bool { return entry.fits(item, c.how) }) {
+			// Several operations can replace All.
+			if c.how != narrowed || entry.subject["operation"] != access.All.String() {
+				c.uses[entry]++
+			}
 			c.unverified = c.unverified || slices.ContainsFunc(items, func(item about.Item) bool { return !entry.names(item) })
 			return true
 		}

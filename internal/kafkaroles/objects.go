@@ -114,13 +114,19 @@ func (o *Objects) Add(doc *document.Document, root *document.Node, namespace str
 	if surroundings.KindOf(root) != BindingKind {
 		return
 	}
-	binding := &Binding{Object: readObject(doc, root, namespace), RoleKind: root.At("roleRef", "kind").Text(), Role: root.At("roleRef", "name").Text(), At: root}
-	for _, subject := range root.Get("subjects").Items() {
-		binding.Subjects = append(binding.Subjects, Subject{access.RoleSubject{
+	o.Bindings = append(o.Bindings, &Binding{
+		Object: readObject(doc, root, namespace), RoleKind: root.At("roleRef", "kind").Text(), Role: root.At("roleRef", "name").Text(),
+		Subjects: subjectsOf(root), At: root,
+	})
+}
+
+func subjectsOf(binding *document.Node) (all []Subject) {
+	for _, subject := range binding.Get("subjects").Items() {
+		all = append(all, Subject{access.RoleSubject{
 			Kind: subject.Get("kind").Text(), Namespace: subject.Get("namespace").Text(), Name: subject.Get("name").Text(),
 		}, subject})
 	}
-	o.Bindings = append(o.Bindings, binding)
+	return all
 }
 
 // ReadRole returns nil unless the object is a Role or ClusterRole that concerns Kafka.

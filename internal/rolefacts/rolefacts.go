@@ -3,9 +3,11 @@
 package rolefacts
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/document"
@@ -13,6 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/about"
 	"github.com/sluice-dev/sluice/internal/kafkaroles"
 	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
 )
 
 // Class describes the subject facts.KafkaRule.
@@ -62,22 +65,27 @@ type rule struct {
 	at               *document.Node
 	source, invalid  string
 	acls             []access.Binding
-	delegates        bool
+	delegated        []access.Pattern
 	inKafkaNamespace mesh.Answer
 	// mistakes holds invalid and any further reasons of the same kind.
 	mistakes []string
+	// denies holds the Deny ACLs of the annotation.
+	denies []access.Binding
+	// bound returns the subjects of the Role. Only baselines need them.
+	bound func() []about.Item
 }
 
 // maxRules is the number of rules that are checked in one Role.
 const maxRules = 512
 
 // Of returns the instances in an object, or nil if it is no Role with Kafka rules.
-func Of(in facts.Home, kafkaNamespaces []string) (all []facts.Instance) {
+func Of(ctx context.Context, in facts.Home, state surroundings.Surroundings, kafkaNamespaces []string) (all []facts.Instance) {
 	role := kafkaroles.ReadRole(nil, in.Root, in.Name.Namespace)
 	if role == nil {
 		return nil
 	}
 	template := rule{Home: in, source: "rule", inKafkaNamespace: mesh.Unknown}
+	template.bound = sync.OnceValue(func() []about.Item { return kafkaroles.BoundTo(ctx, state, in.Name) })
 	if slices.Contains(kafkaNamespaces, role.Namespace) {
 		template.inKafkaNamespace = mesh.Yes
 	} else if len(kafkaNamespaces) > 0 && role.Namespace != "" {
@@ -85,7 +93,7 @@ func Of(in facts.Home, kafkaNamespaces []string) (all []facts.Instance) {
 	}
 	for i := range role.Rules[:min(len(role.Rules), maxRules)] {
 		one, meaning := template, role.Rules[i].Read()
-		one.at, one.acls, one.delegates = role.Rules[i].At, summarize(meaning.ACLs), len(meaning.Delegated) > 0
+		one.at, one.acls, one.delegated = role.Rules[i].At, summarize(meaning.ACLs), meaning.Delegated
 		if len(meaning.Invalid) > 0 {
 			for _, mistake := range meaning.Invalid {
 				one.mistakes = append(one.mistakes, mistake.Error())
@@ -102,6 +110,8 @@ func Of(in facts.Home, kafkaNamespaces []string) (all []facts.Instance) {
 	if role.HasListed() {
 		listed, err := role.ReadListed()
 		template.source, template.at, template.acls = "annotation", role.ListedAt, summarize(listed)
+		template.denies = slices.DeleteFunc(listed, func(b access.Binding) bool { return !b.Deny })
+		template.bound = func() []about.Item { return nil } // its ACLs name their principals
 		if err != nil {
 			template.invalid, _, _ = strings.Cut(err.Error(), "\n")
 		}
@@ -151,22 +161,52 @@ func (r *rule) eachOperation(yield func(access.Binding) bool) {
 
 // Occurrences implements about.Lister.
 func (r *rule) Occurrences(fact string) (all []about.Item) {
-	if fact == "invalid" {
-		return about.Values(fact, r.mistakes)
+	switch fact {
+	case "invalid":
+		return slices.Concat(about.Values(fact, r.mistakes), about.Values(fact, []string{r.invalid}), r.bound())
+	case "operations":
+		return r.grants(func(access.Binding) bool { return true })
+	case "administration":
+		return about.Combine(r.grants(func(b access.Binding) bool { return administers(b) || changesAllTopics(b) }), about.AndEach(r.bound()))
+	case "reserved":
+		for _, pattern := range r.delegated {
+			all = append(all, grant("", pattern, kafkaroles.GrantVerb))
+		}
+		for _, b := range r.denies {
+			deny := grant(b.Principal, b.Pattern, b.Operation.String())
+			deny["permission"] = "deny"
+			all = append(all, deny)
+		}
+		return slices.Concat(all, r.Occurrences("operations"), r.bound())
+	default:
+		return nil
 	}
+}
+
+// grants returns an item for each single operation that fits.
+func (r *rule) grants(fits func(access.Binding) bool) (all []about.Item) {
 	for b := range r.eachOperation {
-		if fact == "operations" || fact == "administration" && (administers(b) || changesAllTopics(b)) {
-			all = append(all, about.Item{"principal": b.Principal, "resource": b.Pattern.String(), "operation": b.Operation.String()})
+		if fits(b) {
+			all = append(all, grant(b.Principal, b.Pattern, b.Operation.String()))
 		}
 	}
 	return all
+}
+
+// grant uses the names of an ACL's facts, so that a baseline can tell when it has been narrowed.
+func grant(principal string, on access.Pattern, operation string) about.Item {
+	pattern := "literal"
+	if on.Prefixed {
+		pattern = "prefixed"
+	}
+	return about.Item{"principal": principal, "resource": on.Resource.Word(), "resource_name": on.Name, "pattern": pattern, "operation": operation}
 }
 
 func (r *rule) reserved() any {
 	if r.source == "annotation" {
 		return "the annotation " + access.RoleAnnotation
 	}
-	if r.delegates {
+	if len(r.delegated) > 0 {
 		return "the verb " + kafkaroles.GrantVerb
 	}
 	for _, b := range r.acls {

@@ -10,6 +10,7 @@ package sluice.acl
 #   severity: info
 #   subjects: [acl]
 #   modes: [sidecar, ambient, none]
+#   about: [host]
 #   symptom: |
 #     Principal = User:spiffe://cluster.local/ns/shop/sa/archive is Allowed operation = READ from host = 127.0.0.6 on resource = Topic:LITERAL:payments for request = Fetch with resourceRefCount = 1 based on rule MatchingAcl(acl=StandardAcl(resourceType=TOPIC, resourceName=*, patternType=LITERAL, principal=User:spiffe://cluster.local/ns/shop/sa/archive, host=*, operation=READ, permissionType=ALLOW))
 #   cause: |

@@ -11,7 +11,7 @@ package sluice.acl
 #   severity: error
 #   subjects: [kafka-rule]
 #   modes: [sidecar, ambient, none]
-#   about: [reserved, operations]
+#   about: [reserved]
 #   since: "0.2"
 #   proves: outage
 #   symptom: |

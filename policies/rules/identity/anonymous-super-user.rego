@@ -10,6 +10,7 @@ package sluice.identity
 #   severity: error
 #   subjects: [broker, controller, strimzi-super-user]
 #   modes: [sidecar, ambient, none]
+#   about: [super_users_anonymous]
 #   symptom: |
 #     [StandardAuthorizer 1] set super.users=User:ANONYMOUS, default result=DENIED
 #     Principal = User:ANONYMOUS is Allowed operation = WRITE from host = 127.0.0.6 on resource = Topic:LITERAL:orders for request = Produce with resourceRefCount = 1 based on rule SuperUser

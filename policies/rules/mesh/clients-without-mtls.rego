@@ -11,6 +11,7 @@ package sluice.mesh
 #   severity: error
 #   subjects: [service]
 #   modes: [sidecar]
+#   about: [clients_refused]
 #   since: "0.1"
 #   symptom: |
 #     "- - -" 0 NR filter_chain_not_found - "-" 0 0 0 - "-" "-" "-" "-" "-" - - 10.244.0.8:9092 10.244.0.7:41234 - -

@@ -11,6 +11,7 @@ package sluice.mesh
 #   severity: warning
 #   subjects: [service]
 #   modes: [sidecar]
+#   about: [client_tls]
 #   symptom: |
 #     "- - -" 0 NR filter_chain_not_found - "-" 0 0 0 - "-" "-" "-" "-" "-" - - 10.244.0.8:9092 10.244.0.7:41234 - -
 #     org.apache.kafka.common.errors.DisconnectException

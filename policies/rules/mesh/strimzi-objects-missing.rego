@@ -11,6 +11,7 @@ package sluice.mesh
 #   severity: info
 #   subjects: [strimzi-companion]
 #   modes: [sidecar, ambient, none]
+#   about: [lacks_companion]
 #   since: "0.2"
 #   proves: risk
 #   symptom: |

@@ -10,6 +10,7 @@ package sluice.security
 #   severity: warning
 #   subjects: [credential]
 #   modes: [sidecar, ambient, none]
+#   about: [form]
 #   secret: true
 #   symptom: |
 #     KAFKA_SASL_JAAS_CONFIG:  org.apache.kafka.common.security.plain.PlainLoginModule required username="kafka" password="..."

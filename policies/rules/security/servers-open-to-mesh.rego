@@ -10,6 +10,7 @@ package sluice.security
 #   severity: info
 #   subjects: [broker, controller, zookeeper]
 #   modes: [sidecar, ambient]
+#   about: [lacks_client_policy]
 #   symptom: |
 #     org.apache.kafka.common.network.InvalidReceiveException: Invalid receive (size = 1195725856 larger than 104857600)
 #   signs:
