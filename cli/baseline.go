@@ -33,11 +33,10 @@ func readBaseline(name string) (*baseline, error) {
 }
 
 // restart begins another pass over the same files.
-func (b *baseline) restart() *baseline {
+func (b *baseline) restart() {
 	if b.Pass != nil {
 		b.Pass = b.NewPass()
 	}
-	return b
 }
 
 // suppress replaces the findings that are in the baseline with skips.

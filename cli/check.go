@@ -164,50 +164,89 @@ func (c *checkOptions) run(ctx context.Context, arguments []string) error {
 			return err
 		}
 	}
-	inputs := c.inputs(ctx, arguments)
-	review, problems, err := c.Prepare(ctx, inputs)
+	deployments, err := c.deployments(ctx, arguments)
 	if err != nil {
 		return err
 	}
-	if assumption := migration.Ambient(c.AssumeAmbient).Assumption(); assumption != "" {
-		_, _ = fmt.Fprintf(c.Stderr, "Preview, assuming that %s.\n", assumption)
+	inputs := slices.Concat(deployments...)
+	run := &checkRun{checkOptions: c, outcome: app.Tally{App: c.App, Hints: c.outputs.includesText()}, sources: sources{app: c.App}}
+	if len(deployments) > 1 {
+		run.repeated = repeatedFindings{}
 	}
-	reporter, err := c.openReports(inputs)
-	if err != nil {
-		return err
-	}
-	outcome, sources := app.Tally{App: c.App, Hints: c.outputs.includesText()}, sources{app: c.App}
-	outcome.Count(problems)
-	err = c.evaluate(ctx, review, inputs, func(result *app.ReviewedInput) error {
-		outcome.Take(result)
-		outcome.Failed = outcome.Failed || c.fails(result.Report)
-		result.Report.Line = sources.of(result)
-		return reporter.Write(result.Report)
-	})
-	if err != nil {
-		return err
+	c.known.restart()
+	for i, deployment := range deployments {
+		review, problems, err := c.Prepare(ctx, deployment)
+		if run.first = i == 0; err == nil && run.first {
+			err = run.start(inputs)
+		}
+		if err != nil {
+			return err
+		}
+		run.outcome.Count(problems)
+		if err := c.evaluate(ctx, review, deployment, run.emit); err != nil {
+			return err
+		}
 	}
 	c.known.advise(c.App)
+	incomplete := run.outcome.Unusable && run.objects == 0 || slices.ContainsFunc(inputs, func(in *app.Input) bool { return in.Failed != nil })
 	// A write error takes precedence over findings.
-	if err := errors.Join(reporter.Flush(), c.save(reporter, inputs)); err != nil {
+	if err := errors.Join(run.reporter.Flush(), c.save(run.reporter, incomplete)); err != nil {
 		return err
 	}
-	return outcome.Exit()
+	return run.outcome.Exit()
 }
 
-// evaluate reviews the inputs and calls emit with each result, after removing duplicate and
-// baseline findings.
+// checkRun collects the results of all deployments.
+type checkRun struct {
+	*checkOptions
+	reporter *reports
+	outcome  app.Tally
+	sources  sources
+	objects  int
+	// repeated is nil if there is one deployment. first is true during the first one.
+	repeated repeatedFindings
+	first    bool
+}
+
+func (r *checkRun) start(inputs []*app.Input) (err error) {
+	if assumption := migration.Ambient(r.AssumeAmbient).Assumption(); assumption != "" {
+		_, _ = fmt.Fprintf(r.Stderr, "Preview, assuming that %s.\n", assumption)
+	}
+	r.reporter, err = r.openReports(inputs)
+	return err
+}
+
+func (r *checkRun) emit(result *app.ReviewedInput) error {
+	rendered := result.Input.IsRendered()
+	if r.repeated != nil && !rendered {
+		r.repeated.deduplicate(result, r.first)
+	}
+	r.known.suppress(result.Report)
+	if r.repeated != nil && rendered {
+		nameOverlay(result)
+	}
+	if r.first || rendered {
+		r.outcome.Take(result)
+	} else if !slices.ContainsFunc(result.Report.Objects, func(one report.Object) bool { return len(one.Verdict.Findings) > 0 }) {
+		return nil
+	}
+	r.objects += len(result.Report.Objects)
+	r.outcome.Failed = r.outcome.Failed || r.fails(result.Report)
+	result.Report.Line = r.sources.of(result)
+	return r.reporter.Write(result.Report)
+}
+
+// evaluate reviews the inputs and calls emit with each result, after removing duplicate findings.
 func (c *checkOptions) evaluate(ctx context.Context, review *app.Review, inputs []*app.Input, emit func(*app.ReviewedInput) error) error {
 	review.Request.Namespace = c.Namespace
 	review.Request.SkipMutators, review.Request.Istio = c.asWritten, c.istio
 	review.Request.Predict = c.istio != "" // the webhook's settings may omit its image
-	shared, known, uneditable := sharedFindings{}, c.known.restart(), map[string]string{}
+	shared, uneditable := sharedFindings{}, map[string]string{}
 	for _, in := range inputs {
 		uneditable[in.Name] = cmp.Or(uneditable[in.Name], in.Uneditable())
 	}
 	return review.Run(ctx, inputs, func(result *app.ReviewedInput) error {
 		shared.deduplicate(result.Report)
-		known.suppress(result.Report)
 		restrictFixes(result, uneditable, len(c.AssumeAmbient) > 0)
 		return emit(result)
 	})

@@ -68,7 +68,9 @@ func (c *checkOptions) fixable(ctx context.Context, arguments []string) ([]*fixa
 	}
 	var files []*fixable
 	created := map[verdict.Object]bool{}
+	c.known.restart()
 	err = c.evaluate(ctx, review, inputs, func(result *app.ReviewedInput) error {
+		c.known.suppress(result.Report)
 		for i := range result.Report.Objects {
 			for _, finding := range result.Report.Objects[i].Verdict.Findings {
 				if finding.Fix == nil || finding.Fix.Refused != "" {

@@ -3,7 +3,6 @@ package cli
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -17,7 +16,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/atomicfile"
-	"github.com/sluice-dev/sluice/internal/overlay"
+	"github.com/sluice-dev/sluice/internal/input"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -150,28 +149,29 @@ func (c *checkOptions) inputs(ctx context.Context, arguments []string) []*app.In
 	})
 }
 
-// isReport tells a report from a manifest, which has a kind at the top level.
+// isReport recognizes a JSON, SARIF or GitLab report, or an empty file that was created for one.
 func (c *checkOptions) isReport(ctx context.Context, in *app.Input) bool {
 	file, err := c.Read(ctx, in)
 	if err != nil {
 		return false
 	}
-	for doc, err := range document.Read(file) {
-		if err != nil {
-			return in.IsForeign(file) || json.Valid(file.Data) // GitLab's report is an array
-		}
-		if doc.Root.Get("kind") != nil {
-			return false
-		}
+	text := bytes.TrimSpace(input.TrimMark(file.Data))
+	root, err := document.ParseJSONWithin(text, len(text))
+	switch {
+	case err != nil:
+		return len(text) == 0
+	case root.Kind == document.Sequence:
+		return len(root.Children) == 0 || root.Children[0].Get("fingerprint") != nil
+	default:
+		return root.Get("kind") == nil && (root.Get("findings") != nil || root.Get("runs") != nil)
 	}
-	return in.IsManifest() && !overlay.IsKustomization(in.Name)
 }
 
 // reads returns the names of all files that the run reads.
 func (c *checkOptions) reads(inputs []*app.Input) []string {
 	names := []string{c.baselineFile, c.SettingsFile}
 	for _, in := range slices.Concat(c.Inputs(c.ContextFiles), inputs) {
-		names = append(names, in.Name)
+		names = append(append(names, in.Name), in.Sources()...)
 	}
 	return names
 }
@@ -210,11 +210,10 @@ func (r *reports) Flush() error {
 	return nil
 }
 
-// save writes the report files. If an input could not be opened, it keeps those that exist: one may be
-// the baseline, and the path may be mistyped.
-func (c *checkOptions) save(r *reports, inputs []*app.Input) error {
+// save writes the report files. After an incomplete run it keeps those that exist, because one may be
+// the baseline.
+func (c *checkOptions) save(r *reports, incomplete bool) error {
 	var failed []error
-	incomplete := slices.ContainsFunc(inputs, func(in *app.Input) bool { return in.Failed != nil })
 	for _, to := range r.files {
 		if old, err := os.Stat(to.file); incomplete && err == nil && old.Size() > 0 && old.Mode().IsRegular() && !isStandardStream(old) {
 			c.Warn(fmt.Errorf("%s was left unchanged, because an input could not be read", to.file))

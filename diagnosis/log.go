@@ -35,8 +35,20 @@ type Extent struct {
 	Lines int
 	// Cut is the number of lines over 64 KiB, and FirstCut is the first.
 	Cut, FirstCut int
+	// binary is the number of lines that are not text, and firstBinary is the first.
+	binary, firstBinary int
 	// searched is true if the rest of those lines was searched in pieces.
 	searched bool
+}
+
+// count records the start of a line.
+func (e *Extent) count(start []byte, cut bool) {
+	if e.Lines++; cut {
+		e.Cut, e.FirstCut = e.Cut+1, cmp.Or(e.FirstCut, e.Lines)
+	}
+	if isBinary(start) {
+		e.binary, e.firstBinary = e.binary+1, cmp.Or(e.firstBinary, e.Lines)
+	}
 }
 
 // Doubt returns a warning if a log was empty or only partly examined, or nil.
@@ -45,6 +57,8 @@ func (e Extent) Doubt(name string) error {
 	switch {
 	case e.Lines == 0:
 		return fmt.Errorf("%s: the log is empty; check whether the command that produced it failed", name)
+	case e.binary > 0:
+		return fmt.Errorf("%s:%d: this line is not text, and was not understood (such lines: %d); the log may be partly compressed or in UTF-16", name, e.firstBinary, e.binary)
 	case e.Cut > 0 && e.searched:
 		return fmt.Errorf("%s:%d: a line over 64 KiB is searched in pieces, so counts and ACLs may be missing (such lines: %d); %s", name, e.FirstCut, e.Cut, split)
 	case e.Cut > 0:
@@ -100,9 +114,7 @@ func scan(log io.Reader, visit func(number int, text string) error, inPieces boo
 		piece, err := lines.ReadSlice('\n')
 		continues := errors.Is(err, bufio.ErrBufferFull)
 		if len(piece) > 0 && before == "" {
-			if extent.Lines++; continues {
-				extent.Cut, extent.FirstCut = extent.Cut+1, cmp.Or(extent.FirstCut, extent.Lines)
-			}
+			extent.count(piece, continues)
 		}
 		if len(piece) > 0 && (before == "" || inPieces) {
 			if err := visit(extent.Lines, stripEscapes(strings.TrimSuffix(strings.TrimSuffix(before+string(piece), "\n"), "\r"))); err != nil {
@@ -112,6 +124,8 @@ func scan(log io.Reader, visit func(number int, text string) error, inPieces boo
 		switch before = ""; {
 		case continues:
 			before = string(piece[len(piece)-overlap:])
+		case errors.Is(err, io.EOF) && 2*extent.binary > extent.Lines:
+			return extent, errors.New("not a text log; unpack it first, or convert it to UTF-8")
 		case errors.Is(err, io.EOF):
 			return extent, nil
 		case err != nil:

@@ -169,7 +169,7 @@ func FuzzRead(f *testing.F) {
 			}
 			return nil
 		})
-		if err != nil {
+		if err != nil && !strings.HasPrefix(err.Error(), "not a text log") {
 			t.Fatal(err)
 		}
 		ended := strings.Count(string(text), "\n")
@@ -183,9 +183,21 @@ func FuzzRead(f *testing.F) {
 }
 
 func TestArchivesAreNotTakenForHealthyLogs(t *testing.T) {
-	for _, start := range []string{"PK\x03\x04", "\xfd7zXZ\x00", "\x28\xb5\x2f\xfd", "BZh", "I\x00N\x00"} {
+	for _, start := range []string{"PK\x03\x04", "\xfd7zXZ\x00", "\x28\xb5\x2f\xfd", "BZh", "\x81\x02\xf0", "I\x00N\x00"} {
 		if _, err := Read(strings.NewReader(start+"rest\n"), func(Line) error { return nil }); err == nil {
 			t.Errorf("a file that starts with %q was read as text", start)
+		}
+	}
+}
+
+func TestPartlyBinaryLogIsDoubted(t *testing.T) {
+	text := strings.Repeat("started\n", 9)
+	for log, doubted := range map[string]bool{
+		text + gzipped(t, timedOut): true, text + "I\x00N\x00F\x00O\x00\n\x00": true, "\x00\x00\x00\x00" + text + "M\xfcller\n": false,
+	} {
+		extent, err := Search(strings.NewReader(log), func(Line) error { return nil })
+		if doubt := extent.Doubt("log"); err != nil || (doubt != nil) != doubted {
+			t.Errorf("%q: %v, %v", log, doubt, err)
 		}
 	}
 }

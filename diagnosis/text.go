@@ -1,9 +1,12 @@
 package diagnosis
 
 import (
+	"bytes"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 )
 
 // jsonEscapes undoes the optional escapes that JSON loggers apply to characters in signs.
@@ -19,6 +22,13 @@ func stripEscapes(line string) string {
 		return line
 	}
 	return escapeSequences.ReplaceAllLiteralString(line, "")
+}
+
+// isBinary recognizes a line of compressed data or of UTF-16. It tolerates Latin-1, and the zero bytes
+// at the start of a log that was truncated in place.
+func isBinary(line []byte) bool {
+	line = bytes.TrimLeft(line, "\x00")
+	return bytes.IndexByte(line, 0) >= 0 || !utf8.Valid(line) && slices.ContainsFunc(line, func(b byte) bool { return b < '\a' || '\r' < b && b < '\x1b' })
 }
 
 // printable removes control characters, so that the text is safe to print to a terminal.

@@ -50,7 +50,7 @@ func readYAMLValue(file *File, start, end int, repeated *[]error) (*Node, error)
 		}
 	}
 	text := file.Data[base:end]
-	if skipSpace(text, 0) == len(text) {
+	if skipSpace(text, 0) == len(text) && !newCursor(text, 0).oldBreaks { // those end a comment too
 		return nil, nil
 	}
 	if bytes.Count(text, []byte(","))+bytes.Count(text, []byte("\n")) > MaxNodes {

@@ -43,8 +43,9 @@ type Input struct {
 	regular bool
 	// compression is the format that the file was decompressed from when it was read, if any.
 	compression string
-	// rendered is true for a kustomization given with -k.
+	// rendered is true for a kustomization given with -k. sources are the files of its build.
 	rendered bool
+	sources  []string
 	// role is what a kustomization uses the file for. patched holds the objects that a patch applies to,
 	// with the patch applied.
 	role    role
@@ -53,12 +54,14 @@ type Input struct {
 	// the manifests. buildable is true for a kustomization that no other one includes.
 	overlay   string
 	buildable bool
+	// opaque names a change of that kustomization whose effect is not known without rendering it.
+	opaque string
 }
 
 // IsRendered reports whether the input is the output of a kustomization given with -k.
 func (in *Input) IsRendered() bool { return in.rendered }
 
-// IsManifest is false for a file that a kustomization uses as a patch or as data.
+// IsManifest is false for a file that a kustomization uses as a patch or to configure its build.
 func (in *Input) IsManifest() bool { return in.role == manifestRole }
 
 // Uneditable returns the reason why changes cannot be written to the file, or "". It is valid once
@@ -81,7 +84,7 @@ func (a *App) Read(ctx context.Context, in *Input) (*document.File, error) {
 		return kept, nil
 	}
 	if in.rendered && in.Failed == nil {
-		return render(ctx, in.Name)
+		return in.render(ctx)
 	}
 	content, err := a.readContent(ctx, in)
 	if err != nil {

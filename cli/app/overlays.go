@@ -21,7 +21,7 @@ type role uint8
 const (
 	manifestRole role = iota
 	patchRole
-	dataRole
+	configRole
 )
 
 // kustomizations holds the kustomization of each directory by absolute path, or nil if it has none.
@@ -36,10 +36,22 @@ func (all kustomizations) around(directory string) {
 		}
 		all[directory] = nil
 		if name := overlay.In(directory); name != "" {
-			data, _ := ReadFile(name) // if it is an input, the review reports the error
-			all[directory] = overlay.Parse(document.NewFile(name, data))
+			k := overlay.Parse(readQuietly(name))
+			for _, config := range k.Configs {
+				k.AddTransformers(readQuietly(config))
+			}
+			all[directory] = k
 		}
 	}
+}
+
+// readQuietly returns an empty file for one that is unreadable. If it is an input, the review reports that.
+func readQuietly(name string) *document.File {
+	var data []byte
+	if !(&Input{Name: name}).ReadsOnce() {
+		data, _ = ReadFile(name)
+	}
+	return document.NewFile(name, data)
 }
 
 // markPatches sets the role of the inputs that kustomizations use as something other than manifests.
@@ -65,7 +77,7 @@ func markPatches(inputs []*Input) {
 		}
 	}
 	for directory, k := range all {
-		for as, files := range map[role][]string{patchRole: k.Patches, dataRole: k.Data} {
+		for as, files := range map[role][]string{patchRole: k.Patches, configRole: k.Configs} {
 			for _, file := range files {
 				if in := paths[file]; in != nil && !included[file] {
 					in.role, in.overlay = as, directory
@@ -76,7 +88,7 @@ func markPatches(inputs []*Input) {
 		if in == nil {
 			continue
 		}
-		in.buildable = !included[directory] && !k.Component
+		in.buildable, in.opaque = !included[directory] && !k.Component, k.Opaque
 		if k.Transforms || slices.ContainsFunc(k.Resources, func(resource string) bool {
 			return paths[resource] == nil && (all[resource] == nil || paths[all[resource].File] == nil)
 		}) {
@@ -129,21 +141,22 @@ func relative(path string) string {
 
 // applyPatches gives each patch the content of the objects that it patches, with the patch applied.
 // They are other definitions of those objects, so an answer that depends on the overlay is unknown.
-// A patch that selects its objects with a target, or that does not parse, contributes nothing.
+// A patch that cannot be applied is marked as opaque.
 func (a *App) applyPatches(ctx context.Context, inputs []*Input) {
 	type patch struct {
 		*document.Document
-		in *Input
+		in      *Input
+		applied bool
 	}
-	var patches []patch
+	var patches []*patch
 	for _, in := range inputs {
 		if in.role != patchRole {
 			continue
 		}
 		if file, err := a.Read(ctx, in); err == nil {
 			for doc, err := range document.Read(file) {
-				if err == nil && doc.Root.Get("$patch") == nil {
-					patches = append(patches, patch{doc, in})
+				if err == nil { // a JSON patch is a list, and its kustomization is opaque
+					patches = append(patches, &patch{Document: doc, in: in})
 				}
 			}
 		}
@@ -152,19 +165,36 @@ func (a *App) applyPatches(ctx context.Context, inputs []*Input) {
 		return
 	}
 	mentionsPatched := func(text []byte) bool {
-		return slices.ContainsFunc(patches, func(p patch) bool { return bytes.Contains(text, []byte(p.Root.At("metadata", "name").Text())) })
+		return slices.ContainsFunc(patches, func(p *patch) bool { return bytes.Contains(text, []byte(p.Root.At("metadata", "name").Text())) })
 	}
 	for object := range a.objectsOf(ctx, inputs, mentionsPatched) {
 		for _, p := range patches {
-			if !overlay.Applies(p.Root, object) {
+			if p.Root.Get("$patch") != nil || !overlay.Applies(p.Root, object) {
 				continue
 			}
 			if merged, err := overlay.Merge(object, p.Root); err == nil {
 				at := p.Position(p.Root)
+				p.applied = true
 				p.in.patched = append(p.in.patched, document.NewGenerated(p.in.Name, merged, func(document.Position) document.Position { return at }))
 			}
 		}
 	}
+	for _, p := range patches {
+		if !p.applied && overlay.AffectsConnections(p.Root.Get("kind").Text()) {
+			p.in.opaque = "patch"
+		}
+	}
+}
+
+// Unrendered returns a clause about an overlay among the reviewed inputs that may change connections
+// in ways that are not known, or "".
+func Unrendered(inputs []*Input) string {
+	for _, in := range inputs {
+		if in.opaque != "" {
+			return fmt.Sprintf("the %s in %s may change this connection; render the overlay with -k %s", in.opaque, in.Name, relative(in.overlay))
+		}
+	}
+	return ""
 }
 
 // objectsOf yields the objects of the manifests, in the documents whose text is wanted.

@@ -26,6 +26,9 @@ func (a *App) Prepare(ctx context.Context, inputs []*Input) (*Review, []error, e
 	if slices.Contains(a.ContextFiles, StandardInput) && slices.ContainsFunc(inputs, (*Input).IsStandard) {
 		return nil, nil, errors.New("standard input can be read only once; use it for either the manifests or --context-file")
 	}
+	if err := a.Overlap(ctx, inputs); err != nil {
+		return nil, nil, err
+	}
 	state := surroundings.NewFiles(config.Mesh.RootNamespace, a.Namespace)
 	contextInputs := a.contextInputs(inputs)
 	a.warnOfOverlays(slices.Concat(inputs, contextInputs))

@@ -24,6 +24,8 @@ type options struct {
 	connection cluster.ConnectionFlags
 	output     string
 	probe      probeOptions
+	// unrendered is set if an overlay in the files leaves every answer open.
+	unrendered string
 }
 
 func canConnectCommand(a *app.App) *cobra.Command {
@@ -140,6 +142,7 @@ func (q *options) run(ctx context.Context, arguments []string) error {
 	if len(all) == 0 && q.output != "json" {
 		return outcome.Exit() // the unreadable input has been reported
 	}
+	q.doubt(all...)
 	sortConnections(all)
 	err = q.write(all, nil, false)
 	return q.exit(slices.DeleteFunc(all, func(one *pipeline.Connection) bool { return isOther(one) && one.Answer == mesh.Unknown }), &outcome, err)
@@ -153,6 +156,7 @@ const outside = "outside"
 func (q *options) answerOne(ctx context.Context, network *pipeline.Network, named string, to app.Address, outcome *app.Tally) error {
 	if named == outside {
 		all := []*pipeline.Connection{network.Enter(ctx, to.Host, to.Port)}
+		q.doubt(all...)
 		return q.exit(all, outcome, q.write(all, nil, true))
 	}
 	members, err := find(network.Members, named, q.Namespace)
@@ -166,6 +170,7 @@ func (q *options) answerOne(ctx context.Context, network *pipeline.Network, name
 	for _, blocked := range network.DuringRestart(ctx, from) {
 		q.Warn(errors.New(blocked.From.Object.Name + " cannot connect to " + blocked.To + " " + blocked.Because))
 	}
+	q.doubt(one)
 	var observed *observation
 	if q.probe.enabled {
 		if observed, err = q.observe(ctx, from, one); err != nil {
@@ -178,6 +183,15 @@ func (q *options) answerOne(ctx context.Context, network *pipeline.Network, name
 		one.Answer = observed.Answer
 	}
 	return q.exit(all, outcome, err)
+}
+
+// doubt makes answers unknown if an overlay was not applied.
+func (q *options) doubt(all ...*pipeline.Connection) {
+	for _, one := range all {
+		if q.unrendered != "" && one.Answer != mesh.Unknown {
+			one.Answer, one.Fix, one.Because = mesh.Unknown, "", q.unrendered
+		}
+	}
 }
 
 // exit returns err if it is set, or else the exit status. A failed connection takes precedence over
@@ -212,6 +226,7 @@ func (q *options) network(ctx context.Context) (*pipeline.Network, []error, erro
 	if err != nil {
 		return nil, nil, err
 	}
+	q.unrendered = app.Unrendered(inputs)
 	network, unread, err := review.Network(ctx, inputs, pipeline.Whole)
 	return network, append(problems, unread...), err
 }

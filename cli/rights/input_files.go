@@ -27,7 +27,7 @@ func (r *aclOptions) readFiles(ctx context.Context, names []string, all *aclSet)
 		}
 		r.Doubt(file, false)
 		if in.IsRendered() {
-			manifests, all.declared = append(manifests, &app.Input{Name: in.Name, Kept: file}), true
+			in.Kept, manifests, all.declared = file, append(manifests, in), true
 			continue
 		}
 		files[filepath.Clean(in.Name)] = file

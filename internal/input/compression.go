@@ -87,6 +87,7 @@ var archives = []archive{
 	{"7z", "7z\xbc\xaf", 0, []string{".7z"}},
 	{"rar", "Rar!\x1a", 0, []string{".rar"}},
 	{"lz4", "\x04\x22\x4d\x18", 0, []string{".lz4"}},
+	{"lzma", "\x5d\x00\x00", 0, []string{".lzma"}},
 	{"Snappy", "\xff\x06\x00\x00sNaPpY", 0, nil},
 }
 

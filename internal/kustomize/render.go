@@ -25,17 +25,17 @@ import (
 var building sync.Mutex
 
 // Render builds the kustomization in the given file. limit bounds the size of all files that it reads,
-// and of the result. Positions in the result refer to the source files.
-func Render(kustomization string, limit int) (*document.File, error) {
+// and of the result. Positions in the result refer to the source files, whose paths it also returns.
+func Render(kustomization string, limit int) (rendered *document.File, sources []string, err error) {
 	directory := filepath.Dir(kustomization)
 	root, _, err := filesys.MakeFsOnDisk().CleanedAbs(directory)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	files := &recorder{FileSystem: filesys.MakeFsOnDisk(), top: root.Join(filepath.Base(kustomization)), left: limit, limit: limit}
 	objects, err := build(files, root.String())
 	if err = cmp.Or(files.failed, err); err != nil {
-		return nil, explain(err, directory)
+		return nil, nil, explain(err, directory)
 	}
 	trace := &tracer{kustomization: kustomization, directory: directory, root: root.String(), read: files.read}
 	for _, object := range objects.Resources() {
@@ -50,13 +50,16 @@ func Render(kustomization string, limit int) (*document.File, error) {
 	}
 	text, marshalErr := objects.AsYaml()
 	if err := errors.Join(err, marshalErr); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if len(text) > limit {
-		return nil, fmt.Errorf("the rendered manifests: %w", &input.SizeError{Limit: limit})
+		return nil, nil, fmt.Errorf("the rendered manifests: %w", &input.SizeError{Limit: limit})
 	}
 	trace.rendered = document.NewFile(kustomization, text)
-	return document.NewGenerated(kustomization, text, trace.source), nil
+	for _, file := range files.read {
+		sources = append(sources, file.Name)
+	}
+	return document.NewGenerated(kustomization, text, trace.source), sources, nil
 }
 
 // build uses kubectl's options: no plugins, no Helm, and no files outside a kustomization's directory.

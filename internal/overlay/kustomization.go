@@ -34,17 +34,20 @@ type Kustomization struct {
 	File string
 	// Resources are the manifests, directories and URLs that it includes.
 	Resources []string
-	// Patches are the files with patches. Data are the other files that it reads and that are not
-	// objects for the cluster, such as the content of a generated ConfigMap.
-	Patches, Data []string
+	// Patches are the files with patches. Configs are the files that configure the build, such as its
+	// transformers.
+	Patches, Configs []string
+	// Opaque names the first change that is not a strategic merge patch in a file, and that may affect
+	// a connection. It is empty if there is none.
+	Opaque string
 	// Transforms is true if it changes or generates objects.
 	Transforms bool
 	// Component is true if it can only be built as a part of another.
 	Component bool
 }
 
-// listingFields do not affect the content of objects.
-var listingFields = []string{"apiVersion", "kind", "metadata", "resources", "bases", "buildMetadata", "sortOptions"}
+// listingFields do not affect the content of objects. Kustomize ignores the case of all field names.
+var listingFields = []string{"apiversion", "kind", "metadata", "resources", "bases", "buildmetadata", "sortoptions"}
 
 // Parse reads a kustomization file. One that is malformed may do anything.
 func Parse(file *document.File) *Kustomization {
@@ -54,29 +57,75 @@ func Parse(file *document.File) *Kustomization {
 			k.Transforms = true
 			break
 		}
-		k.Component = doc.Root.Get("kind").Text() == "Component"
+		k.Component = get(doc.Root, "kind").Text() == "Component"
 		for _, field := range doc.Root.Entries() {
-			k.Transforms = k.Transforms || !slices.Contains(listingFields, field.Key) && (len(field.Children) > 0 || field.Text() != "")
+			k.Transforms = k.Transforms || !slices.Contains(listingFields, strings.ToLower(field.Key)) && (len(field.Children) > 0 || field.Text() != "")
 			k.addField(field)
 		}
 	}
 	return k
 }
 
+func get(mapping *document.Node, key string) *document.Node {
+	for _, field := range mapping.Entries() {
+		if strings.EqualFold(field.Key, key) {
+			return field
+		}
+	}
+	return nil
+}
+
 func (k *Kustomization) addField(field *document.Node) {
-	k.add(&k.Data, field.Get("path").Text()) // openapi
+	k.add(&k.Configs, get(field, "path").Text()) // openapi
 	for _, item := range field.Items() {
-		switch field.Key {
+		entry, opaque := item.Text()+get(item, "path").Text(), false
+		switch strings.ToLower(field.Key) {
 		case "resources", "bases", "components":
-			k.add(&k.Resources, item.Text())
-		case "patches", "patchesStrategicMerge", "patchesJson6902":
-			k.add(&k.Patches, item.Text()+item.Get("path").Text())
-		case "transformers", "generators", "validators", "configurations", "crds", "replacements":
-			k.add(&k.Data, item.Text()+item.Get("path").Text())
-		case "configMapGenerator", "secretGenerator", "helmCharts":
-			k.add(&k.Data, item.Get("valuesFile").Text())
-			for _, source := range slices.Concat(item.Get("files").Items(), item.Get("envs").Items(), item.Get("additionalValuesFiles").Items()) {
-				k.add(&k.Data, source.Text()[strings.IndexByte(source.Text(), '=')+1:])
+			k.add(&k.Resources, entry)
+		case "patches", "patchesstrategicmerge", "patchesjson6902":
+			k.add(&k.Patches, entry)
+			if target := get(item, "target"); target != nil {
+				opaque = AffectsConnections(get(target, "kind").Text())
+			} else if text := item.Text() + get(item, "patch").Text(); strings.Contains(text, ":") {
+				opaque = patchesConnections(text)
+			}
+		case "transformers", "generators", "replacements":
+			k.add(&k.Configs, entry)
+			opaque = true
+		case "validators", "configurations", "crds":
+			k.add(&k.Configs, entry)
+		case "helmcharts", "vars":
+			opaque = true
+		case "configmapgenerator":
+			opaque = get(item, "behavior") != nil
+		}
+		if opaque && k.Opaque == "" {
+			k.Opaque = field.Key
+		}
+	}
+}
+
+// unrelatedKinds are often patched, and have no part in a connection.
+var unrelatedKinds = []string{"HorizontalPodAutoscaler", "PodDisruptionBudget", "PersistentVolumeClaim", "Ingress", "ServiceMonitor", "PodMonitor", "PrometheusRule"}
+
+// AffectsConnections reports whether a patch for a kind could change whether a connection succeeds.
+func AffectsConnections(kind string) bool { return !slices.Contains(unrelatedKinds, kind) }
+
+func patchesConnections(inline string) bool {
+	for doc, err := range document.Read(document.NewFile("", []byte(inline))) {
+		if err != nil || AffectsConnections(doc.Root.Get("kind").Text()) {
+			return true
+		}
+	}
+	return false
+}
+
+// AddTransformers adds the patch files that one of its Configs refers to.
+func (k *Kustomization) AddTransformers(config *document.File) {
+	for doc, err := range document.Read(config) {
+		if err == nil && strings.HasPrefix(doc.Root.Get("kind").Text(), "Patch") {
+			for _, path := range append(slices.Clip(doc.Root.Get("paths").Items()), doc.Root.Get("path")) {
+				k.add(&k.Patches, path.Text())
 			}
 		}
 	}
