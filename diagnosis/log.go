@@ -41,14 +41,15 @@ type Extent struct {
 	searched bool
 }
 
-// count records the start of a line.
-func (e *Extent) count(start []byte, cut bool) {
+// with returns the extent after another line, of which start is the first piece.
+func (e Extent) with(start []byte, cut bool) Extent {
 	if e.Lines++; cut {
 		e.Cut, e.FirstCut = e.Cut+1, cmp.Or(e.FirstCut, e.Lines)
 	}
 	if isBinary(start) {
 		e.binary, e.firstBinary = e.binary+1, cmp.Or(e.firstBinary, e.Lines)
 	}
+	return e
 }
 
 // Doubt returns a warning if a log was empty or only partly examined, or nil.
@@ -114,7 +115,7 @@ func scan(log io.Reader, visit func(number int, text string) error, inPieces boo
 		piece, err := lines.ReadSlice('\n')
 		continues := errors.Is(err, bufio.ErrBufferFull)
 		if len(piece) > 0 && before == "" {
-			extent.count(piece, continues)
+			extent = extent.with(piece, continues)
 		}
 		if len(piece) > 0 && (before == "" || inPieces) {
 			if err := visit(extent.Lines, stripEscapes(strings.TrimSuffix(strings.TrimSuffix(before+string(piece), "\n"), "\r"))); err != nil {

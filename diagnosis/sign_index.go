@@ -4,13 +4,15 @@ import (
 	"cmp"
 	"encoding/binary"
 	"slices"
+	"strings"
 )
 
 // signIndex finds the signs in a line in one pass, however many signs there are. Each sign is filed
 // under a fixed-size piece of its text, and is only tried on lines that contain that piece.
 type signIndex struct {
-	signs  []*Sign
-	pieces []uint64
+	signs []*Sign
+	// longest holds the longest part of each sign, whose middle is its piece.
+	longest []string
 	// slots maps the hash of a piece to its position in filed, plus one.
 	slots [1 << slotBits]uint16
 	filed [][]int
@@ -25,8 +27,10 @@ const (
 
 func slotOf(piece uint64) uint64 { return piece * 0x9e3779b97f4a7c15 >> (64 - slotBits) }
 
+func pieceAt(part string) int { return (len(part) - pieceSize) / 2 }
+
 func newSignIndex(signs []*Sign) *signIndex {
-	index := &signIndex{signs: signs, pieces: make([]uint64, len(signs))}
+	index := &signIndex{signs: signs, longest: make([]string, len(signs))}
 	for i, sign := range signs {
 		part := slices.MaxFunc(sign.parts, func(a, b string) int { return cmp.Compare(len(a), len(b)) })
 		if len(part) < pieceSize {
@@ -34,8 +38,8 @@ func newSignIndex(signs []*Sign) *signIndex {
 			continue
 		}
 		// The ends of a part tend to be words that many lines have.
-		index.pieces[i] = binary.BigEndian.Uint64([]byte(part[(len(part)-pieceSize)/2:]))
-		slot := &index.slots[slotOf(index.pieces[i])]
+		index.longest[i] = part
+		slot := &index.slots[slotOf(binary.BigEndian.Uint64([]byte(part[pieceAt(part):])))]
 		if *slot == 0 {
 			index.filed = append(index.filed, nil)
 			*slot = uint16(len(index.filed))
@@ -53,7 +57,8 @@ func (x *signIndex) matches(line string) (found []int) {
 		piece = piece<<8 | uint64(line[at])
 		if slot := x.slots[slotOf(piece)]; slot != 0 {
 			for _, i := range x.filed[slot-1] {
-				if x.pieces[i] == piece && !slices.Contains(tried, i) {
+				start := at + 1 - pieceSize - pieceAt(x.longest[i])
+				if start >= 0 && strings.HasPrefix(line[start:], x.longest[i]) && !slices.Contains(tried, i) {
 					tried = append(tried, i)
 				}
 			}

@@ -8,8 +8,9 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"github.com/sluice-dev/sluice/internal/input"
 	"go.yaml.in/yaml/v4/plugin/loaderlimits"
+
+	"github.com/sluice-dev/sluice/internal/input"
 )
 
 // limits bounds the nesting depth during parsing. yamlReader limits aliases.
@@ -139,7 +140,9 @@ func (r *yamlReader) checkEnd(loader *yaml.Loader) error {
 	case err != nil:
 		return r.translate(err)
 	}
-	r.place = newCursor(r.data, r.base)
+	if r.place = newCursor(r.data, r.base); r.place.oldBreaks {
+		return r.fail(r.base, "kubectl reads only the first document, because the lines end with a lone carriage return: convert the line endings")
+	}
 	return r.fail(r.place.find(document.Line, document.Column),
 		`kubectl ignores everything after a "..." line: start a new document with ---`)
 }

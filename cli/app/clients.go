@@ -89,23 +89,7 @@ func (r *Review) blockedConnections(ctx context.Context, inputs []*Input) (pipel
 // EachObject calls visit for every object in the context files (own is false) and then in the
 // inputs (own is true). It returns the errors for inputs that could not be read.
 func (r *Review) EachObject(ctx context.Context, inputs []*Input, visit func(object pipeline.Request, own bool)) (problems []error) {
-	visitFile := func(file *document.File, own bool) (failed []error) {
-		for doc, err := range document.ReadObjects(file, nil) {
-			switch {
-			case ctx.Err() != nil:
-				return failed
-			case err != nil:
-				failed = append(failed, err)
-				continue
-			case own && r.app.Judges:
-				file.Keep(doc) // the review follows, and parsing is most of its cost
-			}
-			for root := range workload.Objects(doc.Root) {
-				visit(pipeline.Request{Root: r.moved.Restart(ctx, root, r.app.Namespace), Document: doc, Namespace: r.app.Namespace}, own)
-			}
-		}
-		return failed
-	}
+	visitFile := func(file *document.File, own bool) []error { return r.eachObjectIn(ctx, file, own, visit) }
 	for _, in := range r.contextInputs {
 		if file, err := r.app.readContext(ctx, in); err == nil && (in.IsManifest() || !in.Found) {
 			visitFile(file, false)
@@ -134,4 +118,23 @@ func (r *Review) EachObject(ctx context.Context, inputs []*Input, visit func(obj
 		}
 	}
 	return problems
+}
+
+// eachObjectIn is EachObject for one file. It returns the syntax errors.
+func (r *Review) eachObjectIn(ctx context.Context, file *document.File, own bool, visit func(pipeline.Request, bool)) (failed []error) {
+	for doc, err := range document.ReadObjects(file, nil) {
+		switch {
+		case ctx.Err() != nil:
+			return failed
+		case err != nil:
+			failed = append(failed, err)
+			continue
+		case own && r.app.Judges:
+			file.Keep(doc) // the review follows, and parsing is most of its cost
+		}
+		for root := range workload.Objects(doc.Root) {
+			visit(pipeline.Request{Root: r.moved.Restart(ctx, root, r.app.Namespace), Document: doc, Namespace: r.app.Namespace}, own)
+		}
+	}
+	return failed
 }

@@ -76,28 +76,35 @@ func markPatches(inputs []*Input) {
 			included[resource] = true
 		}
 	}
-	for directory, k := range all {
-		for as, files := range map[role][]string{patchRole: k.Patches, configRole: k.Configs} {
-			for _, file := range files {
-				if in := paths[file]; in != nil && !included[file] {
-					in.role, in.overlay = as, directory
-				}
-			}
-		}
-		in := paths[k.File]
-		if in == nil {
-			continue
-		}
-		in.buildable, in.opaque = !included[directory] && !k.Component, k.Opaque
-		if k.Transforms || slices.ContainsFunc(k.Resources, func(resource string) bool {
-			return paths[resource] == nil && (all[resource] == nil || paths[all[resource].File] == nil)
-		}) {
-			in.overlay = directory
-		}
+	for _, k := range all {
+		all.mark(k, paths, included)
 	}
 }
 
-// warnOfOverlays tells once that the inputs are read without the effect of their kustomizations.
+// mark annotates the inputs, by absolute path, that belong to a kustomization. included holds the
+// paths that any kustomization lists as a resource.
+func (all kustomizations) mark(k *overlay.Kustomization, inputs map[string]*Input, included map[string]bool) {
+	directory := filepath.Dir(k.File)
+	for as, files := range map[role][]string{patchRole: k.Patches, configRole: k.Configs} {
+		for _, file := range files {
+			if in := inputs[file]; in != nil && !included[file] {
+				in.role, in.overlay = as, directory
+			}
+		}
+	}
+	in := inputs[k.File]
+	if in == nil {
+		return
+	}
+	in.buildable, in.opaque = !included[directory] && !k.Component, k.Opaque
+	if k.Transforms || slices.ContainsFunc(k.Resources, func(resource string) bool {
+		return inputs[resource] == nil && (all[resource] == nil || inputs[all[resource].File] == nil)
+	}) {
+		in.overlay = directory
+	}
+}
+
+// warnOfOverlays reports once that the inputs are read without the effect of their kustomizations.
 func (a *App) warnOfOverlays(inputs []*Input) {
 	const key, shown = "\x00overlays", 3
 	var buildable, owners []string
@@ -139,16 +146,14 @@ func relative(path string) string {
 	return path
 }
 
-// applyPatches gives each patch the content of the objects that it patches, with the patch applied.
-// They are other definitions of those objects, so an answer that depends on the overlay is unknown.
-// A patch that cannot be applied is marked as opaque.
-func (a *App) applyPatches(ctx context.Context, inputs []*Input) {
-	type patch struct {
-		*document.Document
-		in      *Input
-		applied bool
-	}
-	var patches []*patch
+// patch is a strategic merge patch in a file.
+type patch struct {
+	*document.Document
+	in      *Input
+	applied bool
+}
+
+func (a *App) readPatches(ctx context.Context, inputs []*Input) (all []*patch) {
 	for _, in := range inputs {
 		if in.role != patchRole {
 			continue
@@ -156,11 +161,19 @@ func (a *App) applyPatches(ctx context.Context, inputs []*Input) {
 		if file, err := a.Read(ctx, in); err == nil {
 			for doc, err := range document.Read(file) {
 				if err == nil { // a JSON patch is a list, and its kustomization is opaque
-					patches = append(patches, &patch{Document: doc, in: in})
+					all = append(all, &patch{Document: doc, in: in})
 				}
 			}
 		}
 	}
+	return all
+}
+
+// applyPatches gives each patch the content of the objects that it patches, with the patch applied.
+// They are other definitions of those objects, so an answer that depends on the overlay is unknown.
+// A patch that cannot be applied is marked as opaque.
+func (a *App) applyPatches(ctx context.Context, inputs []*Input) {
+	patches := a.readPatches(ctx, inputs)
 	if len(patches) == 0 {
 		return
 	}

@@ -55,7 +55,7 @@ func peek(from io.Reader) (*bufio.Reader, []byte, error) {
 		switch {
 		case err != nil && !errors.Is(err, io.EOF):
 			return nil, nil, withoutPath(err)
-		case err != nil || size == longestMagic || start[size-1] == '\n':
+		case errors.Is(err, io.EOF) || size == longestMagic || start[size-1] == '\n':
 			start, _ = buffered.Peek(buffered.Buffered())
 			return buffered, start, nil
 		}
