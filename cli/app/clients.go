@@ -113,7 +113,7 @@ func (r *Review) EachObject(ctx context.Context, inputs []*Input, visit func(obj
 		}
 	}
 	for _, in := range inputs {
-		for _, file := range in.patched {
+		for _, file := range in.patched() {
 			visitFile(file, true)
 		}
 	}

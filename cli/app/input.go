@@ -2,6 +2,7 @@ package app
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -43,13 +44,13 @@ type Input struct {
 	regular bool
 	// compression is the format that the file was decompressed from when it was read, if any.
 	compression string
-	// rendered is true for a kustomization given with -k. sources are the files of its build.
+	// rendered is true for a kustomization given with -k.
 	rendered bool
-	sources  []string
-	// role is what a kustomization uses the file for. patched holds the objects that a patch applies to,
-	// with the patch applied.
-	role    role
-	patched []*document.File
+	// derived is set for such a kustomization once it has been read, and for a patch that applies. It is
+	// a pointer so that Input stays comparable.
+	derived *derived
+	// role is what a kustomization uses the file for.
+	role role
 	// overlay is the directory of the kustomization that the file belongs to, if that has an effect on
 	// the manifests. buildable is true for a kustomization that no other one includes.
 	overlay   string
@@ -57,6 +58,19 @@ type Input struct {
 	// opaque names a change of that kustomization whose effect is not known without rendering it.
 	opaque string
 }
+
+// derived holds what reading an input finds out about other files.
+type derived struct {
+	// sources are the files of a kustomization's build.
+	sources []string
+	// patched holds the objects that a patch applies to, with the patch applied.
+	patched []*document.File
+}
+
+// Sources returns the files that a kustomization was rendered from, once it has been read.
+func (in *Input) Sources() []string { return cmp.Or(in.derived, &derived{}).sources }
+
+func (in *Input) patched() []*document.File { return cmp.Or(in.derived, &derived{}).patched }
 
 // IsRendered reports whether the input is the output of a kustomization given with -k.
 func (in *Input) IsRendered() bool { return in.rendered }

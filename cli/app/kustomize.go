@@ -79,12 +79,9 @@ func (in *Input) render(ctx context.Context) (*document.File, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", in.Name, err)
 	}
-	in.sources = sources
+	in.derived = &derived{sources: sources}
 	return file, nil
 }
-
-// Sources returns the files that a kustomization was rendered from, once it has been read.
-func (in *Input) Sources() []string { return in.sources }
 
 // commonKinds are often included, unchanged, by several kustomizations of one cluster.
 var commonKinds = []string{"Namespace", "CustomResourceDefinition", "ServiceAccount", "ConfigMap", "Secret"}

@@ -188,7 +188,8 @@ func (a *App) applyPatches(ctx context.Context, inputs []*Input) {
 			if merged, err := overlay.Merge(object, p.Root); err == nil {
 				at := p.Position(p.Root)
 				p.applied = true
-				p.in.patched = append(p.in.patched, document.NewGenerated(p.in.Name, merged, func(document.Position) document.Position { return at }))
+				file := document.NewGenerated(p.in.Name, merged, func(document.Position) document.Position { return at })
+				p.in.derived = &derived{patched: append(p.in.patched(), file)}
 			}
 		}
 	}

@@ -145,7 +145,7 @@ func (a *App) scanInputs(ctx context.Context, state *surroundings.Files, inputs 
 	}
 	a.applyPatches(ctx, inputs)
 	for _, in := range inputs {
-		for _, file := range in.patched {
+		for _, file := range in.patched() {
 			seen.read(file.Data)
 			_, failed := addAll(ctx, state.Add, document.ReadObjects(file, surroundings.Relevant))
 			problems = append(problems, failed...)
