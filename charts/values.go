@@ -36,7 +36,8 @@ func check(merged map[string]any) error {
 	}
 	var violations []string
 	for _, one := range result.Errors {
-		violations = append(violations, "- "+strings.Replace(strings.TrimPrefix(one.Error(), "."), " in body ", " ", 1))
+		text := strings.Replace(strings.TrimPrefix(one.Error(), "."), " in body ", " ", 1)
+		violations = append(violations, "- "+strings.Replace(text, " <nil>]", "]", 1)) // null only removes a value
 	}
 	slices.Sort(violations)
 	return errors.New("invalid chart values:\n" + strings.Join(violations, "\n"))

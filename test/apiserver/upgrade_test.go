@@ -185,7 +185,10 @@ func TestUpgradeRecoversValuesFromLiveObjects(t *testing.T) {
 		t.Error("it does not say what to do")
 	}
 	output := person.install(t, "--set", "settings.mode=enforce", "--set", "image.tag=v2")
-	if want := []string{"image.tag: v1 -> v2", "settings.mode: enforced -> enforce", "reverted configmap sluice in sluice-system: .data.settings.yaml (kubectl-edit)"}; !slices.Equal(output, want) {
+	if want := []string{
+		"image.tag: v1 -> v2", "settings.actions.denyUpTo: none -> 0.0", // the release has a deny for a group
+		"settings.mode: enforced -> enforce", "reverted configmap sluice in sluice-system: .data.settings.yaml (kubectl-edit)",
+	}; !slices.Equal(output, want) {
 		t.Errorf("output: %q", output)
 	}
 	if output := person.install(t); len(output) > 0 {
