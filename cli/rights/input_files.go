@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/aclsource"
+	"github.com/sluice-dev/sluice/internal/input"
 	"github.com/sluice-dev/sluice/internal/overlay"
 )
 
@@ -61,8 +62,10 @@ func (r *aclOptions) readFiles(ctx context.Context, names []string, all *aclSet)
 	return manifests, problems
 }
 
-// mayDefineACLs selects the files other than manifests that are looked at in a directory.
+// mayDefineACLs selects the files other than manifests that are looked at in a directory, also if they
+// are compressed.
 func mayDefineACLs(name string) bool {
+	name, _ = input.Packed(name)
 	return strings.Contains(strings.ToLower(name), "acl") && filepath.Ext(name) == "" ||
 		slices.Contains([]string{".txt", ".csv", ".tsv", ".acl", ".acls", ".list", ".sh", ".tf", ".tpl", ".tmpl", ".gotmpl", ".template", ".j2"}, filepath.Ext(name))
 }
