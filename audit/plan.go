@@ -28,6 +28,8 @@ type Plan struct {
 	Blocked []BlockedWorkload `json:"blocked"`
 	// Unknown lists what could not be compared, and why.
 	Unknown []string `json:"unknown"`
+
+	installed bool
 }
 
 func (p *Plan) addUnknown(what string) {
@@ -54,6 +56,8 @@ type Step struct {
 	Back     []string `json:"back"`
 
 	rank int
+	// due is the part of Pods that has changes outside shadow mode.
+	due []string
 }
 
 // planned lists the kinds whose pods are created from a template and can be restarted.
@@ -87,6 +91,7 @@ func MakePlan(ctx context.Context, c *Cluster, s settings.Settings) (*Plan, erro
 		return nil, err
 	}
 	plan := &Plan{WithoutServers: c.WithoutServers(), Steps: []Step{}, Left: []verdict.Skip{}, Blocked: blocked, Unknown: []string{}}
+	plan.installed = c.installed() || c.WithoutServers()
 	if c.webhook.unread != nil {
 		plan.addUnknown(c.webhook.unread.Error())
 	}

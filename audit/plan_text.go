@@ -28,7 +28,7 @@ func (p *Plan) WriteText(to io.Writer, style report.Style) error {
 		p.Steps[i].write(&out, style, i+1)
 	}
 	if len(p.Steps) > 0 {
-		out.WriteString("\nRun one step at a time, and wait until all pods are ready and the quorum is complete.\nRestarting two voters at once can take down the majority.\n")
+		out.WriteString("\nRun one step at a time. sluice restart waits for the in-sync replicas and the quorum;\nafter any other command, wait for them yourself.\n")
 	}
 	if slices.ContainsFunc(p.Steps, func(step Step) bool {
 		return slices.ContainsFunc(step.Changes, func(change verdict.Change) bool { return change.Reason == verdict.RackSet })

@@ -9,6 +9,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/nodeidentity"
+	"github.com/sluice-dev/sluice/internal/operatorroll"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -32,6 +33,10 @@ type podTemplate struct {
 	missing     map[verdict.Code]bool
 	// running is the number of running pods.
 	running int
+	// safely is true if sluice restart can restart them. Otherwise, byOperator may say how their
+	// operator does.
+	safely     bool
+	byOperator string
 }
 
 // addTemplate adds a step for a workload if a restart would change any of its pods.
@@ -51,8 +56,10 @@ func (p *planner) addTemplate(ctx context.Context, root *document.Node) error {
 	t := &podTemplate{
 		step:     Step{Object: w.Object, Runs: runs(w), rank: rankOf(w)},
 		onDelete: root.At("spec", "updateStrategy", "type").Text() == "OnDelete",
-		missing:  map[verdict.Code]bool{}, running: len(pods),
+		missing:  map[verdict.Code]bool{}, running: len(pods), byOperator: operatorroll.Command(w),
 	}
+	t.safely = w.Object.Kind == "StatefulSet" && isServer(w) && t.byOperator == "" &&
+		!slices.ContainsFunc(pods, func(pod *workload.Workload) bool { return workload.ControllerOf(pod.Root) == nil })
 	result, err := p.reviewFor(ctx, pods).Review(ctx, pipeline.Request{Root: root, SkipRules: true, Predict: true, Zoneless: p.cluster.webhook.zoneless})
 	if err != nil {
 		return err
@@ -109,11 +116,13 @@ func owns(template, pod *workload.Workload) bool {
 func (p *planner) compare(ctx context.Context, t *podTemplate, pod *workload.Workload) error {
 	seen := strings.Split(pod.Root.At("metadata", "annotations", mutators.SummaryAnnotation).Text(), ",")
 	lacking := slices.DeleteFunc(t.codes(), func(code verdict.Code) bool { return slices.Contains(seen, string(code)) })
+	changes := t.changes
 	if len(lacking) > 0 {
 		result, err := p.review.Review(ctx, pipeline.Request{Root: pod.Root.Copy(), SkipRules: true, Predict: true})
 		if err != nil {
 			return err
 		}
+		changes = slices.Concat(changes, result.Verdict.Changes)
 		// The running pod may have an obstacle to mesh identity that its template no longer has.
 		gainsIdentity := t.next != nil && len(nodeidentity.Ports(pod.Pod)) == 0 && len(nodeidentity.Ports(t.next.Pod)) > 0
 		// It may also have an earlier phase than its template.
@@ -134,7 +143,15 @@ func (p *planner) compare(ctx context.Context, t *podTemplate, pod *workload.Wor
 	if len(lacking)+len(changed) > 0 {
 		t.step.Pods = append(t.step.Pods, pod.Object.Name)
 	}
+	if len(changed) > 0 || slices.ContainsFunc(lacking, func(code verdict.Code) bool { return !inShadow(changes, code) }) {
+		t.step.due = append(t.step.due, pod.Object.Name)
+	}
 	return nil
+}
+
+// inShadow reports whether shadow mode withholds the changes of the code's mutator.
+func inShadow(changes []verdict.Change, code verdict.Code) bool {
+	return slices.ContainsFunc(changes, func(change verdict.Change) bool { return change.Shadow && change.Reason.Subject() == code.Subject() })
 }
 
 func isIdentity(code verdict.Code) bool { return code.Subject() == mutators.PrincipalBuilder{}.Name() }
@@ -171,7 +188,7 @@ func includes(all, wanted map[string]string) bool {
 	return true
 }
 
-// finish returns the step, with the missing changes and the kubectl commands.
+// finish returns the step, with the missing changes and the commands.
 func (t *podTemplate) finish() Step {
 	step := t.step
 	step.Changes = slices.DeleteFunc(append([]verdict.Change{}, t.changes...), func(change verdict.Change) bool { return !t.missing[change.Reason] })
@@ -183,7 +200,11 @@ func (t *podTemplate) finish() Step {
 	if step.Back = step.Commands; !slices.ContainsFunc(step.Changes, func(change verdict.Change) bool { return !isIdentity(change.Reason) }) && len(step.AtInjection) == 0 {
 		return step // the mode annotation does not affect principal-builder
 	}
-	step.Back = append([]string{fmt.Sprintf("kubectl annotate --overwrite namespace %s %s=off", step.Object.Namespace, mutators.ModeAnnotation)}, step.Commands...)
+	if t.safely {
+		// With Sluice turned off, the plan is empty.
+		step.Back = []string{step.Commands[0] + " --all"}
+	}
+	step.Back = append([]string{fmt.Sprintf("kubectl annotate --overwrite namespace %s %s=off", step.Object.Namespace, mutators.ModeAnnotation)}, step.Back...)
 	return step
 }
 
@@ -192,6 +213,12 @@ func (t *podTemplate) finish() Step {
 func (t *podTemplate) commands(pods []string) (commands []string) {
 	kubectl := "kubectl -n " + t.step.Object.Namespace + " "
 	name := strings.ToLower(t.step.Object.Kind) + "/" + t.step.Object.Name
+	switch {
+	case t.safely:
+		return []string{"sluice restart -n " + t.step.Object.Namespace + " " + name}
+	case t.byOperator != "":
+		return []string{t.byOperator}
+	}
 	status := kubectl + "rollout status " + name + " --timeout=30m"
 	if !t.onDelete && len(pods) == t.running {
 		return []string{kubectl + "rollout restart " + name, status}

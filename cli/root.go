@@ -17,7 +17,7 @@ var commandGroups = []struct {
 	commands  []string
 }{
 	{"manifests", "Work with manifests:", []string{"check", "companions", "facts", "inject", "waivers"}},
-	{"troubleshoot", "Inspect and troubleshoot:", []string{"audit", "can-connect", "context", "diagnose", "plan"}},
+	{"troubleshoot", "Inspect, troubleshoot and restart:", []string{"audit", "can-connect", "context", "diagnose", "plan", "restart"}},
 	{"access", "Kafka identity and ACLs:", []string{"acl", "can-i", "identity", "principal", "who-can"}},
 	{"webhook", "Manage the webhook:", []string{"install", "rbac-sync", "serve", "uninstall", "verify"}},
 	{"reference", "Rules and reference:", []string{"catalogue", "explain", "policies"}},

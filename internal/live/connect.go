@@ -3,6 +3,7 @@ package live
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"net"
 	"slices"
@@ -48,7 +49,7 @@ func (c *Cluster) Connect(ctx context.Context, security kafka.Options, wanted st
 	for _, broker := range running {
 		chosen, err := broker.chooseListener(wanted, security.Protocol())
 		if err != nil {
-			return nil, err
+			return nil, &listenerError{err}
 		}
 		to := route{pod: broker.Object.Name, port: chosen.Port}
 		if chosen.protocol == meshIdentity {
@@ -141,12 +142,22 @@ func isForbidden(err error) bool {
 	return apierrors.IsForbidden(err) || strings.Contains(err.Error(), "is forbidden")
 }
 
+// listenerError means that no listener fits the client's flags.
+type listenerError struct{ error }
+
+// NeedsUser reports whether retrying a connection is futile until the user has other permissions or
+// passes other flags.
+func NeedsUser(err error) bool {
+	_, noListener := errors.AsType[*listenerError](err)
+	return noListener || err != nil && isForbidden(err)
+}
+
 // ExplainForbidden adds to a permission error what granting that permission would mean. It returns
 // other errors unchanged.
 func ExplainForbidden(err error) error {
 	if err == nil || !isForbidden(err) {
 		return err
 	}
-	return fmt.Errorf("%w\n--live needs to list the broker pods, to port-forward to them and, with mesh identity, to get their Secret. "+
+	return fmt.Errorf("%w\nReaching Kafka by port-forward requires permission to list the broker pods, to port-forward to them and, with mesh identity, to get their Secret. "+
 		"That is full Kafka administration, and only for Kafka's administrators. Applications get access through Roles, and need none of it", err)
 }

@@ -5,8 +5,6 @@ package live
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"log/slog"
 	"maps"
 	"slices"
 	"strings"
@@ -14,17 +12,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/rest"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/internal/kube"
-	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
-
-const pageSize = 500
 
 // Cluster is a Kafka cluster that has broker pods.
 type Cluster struct {
@@ -63,66 +56,37 @@ func (c *Cluster) Running() []*Broker {
 // Find returns the Kafka clusters in a namespace, or in all if it is empty, sorted by name. It
 // lists pods, and gets the ConfigMaps of those that run Kafka.
 func Find(ctx context.Context, config *rest.Config, recogniser workload.Recogniser, namespace string) ([]*Cluster, error) {
-	if err := kube.Login(ctx, config); err != nil {
-		return nil, err
-	}
-	paging := rest.CopyConfig(config)
-	paging.Timeout = 3 * kube.RequestTimeout
-	reader, err := kube.NewClient(paging)
-	if err != nil {
-		return nil, err
-	}
-	// The state is never started, so it watches nothing and only fetches ConfigMaps.
-	state, err := surroundings.NewCluster(config, namespace, kube.RequestTimeout, slog.New(slog.DiscardHandler))
+	finder, err := NewFinder(ctx, config, recogniser)
 	if err != nil {
 		return nil, err
 	}
 	var brokers []*Broker
-	list := &unstructured.UnstructuredList{}
-	list.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("PodList"))
-	err = kube.Each(ctx, reader, list, pageSize, func(pod *unstructured.Unstructured) error {
-		root, err := parsePod(pod)
-		if err != nil {
-			return fmt.Errorf("pod %s/%s: %w", pod.GetNamespace(), pod.GetName(), err)
-		}
-		if broker := brokerIn(ctx, recogniser, root, state); broker != nil {
+	err = finder.Each(ctx, corev1.SchemeGroupVersion.WithKind("Pod"), namespace, func(_ *unstructured.Unstructured, pod *workload.Workload) error {
+		if broker := finder.brokerIn(ctx, pod); broker != nil {
 			brokers = append(brokers, broker)
 		}
 		return nil
-	}, client.InNamespace(namespace))
+	})
 	if err != nil {
-		return nil, fmt.Errorf("listing pods: %w", err)
+		return nil, err
 	}
 	return group(config, brokers), nil
 }
 
-func parsePod(pod *unstructured.Unstructured) (*document.Node, error) {
-	pod.SetManagedFields(nil)
-	raw, err := pod.MarshalJSON()
-	if err != nil {
-		return nil, err
-	}
-	return document.ParseJSON(raw)
-}
-
-// brokerIn returns the broker that a pod runs, or nil.
-func brokerIn(ctx context.Context, recogniser workload.Recogniser, root *document.Node, state surroundings.Surroundings) *Broker {
-	if phase := root.At("status", "phase").Text(); phase == "Succeeded" || phase == "Failed" {
+// brokerIn returns the broker that a pod runs, or nil. pod may be nil.
+func (f *Finder) brokerIn(ctx context.Context, pod *workload.Workload) *Broker {
+	if pod == nil {
 		return nil
 	}
-	w := recogniser.Recognise(ctx, root, root.At("metadata", "namespace").Text(), state)
-	if w == nil {
+	at := slices.IndexFunc(pod.Processes, func(p *workload.Process) bool { return p.Role == catalogue.Broker })
+	if phase := pod.Root.At("status", "phase").Text(); at < 0 || phase == "Succeeded" || phase == "Failed" {
 		return nil
 	}
-	at := slices.IndexFunc(w.Processes, func(p *workload.Process) bool { return p.Role == catalogue.Broker })
-	if at < 0 {
-		return nil
-	}
-	_, authorization := pods.Doors(ctx, w, state)
+	_, authorization := pods.Doors(ctx, pod, f.state)
 	if authorization == nil {
 		return nil
 	}
-	return &Broker{w, w.Processes[at], authorization}
+	return &Broker{pod, pod.Processes[at], authorization}
 }
 
 // group puts brokers in one cluster if they have the same owner, or the same quorum: a cluster may

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/nodeidentity"
 	"github.com/sluice-dev/sluice/workload"
@@ -28,7 +29,7 @@ func (l listener) String() string {
 }
 
 // listeners returns the broker's client listeners. The inter-broker listener comes last, because it
-// often takes other credentials.
+// often takes other credentials. For a dedicated controller it returns the controller listeners.
 func (b *Broker) listeners() (all []listener) {
 	setting, _ := b.Process.Property("listeners")
 	configured := workload.ReadListeners(setting.Written())
@@ -40,6 +41,9 @@ func (b *Broker) listeners() (all []listener) {
 	}
 	controlPlane, _ := b.Process.Property("control.plane.listener.name")
 	notForClients := append(slices.Clone(b.Process.ControllerListeners()), strings.ToUpper(controlPlane.Value))
+	if b.Process.Role == catalogue.Controller {
+		notForClients = nil
+	}
 	var internal []listener
 	for _, each := range configured {
 		switch one := (listener{each, cmp.Or(b.identityOn(each), protocols.Of(each.Name))}); {

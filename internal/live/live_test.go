@@ -32,7 +32,8 @@ spec:
   subdomain: headless
   containers: [{name: kafka, image: "apache/kafka:4.1.0", env: [%[4]s]}]
 `, namespace, name, labels, env.String()))
-	return brokerIn(t.Context(), workload.By(catalogue.BuiltIn()), root, surroundings.None{})
+	pod := workload.By(catalogue.BuiltIn()).Recognise(t.Context(), root, namespace, surroundings.None{})
+	return (&Finder{state: surroundings.None{}}).brokerIn(t.Context(), pod)
 }
 
 func TestChoosingACluster(t *testing.T) {

@@ -183,6 +183,9 @@ func quorumOf(w *workload.Workload) (members []quorumMember) {
 	return members
 }
 
+// SameCluster reports whether the configs of two Kafka nodes name a common controller or ZooKeeper.
+func SameCluster(a, b *workload.Workload) bool { return overlap(quorumOf(a), quorumOf(b)) }
+
 // overlap reports whether two nodes name a common quorum member, and so belong to one cluster.
 func overlap(a, b []quorumMember) bool {
 	return slices.ContainsFunc(a, func(member quorumMember) bool { return slices.ContainsFunc(b, member.same) })

@@ -1,0 +1,44 @@
+package audit
+
+import (
+	"context"
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/client-go/rest"
+
+	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// Due returns the pods that a restart would change, by workload. Unlike Step.Pods, it leaves out
+// those whose only changes are in shadow mode.
+func (p *Plan) Due() map[verdict.Object][]string {
+	due := map[verdict.Object][]string{}
+	for i := range p.Steps {
+		if step := &p.Steps[i]; len(step.due) > 0 {
+			due[step.Object] = step.due
+		}
+	}
+	return due
+}
+
+// Installed reports whether Sluice admits pods in the cluster. If not, the plan is a preview.
+func (p *Plan) Installed() bool { return p.installed }
+
+// WebhookNotReady returns why a new pod might miss the webhook behind the named
+// MutatingWebhookConfiguration, or get its old settings. It returns "" if there is no such webhook,
+// or if the user may not read its Deployment.
+func WebhookNotReady(ctx context.Context, config *rest.Config, configuration string) string {
+	ctx, cancel := context.WithTimeout(ctx, kube.RequestTimeout)
+	defer cancel()
+	var deployment appsv1.Deployment
+	reader, key, ok, _ := connectToWebhook(ctx, config, configuration)
+	if !ok || reader.Get(ctx, key, &deployment) != nil {
+		return ""
+	}
+	if deployment.Status.ReadyReplicas == 0 {
+		return fmt.Sprintf("the webhook is unavailable: Deployment %s has no ready pod", key)
+	}
+	return rolloutMessage(&deployment)
+}

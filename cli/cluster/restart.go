@@ -1,0 +1,174 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/sluice-dev/sluice/audit"
+	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/restart"
+	"github.com/sluice-dev/sluice/settings"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// restartOptions holds the flags of sluice restart.
+type restartOptions struct {
+	*app.App
+	connection ConnectionFlags
+	restartFlags
+	all bool
+}
+
+func restartCommand(a *app.App) *cobra.Command {
+	o := &restartOptions{App: a}
+	command := &cobra.Command{
+		Use:   "restart [WORKLOAD...]",
+		Short: "Restart Kafka and ZooKeeper pods without an outage",
+		Long: `Carry out sluice plan for plain StatefulSets: ZooKeeper, then controllers, then
+brokers, one pod at a time and the leader last. A pod is evicted only when every
+partition keeps min.insync.replicas and the quorum keeps its majority. If the
+servers do not answer, or hide a topic, the command waits. It ends with a
+preferred leader election, and resumes if you run it again.
+
+WORKLOAD is NAME, statefulset/NAME or NAMESPACE/NAME. If a named StatefulSet has
+the update strategy OnDelete, its pods from older templates are restarted too.
+For an operator's pods, the command prints how to make the operator roll them.
+
+It reaches the servers by port-forward. With mesh identity it acts as the
+brokers' service account. See docs/restart.md for the permissions.
+
+The exit code is 1 if the command refused or timed out, or if --dry-run found
+that it would have to wait.`,
+		Example: `  # Show the order, and whether a restart could begin now
+  sluice restart -n kafka --dry-run
+
+  # Restart the pods that sluice plan lists
+  sluice restart -n kafka
+
+  # Restart every broker, for example after editing a ConfigMap
+  sluice restart -n kafka statefulset/kafka --all`,
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE: app.Running(func(ctx context.Context, workloads []string) error {
+			return stoppedExit(o.run(ctx, workloads))
+		}),
+	}
+	installationFlags(a, command, &o.connection)
+	Flags(command, &o.connection.Cluster)
+	o.connection.podsFlag(command)
+	o.add(command)
+	command.Flags().BoolVar(&o.all, "all", false, "also restart the pods that would not change")
+	return command
+}
+
+func (o *restartOptions) run(ctx context.Context, workloads []string) error {
+	plan, s, err := o.plan(ctx)
+	if err != nil {
+		return err
+	}
+	config, err := o.connection.Cluster.Config()
+	if err != nil {
+		return err
+	}
+	restarter, err := o.restarter(o.App, config, s)
+	if err != nil {
+		return err
+	}
+	selection, err := restarter.Select(ctx, restart.Request{Namespaces: o.connection.Names.Namespaces, Workloads: workloads, Due: plan.Due(), All: o.all})
+	if err != nil {
+		return err
+	}
+	if err := o.refuseBlocked(plan, selection); err != nil {
+		return app.Exit(app.ExitFindings, err)
+	}
+	for _, unknown := range plan.Unknown {
+		o.Warn(errors.New("the plan is incomplete: " + unknown))
+	}
+	switch {
+	case selection.Empty():
+	case o.dryRun:
+		err = restarter.Preview(ctx, selection)
+	default:
+		if err = restarter.Run(ctx, selection); err == nil {
+			err = o.verify(ctx, selection)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return o.conclude(selection)
+}
+
+// plan reads the cluster anew, and stops watching it afterwards.
+func (o *restartOptions) plan(ctx context.Context) (*audit.Plan, settings.Settings, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	cluster, s, err := o.connection.Look(ctx, o.App)
+	if err != nil {
+		return nil, s, err
+	}
+	plan, err := audit.MakePlan(ctx, cluster, s)
+	return plan, s, err
+}
+
+// refuseBlocked fails if selected pods would not come back, or if their restart would be in vain.
+func (o *restartOptions) refuseBlocked(plan *audit.Plan, selection *restart.Selection) error {
+	var all []error
+	for _, blocked := range plan.Blocked {
+		if slices.Contains(selection.Workloads, blocked.Object) {
+			reason, _ := verdict.Lookup(blocked.Code)
+			all = append(all, fmt.Errorf("%s must not be restarted: %s [%s]\n%s", blocked.Object, blocked.Message, blocked.Code, reason.Do))
+		}
+	}
+	if !plan.Installed() && !o.all && len(selection.Pods) > 0 && slices.ContainsFunc(selection.Workloads, func(w verdict.Object) bool { return len(plan.Due()[w]) > 0 }) {
+		all = append(all, fmt.Errorf("a restart would not apply the plan, because MutatingWebhookConfiguration %s does not exist; run sluice install, or pass --all to restart anyway",
+			o.connection.Names.MutatingConfiguration))
+	}
+	return errors.Join(all...)
+}
+
+// verify fails if the new pods lack what the plan promised, as when the webhook timed out.
+func (o *restartOptions) verify(ctx context.Context, selection *restart.Selection) error {
+	plan, _, err := o.plan(ctx)
+	if err != nil {
+		return fmt.Errorf("the pods have restarted, but checking them failed: %w", err)
+	}
+	var unchanged []string
+	for owner, pods := range plan.Due() {
+		for _, name := range pods {
+			if pod := (types.NamespacedName{Namespace: owner.Namespace, Name: name}); plan.Installed() && slices.Contains(selection.Pods, pod) {
+				unchanged = append(unchanged, pod.String())
+			}
+		}
+	}
+	if slices.Sort(unchanged); len(unchanged) > 0 {
+		return app.Exit(app.ExitFindings, fmt.Errorf("these pods have restarted, but still lack changes: %s; see sluice plan, and check the webhook with sluice verify", strings.Join(unchanged, ", ")))
+	}
+	return nil
+}
+
+func (o *restartOptions) conclude(selection *restart.Selection) error {
+	var lines []string
+	for _, skipped := range selection.Skipped {
+		lines = append(lines, o.OutputStyle().Doubt("not restarted:")+" "+skipped)
+	}
+	switch {
+	case len(selection.Workloads) == 0:
+		lines = append(lines, "Found no plain StatefulSet of Kafka or ZooKeeper to restart.")
+	case selection.Empty() && o.all:
+		lines = append(lines, "Found no Kafka or ZooKeeper pod to restart.")
+	case selection.Empty():
+		lines = append(lines, "The plan lists no pod to restart in these StatefulSets. To restart them anyway, pass --all.")
+	case o.dryRun:
+		lines = append(lines, "This was a dry run: no pod was evicted.")
+	default:
+		lines = append(lines, o.OutputStyle().Good("ok:")+" the restart is complete.")
+	}
+	_, err := fmt.Fprintln(o.Stdout, strings.Join(lines, "\n"))
+	return err
+}

@@ -1,0 +1,75 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+	"k8s.io/client-go/rest"
+
+	"github.com/sluice-dev/sluice/audit"
+	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/restart"
+	"github.com/sluice-dev/sluice/settings"
+	"github.com/sluice-dev/sluice/webhook"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// restartFlags holds the flags of the commands that restart pods.
+type restartFlags struct {
+	dryRun, allowDowntime   bool
+	timeout                 time.Duration
+	commandConfig, listener string
+	command                 *cobra.Command
+}
+
+func (f *restartFlags) add(command *cobra.Command) {
+	f.command = command
+	flags := command.Flags()
+	flags.BoolVar(&f.dryRun, "dry-run", false, "print the steps, and change nothing")
+	flags.BoolVar(&f.allowDowntime, "allow-downtime", false, "accept an outage that waiting cannot avoid, as with a single replica")
+	flags.DurationVar(&f.timeout, "timeout", 15*time.Minute, "how long to wait at each step, such as for a broker to catch up")
+	flags.StringVar(&f.commandConfig, "command-config", "", "`FILE` with Kafka client properties for TLS and SASL")
+	_ = command.MarkFlagFilename("command-config")
+	flags.StringVar(&f.listener, "listener", "", "`NAME` or port of the brokers' listener to use (default: the first that fits)")
+}
+
+// security returns the TLS and SASL options of --command-config.
+func (f *restartFlags) security(*app.App) (options kafka.Options, err error) {
+	if f.commandConfig != "" {
+		if options, err = kafka.ReadCommandConfig(f.commandConfig); err != nil {
+			return options, fmt.Errorf("--command-config: %w", err)
+		}
+	}
+	return options, nil
+}
+
+func (f *restartFlags) restarter(a *app.App, config *rest.Config, s settings.Settings) (*restart.Restarter, error) {
+	if f.timeout <= 0 {
+		return nil, errors.New("--timeout must be positive, such as 15m")
+	}
+	security, err := f.security(a)
+	if err != nil {
+		return nil, err
+	}
+	configuration, _ := f.command.Flags().GetString("mutating-configuration")
+	return restart.New(restart.Options{
+		Config: config, Recogniser: workload.By(s.Catalogue()), Security: security, Listener: f.listener,
+		AllowDowntime: f.allowDowntime, Timeout: f.timeout, Progress: a.Stdout,
+		Admission: func(ctx context.Context) string {
+			return audit.WebhookNotReady(ctx, config, cmp.Or(configuration, webhook.MutatingName))
+		},
+	}), nil
+}
+
+// stoppedExit gives a restart that stopped for safety the exit code of a negative result.
+func stoppedExit(err error) error {
+	if _, stopped := errors.AsType[*restart.StoppedError](err); stopped {
+		return app.Exit(app.ExitFindings, err)
+	}
+	return err
+}

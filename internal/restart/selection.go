@@ -1,0 +1,164 @@
+package restart
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// Request says which pods the user wants restarted.
+type Request struct {
+	// Namespaces limits the search. Empty means all.
+	Namespaces []string
+	// Workloads are NAME, KIND/NAME or NAMESPACE/NAME. Empty means all.
+	Workloads []string
+	// Due lists the pods that a restart would change, by workload.
+	Due map[verdict.Object][]string
+	// All also selects the other pods of servers and of named workloads.
+	All bool
+}
+
+// Selection is the result of a Request.
+type Selection struct {
+	// Pods are to be restarted.
+	Pods []types.NamespacedName
+	// Workloads are the StatefulSets that match, whether or not they have such pods.
+	Workloads []verdict.Object
+	// Skipped explains what matches but is left to the user.
+	Skipped []string
+
+	// sets have pods to restart, or an interrupted restart. uids lists their pods.
+	sets []*statefulSet
+	uids map[*statefulSet][]string
+	// resumed describes the interrupted restarts.
+	resumed []string
+}
+
+// Empty reports whether there is nothing to do.
+func (s *Selection) Empty() bool { return len(s.sets) == 0 }
+
+// Select finds the pods. It fails if a named workload is unknown, ambiguous or not a plain
+// StatefulSet.
+func (r *Restarter) Select(ctx context.Context, request Request) (*Selection, error) {
+	namespaces := slices.Compact(slices.Sorted(slices.Values(request.Namespaces)))
+	if len(namespaces) == 0 {
+		namespaces = []string{""}
+	}
+	all := &state{}
+	for _, namespace := range namespaces {
+		s, err := r.cluster.survey(ctx, namespace)
+		if err != nil {
+			return nil, err
+		}
+		all.sets, all.members = append(all.sets, s.sets...), append(all.members, s.members...)
+	}
+	named, err := all.resolve(request.Workloads)
+	if err != nil {
+		return nil, err
+	}
+	selection := &Selection{uids: map[*statefulSet][]string{}}
+	notOurs := map[verdict.Object]bool{}
+	for _, m := range all.members {
+		why := m.notOurs()
+		if why == "" || notOurs[m.owner] {
+			continue
+		}
+		// The plan cannot tell whether an operator's pods without a template would change.
+		mayBeDue := len(request.Due[m.owner]) > 0 || m.roles != 0 && (request.All || m.set == nil && m.owner.Kind != "Deployment")
+		if notOurs[m.owner] = true; named[m.owner] {
+			return nil, stopped("%s", why)
+		} else if len(named) == 0 && mayBeDue {
+			selection.Skipped = append(selection.Skipped, why)
+		}
+	}
+	for _, set := range all.sets {
+		if !notOurs[set.owner] && (len(named) == 0 || named[set.owner]) {
+			selection.add(all, set, &request, named[set.owner])
+		}
+	}
+	return selection, nil
+}
+
+// add selects the pods of a plain StatefulSet.
+func (s *Selection) add(all *state, set *statefulSet, request *Request, named bool) {
+	s.Workloads = append(s.Workloads, set.owner)
+	began, original := interrupted(set)
+	before, held := len(s.Pods), 0
+	for _, m := range all.members {
+		if m.set != set {
+			continue
+		}
+		s.uids[set] = append(s.uids[set], string(m.UID))
+		outdated := m.outdated() && set.Spec.UpdateStrategy.Type == appsv1.OnDeleteStatefulSetStrategyType
+		replaced := original != nil && !slices.Contains(original, string(m.UID))
+		switch {
+		case slices.Contains(request.Due[set.owner], m.Name), outdated && named, request.All && (named || set.roles != 0) && (!replaced || outdated):
+			s.Pods = append(s.Pods, m.key())
+		case outdated && set.roles != 0:
+			held++ // OnDelete may be there to hold a template back
+		}
+	}
+	if held > 0 {
+		s.Skipped = append(s.Skipped, fmt.Sprintf("%s has %s from an older template. To apply the current one:\n  sluice restart -n %s %s",
+			set.owner, count(held, "pod"), set.Namespace, set.Name))
+	}
+	if original != nil {
+		s.resumed = append(s.resumed, fmt.Sprintf("Resuming the restart of %s/%s that began at %s", set.Namespace, set.Name, began))
+	}
+	if len(s.Pods) > before || original != nil {
+		s.sets = append(s.sets, set)
+	}
+}
+
+// resolve returns the workloads that the user's names refer to.
+func (s *state) resolve(names []string) (map[verdict.Object]bool, error) {
+	var parts []*part
+	for _, set := range s.sets {
+		parts = append(parts, &set.part)
+	}
+	for _, m := range s.members {
+		parts = append(parts, &m.part)
+	}
+	named := map[verdict.Object]bool{}
+	for _, name := range names {
+		var found []string
+		for _, p := range parts {
+			if p.isCalled(name) {
+				named[p.owner], found = true, append(found, p.owner.Namespace)
+			}
+		}
+		switch found = slices.Compact(slices.Sorted(slices.Values(found))); {
+		case len(found) == 0:
+			return nil, fmt.Errorf("found no Kafka or ZooKeeper workload %q; check the name, --namespace and --kube-context", name)
+		case len(found) > 1:
+			return nil, fmt.Errorf("found %q in the namespaces %s; select one with --namespace", name, strings.Join(found, ", "))
+		}
+	}
+	return named, nil
+}
+
+// isCalled reports whether a name refers to the workload, or to the operator's resource behind it.
+func (p *part) isCalled(name string) bool {
+	qualifier, bare, qualified := strings.Cut(name, "/")
+	if !qualified {
+		bare = name
+	}
+	kind := strings.TrimSuffix(strings.TrimSuffix(strings.ToLower(qualifier), ".apps"), "s")
+	inNamespace := !qualified || qualifier == p.owner.Namespace
+	if bare == p.owner.Name {
+		return inNamespace || kind == strings.ToLower(p.owner.Kind) || qualifier == "sts" && p.owner.Kind == "StatefulSet"
+	}
+	if p.workload == nil || p.workload.MadeBy() == nil || p.roles == 0 {
+		return false
+	}
+	operator := p.workload.MadeBy()
+	return (inNamespace || strings.EqualFold(kind, operator.Resource)) && slices.ContainsFunc(operator.Labels, func(label string) bool {
+		return bare != "" && p.workload.Pod.At("metadata", "labels", label).Text() == bare
+	})
+}
