@@ -59,6 +59,18 @@ var (
 		[]Span{{Release{"3.9.0", "2024-10-30"}, Release{"4.3.0", "2026-05-13"}}},
 		"https://cwiki.apache.org/confluence/display/KAFKA/KIP-853%3A+KRaft+Controller+Membership+Changes",
 	}
+	// KafkaMirrorLacksOffsetSync covers the versions whose MirrorMaker 2 cannot commit group offsets
+	// in the target.
+	KafkaMirrorLacksOffsetSync = Behaviour{
+		[]Span{{Until: Release{"2.7.0", "2020-12-16"}}},
+		"https://issues.apache.org/jira/browse/KAFKA-9076",
+	}
+	// KafkaMirrorLacksREST covers the versions in which the nodes of a dedicated MirrorMaker 2 cannot
+	// reach each other.
+	KafkaMirrorLacksREST = Behaviour{
+		[]Span{{Until: Release{"3.5.0", "2023-06-05"}}},
+		"https://issues.apache.org/jira/browse/KAFKA-9981",
+	}
 	// KafkaAnswersOldClients covers the broker versions that still support the request versions
 	// described by the next two behaviors.
 	KafkaAnswersOldClients = Behaviour{

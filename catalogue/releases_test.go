@@ -18,6 +18,8 @@ func TestBehaviorVersionRanges(t *testing.T) {
 		{"SimpleAclAuthorizer", &KafkaHasSimpleACLAuthorizer, map[string]bool{"2.8.0": true, "3.0.0": false}},
 		{"IdempotentWrite", &KafkaWantsIdempotentWrite, map[string]bool{"2.7.0": true, "2.8.0": false}},
 		{"a leader's own name", &KafkaLeaderTellsItsName, map[string]bool{"3.8.1": false, "3.9.0": true, "4.2.1": true, "4.3.0": false}},
+		{"MirrorMaker's offset sync", &KafkaMirrorLacksOffsetSync, map[string]bool{"2.6.3": true, "2.7.0": false}},
+		{"MirrorMaker's internal REST", &KafkaMirrorLacksREST, map[string]bool{"3.4.1": true, "3.5.0": false}},
 		{"old clients", &KafkaAnswersOldClients, map[string]bool{"3.9.2": true, "4.0.0": false}},
 		{"a client's oldest requests", &KafkaClientWritesOld, map[string]bool{"0.10.2": true, "0.11.0": false}},
 		{"an unsupported client", &KafkaClientIsUnsupported, map[string]bool{"0.11.0": true, "2.0.1": true, "2.1.0": false}},

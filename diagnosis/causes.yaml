@@ -402,3 +402,11 @@ node-heap:
   rules: [security/heap-without-memory-limit]
 no-limit:
   rules: [security/no-memory-limit]
+unpaced-restart:
+  rules: [quorum/no-readiness-probe]
+  look: kubectl get pods --sort-by .status.startTime
+  shows: several brokers that started within seconds of each other
+no-offset-sync:
+  rules: [quorum/mirror-without-offset-sync]
+  look: kubectl get deployments,configmaps -o yaml | sluice check --as-written -
+  shows: quorum/mirror-without-offset-sync

@@ -383,6 +383,15 @@
   says: This Strimzi listener type does not accept a host.
   causes: [strimzi-host]
 
+# Replication
+- lines: [since there are fewer in-sync replicas than required, 'is insufficient to satisfy the min.isr requirement']
+  says: A partition has fewer in-sync replicas than min.insync.replicas, so writes with acks=all fail.
+  causes: [unpaced-restart, server-gone]
+- lines: ['sync.group.offsets.enabled = false']
+  says: MirrorMaker does not commit the offsets of consumer groups in the target of this flow.
+  normal: for a disabled flow, or if consumers never move to the target
+  causes: [no-offset-sync]
+
 # Generic network errors
 - lines: [The server disconnected before a response was received]
   says: The broker, or a proxy in front of it, closed the connection without responding.

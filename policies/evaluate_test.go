@@ -34,7 +34,10 @@ func TestJudge(t *testing.T) {
 		{"unconfigured worker", "apiVersion: v1\nkind: Pod\nmetadata: {name: p}\nspec: {containers: [{name: c, image: 'x:1', command: [connect-distributed.sh, /c]}]}", factstest.Unknown,
 			[]string{beforeProxyInfo + config, "info mesh/proxy-exits-before-worker " + config}},
 		{"worker and broker in one pod", "apiVersion: v1\nkind: Pod\nmetadata: {name: p}\nspec: {enableServiceLinks: false, containers: [" + factstest.Kafka + ", {name: c, image: 'x:1', command: [connect-mirror-maker.sh, /c]}]}", factstest.Unknown,
-			[]string{beforeProxyInfo + config, proxyExitsInfo + config, "info mesh/proxy-exits-before-worker " + config}},
+			[]string{
+				"info acl/mirror-syncs-acls spec.containers[1]", beforeProxyInfo + config, proxyExitsInfo + config,
+				"info mesh/proxy-exits-before-worker " + config, "info quorum/mirror-without-offset-sync spec.containers[1]",
+			}},
 		{"unconfigured Schema Registry", "apiVersion: v1\nkind: Pod\nmetadata: {name: p}\nspec: {containers: [{name: c, image: 'cp-schema-registry:7.9.0'}]}", factstest.Unknown,
 			[]string{beforeProxyInfo + config, "info" + links}},
 		{"unconfigured broker outside the mesh", "apiVersion: v1\nkind: Pod\nmetadata: {name: p}\nspec: {containers: [" + factstest.Kafka + "]}", factstest.Outside,
@@ -171,6 +174,7 @@ spec:
               value: User:ANONYMOUS
             - name: KAFKA_AUTHORIZER_CLASS_NAME
               value: org.apache.kafka.metadata.authorizer.StandardAuthorizer
+          readinessProbe: {tcpSocket: {port: 9092}}
 `
 	w, doc := factstest.Recognised(t, manifest)
 	findings, err := New().Judge(t.Context(), w, factstest.Unknown)

@@ -61,6 +61,15 @@ func Configured(p Process, pod *document.Node, env *script.Environment, commandL
 	return &p
 }
 
+// Program returns the catalogue's name for the script or Java class that starts the process, or ""
+// if it is unknown.
+func (p *Process) Program() string {
+	if p.start == nil {
+		return ""
+	}
+	return cmp.Or(p.start.Program, p.start.Class)
+}
+
 // assignArguments treats NAME=value arguments as environment variables.
 func (p *Process) assignArguments(operands []script.Word) {
 	copied := false

@@ -6,6 +6,7 @@ import (
 	"context"
 
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -18,7 +19,7 @@ var Classes = []facts.Class{
 	{Subjects: []facts.Subject{facts.Dial}, Meaning: "a command in a pod that opens a connection, as a port check or to send a request", Table: dialTable},
 	{Subjects: []facts.Subject{facts.Job}, Meaning: "the pod of a Job or CronJob that runs Kafka, ZooKeeper or their tools", Table: jobTable},
 	{Subjects: []facts.Subject{facts.MeshIdentity}, Meaning: "a reason why mesh identity does not work on a Kafka node, given the settings and the other nodes of its cluster", Table: identityProblemTable},
-	{Subjects: []facts.Subject{facts.Mirror}, Meaning: "a MirrorMaker 2 replication flow, from a pod's config file or a Strimzi KafkaMirrorMaker2", Table: mirrorTable},
+	{Subjects: []facts.Subject{facts.Mirror}, Meaning: "a MirrorMaker 2 replication flow, from a pod's config file, or a Strimzi KafkaMirrorMaker2 or KafkaConnector", Table: mirrorTable},
 	{Subjects: []facts.Subject{facts.Sidecar}, Meaning: "a native sidecar other than istio-proxy: Kroxylicious in any pod, or any sidecar in a pod that runs Kafka or ZooKeeper", Table: sidecarTable},
 	{Subjects: []facts.Subject{facts.Streams}, Meaning: "a Kafka Streams container that advertises an address in application.server", Table: streamsTable},
 	{Subjects: []facts.Subject{facts.Operator}, Meaning: "the pod of Strimzi's Cluster Operator, Koperator, or Pravega's ZooKeeper operator", Table: operatorTable},
@@ -37,6 +38,7 @@ var supertubesACL = surroundings.Kind{Group: "kafka.banzaicloud.io", Name: "Kafk
 // finders maps each supported kind to the function that returns its instances.
 var finders = map[surroundings.Kind]func(context.Context, facts.Home, surroundings.Surroundings) []facts.Instance{
 	operators.StrimziMirrorMaker: strimziMirrors,
+	strimzi.ConnectorKind:        connectorMirrors,
 	surroundings.EnvoyFilter:     envoyPatches,
 	surroundings.StrimziKafka:    strimziKafka,
 

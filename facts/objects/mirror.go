@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
@@ -18,23 +18,23 @@ import (
 )
 
 // mirrorTable holds the facts about a replication flow.
-var mirrorTable = []facts.Row{
+var mirrorTable = append([]facts.Row{
 	facts.Text("subject", []string{string(facts.Mirror)},
 		"the subject name (constant)",
 		(*mirror).subject, (*mirror).place),
 	facts.Text("source", nil,
-		"the alias of the source cluster",
+		"the alias of the source cluster; empty for the flows of an unreadable config",
 		(*mirror).sourceName, (*mirror).place),
 	facts.Text("target", nil,
 		"the alias of the target cluster",
 		(*mirror).targetName, (*mirror).place),
 	facts.Text("address", nil,
-		"the source's bootstrap servers, as written",
+		"the source's bootstrap servers, as written; empty for a KafkaConnector",
 		(*mirror).address, (*mirror).place),
 	facts.Text("reads_itself", []string{"", "topics", "records"},
 		"what grows without bound because source and target are the same cluster: topics, or records if topic names are preserved; empty if there is no loop or it is unknown",
 		(*mirror).readsItself, (*mirror).place),
-}
+}, mirrorSyncFacts...)
 
 // mirror is a MirrorMaker 2 replication flow from one cluster to another.
 type mirror struct {
@@ -46,70 +46,94 @@ type mirror struct {
 	// settings returns a property from MirrorMaker's config.
 	settings func(name string) string
 	// same reports whether source and target are the same cluster.
-	same func() bool
+	same       func() bool
+	connectors connectors
 }
 
 // mirrors returns the replication flows of a pod's MirrorMaker processes.
 func mirrors(ctx context.Context, w *workload.Workload, in facts.Home, state surroundings.Surroundings) (all []facts.Instance) {
 	for _, process := range w.Processes {
-		clusters, _ := process.Property("clusters")
-		if process.Role != catalogue.MirrorMaker || !clusters.Known {
+		if !isDedicatedMirrorMaker(process) {
 			continue
 		}
-		settings := func(name string) string {
-			setting, _ := process.Property(name)
-			return setting.Value
-		}
-		address := func(cluster string) (string, script.Place) {
-			setting, _ := process.Property(cluster + ".bootstrap.servers")
-			return setting.Value, setting.Place
-		}
-		all = append(all, mirrorsBetween(ctx, in, state, strings.FieldsFunc(clusters.Value, isListSeparator), settings, address)...)
-	}
-	return all
-}
-
-// strimziMirrors returns the replication flows of a Strimzi KafkaMirrorMaker2.
-func strimziMirrors(ctx context.Context, in facts.Home, state surroundings.Surroundings) []facts.Instance {
-	spec := in.Root.Get("spec")
-	clusters := append(spec.Get("clusters").Items(), spec.Get("target"))
-	for _, one := range spec.Get("mirrors").Items() {
-		clusters = append(clusters, one.Get("source"))
-	}
-	places := map[string]script.Place{}
-	for _, cluster := range clusters {
-		if servers := cluster.Get("bootstrapServers"); servers != nil {
-			places[cluster.Get("alias").Text()] = script.At(servers)
-		}
-	}
-	read := operators.ReadClient(in.Root)
-	address := func(cluster string) (string, script.Place) { return places[cluster].Node.Text(), places[cluster] }
-	return mirrorsBetween(ctx, in, state, slices.Sorted(maps.Keys(places)), func(name string) string { return read.Settings[name] }, address)
-}
-
-func isListSeparator(r rune) bool { return r == ',' || r == ' ' }
-
-// maxClusters is the maximum number of clusters checked per MirrorMaker.
-const maxClusters = 32
-
-func mirrorsBetween(
-	ctx context.Context, in facts.Home, state surroundings.Surroundings, clusters []string, settings func(string) string, address func(string) (string, script.Place),
-) (all []facts.Instance) {
-	clusters = clusters[:min(len(clusters), maxClusters)]
-	for _, from := range clusters {
-		for _, to := range clusters {
-			if settings(from+"->"+to+".enabled") != "true" {
-				continue
-			}
-			m := &mirror{Home: in, from: from, to: to, settings: settings}
-			m.source, m.at = address(from)
-			m.target, _ = address(to)
+		for _, m := range dedicatedMirrors(w, process, in) {
 			m.same = func() bool { return isSameCluster(ctx, state, m.source, m.target, in.Name.Namespace) }
 			all = append(all, m)
 		}
 	}
 	return all
 }
+
+// dedicatedMirrors returns the flows that are or may be enabled. One without aliases stands for
+// those that an unreadable part of the config may hold.
+func dedicatedMirrors(w *workload.Workload, process *workload.Process, in facts.Home) (all []*mirror) {
+	settings := func(name string) string {
+		setting, _ := process.Property(name)
+		return setting.Value
+	}
+	listed := dedicatedConfig(process, "")("clusters")
+	clusters := strings.FieldsFunc(listed.Value, isListSeparator)
+	unread := !listed.Known || len(clusters) > maxClusters
+	clusters = clusters[:min(len(clusters), maxClusters)]
+	for _, from := range clusters {
+		for _, to := range clusters {
+			config := dedicatedConfig(process, from+"->"+to+".")
+			enabled := config.is("enabled", false)
+			if from == to || enabled == mesh.No {
+				continue
+			}
+			if _, set := process.Property(from + "->" + to + ".enabled"); !set && enabled == mesh.Unknown {
+				unread = true
+				continue
+			}
+			m := &mirror{Home: in, from: from, to: to, settings: settings, connectors: dedicatedConnectors(w, process, config)}
+			address := dedicatedConfig(process, "")(from + ".bootstrap.servers")
+			m.source, m.at, m.target = address.Value, address.Place, settings(to+".bootstrap.servers")
+			all = append(all, m)
+		}
+	}
+	if unread && !slices.ContainsFunc(all, func(m *mirror) bool { return m.syncsACLs() == string(mesh.Unknown) }) {
+		unknown := func(string) workload.Setting { return workload.Setting{Place: listed.Place} }
+		all = append(all, &mirror{Home: in, at: listed.Place, connectors: dedicatedConnectors(w, process, unknown)})
+	}
+	return all
+}
+
+// strimziMirrors returns the replication flows of a Strimzi KafkaMirrorMaker2.
+func strimziMirrors(ctx context.Context, in facts.Home, state surroundings.Surroundings) (all []facts.Instance) {
+	spec := in.Root.Get("spec")
+	// Before API v1, a mirror names its clusters by alias.
+	cluster := func(described, alias *document.Node) (name string, servers *document.Node) {
+		for _, one := range spec.Get("clusters").Items() {
+			if alias != nil && one.Get("alias").Text() == alias.Text() {
+				described = one
+			}
+		}
+		return cmp.Or(described.Get("alias").Text(), alias.Text()), described.Get("bootstrapServers")
+	}
+	read := operators.ReadClient(in.Root)
+	listed := spec.Get("mirrors").Items()
+	for _, one := range listed[:min(len(listed), maxClusters*maxClusters)] {
+		from, source := cluster(one.Get("source"), one.Get("sourceCluster"))
+		to, target := cluster(spec.Get("target"), one.Get("targetCluster"))
+		m := &mirror{
+			Home: in, from: from, to: to, source: source.Text(), target: target.Text(), at: script.At(cmp.Or(source, one)),
+			settings:   func(name string) string { return read.Settings[name] },
+			connectors: connectors{source: resourceConfig(one.Get("sourceConnector")), checkpoint: resourceConfig(one.Get("checkpointConnector"))},
+		}
+		m.connectors.partial = m.connectors.source == nil // such as an entry that only emits heartbeats
+		m.same = func() bool { return isSameCluster(ctx, state, m.source, m.target, in.Name.Namespace) }
+		if m.settings(from+"->"+to+".enabled") == "true" {
+			all = append(all, m)
+		}
+	}
+	return all
+}
+
+func isListSeparator(r rune) bool { return r == ',' || r == ' ' }
+
+// maxClusters is the maximum number of clusters checked per MirrorMaker.
+const maxClusters = 32
 
 // isSameCluster reports whether two bootstrap server lists share an address, or use Services that
 // select the same pods.
@@ -144,7 +168,7 @@ func (m *mirror) setting(name, otherwise string) string {
 // MirrorMaker only skips topics that carry the target's alias (isCycle in
 // MirrorSourceConnector.java).
 func (m *mirror) readsItself() any {
-	if m.source == "" || m.target == "" || !m.same() {
+	if m.source == "" || m.target == "" || m.connectors.doubtful || !m.same() {
 		return ""
 	}
 	if strings.Contains(m.setting("replication.policy.class", ""), "IdentityReplicationPolicy") {
@@ -165,8 +189,14 @@ func (m *mirror) readsItself() any {
 }
 
 func (m *mirror) Named() facts.Subject { return facts.Mirror }
-func (m *mirror) Called() string       { return "the mirror from " + m.from + " to " + m.to }
 func (m *mirror) Within() facts.Home   { return m.Home }
+
+func (m *mirror) Called() string {
+	if m.from == "" {
+		return "the unreadable mirror config"
+	}
+	return "the mirror from " + m.from + " to " + m.to
+}
 
 func (m *mirror) subject() any       { return string(facts.Mirror) }
 func (m *mirror) sourceName() any    { return m.from }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/idletunnel"
+	"github.com/sluice-dev/sluice/internal/readiness"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -72,6 +73,7 @@ type processCache struct {
 	hasOptions     bool
 	builder        *foundBuilder
 	replication    *replication
+	probe          *readiness.Plan
 	// perListener is whether the config may contain per-listener properties.
 	perListener, hasPerListener bool
 	// listeners and servers are parsed from the config.

@@ -3,9 +3,12 @@ package pods
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/readiness"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -74,4 +77,63 @@ func (p *process) refusedProbePlace() facts.Place {
 		return facts.Nearest(at, "port")
 	}
 	return p.container()
+}
+
+// readinessFacts describe a broker without a readiness probe.
+var readinessFacts = []facts.Row{
+	facts.Text("missing_probe", readiness.States,
+		"empty unless a broker has no readiness probe, startup probe, readiness gate or operator; addable if a probe is safe, or else the obstacle: unpublished for unpublished_services, ordered for voters under OrderedReady, peers if unready voters may be unreachable, port if no port is known to suit, proxy if the sidecar would answer, rollout outside a StatefulSet or a Deployment with Recreate",
+		(*process).missingProbe, (*process).missingProbePlace),
+	facts.Number("probe_port",
+		"the port for the missing probe; 0 if there is none",
+		(*process).probePort, (*process).missingProbePlace),
+	facts.Text("unpublished_services", nil,
+		"the voters' Services that need publishNotReadyAddresses before that probe is added, separated by commas",
+		(*process).unpublishedServices, (*process).unpublishedPlace),
+}
+
+// probePlan returns the way to a missing readiness probe. The result is cached.
+func (p *process) probePlan() *readiness.Plan {
+	if p.cache.probe != nil {
+		return p.cache.probe
+	}
+	p.cache.probe = &readiness.Plan{}
+	if !readiness.Missing(p.Workload, p.Process) {
+		return p.cache.probe
+	}
+	broker := readiness.Broker{
+		Workload: p.Workload, Process: p.Process, Services: slices.Concat(p.services, p.perPodServices), Resolve: p.resolve,
+		ProxyAnswers: p.membership.Answer != mesh.No && !p.probesRewritten(),
+	}
+	members, _ := p.members()
+	for _, member := range members {
+		broker.Voters, broker.Dynamic = append(broker.Voters, member.host), broker.Dynamic || member.bootstrap
+	}
+	*p.cache.probe = broker.Plan()
+	return p.cache.probe
+}
+
+func (p *process) missingProbe() any { return p.probePlan().State }
+func (p *process) probePort() any    { return p.probePlan().Port }
+func (p *process) missingProbePlace() facts.Place {
+	return facts.Nearest(p.Container, "readinessProbe")
+}
+
+func (p *process) unpublishedServices() any {
+	var names []string
+	for _, service := range p.probePlan().Unpublished {
+		names = append(names, service.Root.At("metadata", "name").Text())
+	}
+	return strings.Join(names, ", ")
+}
+
+// unpublishedPlace is in the first of the Services. Each pass of check --fix edits one.
+func (p *process) unpublishedPlace() facts.Place {
+	services := p.probePlan().Unpublished
+	if len(services) == 0 {
+		return p.container()
+	}
+	at, in := facts.Nearest(services[0].Root, "spec", "publishNotReadyAddresses"), facts.HomeOf(services[0], p.Object.Namespace)
+	at.In = &in
+	return at
 }

@@ -185,6 +185,9 @@ broker_security := {
 	"even_voters": false,
 	"ordered_start": false,
 	"ready_needs_quorum": false,
+	"missing_probe": "",
+	"probe_port": 0,
+	"unpublished_services": "",
 	"unreachable_member": "",
 	"unreachable_why": "",
 	"quorum_checks_names": "",
@@ -328,6 +331,11 @@ mirror := {
 	"target": "there",
 	"address": "kafka.events:9092",
 	"reads_itself": "",
+	"syncs_acls": "no",
+	"syncs_offsets": "yes",
+	"offsets_need": "",
+	"keeps_names": false,
+	"internal_rest": "",
 }
 
 dial := {

@@ -12,6 +12,8 @@ func aclOf(resource, name, more string) string {
 }
 
 var aclEdits = []edit{
+	{rule: "acl/mirror-syncs-acls", deployment: "mirror", old: "    sync.topic.acls", new: "    shop->backup.sync.topic.acls.enabled = true\n    sync.topic.acls"},
+	{rule: "acl/mirror-syncs-acls", deployment: "strimzi-mirror", old: "acls.enabled: false", new: "acls.enabled: true"},
 	{rule: "acl/ambiguous-service-account", deployment: "koperator-user",
 		old: "  name: team-checkout\n", new: "  name: team-shop-checkout\n"},
 	{rule: "acl/ambiguous-service-account", deployment: "supertubes", old: "CN=team-checkout", new: "CN=team-shop-checkout"},

@@ -35,6 +35,7 @@ spec:
       containers:
         - name: kafka
           image: apache/kafka:4.1.0
+          readinessProbe: {tcpSocket: {port: 9092}}
           envFrom: [{secretRef: {name: pool}}]
           env:
             - {name: KAFKA_PROCESS_ROLES, value: broker}

@@ -76,6 +76,10 @@ spec:
       ports:
         - name: tcp-clients
           containerPort: 9092
+      readinessProbe:
+        httpGet:
+          path: /app-health/kafka/readyz
+          port: 15020
       resources:
         requests:
           cpu: "1"

@@ -100,9 +100,6 @@ spec:
               containerPort: 9093
             - name: tcp-replication
               containerPort: 9094
-          readinessProbe:
-            tcpSocket:
-              port: tcp-clients
           resources:
             requests:
               cpu: "1"
@@ -119,6 +116,9 @@ spec:
             - name: jaas
               mountPath: /etc/kafka/secrets
               readOnly: true
+          readinessProbe:
+            tcpSocket:
+              port: 9092
       volumes:
         - name: jaas
           secret:

@@ -33,3 +33,8 @@ spec:
               pattern: "*.crt"
       sourceConnector:
         tasksMax: 4
+        config:
+          sync.topic.acls.enabled: false
+      checkpointConnector:
+        config:
+          sync.group.offsets.enabled: true
