@@ -27,6 +27,12 @@ func (x *Index) Translate(names map[string]string) (added []Binding, changes []C
 	return added, changes
 }
 
+// CompareAs returns what a client gains and loses if it is principal was under one set of ACLs, and
+// principal is under the other.
+func CompareAs(before, after *Index, was, is string) []Change {
+	return newComparison(before, after).between(was, is)
+}
+
 // BoundToHosts returns the ACLs whose effect on a principal is lost if brokers see it connect from
 // one address, such as a proxy's, wherever it runs.
 func (x *Index) BoundToHosts(principal, address string) (bound []Binding) {

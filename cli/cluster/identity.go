@@ -27,11 +27,15 @@ import (
 func identityCommand(a *app.App) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "identity",
-		Short: "Generate the objects for mesh identity",
-		Long: `Generate the objects that let a broker's sidecar pass each client's mesh
-identity to the broker. Commit or apply the output. See docs/identity.md for how
-the objects work together.`,
-		Example: `  # Make the sidecars of labeled pods send the PROXY header on port 9092
+		Short: "Enable, disable and rotate mesh identity",
+		Long: `With mesh identity, a broker's sidecar passes each client's identity to the
+broker. enable, disable and rotate change a running Kafka cluster. filter,
+secret and policy print the objects for you to commit or apply. See
+docs/identity.md for how they work together.`,
+		Example: `  # Show what enabling mesh identity would mean for the clients
+  sluice identity enable -n kafka --dry-run
+
+  # Make the sidecars of labeled pods send the PROXY header on port 9092
   sluice identity filter --port 9092 | kubectl apply -f -
 
   # Create the initial secret for a namespace
@@ -42,7 +46,7 @@ the objects work together.`,
 		Args: cobra.NoArgs,
 		RunE: func(command *cobra.Command, _ []string) error { return command.Help() },
 	}
-	command.AddCommand(identityFilter(a), identitySecret(a), identityPolicy(a), identityPlugin())
+	command.AddCommand(identityEnable(a), identityDisable(a), identityRotate(a), identityFilter(a), identitySecret(a), identityPolicy(a), identityPlugin())
 	return command
 }
 

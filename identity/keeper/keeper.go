@@ -130,16 +130,20 @@ func (k *Keeper) remember(secret *corev1.Secret) {
 // create creates the Secret, restoring its previous data if that is known, because running sidecars
 // still use it. The Secret has no owner, because brokers need it even after Sluice is uninstalled.
 func (k *Keeper) create(ctx context.Context, namespace string) error {
-	data, what := k.lastValid[namespace], "was deleted and has been restored"
-	if data == nil {
-		data, what = map[string][]byte{identity.SecretCurrent: []byte(identity.NewSecret())}, "was missing and has been created"
-	}
-	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: identity.SecretName, Labels: map[string]string{"app.kubernetes.io/managed-by": "sluice"}},
-		Type:       corev1.SecretTypeOpaque,
-		Data:       data,
+	secret, what := NewSecret(namespace), "was missing and has been created"
+	if data := k.lastValid[namespace]; data != nil {
+		secret.Data, what = data, "was deleted and has been restored"
 	}
 	return k.finishWrite(secret, what, k.client.Create(ctx, secret, client.FieldOwner(fieldManager)))
+}
+
+// NewSecret returns a namespace's Secret with a random value.
+func NewSecret(namespace string) *corev1.Secret {
+	return &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: identity.SecretName, Labels: map[string]string{"app.kubernetes.io/managed-by": "sluice"}},
+		Type:       corev1.SecretTypeOpaque,
+		Data:       map[string][]byte{identity.SecretCurrent: []byte(identity.NewSecret())},
+	}
 }
 
 // finishWrite logs a successful write. A conflict is not an error, because the next pass sees the

@@ -1,0 +1,64 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"k8s.io/client-go/rest"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/live"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// liveBrokers reaches brokers by port-forward. It finds them for each request, because their
+// listeners change between phases.
+type liveBrokers struct {
+	config     *rest.Config
+	recogniser workload.Recogniser
+	cluster    string
+	security   kafka.Options
+	listener   string
+}
+
+// request connects to the broker in one pod, or to any if pod is empty, and calls do.
+func (b *liveBrokers) request(ctx context.Context, pod string, do func(context.Context, *live.Connection) error) error {
+	found, err := live.Choose(ctx, b.config, b.recogniser, live.Choice{Name: b.cluster})
+	if err != nil {
+		return err
+	}
+	found.Brokers = slices.DeleteFunc(found.Brokers, func(broker *live.Broker) bool { return pod != "" && broker.Object.Name != pod })
+	if pod != "" && len(found.Running()) == 0 {
+		return errors.New("its broker is not running")
+	}
+	ctx, cancel := context.WithTimeout(ctx, 3*kube.RequestTimeout)
+	defer cancel()
+	connection, err := found.Connect(ctx, b.security, b.listener)
+	if err != nil {
+		return err
+	}
+	defer connection.Close()
+	return do(ctx, connection)
+}
+
+func (b *liveBrokers) ACLs(ctx context.Context) (acls []access.Binding, err error) {
+	err = b.request(ctx, "", func(ctx context.Context, connection *live.Connection) (err error) {
+		acls, err = connection.ACLs(ctx)
+		return err
+	})
+	return acls, err
+}
+
+func (b *liveBrokers) Reach(ctx context.Context, pod string) (how string, err error) {
+	err = b.request(ctx, pod, func(ctx context.Context, connection *live.Connection) error {
+		if how = "it answers a client without mesh identity"; connection.Principal != "" {
+			how = "it answers " + connection.Principal
+		}
+		_, err := connection.ClusterID(ctx)
+		return err
+	})
+	return how, err
+}
