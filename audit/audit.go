@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/internal/flow"
+	"github.com/sluice-dev/sluice/internal/multicluster"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -62,6 +63,9 @@ type Report struct {
 
 	// toKafka lists the connections of Kafka clients, also those that reach no broker.
 	toKafka []flow.Connection
+	// nodes and survey are the input of Compare. survey is set by Survey.
+	nodes  []multicluster.Node
+	survey *multicluster.Cluster
 }
 
 // Mesh is an Istio control plane.
@@ -122,6 +126,7 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 	state := c.state(s)
 	review := pipeline.New(s, state)
 	catalogue := workload.By(s.Catalogue())
+	sites := multicluster.Read(ctx, state)
 	var operators []surroundings.Object
 	err := c.eachPod(ctx, func(raw []byte) error {
 		root, err := document.ParseJSON(raw)
@@ -153,6 +158,7 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 		c.checkAdmission(ctx, &pod, w, s, state)
 		c.checkIdentity(ctx, &pod, w, &s)
 		pod.checkContainers(w)
+		report.addNode(ctx, w, sites)
 		report.PodModes = report.PodModes.plus(pod.Mesh)
 		report.Pods = append(report.Pods, pod)
 		return nil

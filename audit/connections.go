@@ -176,7 +176,14 @@ var edgeColors = map[mesh.Answer]string{mesh.Yes: "darkgreen", mesh.No: "red", m
 func WriteDOT(to io.Writer, reports ...*Report) error {
 	var out strings.Builder
 	out.WriteString("digraph connections {\n\trankdir=LR;\n\tnode [shape=box];\n")
+	noted := map[Problem]bool{}
 	for _, r := range reports {
+		for _, problem := range r.Problems {
+			if problem.isBetweenClusters() && !noted[problem] {
+				noted[problem] = true
+				fmt.Fprintf(&out, "\t%q [shape=note];\n", fmt.Sprintf("%s: %s [%s]", problem.Severity, problem.Message, problem.Code))
+			}
+		}
 		for _, one := range r.Connections {
 			label := one.To
 			if one.Principal != "" {

@@ -7,6 +7,7 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -27,7 +28,8 @@ func (c *Cluster) Export(ctx context.Context, to io.Writer) error {
 
 // ExportAllowed writes the cluster state for offline checks as YAML documents for --context-file:
 // namespaces with their labels, the mesh config, service account names, and the spec, creation time
-// and Istio metadata of the other surroundings.ExportedKinds. Nothing else leaves the cluster.
+// and Istio metadata of the other surroundings.ExportedKinds, with the addresses of load balancers.
+// Nothing else leaves the cluster.
 //
 // Kinds that the user may not list are omitted, named in the first document and returned. After any
 // other failure nothing is written, because a truncated export would pass for a complete one.
@@ -77,10 +79,14 @@ func (c *Cluster) exportNamespaces(to io.Writer) error {
 func (c *Cluster) exportMeshConfigs(ctx context.Context, to io.Writer) error {
 	configs, err := c.meshConfigMaps(ctx)
 	for i := 0; i < len(configs) && err == nil; i++ {
+		data := map[string]string{surroundings.MeshConfigKey: configs[i].Data[surroundings.MeshConfigKey]}
+		if networks := strings.TrimSpace(configs[i].Data[surroundings.MeshNetworksKey]); networks != "" && networks != "networks: {}" {
+			data[surroundings.MeshNetworksKey] = networks
+		}
 		err = write(to, map[string]any{
 			"apiVersion": "v1", "kind": "ConfigMap",
 			"metadata": map[string]any{"name": configs[i].Name, "namespace": configs[i].Namespace},
-			"data":     map[string]string{surroundings.MeshConfigKey: configs[i].Data[surroundings.MeshConfigKey]},
+			"data":     data,
 		})
 	}
 	return err
@@ -113,6 +119,10 @@ func (c *Cluster) exportKind(ctx context.Context, to io.Writer, kind surrounding
 			if value, ok := object.Object[field]; ok {
 				written[field] = value
 			}
+		}
+		if kind == surroundings.Service && surroundings.HasAddress(object.Object) {
+			balancer, _, _ := unstructured.NestedFieldNoCopy(object.Object, "status", "loadBalancer")
+			written["status"] = map[string]any{"loadBalancer": balancer}
 		}
 		return write(to, written)
 	})

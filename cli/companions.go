@@ -20,7 +20,8 @@ import (
 
 func companionsCommand(a *app.App) *cobra.Command {
 	var output, expose string
-	var allClients bool
+	var allClients, acrossNetworks bool
+	var remote remoteObjects
 	command := &cobra.Command{
 		Use:   "companions FILE|DIR|-...",
 		Short: "Generate Istio policies, disruption budgets and Services",
@@ -50,6 +51,11 @@ then reach pod kafka-0 at kafka-0.HOST.
   Service              one for each broker, and one for bootstrapping
   AuthorizationPolicy  allows only the gateway on the external listener
 
+With --across-networks, the output includes a Service for each broker, which
+clients on other Istio networks need. "sluice inject --across-networks" makes
+the brokers advertise them. The clients' cluster needs the namespace and copies
+of the Services: they are shown as a comment, or written to --remote-file.
+
 Each object has a comment that explains its purpose. Skipped objects are listed
 on standard error with a reason code for "sluice explain". Objects that already
 exist in the manifests or context files are not generated again, so pass all
@@ -77,6 +83,9 @@ Exit codes:
   sluice companions --expose kafka.example.com \
     --context-file namespaces.yaml --context-file gateway.yaml manifests/
 
+  # Let clients in another cluster of the mesh reach each broker
+  sluice companions --across-networks --remote-file remote.yaml manifests/
+
   # Take the cluster's objects and clients into account
   sluice context export > cluster.yaml
   kubectl get -o yaml deployment,statefulset,cronjob -A > clients.yaml
@@ -85,7 +94,10 @@ Exit codes:
 		Args:              app.AtLeastOneFile,
 		ValidArgsFunction: app.CompleteManifests,
 		RunE: app.Running(func(ctx context.Context, arguments []string) error {
-			files := &pipeline.Files{AllClients: allClients}
+			if err := remote.validate(acrossNetworks, output, arguments); err != nil {
+				return err
+			}
+			files := &pipeline.Files{AllClients: allClients, AcrossNetworks: acrossNetworks}
 			if expose != "" {
 				to, err := workload.ReadExposure(expose)
 				if err != nil {
@@ -93,7 +105,7 @@ Exit codes:
 				}
 				files.Expose = &to
 			}
-			return writeCompanions(ctx, a, arguments, output, files)
+			return writeCompanions(ctx, a, arguments, output, files, remote)
 		}),
 	}
 	a.ReviewFlags(command)
@@ -101,6 +113,8 @@ Exit codes:
 	outputFileFlag(command, &output)
 	command.Flags().BoolVar(&allClients, "all-clients", false, "assume the manifests include every client, and enforce the client policy instead of a dry run")
 	command.Flags().StringVar(&expose, "expose", "", "`HOST` or HOST:PORT of a gateway; generate the objects that expose each broker as POD.HOST")
+	command.Flags().BoolVar(&acrossNetworks, "across-networks", false, "generate a Service for each broker, for clients on other Istio networks")
+	command.Flags().StringVar(&remote.file, "remote-file", "", "with --across-networks, write the objects for the clients' cluster to a new `FILE`")
 	return command
 }
 
@@ -125,9 +139,10 @@ type companionWriter struct {
 	files pipeline.Files
 	// workloads counts the recognized workloads.
 	workloads int
+	remote    remoteObjects
 }
 
-func writeCompanions(ctx context.Context, a *app.App, arguments []string, output string, files *pipeline.Files) error {
+func writeCompanions(ctx context.Context, a *app.App, arguments []string, output string, files *pipeline.Files, remote remoteObjects) error {
 	inputs := a.Inputs(arguments)
 	review, problems, err := a.Prepare(ctx, inputs)
 	if err != nil {
@@ -139,7 +154,7 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 	if err != nil {
 		return err
 	}
-	all := &companionWriter{App: a, written: map[verdict.Object][]byte{}, files: *files}
+	all := &companionWriter{App: a, written: map[verdict.Object][]byte{}, files: *files, remote: remote}
 	all.files.Described, all.files.Clients = review.Described, clients
 	for _, in := range inputs {
 		failed, err := all.input(ctx, review, in)
@@ -151,21 +166,31 @@ func writeCompanions(ctx context.Context, a *app.App, arguments []string, output
 	if err := all.addPlaintextRules(ctx, review, inputs); err != nil {
 		return err
 	}
-	switch {
-	case len(all.written) == 0:
-	case output == app.StandardInput:
-		if _, err := all.out.WriteTo(a.Stdout); err != nil {
-			return err
-		}
-	default:
-		if err := create(output, all.out.Bytes()); err != nil {
-			return err
-		}
+	if err := all.write(output); err != nil {
+		return err
 	}
-	if err := all.logf("%s", all.summary()); err != nil {
+	if err := all.logf("%s", all.summary()+all.remote.summary()); err != nil {
 		return err
 	}
 	return outcome.Exit()
+}
+
+// write writes the objects for both clusters, or for neither.
+func (b *companionWriter) write(output string) error {
+	err := b.remote.write()
+	if err != nil || len(b.written) == 0 {
+		return err
+	}
+	b.out.WriteString(b.remote.comment())
+	if output == app.StandardInput {
+		_, err = b.out.WriteTo(b.Stdout)
+	} else {
+		err = create(output, b.out.Bytes())
+	}
+	if err != nil && b.remote.file != "" {
+		_ = os.Remove(b.remote.file) // it did not exist before
+	}
+	return err
 }
 
 // input generates the companions of one input. An error aborts the run; problems do not.
@@ -233,6 +258,8 @@ func (b *companionWriter) add(found *pipeline.ObjectCompanions) error {
 		before, ok := b.written[missing.Object]
 		_, content, _ := bytes.Cut(text, []byte("\napiVersion:"))
 		switch {
+		case missing.IsRemote():
+			b.remote.add(missing, text)
 		case !ok:
 			if b.out.Len() > 0 {
 				b.out.WriteString("---\n")

@@ -20,6 +20,7 @@ type injectOptions struct {
 	inPlace, diff, quiet bool
 	output, report       string
 	istio                string
+	acrossNetworks       bool
 }
 
 func injectCommand(a *app.App) *cobra.Command {
@@ -46,6 +47,10 @@ manifests, so the brokers can start without the webhook. This requires
 identity.ports and identity.image in the settings. In an ambient namespace,
 such brokers also get the label that gives them a sidecar, which the webhook
 cannot add. Their controllers and ZooKeeper need sidecars too.
+
+With --across-networks, each broker advertises the Service that "sluice
+companions --across-networks" generates for it, so that clients on other Istio
+networks can reach it. The webhook never makes this change.
 
 Exit codes:
   0  all changes were written
@@ -80,6 +85,7 @@ Exit codes:
 	app.Choose(command, &in.output, "output", "o", "output format: `yaml|json|patch`", "yaml", "json", "patch")
 	app.Choose(command, &in.report, "report", "", "report format: `text|json`; json matches check -o json, without findings", "text", "json")
 	flags.StringVar(&in.istio, "istio-version", "", "Istio proxy `VERSION`, such as 1.29; writes the complete mesh identity configuration to broker manifests")
+	flags.BoolVar(&in.acrossNetworks, "across-networks", false, "make each broker advertise its own Service, for clients on other Istio networks")
 	flags.BoolVarP(&in.quiet, "quiet", "q", false, "do not print the report")
 	command.MarkFlagsMutuallyExclusive("in-place", "diff", "output")
 	return command
@@ -147,7 +153,7 @@ func (in *injectOptions) run(ctx context.Context, arguments []string) error {
 	if err != nil {
 		return err
 	}
-	review.Request.Namespace = in.Namespace
+	review.Request.Namespace, review.Request.AcrossNetworks = in.Namespace, in.acrossNetworks
 	review.Request.Istio, review.Request.SkipRules, review.Request.PinSidecar = in.istio, true, true
 	review.Objects = in.output != "yaml"
 	review.Splice = !review.Objects

@@ -85,6 +85,9 @@ const withheldForOperators = "Strimzi's operators may connect to it without Isti
 func (s *generator) clientPolicy(ctx context.Context, name string, rules []authorizationRule, restricted []pods.Port, open []openPort) {
 	policy := s.newManifest("security.istio.io/v1", "AuthorizationPolicy", name, authorizationSpec{labelSelector{surroundings.Labels(s.labels)}, "DENY", rules})
 	why := "according to the manifests, only these service accounts need to connect"
+	if len(s.remotePorts) > 0 {
+		why += ". Clients on other networks keep their own accounts, so their manifests have to be among the inputs"
+	}
 	if !s.inputs.AllClients() {
 		policy.Metadata.Annotations = map[string]string{dryRun: "true"}
 		why += ". The policy is a dry run and denies nothing until the annotation " + dryRun + " is removed"
@@ -188,7 +191,7 @@ func administratorsOf(inputs Inputs, namespace string) []string {
 func (s *generator) allowedPrincipals(ctx context.Context, port *pods.Port, own string, by callers) (accounts []string, ok bool) {
 	clients := by.clients(port.Number)
 	blocked := s.firstObstacle(ctx, clients, port, ownIdentity)
-	alone := port.Nodes && port.Process.Role == catalogue.Broker
+	alone := port.Nodes && port.Process.Role == catalogue.Broker && !slices.Contains(s.remotePorts, port.Number)
 	if accounts = []string{own}; !port.Nodes {
 		accounts = append(accounts, by.named...)
 	}

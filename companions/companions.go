@@ -80,6 +80,8 @@ type generator struct {
 	labels, selector *document.Node
 	// outside describes the requested external access.
 	outside exposed
+	// remotePorts are the ports of the listeners for clients on other networks.
+	remotePorts []int
 	// administrators are the service accounts that may reach the brokers' client ports.
 	administrators []string
 	// withheld are ports that get neither STRICT nor an AuthorizationPolicy, because an operator needs them.
@@ -113,6 +115,7 @@ func Of(ctx context.Context, w *workload.Workload, inputs Inputs) Companions {
 	s.running, s.advertised = s.runningPods(), s.advertisedByPods
 	s.outside = s.exposure()
 	s.service(ctx)
+	s.acrossNetworks(ctx)
 	if s.awaitsRestart(s.ownsPod) {
 		return s.Companions
 	}

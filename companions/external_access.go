@@ -183,7 +183,7 @@ func (s *generator) existingPath(ctx context.Context, routes []tlsRoute) (path *
 
 // externalService generates a Service for traffic from the gateway.
 func (s *generator) externalService(ctx context.Context, name string, selector map[string]string, why string) {
-	s.create(ctx, surroundings.Service, s.newManifest("v1", "Service", name, outsideServiceSpec{selector, []servicePort{{"tcp-outside", s.outside.port()}}}), why)
+	s.create(ctx, surroundings.Service, s.newManifest("v1", "Service", name, outsideServiceSpec{selector, []servicePort{{Name: "tcp-outside", Port: s.outside.port()}}}), why)
 }
 
 // create generates an object unless one with that name exists.

@@ -15,7 +15,7 @@ type manifest struct {
 	APIVersion string   `yaml:"apiVersion"`
 	Kind       string   `yaml:"kind"`
 	Metadata   metadata `yaml:"metadata"`
-	Spec       any      `yaml:"spec"`
+	Spec       any      `yaml:"spec,omitempty"`
 }
 
 type metadata struct {

@@ -28,6 +28,9 @@ func routesOf(ctx context.Context, resource *operators.Resource, object verdict.
 	}
 	part := &resource.Parts[at]
 	s := &generator{workload: &workload.Workload{Object: object, Root: resource.Root}, inputs: inputs}
+	if wantsOtherNetworks(inputs) {
+		s.omit(verdict.CompanionOneNetwork, part.Node, "%s: %s", otherNetworksSkipped, workload.OperatorListens(part.Owner()))
+	}
 	annotation := part.Node.At(part.Annotations...).Get(workload.ExposeAnnotation)
 	to, ok := s.requestedExposure(annotation)
 	if !ok {

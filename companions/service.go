@@ -22,8 +22,10 @@ type serviceSpec struct {
 }
 
 type servicePort struct {
-	Name string `yaml:"name"`
-	Port int    `yaml:"port"`
+	Name        string `yaml:"name,omitempty"`
+	Port        int    `yaml:"port"`
+	Protocol    string `yaml:"protocol,omitempty"`
+	AppProtocol string `yaml:"appProtocol,omitempty"`
 }
 
 // service generates the headless Service that gives a StatefulSet's pods their DNS names.
@@ -120,7 +122,7 @@ func (s *generator) servicePorts() []servicePort {
 		if slices.ContainsFunc(all, func(other servicePort) bool { return other.Name == name }) {
 			name = fmt.Sprintf("%s-%d", name, port.Number)
 		}
-		all = append(all, servicePort{name, port.Number})
+		all = append(all, servicePort{Name: name, Port: port.Number})
 	}
 	return all
 }

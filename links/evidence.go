@@ -8,6 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/fields"
+	"github.com/sluice-dev/sluice/internal/multicluster"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -143,26 +144,44 @@ func notModeled(what string, in surroundings.Object, node *document.Node) outcom
 	return unknown(what+", which is not evaluated; use --probe", in, node)
 }
 
-// networkLabel assigns a pod or a namespace to one of Istio's networks.
-const networkLabel = "topology.istio.io/network"
+func (t *Tracer) multicluster(ctx context.Context) *multicluster.Mesh {
+	if t.clusters == nil {
+		t.clusters = multicluster.Read(ctx, t.state)
+	}
+	return t.clusters
+}
 
-// checkNetworks returns unknown if two pods are on different networks of the mesh.
-func (c *Connection) checkNetworks(ctx context.Context, server *End) outcome {
-	own, other := c.From.labels().Get(networkLabel), server.labels().Get(networkLabel)
-	if own == nil && other == nil {
+// sites returns where the client and a pod run. A client outside the mesh is on no network unless
+// it names one, and counts as being next to the pod.
+func (c *Connection) sites(ctx context.Context, pod *End) (client, server multicluster.Site) {
+	m := c.world.multicluster(ctx)
+	client, server = m.Client(c.From.Pod, c.From.IP), m.Server(pod.Pod, pod.IP)
+	if !client.Own && c.From.Proxy.Mode() == mesh.NoMesh {
+		return server, server
+	}
+	if c.world.Live {
+		client.Cluster = server.Cluster
+	}
+	return client, server
+}
+
+// checkSites returns unknown if the way between the networks of the client and a pod is not modeled,
+// or if it is open whether they differ.
+func (c *Connection) checkSites(ctx context.Context, pod *End) outcome {
+	client, server := c.sites(ctx, pod)
+	apart := fmt.Sprintf("%s is on %s and %s on %s", c.From.displayName(), client, pod.displayName(), server)
+	switch {
+	case client.Apart(server) && (c.From.Proxy.Mode() == mesh.AmbientMode || pod.Proxy.Mode() == mesh.AmbientMode):
+		return notModeled(apart+" with ambient mode", pod.In, pod.Pod)
+	case client.OtherNetwork(server) && c.From.gateway:
+		return notModeled(apart, pod.In, pod.Pod)
+	case c.world.OnlyFailures || c.From.In.Root == pod.In.Root || c.From.Proxy.Mode() == mesh.NoMesh:
 		return outcome{}
 	}
-	root, _ := c.world.state.Namespace(ctx, c.world.state.Mesh(ctx).RootNamespace)
-	network := func(label *document.Node) string {
-		if label == nil {
-			return root.Labels[networkLabel]
-		}
-		return label.Text()
+	if why := c.world.multicluster(ctx).Undecided(ctx, client, server); why != "" {
+		return unknown(fmt.Sprintf("%s; label the pods of %s and %s with %s", why, c.From.displayName(), pod.displayName(), multicluster.NetworkLabel), pod.In, pod.Pod)
 	}
-	if network(own) == network(other) || network(own) == "" || network(other) == "" {
-		return outcome{}
-	}
-	return notModeled(fmt.Sprintf("%s and %s have different labels %s", c.From.displayName(), server.displayName(), networkLabel), server.In, other)
+	return outcome{}
 }
 
 // hasProxy reports whether an end may have a sidecar, so that Istio's objects matter to it.

@@ -106,6 +106,10 @@ func (c *Connection) network(ctx context.Context, to *destination) bool {
 			}
 			continue
 		}
+		if crossing := c.crossNetworks(ctx, to, i); crossing.Answer != "" {
+			in.worsen(crossing)
+			continue
+		}
 		server := c.world.firewallOf(ctx, b.pod)
 		peer, port := &server.peer, netpol.Port{Number: to.numbers[i], Protocol: "TCP", Pod: b.Pod}
 		out.worsen(c.allowSent(ctx, c.From, netpol.Egress, peer, port, b.displayName(), &to.sent[i]))

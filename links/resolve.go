@@ -133,7 +133,11 @@ func (c *Connection) unresolved(ctx context.Context, host string, port int, know
 	if nearest != "" {
 		failure.fix = "use " + nearest
 	}
-	switch {
+	switch remote := c.mayBeRemote(ctx, host); {
+	case remote != "" && nearest != "":
+		return unknown(remote+", or else use "+nearest, surroundings.Object{}, nil)
+	case remote != "":
+		return unknown(remote, surroundings.Object{}, nil)
 	case known == surroundings.Absent:
 		return failure
 	case elsewhere && namespace != "" && (c.broker != nil || c.world.state.isComplete(ctx, surroundings.Service, namespace) && c.isDescribed(ctx, namespace)):
@@ -302,7 +306,14 @@ func (c *Connection) resolveIP(ctx context.Context, host string, port int) *dest
 // DNS config makes of the name.
 func (c *Connection) resolveService(ctx context.Context, found mesh.Host, port int, resolver outcome) *destination {
 	to := &destination{Target: Target{Service: found, Port: port, direct: found.Pod != "" || c.From.dialsPods(found.Service)}}
-	all, undecided := c.defined(c.world.index.behind(found))
+	visible := c.visiblePods(ctx, to, c.world.index.behind(found))
+	if merged := c.checkMerged(ctx, to, visible); merged.Answer != "" {
+		c.Server = visible[0].Server
+		c.noteProtocol(port)
+		c.record(merged)
+		return nil
+	}
+	all, undecided := c.defined(visible)
 	to.pods = reached(found, port, all)
 	if len(all) > 0 {
 		c.Server = append(slices.Clip(to.pods), all[0])[0].Server
@@ -313,6 +324,9 @@ func (c *Connection) resolveService(ctx context.Context, found mesh.Host, port i
 		result = ambiguous(undecided)
 	}
 	certain := result.Answer == mesh.Yes
+	if certain {
+		result.worsen(c.checkRemoteName(ctx, to))
+	}
 	result.worsen(resolver)
 	result.worsen(c.world.checkPod(c.From))
 	result.worsen(c.partial(ctx, found.Service, found.Namespace))

@@ -62,6 +62,9 @@ func (c *Connection) transport(ctx context.Context, to *destination) bool {
 				c.Unruled = c.servicesWith(ctx, sent.Wire, &target, b)
 			}
 		}
+		if client.Answer == "" {
+			one.worsen(c.checkGatewayMTLS(ctx, to, i))
+		}
 		if client.Answer != "" {
 			to.sent[i].Wire = Unseen
 		}
@@ -116,7 +119,6 @@ func (c *Connection) clientDoubt(ctx context.Context, to *destination, capture C
 	if c.world.discovers(ctx, to.Service.Namespace) == mesh.Unknown {
 		found.worsen(c.checkDiscovery(ctx, to.pods[0].pod))
 	}
-	found.worsen(c.checkNetworks(ctx, to.pods[0].pod))
 	applied, _ := c.clientTLS(ctx, to)
 	found.worsen(c.world.checkFields(applied.Rule))
 	for _, namespace := range append(c.world.scopesOf(ctx, c.From), to.Service.Namespace) {
@@ -133,7 +135,6 @@ func (c *Connection) ambientClientDoubt(ctx context.Context, to *destination) (f
 	found.worsen(c.checkDiscovery(ctx, c.From))
 	if pod := to.ends[0]; pod.Proxy.Meshed() != mesh.No {
 		found.worsen(c.checkDiscovery(ctx, pod))
-		found.worsen(c.checkNetworks(ctx, pod))
 	}
 	return found
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/multicluster"
 	"github.com/sluice-dev/sluice/internal/netpol"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -37,6 +38,7 @@ type Tracer struct {
 
 	// The rest are caches.
 	ambient       mesh.Answer
+	clusters      *multicluster.Mesh
 	enrolled      []*netpol.Peer
 	selectors     map[selectorScope]*selectorIndex
 	rules         map[ruleKey][]surroundings.Object

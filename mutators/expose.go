@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/multicluster"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -61,10 +62,43 @@ func (enabledExpose) Mutate(ctx context.Context, review *Review) {
 		review.skipAt(verdict.ExposeNoRoute, at, fmt.Sprintf("external listener not added: %s; add %s", because, describeEntries(listener.Lists)))
 		return
 	}
-	addPodNameEnv(review, listener)
+	addPodNameEnv(review, verdict.ExposeAdded, listener.Process, listener.PodName)
 	for _, p := range properties {
 		p.apply(review)
 	}
+	review.refresh(ctx)
+}
+
+// AdvertiseServices makes each broker advertise its own Service, which exposes it to other Istio
+// networks. It is not part of All: the webhook cannot know that the Services will be applied.
+func AdvertiseServices(ctx context.Context, review *Review) {
+	review.mode(ctx, ModeAnnotation).run(ctx, review, acrossNetworks{})
+}
+
+type acrossNetworks struct{}
+
+func (acrossNetworks) Name() string { return verdict.NetworksAdvertised.Subject() }
+
+func (acrossNetworks) Mutate(ctx context.Context, review *Review) {
+	review.refresh(ctx) // PinSidecar may have moved the pod out of ambient mode
+	plan, entries, left := multicluster.Advertise(ctx, review.Workload, review.Surroundings)
+	for _, one := range left {
+		review.skipAt(one.Why, one.Near, one.Because)
+	}
+	if entries == "" {
+		return
+	}
+	const changed = verdict.NetworksAdvertised
+	p := property{
+		process: plan.Process, name: "advertised.listeners", value: plan.Advertised, refers: true, rewrites: true, // this only runs on request
+		message: fmt.Sprintf("container %s now advertises %s", plan.Process.Name(), entries), set: changed, flipped: changed, appended: changed, unknown: verdict.NetworksManual,
+	}
+	if at, because := findUnsettable(plan.Process, []property{p}); because != "" {
+		review.skipAt(verdict.NetworksManual, at, fmt.Sprintf("advertised.listeners not changed: %s; advertise %s", because, entries))
+		return
+	}
+	addPodNameEnv(review, changed, plan.Process, plan.PodName)
+	p.apply(review)
 	review.refresh(ctx)
 }
 
@@ -112,15 +146,15 @@ func describeEntries(lists []workload.List) string {
 
 // addPodNameEnv adds the variable that holds the pod's name. It goes first, so that other variables
 // can refer to it.
-func addPodNameEnv(review *Review, listener *workload.OutsideListener) {
-	container, name := listener.Process.Container, listener.PodName
+func addPodNameEnv(review *Review, reason verdict.Code, process *workload.Process, name string) {
+	container := process.Container
 	if document.EnvEntry(container, name) != nil {
 		return
 	}
 	reference := document.NewMapping(document.NewMapping(document.NewString("metadata.name").WithKey("fieldPath")).WithKey("fieldRef"))
 	entry := document.NewMapping(document.NewString(name).WithKey("name"), reference.WithKey("valueFrom"))
 	env := container.Get("env")
-	review.change(verdict.ExposeAdded, container, review.path(container, "env"), fmt.Sprintf("container %s now gets its pod name in %s", listener.Process.Name(), name),
+	review.change(reason, container, review.path(container, "env"), fmt.Sprintf("container %s now gets its pod name in %s", process.Name(), name),
 		func(e *document.Editor) {
 			if len(env.Items()) == 0 {
 				e.AppendItem(container, "env", entry)

@@ -53,6 +53,8 @@ type Files struct {
 	AllClients bool
 	// Expose is the external address requested for the brokers, or nil.
 	Expose *workload.Exposure
+	// AcrossNetworks requests the objects for clients on other Istio networks.
+	AcrossNetworks bool
 }
 
 // companionInputs implements companions.Inputs.
@@ -92,6 +94,8 @@ func (a companionInputs) Clients() []*Client { return a.files.Clients }
 func (a companionInputs) AllClients() bool   { return a.files.AllClients }
 
 func (a companionInputs) Expose() *workload.Exposure { return a.files.Expose }
+
+func (a companionInputs) AcrossNetworks() bool { return a.files.AcrossNetworks }
 
 // Client returns an object's pods as a client, or nil if it has none. A KafkaConnect,
 // KafkaMirrorMaker2 or KafkaBridge has the pods that Strimzi creates for it.

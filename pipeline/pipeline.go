@@ -11,6 +11,7 @@ import (
 
 	"gomodules.xyz/jsonpatch/v2"
 
+	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/about"
@@ -97,6 +98,8 @@ type Request struct {
 	// PinSidecar gives ambient Kafka nodes the sidecar that mesh identity needs. The webhook cannot do
 	// that, so it is only for callers that write the patch to the manifest.
 	PinSidecar bool
+	// AcrossNetworks makes each broker advertise its own Service, for clients on other Istio networks.
+	AcrossNetworks bool
 	// Zoneless is true if the webhook's own pod has no zone label.
 	Zoneless bool
 	// Replicas lists the running pods that the object stands for in a Network, if it is one of them.
@@ -174,6 +177,9 @@ func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) 
 		if request.PinSidecar {
 			mutators.PinSidecar{}.Mutate(ctx, review)
 			review.Surroundings = p.stateFor(ctx, w) // the label may select a revision
+		}
+		if request.AcrossNetworks {
+			mutators.AdvertiseServices(ctx, review)
 		}
 		if request.Predict {
 			review.Predict(p.identityChecker(&request, state).ProxyImage(ctx, w))
@@ -307,6 +313,11 @@ func (p *Pipeline) resource(ctx context.Context, request *Request, result *Resul
 		record(mutators.PinnedResource(ctx, resource, editor, &p.settings, p.surroundings, result.Object.Namespace, request.Istio))
 	} else {
 		record(mutators.Resource(ctx, resource, request.Root, editor, &p.settings, p.surroundings, result.Object.Namespace, request.Istio))
+	}
+	for i := range resource.Parts {
+		if part := &resource.Parts[i]; request.AcrossNetworks && part.Role == catalogue.Broker && part.Owner() != nil {
+			record(nil, []mutators.Skip{{Reason: verdict.NetworksUnsupported, Message: "advertised.listeners not changed: " + workload.OperatorListens(part.Owner()), Near: script.At(part.Node)}})
+		}
 	}
 	result.Operations = editor.Operations()
 }

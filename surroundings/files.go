@@ -122,6 +122,9 @@ func (f *Files) add(apiVersion, kindName string, object Object, path []int, into
 		return nil
 	}
 	f.observe(kind, object)
+	if kind == Service && metadata.At("labels", RemoteCopyLabel) != nil && object.Root.At("spec", "selector") == nil {
+		kind = RemoteCopy
+	}
 	at := scope{kind, namespace}
 	_, reviewed := f.given[at][name]
 	conflicting := into.add(at, name, object, path)
@@ -241,7 +244,7 @@ func (f *Files) Object(_ context.Context, kind Kind, namespace, name string) (Ob
 			if found.Root == nil {
 				return Object{}, Unknown
 			}
-			if kind == StrimziNodePool || kind == StrimziKafka {
+			if kind == StrimziNodePool || kind == StrimziKafka || kind == Service && found.Root.At("metadata", "labels", NetworkLabel) != nil {
 				found.Root = withStatus(found.Root, f.known[at][name].object().Root)
 			}
 			if kind == Service && isPatch(found.Root) { // a Service needs a spec, so the base is elsewhere
@@ -258,7 +261,7 @@ func (f *Files) Object(_ context.Context, kind Kind, namespace, name string) (Ob
 }
 
 // withStatus copies the status of a live object to a manifest that has none. Only the status has a
-// node pool's node IDs and the operator version of a Kafka resource.
+// node pool's node IDs, the operator version of a Kafka resource, and a gateway's address.
 func withStatus(written, running *document.Node) *document.Node {
 	status := running.Get("status")
 	if status == nil || len(written.Get("status").Entries()) > 0 {

@@ -13,6 +13,12 @@ import (
 // MeshConfigKey is the ConfigMap key that holds the mesh config.
 const MeshConfigKey = "mesh"
 
+// MeshNetworksKey is the key of the same ConfigMap that lists the networks of the mesh.
+const MeshNetworksKey = "meshNetworks"
+
+// NetworkLabel names one of Istio's networks.
+const NetworkLabel = "topology.istio.io/network"
+
 // DefaultTrustDomain is the trust domain of a mesh whose config does not set one.
 const DefaultTrustDomain = "cluster.local"
 

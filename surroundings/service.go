@@ -14,6 +14,13 @@ func Headless(service Object) bool {
 	return service.Root.At("spec", "clusterIP").Text() == "None"
 }
 
+// RemoteCopyLabel marks a Service that only makes a name resolve in another cluster of the mesh.
+const RemoteCopyLabel = "sluice.dev/remote-copy"
+
+// RemoteCopy stands for Services with RemoteCopyLabel. Files index them under this kind, so that the
+// manifests of two clusters do not define one Service twice.
+var RemoteCopy = Kind{"sluice.dev", "RemoteCopy"}
+
 // ServicePorts summarizes the ports of a Service in a manifest. It is kept for every Service, so
 // that cross-namespace lookups need not unpack documents.
 type ServicePorts struct {

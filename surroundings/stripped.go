@@ -32,7 +32,9 @@ func strip(object any) (*stripped, error) {
 		return object, nil
 	case *unstructured.Unstructured:
 		content := object.Object
-		delete(content, "status")
+		if object.GetKind() != Service.Name || !HasAddress(content) {
+			delete(content, "status")
+		}
 		if metadata, ok := content["metadata"].(map[string]any); ok {
 			delete(metadata, "managedFields")
 			if annotations, ok := metadata["annotations"].(map[string]any); ok {
@@ -50,6 +52,13 @@ func strip(object any) (*stripped, error) {
 	default:
 		return nil, fmt.Errorf("unexpected object of type %T in the cache", object)
 	}
+}
+
+// HasAddress reports whether a Service's status has the address of a load balancer. It is the only
+// status that is read, for east-west gateways.
+func HasAddress(service map[string]any) bool {
+	_, found, _ := unstructured.NestedFieldNoCopy(service, "status", "loadBalancer", "ingress")
+	return found
 }
 
 // tree returns the parsed object, or nil if s is nil.

@@ -44,7 +44,7 @@ type Reason struct {
 }
 
 // table holds all reasons, sorted by code.
-var table = slices.SortedFunc(slices.Values(slices.Concat(reasons, auditReasons, companionReasons, exposeReasons, identityReasons, linkReasons, orderReasons, rackReasons, ruleReasons)), func(a, b Reason) int { return cmp.Compare(a.Code, b.Code) })
+var table = slices.SortedFunc(slices.Values(slices.Concat(reasons, auditReasons, companionReasons, exposeReasons, identityReasons, linkReasons, networkReasons, orderReasons, rackReasons, ruleReasons)), func(a, b Reason) int { return cmp.Compare(a.Code, b.Code) })
 
 // Lookup returns the reason for a code and whether it exists.
 func Lookup(code Code) (Reason, bool) {
@@ -62,7 +62,7 @@ func Reasons() []Reason { return slices.Clone(table) }
 // collapse such skips into one line.
 func (c Code) Settled() bool {
 	switch c {
-	case ExposeAlready, HoldAlready, HoldNative, ListenAlready, LinksAlready, LinksHarmless, OrderAlready, OrderNotAsked,
+	case ExposeAlready, HoldAlready, HoldNative, ListenAlready, LinksAlready, LinksHarmless, NetworksAlready, OrderAlready, OrderNotAsked,
 		PrincipalAlready, PrincipalNoProxy, RackAlready, ShutdownAlready, ShutdownNative:
 		return true
 	default:

@@ -42,6 +42,10 @@ With mesh identity, the report lists each broker's identity listeners, its
 plugin version, and whether its proxy holds the current secret. Blocked clients,
 crashing servers and workloads whose next pod would be denied are errors.
 
+With several --kube-context flags, it also reports Services that merge two Kafka
+clusters, and broker service accounts that are super users in both. For that it
+lists the metadata of Istio's remote secrets.
+
 The audit is read-only. It needs permission to list pods, namespaces and webhook
 configurations, to list Deployments and ConfigMaps in istiod's namespace, and to
 get Sluice's settings and the ConfigMaps that pods refer to. It also lists
@@ -109,6 +113,7 @@ func auditAll(ctx context.Context, a *app.App, l ConnectionFlags, contexts []str
 	if len(contexts) == 0 {
 		contexts = []string{""}
 	}
+	var unread []string
 	for _, name := range contexts {
 		l.Cluster.Context, l.loaded = name, nil
 		cluster, settings, err := l.Look(ctx, a)
@@ -123,13 +128,17 @@ func auditAll(ctx context.Context, a *app.App, l ConnectionFlags, contexts []str
 		switch {
 		case err == nil:
 			report.Context = name
-			reports = append(reports, report)
+			if reports = append(reports, report); len(contexts) > 1 {
+				cluster.Survey(ctx, report, settings)
+			}
 		case len(contexts) > 1:
+			unread = append(unread, name)
 			failed = errors.Join(failed, fmt.Errorf("kubeconfig context %s: %w", name, err))
 		default:
 			failed = err
 		}
 	}
+	audit.Compare(ctx, reports, unread)
 	return reports, failed
 }
 

@@ -54,6 +54,9 @@ Istio's resources, makes the answers that depend on it unknown. With -f or -k,
 it reads manifests instead, and a policy that is not among them or in
 --context-file counts as absent. "sluice context export" prints a cluster's.
 
+For a client in another cluster of the mesh, pass the manifests of both clusters
+with -f, and label the client's pods with topology.istio.io/network.
+
 Each end may have a sidecar, be in ambient mode, or be outside the mesh.
 Waypoints, Cilium and Calico policies, EnvoyFilters, CUSTOM authorizers and the
 listeners of hosts outside the cluster give unknown.

@@ -71,11 +71,11 @@ var istio = map[surroundings.Kind]row{
 	},
 	surroundings.MeshConfig: {
 		modeled: `defaultConfig defaultDestinationRuleExportTo defaultServiceExportTo defaultVirtualServiceExportTo discoverySelectors
-			enableAutoMtls inboundTrafficPolicy outboundTrafficPolicy.mode rootNamespace trustDomain trustDomainAliases`,
+			enableAutoMtls inboundTrafficPolicy outboundTrafficPolicy.mode rootNamespace serviceSettings trustDomain trustDomainAliases`,
 		irrelevant: `accessLogEncoding accessLogFile accessLogFormat ca caCertificates certificates connectTimeout defaultHttpRetryPolicy defaultProviders
 			disableEnvoyListenerLog dnsRefreshRate enableEnvoyAccessLogService enablePrometheusMerge enableTracing extensionProviders h2UpgradePolicy
 			hboneIdleTimeout inboundClusterStatName ingressClass ingressControllerMode ingressSelector ingressService localityLbSetting meshMTLS
-			outboundClusterStatName outboundTrafficPolicy.tls pathNormalization protocolDetectionTimeout proxyHttpPort serviceScopeConfigs serviceSettings
+			outboundClusterStatName outboundTrafficPolicy.tls pathNormalization protocolDetectionTimeout proxyHttpPort serviceScopeConfigs
 			tcpKeepalive tlsDefaults verifyCertificateAtClient zoneAwareLbSetting proxyInboundListenPort=15006 proxyListenPort=15001`,
 		unmodeled: `configSources defaultTrafficPolicy proxyInboundListenPort proxyListenPort serviceEntryVisibility`,
 	},
