@@ -44,7 +44,7 @@ func (c *Cluster) Survey(ctx context.Context, r *Report, s settings.Settings) {
 	}
 	secrets := &metav1.PartialObjectMetadataList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "SecretList"}}
 	if err := c.reader.List(ctx, secrets, client.InNamespace(c.names.RootNamespace), client.MatchingLabels{multicluster.RemoteSecretLabel: "true"}); err != nil {
-		found.RemotesUnread = surroundings.ListGap(surroundings.Secret, err).Message
+		found.RemotesUnread = "listing them failed: " + err.Error()
 	}
 	for i := range secrets.Items {
 		found.Remotes = append(found.Remotes, secrets.Items[i].Annotations["networking.istio.io/cluster"])

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -88,7 +89,7 @@ func (s *generator) bootstrapService(ctx context.Context) {
 	missing := slices.Clone(s.remotePorts)
 	for i := range s.surface.Services {
 		svc := &s.surface.Services[i]
-		if !svc.Headless && surroundings.Serves(svc.Object, s.workload.Pod.At("metadata", "labels")) && s.copyExisting(svc) {
+		if surroundings.Serves(svc.Object, s.workload.Pod.At("metadata", "labels")) && s.copyExisting(svc.Object) {
 			missing = slices.DeleteFunc(missing, func(number int) bool {
 				return slices.ContainsFunc(svc.Ports, func(port pods.ServicePort) bool { return port.Target == number })
 			})
@@ -114,26 +115,27 @@ func (s *generator) copyAdvertised(ctx context.Context, number int) {
 	if !found.all {
 		s.omit(verdict.CompanionOneNetwork, s.workload.Root, "copies skipped for port %d: not every Service that the brokers advertise is in the manifests with a cluster IP; add them with --context-file", number)
 	}
-	for i := range s.surface.Services {
-		svc := &s.surface.Services[i]
-		if slices.ContainsFunc(found.services, func(other surroundings.Object) bool { return workload.Identify(other.Root).Name == svc.Name.Name }) {
-			s.copyExisting(svc)
-		}
+	for _, service := range found.services {
+		s.copyExisting(service)
 	}
 }
 
-// copyExisting copies a Service if it leads to a listener for other networks, and reports whether it does.
-func (s *generator) copyExisting(svc *pods.SelectingService) bool {
-	if !slices.ContainsFunc(svc.Ports, func(port pods.ServicePort) bool { return slices.Contains(s.remotePorts, port.Target) }) {
+// copyExisting copies a Service if its cluster IP leads to a listener for other networks, and reports
+// whether it does.
+func (s *generator) copyExisting(service surroundings.Object) bool {
+	declared := service.Root.At("spec", "ports").Items()
+	if surroundings.Headless(service) || !slices.ContainsFunc(declared, func(port *document.Node) bool {
+		return slices.Contains(s.remotePorts, workload.TargetPort(s.workload.Pod, port))
+	}) {
 		return false
 	}
 	// Istio matches the ports of both clusters by name, and takes the list from either.
 	var ports []servicePort
-	for _, port := range svc.Root.At("spec", "ports").Items() {
+	for _, port := range declared {
 		number, _ := port.Get("port").Int()
 		ports = append(ports, servicePort{Name: port.Get("name").Text(), Port: int(number), AppProtocol: port.Get("appProtocol").Text(), Protocol: port.Get("protocol").Text()})
 	}
-	s.copyService(svc.Name.Name, ports, exportOf(svc.Object))
+	s.copyService(workload.Identify(service.Root).Name, ports, exportOf(service))
 	return true
 }
 
@@ -148,8 +150,8 @@ func exportOf(service surroundings.Object) map[string]string {
 // networkService generates a Service and its copy. An existing one is only copied.
 func (s *generator) networkService(ctx context.Context, name string, spec brokerServiceSpec, why string) {
 	if found, known := s.inputs.Object(ctx, surroundings.Service, s.namespace(), name); known == surroundings.Found {
-		at := slices.IndexFunc(s.surface.Services, func(svc pods.SelectingService) bool { return svc.Name.Name == name && !svc.Headless })
-		if at >= 0 && s.copyExisting(&s.surface.Services[at]) {
+		selects := func(pod workload.Replica) bool { return surroundings.Serves(found, pod.Labels) }
+		if slices.ContainsFunc(workload.Replicas(s.workload.Root), selects) && s.copyExisting(found) {
 			s.omitFor(verdict.CompanionAlready, found, nil, "Service %s already exists and is left unchanged", name)
 		} else {
 			s.omitFor(verdict.CompanionNameTaken, found, nil, "Service %s exists, but is headless or does not lead to the brokers' port %d", name, spec.Ports[0].Port)

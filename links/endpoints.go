@@ -142,8 +142,7 @@ func (c *Connection) isClusterLocal(ctx context.Context, to *destination) bool {
 // hasOtherClusters reports whether anything shows that the mesh has more than one cluster.
 func (c *Connection) hasOtherClusters(ctx context.Context) bool {
 	m := c.world.multicluster(ctx)
-	client := m.Client(c.From.Pod, c.From.IP)
-	return client.Own || m.Sign(ctx, client) != ""
+	return m.Client(c.From.Pod, c.From.IP).Own || m.Sign(ctx) != ""
 }
 
 // staysLocal reports whether a name only leads to pods in the client's cluster, if there are any.

@@ -103,10 +103,7 @@ func (n *Node) isSuperUser(id identity.ID) mesh.Answer {
 	case !n.superUsers.Known:
 		return mesh.Unknown
 	}
-	principal := "User:" + id.String()
-	if n.form != "" {
-		principal = "User:" + id.Name(n.form)
-	}
+	principal := "User:" + id.Name(n.form)
 	return mesh.AnswerOf(slices.ContainsFunc(strings.Split(n.superUsers.Value, ";"), func(user string) bool { return strings.TrimSpace(user) == principal }))
 }
 
