@@ -112,6 +112,10 @@ e2e-roles: cluster ## Grant and revoke with Roles under load and through outages
 e2e-ambient: cluster ## Connect Kafka clients over HBONE, as ambient clients do; update docs/proof.md
 	$(e2e_test) -run TestAmbientClients . -args -ambient -proof $(CURDIR)/docs/proof.md
 
+.PHONY: e2e-restart
+e2e-restart: cluster ## Restart Kafka and ZooKeeper under load with sluice restart; update docs/proof.md
+	$(e2e_test) -run TestSafeRestart . -args -restart -proof $(CURDIR)/docs/proof.md
+
 .PHONY: e2e-perf
 e2e-perf: ## Compare the throughput of plaintext, Kafka's TLS and Istio's mutual TLS; write docs/throughput.md
 	$(e2e_test) -run TestThroughput . -args -rounds 5 -throughput $(CURDIR)/docs/throughput.md

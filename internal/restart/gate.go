@@ -8,6 +8,8 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/sluice-dev/sluice/internal/kafka"
 )
 
 // maxNamed is the number of partitions or topics that a message lists.
@@ -18,10 +20,10 @@ const maxNamed = 20
 func (s *state) obstacles(n *member, allowDowntime bool) []string {
 	all := s.rollouts()
 	switch {
-	case !n.running():
+	case allowDowntime && (!n.running() || n.roles == zooKeeper && s.ensembleDown()):
 		return all // it serves nothing, and may need the restart to come back
-	case allowDowntime && n.roles == zooKeeper && s.ensembleDown():
-		return all
+	case !n.running():
+		return append(all, s.outageWithout(n)...)
 	}
 	all = append(all, s.unavailable(n)...)
 	if n.roles.has(broker) {
@@ -34,6 +36,19 @@ func (s *state) obstacles(n *member, allowDowntime bool) []string {
 		all = append(all, s.ensembleObstacles(n)...)
 	}
 	return all
+}
+
+// outageWithout requires that the others serve without a pod that is down. If they do not, its data
+// may be the only copy, or its status may be wrong.
+func (s *state) outageWithout(n *member) []string {
+	works := func(m *member) bool {
+		return m.view != nil && !slices.ContainsFunc(m.view.Partitions, func(p kafka.Partition) bool { return p.Leader < 0 })
+	}
+	if n.roles.has(zooKeeper) && !slices.ContainsFunc(s.members, votes) || n.roles.has(controller) && s.quorumOf(n) == nil ||
+		n.roles.has(broker) && !slices.ContainsFunc(s.members, works) {
+		return []string{n.Name + " is not running, and the other pods are not known to serve everything without it; if it needs a restart to recover, pass --allow-downtime"}
+	}
+	return nil
 }
 
 // downtime returns the outages that restarting the pods causes however long one waits.

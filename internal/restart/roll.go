@@ -69,9 +69,13 @@ func (r *roll) step(ctx context.Context, s *state, candidate *string) (obstacles
 	*candidate = ""
 	pending := s.inOrder(r.targets)
 	obstacles, progressed := r.awaitReplaced(s, pending)
-	// Pods that are down go at once: a replacement may need them for its quorum.
-	if progressed || len(pending) == 0 || len(obstacles) > 0 && pending[0].running() {
+	if progressed || len(pending) == 0 {
 		return obstacles, nil
+	}
+	// Pods that are down go at once: a replacement may need them for its quorum.
+	if len(obstacles) > 0 && pending[0].running() {
+		further := slices.DeleteFunc(s.obstacles(pending[0], r.options.AllowDowntime), func(why string) bool { return slices.Contains(obstacles, why) })
+		return append(obstacles, further...), nil
 	}
 	if err := r.refuseDowntime(r.group, s); err != nil {
 		return nil, err

@@ -121,6 +121,9 @@ func (m *member) terminating() bool { return m.DeletionTimestamp != nil }
 
 // running reports whether evicting the pod could stop a server.
 func (m *member) running() bool {
+	if len(m.Status.ContainerStatuses) == 0 {
+		return m.Status.Phase == corev1.PodRunning || m.Status.Phase == corev1.PodUnknown
+	}
 	return slices.ContainsFunc(m.Status.ContainerStatuses, func(status corev1.ContainerStatus) bool {
 		return status.State.Running != nil && (m.workload == nil || slices.ContainsFunc(m.workload.Processes, func(p *workload.Process) bool {
 			return p.Name() == status.Name

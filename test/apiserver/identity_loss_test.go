@@ -163,9 +163,9 @@ func TestPlanAuditAndInstallSeeMeshIdentity(t *testing.T) {
 	if err := plane.client.Delete(t.Context(), brokerSecret(namespace)); err != nil {
 		t.Fatal(err)
 	}
-	prints("plan", "^Do not restart .*audit/secret-missing", "!rollout restart")
+	prints("plan", "^Do not restart .*audit/secret-missing", "!sluice restart -n")
 	patchNamespace(t, namespace, toAmbient)
-	prints("plan", "^Do not restart .*audit/next-pod-denied", "ambient mode", "!rollout restart")
+	prints("plan", "^Do not restart .*audit/next-pod-denied", "ambient mode", "!sluice restart -n")
 	prints("audit", "error: .*audit/next-pod-denied")
 	prints("install", "do not restart StatefulSet", "applied ")
 }

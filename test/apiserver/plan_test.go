@@ -41,13 +41,13 @@ func TestPlanListsWhatARestartWouldChangeInASafeOrder(t *testing.T) {
 	if got := strings.Join(steps[0].Pods, " "); got != "zookeeper-1 zookeeper-0" {
 		t.Errorf("pods: %s", got)
 	}
-	if want := "kubectl -n " + namespace + " rollout restart statefulset/zookeeper"; steps[0].Commands[0] != want {
+	if want := "sluice restart -n " + namespace + " statefulset/zookeeper"; steps[0].Commands[0] != want {
 		t.Errorf("%q", steps[0].Commands)
 	}
-	if want := "kubectl -n " + namespace + " delete pod a-kafka-1"; steps[1].Commands[0] != want {
+	if want := "sluice restart -n " + namespace + " statefulset/a-kafka"; steps[1].Commands[0] != want {
 		t.Errorf("%q", steps[1].Commands)
 	}
-	if !strings.Contains(steps[0].Back[0], "sluice.dev/mode=off") {
+	if !strings.Contains(steps[0].Back[0], "sluice.dev/mode=off") || !strings.HasSuffix(steps[0].Back[1], "statefulset/zookeeper --all") {
 		t.Errorf("%q", steps[0].Back)
 	}
 
