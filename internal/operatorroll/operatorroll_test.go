@@ -17,7 +17,7 @@ func TestEachOperatorHasItsOwnWay(t *testing.T) {
 			"StrimziPodSet", "strimzi.io/cluster: main", `image: "quay.io/strimzi/kafka:0.48.0-kafka-4.1.0", args: [/opt/kafka/kafka_run.sh]`,
 			"kubectl -n events annotate --overwrite strimzipodset main strimzi.io/manual-rolling-update=true",
 		},
-		{"KafkaCluster", "kafka_cr: main", `image: "ghcr.io/banzaicloud/kafka:2.13-3.4.1"`, "# add or change an annotation in spec.brokerConfigGroups.*.brokerAnnotations"},
+		{"KafkaCluster", "kafka_cr: main", `image: "ghcr.io/banzaicloud/kafka:2.13-3.4.1", command: [/opt/kafka/bin/kafka-server-start.sh, /config/broker-config]`, "# add or change an annotation in spec.brokerConfigGroups.*.brokerAnnotations"},
 		{"StatefulSet", "kind: ZookeeperMember", `image: "pravega/zookeeper:0.2.15", command: [/usr/local/bin/zookeeperStart.sh]`, "kubectl -n events patch zookeepercluster main"},
 		{"StatefulSet", "platform.confluent.io/type: kafka", `image: "confluentinc/cp-server:7.9.0", command: [/bin/sh, -xc], args: [/mnt/config/kafka/bin/run]`, "# give kafkacluster-manual-roll a new value"},
 	} {
