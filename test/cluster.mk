@@ -116,6 +116,18 @@ e2e-ambient: cluster ## Connect Kafka clients over HBONE, as ambient clients do;
 e2e-restart: cluster ## Restart Kafka and ZooKeeper under load with sluice restart; update docs/proof.md
 	$(e2e_test) -run TestSafeRestart . -args -restart -proof $(CURDIR)/docs/proof.md
 
+.PHONY: e2e-identity-commands
+e2e-identity-commands: cluster ## Enable, rotate and disable mesh identity under load, killing each command once; update docs/proof.md
+	$(e2e_test) -run TestIdentityCommands . -args -identity-commands -proof $(CURDIR)/docs/proof.md
+
+.PHONY: e2e-networks
+e2e-networks: cluster ## Write to Kafka from another Istio network through an east-west gateway; update docs/proof.md
+	$(e2e_test) -run TestClientOnAnotherNetwork . -args -networks -proof $(CURDIR)/docs/proof.md
+
+.PHONY: e2e-failover
+e2e-failover: cluster ## Run the failover guide with MirrorMaker 2; update docs/proof.md
+	$(e2e_test) -run 'TestFailover$$' . -args -failover -proof $(CURDIR)/docs/proof.md
+
 .PHONY: e2e-perf
 e2e-perf: ## Compare the throughput of plaintext, Kafka's TLS and Istio's mutual TLS; write docs/throughput.md
 	$(e2e_test) -run TestThroughput . -args -rounds 5 -throughput $(CURDIR)/docs/throughput.md
