@@ -73,3 +73,31 @@ rules:
     type: GAUGE
     labels: {client_namespace: $1, client_account: $2, user: $3, client_id: $4}
     help: Partitions per second created or deleted by a client.
+
+  # For sizing; see docs/metrics.md.
+  - pattern: kafka.server<type=KafkaRequestHandlerPool, name=RequestHandlerAvgIdlePercent><>OneMinuteRate
+    name: kafka_server_request_handler_idle_ratio
+    type: GAUGE
+    help: Idle share of the request threads. Before Kafka 4.2, a combined node adds up its two pools.
+  - pattern: kafka.server<type=KafkaRequestHandlerPool, name=BrokerRequestHandlerAvgIdlePercent><>OneMinuteRate
+    name: kafka_server_broker_request_handler_idle_ratio
+    type: GAUGE
+    help: Idle share of the broker's request threads, since Kafka 4.2.
+  - pattern: kafka.server<type=socket-server-metrics, listener=(.+), networkProcessor=(\d+)><>io-wait-ratio
+    name: kafka_server_socket_server_metrics_io_wait_ratio
+    type: GAUGE
+    labels: {listener: $1, networkProcessor: $2}
+    help: Idle share of a network thread.
+  - pattern: kafka.log<type=Log, name=Size, topic=([^,]+), partition=(\d+)><>Value
+    name: kafka_log_log_size
+    type: GAUGE
+    labels: {topic: $1, partition: $2}
+    help: Size of a partition's log, in bytes.
+  - pattern: kafka.server<type=ReplicaManager, name=PartitionCount><>Value
+    name: kafka_server_replicamanager_partitioncount
+    type: GAUGE
+    help: Partitions on a broker.
+  - pattern: kafka.controller<type=KafkaController, name=LastAppliedRecordOffset><>Value
+    name: kafka_controller_kafkacontroller_lastappliedrecordoffset
+    type: GAUGE
+    help: Offset of the last metadata record that a KRaft controller applied.

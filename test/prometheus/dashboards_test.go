@@ -19,6 +19,8 @@ import (
 
 var promQL = parser.NewParser(parser.Options{})
 
+var variables = strings.NewReplacer("$__rate_interval", "5m", "$kafka", ".*", "$clients", ".*")
+
 // A panel that queries a missing metric or label is silently empty.
 func TestEachPanelShowsSomething(t *testing.T) {
 	all := series(t)
@@ -30,7 +32,6 @@ func TestEachPanelShowsSomething(t *testing.T) {
 	storage := promqltest.LoadedStorage(t, load.String())
 	engine := promqltest.NewTestEngine(t, false, 5*time.Minute, 1<<20)
 	used := regexp.MustCompile(`\{\{(\w+)\}\}`)
-	variables := strings.NewReplacer("$__rate_interval", "5m", "$kafka", ".*", "$clients", ".*")
 	for _, target := range targets(t) {
 		t.Run(target.Expr, func(t *testing.T) {
 			expression := variables.Replace(target.Expr)
@@ -87,6 +88,7 @@ func selects(t *testing.T, all []labels.Labels, expression string) {
 type target struct {
 	Expr         string `json:"expr"`
 	LegendFormat string `json:"legendFormat"`
+	panel        string
 }
 
 // targets are the queries of all dashboards.
@@ -104,6 +106,7 @@ func targets(t *testing.T) []target {
 		}
 		var dashboard struct {
 			Panels []struct {
+				Type    string   `json:"type"`
 				Title   string   `json:"title"`
 				Targets []target `json:"targets"`
 			} `json:"panels"`
@@ -112,10 +115,13 @@ func targets(t *testing.T) []target {
 			t.Fatalf("%s: %v", file, err)
 		}
 		for _, panel := range dashboard.Panels {
-			if len(panel.Targets) == 0 {
+			if len(panel.Targets) == 0 && panel.Type != "row" {
 				t.Errorf("%s: panel %q asks nothing", file, panel.Title)
 			}
-			all = append(all, panel.Targets...)
+			for _, one := range panel.Targets {
+				one.panel = panel.Title
+				all = append(all, one)
+			}
 		}
 	}
 	return all

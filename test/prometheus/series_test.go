@@ -30,6 +30,18 @@ var failedOpen = []string{
 	`apiserver_admission_webhook_fail_open_count{name="sidecar-injector.istio.io",type="admit"}`,
 }
 
+// ofKubelet are the series of the kubelet's /metrics/cadvisor and /metrics for a broker's pod.
+var ofKubelet = []string{
+	`container_cpu_usage_seconds_total{namespace="kafka",pod="kafka-0",container="kafka"}`,
+	`container_cpu_usage_seconds_total{namespace="kafka",pod="kafka-0",container="istio-proxy"}`,
+	`container_cpu_cfs_periods_total{namespace="kafka",pod="kafka-0",container="kafka"}`,
+	`container_cpu_cfs_periods_total{namespace="kafka",pod="kafka-0",container="istio-proxy"}`,
+	`container_cpu_cfs_throttled_periods_total{namespace="kafka",pod="kafka-0",container="kafka"}`,
+	`container_cpu_cfs_throttled_periods_total{namespace="kafka",pod="kafka-0",container="istio-proxy"}`,
+	`kubelet_volume_stats_used_bytes{namespace="kafka",persistentvolumeclaim="data-kafka-0"}`,
+	`kubelet_volume_stats_capacity_bytes{namespace="kafka",persistentvolumeclaim="data-kafka-0"}`,
+}
+
 // ofBrokers are the files with the JMX exporter's series, as recorded by the plugin's tests.
 const ofBrokers = "../../principal/src/test/resources/series*.txt"
 
@@ -50,11 +62,11 @@ func counted(t *testing.T) []client.Collector {
 func series(t *testing.T) []labels.Labels {
 	t.Helper()
 	var all []labels.Labels
-	for _, metric := range failedOpen {
+	for _, metric := range slices.Concat(failedOpen, ofKubelet) {
 		all = append(all, parse(t, metric))
 	}
 	files, err := filepath.Glob(ofBrokers)
-	if err != nil || len(files) != 2 {
+	if err != nil || len(files) != 3 {
 		t.Fatalf("%q, %v", files, err)
 	}
 	for _, file := range files {
@@ -63,7 +75,7 @@ func series(t *testing.T) []labels.Labels {
 			t.Fatal(err)
 		}
 		for metric := range strings.Lines(string(text)) {
-			all = append(all, parse(t, strings.TrimSpace(metric)))
+			all = append(all, labels.NewBuilder(parse(t, strings.TrimSpace(metric))).Set("namespace", "kafka").Set("pod", "kafka-0").Labels())
 		}
 	}
 	registry := client.NewPedanticRegistry()

@@ -209,6 +209,19 @@ class ClientsBrokerTest {
         eventually(() -> withData(Exporter.read(strimzisReporter)).containsAll(ofKafka));
     }
 
+    /** test/prometheus tests the dashboard's sizing row with these series. */
+    @Test
+    void eachSizingSeriesHasData() throws Exception {
+        boolean separatePools = System.getProperty("sluice.test.kafka").compareTo("4.2") >= 0;
+        for (String series : Files.readAllLines(SERIES.resolveSibling("series-sizing.txt"))) {
+            if (separatePools || !series.startsWith("kafka_server_broker_")) {
+                // A gauge may still belong to another test's broker in this JVM, so only the rates must be positive.
+                eventually(() -> Exporter.text().lines()
+                    .anyMatch(line -> line.startsWith(series + " ") && (!series.contains("_ratio") || Exporter.value(line) > 0)));
+            }
+        }
+    }
+
     /**
      * Returns the non-zero client series, ignoring request versions, and the series that are zero
      * on a healthy broker.
