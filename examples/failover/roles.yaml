@@ -26,6 +26,7 @@ metadata:
         (principal=User:spiffe://cluster.local/ns/shop/sa/reports, host=*, operation=ALL, permissionType=DENY)
 rules:
   - {apiGroups: [kafka.sluice.dev], resources: [topics], verbs: [read]}
+  - {apiGroups: [kafka.sluice.dev], resources: [groups], resourceNames: [reports], verbs: [read]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

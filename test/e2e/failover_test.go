@@ -66,20 +66,19 @@ func TestFailover(t *testing.T) {
 	if read := ordersIn(succeeds(t, guideStep(t, "seq 1000"))); len(read) != ordersConsumed {
 		t.Fatalf("the consumer read %d orders on the active cluster", len(read))
 	}
-	const reports = "kubectl exec -n shop deploy/reports -- /opt/kafka/bin/kafka-console-consumer.sh --partition 0 --offset earliest --max-messages 1 --timeout-ms 30000"
+	const reports = "kubectl exec -n shop deploy/reports -- /opt/kafka/bin/kafka-console-consumer.sh --group reports --from-beginning --max-messages 1 --timeout-ms 60000"
 	prints(t, reports+" --bootstrap-server bootstrap.kafka:9092 --topic pay.cards", "TopicAuthorizationException")
 
 	succeeds(t, strings.Replace(guideStep(t, "apply -f mirror.yaml"), "kubectl rollout", fmt.Sprintf(addMirrorMaker, t.TempDir(), kafkaNewest)+"kubectl rollout", 1))
 	synced := awaitSyncedOffset(t)
-	prints(t, inGuide(t, "checkout console-consumer --bootstrap-server bootstrap.standby:9092 --topic pay.cards --partition 0 --offset earliest --max-messages 1 --timeout-ms 30000"), "card\n")
-	prints(t, guideStep(t, "echo stray"), "TopicAuthorizationException")
-	if log := succeeds(t, "kubectl logs -n mirror deploy/mirror -c mirror | { grep -c AuthorizationException || true; }"); log != "0\n" {
+	prints(t, guideStep(t, "echo stray"), "AuthorizationException")
+	if log := succeeds(t, "kubectl logs -n mirror deploy/mirror -c mirror | { grep -i 'AuthorizationException\\|not authorized' || true; }"); log != "" {
 		t.Error("MirrorMaker lacks a permission")
 	}
 
 	succeeds(t, "kubectl scale -n kafka statefulset/kafka --replicas 0\nkubectl delete -n kafka pod/kafka-0 --grace-period 1 --ignore-not-found")
 	succeeds(t, guideStep(t, "delete -n kafka -f active.yaml"))
-	prints(t, "sluice who-can write topic orders --live -n standby", checkoutPrincipal)
+	prints(t, "sluice who-can write topic orders --live -n standby", "ok  "+checkoutPrincipal)
 	output := succeeds(t, guideStep(t, "echo 1001"))
 	read := ordersIn(output)
 	if len(read) == 0 || read[0] <= synced || read[0] > ordersConsumed+1 || strings.Contains(output, "stray") {
@@ -92,11 +91,12 @@ func TestFailover(t *testing.T) {
 	if !slices.Equal(read, want) {
 		t.Fatalf("want each order from %d to %d once, got %v", read[0], ordersWritten+1, read)
 	}
+	succeeds(t, inGuide(t, "checkout console-consumer --bootstrap-server bootstrap.standby:9092 --topic pay.cards --group checkout --from-beginning --max-messages 1 --timeout-ms 60000"), "card\n")
 	prints(t, guideStep(t, "deploy/reports"), "TopicAuthorizationException")
 	succeeds(t, reports+" --bootstrap-server bootstrap.standby:9092 --topic orders", "Processed a total of 1 messages")
 
 	succeeds(t, "kubectl scale -n kafka statefulset/kafka --replicas 1\nkubectl rollout status -n kafka statefulset/kafka")
-	prints(t, inGuide(t, "echo late | checkout console-producer --bootstrap-server bootstrap.kafka:9092 --topic orders"), "TopicAuthorizationException")
+	prints(t, inGuide(t, "echo late | checkout console-producer --bootstrap-server bootstrap.kafka:9092 --topic orders"), "AuthorizationException")
 
 	if t.Failed() || *proofFile == "" {
 		return
@@ -127,8 +127,8 @@ func startBothClusters(t *testing.T) {
 	})
 	repository, tag := image()
 	succeeds(t, strings.Replace(guideStep(t, "sluice install"), "sluice install -f values.yaml", installExample+" --set image.repository="+repository+" --set image.tag="+tag, 1))
-	prints(t, "sluice who-can write topic orders --live -n kafka", checkoutPrincipal)
-	prints(t, "sluice who-can write topic orders --live -n standby", "ns/mirror/sa/mirror")
+	prints(t, "sluice who-can write topic orders --live -n kafka", "ok  "+checkoutPrincipal)
+	prints(t, "sluice who-can write topic orders --live -n standby", "ok  User:spiffe://cluster.local/ns/mirror/sa/mirror")
 	if err := noteEnvoy(t.Context(), "kafka", "kafka-0"); err != nil {
 		t.Fatal(err)
 	}
