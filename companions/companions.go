@@ -109,10 +109,14 @@ func Of(ctx context.Context, w *workload.Workload, inputs Inputs) Companions {
 	}
 	s.budget(ctx)
 	s.surface = pods.Look(ctx, w, inputs)
+	s.advertised = s.advertisedByPods
 	if !s.inMesh(ctx) {
+		if s.surface.Membership.Mode() == mesh.UnknownMode {
+			s.acrossNetworks(ctx) // Services do no harm without a sidecar
+		}
 		return s.Companions
 	}
-	s.running, s.advertised = s.runningPods(), s.advertisedByPods
+	s.running = s.runningPods()
 	s.outside = s.exposure()
 	s.service(ctx)
 	s.acrossNetworks(ctx)

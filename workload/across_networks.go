@@ -81,7 +81,9 @@ func (w *Workload) unfitForServices(p *Process, listeners Setting) string {
 	if replicas := Replicas(w.Root); len(replicas) > 0 {
 		longest = replicas[len(replicas)-1].Name
 	}
-	read := ReadListeners(listeners.Written())
+	read, nodes := ReadListeners(listeners.Written()), p.NodeListeners()
+	// If the default inter-broker listener does not exist, a start script chooses another.
+	replicates := len(nodes) > 0 && slices.ContainsFunc(read, func(one Listener) bool { return one.Name == nodes[len(nodes)-1] })
 	switch {
 	case p.Owner != nil:
 		return OperatorListens(p.Owner)
@@ -91,8 +93,8 @@ func (w *Workload) unfitForServices(p *Process, listeners Setting) string {
 		return "the brokers' namespace is unknown; set --namespace"
 	case !serviceName.MatchString(longest + BrokerServiceSuffix):
 		return fmt.Sprintf("%s%s is not a valid Service name", longest, BrokerServiceSuffix)
-	case len(read) == 0 || slices.ContainsFunc(read, func(one Listener) bool { return one.Port == 0 }) || p.NodeListeners() == nil:
-		return fmt.Sprintf("cannot determine the listeners of container %s, and which of them the brokers use; add its ConfigMaps with --context-file", p.Name())
+	case !replicates || slices.ContainsFunc(read, func(one Listener) bool { return one.Port == 0 }):
+		return fmt.Sprintf("cannot determine the listeners of container %s, and which of them the brokers use; set inter.broker.listener.name, and add its ConfigMaps with --context-file", p.Name())
 	}
 	return ""
 }

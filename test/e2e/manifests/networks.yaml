@@ -43,5 +43,5 @@ spec:
   terminationGracePeriodSeconds: 1
   containers:
     - {name: client, image: "apache/kafka:{{$.Version}}", command: [tail, -f, /dev/null]}
-    - {name: istio-proxy, image: auto, env: [{name: ISTIO_META_DNS_CAPTURE, value: "true"}]}
+    - {name: istio-proxy, image: auto, imagePullPolicy: IfNotPresent, env: [{name: ISTIO_META_DNS_CAPTURE, value: "true"}]}
 {{- end }}
