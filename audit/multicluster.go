@@ -66,10 +66,11 @@ func (c *Cluster) roots(ctx context.Context, r *Report, config surroundings.Mesh
 	if text == "" {
 		return nil
 	}
+	bundle := []byte(text)
 	for _, extra := range config.Config.Get("caCertificates").Items() {
-		text += "\n" + extra.Get("pem").Text()
+		bundle = append(append(bundle, '\n'), extra.Get("pem").Text()...)
 	}
-	for block, rest := pem.Decode([]byte(text)); block != nil; block, rest = pem.Decode(rest) {
+	for block, rest := pem.Decode(bundle); block != nil; block, rest = pem.Decode(rest) {
 		roots = append(roots, string(block.Bytes))
 	}
 	return roots

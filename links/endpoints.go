@@ -157,7 +157,8 @@ func (c *Connection) staysLocal(ctx context.Context, to *destination) bool {
 func (c *Connection) visiblePods(ctx context.Context, to *destination, all []*backend) []*backend {
 	visible := filter(all, func(b *backend) bool {
 		client, server := c.sites(ctx, b.pod)
-		return !client.Apart(server) || !(to.direct && client.OtherNetwork(server) || !c.world.Live && c.staysLocal(ctx, to))
+		hidden := client.Apart(server) && (to.direct && client.OtherNetwork(server) || !c.world.Live && c.staysLocal(ctx, to))
+		return !hidden
 	})
 	if len(visible) < len(all) && len(reached(to.Service, to.Port, visible)) == 0 {
 		return all

@@ -18,7 +18,7 @@ const (
 	// NetworkLabel assigns a pod, a gateway's Service or, on istiod's namespace, a cluster to a network.
 	NetworkLabel = surroundings.NetworkLabel
 	// RemoteSecretLabel marks the Secrets with which istiod reads other clusters.
-	RemoteSecretLabel = "istio/multiCluster"
+	RemoteSecretLabel = "istio/multiCluster" //nolint:gosec // a label, not a credential
 	// DefaultCluster is the name of a cluster that was not given one.
 	DefaultCluster = "Kubernetes"
 
