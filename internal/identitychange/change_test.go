@@ -98,7 +98,7 @@ func TestDisableKeepsTheNodesSuperUsers(t *testing.T) {
 	w.must(w.run(Disable, never))
 	w.expect(off, "Nothing is left to change")
 	w.must(w.run(Enable, never))
-	w.expect(moved, "phase moving: User:ANONYMOUS is a super user of StatefulSet kafka until phase moved", "(CLIENTS:9092, CONTROLLER:9093)")
+	w.expect(moved, "phase moving: User:ANONYMOUS is a super user of StatefulSet kafka until the last round", "(CLIENTS:9092, CONTROLLER:9093)")
 	w.must(w.run(Disable, never))
 	w.expect(plaintext, "stays in phase plaintext", "is a super user of StatefulSet kafka from then on")
 	w.must(w.run(Disable, never))
@@ -120,6 +120,10 @@ func TestPreflightFails(t *testing.T) {
 		"written into the manifest":                                     {[]string{strings.Replace(one[0], "{app: kafka}", "{app: kafka, sluice.dev/identity-9092: mesh}", 1)}, Disable, nil},
 		"no pod of Kafka cluster data/kafka has mesh identity":          {one, Rotate, nil},
 		"a migration of kafka-1 is unfinished":                          {one, Rotate, func(w *world) { _ = w.run(Enable, 3) }},
+		"check with sluice verify": {one, Rotate, func(w *world) {
+			w.must(w.run(Enable, never))
+			w.webhookDown = true
+		}},
 		"which is missing; restore it": {one, Enable, func(w *world) {
 			w.must(w.run(Enable, never))
 			w.must(w.api.Delete(t.Context(), keeper.NewSecret("data")))
@@ -171,6 +175,18 @@ func TestPreflightListsClients(t *testing.T) {
 	plan = w.plan(Enable)
 	expect(plan.lockedOut, 1, "bare")
 	expect(plan.unknown, 5, "the permissions of clients: no answer", shop+"granted, whose permissions could not be compared")
+}
+
+func TestPreflightListsClientsThatBecomeAnonymous(t *testing.T) {
+	// The nodes use TLS among themselves, so they need no anonymous super user.
+	w := newWorld(t, strings.NewReplacer(
+		"CONTROLLER:PLAINTEXT", "CONTROLLER:SSL,NODES:SSL", "CONTROLLER://:9093", "CONTROLLER://:9093,NODES://:9094", "value: CLIENTS}", "value: NODES}",
+	).Replace(combined("kafka", "User:CN=node")))
+	w.must(w.run(Enable, never))
+	w.addClient("cart", "kafka.data:9092", true)
+	w.acls = []access.Binding{allow("User:spiffe://cluster.local/ns/shop/sa/cart", access.Write), allow(access.Anonymous, access.Read)}
+	w.must(w.run(Disable, never))
+	w.expect(off, "shop/cart becomes User:ANONYMOUS, and loses Write on topic orders", "a super user of StatefulSet kafka until the last round")
 }
 
 func (w *world) secret() map[string][]byte {

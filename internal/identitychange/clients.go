@@ -4,10 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/nodeidentity"
 	"github.com/sluice-dev/sluice/links"
@@ -44,6 +46,11 @@ func (p *Plan) findLockedOut(ctx context.Context, c *cluster, last stage) error 
 			s.addPool(ctx, pool, last.next, acls, unread)
 		}
 	}
+	restricts := func(b *brokerChange) bool { return b.after != nil || b.unread != nil }
+	if !s.enabling && len(s.brokers) > 0 && !slices.ContainsFunc(slices.Collect(maps.Values(s.brokers)), restricts) {
+		add(&p.notes, "No client is locked out, because User:ANONYMOUS may do everything afterwards.")
+		return ctx.Err()
+	}
 	network, err := c.Network(ctx)
 	if err == nil {
 		err = s.search(ctx, network)
@@ -66,6 +73,9 @@ func (s *clientSearch) addPool(ctx context.Context, p *pool, next prediction, ac
 	change.now, before = pods.Doors(ctx, current.Workload, s.State)
 	change.final, after = pods.Doors(ctx, next[p.set.Name], s.State)
 	if before == nil || after == nil {
+		if p.runs(catalogue.Broker) {
+			change.unread = fmt.Errorf("the authorizer config of %s is not visible", p)
+		}
 		return
 	}
 	for _, port := range pods.Look(ctx, current.Workload, s.State).Ports {
@@ -103,21 +113,31 @@ func (s *clientSearch) search(ctx context.Context, network *pipeline.Network) er
 			return err
 		}
 		for _, one := range connections {
-			switch {
-			case one.Answer == mesh.No: // it does not work today either
-			case one.Server != nil && s.poolOf(one.Server.Object) != nil:
-				s.checkClient(member, one, s.poolOf(one.Server.Object))
-			case one.Server == nil && one.Protocol == links.Kafka && one.Answer == mesh.Unknown:
-				add(&s.unknown, "whether %s is a client: %s", member.Named(), one.Because)
-			}
+			s.checkConnection(member, one)
 		}
 	}
 	for _, one := range network.Entering(ctx) {
-		if change := s.poolOf(one.Server.Object); change != nil && one.Answer != mesh.No && change.affects(one.Port) {
+		if change := s.poolOf(one.Server.Object); change != nil && change.affects(one.Port) {
 			add(&s.unknown, "the clients that enter through %s at %s: with mesh identity they all have the gateway's principal", one.From.Object, one.To)
 		}
 	}
 	return nil
+}
+
+func (s *clientSearch) checkConnection(member *pipeline.Member, c *pipeline.Connection) {
+	if c.Server == nil {
+		if c.Protocol == links.Kafka && c.Answer == mesh.Unknown {
+			add(&s.unknown, "whether %s is a client: %s", member.Named(), c.Because)
+		}
+		return
+	}
+	switch change := s.poolOf(c.Server.Object); {
+	case change == nil:
+	case c.Answer == mesh.No: // the cause may pass, as with a broker that is restarting
+		add(&s.unknown, "%s, which cannot connect to %s now: %s", member.Named(), c.To, c.Because)
+	default:
+		s.checkClient(member, c, change)
+	}
 }
 
 func (s *clientSearch) poolOf(object verdict.Object) *brokerChange {

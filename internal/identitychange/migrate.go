@@ -170,11 +170,14 @@ func (p *Plan) addStages(ctx context.Context, c *cluster, stages []stage, last s
 		return err
 	}
 	for i, s := range stages {
-		restarts := "restart the pods that are not in it"
+		change, restarts := "Set phase "+string(s.phase), "restart the pods that this changes"
+		if s.phase == off {
+			change = "Turn off principal-builder"
+		}
 		if stale := c.pods(s.stale); i == 0 && len(stale) > 0 {
 			restarts = "restart " + podNames(stale)
 		}
-		p.addStep(func(ctx context.Context) error { return p.enter(ctx, s) }, "Set phase %s on %s, and %s", s.phase, c.place(), restarts)
+		p.addStep(func(ctx context.Context) error { return p.enter(ctx, s) }, "%s on %s, and %s", change, c.place(), restarts)
 	}
 	p.noteAnnotations(c, last.phase)
 	p.findWidening(ctx, c, stages)
@@ -222,12 +225,11 @@ func (t *Target) enter(ctx context.Context, s stage) error {
 
 // findWidening lists the stages that let unauthenticated clients do more.
 func (p *Plan) findWidening(ctx context.Context, c *cluster, stages []stage) {
-	last := stages[len(stages)-1].phase
 	for _, pool := range c.pools {
 		if authorizer, set := nodeidentity.KafkaProcess(pool.written).Property(identity.AuthorizerProperty); !set || authorizer.Known && authorizer.Value == "" {
 			continue
 		}
-		until := "until phase " + string(last)
+		until := "until the last round of restarts"
 		if nodeidentity.AnonymousIsSuperUser(stages[len(stages)-1].next[pool.set.Name]) {
 			until = "from then on"
 		}

@@ -86,7 +86,7 @@ func (s shape) String() string {
 		text = "mesh identity on ports " + joinPorts(s.ports)
 	}
 	if s.anonymous {
-		text += ", and User:ANONYMOUS as a super user"
+		text += " (User:ANONYMOUS is a super user)"
 	}
 	return text
 }
@@ -113,8 +113,7 @@ func (c *cluster) predict(ctx context.Context, in phase) (prediction, error) {
 			return nil, fmt.Errorf("phase %s: %w", in, err)
 		}
 		if !reviewed(w) {
-			return nil, fmt.Errorf("the webhook did not handle a dry run of the next pod of %s; "+
-				"check with sluice verify that it is available, and with sluice audit that it receives namespace %s", p, c.Namespace)
+			return nil, notReviewed(p)
 		}
 		next[p.set.Name] = w
 	}
@@ -124,6 +123,11 @@ func (c *cluster) predict(ctx context.Context, in phase) (prediction, error) {
 // reviewed reports whether the webhook ran principal-builder on a pod.
 func reviewed(w *workload.Workload) bool {
 	return w.Pod.At("metadata", "annotations", mutators.IdentityAnnotation) != nil
+}
+
+func notReviewed(p *pool) error {
+	return fmt.Errorf("the webhook did not handle a dry run of the next pod of %s; "+
+		"check with sluice verify that it is available, and with sluice audit that it receives namespace %s", p, p.set.Namespace)
 }
 
 // nextPod sends a pod through admission as the StatefulSet controller would, as a dry run.

@@ -15,6 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/identity/keeper"
 	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/nodeidentity"
 	"github.com/sluice-dev/sluice/internal/rotation"
 )
 
@@ -148,6 +149,9 @@ func (c *cluster) checkSteady(ctx context.Context) error {
 		w, err := c.nextPod(ctx, p, p.set.Spec.Template.Annotations)
 		if err != nil {
 			return err
+		}
+		if c.requested(p) != off && !reviewed(w) && !nodeidentity.ConfiguredForIdentity(p.written) {
+			return notReviewed(p)
 		}
 		next[p.set.Name] = w
 	}
