@@ -44,7 +44,7 @@ func (s *state) quorumObstacles(n *member) []string {
 func (s *state) quorumUnknown() string {
 	for _, m := range s.members {
 		if m.quorumErr != nil {
-			return "the state of the KRaft quorum is unknown; " + noAnswer(m, m.quorumErr)
+			return "the state of the KRaft quorum is unknown: " + noAnswer(m, m.quorumErr)
 		}
 	}
 	return "the state of the KRaft quorum is unknown, because no node answers"

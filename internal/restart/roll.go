@@ -255,7 +255,12 @@ func (r *Restarter) await(ctx context.Context, g *group, what string, try func(*
 		}
 		if since := time.Since(shownAt); since > repeatAfter || obstacles[0] != shown && since > quietFor {
 			shown, shownAt = obstacles[0], time.Now()
-			r.say("        waiting: %s", shown)
+			// Advice follows a semicolon, and is noise while a pod merely starts.
+			line, _, _ := strings.Cut(shown, "; ")
+			if since > repeatAfter {
+				line = shown
+			}
+			r.say("        waiting: %s", line)
 		}
 		// Large clusters take long to describe, and get as long to rest.
 		select {
