@@ -102,7 +102,9 @@ func (c *Client) identify(ctx context.Context, metadata *kmsg.MetadataResponse, 
 		return err
 	}
 	own, err := ownConfig(response)
-	if err != nil {
+	if err != nil && !errors.Is(err, ErrPermissionDenied) {
+		return errors.New("the broker is not among the live brokers yet")
+	} else if err != nil {
 		return fmt.Errorf("reading the broker's node ID: %w", err)
 	}
 	id, err := strconv.ParseInt(own.ResourceName, 10, 32)
@@ -166,8 +168,7 @@ func (c *Client) checkNotHidden(ctx context.Context, topics map[string]bool) err
 		}
 	}
 	if names = slices.Sorted(maps.Keys(topics)); len(names) > 0 {
-		return fmt.Errorf("%w: the broker stores %d topics that it does not describe to this client, such as %q; this requires Describe on all topics",
-			ErrPermissionDenied, len(names), names[0])
+		return fmt.Errorf("%w: the broker hides topics that it stores, such as %q; this requires Describe on all topics", ErrPermissionDenied, names[0])
 	}
 	return nil
 }

@@ -165,7 +165,7 @@ func forward(ctx context.Context, tunnel httpstream.Connection, port int, first 
 func kubeletError(text string, port int) error {
 	switch {
 	case strings.Contains(text, "connection refused"):
-		return fmt.Errorf("nothing listens on localhost:%d in the pod; wait until the broker has started, and check that the listener binds to all addresses", port)
+		return fmt.Errorf("nothing listens on localhost:%d in the pod; wait until the server has started, and check that the listener binds to all addresses", port)
 	case strings.Contains(text, "connection reset"), strings.Contains(text, "broken pipe"):
 		return io.EOF
 	default:

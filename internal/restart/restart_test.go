@@ -204,6 +204,8 @@ func TestSelectingPods(t *testing.T) {
 		{Request{}, false, "", "[] []"},
 		{Request{All: true}, false, "", "[events/node-0 events/node-1 events/node-2]"},
 		{Request{All: true}, false, recent, "[events/node-0] "},
+		{Request{}, false, recent, "[] [StatefulSet events/node has an unfinished restart of all its pods"},
+		{Request{All: true}, false, strings.Fields(recent)[0], "[events/node-0 events/node-1 events/node-2]"},
 		{Request{All: true}, false, stale, "[events/node-0 events/node-1 events/node-2]"},
 		{Request{All: true}, false, "nonsense", "[events/node-0 events/node-1 events/node-2]"},
 		{Request{}, true, "", "[] [StatefulSet events/node has 3 pods from an older template"},

@@ -3,28 +3,9 @@ package restart
 import (
 	"context"
 	"strings"
-	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 )
-
-// resumeAnnotation is on a StatefulSet while its pods are restarted. It holds the start time and the
-// UIDs of the pods at that time, separated by spaces, from which a later run can tell which pods
-// --all has already replaced, and that an election is due. No eviction is allowed because of it.
-const resumeAnnotation = "sluice.dev/restarting"
-
-// resumeWithin is how long an interrupted restart can be resumed. After that, the replaced pods may
-// be as outdated as the others.
-const resumeWithin = 24 * time.Hour
-
-// interrupted returns the start time and the original pods of an unfinished restart, or nil.
-func interrupted(set *statefulSet) (began string, uids []string) {
-	began, list, _ := strings.Cut(set.Annotations[resumeAnnotation], " ")
-	if at, err := time.Parse(time.RFC3339, began); err != nil || time.Since(at) > resumeWithin || list == "" {
-		return "", nil
-	}
-	return began, strings.Fields(list)
-}
 
 // Run restarts the selected pods, and finishes the restarts that were interrupted.
 func (r *Restarter) Run(ctx context.Context, selection *Selection) error {
@@ -37,15 +18,16 @@ func (r *Restarter) Run(ctx context.Context, selection *Selection) error {
 		return err
 	}
 	var annotated []*statefulSet
-	for _, set := range selection.sets {
-		if _, original := interrupted(set); original == nil {
-			value := time.Now().UTC().Format(time.RFC3339) + " " + strings.Join(selection.uids[set], " ")
-			if err := r.cluster.annotate(ctx, set, value); err != nil {
-				r.say("Cannot record the progress on %s, so --all would start over after an interruption: %v", set.owner, err)
+	for _, one := range selection.sets {
+		if one.progress != "" {
+			if err := r.cluster.annotate(ctx, one.set, one.progress); err != nil {
+				r.say("Cannot record the progress on %s, so --all would start over after an interruption: %v", one.set.owner, err)
 				continue
 			}
 		}
-		annotated = append(annotated, set)
+		if one.finishes {
+			annotated = append(annotated, one.set)
+		}
 	}
 	if err := r.rollAll(ctx, groups); err != nil {
 		return err
@@ -103,9 +85,9 @@ func (r *Restarter) groupsOfSelection(ctx context.Context, selection *Selection)
 		r.say("%s", line)
 	}
 	var await []types.NamespacedName
-	for _, set := range selection.sets {
-		if names := set.podNames(); len(names) > 0 {
-			await = append(await, types.NamespacedName{Namespace: set.Namespace, Name: names[0]})
+	for _, one := range selection.sets {
+		if names := one.set.podNames(); len(names) > 0 {
+			await = append(await, types.NamespacedName{Namespace: one.set.Namespace, Name: names[0]})
 		}
 	}
 	return r.groupsOf(ctx, selection.Pods, await)

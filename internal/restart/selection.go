@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -33,11 +34,18 @@ type Selection struct {
 	// Skipped explains what matches but is left to the user.
 	Skipped []string
 
-	// sets have pods to restart, or an interrupted restart. uids lists their pods.
-	sets []*statefulSet
-	uids map[*statefulSet][]string
+	sets []selected
 	// resumed describes the interrupted restarts.
 	resumed []string
+}
+
+// selected is a StatefulSet that has pods to restart, or an interrupted restart to finish.
+type selected struct {
+	set *statefulSet
+	// progress is the value to give resumeAnnotation, or empty to keep it. finishes is true if it is
+	// removed at the end.
+	progress string
+	finishes bool
 }
 
 // Empty reports whether there is nothing to do.
@@ -62,7 +70,7 @@ func (r *Restarter) Select(ctx context.Context, request Request) (*Selection, er
 	if err != nil {
 		return nil, err
 	}
-	selection := &Selection{uids: map[*statefulSet][]string{}}
+	selection := &Selection{}
 	notOurs := map[verdict.Object]bool{}
 	for _, m := range all.members {
 		why := m.notOurs()
@@ -88,31 +96,42 @@ func (r *Restarter) Select(ctx context.Context, request Request) (*Selection, er
 // add selects the pods of a plain StatefulSet.
 func (s *Selection) add(all *state, set *statefulSet, request *Request, named bool) {
 	s.Workloads = append(s.Workloads, set.owner)
-	began, original := interrupted(set)
-	before, held := len(s.Pods), 0
-	for _, m := range all.members {
-		if m.set != set {
-			continue
+	earlier, everyPod := interrupted(set), request.All && (named || set.roles != 0)
+	now := progress{began: time.Now()}
+	var held, replaced []string
+	before := len(s.Pods)
+	for _, m := range slices.DeleteFunc(slices.Clone(all.members), func(m *member) bool { return m.set != set }) {
+		if everyPod {
+			now.uids = append(now.uids, string(m.UID))
 		}
-		s.uids[set] = append(s.uids[set], string(m.UID))
 		outdated := m.outdated() && set.Spec.UpdateStrategy.Type == appsv1.OnDeleteStatefulSetStrategyType
-		replaced := original != nil && !slices.Contains(original, string(m.UID))
 		switch {
-		case slices.Contains(request.Due[set.owner], m.Name), outdated && named, request.All && (named || set.roles != 0) && (!replaced || outdated):
+		case slices.Contains(request.Due[set.owner], m.Name), outdated && (named || everyPod), everyPod && !earlier.hasReplaced(m):
 			s.Pods = append(s.Pods, m.key())
+		case everyPod:
+			replaced = append(replaced, m.Name)
 		case outdated && set.roles != 0:
-			held++ // OnDelete may be there to hold a template back
+			held = append(held, m.Name) // OnDelete may be there to hold a template back
 		}
 	}
-	if held > 0 {
-		s.Skipped = append(s.Skipped, fmt.Sprintf("%s has %s from an older template. To apply the current one:\n  sluice restart -n %s %s",
-			set.owner, count(held, "pod"), set.Namespace, set.Name))
+	again := fmt.Sprintf("sluice restart -n %s %s", set.Namespace, set.Name)
+	if len(held) > 0 {
+		s.Skipped = append(s.Skipped, fmt.Sprintf("%s has %s from an older template. To apply the current one:\n  %s", set.owner, count(len(held), "pod"), again))
 	}
-	if original != nil {
-		s.resumed = append(s.resumed, fmt.Sprintf("Resuming the restart of %s/%s that began at %s", set.Namespace, set.Name, began))
-	}
-	if len(s.Pods) > before || original != nil {
-		s.sets = append(s.sets, set)
+	switch {
+	case earlier.uids != nil && !everyPod:
+		s.Skipped = append(s.Skipped, fmt.Sprintf("%s has an unfinished restart of all its pods. To resume it:\n  %s --all", set.owner, again))
+		if len(s.Pods) > before {
+			s.sets = append(s.sets, selected{set: set})
+		}
+	case !earlier.began.IsZero() && (earlier.uids != nil || !everyPod):
+		line := fmt.Sprintf("Resuming the restart of %s/%s that began at %s", set.Namespace, set.Name, earlier.began.Format(time.RFC3339))
+		if len(replaced) > 0 {
+			line += "; replaced since then: " + some(replaced)
+		}
+		s.resumed, s.sets = append(s.resumed, line), append(s.sets, selected{set: set, finishes: true})
+	case len(s.Pods) > before, !earlier.began.IsZero():
+		s.sets = append(s.sets, selected{set, now.String(), true})
 	}
 }
 

@@ -1,5 +1,9 @@
 # Three dedicated controllers with mesh identity, and no brokers that could describe their quorum.
 apiVersion: v1
+kind: ServiceAccount
+metadata: {name: kafka}
+---
+apiVersion: v1
 kind: Service
 metadata: {name: controller}
 spec:
@@ -33,6 +37,7 @@ spec:
       labels: {app: controller}
       annotations: {sluice.dev/principal-builder: enforce}
     spec:
+      serviceAccountName: kafka
       securityContext: {fsGroup: 1000}
       containers:
         - name: kafka
