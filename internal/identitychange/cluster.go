@@ -165,7 +165,8 @@ func (t *Target) observe(ctx context.Context) (*cluster, error) {
 	if err := c.readPods(ctx); err != nil {
 		return nil, err
 	}
-	return c, c.checkComplete()
+	err = c.checkComplete()
+	return c, err
 }
 
 func (t *Target) kafkaSets(ctx context.Context, namespace string) (all []*pool, err error) {

@@ -52,7 +52,8 @@ func Enable(ctx context.Context, t *Target) (*Plan, error) {
 	if err := plan.ensureSecret(ctx, c); err != nil {
 		return nil, err
 	}
-	return plan, plan.addStages(ctx, c, stages, stage{moved, after, after.differs})
+	err = plan.addStages(ctx, c, stages, stage{moved, after, after.differs})
+	return plan, err
 }
 
 // Disable plans the rollback to the listeners as they are written.
@@ -68,7 +69,8 @@ func Disable(ctx context.Context, t *Target) (*Plan, error) {
 	}
 	last := stage{off, written, written.differs}
 	if c.reached(last) {
-		return plan, plan.addStages(ctx, c, nil, last)
+		err = plan.addStages(ctx, c, nil, last)
+		return plan, err
 	}
 	stages, err := c.rollback(ctx)
 	if err != nil {
@@ -86,7 +88,8 @@ func Disable(ctx context.Context, t *Target) (*Plan, error) {
 	} else if !c.requests(moving, moved) && len(c.pods(hasIdentity)) == 0 {
 		stages = nil
 	}
-	return plan, plan.addStages(ctx, c, stages, last)
+	err = plan.addStages(ctx, c, stages, last)
+	return plan, err
 }
 
 // rollback returns the stages that end with phase plaintext.

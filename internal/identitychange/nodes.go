@@ -34,10 +34,10 @@ func (c *cluster) checkListeners(ctx context.Context, next prediction) error {
 		if len(left) > 0 {
 			problem = fmt.Sprintf("%s would keep %s in plaintext", p, nodeidentity.Describe(left))
 		}
-		for _, cause := range causes {
-			problem += fmt.Sprintf("\n  - %s (%s)", cause.Message, cause.Reason)
-		}
 		problems = append(problems, problem)
+		for _, cause := range causes {
+			problems = append(problems, fmt.Sprintf("  - %s (%s)", cause.Message, cause.Reason))
+		}
 		noFilter := slices.ContainsFunc(causes, func(cause mutators.Skip) bool { return cause.Reason == verdict.PrincipalNoFilter })
 		for _, listener := range left {
 			if noFilter || !slices.Contains(c.Settings.Identity.Ports, listener.Port) {
