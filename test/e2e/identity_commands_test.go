@@ -230,7 +230,7 @@ func (c *commandsCluster) killAndResume(t *testing.T, name, place string, killAt
 	if got := <-count; got != restarts {
 		t.Errorf("%s restarted %d pods, want %d", name, got, restarts)
 	}
-	c.rows = append(c.rows, fmt.Sprintf("| `%s` | %s | %d | %s |\n", name, place, restarts, c.isrs.assertMinISR(t)))
+	c.rows = append(c.rows, fmt.Sprintf("| %#q | %s | %d | %s |\n", name, place, restarts, c.isrs.assertMinISR(t)))
 }
 
 // countRestarts counts the nodes that terminate until ctx is done, and calls seen for each.
