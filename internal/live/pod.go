@@ -49,8 +49,9 @@ func (f *Finder) ZooKeeperMode(ctx context.Context, pod *workload.Workload) (str
 	if err != nil {
 		return "", fmt.Errorf("port-forward: %w", err)
 	}
-	defer connection.Close()
-	defer context.AfterFunc(ctx, func() { _ = connection.Close() })()
+	hangUp := func() { _ = connection.Close() }
+	defer hangUp()
+	defer context.AfterFunc(ctx, hangUp)()
 	return readMode(connection)
 }
 

@@ -211,13 +211,13 @@ func (s *state) describe(m *member) string {
 }
 
 func describeEviction(m *member, err error) string {
-	why := fmt.Sprintf("the eviction of %s failed: %v", m.Name, err)
+	why := []string{fmt.Sprintf("the eviction of %s failed: %v", m.Name, err)}
 	if status, is := errors.AsType[*apierrors.StatusError](err); is && status.ErrStatus.Details != nil {
 		for _, cause := range status.ErrStatus.Details.Causes {
-			why += " " + cause.Message
+			why = append(why, cause.Message)
 		}
 	}
-	return why
+	return strings.Join(why, " ")
 }
 
 // An unchanged reason is repeated after repeatAfter, and a new one is shown after quietFor.

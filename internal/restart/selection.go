@@ -171,7 +171,7 @@ func (p *part) isCalled(name string) bool {
 	kind := strings.TrimSuffix(strings.TrimSuffix(strings.ToLower(qualifier), ".apps"), "s")
 	inNamespace := !qualified || qualifier == p.owner.Namespace
 	if bare == p.owner.Name {
-		return inNamespace || kind == strings.ToLower(p.owner.Kind) || qualifier == "sts" && p.owner.Kind == "StatefulSet"
+		return inNamespace || strings.EqualFold(kind, p.owner.Kind) || qualifier == "sts" && p.owner.Kind == "StatefulSet"
 	}
 	if p.workload == nil || p.workload.MadeBy() == nil || p.roles == 0 {
 		return false
