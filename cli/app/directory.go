@@ -64,8 +64,13 @@ func (a *App) Inputs(arguments []string) []*Input {
 
 // mayHoldManifests selects the entries of a directory that are skipped with a warning.
 func mayHoldManifests(path string, entry fs.DirEntry) bool {
-	inner, packed := input.Packed(entry.Name())
-	return packed && (inner == "" || isManifest(inner)) || linksToDirectory(path, entry)
+	return PacksManifests(entry.Name()) || linksToDirectory(path, entry)
+}
+
+// PacksManifests reports whether a file name is that of an archive or a compressed manifest.
+func PacksManifests(name string) bool {
+	inner, packed := input.Packed(name)
+	return packed && (inner == "" || isManifest(inner))
 }
 
 // warnOfSkipped warns once of archives, compressed manifests and links to directories. kubectl does

@@ -57,6 +57,8 @@ type Input struct {
 	buildable bool
 	// opaque names a change of that kustomization whose effect is not known without rendering it.
 	opaque string
+	// outside lists the resources of that kustomization that are not among the inputs.
+	outside *[]string
 }
 
 // derived holds what reading an input finds out about other files.

@@ -97,9 +97,10 @@ func (all kustomizations) mark(k *overlay.Kustomization, inputs map[string]*Inpu
 		return
 	}
 	in.buildable, in.opaque = !included[directory] && !k.Component, k.Opaque
-	if k.Transforms || slices.ContainsFunc(k.Resources, func(resource string) bool {
-		return inputs[resource] == nil && (all[resource] == nil || inputs[all[resource].File] == nil)
-	}) {
+	outside := slices.DeleteFunc(slices.Clone(k.Resources), func(resource string) bool {
+		return inputs[resource] != nil || all[resource] != nil && inputs[all[resource].File] != nil
+	})
+	if in.outside = &outside; k.Transforms || len(outside) > 0 {
 		in.overlay = directory
 	}
 }
@@ -202,13 +203,24 @@ func (a *App) applyPatches(ctx context.Context, inputs []*Input) {
 
 // Unrendered returns a clause about an overlay among the reviewed inputs that may change connections
 // in ways that are not known, or "".
-func Unrendered(inputs []*Input) string {
+func (a *App) Unrendered(inputs []*Input) string {
 	for _, in := range inputs {
 		if in.opaque != "" {
 			return fmt.Sprintf("the %s in %s may change this connection; render the overlay with -k %s", in.opaque, in.Name, relative(in.overlay))
 		}
+		if in.outside != nil && slices.ContainsFunc(*in.outside, a.notInContext) {
+			return fmt.Sprintf("%s includes resources that were not read, and may change this connection; render the overlay with -k %s", in.Name, relative(in.overlay))
+		}
 	}
 	return ""
+}
+
+// notInContext reports whether no --context-file is or contains an absolute path.
+func (a *App) notInContext(path string) bool {
+	return !slices.ContainsFunc(a.ContextFiles, func(name string) bool {
+		below, err := filepath.Rel(absolute(name), path)
+		return err == nil && filepath.IsLocal(below)
+	})
 }
 
 // objectsOf yields the objects of the manifests, in the documents whose text is wanted.

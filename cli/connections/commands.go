@@ -229,7 +229,7 @@ func (q *options) network(ctx context.Context) (*pipeline.Network, []error, erro
 	if err != nil {
 		return nil, nil, err
 	}
-	q.unrendered = app.Unrendered(inputs)
+	q.unrendered = q.Unrendered(inputs)
 	network, unread, err := review.Network(ctx, inputs, pipeline.Whole)
 	return network, append(problems, unread...), err
 }

@@ -54,12 +54,30 @@ func (r *aclOptions) readFiles(ctx context.Context, names []string, all *aclSet)
 			all.doubts = append(all.doubts, fmt.Errorf("%s: a link to a directory is not followed; name it too, or skip it with --exclude", link))
 		}
 	}
+	packed, _ := r.FilesBelow(names, app.PacksManifests)
+	for _, name := range packed {
+		if files[filepath.Clean(name)] == nil {
+			why := fmt.Errorf("%s: an archive or compressed manifest in a directory is not read; unpack it, or skip it with --exclude", name)
+			all.uncertain = append(all.uncertain, aclsource.Uncertain{ACLs: anyACLs(), Why: why})
+		}
+	}
 	for _, name := range others {
 		if files[filepath.Clean(name)] == nil {
 			problems = append(problems, r.readBeside(ctx, name, all))
 		}
 	}
 	return manifests, problems
+}
+
+// anyACLs returns the ACLs that allow and deny the most, to stand for those in a file that is not read.
+func anyACLs() (all []access.Binding) {
+	for resource := range access.Resources() {
+		for _, deny := range []bool{false, true} {
+			pattern := access.Pattern{Resource: resource, Name: access.Anything}
+			all = append(all, access.Binding{Pattern: pattern, Principal: access.Everybody, Host: access.Anywhere, Operation: access.All, Deny: deny})
+		}
+	}
+	return all
 }
 
 // mayDefineACLs selects the files other than manifests that are looked at in a directory, also if they
