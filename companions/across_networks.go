@@ -153,6 +153,7 @@ func (s *generator) networkService(ctx context.Context, name string, spec broker
 		selects := func(pod workload.Replica) bool { return surroundings.Serves(found, pod.Labels) }
 		if slices.ContainsFunc(workload.Replicas(s.workload.Root), selects) && s.copyExisting(found) {
 			s.omitFor(verdict.CompanionAlready, found, nil, "Service %s already exists and is left unchanged", name)
+			s.copyRules(ctx, name, spec.Ports)
 		} else {
 			s.omitFor(verdict.CompanionNameTaken, found, nil, "Service %s exists, but is headless or does not lead to the brokers' port %d", name, spec.Ports[0].Port)
 		}
@@ -160,7 +161,7 @@ func (s *generator) networkService(ctx context.Context, name string, spec broker
 	}
 	m := s.newManifest("v1", "Service", name, spec)
 	// The clients that see the pods' names have to see their replacement.
-	headless, _ := s.inputs.Object(ctx, surroundings.Service, s.namespace(), s.workload.Root.At("spec", "serviceName").Text())
+	headless, _ := s.inputs.Object(ctx, surroundings.Service, s.namespace(), s.headlessName())
 	m.Metadata.Annotations = exportOf(headless)
 	if !s.write(surroundings.Service, verdict.CompanionBrokerService, m, "%s", why) {
 		return
@@ -168,6 +169,7 @@ func (s *generator) networkService(ctx context.Context, name string, spec broker
 	svc := s.generatedService(ctx, name, spec.Ports)
 	svc.Headless, svc.Refused = false, s.plain == surroundings.Found && svc.ClientTLS == "none"
 	s.surface.Services = append(s.surface.Services, svc)
+	s.copyRules(ctx, name, spec.Ports)
 	s.copyService(name, spec.Ports, m.Metadata.Annotations)
 }
 

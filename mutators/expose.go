@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/multicluster"
+	"github.com/sluice-dev/sluice/internal/advertise"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -81,20 +81,20 @@ func (acrossNetworks) Name() string { return verdict.NetworksAdvertised.Subject(
 
 func (acrossNetworks) Mutate(ctx context.Context, review *Review) {
 	review.refresh(ctx) // PinSidecar may have moved the pod out of ambient mode
-	plan, entries, left := multicluster.Advertise(ctx, review.Workload, review.Surroundings)
+	plan, change, left := advertise.Services(ctx, review.Workload, review.Surroundings)
 	for _, one := range left {
 		review.skipAt(one.Why, one.Near, one.Because)
 	}
-	if entries == "" {
+	if change.Entries == "" {
 		return
 	}
 	const changed = verdict.NetworksAdvertised
 	p := property{
 		process: plan.Process, name: "advertised.listeners", value: plan.Advertised, refers: true, rewrites: true, // this only runs on request
-		message: fmt.Sprintf("container %s now advertises %s", plan.Process.Name(), entries), set: changed, flipped: changed, appended: changed, unknown: verdict.NetworksManual,
+		message: fmt.Sprintf("container %s now advertises %s%s", plan.Process.Name(), change.Entries, change.Warnings), set: changed, flipped: changed, appended: changed, unknown: verdict.NetworksManual,
 	}
 	if at, because := findUnsettable(plan.Process, []property{p}); because != "" {
-		review.skipAt(verdict.NetworksManual, at, fmt.Sprintf("advertised.listeners not changed: %s; advertise %s", because, entries))
+		review.skipAt(verdict.NetworksManual, at, fmt.Sprintf("advertised.listeners not changed: %s; advertise %s", because, change.Entries))
 		return
 	}
 	addPodNameEnv(review, changed, plan.Process, plan.PodName)

@@ -5,6 +5,7 @@ const (
 	NetworksAdvertised    Code = "across-networks/advertised"
 	NetworksAlready       Code = "across-networks/already"
 	NetworksManual        Code = "across-networks/manual"
+	NetworksReplication   Code = "across-networks/replication"
 	NetworksServicesFirst Code = "across-networks/services-first"
 	NetworksUnsupported   Code = "across-networks/unsupported"
 
@@ -13,6 +14,7 @@ const (
 	AuditSharedSuperUser Code = "audit/shared-super-user"
 
 	CompanionBrokerService Code = "companions/broker-service"
+	CompanionCopiedRule    Code = "companions/copied-rule"
 	CompanionOneNetwork    Code = "companions/one-network"
 	CompanionRemoteCopy    Code = "companions/remote-copy"
 
@@ -52,10 +54,17 @@ var networkReasons = []Reason{
 		Do: "Add the new names to the brokers' certificates or keytabs if they have any. Then set the entry from the message in advertised.listeners, with each pod's name for POD.",
 	},
 	{
+		Code: NetworksReplication, Outcome: OutcomeSkip,
+		Title: "Istio config could keep the brokers from replicating through the new Services",
+		Why: "Clients share the inter-broker listener. A Sidecar resource or exportTo can hide the new names from the brokers' " +
+			"proxies, which then block the connection or send plaintext. A DestinationRule for the old names does not apply to the new ones.",
+		Do: "Make the object in the message cover each POD-mesh Service, or give clients a listener of their own. Then run the command again.",
+	},
+	{
 		Code: NetworksServicesFirst, Outcome: OutcomeSkip,
-		Title: "Replication would depend on Services that are not in the manifests",
-		Why: "Clients share the inter-broker listener. If it advertised a Service that is missing, or that drops a broker " +
-			"until it is ready, the broker could not be replicated from.",
+		Title: "The Services for the brokers are not in the manifests, or do not fit",
+		Why: "No client can reach a broker that advertises a missing Service. On the inter-broker listener, replication fails too, " +
+			"as it does if the Service drops a broker until it is ready.",
 		Do: "Run sluice companions --across-networks, and pass its output to sluice inject as a manifest or with --context-file.",
 	},
 	{
@@ -88,6 +97,12 @@ var networkReasons = []Reason{
 		Title: "Generated a Service for clients on other networks",
 		Why:   whyBrokerServices,
 		Do:    "Apply it in the brokers' cluster, and then run sluice inject --across-networks.",
+	},
+	{
+		Code: CompanionCopiedRule, Outcome: OutcomeCompanion,
+		Title: "Copied a DestinationRule to a Service for other networks",
+		Why:   "A rule for the headless Service does not apply to the new names, so clients would lose its TLS mode, timeouts and limits.",
+		Do:    "Apply it with the Services, and change it whenever you change the original. If the clients' cluster has its own istiod, apply it there too.",
 	},
 	{
 		Code: CompanionOneNetwork, Outcome: OutcomeCompanion,
