@@ -206,7 +206,7 @@ func TestEveryReasonCodeIsCovered(t *testing.T) {
 		all.WriteString(strings.Join(strings.Fields(strings.ReplaceAll(a.get(written), "\n#", "")), " ") + a.get(stderrFile))
 	}
 	for _, reason := range verdict.Reasons() {
-		if slices.Contains([]verdict.Code{verdict.CompanionBrokerService, verdict.CompanionOneNetwork, verdict.CompanionRemoteCopy}, reason.Code) {
+		if slices.Contains([]verdict.Code{verdict.CompanionBrokerService, verdict.CompanionCopiedRule, verdict.CompanionOneNetwork, verdict.CompanionRemoteCopy}, reason.Code) {
 			continue // these need a flag; see across_networks.txtar in cli
 		}
 		if reason.Outcome == verdict.OutcomeCompanion && !strings.Contains(all.String(), "["+string(reason.Code)+"]") {

@@ -91,14 +91,18 @@ func (acrossNetworks) Mutate(ctx context.Context, review *Review) {
 	const changed = verdict.NetworksAdvertised
 	p := property{
 		process: plan.Process, name: "advertised.listeners", value: plan.Advertised, refers: true, rewrites: true, // this only runs on request
-		message: fmt.Sprintf("container %s now advertises %s%s", plan.Process.Name(), change.Entries, change.Warnings), set: changed, flipped: changed, appended: changed, unknown: verdict.NetworksManual,
+		message: fmt.Sprintf("container %s now advertises %s", plan.Process.Name(), change.Entries), set: changed, flipped: changed, appended: changed, unknown: verdict.NetworksManual,
 	}
 	if at, because := findUnsettable(plan.Process, []property{p}); because != "" {
 		review.skipAt(verdict.NetworksManual, at, fmt.Sprintf("advertised.listeners not changed: %s; advertise %s", because, change.Entries))
 		return
 	}
 	addPodNameEnv(review, changed, plan.Process, plan.PodName)
+	before := len(review.Changes)
 	p.apply(review)
+	if len(review.Changes) > before {
+		review.Changes[before].Message += change.Warnings
+	}
 	review.refresh(ctx)
 }
 
