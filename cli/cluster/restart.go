@@ -86,9 +86,7 @@ func (o *restartOptions) run(ctx context.Context, workloads []string) error {
 	if err := o.refuseBlocked(plan, selection); err != nil {
 		return app.Exit(app.ExitFindings, err)
 	}
-	for _, unknown := range plan.Unknown {
-		o.Warn(errors.New("the plan is incomplete: " + unknown))
-	}
+	o.warn(plan, selection)
 	switch {
 	case selection.Empty():
 	case o.dryRun:
@@ -104,7 +102,7 @@ func (o *restartOptions) run(ctx context.Context, workloads []string) error {
 	return o.conclude(selection)
 }
 
-// plan reads the cluster anew, and stops watching it afterwards.
+// plan reads the current state of the cluster, and stops watching it afterwards.
 func (o *restartOptions) plan(ctx context.Context) (*audit.Plan, settings.Settings, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -130,6 +128,27 @@ func (o *restartOptions) refuseBlocked(plan *audit.Plan, selection *restart.Sele
 			o.connection.Names.MutatingConfiguration))
 	}
 	return errors.Join(all...)
+}
+
+// warn repeats what the plan would have warned of, since a user may not have run it.
+func (o *restartOptions) warn(plan *audit.Plan, selection *restart.Selection) {
+	for _, unknown := range plan.Unknown {
+		o.Warn(errors.New("the plan is incomplete: " + unknown))
+	}
+	for i := range plan.Steps {
+		step := &plan.Steps[i]
+		if selection.Empty() || !slices.Contains(selection.Workloads, step.Object) {
+			continue
+		}
+		if step.Warning != "" {
+			o.Warn(fmt.Errorf("%s: %s", step.Object, step.Warning))
+		}
+		for j := range step.Changes {
+			if change := &step.Changes[j]; change.Reason == verdict.PrincipalAnonymous && !change.Shadow {
+				o.Warn(fmt.Errorf("%s: %s", step.Object, change.Message))
+			}
+		}
+	}
 }
 
 // verify fails if the new pods lack what the plan promised, as when the webhook timed out.

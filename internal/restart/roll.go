@@ -46,9 +46,15 @@ func (r *roll) run(ctx context.Context) error {
 	for len(r.recovered) < len(r.targets) {
 		// The answers that allow an eviction can be old, if the slowest server took long. So the
 		// next poll has to agree.
-		var candidate string
+		candidate, recovered := "", len(r.recovered)
 		if err := r.await(ctx, r.group, "the next step", func(s *state) ([]string, error) { return r.step(ctx, s, &candidate) }); err != nil {
 			return err
+		}
+		// A voter counts as caught up for 2 seconds after it stops, and its next pod may be Ready by then.
+		if len(r.recovered) > recovered && len(r.recovered) < len(r.targets) && r.roles.has(controller) {
+			if err := sleep(ctx, 2*r.poll); err != nil {
+				return err
+			}
 		}
 	}
 	if !r.roles.has(broker) {
@@ -263,10 +269,17 @@ func (r *Restarter) await(ctx context.Context, g *group, what string, try func(*
 			r.say("        waiting: %s", line)
 		}
 		// Large clusters take long to describe, and get as long to rest.
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(min(max(r.poll, time.Since(began)), 10*r.poll)):
+		if err := sleep(ctx, min(max(r.poll, time.Since(began)), 10*r.poll)); err != nil {
+			return err
 		}
+	}
+}
+
+func sleep(ctx context.Context, duration time.Duration) error {
+	select {
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-time.After(duration):
+		return nil
 	}
 }
