@@ -54,7 +54,8 @@ func (c *Cluster) operatorsElsewhere(ctx context.Context) (all []surroundings.Ob
 	return all
 }
 
-// checkOperators runs the rules on the operators' pods and on Strimzi's Kafka resources.
+// checkOperators runs the rules on the operators' pods and on Strimzi's Kafka and KafkaMirrorMaker2
+// resources.
 func (r *Report) checkOperators(ctx context.Context, c *Cluster, s settings.Settings, operators []surroundings.Object) error {
 	var resources []surroundings.Object
 	for _, kind := range operatedKinds {
@@ -68,7 +69,7 @@ func (r *Report) checkOperators(ctx context.Context, c *Cluster, s settings.Sett
 	for _, object := range slices.Concat(operators, resources) {
 		name, root := workload.Identify(object.Root), object.Root
 		switch surroundings.KindOf(root) {
-		case surroundings.StrimziKafka:
+		case surroundings.StrimziKafka, surroundings.StrimziMirrorMaker:
 		case surroundings.Kind{Name: "Pod"}:
 			name, root = workload.OwnerOf(root), asInjected(root)
 		default:
@@ -110,7 +111,7 @@ func (r *Report) podsReport(resource verdict.Object, rule string) bool {
 	rules := policies.Rules()
 	at := slices.IndexFunc(rules, func(known policies.Rule) bool { return known.ID == rule })
 	if at >= 0 && !slices.ContainsFunc(rules[at].Subjects, func(subject facts.Subject) bool {
-		return subject == facts.Operator || strings.HasPrefix(string(subject), "strimzi-")
+		return subject == facts.Operator || subject == facts.Mirror || strings.HasPrefix(string(subject), "strimzi-")
 	}) {
 		return true
 	}

@@ -78,7 +78,7 @@ func dedicatedMirrors(w *workload.Workload, process *workload.Process, in facts.
 	for _, from := range clusters {
 		for _, to := range clusters {
 			config := dedicatedConfig(process, from+"->"+to+".")
-			enabled := config.is("enabled", false)
+			enabled := dedicatedFlowRuns(process, from+"->"+to+".")
 			if from == to || enabled == mesh.No {
 				continue
 			}
@@ -87,6 +87,7 @@ func dedicatedMirrors(w *workload.Workload, process *workload.Process, in facts.
 				continue
 			}
 			m := &mirror{Home: in, from: from, to: to, settings: settings, connectors: dedicatedConnectors(w, process, config)}
+			m.connectors.doubtful = enabled == mesh.Unknown
 			address := dedicatedConfig(process, "")(from + ".bootstrap.servers")
 			m.source, m.at, m.target = address.Value, address.Place, settings(to+".bootstrap.servers")
 			all = append(all, m)
@@ -94,7 +95,9 @@ func dedicatedMirrors(w *workload.Workload, process *workload.Process, in facts.
 	}
 	if unread && !slices.ContainsFunc(all, func(m *mirror) bool { return m.syncsACLs() == string(mesh.Unknown) }) {
 		unknown := func(string) workload.Setting { return workload.Setting{Place: listed.Place} }
-		all = append(all, &mirror{Home: in, at: listed.Place, connectors: dedicatedConnectors(w, process, unknown)})
+		m := &mirror{Home: in, at: listed.Place, connectors: dedicatedConnectors(w, process, unknown)}
+		m.connectors.doubtful = true
+		all = append(all, m)
 	}
 	return all
 }
@@ -119,15 +122,26 @@ func strimziMirrors(ctx context.Context, in facts.Home, state surroundings.Surro
 		m := &mirror{
 			Home: in, from: from, to: to, source: source.Text(), target: target.Text(), at: script.At(cmp.Or(source, one)),
 			settings:   func(name string) string { return read.Settings[name] },
-			connectors: connectors{source: resourceConfig(one.Get("sourceConnector")), checkpoint: resourceConfig(one.Get("checkpointConnector"))},
+			connectors: strimziConnectors(spec, one),
 		}
-		m.connectors.partial = m.connectors.source == nil // such as an entry that only emits heartbeats
 		m.same = func() bool { return isSameCluster(ctx, state, m.source, m.target, in.Name.Namespace) }
-		if m.settings(from+"->"+to+".enabled") == "true" {
+		if source := m.connectors.source; source == nil || source.is("enabled", true) != mesh.No {
 			all = append(all, m)
 		}
 	}
 	return all
+}
+
+// strimziConnectors returns the connectors of an entry in a KafkaMirrorMaker2's mirrors.
+func strimziConnectors(spec, entry *document.Node) connectors {
+	source, checkpoint := entry.Get("sourceConnector"), entry.Get("checkpointConnector")
+	c := connectors{source: resourceConfig(source), checkpoint: resourceConfig(checkpoint), separate: true, version: releaseNumber(spec.Get("version").Text())}
+	c.partial = c.source == nil // such as an entry that only emits heartbeats
+	c.doubtful = c.source != nil && c.source.is("enabled", true) == mesh.Unknown
+	if haltedBy(source) == nil { // stopping both is a step of a failover
+		c.halted = haltedBy(checkpoint)
+	}
+	return c
 }
 
 func isListSeparator(r rune) bool { return r == ',' || r == ' ' }
@@ -171,7 +185,7 @@ func (m *mirror) readsItself() any {
 	if m.source == "" || m.target == "" || m.connectors.doubtful || !m.same() {
 		return ""
 	}
-	if strings.Contains(m.setting("replication.policy.class", ""), "IdentityReplicationPolicy") {
+	if strings.Contains(m.setting(policyProperty, ""), "IdentityReplicationPolicy") {
 		return "records"
 	}
 	patterns := m.setting("topics", ".*")

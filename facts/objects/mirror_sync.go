@@ -28,13 +28,13 @@ var mirrorSyncFacts = []facts.Row{
 		"whether it commits the offsets of consumer groups in the target; empty for a KafkaConnector other than the checkpoint connector",
 		(*mirror).syncsOffsets, (*mirror).offsetsPlace),
 	facts.Text("offsets_need", nil,
-		"the change that would make it do so; empty unless syncs_offsets is no",
+		"the change that would make it do so, or what to verify if syncs_offsets is unknown; otherwise empty",
 		(*mirror).offsetsNeed, (*mirror).offsetsPlace),
 	facts.Boolean("keeps_names",
 		"whether it is known to use IdentityReplicationPolicy, as a standby does",
 		(*mirror).keepsNames, (*mirror).place),
-	facts.Text("internal_rest", append(slices.Clone(answersOrEmpty), "unsupported"),
-		"whether the replicas of a dedicated MirrorMaker can reach their leader; unsupported if its version cannot; empty for one replica or a Connect cluster",
+	facts.Text("internal_rest", append(slices.Clone(answersOrEmpty), "unsupported", "unknown-version"),
+		"whether the replicas of a dedicated MirrorMaker can reach their leader; unsupported if its version cannot; unknown-version if that is enabled but the version is unknown; empty for one replica or a Connect cluster",
 		(*mirror).internalREST, (*mirror).restPlace),
 }
 
@@ -66,7 +66,7 @@ func (c connectorConfig) runs(tasks ...string) (answer mesh.Answer, property str
 			return mesh.No, task + ".enabled"
 		case seconds < 0:
 			return mesh.No, task + ".interval.seconds"
-		case enabled == mesh.Unknown:
+		case enabled == mesh.Unknown && answer == mesh.Yes:
 			answer, property = mesh.Unknown, task+".enabled"
 		}
 	}
@@ -76,6 +76,10 @@ func (c connectorConfig) runs(tasks ...string) (answer mesh.Answer, property str
 const (
 	topicACLsTask    = "sync.topic.acls"
 	groupOffsetsTask = "sync.group.offsets"
+	offsetPairsTask  = "emit.offset-syncs"
+	mirrorPackage    = "org.apache.kafka.connect.mirror."
+	policyProperty   = "replication.policy.class"
+	defaultPolicy    = mirrorPackage + "DefaultReplicationPolicy"
 	restProperty     = "dedicated.mode.enable.internal.rest"
 )
 
@@ -85,12 +89,20 @@ type connectors struct {
 	source, checkpoint connectorConfig
 	// partial is true if the other connector may be in another object.
 	partial bool
+	// separate is true for a KafkaMirrorMaker2, in which each connector has its own config.
+	separate bool
 	// doubtful is true if the flow may be disabled.
 	doubtful bool
 	// worker is the global config of a dedicated MirrorMaker with several replicas, or nil.
 	worker connectorConfig
 	// version is the Kafka version number, or 0.
 	version int
+	// unversioned is true if the version is unknown and may be too old for a setting. Strimzi's
+	// default version is recent enough.
+	unversioned bool
+	// halted is the field that pauses or stops the checkpoint connector while records may be
+	// mirrored, or nil.
+	halted *document.Node
 }
 
 // isDedicatedMirrorMaker excludes MirrorMaker 1, and Strimzi's pods, whose connectors are in its resource.
@@ -120,11 +132,62 @@ func dedicatedConfig(p *workload.Process, prefix string) connectorConfig {
 
 // dedicatedConnectors returns the connectors of a flow of a dedicated MirrorMaker.
 func dedicatedConnectors(w *workload.Workload, p *workload.Process, config connectorConfig) connectors {
-	all := connectors{source: config, checkpoint: config, doubtful: config.is("enabled", false) == mesh.Unknown, version: p.VersionNumber()}
+	version := bundledKafka(p)
+	all := connectors{source: config, checkpoint: config, version: version, unversioned: version == 0}
 	if replicas, _ := w.Root.At("spec", "replicas").Int(); replicas > 1 {
 		all.worker = dedicatedConfig(p, "")
 	}
 	return all
+}
+
+// bundledKafka returns the version number of the Kafka that MirrorMaker runs from, or 0.
+// MirrorMaker has no image of its own, so it is started in a broker's or Connect's.
+func bundledKafka(p *workload.Process) int {
+	if number := p.VersionNumber(); number != 0 {
+		return number
+	}
+	image := catalogue.ParseReference(p.Container.Get("image").Text())
+	rows := catalogue.BuiltIn().ByImage(image, p.Container)
+	if slices.ContainsFunc(rows, func(row *catalogue.Distribution) bool { return row.Name == "confluent-connect" }) {
+		// Only the broker's entry lists every Confluent Platform release.
+		rows = catalogue.BuiltIn().ByImage(catalogue.ParseReference("confluentinc/cp-kafka"), p.Container)
+	}
+	for _, row := range rows {
+		if number := releaseNumber(row.Version.Of(image.Tag)); number != 0 && row.Product == catalogue.KafkaProduct {
+			return number
+		}
+	}
+	return 0
+}
+
+// releaseNumber is catalogue.VersionNumber, but also accepts a version without a patch number.
+func releaseNumber(version string) int {
+	return cmp.Or(catalogue.VersionNumber(version), catalogue.VersionNumber(version+".0"))
+}
+
+// dedicatedFlowRuns reports whether the flow with a prefix such as "A->B." is enabled. Connectors
+// inherit a global "enabled", but they only exist if the flow enables itself or emits heartbeats
+// (clusterPairs and connectorBaseConfig in MirrorMakerConfig.java).
+func dedicatedFlowRuns(p *workload.Process, prefix string) mesh.Answer {
+	config := dedicatedConfig(p, prefix)
+	enabled := config.is("enabled", false)
+	if _, own := p.Property(prefix + "enabled"); own {
+		return enabled
+	}
+	return mesh.All(enabled, config.is("emit.heartbeats.enabled", true))
+}
+
+// haltedBy returns the field that pauses or stops a connector in a Strimzi resource, or nil. The
+// state takes precedence over the deprecated pause.
+func haltedBy(connector *document.Node) *document.Node {
+	switch state, pause := connector.Get("state"), connector.Get("pause"); {
+	case state.Text() == "paused", state.Text() == "stopped":
+		return state
+	case state.Text() == "" && pause.IsTrue():
+		return pause
+	default:
+		return nil
+	}
 }
 
 // resourceConfig returns the config of a connector in a Strimzi resource, or nil if there is none.
@@ -153,11 +216,11 @@ func connectorMirrors(_ context.Context, in facts.Home, _ surroundings.Surroundi
 	spec := in.Root.Get("spec")
 	config := resourceConfig(spec)
 	m := &mirror{Home: in, at: script.At(spec), connectors: connectors{partial: true}}
-	switch strings.TrimSuffix(strings.TrimPrefix(spec.Get("class").Text(), "org.apache.kafka.connect.mirror."), "Connector") {
+	switch strings.TrimSuffix(strings.TrimPrefix(spec.Get("class").Text(), mirrorPackage), "Connector") {
 	case "MirrorSource":
 		m.connectors.source = config
 	case "MirrorCheckpoint":
-		m.connectors.checkpoint = config
+		m.connectors.checkpoint, m.connectors.halted = config, haltedBy(spec)
 	default:
 		return nil
 	}
@@ -193,52 +256,9 @@ func (m *mirror) aclsPlace() facts.Place {
 	return facts.PlaceOf(m.connectors.source(topicACLsTask + ".enabled").Place)
 }
 
-// offsets returns whether offsets are synced, the change that would sync them, and its position.
-func (m *mirror) offsets() (answer, need string, at script.Place) {
-	c := m.connectors
-	switch {
-	case c.checkpoint == nil && c.partial:
-		return "", "", m.at
-	case c.checkpoint == nil:
-		return string(mesh.No), "add a checkpointConnector with " + groupOffsetsTask + ".enabled: true", m.at
-	case catalogue.KafkaMirrorLacksOffsetSync.Of(c.version):
-		return m.unless(mesh.No, mesh.No), "upgrade MirrorMaker to Kafka " + catalogue.KafkaMirrorLacksOffsetSync.Spans[0].Until.Version + " or later", m.at
-	}
-	config := c.checkpoint
-	runs, property := config.runs(groupOffsetsTask, "emit.checkpoints")
-	// The source connector records the offset pairs that the checkpoint connector translates with.
-	if c.source != nil && runs != mesh.No {
-		if emits, by := c.source.runs("emit.offset-syncs"); emits != mesh.Yes {
-			config, runs, property = c.source, emits, by
-		}
-	}
-	need = "set " + property + " to true"
-	if !strings.HasSuffix(property, ".enabled") {
-		need = "set " + property + " to a positive number"
-	}
-	return m.unless(runs, mesh.No), need, config(property).Place
-}
-
-func (m *mirror) syncsOffsets() any {
-	answer, _, _ := m.offsets()
-	return answer
-}
-
-func (m *mirror) offsetsNeed() any {
-	if answer, need, _ := m.offsets(); answer == string(mesh.No) {
-		return need
-	}
-	return ""
-}
-
-func (m *mirror) offsetsPlace() facts.Place {
-	_, _, at := m.offsets()
-	return facts.PlaceOf(at)
-}
-
 func (m *mirror) keepsNames() any {
 	return slices.ContainsFunc([]connectorConfig{m.connectors.source, m.connectors.checkpoint}, func(config connectorConfig) bool {
-		return config != nil && strings.HasSuffix(config("replication.policy.class").Value, "IdentityReplicationPolicy")
+		return config != nil && strings.HasSuffix(config(policyProperty).Value, "IdentityReplicationPolicy")
 	})
 }
 
@@ -248,6 +268,8 @@ func (m *mirror) internalREST() any {
 		return ""
 	case catalogue.KafkaMirrorLacksREST.Of(c.version):
 		return "unsupported"
+	case c.unversioned && c.worker.is(restProperty, false) == mesh.Yes:
+		return "unknown-version"
 	default:
 		return string(c.worker.is(restProperty, false))
 	}

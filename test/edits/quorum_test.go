@@ -17,6 +17,8 @@ var quorumEdits = []edit{
 	{rule: "quorum/cold-start-in-order", deployment: "zookeeper-tls", old: "podManagementPolicy: Parallel", new: "podManagementPolicy: OrderedReady"},
 	{rule: "quorum/mirror-without-offset-sync", deployment: "mirror", old: "offsets.enabled = true", new: "offsets.enabled = false"},
 	{rule: "quorum/mirror-without-offset-sync", deployment: "strimzi-mirror", old: "offsets.enabled: true", new: "offsets.enabled: false"},
+	{rule: "quorum/mirror-without-offset-sync", deployment: "strimzi-mirror", old: "      checkpointConnector:\n", new: "      checkpointConnector:\n        state: stopped\n", at: "state: stopped"},
+	{rule: "quorum/mirror-replicas-without-rest", deployment: "mirror", old: "apache/kafka:4.1.0", new: "confluentinc/cp-kafka:7.4.1", at: "replicas: 2"},
 	{rule: "quorum/mirror-replicas-without-rest", deployment: "mirror", old: "    dedicated.mode", new: "    shop->backup.dedicated.mode", at: "replicas: 2"},
 	{rule: "quorum/no-readiness-probe", deployment: "kraft", old: "          readinessProbe:\n            tcpSocket:\n              port: 9092\n", new: "", at: "        - name: kafka\n          image"},
 	{rule: "quorum/unreachable-member", deployment: "zookeeper", old: "serviceName: zookeeper-headless", new: "serviceName: zookeeper", at: "value: >-"},

@@ -53,3 +53,13 @@ findings contains {
 } if {
 	input.internal_rest == "unknown"
 }
+
+findings contains {
+	"rule": "quorum/mirror-replicas-without-rest",
+	"fact": "internal_rest",
+	"severity": "info",
+	"message": "it is unknown whether MirrorMaker's replicas can reach their leader, because its Kafka version is unknown and versions before 3.5 ignore dedicated.mode.enable.internal.rest",
+	"advice": "Make sure that the image has Kafka 3.5 or later, or run one replica. For Sluice to check it, use an image tag with Kafka's version, such as kafka-4.1.0.",
+} if {
+	input.internal_rest == "unknown-version"
+}

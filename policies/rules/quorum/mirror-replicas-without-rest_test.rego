@@ -15,6 +15,7 @@ test_mirror_replicas_without_rest_warns if {
 
 test_mirror_replicas_without_rest_reports_unknown if {
 	mirror_replicas_without_rest_severities({"internal_rest": "unknown"}) == ["info"]
+	mirror_replicas_without_rest_severities({"internal_rest": "unknown-version"}) == ["info"]
 }
 
 test_mirror_replicas_without_rest_accepts_rest_or_one_replica if {

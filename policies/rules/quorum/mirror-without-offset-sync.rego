@@ -15,9 +15,11 @@ package sluice.quorum
 #   symptom: |
 #     sync.group.offsets.enabled = false
 #   cause: |
-#     sync.group.offsets.enabled defaults to false. The sync also needs the checkpoint connector,
-#     and emit.checkpoints.enabled and emit.offset-syncs.enabled, which default to true. The
-#     severity is info if topics are renamed, because such a mirror is often not a standby.
+#     sync.group.offsets.enabled defaults to false. The sync also needs a running checkpoint
+#     connector, and emit.checkpoints.enabled and emit.offset-syncs.enabled, which default to true.
+#     The source and checkpoint connectors must have the same offset-syncs.topic.location,
+#     replication.policy.class and replication.policy.separator. The severity is info if topics
+#     are renamed, because such a mirror is often not a standby.
 #   fix: |
 #     Set sync.group.offsets.enabled to true, and give MirrorMaker Read on the groups and their
 #     topics in the target. In a KafkaMirrorMaker2, it belongs in checkpointConnector.config. If
@@ -48,8 +50,8 @@ findings contains {
 	"rule": "quorum/mirror-without-offset-sync",
 	"fact": "syncs_offsets",
 	"severity": "info",
-	"message": "it is unknown whether MirrorMaker syncs consumer offsets, because its config cannot be fully read",
-	"advice": "Make sure that sync.group.offsets.enabled is true on a standby. For Sluice to check it, write the config without variables, and include its ConfigMap in the checked files or in --context-file.",
+	"message": sprintf("it is unknown whether MirrorMaker syncs consumer offsets; %s", [input.offsets_need]),
+	"advice": "This matters on a standby. For Sluice to check it, use an image tag with Kafka's version, write the config without variables, and include its ConfigMap in the checked files or in --context-file.",
 } if {
 	input.syncs_offsets == "unknown"
 }
