@@ -152,7 +152,7 @@ func TestStrimziOffsetSyncNeeds(t *testing.T) {
 				got := ""
 				for _, sheet := range policies.ObjectFacts(t.Context(), factstest.Read(t, manifest).Root, "", factstest.Described(t, "")) {
 					if v := factstest.Named(sheet); sheet.Subject == facts.Mirror {
-						got += fmt.Sprintf("%s: %s", v["syncs_offsets"], v["offsets_need"])
+						got = fmt.Sprintf("%s: %s", v["syncs_offsets"], v["offsets_need"])
 					}
 				}
 				if !strings.HasPrefix(got, test.want) {
