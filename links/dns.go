@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/multicluster"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -133,85 +132,4 @@ func (t *Tracer) capturesDNS(ctx context.Context, e *End) bool {
 		}
 	}
 	return cmp.Or(value, defaults.Field(mesh.MetadataField).Get(dnsCaptureVariable)).Text() == "true"
-}
-
-const passBothClusters = "pass the manifests of both clusters with -f"
-
-// mayBeRemote returns why a name without a Service may still resolve, or "". A broker's own Service
-// has to be in the broker's cluster.
-func (c *Connection) mayBeRemote(ctx context.Context, host string) string {
-	if c.broker != nil || c.From.gateway {
-		return ""
-	}
-	meanings := mesh.Meanings(host, c.From.Object.Namespace)
-	switch {
-	case slices.ContainsFunc(meanings, func(meant mesh.Host) bool { return c.hasCopy(ctx, meant) }):
-		return host + " is a copy of a Service in another cluster; " + passBothClusters
-	case len(meanings) == 0 || !c.world.capturesDNS(ctx, c.From):
-		return ""
-	case c.From.Proxy.In(mesh.AmbientMode) != mesh.No && !c.hasOtherClusters(ctx): // ztunnel captures DNS in any mesh
-		return ""
-	}
-	return fmt.Sprintf("%s is not a known Service, but %s has DNS capture and also resolves those of other clusters; if it is in one, %s", host, c.From.displayName(), passBothClusters)
-}
-
-func (c *Connection) hasCopy(ctx context.Context, service mesh.Host) bool {
-	_, known := c.world.state.Object(ctx, surroundings.RemoteCopy, service.Namespace, service.Name)
-	return known == surroundings.Found && service.Pod == ""
-}
-
-// checkRemoteName checks that a name resolves, and has endpoints, for a client on another network or
-// in another cluster. It returns the zero outcome if so.
-func (c *Connection) checkRemoteName(ctx context.Context, to *destination) (found outcome) {
-	for _, b := range to.pods {
-		client, server := c.sites(ctx, b.pod)
-		if doubt := c.checkSites(ctx, b.pod); doubt.Answer != "" || !client.Apart(server) {
-			found.worsen(doubt)
-		} else {
-			found.worsen(c.resolveRemote(ctx, to, b, client, server))
-		}
-	}
-	return found
-}
-
-// resolveRemote is checkRemoteName for one pod (BuildNameTable in pkg/dns/server of istio/istio).
-func (c *Connection) resolveRemote(ctx context.Context, to *destination, b *backend, client, server multicluster.Site) outcome {
-	service, name := to.Service.Service, to.Service.Name+"."+to.Service.Namespace
-	failure := outcome{Hop: Hop{Answer: mesh.No, Code: verdict.LinkOtherNetwork, Message: name, In: service, Node: service.Root}}
-	switch {
-	case to.direct && client.OtherNetwork(server):
-		return c.noPodAddresses(to, b, client, server)
-	case c.world.Live, client.SameCluster(server):
-		return outcome{}
-	case c.From.Proxy.Mode() == mesh.NoMesh:
-		failure.because, failure.fix = fmt.Sprintf("%s has no sidecar, and only a sidecar knows the pods on %s", c.From.displayName(), server), "add a sidecar to "+c.From.displayName()
-		return failure
-	}
-	c.assume(fmt.Sprintf("%s runs in another cluster than %s, whose istiod reads both and has the same root CA and Istio config", c.From.displayName(), b.displayName()))
-	switch {
-	case !to.direct && c.isClusterLocal(ctx, to):
-		failure.Code, failure.because = verdict.LinkClusterLocal, fmt.Sprintf("serviceSettings make %s cluster-local, so it has no endpoints for %s", name, c.From.displayName())
-		failure.fix = "add " + c.hostname(to) + " to serviceSettings with clusterLocal: false"
-		return failure
-	case c.world.capturesDNS(ctx, c.From), !to.direct && c.hasCopy(ctx, to.Service):
-		return outcome{}
-	case to.direct:
-		return unknown(fmt.Sprintf("headless Service %s resolves in another cluster only with DNS capture; set %s for %s", name, dnsCaptureVariable, c.From.displayName()), service, service.Root)
-	}
-	return unknown(fmt.Sprintf("%s resolves in the cluster of %s only with DNS capture or a copy of the Service; add the --remote-file of sluice companions --across-networks with -f",
-		name, c.From.displayName()), service, service.Root)
-}
-
-// noPodAddresses explains why a client cannot connect to the address of a pod on another network.
-func (c *Connection) noPodAddresses(to *destination, b *backend, client, server multicluster.Site) outcome {
-	c.assume("pods on different Istio networks cannot reach each other's IP addresses")
-	what := "pod addresses"
-	if !to.byIP {
-		what = "the names of headless Service " + to.Service.Name
-	}
-	return outcome{
-		Hop:     Hop{Answer: mesh.No, Code: verdict.LinkOtherNetwork, Message: b.podName() + " is on " + server.String(), In: b.In, Node: b.Pod},
-		because: fmt.Sprintf("%s do not cross from %s to %s", what, server, client),
-		fix:     "give each broker a Service with sluice companions --across-networks and sluice inject --across-networks, and bootstrap through a Service with a cluster IP",
-	}
 }

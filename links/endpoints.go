@@ -1,14 +1,12 @@
 package links
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/multicluster"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -128,79 +126,4 @@ func (c *Connection) noRecord(host mesh.Host, all []*backend) outcome {
 		failure.fix = fmt.Sprintf("set serviceName of %s to a headless Service", pod.displayName())
 	}
 	return failure
-}
-
-// hostname returns the name by which Istio knows a Service.
-func (c *Connection) hostname(to *destination) string {
-	return to.Service.Name + "." + to.Service.Namespace + ".svc." + cmp.Or(c.domain, c.From.clusterDomain(), defaultDomain)
-}
-
-func (c *Connection) isClusterLocal(ctx context.Context, to *destination) bool {
-	return multicluster.ClusterLocal(c.world.state.Mesh(ctx), c.hostname(to))
-}
-
-// hasOtherClusters reports whether anything shows that the mesh has more than one cluster.
-func (c *Connection) hasOtherClusters(ctx context.Context) bool {
-	m := c.world.multicluster(ctx)
-	return m.Client(c.From.Pod, c.From.IP).Own || m.Sign(ctx) != ""
-}
-
-// staysLocal reports whether a name only leads to pods in the client's cluster, if there are any.
-func (c *Connection) staysLocal(ctx context.Context, to *destination) bool {
-	if to.direct {
-		return to.Service.Pod != "" || !c.world.capturesDNS(ctx, c.From)
-	}
-	return c.From.Proxy.Mode() == mesh.NoMesh || c.isClusterLocal(ctx, to)
-}
-
-// visiblePods leaves out the pods of other clusters that a name does not lead to, unless that leaves none.
-func (c *Connection) visiblePods(ctx context.Context, to *destination, all []*backend) []*backend {
-	visible := filter(all, func(b *backend) bool {
-		client, server := c.sites(ctx, b.pod)
-		hidden := client.Apart(server) && (to.direct && client.OtherNetwork(server) || !c.world.Live && c.staysLocal(ctx, to))
-		return !hidden
-	})
-	if len(visible) < len(all) && len(reached(to.Service, to.Port, visible)) == 0 {
-		return all
-	}
-	return visible
-}
-
-// checkMerged finds brokers of different Kafka clusters at different sites behind one name. It
-// returns the zero outcome if there are none, and lists as an assumption what it cannot see.
-func (c *Connection) checkMerged(ctx context.Context, to *destination, pods []*backend) outcome {
-	brokers := filter(pods, func(b *backend) bool { return b.Broker })
-	if len(brokers) == 0 || to.Service.Pod != "" {
-		return outcome{}
-	}
-	m, first, service := c.world.multicluster(ctx), brokers[0], to.Service.Service
-	name, home := to.Service.Name+"."+to.Service.Namespace, m.Server(first.pod.Pod, first.pod.IP)
-	for _, b := range brokers {
-		site := m.Server(b.pod.Pod, b.pod.IP)
-		twin := b.replica.Name != "" && b.replica.Name == first.replica.Name
-		if !site.Apart(home) || !twin && b.Cluster == first.Cluster && b.Cluster != "" {
-			continue
-		}
-		where := fmt.Sprintf("%s on %s and %s on %s", first.displayName(), home, b.displayName(), site)
-		if !twin && (b.Cluster == "" || first.Cluster == "") || c.world.OnlyFailures && b.Definitions > 1 {
-			return unknown(fmt.Sprintf("Service %s selects %s, which may be two Kafka clusters; add their config with --context-file", name, where), service, service.Root)
-		}
-		return outcome{
-			Hop:     Hop{Answer: mesh.No, Code: verdict.LinkMergedService, Message: name, In: service, Node: service.Root},
-			because: fmt.Sprintf("Service %s merges two Kafka clusters: %s", name, where), fix: "give each Kafka cluster its own namespace",
-		}
-	}
-	if c.world.OnlyFailures || c.staysLocal(ctx, to) {
-		return outcome{}
-	}
-	client, _ := c.sites(ctx, first.pod)
-	switch sign := m.Sign(ctx, client, home); {
-	case sign == "" && !client.Apart(home):
-	case first.Definitions > 1:
-		return unknown(fmt.Sprintf("the files define %s in several ways, and Service %s merges them if they run in two clusters of the mesh; pass one definition, or label their pods with %s",
-			first.Object, name, multicluster.NetworkLabel), service, service.Root)
-	default:
-		c.assume("no other cluster of the mesh has Kafka behind the same Service names in " + displayNamespace(to.Service.Namespace) + "; sluice audit with both contexts checks that")
-	}
-	return outcome{}
 }

@@ -8,7 +8,6 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/fields"
-	"github.com/sluice-dev/sluice/internal/multicluster"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -142,46 +141,6 @@ func (c *Connection) checkMeshConfig(ctx context.Context) outcome {
 
 func notModeled(what string, in surroundings.Object, node *document.Node) outcome {
 	return unknown(what+", which is not evaluated; use --probe", in, node)
-}
-
-func (t *Tracer) multicluster(ctx context.Context) *multicluster.Mesh {
-	if t.clusters == nil {
-		t.clusters = multicluster.Read(ctx, t.state)
-	}
-	return t.clusters
-}
-
-// sites returns where the client and a pod run. A client outside the mesh is on no network unless
-// it names one, and counts as being next to the pod.
-func (c *Connection) sites(ctx context.Context, pod *End) (client, server multicluster.Site) {
-	m := c.world.multicluster(ctx)
-	client, server = m.Client(c.From.Pod, c.From.IP), m.Server(pod.Pod, pod.IP)
-	if !client.Own && c.From.Proxy.Mode() == mesh.NoMesh {
-		return server, server
-	}
-	if c.world.Live {
-		client.Cluster = server.Cluster
-	}
-	return client, server
-}
-
-// checkSites returns unknown if the way between the networks of the client and a pod is not modeled,
-// or if it is open whether they differ.
-func (c *Connection) checkSites(ctx context.Context, pod *End) outcome {
-	client, server := c.sites(ctx, pod)
-	apart := fmt.Sprintf("%s is on %s and %s on %s", c.From.displayName(), client, pod.displayName(), server)
-	switch {
-	case client.Apart(server) && (c.From.Proxy.Mode() == mesh.AmbientMode || pod.Proxy.Mode() == mesh.AmbientMode):
-		return notModeled(apart+" with ambient mode", pod.In, pod.Pod)
-	case client.OtherNetwork(server) && c.From.gateway:
-		return notModeled(apart, pod.In, pod.Pod)
-	case c.world.OnlyFailures || c.From.In.Root == pod.In.Root || c.From.Proxy.Mode() == mesh.NoMesh:
-		return outcome{}
-	}
-	if why := c.world.multicluster(ctx).Undecided(ctx, client, server); why != "" {
-		return unknown(fmt.Sprintf("%s; label the pods of %s and %s with %s", why, c.From.displayName(), pod.displayName(), multicluster.NetworkLabel), pod.In, pod.Pod)
-	}
-	return outcome{}
 }
 
 // hasProxy reports whether an end may have a sidecar, so that Istio's objects matter to it.
