@@ -1,13 +1,13 @@
 package links
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"net"
 	"net/netip"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/multicluster"
@@ -96,8 +96,14 @@ func (c *Connection) throughGateway(ctx context.Context, to *destination, i int,
 	address, _ := netip.ParseAddr(g.Address)
 	found = outcome{Hop: Hop{Answer: mesh.Yes, Message: fmt.Sprintf("through %s at %s", g, net.JoinHostPort(g.Address, strconv.Itoa(g.Port))), In: g.Service, Node: g.Service.Root}}
 	found.worsen(c.allow(ctx, c.From, netpol.Egress, &netpol.Peer{External: true, IP: address}, netpol.Port{Number: g.Port, Protocol: "TCP"}, g.String()))
-	pods := filter(c.world.index.behind(g.Host), func(b *backend) bool { return !b.replica.Unready })
+	all := c.world.index.behind(g.Host)
+	pods := filter(all, func(b *backend) bool { return !b.replica.Unready && !b.scaledToZero() })
 	switch {
+	case len(all) > 0 && !slices.ContainsFunc(all, func(b *backend) bool { return !b.scaledToZero() }):
+		found.worsen(outcome{
+			Hop:     Hop{Answer: mesh.No, Code: verdict.LinkOtherNetwork, Message: all[0].displayName() + " has no replicas", In: all[0].In, Node: all[0].In.Root.At("spec", "replicas")},
+			because: g.String() + " has no pods", fix: "scale up " + all[0].displayName(),
+		})
 	case len(pods) == 0 && (c.world.Live || slices.ContainsFunc(c.world.index.stopped, func(b *backend) bool { return b.selectedBy(g.Service) })):
 		found.worsen(unknown(g.String()+" has no ready pod that is visible; check its Deployment", g.Service, g.Service.Root))
 	case len(pods) == 0:
@@ -110,8 +116,15 @@ func (c *Connection) throughGateway(ctx context.Context, to *destination, i int,
 	return found
 }
 
+// scaledToZero reports whether the backend stands for a workload that asks for no pods.
+func (b *backend) scaledToZero() bool {
+	count, ok := b.In.Root.At("spec", "replicas").Int()
+	return ok && count == 0 && !b.each
+}
+
 // throughGatewayPod checks that a gateway pod forwards a Service's traffic. AuthorizationPolicies do
-// not apply to it (builtAutoPassthroughFilterChains in pilot/pkg/networking/core).
+// not apply to it: builtAutoPassthroughFilterChains in pilot/pkg/networking/core uses a listener
+// builder without them, which TestAutoPassthroughHasNoAuthorization in test/istio confirms.
 func (c *Connection) throughGatewayPod(ctx context.Context, to *destination, i int, g *multicluster.Gateway, pod *End, labels *document.Node) (found outcome) {
 	m, b, host := c.world.multicluster(ctx), to.pods[i], c.hostname(to)
 	target := workload.TargetPort(pod.Pod, g.ServicePort())
@@ -163,6 +176,32 @@ func (c *Connection) checkGatewayMTLS(ctx context.Context, to *destination, i in
 	}
 	return outcome{
 		Hop:     Hop{Answer: mesh.No, Code: verdict.LinkOtherNetwork, Message: sent.Because, In: sent.In, Node: sent.Node},
-		because: fmt.Sprintf("only Istio mTLS crosses to %s, but %s", server, sent.Because), fix: cmp.Or(sent.fix, "give both ends a sidecar, and use Istio mTLS for Service "+to.Service.Name),
+		because: fmt.Sprintf("only Istio mTLS crosses to %s, but %s", server, sent.Because), fix: c.gatewayMTLSFix(ctx, to, i),
 	}
+}
+
+// gatewayMTLSFix returns the fix for a TLS mismatch with a pod on another network. Plaintext is never
+// one, because the gateway only forwards Istio mTLS.
+func (c *Connection) gatewayMTLSFix(ctx context.Context, to *destination, i int) string {
+	sent, pod, port := to.sent[i], to.ends[i], to.numbers[i]
+	bypass := mesh.InboundBypass(pod.Pod, port)
+	switch taken := Takes(ctx, c.world.state, Mutual, pod, port, mesh.No); {
+	case sent.Blocked:
+		return sent.fix
+	case taken.Code == verdict.LinkNoSidecar:
+		return "add a sidecar to " + pod.displayName()
+	case taken.Code == verdict.LinkBypassed && strings.HasSuffix(bypass.Key, "includeInboundPorts"):
+		return fmt.Sprintf("add port %d to %s of %s", port, bypass.Key, pod.displayName())
+	case taken.Code == verdict.LinkBypassed:
+		return fmt.Sprintf("remove port %d from %s of %s", port, bypass.Key, pod.displayName())
+	case taken.Code == verdict.LinkTLSDisabled:
+		return fmt.Sprintf("set port %d to PERMISSIVE or STRICT in PeerAuthentication %s", port, nameOf(taken.In))
+	case sent.fix != "":
+		return sent.fix
+	case c.From.Proxy.Mode() == mesh.NoMesh:
+		return "add a sidecar to " + c.From.displayName()
+	case surroundings.KindOf(sent.In.Root) == surroundings.DestinationRule:
+		return "add or change a DestinationRule so that Service " + to.Service.Name + " has tls.mode ISTIO_MUTUAL"
+	}
+	return "let both sidecars use Istio mTLS for Service " + to.Service.Name
 }

@@ -70,13 +70,48 @@ func (c *Connection) resolveRemote(ctx context.Context, to *destination, b *back
 		failure.Code, failure.because = verdict.LinkClusterLocal, fmt.Sprintf("serviceSettings make %s cluster-local, so it has no endpoints for %s", name, c.From.displayName())
 		failure.fix = "add " + c.hostname(to) + " to serviceSettings with clusterLocal: false"
 		return failure
-	case c.world.capturesDNS(ctx, c.From), !to.direct && c.hasCopy(ctx, to.Service):
+	case !to.direct && c.hasCopy(ctx, to.Service):
+		return c.checkCopy(ctx, to)
+	case c.world.capturesDNS(ctx, c.From):
 		return outcome{}
 	case to.direct:
 		return unknown(fmt.Sprintf("headless Service %s resolves in another cluster only with DNS capture; set %s for %s", name, dnsCaptureVariable, c.From.displayName()), service, service.Root)
 	}
 	return unknown(fmt.Sprintf("%s resolves in the cluster of %s only with DNS capture or a copy of the Service; add the --remote-file of sluice companions --across-networks with -f",
 		name, c.From.displayName()), service, service.Root)
+}
+
+// checkCopy checks that the copy of a Service in the client's cluster can stand in for it. istiod
+// takes the ports of a Service from the first cluster that has it, which the files do not show.
+func (c *Connection) checkCopy(ctx context.Context, to *destination) outcome {
+	const regenerate = "replace it with the one from sluice companions --across-networks --remote-file"
+	copied, _ := c.world.state.Object(ctx, surroundings.RemoteCopy, to.Service.Namespace, to.Service.Name)
+	name := "the copy of Service " + to.Service.Name + "." + to.Service.Namespace
+	port, original := tcpPort(copied, to.Port), tcpPort(to.Service.Service, to.Port)
+	exportTo := func(service surroundings.Object) string {
+		return service.Root.At("metadata", "annotations", "networking.istio.io/exportTo").Text()
+	}
+	var fault string
+	switch {
+	case surroundings.Headless(copied) && !c.world.capturesDNS(ctx, c.From):
+		return outcome{
+			Hop:     Hop{Answer: mesh.No, Code: verdict.LinkOtherNetwork, Message: name + " is headless", In: copied, Node: copied.Root.At("spec", "clusterIP")},
+			because: name + " is headless and has no endpoints, so it has no DNS record", fix: regenerate,
+		}
+	case surroundings.Headless(copied), copied.Root.At("spec", "type").Text() == "ExternalName":
+		fault = "has no cluster IP"
+	case original == nil: // the port step reports it
+		return outcome{}
+	case port == nil:
+		fault = fmt.Sprintf("has no port %d", to.Port)
+	case port.Get("name").Text() != original.Get("name").Text(), isHTTP(port) != isHTTP(original):
+		fault = fmt.Sprintf("has another name or protocol for port %d", to.Port) // endpoints are matched by port name
+	case exportTo(copied) != "" && exportTo(copied) != exportTo(to.Service.Service):
+		fault = "has its own exportTo"
+	default:
+		return outcome{}
+	}
+	return unknown(name+" "+fault+"; "+regenerate, copied, copied.Root)
 }
 
 // noPodAddresses explains why a client cannot connect to the address of a pod on another network.

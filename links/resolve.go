@@ -3,6 +3,7 @@ package links
 import (
 	"context"
 	"fmt"
+	"net"
 	"net/netip"
 	"slices"
 	"strconv"
@@ -161,7 +162,7 @@ func (c *Connection) unresolved(ctx context.Context, host string, port int, know
 // Service of that name in Kafka's namespace. An address of unknown purpose must have Kafka's port.
 func (c *Connection) isMisnamed(ctx context.Context, host string, port int) bool {
 	meanings := mesh.Meanings(host, c.From.Object.Namespace)
-	if len(meanings) == 0 {
+	if len(meanings) == 0 || c.isReplication(host, port) {
 		return false
 	}
 	meant := meanings[len(meanings)-1]
@@ -173,6 +174,13 @@ func (c *Connection) isMisnamed(ctx context.Context, host string, port int) bool
 	}
 	c.assume("the files have all Services of namespace " + meant.Namespace)
 	return true
+}
+
+// isReplication reports whether a broker dials an address that its own workload advertises. Their
+// Services are often in a file of their own.
+func (c *Connection) isReplication(host string, port int) bool {
+	address := net.JoinHostPort(host, strconv.Itoa(port))
+	return slices.ContainsFunc(c.world.index.all, func(b *backend) bool { return b.Pod == c.From.Pod && b.replica.Advertised[port] == address })
 }
 
 func (c *Connection) isDescribed(ctx context.Context, namespace string) bool {

@@ -58,7 +58,9 @@ func (c *Connection) transport(ctx context.Context, to *destination) bool {
 		one.doubt(c.serverDoubt(ctx, pod, target.Number, sent.Wire))
 		if one.Answer == mesh.No && worst.Answer != mesh.No {
 			one.because, one.fix = c.describeMismatch(sent, taken, b), c.transportFix(ctx, taken.Code, sent, &target, b)
-			if one.Code == verdict.LinkNoSidecar && sent.Wire == Mutual && pod.Proxy.Mode() != mesh.AmbientMode && strings.HasPrefix(sent.In.Root.At("spec", "host").Text(), "*") {
+			if here, there := c.sites(ctx, pod); here.OtherNetwork(there) {
+				one.fix = c.gatewayMTLSFix(ctx, to, i)
+			} else if one.Code == verdict.LinkNoSidecar && sent.Wire == Mutual && pod.Proxy.Mode() != mesh.AmbientMode && strings.HasPrefix(sent.In.Root.At("spec", "host").Text(), "*") {
 				c.Unruled = c.servicesWith(ctx, sent.Wire, &target, b)
 			}
 		}

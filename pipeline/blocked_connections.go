@@ -56,8 +56,12 @@ func (n *Network) Endings(ctx context.Context) BlockedConnections {
 
 // addBlocked adds the blocked connections to the addresses in a member's config.
 func (n *Network) addBlocked(ctx context.Context, all *blockedCollector, member *Member) {
+	replication, replicates := n.replicationAddress(ctx, member)
 	record := func(to Address, one *links.Connection, depends objects.Dependency) {
 		hop := reportableHop(member, one)
+		if replicates && to == replication {
+			one, hop = replicationFailure(member, one)
+		}
 		if hop == nil {
 			return
 		}
@@ -65,7 +69,7 @@ func (n *Network) addBlocked(ctx context.Context, all *blockedCollector, member 
 			Home: facts.Home{Object: surroundings.Object{Root: member.In.Root}, Name: member.Named()}, Connection: one,
 			Missing: n.missingRuleFact(ctx, member, to, one), DependsOn: depends,
 		}
-		if hop.Code == verdict.LinkNetworkPolicy && !member.isApplication() {
+		if hop.Code == verdict.LinkNetworkPolicy && !member.isApplication() || replicates && to == replication && objects.Ending(one) != nil {
 			found.Kind = objects.NodeClient
 		}
 		all.add(found, hop)

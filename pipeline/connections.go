@@ -182,5 +182,8 @@ func (n *Network) configuredAddresses(ctx context.Context, from *Member, onlySer
 		}
 		seen[to], all = true, append(all, address)
 	}
+	if address, ok := n.replicationAddress(ctx, from); ok && !slices.Contains(all, address) {
+		all = append(all, address)
+	}
 	return all
 }

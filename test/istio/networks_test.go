@@ -153,3 +153,51 @@ func endOf(t *testing.T, pod string, state surroundings.Surroundings) *links.End
 	}
 	return links.NewEnd(t.Context(), surroundings.Object{Root: root}, "", state)
 }
+
+// Package links ignores AuthorizationPolicies on an east-west gateway, because istiod gives its
+// AUTO_PASSTHROUGH chains no RBAC filter. The PASSTHROUGH server shows that the policy selects it.
+func TestAutoPassthroughHasNoAuthorization(t *testing.T) {
+	const config = eastWestGateway + `
+---
+apiVersion: networking.istio.io/v1
+kind: Gateway
+metadata: {name: routed, namespace: istio-system}
+spec:
+  selector: {istio: eastwest}
+  servers: [{port: {number: 16443, name: tls, protocol: TLS}, tls: {mode: PASSTHROUGH}, hosts: [kafka.example.org]}]
+---
+apiVersion: networking.istio.io/v1
+kind: VirtualService
+metadata: {name: routed, namespace: istio-system}
+spec:
+  hosts: [kafka.example.org]
+  gateways: [routed]
+  tls: [{match: [{sniHosts: [kafka.example.org]}], route: [{destination: {host: ` + brokerHost + `}}]}]
+---
+apiVersion: security.istio.io/v1
+kind: AuthorizationPolicy
+metadata: {name: allow-nothing, namespace: istio-system}
+spec: {}`
+	istiod := xds.NewFakeDiscoveryServer(t, xds.FakeOptions{
+		ConfigString: config, KubernetesObjectString: northBroker + "\n---" + fmt.Sprintf(brokerService, "kafka-0-mesh", "10.96.0.1"),
+	})
+	labels := map[string]string{"istio": "eastwest"}
+	listeners := istiod.Listeners(istiod.SetupProxy(&model.Proxy{
+		Type: model.Router, ConfigNamespace: "istio-system", Labels: labels, Metadata: &model.NodeMetadata{Namespace: "istio-system", Labels: labels},
+	}))
+	for name, want := range map[string]bool{"0.0.0.0_15443": false, "0.0.0.0_16443": true} {
+		chains := xdstest.ExtractListener(name, listeners).GetFilterChains()
+		if len(chains) == 0 {
+			t.Errorf("listener %s has no filter chain", name)
+		}
+		for _, chain := range chains {
+			got := false
+			for _, filter := range chain.GetFilters() {
+				got = got || filter.GetName() == "envoy.filters.network.rbac"
+			}
+			if got != want {
+				t.Errorf("listener %s has an RBAC filter: %t, want %t", name, got, want)
+			}
+		}
+	}
+}
