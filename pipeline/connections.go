@@ -30,6 +30,9 @@ func (n *Network) Connect(ctx context.Context, from *Member, host string, port i
 	if from.linkTo(c.Connection) != nil {
 		c.Rule, c.Protocol = from.kind.Rule(), cmp.Or(c.Protocol, links.Kafka) // the agent's port belongs to Kafka too
 	}
+	if to, ok := n.replicationAddress(ctx, from); ok && to == (Address{Host: host, Port: port}) {
+		c.Protocol = links.Kafka // also if its Service is not visible
+	}
 	if n.extent == Whole && c.Answer != mesh.Unknown {
 		c.Assumptions = slices.Insert(c.Assumptions, 0, "a policy that is not among the files does not exist")
 	}
