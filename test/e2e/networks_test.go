@@ -1,6 +1,6 @@
 package e2e
 
-// Proves: companions/across_networks.go workload/across_networks.go internal/multicluster docs/multicluster.md
+// Proves: companions/across_networks.go workload/across_networks.go internal/advertise internal/multicluster docs/multicluster.md
 
 import (
 	"context"
@@ -170,7 +170,7 @@ func (n *twoNetworks) writeToLeaders(t *testing.T, account string, want error) {
 			}
 		}
 		if len(leaders) < len(n.pods) {
-			return fmt.Errorf("only the brokers %v lead a partition: %v", leaders, metadata.Topics["orders"].Err)
+			return errors.Join(fmt.Errorf("only the brokers %v lead a partition", leaders), metadata.Topics["orders"].Err)
 		}
 		return nil
 	})
@@ -242,7 +242,7 @@ func (n *twoNetworks) connects(t *testing.T, want bool) {
 		c := n.client(t, alice)
 		defer c.Close()
 		if err := c.Ping(ctx); (err == nil) != want {
-			return fmt.Errorf("the result is %v", err)
+			return errors.Join(fmt.Errorf("connected: %t", err == nil), err)
 		}
 		return nil
 	})
