@@ -82,7 +82,7 @@ func (s *generator) lostRules(ctx context.Context, namespace, name string) (lost
 
 // usesAutoMTLS reports whether clients send mTLS to a Service, and no DestinationRule applies to it.
 func (s *generator) usesAutoMTLS(ctx context.Context, name string, ports []servicePort) bool {
-	return s.plain == surroundings.Absent && s.generatedService(ctx, name, ports).Object.Root == nil
+	return s.plain == surroundings.Absent && s.generatedService(ctx, name, ports).Root == nil
 }
 
 // copyRule generates a rule like the user's for another Service.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/multicluster"
@@ -105,14 +106,15 @@ func (p *paths) unreadable(ctx context.Context) string {
 func (p *paths) senders(ctx context.Context) (senders []*links.End, doubt string) {
 	seen := map[string]bool{}
 	for _, pod := range workload.Replicas(p.workload.Root) {
-		sidecars, key := p.sidecarsOf(ctx, pod.Labels), ""
-		for _, sidecar := range sidecars {
-			key += nameOf(sidecar) + " "
+		sidecars := p.sidecarsOf(ctx, pod.Labels)
+		names := make([]string, len(sidecars))
+		for i, sidecar := range sidecars {
+			names[i] = nameOf(sidecar)
 			if !document.Equal(sidecar.Root.Get("spec"), sidecars[0].Root.Get("spec")) {
 				doubt = fmt.Sprintf("Sidecars %s and %s both apply to %s; remove one", nameOf(sidecars[0]), nameOf(sidecar), pod.Name)
 			}
 		}
-		if !seen[key] {
+		if key := strings.Join(names, " "); !seen[key] {
 			from := *p.broker
 			from.Pod = withLabels(from.Pod, pod.Labels)
 			seen[key], senders = true, append(senders, &from)
