@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"strings"
 
 	"github.com/sluice-dev/sluice/cli/app"
@@ -33,11 +32,11 @@ func (r *remoteObjects) validate(acrossNetworks bool, output string, manifests [
 		return nil
 	case !acrossNetworks:
 		return errors.New("--remote-file needs --across-networks")
-	case r.file == app.StandardInput || isWithin(r.file, output):
+	case r.file == app.StandardInput || app.IsWithin(r.file, output):
 		return errors.New("--remote-file needs a file of its own, because its objects belong in another cluster")
 	}
 	for _, name := range manifests {
-		if isWithin(r.file, name) {
+		if app.IsWithin(r.file, name) {
 			return fmt.Errorf("--remote-file %s is among the manifests in %s, and would be applied to the brokers' cluster; choose another directory", r.file, name)
 		}
 	}
@@ -45,14 +44,6 @@ func (r *remoteObjects) validate(acrossNetworks bool, output string, manifests [
 		return fmt.Errorf("%s already exists; remove it, or choose another --remote-file", r.file)
 	}
 	return nil
-}
-
-// isWithin reports whether a path is another one, or below it.
-func isWithin(path, other string) bool {
-	path, _ = filepath.Abs(path) // fails only without a working directory, where no file can be written
-	other, _ = filepath.Abs(other)
-	relative, err := filepath.Rel(other, path)
-	return err == nil && filepath.IsLocal(relative)
 }
 
 func (r *remoteObjects) add(object *companions.Companion, text []byte) {

@@ -211,3 +211,9 @@ func (p *patterns) String() string {
 }
 
 func (p *patterns) Type() string { return "glob" }
+
+// IsWithin reports whether a path is another one, or below it.
+func IsWithin(path, other string) bool {
+	below, err := filepath.Rel(absolute(other), absolute(path))
+	return err == nil && filepath.IsLocal(below)
+}

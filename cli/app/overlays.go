@@ -217,10 +217,7 @@ func (a *App) Unrendered(inputs []*Input) string {
 
 // notInContext reports whether no --context-file is or contains an absolute path.
 func (a *App) notInContext(path string) bool {
-	return !slices.ContainsFunc(a.ContextFiles, func(name string) bool {
-		below, err := filepath.Rel(absolute(name), path)
-		return err == nil && filepath.IsLocal(below)
-	})
+	return !slices.ContainsFunc(a.ContextFiles, func(name string) bool { return IsWithin(path, name) })
 }
 
 // objectsOf yields the objects of the manifests, in the documents whose text is wanted.

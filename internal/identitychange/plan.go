@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/sluice-dev/sluice/internal/restart"
 )
 
 // Plan is the outcome of a preflight, which changes nothing.
@@ -99,17 +101,8 @@ func (t *Target) await(ctx context.Context, check func(*cluster) error) (*cluste
 		if err == nil || time.Now().After(end) {
 			return c, err
 		}
-		if stopped := sleep(ctx, time.Second); stopped != nil {
+		if stopped := restart.Sleep(ctx, time.Second); stopped != nil {
 			return nil, fmt.Errorf("%w: %w", stopped, err)
 		}
-	}
-}
-
-func sleep(ctx context.Context, duration time.Duration) error {
-	select {
-	case <-ctx.Done():
-		return context.Cause(ctx)
-	case <-time.After(duration):
-		return nil
 	}
 }

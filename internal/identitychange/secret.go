@@ -16,6 +16,7 @@ import (
 	"github.com/sluice-dev/sluice/identity/keeper"
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/nodeidentity"
+	"github.com/sluice-dev/sluice/internal/restart"
 	"github.com/sluice-dev/sluice/internal/rotation"
 )
 
@@ -105,7 +106,7 @@ func Rotate(ctx context.Context, t *Target) (*Plan, error) {
 		}
 		history = rotation.HistoryOf(rotated)
 		// Timestamps have whole seconds, and a new pod must be recognizably newer than the value.
-		if err := sleep(ctx, time.Second); err != nil {
+		if err := restart.Sleep(ctx, time.Second); err != nil {
 			return err
 		}
 		return t.restart(ctx, stale)

@@ -52,7 +52,7 @@ func (r *roll) run(ctx context.Context) error {
 		}
 		// A voter counts as caught up for 2 seconds after it stops, and its next pod may be Ready by then.
 		if len(r.recovered) > recovered && len(r.recovered) < len(r.targets) && r.roles.has(controller) {
-			if err := sleep(ctx, 2*r.poll); err != nil {
+			if err := Sleep(ctx, 2*r.poll); err != nil {
 				return err
 			}
 		}
@@ -269,16 +269,17 @@ func (r *Restarter) await(ctx context.Context, g *group, what string, try func(*
 			r.say("        waiting: %s", line)
 		}
 		// Large clusters take long to describe, and get as long to rest.
-		if err := sleep(ctx, min(max(r.poll, time.Since(began)), 10*r.poll)); err != nil {
+		if err := Sleep(ctx, min(max(r.poll, time.Since(began)), 10*r.poll)); err != nil {
 			return err
 		}
 	}
 }
 
-func sleep(ctx context.Context, duration time.Duration) error {
+// Sleep waits for a duration, and fails if the context ends first.
+func Sleep(ctx context.Context, duration time.Duration) error {
 	select {
 	case <-ctx.Done():
-		return ctx.Err()
+		return context.Cause(ctx)
 	case <-time.After(duration):
 		return nil
 	}
