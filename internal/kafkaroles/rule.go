@@ -33,7 +33,7 @@ type Meaning struct {
 	// Invalid lists the parts of the rule that grant nothing. The other parts still count, so that a
 	// typo in one word does not revoke the rest.
 	Invalid []error
-	// Impossible is set if an ACL is for a name that no topic can have.
+	// Impossible is set if an ACL is for a name that no topic can have, and is no partition grant.
 	Impossible error
 }
 
@@ -86,27 +86,46 @@ func (r *Rule) Read() (m Meaning) {
 	if m.ACLs, err = valid.Bindings(""); err != nil {
 		m.Invalid = append(m.Invalid, err)
 	}
-	if i := slices.IndexFunc(m.ACLs, func(b access.Binding) bool {
-		// A name that only suits groups may share their rule, but not an attempt at a pattern.
-		return b.Resource == access.Topic && !topicName.MatchString(b.Name) && (len(valid.Resources) == 1 || strings.ContainsAny(b.Name, "*$"))
-	}); i >= 0 {
-		m.Impossible = fmt.Errorf("no topic can match %.64q; a name has only letters, digits, dots, dashes and underscores, and * only at its end", m.ACLs[i].Name)
-	}
+	m.Impossible = impossible(m.ACLs, valid)
 	if slices.ContainsFunc(r.Verbs, isGrant) {
 		m.delegate(valid)
 	}
 	return m
 }
 
+// impossible returns an error for the first ACL of a rule that applies to no topic or partition.
+func impossible(acls []access.Binding, rule access.RoleRule) error {
+	for _, b := range acls {
+		switch {
+		case b.Resource != access.Topic || topicName.MatchString(b.Name):
+		// A name that only suits groups may share their rule, but not an attempt at a pattern.
+		case len(rule.Resources) > 1 && !strings.ContainsAny(b.Name, "*$"):
+		case namesPartition(b.Pattern):
+			if err := checkPartitionACL(b, rule.Verbs); err != nil {
+				return err
+			}
+		default:
+			return fmt.Errorf("no topic can match %.64q; a name has only letters, digits, dots, dashes and underscores, and * only at its end", b.Name)
+		}
+	}
+	return nil
+}
+
 func (m *Meaning) delegate(rule access.RoleRule) {
 	rule.Verbs = []string{"*"}
 	all, _ := rule.Bindings("") // the caller reports the same error
+	var malformed error
 	for _, b := range all {
-		if Delegable(b.Resource) {
+		// As a prefix, orders#3* would also delegate partition 30.
+		if namesPartition(b.Pattern) && checkPartition(b.Pattern) != nil {
+			malformed = checkPartition(b.Pattern)
+		} else if Delegable(b.Resource) {
 			m.Delegated = append(m.Delegated, b.Pattern)
 		}
 	}
-	if len(m.Delegated) == 0 && len(rule.Resources) > 0 {
+	if malformed != nil && len(rule.Resources) == 1 {
+		m.Impossible = malformed
+	} else if len(m.Delegated) == 0 && len(rule.Resources) > 0 {
 		m.Invalid = append(m.Invalid, errors.New("the verb grant only applies to topics, groups and transactionalids"))
 	}
 }
