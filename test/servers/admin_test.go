@@ -29,13 +29,14 @@ broker.session.timeout.ms=3000
 
 func (g *guarded) address() string { return fmt.Sprintf("127.0.0.1:%d", g.administrators) }
 
-// options returns the settings of a user's franz-go client, with short waits.
+var shortWaits = []kgo.Opt{
+	kgo.ProducerLinger(0), kgo.MetadataMinAge(50 * time.Millisecond), kgo.FetchMaxWait(200 * time.Millisecond),
+	kgo.RetryBackoffFn(func(int) time.Duration { return 50 * time.Millisecond }),
+}
+
+// options returns the settings of a user's franz-go client.
 func (g *guarded) options(user string) []kgo.Opt {
-	return []kgo.Opt{
-		kgo.SeedBrokers(g.address()), kgo.SASL(plain.Auth{User: user, Pass: "a"}.AsMechanism()), kgo.ProducerLinger(0),
-		kgo.MetadataMinAge(50 * time.Millisecond), kgo.RetryBackoffFn(func(int) time.Duration { return 50 * time.Millisecond }),
-		kgo.FetchMaxWait(200 * time.Millisecond),
-	}
+	return append([]kgo.Opt{kgo.SeedBrokers(g.address()), kgo.SASL(plain.Auth{User: user, Pass: "a"}.AsMechanism())}, shortWaits...)
 }
 
 // client returns a franz-go client of a user. The caller closes it.
