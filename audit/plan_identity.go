@@ -26,6 +26,8 @@ var identityProperties = []struct {
 	{identity.QuotaProperty, verdict.PrincipalClients},
 	{identity.SelectorProperty, verdict.PrincipalClients},
 	{identity.LimitsProperty, verdict.PrincipalClients},
+	{identity.OldProducersProperty, verdict.PrincipalOldProducers},
+	{identity.PartitionACLsProperty, verdict.PrincipalPartitionACLs},
 }
 
 // identityChanges compares a running Kafka pod with the next one. The reason codes in a pod's summary

@@ -14,6 +14,16 @@ const (
 	LearnProperty = "sluice.clients.learn"
 )
 
+// The broker properties for the plugin's optional features. See docs/old-producers.md and
+// docs/partition-acls.md.
+const (
+	// OldProducersProperty lists the service accounts whose old Produce requests are translated, as
+	// NAMESPACE/SERVICE-ACCOUNT separated by commas.
+	OldProducersProperty = "sluice.old.producers"
+	// PartitionACLsProperty makes CountingAuthorizer honor ACLs on single partitions.
+	PartitionACLsProperty = "sluice.partition.acls"
+)
+
 // The plugin's classes for these properties, and the Kafka classes that they replace.
 const (
 	PlugInPackage = "dev.sluice.kafka."

@@ -1,6 +1,10 @@
 package identity
 
-import "strings"
+import (
+	"regexp"
+	"strings"
+	"sync"
+)
 
 // ID is the mesh identity of a workload, which is based on its service account.
 type ID struct{ TrustDomain, Namespace, Account string }
@@ -36,4 +40,16 @@ func Trusts(domains, domain string) bool {
 		}
 	}
 	return false
+}
+
+var accountPattern = sync.OnceValue(func() *regexp.Regexp {
+	const label = `[a-z0-9](?:[a-z0-9-]*[a-z0-9])?`
+	return regexp.MustCompile(`^` + label + `/` + label + `(?:\.` + label + `)*$`)
+})
+
+// IsAccount reports whether text is NAMESPACE/SERVICE-ACCOUNT, with names that Kubernetes accepts.
+func IsAccount(text string) bool {
+	const longestNamespace, longestAccount = 63, 253
+	namespace, account, _ := strings.Cut(text, "/")
+	return len(namespace) <= longestNamespace && len(account) <= longestAccount && accountPattern().MatchString(text)
 }

@@ -32,7 +32,7 @@ func (PrincipalBuilder) Name() string { return "principal-builder" }
 func (PrincipalBuilder) OptIn() {}
 
 // Mutate enables mesh identity on the pod, or records what prevents it.
-func (PrincipalBuilder) Mutate(ctx context.Context, review *Review) {
+func (b PrincipalBuilder) Mutate(ctx context.Context, review *Review) {
 	before := len(review.Skips)
 	review.withoutIdentity = []verdict.Code{}
 	at := slices.IndexFunc(review.Workload.Processes, func(p *workload.Process) bool { return p.Role.ServesKafka() })
@@ -44,6 +44,7 @@ func (PrincipalBuilder) Mutate(ctx context.Context, review *Review) {
 		review.withoutIdentity = append(review.withoutIdentity, review.Skips[before+i].Reason)
 	}
 	ensureClientClasses(ctx, review, review.Workload.Processes[at])
+	b.skipFeatures(review)
 }
 
 func enableIdentity(ctx context.Context, review *Review, process *workload.Process) {
@@ -82,7 +83,7 @@ func enableIdentity(ctx context.Context, review *Review, process *workload.Proce
 	installPlugin(ctx, review, process)
 	labelPorts(review, &plan)
 	addProxySecret(review)
-	enableClientMetrics(review, process)
+	configurePlugin(review, process)
 	if len(review.Changes) == before && !plan.rejectsClients {
 		skipAlreadyEnabled(review, process)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/features"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/verdict"
@@ -34,16 +35,16 @@ var classOverrides = []classOverride{
 // enableClientMetrics enables per-identity client metrics, limits and the log of first uses on a node
 // with mesh identity, if the settings request them. Each plugin class behaves like the Kafka class it
 // replaces, so nodes with and without it are compatible, and an override that cannot be applied does
-// not block the others.
-func enableClientMetrics(review *Review, process *workload.Process) {
+// not block the others. It reports whether it gave the node a counting authorizer.
+func enableClientMetrics(review *Review, process *workload.Process) (counting bool) {
 	asked := review.Settings.Identity
 	if !asked.Clients && !asked.Learn && asked.Limits == "" {
-		return
+		return false
 	}
 	if !catalogue.KafkaSupportsLimits.Of(process.VersionNumber()) {
 		review.skip(verdict.PrincipalClientsLeft, process.Container, fmt.Sprintf(
 			"client metrics and limits not enabled for container %s: its image tag does not show a Kafka version that they were tested with", process.Name()))
-		return
+		return false
 	}
 	counted := catalogue.KafkaIsCounted.Of(process.VersionNumber())
 	if (asked.Clients || asked.Learn) && !counted {
@@ -66,6 +67,60 @@ func enableClientMetrics(review *Review, process *workload.Process) {
 	}
 	if asked.Learn && counted && process.Role.ServesKafka() {
 		logFirstUses(review, process, there[identity.AuthorizerProperty])
+	}
+	return there[identity.AuthorizerProperty]
+}
+
+// configurePlugin enables what the settings request for a node that has mesh identity.
+func configurePlugin(review *Review, process *workload.Process) {
+	counting := enableClientMetrics(review, process)
+	if process.Role != catalogue.Broker || len(features.Requested(&review.Settings.Identity)) == 0 {
+		return
+	}
+	broker := features.OfProcess(process)
+	if counting && broker.Authorizer.Text == identity.StandardAuthorizer { // process shows the config before this review
+		broker.Authorizer.Text = identity.CountingAuthorizer
+	}
+	for _, plan := range broker.Plans(&review.Settings.Identity) {
+		enableFeature(review, process, &plan)
+	}
+}
+
+// enableFeature sets all properties of a plan, or none.
+func enableFeature(review *Review, process *workload.Process, plan *features.Plan) {
+	if plan.Skip != "" {
+		review.skipAt(plan.Skipped, near(workload.Setting{Place: plan.Near}, process), "container "+process.Name()+": "+plan.Skip)
+	}
+	blocked := false
+	for _, write := range plan.Writes {
+		if why, at := unroutable(process, write.Property, write.Value); why != "" {
+			review.skipAt(plan.Skipped, at, fmt.Sprintf("container %s: %s, because %s was not changed: %s", process.Name(), plan.Off, write.Property, why))
+			blocked = true
+		}
+	}
+	if blocked {
+		return
+	}
+	for _, write := range plan.Writes {
+		property{
+			process: process, name: write.Property, value: write.Value, message: write.Message + " in container " + process.Name(),
+			set: plan.Changed, flipped: plan.Changed, appended: plan.Changed, unknown: plan.Skipped,
+		}.apply(review)
+	}
+}
+
+// skipFeatures records that the settings' features do not reach a broker without mesh identity.
+func (PrincipalBuilder) skipFeatures(review *Review) {
+	requested := features.Requested(&review.Settings.Identity)
+	if len(requested) == 0 || usesMeshIdentity(review.pod()) || len(review.identityPorts) > 0 || slices.Contains(review.withoutIdentity, verdict.PrincipalNoProxy) {
+		return
+	}
+	for _, process := range review.Workload.Processes {
+		for _, feature := range requested {
+			if process.Role == catalogue.Broker && process.Sets(feature.Property) != mesh.Yes {
+				review.skip(feature.Skipped, process.Container, fmt.Sprintf("container %s: %s was not applied, because the broker does not use mesh identity", process.Name(), feature.Setting))
+			}
+		}
 	}
 }
 
@@ -113,16 +168,23 @@ func (s *classOverride) apply(review *Review, process *workload.Process) (there 
 	return setClientProperty(review, process, s.property, class, fmt.Sprintf("container %s now reports client activity per service account", process.Name()))
 }
 
-// setClientProperty sets a property unless that requires editing a script. A script can be edited
-// only once, and mesh identity itself may need that edit.
+// unroutable returns why and where the user has to set a property, or "" if Sluice can. It rules out
+// scripts: one can be edited only once, and mesh identity itself may need that edit.
+func unroutable(process *workload.Process, name, value string) (why string, at script.Place) {
+	switch route := process.Route(name, value); {
+	case route.Script:
+		return "it is set in a script; add " + name + "=" + value + " there", manualEditPlace(route, process)
+	case route.Kind == workload.RouteNone:
+		return route.Instead, manualEditPlace(route, process)
+	default:
+		return "", script.Place{}
+	}
+}
+
+// setClientProperty sets a property, or records why it cannot.
 func setClientProperty(review *Review, process *workload.Process, name, value, message string) bool {
-	route := process.Route(name, value)
-	if route.Kind == workload.RouteNone || route.Script {
-		why := route.Instead
-		if route.Script {
-			why = "it is set in a script; add " + name + "=" + value + " there"
-		}
-		review.skipAt(verdict.PrincipalClientsLeft, manualEditPlace(route, process), fmt.Sprintf("%s of container %s not changed: %s", name, process.Name(), why))
+	if why, at := unroutable(process, name, value); why != "" {
+		review.skipAt(verdict.PrincipalClientsLeft, at, fmt.Sprintf("%s of container %s not changed: %s", name, process.Name(), why))
 		return false
 	}
 	property{

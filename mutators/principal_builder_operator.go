@@ -68,7 +68,7 @@ func equipOperatorPod(ctx context.Context, review *Review, process *workload.Pro
 	}
 	labelPorts(review, &plan)
 	addProxySecret(review)
-	enableClientMetrics(review, process)
+	configurePlugin(review, process)
 	if len(review.Changes) == before && !plan.rejectsClients {
 		skipAlreadyEnabled(review, process)
 	}

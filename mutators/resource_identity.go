@@ -9,9 +9,12 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/features"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/script"
+	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -47,6 +50,8 @@ type identityAdapter interface {
 	// setting returns a cluster-wide broker property and where it is, or would be, written.
 	setting(name string) (value string, near *document.Node, path string)
 	set(name, value string)
+	// setAuthorizer replaces StandardAuthorizer on all nodes.
+	setAuthorizer(class string)
 }
 
 // resourceListener is a listener in a custom resource.
@@ -96,6 +101,7 @@ func (i resourceIdentity) Mutate(ctx context.Context, review *Review) {
 	} else if taken = i.convert(ctx, review, adapter); taken > 0 {
 		adapter.complete(review)
 	}
+	p.enableFeatures(ctx, review, adapter, taken > 0)
 	adapter.superUsers(review)
 	if taken > 0 && len(review.Changes) == changed && !slices.ContainsFunc(review.Skips, isVersionSkip) {
 		review.skip(verdict.PrincipalAlready, p.Node, "the resource's listeners already use mesh identity")
@@ -219,4 +225,109 @@ func addTrustDomain(review *Review, adapter identityAdapter, domain string) {
 	}
 	review.change(verdict.PrincipalListener, near, path, "the brokers now accept clients from trust domain "+domain,
 		func(*document.Editor) { adapter.set(identity.TrustDomainsProperty, domains) })
+}
+
+// enableFeatures writes the properties for the settings' features into the resource, because the
+// webhook cannot change the config of an operator's pods.
+func (p *resourcePart) enableFeatures(ctx context.Context, review *Review, adapter identityAdapter, hasIdentity bool) {
+	for _, plan := range p.featurePlans(ctx, review) {
+		if !hasIdentity {
+			if len(plan.Writes) > 0 || plan.Skip != "" {
+				review.skip(plan.Skipped, p.Node, plan.Setting+" was not applied, because the brokers do not use mesh identity")
+			}
+			continue
+		}
+		if plan.Skip != "" {
+			review.skip(plan.Skipped, cmp.Or(plan.Near.Node, p.Node), plan.Skip)
+		}
+		for _, write := range plan.Writes {
+			_, near, path := adapter.setting(write.Property)
+			review.change(plan.Changed, near, path, write.Message+", via "+write.Property+"="+write.Value, func(*document.Editor) {
+				if write.Property == identity.AuthorizerProperty {
+					adapter.setAuthorizer(write.Value)
+				} else {
+					adapter.set(write.Property, write.Value)
+				}
+			})
+		}
+	}
+}
+
+func (i resourceIdentity) skipFeatures(review *Review) {
+	if i.part.Role != catalogue.Broker || *i.settled || len(features.Requested(&review.Settings.Identity)) == 0 {
+		return
+	}
+	*i.settled = true
+	if broker, ok := features.OfResource(i.part.root); ok {
+		for _, plan := range broker.Plans(&review.Settings.Identity) {
+			if len(plan.Writes) > 0 || plan.Skip != "" {
+				review.skip(plan.Skipped, i.part.Node, plan.Setting+" was not applied, because the resource does not request mesh identity with the annotation "+PrincipalBuilderAnnotation)
+			}
+		}
+	}
+}
+
+// featurePlans keeps the authorizer unless all nodes can get the plugin: it applies to the controllers
+// too, and no node starts without its class.
+func (p *resourcePart) featurePlans(ctx context.Context, review *Review) []features.Plan {
+	if len(features.Requested(&review.Settings.Identity)) == 0 {
+		return nil
+	}
+	broker, _ := features.OfResource(p.root)
+	plans := broker.Plans(&review.Settings.Identity)
+	for i := range plans {
+		if plan := &plans[i]; plan.ReplacesAuthorizer() {
+			if why := p.nodesWithoutPlugin(ctx, review); why != "" {
+				plan.Writes, plan.Skip = nil, plan.Off+": every node would need the plugin for its authorizer, and "+why
+			}
+		}
+	}
+	return plans
+}
+
+// nodesWithoutPlugin returns why the webhook may not add the plugin to some node of the cluster, or "".
+func (p *resourcePart) nodesWithoutPlugin(ctx context.Context, review *Review) string {
+	resources := []*operators.Resource{p.resource}
+	if surroundings.KindOf(p.root) == surroundings.StrimziKafka {
+		resources = nil
+		for _, pool := range strimzi.Pools(ctx, review.Surroundings, review.Namespace, workload.Identify(p.root).Name) {
+			if resource := operators.ReadResource(pool.Root); resource != nil {
+				resources = append(resources, resource)
+			}
+		}
+		if !slices.ContainsFunc(resources, func(pool *operators.Resource) bool { return pool.Parts[0].Controller }) {
+			return "the controllers' node pool was not found; pass all node pools to sluice inject too"
+		}
+	}
+	for _, resource := range resources {
+		for i := range resource.Parts {
+			nodes := &resourcePart{Part: &resource.Parts[i], resource: resource, root: resource.Root}
+			if nodes.Inherited {
+				nodes = p
+			}
+			if why := nodes.pluginObstacle(ctx, review, p.pinned); why != "" {
+				return fmt.Sprintf("the pods of %s %s %s", resource.Root.Get("kind").Text(), workload.Identify(resource.Root).Name, why)
+			}
+		}
+	}
+	return ""
+}
+
+func (p *resourcePart) pluginObstacle(ctx context.Context, cluster *Review, pinned bool) string {
+	if !p.Role.ServesKafka() {
+		return ""
+	}
+	own := *p // review replaces the part's pod
+	review := own.review(cluster.Settings, cluster.Surroundings, cluster.Namespace)
+	if membership := review.Workload.InMesh(ctx, review.Surroundings); membership.Answer == mesh.No && (!pinned || membership.Mode() != mesh.AmbientMode) {
+		return "have no sidecar"
+	}
+	chosen, asked := WithMode{PrincipalBuilder{}}.mode(ctx, review)
+	if !asked {
+		chosen = review.mode(ctx, ModeAnnotation)
+	}
+	if chosen.mode != settings.Enforce {
+		return "do not enforce principal-builder"
+	}
+	return ""
 }

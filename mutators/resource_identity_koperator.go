@@ -125,6 +125,8 @@ func (k koperatorIdentity) set(name, value string) {
 	k.editor.Set(spec, "readOnlyConfig", document.NewString(workload.WithProperty(spec.Get("readOnlyConfig").Text(), name, value)))
 }
 
+func (k koperatorIdentity) setAuthorizer(class string) { k.set(identity.AuthorizerProperty, class) }
+
 // superUsers makes ANONYMOUS a super user until phase moved, because the nodes may talk to each other in plaintext.
 func (k koperatorIdentity) superUsers(review *Review) {
 	written, near, path := k.setting("super.users")

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
@@ -119,11 +120,25 @@ func (s *strimziIdentity) complete(review *Review) {
 }
 
 func (s *strimziIdentity) setting(name string) (value string, near *document.Node, path string) {
+	if name == identity.AuthorizerProperty {
+		return s.Node.At("authorization", "authorizerClass").Text(), s.nearest([]string{"authorization"}), s.Node.PathBelow(s.root, "authorization")
+	}
 	return s.Node.At("config", name).Text(), s.nearest([]string{"config", name}), s.Node.PathBelow(s.root, "config", name)
 }
 
 func (s *strimziIdentity) set(name, value string) {
 	s.resourcePart.set([]string{"config"}, name, document.NewString(value))
+}
+
+// setAuthorizer keeps the super users. Type simple implies supportsAdminApi, without which the User
+// Operator would stop applying ACLs.
+func (s *strimziIdentity) setAuthorizer(class string) {
+	authorization := s.Node.Get("authorization")
+	if authorization.Get("type").Text() == "simple" {
+		s.editor.Set(authorization, "type", document.NewString("custom"))
+		s.editor.Set(authorization, "supportsAdminApi", document.NewBool(true))
+	}
+	s.editor.Set(authorization, "authorizerClass", document.NewString(class))
 }
 
 // anonymousSuperUser returns the entry in superUsers, where Strimzi adds the prefix "User:" itself.

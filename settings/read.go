@@ -9,6 +9,7 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/input"
 )
 
@@ -119,7 +120,28 @@ func (r *reader) identity(n *yaml.Node, into *Identity) {
 		r.matching(n, &into.Limits, nameRegexp, "a ConfigMap name")
 	}}, field{"learn", func(n *yaml.Node) {
 		r.boolean(n, &into.Learn)
+	}}, field{"oldProducers", func(n *yaml.Node) {
+		r.oldProducers(n, &into.OldProducers)
+	}}, field{"partitionACLs", func(n *yaml.Node) {
+		r.boolean(n, &into.PartitionACLs)
 	}})
+}
+
+// oldProducers is as strict as Kubernetes, because an entry that the plugin rejects would stop the brokers.
+func (r *reader) oldProducers(n *yaml.Node, into *[]string) {
+	n = resolve(n)
+	if n.Kind != yaml.SequenceNode {
+		r.fail(n.Line, n.Column, "%s is not allowed here: use a list of service accounts, such as [legacy/gateway]", describeNode(n))
+		return
+	}
+	for _, item := range n.Content {
+		item = resolve(item)
+		if item.Kind != yaml.ScalarNode || !identity.IsAccount(item.Value) {
+			r.fail(item.Line, item.Column, "%s is not allowed here: use one service account as NAMESPACE/SERVICE-ACCOUNT, such as legacy/gateway", describeNode(item))
+		} else if !slices.Contains(*into, item.Value) {
+			*into = append(*into, item.Value)
+		}
+	}
 }
 
 var accountRegexp = lazyRegexp(AccountPattern)

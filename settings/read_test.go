@@ -41,7 +41,7 @@ func TestEveryKeyIsRead(t *testing.T) {
 		Mesh: settings.Mesh{RootNamespace: "mesh-system", InboundDelivery: settings.DeliveryLocalhost},
 		Identity: settings.Identity{
 			Ports: []int{9092, 9093}, TrustDomain: "example.org", Image: "registry.example.org/sluice:1", ImageVolume: true, AssumeProxy: true,
-			Clients: true, Limits: "kafka-limits", Learn: true,
+			Clients: true, Limits: "kafka-limits", Learn: true, OldProducers: []string{"legacy/gateway", "plant/meter.v1"}, PartitionACLs: true,
 		},
 		Roles: settings.Roles{Namespaces: []string{"kafka"}, Controller: settings.DefaultController},
 		Images: settings.Images{
@@ -120,6 +120,11 @@ func TestErrorsHavePositionAndAllowedValues(t *testing.T) {
 		{"an image without a tag", "images: {wait: sluice}\n", `s.yaml:1:16: "sluice" is not allowed here: use an image with a digest, or with a tag other than latest`},
 		{"a duration without a unit", "initOrdering: {timeout: 90}\n", `s.yaml:1:25: "90" is not allowed here: use a duration such as 90s or 3m`},
 		{"pullSecrets as a string", "images: {pullSecrets: mirror}\n", `s.yaml:1:23: pullSecrets must be a list of Secret names`},
+		{"oldProducers as a string", "identity: {oldProducers: a/b}\n", `s.yaml:1:26: "a/b" is not allowed here: use a list of service accounts`},
+		{"an old producer without a namespace", "identity: {oldProducers: [a/b, gateway]}\n", `s.yaml:1:32: "gateway" is not allowed here: use one service account as NAMESPACE/SERVICE-ACCOUNT`},
+		{"two old producers in one entry", "identity: {oldProducers: ['a/b,c/d']}\n", `s.yaml:1:27: "a/b,c/d" is not allowed here`},
+		{"a wildcard for old producers", "identity: {oldProducers: [a/*]}\n", `s.yaml:1:27: "a/*" is not allowed here`},
+		{"an old producer that Kubernetes would reject", "identity: {oldProducers: [a-/b.]}\n", `s.yaml:1:27: "a-/b." is not allowed here`},
 		{"an unknown action", "actions: {default: block}\n", `s.yaml:1:20: "block" is not allowed here: use deny, warn, audit or off`},
 		{"an unknown rule", "actions:\n  rules: {mesh/host-prot: off}\n", `s.yaml:2:11: unknown rule or rule group "mesh/host-prot"`},
 		{"a prefix of a group name", "actions:\n  rules: {me: off}\n", `s.yaml:2:11: unknown rule or rule group "me"`},

@@ -83,6 +83,7 @@ func generate(t *testing.T) []byte {
 	roles := property(t, schema, "roles")
 	property(t, roles, "namespaces").Items.Pattern, property(t, roles, "controller").Pattern = settings.NamePattern, settings.AccountPattern
 	property(t, identity, "limits").Pattern = settings.NamePattern
+	property(t, identity, "oldProducers").Items.Pattern = settings.AccountPattern
 	port := property(t, identity, "ports").Items
 	port.Minimum, port.Maximum = "1", json.Number(strconv.Itoa(settings.HighestPort))
 

@@ -107,6 +107,12 @@ type Identity struct {
 	// Learn makes brokers and controllers with mesh identity and an authorizer log the first use of
 	// each permission, for sluice acl learn.
 	Learn bool `json:"learn,omitempty"`
+	// OldProducers lists the service accounts, as NAMESPACE/SERVICE-ACCOUNT, whose Produce requests
+	// of versions 0 to 2 are translated by brokers with mesh identity. Kafka 4 rejects those versions.
+	OldProducers []string `json:"oldProducers,omitempty"`
+	// PartitionACLs makes KRaft brokers with mesh identity and Kafka's StandardAuthorizer honor ACLs
+	// on names such as orders#3, which grant read or write on one partition.
+	PartitionACLs bool `json:"partitionACLs,omitempty"`
 }
 
 // Unconfigured reports whether a command runs without the webhook's identity settings. The webhook
@@ -116,7 +122,7 @@ func (i *Identity) Unconfigured() bool { return len(i.Ports) == 0 && i.Image == 
 // DefaultController is Roles.Controller in an installation with the default name and namespace.
 const DefaultController = "sluice-system/sluice-rbac-sync"
 
-// AccountPattern matches a valid Roles.Controller.
+// AccountPattern matches a valid Roles.Controller, or an entry of Identity.OldProducers.
 const AccountPattern = `^[a-z0-9][a-z0-9-]*/[a-z0-9][a-z0-9.-]*$`
 
 // Roles describes where Roles grant Kafka permissions.

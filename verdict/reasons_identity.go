@@ -2,39 +2,43 @@ package verdict
 
 // Reason codes of the principal-builder mutator.
 const (
-	PrincipalACLsFirst           Code = "principal-builder/acls-first"
-	PrincipalACLsKept            Code = "principal-builder/acls-kept"
-	PrincipalACLsUnknown         Code = "principal-builder/acls-unknown"
-	PrincipalAlready             Code = "principal-builder/already"
-	PrincipalAnonymous           Code = "principal-builder/anonymous"
-	PrincipalAnonymousStays      Code = "principal-builder/anonymous-stays"
-	PrincipalBack                Code = "principal-builder/back"
-	PrincipalAccount             Code = "principal-builder/default-account"
-	PrincipalClients             Code = "principal-builder/clients"
-	PrincipalClientsLeft         Code = "principal-builder/clients-left-alone"
-	PrincipalExcludedPort        Code = "principal-builder/excluded-port"
-	PrincipalLabel               Code = "principal-builder/label"
-	PrincipalListener            Code = "principal-builder/listener"
-	PrincipalNoFilter            Code = "principal-builder/no-filter"
-	PrincipalNoMTLS              Code = "principal-builder/no-mtls"
-	PrincipalNoPhase             Code = "principal-builder/no-phase"
-	PrincipalNoProxy             Code = "principal-builder/no-proxy"
-	PrincipalNoRoute             Code = "principal-builder/no-route"
-	PrincipalNoService           Code = "principal-builder/no-service"
-	PrincipalOutside             Code = "principal-builder/outside"
-	PrincipalPlaintext           Code = "principal-builder/plaintext"
-	PrincipalPlugIn              Code = "principal-builder/plug-in"
-	PrincipalProbe               Code = "principal-builder/probe"
-	PrincipalProxySecret         Code = "principal-builder/proxy-secret"
-	PrincipalProxyVersion        Code = "principal-builder/proxy-version"
-	PrincipalRedirection         Code = "principal-builder/redirection"
-	PrincipalSidecar             Code = "principal-builder/sidecar"
-	PrincipalSidecarBlocked      Code = "principal-builder/sidecar-blocked"
-	PrincipalStrimziUnknown      Code = "principal-builder/strimzi-unknown"
-	PrincipalStrimziVersion      Code = "principal-builder/strimzi-version"
-	PrincipalTrustDomain         Code = "principal-builder/trust-domain"
-	PrincipalUnknownValue        Code = "principal-builder/unknown-value"
-	PrincipalUserOperatorVersion Code = "principal-builder/user-operator-version"
+	PrincipalACLsFirst            Code = "principal-builder/acls-first"
+	PrincipalACLsKept             Code = "principal-builder/acls-kept"
+	PrincipalACLsUnknown          Code = "principal-builder/acls-unknown"
+	PrincipalAlready              Code = "principal-builder/already"
+	PrincipalAnonymous            Code = "principal-builder/anonymous"
+	PrincipalAnonymousStays       Code = "principal-builder/anonymous-stays"
+	PrincipalBack                 Code = "principal-builder/back"
+	PrincipalAccount              Code = "principal-builder/default-account"
+	PrincipalClients              Code = "principal-builder/clients"
+	PrincipalClientsLeft          Code = "principal-builder/clients-left-alone"
+	PrincipalExcludedPort         Code = "principal-builder/excluded-port"
+	PrincipalLabel                Code = "principal-builder/label"
+	PrincipalListener             Code = "principal-builder/listener"
+	PrincipalNoFilter             Code = "principal-builder/no-filter"
+	PrincipalNoMTLS               Code = "principal-builder/no-mtls"
+	PrincipalNoPhase              Code = "principal-builder/no-phase"
+	PrincipalNoProxy              Code = "principal-builder/no-proxy"
+	PrincipalNoRoute              Code = "principal-builder/no-route"
+	PrincipalNoService            Code = "principal-builder/no-service"
+	PrincipalOldProducers         Code = "principal-builder/old-producers"
+	PrincipalOldProducersSkipped  Code = "principal-builder/old-producers-skipped"
+	PrincipalOutside              Code = "principal-builder/outside"
+	PrincipalPartitionACLs        Code = "principal-builder/partition-acls"
+	PrincipalPartitionACLsSkipped Code = "principal-builder/partition-acls-skipped"
+	PrincipalPlaintext            Code = "principal-builder/plaintext"
+	PrincipalPlugIn               Code = "principal-builder/plug-in"
+	PrincipalProbe                Code = "principal-builder/probe"
+	PrincipalProxySecret          Code = "principal-builder/proxy-secret"
+	PrincipalProxyVersion         Code = "principal-builder/proxy-version"
+	PrincipalRedirection          Code = "principal-builder/redirection"
+	PrincipalSidecar              Code = "principal-builder/sidecar"
+	PrincipalSidecarBlocked       Code = "principal-builder/sidecar-blocked"
+	PrincipalStrimziUnknown       Code = "principal-builder/strimzi-unknown"
+	PrincipalStrimziVersion       Code = "principal-builder/strimzi-version"
+	PrincipalTrustDomain          Code = "principal-builder/trust-domain"
+	PrincipalUnknownValue         Code = "principal-builder/unknown-value"
+	PrincipalUserOperatorVersion  Code = "principal-builder/user-operator-version"
 )
 
 const whyPrincipal = "Behind a sidecar, a broker sees every client as User:ANONYMOUS from 127.0.0.6, even though the sidecars have " +
@@ -171,10 +175,36 @@ var identityReasons = []Reason{
 		Do:    "Add the port to the pods' headless Service with a name that starts with tcp-, and restart the pods.",
 	},
 	{
+		Code: PrincipalOldProducers, Outcome: OutcomeChange,
+		Title: "Requested the translation of old Produce requests",
+		Why:   "Kafka 4 rejects Produce versions 0 to 2. The plugin translates them for the service accounts in the setting identity.oldProducers, if it supports the running Kafka version.",
+		Do:    "No action is needed. The clients dashboard shows which accounts still depend on it. See docs/old-producers.md.",
+	},
+	{
+		Code: PrincipalOldProducersSkipped, Outcome: OutcomeSkip,
+		Title: "The setting identity.oldProducers does not take effect on this broker",
+		Why: "The broker has no mesh identity, or a Kafka version that the plugin does not support; its config has its own sluice.old.producers, which Sluice keeps; " +
+			"or the config cannot be read or changed. Kafka 4 closes the connections of old producers that are not translated.",
+		Do: "Do what the message says. For a Strimzi or Koperator cluster, run sluice inject on its resource with the same settings. See docs/old-producers.md.",
+	},
+	{
 		Code: PrincipalOutside, Outcome: OutcomeSkip,
 		Title: "The listener serves external clients",
 		Why:   "Clients that connect through a load balancer, node port, ingress or route have no sidecar to authenticate them. With mesh identity, the broker would reject them.",
 		Do:    "Use TLS and another authentication method for these clients, and add a listener of type internal for clients in the mesh.",
+	},
+	{
+		Code: PrincipalPartitionACLs, Outcome: OutcomeChange,
+		Title: "Requested partition ACLs",
+		Why:   "The setting identity.partitionACLs enables this. The plugin's CountingAuthorizer makes the decisions of StandardAuthorizer, and also allows what an ACL on a name such as orders#3 grants.",
+		Do:    "Restart all brokers before you rely on a partition grant, because each broker decides for the partitions that it leads. In a Strimzi or Koperator cluster the controllers now need the plugin too: delete any that was created while the webhook was unavailable. See docs/partition-acls.md.",
+	},
+	{
+		Code: PrincipalPartitionACLsSkipped, Outcome: OutcomeSkip,
+		Title: "The setting identity.partitionACLs does not take effect on this broker",
+		Why: "Partition ACLs need KRaft, a Kafka version that the plugin supports, and StandardAuthorizer. Confluent Server is not supported. Sluice never adds an authorizer, replaces a custom one or overrides " +
+			"sluice.partition.acls, and it only configures brokers with mesh identity. On this broker, an ACL on a partition grants nothing.",
+		Do: "Do what the message says. For a Strimzi or Koperator cluster, run sluice inject on its resource and node pools with the same settings. See docs/partition-acls.md.",
 	},
 	{
 		Code: PrincipalPlaintext, Outcome: OutcomeSkip,

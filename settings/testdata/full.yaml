@@ -36,6 +36,8 @@ identity:
   clients: true
   limits: kafka-limits
   learn: true
+  oldProducers: [legacy/gateway, plant/meter.v1]
+  partitionACLs: true
 images:
   registry: mirror.example.com:5000/sluice
   pullSecrets: [mirror]

@@ -1,0 +1,159 @@
+package features
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/script"
+	"github.com/sluice-dev/sluice/settings"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// Feature is one of the plugin's optional features.
+type Feature struct {
+	// Name is its value of the label feature in the plugin's metrics.
+	Name string
+	// Setting and Property request it.
+	Setting, Property string
+	Changed, Skipped  verdict.Code
+	// Off starts a message about a broker without it.
+	Off string
+}
+
+// The features.
+var (
+	OldProducers = &Feature{
+		"old-producers", "identity.oldProducers", identity.OldProducersProperty, verdict.PrincipalOldProducers, verdict.PrincipalOldProducersSkipped, "old producers are not translated",
+	}
+	PartitionACLs = &Feature{
+		"partition-acls", "identity.partitionACLs", identity.PartitionACLsProperty, verdict.PrincipalPartitionACLs, verdict.PrincipalPartitionACLsSkipped, "partition ACLs are off",
+	}
+)
+
+// Requested returns the features that the settings enable.
+func Requested(asked *settings.Identity) (all []*Feature) {
+	if len(asked.OldProducers) > 0 {
+		all = append(all, OldProducers)
+	}
+	if asked.PartitionACLs {
+		all = append(all, PartitionACLs)
+	}
+	return all
+}
+
+// Write is a property to set.
+type Write struct{ Property, Value, Message string }
+
+// Plan is how to enable one feature on a broker with mesh identity.
+type Plan struct {
+	*Feature
+	// Writes must be applied together or not at all.
+	Writes []Write
+	// Skip is why the feature is not, or may not be, as the settings request. Near is zero if no
+	// property causes that.
+	Skip string
+	Near script.Place
+}
+
+// ReplacesAuthorizer reports whether the plan makes the broker depend on the plugin's authorizer.
+func (p *Plan) ReplacesAuthorizer() bool {
+	return slices.ContainsFunc(p.Writes, func(write Write) bool { return write.Property == identity.AuthorizerProperty })
+}
+
+// Plans returns a plan for each feature that the settings enable.
+//
+// If only the version is in the way, the feature's property is still set. It has no effect where the
+// plugin does not support the running version, and the plugin then reports that in its log and metrics.
+// The authorizer is only replaced on a tested version, because a broker cannot start if it fails to load.
+func (b *Broker) Plans(asked *settings.Identity) (plans []Plan) {
+	if len(asked.OldProducers) > 0 {
+		plans = append(plans, b.planOldProducers(asked.OldProducers))
+	}
+	if asked.PartitionACLs {
+		plans = append(plans, b.planPartitionACLs())
+	}
+	return plans
+}
+
+func (b *Broker) planOldProducers(accounts []string) Plan {
+	plan, own := Plan{Feature: OldProducers}, b.OldProducers
+	listed := own.Accounts()
+	missing := slices.DeleteFunc(slices.Clone(accounts), func(account string) bool { return slices.Contains(listed, account) })
+	extra := slices.DeleteFunc(listed, func(account string) bool { return slices.Contains(accounts, account) })
+	switch value := strings.Join(accounts, ","); {
+	case own.Unknown:
+		return plan.unread(identity.OldProducersProperty, own, plan.Property+"="+value)
+	case !own.Set:
+		plan.Writes = []Write{{identity.OldProducersProperty, value, "requested the translation of old Produce requests from " + strings.Join(accounts, ", ")}}
+	case len(missing) > 0:
+		return plan.skip(own.Place, "%s for %s: the broker config sets %s itself; change it to %s", plan.Off, strings.Join(missing, ", "), plan.Property, strings.Join(slices.Concat(accounts, extra), ","))
+	case len(extra) > 0 && supported(b.Version) != mesh.No:
+		return plan.skip(own.Place, "kept %s in %s, although %s does not list it: the broker config sets that property itself", strings.Join(extra, ", "), plan.Property, plan.Setting)
+	}
+	if supported(b.Version) == mesh.No {
+		return plan.skip(script.Place{}, "%s: %s", plan.Off, b.unsupported())
+	}
+	return plan
+}
+
+const bothProperties = identity.PartitionACLsProperty + "=true and " + identity.AuthorizerProperty + "=" + identity.CountingAuthorizer
+
+func (b *Broker) planPartitionACLs() Plan {
+	plan, own := Plan{Feature: PartitionACLs}, b.PartitionACLs
+	switch why, near := b.incompatible(); {
+	case own.Set && !own.Unknown && !own.IsTrue():
+		return plan.skip(own.Place, "%s: the broker config sets %s=%s", plan.Off, plan.Property, own.Text)
+	case why != "":
+		return plan.skip(near, "%s: %s", plan.Off, why)
+	case own.Unknown:
+		return plan.unread(identity.PartitionACLsProperty, own, bothProperties)
+	case b.Authorizer.Unknown:
+		return plan.unread(identity.AuthorizerProperty, b.Authorizer, bothProperties)
+	}
+	if !own.Set {
+		plan.Writes = []Write{{identity.PartitionACLsProperty, "true", "requested partition ACLs"}}
+	}
+	switch version := supported(b.Version); {
+	case version == mesh.No:
+		return plan.skip(script.Place{}, "%s: %s", plan.Off, b.unsupported())
+	case b.Authorizer.Text == identity.CountingAuthorizer:
+	case version == mesh.Unknown:
+		return plan.skip(b.Authorizer.Place, "%s: the Kafka version is unknown, so the authorizer was not replaced; %s, or choose the authorizer %s yourself",
+			plan.Off, b.VersionRemedy, identity.CountingAuthorizer)
+	default:
+		plan.Writes = append(plan.Writes, Write{identity.AuthorizerProperty, identity.CountingAuthorizer, "replaced StandardAuthorizer for partition ACLs"})
+	}
+	return plan
+}
+
+func (p *Plan) skip(near script.Place, format string, arguments ...any) Plan {
+	p.Skip, p.Near = fmt.Sprintf(format, arguments...), near
+	return *p
+}
+
+func (p *Plan) unread(property string, value Value, needed string) Plan {
+	return p.skip(value.Place, "%s was not applied: the value of %s is unknown; make sure that every broker has %s", p.Setting, property, needed)
+}
+
+// incompatible returns why no change of Sluice's can enable partition ACLs, apart from the version.
+func (b *Broker) incompatible() (why string, near script.Place) {
+	switch class := b.Authorizer.Text; {
+	case b.ZooKeeper || class == identity.ACLAuthorizer || class == identity.CountingACLAuthorizer:
+		return "they need KRaft, and the broker runs in ZooKeeper mode", script.Place{}
+	case b.ConfluentServer:
+		return "the plugin does not support them on Confluent Server", script.Place{}
+	case b.Authorizer.Unknown, class == identity.StandardAuthorizer, class == identity.CountingAuthorizer:
+		return "", script.Place{}
+	case class == "":
+		return "the broker has no authorizer, so it ignores all ACLs", b.Authorizer.Place
+	default:
+		return "the broker's authorizer is " + class + ", and only " + identity.CountingAuthorizer + " applies them", b.Authorizer.Place
+	}
+}
+
+func (b *Broker) unsupported() string {
+	return "the plugin does not support this on Kafka " + b.Version
+}
