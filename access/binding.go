@@ -43,8 +43,12 @@ func (b Binding) Compare(other Binding) int {
 
 // compare orders a pattern before all patterns that it contains.
 func (p Pattern) compare(other Pattern) int {
+	compareNames := strings.Compare
+	if p.Resource == Topic {
+		compareNames = compareTopics
+	}
 	return cmp.Or(cmp.Compare(p.Resource, other.Resource), compareBool(other.everything(), p.everything()),
-		strings.Compare(p.Name, other.Name), compareBool(other.Prefixed, p.Prefixed))
+		compareNames(p.Name, other.Name), compareBool(other.Prefixed, p.Prefixed))
 }
 
 func compareBool(a, b bool) int {
@@ -104,9 +108,13 @@ func (b Binding) String() string {
 // everything reports whether the pattern matches all resources of its type.
 func (p Pattern) everything() bool { return !p.Prefixed && p.Name == Anything }
 
-// String describes the pattern: "topic orders", "topics ord*" or "all topics".
+// String describes the pattern: "topic orders", "topics ord*", "all topics" or
+// "partition orders#3".
 func (p Pattern) String() string {
 	kind := p.Resource.Word()
+	if _, ok := p.Partition(); ok {
+		kind = "partition"
+	}
 	switch {
 	case p.Resource == Cluster:
 		return "the cluster"

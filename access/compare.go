@@ -25,7 +25,7 @@ type Change struct {
 type Addresses struct{ Only, But []string }
 
 // Permission is a change to the operations on a pattern. A Permission with a longer name takes
-// precedence over one with a prefix of it.
+// precedence over one with a prefix of it, and one on a partition over that on its topic.
 type Permission struct {
 	On           Pattern
 	Gained, Lost Operations
@@ -178,6 +178,10 @@ func (c *comparison) permissions(was, is Requester, patterns []Pattern, inherits
 		above := levels[len(levels)-1]
 		here := level{Pattern: p, item: above.item}
 		here.gained, here.lost = c.at(was, is, p)
+		if p.MeansPartition() { // the other operations only exist for the whole topic
+			here.gained, here.lost = here.gained&PartitionOperations, here.lost&PartitionOperations
+			above.gained, above.lost = above.gained&PartitionOperations, above.lost&PartitionOperations
+		}
 		switch {
 		case inherits && len(levels) == 1 && c.changesForEverybody(p):
 			here.item = len(permissions)
@@ -230,5 +234,16 @@ func (p Pattern) example() string {
 }
 
 func (p Pattern) contains(other Pattern) bool {
-	return p.Resource == other.Resource && (p.everything() || p.Prefixed && strings.HasPrefix(other.Name, p.Name))
+	switch {
+	case p.Resource != other.Resource:
+		return false
+	case p.everything():
+		return true
+	case !strings.HasPrefix(other.Name, p.Name):
+		return false
+	case p.Prefixed:
+		return true
+	}
+	partition, ok := other.Partition()
+	return ok && partition.Topic == p.Name
 }

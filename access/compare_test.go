@@ -62,6 +62,10 @@ func random(r *rand.Rand) []Binding {
 		if !b.Prefixed && r.IntN(4) == 0 {
 			b.Name = Anything
 		}
+		if r.IntN(3) == 0 {
+			b.Name, b.Prefixed = randomName(r)[:1]+[]string{"#1", "#1", "#2", "#12", "#", "#01", " b"}[r.IntN(7)], r.IntN(6) == 0
+			b.Operation = []Operations{Read, Write, Describe, All}[r.IntN(4)]
+		}
 		if r.IntN(5) == 0 {
 			b.Host = "10.0.0.1"
 		}
@@ -120,6 +124,8 @@ func specificity(p Pattern, topic string) int {
 		return -1
 	case p.everything():
 		return 0
+	case !p.Prefixed && strings.HasPrefix(topic, p.Name+PartitionSeparator):
+		return 2*len(p.Name) + 1
 	case p.Prefixed && strings.HasPrefix(topic, p.Name):
 		return 2 * len(p.Name)
 	case !p.Prefixed && p.Name == topic:
@@ -175,17 +181,29 @@ func TestCompareMatchesRightsForRandomACLs(t *testing.T) {
 		if round%3 == 0 {
 			before, after = New(shared, before.config), New(append(random(r), shared[len(shared)/4:]...), before.config)
 		}
+		if r.IntN(4) > 0 {
+			before = before.WithPartitionACLs()
+		}
+		if r.IntN(4) > 0 {
+			after = after.WithPartitionACLs()
+		}
 		changes := compare(before, after, []int{0, maxRepeated}[round%2])
 		if strings.Contains(formatChanges(changes), receiptType) {
 			t.Fatalf("a receipt is listed:\n%s", formatChanges(changes))
 		}
 		for range 40 {
 			who, name := Requester{[]string{"User:a", "User:b", "User:c"}[r.IntN(3)], []string{"10.0.0.1", "10.0.0.2"}[r.IntN(2)]}, randomName(r)
-			is, was := onTopic(after, who, name), onTopic(before, who, name)
+			relevant := every
+			if r.IntN(2) == 0 {
+				name, relevant = name[:1]+[]string{"#1", "#2", "#12", "#3"}[r.IntN(4)], PartitionOperations
+			}
+			is, was := onTopic(after, who, name)&relevant, onTopic(before, who, name)&relevant
 			gained, lost, listed := predicted(changes, who, name)
+			gained, lost = gained&relevant, lost&relevant
 			right := gained == is&^was && lost == was&^is
 			if !listed {
 				gained, lost, _ = predicted(changes, Requester{Everybody, who.Host}, name)
+				gained, lost = gained&relevant, lost&relevant
 				right = is&^was&^gained == 0 && gained&^is == 0 && lost == was&^is
 			}
 			if !right {

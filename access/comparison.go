@@ -59,6 +59,9 @@ func (c *comparison) findBorders() {
 	if open := c.openAt(theCluster); open[0] != open[1] {
 		edited = sorted(edited, literals(Topic, Anything))
 	}
+	if c.before.partitionACLs != c.after.partitionACLs {
+		edited = sorted(edited, slices.DeleteFunc(slices.Clone(named), func(p Pattern) bool { return !p.MeansPartition() }))
+	}
 	candidates := named
 	if c.before.config.AllowIfNone || c.after.config.AllowIfNone {
 		candidates = sorted(named, reach(c.before.bindings), reach(c.after.bindings))
@@ -131,6 +134,8 @@ func roots() (all []Pattern) {
 func reach(bindings []Binding) (patterns []Pattern) {
 	for _, b := range bindings {
 		switch {
+		case b.MeansPartition():
+			patterns = append(patterns, partitionReach(b.Pattern)...)
 		case b.Resource != Cluster:
 			patterns = append(patterns, b.Pattern)
 		case b.effectiveOperations()&clusterWide != 0:

@@ -32,8 +32,17 @@ type Decision struct {
 }
 
 // Decide authorizes one operation on a resource, as Kafka's StandardAuthorizer does. Deny always
-// overrides Allow.
+// overrides Allow. A topic name such as orders#3 asks about that partition; see
+// [Index.WithPartitionACLs].
 func (x *Index) Decide(requester Requester, operation Operations, resource Resource, name string) Decision {
+	if p, ok := partitionNamed(resource, name); ok {
+		return x.decidePartition(requester, operation, p)
+	}
+	return x.decide(requester, operation, resource, name)
+}
+
+// decide is Kafka's own decision, for which no name is special.
+func (x *Index) decide(requester Requester, operation Operations, resource Resource, name string) Decision {
 	if x.isSuperUser(requester.Principal) {
 		return Decision{Allowed: true, Why: SuperUser}
 	}
@@ -63,6 +72,9 @@ func (x *Index) Decide(requester Requester, operation Operations, resource Resou
 
 // Rights returns all operations that a requester may perform on a resource.
 func (x *Index) Rights(requester Requester, resource Resource, name string) Operations {
+	if p, ok := partitionNamed(resource, name); ok {
+		return x.Rights(requester, Topic, p.Topic) | x.partitionRights(requester.Principal, p)
+	}
 	return x.granted(requester, resource, name) & resource.Operations()
 }
 
@@ -99,6 +111,9 @@ func (x *Index) isSuperUser(principal string) bool {
 func (x *Index) isOpen(resource Resource, name string) bool {
 	if !x.config.AllowIfNone {
 		return false
+	}
+	if p, ok := partitionNamed(resource, name); ok {
+		name = p.Topic
 	}
 	for range x.matching(resource, name) {
 		return false

@@ -15,11 +15,21 @@ type Grantee struct {
 
 // Holders returns the decision and client addresses for each Grantee, allowed ones first. It
 // includes the principals that brokers allow through another resource; see [Decision.Through].
+// For a topic, it also includes those with an ACL on one of its partitions.
 func (x *Index) Holders(need Requirement) (holders []Grantee) {
 	relevant := x.alternativeACLs(need)
 	for _, name := range x.names(need.Pattern) {
-		for found := range x.matching(need.Resource, name) {
+		for found := range x.applying(need.Resource, name) {
 			relevant = append(relevant, found...)
+		}
+	}
+	// The partitions share most of their patterns with the topic.
+	seen := map[Pattern]bool{}
+	for _, p := range x.partitionsIn(need) {
+		for found := range x.matching(Topic, p.String()) {
+			if pattern := found[0].Pattern; pattern.MeansPartition() && !seen[pattern] {
+				relevant, seen[pattern] = append(relevant, found...), true
+			}
 		}
 	}
 	own := byPrincipal(relevant)
@@ -68,7 +78,7 @@ func (x *Index) holder(principal string, need Requirement, hosts []string) Grant
 // hostsOn returns the hosts that the ACLs on a resource name for a principal.
 func (x *Index) hostsOn(need Requirement, principal string) (hosts []string) {
 	for _, name := range x.names(need.Pattern) {
-		for found := range x.matching(need.Resource, name) {
+		for found := range x.applying(need.Resource, name) {
 			hosts = append(hosts, hostsOf(found, principal)...)
 		}
 	}

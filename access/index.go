@@ -33,6 +33,8 @@ func SuperUsers(value string) (users []string, err error) {
 // Index holds a cluster's ACLs for fast lookup.
 type Index struct {
 	config Config
+	// partitionACLs is true if partition grants count.
+	partitionACLs bool
 	// bindings is sorted and has no duplicates.
 	bindings []Binding
 	at       map[Pattern][]Binding
@@ -60,6 +62,13 @@ func New(bindings []Binding, config Config) *Index {
 		slices.SortFunc(lengths, func(a, b int) int { return b - a })
 	}
 	return x
+}
+
+// with returns an index of other ACLs on the same brokers.
+func (x *Index) with(bindings []Binding) *Index {
+	other := New(bindings, x.config)
+	other.partitionACLs = x.partitionACLs
+	return other
 }
 
 // Bindings returns the sorted ACLs.
@@ -92,7 +101,7 @@ func (x *Index) matching(resource Resource, name string) iter.Seq[[]Binding] {
 func forRequester(found []Binding, principal, host string) iter.Seq[*Binding] {
 	return func(yield func(*Binding) bool) {
 		for _, requester := range []string{principal, Everybody} {
-			from, _ := slices.BinarySearchFunc(found, requester, func(b Binding, requester string) int { return strings.Compare(b.Principal, requester) })
+			from, _ := slices.BinarySearchFunc(found, requester, comparePrincipal)
 			for i := from; i < len(found) && found[i].Principal == requester; i++ {
 				if b := &found[i]; (b.Host == Anywhere || b.Host == host) && !yield(b) {
 					return
@@ -103,4 +112,8 @@ func forRequester(found []Binding, principal, host string) iter.Seq[*Binding] {
 			}
 		}
 	}
+}
+
+func comparePrincipal(b Binding, principal string) int {
+	return strings.Compare(b.Principal, principal)
 }

@@ -53,8 +53,19 @@ func (p Pattern) Partition() (partition Partition, ok bool) {
 // it is no partition grant. A grant counts only on brokers that have partition ACLs turned on, and
 // a Deny ACL overrides it.
 func (b Binding) PartitionGrant() (partition Partition, ok bool) {
-	if b.Deny || b.Host != Anywhere || b.Operation&(Read|Write|All) == 0 || b.IsReceipt() {
+	if !b.isGrant() {
 		return partition, false
 	}
 	return b.Partition()
+}
+
+// isGrant reports whether an ACL on a partition is a grant.
+func (b Binding) isGrant() bool {
+	return !b.Deny && b.Host == Anywhere && b.Operation&(Read|Write|All) != 0 && !b.IsReceipt()
+}
+
+// MeansPartition reports whether a topic pattern has the separator. It then matches no topic, even
+// if it is too malformed to name a partition.
+func (p Pattern) MeansPartition() bool {
+	return p.Resource == Topic && strings.Contains(p.Name, PartitionSeparator)
 }

@@ -133,7 +133,7 @@ func (x *Index) writesAnyTopic(requester Requester) Decision {
 	}
 	for i := range x.bindings {
 		if b := &x.bindings[i]; b.Resource == Topic && !b.Deny && b.appliesTo(requester) {
-			if decision := x.Decide(requester, Write, Topic, b.example()); decision.Allowed {
+			if decision := x.decide(requester, Write, Topic, b.example()); decision.Allowed {
 				return decision
 			}
 		}

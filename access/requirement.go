@@ -39,7 +39,7 @@ func (x *Index) names(p Pattern) []string {
 		return names
 	}
 	for i := range x.bindings {
-		if other := x.bindings[i].Pattern; p.contains(other) {
+		if other := x.bindings[i].Pattern; p.contains(other) && !other.MeansPartition() {
 			names = append(names, other.example())
 		}
 	}
@@ -80,7 +80,14 @@ func (x *Index) Somewhere(principal string, p Pattern) (some Operations) {
 func (x *Index) Void(b Binding) (by *Binding, implied bool) {
 	host := strings.TrimPrefix(b.Host, Anywhere)
 	var same, other *Binding
-	for found := range x.matching(b.Resource, b.example()) {
+	candidates := x.matching(b.Resource, b.example())
+	if p, ok := b.PartitionGrant(); ok {
+		if deny := x.denyOn(b.Principal, b.Operation, p); deny != nil {
+			return deny, false
+		}
+		candidates = slices.Values(slices.AppendSeq([][]Binding{x.at[b.Pattern]}, x.matching(Topic, p.Topic)))
+	}
+	for found := range candidates {
 		for one := range forRequester(found, b.Principal, host) {
 			switch {
 			case one.effectiveOperations()&b.Operation == 0 || *one == b:
@@ -129,12 +136,12 @@ func (x *Index) Remedy(requester Requester, needs []Requirement) (add, remove []
 		case decision.By != nil:
 			denies := *decision.By
 			remove = append(remove, denies)
-			x = New(slices.DeleteFunc(slices.Clone(x.bindings), func(b Binding) bool { return b == denies }), x.config)
+			x = x.with(slices.DeleteFunc(slices.Clone(x.bindings), func(b Binding) bool { return b == denies }))
 		case slices.Contains(x.at[missing.Pattern], missing):
 			continue // the wildcard does not match names that start with *
 		default:
 			add = append(add, missing)
-			x = New(append(slices.Clone(x.bindings), missing), x.config)
+			x = x.with(append(slices.Clone(x.bindings), missing))
 		}
 		i = -1
 	}

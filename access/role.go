@@ -64,7 +64,7 @@ func patternInRule(resource Resource, name string) (pattern Pattern, ok bool) {
 	return pattern, true
 }
 
-// Covers reports whether p matches every resource that other matches.
+// Covers reports whether p matches every resource that other matches. A topic covers its partitions.
 func (p Pattern) Covers(other Pattern) bool {
 	return p == other || p.contains(other) && !other.everything()
 }

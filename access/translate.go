@@ -17,7 +17,7 @@ func (x *Index) Translate(names map[string]string) (added []Binding, changes []C
 		}
 	}
 	slices.SortFunc(added, Binding.Compare)
-	c := newComparison(x, New(slices.Concat(x.bindings, added), x.config))
+	c := newComparison(x, x.with(slices.Concat(x.bindings, added)))
 	for _, old := range slices.Sorted(maps.Keys(names)) {
 		for _, change := range c.between(old, names[old]) {
 			change.Principals = []string{names[old]}

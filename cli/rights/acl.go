@@ -49,6 +49,9 @@ line with a longer prefix. User:* stands for every principal that is not listed
 separately; some of them may already have had the permissions it gains. If its
 list is long, the others end with "as User:*" instead of repeating it.
 
+A line for a partition, such as orders#3, takes precedence over that for its
+topic. Partition grants count unless the brokers have partition ACLs off.
+
 Exit codes:
   0  the permissions are the same
   1  a principal gains or loses permissions, or an authorizer setting changes
@@ -70,6 +73,8 @@ Exit codes:
 	r.KustomizeFlag(command)
 	r.bootstrapFlag(command)
 	r.ContextFlag(command)
+	r.SettingsFlag(command)
+	r.partitionACLsFlag(command)
 	command.Flags().BoolVar(&r.aclsOnly, "acls-only", false, "ignore the brokers' config in the manifests, and compare the ACLs alone")
 	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command

@@ -35,12 +35,14 @@ type reason struct {
 	pattern
 	Allowed bool   `json:"allowed"`
 	Reason  string `json:"reason"`
+	// Partitions lists those that grants allow, if the whole topic is not allowed.
+	Partitions []int32 `json:"partitions,omitempty"`
 	// need is used for the text output.
 	need access.Requirement
 }
 
 func reasonFor(need access.Requirement, allowed bool, text string) reason {
-	return reason{need.Operation.String(), patternOf(need.Pattern), allowed, text, need}
+	return reason{need.Operation.String(), patternOf(need.Pattern), allowed, text, nil, need}
 }
 
 // answer evaluates a request for a principal. If the result depends on the client address, it uses
@@ -54,15 +56,19 @@ func (q *canIOptions) answer(all *aclSet, principal string, request access.Reque
 		who.Host = pods.ProxyAddress
 	}
 	result := canIResult{Answer: yes, Principal: who.Principal}
-	for _, check := range index.Checks(who, request) {
+	checks := index.Checks(who, request)
+	for _, check := range checks {
 		if !check.Allowed {
 			result.Answer = no
 		}
 		result.Because = append(result.Because, reasonFor(check.Requirement, check.Allowed, explainCheck(index, who, check)))
 	}
+	if err := q.qualify(&result, all, index, checks); err != nil {
+		return canIResult{}, err
+	}
 	switch {
 	case result.Answer == no:
-		result.Fix = all.remedy(index, who, request)
+		result.Fix = all.remedy(index.WithPartitionACLs(), who, request)
 	case !request.Client && lacksDescribe(index, who, request.Needs[0]):
 		q.Warn(fmt.Errorf("an ACL denies Describe on %s, so ordinary clients fail before they send this request", request.Needs[0].Pattern))
 	}
@@ -186,6 +192,10 @@ func (g *aclSet) remedy(index *access.Index, who access.Requester, request acces
 			out.WriteString(step + "\n")
 		}
 		out.WriteString("  " + lines[i] + "\n")
+	}
+	if slices.ContainsFunc(request.Needs, access.Requirement.MeansPartition) {
+		fixed := access.New(slices.Concat(without(g.bindings, remove), add), g.config).WithPartitionACLs()
+		out.WriteString(g.supportStep(fixed.Checks(who, request)))
 	}
 	return strings.TrimSpace(out.String())
 }

@@ -60,6 +60,7 @@ Exit codes:
 		RunE:                  app.Running(o.applyFiles),
 	}
 	o.changeFlags(command)
+	o.partitionACLsFlag(command)
 	o.ContextFlag(command)
 	o.SettingsFlag(command)
 	o.KustomizeFlag(command)
@@ -126,9 +127,15 @@ func (o *applyOptions) apply(ctx context.Context, wanted []access.Binding) error
 	})
 	// An unknown setting is shown as true, where a change has the most side effects.
 	config := access.Config{SuperUsers: s.config.SuperUsers, AllowIfNone: open || !known}
-	if err := o.writeChanges(access.Compare(access.New(current, config), access.New(plan.After(), config)), o.output == "json", false); err != nil {
+	after, support := plan.After(), partitionSupport{on: true}
+	if touchesGrants(current, after) {
+		support = o.brokerSupport(ctx, s, partitionSupport{})
+	}
+	if err := o.writeChanges(access.Compare(support.index(current, config), support.index(after, config)), o.output == "json", false); err != nil {
 		return err
 	}
+	o.warnOfSupport(support)
+	o.warnOfUnguarded(ctx, s, plan, current)
 	o.warnAbout(s, plan, known)
 	if config.AllowIfNone {
 		if err := o.checkConsent(plan, known); err != nil {
@@ -194,6 +201,17 @@ func (o *applyOptions) warnAbout(s *brokerSession, plan *aclsync.Plan, known boo
 	}
 	if chosen := o.brokers.chosen; chosen != nil && len(plan.Add) > 0 && strimzi.ClusterOf(chosen.Brokers[0].Root) != "" {
 		o.Warn(fmt.Errorf("if this cluster has Strimzi's User Operator, it deletes the ACLs of all users that %s does not match", strimzi.IgnoredUsersVariable))
+	}
+}
+
+// warnOfUnguarded prints the topics on which a new partition grant may restrict no client.
+func (o *applyOptions) warnOfUnguarded(ctx context.Context, s *brokerSession, plan *aclsync.Plan, current []access.Binding) {
+	topics := plan.Unguarded()
+	if len(topics) == 0 {
+		return
+	}
+	if open, known := s.allowIfNone(ctx, current); open || !known {
+		o.Warn(fmt.Errorf("with allow.everyone.if.no.acl.found=true, %s stays open to all clients: only an ACL on the topic itself closes it, not one on a partition", patternList(topics)))
 	}
 }
 

@@ -79,6 +79,7 @@ func findClusters(ctx context.Context, a *app.App, connection *cluster.Connectio
 func describeCluster(c *live.Cluster) flow.Source {
 	authorization := c.Authorization()
 	source := flow.Source{Name: c.String(), Config: authorization.Config, Open: errors.Is(authorization.Undecided, pods.ErrNoAuthorizer)}
+	source.PartitionACLs = runningSupport(c).answer()
 	for _, broker := range c.Brokers {
 		source.Nodes = append(source.Nodes, broker.Object, broker.Authorization.Brokers)
 		if broker.Authorization.Operated {
@@ -101,6 +102,7 @@ func (r *aclOptions) addLiveACLs(ctx context.Context, source *flow.Source) error
 		return err
 	}
 	source.Live, source.ACLs, source.Config, source.Notes = true, all.bindings, all.config, texts(all.warnings)
+	source.PartitionACLs = all.partitions.answer()
 	return nil
 }
 

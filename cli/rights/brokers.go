@@ -146,6 +146,9 @@ func (r *aclOptions) readBrokers(ctx context.Context, all *aclSet) (string, erro
 	}
 	all.bindings = append(all.bindings, acls...)
 	all.warnings = append(all.warnings, s.hiddenConfig(ctx, acls)...)
+	if r.partition != "" || all.hasPartitionGrants() { // asking can make the broker log a denial
+		all.partitions = r.brokerSupport(ctx, s, all.partitions)
+	}
 	for _, user := range s.config.SuperUsers {
 		if !slices.Contains(all.config.SuperUsers, user) {
 			all.config.SuperUsers = append(all.config.SuperUsers, user)

@@ -38,6 +38,11 @@ RESOURCE is topic, group, transactional-id, delegation-token, user, or cluster
 producer or consumer needs. As in a KRaft cluster, Create and Delete on the
 cluster also allow creating and deleting every topic, despite a Deny ACL on it.
 
+--partition N, or a topic name such as orders#3, asks about one partition. If
+only a partition grant allows it, the brokers must have partition ACLs on.
+Unless the input or --partition-acls shows whether they do, the answer is
+unknown.
+
 "run" checks all permissions that a client's configuration requires, for Kafka
 Connect workers, MirrorMaker 2, Kafka Streams applications and plain clients.
 CLIENT is a properties file, or the KIND/NAME of a workload, KafkaConnect or
@@ -92,6 +97,9 @@ Exit codes:
   sluice can-i produce payments --as shop/checkout \
     --acls acls --context-file kafka.yaml
 
+  # Check one partition
+  sluice can-i produce payments --partition 3 --as deployment/till -n shop
+
   # Check a Kafka Connect worker with a sink connector for orders
   sluice can-i run connect-distributed.properties --consume orders \
     --group connect-archive --principal User:CN=connect --acls acls
@@ -115,6 +123,7 @@ Exit codes:
 	q.bootstrapFlag(command)
 	q.inClusterFlags(command)
 	q.clusterFlags(command)
+	q.partitionFlags(command)
 	q.ContextFlag(command)
 	q.SettingsFlag(command)
 	flags := command.Flags()

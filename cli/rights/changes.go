@@ -35,13 +35,19 @@ type pattern struct {
 	Resource string `json:"resource"`
 	Name     string `json:"name"`
 	Pattern  string `json:"pattern"`
+	// Partition is set if Name is TOPIC#N.
+	Partition *int32 `json:"partition,omitempty"`
 }
 
 func patternOf(p access.Pattern) pattern {
+	out := pattern{Resource: p.Resource.Word(), Name: p.Name, Pattern: "literal"}
 	if p.Prefixed {
-		return pattern{p.Resource.Word(), p.Name, "prefixed"}
+		out.Pattern = "prefixed"
 	}
-	return pattern{p.Resource.Word(), p.Name, "literal"}
+	if partition, ok := p.Partition(); ok {
+		out.Partition = &partition.Number
+	}
+	return out
 }
 
 // namesOf returns the name of each operation in the set.

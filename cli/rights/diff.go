@@ -51,6 +51,7 @@ func (r *aclOptions) compare(before, after *aclSet, asJSON bool) error {
 	} else if !after.configured {
 		after.config = before.config
 	}
+	unknown = append(unknown, r.alignSupport(before, after)...)
 	changes := access.Compare(before.index(), after.index())
 	settings := changedSettings(before, after)
 	if len(changes)+len(settings) == 0 && len(unknown) > 0 {
@@ -66,6 +67,25 @@ func (r *aclOptions) compare(before, after *aclSet, asJSON bool) error {
 		r.Warn(note)
 	}
 	return app.Exit(app.ExitFindings, nil)
+}
+
+// alignSupport gives a side that does not show whether partition ACLs are on the support of the
+// other, and prints what qualifies the grants that differ. It returns what may differ unseen.
+func (r *aclOptions) alignSupport(before, after *aclSet) (reasons []error) {
+	for _, sides := range [][2]*aclSet{{before, after}, {after, before}} {
+		switch one, other := sides[0], sides[1]; {
+		case one.partitions.known():
+		case !one.described && (other.partitions.on || one.partitions.why == ""):
+			one.partitions = other.partitions
+		case one.hasPartitionGrants() && other.described && one.partitions != other.partitions:
+			reasons = append(reasons, one.partitions.doubt())
+		}
+	}
+	switched := before.partitions.answer() != after.partitions.answer() && after.hasPartitionGrants()
+	if reasons == nil && (switched || touchesGrants(before.bindings, after.bindings)) {
+		r.warnOfSupport(after.partitions)
+	}
+	return reasons
 }
 
 // open reports whether the brokers have no authorizer.
@@ -99,6 +119,11 @@ func changedSettings(before, after *aclSet) (notes []error) {
 	}
 	if was, is := before.authorizer, after.authorizer; was != is && was != "" && is != "" {
 		notes = append(notes, fmt.Errorf("the authorizer changes from %s to %s", was, is))
+	}
+	if was, is := before.partitions, after.partitions; was.off && is.on {
+		notes = append(notes, errors.New("partition ACLs are turned on"))
+	} else if was.on && is.off {
+		notes = append(notes, errors.New("partition ACLs are turned off"))
 	}
 	if len(before.unseen)+len(after.unseen) > 0 {
 		return notes

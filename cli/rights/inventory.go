@@ -62,6 +62,7 @@ type (
 	brokerConfig struct {
 		*pods.Authorization
 		origin
+		partitions partitionSupport
 	}
 )
 
@@ -106,7 +107,8 @@ func (inv *inventory) add(ctx context.Context, p *pipeline.Pipeline, object pipe
 	}
 	listeners, authorization, err := p.Doors(ctx, object)
 	if authorization != nil {
-		inv.brokers = append(inv.brokers, &brokerConfig{authorization, from})
+		answer, why := p.PartitionACLs(ctx, object)
+		inv.brokers = append(inv.brokers, &brokerConfig{authorization, from, supportOf(answer, why, authorization.Brokers)})
 	}
 	inv.listeners = append(inv.listeners, listeners...)
 	inv.standaloneOperator = inv.standaloneOperator || len(workload.Commands(object.Root, "user_operator_run.sh")) > 0

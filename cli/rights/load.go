@@ -202,6 +202,9 @@ func (q *canIOptions) addRunningConfig(all *aclSet, running *inventory) error {
 	for _, config := range brokers {
 		q.configure(all, config, described)
 	}
+	if len(brokers) > 0 && !all.partitions.off { // which only a broker's own answer or a flag can have shown
+		q.setSupport(all, brokers)
+	}
 	all.proxied = len(brokers) > 0 && !slices.ContainsFunc(brokers, func(config *brokerConfig) bool { return !config.Proxied })
 	return nil
 }

@@ -24,6 +24,9 @@ type aclOptions struct {
 	cluster    string
 	superUsers string
 	openToAll  bool
+	// partition and partitionACLs are the values of --partition and --partition-acls.
+	partition     partitionNumber
+	partitionACLs partitionSupport
 	// connection selects the Kubernetes cluster to query when neither --acls nor --bootstrap is
 	// set. queriesCluster is true for the commands that support this.
 	connection     cluster.ConnectionFlags
@@ -46,8 +49,9 @@ type aclOptions struct {
 
 // aclSet holds the loaded ACLs and the related configuration.
 type aclSet struct {
-	bindings []access.Binding
-	config   access.Config
+	bindings   []access.Binding
+	config     access.Config
+	partitions partitionSupport
 	// configured is true if an object provides the broker config. managed is true if an operator
 	// manages all ACLs.
 	configured, managed bool
@@ -73,7 +77,7 @@ type aclSet struct {
 	inventory *inventory
 }
 
-func (g *aclSet) index() *access.Index { return access.New(g.bindings, g.config) }
+func (g *aclSet) index() *access.Index { return g.partitions.index(g.bindings, g.config) }
 
 // aclsFlag adds --acls.
 func (r *aclOptions) aclsFlag(command *cobra.Command) {

@@ -67,6 +67,8 @@ func (s *brokerSession) own(ctx context.Context, need access.Requirement) (one r
 	topic := need.Name
 	if need.Resource == access.Cluster {
 		topic = ""
+	} else if partition, ok := need.Partition(); ok {
+		topic = partition.Topic
 	}
 	reported, err := s.Own(ctx, topic)
 	if err != nil {
@@ -74,6 +76,9 @@ func (s *brokerSession) own(ctx context.Context, need access.Requirement) (one r
 	}
 	one = reasonFor(need, reported&need.Operation != 0, "reported by "+s.name)
 	switch {
+	// A grant on any partition makes the broker report Describe.
+	case need.MeansPartition() && reported != 0 && (!one.Allowed || reported == access.Describe):
+		return reasonFor(need, false, "it only reports the permissions on whole topics"), false, nil
 	case one.Allowed, need.Operation == access.Describe:
 		return one, true, nil
 	case need.Operation == access.Create && topic != "":

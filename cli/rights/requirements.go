@@ -58,6 +58,8 @@ func (q *canIOptions) parseQuery(arguments []string) (query, error) {
 		return query{}, errors.New("--consume, --produce, --application-id and --alias can only be used with run")
 	case len(d.groups) > 0 && !runs && !consumes, d.transactionalID != "" && !runs && !produces:
 		return query{}, errors.New("--group can only be used with consume and run, and --transactional-id with produce and run")
+	case runs && q.partition != "":
+		return query{}, errors.New("with run, name a partition as in --consume 'orders#3' instead of with --partition")
 	case (produces || consumes) && len(arguments) != 2:
 		return query{}, fmt.Errorf("%s takes exactly one topic", what)
 	case produces:
@@ -71,7 +73,7 @@ func (q *canIOptions) parseQuery(arguments []string) (query, error) {
 	case runs && len(arguments) == 2:
 		return q.queryForClient(arguments[1])
 	case !runs:
-		need, err := readNeed(arguments)
+		need, err := q.readNeed(arguments)
 		return query{request: access.Request{Needs: []access.Requirement{need}}}, err
 	}
 	request, err := q.requestBy(nothingSet)
@@ -111,7 +113,7 @@ func (q *canIOptions) requestBy(configured func(name string) string) (access.Req
 	if err != nil {
 		return request, fmt.Errorf("%w; use --consume, --produce, --group and --alias for what the configuration does not specify", err)
 	}
-	return request, nil
+	return request, q.narrow(request.Needs)
 }
 
 // requestFrom is requestBy for a configuration with unknown values. unseen lists those that matter.
@@ -160,8 +162,13 @@ func (q *canIOptions) requestOf(inv *inventory, want query) (access.Request, err
 	return request, err
 }
 
-// readNeed parses OPERATION RESOURCE NAME.
-func readNeed(arguments []string) (need access.Requirement, err error) {
+// readNeed parses OPERATION RESOURCE NAME and --partition.
+func (r *aclOptions) readNeed(arguments []string) (need access.Requirement, err error) {
+	if len(arguments) == 2 {
+		if kind, name, ok := strings.Cut(arguments[1], "/"); ok && name != "" { // kubectl's spelling, topics/orders
+			arguments = []string{arguments[0], strings.TrimSuffix(kind, "s"), name}
+		}
+	}
 	if len(arguments) < 2 {
 		return need, errors.New("specify an operation, a resource type and a name, for example: read topic orders")
 	}
@@ -181,5 +188,7 @@ func readNeed(arguments []string) (need access.Requirement, err error) {
 	default:
 		need.Name = arguments[2]
 	}
-	return need, nil
+	needs := []access.Requirement{need}
+	err = r.narrow(needs)
+	return needs[0], err
 }

@@ -63,6 +63,7 @@ func (r *aclOptions) choose(all *aclSet) error {
 			r.configure(all, one, resource)
 		}
 	}
+	r.setSupport(all, brokers)
 	return errors.Join(problems...)
 }
 

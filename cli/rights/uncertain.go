@@ -112,20 +112,26 @@ func (q *canIOptions) settleAnswer(all *aclSet, principal string, request access
 	})
 }
 
-// indexFor loads the ACLs for who-can. It fails if the principals that meet a requirement depend on
+// loadToList loads the ACLs for who-can. It fails if the principals that meet a requirement depend on
 // uncertain ACLs.
-func (r *aclOptions) indexFor(ctx context.Context, need access.Requirement) (*access.Index, error) {
+func (r *aclOptions) loadToList(ctx context.Context, need access.Requirement) (*aclSet, error) {
 	r.weighs = true
 	all, err := r.load(ctx)
 	if err != nil {
 		return nil, err
 	}
 	r.printWarnings(all)
-	return all.index(), all.settle(func(variant *aclSet) string {
+	return all, all.settle(func(variant *aclSet) string {
 		var holders strings.Builder
-		for _, one := range variant.index().Holders(need) {
-			if one.Principal != bystander && (one.Allowed || one.By != nil) {
-				fmt.Fprintln(&holders, one.Principal, one.Allowed, one.From)
+		index := variant.index()
+		partitionsOf := index.GrantedPartitions(need)
+		for _, one := range index.Holders(need) {
+			var partitions []int32
+			if !one.Allowed {
+				partitions = partitionsOf(one.Principal)
+			}
+			if one.Principal != bystander && (one.Allowed || one.By != nil || partitions != nil) {
+				fmt.Fprintln(&holders, one.Principal, one.Allowed, one.From, partitions, restsOnGrant(need, one.Decision))
 			}
 		}
 		return holders.String()

@@ -23,6 +23,10 @@ whether each may perform the operation. User:* stands for all other principals.
 Arguments and ACL sources are the same as for can-i. For creating and deleting a
 topic, the list includes the principals that have this operation on the cluster.
 
+A principal that has only some partitions of a topic is listed as NO, with their
+numbers. With --partition, ?? marks those that are allowed only if the brokers
+have partition ACLs on, and the input does not show that.
+
 With --all, list the permissions of all principals on all resources. If several
 lines match a name, the one with the longest prefix applies. User:* stands for
 every principal that is not listed separately. If its list is long, the others
@@ -46,31 +50,30 @@ end with "as User:*" instead of repeating it.`,
 	r.bootstrapFlag(command)
 	r.inClusterFlags(command)
 	r.clusterFlags(command)
+	r.partitionFlags(command)
+	r.SettingsFlag(command)
 	command.Flags().BoolVar(&all, "all", false, "list all permissions of all principals")
 	app.Choose(command, &output, "output", "o", "output format: `text|json`; JSON is always an array", "text", "json")
 	return command
 }
 
-// index loads the ACLs, prints any warnings, and returns their index.
-func (r *aclOptions) index(ctx context.Context) (*access.Index, error) {
-	all, err := r.load(ctx)
-	if err != nil {
-		return nil, err
-	}
-	r.printWarnings(all)
-	return all.index(), nil
-}
-
 func (r *aclOptions) listAll(ctx context.Context, arguments []string, asJSON bool) error {
-	if len(arguments) > 0 {
+	switch {
+	case len(arguments) > 0:
 		return errors.New("--all takes no operation or resource")
+	case r.partition != "":
+		return errors.New("--all takes no --partition; it lists all partitions that have grants")
 	}
-	index, err := r.index(ctx)
+	all, err := r.load(ctx)
 	if err != nil {
 		return err
 	}
+	r.printWarnings(all)
+	if all.hasPartitionGrants() {
+		r.warnOfSupport(all.partitions)
+	}
 	empty := access.New(nil, access.Config{})
-	return r.writeChanges(access.Compare(empty, index), asJSON, true)
+	return r.writeChanges(access.Compare(empty, all.index()), asJSON, true)
 }
 
 // holder is one item of the JSON output of who-can.
@@ -79,6 +82,35 @@ type holder struct {
 	Allowed   bool   `json:"allowed"`
 	Reason    string `json:"reason"`
 	addresses
+	// Partitions lists those that grants allow, if the whole topic is not allowed.
+	Partitions []int32 `json:"partitions,omitempty"`
+	// Unknown is true if the principal is allowed only if the brokers have partition ACLs on, and the
+	// input does not show that.
+	Unknown bool `json:"unknown,omitempty"`
+}
+
+// holders returns the items of who-can.
+func (g *aclSet) holders(need access.Requirement) (items []holder) {
+	index := g.index()
+	partitionsOf := index.GrantedPartitions(need)
+	for _, one := range index.Holders(need) {
+		item := holder{Principal: one.Principal, Allowed: one.Allowed, Reason: explainDecision(need, one.Decision), addresses: addresses{one.From.Only, one.From.But}}
+		if !one.Allowed || one.From.Only != nil {
+			item.Partitions = partitionsOf(one.Principal)
+		}
+		switch {
+		case item.Partitions != nil && one.Allowed:
+			item.Reason += "; from other addresses " + onlyPartitions(item.Partitions, g.partitions)
+		case item.Partitions != nil:
+			item.Reason = onlyPartitions(item.Partitions, g.partitions)
+		case !g.partitions.on && restsOnGrant(need, one.Decision):
+			item.Allowed, item.Unknown, item.Reason = false, true, item.Reason+ifPartitionACLs
+		case one.Allowed && one.Through == 0 && one.From.Only == nil && lacksDescribe(index, access.Requester{Principal: one.Principal}, need):
+			item.Reason += "; Describe is denied, which stops only ordinary clients"
+		}
+		items = append(items, item)
+	}
+	return items
 }
 
 // addresses restricts an entry to client addresses. If both fields are empty, it applies to all.
@@ -99,21 +131,20 @@ func (a addresses) String() string {
 }
 
 func (r *aclOptions) listHolders(ctx context.Context, arguments []string, asJSON bool) error {
-	need, err := readNeed(arguments)
+	need, err := r.readNeed(arguments)
 	if err != nil {
 		return err
 	}
-	index, err := r.indexFor(ctx, need)
+	all, err := r.loadToList(ctx, need)
 	if err != nil {
 		return err
+	}
+	if all.hasGrantFor(need, "") {
+		r.warnOfSupport(all.partitions)
 	}
 	list := app.Array{To: r.Stdout, Opening: "[", Closing: "]\n"}
 	var rows [][]string
-	for _, one := range index.Holders(need) {
-		item := holder{one.Principal, one.Allowed, explainDecision(need, one.Decision), addresses{one.From.Only, one.From.But}}
-		if one.Allowed && one.Through == 0 && one.From.Only == nil && lacksDescribe(index, access.Requester{Principal: one.Principal}, need) {
-			item.Reason += "; Describe is denied, which stops only ordinary clients"
-		}
+	for _, item := range all.holders(need) {
 		if asJSON {
 			if err := list.Add(item); err != nil {
 				return err
@@ -121,7 +152,9 @@ func (r *aclOptions) listHolders(ctx context.Context, arguments []string, asJSON
 			continue
 		}
 		mark := "ok"
-		if !item.Allowed {
+		if item.Unknown {
+			mark = "??"
+		} else if !item.Allowed {
 			mark = "NO"
 		}
 		rows = append(rows, []string{mark, item.Principal, item.Reason, item.String()})

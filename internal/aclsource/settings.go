@@ -10,7 +10,7 @@ import (
 )
 
 // settingName matches the authorizer's properties, also as variables and as fields of charts and operators.
-var settingName = regexp.MustCompile(`(?i)authorizer.?class|super.?users|allow.?everyone.?if`)
+var settingName = regexp.MustCompile(`(?i)authorizer.?class|super.?users|allow.?everyone.?if|partition.?acls`)
 
 // Settings returns the texts in an object that look like authorizer settings. They are not evaluated,
 // but a comparison must not overlook that they differ.

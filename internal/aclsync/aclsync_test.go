@@ -300,3 +300,27 @@ func TestRequestsWithLongNamesAreSplit(t *testing.T) {
 		t.Errorf("got %d ACLs in requests of %v", len(kafka.acls), kafka.requests)
 	}
 }
+
+func TestPartitionGrantsNeitherCloseNorOpenATopic(t *testing.T) {
+	options := Options{Owner: "o", Prune: true, Open: true}
+	whole, part := read("User:a", "orders"), read("User:a", "orders#3")
+	m := holding()
+	if plan := m.sync(t, options, part); len(plan.Closes) > 0 || !slices.Equal(plan.Unguarded(), []access.Pattern{whole.Pattern}) {
+		t.Errorf("closes %v, and leaves %v unguarded", plan.Closes, plan.Unguarded())
+	}
+	m.expect(t, part, part.Receipt("o"))
+	if plan := m.sync(t, options, part, whole); !slices.Equal(plan.Withheld, []access.Binding{whole}) {
+		t.Errorf("withheld %v, although the topic was still open", plan.Withheld)
+	}
+	m.sync(t, options)
+	m.expect(t)
+
+	// Narrowing a grant to one partition must not open the others.
+	m = holding(whole, whole.Receipt("o"))
+	if plan := m.sync(t, options, part); len(plan.Unguarded()) > 0 {
+		t.Errorf("leaves %v unguarded", plan.Unguarded())
+	}
+	closed := whole
+	closed.Principal, closed.Operation = placeholder, access.Describe
+	m.expect(t, part, part.Receipt("o"), closed.Receipt("o"))
+}

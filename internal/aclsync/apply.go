@@ -64,7 +64,7 @@ func (p *Plan) Apply(ctx context.Context, kafka Kafka) error {
 	first, second := split(p.Add, func(b access.Binding) bool {
 		// On its own, a deny would close an open topic to the clients that its allows are for. In one
 		// request with them it is safe, because even if it fails they had that access before.
-		return b.Deny && (!p.options.Open || p.before.overlap(b.Pattern))
+		return b.Deny && (!p.options.Open || b.MeansPartition() || p.before.overlap(b.Pattern))
 	})
 	for _, batch := range slices.Concat(batches(first, addBatch), batches(second, addBatch)) {
 		if err := kafka.CreateACLs(ctx, p.entries(batch)); err != nil {

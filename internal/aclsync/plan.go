@@ -74,7 +74,7 @@ type Plan struct {
 
 	options Options
 	current map[access.Binding]bool
-	// before holds the patterns of the current ACLs.
+	// before holds the patterns of the current ACLs, except for partitions.
 	before patterns
 }
 
@@ -88,7 +88,9 @@ func NewPlan(current, wanted []access.Binding, options Options) *Plan {
 	// own holds the ACLs that have the owner's receipt, and shared those that have another's.
 	own, shared := map[access.Binding]bool{}, map[access.Binding]bool{}
 	for _, b := range current {
-		p.current[b], p.before[b.Pattern] = true, true
+		if p.current[b] = true; !b.MeansPartition() {
+			p.before[b.Pattern] = true
+		}
 		if claimed, owner, ok := b.Claim(); ok && options.Owner != "" && owner == options.Owner {
 			own[claimed] = true
 		} else if ok {
@@ -123,7 +125,8 @@ func (p *Plan) want(b access.Binding, own, shared bool) {
 	if exists && !own && !shared && !claims {
 		p.Unowned = append(p.Unowned, b)
 	}
-	if !p.before.cover(b.Pattern) {
+	// An ACL on a partition neither closes nor opens its topic.
+	if !p.before.cover(b.Pattern) && !b.MeansPartition() {
 		p.Closes = appendOnce(p.Closes, b.Pattern)
 		if p.options.Open && !p.options.AllowClosing {
 			p.Withheld = append(p.Withheld, b)
@@ -173,13 +176,10 @@ func (p *Plan) keepClosed() {
 	if len(p.Remove) == 0 {
 		return
 	}
-	after := patterns{}
-	for _, b := range p.After() {
-		after[b.Pattern] = true
-	}
+	after := p.patternsAfter()
 	var opened []access.Pattern
 	for _, change := range p.Remove {
-		if !after.cover(change.ACL.Pattern) {
+		if !after.cover(change.ACL.Pattern) && !change.ACL.MeansPartition() {
 			opened = appendOnce(opened, change.ACL.Pattern)
 		}
 	}
@@ -208,6 +208,28 @@ func appendOnce(list []access.Pattern, pattern access.Pattern) []access.Pattern 
 		return list
 	}
 	return append(list, pattern)
+}
+
+// Unguarded returns the topics that get a partition grant but have no ACL. On an open cluster, they
+// stay open to all clients.
+func (p *Plan) Unguarded() (topics []access.Pattern) {
+	for _, change := range p.Add {
+		if partition, ok := change.ACL.PartitionGrant(); ok && change.Itself {
+			topics = appendOnce(topics, access.Pattern{Resource: access.Topic, Name: partition.Topic})
+		}
+	}
+	if len(topics) == 0 {
+		return nil
+	}
+	return slices.DeleteFunc(topics, p.patternsAfter().cover)
+}
+
+func (p *Plan) patternsAfter() patterns {
+	after := patterns{}
+	for _, b := range p.After() {
+		after[b.Pattern] = true
+	}
+	return after
 }
 
 // Empty reports whether the plan writes nothing.

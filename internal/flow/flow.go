@@ -28,6 +28,8 @@ type Source struct {
 	// ACLs are in force, and Uncertain ones may be.
 	ACLs, Uncertain []access.Binding
 	Config          access.Config
+	// PartitionACLs is whether the brokers have them on.
+	PartitionACLs mesh.Answer
 	// Host is the address from which the brokers see all clients connect, or empty.
 	Host string
 	// Open is true if the brokers have no authorizer.

@@ -25,7 +25,9 @@ type rights struct {
 	*Source
 	// least and most are the ACLs that allow the least and the most.
 	least, most *access.Index
-	byPrincipal map[string][]access.Binding
+	// leastGrants and mostGrants are the same for partition grants, for which hosts are not resolved.
+	leastGrants, mostGrants *access.Index
+	byPrincipal             map[string][]access.Binding
 }
 
 func newRights(s *Source) *rights {
@@ -46,7 +48,18 @@ func newRights(s *Source) *rights {
 		r.byPrincipal[b.Principal] = append(r.byPrincipal[b.Principal], b)
 	}
 	r.least, r.most = access.New(least, access.Config{}), access.New(most, access.Config{})
+	leastGrants := slices.Concat(s.ACLs, slices.DeleteFunc(slices.Clone(s.Uncertain), func(b access.Binding) bool { return !b.Deny }))
+	mostGrants := slices.Concat(s.ACLs, slices.DeleteFunc(slices.Clone(s.Uncertain), func(b access.Binding) bool { return b.Deny }))
+	r.leastGrants, r.mostGrants = grantIndex(leastGrants, s.PartitionACLs == mesh.Yes), grantIndex(mostGrants, s.PartitionACLs != mesh.No)
 	return r
+}
+
+// grantIndex returns an index in which only partition grants allow anything, and only if they count.
+func grantIndex(acls []access.Binding, count bool) *access.Index {
+	if !count || !slices.ContainsFunc(acls, access.Binding.MeansPartition) {
+		acls = nil
+	}
+	return access.New(slices.DeleteFunc(acls, func(b access.Binding) bool { return !b.Deny && !b.MeansPartition() }), access.Config{}).WithPartitionACLs()
 }
 
 // moves reports whether an ACL is about writing or reading.
@@ -93,7 +106,8 @@ func (r *rights) topics(principal string) []Topics {
 	acls := slices.Concat(r.byPrincipal[principal], r.byPrincipal[access.Everybody])
 	all, seen := []Topics{}, map[access.Pattern]bool{}
 	for _, b := range acls {
-		if b.Deny || !moves(b) || seen[b.Pattern] {
+		_, isPartition := b.Partition()
+		if b.Deny || !moves(b) || seen[b.Pattern] || b.MeansPartition() && !isPartition {
 			continue
 		}
 		seen[b.Pattern] = true
@@ -104,7 +118,9 @@ func (r *rights) topics(principal string) []Topics {
 		}
 		one.Write, one.Read = r.may(principal, access.Write, example), r.may(principal, access.Read, example)
 		if one.Write != mesh.No || one.Read != mesh.No {
-			one.Note = exceptions(one, acls)
+			if one.Note = exceptions(one, acls); isPartition {
+				one.Note = "one partition"
+			}
 			all = append(all, one)
 		}
 	}
@@ -123,9 +139,9 @@ func topicsOf(pattern access.Pattern) Topics {
 func (r *rights) may(principal string, operation access.Operations, topic string) mesh.Answer {
 	needed := operation | access.Describe
 	switch who := (access.Requester{Principal: principal}); {
-	case r.most.Rights(who, access.Topic, topic)&needed != needed:
+	case (r.most.Rights(who, access.Topic, topic)|r.mostGrants.Rights(who, access.Topic, topic))&needed != needed:
 		return mesh.No
-	case r.least.Rights(who, access.Topic, topic)&needed != needed, r.Unknown != "":
+	case (r.least.Rights(who, access.Topic, topic)|r.leastGrants.Rights(who, access.Topic, topic))&needed != needed, r.Unknown != "":
 		return mesh.Unknown
 	default:
 		return mesh.Yes
@@ -137,7 +153,7 @@ func exceptions(within Topics, acls []access.Binding) string {
 	var all []string
 	for _, b := range acls {
 		denied := topicsOf(b.Pattern)
-		if !b.Deny || !within.Prefixed || !strings.HasPrefix(denied.Name, within.Name) || denied.Prefixed && denied.Name == within.Name {
+		if !b.Deny || b.MeansPartition() || !within.Prefixed || !strings.HasPrefix(denied.Name, within.Name) || denied.Prefixed && denied.Name == within.Name {
 			continue
 		}
 		switch {
@@ -166,7 +182,8 @@ func (t Topics) label() string {
 	}
 }
 
-// overlaps reports whether some topic is in both.
+// overlaps reports whether some partition is in both.
 func (t Topics) overlaps(other Topics) bool {
-	return t.Name == other.Name || t.Prefixed && strings.HasPrefix(other.Name, t.Name) || other.Prefixed && strings.HasPrefix(t.Name, other.Name)
+	a, b := access.Pattern{Resource: access.Topic, Name: t.Name, Prefixed: t.Prefixed}, access.Pattern{Resource: access.Topic, Name: other.Name, Prefixed: other.Prefixed}
+	return a.Covers(b) || b.Covers(a)
 }

@@ -8,11 +8,6 @@ import (
 	"github.com/sluice-dev/sluice/access"
 )
 
-// namesPartition reports whether a topic pattern is meant for a partition, well-formed or not.
-func namesPartition(p access.Pattern) bool {
-	return p.Resource == access.Topic && strings.Contains(p.Name, access.PartitionSeparator)
-}
-
 // checkPartition returns an error if a pattern that is meant for a partition names none.
 func checkPartition(p access.Pattern) error {
 	if _, ok := p.Partition(); ok {
@@ -43,17 +38,4 @@ func checkPartitionACL(b access.Binding, verbs []string) error {
 func grantsPartition(verb string) bool {
 	operation, _ := access.OperationNamed(verb)
 	return verb == "*" || operation&(access.Read|access.Write|access.All) != 0
-}
-
-// delegates reports whether a namespace that was given own may grant on wanted. A topic includes
-// its partitions.
-func delegates(own, wanted access.Pattern) bool {
-	if own.Covers(wanted) {
-		return true
-	}
-	if !strings.HasPrefix(wanted.Name, own.Name) { // saves parsing the name for each delegation
-		return false
-	}
-	partition, ok := wanted.Partition()
-	return ok && own == access.Pattern{Resource: access.Topic, Name: partition.Topic}
 }

@@ -22,17 +22,17 @@ func outcomeOf(t *testing.T, objects ...string) (acls, problems string) {
 
 func TestPartitionsInRules(t *testing.T) {
 	for _, test := range []struct{ resources, name, verbs, acls, problem string }{
-		{"topics", "orders#3", "read, write", "Read topic orders#3, Write topic orders#3", ""},
-		{"topics", "orders#0", "'*'", "All topic orders#0", ""},
-		{"topics", "orders#3", "describe, read", "Describe topic orders#3, Read topic orders#3", ""},
-		{"topics", "orders#3", "describe", "Describe topic orders#3", "grant describe on the topic orders in another rule"},
-		{"topics", "orders#3", "read, delete", "Read topic orders#3, Delete topic orders#3", "only read and write apply to the partition orders#3"},
+		{"topics", "orders#3", "read, write", "Read partition orders#3, Write partition orders#3", ""},
+		{"topics", "orders#0", "'*'", "All partition orders#0", ""},
+		{"topics", "orders#3", "describe, read", "Describe partition orders#3, Read partition orders#3", ""},
+		{"topics", "orders#3", "describe", "Describe partition orders#3", "grant describe on the topic orders in another rule"},
+		{"topics", "orders#3", "read, delete", "Read partition orders#3, Delete partition orders#3", "only read and write apply to the partition orders#3"},
 		{"topics", "orders#03", "read", "Read topic orders#03", "without leading zeros"},
 		{"topics", "orders#1-3", "read", "Read topic orders#1-3", "one number"},
 		{"topics", "orders#*", "read", "Read topics orders#*", `"orders#*" names no partition, because partitions have no wildcards`},
 		{"topics, groups", "orders*#3", "write", "Write topic orders*#3", "no wildcards"},
 		{"groups", "app#1", "read, delete", "Read group app#1, Delete group app#1", ""}, // a legal group name
-		{"topics, groups", "orders#3", "read", "Read topic orders#3, Read group orders#3", ""},
+		{"topics, groups", "orders#3", "read", "Read partition orders#3, Read group orders#3", ""},
 	} {
 		rule := "resources: [" + test.resources + "], resourceNames: ['" + test.name + "'], verbs: [" + test.verbs + "]"
 		acls, problems := outcomeOf(t, role("bus", "r", rule), binding("bus", "r", till))
@@ -56,7 +56,7 @@ func TestDelegatedPartitions(t *testing.T) {
 			role("bus", "shop", "resources: [topics], resourceNames: ['"+given+"'], verbs: [grant]"), delegation[1],
 			role("shop", "r", "resources: [topics], resourceNames: ['orders#3', 'orders#30', orders, 'orders2#3', 'orders#3*'], verbs: [read]"), binding("shop", "r", till))
 		// A prefix that contains # grants nothing, so it does not matter who may write it.
-		got := strings.NewReplacer("Read topic ", "", ", Read topics orders#3*", "", ",", "").Replace(acls)
+		got := strings.NewReplacer("Read topic ", "", "Read partition ", "", ", Read topics orders#3*", "", ",", "").Replace(acls)
 		if got != want {
 			t.Errorf("given %s, the team grants %q, want %q", given, got, want)
 		}

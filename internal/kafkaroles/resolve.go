@@ -236,7 +236,7 @@ func (r *resolver) permitted(binding *Binding, role *Role, outcome *Outcome) (gr
 		}
 		var refused []access.Pattern
 		for _, b := range meaning.ACLs {
-			if slices.ContainsFunc(r.delegated[role.Namespace], func(own access.Pattern) bool { return delegates(own, b.Pattern) }) {
+			if slices.ContainsFunc(r.delegated[role.Namespace], func(own access.Pattern) bool { return own.Covers(b.Pattern) }) {
 				granted = append(granted, b)
 			} else {
 				refused = append(refused, b.Pattern)

@@ -100,7 +100,7 @@ func impossible(acls []access.Binding, rule access.RoleRule) error {
 		case b.Resource != access.Topic || topicName.MatchString(b.Name):
 		// A name that only suits groups may share their rule, but not an attempt at a pattern.
 		case len(rule.Resources) > 1 && !strings.ContainsAny(b.Name, "*$"):
-		case namesPartition(b.Pattern):
+		case b.MeansPartition():
 			if err := checkPartitionACL(b, rule.Verbs); err != nil {
 				return err
 			}
@@ -117,7 +117,7 @@ func (m *Meaning) delegate(rule access.RoleRule) {
 	var malformed error
 	for _, b := range all {
 		// As a prefix, orders#3* would also delegate partition 30.
-		if namesPartition(b.Pattern) && checkPartition(b.Pattern) != nil {
+		if b.MeansPartition() && checkPartition(b.Pattern) != nil {
 			malformed = checkPartition(b.Pattern)
 		} else if Delegable(b.Resource) {
 			m.Delegated = append(m.Delegated, b.Pattern)

@@ -181,8 +181,12 @@ func (l *Learner) skipOf(decision *access.Logged, purpose purpose) skip {
 	}
 }
 
-// widen returns the prefix that stands for a name, or the name itself.
+// widen returns the prefix that stands for a name, or the name itself. A partition stays as it is,
+// because a prefix would grant all partitions of its topic.
 func (l *Learner) widen(p access.Pattern) access.Pattern {
+	if p.MeansPartition() {
+		return p
+	}
 	for _, prefix := range l.options.Prefixes {
 		if prefix.Resource == p.Resource && strings.HasPrefix(p.Name, prefix.Name) {
 			return prefix

@@ -71,6 +71,15 @@ func TestLearnsLeastPrivilege(t *testing.T) {
 			name: "authorized operations", acls: written,
 			log: logOf(writes, "a DELETE Topic:t Metadata", "a CLUSTER_ACTION "+cluster+" DescribeCluster", "a DELETE Group:g DescribeGroups") + "[x] TRACE " + logOf("a CREATE Topic:t Metadata"),
 		},
+		{
+			name: "a partition grant", options: Options{Prefixes: []access.Pattern{{Resource: access.Topic, Name: "t", Prefixed: true}}}, acls: "User:a may Write partition t#3",
+			log: logOf("a DESCRIBE Topic:t#1 Metadata FirstUse", "a WRITE Topic:t#3 Produce FirstUse"),
+		},
+		{name: "an idle client with a partition grant", log: logOf("a DESCRIBE Topic:t#1 Metadata FirstUse"), acls: "User:a may Describe topic t"},
+		{
+			name: "a denial on another partition", options: Options{Denied: true}, acls: written + " User:a may Write partition t#3", note: "gets Write on the whole topic",
+			log: logOf("a WRITE Topic:t#3 Produce", writes+" DefaultDeny"),
+		},
 		{name: "a topic that is called TRACE", log: logOf("a WRITE Topic:TRACE Produce"), acls: "User:a may Write topic TRACE"},
 		{name: "a created topic", log: logOf("a CREATE "+cluster+" CreateTopics", "a DESCRIBE_CONFIGS Topic:n CreateTopics"), acls: "User:a may Create topic n"},
 		{name: "a topic that it could not create", log: logOf(writes, "a DESCRIBE_CONFIGS Topic:n CreateTopics"), acls: written},

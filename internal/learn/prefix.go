@@ -42,7 +42,7 @@ func (l *Learner) suggestPrefixes(acls []access.Binding) {
 		if found == nil {
 			found, isGenerated = numbered.FindStringSubmatch(b.Name), false
 		}
-		if found != nil && !b.Prefixed {
+		if found != nil && !b.Prefixed && !b.MeansPartition() {
 			key := access.Binding{Pattern: access.Pattern{Resource: b.Resource, Name: found[1]}, Principal: b.Principal}
 			series[key], sure[key] = append(series[key], b.Name), sure[key] || isGenerated
 		}

@@ -163,7 +163,7 @@ func (e *effects) of(outcome *kafkaroles.Outcome) (notices []notice) {
 	case len(applied) > 0 && e.shadow:
 		return append(notices, notice{reasonShadow, fmt.Sprintf("shadow mode would add %d of %s", missing, describe(applied))})
 	case len(applied) > 0:
-		return append(notices, notice{reasonApplied, "Kafka has " + describe(applied)})
+		return append(notices, notice{reasonApplied, "Kafka has " + describe(applied) + condition(applied)})
 	case outcome.Delegated > 0:
 		return append(notices, notice{reasonApplied, fmt.Sprintf("it delegates %d names or prefixes", outcome.Delegated)})
 	}
@@ -187,6 +187,14 @@ func (e *effects) caveat(b access.Binding) (n notice, ok bool) {
 		return notice{reasonOtherACL, fmt.Sprintf("the ACL %q does not come from a Role, and allows this too", by)}, true
 	}
 	return n, false
+}
+
+// condition qualifies ACLs whose effect depends on broker config, which the controller cannot read.
+func condition(acls []access.Binding) string {
+	if slices.ContainsFunc(acls, access.Binding.MeansPartition) {
+		return " (a partition grant counts only if the brokers have partition ACLs on)"
+	}
+	return ""
 }
 
 // maxDescribed is the number of ACLs that an Event lists.

@@ -194,6 +194,26 @@ func TestGrantRepairAndRevoke(t *testing.T) {
 	w.round(false, "", "")
 }
 
+func TestPartitionGrants(t *testing.T) {
+	const granted = "bus/app may Read partition a#3"
+	w := newWorld(t, "")
+	w.open = true
+	w.grant("bus", "a#3", "read", app)
+	w.round(false, granted, "a#3 Applied")
+	whole := readACL("User:bus/app", "a")
+	w.acls[whole] = true
+	w.round(false, granted+", bus/app may Read topic a", "a#3 AlsoAllowed, a#3 Applied")
+	delete(w.acls, whole)
+	whole.Deny, whole.Host = true, "10.0.0.1"
+	w.acls[whole] = true
+	w.round(false, granted+", bus/app may not Read topic a from 10.0.0.1", "a#3 Applied, a#3 Denied")
+	delete(w.acls, whole)
+	w.roles = nil
+	if w.round(false, "", "a#3 Revoked"); len(w.acls) > 0 {
+		t.Errorf("left %v", w.acls)
+	}
+}
+
 func TestASmallRevocationDoesNotWaitForALargeOne(t *testing.T) {
 	w := newWorld(t, "")
 	w.grant("bus", "z", "read", app)

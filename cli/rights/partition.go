@@ -1,0 +1,158 @@
+package rights
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/sluice-dev/sluice/access"
+)
+
+// partitionNumber is the value of --partition, or empty.
+type partitionNumber string
+
+func (n *partitionNumber) Type() string   { return "N" }
+func (n *partitionNumber) String() string { return string(*n) }
+
+func (n *partitionNumber) Set(text string) error {
+	number, err := strconv.ParseUint(text, 10, 31)
+	switch {
+	case *n != "":
+		return errors.New("specify only one partition")
+	case err != nil:
+		return errors.New("expected a partition number, such as 0")
+	}
+	*n = partitionNumber(strconv.FormatUint(number, 10))
+	return nil
+}
+
+// partitionFlags adds --partition and --partition-acls.
+func (r *aclOptions) partitionFlags(command *cobra.Command) {
+	command.Flags().Var(&r.partition, "partition", "ask about partition `N` of the topic instead of the whole topic")
+	r.partitionACLsFlag(command)
+}
+
+// narrow applies --partition to the one topic in needs, and checks the names of partitions.
+func (r *aclOptions) narrow(needs []access.Requirement) error {
+	if r.partition != "" {
+		i := slices.IndexFunc(needs, func(need access.Requirement) bool { return need.Resource == access.Topic })
+		switch {
+		case i < 0:
+			return errors.New("--partition only applies to a topic")
+		case needs[i].MeansPartition():
+			return errors.New("specify the partition either with --partition or as TOPIC#N, not both")
+		}
+		needs[i].Name += access.PartitionSeparator + string(r.partition)
+	}
+	for _, need := range needs {
+		switch partition, ok := need.Partition(); {
+		case !need.MeansPartition():
+		case !ok:
+			return fmt.Errorf("%q is no partition; specify the name of one topic and a number without leading zeros, as in orders#3", need.Name)
+		case need.Operation&access.PartitionOperations == 0:
+			return fmt.Errorf("only read, write and describe apply to a partition; ask about %s on the topic %s", need.Operation, partition.Topic)
+		}
+	}
+	return nil
+}
+
+// onlyPartitions describes the partitions that grants allow, for the reason of a denial on the topic.
+func onlyPartitions(numbers []int32, support partitionSupport) string {
+	texts := make([]string, len(numbers))
+	for i, number := range numbers {
+		texts[i] = strconv.Itoa(int(number))
+	}
+	text := "only partition " + abbreviate(texts)
+	if len(numbers) > 1 {
+		text = "only partitions " + abbreviate(texts)
+	}
+	if !support.on {
+		text += ifPartitionACLs
+	}
+	return text
+}
+
+const ifPartitionACLs = ", if partition ACLs are on"
+
+// restsOnGrant reports whether only a partition grant allows an operation.
+func restsOnGrant(need access.Requirement, decision access.Decision) bool {
+	return decision.Allowed && decision.Through == 0 && decision.By != nil && need.MeansPartition() && decision.By.MeansPartition()
+}
+
+// hasGrantFor reports whether a partition grant concerns a need, for one principal or, if that is
+// empty, for any.
+func (g *aclSet) hasGrantFor(need access.Requirement, principal string) bool {
+	return need.Operation&access.PartitionOperations != 0 && slices.ContainsFunc(g.bindings, func(b access.Binding) bool {
+		return isPartitionGrant(b) && need.Covers(b.Pattern) && (need.Operation == access.Describe || b.Operation&(need.Operation|access.All) != 0) &&
+			(principal == "" || b.Principal == principal || b.Principal == access.Everybody)
+	})
+}
+
+// qualify adds what partition grants mean for the result of can-i. It returns an error instead of a
+// yes that holds only if the brokers have partition ACLs on.
+func (q *canIOptions) qualify(result *canIResult, all *aclSet, index *access.Index, checks []access.Check) error {
+	ignored, reads := false, false
+	for i, check := range checks {
+		because := &result.Because[i]
+		switch rests := restsOnGrant(check.Requirement, check.Decision); {
+		case rests && !all.partitions.on && result.Answer == yes:
+			return fmt.Errorf("only a grant on %s allows %s, and Sluice %w", check.Pattern, check.Operation, all.partitions.doubt())
+		case rests && !all.partitions.on:
+			because.Reason += ifPartitionACLs
+		case rests:
+			reads = reads || check.Operation == access.Read
+		case check.Allowed:
+		case all.partitions.off:
+			if check.By == nil && all.hasGrantFor(check.Requirement, result.Principal) {
+				because.Reason, ignored = "only a partition grant, and partition ACLs are off", true
+			}
+		default:
+			if because.Partitions = index.GrantedPartitions(check.Requirement)(result.Principal); because.Partitions != nil {
+				because.Reason = onlyPartitions(because.Partitions, all.partitions)
+			}
+		}
+	}
+	if ignored {
+		q.warnOfSupport(all.partitions)
+	}
+	if reads && result.Answer == yes {
+		q.Warn(errConsumerLimits(result.Principal))
+	}
+	return nil
+}
+
+func errConsumerLimits(principal string) error {
+	const assigns = "with a partition grant, a consumer must use assign(), not subscribe()"
+	if strings.HasPrefix(principal, "User:spiffe://") {
+		return errors.New(assigns)
+	}
+	return errors.New(assigns + "; on a listener without mesh identity, it also must not use fetch sessions, which the Java consumer always does")
+}
+
+// supportStep returns the last step of a fix that relies on partition grants, or "" if the brokers
+// have partition ACLs on or the fix needs none.
+func (g *aclSet) supportStep(checks []access.Check) string {
+	if g.partitions.on || !slices.ContainsFunc(checks, func(check access.Check) bool { return restsOnGrant(check.Requirement, check.Decision) }) {
+		return ""
+	}
+	if g.partitions.off {
+		return "turn on partition ACLs on the brokers"
+	}
+	return "make sure that the brokers have partition ACLs on"
+}
+
+// touchesGrants reports whether an ACL that only one of two sets has is a partition grant, or covers one.
+func touchesGrants(before, after []access.Binding) bool {
+	grants := slices.DeleteFunc(slices.Concat(before, after), func(b access.Binding) bool { return !isPartitionGrant(b) })
+	if len(grants) == 0 {
+		return false
+	}
+	changed := slices.DeleteFunc(slices.Concat(without(before, after), without(after, before)), access.Binding.IsReceipt)
+	return slices.ContainsFunc(changed, func(b access.Binding) bool {
+		return slices.ContainsFunc(grants, func(grant access.Binding) bool { return b.Covers(grant.Pattern) })
+	})
+}
