@@ -23,6 +23,16 @@ rules:
     type: COUNTER
     labels: {zone: $1, client_namespace: $2, client_account: $3, user: $4}
     help: Partition fetches served from another zone, or whose zone is unknown.
+  - pattern: dev.sluice.kafka<type=old-produce-requests, outcome=(\w+), version=(\w+)(?:, client-namespace=([^,]+))?(?:, client-account=([^,]+))?(?:, user=([^,]+))?><>Count
+    name: sluice_client_old_produce_requests_total
+    type: COUNTER
+    labels: {outcome: $1, version: $2, client_namespace: $3, client_account: $4, user: $5}
+    help: Produce requests of versions 0 to 2 that the plugin converted, or rejected as malformed or too large.
+  - pattern: dev.sluice.kafka<type=feature-off, feature=(.+)><>Count
+    name: sluice_plugin_feature_off
+    type: GAUGE
+    labels: {feature: $1}
+    help: 1 if a feature that the broker config requests has turned off.
   - pattern: dev.sluice.kafka<type=left-out><>Count
     name: sluice_client_left_out_total
     type: COUNTER

@@ -7,6 +7,8 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.server.authorizer.Action;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Counts an authorizer's decisions. Kafka also calls the authorizer to filter lists and to report
@@ -16,6 +18,8 @@ import org.apache.kafka.server.authorizer.AuthorizationResult;
 final class AnswerCounts {
     /** Kafka's maximum length of a topic name. */
     private static final int LONGEST_NAME = 249;
+    /** The logger in which Kafka's authorizer records its own decisions. */
+    private static final Logger AUDIT = LoggerFactory.getLogger("kafka.authorizer.logger");
 
     private final Observer observer = new Observer();
     /** Null unless learning is on. */
@@ -38,6 +42,27 @@ final class AnswerCounts {
                     if (firstUses != null) {
                         firstUses.record(context, action, answer);
                     }
+                }
+            }
+        });
+    }
+
+    /**
+     * Counts an action that partition grants allowed. The logs name the partitions, so that the ACLs
+     * learned from them do not cover the whole topic.
+     */
+    void granted(AuthorizableRequestContext context, Action action, List<Action> grants) {
+        if (!action.logIfAllowed()) {
+            return;
+        }
+        observer.observe((clients, counts) -> {
+            count(clients, counts, context, ResourceType.TOPIC, action.resourcePattern().name(), AuthorizationResult.ALLOWED);
+            for (Action grant : grants) {
+                if (firstUses != null) {
+                    firstUses.record(context, grant, AuthorizationResult.ALLOWED);
+                }
+                if (AUDIT.isDebugEnabled()) {
+                    AUDIT.debug(AuditLine.of(context, grant, AuthorizationResult.ALLOWED, "PartitionGrant"));
                 }
             }
         });

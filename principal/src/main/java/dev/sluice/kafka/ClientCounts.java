@@ -18,7 +18,7 @@ final class ClientCounts {
 
     private static final Logger log = LoggerFactory.getLogger(ClientCounts.class);
     private static final Client OTHERS = new Client("", OTHER, "");
-    private static final int OF_OTHERS = 4; // allowed and denied requests, and reads from another or an unknown zone
+    private static final int OF_OTHERS = 6; // two outcomes each of requests, reads and old Produce requests
 
     private final MBeanServer server;
     private final int most;

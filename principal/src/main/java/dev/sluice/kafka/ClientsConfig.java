@@ -41,7 +41,7 @@ final class ClientsConfig {
      * @throws ConfigException if a property is unknown or invalid
      */
     static ClientsConfig read(Map<String, ?> properties) {
-        return new ClientsConfig(OwnProperties.parse(DEFINITION, PREFIX, properties));
+        return new ClientsConfig(OwnProperties.parse(DEFINITION, properties, PREFIX));
     }
 
     /** Returns the property definitions, from which the documentation is generated. */

@@ -46,6 +46,9 @@ public final class CountingAclAuthorizer implements Authorizer {
     public void configure(Map<String, ?> properties) {
         delegate.configure(properties);
         counts.configure(properties);
+        if (FeaturesConfig.read(properties).partitionAcls()) {
+            Feature.PARTITION_ACLS.turnOff("they need KRaft, and this broker uses ZooKeeper");
+        }
     }
 
     @Override

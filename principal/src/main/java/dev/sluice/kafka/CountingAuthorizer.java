@@ -1,20 +1,32 @@
 package dev.sluice.kafka;
 
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.metadata.authorizer.StandardAcl;
 import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
 import org.apache.kafka.server.authorizer.Action;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
 
 /**
- * Kafka's StandardAuthorizer, extended to count requests by client and result. Use {@link
- * CountingAclAuthorizer} in ZooKeeper mode.
+ * Kafka's StandardAuthorizer, extended to count requests by client and result, and optionally to allow
+ * single partitions. Use {@link CountingAclAuthorizer} in ZooKeeper mode.
  */
 public final class CountingAuthorizer extends StandardAuthorizer {
+    /** A constant, so that using it does not load StandardAuthorizer, which clients lack. */
+    static final String NAME = "dev.sluice.kafka.CountingAuthorizer";
+
     private final AnswerCounts counts = new AnswerCounts();
+    /** Null unless partition ACLs are on. */
+    private volatile PartitionAcls partitions;
 
     /** Called by Kafka. */
     public CountingAuthorizer() {}
@@ -23,10 +35,72 @@ public final class CountingAuthorizer extends StandardAuthorizer {
     public void configure(Map<String, ?> properties) {
         super.configure(properties);
         counts.configure(properties);
+        partitions = PartitionAcls.start(properties, KafkaVersion.running());
+    }
+
+    @Override
+    public void loadSnapshot(Map<Uuid, StandardAcl> acls) {
+        super.loadSnapshot(acls);
+        if (partitions != null) {
+            Map<Uuid, AclBinding> bindings = new HashMap<>();
+            acls.forEach((id, acl) -> bindings.put(id, acl.toBinding()));
+            partitions.index().replace(bindings);
+        }
+    }
+
+    @Override
+    public void addAcl(Uuid id, StandardAcl acl) {
+        super.addAcl(id, acl);
+        if (partitions != null) {
+            partitions.index().add(id, acl.toBinding());
+        }
+    }
+
+    @Override
+    public void removeAcl(Uuid id) {
+        super.removeAcl(id);
+        if (partitions != null) {
+            partitions.index().remove(id);
+        }
+    }
+
+    @Override
+    public void completeInitialLoad() {
+        if (partitions != null) {
+            partitions.loaded();
+        }
+        super.completeInitialLoad();
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (partitions != null) {
+            partitions.close();
+        }
+        super.close();
     }
 
     @Override
     public List<AuthorizationResult> authorize(AuthorizableRequestContext context, List<Action> actions) {
+        PartitionAcls.Check check = partitions == null ? null : partitions.check(context);
+        if (check == null) {
+            return askKafka(context, actions);
+        }
+        // Grants come first, because Kafka would log a denial for every request that they allow.
+        List<AuthorizationResult> answers = new ArrayList<>(actions.size());
+        for (Action action : actions) {
+            List<Action> grants = check.allowing(action);
+            if (grants == null) {
+                answers.addAll(askKafka(context, Collections.singletonList(action)));
+            } else {
+                answers.add(AuthorizationResult.ALLOWED);
+                counts.granted(context, action, grants);
+            }
+        }
+        return answers;
+    }
+
+    private List<AuthorizationResult> askKafka(AuthorizableRequestContext context, List<Action> actions) {
         List<AuthorizationResult> answers = super.authorize(context, actions);
         counts.answered(context, actions, answers);
         return answers;

@@ -1,7 +1,6 @@
 package dev.sluice.kafka;
 
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,27 +26,21 @@ final class FirstUseLog {
     private static final Logger log = LoggerFactory.getLogger(FirstUseLog.class);
 
     private final Set<List<Object>> seen = ConcurrentHashMap.newKeySet();
-    private final Set<String> superUsers = new HashSet<>();
+    private final Set<String> superUsers;
     private final int limit;
     private volatile boolean full;
     private boolean omittedName;
 
     FirstUseLog(int limit, Map<String, ?> properties) {
         this.limit = limit;
-        Object users = properties.get("super.users");
-        if (users != null) {
-            for (String user : users.toString().split(";", -1)) {
-                superUsers.add(user.trim());
-            }
-        }
+        this.superUsers = SuperUsers.read(properties);
     }
 
     void record(AuthorizableRequestContext context, Action action, AuthorizationResult answer) {
         if (full || isListing(action)) {
             return;
         }
-        // The subclasses of KafkaPrincipal print more than the name that ACLs match.
-        String principal = context.principal().getPrincipalType() + ":" + context.principal().getName();
+        String principal = AuditLine.principal(context);
         if (superUsers.contains(principal)) {
             return;
         }
@@ -57,7 +50,7 @@ final class FirstUseLog {
             || action.resourcePattern().resourceType() == ResourceType.CLUSTER;
         List<Object> key = Arrays.asList(principal, action.operation(), action.resourcePattern(), answer, optional ? request : null);
         if (!seen.contains(key)) {
-            add(key, context, request, principal, action, answer);
+            add(key, context, principal, action, answer);
         }
     }
 
@@ -66,8 +59,7 @@ final class FirstUseLog {
         return action.operation() == AclOperation.DESCRIBE && !action.logIfDenied() && action.resourcePattern().resourceType() != ResourceType.CLUSTER;
     }
 
-    private synchronized void add(List<Object> key, AuthorizableRequestContext context, ApiKeys request, String principal, Action action,
-            AuthorizationResult answer) {
+    private synchronized void add(List<Object> key, AuthorizableRequestContext context, String principal, Action action, AuthorizationResult answer) {
         ResourcePattern resource = action.resourcePattern();
         if (full || seen.contains(key)) {
             return;
@@ -83,9 +75,7 @@ final class FirstUseLog {
             log.warn("The log of first uses is incomplete: it has reached {} entries; raise {}", limit, ClientsConfig.LEARN_LIMIT);
         } else {
             seen.add(key);
-            log.info("Principal = {} is {} operation = {} from host = {} on resource = {}:LITERAL:{} for request = {} with resourceRefCount = 1 based on rule FirstUse",
-                principal, answer == AuthorizationResult.ALLOWED ? "Allowed" : "Denied", action.operation(), context.clientAddress().getHostAddress(),
-                resource.resourceType(), resource.name(), request.name);
+            log.info(AuditLine.of(context, action, answer, "FirstUse"));
         }
     }
 

@@ -78,7 +78,7 @@ final class IdentityConfig {
      * @throws ConfigException if a property is unknown, missing or invalid
      */
     static IdentityConfig read(Map<String, ?> properties) {
-        return new IdentityConfig(OwnProperties.parse(DEFINITION, PREFIX, properties));
+        return new IdentityConfig(OwnProperties.parse(DEFINITION, properties, PREFIX));
     }
 
     /** Returns the property definitions, from which the documentation is generated. */

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.security.auth.SslEngineFactory;
 import org.slf4j.Logger;
@@ -27,6 +29,7 @@ public final class IstioTlsSslEngineFactory implements SslEngineFactory {
     private static final long LOOK_AFTER = TimeUnit.SECONDS.toNanos(1);
 
     private IdentityConfig config;
+    private Rewriting rewriting;
     private Path directory;
     private TlsFiles files;
     private TlsContext context;
@@ -51,6 +54,7 @@ public final class IstioTlsSslEngineFactory implements SslEngineFactory {
             throw new ConfigException(TlsFiles.DIRECTORY, config.tlsDirectory(), e.toString());
         }
         lookedAt = System.nanoTime();
+        rewriting = new Rewriting(properties);
         Connections.INSTANCE.publish();
     }
 
@@ -98,7 +102,16 @@ public final class IstioTlsSslEngineFactory implements SslEngineFactory {
     }
 
     private SSLEngine engine(String peerHost, int peerPort, boolean client) {
-        return new RecordsEngine(context().engine(peerHost, peerPort, client), config.bufferBytes());
+        return new RecordsEngine(context().engine(peerHost, peerPort, client), config.bufferBytes(), client ? session -> null : this::rewriterOf);
+    }
+
+    private Rewriter rewriterOf(SSLSession session) {
+        Admission admission = rewriting.isOn() ? TlsContext.admissionOf(session) : null;
+        try {
+            return admission == null ? null : rewriting.of(CertificateIdentity.admit(session.getPeerCertificates(), admission, session.getPeerHost()));
+        } catch (Refusal | SSLPeerUnverifiedException e) {
+            return null; // the principal builder rejects the client
+        }
     }
 
     /** Always returns false, because the files are reloaded automatically. */

@@ -29,6 +29,7 @@ public final class MeshIdentitySslEngineFactory implements SslEngineFactory {
     private IdentityConfig config;
     private Secrets secrets;
     private Gate gate;
+    private Rewriting rewriting;
 
     /** Called by Kafka, which then calls {@link #configure}. */
     public MeshIdentitySslEngineFactory() {}
@@ -48,6 +49,7 @@ public final class MeshIdentitySslEngineFactory implements SslEngineFactory {
             throw new ConfigException(IdentityConfig.SECRET_DIRECTORY, config.secretDirectory(), e.getMessage());
         }
         gate = new Gate(secrets, new Admission(config));
+        rewriting = new Rewriting(properties);
         Connections.INSTANCE.publish();
     }
 
@@ -62,7 +64,7 @@ public final class MeshIdentitySslEngineFactory implements SslEngineFactory {
     @Override
     public SSLEngine createServerSslEngine(String peerHost, int peerPort) {
         ConnectionListener listener = isTrial(peerHost) ? ConnectionListener.NONE : Connections.INSTANCE;
-        return new ServerEngine(peerHost, peerPort, config, gate, listener, System::nanoTime);
+        return new ServerEngine(peerHost, peerPort, config, gate, rewriting, listener, System::nanoTime);
     }
 
     /** Ignores endpointIdentification: the sidecar verifies the server's SPIFFE ID. */

@@ -1,5 +1,6 @@
 package dev.sluice.kafka;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
@@ -10,15 +11,15 @@ final class OwnProperties {
     private OwnProperties() {}
 
     /**
-     * Parses the properties that start with a prefix.
+     * Parses the properties that start with one of the prefixes.
      *
      * @throws ConfigException if one is invalid or unknown; Kafka itself does not check them
      */
-    static Map<String, Object> parse(ConfigDef definition, String prefix, Map<String, ?> properties) {
+    static Map<String, Object> parse(ConfigDef definition, Map<String, ?> properties, String... prefixes) {
         Map<String, Object> ours = new HashMap<>();
         for (Map.Entry<String, ?> property : properties.entrySet()) {
             String name = property.getKey();
-            if (!name.startsWith(prefix)) {
+            if (Arrays.stream(prefixes).noneMatch(name::startsWith)) {
                 continue;
             }
             if (!definition.names().contains(name)) {

@@ -1,5 +1,7 @@
 package dev.sluice.kafka;
 
+import dev.sluice.kafka.internal.wire.Pump;
+import dev.sluice.kafka.internal.wire.Wire;
 import java.nio.ByteBuffer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
@@ -10,7 +12,8 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 
 /**
- * An SSLEngine that copies bytes unchanged after the handshake. Subclasses define the handshake.
+ * An SSLEngine that copies bytes after the handshake, unchanged unless it has a {@link Rewriter}.
+ * Subclasses define the handshake.
  *
  * <p>Its results are tailored to the loops in Kafka's SslTransportLayer:
  *
@@ -27,6 +30,9 @@ import javax.net.ssl.SSLSession;
 abstract class PassThroughEngine extends SSLEngine {
     private final MeshSession session;
     private final Buffers buffers;
+    /** Null unless requests or responses are rewritten. */
+    private Pump inbound;
+    private Pump outbound;
     private boolean open;
     private boolean inboundDone;
     private boolean outboundDone;
@@ -50,6 +56,12 @@ abstract class PassThroughEngine extends SSLEngine {
 
     final MeshSession session() {
         return session;
+    }
+
+    /** Passes the bytes after the handshake through a rewriter. */
+    final void rewrite(Rewriter rewriter) {
+        inbound = Pump.plain(rewriter.requests, true);
+        outbound = rewriter.responses == null ? null : Pump.plain(rewriter.responses, false);
     }
 
     /** Completes the handshake. */
@@ -80,12 +92,15 @@ abstract class PassThroughEngine extends SSLEngine {
             return result(Status.BUFFER_UNDERFLOW, 0, 0);
         }
         buffers.sawRead(source);
+        if (inbound != null && !buffers.tooSmallToRead(source, targets[offset])) {
+            return inbound.run(source, targets[offset]);
+        }
         int copied = 0;
         for (int i = offset; i < offset + length && source.hasRemaining(); i++) {
             if (buffers.tooSmallToRead(source, targets[i])) {
                 break;
             }
-            copied += copy(source, targets[i]);
+            copied += Wire.copy(source, targets[i]);
         }
         return result(copied == 0 ? Status.BUFFER_OVERFLOW : Status.OK, copied, copied);
     }
@@ -101,25 +116,15 @@ abstract class PassThroughEngine extends SSLEngine {
         if (buffers.tooSmallToWrite(Buffers.remaining(sources, offset, length), target)) {
             return result(Status.BUFFER_OVERFLOW, 0, 0);
         }
+        if (outbound != null) {
+            return outbound.run(sources[offset], target); // Kafka passes one buffer at a time
+        }
         int copied = 0;
         for (int i = offset; i < offset + length && target.hasRemaining(); i++) {
-            copied += copy(sources[i], target);
+            copied += Wire.copy(sources[i], target);
         }
         boolean stuck = copied == 0 && Buffers.remaining(sources, offset, length) > 0;
         return result(stuck ? Status.BUFFER_OVERFLOW : Status.OK, copied, copied);
-    }
-
-    private static int copy(ByteBuffer source, ByteBuffer target) {
-        int bytes = Math.min(source.remaining(), target.remaining());
-        if (bytes == source.remaining()) {
-            target.put(source);
-            return bytes;
-        }
-        int limit = source.limit();
-        source.limit(source.position() + bytes);
-        target.put(source);
-        source.limit(limit);
-        return bytes;
     }
 
     private SSLEngineResult result(Status status, int consumed, int produced) {

@@ -1,6 +1,8 @@
 package dev.sluice.kafka;
 
+import dev.sluice.kafka.internal.wire.Pump;
 import java.nio.ByteBuffer;
+import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
@@ -20,14 +22,22 @@ final class RecordsEngine extends SSLEngine {
     private final SSLEngine delegate;
     private final Buffers buffers;
     private RecordsSession session;
+    /** Null once the first handshake is complete. */
+    private Function<SSLSession, Rewriter> rewriters;
+    /** Null unless requests or responses are rewritten. */
+    private Pump inbound;
+    private Pump outbound;
 
     /**
      * Creates an engine whose buffers can grow to the number of records that hold {@code
      * bufferBytes}.
+     *
+     * @param rewriters returns the rewriter for the peer of a session, or null
      */
-    RecordsEngine(SSLEngine delegate, int bufferBytes) {
+    RecordsEngine(SSLEngine delegate, int bufferBytes, Function<SSLSession, Rewriter> rewriters) {
         super(delegate.getPeerHost(), delegate.getPeerPort());
         this.delegate = delegate;
+        this.rewriters = rewriters;
         int packet = delegate.getSession().getPacketBufferSize();
         this.buffers = new Buffers(packet, packet * Math.max(1, (bufferBytes + RECORD - 1) / RECORD));
     }
@@ -69,7 +79,11 @@ final class RecordsEngine extends SSLEngine {
         if (open() && !isOutboundDone() && buffers.tooSmallToWrite(Buffers.remaining(sources, offset, length), target)) {
             return overflow();
         }
-        return several(() -> delegate.wrap(sources, offset, length, target), sources[offset]);
+        if (outbound != null && !isOutboundDone()) {
+            // Kafka passes one buffer at a time.
+            return target.remaining() < delegate.getSession().getPacketBufferSize() ? overflow() : outbound.run(sources[offset], target);
+        }
+        return afterHandshake(several(() -> delegate.wrap(sources, offset, length, target), sources[offset]));
     }
 
     @Override
@@ -80,7 +94,24 @@ final class RecordsEngine extends SSLEngine {
                 return overflow();
             }
         }
-        return several(() -> delegate.unwrap(source, targets, offset, length), source);
+        if (inbound != null) {
+            return inbound.run(source, targets[offset]);
+        }
+        return afterHandshake(several(() -> delegate.unwrap(source, targets, offset, length), source));
+    }
+
+    /** Starts rewriting when the peer is known, which is before the first byte of a request. */
+    private SSLEngineResult afterHandshake(SSLEngineResult result) {
+        if (rewriters == null || result.getHandshakeStatus() != HandshakeStatus.FINISHED) {
+            return result;
+        }
+        Rewriter rewriter = rewriters.apply(delegate.getSession());
+        rewriters = null;
+        if (rewriter != null) {
+            inbound = Pump.decrypting(rewriter.requests, delegate::unwrap);
+            outbound = rewriter.responses == null ? null : Pump.encrypting(rewriter.responses, delegate::wrap, RECORD);
+        }
+        return result;
     }
 
     /** Wraps the JDK engine's current session, which is replaced when the handshake completes. */

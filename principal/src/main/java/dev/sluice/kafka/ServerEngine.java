@@ -18,15 +18,17 @@ import javax.net.ssl.SSLException;
  */
 final class ServerEngine extends PassThroughEngine {
     private final Gate gate;
+    private final Rewriting rewriting;
     private final ConnectionListener listener;
     private final LongSupplier clock;
     private final long limitNanos;
     private final long createdAt;
     private Refusal refusal;
 
-    ServerEngine(String peerHost, int peerPort, IdentityConfig config, Gate gate, ConnectionListener listener, LongSupplier nanoClock) {
+    ServerEngine(String peerHost, int peerPort, IdentityConfig config, Gate gate, Rewriting rewriting, ConnectionListener listener, LongSupplier nanoClock) {
         super(peerHost, peerPort, true, config.bufferBytes());
         this.gate = gate;
+        this.rewriting = rewriting;
         this.listener = listener;
         this.clock = nanoClock;
         this.limitNanos = TimeUnit.MILLISECONDS.toNanos(config.headerTimeoutMillis());
@@ -49,7 +51,12 @@ final class ServerEngine extends PassThroughEngine {
                 checkTime();
                 return new SSLEngineResult(Status.BUFFER_UNDERFLOW, HandshakeStatus.NEED_UNWRAP, 0, 0);
             }
-            session().authenticated(gate.admit(header));
+            MeshPrincipal client = gate.admit(header);
+            session().authenticated(client);
+            Rewriter rewriter = rewriting.of(client);
+            if (rewriter != null) {
+                rewrite(rewriter);
+            }
             source.position(source.position() + header.length());
             listener.accepted();
             return finish(header.length(), 0);

@@ -48,7 +48,7 @@ class ClientCountsTest {
         for (int i = 0; i < 200; i++) {
             ask("a" + i, 0, 20);
         }
-        assertEquals(100, series(), 3);
+        assertEquals(95, series(), "five more are reserved for the overflow of other counters");
         assertEquals(4000, sum("type=requests"));
         assertTrue(sum("type=requests,client-account=other") > 0);
         assertTrue(sum("type=requests,client-account=a20,request=other") > 0, "named as long as there is room");

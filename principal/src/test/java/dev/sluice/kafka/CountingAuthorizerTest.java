@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Method;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,7 +39,7 @@ class CountingAuthorizerTest {
     @MethodSource("countingOnly")
     void aMissingClassTurnsCountingOffAndLeavesAuthorizationUnchanged(String missing) throws Exception {
         try (CapturedLog log = new CapturedLog();
-                PluginLoader loader = new PluginLoader(missing);
+                PluginLoader loader = new PluginLoader(Set.of(missing));
                 StandardAuthorizer authorizer = (StandardAuthorizer) loader.loadClass(CountingAuthorizer.class.getName()).getConstructor().newInstance()) {
             start(authorizer, "orders");
             for (int request = 0; request < 2; request++) {
@@ -67,16 +65,20 @@ class CountingAuthorizerTest {
     }
 
     private void start(StandardAuthorizer authorizer, String writableTopic) throws Exception {
-        authorizer.configure(Map.of("node.id", "1"));
+        configure(authorizer, Map.of("node.id", "1"));
+        authorizer.addAcl(Uuid.randomUuid(),
+            new StandardAcl(ResourceType.TOPIC, writableTopic, PatternType.LITERAL, "User:" + user, "*", AclOperation.WRITE, AclPermissionType.ALLOW));
+        authorizer.completeInitialLoad();
+    }
+
+    static void configure(StandardAuthorizer authorizer, Map<String, ?> properties) throws Exception {
+        authorizer.configure(properties);
         for (Method method : StandardAuthorizer.class.getMethods()) {
             if (method.getName().equals("withPluginMetrics")) { // required from Kafka 4.1 on
                 method.invoke(authorizer, Class.forName("org.apache.kafka.common.metrics.internals.PluginMetricsImpl")
                     .getConstructor(Metrics.class, Map.class).newInstance(new Metrics(), Map.of()));
             }
         }
-        authorizer.addAcl(Uuid.randomUuid(),
-            new StandardAcl(ResourceType.TOPIC, writableTopic, PatternType.LITERAL, "User:" + user, "*", AclOperation.WRITE, AclPermissionType.ALLOW));
-        authorizer.completeInitialLoad();
     }
 
     private static Action write(String topic) {
@@ -85,27 +87,5 @@ class CountingAuthorizerTest {
 
     private int series() throws Exception {
         return ManagementFactory.getPlatformMBeanServer().queryNames(new ObjectName("dev.sluice.kafka:type=requests,user=" + user + ",*"), null).size();
-    }
-
-    /** Loads a fresh copy of the plugin that cannot see one Kafka class, as if a release had moved it. */
-    private static final class PluginLoader extends URLClassLoader {
-        private final String missing;
-
-        PluginLoader(String missing) {
-            super(new URL[] {KafkaApiTest.PLUGIN_CLASSES}, CountingAuthorizer.class.getClassLoader());
-            this.missing = missing;
-        }
-
-        @Override
-        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            if (name.equals(missing)) {
-                throw new ClassNotFoundException(name);
-            }
-            if (!name.startsWith("dev.sluice.")) {
-                return super.loadClass(name, resolve);
-            }
-            Class<?> loaded = findLoadedClass(name);
-            return loaded == null ? findClass(name) : loaded;
-        }
     }
 }

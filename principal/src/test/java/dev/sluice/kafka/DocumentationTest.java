@@ -13,6 +13,7 @@ class DocumentationTest {
     void propertiesAreDocumented() throws IOException {
         new Page("plugin.md").check("identity-properties", table(IdentityConfig.definition()));
         new Page("plugin.md").check("clients-properties", table(ClientsConfig.definition()));
+        new Page("plugin.md").check("features-properties", table(FeaturesConfig.definition()));
     }
 
     private static String table(ConfigDef definition) {

@@ -47,7 +47,7 @@ class EngineTest {
 
     private ServerEngine server() {
         IdentityConfig config = IdentityConfig.read(TestGate.properties());
-        return new ServerEngine("127.0.0.6", 40000, config, TestGate.gate(), listener, clock::get);
+        return new ServerEngine("127.0.0.6", 40000, config, TestGate.gate(), new Rewriting(TestGate.properties()), listener, clock::get);
     }
 
     @Test
@@ -220,7 +220,7 @@ class EngineTest {
     void theLargestBufferIsConfigured() throws SSLException {
         Map<String, Object> properties = TestGate.properties();
         properties.put("sluice.identity.buffer.bytes", "65536");
-        ServerEngine engine = new ServerEngine("127.0.0.6", 1, IdentityConfig.read(properties), TestGate.gate(), listener, clock::get);
+        ServerEngine engine = new ServerEngine("127.0.0.6", 1, IdentityConfig.read(properties), TestGate.gate(), new Rewriting(TestGate.properties()), listener, clock::get);
         engine.unwrap(ByteBuffer.wrap(Bytes.good()), ByteBuffer.allocate(8192));
         engine.unwrap(ByteBuffer.allocate(8192), ByteBuffer.allocate(8192));
         assertEquals(65536, engine.getSession().getPacketBufferSize());

@@ -21,6 +21,19 @@ class KafkaApiTest {
     /** Used only inside Observer.observe. CountingAuthorizerTest runs the plugin without each of them. */
     static final Set<String> COUNTING_ONLY = Set.of("org.apache.kafka.common.protocol.ApiKeys");
 
+    /** Found by reflection, or linked only inside a self-test. FeatureTest runs the plugin without each of them. */
+    static final Set<String> OLD_PRODUCERS_ONLY = Set.of(
+        "org.apache.kafka.common.compress.Compression",
+        "org.apache.kafka.common.message.ProduceRequestData",
+        "org.apache.kafka.common.protocol.ByteBufferAccessor",
+        "org.apache.kafka.common.record.MemoryRecords",
+        "org.apache.kafka.common.record.TimestampType",
+        "org.apache.kafka.common.record.internal.MemoryRecords");
+    static final Set<String> PARTITION_ACLS_ONLY = Set.of(
+        "kafka.server.DefaultApiVersionManager",
+        "kafka.server.KafkaRequestHandler",
+        "org.apache.kafka.server.DefaultApiVersionManager");
+
     /** Named in broker configs, or part of such a class's interface: Kafka cannot move them without breaking its own users. */
     private static final Set<String> CONFIGURABLE = Set.of(
         "kafka.security.authorizer.AclAuthorizer",
@@ -29,6 +42,7 @@ class KafkaApiTest {
         "org.apache.kafka.common.replica.RackAwareReplicaSelector",
         "org.apache.kafka.common.replica.ReplicaView",
         "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder",
+        "org.apache.kafka.metadata.authorizer.StandardAcl",
         "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
 
     /** Packages in Kafka's published Javadoc, which defines its public API. Subpackages are not included. */
@@ -42,6 +56,8 @@ class KafkaApiTest {
     void everyNonPublicClassIsListed() throws Exception {
         Set<String> listed = new TreeSet<>(COUNTING_ONLY);
         listed.addAll(CONFIGURABLE);
+        listed.addAll(OLD_PRODUCERS_ONLY);
+        listed.addAll(PARTITION_ACLS_ONLY);
         assertEquals(listed, nonPublicUses().keySet());
     }
 
@@ -50,8 +66,18 @@ class KafkaApiTest {
     void everyUseIsDocumented() throws Exception {
         StringBuilder rows = new StringBuilder("| Kafka class | used by | if it is missing |\n|---|---|---|\n");
         nonPublicUses().forEach((name, users) -> rows.append("| `" + name + "` | `" + String.join("`, `", users) + "` | "
-            + (COUNTING_ONLY.contains(name) ? "counting turns off" : "that plugin class cannot be used") + " |\n"));
+            + consequence(name) + " |\n"));
         new Page("plugin.md").check("non-public-classes", rows.toString());
+    }
+
+    private static String consequence(String name) {
+        if (OLD_PRODUCERS_ONLY.contains(name)) {
+            return "old producers are not translated";
+        }
+        if (PARTITION_ACLS_ONLY.contains(name)) {
+            return "partition ACLs turn off";
+        }
+        return COUNTING_ONLY.contains(name) ? "counting turns off" : "that plugin class cannot be used";
     }
 
     private static Map<String, Set<String>> nonPublicUses() throws Exception {

@@ -61,7 +61,7 @@ class MeshPrincipalBuilderTest {
 
     private static SSLEngine server() {
         IdentityConfig config = IdentityConfig.read(TestGate.properties());
-        return new ServerEngine("127.0.0.6", 1, config, TestGate.gate(config), ConnectionListener.NONE, System::nanoTime);
+        return new ServerEngine("127.0.0.6", 1, config, TestGate.gate(config), new Rewriting(TestGate.properties()), ConnectionListener.NONE, System::nanoTime);
     }
 
     private static SSLEngine open() throws Exception {

@@ -2,6 +2,7 @@ package dev.sluice.kafka;
 
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -13,6 +14,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /** A mesh CA built on the JDK's keytool. It writes files in the format of Istio's agent. */
 final class TestCa {
@@ -27,6 +31,24 @@ final class TestCa {
         this.store = directory.resolve("ca.p12");
         keytool("-genkeypair", "-alias", "ca", "-keyalg", "EC", "-groupname", "secp256r1", "-dname", "O=mesh", "-ext", "bc:c",
             "-keystore", store.toString());
+    }
+
+    /** Opens a TLS connection to localhost with the files that {@link #issue} wrote. */
+    Socket connect(Path files, int port) throws IOException, GeneralSecurityException {
+        TlsFiles read = TlsFiles.read(files);
+        KeyStore own = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(own);
+        own.deleteEntry("ca");
+        own.setKeyEntry("leaf", Pem.privateKey(read.key()), PASSWORD.toCharArray(), Pem.certificates(read.chain()).toArray(Certificate[]::new));
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(own, PASSWORD.toCharArray());
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        Socket socket = context.getSocketFactory().createSocket("localhost", port);
+        socket.setTcpNoDelay(true);
+        socket.setSoTimeout(60_000);
+        return socket;
     }
 
     /** Writes cert-chain.pem, key.pem and root-cert.pem of a workload with these URIs, and returns their directory. */
