@@ -18,7 +18,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/kafka"
 )
 
-var long = flag.Bool("long", false, "test can-i and acl learn with every Kafka release, and can-i with many more ACL sets")
+var long = flag.Bool("long", false, "test with every Kafka release and old client, and with many more ACL sets")
 
 // quickStart shortens the creation of the internal topics, and a restart.
 const quickStart = `offsets.topic.num.partitions=1
