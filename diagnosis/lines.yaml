@@ -189,6 +189,9 @@
 - lines: ['could not connect to kafka brokers: ']
   says: Koperator could not reach any broker.
   causes: [operator, server-gone]
+- lines: ['Received request for api with key 0 (Produce) and unsupported version']
+  says: The broker closed the connection, because the client produced with a request version that Kafka 4 no longer supports.
+  causes: [old-protocol, old-default, old-client, unlisted-old-producer]
 - lines: ['Received request for api with key ... and unsupported version']
   says: The broker closed the connection, because the client used a request version that this Kafka no longer supports.
   causes: [old-protocol, old-default, old-client]
@@ -330,7 +333,7 @@
   causes: [no-acl, acl-address, twice-typed, bare-super-user]
 - lines: ['TopicAuthorizationException: Not authorized to access topics:']
   says: Kafka denied the client. The broker's authorizer log shows its principal.
-  causes: [no-acl, no-login, unseen-account, missing-account, acl-address, waypoint-identity]
+  causes: [no-acl, no-login, unseen-account, missing-account, acl-address, waypoint-identity, partition-acls-off, mistaken-partition]
 - lines: [AuthorizerNotReadyException]
   says: Kafka has not loaded its ACLs yet, which requires a quorum.
   causes: [unknown-nodes, voter-principal, other-authorizer]

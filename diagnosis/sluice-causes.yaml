@@ -107,6 +107,29 @@ outdated-plugin:
   look: kubectl logs --tail=-1 POD | grep 'at dev.sluice.kafka'
   shows: stack frames of Sluice's plugin
   fix: Upgrade Sluice and recreate the pod. In manifests written by sluice inject, update the plugin's image. If the error remains, report it with the stack trace.
+feature-off:
+  rules: [identity/feature-off]
+  look: kubectl logs --tail=-1 POD | grep -E 'Old producers are not translated|Partition ACLs are turned off'
+  shows: the reason, such as the Kafka version
+old-producer-frame:
+  title: The producer sent a malformed request, or one that exceeds the plugin's bounds
+  look: kubectl logs --tail=-1 POD | grep 'Closed a connection of old producer'
+  shows: the service account and the reason
+  fix: For a request that is too large, lower the producer's batch size, or raise sluice.old.producers.request.max.bytes or sluice.old.producers.decompressed.max.bytes. Otherwise fix or upgrade the producer.
+unlisted-old-producer:
+  title: The client only produces, and the broker does not translate its requests
+  look: kubectl get pods,configmaps -o yaml | grep -iE -A1 'sluice.old.producers'
+  shows: no entry for the client's service account
+  fix: Upgrade the client. If that is not possible, add its service account to the setting identity.oldProducers, as docs/old-producers.md describes. That needs mesh identity, and does not help consumers.
+partition-acls-off:
+  rules: [acl/partition-acls-off]
+  title: The client has a partition grant, and the broker has partition ACLs off
+  look: sluice who-can --all --live
+  shows: a grant on a name such as orders#3, and a warning that partition ACLs are off
+mistaken-partition:
+  rules: [acl/mistaken-partition]
+  look: sluice who-can --all --live
+  shows: "an ACL on a topic with # in its name"
 series-limit:
   title: The node, or one client, has reached its limit of metric series
   look: kubectl logs --tail=-1 POD | grep sluice.clients.series

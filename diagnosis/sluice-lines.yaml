@@ -142,3 +142,14 @@
   says: A Role grants an operation on every topic.
   normal: for backups, mirrors and consoles
   causes: [broad-role]
+
+# Old producers and partition ACLs
+- lines: ['Old producers are not translated:']
+  says: The plugin turned off the translation of old Produce requests, so Kafka 4 disconnects those producers.
+  causes: [feature-off]
+- lines: ['Partition ACLs are turned off:']
+  says: The plugin turned off partition ACLs, so grants on names such as orders#3 allow nothing on this broker.
+  causes: [feature-off]
+- lines: ['Closed a connection of old producer']
+  says: The plugin could not translate a request, and closed that connection only.
+  causes: [old-producer-frame]

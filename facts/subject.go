@@ -39,6 +39,8 @@ const (
 	Mirror Subject = "mirror"
 	// Operator is the pod of a Kafka or ZooKeeper operator.
 	Operator Subject = "operator"
+	// PluginFeature is an optional feature of the broker plugin that is requested for a broker.
+	PluginFeature Subject = "plugin-feature"
 	// Service is a Service that selects the pod of a process.
 	Service Subject = "service"
 	// ServicePort is a port of such a Service.

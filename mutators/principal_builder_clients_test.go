@@ -89,3 +89,50 @@ func TestLearningNeedsAnAuthorizerAndChangesNothingElse(t *testing.T) {
 		}
 	}
 }
+
+func TestFeaturesChangeOnlyWhatIsSafe(t *testing.T) {
+	t.Parallel()
+	const (
+		standard, counting = "org.apache.kafka.metadata.authorizer.StandardAuthorizer", "dev.sluice.kafka.CountingAuthorizer"
+		authorizer         = "{name: KAFKA_AUTHORIZER_CLASS_NAME, value: " + standard + "}"
+	)
+	for _, test := range []struct {
+		name, image string
+		variables   []string
+		// want has the old producers, sluice.partition.acls and the authorizer.
+		want    [3]string
+		skipped string
+	}{
+		{"supported", "apache/kafka:4.0.0", []string{authorizer}, [3]string{"a/b,c/d", "true", counting}, ""},
+		{"no authorizer", "apache/kafka:4.0.0", nil, [3]string{"a/b,c/d"}, "partition-acls"},
+		{"a custom authorizer", "apache/kafka:4.0.0", []string{"{name: KAFKA_AUTHORIZER_CLASS_NAME, value: a.B}"}, [3]string{"a/b,c/d", "", "a.B"}, "partition-acls"},
+		{"Confluent Server", "confluentinc/cp-server:8.0.0", []string{authorizer}, [3]string{"a/b,c/d", "", standard}, "partition-acls"},
+		{"no version", "apache/kafka:latest", []string{authorizer}, [3]string{"a/b,c/d", "true", standard}, "partition-acls"},
+		{"a newer version", "apache/kafka:4.99.0", []string{authorizer}, [3]string{"a/b,c/d", "true", standard}, "old-producers partition-acls"},
+		{"the user's values", "apache/kafka:4.0.0", []string{authorizer, "{name: KAFKA_SLUICE_OLD_PRODUCERS, value: a/b}", "{name: KAFKA_SLUICE_PARTITION_ACLS, value: 'false'}"},
+			[3]string{"a/b", "false", standard}, "old-producers partition-acls"},
+		{"an unknown value", "apache/kafka:4.0.0", []string{authorizer, "{name: KAFKA_SLUICE_PARTITION_ACLS, valueFrom: {secretKeyRef: {name: a, key: b}}}"},
+			[3]string{"a/b,c/d", "", standard}, "partition-acls"},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			t.Parallel()
+			asked := identitySettings(9092)
+			asked.Identity.OldProducers, asked.Identity.PartitionACLs = []string{"a/b", "c/d"}, true
+			manifest := strings.NewReplacer("CLIENT://", "PLAINTEXT://", "apache/kafka:4.0.0", test.image).Replace(meshed(""))
+			for _, variable := range test.variables {
+				manifest = strings.Replace(manifest, "    env:\n", "    env:\n    - "+variable+"\n", 1)
+			}
+			review, root := mutate(t, manifest, asked, injected())
+			var got [3]string
+			for i, name := range []string{"KAFKA_SLUICE_OLD_PRODUCERS", "KAFKA_SLUICE_PARTITION_ACLS", "KAFKA_AUTHORIZER_CLASS_NAME"} {
+				got[i] = document.EnvEntry(root.At("spec", "containers").Items()[0], name).Get("value").Text()
+			}
+			reported := outcomes(review, "principal-builder")
+			for _, feature := range []string{"old-producers", "partition-acls"} {
+				if got != test.want || strings.Contains(reported, feature+"-skipped") != strings.Contains(test.skipped, feature) {
+					t.Fatalf("got %q, reported %s", got, reported)
+				}
+			}
+		})
+	}
+}

@@ -15,6 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/about"
+	"github.com/sluice-dev/sluice/internal/featurefacts"
 	"github.com/sluice-dev/sluice/internal/rolefacts"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
@@ -34,6 +35,7 @@ type Pipeline struct {
 	surroundings surroundings.Surroundings
 	mutators     mutators.Mutator
 	engine       *policies.Engine
+	features     *featurefacts.Checker
 }
 
 // New returns a pipeline that looks up related objects in state.
@@ -44,7 +46,9 @@ func New(s settings.Settings, state surroundings.Surroundings) *Pipeline {
 // With returns a pipeline with the same rules but different settings and cluster state.
 func (p *Pipeline) With(s settings.Settings, state surroundings.Surroundings) *Pipeline {
 	state = surroundings.WithTrustDomain(state, s.Identity.TrustDomain)
-	return &Pipeline{settings: s, catalogue: workload.By(s.Catalogue()), surroundings: state, mutators: p.mutators, engine: p.engine}
+	next := &Pipeline{settings: s, catalogue: workload.By(s.Catalogue()), surroundings: state, mutators: p.mutators, engine: p.engine}
+	next.features = &featurefacts.Checker{Settings: &next.settings, Around: state, Recogniser: next.catalogue, Admit: next.predictAdmission}
+	return next
 }
 
 // Use sets the custom rule bundles, replacing any previous ones.
@@ -148,6 +152,7 @@ func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) 
 	if request.Document != nil {
 		ctx = about.Want(ctx)
 	}
+	ctx = p.features.Attach(ctx)
 	w := p.catalogue.Recognise(ctx, request.Root, request.Namespace, p.surroundings)
 	if w == nil {
 		return p.withoutProcess(ctx, &request)
@@ -162,7 +167,7 @@ func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) 
 		return result, err
 	}
 
-	widening := p.widening(ctx, &request, w, state)
+	unpatched := append(p.widening(ctx, &request, w, state), p.requestedFeatures(ctx, &request, w)...)
 	root, patched, awaitsIdentity := request.Root, false, false
 	if !request.SkipMutators {
 		owner := w.WrittenBy()
@@ -212,7 +217,7 @@ func (p *Pipeline) Review(ctx context.Context, request Request) (Result, error) 
 	}
 	w.Creating, w.AwaitsIdentity = request.Creating, awaitsIdentity
 	identity := p.checkIdentity(ctx, &request, w, state)
-	problems := slices.Concat(request.Endings.of(request.Root, w.Object), identity.Problems, widening)
+	problems := slices.Concat(request.Endings.of(request.Root, w.Object), identity.Problems, unpatched)
 	if request.Facts {
 		result.Sheets = append(policies.Facts(ctx, w, state, missing...), policies.FactsOf(problems)...)
 	}
@@ -248,7 +253,7 @@ func (p *Pipeline) withoutProcess(ctx context.Context, request *Request) (Result
 		mutators.Summarise(ctx, review, false)
 		result.Operations = editor.Operations()
 	}
-	widening := p.resourceWidening(ctx, request, cmp.Or(result.Object.Namespace, request.Namespace))
+	unpatched := append(p.resourceWidening(ctx, request, cmp.Or(result.Object.Namespace, request.Namespace)), p.requestedFeatures(ctx, request, nil)...)
 	p.resource(ctx, request, &result)
 	if request.SkipRules {
 		return result, nil
@@ -257,7 +262,7 @@ func (p *Pipeline) withoutProcess(ctx context.Context, request *Request) (Result
 	named.Namespace = cmp.Or(named.Namespace, request.Namespace)
 	identity := p.checkObjectIdentity(ctx, request, named.Namespace)
 	kafkaRules := rolefacts.Of(ctx, facts.Home{Object: surroundings.Object{Root: request.Root}, Name: named}, p.surroundings, p.settings.Roles.Namespaces)
-	problems := slices.Concat(request.Endings.of(request.Root, named), identity.Problems, widening, kafkaRules)
+	problems := slices.Concat(request.Endings.of(request.Root, named), identity.Problems, unpatched, kafkaRules)
 	missing, err := p.missingForResource(ctx, request)
 	if err != nil {
 		return result, err

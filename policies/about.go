@@ -24,6 +24,7 @@ var identifying = map[facts.Subject][]string{
 	facts.EnvoyPatch:       {"filter"},
 	facts.MeshIdentity:     {"detail"},
 	facts.Mirror:           {"source", "target"},
+	facts.PluginFeature:    {"feature"},
 	facts.Service:          {"service"},
 	facts.ServicePort:      {"service"},
 	facts.StrimziCompanion: {"companion_kind", "companion"},

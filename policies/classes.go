@@ -8,13 +8,14 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/featurefacts"
 	"github.com/sluice-dev/sluice/internal/rolefacts"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
 // classes lists all fact classes. A rule can use the facts in the table of its subject's class.
-var classes = slices.Concat(pods.Classes, objects.Classes, []facts.Class{rolefacts.Class})
+var classes = slices.Concat(pods.Classes, objects.Classes, []facts.Class{rolefacts.Class, featurefacts.Class})
 
 // Classes returns all classes, processes first.
 func Classes() []facts.Class { return slices.Clone(classes) }

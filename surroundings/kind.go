@@ -138,7 +138,8 @@ var hints = map[string]func(text []byte) bool{
 	KoperatorUser.Name: func(text []byte) bool { return bytes.Contains(text, []byte(KoperatorUser.Group)) },
 	Role.Name:          func(text []byte) bool { return bytes.Contains(text, []byte("kafka.sluice.dev")) },
 	StatefulSet.Name: func(text []byte) bool {
-		return namesIdentity(text) || hasOneRole(text) || runsNewKafka(text) || namesRack(text) || mayUseIdentity(text) || bytes.Contains(text, []byte("zookeeper"))
+		return namesIdentity(text) || hasOneRole(text) || runsNewKafka(text) || namesRack(text) || mayUseIdentity(text) || bytes.Contains(text, []byte("zookeeper")) ||
+			bytes.Contains(text, []byte("AUTHORIZER_CLASS_NAME"))
 	},
 	podInfo.kind.Name: func(text []byte) bool {
 		return bytes.Contains(text, []byte("sluice.dev/identity-")) || runsStrimziOperator(text)

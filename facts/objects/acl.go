@@ -7,11 +7,12 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/about"
+	"github.com/sluice-dev/sluice/internal/featurefacts"
 	"github.com/sluice-dev/sluice/mesh"
 )
 
 // aclTable holds the facts about an ACL, which covers one operation on one resource.
-var aclTable = []facts.Row{
+var aclTable = append([]facts.Row{
 	facts.Text("subject", []string{string(facts.ACL)},
 		"the subject name (constant)",
 		(*acl).subject, (*acl).whole),
@@ -82,7 +83,7 @@ var aclTable = []facts.Row{
 	facts.Boolean("written_twice",
 		"whether the ACL that makes it redundant is an exact duplicate",
 		(*acl).writtenTwice, (*acl).operationPlace),
-}
+}, featurefacts.Rows(func(a *acl) *featurefacts.Partitions { return &a.partitions }, (*acl).namePlace)...)
 
 // acl allows or denies one operation on one resource for one principal.
 type acl struct {
@@ -116,6 +117,7 @@ type acl struct {
 	voids, changes   []*acl
 	broader, implied bool
 	other            string
+	partitions       featurefacts.Partitions
 
 	// entry is the location of the whole grant, and the others are the locations of its fields.
 	entry, atPrincipal, atResource, atName, atPattern, atOperation, atHost facts.Place

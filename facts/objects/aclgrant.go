@@ -44,6 +44,7 @@ func finishACLs(ctx context.Context, all []*acl, state surroundings.Surroundings
 		seen[written[0]] = true
 	}
 	groupByGrant(all)
+	checkPartitions(ctx, all)
 	return subjects
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/featurefacts"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
@@ -25,6 +26,9 @@ var clientSettingTable = []facts.Row{
 	facts.Text("support", []string{"", "refused"},
 		"refused if the setting makes the client produce and fetch with request versions that Kafka 4 removed; empty otherwise",
 		(*clientSetting).support, (*clientSetting).place),
+	facts.Boolean("old_producer",
+		"whether it is in a pod whose service account is in identity.oldProducers",
+		func(c *clientSetting) any { return c.oldProducer }, (*clientSetting).place),
 }
 
 // clientSetting is a setting that selects a client's Kafka protocol version, in a variable, a
@@ -33,6 +37,7 @@ type clientSetting struct {
 	facts.Home
 	at            script.Place
 	text, version string
+	oldProducer   bool
 }
 
 // With api.version.request=false, librdkafka skips version negotiation and assumes
@@ -73,14 +78,14 @@ func mentionsVersion(text string) bool {
 
 // settingsOfPod returns the settings in a pod's containers. It skips servers, whose images may use
 // such a variable for their own version.
-func settingsOfPod(w *workload.Workload, in facts.Home) (all []facts.Instance) {
+func settingsOfPod(ctx context.Context, w *workload.Workload, in facts.Home) (all []facts.Instance) {
 	for _, container := range w.Containers() {
 		if slices.ContainsFunc(w.Processes, func(p *workload.Process) bool { return p.Container == container && p.Role.Serves() }) {
 			continue
 		}
 		add := func(node *document.Node, text string) {
 			clientSettings(text, func(at []int, version string) {
-				all = append(all, &clientSetting{in, script.At(node), text[at[0]:at[1]], version})
+				all = append(all, &clientSetting{in, script.At(node), text[at[0]:at[1]], version, featurefacts.IsOldProducer(ctx, w)})
 			})
 		}
 		for _, entry := range container.Get("env").Items() {
@@ -101,7 +106,7 @@ func settingsOfConfigMap(_ context.Context, in facts.Home, _ surroundings.Surrou
 	for _, entry := range in.Root.Get("data").Entries() {
 		text := entry.Text()
 		clientSettings(text, func(at []int, version string) {
-			all = append(all, &clientSetting{in, script.Place{Node: entry, Offset: at[0]}, text[at[0]:at[1]], version})
+			all = append(all, &clientSetting{in, script.Place{Node: entry, Offset: at[0]}, text[at[0]:at[1]], version, false})
 		})
 	}
 	return all

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/featurefacts"
 	"github.com/sluice-dev/sluice/internal/idletunnel"
 	"github.com/sluice-dev/sluice/internal/readiness"
 	"github.com/sluice-dev/sluice/mesh"
@@ -43,6 +44,8 @@ type pod struct {
 	waypointOf func(principal string) string
 	// brokers returns the known Kafka processes behind a hostname.
 	brokers func(host string) []*process
+	// isOldProducer returns whether the settings or one of these brokers list the pod as an old producer.
+	isOldProducer func(brokers ...*workload.Process) bool
 	// budgets are the PodDisruptionBudgets that select the pod. budgetsKnown is false if there may
 	// be more.
 	budgets      []surroundings.Object
@@ -121,6 +124,7 @@ func newPod(ctx context.Context, w *workload.Workload, state surroundings.Surrou
 		host, _ := p.resolve(name)
 		return brokersBehind(ctx, host, state)
 	}
+	p.isOldProducer = func(brokers ...*workload.Process) bool { return featurefacts.IsOldProducer(ctx, w, brokers...) }
 	p.waypointOf = func(principal string) string { return mesh.WaypointOfPrincipal(ctx, state, principal) }
 	p.findServices(ctx, state)
 	p.findBudgets(ctx, state)

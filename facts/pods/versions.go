@@ -6,6 +6,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/workload"
 )
 
 // versionFacts describe compatibility with Kafka 4.
@@ -19,6 +20,9 @@ var versionFacts = []facts.Row{
 	facts.Boolean("dials_new_kafka",
 		"whether the manifests show that the brokers it connects to run Kafka 4 or later",
 		(*process).dialsNewKafka, (*process).imagePlace),
+	facts.Boolean("old_producer",
+		"whether it is a client that Kafka 4 rejects, and whose service account is in identity.oldProducers or its brokers' sluice.old.producers; false for roles that have to consume",
+		(*process).oldProducer, (*process).imagePlace),
 	facts.Text("old_protocol", []string{"", "start", "migration", "clients"},
 		"how a broker setting blocks Kafka 4: start or migration if inter.broker.protocol.version prevents the broker from starting a KRaft migration or the cluster from beginning one, clients if log.message.format.version is set for clients that Kafka 4 rejects",
 		(*process).oldProtocol, (*process).oldProtocolPlace),
@@ -48,9 +52,18 @@ func (p *process) clientSupport() any {
 }
 
 func (p *process) dialsNewKafka() any {
-	if p.clientSupport() == "" {
-		return false
-	}
+	return p.clientSupport() != "" && slices.ContainsFunc(p.bootstrapBrokers(), func(broker *workload.Process) bool {
+		number := broker.VersionNumber()
+		return number != 0 && !catalogue.KafkaAnswersOldClients.Of(number)
+	})
+}
+
+func (p *process) oldProducer() any {
+	return p.Role == catalogue.Client && p.clientSupport() == "refused" && p.isOldProducer(p.bootstrapBrokers()...)
+}
+
+// bootstrapBrokers returns the known brokers behind the first address of each bootstrap setting.
+func (p *process) bootstrapBrokers() (all []*workload.Process) {
 	for name, setting := range p.Properties() {
 		if !strings.HasSuffix(name, "bootstrap.servers") {
 			continue
@@ -61,14 +74,11 @@ func (p *process) dialsNewKafka() any {
 			address = first
 		}
 		host, _, _ := strings.Cut(address, ":")
-		if slices.ContainsFunc(p.brokers(host), func(broker *process) bool {
-			number := broker.VersionNumber()
-			return number != 0 && !catalogue.KafkaAnswersOldClients.Of(number)
-		}) {
-			return true
+		for _, broker := range p.brokers(host) {
+			all = append(all, broker.Process)
 		}
 	}
-	return false
+	return all
 }
 
 // Properties that pin a broker to the behavior of an older version.

@@ -35,6 +35,8 @@ type Broker struct {
 	// ConfluentServer and ZooKeeper are only true if that is certain.
 	ConfluentServer, ZooKeeper              bool
 	OldProducers, PartitionACLs, Authorizer Value
+	// MeshIdentity is whether a listener uses one of the plugin's engine factories.
+	MeshIdentity mesh.Answer
 }
 
 const tagRemedy = "use an image tag that shows the Kafka version"
@@ -49,11 +51,32 @@ func OfProcess(p *workload.Process) Broker {
 		}
 	}
 	return Broker{
-		Version: p.Version, VersionRemedy: tagRemedy,
+		Version: p.Version, VersionRemedy: tagRemedy, MeshIdentity: meshIdentity(p, value),
 		ConfluentServer: path.Base(catalogue.ParseReference(p.Container.Get("image").Text()).Repository) == "cp-server",
 		ZooKeeper:       !p.KRaft && p.Sets("zookeeper.connect") == mesh.Yes && p.Sets("process.roles") == mesh.No,
 		OldProducers:    value(identity.OldProducersProperty), PartitionACLs: value(identity.PartitionACLsProperty), Authorizer: value(identity.AuthorizerProperty),
 	}
+}
+
+func meshIdentity(p *workload.Process, value func(name string) Value) mesh.Answer {
+	setting, _ := p.Property("listeners")
+	listeners, answer := workload.ReadListeners(setting.Written()), mesh.No
+	if len(listeners) == 0 {
+		answer = mesh.Unknown
+	}
+	factories := []Value{value(identity.EngineFactoryProperty)}
+	for _, listener := range listeners {
+		factories = append(factories, value(workload.ListenerProperty(listener.Name, identity.EngineFactoryProperty)))
+	}
+	for _, factory := range factories {
+		if strings.HasPrefix(factory.Text, identity.PlugInPackage) {
+			return mesh.Yes
+		}
+		if factory.Unknown {
+			answer = mesh.Unknown
+		}
+	}
+	return answer
 }
 
 // OfResource describes the brokers of a Strimzi Kafka resource or a Koperator KafkaCluster. ok is false
@@ -84,6 +107,12 @@ func ofStrimzi(root *document.Node) Broker {
 		OldProducers: value(kafka.At("config", identity.OldProducersProperty)), PartitionACLs: value(kafka.At("config", identity.PartitionACLsProperty)),
 		Authorizer: value(kafka.At("authorization", "type")),
 	}
+	broker.MeshIdentity = mesh.No
+	for _, listener := range kafka.Get("listeners").Items() {
+		if strings.HasPrefix(listener.At("authentication", "listenerConfig", identity.EngineFactoryProperty).Text(), identity.PlugInPackage) {
+			broker.MeshIdentity = mesh.Yes
+		}
+	}
 	switch broker.Authorizer.Text {
 	case "simple":
 		broker.Authorizer.Text = identity.StandardAuthorizer
@@ -105,8 +134,14 @@ func ofKoperator(spec *document.Node) Broker {
 		}
 		return found
 	}
+	hasIdentity := mesh.No
+	for name, setting := range shared {
+		if strings.HasSuffix(name, identity.EngineFactoryProperty) && strings.HasPrefix(setting.Value, identity.PlugInPackage) {
+			hasIdentity = mesh.Yes
+		}
+	}
 	return Broker{
-		Version: koperatorVersion(spec), VersionRemedy: "set spec.clusterImage to an image whose tag shows the Kafka version",
+		MeshIdentity: hasIdentity, Version: koperatorVersion(spec), VersionRemedy: "set spec.clusterImage to an image whose tag shows the Kafka version",
 		ZooKeeper:    len(spec.Get("zkAddresses").Items()) > 0 && !spec.Get("kRaft").IsTrue(),
 		OldProducers: value(identity.OldProducersProperty), PartitionACLs: value(identity.PartitionACLsProperty), Authorizer: value(identity.AuthorizerProperty),
 	}

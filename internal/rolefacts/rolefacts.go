@@ -1,5 +1,5 @@
-// Package rolefacts computes the facts about the Kafka rules of a Role. They depend only on the Role
-// and the settings, so that CI and admission give the same verdict.
+// Package rolefacts computes the facts about the Kafka rules of a Role. Apart from those about partition
+// grants, they depend only on the Role and the settings, so that CI and admission give the same verdict.
 package rolefacts
 
 import (
@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/about"
+	"github.com/sluice-dev/sluice/internal/featurefacts"
 	"github.com/sluice-dev/sluice/internal/kafkaroles"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -22,7 +23,7 @@ import (
 var Class = facts.Class{
 	Subjects: []facts.Subject{facts.KafkaRule},
 	Meaning:  "a rule for the API group kafka.sluice.dev in a Role or ClusterRole, or its annotation kafka.sluice.dev/acls",
-	Table: []facts.Row{
+	Table: append([]facts.Row{
 		facts.Text("subject", []string{string(facts.KafkaRule)},
 			"the subject name (constant)",
 			func(*rule) any { return string(facts.KafkaRule) }, (*rule).place),
@@ -56,7 +57,7 @@ var Class = facts.Class{
 		facts.Text("changes_all", nil,
 			"the first operation that modifies all topics, such as Write; empty if there is none",
 			(*rule).changesAll, (*rule).place),
-	},
+	}, featurefacts.Rows(func(r *rule) *featurefacts.Partitions { return &r.partitions }, (*rule).place)...),
 }
 
 // rule is a Kafka rule of a Role, or its annotation.
@@ -72,7 +73,8 @@ type rule struct {
 	// denies holds the Deny ACLs of the annotation.
 	denies []access.Binding
 	// bound returns the subjects of the Role. Only baselines need them.
-	bound func() []about.Item
+	bound      func() []about.Item
+	partitions featurefacts.Partitions
 }
 
 // maxRules is the number of rules that are checked in one Role.
@@ -91,6 +93,7 @@ func Of(ctx context.Context, in facts.Home, state surroundings.Surroundings, kaf
 	} else if len(kafkaNamespaces) > 0 && role.Namespace != "" {
 		template.inKafkaNamespace = mesh.No
 	}
+	support := partitionSupport(ctx, in, role.Namespace)
 	for i := range role.Rules[:min(len(role.Rules), maxRules)] {
 		one, meaning := template, role.Rules[i].Read()
 		one.at, one.acls, one.delegated = role.Rules[i].At, summarize(meaning.ACLs), meaning.Delegated
@@ -105,11 +108,14 @@ func Of(ctx context.Context, in facts.Home, state surroundings.Surroundings, kaf
 		if i == maxRules-1 && len(role.Rules) > maxRules {
 			one.invalid = fmt.Sprintf("only the first %d Kafka rules of a Role are checked; split it", maxRules)
 		}
+		one.findPartitions(meaning.ACLs, support)
 		all = append(all, &one)
 	}
 	if role.HasListed() {
 		listed, err := role.ReadListed()
 		template.source, template.at, template.acls = "annotation", role.ListedAt, summarize(listed)
+		template.findPartitions(listed, support)
+		template.findMistake(listed)
 		template.denies = slices.DeleteFunc(listed, func(b access.Binding) bool { return !b.Deny })
 		template.bound = func() []about.Item { return nil } // its ACLs name their principals
 		if err != nil {
@@ -164,6 +170,8 @@ func (r *rule) Occurrences(fact string) (all []about.Item) {
 	switch fact {
 	case "invalid":
 		return slices.Concat(about.Values(fact, r.mistakes), about.Values(fact, []string{r.invalid}), r.bound())
+	case "partitions":
+		return about.Values(fact, r.partitions.Granted)
 	case "operations":
 		return r.grants(func(access.Binding) bool { return true })
 	case "administration":

@@ -141,6 +141,7 @@ broker_identity := {
 	"client_version": "4.1.0",
 	"client_support": "",
 	"dials_new_kafka": false,
+	"old_producer": false,
 	"old_protocol": "",
 	"old_protocol_version": "",
 }
@@ -278,6 +279,11 @@ kafka_rule := {
 	"operations": "Read",
 	"administration": "",
 	"changes_all": "",
+	"partitions": "",
+	"partition_acls": "",
+	"partition_acls_detail": "",
+	"partition_mistaken": false,
+	"partition_mistake": "",
 }
 
 envoy_patch := {
@@ -401,6 +407,11 @@ acl := {
 	"void_operations": "",
 	"changes": "",
 	"written_twice": false,
+	"partitions": "",
+	"partition_acls": "",
+	"partition_acls_detail": "",
+	"partition_mistaken": false,
+	"partition_mistake": "",
 }
 
 strimzi_user := {
@@ -490,6 +501,15 @@ client_setting := {
 	"subject": "client-setting",
 	"setting": "kafka_version = \"2.1.0\"",
 	"support": "",
+	"old_producer": false,
+}
+
+plugin_feature := {
+	"subject": "plugin-feature",
+	"feature": "old-producers",
+	"state": "on",
+	"feature_detail": "",
+	"missing_accounts": "",
 }
 
 mesh_identity := {

@@ -30,6 +30,8 @@ var aclEdits = []edit{
 	{rule: "acl/cluster-role", deployment: "roles", old: "kind: Role\nmetadata: {name: orders, namespace: shop}", new: "kind: ClusterRole\nmetadata: {name: orders}", at: "verbs: [write]"},
 	{rule: "acl/invalid-role", deployment: "roles", old: "verbs: [write]", new: "verbs: [produce]"},
 	{rule: "acl/invalid-role", deployment: "roles", old: "resourceNames: [shop.orders]", new: "resourceName: [shop.orders]"},
+	{rule: "acl/partition-acls-off", deployment: "roles", old: "resourceNames: [shop.orders]", new: "resourceNames: ['shop.orders#3']"},
+	{rule: "acl/mistaken-partition", deployment: "roles", old: "name=audit,", new: "name=audit#3,", at: "kafka.sluice.dev/acls"},
 	{rule: "acl/role-outside-kafka-namespace", deployment: "roles", old: "verbs: [write]", new: "verbs: [write, grant]"},
 	{rule: "acl/cluster-alter", deployment: "strimzi", old: "[IdempotentWrite]", new: "[IdempotentWrite, Alter]"},
 	{rule: "acl/cluster-alter", deployment: "strimzi", old: "[IdempotentWrite]", new: "[IdempotentWrite, AlterConfigs]"},

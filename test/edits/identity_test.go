@@ -52,6 +52,8 @@ var identityEdits = []edit{
 		old: "    istio-injection: enabled\n", new: "    istio-injection: enabled\n" + secondPool, at: "serviceAccountName: kafka\n      automount"},
 	{rule: "identity/anonymous-access-widens", deployment: "kraft", old: "    istio-injection: enabled\n",
 		new: "    istio-injection: enabled\n  annotations: {sluice.dev/principal-builder: enforce, sluice.dev/identity-phase: plaintext}\n", at: "User:kafka"},
+	{rule: "identity/feature-off", deployment: "kraft", old: dirs, new: variable("KAFKA_SLUICE_PARTITION_ACLS", `"true"`) + dirs, at: `value: "true"`},
+	{rule: "identity/feature-off", deployment: "kraft", old: dirs, new: variable("KAFKA_SLUICE_OLD_PRODUCERS", "legacy/gateway") + dirs, at: "legacy/gateway"},
 	{rule: "identity/plugin-pinned", deployment: "kraft-header", old: "name: plug-in\n          image:", new: "name: sluice-principal\n          image:", at: "image: apache/kafka"},
 	{rule: "identity/anonymous-super-user", deployment: "kraft", old: "User:kafka", new: "User:ANONYMOUS"},
 	{rule: "identity/authorizer-of-another-mode", deployment: "kraft", old: standard, new: "kafka.security.authorizer.AclAuthorizer"},

@@ -66,7 +66,7 @@ func series(t *testing.T) []labels.Labels {
 		all = append(all, parse(t, metric))
 	}
 	files, err := filepath.Glob(ofBrokers)
-	if err != nil || len(files) != 3 {
+	if err != nil || len(files) != 4 {
 		t.Fatalf("%q, %v", files, err)
 	}
 	for _, file := range files {

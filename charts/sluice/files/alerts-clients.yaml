@@ -35,3 +35,12 @@
         summary: The Kafka client limits file is invalid, so the last valid limits are still in use.
         description: Later changes have no effect. The broker log lists the invalid lines.
         runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#kafkalimitsbroken
+    - alert: KafkaPluginFeatureOff
+      expr: max by (namespace, feature) (sluice_plugin_feature_off) > 0
+      for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: The plugin turned off {{ $labels.feature }} on a Kafka broker in namespace {{ $labels.namespace }}.
+        description: On that broker, Kafka 4 disconnects old producers, or partition grants allow nothing. Its log has the reason.
+        runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#kafkapluginfeatureoff

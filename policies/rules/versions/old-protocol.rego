@@ -24,7 +24,7 @@ package sluice.versions
 #     api.version.request is false. Both settings were once needed for brokers before 0.10.
 #   fix: |
 #     Remove api.version.request. Set the client's Kafka version to that of your brokers, or at
-#     least 2.1.0.
+#     least 2.1.0. For a producer that cannot be changed, see docs/old-producers.md.
 #   versions: All clients with such a setting, connecting to Kafka 4.0 or later.
 #   source: https://cwiki.apache.org/confluence/display/KAFKA/KIP-896%3A+Remove+old+client+protocol+API+versions+in+Kafka+4.0
 findings contains {
@@ -33,4 +33,15 @@ findings contains {
 	"message": sprintf("Kafka 4 rejects this client: %s makes it use a protocol version older than Kafka 0.11", [input.setting]),
 } if {
 	input.support == "refused"
+	input.old_producer == false
+}
+
+findings contains {
+	"rule": "versions/old-protocol",
+	"fact": "setting",
+	"severity": "info",
+	"message": sprintf("%s makes this listed old producer use a protocol version older than Kafka 0.11: on Kafka 4 it can only produce, and only where the plugin translates its requests", [input.setting]),
+} if {
+	input.support == "refused"
+	input.old_producer == true
 }

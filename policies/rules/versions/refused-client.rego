@@ -20,7 +20,10 @@ package sluice.versions
 #     show that the brokers already run Kafka 4. Clients from 0.11 to 2.0 can still produce and
 #     fetch, but are unsupported and some requests fail, such as describing ACLs. For those, the
 #     severity is info.
-#   fix: Upgrade the client before the brokers. Clients from 2.1 on work with both broker versions.
+#   fix: |
+#     Upgrade the client before the brokers. Clients from 2.1 on work with both broker versions.
+#     If it only produces and cannot be upgraded, list its service account in the setting
+#     identity.oldProducers: see docs/old-producers.md.
 #   versions: Clients before 2.1, connecting to Kafka 4.0 or later.
 #   source: https://kafka.apache.org/40/getting-started/compatibility
 findings contains {
@@ -31,6 +34,7 @@ findings contains {
 } if {
 	input.client_support == "refused"
 	input.dials_new_kafka == true
+	input.old_producer == false
 }
 
 findings contains {
@@ -40,6 +44,16 @@ findings contains {
 } if {
 	input.client_support == "refused"
 	input.dials_new_kafka == false
+	input.old_producer == false
+}
+
+findings contains {
+	"rule": "versions/refused-client",
+	"fact": "client_version",
+	"severity": "info",
+	"message": sprintf("%s uses Kafka client %s and is listed as an old producer: on Kafka 4 it can only produce, and only where the plugin translates its requests", [input.container, input.client_version]),
+} if {
+	input.old_producer == true
 }
 
 findings contains {

@@ -23,6 +23,11 @@ test_refused_client_is_info_for_partial_support if {
 	finding.severity == "info"
 }
 
+test_refused_client_is_info_for_an_old_producer if {
+	found := refused_client_findings({"client_support": "refused", "dials_new_kafka": true, "old_producer": true})
+	{finding.severity | some finding in found} == {"info"}
+}
+
 test_refused_client_ignores_other_clients if {
 	count(refused_client_findings({})) == 0
 }

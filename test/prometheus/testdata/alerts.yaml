@@ -271,6 +271,25 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations: {summary: "The Kafka client limits file is invalid, so the last valid limits are still in use."}
 
+  - name: one broker turns partition ACLs off
+    interval: 1m
+    input_series:
+      - series: sluice_plugin_feature_off{feature="partition-acls",namespace="kafka",instance="a"}
+        values: 0x25
+      - series: sluice_plugin_feature_off{feature="partition-acls",namespace="kafka",instance="b"}
+        values: 0x5 1x20
+      - series: sluice_plugin_feature_off{feature="old-producers",namespace="kafka",instance="b"}
+        values: 0x25
+    alert_rule_test:
+      - alertname: KafkaPluginFeatureOff
+        eval_time: 9m
+        exp_alerts: []
+      - alertname: KafkaPluginFeatureOff
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: kafka, feature: partition-acls}
+            exp_annotations: {summary: "The plugin turned off partition-acls on a Kafka broker in namespace kafka."}
+
   - name: all is well
     interval: 1m
     input_series:

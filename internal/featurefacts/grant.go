@@ -1,0 +1,234 @@
+package featurefacts
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/features"
+	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
+)
+
+// Partitions holds the facts about the ACLs on partitions in one Role rule or grant.
+type Partitions struct {
+	// Granted lists the partitions that the facts about the brokers are reported for.
+	Granted []string
+	Support Support
+	// Mistake is why an ACL with # in its topic name has no effect on any broker.
+	Mistake string
+}
+
+// Support is whether the brokers apply partition grants.
+type Support struct{ State, Detail string }
+
+// Rows returns the rows for the facts in Partitions.
+func Rows[T facts.Instance](of func(T) *Partitions, at func(T) facts.Place) []facts.Row {
+	return []facts.Row{
+		facts.Text("partitions", nil,
+			"the partitions that it grants Read or Write on, such as orders#3; at most 5 are listed, and only for the first operation of a grant",
+			func(subject T) any { return abbreviate(of(subject).Granted) }, at),
+		facts.Text("partition_acls", []string{"", on, off, some, unknown},
+			"whether the brokers apply those grants: some if at least one broker that may be meant does not; empty without partitions, and unknown only once in an object",
+			func(subject T) any { return of(subject).Support.State }, at),
+		facts.Text("partition_acls_detail", nil,
+			"which brokers do not, or may not, and why",
+			func(subject T) any { return of(subject).Support.Detail }, at),
+		facts.Boolean("partition_mistaken",
+			"whether it has an ACL with # in its topic name that is no partition grant; false for the rules of a Role, which have the fact invalid",
+			func(subject T) any { return of(subject).Mistake != "" }, at),
+		facts.Text("partition_mistake", nil,
+			"what that ACL does instead; empty if there is none",
+			func(subject T) any { return of(subject).Mistake }, at),
+	}
+}
+
+func abbreviate(names []string) string {
+	const listed = 5
+	if len(names) > listed {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:listed], ", "), len(names)-listed)
+	}
+	return strings.Join(names, ", ")
+}
+
+// Mistake returns why an ACL whose topic name has a # can never have an effect, or "". besideGrant is
+// true if the same entry grants Read or Write there: tools add Describe and Create to those.
+func Mistake(b access.Binding, besideGrant bool) string {
+	if b.Resource != access.Topic || !strings.Contains(b.Name, access.PartitionSeparator) || b.IsReceipt() {
+		return ""
+	}
+	partition, named := b.Partition()
+	switch _, grants := b.PartitionGrant(); {
+	case grants:
+		return ""
+	case b.Deny && (named || b.Prefixed):
+		return fmt.Sprintf("the Deny on %.64q does not restrict ACLs on the topic: it only cancels partition grants", b.Name)
+	case b.Prefixed:
+		return fmt.Sprintf("the prefix %.64q grants nothing, because a partition grant must be literal", b.Name)
+	case !named:
+		return fmt.Sprintf("%.64q names no topic or partition; write a topic name, # and one number without leading zeros, as in orders#3", b.Name)
+	case b.Host != access.Anywhere:
+		return fmt.Sprintf("the ACL on %s grants nothing, because a partition grant must have the host *", partition)
+	case besideGrant:
+		return ""
+	default:
+		return fmt.Sprintf("%s on %s grants nothing: only Read and Write apply to a partition", b.Operation, partition)
+	}
+}
+
+// Target is the Kafka cluster that a grant is for. The zero value is an unknown cluster.
+type Target struct {
+	Namespace string
+	// Kind and Name are those of the operator's resource, if the grant names one.
+	Kind surroundings.Kind
+	Name string
+}
+
+// SupportAt returns the support of a target's brokers.
+func SupportAt(ctx context.Context, target Target) Support {
+	c := attached(ctx)
+	if c == nil || target.Namespace == "" {
+		return Support{unknown, "its Kafka cluster is unknown"}
+	}
+	if target.Name == "" {
+		return c.supportIn(ctx, []string{target.Namespace}, true)
+	}
+	namespaces := []string{target.Namespace}
+	if target.Kind == surroundings.StrimziKafka {
+		namespaces = append(namespaces, c.Around.NamespacesWith(target.Kind, target.Name)...)
+	}
+	for _, namespace := range namespaces {
+		resource, known := c.Around.Object(ctx, target.Kind, namespace, target.Name)
+		watched := resource.Root.At("spec", "entityOperator", "userOperator", "watchedNamespace").Text()
+		if known == surroundings.Found && (namespace == target.Namespace || watched == target.Namespace) {
+			return combine([]answer{ofResource(resource, namespace)}, true)
+		}
+	}
+	return Support{unknown, fmt.Sprintf("%s %s was not found%s", target.Kind.Name, target.Name, passBrokers)}
+}
+
+const passBrokers = "; sluice check can tell if it gets the brokers' manifests too"
+
+// SupportForRole returns the support of the brokers that a Role in a namespace can apply to.
+func SupportForRole(ctx context.Context, namespace string) Support {
+	c := attached(ctx)
+	if c == nil {
+		return Support{unknown, "its Kafka cluster is unknown"}
+	}
+	switch listed := c.Settings.Roles.Namespaces; {
+	case slices.Contains(listed, namespace):
+		return c.supportIn(ctx, []string{namespace}, true)
+	case len(listed) > 0:
+		return c.supportIn(ctx, listed, true)
+	}
+	if own := c.answersIn(ctx, namespace); len(own) > 0 {
+		return combine(own, true)
+	}
+	var all []string
+	for _, kind := range brokerKinds {
+		all = append(all, c.Around.NamespacesWith(kind, "")...)
+	}
+	slices.Sort(all)
+	return c.supportIn(ctx, slices.Compact(all), false)
+}
+
+var (
+	podKind     = surroundings.Kind{Name: "Pod"}
+	brokerKinds = []surroundings.Kind{surroundings.StrimziKafka, surroundings.KoperatorCluster, surroundings.StatefulSet, surroundings.Deployment, podKind}
+)
+
+// supportIn looks at all brokers in some namespaces. certain is false if the grant may be for none of them.
+func (c *Checker) supportIn(ctx context.Context, namespaces []string, certain bool) Support {
+	var all []answer
+	for _, namespace := range namespaces {
+		found := c.answersIn(ctx, namespace)
+		if len(found) == 0 && certain {
+			found = []answer{{mesh.Unknown, "no brokers were found in namespace " + namespace + passBrokers}}
+		}
+		all = append(all, found...)
+	}
+	return combine(all, certain)
+}
+
+// answer is whether the brokers of one object apply partition grants. why includes the object.
+type answer struct {
+	mesh.Answer
+	why string
+}
+
+func answerOf(object verdict.Object, b *brokers) answer {
+	has, why := b.partitionACLs()
+	return answer{has, object.String() + ": " + why}
+}
+
+func ofResource(resource surroundings.Object, namespace string) answer {
+	written, _ := features.OfResource(resource.Root)
+	return answerOf(facts.HomeOf(resource, namespace).Name, &brokers{Broker: written})
+}
+
+func combine(all []answer, certain bool) Support {
+	isOff := func(a answer) bool { return a.Answer == mesh.No }
+	first, doubtful := slices.IndexFunc(all, isOff), slices.IndexFunc(all, func(a answer) bool { return a.Answer == mesh.Unknown })
+	switch {
+	case len(all) == 0:
+		return Support{unknown, "no brokers were found" + passBrokers}
+	case first >= 0 && certain && !slices.ContainsFunc(all, func(a answer) bool { return !isOff(a) }):
+		return Support{off, all[first].why}
+	case first >= 0:
+		return Support{some, all[first].why}
+	case doubtful >= 0:
+		return Support{unknown, all[doubtful].why}
+	default:
+		return Support{State: on}
+	}
+}
+
+// answersIn returns an answer for each object in a namespace that runs or describes brokers. Pods count
+// alongside their templates, because they may be older.
+func (c *Checker) answersIn(ctx context.Context, namespace string) (all []answer) {
+	described := false
+	for _, kind := range brokerKinds {
+		for _, object := range c.objects(ctx, kind, namespace) {
+			if _, isResource := features.OfResource(object.Root); isResource {
+				all, described = append(all, ofResource(object, namespace)), true
+				continue
+			}
+			// The first look reads no ConfigMaps, which take one request each.
+			process := brokerOf(c.Recogniser.Recognise(ctx, object.Root, namespace, surroundings.None{}))
+			if process == nil || process.Owner != nil && described {
+				continue
+			}
+			if w := c.Recogniser.Recognise(ctx, object.Root, namespace, c.Around); brokerOf(w) != nil {
+				all = append(all, answerOf(w.Object, c.ofWorkload(ctx, w, isRunning(w))))
+			}
+		}
+	}
+	return all
+}
+
+// isRunning reports whether a workload is a pod from a cluster.
+func isRunning(w *workload.Workload) bool {
+	return w.Pod == w.Root && (w.Root.At("metadata", "uid") != nil || w.Sidecar.Container != nil && w.Root.Get("status") != nil)
+}
+
+// objects also finds the pods with mesh identity in a live cluster, where the webhook sees no workloads.
+func (c *Checker) objects(ctx context.Context, kind surroundings.Kind, namespace string) []surroundings.Object {
+	found, _ := c.Around.Objects(ctx, kind, namespace)
+	if kind != podKind || len(found) > 0 {
+		return found
+	}
+	labels := make([]string, len(c.Settings.Identity.Ports))
+	for i, port := range c.Settings.Identity.Ports {
+		labels[i] = identity.Label(port)
+	}
+	if found, complete := surroundings.PodsWith(ctx, c.Around, namespace, labels); complete {
+		return found
+	}
+	return nil
+}
