@@ -153,3 +153,6 @@
 - lines: ['Closed a connection of old producer']
   says: The plugin could not translate a request, and closed that connection only.
   causes: [old-producer-frame]
+- lines: [Partition grants do not count for a request whose partitions cannot be read]
+  says: The plugin could not read which partitions a request names, so only ACLs on whole topics applied to it.
+  causes: [outdated-plugin]

@@ -31,6 +31,7 @@ var (
 var wrappedExceptions = []string{
 	"Der IOException", "LimitsFile IOException", "Pem IOException", "Secrets IOException", "TlsFiles IOException",
 	"PrincipalName IllegalArgumentException", "SpiffeId IllegalArgumentException", "TlsContext GeneralSecurityException",
+	"OldProducers IllegalStateException",
 }
 
 // exemptMessages need no entry of their own.
@@ -53,7 +54,8 @@ func TestEveryPluginMessageIsRecognized(t *testing.T) {
 	for class, source := range classes {
 		for _, at := range javaEmitter.FindAllStringSubmatchIndex(source, -1) {
 			emitter := string(javaEmitter.ExpandString(nil, "$1$2$3", source, at))
-			if !slices.Contains(wrappedExceptions, class+" "+emitter) {
+			// An AuditLine is the input of sluice acl learn, and no symptom.
+			if !slices.Contains(wrappedExceptions, class+" "+emitter) && !strings.HasPrefix(source[at[1]:], "AuditLine.of(") {
 				messages = append(messages, javaMessage(emitter, classes.arguments(class, source[at[1]:])))
 			}
 		}
@@ -63,10 +65,7 @@ func TestEveryPluginMessageIsRecognized(t *testing.T) {
 			t.Errorf("the plugin no longer emits the exempt message %q", exempt)
 		}
 	}
-	requireRecognized(t, slices.DeleteFunc(messages, func(message string) bool {
-		// A first use is the input of sluice acl learn, and no symptom.
-		return slices.Contains(exemptMessages, message) || strings.HasSuffix(message, "based on rule FirstUse")
-	}))
+	requireRecognized(t, slices.DeleteFunc(messages, func(message string) bool { return slices.Contains(exemptMessages, message) }))
 }
 
 func TestEveryRejectionReasonIsRecognized(t *testing.T) {

@@ -39,6 +39,12 @@ func (p *Pipeline) requestedFeatures(ctx context.Context, request *Request, w *w
 	case w == nil:
 		return p.features.Resource(ctx, request.Root, request.Namespace)
 	default:
-		return p.features.Workload(ctx, w, w.Pod == w.Root && (request.SkipMutators && request.Document == nil || w.Root.At("metadata", "uid") != nil))
+		return p.features.Workload(ctx, w, featurefacts.IsRunning(w) || w.Pod == w.Root && request.SkipMutators && request.Document == nil)
 	}
+}
+
+// PartitionACLs reports whether the brokers that an object runs or describes have partition ACLs on,
+// and otherwise why not. Like Doors, it looks at pods after admission unless SkipMutators is set.
+func (p *Pipeline) PartitionACLs(ctx context.Context, request Request) (answer mesh.Answer, why string) {
+	return p.features.PartitionACLs(ctx, request.Root, request.Namespace, request.SkipMutators)
 }

@@ -49,6 +49,7 @@ func attached(ctx context.Context) *Checker {
 // brokers is the config that the brokers of one object run with.
 type brokers struct {
 	features.Broker
+	asked *settings.Identity
 	// skips are those of the predicted admission.
 	skips []verdict.Skip
 	// doubt is set if the webhook may configure more than was predicted, and says what would settle it.
@@ -70,10 +71,20 @@ func brokerOf(w *workload.Workload) *workload.Process {
 
 const runInject = "run sluice inject on the operator's resource, and apply the result"
 
+// ofResource returns nil unless root is an operator's resource with a broker config. The webhook does not
+// change those, so only what is written counts.
+func (c *Checker) ofResource(root *document.Node) *brokers {
+	written, ok := features.OfResource(root)
+	if !ok {
+		return nil
+	}
+	return &brokers{Broker: written, asked: &c.Settings.Identity, pending: runInject}
+}
+
 // ofWorkload returns the config of a broker. admitted is true for a pod that has passed the webhook.
 func (c *Checker) ofWorkload(ctx context.Context, w *workload.Workload, admitted bool) *brokers {
 	process := brokerOf(w)
-	written := &brokers{Broker: features.OfProcess(process)}
+	written := &brokers{Broker: features.OfProcess(process), asked: &c.Settings.Identity}
 	switch {
 	case process.Owner != nil:
 		written.pending = runInject
@@ -87,8 +98,8 @@ func (c *Checker) ofWorkload(ctx context.Context, w *workload.Workload, admitted
 		written.doubt = "the webhook's changes could not be predicted"
 		return written
 	}
-	found := &brokers{Broker: features.OfProcess(brokerOf(next.Workload)), skips: next.Skips, pending: "sluice inject shows what is in the way"}
-	switch asked := &c.Settings.Identity; {
+	found := &brokers{Broker: features.OfProcess(brokerOf(next.Workload)), asked: written.asked, skips: next.Skips, pending: "sluice inject shows what is in the way"}
+	switch asked := found.asked; {
 	case next.RequestsIdentity == mesh.Yes && asked.Unconfigured():
 		found.doubt = "it depends on the webhook's settings; pass them with --settings"
 	case next.RequestsIdentity == mesh.Unknown && len(features.Requested(asked)) > 0:
@@ -100,13 +111,36 @@ func (c *Checker) ofWorkload(ctx context.Context, w *workload.Workload, admitted
 // partitionACLs is HasPartitionACLs, allowing for what admission may still do.
 func (b *brokers) partitionACLs() (answer mesh.Answer, why string) {
 	answer, why = b.HasPartitionACLs()
-	if answer != mesh.No {
+	switch plan := b.Plans(&settings.Identity{PartitionACLs: true})[0]; {
+	case answer != mesh.No || len(plan.Writes) == 0 || plan.Skip != "": // the setting would not help
 		return answer, why
-	}
-	if plan := b.Plans(&settings.Identity{PartitionACLs: true})[0]; b.doubt != "" && len(plan.Writes) > 0 && plan.Skip == "" {
+	case b.doubt != "":
 		return mesh.Unknown, b.doubt
+	case b.MeshIdentity == mesh.No:
+		return answer, why + ", and the setting " + plan.Setting + " only applies to brokers with mesh identity"
+	case !b.asked.PartitionACLs:
+		return answer, why + "; enable the setting " + plan.Setting
+	default:
+		return answer, why + "; " + b.pending
 	}
-	return answer, why
+}
+
+// PartitionACLs reports whether the brokers that an object runs or describes apply partition grants, and
+// otherwise why not. asWritten leaves out what admission would add.
+func (c *Checker) PartitionACLs(ctx context.Context, root *document.Node, namespace string, asWritten bool) (answer mesh.Answer, why string) {
+	if described := c.ofResource(root); described != nil {
+		return described.partitionACLs()
+	}
+	w := c.Recogniser.Recognise(ctx, root, namespace, c.Around)
+	if brokerOf(w) == nil {
+		return mesh.Unknown, "its broker config cannot be read"
+	}
+	return c.ofWorkload(ctx, w, asWritten || IsRunning(w)).partitionACLs()
+}
+
+// IsRunning reports whether a workload is a pod from a cluster.
+func IsRunning(w *workload.Workload) bool {
+	return w.Pod == w.Root && w.Root.At("metadata", "uid") != nil
 }
 
 // notApplied explains why a setting has not reached the brokers.

@@ -1,7 +1,6 @@
 package featurefacts
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -92,15 +91,14 @@ func (c *Checker) mayRequest(process *workload.Process) bool {
 	return len(features.Requested(&c.Settings.Identity)) > 0 || known(identity.OldProducersProperty) || known(identity.PartitionACLsProperty)
 }
 
-// Resource is like Workload for an operator's resource. The webhook does not change those, so only
-// what is written counts.
+// Resource is like Workload for an operator's resource.
 func (c *Checker) Resource(ctx context.Context, root *document.Node, namespace string) []facts.Instance {
-	written, ok := features.OfResource(root)
-	if !ok {
+	written := c.ofResource(root)
+	if written == nil {
 		return nil
 	}
 	home := facts.HomeOf(surroundings.Object{Root: root}, namespace)
-	return c.requests(ctx, home, &brokers{Broker: written, pending: runInject}, &written, facts.Nearest(root, "spec"))
+	return c.requests(ctx, home, written, &written.Broker, facts.Nearest(root, "spec"))
 }
 
 // requests reports a feature at its property, or else at fallback.
@@ -126,7 +124,7 @@ func (c *Checker) requests(ctx context.Context, home facts.Home, b *brokers, wri
 		}
 		return nil
 	}
-	state, detail := b.oldProducersState(planOf(features.OldProducers), c.Settings.Identity.OldProducers)
+	state, detail := b.oldProducersState(planOf(features.OldProducers))
 	if found := add(features.OldProducers, written.OldProducers, state, detail); state == on {
 		found.missing = slices.DeleteFunc(b.OldProducers.Accounts(), func(account string) bool {
 			namespace, name, _ := strings.Cut(account, "/")
@@ -139,22 +137,22 @@ func (c *Checker) requests(ctx context.Context, home facts.Home, b *brokers, wri
 }
 
 // oldProducersState returns "" if the feature is not requested. plan is nil unless the settings request it.
-func (b *brokers) oldProducersState(plan *features.Plan, asked []string) (state, detail string) {
+func (b *brokers) oldProducersState(plan *features.Plan) (state, detail string) {
 	feature, own := features.OldProducers, b.OldProducers
-	listed := own.Accounts()
-	bad := slices.IndexFunc(listed, func(entry string) bool { return !identity.IsAccount(entry) })
+	listed, entries := own.Accounts(), strings.Split(own.Text, ",") // the plugin rejects an empty entry too
+	bad := slices.IndexFunc(entries, func(entry string) bool { return !identity.IsAccount(strings.TrimSpace(entry)) })
 	switch answer, why := b.TranslatesOldProducers(); {
 	case own.Unknown && plan != nil:
 		return unknown, plan.Skip
-	case own.Unknown, len(listed) == 0 && (own.Set || plan == nil):
+	case own.Unknown, own.Text == "" && (own.Set || plan == nil):
 		return "", ""
-	case bad >= 0 && b.MeshIdentity == mesh.Yes:
-		return invalid, fmt.Sprintf("%.64q in %s is not NAMESPACE/SERVICE-ACCOUNT", listed[bad], feature.Property)
+	case own.Set && bad >= 0 && b.usesPlugin():
+		return invalid, fmt.Sprintf("%.64q in %s is not NAMESPACE/SERVICE-ACCOUNT", strings.TrimSpace(entries[bad]), feature.Property)
 	case answer == mesh.No && b.MeshIdentity == mesh.No && b.doubt != "":
 		return unknown, "cannot tell whether old producers are translated: they need mesh identity, and " + b.doubt
 	case answer == mesh.No:
 		return off, feature.Off + ": " + why
-	case plan != nil && slices.ContainsFunc(asked, func(account string) bool { return !slices.Contains(listed, account) }):
+	case plan != nil && slices.ContainsFunc(b.asked.OldProducers, func(account string) bool { return !slices.Contains(listed, account) }):
 		return off, b.notApplied(feature, plan)
 	case answer == mesh.Unknown:
 		return unknown, "cannot tell whether old producers are translated: " + why
@@ -169,17 +167,22 @@ func (b *brokers) partitionACLsState(plan *features.Plan) (state, detail string)
 	switch answer, why := b.partitionACLs(); {
 	case written && strings.EqualFold(own.Text, "false"), !written && plan == nil:
 		return "", ""
-	case written && !own.IsTrue() && b.Authorizer.Text == identity.CountingAuthorizer:
+	case written && !own.IsTrue() && b.usesPlugin():
 		return invalid, fmt.Sprintf("%s is %.64q, which is neither true nor false", feature.Property, own.Text)
 	case written && !own.IsTrue():
 		return off, fmt.Sprintf("%s: %s is %.64q, not true", feature.Off, feature.Property, own.Text)
 	case answer == mesh.Yes:
 		return on, ""
 	case answer == mesh.Unknown:
-		return unknown, "cannot tell whether partition ACLs are on: " + cmp.Or(why, b.doubt)
+		return unknown, "cannot tell whether partition ACLs are on: " + why
 	case plan != nil:
 		return off, b.notApplied(feature, plan)
 	default:
 		return off, feature.Off + ": " + why
 	}
+}
+
+// usesPlugin reports whether the broker loads a class that parses the features' properties.
+func (b *brokers) usesPlugin() bool {
+	return b.MeshIdentity == mesh.Yes || b.Authorizer.Text == identity.CountingAuthorizer
 }

@@ -9,11 +9,9 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/identity"
-	"github.com/sluice-dev/sluice/internal/features"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
-	"github.com/sluice-dev/sluice/workload"
 )
 
 // Partitions holds the facts about the ACLs on partitions in one Role rule or grant.
@@ -107,7 +105,7 @@ func SupportAt(ctx context.Context, target Target) Support {
 		resource, known := c.Around.Object(ctx, target.Kind, namespace, target.Name)
 		watched := resource.Root.At("spec", "entityOperator", "userOperator", "watchedNamespace").Text()
 		if known == surroundings.Found && (namespace == target.Namespace || watched == target.Namespace) {
-			return combine([]answer{ofResource(resource, namespace)}, true)
+			return combine([]answer{answerOf(facts.HomeOf(resource, namespace).Name, c.ofResource(resource.Root))}, true)
 		}
 	}
 	return Support{unknown, fmt.Sprintf("%s %s was not found%s", target.Kind.Name, target.Name, passBrokers)}
@@ -167,11 +165,6 @@ func answerOf(object verdict.Object, b *brokers) answer {
 	return answer{has, object.String() + ": " + why}
 }
 
-func ofResource(resource surroundings.Object, namespace string) answer {
-	written, _ := features.OfResource(resource.Root)
-	return answerOf(facts.HomeOf(resource, namespace).Name, &brokers{Broker: written})
-}
-
 func combine(all []answer, certain bool) Support {
 	isOff := func(a answer) bool { return a.Answer == mesh.No }
 	first, doubtful := slices.IndexFunc(all, isOff), slices.IndexFunc(all, func(a answer) bool { return a.Answer == mesh.Unknown })
@@ -195,8 +188,8 @@ func (c *Checker) answersIn(ctx context.Context, namespace string) (all []answer
 	described := false
 	for _, kind := range brokerKinds {
 		for _, object := range c.objects(ctx, kind, namespace) {
-			if _, isResource := features.OfResource(object.Root); isResource {
-				all, described = append(all, ofResource(object, namespace)), true
+			if resource := c.ofResource(object.Root); resource != nil {
+				all, described = append(all, answerOf(facts.HomeOf(object, namespace).Name, resource)), true
 				continue
 			}
 			// The first look reads no ConfigMaps, which take one request each.
@@ -205,16 +198,11 @@ func (c *Checker) answersIn(ctx context.Context, namespace string) (all []answer
 				continue
 			}
 			if w := c.Recogniser.Recognise(ctx, object.Root, namespace, c.Around); brokerOf(w) != nil {
-				all = append(all, answerOf(w.Object, c.ofWorkload(ctx, w, isRunning(w))))
+				all = append(all, answerOf(w.Object, c.ofWorkload(ctx, w, IsRunning(w))))
 			}
 		}
 	}
 	return all
-}
-
-// isRunning reports whether a workload is a pod from a cluster.
-func isRunning(w *workload.Workload) bool {
-	return w.Pod == w.Root && (w.Root.At("metadata", "uid") != nil || w.Sidecar.Container != nil && w.Root.Get("status") != nil)
 }
 
 // objects also finds the pods with mesh identity in a live cluster, where the webhook sees no workloads.

@@ -15,7 +15,7 @@ func (b *Broker) HasPartitionACLs() (answer mesh.Answer, why string) {
 	case version == mesh.No:
 		return mesh.No, b.unsupported()
 	case !own.Unknown && !own.IsTrue():
-		return mesh.No, "neither the setting " + PartitionACLs.Setting + " nor the broker config sets " + PartitionACLs.Property + "=true"
+		return mesh.No, "the broker config lacks " + PartitionACLs.Property + "=true"
 	case !b.Authorizer.Unknown && b.Authorizer.Text != identity.CountingAuthorizer:
 		return mesh.No, "the broker's authorizer is not " + identity.CountingAuthorizer
 	case own.Unknown:
