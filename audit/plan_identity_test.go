@@ -39,3 +39,20 @@ func TestPlanReportsPhaseThatWidensAccess(t *testing.T) {
 		}
 	}
 }
+
+// A pod's summary shows neither that a list has changed nor that a setting was turned off.
+func TestPlanReportsChangedFeatures(t *testing.T) {
+	broker := func(variables string) *workload.Process {
+		pod := documenttest.Parse(t, `{apiVersion: v1, kind: Pod, metadata: {name: log-0}, spec: {containers: [{name: kafka, image: "apache/kafka:4.1.0", env: [
+			{name: KAFKA_LISTENERS, value: "PLAINTEXT://:9092"}, `+variables+`]}]}}`)
+		return workload.By(new(settings.Default()).Catalogue()).Recognise(t.Context(), pod, "data", surroundings.None{}).Processes[0]
+	}
+	running := broker(`{name: KAFKA_SLUICE_OLD_PRODUCERS, value: a/b}, {name: KAFKA_SLUICE_PARTITION_ACLS, value: "true"}`)
+	var got []string
+	for _, change := range propertyChanges(running, broker(`{name: KAFKA_SLUICE_OLD_PRODUCERS, value: "a/b,c/d"}`), verdict.Object{}) {
+		got = append(got, change.Message)
+	}
+	if want := []string{"sluice.old.producers changes from a/b to a/b,c/d", "sluice.partition.acls changes from true to unset"}; !slices.Equal(got, want) {
+		t.Errorf("got %q", got)
+	}
+}

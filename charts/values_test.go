@@ -4,11 +4,14 @@ import (
 	"bytes"
 	"io/fs"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
+
+	"github.com/sluice-dev/sluice/settings"
 )
 
 // substitutes holds values of every type, to try in place of each chart value.
@@ -103,6 +106,25 @@ func TestImageNames(t *testing.T) {
 	} {
 		if _, err := Render(release, valuesOf(t, "{image: "+image+"}")); (err == nil) != valid {
 			t.Errorf("%s: %v", image, err)
+		}
+	}
+}
+
+// The schema is written by hand, and a setting that it lacks cannot be installed.
+func TestSchemaHasEveryIdentitySetting(t *testing.T) {
+	text, err := fs.ReadFile(Sluice(), "values.schema.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	read, err := jsonschema.UnmarshalJSON(bytes.NewReader(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var paths []string
+	eachProperty(read, nil, func(path []string) { paths = append(paths, strings.Join(path, ".")) })
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[settings.Identity]()) {
+		if key, _, _ := strings.Cut(field.Tag.Get("json"), ","); !slices.Contains(paths, "settings.identity."+key) {
+			t.Errorf("values.schema.json lacks settings.identity.%s", key)
 		}
 	}
 }

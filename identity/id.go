@@ -42,14 +42,10 @@ func Trusts(domains, domain string) bool {
 	return false
 }
 
-var accountPattern = sync.OnceValue(func() *regexp.Regexp {
-	const label = `[a-z0-9](?:[a-z0-9-]*[a-z0-9])?`
-	return regexp.MustCompile(`^` + label + `/` + label + `(?:\.` + label + `)*$`)
-})
+// AccountPattern matches NAMESPACE/SERVICE-ACCOUNT. The plugin accepts everything that it matches.
+const AccountPattern = `^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?/[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$`
 
-// IsAccount reports whether text is NAMESPACE/SERVICE-ACCOUNT, with names that Kubernetes accepts.
-func IsAccount(text string) bool {
-	const longestNamespace, longestAccount = 63, 253
-	namespace, account, _ := strings.Cut(text, "/")
-	return len(namespace) <= longestNamespace && len(account) <= longestAccount && accountPattern().MatchString(text)
-}
+var accountRegexp = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(AccountPattern) })
+
+// IsAccount reports whether text matches AccountPattern.
+func IsAccount(text string) bool { return accountRegexp().MatchString(text) }

@@ -127,7 +127,7 @@ func (r *reader) identity(n *yaml.Node, into *Identity) {
 	}})
 }
 
-// oldProducers is as strict as Kubernetes, because an entry that the plugin rejects would stop the brokers.
+// oldProducers is strict, because an entry that the plugin rejects would stop the brokers.
 func (r *reader) oldProducers(n *yaml.Node, into *[]string) {
 	n = resolve(n)
 	if n.Kind != yaml.SequenceNode {

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/sluice-dev/sluice/catalogue"
+	meshidentity "github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/minor"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -83,7 +84,7 @@ func generate(t *testing.T) []byte {
 	roles := property(t, schema, "roles")
 	property(t, roles, "namespaces").Items.Pattern, property(t, roles, "controller").Pattern = settings.NamePattern, settings.AccountPattern
 	property(t, identity, "limits").Pattern = settings.NamePattern
-	property(t, identity, "oldProducers").Items.Pattern = settings.AccountPattern
+	property(t, identity, "oldProducers").Items.Pattern = meshidentity.AccountPattern
 	port := property(t, identity, "ports").Items
 	port.Minimum, port.Maximum = "1", json.Number(strconv.Itoa(settings.HighestPort))
 

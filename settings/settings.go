@@ -122,7 +122,7 @@ func (i *Identity) Unconfigured() bool { return len(i.Ports) == 0 && i.Image == 
 // DefaultController is Roles.Controller in an installation with the default name and namespace.
 const DefaultController = "sluice-system/sluice-rbac-sync"
 
-// AccountPattern matches a valid Roles.Controller, or an entry of Identity.OldProducers.
+// AccountPattern matches a valid Roles.Controller.
 const AccountPattern = `^[a-z0-9][a-z0-9-]*/[a-z0-9][a-z0-9.-]*$`
 
 // Roles describes where Roles grant Kafka permissions.
