@@ -73,9 +73,8 @@ func TestLearnsLeastPrivilege(t *testing.T) {
 		},
 		{
 			name: "a partition grant", options: Options{Prefixes: []access.Pattern{{Resource: access.Topic, Name: "t", Prefixed: true}}}, acls: "User:a may Write partition t#3",
-			log: logOf("a DESCRIBE Topic:t#1 Metadata FirstUse", "a WRITE Topic:t#3 Produce FirstUse"),
+			log: logOf("a WRITE Topic:t#3 ListOffsets PartitionGrant", "a WRITE Topic:t#3 Produce FirstUse"),
 		},
-		{name: "an idle client with a partition grant", log: logOf("a DESCRIBE Topic:t#1 Metadata FirstUse"), acls: "User:a may Describe topic t"},
 		{
 			name: "a denial on another partition", options: Options{Denied: true}, acls: written + " User:a may Write partition t#3", note: "gets Write on the whole topic",
 			log: logOf("a WRITE Topic:t#3 Produce", writes+" DefaultDeny"),

@@ -33,9 +33,10 @@ func (l *Learner) Result() ([]access.Binding, []Note, error) {
 		}
 	}
 	l.resolveShortcuts()
-	acls := l.resolvePartitions(l.minimal())
+	acls := l.minimal()
+	l.noteWholeTopics(acls)
 	l.noteOverflow()
-	index := access.New(acls, access.Config{}).WithPartitionACLs()
+	index := access.New(acls, access.Config{})
 	l.noteMissing(index, &l.lookups, "%s saw %s only in Metadata, probably in a listing; if it needs that, pass --include-lookups")
 	l.noteMissing(index, &l.forbidden, "%s was denied %s by a Deny ACL, which no Allow ACL overrides")
 	if l.options.Denied {
