@@ -6,6 +6,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/featurefacts"
+	"github.com/sluice-dev/sluice/internal/nodeidentity"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -21,6 +22,10 @@ func (p *Pipeline) predictAdmission(ctx context.Context, root *document.Node, na
 		return featurefacts.Admitted{}
 	}
 	admitted := featurefacts.Admitted{Workload: w, Skips: result.Verdict.Skips, RequestsIdentity: mesh.No}
+	pinned, current := nodeidentity.ImageVersion(mutators.PluginImage(w.Pod)), nodeidentity.ImageVersion(p.settings.Identity.Image)
+	if current != "" && pinned != current {
+		admitted.PinnedPlugin = pinned
+	}
 	_, known := p.surroundings.Namespace(ctx, w.Object.Namespace)
 	if mutators.NewReview(w, nil, &p.settings, p.surroundings, w.Object.Namespace).IdentityRequest(ctx).Enforced {
 		admitted.RequestsIdentity = mesh.Yes

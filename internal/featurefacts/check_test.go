@@ -149,6 +149,7 @@ func TestGrantsAreCheckedAgainstTheBrokers(t *testing.T) {
 		{"configured by hand", "", namespace + manual + role, nil},
 		{"a custom authorizer", both, namespace + broker(standard, "a.B") + role, off("a.B")},
 		{"an unreadable property", identityOnly, namespace + broker(standard, counting) + "        envFrom: [{secretRef: {name: more}}]\n" + role, []string{"info: is unknown"}},
+		{"a pinned plugin", both, namespace + broker() + "      initContainers: [{name: sluice-principal, image: 'sluice:0'}]\n" + role, []string{"info: pins plugin version 0"}},
 		{"a mixed cluster", both, namespace + broker() + broker("first", "second") + variable("SLUICE_PARTITION_ACLS", "false") + role, []string{"warning: kafka/second", "warning: kafka/second"}},
 		{"no brokers", both, role, []string{"info: no brokers were found"}},
 		{"a team's Role", identityOnly + "\nroles: {namespaces: [kafka]}", namespace + broker() + strings.Replace(role, "namespace: kafka", "namespace: shop", 1), off("kafka/first")},

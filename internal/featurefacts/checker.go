@@ -32,6 +32,8 @@ type Admitted struct {
 	Skips    []verdict.Skip
 	// RequestsIdentity is unknown if a namespace that cannot be seen may request it.
 	RequestsIdentity mesh.Answer
+	// PinnedPlugin is the version of the plugin that the manifest names, unless that is the current one.
+	PinnedPlugin string
 }
 
 type checkerKey struct{}
@@ -54,6 +56,8 @@ type brokers struct {
 	skips []verdict.Skip
 	// doubt is set if the webhook may configure more than was predicted, and says what would settle it.
 	doubt string
+	// pinned is Admitted.PinnedPlugin.
+	pinned string
 	// pending is how the settings reach brokers that admission does not configure.
 	pending string
 }
@@ -98,7 +102,7 @@ func (c *Checker) ofWorkload(ctx context.Context, w *workload.Workload, admitted
 		written.doubt = "the webhook's changes could not be predicted"
 		return written
 	}
-	found := &brokers{Broker: features.OfProcess(brokerOf(next.Workload)), asked: written.asked, skips: next.Skips, pending: "sluice inject shows what is in the way"}
+	found := &brokers{Broker: features.OfProcess(brokerOf(next.Workload)), asked: written.asked, skips: next.Skips, pinned: next.PinnedPlugin, pending: "sluice inject shows what is in the way"}
 	switch asked := found.asked; {
 	case next.RequestsIdentity == mesh.Yes && asked.Unconfigured():
 		found.doubt = "it depends on the webhook's settings; pass them with --settings"
@@ -108,9 +112,18 @@ func (c *Checker) ofWorkload(ctx context.Context, w *workload.Workload, admitted
 	return found
 }
 
+// unlessPinned turns yes into unknown for a pinned plugin. One from before the features ignores their
+// properties, and tags have no order.
+func (b *brokers) unlessPinned(answer mesh.Answer, why string) (mesh.Answer, string) {
+	if answer == mesh.Yes && b.pinned != "" {
+		return mesh.Unknown, "the manifest pins plugin version " + b.pinned + ", which may lack the feature; update its image to that of identity.image"
+	}
+	return answer, why
+}
+
 // partitionACLs is HasPartitionACLs, allowing for what admission may still do.
 func (b *brokers) partitionACLs() (answer mesh.Answer, why string) {
-	answer, why = b.HasPartitionACLs()
+	answer, why = b.unlessPinned(b.HasPartitionACLs())
 	switch plan := b.Plans(&settings.Identity{PartitionACLs: true})[0]; {
 	case answer != mesh.No || len(plan.Writes) == 0 || plan.Skip != "": // the setting would not help
 		return answer, why

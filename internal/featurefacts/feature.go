@@ -141,7 +141,7 @@ func (b *brokers) oldProducersState(plan *features.Plan) (state, detail string) 
 	feature, own := features.OldProducers, b.OldProducers
 	listed, entries := own.Accounts(), strings.Split(own.Text, ",") // the plugin rejects an empty entry too
 	bad := slices.IndexFunc(entries, func(entry string) bool { return !identity.IsAccount(strings.TrimSpace(entry)) })
-	switch answer, why := b.TranslatesOldProducers(); {
+	switch answer, why := b.unlessPinned(b.TranslatesOldProducers()); {
 	case own.Unknown && plan != nil:
 		return unknown, plan.Skip
 	case own.Unknown, own.Text == "" && (own.Set || plan == nil):

@@ -144,8 +144,9 @@ func TestPlanAuditAndInstallSeeMeshIdentity(t *testing.T) {
 
 	patchNamespace(t, namespace, `{"annotations":{"sluice.dev/identity-phase":"moved"}}`)
 	prints("plan", "kafka-1, kafka-0", "!mode=off", `super.users changes from User:ANONYMOUS;\S+ to User:spiffe://east.example/`)
-	user.install(t, "--set", "image.tag=two", "--set", "settings.identity.clients=true")
-	prints("plan", "the plugin changes from version one to two", "principal-builder/clients")
+	user.install(t, "--set", "image.tag=two", "--set", "settings.identity.clients=true", "--set", "settings.identity.oldProducers=[legacy/gateway]")
+	prints("plan", "the plugin changes from version one to two", "principal-builder/clients", "principal-builder/old-producers")
+	prints("audit", "identity/feature-off")
 
 	pod := get(t, &corev1.Pod{}, namespace, running[0].Name)
 	pod.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: "istio-proxy", State: corev1.ContainerState{
