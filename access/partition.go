@@ -30,7 +30,7 @@ func ParsePartition(name string) (p Partition, ok bool) {
 		return p, false
 	}
 	parts := partitionName.FindStringSubmatch(name)
-	if parts == nil || parts[1] == "." || parts[1] == ".." {
+	if len(parts) < 3 || parts[1] == "." || parts[1] == ".." {
 		return p, false
 	}
 	number, err := strconv.ParseInt(parts[2], 10, 32)

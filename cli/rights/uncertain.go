@@ -121,7 +121,7 @@ func (r *aclOptions) loadToList(ctx context.Context, need access.Requirement) (*
 		return nil, err
 	}
 	r.printWarnings(all)
-	return all, all.settle(func(variant *aclSet) string {
+	err = all.settle(func(variant *aclSet) string {
 		var holders strings.Builder
 		index := variant.index()
 		partitionsOf := index.GrantedPartitions(need)
@@ -136,4 +136,5 @@ func (r *aclOptions) loadToList(ctx context.Context, need access.Requirement) (*
 		}
 		return holders.String()
 	})
+	return all, err
 }

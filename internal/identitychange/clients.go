@@ -93,7 +93,9 @@ func (s *clientSearch) addPool(ctx context.Context, p *pool, next prediction, ac
 	case unread != nil:
 		change.unread = unread
 	default:
-		change.before, change.after, change.superUsers = access.New(acls, before.Config), access.New(acls, after.Config), before.SuperUsers
+		// Partition grants count, because a client that changes its principal may depend on them.
+		change.before, change.after = access.New(acls, before.Config).WithPartitionACLs(), access.New(acls, after.Config).WithPartitionACLs()
+		change.superUsers = before.SuperUsers
 	}
 	if change.unread != nil {
 		add(&s.unknown, "the permissions of clients: %v", change.unread)
