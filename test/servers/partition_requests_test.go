@@ -12,12 +12,12 @@ import (
 
 // The first versions that name topics by ID, or that change a transaction or a fetch.
 const (
-	produceByID      = 13
-	fetchByID        = 13
-	offsetCommitByID = 10
+	produceByID = 13
+	fetchByID   = 13
 	// From this version on, Produce adds its partitions to the transaction itself.
-	produceAddsPartitions = 12
-	fetchWithSessions     = 7
+	produceAddsPartitions  = 12
+	endTxnAfterImplicitAdd = 5
+	fetchWithSessions      = 7
 )
 
 // A topicEntry is one topic of a request. A request may have several for the same topic.
@@ -193,10 +193,10 @@ func (p *partitionProof) beginTransaction(who tenant) rawProducer {
 
 // transact adds some partitions to a transaction, and writes either to those or to others.
 func (p *partitionProof) transact(who tenant) {
-	const lastForClients, endsImplicit = 3, 5
+	const lastForClients = 3
 	producer, entries := p.beginTransaction(who), p.randomEntries(who, access.Write)
 	version := p.versions[kmsg.Produce].MaxVersion - int16(p.IntN(6))
-	end := &kmsg.EndTxnRequest{Version: endsImplicit, TransactionalID: *producer.transactionalID, ProducerID: producer.id, ProducerEpoch: producer.epoch, Commit: p.IntN(4) > 0}
+	end := &kmsg.EndTxnRequest{Version: endTxnAfterImplicitAdd, TransactionalID: *producer.transactionalID, ProducerID: producer.id, ProducerEpoch: producer.epoch, Commit: p.IntN(4) > 0}
 	if version < produceAddsPartitions {
 		end.Version = 1
 		add := &kmsg.AddPartitionsToTxnRequest{Version: int16(p.IntN(lastForClients + 1)), TransactionalID: end.TransactionalID, ProducerID: producer.id, ProducerEpoch: producer.epoch}
@@ -327,55 +327,4 @@ func (p *partitionProof) continueSession(who tenant) {
 	if session.epoch++; response.ErrorCode != 0 || response.SessionID == 0 {
 		p.sessions[owner] = slices.DeleteFunc(p.sessions[owner], func(other *fetchSession) bool { return other == session })
 	}
-}
-
-func (p *partitionProof) listOffsets(who tenant) {
-	entries, request := p.randomEntries(who, access.Describe), kmsg.NewPtrListOffsetsRequest()
-	request.Version = p.nextVersion(kmsg.ListOffsets)
-	for _, entry := range entries {
-		topic := kmsg.ListOffsetsRequestTopic{Topic: entry.name}
-		for _, number := range entry.partitions {
-			topic.Partitions = append(topic.Partitions, kmsg.ListOffsetsRequestTopicPartition{Partition: number, CurrentLeaderEpoch: -1, Timestamp: -1, MaxNumOffsets: 1})
-		}
-		request.Topics = append(request.Topics, topic)
-	}
-	codes := errorCodes{}
-	for _, topic := range exchange[*kmsg.ListOffsetsResponse](p.t, p.connections[who], request).Topics {
-		for _, result := range topic.Partitions {
-			codes[access.Partition{Topic: topic.Topic, Number: result.Partition}] = result.ErrorCode
-		}
-	}
-	p.compare(who, access.Describe, request, entries, false, codes)
-}
-
-func (p *partitionProof) commitOffsets(who tenant) {
-	entries, request := p.randomEntries(who, access.Read), kmsg.NewPtrOffsetCommitRequest()
-	request.Version, request.Group = p.nextVersion(kmsg.OffsetCommit), "raw"
-	for _, entry := range entries {
-		topic := kmsg.OffsetCommitRequestTopic{Topic: entry.name, TopicID: entry.id}
-		for _, number := range entry.partitions {
-			topic.Partitions = append(topic.Partitions, kmsg.OffsetCommitRequestTopicPartition{Partition: number, Offset: 1, Timestamp: -1, LeaderEpoch: -1})
-		}
-		request.Topics = append(request.Topics, topic)
-	}
-	codes := errorCodes{}
-	for _, topic := range exchange[*kmsg.OffsetCommitResponse](p.t, p.connections[who], request).Topics {
-		for _, result := range topic.Partitions {
-			codes[p.partitionOf(topic.Topic, topic.TopicID, result.Partition)] = result.ErrorCode
-		}
-	}
-	p.compare(who, access.Read, request, entries, request.Version >= offsetCommitByID, codes)
-}
-
-// deleteRecords checks that a grant of All does not go beyond reading and writing.
-func (p *partitionProof) deleteRecords(who tenant) {
-	entry := p.randomEntries(who, access.Write)[0]
-	if entry.partitions = entry.partitions[:1]; p.wholeTopic(who, access.Delete, entry.name) {
-		return // the records must stay until they are read back
-	}
-	request := &kmsg.DeleteRecordsRequest{Version: p.nextVersion(kmsg.DeleteRecords), TimeoutMillis: 10_000, Topics: []kmsg.DeleteRecordsRequestTopic{{
-		Topic: entry.name, Partitions: []kmsg.DeleteRecordsRequestTopicPartition{{Partition: entry.partitions[0], Offset: 1}},
-	}}}
-	result := first(first(exchange[*kmsg.DeleteRecordsResponse](p.t, p.connections[who], request).Topics).Partitions)
-	p.compare(who, access.Delete, request, []topicEntry{entry}, false, errorCodes{{Topic: entry.name, Number: result.Partition}: result.ErrorCode})
 }

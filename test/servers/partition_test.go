@@ -27,7 +27,7 @@ const (
 	superUser tenant = "admin"
 	// seededRecords is the number of records that each partition starts with.
 	seededRecords    = 3
-	requestsPerRound = 300
+	requestsPerRound = 400
 )
 
 // A partitionProof sends random requests under random ACLs, and keeps track of every record.
@@ -80,6 +80,7 @@ func provePartitions(t *testing.T, r Release, rules grantRules, rounds int) {
 	requests := []func(tenant){
 		p.produce, p.produce, p.produce, p.produce, p.produce, p.fetch, p.fetch, p.fetch, p.fetch, p.fetch, p.fetch, p.openSession, p.continueSession, p.continueSession, p.continueSession,
 		p.listOffsets, p.listOffsets, p.commitOffsets, p.commitOffsets, p.transact, p.transact, p.produceWithoutAcks, p.deleteRecords,
+		p.commitInTransaction, p.fetchOffsets, p.fetchOffsets, p.askForLeaderEpoch,
 	}
 	for p.round = range rounds {
 		p.acls = aclsOfRound(p.Rand, p.round, p.acls)
@@ -125,8 +126,8 @@ func startProof(t *testing.T, r Release, rules grantRules) *partitionProof {
 		switch key := kmsg.Key(api.ApiKey); {
 		case key == kmsg.Produce && !strings.HasPrefix(r.Version, "3."):
 			api.MinVersion = 3 // Kafka 4 lists the older ones, but rejects them
-		case key == kmsg.OffsetCommit:
-			api.MinVersion = max(api.MinVersion, 1) // version 0 writes to ZooKeeper
+		case key == kmsg.OffsetCommit, key == kmsg.OffsetFetch:
+			api.MinVersion = max(api.MinVersion, 1) // version 0 uses ZooKeeper
 		}
 		p.versions[kmsg.Key(api.ApiKey)] = api
 	}
@@ -146,7 +147,7 @@ func startProof(t *testing.T, r Release, rules grantRules) *partitionProof {
 }
 
 // versionedRequests are sent at every version that the broker supports.
-var versionedRequests = []kmsg.Key{kmsg.Produce, kmsg.Fetch, kmsg.ListOffsets, kmsg.OffsetCommit}
+var versionedRequests = []kmsg.Key{kmsg.Produce, kmsg.Fetch, kmsg.ListOffsets, kmsg.OffsetCommit, kmsg.TxnOffsetCommit, kmsg.OffsetFetch, kmsg.OffsetForLeaderEpoch}
 
 func (p *partitionProof) failf(format string, arguments ...any) {
 	p.t.Helper()
