@@ -116,7 +116,9 @@ func expect(t *testing.T, rule string, tests []testCase) {
 				arguments = append(arguments, "--settings", file)
 			}
 			var out, failed bytes.Buffer
-			var report struct{ Findings []verdict.Finding }
+			var report struct {
+				Findings []verdict.Finding `json:"findings"`
+			}
 			if code := cli.Run(t.Context(), arguments, strings.NewReader(test.manifests), &out, &failed); code != 0 || json.Unmarshal(out.Bytes(), &report) != nil {
 				t.Fatalf("exit code %d: %s%s", code, &failed, &out)
 			}

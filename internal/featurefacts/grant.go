@@ -108,10 +108,10 @@ func SupportAt(ctx context.Context, target Target) Support {
 			return combine([]answer{answerOf(facts.HomeOf(resource, namespace).Name, c.ofResource(resource.Root))}, true)
 		}
 	}
-	return Support{unknown, fmt.Sprintf("%s %s was not found%s", target.Kind.Name, target.Name, passBrokers)}
+	return Support{unknown, fmt.Sprintf("%s %s was not found%s", target.Kind.Name, target.Name, needsBrokers)}
 }
 
-const passBrokers = "; sluice check can tell if it gets the brokers' manifests too"
+const needsBrokers = "; sluice check can tell if it gets the brokers' manifests too"
 
 // SupportForRole returns the support of the brokers that a Role in a namespace can apply to.
 func SupportForRole(ctx context.Context, namespace string) Support {
@@ -147,7 +147,7 @@ func (c *Checker) supportIn(ctx context.Context, namespaces []string, certain bo
 	for _, namespace := range namespaces {
 		found := c.answersIn(ctx, namespace)
 		if len(found) == 0 && certain {
-			found = []answer{{mesh.Unknown, "no brokers were found in namespace " + namespace + passBrokers}}
+			found = []answer{{mesh.Unknown, "no brokers were found in namespace " + namespace + needsBrokers}}
 		}
 		all = append(all, found...)
 	}
@@ -170,7 +170,7 @@ func combine(all []answer, certain bool) Support {
 	first, doubtful := slices.IndexFunc(all, isOff), slices.IndexFunc(all, func(a answer) bool { return a.Answer == mesh.Unknown })
 	switch {
 	case len(all) == 0:
-		return Support{unknown, "no brokers were found" + passBrokers}
+		return Support{unknown, "no brokers were found" + needsBrokers}
 	case first >= 0 && certain && !slices.ContainsFunc(all, func(a answer) bool { return !isOff(a) }):
 		return Support{off, all[first].why}
 	case first >= 0:
