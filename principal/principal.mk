@@ -25,6 +25,10 @@ principal-test: ## Test the Kafka plugin with Kafka 3.9, 4.3 and 4.4, and that i
 principal-cost: ## Measure the plugin's cost in a broker, and update docs/identity-cost.md
 	$(maven) -Pkafka-4 -Dtest='*CostTest' -Dsluice.cost=5 test
 
+.PHONY: principal-fuzz
+principal-fuzz: ## Fuzz the plugin's parser of old Produce requests with five million inputs; SEED repeats a run
+	$(maven) -Pkafka-4 -Dtest='ProduceTranslatorTest#fuzzed*' -Dsluice.fuzz.inputs=5000000 -Dsluice.fuzz.seed=$(or $(SEED),$$(date +%s)) test
+
 # Checks that a build in another directory gives the same bytes.
 define principal_again
 	set -e; again=$$(mktemp -d); trap 'rm -rf "$$again"' EXIT; \

@@ -40,6 +40,10 @@ enum Feature {
         }
     }
 
+    boolean isTurnedOff() {
+        return reason != null;
+    }
+
     void turnOff(String why) {
         report(why);
     }

@@ -34,7 +34,8 @@ final class Rewriting {
     Rewriter of(MeshPrincipal client) {
         boolean old = oldProducers != null && oldProducers.lists(client);
         // Replication keeps its fetch sessions, even if User:* has a partition grant.
-        boolean sessions = partitionAcls && !client.id().equals(self) && !superUsers.contains(client.kafkaPrincipal().toString());
+        boolean sessions = partitionAcls && !Feature.PARTITION_ACLS.isTurnedOff()
+            && !client.id().equals(self) && !superUsers.contains(client.kafkaPrincipal().toString());
         return old || sessions ? new Rewriter(client, old ? oldProducers : null, sessions) : null;
     }
 }

@@ -120,6 +120,9 @@ class RewriterTest {
         assertNull(new Rewriting(properties).of(CLIENT));
 
         properties.putAll(Map.of("sluice.partition.acls", "true", "authorizer.class.name", CountingAuthorizer.class.getName(), "super.users", "User:a; User:spiffe://x/admin"));
+        PartitionAcls.start(properties, "5.0.0");
+        assertNull(new Rewriting(properties).of(CLIENT));
+        PartitionAcls.start(properties, KafkaVersion.running());
         assertNotNull(new Rewriting(properties).of(CLIENT));
         for (String replicates : List.of(Broker.SELF, "spiffe://x/admin")) {
             assertNull(new Rewriting(properties).of(principal(replicates)));
