@@ -1,6 +1,7 @@
 package dev.sluice.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,11 +29,19 @@ class ProduceTranslatorTest {
     private static final int LIMIT = 1 << 20;
     /** Buffers double and are copied, and an LZ4 frame can ask for 4 MiB. */
     private static final long MOST_ALLOCATED = 12L * LIMIT;
+    /** A message, the inner set, the compressed bytes, the outer set and the request. */
+    private static final int LAYERS = 5;
+    private static final int FIRST_MAGIC = 58;
     private static final byte[] PLAIN = OldFrames.message(1, 0, 1, null, new byte[] {1});
 
     private final ProduceTranslator translator = new ProduceTranslator(LIMIT);
 
-    ProduceTranslatorTest() throws ReflectiveOperationException {}
+    /** Loads the codecs, whose start would count as allocated memory. */
+    ProduceTranslatorTest() throws Exception {
+        for (Codec codec : Codec.values()) {
+            translator.request(OldFrames.body(OldFrames.request(2, 1, 1, "t", OldFrames.set(1, codec, List.of(new Message(1, null, null))))));
+        }
+    }
 
     @ParameterizedTest
     @EnumSource(Codec.class)
@@ -119,42 +128,31 @@ class ProduceTranslatorTest {
         Random random = new Random(seed);
         int translated = 0;
         for (int input = 0; input < inputs; input++) {
-            byte[] frame = damagedRequest(random);
+            int layer = random.nextInt(LAYERS);
+            byte[] frame = damagedRequest(random, layer);
             String name = "input " + input + " of seed " + seed;
+            ByteBuffer result = null;
             long before = allocated();
             try {
-                ByteBuffer result = translator.request(OldFrames.body(frame));
-                translated += readable(result, name) ? 1 : 0;
+                result = translator.request(OldFrames.body(frame));
             } catch (MalformedFrame e) {
                 assertTrue(e.getMessage().matches("[ -~]{1,100}"), name);
             }
             assertTrue(allocated() - before < MOST_ALLOCATED, name);
+            // Kafka itself rejects damage to what is only copied: the names, and a set that now claims format 2.
+            if (result != null && layer < LAYERS - 1 && frame[FIRST_MAGIC] != 2) {
+                ProduceRequestData request = OldFrames.parse(result);
+                assertEquals(1, assertDoesNotThrow(() -> OldFrames.records(request), name).get(1).size(), name);
+                translated++;
+            }
         }
         assertTrue(translated > inputs / 50 && translated < inputs * 9 / 10, translated + " inputs were translated");
     }
 
-    /** Kafka itself rejects damage to what the translator only copies, such as names and format 2. */
-    private static boolean readable(ByteBuffer frame, String name) {
-        assertEquals(frame.remaining() - 4, frame.getInt(0), name);
-        ProduceRequestData request;
-        try {
-            request = OldFrames.parse(frame);
-        } catch (RuntimeException e) {
-            return false;
-        }
-        try {
-            return !OldFrames.records(request).isEmpty();
-        } catch (RuntimeException e) {
-            assertTrue(e.getClass().getName().startsWith("org.apache.kafka."), name + ": " + e);
-            return false;
-        }
-    }
-
-    private static byte[] damagedRequest(Random random) {
+    private static byte[] damagedRequest(Random random, int layer) {
         int version = random.nextInt(3);
         int magic = OldFrames.magicOf(version);
         Codec codec = Codec.values()[random.nextInt(Codec.values().length)];
-        int layer = random.nextInt(5);
         byte[] message = OldFrames.set(magic, Codec.NONE, OldFrames.messages(random, magic, 1, 60));
         byte[] set = OldFrames.join(OldFrames.checksummed(damage(random, layer == 0, Arrays.copyOfRange(message, 16, message.length))), message);
         set = damage(random, layer == 1, set);
