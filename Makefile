@@ -106,8 +106,15 @@ screenshot: test-browser ## Update the audit screenshot in the docs
 	cp bin/screenshots/flow-3.png docs/images/flow.png
 
 .PHONY: test-servers
-test-servers: ## Test against real Kafka and ZooKeeper servers and Strimzi's CRDs; needs Maven, Java 17, and a JDK 21 or later for Strimzi
-	$(GO) test -C test/servers -timeout 30m ./...
+test-servers: principal ## Test against real Kafka and ZooKeeper servers and Strimzi's CRDs; needs Maven, Java 17, and a JDK 21 or later for Strimzi
+	$(servers_test) ./...
+
+# Go's test cache cannot tell when the plugin's jar has changed.
+servers_test = $(GO) test -C test/servers -count=1 -timeout 30m
+
+.PHONY: test-old-producers
+test-old-producers: principal ## Test old Java and Python producers against Kafka 3.9, 4.3 and 4.4; needs Python 3.11 or older
+	$(servers_test) -run TestOldProducers . -args -long
 
 .PHONY: race
 race: export CGO_ENABLED := 1
