@@ -48,8 +48,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(180)
 class OldProducersBrokerTest {
-    private static final String GATEWAY = "spiffe://cluster.local/ns/edge/sa/gateway";
-    private static final String UNLISTED = "spiffe://cluster.local/ns/edge/sa/unlisted";
+    private static final String GATEWAY = "spiffe://cluster.local/ns/legacy/sa/gateway";
+    private static final String UNLISTED = "spiffe://cluster.local/ns/legacy/sa/unlisted";
+    /** The series that the dashboard and alert tests use. */
+    private static final Path SERIES = Path.of("src", "test", "resources", "series-features.txt");
     private static final boolean NATIVE = KafkaVersion.running().startsWith("3.");
     private static final byte[] API_VERSIONS = KafkaLoop.framed(new byte[] {0, 18, 0, 0, 0, 0, 0, 7, -1, -1});
 
@@ -63,13 +65,14 @@ class OldProducersBrokerTest {
     static void start() throws Exception {
         ca = new TestCa(Files.createDirectory(directory.resolve("ca")));
         tlsPort = Broker.freePort();
-        broker = new Broker(directory, Map.of("sluice.old.producers", "edge/gateway,edge/appliance",
-            "sluice.old.producers.request.max.bytes", "4000000",
-            "listeners", "TLS://localhost:" + tlsPort, "listener.security.protocol.map", "TLS:SSL",
+        Map<String, String> properties = new HashMap<>(Map.of("sluice.old.producers", "legacy/gateway,legacy/appliance",
+            "sluice.old.producers.request.max.bytes", "4000000", "message.max.bytes", "4000000", "log.retention.ms", "-1",
+            "sluice.partition.acls", "true", "authorizer.class.name", CountingAuthorizer.class.getName()));
+        properties.putAll(Map.of("listeners", "TLS://localhost:" + tlsPort, "listener.security.protocol.map", "TLS:SSL",
             "listener.name.tls.ssl.engine.factory.class", IstioTlsSslEngineFactory.class.getName(),
             "listener.name.tls.principal.builder.class", MeshPrincipalBuilder.class.getName(),
-            "sluice.identity.tls.directory", ca.issue("EC", Broker.SELF).toString(),
-            "message.max.bytes", "4000000", "log.retention.ms", "-1"));
+            "sluice.identity.tls.directory", ca.issue("EC", Broker.SELF).toString()));
+        broker = new Broker(directory, properties);
         try (Admin admin = Admin.create(broker.client(Broker.SELF))) {
             for (String id : List.of(GATEWAY, UNLISTED)) {
                 admin.createAcls(List.of(new AclBinding(new ResourcePattern(ResourceType.TOPIC, "old-", PatternType.PREFIXED),
@@ -171,14 +174,18 @@ class OldProducersBrokerTest {
                 bystander.getOutputStream().write(oneRecord("old-guards"));
                 assertEquals(0, errorAndOffset(response(bystander), 1, "old-guards").get(0));
             }
-            assertEquals(1, log.linesWith("Closed a connection of old producer edge/gateway: cannot translate a Produce request of version 1: a message has a wrong checksum"));
+            assertEquals(1, log.linesWith("Closed a connection of old producer legacy/gateway: cannot translate a Produce request of version 1: a message has a wrong checksum"));
             assertEquals(1, log.linesWith("Closed a connection of old producer"));
         }
         assertEquals(3, counted("rejected"));
+        String scraped = Exporter.text();
+        for (String series : Files.readAllLines(SERIES)) {
+            assertTrue(scraped.contains(series.replace("\"any\"", "\"1\"") + " "), series);
+        }
     }
 
     private static double counted(String outcome) throws Exception {
-        return Exporter.sum("sluice_client_old_produce_requests_total", "outcome=\"" + outcome + "\"", "client_namespace=\"edge\"", "client_account=\"gateway\"");
+        return Exporter.sum("sluice_client_old_produce_requests_total", "outcome=\"" + outcome + "\"", "client_namespace=\"legacy\"", "client_account=\"gateway\"");
     }
 
     private static byte[] oneRecord(String topic) {
@@ -221,7 +228,7 @@ class OldProducersBrokerTest {
     private static List<Message> read(String topic, int count) {
         List<Message> read = new ArrayList<>();
         List<TopicPartition> partition = List.of(new TopicPartition(topic, 0));
-        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(new HashMap<>(broker.client(Broker.SELF)), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(broker.client(Broker.SELF), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.endOffsets(partition);
             consumer.assign(partition);
             consumer.seekToBeginning(partition);

@@ -52,7 +52,7 @@ class ZooKeeperBrokerTest {
         Properties properties = new Properties();
         properties.putAll(Map.of("zookeeper.connect", "localhost:" + zooKeeper, "broker.id", "1", "listeners", "PLAINTEXT://localhost:" + port,
             "log.dirs", directory.resolve("data").toString(), "authorizer.class.name", CountingAclAuthorizer.class.getName(),
-            "allow.everyone.if.no.acl.found", "true"));
+            "allow.everyone.if.no.acl.found", "true", "sluice.partition.acls", "true"));
         Class<?> type = Class.forName("kafka.server.KafkaServer");
         Object broker = type.getConstructors()[0].newInstance(KafkaConfig.fromProps(properties), Time.SYSTEM, scala.Option.empty(), false);
         try {
@@ -63,6 +63,7 @@ class ZooKeeperBrokerTest {
             Set<ObjectName> refused = ManagementFactory.getPlatformMBeanServer().queryNames(new ObjectName(
                 "dev.sluice.kafka:type=requests,answer=denied,client-account=ANONYMOUS,resource-name=salaries,*"), null);
             assertEquals(1, refused.size());
+            assertEquals(1, Exporter.sum("sluice_plugin_feature_off", "feature=\"partition-acls\""), "partition ACLs need KRaft");
         } finally {
             type.getMethod("shutdown").invoke(broker);
             server.destroy();
