@@ -129,13 +129,19 @@ func networkFilter[M proto.Message](t *testing.T, chain *listener.FilterChain, c
 // tunneledProxy returns the tcp_proxy for HBONE connections to a port.
 func (g generated) tunneledProxy(t *testing.T, port uint32) *tcp.TcpProxy {
 	t.Helper()
-	chains := slices.DeleteFunc(slices.Clone(g.listeners[internalListener].GetFilterChains()), func(chain *listener.FilterChain) bool {
+	return networkFilter(t, g.chain(t, internalListener, port), &tcp.TcpProxy{})
+}
+
+// chain returns a listener's only filter chain for a port.
+func (g generated) chain(t *testing.T, name string, port uint32) *listener.FilterChain {
+	t.Helper()
+	chains := slices.DeleteFunc(slices.Clone(g.listeners[name].GetFilterChains()), func(chain *listener.FilterChain) bool {
 		return chain.GetFilterChainMatch().GetDestinationPort().GetValue() != port
 	})
 	if len(chains) != 1 {
-		t.Fatalf("listener %s has %d filter chains for port %d", internalListener, len(chains), port)
+		t.Fatalf("listener %s has %d filter chains for port %d", name, len(chains), port)
 	}
-	return networkFilter(t, chains[0], &tcp.TcpProxy{})
+	return chains[0]
 }
 
 func (g generated) tunnelManager(t *testing.T) *hcm.HttpConnectionManager {

@@ -1,0 +1,3 @@
+module github.com/sluice-dev/sluice/examples/wasm
+
+go 1.26.0
