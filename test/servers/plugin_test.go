@@ -51,14 +51,15 @@ func startMeshNode(t *testing.T, r Release, properties string, accounts []string
 	secrets := t.TempDir()
 	write(t, secrets, identity.SecretCurrent, "%s", meshSecret)
 
-	listeners, advertised, protocols := n.property(t, "listeners"), n.property(t, "advertised.listeners"), n.property(t, "listener.security.protocol.map")
+	listeners, advertised := []string{n.property(t, "listeners")}, []string{n.property(t, "advertised.listeners")}
+	protocols := []string{n.property(t, "listener.security.protocol.map")}
 	var config strings.Builder
 	for i, account := range accounts {
 		name, listener := fmt.Sprintf("MESH%d", i), port.Local(port.Free(t, 1)[0])
 		n.sidecars[account] = startSidecar(t, spiffeID(account), listener)
-		listeners += "," + name + "://" + listener
-		advertised += "," + name + "://" + n.sidecars[account]
-		protocols += "," + name + ":SSL"
+		listeners = append(listeners, name+"://"+listener)
+		advertised = append(advertised, name+"://"+n.sidecars[account])
+		protocols = append(protocols, name+":SSL")
 		fmt.Fprintf(&config, `listener.name.%[1]s.ssl.engine.factory.class=dev.sluice.kafka.MeshIdentitySslEngineFactory
 listener.name.%[1]s.principal.builder.class=dev.sluice.kafka.MeshPrincipalBuilder
 `, strings.ToLower(name))
@@ -69,7 +70,7 @@ listener.security.protocol.map=%s
 sluice.identity.trust.domains=%s
 sluice.identity.secret.directory=%s
 authorizer.class.name=dev.sluice.kafka.CountingAuthorizer
-`, listeners, advertised, protocols, trustDomain, secrets)
+`, strings.Join(listeners, ","), strings.Join(advertised, ","), strings.Join(protocols, ","), trustDomain, secrets)
 	n.start(t, quickStart+config.String()+properties)
 	for _, address := range n.sidecars {
 		number, _ := strconv.Atoi(address[strings.LastIndex(address, ":")+1:])
