@@ -128,6 +128,15 @@ e2e-networks: cluster ## Write to Kafka from another Istio network through an ea
 e2e-failover: cluster ## Run the failover guide with MirrorMaker 2; update docs/proof.md
 	$(e2e_test) -run 'TestFailover$$' . -args -failover -proof $(CURDIR)/docs/proof.md
 
+.PHONY: e2e-wasm
+e2e-wasm: cluster ## Run Wasm filters alongside mesh identity, and measure their cost; update docs/proof.md
+	$(e2e_test) -run TestWasmPlugin . -args -wasm -proof $(CURDIR)/docs/proof.md
+
+.PHONY: e2e-old-producers
+e2e-old-producers: cluster ## Write with old producers and with partition ACLs in the mesh; update docs/proof.md
+	@$(cluster_command) old-producers
+	$(e2e_test) -run TestOldProducersAndPartitionACLs . -args -old-producers -proof $(CURDIR)/docs/proof.md
+
 .PHONY: e2e-perf
 e2e-perf: ## Compare the throughput of plaintext, Kafka's TLS and Istio's mutual TLS; write docs/throughput.md
 	$(e2e_test) -run TestThroughput . -args -rounds 5 -throughput $(CURDIR)/docs/throughput.md

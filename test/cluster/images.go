@@ -69,13 +69,18 @@ func (i images) recipes(ctx context.Context) ([]recipe, error) {
 	return append(list, servers...), err
 }
 
+// debian builds a layer with a minimal Debian and comma-separated lists of packages.
+func (c *Cluster) debian(ctx context.Context, name string, packages ...string) (string, error) {
+	return c.cached(name, append([]string{debianSuite}, packages...), func(path string) error {
+		return run(ctx, "mmdebstrap", "--quiet", "--variant=minbase", "--format=tar", "--include="+strings.Join(packages, ","), debianSuite, path)
+	})
+}
+
 // layers builds a recipe's tar files, named after their content.
 func (i images) layers(ctx context.Context, r recipe) ([]string, error) {
 	var paths []string
 	if r.based {
-		base, err := i.cached("layer-base.tar", []string{debianSuite, javaPackage, baseTools}, func(path string) error {
-			return run(ctx, "mmdebstrap", "--quiet", "--variant=minbase", "--format=tar", "--include="+javaPackage+","+baseTools, debianSuite, path)
-		})
+		base, err := i.debian(ctx, "layer-base.tar", javaPackage, baseTools)
 		if err != nil {
 			return nil, err
 		}
@@ -156,8 +161,8 @@ func (c *Cluster) load(ctx context.Context, images map[string]v1.Image) error {
 // Load builds an image from binaries and the plugin's jar, as a release does, and imports it into
 // the running cluster.
 func (c *Cluster) Load(ctx context.Context, tag string, files ...string) error {
-	if !c.running("containerd") {
-		return fmt.Errorf("no cluster runs in %s: start it with make cluster", c.state)
+	if err := c.requireRunning(); err != nil {
+		return err
 	}
 	var programs []image.Program
 	var beside []image.File
@@ -173,4 +178,11 @@ func (c *Cluster) Load(ctx context.Context, tag string, files ...string) error {
 		return err
 	}
 	return c.load(ctx, map[string]v1.Image{tag: img})
+}
+
+func (c *Cluster) requireRunning() error {
+	if !c.running("containerd") {
+		return fmt.Errorf("no cluster runs in %s: start it with make cluster", c.state)
+	}
+	return nil
 }

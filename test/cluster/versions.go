@@ -69,3 +69,11 @@ var releases = []javaRelease{
 		{"bitnamilegacy/zookeeper:3.9.3-debian-12-r10", "/opt/bitnami/scripts/zookeeper/entrypoint.sh", "/opt/bitnami/scripts/zookeeper/run.sh"},
 	}},
 }
+
+// The clients of make e2e-old-producers. The Debian release decides the version of kafka-python.
+const (
+	oldPythonImage    = hub + "/kafka-python:2.0.2"
+	oldPythonPackages = "python3-kafka,python3-snappy,python3-lz4,python3-xxhash"
+)
+
+var oldJavaClient = javaRelease{product: "kafka-clients", tag: hub + "/kafka-clients:0.10.2.2", artifacts: []string{"org.apache.kafka:kafka-clients:0.10.2.2"}}

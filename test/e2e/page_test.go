@@ -66,7 +66,10 @@ func writeProof(ctx context.Context) error {
 		fmt.Fprintf(&page, "| %s | %s | %s | %s | [%s](../test/e2e/%s) |\n", c.title, c.seen[without], c.seen[with], strings.Join(c.with, ", "), c.test, c.file)
 	}
 	page.WriteString(identityPage() + routesPage() + strimziSection)
-	for _, heading := range []string{operationsHeading, trafficHeading, rolesHeading, ambientHeading, restartHeading, identityCommandsHeading, networksHeading, failoverHeading} {
+	for _, heading := range []string{
+		operationsHeading, trafficHeading, rolesHeading, ambientHeading, restartHeading, identityCommandsHeading, networksHeading, failoverHeading,
+		wasmHeading, oldProducersHeading,
+	} {
 		_, section, _, err := splitProof(heading)
 		if err != nil {
 			return err

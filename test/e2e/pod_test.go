@@ -69,14 +69,26 @@ func waitForLog(t *testing.T, namespace, pod, container, pattern string) {
 
 // run executes a command in a container and returns its output.
 func run(ctx context.Context, namespace, pod, container string, command ...string) (string, error) {
+	return runWithInput(ctx, namespace, pod, container, nil, command...)
+}
+
+// upload writes a file in a container.
+func upload(t *testing.T, namespace, pod, container, path string, content []byte) {
+	t.Helper()
+	if _, err := runWithInput(t.Context(), namespace, pod, container, bytes.NewReader(content), "sh", "-c", `cat >"$0"`, path); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func runWithInput(ctx context.Context, namespace, pod, container string, input io.Reader, command ...string) (string, error) {
 	request := testCluster.clientset.CoreV1().RESTClient().Post().Resource("pods").Namespace(namespace).Name(pod).SubResource("exec").
-		VersionedParams(&corev1.PodExecOptions{Container: container, Command: command, Stdout: true, Stderr: true}, scheme.ParameterCodec)
+		VersionedParams(&corev1.PodExecOptions{Container: container, Command: command, Stdin: input != nil, Stdout: true, Stderr: true}, scheme.ParameterCodec)
 	executor, err := remotecommand.NewSPDYExecutor(testCluster.config, "POST", request.URL())
 	if err != nil {
 		return "", err
 	}
 	var out, complaints bytes.Buffer
-	if err := executor.StreamWithContext(ctx, remotecommand.StreamOptions{Stdout: &out, Stderr: &complaints}); err != nil {
+	if err := executor.StreamWithContext(ctx, remotecommand.StreamOptions{Stdin: input, Stdout: &out, Stderr: &complaints}); err != nil {
 		return out.String(), fmt.Errorf("%s in %s/%s: %w: %s", strings.Join(command, " "), namespace, pod, err, complaints.String())
 	}
 	return out.String(), nil

@@ -113,7 +113,8 @@ spec:
 EOF
 kubectl wait -n %[1]s pod/admin --for condition=Ready --timeout 5m`
 
-func startRoles(t *testing.T) *rolesExample {
+// startRoles runs the tutorial, with more flags for sluice install.
+func startRoles(t *testing.T, flags ...string) *rolesExample {
 	t.Helper()
 	reserveExample(t, "--set", "rbacSync.enabled=true")
 	succeeds(t, "kubectl apply -f namespaces.yaml")
@@ -123,6 +124,9 @@ func startRoles(t *testing.T) *rolesExample {
 	}
 	repository, tag := image()
 	commands[0] += " --set settings.identity.assumeProxy=true --set image.repository=" + repository + " --set image.tag=" + tag
+	for _, each := range flags {
+		commands[0] += " '" + each + "'"
+	}
 	for _, command := range commands[:3] {
 		succeeds(t, command)
 	}
