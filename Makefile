@@ -10,7 +10,7 @@ export GOFLAGS := $(filter-out -trimpath,$(shell $(GO) env GOFLAGS)) -trimpath
 
 # Tests with heavy dependencies are separate modules, so that the root go.mod lists only what
 # ships. go test ./... does not enter them.
-tested := test/apiserver test/api test/certmanager test/istio test/operators test/chart test/prometheus test/integrations test/bench release
+tested := test/apiserver test/api test/certmanager test/istio test/operators test/chart test/prometheus test/integrations test/bench release examples/wasm
 nested := $(tested) test/browser test/servers test/cluster test/coredns test/e2e
 
 golangci_lint_version := v2.15.0
@@ -115,6 +115,10 @@ servers_test = $(GO) test -C test/servers -count=1 -timeout 30m
 .PHONY: test-old-producers
 test-old-producers: principal ## Test old Java and Python producers against Kafka 3.9, 4.3 and 4.4; needs Python 3.11 or older
 	$(servers_test) -run TestOldProducers . -args -long
+
+.PHONY: test-partition-acls
+test-partition-acls: principal ## Test partition ACLs with random grants and requests against Kafka 3.9, 4.3 and 4.4; SEED=N selects others
+	$(servers_test) -v -run TestPartitionACLs . -args -partition-rounds 24 -seed $(or $(SEED),1)
 
 .PHONY: race
 race: export CGO_ENABLED := 1
