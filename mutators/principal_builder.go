@@ -10,6 +10,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/features"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/verdict"
@@ -107,6 +108,9 @@ type blocker struct {
 // the plugin image.
 func findPodBlocker(ctx context.Context, review *Review, process *workload.Process) *blocker {
 	pod, proxied := review.pod(), review.proxied()
+	if features.IsNative(process) {
+		return &blocker{verdict.PrincipalNoRoute, script.At(process.Container.Get("image")), features.NativeImage}
+	}
 	if node := pod.At("spec", "hostNetwork"); node.IsTrue() {
 		return &blocker{verdict.PrincipalRedirection, script.At(node), "the pod uses hostNetwork, so its traffic does not pass through a sidecar"}
 	}

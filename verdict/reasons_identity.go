@@ -164,7 +164,7 @@ var identityReasons = []Reason{
 	{
 		Code: PrincipalNoRoute, Outcome: OutcomeSkip,
 		Title: "The plugin cannot be configured for this broker",
-		Why:   "The distribution has no way to set the plugin's properties, its start script fails on an SSL listener without a keystore, or the settings specify no plugin image. A partial config would prevent the broker from starting.",
+		Why:   "The image is a native binary that cannot load a jar (apache/kafka-native), the distribution has no way to set the plugin's properties, its start script fails on an SSL listener without a keystore, or the settings specify no plugin image. A partial config would prevent the broker from starting.",
 		Do: "Set the properties in the broker config and add the labels, as shown in docs/plugin.md. If an operator " +
 			"generates the config, the message names the field of its resource to set or remove.",
 	},

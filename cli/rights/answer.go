@@ -63,7 +63,7 @@ func (q *canIOptions) answer(all *aclSet, principal string, request access.Reque
 		}
 		result.Because = append(result.Because, reasonFor(check.Requirement, check.Allowed, explainCheck(index, who, check)))
 	}
-	if err := q.qualify(&result, all, index, checks); err != nil {
+	if err := q.qualify(&result, all, index, request, checks); err != nil {
 		return canIResult{}, err
 	}
 	switch {

@@ -21,6 +21,8 @@ type canIOptions struct {
 	output              string
 	// rejected is returned instead of a "yes" for a service account whose workload the brokers reject.
 	rejected error
+	// withoutMesh is true if --as resolved to a principal from anything but mesh identity.
+	withoutMesh bool
 }
 
 func canICommand(a *app.App) *cobra.Command {
@@ -41,7 +43,9 @@ cluster also allow creating and deleting every topic, despite a Deny ACL on it.
 --partition N, or a topic name such as orders#3, asks about one partition. If
 only a partition grant allows it, the brokers must have partition ACLs on.
 Unless the input or --partition-acls shows whether they do, the answer is
-unknown.
+unknown. It is also unknown for a consumer that needs the grant, if --as shows
+that it has no mesh identity. Kafka Streams, sink connectors and MirrorMaker
+read whole topics, so they take no partition.
 
 "run" checks all permissions that a client's configuration requires, for Kafka
 Connect workers, MirrorMaker 2, Kafka Streams applications and plain clients.

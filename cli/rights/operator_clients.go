@@ -68,6 +68,7 @@ func (q *canIOptions) operatorClientPrincipal(all *aclSet, kind, name string) (s
 	user, secret := found.Login(q.alias)
 	switch {
 	case user != "":
+		q.withoutMesh = true
 		return "User:" + user, nil
 	case secret != "":
 		return q.kafkaUser(all, secret)
@@ -87,5 +88,6 @@ func (q *canIOptions) unauthenticated(inv *inventory, found *operatorClient) (st
 	if err != nil {
 		return "", fmt.Errorf("%s has no credentials, so the listener decides its principal; --principal overrides it: %w", found.object, err)
 	}
+	q.withoutMesh = at.withoutMesh
 	return principal, nil
 }

@@ -60,6 +60,27 @@ func (r *aclOptions) narrow(needs []access.Requirement) error {
 	return nil
 }
 
+// checkWholeTopics returns an error if a partition is named for a client that cannot be limited to one.
+func checkWholeTopics(client *access.Client) error {
+	names, why := client.Reads, ""
+	switch {
+	case client.Setting("clusters") != "":
+		names, why = slices.Concat(client.Reads, client.Writes), "MirrorMaker copies all partitions of a topic"
+	case client.Setting("config.storage.topic") != "":
+		why = "a sink connector subscribes to whole topics"
+	case client.Setting("application.id") != "":
+		why = "Kafka Streams subscribes to whole topics"
+	default:
+		return nil
+	}
+	for _, name := range names {
+		if partition, ok := access.ParsePartition(name); ok {
+			return fmt.Errorf("%s, so a grant on the partition %s cannot serve it; ask about the topic %s", why, partition, partition.Topic)
+		}
+	}
+	return nil
+}
+
 // onlyPartitions describes the partitions that grants allow, for the reason of a denial on the topic.
 func onlyPartitions(numbers []int32, support partitionSupport) string {
 	texts := make([]string, len(numbers))
@@ -93,8 +114,8 @@ func (g *aclSet) hasGrantFor(need access.Requirement, principal string) bool {
 }
 
 // qualify adds what partition grants mean for the result of can-i. It returns an error instead of a
-// yes that holds only if the brokers have partition ACLs on.
-func (q *canIOptions) qualify(result *canIResult, all *aclSet, index *access.Index, checks []access.Check) error {
+// yes that holds only if the brokers have partition ACLs on, or if a consumer opens no fetch session.
+func (q *canIOptions) qualify(result *canIResult, all *aclSet, index *access.Index, request access.Request, checks []access.Check) error {
 	ignored, reads := false, false
 	for i, check := range checks {
 		because := &result.Because[i]
@@ -120,17 +141,26 @@ func (q *canIOptions) qualify(result *canIResult, all *aclSet, index *access.Ind
 		q.warnOfSupport(all.partitions)
 	}
 	if reads && result.Answer == yes {
-		q.Warn(errConsumerLimits(result.Principal))
+		return q.qualifyConsumer(result.Principal, request)
 	}
 	return nil
 }
 
-func errConsumerLimits(principal string) error {
+// qualifyConsumer warns of the limits of a Read that rests on a grant. It returns an error for a client
+// that is known to lack mesh identity, because the plugin cannot decline its fetch sessions.
+func (q *canIOptions) qualifyConsumer(principal string, request access.Request) error {
 	const assigns = "with a partition grant, a consumer must use assign(), not subscribe()"
-	if strings.HasPrefix(principal, "User:spiffe://") {
-		return errors.New(assigns)
+	switch {
+	case !q.withoutMesh && (q.as != "" || strings.HasPrefix(principal, "User:spiffe://")):
+		q.Warn(errors.New(assigns))
+	case request.Client && q.withoutMesh:
+		return fmt.Errorf("cannot determine whether %s can consume: only a partition grant allows Read, and it connects without mesh identity, "+
+			"so it is denied from its second fetch if it opens a fetch session, which the Java consumer always does; "+
+			"use a listener with mesh identity, or grant Read on the topic; to check only the ACLs, use --principal %s", q.as, principal)
+	default:
+		q.Warn(errors.New(assigns + "; on a listener without mesh identity, it also must not use fetch sessions, which the Java consumer always does"))
 	}
-	return errors.New(assigns + "; on a listener without mesh identity, it also must not use fetch sessions, which the Java consumer always does")
+	return nil
 }
 
 // supportStep returns the last step of a fix that relies on partition grants, or "" if the brokers

@@ -80,6 +80,7 @@ type principalJSON struct {
 	Principal string         `json:"principal,omitempty"`
 	Refused   bool           `json:"refused,omitempty"`
 	Because   string         `json:"because"`
+	byMesh    bool
 }
 
 // loadInventory reads files, or the named workloads from the cluster.
@@ -159,7 +160,7 @@ func (inv *inventory) principals(client *pipeline.Client, to app.Address) (all [
 			listener.Addresses = []pods.Address{endpoint.to}
 		}
 		identity := pipeline.Arrive(client, &listener, inv.users())
-		one := principalJSON{client.Object, endpoint.to.String(), endpoint.listener.Listener, identity.Principal, identity.Refused, identity.Because}
+		one := principalJSON{client.Object, endpoint.to.String(), endpoint.listener.Listener, identity.Principal, identity.Refused, identity.Because, listener.By == pods.KnownByMesh}
 		// Several StatefulSets may share a Service, and Strimzi pods spell listener names
 		// differently.
 		if !slices.ContainsFunc(all, func(other principalJSON) bool {

@@ -109,7 +109,11 @@ func exists(file string) bool {
 
 // requestBy returns the request of a client with the given configuration.
 func (q *canIOptions) requestBy(configured func(name string) string) (access.Request, error) {
-	request, err := q.client(configured).Request()
+	client := q.client(configured)
+	if err := checkWholeTopics(client); err != nil {
+		return access.Request{}, err
+	}
+	request, err := client.Request()
 	if err != nil {
 		return request, fmt.Errorf("%w; use --consume, --produce, --group and --alias for what the configuration does not specify", err)
 	}

@@ -50,6 +50,7 @@ func (q *canIOptions) kafkaUser(all *aclSet, name string) (string, error) {
 	}
 	switch len(found) {
 	case 1:
+		q.withoutMesh = true
 		return found[0].Principal, nil
 	case 0:
 		return "", fmt.Errorf("--as: KafkaUser %s not found in the manifests; use --principal User:CN=%[1]s for a TLS user, or User:%[1]s for a user with a password", name)
@@ -90,7 +91,7 @@ func (q *canIOptions) workload(inv *inventory, kind, name string) (string, error
 		if one.Principal == "" {
 			return "", fmt.Errorf("cannot determine the principal of %[2]s at %[1]s: %[3]s", one.To, one.Object, one.Because)
 		}
-		principals = append(principals, one.Principal)
+		principals, q.withoutMesh = append(principals, one.Principal), q.withoutMesh || !one.byMesh
 	}
 	if len(principals) == 0 {
 		return "", inv.emptyResultError(q.to)

@@ -44,6 +44,14 @@ spec:
     - {name: mesh, port: 9092, type: internal, tls: true, authentication: {type: custom, listenerConfig: {ssl.engine.factory.class: dev.sluice.kafka.MeshIdentitySslEngineFactory}}}
     authorization: {type: simple}
 `
+	koperator = `---
+apiVersion: kafka.banzaicloud.io/v1beta1
+kind: KafkaCluster
+metadata: {name: events, namespace: kafka}
+spec:
+  readOnlyConfig: authorizer.class.name=` + counting + `
+  brokers: [{id: 0}, {id: 1, readOnlyConfig: sluice.partition.enabled=true}]
+`
 	user = `---
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaUser
@@ -195,6 +203,15 @@ func TestRequestedFeaturesThatAreOff(t *testing.T) {
 		{"an invalid list", both, namespace + broker() + variable("SLUICE_OLD_PRODUCERS", "gateway"), []string{"error: does not start"}},
 		{"a trailing comma", identityOnly, namespace + broker() + variable("SLUICE_OLD_PRODUCERS", "a/b,"), []string{"error: does not start"}},
 		{"an invalid switch", identityOnly, namespace + broker() + variable("SLUICE_PARTITION_ACLS", "yes"), []string{"error: neither true nor false"}},
+		{"a mistyped property", identityOnly, namespace + broker() + variable("SLUICE_PARTITION_GRANTS", "true"), []string{`error: no property "sluice.partition.grants"`}},
+		{"a mistyped property without the plugin", both, namespace + plain + variable("SLUICE_OLD_PRODUCER", "a/b"), nil},
+		{"a mistyped property of a Strimzi resource", "", namespace + strimzi + "    config: {sluice.old.producer: a/b}\n", []string{"error: no property"}},
+		{"a mistyped property of one Koperator broker", "", koperator, []string{"error: no property"}},
+		{"a size with a unit", both, namespace + broker() + variable("SLUICE_OLD_PRODUCERS_REQUEST_MAX_BYTES", "1Mi"), []string{"error: not an integer from 1024"}},
+		{"a size below its range", identityOnly, namespace + broker() + variable("SLUICE_OLD_PRODUCERS_DECOMPRESSED_MAX_BYTES", "65535"), []string{"error: from 65536"}},
+		{"the largest size", both, namespace + broker() + variable("SLUICE_OLD_PRODUCERS_REQUEST_MAX_BYTES", "268435456"), nil},
+		{"a size from a config provider", both, namespace + broker() + variable("SLUICE_OLD_PRODUCERS_REQUEST_MAX_BYTES", "${env:SIZE}"), nil},
+		{"a Kafka that accepts old producers", both, namespace + broker("4.3.1", "3.7.2"), []string{"warning: partition ACLs are off"}},
 		{"a missing account", both, namespace + broker() + accounts, []string{"warning: do not exist: legacy/gateway"}},
 		{"properties without what they need", "", namespace + plain + variable("SLUICE_OLD_PRODUCERS", "a/b") + variable("SLUICE_PARTITION_ACLS", "true"),
 			[]string{"warning: no listener uses mesh identity", "warning: is not " + counting}},

@@ -28,7 +28,7 @@ var Class = facts.Class{
 			"the feature",
 			func(r *request) any { return r.feature.Name }, (*request).place),
 		facts.Text("state", []string{on, off, invalid, unknown},
-			"whether it takes effect once the pod is admitted; invalid if its property has a value that stops the broker",
+			"whether it takes effect once the pod is admitted; invalid if one of its properties stops the broker",
 			func(r *request) any { return r.state }, (*request).place),
 		facts.Text("feature_detail", nil,
 			"the state and its cause, in one sentence; empty if it is on",
@@ -88,7 +88,14 @@ func (c *Checker) mayRequest(process *workload.Process) bool {
 		setting, _ := process.Property(property)
 		return setting.Known && setting.Value != ""
 	}
-	return len(features.Requested(&c.Settings.Identity)) > 0 || known(identity.OldProducersProperty) || known(identity.PartitionACLsProperty)
+	if len(features.Requested(&c.Settings.Identity)) > 0 || known(identity.OldProducersProperty) || known(identity.PartitionACLsProperty) {
+		return true
+	}
+	written := features.OfProcess(process)
+	return slices.ContainsFunc([]*features.Feature{features.OldProducers, features.PartitionACLs}, func(feature *features.Feature) bool {
+		_, why := written.Invalid(feature)
+		return why != ""
+	})
 }
 
 // Resource is like Workload for an operator's resource.
@@ -104,6 +111,9 @@ func (c *Checker) Resource(ctx context.Context, root *document.Node, namespace s
 // requests reports a feature at its property, or else at fallback.
 func (c *Checker) requests(ctx context.Context, home facts.Home, b *brokers, written *features.Broker, fallback facts.Place) (all []facts.Instance) {
 	add := func(feature *features.Feature, value features.Value, state, detail string) *request {
+		if bad, why := written.Invalid(feature); why != "" && b.usesPlugin() {
+			value, state, detail = bad, invalid, why
+		}
 		found := &request{Home: home, feature: feature, state: state, detail: detail, at: fallback}
 		if value.Node != nil {
 			found.at = facts.PlaceOf(value.Place)
@@ -125,7 +135,7 @@ func (c *Checker) requests(ctx context.Context, home facts.Home, b *brokers, wri
 		return nil
 	}
 	state, detail := b.oldProducersState(planOf(features.OldProducers))
-	if found := add(features.OldProducers, written.OldProducers, state, detail); state == on {
+	if found := add(features.OldProducers, written.OldProducers, state, detail); found.state == on {
 		found.missing = slices.DeleteFunc(b.OldProducers.Accounts(), func(account string) bool {
 			namespace, name, _ := strings.Cut(account, "/")
 			return facts.AccountExists(ctx, namespace, name, c.Around) != mesh.No
@@ -148,6 +158,8 @@ func (b *brokers) oldProducersState(plan *features.Plan) (state, detail string) 
 		return "", ""
 	case own.Set && bad >= 0 && b.usesPlugin():
 		return invalid, fmt.Sprintf("%.64q in %s is not NAMESPACE/SERVICE-ACCOUNT", strings.TrimSpace(entries[bad]), feature.Property)
+	case b.AcceptsOldProducers():
+		return on, ""
 	case answer == mesh.No && b.MeshIdentity == mesh.No && b.doubt != "":
 		return unknown, "cannot tell whether old producers are translated: they need mesh identity, and " + b.doubt
 	case answer == mesh.No:
@@ -184,5 +196,5 @@ func (b *brokers) partitionACLsState(plan *features.Plan) (state, detail string)
 
 // usesPlugin reports whether the broker loads a class that parses the features' properties.
 func (b *brokers) usesPlugin() bool {
-	return b.MeshIdentity == mesh.Yes || b.Authorizer.Text == identity.CountingAuthorizer
+	return b.MeshIdentity == mesh.Yes || b.Authorizer.Text == identity.CountingAuthorizer || b.Authorizer.Text == identity.CountingACLAuthorizer
 }

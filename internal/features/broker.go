@@ -4,6 +4,7 @@ package features
 
 import (
 	"cmp"
+	"iter"
 	"path"
 	"slices"
 	"strings"
@@ -37,6 +38,20 @@ type Broker struct {
 	OldProducers, PartitionACLs, Authorizer Value
 	// MeshIdentity is whether a listener uses one of the plugin's engine factories.
 	MeshIdentity mesh.Answer
+	// Native is true if the image cannot load the plugin.
+	Native bool
+	// properties yields at least those that are certainly set and have the prefix of a feature.
+	properties iter.Seq2[string, Value]
+}
+
+// NativeImage is the reason why nothing that needs the plugin works if [IsNative] is true.
+const NativeImage = "the image kafka-native is a native binary, which cannot load the plugin; use apache/kafka"
+
+// IsNative reports whether a process runs Kafka's GraalVM image, from any registry.
+func IsNative(p *workload.Process) bool { return imageName(p) == "kafka-native" }
+
+func imageName(p *workload.Process) string {
+	return path.Base(catalogue.ParseReference(p.Container.Get("image").Text()).Repository)
 }
 
 const tagRemedy = "use an image tag that shows the Kafka version"
@@ -52,9 +67,16 @@ func OfProcess(p *workload.Process) Broker {
 	}
 	return Broker{
 		Version: p.Version, VersionRemedy: tagRemedy, MeshIdentity: meshIdentity(p, value),
-		ConfluentServer: path.Base(catalogue.ParseReference(p.Container.Get("image").Text()).Repository) == "cp-server",
-		ZooKeeper:       !p.KRaft && p.Sets("zookeeper.connect") == mesh.Yes && p.Sets("process.roles") == mesh.No,
-		OldProducers:    value(identity.OldProducersProperty), PartitionACLs: value(identity.PartitionACLsProperty), Authorizer: value(identity.AuthorizerProperty),
+		ConfluentServer: imageName(p) == "cp-server", Native: IsNative(p),
+		properties: func(yield func(string, Value) bool) {
+			for name := range p.Properties() {
+				if owner(name) != nil && p.Sets(name) == mesh.Yes && !yield(name, value(name)) {
+					return
+				}
+			}
+		},
+		ZooKeeper:    !p.KRaft && p.Sets("zookeeper.connect") == mesh.Yes && p.Sets("process.roles") == mesh.No,
+		OldProducers: value(identity.OldProducersProperty), PartitionACLs: value(identity.PartitionACLsProperty), Authorizer: value(identity.AuthorizerProperty),
 	}
 }
 
@@ -107,6 +129,13 @@ func ofStrimzi(root *document.Node) Broker {
 		OldProducers: value(kafka.At("config", identity.OldProducersProperty)), PartitionACLs: value(kafka.At("config", identity.PartitionACLsProperty)),
 		Authorizer: value(kafka.At("authorization", "type")),
 	}
+	broker.properties = func(yield func(string, Value) bool) {
+		for _, node := range kafka.Get("config").Entries() {
+			if owner(node.Key) != nil && !yield(node.Key, value(node)) {
+				return
+			}
+		}
+	}
 	broker.MeshIdentity = mesh.No
 	for _, listener := range kafka.Get("listeners").Items() {
 		if strings.HasPrefix(listener.At("authentication", "listenerConfig", identity.EngineFactoryProperty).Text(), identity.PlugInPackage) {
@@ -141,6 +170,7 @@ func ofKoperator(spec *document.Node) Broker {
 		}
 	}
 	return Broker{
+		properties:   func(yield func(string, Value) bool) { koperatorProperties(spec, yield) },
 		MeshIdentity: hasIdentity, Version: koperatorVersion(spec), VersionRemedy: "set spec.clusterImage to an image whose tag shows the Kafka version",
 		ZooKeeper:    len(spec.Get("zkAddresses").Items()) > 0 && !spec.Get("kRaft").IsTrue(),
 		OldProducers: value(identity.OldProducersProperty), PartitionACLs: value(identity.PartitionACLsProperty), Authorizer: value(identity.AuthorizerProperty),
@@ -165,9 +195,14 @@ func versionOf(distribution string, image *document.Node) string {
 	return catalogue.BuiltIn().Row(distribution).Version.Of(catalogue.ParseReference(image.Text()).Tag)
 }
 
+// versionNumber also accepts a version without a patch level. It returns 0 for an unknown one.
+func versionNumber(version string) int {
+	return cmp.Or(catalogue.VersionNumber(version), catalogue.VersionNumber(version+".0"))
+}
+
 // supported reports whether the plugin enables the features on a Kafka version.
 func supported(version string) mesh.Answer {
-	switch number := cmp.Or(catalogue.VersionNumber(version), catalogue.VersionNumber(version+".0")); {
+	switch number := versionNumber(version); {
 	case number == 0:
 		return mesh.Unknown
 	case catalogue.KafkaIsCounted.Of(number):

@@ -88,12 +88,15 @@ func (b *Broker) planOldProducers(accounts []string) Plan {
 		return plan.unread(identity.OldProducersProperty, own, plan.Property+"="+value)
 	case !own.Set:
 		plan.Writes = []Write{{identity.OldProducersProperty, value, "requested the translation of old Produce requests from " + strings.Join(accounts, ", ")}}
+	case len(missing) > 0 && b.AcceptsOldProducers():
+		return plan.skip(own.Place, "%s not added to %s: the broker config sets that property itself; change it to %s before you upgrade to Kafka 4",
+			strings.Join(missing, ", "), plan.Property, strings.Join(slices.Concat(accounts, extra), ","))
 	case len(missing) > 0:
 		return plan.skip(own.Place, "%s for %s: the broker config sets %s itself; change it to %s", plan.Off, strings.Join(missing, ", "), plan.Property, strings.Join(slices.Concat(accounts, extra), ","))
 	case len(extra) > 0 && supported(b.Version) != mesh.No:
 		return plan.skip(own.Place, "kept %s in %s, although %s does not list it: the broker config sets that property itself", strings.Join(extra, ", "), plan.Property, plan.Setting)
 	}
-	if supported(b.Version) == mesh.No {
+	if supported(b.Version) == mesh.No && !b.AcceptsOldProducers() {
 		return plan.skip(script.Place{}, "%s: %s", plan.Off, b.unsupported())
 	}
 	return plan
@@ -141,6 +144,8 @@ func (p *Plan) unread(property string, value Value, needed string) Plan {
 // incompatible returns why no change of Sluice's can enable partition ACLs, apart from the version.
 func (b *Broker) incompatible() (why string, near script.Place) {
 	switch class := b.Authorizer.Text; {
+	case b.Native:
+		return NativeImage, script.Place{}
 	case b.ZooKeeper || class == identity.ACLAuthorizer || class == identity.CountingACLAuthorizer:
 		return "they need KRaft, and the broker runs in ZooKeeper mode", script.Place{}
 	case b.ConfluentServer:

@@ -39,3 +39,10 @@ func grantsPartition(verb string) bool {
 	operation, _ := access.OperationNamed(verb)
 	return verb == "*" || operation&(access.Read|access.Write|access.All) != 0
 }
+
+// endsAllFetchSessions reports whether an ACL makes the plugin decline the fetch sessions of every
+// client, on any topic.
+func endsAllFetchSessions(b access.Binding) bool {
+	_, ok := b.PartitionGrant()
+	return ok && b.Principal == access.Everybody && b.Operation&(access.Read|access.All) != 0
+}

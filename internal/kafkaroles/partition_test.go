@@ -62,3 +62,24 @@ func TestDelegatedPartitions(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyKafkasNamespaceLetsEveryoneReadAPartition(t *testing.T) {
+	const everyone = "kind: Group, name: 'system:authenticated'"
+	for _, test := range []struct {
+		namespace, name, verbs, subject, acls string
+		refused                               bool
+	}{
+		{"shop", "shop.a#1", "read, write", everyone, "Write partition shop.a#1", true},
+		{"shop", "shop.a#1", "'*'", everyone, "", true},
+		{"shop", "shop.a#1", "read", "kind: User, name: 'User:*'", "", true},
+		{"shop", "shop.a#1", "read", till, "Read partition shop.a#1", false},
+		{"shop", "shop.a", "read", everyone, "Read topic shop.a", false},
+		{"bus", "shop.a#1", "read", everyone, "Read partition shop.a#1", false},
+	} {
+		acls, problems := outcomeOf(t, delegation[0], delegation[1],
+			role(test.namespace, "r", "resources: [topics], resourceNames: ['"+test.name+"'], verbs: ["+test.verbs+"]"), binding(test.namespace, "r", test.subject))
+		if acls != test.acls || strings.Contains(problems, "only Kafka's namespace, bus, may grant read") != test.refused {
+			t.Errorf("%+v: got %q with %q", test, acls, problems)
+		}
+	}
+}

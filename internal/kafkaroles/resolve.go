@@ -276,11 +276,16 @@ func (r *resolver) charge(binding *Binding, rule *Rule) (meaning Meaning, err er
 	return meaning, nil
 }
 
-func (r *resolver) notDelegated(namespace string, refused []access.Pattern) error {
-	what := refused[0].String()
-	if len(refused) > 1 {
-		what += fmt.Sprintf(" and %d more", len(refused)-1)
+// summarize names the first of some patterns, and counts the others.
+func summarize(patterns []access.Pattern) string {
+	if len(patterns) > 1 {
+		return fmt.Sprintf("%s and %d more", patterns[0], len(patterns)-1)
 	}
+	return patterns[0].String()
+}
+
+func (r *resolver) notDelegated(namespace string, refused []access.Pattern) error {
+	what := summarize(refused)
 	if !Delegable(refused[0].Resource) {
 		return fmt.Errorf("only Kafka's namespace, %s, may grant %s", r.Namespace, what)
 	}
@@ -306,9 +311,18 @@ func (r *resolver) bind(binding *Binding, subject Subject, granted []access.Bind
 	if err != nil {
 		return err
 	}
+	var refused []access.Pattern
 	for _, b := range granted {
 		b.Principal = principal
-		outcome.ACLs = append(outcome.ACLs, b)
+		if binding.Namespace != r.Namespace && endsAllFetchSessions(b) {
+			refused = append(refused, b.Pattern)
+		} else {
+			outcome.ACLs = append(outcome.ACLs, b)
+		}
+	}
+	if len(refused) > 0 {
+		outcome.report(NotDelegated, fmt.Errorf("only Kafka's namespace, %s, may grant read on %s to all principals, because every client with mesh identity then loses its fetch sessions; bind each service account",
+			r.Namespace, summarize(slices.Compact(refused))), &binding.Object, subject.At)
 	}
 	return unusable
 }

@@ -21,8 +21,10 @@ package sluice.identity
 #     Both features use Kafka internals, so the plugin turns them off on versions that it was not
 #     tested with. Old producers also need a listener with mesh identity. Partition ACLs need KRaft
 #     and CountingAuthorizer, and do not work on Confluent Server. The webhook cannot change the
-#     config of an operator's brokers. An invalid property value is an error, because it stops the
-#     broker. With the output of `sluice context export`, the rule also reports old producers whose
+#     config of an operator's brokers. An invalid value, or an unknown property that starts with
+#     sluice.old. or sluice.partition., is an error, because it stops the broker. Kafka before 4.0
+#     accepts old producers itself, so they are not reported as off there.
+#     With the output of `sluice context export`, the rule also reports old producers whose
 #     service accounts do not exist.
 #   fix: |
 #     Remove the cause that the message names. Upgrade Sluice before Kafka. To exempt a cluster from
