@@ -62,7 +62,8 @@ func (r *aclOptions) narrow(needs []access.Requirement) error {
 
 // checkWholeTopics returns an error if a partition is named for a client that cannot be limited to one.
 func checkWholeTopics(client *access.Client) error {
-	names, why := client.Reads, ""
+	var why string
+	names := client.Reads
 	switch {
 	case client.Setting("clusters") != "":
 		names, why = slices.Concat(client.Reads, client.Writes), "MirrorMaker copies all partitions of a topic"
