@@ -82,14 +82,13 @@ public final class CountingAuthorizer extends StandardAuthorizer {
 
     @Override
     public List<AuthorizationResult> authorize(AuthorizableRequestContext context, List<Action> actions) {
-        PartitionAcls.Check check = partitions == null ? null : partitions.check(context);
-        if (check == null) {
+        if (partitions == null || !partitions.concerns(context)) {
             return askKafka(context, actions);
         }
         // Grants come first, because Kafka would log a denial for every request that they allow.
         List<AuthorizationResult> answers = new ArrayList<>(actions.size());
         for (Action action : actions) {
-            List<Action> grants = check.allowing(action);
+            List<Action> grants = partitions.allowing(context, action);
             if (grants == null) {
                 answers.addAll(askKafka(context, Collections.singletonList(action)));
             } else {

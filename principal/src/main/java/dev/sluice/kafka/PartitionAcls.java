@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.PatternType;
@@ -51,8 +52,7 @@ final class PartitionAcls {
     /** Returns whether a client has a Read grant on a partition. */
     static boolean readsPartitions(KafkaPrincipal principal) {
         for (PartitionAcls acls : LOADED) {
-            Grants grants = acls.index.of(principal);
-            if (grants != null && grants.reads()) {
+            if (acls.index.reads(principal)) {
                 return true;
             }
         }
@@ -75,58 +75,51 @@ final class PartitionAcls {
         LOADED.remove(this);
     }
 
-    /** Returns the check for the request on this thread, or null if its client has no partition grant. */
-    Check check(AuthorizableRequestContext context) {
-        Grants grants = loaded ? index.of(context.principal()) : null;
-        return grants == null ? null : new Check(context, grants);
+    /** Returns whether a client has partition grants. Kafka alone decides for all others. */
+    boolean concerns(AuthorizableRequestContext context) {
+        return loaded && index.hasGrants(context.principal());
     }
 
-    /** Compares one request with its client's grants. */
-    final class Check {
-        private final AuthorizableRequestContext context;
-        private final Grants grants;
-        private Requests.Partitions partitions;
-
-        private Check(AuthorizableRequestContext context, Grants grants) {
-            this.context = context;
-            this.grants = grants;
+    /** Returns the grants that allow an action of the request on this thread, or null if they do not. A lookup uses no particular grant. */
+    List<Action> allowing(AuthorizableRequestContext context, Action action) {
+        String topic = action.resourcePattern().name();
+        if (action.resourcePattern().resourceType() != ResourceType.TOPIC || !index.evaluate(context.principal(), grants -> grants.concern(topic))) {
+            return null;
         }
+        if (Requests.isLookup(context)) {
+            boolean allowed = action.operation() == AclOperation.DESCRIBE && index.evaluate(context.principal(), grants -> grants.describeAny(topic));
+            return allowed ? Collections.emptyList() : null;
+        }
+        List<Set<Integer>> partitions = partitionsOf(context, action);
+        return index.evaluate(context.principal(), grants -> covering(grants, action, partitions));
+    }
 
-        /** Returns the grants that allow an action, or null if they do not. A lookup uses no particular grant. */
-        List<Action> allowing(Action action) {
-            ResourcePattern resource = action.resourcePattern();
-            if (resource.resourceType() != ResourceType.TOPIC || !grants.concern(resource.name())) {
-                return null;
-            }
-            if (Requests.isLookup(context)) {
-                return action.operation() == AclOperation.DESCRIBE && grants.describeAny(resource.name()) ? Collections.emptyList() : null;
-            }
-            List<Action> used = new ArrayList<>();
-            for (int partition : partitionsOf(action)) {
-                AclOperation granted = grants.allowing(action.operation(), resource.name(), partition);
+    private static List<Action> covering(Grants grants, Action action, List<Set<Integer>> partitions) {
+        String topic = action.resourcePattern().name();
+        List<Action> used = new ArrayList<>();
+        for (Set<Integer> some : partitions) {
+            for (int partition : some) {
+                AclOperation granted = grants.allowing(action.operation(), topic, partition);
                 if (granted == null) {
                     return null;
                 }
-                used.add(new Action(granted, new ResourcePattern(ResourceType.TOPIC, Grants.name(resource.name(), partition), PatternType.LITERAL), 1,
+                used.add(new Action(granted, new ResourcePattern(ResourceType.TOPIC, Grants.name(topic, partition), PatternType.LITERAL), 1,
                     action.logIfAllowed(), action.logIfDenied()));
             }
-            return used.isEmpty() ? null : used;
         }
+        return used.isEmpty() ? null : used;
+    }
 
-        private List<Integer> partitionsOf(Action action) {
-            try {
-                if (partitions == null) {
-                    partitions = requests.current(context);
-                }
-                return partitions.of(action.operation(), action.resourcePattern().name());
-            } catch (ReflectiveOperationException | RuntimeException e) {
-                // The feature stays on, so that one client's request cannot turn it off for the others.
-                if (!warned) {
-                    warned = true;
-                    log.warn("Partition grants do not count for a request whose partitions cannot be read", e);
-                }
-                return Collections.emptyList();
+    private List<Set<Integer>> partitionsOf(AuthorizableRequestContext context, Action action) {
+        try {
+            return requests.current(context).of(action.operation(), action.resourcePattern().name());
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            // The feature stays on, so that one client's request cannot turn it off for the others.
+            if (!warned) {
+                warned = true;
+                log.warn("Partition grants do not count for a request whose partitions cannot be read", e);
             }
+            return Collections.emptyList();
         }
     }
 }

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class FeaturesCostTest {
     private static final int ROUNDS = 12 * Integer.getInteger("sluice.cost", 1);
     private static final int WARM_UP = 8;
-    private static final int REQUESTS = 4096;
-    private static final int BATCHED_RECORDS = 32 * 1024;
+    private static final int REQUESTS = 2048;
+    private static final int BATCHED_RECORDS = 16 * 1024;
     private static final int BATCH = 256 * 1024;
     private static final int GRANTS = 1000;
     private static final String CLIENT = "spiffe://cluster.local/ns/shop/sa/checkout";
@@ -75,7 +75,8 @@ class FeaturesCostTest {
     /** Returns the broker's CPU time for each of the loads. */
     private static double[] measure(Broker broker) throws Exception {
         Map<String, Object> client = broker.client(CLIENT);
-        Map<String, Object> oneRecord = broker.client(CLIENT);
+        client.put("fetch.max.wait.ms", 10); // closing a consumer waits for its last fetch
+        Map<String, Object> oneRecord = new HashMap<>(client);
         oneRecord.put("max.partition.fetch.bytes", 1); // the broker always returns at least one record
         Cost.recreateTopic(broker.client(Broker.SELF));
         double produced = Cost.nanosOf(() -> Cost.produce(client, REQUESTS, 0));

@@ -9,10 +9,9 @@ import static org.apache.kafka.common.acl.AclPermissionType.DENY;
 import static org.apache.kafka.common.resource.PatternType.LITERAL;
 import static org.apache.kafka.common.resource.PatternType.PREFIXED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.sluice.kafka.internal.partition.GrantIndex;
-import dev.sluice.kafka.internal.partition.Grants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +85,7 @@ class GrantIndexTest {
         index.remove(second);
         assertEquals(List.of(WRITE, DESCRIBE), allowed(index));
         index.remove(first);
-        assertNull(index.of(CLIENT));
+        assertFalse(index.hasGrants(CLIENT) || index.reads(CLIENT));
     }
 
     private static List<AclOperation> allowed(AclBinding... acls) {
@@ -99,10 +98,10 @@ class GrantIndexTest {
 
     /** Returns the operations that the client may do on partition 3 of orders, as a principal builder's subclass. */
     private static List<AclOperation> allowed(GrantIndex index) {
-        Grants grants = index.of(new KafkaPrincipal(CLIENT.getPrincipalType(), CLIENT.getName()) {});
+        KafkaPrincipal client = new KafkaPrincipal(CLIENT.getPrincipalType(), CLIENT.getName()) {};
         List<AclOperation> allowed = new ArrayList<>();
         for (AclOperation operation : AclOperation.values()) {
-            if (grants != null && grants.allowing(operation, "orders", 3) != null) {
+            if (index.hasGrants(client) && index.evaluate(client, grants -> grants.allowing(operation, "orders", 3)) != null) {
                 allowed.add(operation);
             }
         }

@@ -9,9 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.io.DataInputStream;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +32,10 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -138,6 +146,27 @@ class PartitionAclsBrokerTest {
             producer.beginTransaction();
             assertDenied(producer, "output", 2);
             producer.close(Duration.ZERO); // the client of Kafka 3.9 would wait for the failed transaction
+        }
+    }
+
+    /** Kafka authorizes each group of this request separately. Reading all of it each time would take minutes. */
+    @Test
+    void aRequestThatRepeatsAGroupIsAnswered() throws Exception {
+        add("repeats", ResourceType.TOPIC, "orders#1", READ, ALLOW);
+        add("repeats", ResourceType.GROUP, "repeats", READ, ALLOW);
+        try (var consumer = consumer("repeats")) {
+            consumer.commitSync(Map.of(new TopicPartition("orders", 1), new OffsetAndMetadata(5)));
+        }
+        var group = new OffsetFetchRequestData.OffsetFetchRequestGroup().setGroupId("repeats")
+            .setTopics(List.of(new OffsetFetchRequestData.OffsetFetchRequestTopics().setName("orders").setPartitionIndexes(List.of(1))));
+        try (Socket socket = new Socket("localhost", broker.port)) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write(OldFrames.join(new SecondEncoder().client(id("repeats"), Bytes.SECRET).encode(),
+                RewriterTest.frame(ApiKeys.OFFSET_FETCH, 8, new OffsetFetchRequestData().setGroups(Collections.nCopies(60_000, group)))));
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            ByteBuffer response = ByteBuffer.wrap(in.readNBytes(in.readInt())).position(5); // after the header
+            assertEquals(List.of(5L), new OffsetFetchResponseData(new ByteBufferAccessor(response), (short) 8).groups().stream()
+                .map(answer -> answer.topics().get(0).partitions().get(0).committedOffset()).distinct().toList());
         }
     }
 

@@ -160,7 +160,7 @@ class RewriterTest {
         return frame(ApiKeys.FETCH, version, new FetchRequestData().setMaxWaitMs(500).setMinBytes(1).setSessionId(session).setSessionEpoch(epoch));
     }
 
-    private static byte[] frame(ApiKeys api, int version, ApiMessage body) {
+    static byte[] frame(ApiKeys api, int version, ApiMessage body) {
         RequestHeader header = new RequestHeader(api, (short) version, "client", 7);
         if (header.headerVersion() >= 2) {
             header.data().unknownTaggedFields().add(new RawTaggedField(200, new byte[3]));

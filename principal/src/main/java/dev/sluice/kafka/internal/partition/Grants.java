@@ -1,11 +1,9 @@
 package dev.sluice.kafka.internal.partition;
 
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 
-/** The partition grants of one client at one moment: its own and those of User:*. */
+/** The partition grants of one client: its own and those of User:*. */
 public final class Grants {
     private final PrincipalAcls own;
     private final PrincipalAcls shared;
@@ -20,15 +18,9 @@ public final class Grants {
         return topic + "#" + partition;
     }
 
-    /** Returns whether the client has a Read grant, even one that a deny cancels. */
-    public boolean reads() {
-        return !own.of(AclOperation.READ).isEmpty() || !shared.of(AclOperation.READ).isEmpty();
-    }
-
     /** Returns whether the client has any grant on a topic, even one that a deny cancels. */
     public boolean concern(String topic) {
-        return own.of(AclOperation.READ).containsKey(topic) || own.of(AclOperation.WRITE).containsKey(topic)
-            || shared.of(AclOperation.READ).containsKey(topic) || shared.of(AclOperation.WRITE).containsKey(topic);
+        return !own.partitions(topic).isEmpty() || !shared.partitions(topic).isEmpty();
     }
 
     /**
@@ -47,20 +39,12 @@ public final class Grants {
 
     /** Returns whether the client may describe at least one partition of a topic. */
     public boolean describeAny(String topic) {
-        Set<Integer> partitions = new HashSet<>();
-        for (AclOperation operation : new AclOperation[] {AclOperation.READ, AclOperation.WRITE}) {
-            partitions.addAll(partitions(own, operation, topic));
-            partitions.addAll(partitions(shared, operation, topic));
-        }
-        return partitions.stream().anyMatch(partition -> allowing(AclOperation.DESCRIBE, topic, partition) != null);
+        return Stream.concat(own.partitions(topic).stream(), shared.partitions(topic).stream())
+            .anyMatch(partition -> allowing(AclOperation.DESCRIBE, topic, partition) != null);
     }
 
     private boolean has(AclOperation operation, String topic, int partition) {
-        return partitions(own, operation, topic).contains(partition) || partitions(shared, operation, topic).contains(partition);
-    }
-
-    private static Set<Integer> partitions(PrincipalAcls acls, AclOperation operation, String topic) {
-        return acls.of(operation).getOrDefault(topic, Collections.emptySet());
+        return own.grants(operation, topic, partition) || shared.grants(operation, topic, partition);
     }
 
     private boolean denied(AclOperation operation, String name) {

@@ -3,48 +3,27 @@ package dev.sluice.kafka.internal.partition;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** The partition grants and the topic denies of one principal. It is immutable. */
+/** The partition grants and the topic denies of one principal. Only the two counts may be read without the index's lock. */
 final class PrincipalAcls {
-    static final PrincipalAcls EMPTY = new PrincipalAcls(Collections.emptyMap());
-
     /** No topic can have such a name. The number has one spelling, so that a deny on the name cannot be avoided. */
     private static final Pattern PARTITION = Pattern.compile("([a-zA-Z0-9._-]{1,249})#(0|[1-9][0-9]{0,9})");
 
-    private final Map<Uuid, AclBinding> acls;
-    private final Map<String, Set<Integer>> read = new HashMap<>();
-    private final Map<String, Set<Integer>> write = new HashMap<>();
+    /** The grants, by topic and partition. */
+    private final Map<String, Map<Integer, List<AclBinding>>> grants = new HashMap<>();
     private final List<AclBinding> denies = new ArrayList<>();
-
-    /** @param acls those that {@link #keeps} accepts */
-    PrincipalAcls(Map<Uuid, AclBinding> acls) {
-        this.acls = acls;
-        for (AclBinding acl : acls.values()) {
-            if (acl.entry().permissionType() == AclPermissionType.DENY) {
-                denies.add(acl);
-                continue;
-            }
-            String name = acl.pattern().name();
-            int mark = name.indexOf('#');
-            for (AclOperation operation : new AclOperation[] {AclOperation.READ, AclOperation.WRITE}) {
-                if (covers(acl, operation)) {
-                    of(operation).computeIfAbsent(name.substring(0, mark), topic -> new HashSet<>()).add(Integer.valueOf(name.substring(mark + 1)));
-                }
-            }
-        }
-    }
+    private volatile int grantCount;
+    private volatile int readCount;
 
     /** Returns whether an ACL is a partition grant or a deny on topics. */
     static boolean keeps(AclBinding acl) {
@@ -64,20 +43,55 @@ final class PrincipalAcls {
         return acl.entry().operation() == operation || acl.entry().operation() == AclOperation.ALL;
     }
 
-    /** Returns a copy with an ACL, or without it if it is null. */
-    PrincipalAcls with(Uuid id, AclBinding acl) {
-        Map<Uuid, AclBinding> next = new HashMap<>(acls);
-        if (acl == null) {
-            next.remove(id);
-        } else {
-            next.put(id, acl);
+    /** Adds or removes an ACL that {@link #keeps} accepts. */
+    void change(AclBinding acl, boolean add) {
+        if (acl.entry().permissionType() == AclPermissionType.DENY) {
+            change(denies, acl, add);
+            return;
         }
-        return next.isEmpty() ? EMPTY : new PrincipalAcls(next);
+        String[] name = acl.pattern().name().split("#");
+        Integer number = Integer.valueOf(name[1]);
+        Map<Integer, List<AclBinding>> partitions = grants.computeIfAbsent(name[0], topic -> new HashMap<>());
+        change(partitions.computeIfAbsent(number, partition -> new ArrayList<>(1)), acl, add);
+        partitions.remove(number, Collections.emptyList());
+        grants.remove(name[0], Collections.emptyMap());
+        int step = add ? 1 : -1;
+        grantCount += step;
+        readCount += covers(acl, AclOperation.READ) ? step : 0;
     }
 
-    /** Returns the partitions, by topic, that are granted for Read or for Write. */
-    Map<String, Set<Integer>> of(AclOperation operation) {
-        return operation == AclOperation.READ ? read : write;
+    private static void change(List<AclBinding> acls, AclBinding acl, boolean add) {
+        if (add) {
+            acls.add(acl);
+        } else {
+            acls.remove(acl);
+        }
+    }
+
+    boolean hasGrants() {
+        return grantCount > 0;
+    }
+
+    boolean reads() {
+        return readCount > 0;
+    }
+
+    boolean isEmpty() {
+        return grants.isEmpty() && denies.isEmpty();
+    }
+
+    /** Returns the partitions of a topic that have a grant. */
+    Set<Integer> partitions(String topic) {
+        return grants.getOrDefault(topic, Collections.emptyMap()).keySet();
+    }
+
+    boolean grants(AclOperation operation, String topic, int partition) {
+        for (AclBinding grant : grants.getOrDefault(topic, Collections.emptyMap()).getOrDefault(partition, Collections.emptyList())) {
+            if (covers(grant, operation)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A deny applies whatever its host, so that it never applies less than Kafka's own matching of addresses would. */
