@@ -32,7 +32,7 @@ enum Feature {
         }
         try {
             T started = selfTest.call();
-            report(null);
+            turnOn();
             return started;
         } catch (Exception | LinkageError e) {
             turnOff("the self-test failed on Kafka " + kafkaVersion + ": " + (e.getCause() == null ? e : e.getCause()));
@@ -42,6 +42,10 @@ enum Feature {
 
     boolean isTurnedOff() {
         return reason != null;
+    }
+
+    void turnOn() {
+        report(null);
     }
 
     void turnOff(String why) {

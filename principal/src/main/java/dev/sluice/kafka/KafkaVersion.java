@@ -31,6 +31,11 @@ final class KafkaVersion {
         }
     }
 
+    /** Confluent Platform 8 is built from Kafka 4. */
+    static boolean isBefore4(String version) {
+        return version.matches("[0-3][.].*|[5-7][.].*-(ccs|ce)");
+    }
+
     static boolean isTested(String version) {
         return TESTED.matcher(version).matches();
     }

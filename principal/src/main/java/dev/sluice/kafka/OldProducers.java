@@ -24,10 +24,14 @@ final class OldProducers {
         this.translator = translator;
     }
 
-    /** Returns null if no account is listed, if this Kafka needs no translation, or if the self-test fails. */
+    /** Returns null if no account is listed, if this Kafka accepts old requests itself, or if the self-test fails. */
     static OldProducers start(Map<String, ?> properties, String kafkaVersion) {
         FeaturesConfig config = FeaturesConfig.read(properties);
         if (config.oldProducers().isEmpty()) {
+            return null;
+        }
+        if (KafkaVersion.isBefore4(kafkaVersion)) {
+            Feature.OLD_PRODUCERS.turnOn();
             return null;
         }
         ProduceTranslator translator = Feature.OLD_PRODUCERS.start(kafkaVersion, () -> testedTranslator(config));
@@ -40,11 +44,7 @@ final class OldProducers {
     }
 
     private static ProduceTranslator testedTranslator(FeaturesConfig config) throws Exception {
-        short oldest = ProduceSelfTest.oldestVersion();
-        if (oldest == 0) {
-            return null;
-        }
-        if (oldest > ProduceTranslator.TARGET) {
+        if (ProduceSelfTest.oldestVersion() > ProduceTranslator.TARGET) {
             throw new IllegalStateException("Kafka no longer accepts Produce version " + ProduceTranslator.TARGET);
         }
         ProduceTranslator translator = new ProduceTranslator(config.decompressedBytes());

@@ -52,7 +52,7 @@ class FeatureTest {
         }
         assertEquals(List.of(1.0, 1.0), List.of(off("old-producers"), off("partition-acls")));
 
-        assertEquals(KafkaVersion.running().startsWith("3."), OldProducers.start(BOTH, KafkaVersion.running()) == null, "Kafka 3 needs no translation");
+        assertNull(OldProducers.start(BOTH, "3.8.1"), "Kafka 3 needs no translation");
         assertNotNull(PartitionAcls.start(BOTH, KafkaVersion.running()));
         assertEquals(List.of(0.0, 0.0), List.of(off("old-producers"), off("partition-acls")));
     }

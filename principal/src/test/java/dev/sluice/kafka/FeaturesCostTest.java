@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @EnabledIfSystemProperty(named = "sluice.cost", matches = "\\d+")
 class FeaturesCostTest {
-    private static final int ROUNDS = 12 * Integer.getInteger("sluice.cost", 1);
+    private static final int ROUNDS = 30 * Integer.getInteger("sluice.cost", 1);
     private static final int WARM_UP = 8;
     private static final int REQUESTS = 2048;
     private static final int BATCHED_RECORDS = 16 * 1024;
