@@ -136,9 +136,9 @@ func aclsOfRound(r *rand.Rand, round int, last []access.Binding) (acls []access.
 			acls = append(acls, randomPartitionACL(r))
 		}
 	}
-	acls = append(acls, allowing(access.Everybody, access.All, access.Group, "*"), allowing(access.Everybody, access.All, access.TransactionalID, "*"))
-	// On an open cluster, every client would otherwise have ClusterAction, which replaces some checks on topics.
-	acls = append(acls, allowing("User:nobody", access.Describe, access.Cluster, access.ClusterName))
+	acls = append(acls, allowing(access.Everybody, access.All, access.Group, "*"), allowing(access.Everybody, access.All, access.TransactionalID, "*"),
+		// On an open cluster, every client would otherwise have ClusterAction, which replaces some checks on topics.
+		allowing("User:nobody", access.Describe, access.Cluster, access.ClusterName))
 	slices.SortFunc(acls, access.Binding.Compare)
 	return slices.Compact(acls)
 }
