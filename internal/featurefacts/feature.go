@@ -80,7 +80,15 @@ func (c *Checker) Workload(ctx context.Context, w *workload.Workload, admitted b
 	}
 	written := features.OfProcess(process)
 	home := facts.Home{Object: surroundings.Object{Root: w.Root}, Name: w.Object}
-	return c.requests(ctx, home, c.ofWorkload(ctx, w, admitted), &written, facts.Nearest(process.Container, "image"))
+	image := facts.Nearest(process.Container, "image")
+	all := c.requests(ctx, home, c.ofWorkload(ctx, w, admitted), &written, image)
+	// If the version is the cause, the finding is at the image, both before and after the webhook adds the property.
+	for _, each := range all {
+		if found := each.(*request); found.state != invalid && found.state != on && !written.HasSupportedVersion() {
+			found.at = image
+		}
+	}
+	return all
 }
 
 func (c *Checker) mayRequest(process *workload.Process) bool {

@@ -200,6 +200,9 @@ func versionNumber(version string) int {
 	return cmp.Or(catalogue.VersionNumber(version), catalogue.VersionNumber(version+".0"))
 }
 
+// HasSupportedVersion is false also if the version is unknown.
+func (b *Broker) HasSupportedVersion() bool { return supported(b.Version) == mesh.Yes }
+
 // supported reports whether the plugin enables the features on a Kafka version.
 func supported(version string) mesh.Answer {
 	switch number := versionNumber(version); {
