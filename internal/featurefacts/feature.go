@@ -96,14 +96,8 @@ func (c *Checker) mayRequest(process *workload.Process) bool {
 		setting, _ := process.Property(property)
 		return setting.Known && setting.Value != ""
 	}
-	if len(features.Requested(&c.Settings.Identity)) > 0 || known(identity.OldProducersProperty) || known(identity.PartitionACLsProperty) {
-		return true
-	}
-	written := features.OfProcess(process)
-	return slices.ContainsFunc([]*features.Feature{features.OldProducers, features.PartitionACLs}, func(feature *features.Feature) bool {
-		_, why := written.Invalid(feature)
-		return why != ""
-	})
+	return len(features.Requested(&c.Settings.Identity)) > 0 || known(identity.OldProducersProperty) || known(identity.PartitionACLsProperty) ||
+		features.SetsAny(process)
 }
 
 // Resource is like Workload for an operator's resource.

@@ -80,6 +80,16 @@ func OfProcess(p *workload.Process) Broker {
 	}
 }
 
+// SetsAny reports whether a broker has a property of either feature. It is much cheaper than OfProcess.
+func SetsAny(p *workload.Process) bool {
+	for name := range p.Properties() {
+		if owner(name) != nil && p.Sets(name) == mesh.Yes {
+			return true
+		}
+	}
+	return false
+}
+
 func meshIdentity(p *workload.Process, value func(name string) Value) mesh.Answer {
 	setting, _ := p.Property("listeners")
 	listeners, answer := workload.ReadListeners(setting.Written()), mesh.No
