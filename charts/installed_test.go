@@ -66,6 +66,7 @@ var samples = map[string]string{
 	"rbacSync.allowOpening":                       withController(", allowOpening: true"),
 	"rbacSync.owner":                              withController(", owner: blue"),
 	"rbacSync.interval":                           withController(", interval: 20s"),
+	"rbacSync.removalDelay":                       withController(", removalDelay: 0s"),
 	"rbacSync.replicas":                           withController(", replicas: 2"),
 	"rbacSync.podLabels":                          withController(", podLabels: {istio.io/rev: next}"),
 	"rbacSync.podAnnotations":                     withController(", podAnnotations: {a: b}"),
@@ -203,5 +204,20 @@ func TestInferReleasedInstallations(t *testing.T) {
 				t.Errorf("inferred\n%s\nwant\n%s", got, written)
 			}
 		})
+	}
+}
+
+// The controller of an earlier release rejects unknown keys in its config file.
+func TestRemovalDelayIsOnlyWrittenIfItDiffersFromTheDefault(t *testing.T) {
+	for more, want := range map[string]string{"": "", ", removalDelay: 10s": "", ", removalDelay: null": "", ", removalDelay: 0s": "0s", ", removalDelay: 1m30s": "1m30s"} {
+		_, rest, _ := strings.Cut(string(render(t, withController(more))), "removalDelay: ")
+		if got, _, _ := strings.Cut(rest, "\n"); got != want {
+			t.Errorf("%q: wrote %q, want %q", more, got, want)
+		}
+	}
+	for delay, valid := range map[string]bool{"500ms": true, "2.5s": true, "300s": true, "5m0s": true, "301s": false, "5m1s": false, "1h": false, "-1s": false, "10": false} {
+		if _, err := Render(release, valuesOf(t, withController(", removalDelay: '"+delay+"'"))); (err == nil) != valid {
+			t.Errorf("%s: %v", delay, err)
+		}
 	}
 }

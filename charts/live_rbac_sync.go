@@ -5,6 +5,9 @@ import "sigs.k8s.io/yaml"
 // controllerSuffix ends the names of the objects of the rbacSync controller.
 const controllerSuffix = "-rbac-sync"
 
+// defaultRemovalDelay is the value that the chart leaves out of the controller's config file.
+const defaultRemovalDelay = "10s"
+
 // rbacSync infers the values under rbacSync. It returns nil if the controller is not installed.
 func (f *liveObjects) rbacSync() any {
 	deployment := f.one("Deployment", f.name+controllerSuffix)
@@ -18,6 +21,9 @@ func (f *liveObjects) rbacSync() any {
 	}
 	for _, derived := range []string{"rootNamespace", "identityPorts", "trustDomain"} {
 		delete(values, derived)
+	}
+	if values["removalDelay"] == nil {
+		values["removalDelay"] = defaultRemovalDelay
 	}
 	// The config file has the defaults filled in, and paths instead of Secrets.
 	if text, ok := deployment.at("metadata", "annotations", "sluice.dev/chart-values").(string); ok {

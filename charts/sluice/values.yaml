@@ -127,6 +127,8 @@ rbacSync:
   owner: ""
   # -- Time between rounds that repair drift, at most `5m`. A change to a Role or RoleBinding starts a round at once.
   interval: 1m
+  # -- Time for which the controller keeps an ACL that is no longer declared, so that replacing a Role or binding does not interrupt its clients. A new Deny is never delayed. From `0s` to `5m`.
+  removalDelay: 10s
   # -- Number of controller pods. One is the leader, and the others take over within 15 seconds.
   replicas: 1
   # -- Labels to add to the controller pods, such as `istio.io/rev`. The webhook's scheduling settings apply to them too, except for affinity and topology spread.

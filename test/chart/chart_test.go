@@ -82,7 +82,7 @@ var variants = map[string]string{
 	"scheduling":    "{priorityClassName: high, tolerations: [{key: a, operator: Exists}], affinity: {podAntiAffinity: {}}, hostNetwork: true, imagePullSecrets: [a], podLabels: {a: b}, podAnnotations: {c: d}, commonLabels: {e: f}}",
 	"namespaces":    "{webhooks: {excludedNamespaces: [a, b], namespaceRequirements: [{key: stage, operator: In, values: [one]}]}, guard: {action: Deny}}",
 	"controller":    "{rbacSync: {enabled: true}, identity: {namespaces: [a, b]}, settings: {identity: {ports: [9092], trustDomain: td}}, metrics: {rules: {enabled: true}}}",
-	"controller, listed": "{rbacSync: {enabled: true, replicas: 2, podLabels: {a: b}, podAnnotations: {a: b}, clusters: [{namespace: a, bootstrap: 'a:1', secret: s}, " +
+	"controller, listed": "{rbacSync: {enabled: true, removalDelay: 0s, replicas: 2, podLabels: {a: b}, podAnnotations: {a: b}, clusters: [{namespace: a, bootstrap: 'a:1', secret: s}, " +
 		"{namespace: a, name: c, bootstrap: 'c:1', principalName: '{namespace}/{service-account}'}]}, istio: {cni: true}, commonLabels: {c: d}, imagePullSecrets: [a], priorityClassName: high, tolerations: [{operator: Exists}]}",
 	"metrics from":   "{networkPolicy: {metricsFrom: [{namespaceSelector: {matchLabels: {a: b}}}]}}",
 	"quotes and all": `{podAnnotations: {a: "it's \"quoted\": {}", b: "true", c: "1"}}`,

@@ -42,11 +42,14 @@ func TestReusedValuesRenderLikeTheDefaults(t *testing.T) {
 		}
 		delete(defaults["resources"].(map[string]any)["limits"].(map[string]any), "memory")
 	})
+	withoutDelay := reusing(t, func(defaults map[string]any) { delete(defaults["rbacSync"].(map[string]any), "removalDelay") })
 	const controller = "rbacSync.enabled=true,identity.namespaces={a},settings.identity.ports={9092},"
 	for _, test := range []struct{ chart, set string }{
 		{released, controller},
 		{released, controller + "rbacSync.resources.limits.cpu=1,rbacSync.resources.requests.memory=null,rbacSync.shadow=true"},
 		{released, controller + "rbacSync.resources=null"},
+		{withoutDelay, controller},
+		{withoutDelay, controller + "rbacSync.removalDelay=1m30s"},
 		{nulled, "goMemoryLimit=null,nodeSelector=null,tolerations=null,topologySpreadConstraints=null,resources.limits.memory=null"},
 	} {
 		for _, version := range helms {

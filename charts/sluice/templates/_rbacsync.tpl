@@ -37,7 +37,9 @@ clusters:
 
 {{- /* The controller's config file. */ -}}
 {{- define "sluice.rbacSync.config" -}}
-{{- $config := omit .Values.rbacSync "enabled" "replicas" "podLabels" "podAnnotations" "resources" }}
+{{- $config := omit .Values.rbacSync "enabled" "replicas" "podLabels" "podAnnotations" "resources" "removalDelay" }}
+{{- /* The controller of an earlier release rejects this key, and its image may be pinned. */}}
+{{- with .Values.rbacSync.removalDelay }}{{ if ne . "10s" }}{{ $config = set $config "removalDelay" . }}{{ end }}{{ end }}
 {{- $config = set $config "clusters" (include "sluice.rbacSync.clusters" . | fromYaml).clusters }}
 {{- $config = set $config "rootNamespace" .Values.settings.mesh.rootNamespace }}
 {{- with (include "sluice.configuredSettings" . | fromYaml).identity }}

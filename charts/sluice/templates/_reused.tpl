@@ -24,6 +24,7 @@ allowClosing: false
 allowOpening: false
 owner: ""
 interval: 1m
+removalDelay: 10s
 replicas: 1
 resources: {requests: {cpu: 20m, memory: 64Mi}, limits: {memory: 384Mi}}
 {{- end }}

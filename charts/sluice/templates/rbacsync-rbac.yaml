@@ -78,7 +78,12 @@ rules:
     resources: [leases]
     resourceNames: [{{ $name | quote }}]
     verbs: [get, update]
-  # Creates that Lease. RBAC cannot limit create to one name.
+  # get and update publish its state for sluice audit and sluice verify.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    resourceNames: [{{ printf "%s-status" $name | quote }}]
+    verbs: [get, update]
+  # Creates those Leases. RBAC cannot limit create to one name.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [create]
