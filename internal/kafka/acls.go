@@ -2,6 +2,7 @@ package kafka
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/bits"
 
@@ -77,7 +78,7 @@ func creationOf(b access.Binding) (kmsg.CreateACLsRequestCreation, error) {
 }
 
 // CreateACLs adds ACLs in one request; Kafka accepts at most 10,000. An ACL that exists is not an
-// error. After an error, any of the ACLs may have been added.
+// error. After an error other than a RejectedError, any of the ACLs may have been added.
 func (c *Client) CreateACLs(ctx context.Context, acls []access.Binding) error {
 	if len(acls) == 0 {
 		return nil
@@ -98,11 +99,11 @@ func (c *Client) CreateACLs(ctx context.Context, acls []access.Binding) error {
 	for i, result := range response.Results {
 		results[i] = responseError(result.ErrorCode, result.ErrorMessage, needsAlter)
 	}
-	return firstFailure("adding", address, acls, results)
+	return failures("adding", address, acls, results)
 }
 
 // DeleteACLs removes exactly these ACLs, in one request. An ACL that does not exist is not an
-// error. After an error, any of the ACLs may have been removed.
+// error. After an error other than a RejectedError, any of the ACLs may have been removed.
 func (c *Client) DeleteACLs(ctx context.Context, acls []access.Binding) error {
 	if len(acls) == 0 {
 		return nil
@@ -131,28 +132,44 @@ func (c *Client) DeleteACLs(ctx context.Context, acls []access.Binding) error {
 			}
 		}
 	}
-	return firstFailure("removing", address, acls, results)
+	return failures("removing", address, acls, results)
 }
 
-// firstFailure names the first ACL that failed, and counts the others.
-func firstFailure(action, address string, acls []access.Binding, results []error) error {
+// RejectedError means that Kafka rejected some ACLs of a request, and carried out the rest.
+type RejectedError struct {
+	// Reasons holds the broker's error for each rejected ACL.
+	Reasons map[access.Binding]error
+	first   error
+}
+
+func (e *RejectedError) Error() string {
+	if len(e.Reasons) > 1 {
+		return fmt.Sprintf("%v; it rejected %d more", e.first, len(e.Reasons)-1)
+	}
+	return fmt.Sprint(e.first)
+}
+
+// failures returns the first error that concerns the whole request, such as a missing permission or
+// a timeout, or else a RejectedError. Kafka reports both kinds in the result of each ACL.
+func failures(action, address string, acls []access.Binding, results []error) error {
 	if len(results) != len(acls) {
 		return fmt.Errorf("%s ACLs at %s: the broker returned %d results for %d ACLs", action, address, len(results), len(acls))
 	}
-	first, failed := 0, 0
+	rejected := &RejectedError{Reasons: map[access.Binding]error{}}
 	for i, err := range results {
-		if err != nil {
-			if failed++; failed == 1 {
-				first = i
-			}
+		if err == nil {
+			continue
+		}
+		describe := func() error { return fmt.Errorf("%s the ACL %q at %s: %w", action, acls[i], address, err) }
+		if failed, ok := errors.AsType[*codeError](err); !ok || failed.code.Retriable {
+			return describe()
+		}
+		if rejected.Reasons[acls[i]] = err; rejected.first == nil {
+			rejected.first = describe()
 		}
 	}
-	switch failed {
-	case 0:
+	if rejected.first == nil {
 		return nil
-	case 1:
-		return fmt.Errorf("%s the ACL %q at %s: %w", action, acls[first], address, results[first])
-	default:
-		return fmt.Errorf("%s the ACL %q and %d more at %s: %w", action, acls[first], failed-1, address, results[first])
 	}
+	return rejected
 }

@@ -38,8 +38,16 @@ func responseError(code int16, message *string, needs string) error {
 	if message != nil && *message != "" {
 		text = *message
 	}
-	return fmt.Errorf("the broker returned error %d (%s): %q", code, known.Message, text)
+	return &codeError{known, fmt.Sprintf("the broker returned error %d (%s): %q", code, known.Message, text)}
 }
+
+// codeError is an error code in a response.
+type codeError struct {
+	code *kerr.Error
+	text string
+}
+
+func (e *codeError) Error() string { return e.text }
 
 // dialError is a failure before the first request.
 type dialError struct{ error }
