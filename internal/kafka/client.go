@@ -55,6 +55,8 @@ type Client struct {
 	// seeds has the order of options.Bootstrap, and current is the index of the last that responded.
 	seeds   []*kgo.Broker
 	current atomic.Int32
+	// zooKeeper is set by CurrentACLs.
+	zooKeeper atomic.Bool
 }
 
 // Connect returns a client. The first request opens the connection.

@@ -29,9 +29,7 @@ type Quorum struct {
 // leader answers it.
 func (c *Client) Quorum(ctx context.Context) (*Quorum, error) {
 	const needs = "describing the quorum requires Describe on the cluster"
-	message := kmsg.NewPtrDescribeQuorumRequest()
-	message.Topics = []kmsg.DescribeQuorumRequestTopic{{Topic: metadataTopic, Partitions: []kmsg.DescribeQuorumRequestTopicPartition{{}}}}
-	response, _, err := request[*kmsg.DescribeQuorumResponse](ctx, c, message)
+	response, _, err := request[*kmsg.DescribeQuorumResponse](ctx, c, quorumRequest())
 	if err != nil {
 		return nil, err
 	}
@@ -69,4 +67,10 @@ func (c *Client) Quorum(ctx context.Context) (*Quorum, error) {
 		}
 	}
 	return quorum, nil
+}
+
+func quorumRequest() *kmsg.DescribeQuorumRequest {
+	message := kmsg.NewPtrDescribeQuorumRequest()
+	message.Topics = []kmsg.DescribeQuorumRequestTopic{{Topic: metadataTopic, Partitions: []kmsg.DescribeQuorumRequestTopicPartition{{}}}}
+	return message
 }

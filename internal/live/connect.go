@@ -40,7 +40,7 @@ func (c *Cluster) Connect(ctx context.Context, security kafka.Options, wanted st
 	if len(running) == 0 {
 		return nil, fmt.Errorf("no broker of Kafka cluster %s is running; check its pods", c)
 	}
-	// A ready broker has caught up with the cluster's metadata, so it is asked first. During a
+	// A ready broker is more likely to have current metadata, so it is asked first. During a
 	// migration to mesh identity, so is one that has it: on the others, the client is anonymous.
 	slices.SortStableFunc(running, func(a, b *Broker) int { return cmp.Compare(a.rank(), b.rank()) })
 	options := kafka.Options{TLS: security.TLS, SASL: security.SASL, ServerNames: map[string]string{}}
