@@ -145,6 +145,10 @@ func (b Binding) fitsRule() bool {
 	if b.Resource == Cluster && (b.Prefixed || b.Name != ClusterName) {
 		return false
 	}
+	// Rules reject an operation that does not apply to their resource, but can have Delete on the cluster.
+	if b.meaningless() && (b.Resource != Cluster || b.Operation != Delete) {
+		return false
+	}
 	return !b.Deny && b.Host == Anywhere && (b.everything() || !strings.Contains(b.Name, "*"))
 }
 

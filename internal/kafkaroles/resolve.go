@@ -55,6 +55,9 @@ func (p *Problem) Error() string {
 	return fmt.Sprintf("%s: %v", p.In, p.Err)
 }
 
+// IsHarmless reports whether the rest of the object certainly has all the access that it is meant to.
+func (p *Problem) IsHarmless() bool { return errors.Is(p.Err, ErrInapplicableVerb) }
+
 // Outcome is the result for a RoleBinding, or for the annotation of a Role.
 type Outcome struct {
 	Object *Object
@@ -64,9 +67,13 @@ type Outcome struct {
 	Problems  []*Problem
 }
 
+// report limits the number of problems, but always keeps the first of each kind.
 func (o *Outcome) report(reason Reason, err error, in *Object, at *document.Node) {
-	if len(o.Problems) < maxErrors {
-		o.Problems = append(o.Problems, &Problem{reason, err, in, at})
+	problem := &Problem{reason, err, in, at}
+	if len(o.Problems) < maxErrors || !slices.ContainsFunc(o.Problems, func(other *Problem) bool {
+		return other.Reason == reason && other.IsHarmless() == problem.IsHarmless()
+	}) {
+		o.Problems = append(o.Problems, problem)
 	}
 }
 

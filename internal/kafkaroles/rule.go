@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/document"
@@ -86,11 +87,39 @@ func (r *Rule) Read() (m Meaning) {
 	if m.ACLs, err = valid.Bindings(""); err != nil {
 		m.Invalid = append(m.Invalid, err)
 	}
+	m.ACLs = slices.DeleteFunc(m.ACLs, isInapplicable)
 	m.Impossible = impossible(m.ACLs, valid)
 	if slices.ContainsFunc(r.Verbs, isGrant) {
 		m.delegate(valid)
 	}
+	m.checkVerbs(valid)
 	return m
+}
+
+// ErrInapplicableVerb is part of the error for a verb that applies to no resource of its rule. Unlike
+// a misspelled word, it cannot stand for a permission that would be lost without it.
+var ErrInapplicableVerb = errors.New("does not apply")
+
+// isInapplicable reports whether brokers never check an ACL's operation on its resource type. They
+// accept Delete on the cluster for deleting any topic, although kafka-acls.sh cannot add it.
+func isInapplicable(b access.Binding) bool {
+	return b.Operation&(b.Resource.Operations()|access.All) == 0 && (b.Resource != access.Cluster || b.Operation != access.Delete)
+}
+
+// checkVerbs records an error for each verb that applies to none of the rule's resources.
+func (m *Meaning) checkVerbs(rule access.RoleRule) {
+	resources, _ := access.RoleRule{Resources: rule.Resources, Verbs: []string{"*"}}.Bindings("") // the words are valid
+	var possible access.Operations
+	for _, b := range resources {
+		possible |= b.Resource.Operations()
+	}
+	for _, verb := range rule.Verbs {
+		acls, _ := access.RoleRule{Resources: rule.Resources, Verbs: []string{verb}}.Bindings("")
+		if len(resources) > 0 && len(slices.DeleteFunc(acls, isInapplicable)) == 0 && len(m.Invalid) < maxErrors {
+			m.Invalid = append(m.Invalid, fmt.Errorf("the verb %.64s %w to %.128s; remove it, or use %s",
+				verb, ErrInapplicableVerb, strings.Join(rule.Resources, " or "), strings.ToLower(possible.String())))
+		}
+	}
 }
 
 // impossible returns an error for the first ACL of a rule that applies to no topic or partition.
@@ -160,6 +189,8 @@ func checkName(name string) error {
 		return errors.New("a name is empty")
 	case len(name) > maxName:
 		return fmt.Errorf("the name %.32q... is longer than %d bytes", name, maxName)
+	case !utf8.ValidString(name): // Kafka would store another name
+		return fmt.Errorf("the name %q is not valid UTF-8", name)
 	case strings.ContainsFunc(name, unicode.IsControl):
 		return fmt.Errorf("the name %q contains a control character", name)
 	}

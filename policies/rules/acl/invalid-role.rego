@@ -3,9 +3,10 @@ package sluice.acl
 # METADATA
 # title: Part of a Role grants nothing in Kafka
 # description: |
-#   A Kafka rule has an unknown resource or verb, or an invalid name, or the Role's ACL
-#   annotation cannot be parsed. The controller applies the valid parts of a rule. While an
-#   annotation is unreadable it adds no access at all, because a Deny ACL may be missing.
+#   A Kafka rule has an unknown resource or verb, a verb that applies to none of its resources, or
+#   an invalid name, or the Role's ACL annotation cannot be parsed. The controller applies the
+#   valid parts of a rule. While an annotation is unreadable it adds no access at all, because a
+#   Deny ACL may be missing.
 # custom:
 #   rule: acl/invalid-role
 #   severity: error
