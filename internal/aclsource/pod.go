@@ -12,6 +12,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
@@ -183,10 +184,8 @@ func (p *podReader) aim(ctx context.Context, call *script.Call) error {
 	var target Target
 	meanings := mesh.Meanings(host, own)
 	for _, meaning := range meanings {
-		for _, suffix := range []string{"-kafka-bootstrap", "-kafka-brokers"} {
-			if name, ok := strings.CutSuffix(meaning.Name, suffix); ok {
-				target = Target{Namespace: meaning.Namespace, Strimzi: name}
-			}
+		if name := strimzi.ClusterAt(meaning.Name); name != "" {
+			target = Target{Namespace: meaning.Namespace, Strimzi: name}
 		}
 	}
 	if service, known := mesh.ResolveHost(ctx, p.state, host, own); known == surroundings.Found {

@@ -20,6 +20,25 @@ const (
 // Kafka hides those of plugin properties such as the authorizer's. It requires DescribeConfigs on
 // the cluster.
 func (c *Client) Set(ctx context.Context, properties ...string) ([]string, error) {
+	configs, err := c.describe(ctx, properties...)
+	var set []string
+	for _, config := range configs {
+		set = append(set, config.Name)
+	}
+	return set, err
+}
+
+// Property returns the value of one of Kafka's own properties on the connected broker, or "". It
+// requires DescribeConfigs on the cluster.
+func (c *Client) Property(ctx context.Context, property string) (string, error) {
+	configs, err := c.describe(ctx, property)
+	if len(configs) == 0 || configs[0].Value == nil {
+		return "", err
+	}
+	return *configs[0].Value, nil
+}
+
+func (c *Client) describe(ctx context.Context, properties ...string) ([]kmsg.DescribeConfigsResponseResourceConfig, error) {
 	metadata, _, err := c.metadata(ctx)
 	if err != nil {
 		return nil, err
@@ -32,13 +51,9 @@ func (c *Client) Set(ctx context.Context, properties ...string) ([]string, error
 	if err != nil {
 		return nil, fmt.Errorf("reading the broker config from %s: %w", address, err)
 	}
-	var set []string
-	for _, config := range own.Configs {
-		if slices.Contains(properties, config.Name) {
-			set = append(set, config.Name)
-		}
-	}
-	return set, nil
+	return slices.DeleteFunc(own.Configs, func(config kmsg.DescribeConfigsResponseResourceConfig) bool {
+		return !slices.Contains(properties, config.Name)
+	}), nil
 }
 
 // configRequest asks for properties of all brokers. A broker only describes its own config, and a

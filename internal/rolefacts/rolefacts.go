@@ -1,5 +1,5 @@
 // Package rolefacts computes the facts about the Kafka rules of a Role. Apart from those about partition
-// grants, they depend only on the Role and the settings, so that CI and admission give the same verdict.
+// grants and Strimzi, they depend only on the Role and the settings, so that CI and admission give the same verdict.
 package rolefacts
 
 import (
@@ -17,6 +17,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/kafkaroles"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
 )
 
 // Class describes the subject facts.KafkaRule.
@@ -57,6 +58,15 @@ var Class = facts.Class{
 		facts.Text("changes_all", nil,
 			"the first operation that modifies all topics, such as Write; empty if there is none",
 			(*rule).changesAll, (*rule).place),
+		facts.Text("unreadable", nil,
+			"the first permission in it that Strimzi's User Operator cannot read, such as \"Describe on all delegation-tokens\"; empty if there is none",
+			func(r *rule) any { return r.unreadable }, (*rule).place),
+		facts.Boolean("breaks_user_operator",
+			"whether it has such a permission, and can apply to a Kafka resource in the input whose User Operator manages ACLs",
+			func(r *rule) any { return r.operated != "" }, (*rule).place),
+		facts.Text("user_operator", nil,
+			"that Kafka resource; empty if there is none",
+			func(r *rule) any { return r.operated }, (*rule).place),
 	}, featurefacts.Rows(func(r *rule) *featurefacts.Partitions { return &r.partitions }, (*rule).place)...),
 }
 
@@ -75,6 +85,8 @@ type rule struct {
 	// bound returns the subjects of the Role. Only baselines need them.
 	bound      func() []about.Item
 	partitions featurefacts.Partitions
+	// unreadable is a permission that the User Operator of the Kafka resource operated cannot read.
+	unreadable, operated string
 }
 
 // maxRules is the number of rules that are checked in one Role.
@@ -94,6 +106,7 @@ func Of(ctx context.Context, in facts.Home, state surroundings.Surroundings, kaf
 		template.inKafkaNamespace = mesh.No
 	}
 	support := partitionSupport(ctx, in, role.Namespace)
+	operators := sync.OnceValue(func() []verdict.Object { return userOperators(ctx, state, role, kafkaNamespaces) })
 	for i := range role.Rules[:min(len(role.Rules), maxRules)] {
 		one, meaning := template, role.Rules[i].Read()
 		one.at, one.acls, one.delegated = role.Rules[i].At, summarize(meaning.ACLs), meaning.Delegated
@@ -109,6 +122,7 @@ func Of(ctx context.Context, in facts.Home, state surroundings.Surroundings, kaf
 			one.invalid = fmt.Sprintf("only the first %d Kafka rules of a Role are checked; split it", maxRules)
 		}
 		one.findPartitions(meaning.ACLs, support)
+		one.unreadable, one.operated = findUnreadable(meaning.ACLs, role.Namespace, operators)
 		all = append(all, &one)
 	}
 	if role.HasListed() {
@@ -116,6 +130,7 @@ func Of(ctx context.Context, in facts.Home, state surroundings.Surroundings, kaf
 		template.source, template.at, template.acls = "annotation", role.ListedAt, summarize(listed)
 		template.findPartitions(listed, support)
 		template.findMistake(listed)
+		template.unreadable, template.operated = findUnreadable(listed, role.Namespace, operators)
 		template.denies = slices.DeleteFunc(listed, func(b access.Binding) bool { return !b.Deny })
 		template.bound = func() []about.Item { return nil } // its ACLs name their principals
 		if err != nil {

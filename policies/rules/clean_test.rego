@@ -269,6 +269,9 @@ access := {
 
 kafka_rule := {
 	"subject": "kafka-rule",
+	"unreadable": "",
+	"breaks_user_operator": false,
+	"user_operator": "",
 	"source": "rule",
 	"in_cluster_role": false,
 	"in_kafka_namespace": "yes",

@@ -30,6 +30,10 @@ var aclEdits = []edit{
 	{rule: "acl/cluster-role", deployment: "roles", old: "kind: Role\nmetadata: {name: orders, namespace: shop}", new: "kind: ClusterRole\nmetadata: {name: orders}", at: "verbs: [write]"},
 	{rule: "acl/invalid-role", deployment: "roles", old: "verbs: [write]", new: "verbs: [produce]"},
 	{rule: "acl/invalid-role", deployment: "roles", old: "resourceNames: [shop.orders]", new: "resourceName: [shop.orders]"},
+	{rule: "acl/invalid-role", deployment: "roles", old: "verbs: [write]", new: "verbs: [write, idempotentwrite]"},
+	{rule: "acl/breaks-user-operator", deployment: "strimzi", old: "apiVersion: v1\nkind: Namespace\n", at: "twophasecommit",
+		new: "apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: flink, namespace: streams}\nrules:\n" +
+			"- {apiGroups: [kafka.sluice.dev], resources: [transactionalids], resourceNames: [flink], verbs: [write, twophasecommit]}\n---\napiVersion: v1\nkind: Namespace\n"},
 	{rule: "acl/partition-acls-off", deployment: "roles", old: "resourceNames: [shop.orders]", new: "resourceNames: ['shop.orders#3']"},
 	{rule: "acl/mistaken-partition", deployment: "roles", old: "name=audit,", new: "name=audit#3,", at: "kafka.sluice.dev/acls"},
 	{rule: "acl/role-outside-kafka-namespace", deployment: "roles", old: "verbs: [write]", new: "verbs: [write, grant]"},
