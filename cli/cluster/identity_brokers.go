@@ -46,7 +46,7 @@ func (b *liveBrokers) request(ctx context.Context, pod string, do func(context.C
 
 func (b *liveBrokers) ACLs(ctx context.Context) (acls []access.Binding, err error) {
 	err = b.request(ctx, "", func(ctx context.Context, connection *live.Connection) (err error) {
-		acls, err = connection.ACLs(ctx)
+		acls, err = connection.CurrentACLs(ctx)
 		return err
 	})
 	return acls, err

@@ -90,7 +90,7 @@ func (o *allowControllerOptions) run(ctx context.Context) (err error) {
 	if err := wanted[0].Validate(); err != nil {
 		return fmt.Errorf("--principal: %w", err)
 	}
-	return o.apply(ctx, wanted)
+	return o.apply(ctx, &aclSet{bindings: wanted, inventory: &inventory{}})
 }
 
 // controllerAccount returns the controller's service account as NAMESPACE/NAME. With --live it does
@@ -122,7 +122,7 @@ func (o *allowControllerOptions) awaitBrokers(ctx context.Context) error {
 	for deadline := time.Now().Add(o.wait); time.Now().Before(deadline); o.brokers.chosen = nil {
 		s, err := o.connect(ctx)
 		if err == nil {
-			_, err = s.ACLs(ctx)
+			_, err = s.CurrentACLs(ctx)
 			s.Close()
 		}
 		if err == nil {

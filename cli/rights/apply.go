@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
+	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -37,7 +39,9 @@ owner's ACLs that the files no longer have. It keeps those that another owner
 also claims, and those that existed before, unless --adopt took them over.
 
 Deny ACLs are added first and removed last. Running the command again changes
-nothing, or completes an interrupted run.
+nothing, or completes an interrupted run. If Kafka rejects an ACL, the other
+changes go ahead, but a rejected Deny holds back new Allows. ACLs that would
+break Strimzi's User Operator are withheld, and removed if the owner has them.
 
 With allow.everyone.if.no.acl.found=true, a resource's first ACL locks out all
 other clients, and removing its last opens it to everyone. If the setting is
@@ -45,7 +49,8 @@ true or cannot be read, these need --allow-closing and --allow-opening.
 
 Exit codes:
   0  the ACLs were applied, or would be with --dry-run
-  2  invalid usage, unreadable input, missing consent or a failed request`,
+  2  invalid usage, unreadable input, missing consent, a failed request or a
+     rejected ACL`,
 		Example: `  # Preview what a directory of Roles changes
   sluice acl apply roles/ --live --dry-run
 
@@ -106,25 +111,27 @@ func (o *applyOptions) applyFiles(ctx context.Context, names []string) error {
 	case len(wanted.bindings) == 0 && !o.allowEmpty:
 		return errors.New("nothing was changed, because the files have no ACLs; if that is intended, pass --allow-empty")
 	}
-	return o.apply(ctx, wanted.bindings)
+	return o.apply(ctx, wanted)
 }
 
 // apply prints and makes the change that gives the brokers the wanted ACLs.
-func (o *applyOptions) apply(ctx context.Context, wanted []access.Binding) error {
+func (o *applyOptions) apply(ctx context.Context, wanted *aclSet) error {
 	s, err := o.connect(ctx)
 	if err != nil {
 		return err
 	}
 	defer s.Close()
-	current, err := s.ACLs(ctx)
+	current, err := s.CurrentACLs(ctx)
 	if err != nil {
 		return err
 	}
 	open, known := s.config.AllowIfNone, true
-	plan := aclsync.Prepare(current, wanted, o.consenting(), func() bool {
+	mayBeOpen := sync.OnceValue(func() bool {
 		open, known = s.allowIfNone(ctx, current)
 		return open || !known
 	})
+	o.sync.ZooKeeper, o.sync.Harm = s.UsesZooKeeper(), o.harm(ctx, s, wanted.inventory)
+	plan := aclsync.Prepare(current, wanted.bindings, o.consenting(), mayBeOpen)
 	// An unknown setting is shown as true, where a change has the most side effects.
 	config := access.Config{SuperUsers: s.config.SuperUsers, AllowIfNone: open || !known}
 	after, support := plan.After(), partitionSupport{on: true}
@@ -143,16 +150,44 @@ func (o *applyOptions) apply(ctx context.Context, wanted []access.Binding) error
 		}
 	}
 	if !o.dryRun {
+		// The plan is the same, but a rejected ACL can change what needs consent.
+		plan = aclsync.Prepare(current, wanted.bindings, o.sync, mayBeOpen)
 		if err := plan.Apply(ctx, s); err != nil {
 			return fmt.Errorf("%w; part of the change may be applied, so run the command again", err)
 		}
 	}
+	unapplied := o.reportWithheld(plan)
 	_, err = fmt.Fprintf(o.Stderr, "%s: %s\n", s.name, o.summary(plan))
-	return err
+	return errors.Join(err, unapplied)
 }
 
-// consenting returns the options for the complete change. The command prints that, and then makes
-// all of it or none.
+// reportWithheld warns of the ACLs that are withheld on purpose, and returns an error for those that
+// should have been added or removed.
+func (o *applyOptions) reportWithheld(plan *aclsync.Plan) error {
+	var harmful []string
+	var harm error
+	var failed []error
+	for _, b := range slices.SortedFunc(maps.Keys(plan.Withheld), access.Binding.Compare) {
+		if why := plan.Withheld[b]; errors.Is(why, strimzi.ErrUnreadableACL) {
+			harmful, harm = append(harmful, b.String()), why
+		} else {
+			failed = append(failed, fmt.Errorf("not added: %s: %w", b, why))
+		}
+	}
+	if harm != nil {
+		o.Warn(fmt.Errorf("withheld %s (%s): %w", report.Count(len(harmful), "ACL"), abbreviate(harmful), harm))
+	}
+	if len(failed) > maxReasons {
+		failed = append(failed[:maxReasons:maxReasons], fmt.Errorf("not added: %d more", len(failed)-maxReasons))
+	}
+	if failed = append(failed, plan.Failure()); errors.Join(failed...) == nil {
+		return nil
+	}
+	return errors.Join(append(failed, errors.New("the other changes go ahead; correct or remove these ACLs"))...)
+}
+
+// consenting returns the options for the complete change. The command prints that, and only starts
+// if it has consent to all of it.
 func (o *applyOptions) consenting() aclsync.Options {
 	options := o.sync
 	options.AllowClosing, options.AllowOpening = true, true
@@ -216,13 +251,16 @@ func (o *applyOptions) warnOfUnguarded(ctx context.Context, s *brokerSession, pl
 }
 
 func (o *applyOptions) summary(plan *aclsync.Plan) string {
-	if plan.Empty() {
+	if plan.Empty() && len(plan.Withheld)+len(plan.Unremoved) == 0 {
 		return "nothing to change"
 	}
 	added := aclsync.CountACLs(plan.Add)
 	text := fmt.Sprintf("%s added, %d removed", report.Count(added, "ACL"), aclsync.CountACLs(plan.Remove))
 	if claimed := len(plan.Add) - added; claimed > 0 {
 		text += fmt.Sprintf(", %d adopted", claimed)
+	}
+	if len(plan.Withheld) > 0 {
+		text += fmt.Sprintf(", %d withheld", len(plan.Withheld))
 	}
 	if o.dryRun {
 		text += " (dry run)"

@@ -101,7 +101,7 @@ func (r *aclOptions) addLiveACLs(ctx context.Context, source *flow.Source) error
 	if source.Open = errors.Is(err, kafka.ErrNoAuthorizer); err != nil && !source.Open {
 		return err
 	}
-	source.Live, source.ACLs, source.Config, source.Notes = true, all.bindings, all.config, texts(all.warnings)
+	source.Live, source.ACLs, source.Config, source.Notes = true, all.bindings, all.config, texts(slices.Concat(all.doubts, all.warnings))
 	source.PartitionACLs = all.partitions.answer()
 	return nil
 }

@@ -140,8 +140,10 @@ func (r *aclOptions) readBrokers(ctx context.Context, all *aclSet) (string, erro
 		return "", err
 	}
 	defer s.Close()
-	acls, err := s.ACLs(ctx)
-	if err != nil {
+	acls, err := s.CurrentACLs(ctx)
+	if errors.Is(err, kafka.ErrIsolated) {
+		all.doubts = append(all.doubts, err)
+	} else if err != nil {
 		return "", err
 	}
 	all.bindings = append(all.bindings, acls...)

@@ -8,12 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/audit"
-	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/identity"
-	"github.com/sluice-dev/sluice/internal/aclsource"
 	"github.com/sluice-dev/sluice/internal/kafkaroles"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -64,9 +61,12 @@ func (r *aclOptions) addRoles(all *aclSet) error {
 	}
 	result := source.Resolve(target)
 	problems := []error{r.checkClusterLabels(all, target), source.Conflict()}
+	var harmless []error
 	for _, outcome := range result.Outcomes {
 		for _, problem := range outcome.Problems {
 			switch {
+			case problem.IsHarmless():
+				harmless = append(harmless, problem)
 			case problem.Reason == kafkaroles.NotDelegated && slices.Contains(source.namespaces, problem.In.Namespace):
 				// It is for the Kafka cluster of that namespace.
 			case problem.Reason == kafkaroles.ImpossibleName, problem.Reason == kafkaroles.NotDelegated && r.mayBeOtherCluster(source, target):
@@ -79,7 +79,16 @@ func (r *aclOptions) addRoles(all *aclSet) error {
 			}
 		}
 	}
-	problems = append(problems, unboundProblems(source)...)
+	for _, problem := range unboundProblems(source) {
+		if problem.IsHarmless() {
+			harmless = append(harmless, problem)
+		} else {
+			problems = append(problems, problem)
+		}
+	}
+	for _, text := range texts(harmless) {
+		r.Warn(errors.New(text + "; the rest of the Role applies"))
+	}
 	if unbound := source.Unbound(); len(unbound) > 0 && !source.live {
 		r.caution(all, fmt.Errorf("%s grants nothing, because no RoleBinding in the input refers to it", unbound[0]))
 	}
@@ -89,28 +98,6 @@ func (r *aclOptions) addRoles(all *aclSet) error {
 	}
 	all.bindings = append(all.bindings, r.sparedByStrimzi(all, declared)...)
 	return joinDistinct(problems)
-}
-
-// sparedByStrimzi returns the ACLs that no User Operator deletes, and makes the others uncertain.
-func (r *aclOptions) sparedByStrimzi(all *aclSet, declared []access.Binding) []access.Binding {
-	roles := aclObject{ACLSource: &objects.ACLSource{ACLs: declared}}
-	_, brokers := r.clusters(all.inventory)
-	for _, kafka := range brokers {
-		roles.yieldTo(kafka)
-		if kafka.UserOperator == nil {
-			continue
-		}
-		roles.ACLs = slices.DeleteFunc(roles.ACLs, func(b access.Binding) bool {
-			i := slices.IndexFunc(all.objects, func(user *objects.ACLSource) bool { return user.Principal == b.Principal })
-			if i >= 0 {
-				why := fmt.Errorf("a Role grants to %s, whose ACLs the User Operator replaces with those of %s", b.Principal, all.objects[i].Object)
-				all.uncertain = append(all.uncertain, aclsource.Uncertain{ACLs: []access.Binding{b}, Why: why})
-			}
-			return i >= 0
-		})
-	}
-	all.uncertain = append(all.uncertain, roles.Conditions.Uncertain...)
-	return roles.ACLs
 }
 
 // caution reports an assumption about Roles. A command that changes ACLs does not act on one.
@@ -129,7 +116,7 @@ func (r *aclOptions) mayBeOtherCluster(source *roleSource, target kafkaroles.Tar
 }
 
 // unboundProblems returns the errors in manifests of Roles, also of those that nothing binds yet.
-func unboundProblems(source *roleSource) (problems []error) {
+func unboundProblems(source *roleSource) (problems []*kafkaroles.Problem) {
 	if source.live {
 		return nil
 	}

@@ -12,6 +12,7 @@ import (
 	"testing/synctest"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/kafka"
 )
 
 // memory stands in for Kafka; test/servers runs the same code against a broker.
@@ -25,6 +26,8 @@ type memory struct {
 	atomic  bool
 	// forgets accepts writes without making them.
 	forgets bool
+	// rejectsAdding and rejectsRemoving select the entries that fail on their own. They may be nil.
+	rejectsAdding, rejectsRemoving func(b access.Binding, request []access.Binding) bool
 }
 
 var errInterrupted = errors.New("interrupted")
@@ -44,28 +47,33 @@ func (m *memory) list() []access.Binding {
 func (m *memory) ACLs(context.Context) ([]access.Binding, error) { return m.list(), nil }
 
 func (m *memory) CreateACLs(_ context.Context, acls []access.Binding) error {
-	return m.write(acls, func(b access.Binding) { m.acls[b] = true })
+	return m.write(acls, m.rejectsAdding, func(b access.Binding) { m.acls[b] = true })
 }
 
 func (m *memory) DeleteACLs(_ context.Context, acls []access.Binding) error {
-	return m.write(acls, func(b access.Binding) { delete(m.acls, b) })
+	return m.write(acls, m.rejectsRemoving, func(b access.Binding) { delete(m.acls, b) })
 }
 
-func (m *memory) write(acls []access.Binding, change func(access.Binding)) error {
+func (m *memory) write(acls []access.Binding, rejects func(access.Binding, []access.Binding) bool, change func(access.Binding)) error {
+	reasons := map[access.Binding]error{}
 	m.requests = append(m.requests, len(acls))
 	for _, b := range acls {
 		if m.budget == 0 {
 			return errInterrupted
 		}
 		m.budget--
-		if !m.forgets {
+		if rejects != nil && rejects(b, acls) {
+			reasons[b] = errors.New("invalid")
+		} else if !m.forgets {
 			change(b)
 		}
 		if !m.atomic {
 			m.observe()
 		}
 	}
-	m.observe()
+	if m.observe(); len(reasons) > 0 {
+		return &kafka.RejectedError{Reasons: reasons}
+	}
 	return nil
 }
 
@@ -91,58 +99,58 @@ func (m *memory) expect(t *testing.T, want ...access.Binding) {
 
 func TestPruneRemovesOnlyOwnACLs(t *testing.T) {
 	manual, same, own, both := read("User:m", "a"), read("User:s", "a"), read("User:o", "a"), read("User:b", "a")
-	kafka := holding(manual, same)
+	m := holding(manual, same)
 	blue, green := Options{Owner: "blue", Prune: true}, Options{Owner: "green", Prune: true}
-	if plan := kafka.sync(t, blue, same, own, both); !slices.Equal(plan.Unowned, []access.Binding{same}) {
+	if plan := m.sync(t, blue, same, own, both); !slices.Equal(plan.Unowned, []access.Binding{same}) {
 		t.Errorf("unowned: %v", plan.Unowned)
 	}
-	kafka.sync(t, green, both)
-	kafka.sync(t, Options{Owner: "blue"})
-	kafka.expect(t, manual, same, own, own.Receipt("blue"), both, both.Receipt("blue"), both.Receipt("green"))
-	if plan := kafka.sync(t, blue); plan.OtherOwners["green"] != 1 {
+	m.sync(t, green, both)
+	m.sync(t, Options{Owner: "blue"})
+	m.expect(t, manual, same, own, own.Receipt("blue"), both, both.Receipt("blue"), both.Receipt("green"))
+	if plan := m.sync(t, blue); plan.OtherOwners["green"] != 1 {
 		t.Errorf("other owners: %v", plan.OtherOwners)
 	}
-	kafka.expect(t, manual, same, both, both.Receipt("green"))
-	kafka.sync(t, green)
-	kafka.expect(t, manual, same)
+	m.expect(t, manual, same, both, both.Receipt("green"))
+	m.sync(t, green)
+	m.expect(t, manual, same)
 
-	kafka.sync(t, Options{Owner: "blue", Adopt: true}, same)
-	kafka.sync(t, blue)
-	kafka.expect(t, manual)
+	m.sync(t, Options{Owner: "blue", Adopt: true}, same)
+	m.sync(t, blue)
+	m.expect(t, manual)
 }
 
 func TestWithoutOwnerNothingIsClaimedOrRemoved(t *testing.T) {
 	theirs := read("User:t", "a")
-	kafka := holding(theirs, theirs.Receipt("blue"), theirs.Receipt(""))
-	kafka.sync(t, Options{Prune: true, Adopt: true}, read("User:n", "a"), read("User:x", "a").Receipt("blue"))
-	kafka.expect(t, theirs, theirs.Receipt("blue"), theirs.Receipt(""), read("User:n", "a"))
+	m := holding(theirs, theirs.Receipt("blue"), theirs.Receipt(""))
+	m.sync(t, Options{Prune: true, Adopt: true}, read("User:n", "a"), read("User:x", "a").Receipt("blue"))
+	m.expect(t, theirs, theirs.Receipt("blue"), theirs.Receipt(""), read("User:n", "a"))
 }
 
 func TestOpenCluster(t *testing.T) {
 	first := read("User:a", "orders")
-	kafka, open := holding(), Options{Owner: "o", Prune: true, Open: true}
+	m, open := holding(), Options{Owner: "o", Prune: true, Open: true}
 	may := func(principal string) bool {
-		return access.New(kafka.list(), access.Config{AllowIfNone: true}).Decide(access.Requester{Principal: principal}, access.Read, access.Topic, "orders").Allowed
+		return access.New(m.list(), access.Config{AllowIfNone: true}).Decide(access.Requester{Principal: principal}, access.Read, access.Topic, "orders").Allowed
 	}
-	if plan := kafka.sync(t, open, first); len(plan.Withheld) != 1 || len(plan.Closes) != 1 || !may("User:b") {
+	if plan := m.sync(t, open, first); len(plan.Withheld) != 1 || len(plan.Closes) != 1 || !may("User:b") {
 		t.Fatalf("closed without consent: %+v", plan)
 	}
 	closing, opening := open, open
 	closing.AllowClosing, opening.AllowOpening = true, true
-	if kafka.sync(t, closing, first); may("User:b") || !may("User:a") {
+	if m.sync(t, closing, first); may("User:b") || !may("User:a") {
 		t.Fatal("not closed with consent")
 	}
-	if plan := kafka.sync(t, open); len(plan.Opens) != 1 || may("User:a") || may("User:b") {
-		t.Fatalf("revoking must not open the topic: %v", kafka.list())
+	if plan := m.sync(t, open); len(plan.Opens) != 1 || may("User:a") || may("User:b") {
+		t.Fatalf("revoking must not open the topic: %v", m.list())
 	}
-	if plan := kafka.sync(t, open); !plan.Empty() {
+	if plan := m.sync(t, open); !plan.Empty() {
 		t.Errorf("the placeholder is not stable: %+v", plan)
 	}
 	// The topic is still closed, so a new grant needs no consent and replaces the placeholder.
-	kafka.sync(t, open, first)
-	kafka.expect(t, first, first.Receipt("o"))
-	kafka.sync(t, opening)
-	kafka.expect(t)
+	m.sync(t, open, first)
+	m.expect(t, first, first.Receipt("o"))
+	m.sync(t, opening)
+	m.expect(t)
 }
 
 func TestPrepareAsksOnlyIfItMatters(t *testing.T) {
@@ -162,23 +170,23 @@ func TestRequestsStayBelowKafkasLimit(t *testing.T) {
 	for i := range 9000 {
 		wanted = append(wanted, read(fmt.Sprint("User:", i), fmt.Sprint("t", i%3)))
 	}
-	kafka := holding()
-	kafka.sync(t, Options{Owner: "o"}, wanted...)
-	if want := []int{6000, 6000, 6000}; !slices.Equal(kafka.requests, want) {
-		t.Errorf("got requests of %v entries, want one for each topic", kafka.requests)
+	m := holding()
+	m.sync(t, Options{Owner: "o"}, wanted...)
+	if want := []int{6000, 6000, 6000}; !slices.Equal(m.requests, want) {
+		t.Errorf("got requests of %v entries, want one for each topic", m.requests)
 	}
-	kafka.requests = nil
-	kafka.sync(t, Options{Owner: "o", Prune: true}, wanted[100:]...)
-	if largest := slices.Max(kafka.requests); largest*2*len(wanted) > maxComparisons || len(kafka.acls) != 2*len(wanted[100:]) {
-		t.Errorf("%d ACLs are left after requests with up to %d filters", len(kafka.acls), largest)
+	m.requests = nil
+	m.sync(t, Options{Owner: "o", Prune: true}, wanted[100:]...)
+	if largest := slices.Max(m.requests); largest*2*len(wanted) > maxComparisons || len(m.acls) != 2*len(wanted[100:]) {
+		t.Errorf("%d ACLs are left after requests with up to %d filters", len(m.acls), largest)
 	}
 }
 
 func TestChangesThatDoNotAppearAreAnError(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		kafka := holding()
-		kafka.forgets = true
-		if err := NewPlan(nil, []access.Binding{read("User:a", "t")}, Options{}).Apply(t.Context(), kafka); !errors.Is(err, ErrNotVisible) {
+		m := holding()
+		m.forgets = true
+		if err := NewPlan(nil, []access.Binding{read("User:a", "t")}, Options{}).Apply(t.Context(), m); !errors.Is(err, ErrNotVisible) {
 			t.Errorf("got %v", err)
 		}
 	})
@@ -210,35 +218,37 @@ func TestInterruptedChangesAreSafeAndConverge(t *testing.T) {
 		manual, old, wanted := randomACLs(random), randomACLs(random), randomACLs(random)
 		// Without consent, an open cluster gives the same guarantee as a closed one.
 		options := Options{Owner: "o", Prune: true, Open: round%2 == 1}
-		kafka := holding(manual...)
-		kafka.sync(t, Options{Owner: "o"}, old...)
-		plan := NewPlan(kafka.list(), wanted, options)
+		m := holding(manual...)
+		m.sync(t, Options{Owner: "o"}, old...)
+		plan := NewPlan(m.list(), wanted, options)
 		result := plan.After()
-		before, after := allowed(kafka.list(), options.Open), allowed(result, options.Open)
-		kafka.observe = func() {
-			for i, now := range allowed(kafka.list(), options.Open) {
+		before, after := allowed(m.list(), options.Open), allowed(result, options.Open)
+		m.observe = func() {
+			for i, now := range allowed(m.list(), options.Open) {
 				if before[i] == after[i] && now != before[i] {
-					t.Fatalf("round %d: decision %d changed on the way from\n%v\nto\n%v\nat\n%v", round, i, old, wanted, kafka.list())
+					t.Fatalf("round %d: decision %d changed on the way from\n%v\nto\n%v\nat\n%v", round, i, old, wanted, m.list())
 				}
 			}
 		}
-		kafka.budget = random.IntN(12)
-		plan.LimitRemovals(random.IntN(8), func(b access.Binding) int { return len(b.Name) })
-		if err := plan.Apply(t.Context(), kafka); err != nil && !errors.Is(err, errInterrupted) {
+		m.budget = random.IntN(12)
+		limited := options
+		limited.MaxRemovals, limited.Due = random.IntN(8), func(b access.Binding) (int, bool) { return len(b.Name), true }
+		plan = NewPlan(m.list(), wanted, limited)
+		if err := plan.Apply(t.Context(), m); err != nil && !errors.Is(err, errInterrupted) {
 			t.Fatal(err)
 		}
-		kafka.budget = -1
-		kafka.sync(t, options, wanted...)
-		if !slices.Equal(allowed(kafka.list(), options.Open), after) {
-			t.Fatalf("round %d: the rerun ends with\n%v\ninstead of\n%v", round, kafka.list(), result)
+		m.budget = -1
+		m.sync(t, options, wanted...)
+		if !slices.Equal(allowed(m.list(), options.Open), after) {
+			t.Fatalf("round %d: the rerun ends with\n%v\ninstead of\n%v", round, m.list(), result)
 		}
 		if !options.Open {
-			kafka.expect(t, result...)
+			m.expect(t, result...)
 		}
-		if again := NewPlan(kafka.list(), wanted, options); !again.Empty() {
+		if again := NewPlan(m.list(), wanted, options); !again.Empty() {
 			t.Fatalf("round %d: a second run changes %+v", round, again)
 		}
-		if slices.ContainsFunc(manual, func(b access.Binding) bool { return !kafka.acls[b] }) {
+		if slices.ContainsFunc(manual, func(b access.Binding) bool { return !m.acls[b] }) {
 			t.Fatalf("round %d: a manual ACL was removed", round)
 		}
 	}
@@ -247,16 +257,16 @@ func TestInterruptedChangesAreSafeAndConverge(t *testing.T) {
 func TestClosingATopicDoesNotLockOutItsClients(t *testing.T) {
 	deny := read("User:b", "x")
 	deny.Deny, deny.Prefixed = true, true
-	kafka := holding()
-	kafka.atomic = true
-	kafka.observe = func() {
-		if !allowed(kafka.list(), true)[0] {
-			t.Errorf("User:a is locked out by %v", kafka.list())
+	m := holding()
+	m.atomic = true
+	m.observe = func() {
+		if !allowed(m.list(), true)[0] {
+			t.Errorf("User:a is locked out by %v", m.list())
 		}
 	}
-	kafka.sync(t, Options{Owner: "o", Open: true, AllowClosing: true}, deny, read("User:a", "x"))
-	if len(kafka.acls) != 4 {
-		t.Errorf("got %v", kafka.list())
+	m.sync(t, Options{Owner: "o", Open: true, AllowClosing: true}, deny, read("User:a", "x"))
+	if len(m.acls) != 4 {
+		t.Errorf("got %v", m.list())
 	}
 }
 
@@ -266,13 +276,13 @@ func TestWithheldChangesGrantNothingExtra(t *testing.T) {
 	random := rand.New(rand.NewPCG(38, 4))
 	for round := range 6000 {
 		old, wanted := randomACLs(random), randomACLs(random)
-		kafka := holding()
-		kafka.sync(t, Options{Owner: "o"}, old...)
-		plan := kafka.sync(t, Options{Owner: "o", Prune: true, Open: true}, wanted...)
-		before, declared, closed := allowed(old, true), allowed(wanted, false), allowed(kafka.list(), false)
-		for i, now := range allowed(kafka.list(), true) {
-			if !declared[i] && (now && !before[i] || closed[i] && !slices.ContainsFunc(plan.Withheld, isDeny)) {
-				t.Fatalf("round %d: decision %d is allowed after going from\n%v\nto\n%v\nwith\n%v", round, i, old, wanted, kafka.list())
+		m := holding()
+		m.sync(t, Options{Owner: "o"}, old...)
+		plan := m.sync(t, Options{Owner: "o", Prune: true, Open: true}, wanted...)
+		before, declared, closed := allowed(old, true), allowed(wanted, false), allowed(m.list(), false)
+		for i, now := range allowed(m.list(), true) {
+			if !declared[i] && (now && !before[i] || closed[i] && !slices.ContainsFunc(slices.Collect(maps.Keys(plan.Withheld)), isDeny)) {
+				t.Fatalf("round %d: decision %d is allowed after going from\n%v\nto\n%v\nwith\n%v", round, i, old, wanted, m.list())
 			}
 		}
 	}
@@ -283,9 +293,9 @@ func TestAnACLStaysOnlyIfAWithheldOneDeclaresIt(t *testing.T) {
 	for operation, stays := range map[access.Operations]bool{access.Read: true, access.All: true, access.Describe: false} {
 		wider := read(access.Everybody, "shop.")
 		wider.Prefixed, wider.Operation = true, operation
-		kafka := holding(old, old.Receipt("o"))
-		if kafka.sync(t, Options{Owner: "o", Prune: true, Open: true}, wider); kafka.acls[old] != stays {
-			t.Errorf("%s: got %v", operation, kafka.list())
+		m := holding(old, old.Receipt("o"))
+		if m.sync(t, Options{Owner: "o", Prune: true, Open: true}, wider); m.acls[old] != stays {
+			t.Errorf("%s: got %v", operation, m.list())
 		}
 	}
 }
@@ -295,9 +305,9 @@ func TestRequestsWithLongNamesAreSplit(t *testing.T) {
 	for i := range 4000 {
 		wanted = append(wanted, read("User:"+strings.Repeat("p", 1000), fmt.Sprint(strings.Repeat("t", 1000), i)))
 	}
-	kafka := holding()
-	if kafka.sync(t, Options{Owner: "o"}, wanted...); slices.Max(kafka.requests)*2100 > 8<<20 || len(kafka.acls) != 8000 {
-		t.Errorf("got %d ACLs in requests of %v", len(kafka.acls), kafka.requests)
+	m := holding()
+	if m.sync(t, Options{Owner: "o"}, wanted...); slices.Max(m.requests)*2100 > 8<<20 || len(m.acls) != 8000 {
+		t.Errorf("got %d ACLs in requests of %v", len(m.acls), m.requests)
 	}
 }
 
@@ -309,7 +319,7 @@ func TestPartitionGrantsNeitherCloseNorOpenATopic(t *testing.T) {
 		t.Errorf("closes %v, and leaves %v unguarded", plan.Closes, plan.Unguarded())
 	}
 	m.expect(t, part, part.Receipt("o"))
-	if plan := m.sync(t, options, part, whole); !slices.Equal(plan.Withheld, []access.Binding{whole}) {
+	if plan := m.sync(t, options, part, whole); len(plan.Withheld) != 1 || !errors.Is(plan.Withheld[whole], ErrWouldClose) {
 		t.Errorf("withheld %v, although the topic was still open", plan.Withheld)
 	}
 	m.sync(t, options)

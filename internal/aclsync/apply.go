@@ -4,13 +4,17 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"maps"
 	"slices"
 	"time"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/kafka"
 )
 
-// Kafka is the part of the admin client that this package uses. Each call is one request.
+// Kafka is the part of the admin client that this package uses. Each call is one request, and a
+// change may return a kafka.RejectedError.
 type Kafka interface {
 	ACLs(ctx context.Context) ([]access.Binding, error)
 	CreateACLs(ctx context.Context, acls []access.Binding) error
@@ -41,73 +45,184 @@ const (
 // ErrNotVisible means that Kafka accepted changes that it does not list.
 var ErrNotVisible = errors.New("the changes were accepted, but the broker does not list them; it may lag behind the controller, or another tool reverts them")
 
-// Prepare plans the changes. It calls open, which reports whether the brokers may allow everything
-// on a resource without ACLs, only if the answer matters: asking makes the brokers log a denial.
-func Prepare(current, wanted []access.Binding, options Options, open func() bool) *Plan {
-	options.Open = false
-	plan := NewPlan(current, wanted, options)
-	if len(plan.Closes)+len(plan.Opens) > 0 && open() {
-		options.Open = true
-		return NewPlan(current, wanted, options)
-	}
-	return plan
-}
-
 // Apply makes the changes and waits until the broker lists them. Denies are added first and removed
 // last, so wherever it stops, no client has access that neither the old nor the new ACLs allow, and
 // none has lost access that both allow. The exception is a prefix that is partly open: its deny
 // closes the rest for the moment until its allows follow.
-func (p *Plan) Apply(ctx context.Context, kafka Kafka) error {
+//
+// An ACL that Kafka rejects is no error. Apply plans again without it, so that afterwards p holds the
+// changes that were made, and the others in Withheld and Unremoved.
+func (p *Plan) Apply(ctx context.Context, brokers Kafka) error {
 	if p.Empty() {
 		return nil
 	}
-	first, second := split(p.Add, func(b access.Binding) bool {
+	w := &writer{
+		Plan: p, brokers: brokers, added: map[Change]bool{}, removed: map[Change]bool{},
+		rejected: map[access.Binding]error{}, unremoved: map[access.Binding]error{},
+	}
+	for {
+		known := len(w.rejected)
+		if err := w.addAll(ctx); err != nil {
+			return err
+		}
+		if len(w.rejected) == known {
+			break
+		}
+		options := p.options
+		options.Rejected = maps.Clone(w.rejected)
+		maps.Copy(options.Rejected, p.options.Rejected)
+		*p = *Prepare(slices.Collect(maps.Keys(p.current)), p.wanted, options, p.isOpen)
+	}
+	if err := w.removeAll(ctx); err != nil {
+		return err
+	}
+	w.record()
+	return p.await(ctx, brokers)
+}
+
+// writer carries out a plan, which may be replaced along the way.
+type writer struct {
+	*Plan
+	brokers             Kafka
+	added, removed      map[Change]bool
+	rejected, unremoved map[access.Binding]error
+}
+
+// addAll makes the additions, and the removals that need not wait for them. It stops at a rejected
+// Deny.
+func (w *writer) addAll(ctx context.Context) error {
+	first, second := split(w.Add, func(b access.Binding) bool {
 		// On its own, a deny would close an open topic to the clients that its allows are for. In one
 		// request with them it is safe, because even if it fails they had that access before.
-		return b.Deny && (!p.options.Open || b.MeansPartition() || p.before.overlap(b.Pattern))
+		return b.Deny && (!w.options.Open || b.MeansPartition() || w.before.overlap(b.Pattern))
 	})
-	for _, batch := range slices.Concat(batches(first, addBatch), batches(second, addBatch)) {
-		if err := kafka.CreateACLs(ctx, p.entries(batch)); err != nil {
+	known := len(w.rejected)
+	if err := w.add(ctx, first); err != nil || len(w.rejected) > known {
+		return err
+	}
+	if err := w.remove(ctx, w.independentRemovals(second)); err != nil {
+		return err
+	}
+	return w.add(ctx, second)
+}
+
+// independentRemovals returns the removals of Allows that none of the additions may replace. They go
+// first, so that additions that are slow or fail do not hold them up.
+func (w *writer) independentRemovals(additions []Change) []Change {
+	resources, principals := patterns{}, map[string]bool{}
+	for _, change := range additions {
+		resources[wholeTopic(change.ACL.Pattern)], principals[change.ACL.Principal] = true, true
+	}
+	independent, _ := split(w.Remove, func(b access.Binding) bool {
+		return !b.Deny && !principals[b.Principal] && !resources.overlap(wholeTopic(b.Pattern))
+	})
+	return independent
+}
+
+func (w *writer) add(ctx context.Context, changes []Change) error {
+	for _, batch := range batches(without(changes, w.added), addBatch) {
+		reasons, err := rejections(w.brokers.CreateACLs(ctx, w.entries(batch)))
+		if err != nil {
+			return err
+		}
+		// An ACL without its receipt would never be revoked, and a receipt alone closes its resource.
+		var halves []Change
+		for _, change := range batch {
+			itself, receipt := reasons[change.ACL], reasons[change.ACL.Receipt(w.options.Owner)]
+			if itself == nil && receipt == nil {
+				w.added[change] = true
+				continue
+			}
+			w.rejected[change.ACL] = fmt.Errorf("%w: %w", ErrRejected, cmp.Or(itself, receipt))
+			if half := (Change{ACL: change.ACL, Itself: change.Itself && itself == nil, Receipt: change.Receipt && receipt == nil}); half.Itself || half.Receipt {
+				halves = append(halves, half)
+			}
+		}
+		if err := w.remove(ctx, halves); err != nil {
 			return err
 		}
 	}
-	denies, allows := split(p.Remove, isDeny)
+	return nil
+}
+
+// removeAll makes the remaining removals. A Deny stays as long as an Allow that it restricts does.
+func (w *writer) removeAll(ctx context.Context) error {
+	denies, allows := split(w.Remove, isDeny)
+	if err := w.remove(ctx, allows); err != nil {
+		return err
+	}
+	left, _ := split(allows, func(b access.Binding) bool { return w.unremoved[b] != nil })
+	_, denies = split(denies, func(b access.Binding) bool { return restrictsAny(b, left) })
+	return w.remove(ctx, denies)
+}
+
+func (w *writer) remove(ctx context.Context, changes []Change) error {
 	const entriesPerChange = 2
-	removeBatch := min(max(maxComparisons/entriesPerChange/(len(p.current)+entriesPerChange*len(p.Add)+1), 1), maxRemoveBatch)
-	for _, batch := range slices.Concat(batches(allows, removeBatch), batches(denies, removeBatch)) {
+	size := min(max(maxComparisons/entriesPerChange/(len(w.current)+entriesPerChange*len(w.Add)+1), 1), maxRemoveBatch)
+	_, changes = split(without(changes, w.removed), func(b access.Binding) bool { return w.unremoved[b] != nil })
+	for _, batch := range batches(changes, size) {
 		// ZooKeeper does not apply a request atomically, so the ACL goes before its receipt.
-		entries := p.entries(batch)
+		entries := w.entries(batch)
 		slices.Reverse(entries)
-		if err := kafka.DeleteACLs(ctx, entries); err != nil {
+		reasons, err := rejections(w.brokers.DeleteACLs(ctx, entries))
+		if err != nil {
+			return err
+		}
+		var again []Change
+		for _, change := range batch {
+			switch itself, receipt := reasons[change.ACL], reasons[change.ACL.Receipt(w.options.Owner)]; {
+			case itself == nil && receipt == nil:
+				w.removed[change] = true
+			case itself == nil:
+				w.removed[Change{ACL: change.ACL, Itself: change.Itself}] = true
+				w.rejected[change.ACL.Receipt(w.options.Owner)] = receipt
+			case receipt != nil:
+				// ZooKeeper cannot remove the last entry of the name a while a/b has one. The receipt can stay.
+				again = append(again, Change{ACL: change.ACL, Itself: true})
+				w.rejected[change.ACL.Receipt(w.options.Owner)] = receipt
+			default:
+				w.unremoved[change.ACL] = fmt.Errorf("%w: %w", ErrRejected, itself)
+				if err := w.restoreReceipt(ctx, change); err != nil {
+					return err
+				}
+			}
+		}
+		if err := w.remove(ctx, again); err != nil {
 			return err
 		}
 	}
-	return p.await(ctx, kafka)
+	return nil
 }
 
-// LimitRemovals keeps the allows with the lowest rank, and denies only if all allows fit. The next
-// plan has the rest.
-func (p *Plan) LimitRemovals(limit int, rank func(access.Binding) int) {
-	if len(p.Remove) <= limit {
-		return
+// restoreReceipt keeps the claim on an ACL that Kafka did not remove, so that a later plan tries again.
+func (w *writer) restoreReceipt(ctx context.Context, change Change) error {
+	if !change.Receipt {
+		return nil
 	}
-	denies, allows := split(p.Remove, isDeny)
-	slices.SortStableFunc(allows, func(a, b Change) int { return cmp.Compare(rank(a.ACL), rank(b.ACL)) })
-	p.Remove = slices.Concat(allows, denies)[:limit]
-	slices.SortFunc(p.Remove, compareChanges)
+	return w.brokers.CreateACLs(ctx, []access.Binding{change.ACL.Receipt(w.options.Owner)})
 }
 
-func isDeny(b access.Binding) bool { return b.Deny }
-
-func split(changes []Change, fits func(access.Binding) bool) (yes, no []Change) {
-	for _, change := range changes {
-		if fits(change.ACL) {
-			yes = append(yes, change)
-		} else {
-			no = append(no, change)
-		}
+// record replaces the planned changes with those that were made.
+func (w *writer) record() {
+	w.Add, w.Rejected, w.Unremoved = slices.SortedFunc(maps.Keys(w.added), compareChanges), w.rejected, w.unremoved
+	for _, change := range w.Add {
+		delete(w.Withheld, change.ACL)
 	}
-	return yes, no
+	w.Remove = slices.DeleteFunc(slices.SortedFunc(maps.Keys(w.removed), compareChanges), func(change Change) bool {
+		return !w.current[change.ACL] && !w.current[change.ACL.Receipt(w.options.Owner)] || !change.Itself && !change.Receipt
+	})
+}
+
+func without(changes []Change, done map[Change]bool) []Change {
+	return slices.DeleteFunc(slices.Clone(changes), func(change Change) bool { return done[change] })
+}
+
+// rejections separates the rejection of single ACLs from the failure of a request.
+func rejections(err error) (map[access.Binding]error, error) {
+	if rejected, ok := errors.AsType[*kafka.RejectedError](err); ok {
+		return rejected.Reasons, nil
+	}
+	return nil, err
 }
 
 // batches splits sorted changes. It keeps those of one pattern together if it can, because on an
@@ -130,12 +245,12 @@ func batches(changes []Change, size int) (all [][]Change) {
 
 // await returns when the broker lists the result, so that the next plan does not start from a stale
 // list and miss a revocation.
-func (p *Plan) await(ctx context.Context, kafka Kafka) error {
+func (p *Plan) await(ctx context.Context, brokers Kafka) error {
 	added, removed := p.entries(p.Add), p.entries(p.Remove)
 	deadline := time.Now().Add(visibleWithin)
 	for pause := firstPoll; ; pause = min(2*pause, slowestPoll) {
 		begin := time.Now()
-		listed, err := kafka.ACLs(ctx)
+		listed, err := brokers.ACLs(ctx)
 		if err != nil {
 			return err
 		}
@@ -156,4 +271,13 @@ func (p *Plan) await(ctx context.Context, kafka Kafka) error {
 		case <-time.After(max(pause, time.Since(begin))): // leave a busy broker time to catch up
 		}
 	}
+}
+
+// Failure returns an error if the plan leaves more access than is wanted, or holds back all new access.
+func (p *Plan) Failure() error {
+	if len(p.Unremoved) == 0 {
+		return p.Frozen
+	}
+	first := slices.MinFunc(slices.Collect(maps.Keys(p.Unremoved)), access.Binding.Compare)
+	return errors.Join(p.Frozen, fmt.Errorf("%d of the ACLs to remove still exist, such as %q: %w", len(p.Unremoved), first, p.Unremoved[first]))
 }

@@ -6,10 +6,12 @@
 package aclsync
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
+	"math"
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/sluice-dev/sluice/access"
 )
@@ -26,6 +28,26 @@ type Options struct {
 	// (allow.everyone.if.no.acl.found). The first ACL of a resource then needs AllowClosing, and
 	// removing the last needs AllowOpening.
 	Open, AllowClosing, AllowOpening bool
+	// ZooKeeper is true if ZooKeeper stores the ACLs.
+	ZooKeeper bool
+
+	// DeniesUnknown is set if the wanted ACLs may lack a Deny. Only changes that restrict access are
+	// then made.
+	DeniesUnknown error
+	// Rejected holds earlier values of Plan.Rejected. These changes are not tried again.
+	Rejected map[access.Binding]error
+	// Objection returns why an ACL must not be added or claimed, or nil. If the owner has it, it stays.
+	Objection func(access.Binding) error
+	// Harm returns why an ACL must not exist, or nil. If the owner has it, it is removed even without
+	// Prune.
+	Harm func(access.Binding) error
+
+	// Due reports whether an ACL may be removed yet, and ranks it for MaxRemovals. If it is nil, all
+	// removals are due.
+	Due func(access.Binding) (rank int, due bool)
+	// MaxRemovals, unless it is 0, limits the removed Allows, and also the Denies. The lowest ranks go
+	// first.
+	MaxRemovals int
 }
 
 var ownerName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$`)
@@ -59,6 +81,8 @@ func CountACLs(changes []Change) (count int) {
 // Plan holds the changes that lead from the current ACLs to the wanted ones. All lists are sorted.
 type Plan struct {
 	Add, Remove []Change
+	// Waiting lists the removals that are not due, and Backlog those beyond Options.MaxRemovals.
+	Waiting, Backlog []Change
 	// Wanted is the number of distinct wanted ACLs.
 	Wanted int
 	// Unowned lists the wanted ACLs that exist without any receipt, and that pruning never removes.
@@ -66,70 +90,109 @@ type Plan struct {
 	// Closes lists the patterns that get their first ACL, and Opens those that lose their last. They
 	// only matter if the cluster is open.
 	Closes, Opens []access.Pattern
-	// Withheld lists the wanted ACLs that are not added, because they would close a resource, or
-	// depend on a deny that would.
-	Withheld []access.Binding
+	// Withheld gives the reason for each wanted ACL that is not added.
+	Withheld map[access.Binding]error
+	// Frozen is set if a Deny may be missing, so that no Allow is added and no Deny removed.
+	Frozen error
+	// Rejected gives the reason for each ACL that Kafka did not add, and each receipt that it did not
+	// remove. Unremoved gives it for each ACL that it did not remove. Apply sets both.
+	Rejected, Unremoved map[access.Binding]error
 	// OtherOwners maps the names in all other receipts to their number.
 	OtherOwners map[string]int
 
 	options Options
+	wanted  []access.Binding
 	current map[access.Binding]bool
 	// before holds the patterns of the current ACLs, except for partitions.
 	before patterns
+	// isOpen is the argument of Prepare, or nil.
+	isOpen func() bool
 }
 
-// placeholder is the principal of an ACL that only exists as a receipt. It takes the place of a
-// resource's last ACL, so that revoking access does not open the resource to everyone.
-const placeholder = "Sluice:closed"
+// Prepare plans the changes. It calls open, which reports whether the brokers may allow everything
+// on a resource without ACLs, only if the answer matters: asking makes the brokers log a denial.
+func Prepare(current, wanted []access.Binding, options Options, open func() bool) *Plan {
+	plan := NewPlan(current, wanted, options)
+	if !options.Open && open != nil && len(plan.Closes)+len(plan.Opens) > 0 && open() {
+		options.Open = true
+		plan = NewPlan(current, wanted, options)
+	}
+	plan.isOpen = open
+	return plan
+}
 
 // NewPlan compares the wanted ACLs with all current ones, including receipts.
 func NewPlan(current, wanted []access.Binding, options Options) *Plan {
-	p := &Plan{options: options, current: make(map[access.Binding]bool, len(current)), before: patterns{}, OtherOwners: map[string]int{}}
-	// own holds the ACLs that have the owner's receipt, and shared those that have another's.
-	own, shared := map[access.Binding]bool{}, map[access.Binding]bool{}
+	p := &Plan{
+		options: options, current: make(map[access.Binding]bool, len(current)), before: patterns{},
+		Withheld: map[access.Binding]error{}, Frozen: options.DeniesUnknown,
+	}
 	for _, b := range current {
 		if p.current[b] = true; !b.MeansPartition() {
 			p.before[b.Pattern] = true
 		}
-		if claimed, owner, ok := b.Claim(); ok && options.Owner != "" && owner == options.Owner {
-			own[claimed] = true
-		} else if ok {
-			shared[claimed] = true
-			p.OtherOwners[owner]++
+	}
+	claims := readClaims(current, options.Owner)
+	p.OtherOwners = claims.otherOwners
+	p.wanted = slices.DeleteFunc(slices.Clone(wanted), access.Binding.IsReceipt)
+	slices.SortFunc(p.wanted, access.Binding.Compare)
+	p.wanted = slices.Compact(p.wanted)
+	p.Wanted = len(p.wanted)
+	unwanted := maps.Clone(claims.own)
+	for _, b := range p.wanted {
+		if harm := p.harm(b); harm != nil {
+			p.Withheld[b] = harm
+			continue
+		}
+		p.want(b, claims.own[b], claims.others[b] || claims.copied[b])
+		delete(unwanted, b)
+	}
+	p.markPresence(unwanted)
+	for b := range unwanted {
+		if (options.Prune || p.harm(b) != nil) && (p.current[b] || options.Rejected[b.Receipt(options.Owner)] == nil) {
+			p.Remove = append(p.Remove, Change{ACL: b, Itself: p.current[b] && !claims.others[b], Receipt: true, Shared: p.current[b] && claims.others[b]})
 		}
 	}
-	wanted = slices.DeleteFunc(slices.Clone(wanted), access.Binding.IsReceipt)
-	slices.SortFunc(wanted, access.Binding.Compare)
-	for _, b := range slices.Compact(wanted) {
-		p.want(b, own[b], shared[b])
-		p.Wanted++
-		delete(own, b)
-	}
-	if options.Prune {
-		for b := range own {
-			p.Remove = append(p.Remove, Change{ACL: b, Itself: p.current[b] && !shared[b], Receipt: true, Shared: p.current[b] && shared[b]})
-		}
-		slices.SortFunc(p.Remove, compareChanges)
-	}
+	slices.SortFunc(p.Remove, compareChanges)
+	p.fitZNodes()
 	p.withholdDependents()
+	p.postponeRemovals()
 	p.keepClosed()
 	return p
 }
 
 func compareChanges(a, b Change) int { return a.ACL.Compare(b.ACL) }
 
+func (p *Plan) harm(b access.Binding) error {
+	if p.options.Harm == nil {
+		return nil
+	}
+	return p.options.Harm(b)
+}
+
 func (p *Plan) want(b access.Binding, own, shared bool) {
 	exists := p.current[b]
+	if exists && own {
+		return
+	}
+	objection := p.options.Rejected[b]
+	if objection == nil && p.options.Objection != nil {
+		objection = p.options.Objection(b)
+	}
+	if objection != nil {
+		p.withhold(b, objection)
+		return
+	}
 	// An ACL that another owner created is claimed too, or it would go when that owner prunes it.
 	claims := p.options.Owner != "" && !own && (!exists || shared || p.options.Adopt)
-	if exists && !own && !shared && !claims {
+	if exists && !shared && !claims {
 		p.Unowned = append(p.Unowned, b)
 	}
 	// An ACL on a partition neither closes nor opens its topic.
 	if !p.before.cover(b.Pattern) && !b.MeansPartition() {
 		p.Closes = appendOnce(p.Closes, b.Pattern)
 		if p.options.Open && !p.options.AllowClosing {
-			p.Withheld = append(p.Withheld, b)
+			p.Withheld[b] = ErrWouldClose
 			return
 		}
 	}
@@ -138,98 +201,37 @@ func (p *Plan) want(b access.Binding, own, shared bool) {
 	}
 }
 
-// withholdDependents drops the changes that are only safe together with a withheld ACL: removing an
-// ACL that it replaces, and adding an allow that it would restrict.
-func (p *Plan) withholdDependents() {
-	// A withheld literal is on an open resource, which no other change concerns.
-	missing := slices.DeleteFunc(slices.Clone(p.Withheld), func(b access.Binding) bool { return !b.Prefixed && b.Name != access.Anything })
-	restricted := func(b access.Binding) bool {
-		return slices.ContainsFunc(missing, func(deny access.Binding) bool {
-			return deny.Deny && (deny.Covers(b.Pattern) || b.Covers(deny.Pattern)) &&
-				(deny.Principal == b.Principal || deny.Principal == access.Everybody || b.Principal == access.Everybody)
+// postponeRemovals moves removals to Waiting and Backlog.
+func (p *Plan) postponeRemovals() {
+	ranks := make(map[access.Binding]int, len(p.Remove))
+	if p.options.Due != nil {
+		p.Remove, p.Waiting = split(p.Remove, func(b access.Binding) (due bool) {
+			ranks[b], due = p.options.Due(b)
+			return due
 		})
 	}
-	p.Add = slices.DeleteFunc(p.Add, func(change Change) bool {
-		waits := change.Itself && !change.ACL.Deny && restricted(change.ACL)
-		if waits {
-			p.Withheld, missing = append(p.Withheld, change.ACL), append(missing, change.ACL)
-		}
-		return waits
-	})
-	p.Remove = slices.DeleteFunc(p.Remove, func(change Change) bool {
-		b := change.ACL
-		if b.Deny {
-			return restricted(b)
-		}
-		// An allow only stays if all of it is still declared, so that no revocation waits.
-		return b.Principal != placeholder && slices.ContainsFunc(missing, func(allow access.Binding) bool {
-			return !allow.Deny && allow.Covers(b.Pattern) && (allow.Principal == b.Principal || allow.Principal == access.Everybody) &&
-				(allow.Operation == b.Operation || allow.Operation == access.All) && (allow.Host == b.Host || allow.Host == access.Anywhere)
-		})
-	})
-	slices.SortFunc(p.Withheld, access.Binding.Compare)
-}
-
-// keepClosed finds the patterns that lose their last ACL, and gives each a placeholder unless it
-// may be opened.
-func (p *Plan) keepClosed() {
-	if len(p.Remove) == 0 {
+	limit := p.options.MaxRemovals
+	if limit == 0 || len(p.Remove) <= limit {
 		return
 	}
-	after := p.patternsAfter()
-	var opened []access.Pattern
 	for _, change := range p.Remove {
-		if !after.cover(change.ACL.Pattern) && !change.ACL.MeansPartition() {
-			opened = appendOnce(opened, change.ACL.Pattern)
+		if !change.Itself { // it revokes nothing
+			ranks[change.ACL] = math.MaxInt
 		}
 	}
-	if p.Opens = opened; !p.options.Open || p.options.AllowOpening {
-		return
-	}
-	kept := map[access.Binding]bool{}
-	for _, pattern := range opened {
-		// A pattern comes before those that it contains, and its placeholder closes them too.
-		if after.cover(pattern) {
-			continue
-		}
-		b := access.Binding{Pattern: pattern, Principal: placeholder, Host: access.Anywhere, Operation: access.Describe}
-		after[pattern], kept[b] = true, true
-		if !p.current[b.Receipt(p.options.Owner)] {
-			p.Add = append(p.Add, Change{ACL: b, Receipt: true})
+	slices.SortStableFunc(p.Remove, func(a, b Change) int { return cmp.Compare(ranks[a.ACL], ranks[b.ACL]) })
+	denies, allows := split(p.Remove, isDeny)
+	p.Remove, p.Backlog = slices.Clip(allows[:min(limit, len(allows))]), slices.Clip(allows[min(limit, len(allows)):])
+	left := p.Backlog
+	for i, deny := range denies {
+		if i >= limit || restrictsAny(deny.ACL, left) {
+			p.Backlog = append(p.Backlog, deny)
+		} else {
+			p.Remove = append(p.Remove, deny)
 		}
 	}
-	slices.SortFunc(p.Add, compareChanges)
-	p.Remove = slices.DeleteFunc(p.Remove, func(change Change) bool { return kept[change.ACL] })
-}
-
-// appendOnce appends to a list in which equal patterns are adjacent.
-func appendOnce(list []access.Pattern, pattern access.Pattern) []access.Pattern {
-	if len(list) > 0 && list[len(list)-1] == pattern {
-		return list
-	}
-	return append(list, pattern)
-}
-
-// Unguarded returns the topics that get a partition grant but have no ACL. On an open cluster, they
-// stay open to all clients.
-func (p *Plan) Unguarded() (topics []access.Pattern) {
-	for _, change := range p.Add {
-		if partition, ok := change.ACL.PartitionGrant(); ok && change.Itself {
-			topics = appendOnce(topics, access.Pattern{Resource: access.Topic, Name: partition.Topic})
-		}
-	}
-	if len(topics) == 0 {
-		return nil
-	}
-	return slices.DeleteFunc(topics, p.patternsAfter().cover)
-}
-
-func (p *Plan) patternsAfter() patterns {
-	after := patterns{}
-	for _, b := range p.After() {
-		after[b.Pattern] = true
-	}
-	return after
+	slices.SortFunc(p.Remove, compareChanges)
+	slices.SortFunc(p.Backlog, compareChanges)
 }
 
 // Empty reports whether the plan writes nothing.
@@ -263,33 +265,15 @@ func (p *Plan) entries(changes []Change) (all []access.Binding) {
 	return all
 }
 
-// patterns is a set of resource patterns.
-type patterns map[access.Pattern]bool
+func isDeny(b access.Binding) bool { return b.Deny }
 
-// cover reports whether every resource that matches pattern also matches one in the set.
-func (s patterns) cover(pattern access.Pattern) bool {
-	all := access.Pattern{Resource: pattern.Resource, Name: access.Anything}
-	// Kafka does not match the wildcard with a name that starts with an asterisk.
-	if s[pattern] || s[all] && !strings.HasPrefix(pattern.Name, access.Anything) {
-		return true
-	}
-	for length := 1; pattern != all && length <= len(pattern.Name); length++ {
-		if s[access.Pattern{Resource: pattern.Resource, Name: pattern.Name[:length], Prefixed: true}] {
-			return true
+func split(changes []Change, fits func(access.Binding) bool) (yes, no []Change) {
+	for _, change := range changes {
+		if fits(change.ACL) {
+			yes = append(yes, change)
+		} else {
+			no = append(no, change)
 		}
 	}
-	return false
-}
-
-// overlap reports whether some resource matches both pattern and one in the set.
-func (s patterns) overlap(pattern access.Pattern) bool {
-	if s.cover(pattern) || !pattern.Prefixed && pattern.Name != access.Anything {
-		return s.cover(pattern)
-	}
-	for other := range s {
-		if pattern.Covers(other) {
-			return true
-		}
-	}
-	return false
+	return yes, no
 }

@@ -41,13 +41,15 @@ type Config struct {
 	AllowOpening bool   `json:"allowOpening"`
 	// Interval is the longest time between two rounds, such as 1m.
 	Interval string `json:"interval"`
+	// RemovalDelay is how long an ACL stays after it is no longer declared, such as 10s.
+	RemovalDelay string `json:"removalDelay"`
 	// TrustDomain defaults to that of the mesh config in RootNamespace.
 	TrustDomain   string `json:"trustDomain"`
 	RootNamespace string `json:"rootNamespace"`
 	// IdentityPorts are the ports on which to look for a cluster without Bootstrap.
 	IdentityPorts []int `json:"identityPorts"`
 
-	interval time.Duration
+	interval, removalDelay time.Duration
 }
 
 // Cluster is a Kafka cluster whose ACLs follow Roles.
@@ -75,6 +77,9 @@ func ParseConfig(text []byte) (c Config, err error) {
 	var problems []error
 	if c.interval, err = time.ParseDuration(cmp.Or(c.Interval, "1m")); err != nil || c.interval < time.Second || c.interval > maxInterval {
 		problems = append(problems, fmt.Errorf("interval %q is not a duration from 1s to 5m", c.Interval))
+	}
+	if c.removalDelay, err = time.ParseDuration(cmp.Or(c.RemovalDelay, "10s")); err != nil || c.removalDelay < 0 || c.removalDelay > maxInterval {
+		problems = append(problems, fmt.Errorf("removalDelay %q is not a duration from 0s to 5m", c.RemovalDelay))
 	}
 	if c.Owner != "" {
 		problems = append(problems, aclsync.CheckOwner(c.Owner))

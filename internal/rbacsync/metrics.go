@@ -17,7 +17,7 @@ func NewMetrics(clusters ...Cluster) *Metrics {
 	m := &Metrics{
 		lastSuccess: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "sluice_rbac_sync_last_success_timestamp_seconds",
-			Help: "Time of the last round that read all Roles and ACLs and wrote the whole difference; 0 before the first.",
+			Help: "Time of the last round that read all Roles and ACLs and made all changes that were due; 0 before the first.",
 		}, []string{"kafka"}),
 		rounds: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "sluice_rbac_sync_rounds_total",
@@ -29,7 +29,7 @@ func NewMetrics(clusters ...Cluster) *Metrics {
 		}, []string{"kafka", "operation"}),
 		acls: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "sluice_rbac_sync_acls",
-			Help: "Number of ACLs by state: declared by Roles, withheld, unowned (declared, but existed before), other_owner, or pending (in shadow mode, or waiting to be removed).",
+			Help: "Number of ACLs by state: declared by Roles, withheld (declared, but not added), unowned (declared, but existed before), other_owner, or pending (in shadow mode, or waiting to be removed).",
 		}, []string{"kafka", "state"}),
 		warnings: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "sluice_rbac_sync_objects_with_warnings",
@@ -75,14 +75,14 @@ func (m *Metrics) finished(kafka string, err error, complete bool) {
 	}
 }
 
-func (m *Metrics) planned(kafka string, s *state, shadow bool, backlog int) {
-	added, removed := aclsync.CountACLs(s.plan.Add), aclsync.CountACLs(s.plan.Remove)
-	states := map[string]int{"declared": s.plan.Wanted, "withheld": len(s.held), "unowned": len(s.plan.Unowned), "other_owner": 0, "pending": backlog}
-	for _, count := range s.plan.OtherOwners {
+func (m *Metrics) planned(kafka string, plan *aclsync.Plan, shadow bool) {
+	added, removed := aclsync.CountACLs(plan.Add), aclsync.CountACLs(plan.Remove)
+	states := map[string]int{"declared": plan.Wanted, "withheld": len(plan.Withheld), "unowned": len(plan.Unowned), "other_owner": 0, "pending": pending(plan, shadow)}
+	for _, count := range plan.OtherOwners {
 		states["other_owner"] += count
 	}
 	if shadow {
-		states["pending"], added, removed = added+removed, 0, 0
+		added, removed = 0, 0
 	}
 	m.changes.WithLabelValues(kafka, "added").Add(float64(added))
 	m.changes.WithLabelValues(kafka, "removed").Add(float64(removed))

@@ -2,13 +2,16 @@ package rbacsync
 
 import (
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/aclsync"
 	"github.com/sluice-dev/sluice/internal/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 )
 
 // Event reasons, in addition to those of kafkaroles.
@@ -17,6 +20,8 @@ const (
 	reasonRevoked    = "Revoked"
 	reasonShadow     = "Shadow"
 	reasonNotApplied = "NotApplied"
+	reasonRejected   = "RejectedByKafka"
+	reasonUnreadable = "BreaksUserOperator"
 	reasonWouldClose = "WouldCloseResource"
 	reasonStrimzi    = "ManagedByStrimzi"
 	reasonNotOwned   = "NotOwned"
@@ -39,6 +44,7 @@ type reported struct {
 	// declared and notices are fingerprints.
 	declared, notices string
 	at                time.Time
+	acls              []access.Binding
 }
 
 func fingerprint(values ...any) string {
@@ -51,12 +57,12 @@ func fingerprint(values ...any) string {
 func (r *reconciler) report(s *state, failed error) {
 	var e *effects
 	if failed == nil {
-		e = newEffects(s, r.owner, r.options.Shadow)
+		e = newEffects(s, r.options.Shadow)
 	}
 	next, warned := make(map[string]reported, len(s.Outcomes)), 0
 	for _, outcome := range s.Outcomes {
 		last, notices := r.reported[outcome.Object.UID], problemsOf(outcome)
-		now := reported{declared: fingerprint(outcome.ACLs, notices), at: time.Now()}
+		now := reported{declared: fingerprint(outcome.ACLs, notices), at: time.Now(), acls: outcome.ACLs}
 		switch {
 		case failed == nil:
 			notices = append(notices, e.of(outcome)...)
@@ -82,7 +88,7 @@ func (r *reconciler) report(s *state, failed error) {
 		last, was := r.reported[binding.UID]
 		switch _, is := next[binding.UID]; {
 		case is || !was:
-		case failed != nil || len(r.backlog) > 0: // its ACLs may still exist
+		case failed != nil || slices.ContainsFunc(last.acls, func(b access.Binding) bool { return e.lingering[b] }):
 			next[binding.UID] = last
 		case !r.options.Shadow:
 			r.events.record(&binding.Object, r.cluster.Name, []notice{{reasonRevoked, "it no longer grants anything here; its Role is gone or has no Kafka rules, or it is for another cluster"}})
@@ -114,32 +120,23 @@ type effects struct {
 	*state
 	shadow bool
 	// after holds the resulting ACLs without receipts. foreign holds those that outlive the Roles,
-	// and pending those that shadow mode leaves out.
-	after            *access.Index
-	foreign, pending map[access.Binding]bool
+	// pending those that shadow mode leaves out, and lingering those that are yet to be removed.
+	after                       *access.Index
+	foreign, pending, lingering map[access.Binding]bool
 }
 
-func newEffects(s *state, owner string, shadow bool) *effects {
-	e := &effects{state: s, shadow: shadow, foreign: map[access.Binding]bool{}, pending: map[access.Binding]bool{}}
-	after := s.plan.After()
-	claims := map[access.Binding]bool{}
-	for _, b := range after {
-		if claimed, by, ok := b.Claim(); ok && by == owner {
-			claims[claimed] = true
-		} else if ok {
-			e.foreign[claimed] = true
-		}
+func newEffects(s *state, shadow bool) *effects {
+	e := &effects{state: s, shadow: shadow, foreign: s.plan.Foreign(), pending: map[access.Binding]bool{}, lingering: map[access.Binding]bool{}}
+	for _, change := range slices.Concat(s.plan.Waiting, s.plan.Backlog) {
+		e.lingering[change.ACL] = true
 	}
-	after = slices.DeleteFunc(after, access.Binding.IsReceipt)
-	for _, b := range after {
-		if !claims[b] {
-			e.foreign[b] = true
-		}
+	for b := range s.plan.Unremoved {
+		e.lingering[b] = true
 	}
 	for _, change := range s.plan.Add {
 		e.pending[change.ACL] = change.Itself
 	}
-	e.after = access.New(after, access.Config{})
+	e.after = access.New(slices.DeleteFunc(s.plan.After(), access.Binding.IsReceipt), access.Config{})
 	return e
 }
 
@@ -148,8 +145,8 @@ func (e *effects) of(outcome *kafkaroles.Outcome) (notices []notice) {
 	var applied []access.Binding
 	missing := 0
 	for _, b := range outcome.ACLs {
-		if n, held := e.held[b]; held {
-			notices = addNotice(notices, notice{n.reason, fmt.Sprintf("not added: %s: %s", b, n.note)})
+		if why := e.plan.Withheld[b]; why != nil {
+			notices = addNotice(notices, withheld(b, why))
 			continue
 		}
 		if applied = append(applied, b); e.pending[b] {
@@ -168,6 +165,22 @@ func (e *effects) of(outcome *kafkaroles.Outcome) (notices []notice) {
 		return append(notices, notice{reasonApplied, fmt.Sprintf("it delegates %d names or prefixes", outcome.Delegated)})
 	}
 	return notices
+}
+
+// withheld explains why a declared ACL is not added.
+func withheld(b access.Binding, why error) notice {
+	n := notice{reasonNotApplied, fmt.Sprintf("not added: %s: %v", b, why)}
+	switch _, managed := errors.AsType[*strimziError](why); {
+	case managed:
+		n.reason = reasonStrimzi
+	case errors.Is(why, strimzi.ErrUnreadableACL):
+		n.reason = reasonUnreadable
+	case errors.Is(why, aclsync.ErrRejected):
+		n.reason = reasonRejected
+	case errors.Is(why, aclsync.ErrWouldClose):
+		n.reason, n.note = reasonWouldClose, n.note+"; to consent, set rbacSync.allowClosing"
+	}
+	return n
 }
 
 // caveat reports that an ACL does not decide alone: it is overridden, or access outlives it.

@@ -1,7 +1,6 @@
 package rbacsync
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +8,8 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -17,11 +18,15 @@ import (
 	"github.com/sluice-dev/sluice/internal/aclsync"
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/rbacstatus"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 )
 
 // admin is the part of kafka.Client that a round uses.
 type admin interface {
 	aclsync.Kafka
+	CurrentACLs(ctx context.Context) ([]access.Binding, error)
+	UsesZooKeeper() bool
 	AllowIfNone(ctx context.Context, acls []access.Binding) (value, known bool)
 	Own(ctx context.Context, topic string) (access.Operations, error)
 	Close()
@@ -37,6 +42,7 @@ type reconciler struct {
 	metrics *Metrics
 	log     *slog.Logger
 	events  *eventWriter
+	publish func(rbacstatus.Cluster)
 	// clusterIDs maps the ID of each Kafka cluster to the name under which it is reconciled.
 	clusterIDs *sync.Map
 
@@ -44,9 +50,16 @@ type reconciler struct {
 	kafka     admin
 	bootstrap []string
 	owner     string
-	// backlog holds the removals that the last round left for the next, each with the number of
-	// removals that became due together with it.
-	backlog map[access.Binding]int
+	// listed is when the Roles were last listed. unchanged is false if one has changed since.
+	listed    time.Time
+	unchanged atomic.Bool
+	removals  removals
+	// rejected holds the changes that Kafka has rejected, until retryRejected. Sending them in every
+	// round would let one Role slow down all rounds.
+	rejected      map[access.Binding]error
+	retryRejected time.Time
+	// status holds the counts of the last round that had a plan.
+	status rbacstatus.Cluster
 	// reported holds the last Events for each object, by UID. logged holds the last of the log
 	// messages that would otherwise repeat in every round.
 	reported map[string]reported
@@ -57,40 +70,111 @@ type reconciler struct {
 type state struct {
 	*kafkaroles.Result
 	bindings []*kafkaroles.Binding
-	// self is the controller's principal under mesh identity. guessed is true if ACLs depend on a trust
-	// domain that is only Istio's default.
+	// self is the controller's principal under mesh identity. guessed holds the principals that depend on a
+	// trust domain that is only Istio's default, and unnamed is set unless the brokers confirm it.
 	self    string
-	guessed bool
-	current []access.Binding
-	plan    *aclsync.Plan
-	// held explains why a declared ACL that does not exist is not added.
-	held map[access.Binding]notice
-	// frozen is true if a Deny ACL may be missing, so that nothing may widen access.
-	frozen bool
+	guessed map[string]bool
+	unnamed error
+	// declared holds the ACLs of the Roles, and exists those of current.
+	declared, exists map[access.Binding]bool
+	current          []access.Binding
+	operators        userOperators
+	plan             *aclsync.Plan
 }
 
-// maxRemovals bounds one round, because removing is slow and other changes would wait behind it.
-const maxRemovals = 250
+// declares reports whether the Roles declare an ACL, or may do so.
+func (s *state) declares(b access.Binding) bool { return s.declared[b] || b.Deny && s.DeniesUnknown }
 
-var errFrozen = errors.New("the Deny ACLs in a Role's annotation cannot be read or written, so no access is added and no Deny ACL is removed; " +
+// objection implements aclsync.Options.Objection.
+func (s *state) objection(b access.Binding) error {
+	if s.unnamed != nil && s.guessed[b.Principal] {
+		return s.unnamed
+	}
+	return s.operators.objection(b.Principal)
+}
+
+// outageListGap is the shortest time between two lists of the Roles while Kafka is unavailable.
+const outageListGap = 10 * time.Second
+
+var errDeniesUnknown = errors.New("the Deny ACLs in a Role's annotation cannot be read, so no access is added and no Deny ACL is removed; " +
 	"see the Events in Kafka's namespace")
 
-// round reads the Roles and the ACLs, and writes the difference.
-func (r *reconciler) round(ctx context.Context) error {
+// round reads the ACLs and the Roles, and writes the difference. Unless it returns an error, next is
+// when another round is needed. The failure of a single change is no reason for a quick retry.
+func (r *reconciler) round(ctx context.Context) (next time.Time, err error) {
+	s, err := r.reconcile(ctx)
+	if s != nil && ctx.Err() == nil {
+		r.report(s, err)
+	}
+	if err != nil {
+		r.finish(err, false)
+		return next, err
+	}
+	failure := errors.Join(s.unnamed, s.plan.Failure())
+	if failure != nil {
+		r.log.Error("the ACLs differ from the Roles", "error", failure)
+	}
+	r.finish(failure, len(s.plan.Backlog) == 0)
+	if len(s.plan.Backlog) > 0 {
+		return time.Now().Add(firstRetry), nil
+	}
+	return r.removals.next(s.plan.Waiting, time.Now().Add(r.options.interval)), nil
+}
+
+// finish records the result of a round. complete is false if due changes are left for the next.
+func (r *reconciler) finish(err error, complete bool) {
+	r.metrics.finished(r.cluster.Name, err, complete)
+	status := r.status
+	status.Name, status.Namespace, status.LastRound = r.cluster.Name, r.cluster.Namespace, time.Now()
+	if err != nil {
+		status.Error = err.Error()
+	} else if complete {
+		status.LastSuccess = status.LastRound
+	}
+	r.publish(status)
+}
+
+// reconcile returns a state if it has read the Roles.
+func (r *reconciler) reconcile(ctx context.Context) (*state, error) {
+	current, unavailable := r.readACLs(ctx)
+	if unavailable != nil {
+		r.disconnect()
+		// The lists are expensive, and now only serve to tell a changed binding that it has to wait.
+		if r.unchanged.Load() || time.Since(r.listed) < outageListGap {
+			return nil, unavailable
+		}
+	}
+	r.listed = time.Now()
+	r.unchanged.Store(true)
 	s, err := r.declared(ctx)
-	if err == nil {
-		if err = r.reconcile(ctx, s); err != nil {
-			r.disconnect()
-		}
-		if ctx.Err() == nil {
-			r.report(s, err)
-		}
+	if err != nil {
+		r.unchanged.Store(false)
+		return nil, errors.Join(unavailable, err)
 	}
-	if err == nil && s.frozen {
-		err = errFrozen
+	if r.removals.forget(s); unavailable != nil {
+		return s, unavailable
 	}
-	r.metrics.finished(r.cluster.Name, err, len(r.backlog) == 0)
-	return err
+	s.current, s.exists = current, setOf(current)
+	if err = r.apply(ctx, s); err != nil {
+		r.disconnect()
+	}
+	return s, err
+}
+
+func (r *reconciler) readACLs(ctx context.Context) ([]access.Binding, error) {
+	if err := r.connect(ctx); err != nil {
+		return nil, err
+	}
+	current, err := r.kafka.CurrentACLs(ctx)
+	return current, withAdvice(err)
+}
+
+func setOf(acls []access.Binding) map[access.Binding]bool {
+	set := make(map[access.Binding]bool, len(acls))
+	for _, b := range acls {
+		set[b] = true
+	}
+	return set
 }
 
 // declared returns what the Roles grant on this Kafka cluster.
@@ -105,12 +189,16 @@ func (r *reconciler) declared(ctx context.Context) (*state, error) {
 	}
 	target := r.options.target(r.cluster, trustDomain)
 	account := target.Account
-	s := &state{bindings: objects.Bindings, self: account(r.options.Namespace, r.options.Account), held: map[access.Binding]notice{}}
+	s := &state{bindings: objects.Bindings, self: account(r.options.Namespace, r.options.Account), guessed: map[string]bool{}}
 	target.Account = func(namespace, name string) string {
-		s.guessed = !known
-		return account(namespace, name)
+		principal := account(namespace, name)
+		if !known {
+			s.guessed[principal] = true
+		}
+		return principal
 	}
 	s.Result = objects.Resolve(target)
+	s.declared = setOf(s.ACLs())
 	for _, other := range r.options.Clusters {
 		if other.Name != r.cluster.Name {
 			s.excuse(objects.Resolve(r.options.target(other, trustDomain)))
@@ -131,94 +219,66 @@ func (s *state) excuse(other *kafkaroles.Result) {
 	})
 }
 
-func (r *reconciler) reconcile(ctx context.Context, s *state) (err error) {
-	if err := r.connect(ctx); err != nil {
-		return err
-	}
-	if s.current, err = r.kafka.ACLs(ctx); err != nil {
-		return withAdvice(err)
-	}
+// apply plans the changes and, unless it is in shadow mode, makes them.
+func (r *reconciler) apply(ctx context.Context, s *state) (err error) {
 	if err := r.checkNaming(ctx, s); err != nil {
 		return err
 	}
-	operator, err := r.userOperator(ctx)
-	if err != nil {
+	if s.operators, err = r.userOperator(ctx); err != nil {
 		return err
 	}
-	options := aclsync.Options{Owner: r.owner, Prune: true, Adopt: r.options.Adopt, AllowClosing: r.options.AllowClosing, AllowOpening: r.options.AllowOpening}
-	s.plan = aclsync.Prepare(s.current, s.wanted(r.owner, operator), options, func() bool {
+	wanted := slices.DeleteFunc(slices.Collect(maps.Keys(s.declared)), func(b access.Binding) bool {
+		// If it adopted its own access, deleting a Role could lock it out.
+		return b.Principal == s.self && b.Resource == access.Cluster && s.exists[b] && !s.exists[b.Receipt(r.owner)]
+	})
+	s.plan = aclsync.Prepare(s.current, wanted, r.planOptions(s), sync.OnceValue(func() bool {
 		open, known := r.kafka.AllowIfNone(ctx, s.current)
 		return open || !known
-	})
-	for _, b := range s.plan.Withheld {
-		s.held[b] = notice{reasonWouldClose, "the brokers may have allow.everyone.if.no.acl.found=true, so a first ACL would lock out all other clients; to consent, set rbacSync.allowClosing"}
-	}
+	}))
 	if !r.options.Shadow {
-		r.limitRemovals(s.plan)
 		if err := s.plan.Apply(ctx, r.kafka); err != nil {
 			return withAdvice(err)
 		}
 	}
+	for b, why := range s.plan.Rejected {
+		if !b.Deny || b.IsReceipt() { // a Deny never waits
+			r.rejected[b] = why
+		}
+	}
 	r.logPlan(s.plan)
-	r.metrics.planned(r.cluster.Name, s, r.options.Shadow, len(r.backlog))
+	r.status = rbacstatus.Cluster{Declared: s.plan.Wanted, Withheld: len(s.plan.Withheld), Pending: pending(s.plan, r.options.Shadow)}
+	r.metrics.planned(r.cluster.Name, s.plan, r.options.Shadow)
 	return nil
 }
 
-// limitRemovals moves removals to the backlog. Small revocations go first, so that deleting one
-// binding does not wait for thousands of ACLs.
-func (r *reconciler) limitRemovals(plan *aclsync.Plan) {
-	fresh := 0
-	for _, change := range plan.Remove {
-		if r.backlog[change.ACL] == 0 {
-			fresh++
-		}
+func (r *reconciler) planOptions(s *state) aclsync.Options {
+	if !r.listed.Before(r.retryRejected) {
+		r.rejected, r.retryRejected = map[access.Binding]error{}, r.listed.Add(r.options.interval)
 	}
-	due := make(map[access.Binding]int, len(plan.Remove))
-	for _, change := range plan.Remove {
-		due[change.ACL] = cmp.Or(r.backlog[change.ACL], fresh)
+	options := aclsync.Options{
+		Owner: r.owner, Prune: true, Adopt: r.options.Adopt, AllowClosing: r.options.AllowClosing, AllowOpening: r.options.AllowOpening,
+		ZooKeeper: r.kafka.UsesZooKeeper(), Rejected: r.rejected, Objection: s.objection,
 	}
-	plan.LimitRemovals(maxRemovals, func(b access.Binding) int { return due[b] })
-	for _, change := range plan.Remove {
-		delete(due, change.ACL)
+	if s.DeniesUnknown {
+		options.DeniesUnknown = errDeniesUnknown
 	}
-	r.backlog = due
+	if len(s.operators) > 0 {
+		options.Harm = strimzi.CheckACL
+	}
+	if !r.options.Shadow {
+		// Both times are that of the list, so a removal needs a list that started after the whole delay.
+		r.removals.schedule(s, r.owner, r.listed.Add(r.options.removalDelay))
+		options.Due, options.MaxRemovals = r.removals.dueAt(r.listed), maxRemovals
+	}
+	return options
 }
 
-// wanted returns the ACLs that should exist. A declared ACL that cannot be added is still kept if
-// the controller owns it.
-func (s *state) wanted(owner string, operator userOperators) []access.Binding {
-	exists := make(map[access.Binding]bool, len(s.current))
-	for _, b := range s.current {
-		exists[b] = true
+// pending counts the ACLs that wait to be removed, or that shadow mode would change.
+func pending(plan *aclsync.Plan, shadow bool) int {
+	if shadow {
+		return aclsync.CountACLs(plan.Add) + aclsync.CountACLs(plan.Remove)
 	}
-	s.frozen = s.DeniesUnknown
-	wanted := slices.DeleteFunc(s.ACLs(), func(b access.Binding) bool {
-		if exists[b] && exists[b.Receipt(owner)] {
-			return false
-		}
-		if why := operator.objection(b.Principal); why != "" {
-			s.held[b], s.frozen = notice{reasonStrimzi, why}, s.frozen || b.Deny && !exists[b]
-			return true
-		}
-		// If it adopted its own access, deleting a Role could lock it out.
-		return exists[b] && b.Principal == s.self && b.Resource == access.Cluster
-	})
-	if !s.frozen {
-		return wanted
-	}
-	wanted = slices.DeleteFunc(wanted, func(b access.Binding) bool {
-		if b.Deny || exists[b] {
-			return false
-		}
-		s.held[b] = notice{reasonNotApplied, errFrozen.Error()}
-		return true
-	})
-	for _, b := range s.current {
-		if b.Deny && exists[b.Receipt(owner)] {
-			wanted = append(wanted, b)
-		}
-	}
-	return wanted
+	return aclsync.CountACLs(plan.Waiting) + aclsync.CountACLs(plan.Backlog) + len(plan.Unremoved)
 }
 
 func withAdvice(err error) error {
@@ -226,30 +286,4 @@ func withAdvice(err error) error {
 		return fmt.Errorf("%w; grant the controller its access with: sluice acl allow-controller --live", err)
 	}
 	return err
-}
-
-// maxLogged is the number of added or removed ACLs that a round logs one by one.
-const maxLogged = 200
-
-func (r *reconciler) logPlan(plan *aclsync.Plan) {
-	if owners := slices.Sorted(maps.Keys(plan.OtherOwners)); fmt.Sprint(owners) != r.logged.owners {
-		r.logged.owners = fmt.Sprint(owners)
-		r.log.Info("only ACLs with this owner's receipt are removed", "owner", r.owner, "otherOwners", owners)
-	}
-	if r.options.Shadow {
-		summary := fingerprint(plan.Add, plan.Remove)
-		if summary == r.logged.shadow {
-			return
-		}
-		r.logged.shadow = summary
-	}
-	if plan.Empty() {
-		return
-	}
-	r.log.Info("changed ACLs", "added", len(plan.Add), "removed", len(plan.Remove), "shadow", r.options.Shadow)
-	for message, changes := range map[string][]aclsync.Change{"added": plan.Add, "removed": plan.Remove} {
-		for _, change := range changes[:min(len(changes), maxLogged)] {
-			r.log.Info(message, "acl", change.ACL.String(), "onlyReceipt", !change.Itself, "shadow", r.options.Shadow)
-		}
-	}
 }

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -66,7 +68,7 @@ func TestASmallRevocationDoesNotWaitForALargeOne(t *testing.T) {
 		w.acls[b], w.acls[b.Receipt("o")] = true, true
 	}
 	for round, left := range []int{2*maxRemovals + 1, maxRemovals + 1, 1, 0} {
-		if err := w.r.round(t.Context()); err != nil || len(w.acls) != 2*left || w.acls[readACL("User:bus/app", "z")] != (round == 0) {
+		if _, err := w.r.round(t.Context()); err != nil || len(w.acls) != 2*left || w.acls[readACL("User:bus/app", "z")] != (round == 0) {
 			t.Fatalf("round %d leaves %d ACLs and receipts: %v", round, len(w.acls), err)
 		}
 		w.bindings = nil
@@ -84,11 +86,17 @@ func TestTheControllerDoesNotAdoptItsOwnAccess(t *testing.T) {
 	w.round(false, "bus/app may Alter the cluster", "")
 }
 
-func TestAGuessedTrustDomainIsNotUsed(t *testing.T) {
+func TestAnUnknownTrustDomainOnlyStopsGrantsToServiceAccounts(t *testing.T) {
+	const kept = "spiffe://td/ns/bus/sa/app may Read topic a"
 	w := newWorld(t, "")
-	w.r.options.TrustDomain = ""
+	w.r.cluster.PrincipalName = ""
 	w.grant("bus", "a", "read", app)
-	w.round(true, "", "a NotApplied")
+	w.grant("bus", "b", "read", app)
+	w.grant("bus", "c", "read", rbacv1.Subject{Kind: "User", Name: "User:old"})
+	w.round(false, "old may Read topic c, "+kept+", spiffe://td/ns/bus/sa/app may Read topic b", "a Applied, b Applied, c Applied")
+	w.r.options.TrustDomain, w.bindings = "", w.bindings[:1]
+	w.grant("bus", "d", "read", rbacv1.Subject{Kind: "User", Name: "User:new"})
+	w.round(true, "new may Read topic d, "+kept, "a NotApplied, d Applied")
 }
 
 func TestAFailedListChangesNothing(t *testing.T) {
@@ -115,16 +123,54 @@ func TestAnExpiredListStartsTheSnapshotAgain(t *testing.T) {
 	}
 }
 
-func TestAnOutageIsReportedOnlyOnChangedBindings(t *testing.T) {
+func TestDuringAnOutageRolesAreOnlyListedToReportChangedBindings(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const granted = "bus/app may Read topic a"
+		w := newWorld(t, "")
+		w.grant("bus", "a", "read", app)
+		w.round(false, granted, "a Applied")
+		w.down = true
+		w.grant("bus", "b", "read", app)
+		for _, events := range []string{"", "b NotApplied", "", ""} {
+			if w.round(true, granted, events); (w.lists > 0) != (events != "") || w.status.Declared != 1 {
+				t.Errorf("%d lists for the Events %q, with the status %+v", w.lists, events, w.status)
+			}
+			time.Sleep(outageListGap)
+		}
+		w.down = false
+		w.round(false, both, "b Applied")
+	})
+}
+
+func TestARejectedAllowOnlyAffectsItsBinding(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const granted = "bus/app may Read topic b"
+		w := newWorld(t, "")
+		w.grant("bus", "a", "read", app)
+		w.round(false, "bus/app may Read topic a", "a Applied")
+		w.bindings, w.rejects = nil, "bad"
+		w.grant("bus", "bad", "read", app)
+		w.grant("bus", "b", "read", app)
+		w.round(false, granted, "b Applied, bad RejectedByKafka")
+		if w.round(false, granted, ""); w.writes != 0 || w.status.Withheld != 1 {
+			t.Errorf("the next round sent %d ACLs, and has the status %+v", w.writes, w.status)
+		}
+		w.rejects = ""
+		time.Sleep(time.Until(w.next))
+		w.round(false, granted+", bus/app may Read topic bad", "bad Applied")
+	})
+}
+
+func TestARejectedDenyHoldsBackGrantsButNotRevocations(t *testing.T) {
 	w := newWorld(t, "")
 	w.grant("bus", "a", "read", app)
 	w.round(false, "bus/app may Read topic a", "a Applied")
-	w.down = true
+	w.bindings, w.rejects = nil, "bad"
+	w.deny("bad")
 	w.grant("bus", "b", "read", app)
-	w.round(true, "bus/app may Read topic a", "b NotApplied")
-	w.round(true, "bus/app may Read topic a", "")
-	w.down = false
-	w.round(false, both, "b Applied")
+	w.round(true, "", "b NotApplied, denies RejectedByKafka")
+	w.rejects = ""
+	w.round(false, "* may not Read topic bad, bus/app may Read topic b", "b Applied, denies Applied")
 }
 
 func TestExistingACLsAreAdoptedOnRequest(t *testing.T) {
@@ -171,11 +217,7 @@ func TestAClusterThatMayBeOpenNeedsConsent(t *testing.T) {
 
 func TestAnUnreadableDenyBlocksGrantsButNotRevocations(t *testing.T) {
 	w := newWorld(t, "")
-	deny := readACL("User:*", "c")
-	deny.Deny = true
-	w.roles = []rbacv1.Role{{ObjectMeta: metav1.ObjectMeta{
-		Namespace: "bus", Name: "denies", UID: "denies", Annotations: map[string]string{access.RoleAnnotation: access.WriteList([]access.Binding{deny})},
-	}}}
+	w.deny("c")
 	w.grant("bus", "a", "read", app)
 	w.grant("bus", "b", "read", app)
 	w.round(false, "* may not Read topic c, "+both, "a Applied, b Applied, denies Applied")
@@ -212,6 +254,23 @@ func TestStrimzisUsersAreLeftToItsOperator(t *testing.T) {
 	}
 }
 
+func TestACLsThatBreakTheUserOperatorAreWithheldAndRemoved(t *testing.T) {
+	const readable = "bus/app may Describe all groups, bus/app may Describe all topics, bus/app may Describe all transactional-ids, bus/app may Describe the cluster"
+	w := newWorld(t, "removalDelay: 1m")
+	w.grant("bus", "*", "describe", app)
+	w.roles[0].Rules[0].Resources = []string{"*"}
+	w.round(false, "bus/app may Describe all delegation-tokens, "+readable, "* Applied")
+	w.strimzi = map[string]string{"KafkaList": `{apiVersion: kafka.strimzi.io/v1, kind: Kafka, metadata: {name: main}, spec: {kafka: {authorization: {type: simple}},
+  entityOperator: {userOperator: {}, template: {userOperatorContainer: {env: [{name: STRIMZI_IGNORED_USERS_PATTERN, value: '.*'}]}}}}}`}
+	w.round(false, readable, "* Applied, * BreaksUserOperator")
+
+	// Such a Deny restricts nothing that can be written, so other grants go ahead.
+	w.deny("*")
+	w.roles[1].Annotations[access.RoleAnnotation] = strings.Replace(w.roles[1].Annotations[access.RoleAnnotation], "TOPIC", "USER", 1)
+	w.grant("bus", "a", "read", app)
+	w.round(false, readable+", bus/app may Read topic a", "a Applied, denies BreaksUserOperator")
+}
+
 func TestWrongPrincipalNamesAreDetected(t *testing.T) {
 	w := newWorld(t, "")
 	w.r.options.Namespace, w.r.options.Account = "sluice", "sync"
@@ -240,6 +299,7 @@ func TestInvalidConfig(t *testing.T) {
 		"{clusters: [{namespace: a}]}": "needs a bootstrap address",
 		"{clusters: [{namespace: A}]}": "invalid namespace",
 		"{interval: 1h}":               "from 1s to 5m",
+		"{removalDelay: -1s}":          "from 0s to 5m",
 		"{owner: a/b}":                 "invalid owner",
 		"{prune: false}":               "unknown field",
 		"{clusters: [{namespace: a}, {namespace: a}]}": "used twice",

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/go-logr/logr"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -29,6 +30,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/rbacstatus"
 )
 
 // A failed round is retried quickly, because a revocation may be waiting.
@@ -53,7 +55,7 @@ func Run(ctx context.Context, options *Options) error {
 		return err
 	}
 	scheme := runtime.NewScheme()
-	groups := runtime.NewSchemeBuilder(corev1.AddToScheme, rbacv1.AddToScheme, eventsv1.AddToScheme)
+	groups := runtime.NewSchemeBuilder(corev1.AddToScheme, rbacv1.AddToScheme, eventsv1.AddToScheme, coordinationv1.AddToScheme)
 	if err := groups.AddToScheme(scheme); err != nil {
 		return err
 	}
@@ -83,12 +85,13 @@ func Run(ctx context.Context, options *Options) error {
 
 func setUp(m manager.Manager, options *Options, metrics *Metrics) error {
 	events := newEventWriter(m.GetClient(), options)
+	status := rbacstatus.NewWriter(m.GetClient(), m.GetAPIReader(), options.Namespace, options.Name, options.Shadow, options.interval, options.Logger)
 	clusters, seen := reconcilers{}, &sync.Map{}
 	var all []reconcile.Request
 	for _, cluster := range options.Clusters {
 		clusters[cluster.Name] = &reconciler{
 			options: options, cluster: cluster, reader: m.GetAPIReader(), mapper: m.GetRESTMapper(), metrics: metrics,
-			log: options.Logger.With("kafka", cluster.Name), events: events, clusterIDs: seen, reported: map[string]reported{},
+			log: options.Logger.With("kafka", cluster.Name), events: events, publish: status.Record, clusterIDs: seen, removals: removals{},
 		}
 		all = append(all, reconcile.Request{NamespacedName: client.ObjectKey{Name: cluster.Name}})
 	}
@@ -101,10 +104,13 @@ func setUp(m manager.Manager, options *Options, metrics *Metrics) error {
 		return err
 	}
 	onChange := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, object client.Object) []reconcile.Request {
-		if concernsKafka(ctx, m.GetCache(), object) {
-			return all
+		if !concernsKafka(ctx, m.GetCache(), object) {
+			return nil
 		}
-		return nil
+		for _, r := range clusters {
+			r.unchanged.Store(false)
+		}
+		return all
 	})
 	for _, err := range []error{
 		c.Watch(source.Kind[client.Object](m.GetCache(), &rbacv1.Role{}, onChange)),
@@ -116,7 +122,7 @@ func setUp(m manager.Manager, options *Options, metrics *Metrics) error {
 			}
 			return nil
 		})),
-		m.Add(events),
+		m.Add(events), m.Add(status),
 		// A restart cannot fix an unavailable Kafka cluster or API server.
 		m.AddHealthzCheck("process", healthz.Ping), m.AddReadyzCheck("process", healthz.Ping),
 	} {
@@ -132,14 +138,11 @@ type reconcilers map[string]*reconciler
 
 // Reconcile runs one round for the Kafka cluster in the request.
 func (all reconcilers) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
-	r := all[request.Name]
-	if err := r.round(ctx); err != nil {
+	next, err := all[request.Name].round(ctx)
+	if err != nil {
 		return reconcile.Result{}, err
 	}
-	if len(r.backlog) > 0 {
-		return reconcile.Result{RequeueAfter: firstRetry}, nil
-	}
-	return reconcile.Result{RequeueAfter: r.options.interval}, nil
+	return reconcile.Result{RequeueAfter: max(time.Until(next), time.Millisecond)}, nil // 0 would mean never
 }
 
 // concernsKafka reports whether a change to a Role or RoleBinding needs a round. If a binding

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -27,18 +26,21 @@ type userOperator struct {
 
 type userOperators []userOperator
 
-// objection explains why the ACLs of a principal must be left to Strimzi, or is empty.
-func (all userOperators) objection(principal string) string {
+// strimziError explains why the ACLs of a principal must be left to Strimzi.
+type strimziError struct{ error }
+
+// objection returns a strimziError or nil.
+func (all userOperators) objection(principal string) error {
 	for _, o := range all {
 		switch {
 		case o.users[principal]:
-			return principal + " belongs to a KafkaUser; declare its ACLs there"
+			return &strimziError{fmt.Errorf("%s belongs to a KafkaUser; declare its ACLs there", principal)}
 		case !o.Spares(principal):
-			return fmt.Sprintf("the User Operator of Kafka %s may delete the ACLs of %s; on Strimzi 0.48 or later, write %s as a plain value that matches it, as %s does for service accounts",
-				o.kafka, principal, strimzi.IgnoredUsersVariable, strimzi.AllServiceAccounts)
+			return &strimziError{fmt.Errorf("the User Operator of Kafka %s may delete the ACLs of %s; on Strimzi 0.48 or later, write %s as a plain value that matches it, as %s does for service accounts",
+				o.kafka, principal, strimzi.IgnoredUsersVariable, strimzi.AllServiceAccounts)}
 		}
 	}
-	return ""
+	return nil
 }
 
 // userOperator returns the User Operators of this Kafka cluster: that of the Kafka resource whose
@@ -49,8 +51,7 @@ func (r *reconciler) userOperator(ctx context.Context) (all userOperators, err e
 		return nil, err
 	}
 	if i := slices.IndexFunc(resources, func(resource unstructured.Unstructured) bool {
-		host, _, _ := strings.Cut(strings.ReplaceAll(r.bootstrap[0], ":", "."), ".")
-		return host == resource.GetName()+"-kafka-bootstrap"
+		return strimzi.ClusterAt(r.bootstrap[0]) == resource.GetName()
 	}); i >= 0 {
 		resources = resources[i : i+1]
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -21,6 +22,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/rbacstatus"
 )
 
 // world stands in for the API server and for Kafka. test/e2e runs the controller against both.
@@ -38,12 +41,20 @@ type world struct {
 	writes          int
 	down, open      bool
 	ownClusterRight access.Operations
+	// rejects is the name of the resource on which Kafka adds no ACL.
+	rejects string
+	// next and status are the results of the last round.
+	next   time.Time
+	status rbacstatus.Cluster
 }
 
 var errDown = errors.New("connection refused")
 
 func newWorld(t *testing.T, config string) *world {
 	t.Helper()
+	if !strings.Contains(config, "removalDelay") {
+		config = "removalDelay: 0s, " + config
+	}
 	parsed, err := ParseConfig([]byte("{trustDomain: td, owner: o, identityPorts: [9092], clusters: [{namespace: bus, principalName: '{namespace}/{service-account}'}, {namespace: bus2}], " + config + "}"))
 	if err != nil {
 		t.Fatal(err)
@@ -57,6 +68,7 @@ func newWorld(t *testing.T, config string) *world {
 	w.r = &reconciler{
 		options: options, cluster: parsed.Clusters[0], reader: w, mapper: mapper, metrics: NewMetrics(), log: options.Logger,
 		events: newEventWriter(nil, options), clusterIDs: &sync.Map{}, bootstrap: []string{"main-kafka-bootstrap.bus:9092"},
+		removals: removals{}, publish: func(status rbacstatus.Cluster) { w.status = status },
 	}
 	t.Cleanup(w.r.events.queue.ShutDown)
 	return w
@@ -108,9 +120,20 @@ func (w *world) ACLs(context.Context) ([]access.Binding, error) {
 	return slices.Collect(maps.Keys(w.acls)), nil
 }
 
+func (w *world) CurrentACLs(ctx context.Context) ([]access.Binding, error) { return w.ACLs(ctx) }
+func (w *world) UsesZooKeeper() bool                                       { return false }
+
 func (w *world) CreateACLs(_ context.Context, acls []access.Binding) error {
+	reasons := map[access.Binding]error{}
 	for _, b := range acls {
-		w.acls[b], w.writes = true, w.writes+1
+		if w.writes++; b.Name == w.rejects {
+			reasons[b] = errors.New("invalid name")
+		} else {
+			w.acls[b] = true
+		}
+	}
+	if len(reasons) > 0 {
+		return &kafka.RejectedError{Reasons: reasons}
 	}
 	return nil
 }
@@ -138,6 +161,16 @@ func (w *world) grant(namespace, topic, verb string, subject rbacv1.Subject) {
 		APIGroups: []string{access.RoleGroup}, Resources: []string{"topics"}, ResourceNames: []string{topic}, Verbs: []string{verb},
 	}}})
 	w.bindings = append(w.bindings, rbacv1.RoleBinding{ObjectMeta: meta, RoleRef: rbacv1.RoleRef{Kind: "Role", Name: topic}, Subjects: []rbacv1.Subject{subject}})
+	w.r.unchanged.Store(false)
+}
+
+// deny adds a Role that denies everyone Read on a topic.
+func (w *world) deny(topic string) {
+	b := readACL(access.Everybody, topic)
+	b.Deny = true
+	w.roles = append(w.roles, rbacv1.Role{ObjectMeta: metav1.ObjectMeta{
+		Namespace: "bus", Name: "denies", UID: "denies", Annotations: map[string]string{access.RoleAnnotation: access.WriteList([]access.Binding{b})},
+	}})
 }
 
 var app = rbacv1.Subject{Kind: "ServiceAccount", Name: "app"}
@@ -146,8 +179,8 @@ var app = rbacv1.Subject{Kind: "ServiceAccount", Name: "app"}
 func (w *world) round(fails bool, acls, events string) {
 	w.t.Helper()
 	w.r.kafka, w.lists, w.writes = w, 0, 0
-	if err := w.r.round(w.t.Context()); (err != nil) != fails {
-		w.t.Fatalf("the round returned %v", err)
+	if w.next, _ = w.r.round(w.t.Context()); (w.status.Error != "") != fails || w.status.LastSuccess.IsZero() != fails {
+		w.t.Fatalf("the round ended with %+v", w.status)
 	}
 	var gotACLs, gotEvents []string
 	for b := range w.acls {

@@ -21,11 +21,15 @@ package sluice.acl
 #     sync.topic.acls.enabled defaults to true. MirrorMaker drops prefixed ACLs, Allows for Write,
 #     and all ACLs on groups and transactional IDs, and never removes a revoked ACL. It needs Alter
 #     on the target cluster, which lets it grant anything. It only logs an error if the sync fails.
-#     If the source has no authorizer, nothing is copied until one is added.
+#     If the source has no authorizer, nothing is copied until one is added. It also copies Sluice's
+#     ownership receipts. Those of a Roles controller with its default owner name are recognized as
+#     copies. Any other makes the target keep an ACL after its own Role is deleted.
 #   fix: |
 #     Apply the same Roles or ACLs to both clusters, and set sync.topic.acls.enabled to false. In
 #     a KafkaMirrorMaker2, it belongs in sourceConnector.config. The ACLs that were already copied
-#     stay; `sluice acl diff` shows them. See docs/failover.md.
+#     stay; `sluice acl diff` shows them. To remove those that Sluice wrote on the source, run
+#     `sluice acl apply /dev/null --live --owner SOURCE_OWNER --prune --allow-empty` against the
+#     target. See docs/failover.md.
 #   versions: MirrorMaker 2, all versions.
 #   source: https://kafka.apache.org/documentation/#georeplication
 findings contains {
