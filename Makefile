@@ -106,7 +106,7 @@ screenshot: test-browser ## Update the audit screenshot in the docs
 	cp bin/screenshots/flow-3.png docs/images/flow.png
 
 .PHONY: test-servers
-test-servers: principal ## Test against real Kafka and ZooKeeper servers and Strimzi's CRDs; needs Maven, Java 17, and a JDK 21 or later for Strimzi
+test-servers: principal test-assets ## Test against real Kafka and ZooKeeper servers and Strimzi's CRDs; needs Maven, Java 17, and a JDK 21 or later for Strimzi
 	$(servers_test) ./...
 
 # Go's test cache cannot tell when the plugin's jar has changed.
@@ -120,10 +120,14 @@ test-old-producers: principal ## Test old Java and Python producers against Kafk
 test-partition-acls: principal ## Test partition ACLs with random grants and requests against Kafka 3.9, 4.3 and 4.4; SEED=N selects others
 	$(servers_test) -v -run TestPartitionACLs . -args -partition-rounds 24 -seed $(or $(SEED),1)
 
+.PHONY: test-revocation
+test-revocation: test-assets ## Test the Roles controller with random Roles against Kafka 3.9, in both modes, and 4.3; SEED=N selects others
+	$(servers_test) -v -run TestEveryRevocation . -args -revocation-steps 60 -seed $(or $(SEED),1)
+
 .PHONY: race
 race: export CGO_ENABLED := 1
 race: ## Run the concurrent packages' tests under the race detector; needs a C compiler
-	$(GO) test -race ./cli/app ./pipeline ./policies ./surroundings ./wait/... ./webhook
+	$(GO) test -race ./cli/app ./internal/rbacstatus ./internal/rbacsync ./pipeline ./policies ./surroundings ./wait/... ./webhook
 
 include test/assets.mk test/cluster.mk principal/principal.mk
 

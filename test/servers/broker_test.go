@@ -43,37 +43,47 @@ func (g *guarded) start(t *testing.T, properties string) {
 	answers(t, target.Kafka, g.clients)
 }
 
-// prepare configures and formats a guarded node.
+// prepare configures and formats a guarded node that is its own KRaft quorum.
 func prepare(t *testing.T, r Release, level string, users ...string) *guarded {
 	t.Helper()
-	free := port.Free(t, 3)
+	g := configure(t, r, level, users, `process.roles=broker,controller
+node.id=1
+controller.quorum.voters=1@127.0.0.1:%[1]d
+controller.listener.names=CONTROLLER
+listeners=CLIENT_LISTENERS,CONTROLLER://127.0.0.1:%[1]d
+authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+`, port.Free(t, 1)[0])
+	format(t, r, filepath.Join(g.directory, "server.properties"))
+	return g
+}
+
+// configure writes the config of a guarded node. mode is a format for the properties that depend on
+// its roles, in which CLIENT_LISTENERS stands for the two listeners for clients.
+func configure(t *testing.T, r Release, level string, users []string, mode string, arguments ...any) *guarded {
+	t.Helper()
+	free := port.Free(t, 2)
 	g := &guarded{release: r, clients: free[0], administrators: free[1], directory: t.TempDir()}
 	jaas := plainLogin + ` username="admin" password="a"`
-	for _, user := range append(users, "admin") {
+	for _, user := range slices.Concat(users, []string{"admin"}) {
 		jaas = fmt.Sprintf("%s user_%s=%q", jaas, user, "a")
 	}
-	file := write(t, g.directory, "server.properties", `process.roles=broker,controller
-node.id=1
-controller.quorum.voters=1@127.0.0.1:%[3]d
-controller.listener.names=CONTROLLER
-listeners=PLAIN://127.0.0.1:%[1]d,SASL://127.0.0.1:%[2]d,CONTROLLER://127.0.0.1:%[3]d
-advertised.listeners=PLAIN://127.0.0.1:%[1]d,SASL://127.0.0.1:%[2]d
+	listeners := fmt.Sprintf("PLAIN://127.0.0.1:%d,SASL://127.0.0.1:%d", free[0], free[1])
+	write(t, g.directory, "server.properties", `advertised.listeners=%[1]s
 listener.security.protocol.map=PLAIN:PLAINTEXT,SASL:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT
 inter.broker.listener.name=SASL
 sasl.enabled.mechanisms=PLAIN
 sasl.mechanism.inter.broker.protocol=PLAIN
 sasl.mechanism.controller.protocol=PLAIN
-listener.name.sasl.plain.sasl.jaas.config=%[4]s;
-listener.name.controller.plain.sasl.jaas.config=%[4]s;
-authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+listener.name.sasl.plain.sasl.jaas.config=%[2]s;
+listener.name.controller.plain.sasl.jaas.config=%[2]s;
 super.users=User:admin
-log.dirs=%[5]s
+log.dirs=%[3]s
 offsets.topic.replication.factor=1
 transaction.state.log.replication.factor=1
 transaction.state.log.min.isr=1
 auto.create.topics.enable=false
 group.initial.rebalance.delay.ms=0
-`, free[0], free[1], free[2], jaas, filepath.Join(g.directory, "data"))
+%[4]s`, listeners, jaas, filepath.Join(g.directory, "data"), strings.ReplaceAll(fmt.Sprintf(mode, arguments...), "CLIENT_LISTENERS", listeners))
 	write(t, g.directory, "log4j.properties", "%slog4j.logger.kafka.authorizer.logger=%s\n", logging, level)
 	write(t, g.directory, "log4j2.properties", "%s", `rootLogger.level=info
 rootLogger.appenderRef.out.ref=out
@@ -83,7 +93,6 @@ appender.out.layout.type=PatternLayout
 appender.out.layout.pattern=%d{ISO8601} %p %m (%c{1})%n
 logger.authorizer.name=kafka.authorizer.logger
 logger.authorizer.level=`+level+"\n")
-	format(t, r, file)
 	return g
 }
 
