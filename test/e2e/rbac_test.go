@@ -30,6 +30,8 @@ var roleSteps = []struct {
 }{
 	{"Bind and unbind a Role", (*rolesExample).grantAndRevoke},
 	{"A team grants names", (*rolesExample).delegate},
+	{"Replace a Role, its binding and its delegation", (*rolesExample).replaceObjects},
+	{"Cut off an account", (*rolesExample).cutOff},
 	{"Check a Role in CI and at admission", (*rolesExample).sameVerdict},
 	{"Change ACLs by hand", (*rolesExample).driftAndManualACLs},
 	{"Grant 10,000 ACLs", (*rolesExample).grantMany},
@@ -82,6 +84,9 @@ produced under its Role without an authorization error, and a client without one
 %s
 Times and memory are from one run, with three brokers and the whole Kubernetes cluster on one machine. The time for 10,000 ACLs varies with the brokers' share of it:
 in a profiled run on 2 cores it took 7.0 s, with 7.1 CPU seconds in the brokers, 1.5 for their logs and 0.6 in the controller.
+
+` + "`make test-revocation`" + ` runs the controller against a real API server and Kafka 3.9, with ZooKeeper and KRaft, and 4.3, without a mesh. Three teams write random Roles,
+valid and invalid, while bindings and delegations are deleted. Every revocation must take effect, and no team may gain a name that was not delegated.
 
 Strimzi's User Operator did not run: the controller's handling of it
 is tested on ` + "`Kafka`" + ` and ` + "`KafkaUser`" + ` resources in a stand-in for the API server.
@@ -202,7 +207,7 @@ func (e *rolesExample) grantAndRevoke(t *testing.T) string {
 	create(t, role)
 	e.awaitAccess(t, "timed", false)
 	var granted, revoked []time.Duration
-	const rounds = 15
+	const rounds = 7
 	for range rounds {
 		begin := time.Now()
 		create(t, binding.DeepCopy())
@@ -215,7 +220,10 @@ func (e *rolesExample) grantAndRevoke(t *testing.T) string {
 	}
 	slices.Sort(granted)
 	slices.Sort(revoked)
-	return fmt.Sprintf("the account can produce after a median of %.2f s (at most %.2f s), and is denied %.2f s (%.2f s) after the binding is deleted; %d rounds, timed from the API request to the producer's response",
+	if revoked[0] < removalDelay || revoked[rounds-1] > removalDelay+time.Second {
+		t.Errorf("the revocations took %v, want the removal delay and at most a second more", revoked)
+	}
+	return fmt.Sprintf("the account can produce after a median of %.2f s (at most %.2f s), and is denied %.2f s (%.2f s) after the binding is deleted, with the default delay of 10 s; %d rounds, timed from the API request to the producer's response",
 		granted[rounds/2].Seconds(), granted[rounds-1].Seconds(), revoked[rounds/2].Seconds(), revoked[rounds-1].Seconds(), rounds)
 }
 
