@@ -126,7 +126,7 @@ func read(family *dto.MetricFamily, metric *dto.Metric) []labels.Labels {
 func descriptions(t *testing.T) []labels.Labels {
 	t.Helper()
 	described := make(chan *client.Desc, 100)
-	for _, collector := range counted(t) {
+	for _, collector := range append(counted(t), rbacsync.NewMetrics()) {
 		collector.Describe(described)
 	}
 	close(described)

@@ -44,3 +44,13 @@
         summary: The plugin turned off {{ $labels.feature }} on a Kafka broker in namespace {{ $labels.namespace }}.
         description: On that broker, Kafka 4 disconnects old producers, or partition grants allow nothing. Its log has the reason.
         runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/clients.md#kafkapluginfeatureoff
+    - alert: KafkaIdentitySecretRejected
+      # A pod that starts during a rotation is rejected for up to two minutes, which stays in the window for seven.
+      expr: sum by (namespace, pod) (increase(sluice_identity_connections_total{outcome="refused",reason="wrong-secret"}[5m])) > 0
+      for: 8m
+      labels:
+        severity: critical
+      annotations:
+        summary: Kafka pod {{ $labels.namespace }}/{{ $labels.pod }} keeps rejecting connections with wrong-secret.
+        description: Its sidecar holds a secret that the broker no longer accepts, or a client is forging the header. A rolling restart does not fix it.
+        runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#kafkaidentitysecretrejected

@@ -105,3 +105,12 @@ groups:
           summary: The Sluice settings are invalid, so the last valid settings are still in use.
           description: Later changes have no effect. The Events on the ConfigMap and sluice audit show the errors.
           runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#sluicesettingsbroken
+      - alert: SluiceCustomRulesBroken
+        expr: max(sluice_policies_broken) > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: The custom Sluice rules are invalid, so the last valid rules are still in use.
+          description: Later changes have no effect. The webhook's log and the Events on its pods show the errors.
+          runbook_url: https://github.com/sluice-dev/sluice/blob/main/docs/runbooks.md#sluicecustomrulesbroken

@@ -290,6 +290,47 @@ tests:
           - exp_labels: {severity: warning, namespace: kafka, feature: partition-acls}
             exp_annotations: {summary: "The plugin turned off partition-acls on a Kafka broker in namespace kafka."}
 
+  - name: one webhook pod has invalid custom rules
+    interval: 1m
+    input_series:
+      - series: sluice_policies_broken{instance="a"}
+        values: 0x20
+      - series: sluice_policies_broken{instance="b"}
+        values: 0x5 1x5 0x10
+    alert_rule_test:
+      - {alertname: SluiceCustomRulesBroken, eval_time: 7m, exp_alerts: []}
+      - alertname: SluiceCustomRulesBroken
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "The custom Sluice rules are invalid, so the last valid rules are still in use."}
+      - {alertname: SluiceCustomRulesBroken, eval_time: 14m, exp_alerts: []}
+
+  - name: one broker keeps rejecting its sidecar's secret
+    interval: 1m
+    input_series:
+      - series: sluice_identity_connections_total{outcome="refused",reason="wrong-secret",namespace="kafka",pod="kafka-0",instance="a"}
+        values: 0x5 3+3x25
+    alert_rule_test:
+      - {alertname: KafkaIdentitySecretRejected, eval_time: 13m, exp_alerts: []}
+      - alertname: KafkaIdentitySecretRejected
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: kafka, pod: kafka-0}
+            exp_annotations: {summary: Kafka pod kafka/kafka-0 keeps rejecting connections with wrong-secret.}
+
+  - name: a broker starts during a rotation, and clients outside the mesh keep trying
+    interval: 1m
+    input_series:
+      - series: sluice_identity_connections_total{outcome="refused",reason="wrong-secret",namespace="kafka",pod="kafka-0",instance="a"}
+        values: 0x5 20 40 60x25
+      - series: sluice_identity_connections_total{outcome="refused",reason="no-header",namespace="kafka",pod="kafka-0",instance="a"}
+        values: 0+9x32
+    alert_rule_test:
+      - {alertname: KafkaIdentitySecretRejected, eval_time: 11m, exp_alerts: []}
+      - {alertname: KafkaIdentitySecretRejected, eval_time: 14m, exp_alerts: []}
+      - {alertname: KafkaIdentitySecretRejected, eval_time: 30m, exp_alerts: []}
+
   - name: all is well
     interval: 1m
     input_series:
