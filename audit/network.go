@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/clientconfig"
 	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
@@ -44,7 +45,8 @@ func (c *Cluster) Network(ctx context.Context, s settings.Settings) (*pipeline.N
 	if err != nil {
 		return nil, err
 	}
-	for _, pod := range c.operatorsElsewhere(ctx) {
+	controllers := c.podsElsewhere(ctx, map[string]string{"app.kubernetes.io/name": clientconfig.ControllerApp})
+	for _, pod := range append(c.operatorsElsewhere(ctx), controllers...) {
 		requests = append(requests, pipeline.Request{Root: pod.Root, SkipMutators: true})
 	}
 	var listed []surroundings.Object

@@ -43,11 +43,12 @@ func (n *Network) Endings(ctx context.Context) BlockedConnections {
 			return nil
 		}
 		// A ConfigMap that no workload uses may have no client at all.
-		if member.underReview && !member.patched && member.Object.Kind != "ConfigMap" {
+		if member.underReview && !member.patched && member.Object.Kind != "ConfigMap" && !n.runsController(member) {
 			n.addBlocked(ctx, all, member)
 		}
 	}
 	n.addBlockedStrimzi(ctx, all)
+	n.addBlockedControllers(ctx, all)
 	n.addBlockedByMove(ctx, all)
 	n.addObstacles(ctx, all)
 	n.addBlockedIngress(ctx, all.BlockedConnections)

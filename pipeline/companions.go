@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/sluice-dev/sluice/companions"
 	"github.com/sluice-dev/sluice/document"
@@ -15,7 +14,6 @@ import (
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/script"
-	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -67,9 +65,7 @@ type companionInputs struct {
 // Administrators returns the account of the controller that turns Roles into ACLs, if the settings
 // or an exported context show that it is installed.
 func (a companionInputs) Administrators(namespace string) []string {
-	roles := a.pipeline.settings.Roles
-	home, name, _ := strings.Cut(cmp.Or(roles.Controller, settings.DefaultController), "/")
-	if roles.Controller == "" && a.Described(surroundings.ServiceAccount, home, name) || roles.Controller != "" && slices.Contains(roles.Namespaces, namespace) {
+	if home, name, ok := a.pipeline.controllerAccount(namespace, a.Described); ok {
 		return []string{"ns/" + home + "/sa/" + name}
 	}
 	return nil

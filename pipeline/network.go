@@ -41,6 +41,10 @@ type Network struct {
 	entries []surroundings.Object
 	// koperated lists Koperator's KafkaClusters.
 	koperated []Request
+	// controllerLinks lists the connections of the members that run the Roles controller, and
+	// hasController is true if there is such a member.
+	controllerLinks []controllerLink
+	hasController   bool
 	// assumption applies to all connections. It may be empty.
 	assumption string
 	// move is set if the network is a preview.
@@ -153,6 +157,7 @@ func (p *Pipeline) Network(ctx context.Context, requests, others []Request, exte
 	}
 	n.state = surroundings.Replacing(n.state, made...)
 	n.useServers(n.servers)
+	n.addControllers(ctx)
 	return n, nil
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/internal/about"
+	"github.com/sluice-dev/sluice/internal/clientconfig"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
@@ -23,11 +24,11 @@ var connectionTable = []facts.Row{
 	facts.Boolean("cut_off",
 		"whether it is certain to fail, at any step of sluice can-connect",
 		(*Connection).cutOff, (*Connection).place),
-	facts.Text("client_kind", []string{"client", string(NodeClient), string(OperatorClient)},
-		"node for a connection between Strimzi's Kafka or ZooKeeper pods or one that a NetworkPolicy blocks between any, operator for one from its Cluster Operator or Entity Operator, and client for all others",
+	facts.Text("client_kind", []string{"client", string(NodeClient), string(OperatorClient), clientconfig.ControllerClient},
+		"node for a connection between Strimzi's Kafka or ZooKeeper pods or one that a NetworkPolicy blocks between any, operator for one from its Cluster Operator or Entity Operator, roles-controller for one from the Roles controller, and client for all others",
 		(*Connection).clientKind, (*Connection).place),
 	facts.Text("depends_on", dependencies,
-		"for one of Strimzi's own connections that a visible policy may block, what else decides: policies that are not visible, whether the nodes have sidecars, or the sidecar and identity of an operator that is not visible; empty if the result is certain",
+		"for one of Strimzi's or the Roles controller's connections that a visible policy may block, what else decides: policies that are not visible, whether the nodes have sidecars, the sidecar and identity of an operator that is not visible, or the config and labels of a controller that is not visible; empty if the result is certain",
 		(*Connection).dependsOn, (*Connection).place),
 	facts.Boolean("lacks_rule",
 		"whether DestinationRules from sluice companions would fix it, because the servers have no sidecar and a wildcard rule makes clients use mTLS",
@@ -105,7 +106,9 @@ const (
 
 // Rule returns the ID of the rule that reports a failed connection from this kind of client.
 func (k ClientKind) Rule() string {
-	return map[ClientKind]string{OtherClient: "mesh/client-cut-off", NodeClient: "mesh/nodes-cut-off", OperatorClient: "mesh/operator-cut-off"}[k]
+	return map[ClientKind]string{
+		OtherClient: "mesh/client-cut-off", NodeClient: "mesh/nodes-cut-off", OperatorClient: "mesh/operator-cut-off", clientconfig.ControllerClient: "acl/controller-cut-off",
+	}[k]
 }
 
 // Dependency is unknown state that determines whether a connection fails.
@@ -119,7 +122,7 @@ const (
 )
 
 // dependencies are the values of the fact depends_on.
-var dependencies = []string{"", string(OnPolicies), string(OnOperator), string(OnSidecars)}
+var dependencies = []string{"", string(OnPolicies), string(OnOperator), string(OnSidecars), clientconfig.OnController}
 
 // Hop returns the step that a finding refers to.
 func (c *Connection) Hop() *links.Hop { return cmp.Or(Ending(c.Connection), c.Doubt, c.Guessed()) }

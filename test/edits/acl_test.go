@@ -11,7 +11,32 @@ func aclOf(resource, name, more string) string {
 	return text + more
 }
 
+// deniedController is the Roles controller, and a policy that denies it.
+const deniedController = `---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: sync, namespace: archive}
+data: {config.yaml: "{clusters: [{namespace: archive}], identityPorts: [9092]}"}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: sync, namespace: archive}
+spec:
+  serviceAccountName: sync
+  containers: [{name: sync, image: sluice, args: [rbac-sync, --config=/config/config.yaml], volumeMounts: [{name: config, mountPath: /config}]}]
+  volumes: [{name: config, configMap: {name: sync}}]
+---
+apiVersion: security.istio.io/v1
+kind: AuthorizationPolicy
+metadata: {name: no-sync, namespace: archive}
+spec:
+  action: DENY
+  rules:
+    - from: [{source: {principals: [cluster.local/ns/archive/sa/sync]}}]
+`
+
 var aclEdits = []edit{
+	{rule: "acl/controller-cut-off", deployment: "kraft-strict-alone", old: "            storage: 50Gi\n", new: "            storage: 50Gi\n" + deniedController, at: "ns/archive/sa/sync"},
 	{rule: "acl/mirror-syncs-acls", deployment: "mirror", old: "    sync.topic.acls", new: "    shop->backup.sync.topic.acls.enabled = true\n    sync.topic.acls"},
 	{rule: "acl/mirror-syncs-acls", deployment: "strimzi-mirror", old: "acls.enabled: false", new: "acls.enabled: true"},
 	{rule: "acl/ambiguous-service-account", deployment: "koperator-user",
