@@ -61,6 +61,8 @@ type Report struct {
 	// Problems lists the cluster-wide problems.
 	Problems []Problem `json:"problems"`
 
+	// working holds what the Roles controller confirms, as clauses.
+	working []string
 	// toKafka lists the connections of Kafka clients, also those that reach no broker.
 	toKafka []flow.Connection
 	// nodes and survey are the input of Compare. survey is set by Survey.

@@ -20,6 +20,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/sluice-dev/sluice/internal/health"
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/migration"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -181,7 +182,7 @@ func (c *Cluster) readWebhooks(ctx context.Context) error {
 	if err := c.reader.List(ctx, &validating); err != nil {
 		return err
 	}
-	policy, err := readPolicy(ctx, c.reader, c.names.MutatingConfiguration)
+	policy, err := health.Policy(ctx, c.reader, c.names.MutatingConfiguration)
 	if err != nil {
 		return err
 	}

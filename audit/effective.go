@@ -8,8 +8,8 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/sluice-dev/sluice/internal/health"
 	"github.com/sluice-dev/sluice/settings"
 )
 
@@ -38,7 +38,7 @@ func (c *Cluster) readDeployedWebhook(ctx context.Context) (deployed deployedWeb
 			}
 		}
 	}
-	pods, err := webhookPods(ctx, c.reader, key)
+	pods, err := health.WebhookPods(ctx, c.reader, key)
 	if err != nil {
 		deployed.unread = fmt.Errorf("cannot determine whether pods get zone labels: %w", err)
 	}
@@ -46,12 +46,6 @@ func (c *Cluster) readDeployedWebhook(ctx context.Context) (deployed deployedWeb
 		return pod.Spec.NodeName != "" && pod.Labels[corev1.LabelTopologyZone] == ""
 	})
 	return deployed
-}
-
-func webhookPods(ctx context.Context, reader client.Reader, key client.ObjectKey) ([]corev1.Pod, error) {
-	var pods corev1.PodList
-	err := reader.List(ctx, &pods, client.InNamespace(key.Namespace), client.MatchingLabels{"app.kubernetes.io/name": "sluice", instanceLabel: key.Name})
-	return pods.Items, err
 }
 
 // effective returns the settings that actually govern admission in this cluster, given the

@@ -29,6 +29,7 @@ var pageTemplate = sync.OnceValues(func() (*template.Template, error) {
 		"sentence": (*Report).Sentence, "served": (*Report).Served, "spread": (*ZoneSpread).Sentence,
 		"urgent": (*Issue).Urgent, "zonesUnknown": (*Report).ZonesUnknown,
 		"modes": (*Report).modesSentence, "counts": ModeCounts.String, "identityRows": (*Report).identityRows, "spans": spans, "hostAndPort": hostAndPort,
+		"working": func(r *Report) []string { return r.working },
 	}).Parse(page + flowSection)
 })
 

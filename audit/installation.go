@@ -2,37 +2,15 @@ package audit
 
 import (
 	"context"
+	"time"
 
-	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/sluice-dev/sluice/internal/health"
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/verdict"
 )
-
-// serviceOf returns the Service that a webhook configuration calls. The chart gives the
-// Deployment and the settings ConfigMap the same name. ok is false for a webhook that runs
-// outside the cluster.
-func serviceOf(configuration *admissionregistrationv1.MutatingWebhookConfiguration) (key client.ObjectKey, ok bool) {
-	for i := range configuration.Webhooks {
-		if service := configuration.Webhooks[i].ClientConfig.Service; service != nil {
-			return client.ObjectKey{Namespace: service.Namespace, Name: service.Name}, true
-		}
-	}
-	return key, false
-}
-
-// getWebhookService fetches the named MutatingWebhookConfiguration and returns its Service. A
-// missing configuration is a NotFound error.
-func getWebhookService(ctx context.Context, reader client.Reader, name string) (key client.ObjectKey, ok bool, err error) {
-	var configuration admissionregistrationv1.MutatingWebhookConfiguration
-	if err := reader.Get(ctx, client.ObjectKey{Name: name}, &configuration); err != nil {
-		return key, false, err
-	}
-	key, ok = serviceOf(&configuration)
-	return key, ok, nil
-}
 
 // connectToWebhook returns a client and the Service of the named MutatingWebhookConfiguration.
 // ok is false on error, and also if the configuration does not exist or has no Service.
@@ -40,7 +18,7 @@ func connectToWebhook(ctx context.Context, config *rest.Config, name string) (re
 	if reader, err = kube.NewClient(config); err != nil {
 		return nil, key, false, err
 	}
-	key, ok, err = getWebhookService(ctx, reader, name)
+	key, ok, err = health.WebhookService(ctx, reader, name)
 	return reader, key, ok, client.IgnoreNotFound(err)
 }
 
@@ -48,33 +26,39 @@ func connectToWebhook(ctx context.Context, config *rest.Config, name string) (re
 func (c *Cluster) webhookService() (key client.ObjectKey, ok bool) {
 	for i := range c.mutating {
 		if c.mutating[i].Name == c.names.MutatingConfiguration {
-			return serviceOf(&c.mutating[i])
+			return health.ServiceOf(&c.mutating[i])
 		}
 	}
 	return key, false
 }
 
-// checkInstallation reports failing webhook pods and invalid settings. A check that cannot run,
-// for example for lack of permission, is reported as info.
+// checkInstallation reports the state of Sluice's own components, and invalid settings. A check that
+// cannot run, for example for lack of permission, is reported as info.
 func (r *Report) checkInstallation(ctx context.Context, c *Cluster) {
+	state := health.Check(ctx, c.reader, c.names.MutatingConfiguration, time.Now())
+	for _, problem := range state.Problems {
+		r.Problems = append(r.Problems, Problem(problem))
+	}
+	r.working = state.Working
 	key, ok := c.webhookService()
 	if !ok {
 		return
 	}
-	for _, check := range []struct {
-		subject         string
-		run             func(context.Context, client.Reader, client.ObjectKey) ([]string, error)
-		skipped, failed verdict.Code
-	}{
-		{"pods", podFailures, verdict.AuditServerFails, verdict.AuditServerFails},
-		{"settings", settingsErrors, verdict.AuditSettingsUnread, verdict.AuditSettingsWrong},
-	} {
-		messages, err := check.run(ctx, c.reader, key)
-		if err != nil {
-			r.Problems = append(r.Problems, Problem{check.skipped, verdict.Info, "could not check the webhook's " + check.subject + ": " + err.Error()})
-		}
-		for _, message := range messages {
-			r.Problems = append(r.Problems, Problem{check.failed, verdict.Error, message})
-		}
+	messages, err := settingsErrors(ctx, c.reader, key)
+	if err != nil {
+		r.Problems = append(r.Problems, Problem{verdict.AuditSettingsUnread, verdict.Info, "could not check the webhook's settings: " + err.Error()})
 	}
+	for _, message := range messages {
+		r.Problems = append(r.Problems, Problem{verdict.AuditSettingsWrong, verdict.Error, message})
+	}
+}
+
+// FailingServers returns one message for each distinct reason why the webhook pods behind the
+// named MutatingWebhookConfiguration are not running, such as an image pull error or a crash loop.
+func FailingServers(ctx context.Context, config *rest.Config, configuration string) ([]string, error) {
+	reader, key, ok, err := connectToWebhook(ctx, config, configuration)
+	if !ok {
+		return nil, err
+	}
+	return health.WebhookFailures(ctx, reader, key)
 }

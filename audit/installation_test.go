@@ -4,15 +4,18 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"testing"
 
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/sluice-dev/sluice/internal/health"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -23,18 +26,23 @@ type stubClient struct {
 	configuration admissionregistrationv1.MutatingWebhookConfiguration
 	settings      string
 	pods          []corev1.Pod
-	// err fails every request.
+	// err fails every request but that for the configuration.
 	err error
 }
 
 func (s *stubClient) Get(_ context.Context, key client.ObjectKey, object client.Object, _ ...client.GetOption) error {
-	if s.err != nil {
+	if _, ok := object.(*admissionregistrationv1.MutatingWebhookConfiguration); !ok && s.err != nil {
 		return s.err
 	}
 	switch object := object.(type) {
 	case *admissionregistrationv1.MutatingWebhookConfiguration:
 		if key.Name == s.configuration.Name {
 			*object = s.configuration
+			return nil
+		}
+	case *appsv1.Deployment:
+		if key.Name == "sluice" {
+			object.Status.ReadyReplicas = 1
 			return nil
 		}
 	case *corev1.ConfigMap:
@@ -44,8 +52,9 @@ func (s *stubClient) Get(_ context.Context, key client.ObjectKey, object client.
 	return apierrors.NewNotFound(schema.GroupResource{}, key.Name)
 }
 
-func (s *stubClient) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
-	if pods, ok := list.(*corev1.PodList); ok {
+func (s *stubClient) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
+	selector := (&client.ListOptions{}).ApplyOptions(options).LabelSelector
+	if pods, ok := list.(*corev1.PodList); ok && strings.HasSuffix(selector.String(), "name=sluice") {
 		pods.Items = s.pods
 	}
 	return s.err
@@ -64,16 +73,16 @@ func configurationWith(configs ...admissionregistrationv1.WebhookClientConfig) a
 	return configuration
 }
 
-func TestGetWebhookService(t *testing.T) {
+func TestWebhookService(t *testing.T) {
 	reader := &stubClient{configuration: configurationWith(external, inCluster)}
-	if key, ok, err := getWebhookService(t.Context(), reader, "aa-sluice"); err != nil || !ok || key.String() != "sluice-system/sluice" {
+	if key, ok, err := health.WebhookService(t.Context(), reader, "aa-sluice"); err != nil || !ok || key.String() != "sluice-system/sluice" {
 		t.Errorf("got %v, %t, %v", key, ok, err)
 	}
-	if _, ok, err := getWebhookService(t.Context(), reader, "other"); ok || !apierrors.IsNotFound(err) {
+	if _, ok, err := health.WebhookService(t.Context(), reader, "other"); ok || !apierrors.IsNotFound(err) {
 		t.Errorf("missing configuration: got %t, %v", ok, err)
 	}
 	reader.configuration = configurationWith(external)
-	if _, ok, err := getWebhookService(t.Context(), reader, "aa-sluice"); ok || err != nil {
+	if _, ok, err := health.WebhookService(t.Context(), reader, "aa-sluice"); ok || err != nil {
 		t.Errorf("webhook outside the cluster: got %t, %v", ok, err)
 	}
 }
@@ -92,11 +101,12 @@ func TestCheckInstallation(t *testing.T) {
 		"healthy":             {inCluster, stubClient{settings: "mode: enforce"}, nil, ""},
 		"crashing pod":        {inCluster, stubClient{settings: "mode: enforce", pods: []corev1.Pod{crashing}}, []verdict.Code{verdict.AuditServerFails}, verdict.Error},
 		"invalid settings":    {inCluster, stubClient{settings: "mode: sometimes"}, []verdict.Code{verdict.AuditSettingsWrong}, verdict.Error},
-		"no permission":       {inCluster, stubClient{err: forbidden}, []verdict.Code{verdict.AuditServerFails, verdict.AuditSettingsUnread}, verdict.Info},
+		"no permission":       {inCluster, stubClient{err: forbidden}, []verdict.Code{verdict.AuditSettingsUnread, verdict.AuditServerFails, health.ControllerUnknown, verdict.AuditSettingsUnread}, verdict.Info},
 		"outside the cluster": {external, stubClient{err: forbidden}, nil, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var report Report
+			test.reader.configuration = configurationWith(test.webhook)
 			report.checkInstallation(t.Context(), &Cluster{
 				reader: &test.reader, names: Names{MutatingConfiguration: "aa-sluice"},
 				mutating: []admissionregistrationv1.MutatingWebhookConfiguration{configurationWith(test.webhook)},

@@ -1,12 +1,12 @@
 package audit
 
 import (
+	"cmp"
 	"context"
-	"fmt"
 
-	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/client-go/rest"
 
+	"github.com/sluice-dev/sluice/internal/health"
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -28,17 +28,14 @@ func (p *Plan) Installed() bool { return p.installed }
 
 // WebhookNotReady returns why a new pod might miss the webhook behind the named
 // MutatingWebhookConfiguration, or get its old settings. It returns "" if there is no such webhook,
-// or if the user may not read its Deployment.
+// or if the user may read neither its Deployment nor its pods.
 func WebhookNotReady(ctx context.Context, config *rest.Config, configuration string) string {
 	ctx, cancel := context.WithTimeout(ctx, kube.RequestTimeout)
 	defer cancel()
-	var deployment appsv1.Deployment
 	reader, key, ok, _ := connectToWebhook(ctx, config, configuration)
-	if !ok || reader.Get(ctx, key, &deployment) != nil {
+	if !ok {
 		return ""
 	}
-	if deployment.Status.ReadyReplicas == 0 {
-		return fmt.Sprintf("the webhook is unavailable: Deployment %s has no ready pod", key)
-	}
-	return rolloutMessage(&deployment)
+	why, deployment := health.WebhookUnavailable(ctx, reader, key)
+	return cmp.Or(why, rolloutMessage(deployment))
 }

@@ -8,6 +8,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/sluice-dev/sluice/internal/health"
 )
 
 // OldServers returns a message if webhook pods from before an upgrade are still serving, with
@@ -37,8 +39,7 @@ func OldServers(ctx context.Context, config *rest.Config, configuration string, 
 }
 
 func rolloutMessage(deployment *appsv1.Deployment) string {
-	now := &deployment.Status
-	if now.ObservedGeneration >= deployment.Generation && now.UpdatedReplicas >= now.Replicas {
+	if !health.RollingOut(deployment) {
 		return ""
 	}
 	return fmt.Sprintf("old webhook pods are still serving; wait for the rollout with: kubectl -n %s rollout status deployment/%s", deployment.Namespace, deployment.Name)

@@ -8,12 +8,11 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/sluice-dev/sluice/internal/health"
 	"github.com/sluice-dev/sluice/internal/kube"
-	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/settings"
@@ -31,40 +30,15 @@ func ServersSettings(ctx context.Context, config *rest.Config, configuration str
 	if err != nil {
 		return used, false, err
 	}
-	key, ok, err := settingsOf(ctx, reader, configuration)
-	if err != nil || !ok {
+	installation, err := health.Locate(ctx, reader, configuration)
+	if installation == nil {
 		return used, false, err
 	}
-	names := pipeline.Names()
-	names.Unread = true // the settings may refer to custom rules that are not loaded here
-	for _, suffix := range []string{"", settings.LastSuffix} {
-		var written corev1.ConfigMap
-		err := reader.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: key.Name + suffix}, &written)
-		if client.IgnoreNotFound(err) != nil {
-			return used, false, err
-		}
-		if text := written.Data[settings.ConfigMapKey]; text != "" {
-			if used, err = settings.Parse([]byte(text), settings.ConfigMapKey, names); err == nil {
-				return used, true, nil
-			}
-		}
+	found, err := health.Settings(ctx, reader, installation.Key)
+	if found == nil {
+		return used, false, err
 	}
-	return settings.Settings{}, false, nil
-}
-
-// settingsOf returns the key of the settings ConfigMap. Without a webhook configuration, it is
-// taken from an annotation on the admission policy.
-func settingsOf(ctx context.Context, reader client.Reader, configuration string) (key client.ObjectKey, ok bool, err error) {
-	key, ok, err = getWebhookService(ctx, reader, configuration)
-	if !apierrors.IsNotFound(err) {
-		return key, ok, err
-	}
-	policy, err := readPolicy(ctx, reader, configuration)
-	if policy == nil {
-		return key, false, err
-	}
-	key.Namespace, key.Name, ok = strings.Cut(policy.Annotations[mutators.SettingsAnnotation], "/")
-	return key, ok, nil
+	return *found, true, nil
 }
 
 // WrongSettings returns one message for each error in the settings configured for the webhook

@@ -27,6 +27,9 @@ func (r *Report) WriteText(to io.Writer, style report.Style) error {
 	if sentence := r.modesSentence(); sentence != "" {
 		fmt.Fprintln(&out, sentence)
 	}
+	for _, clause := range r.working {
+		fmt.Fprintf(&out, "Roles controller: %s.\n", clause)
+	}
 	r.writeTables(&out, style)
 	r.writeIdentity(&out, style)
 	r.writeZones(&out, style)

@@ -29,6 +29,13 @@ const (
 // auditReasons are sorted by code.
 var auditReasons = []Reason{
 	{
+		Code: "audit/acls-differ", Outcome: OutcomeProblem,
+		Title: "Kafka's ACLs differ from the Roles",
+		Why: "The Roles controller withholds a declared ACL that it cannot write safely, or that Kafka rejects. Other changes wait " +
+			"for rbacSync.removalDelay, or are not made because of shadow mode.",
+		Do: "For withheld ACLs, kubectl events --all-namespaces --types Warning names each binding and the reason. Waiting changes need no action.",
+	},
+	{
 		Code: AuditLate, Outcome: OutcomeProblem,
 		Title: "Sluice's webhook runs after Istio's",
 		Why: "The API server calls mutating webhooks in order of their configuration names. If Istio's runs first, it " +
@@ -47,6 +54,19 @@ var auditReasons = []Reason{
 		Why: "A later mutating webhook can undo Sluice's changes. Sluice is reinvoked after such changes unless its " +
 			"reinvocationPolicy is Never, but the last webhook to run still wins.",
 		Do: "The audit checks the running pods, so no action is needed if it reports no findings for them. Otherwise exclude these pods from the other webhook.",
+	},
+	{
+		Code: "audit/controller-fails", Outcome: OutcomeProblem,
+		Title: "The Roles controller is not applying the Roles",
+		Why: "It has no ready pod, cannot reach Kafka, or has stopped completing rounds. Kafka keeps its current ACLs, so new RoleBindings " +
+			"grant nothing, and deleted ones are not revoked. This is a warning before Kafka is deployed, and in the first seconds of a failure.",
+		Do: "The message has the controller's error. For the usual causes, see SluiceRBACSyncStale in docs/runbooks.md.",
+	},
+	{
+		Code: "audit/controller-unknown", Outcome: OutcomeProblem,
+		Title: "The state of the Roles controller is unknown",
+		Why:   "The controller publishes its state in a Lease in Sluice's namespace. You may not read it, the controller is starting, or it is of an earlier release.",
+		Do:    "The message names the permission or the step that settles it. To compare the ACLs yourself, use sluice can-i with and without --live.",
 	},
 	{
 		Code: AuditNextPodDenied, Outcome: OutcomeProblem,
@@ -137,8 +157,8 @@ var auditReasons = []Reason{
 	{
 		Code: AuditServerFails, Outcome: OutcomeProblem,
 		Title: "A webhook pod is not running",
-		Why:   "Its image cannot be pulled, or the container keeps exiting. If no webhook pod is running, pods are admitted unpatched.",
-		Do:    "The message names the image or the pod. Change the image with sluice install --set image.repository and image.tag. For a crash, check kubectl logs --previous.",
+		Why:   "Its Deployment has no ready pod, its image cannot be pulled, or the container keeps exiting. If no webhook pod is ready, pods are admitted unpatched.",
+		Do:    "The message names the Deployment, the image or the pod. Change the image with sluice install --set image.repository and image.tag. For a crash, check kubectl logs --previous.",
 	},
 	{
 		Code: AuditSettingsUnread, Outcome: OutcomeProblem,
@@ -152,6 +172,12 @@ var auditReasons = []Reason{
 		Why: "The webhook keeps using the last valid settings, even across restarts, so later changes have no effect. If it " +
 			"has never had valid settings, it fails to start.",
 		Do: "Fix the ConfigMap by running sluice install or helm upgrade with valid values, or with kubectl edit. The webhook reloads it within a minute or two.",
+	},
+	{
+		Code: "audit/shadow-mode", Outcome: OutcomeProblem,
+		Title: "Sluice is not making all of its changes",
+		Why:   "In shadow mode, the webhook reports patches without applying them, and the Roles controller reports ACL changes without making them.",
+		Do:    "No action is needed during a trial. Afterwards, run sluice install with --set settings.mode=enforce for the webhook, or --set rbacSync.shadow=false for the controller.",
 	},
 	{
 		Code: AuditTimeouts, Outcome: OutcomeProblem,

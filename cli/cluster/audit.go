@@ -28,6 +28,8 @@ func auditCommand(a *app.App, acls ACLReader) *cobra.Command {
 		Long: `Check the running pods of a cluster with the same rules as "sluice check". The
 report also covers:
 
+  - Sluice's own webhook and Roles controller, shadow mode, and how Kafka's ACLs
+    differ from the Roles
   - pods that missed their sidecar, or enrollment in ambient mode
   - pods created during a webhook outage, or excluded by its configuration
   - other webhooks that may undo Sluice's changes, and their total timeout
@@ -49,8 +51,9 @@ lists the metadata of Istio's remote secrets.
 The audit is read-only. It needs permission to list pods, namespaces and webhook
 configurations, to list Deployments and ConfigMaps in istiod's namespace, and to
 get Sluice's settings and the ConfigMaps that pods refer to. It also lists
-StatefulSets, Deployments and DaemonSets and gets the metadata of the Secret
-sluice-identity; without these permissions it reports "unknown".
+StatefulSets, Deployments and DaemonSets, and gets the controller's Leases and
+the metadata of the Secret sluice-identity; without these permissions it reports
+"unknown".
 
 To run it as "kubectl sluice audit", install the binary as kubectl-sluice on
 your $PATH.`,

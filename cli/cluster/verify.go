@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"strings"
 	"time"
 
@@ -12,7 +13,10 @@ import (
 
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/internal/health"
 	"github.com/sluice-dev/sluice/internal/install"
+	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/webhook"
 )
 
@@ -22,14 +26,20 @@ func verifyCommand(a *app.App) *cobra.Command {
 	var wait time.Duration
 	command := &cobra.Command{
 		Use:   "verify",
-		Short: "Verify that the webhook is working",
+		Short: "Verify that the webhook and the Roles controller are working",
 		Long: `Create a ZooKeeper pod as a server-side dry run and report what the webhook did
 with it. Nothing is stored. With --wait, also wait until an upgrade has replaced
 all webhook pods. If Sluice is installed without webhook pods, its admission
 policy must patch the pod instead.
 
-The exit code is 1 if the webhook did not receive the pod, or if it is ignoring
-its configured settings because they are invalid.`,
+Then report the state of the webhook's pods and of the Roles controller, shadow
+mode, and how Kafka's ACLs differ from the Roles. With --wait, also wait for the
+controller. Whatever you may not read is reported as unknown.
+
+The exit code is 1 if the webhook did not receive the pod, has no ready pod, or
+is ignoring its configured settings because they are invalid. It is also 1 if
+the controller has no ready pod, cannot reach Kafka or is stale, except while it
+starts or waits for Kafka to be deployed.`,
 		Example: `  # Verify admission in the namespace where Kafka will run
   sluice verify --namespace kafka
 
@@ -45,7 +55,7 @@ its configured settings because they are invalid.`,
 			begin := time.Now()
 			verified, err := install.Verify(ctx, cluster, namespace, wait)
 			if err != nil {
-				return app.Exit(app.ExitFindings, errors.Join(err, failingWebhookPods(ctx, config, configuration)))
+				return app.Exit(app.ExitFindings, errors.Join(err, verifyComponents(ctx, a, config, configuration, 0)))
 			}
 			old, replaced := oldWebhookPods(ctx, config, configuration, wait-time.Since(begin))
 			if replaced { // the first response may have come from an old pod
@@ -57,16 +67,19 @@ its configured settings because they are invalid.`,
 				return err
 			}
 			if old != "" && wait > 0 {
-				return app.Exit(app.ExitFindings, errors.Join(errors.New(old), failingWebhookPods(ctx, config, configuration)))
+				return app.Exit(app.ExitFindings, errors.Join(errors.New(old), verifyComponents(ctx, a, config, configuration, 0)))
 			} else if old != "" {
 				a.Warn(errors.New(old))
 			}
-			return verifySettings(ctx, a, config, configuration)
+			if err := errors.Join(verifyComponents(ctx, a, config, configuration, wait-time.Since(begin)), verifySettings(ctx, a, config, configuration)); err != nil {
+				return app.Exit(app.ExitFindings, err)
+			}
+			return nil
 		}),
 	}
 	flags := command.Flags()
 	flags.StringVarP(&namespace, "namespace", "n", "default", "`NAMESPACE` for the test pod; must not be excluded from the webhook")
-	flags.DurationVar(&wait, "wait", 0, "how long to retry while the webhook is unavailable or old pods are still serving")
+	flags.DurationVar(&wait, "wait", 0, "how long to retry while the webhook or the controller is unavailable, or old pods are still serving")
 	flags.StringVar(&configuration, "mutating-configuration", webhook.MutatingName, "`NAME` of Sluice's MutatingWebhookConfiguration, used to locate its settings")
 	Flags(command, &cluster)
 	return command
@@ -99,14 +112,39 @@ func oldWebhookPods(ctx context.Context, config *rest.Config, configuration stri
 	return old, replaced && err == nil && old == ""
 }
 
-// failingWebhookPods returns an error that explains why webhook pods are not running, or nil if
-// that is unknown.
-func failingWebhookPods(ctx context.Context, config *rest.Config, configuration string) error {
-	failing, err := audit.FailingServers(ctx, config, configuration)
-	if err != nil || len(failing) == 0 {
-		return nil //nolint:nilerr // the user may not be allowed to read the webhook pods
+// verifyComponents prints the state of the webhook and the controller, and returns their failures.
+// It retries for up to wait while one fails or is starting.
+func verifyComponents(ctx context.Context, a *app.App, config *rest.Config, configuration string, wait time.Duration) error {
+	reader, err := kube.NewClient(config)
+	if err != nil {
+		return err
 	}
-	return errors.New(strings.Join(failing, "\n"))
+	end := time.Now().Add(wait)
+	state := health.Check(ctx, reader, configuration, time.Now())
+	for (state.Starting || len(state.Failures()) > 0) && time.Now().Before(end) && ctx.Err() == nil {
+		select {
+		case <-ctx.Done():
+		case <-time.After(time.Second):
+			state = health.Check(ctx, reader, configuration, time.Now())
+		}
+	}
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	var out strings.Builder
+	for _, clause := range state.Working {
+		fmt.Fprintf(&out, "%s %s.\n", a.OutputStyle().Good("ok:"), clause)
+	}
+	for _, problem := range state.Problems {
+		if problem.Severity != verdict.Error {
+			fmt.Fprintf(&out, "%s %s.\n", a.OutputStyle().Doubt(string(problem.Severity)+":"), problem.Message)
+		}
+	}
+	_, err = io.WriteString(a.Stdout, out.String())
+	if failures := state.Failures(); len(failures) > 0 {
+		return errors.New(strings.Join(failures, "\n"))
+	}
+	return err
 }
 
 // verifySettings returns an error if the webhook is not using its configured settings.
@@ -118,7 +156,7 @@ func verifySettings(ctx context.Context, a *app.App, config *rest.Config, config
 		return err
 	}
 	if len(problems) > 0 {
-		return app.Exit(app.ExitFindings, fmt.Errorf("the configured settings are invalid, so the webhook is using the last valid ones:\n  %s", strings.Join(problems, "\n  ")))
+		return fmt.Errorf("the configured settings are invalid, so the webhook is using the last valid ones:\n  %s", strings.Join(problems, "\n  "))
 	}
 	return nil
 }

@@ -133,10 +133,12 @@ func (i *installation) applyAgain(t *testing.T) {
 	}
 }
 
-// one returns the only object of a kind.
+// one returns the only object of a kind that is not the Roles controller's.
 func (i *installation) one(t *testing.T, kind string, into any) {
 	t.Helper()
-	at := slices.IndexFunc(i.objects, func(object *unstructured.Unstructured) bool { return object.GetKind() == kind })
+	at := slices.IndexFunc(i.objects, func(object *unstructured.Unstructured) bool {
+		return object.GetKind() == kind && object.GetName() != i.namespace+"-rbac-sync"
+	})
 	if at < 0 {
 		t.Fatalf("the chart has no %s", kind)
 	}

@@ -141,7 +141,7 @@ func (n *node) run(ctx context.Context, t *testing.T, pod *corev1.Pod) error {
 		return err
 	}
 	if serves {
-		n.ran.Go(func() { n.publish(ctx, t, s) })
+		n.ran.Go(func() { n.publish(ctx, t, s, client.ObjectKeyFromObject(pod)) })
 	}
 	n.ran.Go(func() {
 		for ctx.Err() == nil {
@@ -168,8 +168,8 @@ func (n *node) run(ctx context.Context, t *testing.T, pod *corev1.Pod) error {
 	return nil
 }
 
-// publish adds a replica to the Service's endpoints once it is ready.
-func (n *node) publish(ctx context.Context, t *testing.T, s *served) {
+// publish marks a replica as ready once it is, and adds it to the Service's endpoints.
+func (n *node) publish(ctx context.Context, t *testing.T, s *served, pod client.ObjectKey) {
 	for {
 		if status, _, err := s.get(ctx, s.health, "/readyz"); err == nil && status == 200 {
 			break
@@ -178,6 +178,9 @@ func (n *node) publish(ctx context.Context, t *testing.T, s *served) {
 			return
 		}
 		time.Sleep(50 * time.Millisecond)
+	}
+	if err := client.IgnoreNotFound(setReady(ctx, pod, corev1.ConditionTrue)); err != nil && ctx.Err() == nil {
+		t.Error(err)
 	}
 	address, port, err := net.SplitHostPort(s.listen)
 	if err != nil {
@@ -201,4 +204,10 @@ func (n *node) publish(ctx context.Context, t *testing.T, s *served) {
 	if err := client.IgnoreNotFound(plane.client.Delete(context.Background(), slice)); err != nil {
 		t.Logf("the endpoints of %s: %v", s.listen, err)
 	}
+}
+
+// setReady sets a pod's Ready condition, as the kubelet does.
+func setReady(ctx context.Context, pod client.ObjectKey, status corev1.ConditionStatus) error {
+	patch := fmt.Sprintf(`{"status": {"conditions": [{"type": "Ready", "status": %q, "lastTransitionTime": %q}]}}`, status, time.Now().UTC().Format(time.RFC3339))
+	return plane.client.Status().Patch(ctx, &corev1.Pod{ObjectMeta: named(pod.Namespace, pod.Name)}, client.RawPatch(types.MergePatchType, []byte(patch)))
 }

@@ -16,7 +16,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/cli"
-	"github.com/sluice-dev/sluice/webhook"
 )
 
 // With the chart's RBAC, invalid settings are reported on their ConfigMap, and the last valid ones
@@ -95,12 +94,8 @@ func TestVerifyAndAuditReportInvalidSettings(t *testing.T) {
 	i := installChart(t, map[string]any{})
 	i.start(t)
 	namespace := i.namespaceOf(t, nil)
-	// The installation's configuration points at this machine, so add one that names the Service
-	// and matches no pod.
-	leads := webhook.MutatingConfiguration(webhook.Endpoint{Namespace: i.namespace, Service: i.namespace})
-	leads.Name = "zz-written-" + i.namespace
-	only(leads.Webhooks[0].NamespaceSelector, i.namespace)
-	createForTest(t, leads)
+	leads := i.byService(t)
+	i.setPodsReady(t, i.namespace, corev1.ConditionTrue)
 	verify := func(flags ...string) (code int, output string) {
 		t.Helper()
 		var out bytes.Buffer
