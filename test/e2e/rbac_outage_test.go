@@ -253,8 +253,13 @@ func (e *rolesExample) stopKafka(t *testing.T) string {
 		succeeds(t, "kubectl scale -n kafka statefulset/kafka --replicas 0\nkubectl delete pod -n kafka -l app=kafka --grace-period 5")
 	}, func() {
 		prints(t, "kubectl events -n kafka --for rolebinding/stopped-new", "NotApplied")
+		const failure = "the Roles controller cannot apply the Roles to Kafka cluster kafka"
+		prints(t, "sluice verify", failure)
+		fails(t, "sluice verify", failure)
+		fails(t, "sluice audit", failure)
 		succeeds(t, "kubectl scale -n kafka statefulset/kafka --replicas 3\nkubectl rollout status -n kafka statefulset/kafka")
 	})
+	succeeds(t, "sluice verify --wait 2m", "the ACLs of Kafka cluster kafka")
 	e.producer = e.work(e.run)
-	return "a new binding gets a `NotApplied` Event; when the brokers are back, declared access is intact, and the changes made meanwhile are applied"
+	return "a new binding gets a `NotApplied` Event, and `verify` and `audit` fail; when the brokers are back, declared access is intact, and the changes made meanwhile are applied"
 }
