@@ -10,6 +10,7 @@ import (
 	"text/tabwriter"
 
 	"github.com/sluice-dev/sluice/internal/flow"
+	"github.com/sluice-dev/sluice/internal/health"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -101,8 +102,20 @@ func (r *Report) noteKafkaClient(c *Cluster, one *pipeline.Connection, principal
 	r.toKafka = append(r.toKafka, noted)
 }
 
-// AddFlows evaluates the ACLs of the Kafka clusters for their clients.
-func (r *Report) AddFlows(sources []flow.Source) { r.Flows = flow.Build(sources, r.toKafka) }
+// AddFlows evaluates the ACLs of the Kafka clusters for their clients, and reports those that stop
+// Strimzi's User Operator.
+func (r *Report) AddFlows(sources []flow.Source) {
+	r.Flows = flow.Build(sources, r.toKafka)
+	for i := range sources {
+		source := &sources[i]
+		namespace, _, _ := strings.Cut(source.Name, "/")
+		// The Roles controller may have reported the same.
+		if problem := Problem(health.UnreadableACLs(namespace, source.Unreadable)); source.Unreadable.Count > 0 && !slices.Contains(r.Problems, problem) {
+			r.Problems = append(r.Problems, problem)
+			r.Conclude()
+		}
+	}
+}
 
 // reportConnections adds a problem for each failed connection. Strimzi's internal connections
 // between two workloads are reported once per fix.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/health"
 	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -70,6 +71,9 @@ func (r *Report) checkOperators(ctx context.Context, c *Cluster, s settings.Sett
 		}
 		resources = append(resources, slices.DeleteFunc(found, func(one surroundings.Object) bool { return !c.covers(workload.Identify(one.Root).Namespace) })...)
 	}
+	if slices.ContainsFunc(resources, func(one surroundings.Object) bool { return strimzi.ManagesACLs(one.Root) }) {
+		r.checkUsers(ctx, c)
+	}
 	review := pipeline.New(s, surroundings.With(c.state(s), slices.Concat(operators, resources)...))
 	for _, object := range slices.Concat(operators, resources) {
 		name, root := workload.Identify(object.Root), object.Root
@@ -93,6 +97,17 @@ func (r *Report) checkOperators(ctx context.Context, c *Cluster, s settings.Sett
 		}
 	}
 	return nil
+}
+
+// checkUsers reports the KafkaUsers that show that their User Operator has stopped.
+func (r *Report) checkUsers(ctx context.Context, c *Cluster) {
+	users, err := c.ObjectsOf(ctx, surroundings.StrimziUser)
+	if err != nil {
+		r.Problems = append(r.Problems, Problem{verdict.AuditOperatorUnknown, verdict.Info, err.Error()})
+	}
+	for _, problem := range health.StuckUsers(slices.DeleteFunc(users, func(one surroundings.Object) bool { return !c.covers(workload.Identify(one.Root).Namespace) })) {
+		r.Problems = append(r.Problems, Problem(problem))
+	}
 }
 
 // asInjected disables injection on a copy of a pod that runs without a sidecar. Rules would

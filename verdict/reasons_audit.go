@@ -188,6 +188,13 @@ var auditReasons = []Reason{
 		Do: "Reduce timeoutSeconds of the listed webhooks. Sluice's timeout is 2 seconds.",
 	},
 	{
+		Code: "audit/user-operator-stopped", Outcome: OutcomeProblem,
+		Title: "An ACL stops Strimzi's User Operator",
+		Why: "The operator fails on any ACL on delegation tokens or users, or for TwoPhaseCommit. It then reconciles no KafkaUser, so a deleted " +
+			"user keeps its access. Sluice removes only the ACLs that it owns.",
+		Do: "Remove the ACLs with kafka-acls.sh --remove, and from the tool that wrote them. sluice acl convert --live lists all ACLs. The operator then recovers by itself.",
+	},
+	{
 		Code: AuditWithoutRack, Outcome: OutcomeProblem,
 		Title: "Only some brokers in the cluster have a rack",
 		Why: "Kafka treats all brokers without a rack as one rack, which concentrates new partitions on a few brokers. In " +

@@ -38,7 +38,8 @@ report also covers:
 
 With -o html and -o json, the report also has the topics that each client may
 write and read, as Roles, KafkaUsers and Jobs declare them. With --live they
-come from the brokers' ACLs. Use -o dot to draw the connections with Graphviz.
+come from the brokers' ACLs, and any format reports ACLs that stop Strimzi's
+User Operator. Use -o dot to draw the connections with Graphviz.
 
 With mesh identity, the report lists each broker's identity listeners, its
 plugin version, and whether its proxy holds the current secret. Blocked clients,
@@ -71,12 +72,9 @@ your $PATH.`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: app.Running(func(ctx context.Context, _ []string) error {
-			drawsFlows := acls != nil && (output == "html" || output == "json")
-			if live && !drawsFlows {
-				return errors.New("--live needs -o html or -o json, which show the clients' topics")
-			}
+			readsACLs := acls != nil && (live || output == "html" || output == "json")
 			reports, failed := auditAll(ctx, a, l, contexts, func(l *ConnectionFlags, report *audit.Report) error {
-				if !drawsFlows || len(report.Pods) == 0 {
+				if !readsACLs || len(report.Pods) == 0 {
 					return nil
 				}
 				sources, err := acls(ctx, a, l, live)

@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/kafkaroles"
 	"github.com/sluice-dev/sluice/internal/live"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -103,6 +104,14 @@ func (r *aclOptions) addLiveACLs(ctx context.Context, source *flow.Source) error
 	}
 	source.Live, source.ACLs, source.Config, source.Notes = true, all.bindings, all.config, texts(slices.Concat(all.doubts, all.warnings))
 	source.PartitionACLs = all.partitions.answer()
+	if found := strimzi.FindUnreadable(all.bindings); found.Count > 0 {
+		has, err := r.brokers.chosen.HasUserOperator(ctx)
+		if has {
+			source.Unreadable = found
+		} else if err != nil {
+			r.Warn(fmt.Errorf("%s has ACLs that would stop a User Operator, such as %s, and it is unknown whether it has one: %w", source.Name, found.First[0], err))
+		}
+	}
 	return nil
 }
 

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
@@ -30,6 +31,8 @@ type Source struct {
 	Config          access.Config
 	// PartitionACLs is whether the brokers have them on.
 	PartitionACLs mesh.Answer
+	// Unreadable holds the ACLs on the brokers that stop the cluster's Strimzi User Operator.
+	Unreadable strimzi.UnreadableACLs
 	// Host is the address from which the brokers see all clients connect, or empty.
 	Host string
 	// Open is true if the brokers have no authorizer.

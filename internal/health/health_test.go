@@ -170,9 +170,10 @@ func TestCheck(t *testing.T) {
 		"first round hangs":  {change: func(w *world) { w.status.Clusters = w.status.Clusters[:1] }, want: "error controller-fails", says: "Kafka cluster ledger in 60m"},
 		"first round is due": {change: func(w *world) { w.status.Clusters, w.status.Started = w.status.Clusters[:1], now }, want: "info controller-unknown", starting: true},
 
-		"withheld":      {change: func(w *world) { w.status.Clusters[0].Withheld = 1 }, want: "warning acls-differ", says: "4 declared, 1 withheld"},
-		"removals wait": {change: func(w *world) { w.status.Clusters[0].Pending = 2 }, want: "info acls-differ", says: "2 waiting"},
-		"shadow":        {change: func(w *world) { w.status.Clusters[0].Pending, w.status.Shadow = 2, true }, want: "info shadow-mode warning acls-differ"},
+		"withheld":                         {change: func(w *world) { w.status.Clusters[0].Withheld = 1 }, want: "warning acls-differ", says: "4 declared, 1 withheld"},
+		"ACL that stops the User Operator": {change: func(w *world) { w.status.Clusters[0].Unreadable.Count = 1 }, want: "error user-operator-stopped"},
+		"removals wait":                    {change: func(w *world) { w.status.Clusters[0].Pending = 2 }, want: "info acls-differ", says: "2 waiting"},
+		"shadow":                           {change: func(w *world) { w.status.Clusters[0].Pending, w.status.Shadow = 2, true }, want: "info shadow-mode warning acls-differ"},
 
 		"Leases forbidden":     {change: func(w *world) { w.fail(time.Hour); w.forbidden = "Lease" }, want: "info controller-unknown", says: "get Leases in namespace ns"},
 		"namespace forbidden":  {change: func(w *world) { w.forbidden = "ConfigMap Deployment PodList Lease" }, want: "info settings-unread info server-fails info controller-unknown"},

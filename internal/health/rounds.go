@@ -49,6 +49,9 @@ func (c *checker) checkClusters(ctx context.Context, r *controller, status *rbac
 			external = isExternal(configured[at], r.key.Namespace)
 			configured = slices.Delete(configured, at, at+1)
 		}
+		if entry.Unreadable.Count > 0 {
+			c.Problems = append(c.Problems, UnreadableACLs(entry.Namespace, entry.Unreadable))
+		}
 		switch {
 		case !c.within(entry.LastRound, time.Duration(status.IntervalSeconds)*time.Second+roundTime):
 			c.add(ControllerFails, verdict.Error, "the Roles controller is stale: its last round for Kafka cluster %s was %s ago; see %s", entry.Name, c.age(entry.LastRound), r.logs())

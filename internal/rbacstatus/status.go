@@ -9,6 +9,8 @@ import (
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
+
+	"github.com/sluice-dev/sluice/internal/strimzi"
 )
 
 // Annotation holds a [Status] as JSON. Other releases read it, so fields may only be added.
@@ -31,6 +33,8 @@ type Cluster struct {
 	Declared int `json:"declared"`
 	Withheld int `json:"withheld"`
 	Pending  int `json:"pending"`
+	// Unreadable holds the ACLs that remain in Kafka and stop its Strimzi User Operator.
+	Unreadable strimzi.UnreadableACLs `json:"unreadable,omitzero"`
 }
 
 func (c *Cluster) key() string { return c.Namespace + "/" + c.Name }

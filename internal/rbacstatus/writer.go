@@ -75,7 +75,8 @@ func (w *Writer) Record(c Cluster) {
 	}
 	w.entries[c.key()], w.unsaved = entry, true
 	// The text of an error may differ in every round, for example in a port number.
-	if !seen || (c.Error == "") != (last.Error == "") || c.Declared != last.Declared || c.Withheld != last.Withheld || c.Pending != last.Pending {
+	if !seen || (c.Error == "") != (last.Error == "") || c.Declared != last.Declared || c.Withheld != last.Withheld ||
+		c.Pending != last.Pending || c.Unreadable.Count != last.Unreadable.Count {
 		select {
 		case w.changed <- struct{}{}:
 		default:

@@ -247,6 +247,11 @@ func (r *reconciler) apply(ctx context.Context, s *state) (err error) {
 	}
 	r.logPlan(s.plan)
 	r.status = rbacstatus.Cluster{Declared: s.plan.Wanted, Withheld: len(s.plan.Withheld), Pending: pending(s.plan, r.options.Shadow)}
+	if len(s.operators) > 0 && r.options.Shadow {
+		r.status.Unreadable = strimzi.FindUnreadable(s.current)
+	} else if len(s.operators) > 0 {
+		r.status.Unreadable = strimzi.FindUnreadable(s.plan.After())
+	}
 	r.metrics.planned(r.cluster.Name, s.plan, r.options.Shadow)
 	return nil
 }

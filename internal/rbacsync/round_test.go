@@ -269,6 +269,14 @@ func TestACLsThatBreakTheUserOperatorAreWithheldAndRemoved(t *testing.T) {
 	w.roles[1].Annotations[access.RoleAnnotation] = strings.Replace(w.roles[1].Annotations[access.RoleAnnotation], "TOPIC", "USER", 1)
 	w.grant("bus", "a", "read", app)
 	w.round(false, readable+", bus/app may Read topic a", "a Applied, denies BreaksUserOperator")
+
+	manual := readACL("User:etl", "tx")
+	manual.Resource, manual.Operation = access.TransactionalID, access.TwoPhaseCommit
+	w.acls[manual] = true
+	w.round(false, readable+", bus/app may Read topic a, etl may TwoPhaseCommit transactional-id tx", "")
+	if found := w.status.Unreadable; found.Count != 1 || !strings.Contains(found.First[0], "User:etl") {
+		t.Errorf("the status has %+v", found)
+	}
 }
 
 func TestWrongPrincipalNamesAreDetected(t *testing.T) {

@@ -2,9 +2,12 @@ package strimzi
 
 import (
 	"errors"
+	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/document"
 )
 
 // ErrUnreadableACL explains why an ACL must not exist where a User Operator manages ACLs.
@@ -22,6 +25,33 @@ func CheckACL(b access.Binding) error {
 		return ErrUnreadableACL
 	}
 	return nil
+}
+
+// UnreadableACLs summarizes the ACLs of a cluster that CheckACL rejects.
+type UnreadableACLs struct {
+	Count int `json:"count"`
+	// First holds up to three of them, quoted.
+	First []string `json:"first"`
+}
+
+// FindUnreadable returns the zero value if the operator can read all of the ACLs.
+func FindUnreadable(acls []access.Binding) (found UnreadableACLs) {
+	const listed = 3
+	acls = slices.DeleteFunc(slices.Clone(acls), func(b access.Binding) bool { return CheckACL(b) == nil })
+	slices.SortFunc(acls, access.Binding.Compare)
+	for _, b := range acls[:min(len(acls), listed)] {
+		found.First = append(found.First, fmt.Sprintf("%.300q", b))
+	}
+	found.Count = len(acls)
+	return found
+}
+
+// LacksACLCache reports whether a KafkaUser's status shows that the operator could not load the ACLs
+// (AbstractCache).
+func LacksACLCache(user *document.Node) bool {
+	return slices.ContainsFunc(user.At("status", "conditions").Items(), func(condition *document.Node) bool {
+		return strings.Contains(condition.Get("message").Text(), "AclCache is not ready")
+	})
 }
 
 // ReplicationListener is the inter-broker listener of every Strimzi cluster.
