@@ -36,7 +36,7 @@ var ForeignPolicyKinds = []Kind{
 
 // ConnectionKinds are the kinds that the connection model reads in addition to the watched ones.
 var ConnectionKinds = append([]Kind{
-	AuthorizationPolicy, Gateway, ServiceEntry, Sidecar, VirtualService,
+	AuthorizationPolicy, Gateway, ServiceEntry, VirtualService,
 	NetworkPolicy, ProxyConfig, TrafficExtension, WasmPlugin, WorkloadEntry, KubernetesGateway, ReferenceGrant, TCPRoute, TLSRoute,
 }, ForeignPolicyKinds...)
 

@@ -15,7 +15,7 @@ var ContextExport = Kind{"sluice.dev", "ContextExport"}
 
 // ExportedKinds returns the kinds that an export holds in addition to namespaces and the mesh config.
 func ExportedKinds() []Kind {
-	return append([]Kind{DestinationRule, EnvoyFilter, LimitRange, PeerAuthentication, PodDisruptionBudget, Service, ServiceAccount}, ConnectionKinds...)
+	return append([]Kind{DestinationRule, EnvoyFilter, LimitRange, PeerAuthentication, PodDisruptionBudget, Service, ServiceAccount, Sidecar}, ConnectionKinds...)
 }
 
 // Qualified returns the kind's name with its group, as in Sidecar.networking.istio.io.

@@ -28,6 +28,7 @@ var (
 	PodDisruptionBudget = Kind{"policy", "PodDisruptionBudget"}
 
 	Service = Kind{"", "Service"}
+	Sidecar = Kind{"networking.istio.io", "Sidecar"}
 )
 
 // The kinds that are available only from manifests, so that the webhook needs no permission to
@@ -46,7 +47,6 @@ var (
 	ScaledObject        = Kind{"keda.sh", "ScaledObject"}
 	Secret              = Kind{"", "Secret"}
 	ServiceAccount      = Kind{"", "ServiceAccount"}
-	Sidecar             = Kind{"networking.istio.io", "Sidecar"}
 	ServiceEntry        = Kind{"networking.istio.io", "ServiceEntry"}
 	StatefulSet         = Kind{"apps", "StatefulSet"}
 	StrimziBridge       = Kind{"kafka.strimzi.io", "KafkaBridge"}
@@ -59,7 +59,7 @@ var (
 	VirtualService      = Kind{"networking.istio.io", "VirtualService"}
 
 	manifestOnlyKinds = []Kind{
-		AuthorizationPolicy, Certificate, Deployment, Gateway, Job, KoperatorCluster, KoperatorUser, PravegaCluster, Role, ServiceAccount, ServiceEntry, Sidecar, StatefulSet,
+		AuthorizationPolicy, Certificate, Deployment, Gateway, Job, KoperatorCluster, KoperatorUser, PravegaCluster, Role, ServiceAccount, ServiceEntry, StatefulSet,
 		StrimziConnect, StrimziKafka, StrimziMirrorMaker, StrimziNodePool, SupertubesSelector, VirtualService, podInfo.kind,
 		ConfigMapKind, ContextExport, Secret, {Role.Group, "RoleBinding"},
 	}
@@ -91,6 +91,7 @@ var kinds = []kindInfo{
 	{PeerAuthentication, "peerauthentications", ""},
 	{PodDisruptionBudget, "poddisruptionbudgets", "v1"},
 	{Service, "services", "v1"},
+	{Sidecar, "sidecars", ""},
 }
 
 // Watched returns the resources that a Cluster needs to get, list and watch in all namespaces.
@@ -133,7 +134,7 @@ func kindOf(apiVersion, kind string) Kind {
 // hints are text prefilters for kinds of which only a few objects are ever looked up, such as
 // workloads that mention an identity and brokers that old clients cannot use.
 var hints = map[string]func(text []byte) bool{
-	Deployment.Name:    func(text []byte) bool { return namesRack(text) || runsStrimziOperator(text) },
+	Deployment.Name:    func(text []byte) bool { return namesRack(text) || runsStrimziOperator(text) || mayRunIstiod(text) },
 	Job.Name:           namesIdentity,
 	KoperatorUser.Name: func(text []byte) bool { return bytes.Contains(text, []byte(KoperatorUser.Group)) },
 	Role.Name:          func(text []byte) bool { return bytes.Contains(text, []byte("kafka.sluice.dev")) },
@@ -142,7 +143,7 @@ var hints = map[string]func(text []byte) bool{
 			bytes.Contains(text, []byte("AUTHORIZER_CLASS_NAME"))
 	},
 	podInfo.kind.Name: func(text []byte) bool {
-		return bytes.Contains(text, []byte("sluice.dev/identity-")) || runsStrimziOperator(text)
+		return bytes.Contains(text, []byte("sluice.dev/identity-")) || runsStrimziOperator(text) || mayRunIstiod(text)
 	},
 }
 
@@ -151,6 +152,12 @@ const StrimziOperatorScript = "cluster_operator_run.sh"
 
 func runsStrimziOperator(text []byte) bool {
 	return bytes.Contains(text, []byte(StrimziOperatorScript))
+}
+
+// mayRunIstiod finds the container that Istio's chart names discovery, whose environment changes what
+// a Sidecar resource does.
+func mayRunIstiod(text []byte) bool {
+	return bytes.Contains(text, []byte("discovery")) && bytes.Contains(text, []byte("istiod")) && !bytes.Contains(text, []byte("istio-proxy"))
 }
 
 func namesIdentity(text []byte) bool { return bytes.Contains(text, []byte("spiffe://")) }

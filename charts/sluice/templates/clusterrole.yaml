@@ -27,6 +27,10 @@ rules:
   - apiGroups: [networking.istio.io]
     resources: [envoyfilters]
     verbs: [get, list, watch]
+  # A Sidecar with ingress listeners can stop the identity header; get, list and watch as above.
+  - apiGroups: [networking.istio.io]
+    resources: [sidecars]
+    verbs: [get, list, watch]
   # Rules check which ports require mTLS; get, list and watch as above.
   - apiGroups: [security.istio.io]
     resources: [peerauthentications]
@@ -42,6 +46,7 @@ rules:
     verbs: [get]
   # list finds the running Kafka nodes of one namespace: a new pod must not lose the mesh identity
   # that they have, and a Secret rotation must wait for their proxies. Pods are not watched.
+  # If a Sidecar omits a broker's port, list also finds istiod, whose environment decides the effect.
   - apiGroups: [""]
     resources: [pods]
     verbs: [list]
