@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/sidecarscope"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
@@ -188,32 +189,18 @@ func (t *Tracer) sidecarOf(ctx context.Context, pod *End) surroundings.Object {
 // sidecarsOf returns the Sidecar resources that compete for a pod, the oldest first.
 func (t *Tracer) sidecarsOf(ctx context.Context, pod *End) []surroundings.Object {
 	return cached(t.sidecars, podKey{pod.Pod, pod.Object.Namespace}, func() []surroundings.Object {
-		counting := t.selecting(ctx, surroundings.Sidecar, pod.Object.Namespace, pod.labels())
-		if specific := filter(counting, selects); len(specific) > 0 {
-			counting = specific
-		}
-		if len(counting) == 0 {
-			counting = filter(t.selecting(ctx, surroundings.Sidecar, t.state.Mesh(ctx).RootNamespace, nil), func(sidecar surroundings.Object) bool { return !selects(sidecar) })
-		}
-		return slices.SortedStableFunc(slices.Values(counting), func(a, b surroundings.Object) int { return cmp.Compare(createdAt(a), createdAt(b)) })
+		own := t.selecting(ctx, surroundings.Sidecar, pod.Object.Namespace, pod.labels())
+		return sidecarscope.Competing(own, t.selecting(ctx, surroundings.Sidecar, t.state.Mesh(ctx).RootNamespace, nil), pod.labels())
 	})
-}
-
-func createdAt(object surroundings.Object) string {
-	return object.Root.At("metadata", "creationTimestamp").Text()
 }
 
 // checkSidecarResource returns unknown if the Sidecar resource of a pod cannot be determined or evaluated.
 func (c *Connection) checkSidecarResource(ctx context.Context, pod *End) outcome {
-	all := c.world.sidecarsOf(ctx, pod)
-	if len(all) > 1 && createdAt(all[0]) == "" && !document.Equal(all[0].Root.Get("spec"), all[1].Root.Get("spec")) {
+	all := sidecarscope.Possible(c.world.sidecarsOf(ctx, pod))
+	if len(all) > 1 && !document.Equal(all[0].Root.Get("spec"), all[1].Root.Get("spec")) {
 		return unknown(fmt.Sprintf("Sidecars %s and %s both apply to %s, and Istio uses the oldest; remove one", nameOf(all[0]), nameOf(all[1]), pod.displayName()), all[0], all[0].Root)
 	}
 	return c.gap(ctx, surroundings.Sidecar, pod.selects(), c.world.scopesOf(ctx, pod)...)
-}
-
-func selects(sidecar surroundings.Object) bool {
-	return sidecar.Root.At("spec", "workloadSelector") != nil
 }
 
 // imports reports whether a Sidecar lets the pods in own see a host that an object in namespace

@@ -8,6 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/multicluster"
+	"github.com/sluice-dev/sluice/internal/sidecarscope"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -127,23 +128,7 @@ func (p *paths) senders(ctx context.Context) (senders []*links.End, doubt string
 func (p *paths) sidecarsOf(ctx context.Context, labels *document.Node) []surroundings.Object {
 	own, _ := p.state.Objects(ctx, surroundings.Sidecar, p.headless.Namespace)
 	root, _ := p.state.Objects(ctx, surroundings.Sidecar, p.state.Mesh(ctx).RootNamespace)
-	var ranks [3][]surroundings.Object
-	for i, sidecar := range slices.Concat(own, root) {
-		switch selector := sidecar.Root.At("spec", "workloadSelector"); {
-		case selector == nil && i >= len(own):
-			ranks[2] = append(ranks[2], sidecar)
-		case selector == nil:
-			ranks[1] = append(ranks[1], sidecar)
-		case i < len(own) && surroundings.HasLabels(labels, selector.Get("labels")):
-			ranks[0] = append(ranks[0], sidecar)
-		}
-	}
-	for _, rank := range ranks {
-		if len(rank) > 0 {
-			return rank
-		}
-	}
-	return nil
+	return sidecarscope.Competing(own, root, labels)
 }
 
 // lostPolicy describes a traffic policy of the old names that a new one lacks, or returns "".
