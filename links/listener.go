@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -195,52 +194,4 @@ func describeSecurity(tls, sasl mesh.Answer) string {
 		return map[mesh.Answer]string{mesh.Yes: "TLS", mesh.No: "no TLS"}[tls]
 	}
 	return map[mesh.Answer]string{mesh.Yes: "SASL", mesh.No: "no SASL"}[sasl]
-}
-
-// checkIdentity checks that a listener with mesh identity gets the header that names the client.
-func (c *Connection) checkIdentity(ctx context.Context, b *backend, listening *ListeningPort, sent OutboundDecision) outcome {
-	if !listening.MeshIdentity {
-		return outcome{}
-	}
-	failure := outcome{Hop: Hop{Answer: mesh.No, Code: verdict.LinkIdentityRejected, Message: "mesh identity rejects the client", In: b.config(), Node: b.config().Root}}
-	uses, name := "listener "+listening.Name+" uses mesh identity, but ", identity.FilterName(listening.Number)
-	exists := func(name string) bool {
-		return slices.ContainsFunc(c.world.scopesOf(ctx, b.pod), func(namespace string) bool {
-			_, known := c.world.state.Object(ctx, surroundings.EnvoyFilter, namespace, name)
-			return known == surroundings.Found
-		})
-	}
-	// An HBONE client needs both filters.
-	if second := identity.HBONEFilterName(listening.Number); sent.Wire == HBONE && (exists(name) || !exists(second)) {
-		name = second
-	}
-	version := mesh.FindSidecar(b.pod.Pod).Version()
-	switch {
-	case c.withMode(ctx, b.pod).Proxy.Mode() == mesh.AmbientMode:
-		failure.because = uses + b.displayName() + " is in ambient mode, where no sidecar sends the identity header"
-		failure.fix = fmt.Sprintf("give %s a sidecar with the label %s: \"true\"", b.displayName(), mesh.InjectLabel)
-	case !listening.Labeled:
-		failure.because, failure.fix = uses+"the pod lacks the label "+identity.Label(listening.Number), "let Sluice configure the pod, or add that label"
-	case sent.Wire == Unseen:
-		return unknown("depends on the TLS mode", surroundings.Object{}, nil)
-	case c.From.Proxy.Mode() == mesh.NoMesh:
-		failure.because, failure.fix = uses+"the client has no sidecar", "inject a sidecar into the client"
-	case !sent.Wire.Authenticates():
-		failure.because, failure.fix = uses+"the client does not use Istio mTLS: "+sent.Because, c.identityFix(sent)
-	case sent.Wire == HBONE && identity.TooOldForHBONE(version):
-		failure.because = uses + "its sidecar, Istio " + version + ", does not pass the identity of ambient clients"
-		failure.fix = "upgrade Istio to " + identity.LeastHBONEIstio + " or later, and restart the brokers"
-	case exists(name):
-		return outcome{}
-	case c.world.Live:
-		failure.because, failure.fix = uses+"EnvoyFilter "+name+" does not exist", fmt.Sprintf("add %d to identity.ports in Sluice's settings", listening.Number)
-		if sent.Wire == HBONE {
-			failure.fix = fmt.Sprintf("upgrade Sluice, with %d in identity.ports", listening.Number)
-		}
-		failure.doubt(c.gap(ctx, surroundings.EnvoyFilter, nil, c.world.scopesOf(ctx, b.pod)...))
-	default:
-		c.assume("Sluice's EnvoyFilter " + name + " is installed")
-		return outcome{}
-	}
-	return failure
 }

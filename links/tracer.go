@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/multicluster"
 	"github.com/sluice-dev/sluice/internal/netpol"
+	"github.com/sluice-dev/sluice/internal/proxyheader"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -50,6 +51,7 @@ type Tracer struct {
 	firewalls     map[podKey]*firewall
 	sidecars      map[podKey][]surroundings.Object
 	services      map[*backend][]mesh.Host
+	receivers     map[*backend]*proxyheader.Receiver
 	offers        []offer
 	namespaces    map[string]netpol.Labels
 	foreignGaps   map[string][]surroundings.Kind
@@ -75,7 +77,7 @@ func newTracer(state surroundings.Surroundings, topology Topology, index *backen
 		entries: map[int][]surroundings.Object{}, policies: map[*document.Node]*policy{}, authorizers: map[podKey]*authorizer{},
 		firewalls: map[podKey]*firewall{}, sidecars: map[podKey][]surroundings.Object{}, services: map[*backend][]mesh.Host{},
 		namespaces: map[string]netpol.Labels{}, foreignGaps: map[string][]surroundings.Kind{},
-		unmodeled: map[*document.Node]unmodeledField{}, substitutions: map[*document.Node]*Tracer{},
+		receivers: map[*backend]*proxyheader.Receiver{}, unmodeled: map[*document.Node]unmodeledField{}, substitutions: map[*document.Node]*Tracer{},
 	}
 }
 

@@ -61,7 +61,7 @@ func enableIdentity(ctx context.Context, review *Review, process *workload.Proce
 	var plan listenerPlan
 	found := findPodBlocker(ctx, review, process)
 	if found == nil {
-		plan, found = planListeners(ctx, review, process, now, newHeaderCheck(ctx, review, process))
+		plan, found = planListeners(ctx, review, process, now, listenerCheckFor(ctx, review, process))
 	}
 	proxied := review.proxied()
 	if found == nil && !proxied && plan.eligible {

@@ -41,7 +41,7 @@ type listenerPlan struct {
 // planListeners selects the listeners for mesh identity: plaintext listeners that get the identity
 // header, and those that already use it. Other plaintext listeners are skipped with a reason, and
 // nodes keep using them in plaintext.
-func planListeners(ctx context.Context, review *Review, process *workload.Process, now phase, header *headerCheck) (listenerPlan, *blocker) {
+func planListeners(ctx context.Context, review *Review, process *workload.Process, now phase, header *listenerCheck) (listenerPlan, *blocker) {
 	setting, found := requireKnown(process, "listeners")
 	if found != nil {
 		return listenerPlan{}, found
@@ -54,7 +54,7 @@ func planListeners(ctx context.Context, review *Review, process *workload.Proces
 		_, found := requireKnown(process, "listener.security.protocol.map")
 		return listenerPlan{}, found
 	}
-	plan := listenerPlan{servicesUnknown: !header.allServices}
+	plan := listenerPlan{servicesUnknown: !header.receiver.AllServices}
 	names, others := plan.choose(ctx, review, process, setting, protocols, header)
 	if len(names)+len(others) == 0 {
 		return plan, &blocker{verdict.PrincipalNoFilter, near(setting, process), fmt.Sprintf(
@@ -62,9 +62,11 @@ func planListeners(ctx context.Context, review *Review, process *workload.Proces
 	}
 	plan.eligible = len(names) > 0
 	if !review.proxied() {
-		// EnvoyFilters are checked again after sidecar injection.
+		// EnvoyFilters are checked again after sidecar injection, which settles the pod's revision.
 		known := len(others)
-		others = slices.DeleteFunc(others, func(other *blocker) bool { return other.why == verdict.PrincipalNoFilter })
+		others = slices.DeleteFunc(others, func(other *blocker) bool {
+			return other.why == verdict.PrincipalNoFilter || other.why == verdict.PrincipalFilterIgnored
+		})
 		plan.eligible = plan.eligible || len(others) < known
 	}
 	for _, other := range others {
@@ -86,7 +88,7 @@ func planListeners(ctx context.Context, review *Review, process *workload.Proces
 // choose returns the names of the listeners that get mesh identity, and a blocker for each that
 // stays in plaintext.
 func (l *listenerPlan) choose(
-	ctx context.Context, review *Review, process *workload.Process, setting workload.Setting, protocols workload.Protocols, header *headerCheck,
+	ctx context.Context, review *Review, process *workload.Process, setting workload.Setting, protocols workload.Protocols, header *listenerCheck,
 ) (names []string, others []*blocker) {
 	for _, listener := range workload.ReadListeners(setting.Value) {
 		protocol := protocols.Of(listener.Name)
@@ -94,7 +96,7 @@ func (l *listenerPlan) choose(
 		if !already && protocol != "PLAINTEXT" {
 			continue
 		}
-		missing := header.missing(ctx, listener.Name, listener.Port)
+		missing := header.blocker(ctx, listener.Name, listener.Port, already)
 		if missing != nil && missing.near.Node == nil {
 			missing.near = near(setting, process)
 		}

@@ -53,10 +53,10 @@ func equipOperatorPod(ctx context.Context, review *Review, process *workload.Pro
 	if found != nil {
 		return
 	}
-	header := newHeaderCheck(ctx, review, process)
-	plan := listenerPlan{servicesUnknown: !header.allServices}
+	header := listenerCheckFor(ctx, review, process)
+	plan := listenerPlan{servicesUnknown: !header.receiver.AllServices}
 	for _, listener := range listeners {
-		if missing := header.missing(ctx, listener.Name, listener.Port); missing != nil {
+		if missing := header.blocker(ctx, listener.Name, listener.Port, true); missing != nil {
 			if missing.near.Node == nil {
 				setting, _ := process.Property("listeners")
 				missing.near = near(setting, process)

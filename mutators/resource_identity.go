@@ -165,12 +165,13 @@ func (i resourceIdentity) podChecks(ctx context.Context, review *Review) (missin
 		w := &workload.Workload{Object: review.Workload.Object, Root: pod, Pod: pod, Sidecar: mesh.FindSidecar(pod)}
 		pods := NewReview(w, nil, review.Settings, review.Surroundings, review.Namespace)
 		found := i.findBlocker(ctx, review, pods)
-		header := &headerCheck{review: pods, state: review.Surroundings, nodes: []string{}, services: made.Services, allServices: true}
+		header := newListenerCheck(pods, []string{}, made.Services, true)
+		header.writes = true
 		missing = append(missing, func(listener resourceListener) *blocker {
 			if found != nil {
 				return found
 			}
-			return header.missing(ctx, listener.name, listener.port)
+			return header.blocker(ctx, listener.name, listener.port, false)
 		})
 	}
 	return missing

@@ -35,7 +35,7 @@ var identityProblemTable = []facts.Row{
 		"skipped: identity was requested and not applied; lost: admission denies the pod; trust-domain: a setting contradicts the mesh; super-user: one node is not a super user of another; plugin-pinned: the plugin may be too old for the Kafka version; widened: the phase makes ANONYMOUS a super user; waypoint: a waypoint replaces the identity of ambient clients; ambient-rejected: their identity does not reach the broker",
 		func(p *IdentityProblem) any { return p.Kind }, (*IdentityProblem).place),
 	facts.Text("impact", []string{ImpactOutage, ImpactPossible, ImpactUnchecked},
-		"outage: the whole node is affected; possible: only some listeners are, the loss is overridden, or an input could not be read; unchecked: no identity settings were given",
+		"outage: the whole node is affected; possible: only some listeners are, the loss is overridden, or an input could not be read; unchecked: no identity settings were given, or Istio config could not be read",
 		func(p *IdentityProblem) any { return p.Impact }, (*IdentityProblem).place),
 	facts.MeshMode("the node", func(p *IdentityProblem) mesh.Mode { return cmp.Or(p.Mode, mesh.UnknownMode) }, (*IdentityProblem).place),
 	facts.Text("detail", nil,

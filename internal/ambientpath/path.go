@@ -3,15 +3,16 @@
 package ambientpath
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/proxyheader"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
+	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -77,7 +78,7 @@ func (w *Waypoint) Describe() string {
 
 // Path returns the path to a pod port. complete is true if the manifests contain every object.
 func (b *Brokers) Path(ctx context.Context, state surroundings.Surroundings, port int, complete bool) *Path {
-	path := &Path{Tunnel: b.tunnel(ctx, state), Filter: b.filter(ctx, state, port, complete)}
+	path := &Path{Tunnel: b.tunnel(ctx, state), Filter: b.tunnelHeader(ctx, state, port, complete)}
 	add := func(w Waypoint) {
 		if missing := complete && w.Name != "" && w.Gateway.Root == nil; w.Answer != mesh.No && !missing {
 			path.Waypoints = append(path.Waypoints, w)
@@ -113,33 +114,19 @@ func (b *Brokers) tunnel(ctx context.Context, state surroundings.Surroundings) *
 	}
 }
 
-// filter reports an installation from before the HBONE filter existed. If the port's first filter is
-// not visible either, the settings are trusted, as they are for sidecar clients.
-func (b *Brokers) filter(ctx context.Context, state surroundings.Surroundings, port int, complete bool) *Obstacle {
-	first, listed := "", true
-	for _, namespace := range []string{state.Mesh(ctx).RootNamespace, b.Namespace} {
-		filters, all := state.Objects(ctx, surroundings.EnvoyFilter, namespace)
-		listed = listed && all
-		for _, filter := range filters {
-			if filter.Root.At("spec", "workloadSelector", "labels", identity.Label(port)).Text() != identity.LabelValue {
-				continue
-			}
-			switch filter.Root.At("metadata", "name").Text() {
-			case identity.HBONEFilterName(port):
-				return nil
-			case identity.FilterName(port):
-				first = cmp.Or(first, namespace)
-			}
-		}
-	}
-	if first == "" {
+// tunnelHeader describes what keeps the identity header from HBONE clients alone.
+func (b *Brokers) tunnelHeader(ctx context.Context, state surroundings.Surroundings, port int, complete bool) *Obstacle {
+	receiver := proxyheader.Receiver{State: state, Pod: b.Pod, Namespace: b.Namespace, AllFilters: complete || surroundings.IsWhole(state)}
+	found := receiver.Check(ctx, port, proxyheader.OnlyHBONE).Worst(proxyheader.Unseen)
+	if found == nil {
 		return nil
 	}
-	return &Obstacle{
-		Certain: listed || complete,
-		Because: fmt.Sprintf("EnvoyFilter %s/%s, which passes the identity of HBONE clients, was not found", first, identity.HBONEFilterName(port)),
-		Fix:     fmt.Sprintf("upgrade Sluice's chart, or apply the output of sluice identity filter --port %d", port),
+	obstacle := &Obstacle{Certain: found.Certainty == proxyheader.Certain, Because: found.Because, Fix: found.Fix}
+	if found.Code == verdict.PrincipalNoFilter {
+		obstacle.Because = fmt.Sprintf("EnvoyFilter %s/%s, which passes the identity of HBONE clients, was not found", state.Mesh(ctx).RootNamespace, found.Filter)
+		obstacle.Fix = fmt.Sprintf("upgrade Sluice's chart, or apply the output of sluice identity filter --port %d", port)
 	}
+	return obstacle
 }
 
 // AmbientNamespace returns the first visible namespace that is in ambient mode or has a workload that is, or "".

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/objects"
@@ -87,7 +86,7 @@ func (c *Checker) rejection(ctx context.Context, obstacle *ambientpath.Obstacle)
 	}
 	return objects.IdentityProblem{
 		Kind: objects.IdentityAmbientRejected, Detail: fmt.Sprintf("ambient clients, such as those in namespace %s, %s rejected: %s", namespace, verb, obstacle.Because),
-		Remedy: strings.ToUpper(obstacle.Fix[:1]) + obstacle.Fix[1:] + ".", Cause: obstacle.Because,
+		Remedy: sentence(obstacle.Fix), Cause: obstacle.Because,
 	}, namespace != ""
 }
 

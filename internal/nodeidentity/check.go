@@ -68,6 +68,7 @@ func (c *Checker) check(ctx context.Context, w *workload.Workload, admitted bool
 		report.addFailedLookup(n, complete)
 	}
 	if len(n.ports) > 0 && n.process != nil {
+		report.addDoubts(w, n.annotationPlace(), n.doubts)
 		c.checkTrustDomain(ctx, n, &report)
 		c.checkPinnedPlugin(n, &report)
 		c.checkSuperUsers(ctx, n, running, &report)

@@ -2,12 +2,12 @@ package nodeidentity
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"sync/atomic"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/proxyheader"
 	"github.com/sluice-dev/sluice/internal/strimzi"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
@@ -36,6 +36,8 @@ type node struct {
 	noSidecar bool
 	// rejectsAll is true if a listener expects the identity header and is certain not to get it.
 	rejectsAll bool
+	// doubts are the reasons why a listener may not get it.
+	doubts []*proxyheader.Obstacle
 	// unread is true if a cause is a ConfigMap that could not be read, and unconfigured
 	// if there are no identity settings to predict with.
 	unread, unconfigured bool
@@ -62,15 +64,7 @@ func (c *Checker) resolve(ctx context.Context, n *node, siblings []*workload.Wor
 	if n.request.Enforced && n.process != nil && !n.exported() {
 		c.tryMutator(ctx, n, siblings)
 	}
-	n.ports = slices.DeleteFunc(n.ports, func(port int) bool {
-		bypass := mesh.InboundBypass(n.Pod, port)
-		if bypass != nil && len(n.causes) == 0 {
-			n.causes = []mutators.Skip{{Reason: verdict.PrincipalExcludedPort, Near: script.At(bypass), Message: fmt.Sprintf(
-				"port %d bypasses the sidecar, so its listener rejects every connection", port)}}
-		}
-		n.rejectsAll = n.rejectsAll || bypass != nil
-		return bypass != nil
-	})
+	c.resolveHeader(ctx, n)
 }
 
 // exported reports whether the node is a pod from a cluster, in a file, that the webhook has already
@@ -122,7 +116,8 @@ func (c *Checker) tryMutator(ctx context.Context, n *node, siblings []*workload.
 	}
 	n.ports, n.patched = append(n.ports, ports...), len(ports) > 0 && n.process.Owner == nil
 	n.rejectsAll = c.Istio != "" && len(n.ports) > 0 && n.causedBy(verdict.PrincipalProxyVersion)
-	n.injectorMayDiffer = !confirmed && n.causedBy(verdict.PrincipalProxyVersion)
+	// Only the injector knows a pod's revision for certain: tags made by older releases have no Service.
+	n.injectorMayDiffer = !confirmed && n.causedBy(verdict.PrincipalProxyVersion) || n.causedBy(verdict.PrincipalFilterIgnored)
 }
 
 // servicesKnown reports whether it is a fault that no Service selects the pod. Otherwise the Service

@@ -27,7 +27,9 @@ func (c *Checker) Resource(ctx context.Context, root *document.Node, namespace s
 		if c.addMissingSidecar(ctx, w, status.Listener, &report) {
 			return report
 		}
-		c.checkAmbientClients(ctx, w, ambientpath.OfResource(ctx, root, namespace, c.Around), status.Ports, status.Listener, &report)
+		groups := ambientpath.OfResource(ctx, root, namespace, c.Around)
+		c.checkResourceHeader(ctx, w, groups, &status, &report)
+		c.checkAmbientClients(ctx, w, groups, status.Ports, status.Listener, &report)
 	}
 	for _, cause := range status.Unmet {
 		// The listeners stay as they are written, so nothing that works is lost.

@@ -5,7 +5,8 @@ package sluice.identity
 # description: |
 #   principal-builder is enforced for this Kafka node, but skips the node or one of its
 #   listeners. It is an error if the node gets no identity, if the nodes would deny each other,
-#   or if a listener would reject every client. Otherwise it is a warning.
+#   or if a listener would reject every client. Otherwise it is a warning, as it is if the
+#   identity header may not reach a listener.
 # custom:
 #   rule: identity/requested-but-skipped
 #   severity: error
