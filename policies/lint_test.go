@@ -99,7 +99,7 @@ func (l *linter) metadata() {
 		l.complain(top, "custom.severity: %v", err)
 	}
 	if since := l.rule.Since; since != "" && !isCurrentOrNext(since) {
-		l.complain(top, "custom.since is %q: it must be a minor version, up to the one after %s", since, Release)
+		l.complain(top, "custom.since is %q: it must be a minor version, up to the one after the latest in testdata/released.txt", since)
 	}
 	if fact := unknownAbout(&l.rule); fact != "" {
 		l.complain(top, "custom.about: unknown fact %q", fact)
@@ -119,8 +119,9 @@ func (l *linter) metadata() {
 
 // isCurrentOrNext reports whether a minor version, such as 0.2, is at most the next one.
 func isCurrentOrNext(version string) bool {
+	_, latest := releasedRules()
 	v, err := semver.ParseMajorMinor(version)
-	return err == nil && v.String() == version && !v.GreaterThan(semver.MustParseMajorMinor(Release).AddMinor(1))
+	return err == nil && v.String() == version && !v.GreaterThan(semver.MustParseMajorMinor(latest).AddMinor(1))
 }
 
 // pattern compiles a sign to a regular expression.

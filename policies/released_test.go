@@ -1,7 +1,7 @@
 package policies
 
 import (
-	"os"
+	_ "embed"
 	"slices"
 	"strings"
 	"testing"
@@ -10,18 +10,23 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// Without since, a user's default deny would apply to a new rule as soon as they upgrade.
-func TestNewRulesHaveSinceAndAClass(t *testing.T) {
-	text, err := os.ReadFile("testdata/released.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	released, latest := map[string]string{}, ""
-	for line := range strings.Lines(string(text)) {
+//go:embed testdata/released.txt
+var releasedText string
+
+// releasedRules returns the since of each released rule, and that of the latest release.
+func releasedRules() (released map[string]string, latest string) {
+	released = map[string]string{}
+	for line := range strings.Lines(releasedText) {
 		if id, since, _ := strings.Cut(strings.TrimSpace(line), " "); id != "" && id != "#" {
 			released[id], latest = since, since
 		}
 	}
+	return released, latest
+}
+
+// Without since, a user's default deny would apply to a new rule as soon as they upgrade.
+func TestNewRulesHaveSinceAndAClass(t *testing.T) {
+	released, latest := releasedRules()
 	for _, rule := range Rules() {
 		since, isReleased := released[rule.ID]
 		switch {
