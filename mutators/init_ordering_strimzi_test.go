@@ -47,6 +47,7 @@ func TestStrimziClientsWaitForTheirBrokers(t *testing.T) {
 		{"bridge", "KafkaBridge", strimziClient(bridge), `application.properties: "kafka.bootstrap.servers=kafka:9092\nkafka.security.protocol=SSL"`, tls},
 		{"Strimzi 0.45 bridge", "KafkaBridge", strimziClient(bridge, "KAFKA_BRIDGE_BOOTSTRAP_SERVERS=kafka:9092"), loggingOnly, plain},
 		{"Cruise Control", "Kafka", strimziClient("/opt/cruise-control/cruise_control_run.sh", "STRIMZI_KAFKA_BOOTSTRAP_SERVERS=kafka:9092"), loggingOnly, tls},
+		{"Cruise Control without internal TLS", "Kafka", strimziClient("/opt/cruise-control/cruise_control_run.sh", "STRIMZI_KAFKA_BOOTSTRAP_SERVERS=kafka:9092", "STRIMZI_CC_TLS_ENABLED=false"), loggingOnly, plain},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			objects := streamsServices

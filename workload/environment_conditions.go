@@ -37,6 +37,10 @@ func (p *Process) securityProtocol(from *catalogue.Security) Setting {
 	if !protocol.Known {
 		return protocol
 	}
+	// Releases from before the variables existed have a fixed protocol.
+	if fixed, ok := p.byDefault(from.Property); ok && protocol.Source == script.FromDefault {
+		return fixed
+	}
 	protocol.Value = "PLAINTEXT"
 	if tls {
 		protocol.Value = "SSL"

@@ -1,7 +1,8 @@
 # Cruise Control as deployed by Strimzi and its forks.
 #
-# The run script always connects to the replication listener, with TLS. spec.cruiseControl.config
-# can override neither that nor the address, and Sluice does not read the properties file.
+# The run script always connects to the replication listener, with TLS unless STRIMZI_CC_TLS_ENABLED
+# is false, which Strimzi 1.3 added. spec.cruiseControl.config can override neither that nor the
+# address, and Sluice does not read the properties file.
 #
 # Sources: docker-images/kafka-based/kafka/cruise-control-scripts/cruise_control_run.sh and
 # CruiseControl.java in strimzi/strimzi-kafka-operator.
@@ -16,6 +17,7 @@ version:
 starts:
   - {program: /opt/cruise-control/cruise_control_run.sh, readsEnvironment: true, anywhere: true}
 environment:
+  security: {property: security.protocol, tls: [STRIMZI_CC_TLS_ENABLED]}
   sources:
     - variables:
         STRIMZI_KAFKA_BOOTSTRAP_SERVERS: bootstrap.servers
