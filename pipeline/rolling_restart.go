@@ -118,7 +118,9 @@ func (n *Network) blockedDuringRestart(ctx context.Context, member *Member) (all
 		if found != nil {
 			found.Because = "during the rolling restart, while only some pods are in ambient mode, " + found.Because
 			found.Fix = "restart the clients in ambient mode before the servers"
-			if found.Kind == objects.NodeClient {
+			if link := member.linkTo(found.Connection); link != nil && link.of.Unguarded() != nil {
+				found.Fix = "keep the sidecars of the nodes: only Istio's policies protect their internal ports"
+			} else if found.Kind == objects.NodeClient {
 				found.Fix = "until all nodes have restarted, make their ports PERMISSIVE, and remove the AuthorizationPolicies that require an identity " +
 					"and the DestinationRules with ISTIO_MUTUAL; or keep their sidecars"
 			}

@@ -193,9 +193,9 @@ func (n *Network) applyStrimzi(ctx context.Context, from *Member, c *links.Conne
 	at := slices.IndexFunc(n.managed, func(m *managed) bool { return c.Server != nil && m.Object == c.Server.Object })
 	switch d, failed := from.linkTo(c), objects.Ending(c); {
 	case d != nil && failed != nil:
-		c.Fix = strimzinet.Fix(ctx, c, failed, d.ports, n.state)
-	case at >= 0 && (failed == nil || failed.Code == verdict.LinkNetworkPolicy) && from.kind == objects.OtherClient && len(from.strimziLinks()) == 0 && from.client != nil:
-		strimzinet.RejectForeign(n.managed[at].Model, from.client, c)
+		c.Fix = strimzinet.Fix(ctx, d.of.Model, c, failed, d.ports, n.state)
+	case at >= 0 && from.kind == objects.OtherClient && len(from.strimziLinks()) == 0 && from.client != nil:
+		strimzinet.RejectForeign(n.managed[at].Model, from.client, c, failed)
 	}
 }
 

@@ -185,7 +185,7 @@ var linkReasons = []Reason{
 	{
 		Code: LinkReserved, Outcome: OutcomeLink,
 		Title: "Strimzi reserves the port for its own components",
-		Why: "Ports 9090, 9091 and 8443 of Kafka nodes, and ZooKeeper's ports, require a certificate from the cluster CA. " +
+		Why: "Ports 9090, 9091 and 8443 of Kafka nodes, and ZooKeeper's ports, require a certificate from the cluster CA, unless strimzi.io/internal-cluster-security turns that off. " +
 			"Strimzi's NetworkPolicy also limits them to the cluster's own pods and its operator.",
 		Do: "Connect to a port from spec.kafka.listeners.",
 	},

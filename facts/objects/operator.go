@@ -63,6 +63,8 @@ type operator struct {
 type strictCluster struct {
 	name  verdict.Object
 	ports []int
+	// model is nil unless Strimzi manages the resource.
+	model *strimzi.Model
 	// unreachableFrom is a mode of the mesh from which the operator still sends plaintext, or empty. It
 	// is not set for Strimzi, whose connections are traced.
 	unreachableFrom mesh.Mode
@@ -166,7 +168,7 @@ func strictResource(ctx context.Context, operator *strimzi.Operator, state surro
 					ports = append(ports, strimzi.OperatorPorts(to.Group.Component)...)
 				}
 				if ports != nil {
-					return &strictCluster{name: m.Object, ports: ports}
+					return &strictCluster{name: m.Object, ports: ports, model: m}
 				}
 			}
 		}
@@ -309,6 +311,9 @@ func (o *operator) fix() any {
 	restart := "with a sidecar"
 	if o.strict().unreachableFrom == mesh.SidecarMode {
 		restart = "in ambient mode"
+	}
+	if m := o.strict().model; m != nil && m.Unguarded() != nil {
+		return strimzinet.KeepClosed(m, "restart the operator "+restart)
 	}
 	return fmt.Sprintf("restart the operator %s, or set portLevelMtls to PERMISSIVE for %s in a PeerAuthentication that selects those pods", restart, strimzinet.PortList(o.strict().ports))
 }

@@ -2,6 +2,7 @@ package pods
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -168,7 +169,8 @@ func strimziAuthorization(in facts.Home) *Authorization {
 	default:
 		a.At, a.Undecided = authorization, fmt.Errorf("this cluster's authorization type is %s, which does not decide by ACLs alone", kind)
 	}
-	if strimzi.NodeAuthDisabled(in.Root) { // Strimzi's own super users then depend on its version
+	// With other authentication than its own certificates, Strimzi's super users depend on its version.
+	if strimzi.ReadInternalSecurity(context.Background(), in.Root, in.Name.Namespace, surroundings.None{}).Authenticated != mesh.Yes {
 		a.Unseen = []string{superUsersProperty}
 	} else {
 		a.SuperUsers = strimzi.OwnSuperUsers(in.Name.Name)

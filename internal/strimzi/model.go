@@ -64,6 +64,8 @@ type Model struct {
 	Object    verdict.Object
 	Groups    []*Group
 	Listeners []Listener
+	// Internal only applies to a Kafka resource.
+	Internal InternalSecurity
 	// Settled is false if node IDs are predicted as for a new cluster with several pools.
 	Settled bool
 }
@@ -99,13 +101,24 @@ func Describe(ctx context.Context, resource surroundings.Object, namespace strin
 		switch {
 		case row.resource != kind:
 		case row.component == Node:
-			m.Listeners = Listeners(resource.Root)
+			m.Listeners, m.Internal = Listeners(resource.Root), ReadInternalSecurity(ctx, resource.Root, m.Object.Namespace, around)
 			m.addNodes(ctx, around)
 		default:
 			m.addComponent(row)
 		}
 	}
 	return m
+}
+
+// Accounts returns the service accounts that Strimzi reserves for the components of a Kafka resource,
+// whether or not the resource deploys them.
+func (m *Model) Accounts() (names []string) {
+	for _, row := range components {
+		if row.resource == surroundings.StrimziKafka {
+			names = append(names, m.Object.Name+row.suffix)
+		}
+	}
+	return names
 }
 
 // addComponent adds the group of a component other than the nodes, if the resource deploys it.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -53,14 +54,15 @@ func (m *Model) Ports(g *Group) (all []Port) {
 	if g.Component != Node {
 		return nil
 	}
+	tls := m.Internal.TLS == mesh.Yes
 	// With ZooKeeper, one of the brokers is the controller.
 	if g.Controller || m.usesZooKeeper() {
-		all = append(all, Port{Name: "tcp-ctrlplane", Number: ControlPlanePort, Listener: "CONTROLPLANE", TLS: true})
+		all = append(all, Port{Name: "tcp-ctrlplane", Number: ControlPlanePort, Listener: "CONTROLPLANE", TLS: tls})
 	}
 	if g.Broker {
-		all = append(all, Port{Name: "tcp-replication", Number: ReplicationPort, Listener: "REPLICATION", TLS: true})
+		all = append(all, Port{Name: "tcp-replication", Number: ReplicationPort, Listener: "REPLICATION", TLS: tls})
 	}
-	all = append(all, Port{Name: "tcp-kafkaagent", Number: AgentPort, TLS: true})
+	all = append(all, Port{Name: "tcp-kafkaagent", Number: AgentPort, TLS: tls})
 	for i := range m.Listeners {
 		if l := &m.Listeners[i]; g.Broker {
 			all = append(all, Port{Name: l.portName(), Number: l.Port, Listener: l.Name, TLS: l.TLS(), Declared: l})

@@ -24,10 +24,11 @@ const (
 	// firstWithEngine lets listenerConfig set ssl.* options (KafkaListenerAuthenticationCustom.FORBIDDEN_PREFIXES).
 	firstWithEngine release = 46
 	// firstWithPattern has STRIMZI_IGNORED_USERS_PATTERN (UserOperatorConfig).
-	firstWithPattern      release = 48
-	firstWithV1           release = 49
-	firstWithPortTemplate release = 1000
-	unbounded             release = math.MaxInt
+	firstWithPattern          release = 48
+	firstWithV1               release = 49
+	firstWithPortTemplate     release = 1000
+	firstWithInternalSecurity release = 1003
+	unbounded                 release = math.MaxInt
 )
 
 func (r release) String() string { return fmt.Sprintf("%d.%d", r/1000, r%1000) }
@@ -73,6 +74,8 @@ type Version struct {
 	// HostTemplate and PortTemplate are whether a listener has advertisedHostTemplate, which needs
 	// 0.44, and advertisedPortTemplate, which needs 1.0.
 	HostTemplate, PortTemplate Support
+	// InternalSecurity is whether Strimzi reads SecurityAnnotation, which needs 1.3.
+	InternalSecurity Support
 	// Running is true if the resource has a status, here or in the cluster state.
 	Running bool
 }
@@ -95,12 +98,13 @@ func InferVersion(ctx context.Context, resource *document.Node, namespace string
 	}
 	all = append(all, fromSpec(resource)...)
 	version := Version{
-		Engine:        decide(resource, all, firstWithEngine),
-		ControllerAPI: decide(resource, all, firstWithV1),
-		IgnorePattern: decide(resource, append(all, userOperator...), firstWithPattern),
-		HostTemplate:  decide(resource, all, firstWithHostTemplate),
-		PortTemplate:  decide(resource, all, firstWithPortTemplate),
-		Running:       len(status.Entries()) > 0,
+		Engine:           decide(resource, all, firstWithEngine),
+		ControllerAPI:    decide(resource, all, firstWithV1),
+		IgnorePattern:    decide(resource, append(all, userOperator...), firstWithPattern),
+		HostTemplate:     decide(resource, all, firstWithHostTemplate),
+		PortTemplate:     decide(resource, all, firstWithPortTemplate),
+		InternalSecurity: decide(resource, all, firstWithInternalSecurity),
+		Running:          len(status.Entries()) > 0,
 	}
 	if image := resource.At("spec", "entityOperator", "userOperator", "image"); image.Text() != "" {
 		version.IgnorePattern = pinnedUserOperator(resource, image)

@@ -63,6 +63,9 @@ func Server(ctx context.Context, m *strimzi.Model, g *strimzi.Group, pods *links
 			listening.Inside = l.InCluster() && len(l.AdvertisedHosts()) == 0
 		} else {
 			listening.Inside = true
+			if g.Component == strimzi.Node {
+				listening.TLS = m.Internal.TLS
+			}
 		}
 		server.Ports = append(server.Ports, listening)
 	}

@@ -18,7 +18,10 @@ import (
 // Fix returns a fix for one of Strimzi's own connections that takes effect without restarting a
 // Kafka node, since the operator may be unable to restart one. ports are all that the client needs:
 // opening only the one that failed leaves the cluster broken. failed is the hop that failed.
-func Fix(ctx context.Context, c *links.Connection, failed *links.Hop, ports []int, state surroundings.Surroundings) string {
+func Fix(ctx context.Context, m *strimzi.Model, c *links.Connection, failed *links.Hop, ports []int, state surroundings.Surroundings) string {
+	if m.Unguarded() != nil && needsMTLS(c, failed) {
+		return KeepClosed(m, "make "+c.From.Object.Name+" use Istio mTLS: run it in the nodes' mode, and remove what makes its traffic bypass the proxies or disables mTLS")
+	}
 	list, selector := PortList(ports), strimzi.NameLabel+"="+c.Server.Pod.At("metadata", "labels", strimzi.NameLabel).Text()
 	policy := workload.Identify(failed.In.Root).Name
 	domain, _ := mesh.TrustDomain(ctx, mesh.FindSidecar(c.From.Pod), state)
@@ -52,6 +55,23 @@ func Fix(ctx context.Context, c *links.Connection, failed *links.Hop, ports []in
 	default:
 		return c.Fix
 	}
+}
+
+// needsMTLS reports whether the usual fix for a failure is to do without Istio mTLS.
+func needsMTLS(c *links.Connection, failed *links.Hop) bool {
+	switch failed.Code {
+	case verdict.LinkHeadlessAmbient, verdict.LinkPlainToStrict, verdict.LinkBypassed, verdict.LinkTLSDisabled:
+		return true
+	case verdict.LinkNotAllowed, verdict.LinkDenied:
+		return c.From.Proxy.Meshed() == mesh.No
+	default:
+		return false
+	}
+}
+
+// KeepClosed adds to a fix that the unguarded ports of a cluster must not be opened instead.
+func KeepClosed(m *strimzi.Model, fix string) string {
+	return fmt.Sprintf("%s; do not open %s instead, because %s", fix, PortList(m.Unguarded()), m.Internal.Because)
 }
 
 // PortList formats ports as in "ports 8443, 9090 and 9091".

@@ -25,7 +25,8 @@ package sluice.mesh
 #     Allow the service account NAME-kafka on ports 9090 and 9091, NAME-entity-operator,
 #     NAME-cruise-control and NAME-kafka-exporter on 9091, and the Cluster Operator on 9090, 9091
 #     and 8443. If a DestinationRule with tls.mode DISABLE was applied before the pods bypass their
-#     sidecars, make these ports PERMISSIVE. Both take effect without a restart. A
+#     sidecars, make these ports PERMISSIVE, or remove that rule if strimzi.io/internal-cluster-security
+#     turns Strimzi's own mutual TLS off. Both take effect without a restart. A
 #     NetworkPolicy needs a rule for the controller and inter-broker ports.
 #   versions: All versions of Strimzi and Istio.
 #   source: https://istio.io/latest/docs/reference/config/security/authorization-policy/

@@ -34,6 +34,7 @@ package sluice.mesh
 #     does, restart the operator with a sidecar, or set portLevelMtls to PERMISSIVE in a
 #     PeerAuthentication that selects the servers. For Strimzi, open all three ports, 9090, 9091
 #     and 8443, which keep Strimzi's own mutual TLS. None of these fixes restarts a server.
+#     Never open or bypass these ports if strimzi.io/internal-cluster-security turns that off.
 #
 #     To have Strimzi's ports bypass the sidecars of a running cluster, keep this order, or the
 #     brokers get fenced. First make the three ports PERMISSIVE, and wait until the Kafka is Ready.
