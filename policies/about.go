@@ -15,21 +15,22 @@ import (
 // identifying lists the facts that tell a subject from the others of its kind in one object. Its
 // container, if it has one, always does.
 var identifying = map[facts.Subject][]string{
-	facts.ACL:              {"principal"},
-	facts.Certificate:      {"certificate"},
-	facts.ClientLimit:      {"client"},
-	facts.ClientSetting:    {"setting"},
-	facts.Credential:       {"name"},
-	facts.Dial:             {"program", "target"},
-	facts.EnvoyPatch:       {"filter"},
-	facts.MeshIdentity:     {"detail"},
-	facts.Mirror:           {"source", "target"},
-	facts.PluginFeature:    {"feature"},
-	facts.Service:          {"service"},
-	facts.ServicePort:      {"service"},
-	facts.StrimziCompanion: {"companion_kind", "companion"},
-	facts.StrimziListener:  {"listener"},
-	facts.StrimziSuperUser: {"super_user"},
+	facts.ACL:               {"principal"},
+	facts.Certificate:       {"certificate"},
+	facts.ClientLimit:       {"client"},
+	facts.ClientSetting:     {"setting"},
+	facts.Credential:        {"name"},
+	facts.Dial:              {"program", "target"},
+	facts.EnvoyPatch:        {"filter"},
+	facts.MeshIdentity:      {"detail"},
+	facts.Mirror:            {"source", "target"},
+	facts.PluginFeature:     {"feature"},
+	facts.Service:           {"service"},
+	facts.ServicePort:       {"service"},
+	facts.StrimziCompanion:  {"companion_kind", "companion"},
+	"strimzi-internal-port": {"internal_port"},
+	facts.StrimziListener:   {"listener"},
+	facts.StrimziSuperUser:  {"super_user"},
 }
 
 // origin is where a finding comes from. Finding.About is computed from it.

@@ -17,7 +17,7 @@ var incidental = strings.Fields(`
 
 	acl_risk_detail ambiguous_account changes_all cluster_namespace controllers copies_in_sync_property disagrees_with feature_detail link_variable
 	offsets_need other_namespace other_protocol partition_acls_detail plain_by plug_in_property protocol protocol_word proxy_config_error racked_beside refused_probe_port
-	serves super_user_without_cn`)
+	serves super_user_without_cn unauthenticated_detail`)
 
 // A message that names something which about lacks would let one finding hide another in a baseline.
 // The three groups above are amounts, versions, and details that follow from the identity or explain it.

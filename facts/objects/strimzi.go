@@ -2,6 +2,7 @@ package objects
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
@@ -99,8 +100,8 @@ type strimziSuperUser struct {
 	waypoint string
 }
 
-// strimziKafka returns the listeners, super users and Entity Operator components of a Kafka
-// resource.
+// strimziKafka returns the listeners, super users, Entity Operator components and unguarded ports
+// of a Kafka resource.
 func strimziKafka(ctx context.Context, in facts.Home, state surroundings.Surroundings) (all []facts.Instance) {
 	kafka, cluster := in.Root.At("spec", "kafka"), readKafkaResource(ctx, in, state)
 	for _, node := range kafka.Get("listeners").Items() {
@@ -109,7 +110,7 @@ func strimziKafka(ctx context.Context, in facts.Home, state surroundings.Surroun
 	for _, node := range kafka.At("authorization", "superUsers").Items() {
 		all = append(all, &strimziSuperUser{cluster, node, mesh.WaypointOfPrincipal(ctx, state, node.Text())})
 	}
-	return append(all, cluster.entityOperators(ctx, state)...)
+	return slices.Concat(all, cluster.entityOperators(ctx, state), cluster.unguardedPorts(ctx, state))
 }
 
 func (l *strimziListener) Named() facts.Subject { return facts.StrimziListener }
@@ -158,7 +159,7 @@ func (l *strimziListener) clusterAuthorizes() any {
 }
 
 func (l *strimziListener) anonymousSuperUser() any {
-	if strimzi.NodeAuthDisabled(l.Root) {
+	if l.internal.Authenticated == mesh.No {
 		return true
 	}
 	for _, user := range l.Root.At("spec", "kafka", "authorization", "superUsers").Items() {

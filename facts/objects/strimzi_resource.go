@@ -22,6 +22,7 @@ const (
 type kafkaResource struct {
 	facts.Home
 	version     strimzi.Version
+	internal    strimzi.InternalSecurity
 	trustDomain string
 	// phase and request are the values of the annotations, from the pod template or the namespace.
 	phase, request string
@@ -38,7 +39,8 @@ func readKafkaResource(ctx context.Context, in facts.Home, state surroundings.Su
 	domain, _ := mesh.TrustDomain(ctx, mesh.Sidecar{}, state)
 	return &kafkaResource{
 		Home: in, version: strimzi.InferVersion(ctx, in.Root, in.Name.Namespace, state), trustDomain: domain,
-		phase: annotation(phaseAnnotation), request: annotation(requestAnnotation),
+		internal: strimzi.ReadInternalSecurity(ctx, in.Root, in.Name.Namespace, state),
+		phase:    annotation(phaseAnnotation), request: annotation(requestAnnotation),
 	}
 }
 
@@ -57,7 +59,7 @@ func (k *kafkaResource) plansIdentity() bool {
 
 // anonymousRemovable reports whether removing ANONYMOUS from superUsers cannot lock a client out.
 func (k *kafkaResource) anonymousRemovable() bool {
-	return len(strimzi.AnonymousListeners(k.Root)) == 0 && len(k.listeners()) > 0 && k.phase != "moving" && k.phase != "plaintext" && !strimzi.NodeAuthDisabled(k.Root) &&
+	return len(strimzi.AnonymousListeners(k.Root)) == 0 && len(k.listeners()) > 0 && k.phase != "moving" && k.phase != "plaintext" && k.internal.Authenticated == mesh.Yes &&
 		!slices.ContainsFunc(k.listeners(), func(listener *document.Node) bool { return pending(listener.Get("authentication")) })
 }
 

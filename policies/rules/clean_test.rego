@@ -469,6 +469,15 @@ strimzi_entity_operator := {
 	"acl_risk_remedy": "",
 }
 
+strimzi_internal_port := {
+	"subject": "strimzi-internal-port",
+	"internal_port": 9091,
+	"unauthenticated": "yes",
+	"unauthenticated_detail": "status.clusterSecurity turns authentication off",
+	"open_to_others": "no",
+	"open_to_others_detail": "",
+}
+
 strimzi_super_user := {
 	"subject": "strimzi-super-user",
 	"super_user": "CN=alice",

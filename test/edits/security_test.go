@@ -7,6 +7,8 @@ const (
 )
 
 var securityEdits = []edit{
+	{rule: "security/strimzi-ports-open", deployment: "strimzi", old: "kind: Kafka\nmetadata:\n",
+		new: "kind: Kafka\nmetadata:\n  annotations:\n    strimzi.io/internal-cluster-security: '{\"authentication\": {\"type\": \"none\"}}'\n", at: "internal-cluster-security"},
 	{rule: "security/no-memory-limit", deployment: "kraft", old: "            limits:\n              memory: 2Gi\n", new: "", at: "          resources:\n            requests:\n              cpu"},
 	{rule: "security/added-capability", deployment: "kraft", old: "drop: [ALL]", new: "drop: [ALL]\n              add: [NET_ADMIN]", at: "add:"},
 	{rule: "security/broken-cipher", deployment: "kraft",
