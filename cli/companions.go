@@ -40,7 +40,8 @@ mesh and that are missing from the manifests. The output is YAML to commit.
 
 A Strimzi Kafka resource gets the first two and the AuthorizationPolicy. Ports
 9090, 9091 and 8443 are left open unless the Cluster Operator is in the
-manifests and has a sidecar.
+manifests and has a sidecar. If Strimzi does not authenticate these ports, no
+PeerAuthentication is generated until then.
 
 With --expose HOST, or for pods annotated with sluice.dev/expose: HOST, the
 output also includes the objects for external access. Clients outside the mesh

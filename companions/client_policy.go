@@ -189,7 +189,10 @@ func administratorsOf(inputs Inputs, namespace string) []string {
 // allowedPrincipals returns the sorted principals that need a port. If they are unknown, it records
 // an omission and ok is false.
 func (s *generator) allowedPrincipals(ctx context.Context, port *pods.Port, own string, by callers) (accounts []string, ok bool) {
-	clients := by.clients(port.Number)
+	clients, unguarded := by.clients(port.Number), slices.Contains(s.unguarded, port.Number)
+	if unguarded {
+		clients = s.onlyComponents(clients, port.Number)
+	}
 	blocked := s.firstObstacle(ctx, clients, port, ownIdentity)
 	alone := port.Nodes && port.Process.Role == catalogue.Broker && !slices.Contains(s.remotePorts, port.Number)
 	if accounts = []string{own}; !port.Nodes {
@@ -224,7 +227,7 @@ func (s *generator) allowedPrincipals(ctx context.Context, port *pods.Port, own 
 			accounts = append(accounts, client.Accounts...)
 		}
 	}
-	if port.Process.Role == catalogue.Broker && !port.Quorum && (!port.Nodes || len(clients) > len(by.nodes)) {
+	if port.Process.Role == catalogue.Broker && !port.Quorum && !unguarded && (!port.Nodes || len(clients) > len(by.nodes)) {
 		accounts = append(accounts, s.administrators...)
 	}
 	for i := range accounts {
@@ -232,4 +235,17 @@ func (s *generator) allowedPrincipals(ctx context.Context, port *pods.Port, own 
 	}
 	slices.Sort(accounts)
 	return slices.Compact(accounts), true
+}
+
+// onlyComponents drops the clients that an unguarded port would make super users, and records an
+// omission for each. The cluster's own pods are among the clients twice if they are running.
+func (s *generator) onlyComponents(clients []*links.Client, port int) []*links.Client {
+	return slices.DeleteFunc(clients, func(client *links.Client) bool {
+		if slices.ContainsFunc(s.components, func(own *links.Client) bool { return client.Pod != nil && own.Account() == client.Account() }) {
+			return false
+		}
+		s.omitFor(verdict.CompanionWithheld, client.In, nil,
+			"the AuthorizationPolicy does not admit %s on port %d, where it may be a super user; connect it to a port from spec.kafka.listeners first", nameOf(client), port)
+		return true
+	})
 }

@@ -86,6 +86,10 @@ type generator struct {
 	administrators []string
 	// withheld are ports that get neither STRICT nor an AuthorizationPolicy, because an operator needs them.
 	withheld []int
+	// unguarded are ports on which only the mesh keeps a client from being a super user, and
+	// components are the only clients that belong there.
+	unguarded  []int
+	components []*links.Client
 	// omitted holds the entries of Left.
 	omitted map[Omission]bool
 	// hasAmbient caches whether the pods or any workload in the manifests are in ambient mode.

@@ -92,7 +92,7 @@ func (s *generator) peerAuthentication(ctx context.Context) {
 		}
 		why += ". Clients outside the cluster have no mesh certificate and reach the pods" + onPort(ports)
 	}
-	if !s.wouldLoosen(ctx, exceptions) && s.write(surroundings.PeerAuthentication, verdict.CompanionPeerPolicy,
+	if !s.wouldOpen(exceptions) && !s.wouldLoosen(ctx, exceptions) && s.write(surroundings.PeerAuthentication, verdict.CompanionPeerPolicy,
 		s.newManifest("security.istio.io/v1", "PeerAuthentication", s.workload.Object.Name,
 			peerSpec{labelSelector{surroundings.Labels(s.labels)}, mtls{"STRICT"}, withStringKeys(exceptions)}), "%s", why) {
 		s.noteOpen(s.exempted(exceptions))
@@ -101,6 +101,17 @@ func (s *generator) peerAuthentication(ctx context.Context) {
 				!slices.ContainsFunc(lax, func(port pods.Port) bool { return s.obstacleFor(ctx, client, &port, anyMTLS) != nil })
 		})
 	}
+}
+
+// wouldOpen reports whether one of the exceptions is for an unguarded port, and records an omission if
+// so. Leaving the exception out instead would block the clients that it is for.
+func (s *generator) wouldOpen(exceptions map[int]mtls) bool {
+	open := slices.DeleteFunc(slices.Clone(s.unguarded), func(port int) bool { return exceptions[port].Mode == "" })
+	if len(open) > 0 {
+		s.omit(verdict.CompanionWithheld, s.workload.Root,
+			"PeerAuthentication skipped: it would have to accept plaintext%s, where Strimzi may treat every client as a super user; nothing protects these ports until all their clients use Istio mTLS", onPort(open))
+	}
+	return len(open) > 0
 }
 
 // exempted returns the Kafka and ZooKeeper ports among the exceptions from STRICT.

@@ -99,6 +99,9 @@ func (c *strimziGenerator) generatorFor(ctx context.Context, g *strimzi.Group, o
 	self := links.NewAsking(ctx, &links.End{Object: object}, strings.Join(superUsers, " "), c.inputs)
 	s := &generator{workload: w, inputs: withClients{c.inputs, append(slices.Clone(own), self)}, labels: c.model.Selector(c.component)}
 	s.administrators = administratorsOf(c.inputs, object.Namespace)
+	if c.component == strimzi.Node {
+		s.unguarded, s.components = c.model.Unguarded(), own
+	}
 	s.running, s.advertised = s.runningPods(), c.advertised
 
 	all := c.model.AllPorts(c.component)

@@ -72,9 +72,13 @@ func connections(t *testing.T) map[string]string {
 func TestStrimziCompanionsBlockNoConnection(t *testing.T) {
 	r := rand.New(rand.NewPCG(35, 1))
 	locked := 0
-	for range 150 {
+	for i := range 150 {
 		t.Chdir(t.TempDir())
 		cluster, operator := randomStrimzi(r)
+		unguarded := i%3 == 0 && !strings.Contains(cluster, "zookeeper")
+		if unguarded {
+			cluster = strings.Replace(cluster, "kind: Kafka, metadata: {", "kind: Kafka, metadata: {"+security("none", "none")+", ", 1)
+		}
 		for name, text := range map[string]string{"cluster.yaml": cluster, "operator.yaml": operator} {
 			if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
 				t.Fatal(err)
@@ -88,6 +92,9 @@ func TestStrimziCompanionsBlockNoConnection(t *testing.T) {
 		var out, stderr bytes.Buffer
 		if code := cli.Run(t.Context(), arguments, strings.NewReader(""), &out, &stderr); code != 0 {
 			t.Fatalf("exit code %d: %s\n%s", code, stderr.String(), cluster)
+		}
+		if unguarded && strings.Contains(out.String(), "PERMISSIVE") {
+			t.Fatalf("a port without authentication is opened\n%s\n---\n%s", cluster, out.String())
 		}
 		if strings.Contains(out.String(), "- '8443'") {
 			locked++

@@ -269,7 +269,8 @@ var companionReasons = []Reason{
 		Title: "Strimzi's own ports are left open to its operators",
 		Why: "The Cluster Operator connects to Kafka nodes on ports 9090, 9091 and 8443, and to ZooKeeper on 2181. STRICT mTLS would cut it off unless it uses Istio mTLS, " +
 			"and an AuthorizationPolicy has to name its service account. The same holds for the Entity Operator, Cruise Control and the exporter on 9091. " +
-			"These ports stay protected by Strimzi's own mutual TLS.",
+			"These ports stay protected by Strimzi's own mutual TLS. If strimzi.io/internal-cluster-security turns that off, no PeerAuthentication is generated instead " +
+			"of one that opens them, and the AuthorizationPolicy admits only Strimzi's components on 9090 and 9091.",
 		Do: "Run the operator in the mesh, in ambient mode if the nodes are, pass its Deployment and its Namespace with --context-file, and generate the objects again in place of the earlier ones.",
 	},
 	{
