@@ -112,14 +112,14 @@ func (s *state) unavailable(n *member) (all []string) {
 func missing(pod string) string { return pod + " does not exist" }
 
 // inOrder returns the targets that have not been replaced yet, in restart order: those that are down,
-// then by role, with the leader last in its role.
+// then by role. In each role, those that the others would wait for go first, and the leader goes last.
 func (s *state) inOrder(targets map[string]types.UID) []*member {
 	pending := slices.DeleteFunc(slices.Clone(s.members), func(m *member) bool { return targets[m.Name] != m.UID || m.terminating() })
 	health := func(m *member) int {
 		switch {
 		case !m.running():
 			return 0
-		case m.unavailable() != "", m.roles.has(zooKeeper) && m.zooKeeperErr == nil && m.mode == "":
+		case m.unavailable() != "", m.roles.has(zooKeeper) && m.zooKeeperErr == nil && m.mode == "", s.lagsQuorum(m):
 			return 1
 		default:
 			return 2

@@ -30,15 +30,38 @@ func (s *state) quorumObstacles(n *member) []string {
 	others, need := len(quorum.CaughtUp), len(quorum.Voters)/2+1
 	if s.isVoter(n) {
 		need = needed(len(quorum.Voters))
-		// Only a broker's own answer proves that it is the voter that lags.
-		if n.view == nil || slices.Contains(quorum.CaughtUp, n.view.Broker) {
+		if !s.lagsQuorum(n) {
 			others--
 		}
 	}
 	if others >= need {
 		return nil
 	}
-	return []string{fmt.Sprintf("without %s, the KRaft quorum would lack a majority: of the voters %v, only %v are caught up", n.Name, quorum.Voters, quorum.CaughtUp)}
+	why := fmt.Sprintf("without %s, the KRaft quorum would lack a majority: of the voters %v, only %v are caught up", n.Name, quorum.Voters, quorum.CaughtUp)
+	if _, known := s.voterID(n); !known && s.isVoter(n) && others+1 >= need {
+		why += fmt.Sprintf("; the node ID of %s is unknown, so if it is the voter that lags, delete the pod yourself", n.Name)
+	}
+	return []string{why}
+}
+
+// voterID returns the voter that a pod is known to be. Pods that share a config can seem to have one
+// ID, if something that Sluice cannot read overrides it.
+func (s *state) voterID(n *member) (id int32, known bool) {
+	quorum := s.quorumOf(n)
+	if id, known = n.nodeID(quorum); quorum == nil || !known || !slices.Contains(quorum.Voters, id) {
+		return 0, false
+	}
+	return id, n.view != nil || n.roles.has(controller) && !slices.ContainsFunc(s.with(controller), func(m *member) bool {
+		other, known := m.nodeID(quorum)
+		return m != n && known && other == id
+	})
+}
+
+// lagsQuorum reports whether a pod is known to be a voter that is not caught up. The majority does not
+// depend on it.
+func (s *state) lagsQuorum(n *member) bool {
+	id, known := s.voterID(n)
+	return known && !slices.Contains(s.quorumOf(n).CaughtUp, id)
 }
 
 func (s *state) quorumUnknown() string {

@@ -26,6 +26,9 @@ func TestInterruptedRestartsCauseNoOutageAndReplaceEachPodOnce(t *testing.T) {
 		random := rand.New(rand.NewPCG(seed, 41))
 		c := simulate(t, []roles{zooKeeper, controller, broker, combined}[seed%4], 3+random.IntN(3))
 		c.random, c.leader = random, random.Int32N(3)
+		if seed%8 < 4 {
+			c.reportHosts()
+		}
 		for i := 0; i < 4 && c.roles.has(broker); i++ {
 			var replicas []int32
 			for _, id := range random.Perm(len(c.nodes))[:2+random.IntN(2)] {
@@ -84,12 +87,12 @@ func TestNothingIsEvicted(t *testing.T) {
 		allowDowntime bool
 		want          string
 	}{
-		"a broker is missing": {broker, 3, func(c *simulation) { *c.nodes[0] = node{stage: absent, stuck: true} }, true, "node-0 does not exist"},
-		"a ready broker lags": {broker, 3, func(c *simulation) { *c.nodes[1] = node{stage: joined, stuck: true} }, true, "orders-0 (ISR [0 2], min 2)"},
-		"a broker is silent":  {broker, 3, func(c *simulation) { c.nodes[0].silent = true }, true, "no usable answer from node-0"},
-		"a broker is gone":    {broker, 3, scaleDown, true, "1 partition would be below min.insync.replicas: orders-0"},
-		"a voter is gone":     {controller, 3, scaleDown, true, "only [0 1] are caught up"},
-		"a voter lags":        {controller, 3, func(c *simulation) { *c.nodes[0] = node{stage: listening, stuck: true} }, true, "would lack a majority"},
+		"a broker is missing":   {broker, 3, func(c *simulation) { *c.nodes[0] = node{stage: absent, stuck: true} }, true, "node-0 does not exist"},
+		"a ready broker lags":   {broker, 3, func(c *simulation) { *c.nodes[1] = node{stage: joined, stuck: true} }, true, "orders-0 (ISR [0 2], min 2)"},
+		"a broker is silent":    {broker, 3, func(c *simulation) { c.nodes[0].silent = true }, true, "no usable answer from node-0"},
+		"a broker is gone":      {broker, 3, scaleDown, true, "1 partition would be below min.insync.replicas: orders-0"},
+		"a voter is gone":       {controller, 3, scaleDown, true, "only [0 1] are caught up"},
+		"an unknown voter lags": {controller, 3, func(c *simulation) { *c.nodes[0] = node{stage: listening, stuck: true} }, true, "the node ID of node-2 is unknown"},
 		"no voter answers": {controller, 3, func(c *simulation) {
 			for _, n := range c.nodes {
 				n.silent = true

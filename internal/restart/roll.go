@@ -209,6 +209,8 @@ func (s *state) describe(m *member) string {
 	switch {
 	case !m.running():
 		return m.Name + " (not running)"
+	case s.lagsQuorum(m):
+		return m.Name + " (not caught up)"
 	case s.leads(m):
 		return m.Name + " (leader)"
 	default:

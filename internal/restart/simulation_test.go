@@ -49,6 +49,8 @@ type simulation struct {
 	nodes      []*node
 	leader     int32
 	partitions []kafka.Partition
+	// hosts are the voters' addresses, which Kafka reports since 3.9.
+	hosts map[int32]string
 	// outageOK turns off the check of evictions.
 	outageOK bool
 	// refuse, if set, is the response to evictions.
@@ -77,6 +79,13 @@ func simulate(t *testing.T, r roles, size int) *simulation {
 
 func (c *simulation) addTopic(name string, minISR int, replicas ...int32) {
 	c.partitions = append(c.partitions, kafka.Partition{Topic: name, Leader: replicas[0], Replicas: replicas, MinISR: minISR})
+}
+
+func (c *simulation) reportHosts() {
+	c.hosts = map[int32]string{}
+	for i := range c.nodes {
+		c.hosts[int32(i)] = fmt.Sprintf("node-%d.node.events.svc.cluster.local", i)
+	}
 }
 
 func (c *simulation) restarter(allowDowntime bool, timeout time.Duration) *Restarter {
@@ -162,7 +171,7 @@ func (c *simulation) ask(_ context.Context, s *state) error {
 
 func (c *simulation) answerAsKafka(m *member) {
 	if c.roles.has(controller) && c.hasQuorum() {
-		m.quorum = &kafka.Quorum{Leader: c.leader, Voters: c.from(terminating), CaughtUp: c.from(joined), Hosts: map[int32]string{}}
+		m.quorum = &kafka.Quorum{Leader: c.leader, Voters: c.from(terminating), CaughtUp: c.from(joined), Hosts: c.hosts}
 	}
 	if !c.roles.has(broker) {
 		return

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -162,40 +161,6 @@ func (m *member) persistent() bool {
 	return slices.ContainsFunc(m.Spec.Volumes, func(v corev1.Volume) bool {
 		return v.PersistentVolumeClaim != nil || v.HostPath != nil || v.NFS != nil
 	})
-}
-
-// nodeID returns a Kafka node's ID: from its own answer, its config, or the voter that has its name.
-func (m *member) nodeID(quorum *kafka.Quorum) (id int32, known bool) {
-	if m.view != nil {
-		return m.view.Broker, true
-	}
-	if m.workload == nil {
-		return 0, false
-	}
-	parse := func(text string) (int32, bool) {
-		number, err := strconv.ParseInt(strings.TrimSpace(text), 10, 32)
-		return int32(number), err == nil
-	}
-	isOwn := func(host string) bool {
-		return strings.HasPrefix(host+".", m.Name+".") || strings.HasPrefix(host, m.Name+":")
-	}
-	for id, host := range cmp.Or(quorum, &kafka.Quorum{}).Hosts {
-		if isOwn(host) {
-			return id, true
-		}
-	}
-	for _, process := range m.workload.Processes {
-		voters, _ := process.Property("controller.quorum.voters")
-		for voter := range strings.SplitSeq(voters.Value, ",") {
-			if id, address, _ := strings.Cut(voter, "@"); isOwn(address) {
-				return parse(id)
-			}
-		}
-		if setting, _ := process.Property("node.id"); setting.Known {
-			return parse(setting.Value)
-		}
-	}
-	return 0, false
 }
 
 // sameCluster reports whether two nodes may belong to one Kafka cluster. The pods of one StatefulSet
