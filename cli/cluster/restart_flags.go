@@ -21,7 +21,8 @@ import (
 
 // restartFlags holds the flags of the commands that restart pods.
 type restartFlags struct {
-	dryRun, allowDowntime   bool
+	dryRun                  bool
+	allowDowntime           restart.Downtime
 	timeout                 time.Duration
 	commandConfig, listener string
 	command                 *cobra.Command
@@ -31,7 +32,8 @@ func (f *restartFlags) add(command *cobra.Command) {
 	f.command = command
 	flags := command.Flags()
 	flags.BoolVar(&f.dryRun, "dry-run", false, "print the steps, and change nothing")
-	flags.BoolVar(&f.allowDowntime, "allow-downtime", false, "accept an outage that waiting cannot avoid, as with a single replica")
+	flags.VarPF(&f.allowDowntime, "allow-downtime", "",
+		"accept an outage that waiting cannot avoid, as with a single replica; --allow-downtime=TOPIC,... accepts it only for these topics").NoOptDefVal = "true"
 	flags.DurationVar(&f.timeout, "timeout", 15*time.Minute, "how long to wait at each step, such as for a broker to catch up")
 	flags.StringVar(&f.commandConfig, "command-config", "", "`FILE` with Kafka client properties for TLS and SASL")
 	_ = command.MarkFlagFilename("command-config")

@@ -16,14 +16,14 @@ import (
 const maxNamed = 20
 
 // obstacles returns what has to change before a pod may be evicted. Whatever is unknown is an
-// obstacle. It leaves out what waiting cannot change, which downtime returns.
-func (s *state) obstacles(n *member, allowDowntime bool) []string {
+// obstacle. It leaves out what waiting cannot change, which outage returns.
+func (s *state) obstacles(n *member, allowed *Downtime) []string {
 	all := s.rollouts()
 	switch {
-	case allowDowntime && (!n.running() || n.roles == zooKeeper && s.ensembleDown()):
+	case allowed.all && (!n.running() || n.roles == zooKeeper && s.ensembleDown()):
 		return all // it serves nothing, and may need the restart to come back
 	case !n.running():
-		return append(all, s.outageWithout(n)...)
+		return append(all, s.outageWithout(n, allowed)...)
 	}
 	all = append(all, s.unavailable(n)...)
 	if n.roles.has(broker) {
@@ -40,34 +40,15 @@ func (s *state) obstacles(n *member, allowDowntime bool) []string {
 
 // outageWithout requires that the others serve without a pod that is down. If they do not, its data
 // may be the only copy, or its status may be wrong.
-func (s *state) outageWithout(n *member) []string {
+func (s *state) outageWithout(n *member, allowed *Downtime) []string {
 	works := func(m *member) bool {
-		return m.view != nil && !slices.ContainsFunc(m.view.Partitions, func(p kafka.Partition) bool { return p.Leader < 0 })
+		return m.view != nil && !slices.ContainsFunc(m.view.Partitions, func(p kafka.Partition) bool { return p.Leader < 0 && !allowed.allows(p.Topic) })
 	}
 	if n.roles.has(zooKeeper) && !slices.ContainsFunc(s.members, votes) || n.roles.has(controller) && s.quorumOf(n) == nil ||
 		n.roles.has(broker) && !slices.ContainsFunc(s.members, works) {
 		return []string{n.Name + " is not running, and the other pods are not known to serve everything without it; if it needs a restart to recover, pass --allow-downtime"}
 	}
 	return nil
-}
-
-// downtime returns the outages that restarting the pods causes however long one waits.
-func (s *state) downtime(pending []*member) (causes []string) {
-	pending = slices.DeleteFunc(slices.Clone(pending), func(m *member) bool { return !m.running() })
-	for _, n := range pending {
-		for _, cause := range []string{s.ensembleDowntime(n), s.quorumDowntime(n)} {
-			if cause != "" && !slices.Contains(causes, cause) {
-				causes = append(causes, cause)
-			}
-		}
-	}
-	if cause := s.partitionDowntime(pending); cause != "" {
-		causes = append(causes, cause)
-	}
-	if at := slices.IndexFunc(pending, func(m *member) bool { return !m.persistent() }); at >= 0 && len(causes) > 0 {
-		causes = append(causes, pending[at].Name+" has no persistent volume, so data that only it holds will be lost")
-	}
-	return causes
 }
 
 // rollouts names the StatefulSets whose controller is replacing pods, at its own pace.

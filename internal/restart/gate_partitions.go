@@ -47,8 +47,8 @@ func (s *state) partitionObstacles(n *member) (all []string) {
 	return all
 }
 
-// partitionDowntime names the topics that cannot spare a replica.
-func (s *state) partitionDowntime(pending []*member) string {
+// partitionDowntime describes the topics that cannot spare a replica, by name.
+func (s *state) partitionDowntime(pending []*member) map[string]string {
 	topics := map[string]string{}
 	for _, n := range pending {
 		s.partitionsOf(n, func(p *kafka.Partition, _ []int32) {
@@ -57,10 +57,7 @@ func (s *state) partitionDowntime(pending []*member) string {
 			}
 		})
 	}
-	if len(topics) == 0 {
-		return ""
-	}
-	return fmt.Sprintf("the replication factor is not above min.insync.replicas for %s: %s", count(len(topics), "topic"), some(slices.Sorted(maps.Values(topics))))
+	return topics
 }
 
 // lagging returns the partitions whose ISR lacks the broker n.

@@ -136,7 +136,7 @@ func (s *state) ensembleDown() bool {
 // ensembleObstacles requires a majority of ZooKeeper voters without n.
 func (s *state) ensembleObstacles(n *member) (all []string) {
 	if s.ensembleDown() {
-		return []string{"ZooKeeper has no quorum; if it cannot form one without a restart, pass --allow-downtime"}
+		return []string{"ZooKeeper has no quorum; if it cannot form one without a restart, pass --allow-downtime without topics"}
 	}
 	if n.zooKeeperErr != nil {
 		all = append(all, notServing(n))

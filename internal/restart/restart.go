@@ -26,8 +26,8 @@ type Options struct {
 	// Security and Listener say how to reach the brokers, as with --live.
 	Security kafka.Options
 	Listener string
-	// AllowDowntime accepts an outage that waiting cannot avoid. It skips no wait that can.
-	AllowDowntime bool
+	// AllowDowntime accepts outages that waiting cannot avoid. It skips no wait that can.
+	AllowDowntime Downtime
 	// Timeout limits each wait, not the whole restart.
 	Timeout time.Duration
 	// Admission, if set, returns why a new pod would not be admitted as planned, or "".
@@ -133,15 +133,6 @@ func (r *Restarter) check(ctx context.Context, groups []*group, each func(*group
 		return &StoppedError{err}
 	}
 	return nil
-}
-
-// refuseDowntime fails if restarting a pending pod causes an outage that is not allowed.
-func (r *Restarter) refuseDowntime(g *group, s *state) error {
-	causes := s.downtime(s.inOrder(g.targets))
-	if len(causes) == 0 || r.options.AllowDowntime {
-		return nil
-	}
-	return stopped("restarting %s causes downtime that waiting cannot avoid:\n  %s\nFix the cause, or pass --allow-downtime", g, strings.Join(causes, "\n  "))
 }
 
 // observe returns the current state of a group, with its servers' answers.

@@ -80,7 +80,7 @@ func (r *roll) step(ctx context.Context, s *state, candidate *string) (obstacles
 	}
 	// Pods that are down go at once: a replacement may need them for its quorum.
 	if len(obstacles) > 0 && pending[0].running() {
-		further := slices.DeleteFunc(s.obstacles(pending[0], r.options.AllowDowntime), func(why string) bool { return slices.Contains(obstacles, why) })
+		further := slices.DeleteFunc(s.obstacles(pending[0], &r.options.AllowDowntime), func(why string) bool { return slices.Contains(obstacles, why) })
 		return append(obstacles, further...), nil
 	}
 	if err := r.refuseDowntime(r.group, s); err != nil {
@@ -105,7 +105,7 @@ func (r *roll) step(ctx context.Context, s *state, candidate *string) (obstacles
 }
 
 func (r *Restarter) obstacles(ctx context.Context, s *state, n *member) []string {
-	all := s.obstacles(n, r.options.AllowDowntime)
+	all := s.obstacles(n, &r.options.AllowDowntime)
 	if len(all) == 0 && r.options.Admission != nil {
 		if why := r.options.Admission(ctx); why != "" {
 			return []string{why}
@@ -118,7 +118,7 @@ func (r *Restarter) obstacles(ctx context.Context, s *state, n *member) []string
 // one has recovered, and otherwise what they lack.
 func (r *roll) awaitReplaced(s *state, pending []*member) (obstacles []string, progressed bool) {
 	// A ZooKeeper that has no quorum may form one only after further restarts.
-	if len(pending) > 0 && r.options.AllowDowntime && r.roles == zooKeeper && s.ensembleDown() && s.allRunning() {
+	if len(pending) > 0 && r.options.AllowDowntime.all && r.roles == zooKeeper && s.ensembleDown() && s.allRunning() {
 		return nil, false
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.targets)) {

@@ -68,10 +68,9 @@ func (r *Restarter) Preview(ctx context.Context, selection *Selection) error {
 			waits = true
 			r.say("  would wait: %s", why)
 		}
-		if r.options.AllowDowntime {
-			for _, cause := range s.downtime(pending) {
-				r.say("  downtime: %s", cause)
-			}
+		allowed, _ := s.outage(pending).split(&r.options.AllowDowntime)
+		for _, cause := range allowed.causes() {
+			r.say("  downtime: %s", cause)
 		}
 	})
 	if err == nil && waits {

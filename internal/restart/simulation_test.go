@@ -51,8 +51,9 @@ type simulation struct {
 	partitions []kafka.Partition
 	// hosts are the voters' addresses, which Kafka reports since 3.9.
 	hosts map[int32]string
-	// outageOK turns off the check of evictions.
-	outageOK bool
+	// outageOK turns off the check of evictions, and expendable does so for some topics.
+	outageOK   bool
+	expendable []string
 	// refuse, if set, is the response to evictions.
 	refuse error
 	// interrupt is called after each poll.
@@ -89,7 +90,7 @@ func (c *simulation) reportHosts() {
 }
 
 func (c *simulation) restarter(allowDowntime bool, timeout time.Duration) *Restarter {
-	return &Restarter{Options{AllowDowntime: allowDowntime, Timeout: timeout, Progress: &c.output}, c, 0}
+	return &Restarter{Options{AllowDowntime: Downtime{all: allowDowntime}, Timeout: timeout, Progress: &c.output}, c, 0}
 }
 
 // run restarts all pods, as --all does.
@@ -202,7 +203,7 @@ func (c *simulation) evict(_ context.Context, m *member, dryRun bool) error {
 	}
 	for _, p := range c.partitions {
 		left := slices.DeleteFunc(c.from(inSync), func(id int32) bool { return !slices.Contains(p.Replicas, id) })
-		if slices.Contains(p.Replicas, ordinal(m)) && len(left) < p.MinISR {
+		if slices.Contains(p.Replicas, ordinal(m)) && len(left) < p.MinISR && !slices.Contains(c.expendable, p.Topic) {
 			c.t.Errorf("evicting %s left %s with the ISR %v\n%s", m.Name, p, left, &c.output)
 		}
 	}

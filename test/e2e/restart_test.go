@@ -89,7 +89,10 @@ func restartCombined(t *testing.T, namespace string) {
 	haveTopic(t, admin, "scratch", 1)
 	before := podUIDs(t, namespace)
 	runRestart(t, namespace, "", 0, "lists no pod to restart")
-	runRestart(t, namespace, "--all", 1, "scratch (replication factor 1, min 1)", "--allow-downtime")
+	runRestart(t, namespace, "--all", 1, "scratch (replication factor 1, min 1)", "--allow-downtime=scratch")
+	runRestart(t, namespace, "--all --allow-downtime=orders", 1, "scratch (replication factor 1, min 1)")
+	g.whole(t)
+	runRestart(t, namespace, "--all --allow-downtime=scratch --dry-run", 0, "downtime: the replication factor is not above min.insync.replicas for 1 topic: scratch")
 	if _, err := admin.DeleteTopic(t.Context(), "scratch"); err != nil {
 		t.Fatal(err)
 	}
