@@ -1,16 +1,13 @@
 package cluster
 
 import (
-	"bufio"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
-	"github.com/mattn/go-isatty"
 	"github.com/spf13/cobra"
 	"k8s.io/client-go/rest"
 
@@ -25,14 +22,17 @@ import (
 
 const identityChangeHelp = `
 
-Nothing changes without your consent: answer the prompt, or pass --yes. Pods
-restart one at a time, as with sluice restart. If the command is interrupted,
-run it again to resume. CLUSTER is the NAME or NAMESPACE/NAME of a StatefulSet
-of brokers, and includes all nodes with the same quorum.
+Nothing changes without your consent: answer the prompt, or pass --yes. If the
+restarts would roll out a pod template that was held back, --yes also needs
+--apply-template. Pods restart one at a time, as with sluice restart. If the
+command is interrupted, run it again to resume. CLUSTER is the NAME or
+NAMESPACE/NAME of a StatefulSet of brokers, and includes all nodes with the same
+quorum.
 
 Exit codes:
   0  the result is verified, or a dry run found no obstacle
-  1  no consent, or a step or the verification failed
+  1  no consent, or a step or the verification failed; a dry run only needs
+     consent to a held-back template
   2  invalid usage, or the preflight failed and nothing was changed`
 
 func identityEnable(a *app.App) *cobra.Command {
@@ -93,6 +93,9 @@ func identityChange(a *app.App, preflight func(context.Context, *identitychange.
 	command.Long += identityChangeHelp
 	command.Args, command.ValidArgsFunction = cobra.MaximumNArgs(1), cobra.NoFileCompletions
 	command.RunE = app.Running(func(ctx context.Context, arguments []string) error {
+		if err := f.restart.validate(); err != nil {
+			return err
+		}
 		target, err := f.target(ctx, a, arguments)
 		if err != nil {
 			return err
@@ -101,16 +104,18 @@ func identityChange(a *app.App, preflight func(context.Context, *identitychange.
 		if err != nil {
 			return fmt.Errorf("preflight failed, and nothing was changed: %w", err)
 		}
-		if err := plan.Write(a.Stdout); err != nil || f.restart.dryRun {
-			return err
+		if f.restart.applyTemplate {
+			plan.Templates.Accept()
 		}
-		if plan.Changes() && !f.yes {
-			err = askConsent(ctx, a)
-		}
-		if err == nil {
-			err = plan.Run(ctx)
+		if f.restart.printsJSON() {
+			err = app.WriteJSON(a.Stdout, plan)
+		} else {
+			err = plan.Write(a.Stdout)
 		}
 		if err != nil {
+			return err
+		}
+		if err := f.carryOut(ctx, a, plan); err != nil {
 			return app.Exit(app.ExitFindings, err)
 		}
 		return nil
@@ -121,8 +126,24 @@ func identityChange(a *app.App, preflight func(context.Context, *identitychange.
 	flags := command.Flags()
 	flags.StringVar(&f.cluster, "cluster", "", "`NAME` or NAMESPACE/NAME of the Kafka cluster; the same as CLUSTER")
 	flags.StringVarP(&f.namespace, "namespace", "n", "", "`NAMESPACE` of the Kafka cluster")
-	flags.BoolVarP(&f.yes, "yes", "y", false, "accept everything that the preflight lists, without a prompt")
+	flags.BoolVarP(&f.yes, "yes", "y", false, "accept what the preflight lists, except held-back templates, without a prompt")
 	return command
+}
+
+// carryOut runs a plan if the user consents. --yes does not cover templates, because a scheduled
+// rotation passes it, and must not upgrade Kafka.
+func (f *identityFlags) carryOut(ctx context.Context, a *app.App, plan *identitychange.Plan) error {
+	refusal := plan.Templates.Refusal()
+	if f.restart.dryRun || refusal != nil && !canAsk(a) {
+		return refusal
+	}
+	if plan.Changes() && !f.yes {
+		if err := askConsent(ctx, a); err != nil {
+			return err
+		}
+		plan.Templates.Accept()
+	}
+	return plan.Run(ctx)
 }
 
 // target finds the Kafka cluster that the user means.
@@ -170,28 +191,4 @@ func (f *identityFlags) target(ctx context.Context, a *app.App, arguments []stri
 	bounded.Timeout, bounded.WarningHandler = 3*kube.RequestTimeout, rest.NoWarnings{}
 	target.Client, err = kube.NewClient(bounded)
 	return target, err
-}
-
-// askConsent prompts on a terminal. Piped input is not consent: it was written before the preflight.
-func askConsent(ctx context.Context, a *app.App) error {
-	if file, ok := a.Stdin.(*os.File); !ok || !isatty.IsTerminal(file.Fd()) {
-		return errors.New("nothing was changed; to accept the above and go on, pass --yes")
-	}
-	if _, err := fmt.Fprint(a.Stderr, "\nAccept the above and go on? [y/N] "); err != nil {
-		return err
-	}
-	answers := make(chan string, 1)
-	go func() {
-		line, _ := bufio.NewReader(a.Stdin).ReadString('\n') // an error leaves no answer, which means no
-		answers <- strings.ToLower(strings.TrimSpace(line))
-	}()
-	select {
-	case <-ctx.Done():
-		return context.Cause(ctx)
-	case answer := <-answers:
-		if answer != "y" && answer != "yes" {
-			return errors.New("canceled; nothing was changed")
-		}
-		return nil
-	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/internal/restart"
+	"github.com/sluice-dev/sluice/internal/revision"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -40,6 +41,10 @@ WORKLOAD is NAME, statefulset/NAME or NAMESPACE/NAME. If a named StatefulSet has
 the update strategy OnDelete, its pods from older templates are restarted too.
 For an operator's pods, the command prints how to make the operator roll them.
 
+If a new pod would get another template, the command prints the difference.
+Unless you named the StatefulSet only to apply that template, it then needs your
+consent: answer the prompt, or pass --apply-template.
+
 It reaches the servers by port-forward. With mesh identity it acts as the
 brokers' service account. See docs/restart.md for the permissions.
 
@@ -52,7 +57,10 @@ that it would have to wait.`,
   sluice restart -n kafka
 
   # Restart every broker, for example after editing a ConfigMap
-  sluice restart -n kafka statefulset/kafka --all`,
+  sluice restart -n kafka statefulset/kafka --all
+
+  # Carry out the plan, and with it a template that OnDelete held back
+  sluice restart -n kafka --apply-template`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: app.Running(func(ctx context.Context, workloads []string) error {
 			return stoppedExit(o.run(ctx, workloads))
@@ -67,6 +75,9 @@ that it would have to wait.`,
 }
 
 func (o *restartOptions) run(ctx context.Context, workloads []string) error {
+	if err := o.validate(); err != nil {
+		return err
+	}
 	plan, s, err := o.plan(ctx)
 	if err != nil {
 		return err
@@ -79,7 +90,11 @@ func (o *restartOptions) run(ctx context.Context, workloads []string) error {
 	if err != nil {
 		return err
 	}
-	selection, err := restarter.Select(ctx, restart.Request{Namespaces: o.connection.Names.Namespaces, Workloads: workloads, Due: plan.Due(), All: o.all})
+	request := restart.Request{Namespaces: o.connection.Names.Namespaces, Workloads: workloads, Due: plan.Due(), All: o.all}
+	for i := range plan.Steps {
+		request.Planned = append(request.Planned, plan.Steps[i].Object)
+	}
+	selection, err := restarter.Select(ctx, request)
 	if err != nil {
 		return err
 	}
@@ -87,10 +102,19 @@ func (o *restartOptions) run(ctx context.Context, workloads []string) error {
 		return app.Exit(app.ExitFindings, err)
 	}
 	o.warn(plan, selection)
+	if o.applyTemplate {
+		selection.Templates.Accept()
+	}
+	if o.printsJSON() {
+		return o.previewAsJSON(ctx, restarter, selection)
+	}
+	if err := o.showTemplates(ctx, &selection.Templates); err != nil {
+		return err
+	}
 	switch {
 	case selection.Empty():
 	case o.dryRun:
-		err = restarter.Preview(ctx, selection)
+		_, err = restarter.Preview(ctx, selection)
 	default:
 		if err = restarter.Run(ctx, selection); err == nil {
 			err = o.verify(ctx, selection)
@@ -100,6 +124,36 @@ func (o *restartOptions) run(ctx context.Context, workloads []string) error {
 		return err
 	}
 	return o.conclude(selection)
+}
+
+// showTemplates prints the templates that would roll out, and asks for consent where it can.
+func (o *restartOptions) showTemplates(ctx context.Context, templates *revision.Review) error {
+	for _, rollout := range templates.Rollouts {
+		if _, err := fmt.Fprintln(o.Stdout, rollout); err != nil {
+			return err
+		}
+	}
+	if o.dryRun || templates.Refusal() == nil || !canAsk(o.App) {
+		return nil
+	}
+	if err := askConsent(ctx, o.App); err != nil {
+		return app.Exit(app.ExitFindings, err)
+	}
+	templates.Accept()
+	return nil
+}
+
+// previewAsJSON also prints the result if the restart would be refused, and then returns why.
+func (o *restartOptions) previewAsJSON(ctx context.Context, restarter *restart.Restarter, selection *restart.Selection) error {
+	outlooks, err := restarter.Preview(ctx, selection)
+	if _, stopped := errors.AsType[*restart.StoppedError](err); err != nil && !stopped {
+		return err
+	}
+	return errors.Join(err, app.WriteJSON(o.Stdout, map[string]any{
+		"restarts":  append([]restart.Outlook{}, outlooks...),
+		"templates": append([]*revision.Rollout{}, selection.Templates.Rollouts...),
+		"skipped":   append([]string{}, selection.Skipped...),
+	}))
 }
 
 // plan reads the current state of the cluster, and stops watching it afterwards.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -21,7 +22,8 @@ import (
 
 // restartFlags holds the flags of the commands that restart pods.
 type restartFlags struct {
-	dryRun                  bool
+	dryRun, applyTemplate   bool
+	output                  string
 	allowDowntime           restart.Downtime
 	timeout                 time.Duration
 	commandConfig, listener string
@@ -34,11 +36,26 @@ func (f *restartFlags) add(command *cobra.Command) {
 	flags.BoolVar(&f.dryRun, "dry-run", false, "print the steps, and change nothing")
 	flags.VarPF(&f.allowDowntime, "allow-downtime", "",
 		"accept an outage that waiting cannot avoid, as with a single replica; --allow-downtime=TOPIC,... accepts it only for these topics").NoOptDefVal = "true"
+	flags.BoolVar(&f.applyTemplate, "apply-template", false, "accept that the new pods get a template that OnDelete or a partition held back")
+	app.Choose(command, &f.output, "output", "o", "output format of --dry-run: `text|json`", "text", "json")
 	flags.DurationVar(&f.timeout, "timeout", 15*time.Minute, "how long to wait at each step, such as for a broker to catch up")
 	flags.StringVar(&f.commandConfig, "command-config", "", "`FILE` with Kafka client properties for TLS and SASL")
 	_ = command.MarkFlagFilename("command-config")
 	flags.StringVar(&f.listener, "listener", "", "`NAME` or port of the brokers' listener to use (default: the first that fits)")
 }
+
+func (f *restartFlags) validate() error {
+	switch {
+	case f.timeout <= 0:
+		return errors.New("--timeout must be positive, such as 15m")
+	case f.printsJSON() && !f.dryRun:
+		return errors.New("--output json describes a dry run; add --dry-run")
+	default:
+		return nil
+	}
+}
+
+func (f *restartFlags) printsJSON() bool { return f.output == "json" }
 
 // security returns the TLS and SASL options of --command-config.
 func (f *restartFlags) security(*app.App) (options kafka.Options, err error) {
@@ -51,17 +68,18 @@ func (f *restartFlags) security(*app.App) (options kafka.Options, err error) {
 }
 
 func (f *restartFlags) restarter(a *app.App, config *rest.Config, s settings.Settings) (*restart.Restarter, error) {
-	if f.timeout <= 0 {
-		return nil, errors.New("--timeout must be positive, such as 15m")
-	}
 	security, err := f.security(a)
 	if err != nil {
 		return nil, err
 	}
+	var progress io.Writer = a.Stdout
+	if f.printsJSON() {
+		progress = io.Discard
+	}
 	configuration, _ := f.command.Flags().GetString("mutating-configuration")
 	return restart.New(restart.Options{
 		Config: config, Recogniser: workload.By(s.Catalogue()), Security: security, Listener: f.listener,
-		AllowDowntime: f.allowDowntime, Timeout: f.timeout, Progress: a.Stdout,
+		AllowDowntime: f.allowDowntime, Timeout: f.timeout, Progress: progress,
 		Admission: func(ctx context.Context) string {
 			return audit.WebhookNotReady(ctx, config, cmp.Or(configuration, webhook.MutatingName))
 		},

@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/sluice-dev/sluice/internal/revision"
 	"github.com/sluice-dev/sluice/mutators"
 )
 
@@ -26,13 +27,17 @@ const fieldManager = client.FieldOwner("sluice-identity-change")
 // held reports whether the pool's update strategy has yet to be restored.
 func (p *pool) held() bool { return p.set.Annotations[strategyAnnotation] != "" }
 
-func (p *pool) rollsItself() bool {
-	return p.set.Spec.UpdateStrategy.Type != appsv1.OnDeleteStatefulSetStrategyType
+func (p *pool) rollsItself() bool { return !revision.OnDelete(p.set) }
+
+// setsOnDelete reports whether requesting one of the phases replaces a pool's update strategy.
+func (c *cluster) setsOnDelete(p *pool, phases ...phase) bool {
+	annotations := p.set.Spec.Template.Annotations
+	return c.onTemplates() && p.rollsItself() && slices.ContainsFunc(phases, func(next phase) bool { return !maps.Equal(next.annotate(annotations), annotations) })
 }
 
 // awaitsRestart reports whether restoring the update strategy would make Kubernetes restart the pod.
 func awaitsRestart(p *pool, n node) bool {
-	return p.held() && n.pod.Labels[appsv1.StatefulSetRevisionLabel] != p.set.Status.UpdateRevision
+	return p.held() && revision.Outdated(p.set, n.pod)
 }
 
 func (c *cluster) held() bool { return slices.ContainsFunc(c.pools, (*pool).held) }
@@ -77,13 +82,13 @@ func (c *cluster) request(ctx context.Context, next phase, options ...client.Pat
 	for _, p := range c.pools {
 		set := p.set.DeepCopy()
 		set.Spec.Template.Annotations = next.annotate(set.Spec.Template.Annotations)
-		if p.rollsItself() && !maps.Equal(set.Spec.Template.Annotations, p.set.Spec.Template.Annotations) {
+		if c.setsOnDelete(p, next) {
 			strategy, err := json.Marshal(set.Spec.UpdateStrategy)
 			if err != nil {
 				return err
 			}
 			metav1.SetMetaDataAnnotation(&set.ObjectMeta, strategyAnnotation, string(strategy))
-			set.Spec.UpdateStrategy = appsv1.StatefulSetUpdateStrategy{Type: appsv1.OnDeleteStatefulSetStrategyType}
+			set = revision.WithOnDelete(set)
 		}
 		if err := patch(p.set, set); err != nil {
 			return err
@@ -99,7 +104,7 @@ func (c *cluster) inEffect(ctx context.Context, next phase, predicted prediction
 		if predicted[p.set.Name] == nil {
 			return fmt.Errorf("%s is new", p)
 		}
-		if p.set.Status.ObservedGeneration < p.set.Generation {
+		if !revision.Observed(p.set) {
 			return fmt.Errorf("the controller has not seen the change of %s", p)
 		}
 		if requested := c.requested(p); requested != next {

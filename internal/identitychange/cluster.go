@@ -24,6 +24,7 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/nodeidentity"
 	"github.com/sluice-dev/sluice/internal/operatorroll"
+	"github.com/sluice-dev/sluice/internal/revision"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -38,7 +39,7 @@ const (
 // Restarter restarts pods without taking a partition or a quorum offline.
 type Restarter interface {
 	Check(ctx context.Context, pods []types.NamespacedName) error
-	Roll(ctx context.Context, pods []types.NamespacedName) error
+	Roll(ctx context.Context, pods []types.NamespacedName, templates *revision.Review) error
 	Settle(ctx context.Context, pods []types.NamespacedName) error
 }
 

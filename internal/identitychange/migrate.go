@@ -172,6 +172,13 @@ func (p *Plan) addStages(ctx context.Context, c *cluster, stages []stage, last s
 	if err := p.Restarter.Check(ctx, c.pods(everyPod)); err != nil {
 		return err
 	}
+	phases := make([]phase, len(stages))
+	for i, s := range stages {
+		phases[i] = s.phase
+	}
+	p.reviewTemplates(ctx, c, func(pool *pool, n node) bool {
+		return slices.ContainsFunc(stages, func(s stage) bool { return s.stale(pool, n) }) || pool.held()
+	}, phases...)
 	for i, s := range stages {
 		change, restarts := "Set phase "+string(s.phase), "restart the pods that this changes"
 		if s.phase == off {
@@ -212,18 +219,21 @@ func (p *Plan) noteAnnotations(c *cluster, last phase) {
 }
 
 // enter moves all nodes to a stage.
-func (t *Target) enter(ctx context.Context, s stage) error {
-	c, err := t.observe(ctx)
+func (p *Plan) enter(ctx context.Context, s stage) error {
+	c, err := p.observe(ctx)
+	if err == nil {
+		err = p.checkTemplates(c, s.phase)
+	}
 	if err == nil {
 		err = c.request(ctx, s.phase)
 	}
 	if err != nil {
 		return err
 	}
-	if _, err := t.await(ctx, func(c *cluster) error { return c.inEffect(ctx, s.phase, s.next) }); err != nil {
+	if _, err := p.await(ctx, func(c *cluster) error { return c.inEffect(ctx, s.phase, s.next) }); err != nil {
 		return fmt.Errorf("phase %s did not take effect: %w", s.phase, err)
 	}
-	return t.restart(ctx, s.stale)
+	return p.restart(ctx, s.stale)
 }
 
 // findWidening lists the stages that let unauthenticated clients do more.

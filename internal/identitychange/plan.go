@@ -2,6 +2,7 @@ package identitychange
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"io"
 	"slices"
@@ -9,11 +10,14 @@ import (
 	"time"
 
 	"github.com/sluice-dev/sluice/internal/restart"
+	"github.com/sluice-dev/sluice/internal/revision"
 )
 
 // Plan is the outcome of a preflight, which changes nothing.
 type Plan struct {
 	*Target
+	// Templates are those that the restarts would roll out. Run requires consent to each.
+	Templates revision.Review
 	// lockedOut, widened, unknown and notes are what the user consents to.
 	lockedOut, widened, unknown, notes []string
 	steps                              []step
@@ -45,11 +49,16 @@ func (p *Plan) Changes() bool { return len(p.steps) > 0 }
 func (p *Plan) Write(to io.Writer) error {
 	var out strings.Builder
 	fmt.Fprintf(&out, "Preflight for Kafka cluster %s\n", p.Target)
+	var templates []string
+	for _, rollout := range p.Templates.Rollouts {
+		templates = append(templates, rollout.String())
+	}
 	for _, section := range []struct {
 		title string
 		lines []string
 	}{
-		{"Clients that would be locked out", p.lockedOut}, {"Anonymous access widens", p.widened}, {"Unknown", p.unknown}, {"Notes", p.notes},
+		{"Clients that would be locked out", p.lockedOut}, {"Anonymous access widens", p.widened}, {"Held-back templates that would roll out", templates},
+		{"Unknown", p.unknown}, {"Notes", p.notes},
 	} {
 		if len(section.lines) > 0 {
 			fmt.Fprintf(&out, "\n%s:\n  - %s\n", section.title, strings.Join(section.lines, "\n  - "))
@@ -67,8 +76,24 @@ func (p *Plan) Write(to io.Writer) error {
 	return err
 }
 
+// MarshalJSON returns what Write prints.
+func (p *Plan) MarshalJSON() ([]byte, error) {
+	steps := []string{}
+	for _, one := range p.steps {
+		steps = append(steps, one.title)
+	}
+	list := func(lines []string) []string { return append([]string{}, lines...) }
+	return json.Marshal(map[string]any{
+		"cluster": p.String(), "lockedOut": list(p.lockedOut), "widened": list(p.widened), "unknown": list(p.unknown), "notes": list(p.notes),
+		"templates": append([]*revision.Rollout{}, p.Templates.Rollouts...), "steps": steps,
+	})
+}
+
 // Run carries out the steps and verifies the result.
 func (p *Plan) Run(ctx context.Context) error {
+	if err := p.Templates.Refusal(); err != nil {
+		return err
+	}
 	for i, one := range p.steps {
 		p.say("\nStep %d of %d: %s", i+1, len(p.steps), one.title)
 		if err := one.run(ctx); err != nil {

@@ -12,10 +12,10 @@ import (
 
 // restart restarts the stale pods, and returns once the cluster is whole and has none. It looks
 // again after each pass, because a pod that was being replaced may have missed the change.
-func (t *Target) restart(ctx context.Context, stale func(*pool, node) bool) error {
+func (p *Plan) restart(ctx context.Context, stale func(*pool, node) bool) error {
 	var restarted []types.NamespacedName
 	for whole := false; ; whole = true {
-		c, err := t.await(ctx, func(*cluster) error { return nil })
+		c, err := p.await(ctx, func(*cluster) error { return nil })
 		if err != nil {
 			return err
 		}
@@ -25,9 +25,9 @@ func (t *Target) restart(ctx context.Context, stale func(*pool, node) bool) erro
 		}
 		switch {
 		case len(pods) > 0:
-			restarted, err = append(restarted, pods...), t.Restarter.Roll(ctx, pods)
+			restarted, err = append(restarted, pods...), p.Restarter.Roll(ctx, pods, &p.Templates)
 		case !whole:
-			err = t.Restarter.Settle(ctx, c.pods(everyPod))
+			err = p.Restarter.Settle(ctx, c.pods(everyPod))
 		default:
 			return nil
 		}

@@ -83,7 +83,9 @@ func Rotate(ctx context.Context, t *Target) (*Plan, error) {
 		return nil, err
 	}
 	plan, history := &Plan{Target: t}, rotation.HistoryOf(secret)
+	restarted := hasIdentity
 	if c.unfinished(secret) {
+		restarted = holdsOlder(history)
 		since := history.Changed.UTC().Format(time.RFC3339)
 		add(&plan.notes, "The rotation of %s is unfinished, so this run finishes it and generates no new value.", since)
 		plan.outcome = fmt.Sprintf("All sidecars of Kafka cluster %s hold the value of the rotation of %s.", t, since)
@@ -95,6 +97,7 @@ func Rotate(ctx context.Context, t *Target) (*Plan, error) {
 		plan.addStep(func(ctx context.Context) error { return t.replaceValue(ctx, secret) },
 			"Give Secret %s a new value, and keep the old one as %s", identity.SecretName, identity.SecretPrevious)
 	}
+	plan.reviewTemplates(ctx, c, restarted)
 	if c.shared {
 		add(&plan.notes, "Other Kafka clusters in namespace %s share the Secret. They are not restarted, and the old value stays valid until they are.", t.Namespace)
 	}
@@ -109,7 +112,7 @@ func Rotate(ctx context.Context, t *Target) (*Plan, error) {
 		if err := restart.Sleep(ctx, time.Second); err != nil {
 			return err
 		}
-		return t.restart(ctx, stale)
+		return plan.restart(ctx, stale)
 	}, "Restart the pods whose sidecar holds the old value")
 	plan.addStep(plan.dropPrevious, "Remove the old value from the Secret")
 	plan.verify = func(ctx context.Context) error { return t.verifyNodes(ctx, false, stale) }

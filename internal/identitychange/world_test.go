@@ -25,6 +25,8 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/revision"
+	"github.com/sluice-dev/sluice/internal/revision/revisiontest"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings/surroundingstest"
@@ -115,6 +117,8 @@ func newWorld(t *testing.T, sets ...string) *world {
 		set := &appsv1.StatefulSet{}
 		w.must(yaml.Unmarshal([]byte(text), set))
 		w.must(api.Create(t.Context(), set))
+		revisiontest.Record(t, api, set)
+		w.must(api.Status().Update(t.Context(), set))
 		w.replace(set.Name + "-0")
 		w.replace(set.Name + "-1")
 	}
@@ -182,14 +186,12 @@ func (w *world) patch(ctx context.Context, api client.WithWatch, object client.O
 	})
 }
 
-func revision(set *appsv1.StatefulSet) string { return fmt.Sprint(set.Spec.Template.Annotations) }
-
 func (w *world) reconcile(set *appsv1.StatefulSet) {
-	set.Status.UpdateRevision = revision(set)
+	revisiontest.Record(w.t, w.api, set)
 	w.must(w.api.Status().Update(w.t.Context(), set))
-	for _, ordinal := range []string{"-0", "-1"} {
+	for _, name := range revision.PodNames(set) {
 		pod := &corev1.Pod{}
-		if w.get(set.Name+ordinal, pod); set.Spec.UpdateStrategy.Type != appsv1.OnDeleteStatefulSetStrategyType && pod.Labels[appsv1.StatefulSetRevisionLabel] != revision(set) {
+		if w.get(name, pod); !revision.OnDelete(set) && !revision.Partitioned(set, name) && revision.Outdated(set, pod) {
 			w.t.Errorf("Kubernetes would restart %s itself", pod.Name)
 		}
 	}
@@ -230,7 +232,7 @@ func (w *world) replace(name string) {
 	set := &appsv1.StatefulSet{}
 	w.get(name[:len(name)-2], set)
 	pod := &corev1.Pod{ObjectMeta: set.Spec.Template.ObjectMeta, Spec: set.Spec.Template.Spec}
-	pod.Name, pod.Namespace, pod.Labels[appsv1.StatefulSetRevisionLabel] = name, "data", revision(set)
+	pod.Name, pod.Namespace, pod.Labels[appsv1.StatefulSetRevisionLabel] = name, "data", set.Status.UpdateRevision
 	pod.OwnerReferences = []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "StatefulSet", Name: set.Name, Controller: new(true)}}
 	w.admit(pod)
 	pod.CreationTimestamp = metav1.NewTime(time.Now().Truncate(time.Second))
@@ -256,8 +258,14 @@ func (w *world) phases() (all []phase) {
 func (*world) Check(context.Context, []types.NamespacedName) error  { return nil }
 func (*world) Settle(context.Context, []types.NamespacedName) error { return nil }
 
-func (w *world) Roll(_ context.Context, pods []types.NamespacedName) error {
+func (w *world) Roll(_ context.Context, pods []types.NamespacedName, templates *revision.Review) error {
 	for _, pod := range pods {
+		set, running := &appsv1.StatefulSet{}, &corev1.Pod{}
+		w.get(pod.Name[:len(pod.Name)-2], set)
+		w.get(pod.Name, running)
+		if err := templates.Check(set, running); err != nil {
+			return err
+		}
 		if err := w.write(nil, func() error { w.replace(pod.Name); return nil }); err != nil {
 			return err
 		}

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/revision"
 )
 
 // maxNamed is the number of partitions or topics that a message lists.
@@ -54,15 +54,12 @@ func (s *state) outageWithout(n *member, allowed *Downtime) []string {
 // rollouts names the StatefulSets whose controller is replacing pods, at its own pace.
 func (s *state) rollouts() (all []string) {
 	for _, set := range s.sets {
-		strategy := set.Spec.UpdateStrategy
-		if strategy.Type == appsv1.OnDeleteStatefulSetStrategyType {
+		if revision.OnDelete(set.StatefulSet) {
 			continue
 		}
-		names := set.podNames()
-		held := *cmp.Or(cmp.Or(strategy.RollingUpdate, &appsv1.RollingUpdateStatefulSetStrategy{}).Partition, new(int32))
-		if set.Status.ObservedGeneration < set.Generation || slices.ContainsFunc(names[min(int(held), len(names)):], func(name string) bool {
+		if !revision.Observed(set.StatefulSet) || slices.ContainsFunc(set.podNames(), func(name string) bool {
 			m := s.member(name)
-			return m != nil && m.outdated()
+			return m != nil && m.outdated() && !revision.Partitioned(set.StatefulSet, name)
 		}) {
 			all = append(all, "a rolling update of StatefulSet "+set.Name+" is in progress")
 		}

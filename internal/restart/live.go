@@ -203,6 +203,8 @@ func (c *liveCluster) query(ctx context.Context, m *member, do func(*kafka.Clien
 	return nil
 }
 
+func (c *liveCluster) revisions() client.Reader { return c.client }
+
 func (c *liveCluster) disconnect() {
 	for _, connection := range c.connections {
 		connection.Close()

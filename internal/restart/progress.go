@@ -17,12 +17,15 @@ const resumeWithin = 24 * time.Hour
 // progress describes a restart that has begun. The zero value stands for none.
 type progress struct {
 	began time.Time
+	// revision is set if the restart applies the template of a named StatefulSet.
+	revision string
 	// uids are those of the original pods. Only --all needs them; otherwise the plan shows what is left.
 	uids []string
 }
 
 func (p progress) String() string {
-	return strings.Join(append([]string{p.began.UTC().Format(time.RFC3339)}, p.uids...), " ")
+	head := strings.TrimSuffix(p.began.UTC().Format(time.RFC3339)+","+p.revision, ",")
+	return strings.Join(append([]string{head}, p.uids...), " ")
 }
 
 func (p progress) hasReplaced(m *member) bool {
@@ -32,13 +35,14 @@ func (p progress) hasReplaced(m *member) bool {
 // interrupted returns the unfinished restart of a StatefulSet.
 func interrupted(set *statefulSet) progress {
 	text, list, hasUIDs := strings.Cut(strings.TrimSpace(set.Annotations[resumeAnnotation]), " ")
+	text, revision, _ := strings.Cut(text, ",")
 	began, err := time.Parse(time.RFC3339, text)
 	switch {
 	case err != nil, time.Since(began) > resumeWithin:
 		return progress{}
 	case hasUIDs:
-		return progress{began, strings.Fields(list)}
+		return progress{began, revision, strings.Fields(list)}
 	default:
-		return progress{began: began}
+		return progress{began: began, revision: revision}
 	}
 }

@@ -14,8 +14,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/revision"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -53,6 +55,8 @@ type cluster interface {
 	elect(ctx context.Context, through *member, partitions []kafka.Partition) error
 	// annotate sets resumeAnnotation, or removes it if the value is empty.
 	annotate(ctx context.Context, s *statefulSet, value string) error
+	// revisions reads ControllerRevisions, after a survey.
+	revisions() client.Reader
 	// disconnect closes the connections to the servers.
 	disconnect()
 }
@@ -82,8 +86,9 @@ func (r *Restarter) Check(ctx context.Context, pods []types.NamespacedName) erro
 }
 
 // Roll restarts the pods after a Check. It waits for each to be back in sync, and ends with a
-// preferred leader election. A pod that is missing or terminating counts as restarted.
-func (r *Restarter) Roll(ctx context.Context, pods []types.NamespacedName) error {
+// preferred leader election. A pod that is missing or terminating counts as restarted. It stops
+// before a pod would get a template that the review does not cover.
+func (r *Restarter) Roll(ctx context.Context, pods []types.NamespacedName, templates *revision.Review) error {
 	defer r.cluster.disconnect()
 	groups, err := r.groupsOf(ctx, pods, nil)
 	if err == nil {
@@ -92,7 +97,7 @@ func (r *Restarter) Roll(ctx context.Context, pods []types.NamespacedName) error
 	if err != nil {
 		return err
 	}
-	return r.rollAll(ctx, groups)
+	return r.rollAll(ctx, groups, templates)
 }
 
 // Settle evicts nothing. It waits until the clusters of these pods are complete and in sync, and then
@@ -103,7 +108,7 @@ func (r *Restarter) Settle(ctx context.Context, pods []types.NamespacedName) err
 	if err != nil {
 		return err
 	}
-	return r.rollAll(ctx, groups)
+	return r.rollAll(ctx, groups, &revision.Review{})
 }
 
 // check implements Check, and calls each, if set, with the state of every group.

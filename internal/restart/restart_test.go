@@ -125,7 +125,7 @@ func TestNothingIsEvicted(t *testing.T) {
 				t.Errorf("evicted %q: %v", c.evicted, err)
 			}
 			selection, _ := r.Select(t.Context(), Request{All: true})
-			if err := r.Preview(t.Context(), selection); err == nil || !strings.Contains(c.output.String()+err.Error(), test.want) {
+			if _, err := r.Preview(t.Context(), selection); err == nil || !strings.Contains(c.output.String()+err.Error(), test.want) {
 				t.Errorf("the dry run printed %s%v", &c.output, err)
 			}
 		})

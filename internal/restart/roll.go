@@ -12,21 +12,23 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/revision"
 )
 
 // roll is the restart of one group.
 type roll struct {
 	*Restarter
 	*group
+	templates *revision.Review
 	// lagging has, for each evicted broker, the partitions in whose ISR it was not.
 	lagging map[string]map[string]bool
 	// recovered marks the targets that have been replaced and are back in service.
 	recovered map[string]bool
 }
 
-func (r *Restarter) rollAll(ctx context.Context, groups []*group) error {
+func (r *Restarter) rollAll(ctx context.Context, groups []*group, templates *revision.Review) error {
 	for _, g := range groups {
-		one := &roll{r, g, map[string]map[string]bool{}, map[string]bool{}}
+		one := &roll{r, g, templates, map[string]map[string]bool{}, map[string]bool{}}
 		if err := one.run(ctx); err != nil {
 			return err
 		}
@@ -89,6 +91,9 @@ func (r *roll) step(ctx context.Context, s *state, candidate *string) (obstacles
 	next := pending[0]
 	if obstacles = r.obstacles(ctx, s, next); len(obstacles) > 0 {
 		return obstacles, nil
+	}
+	if err := r.templates.Check(next.set.StatefulSet, next.Pod); err != nil {
+		return nil, &StoppedError{err}
 	}
 	if *candidate = next.Name; previous != next.Name {
 		return []string{""}, nil

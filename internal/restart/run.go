@@ -2,9 +2,13 @@ package restart
 
 import (
 	"context"
+	"errors"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/sluice-dev/sluice/verdict"
 )
 
 // Run restarts the selected pods, and finishes the restarts that were interrupted.
@@ -16,6 +20,9 @@ func (r *Restarter) Run(ctx context.Context, selection *Selection) error {
 	}
 	if err != nil {
 		return err
+	}
+	if err := selection.Templates.Refusal(); err != nil {
+		return &StoppedError{err}
 	}
 	var annotated []*statefulSet
 	for _, one := range selection.sets {
@@ -29,7 +36,7 @@ func (r *Restarter) Run(ctx context.Context, selection *Selection) error {
 			annotated = append(annotated, one.set)
 		}
 	}
-	if err := r.rollAll(ctx, groups); err != nil {
+	if err := r.rollAll(ctx, groups, &selection.Templates); err != nil {
 		return err
 	}
 	for _, set := range annotated {
@@ -40,43 +47,61 @@ func (r *Restarter) Run(ctx context.Context, selection *Selection) error {
 	return nil
 }
 
-// Preview prints what Run would do, and changes nothing. It fails where Run would refuse, or would
-// have to wait before its first eviction in a cluster.
-func (r *Restarter) Preview(ctx context.Context, selection *Selection) error {
+// Outlook is what a restart would do in one ZooKeeper ensemble, Kafka cluster or other StatefulSet.
+type Outlook struct {
+	Workloads []verdict.Object `json:"workloads"`
+	// Pods are in restart order.
+	Pods []string `json:"pods"`
+	// Waits has the obstacles to the first eviction, and Downtime the outages that were allowed.
+	Waits    []string `json:"waits"`
+	Downtime []string `json:"downtime"`
+}
+
+// Preview prints and returns what Run would do, and changes nothing. It fails where Run would refuse,
+// or would have to wait before its first eviction in a cluster.
+func (r *Restarter) Preview(ctx context.Context, selection *Selection) ([]Outlook, error) {
 	defer r.cluster.disconnect()
 	groups, err := r.groupsOfSelection(ctx, selection)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	waits := false
-	err = r.check(ctx, groups, func(g *group, s *state, eviction error) {
-		pending := s.inOrder(g.targets)
-		if len(pending) == 0 {
-			r.say("Would wait until %s is back in service", g)
-			return
+	var all []Outlook
+	err = r.check(ctx, groups, func(g *group, s *state, eviction error) { all = append(all, r.preview(ctx, g, s, eviction)) })
+	if refusal := selection.Templates.Refusal(); refusal != nil {
+		if _, isStopped := errors.AsType[*StoppedError](err); isStopped || err == nil {
+			err = &StoppedError{errors.Join(err, refusal)}
 		}
-		names := make([]string, len(pending))
-		for i, m := range pending {
-			names[i] = s.describe(m)
-		}
-		r.say("Would restart %s of %s: %s", count(len(pending), "pod"), g, strings.Join(names, ", "))
-		obstacles := r.obstacles(ctx, s, pending[0])
-		if eviction != nil {
-			obstacles = append(obstacles, describeEviction(pending[0], eviction))
-		}
-		for _, why := range obstacles {
-			waits = true
-			r.say("  would wait: %s", why)
-		}
-		allowed, _ := s.outage(pending).split(&r.options.AllowDowntime)
-		for _, cause := range allowed.causes() {
-			r.say("  downtime: %s", cause)
-		}
-	})
-	if err == nil && waits {
-		return stopped("a restart cannot begin now")
 	}
-	return err
+	if err == nil && slices.ContainsFunc(all, func(o Outlook) bool { return len(o.Waits) > 0 }) {
+		err = stopped("a restart cannot begin now")
+	}
+	return all, err
+}
+
+func (r *Restarter) preview(ctx context.Context, g *group, s *state, eviction error) Outlook {
+	o := Outlook{g.owners, []string{}, []string{}, []string{}}
+	pending := s.inOrder(g.targets)
+	if len(pending) == 0 {
+		r.say("Would wait until %s is back in service", g)
+		return o
+	}
+	names := make([]string, len(pending))
+	for i, m := range pending {
+		names[i], o.Pods = s.describe(m), append(o.Pods, m.Name)
+	}
+	r.say("Would restart %s of %s: %s", count(len(pending), "pod"), g, strings.Join(names, ", "))
+	if o.Waits = append(o.Waits, r.obstacles(ctx, s, pending[0])...); eviction != nil {
+		o.Waits = append(o.Waits, describeEviction(pending[0], eviction))
+	}
+	for _, why := range o.Waits {
+		r.say("  would wait: %s", why)
+	}
+	allowed, _ := s.outage(pending).split(&r.options.AllowDowntime)
+	o.Downtime = append(o.Downtime, allowed.causes()...)
+	for _, cause := range o.Downtime {
+		r.say("  downtime: %s", cause)
+	}
+	return o
 }
 
 func (r *Restarter) groupsOfSelection(ctx context.Context, selection *Selection) ([]*group, error) {

@@ -7,9 +7,10 @@ import (
 	"strings"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/sluice-dev/sluice/internal/revision"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -21,6 +22,8 @@ type Request struct {
 	Workloads []string
 	// Due lists the pods that a restart would change, by workload.
 	Due map[verdict.Object][]string
+	// Planned lists the workloads for which sluice plan prints a restart, also for changes in shadow mode.
+	Planned []verdict.Object
 	// All also selects the other pods of servers and of named workloads.
 	All bool
 }
@@ -33,6 +36,8 @@ type Selection struct {
 	Workloads []verdict.Object
 	// Skipped explains what matches but is left to the user.
 	Skipped []string
+	// Templates are those that restarting the pods would roll out. Run requires consent to each.
+	Templates revision.Review
 
 	sets []selected
 	// resumed describes the interrupted restarts.
@@ -87,31 +92,37 @@ func (r *Restarter) Select(ctx context.Context, request Request) (*Selection, er
 	}
 	for _, set := range all.sets {
 		if !notOurs[set.owner] && (len(named) == 0 || named[set.owner]) {
-			selection.add(all, set, &request, named[set.owner])
+			selection.add(ctx, r.cluster.revisions(), all, set, &request, named[set.owner])
 		}
 	}
 	return selection, nil
 }
 
 // add selects the pods of a plain StatefulSet.
-func (s *Selection) add(all *state, set *statefulSet, request *Request, named bool) {
+func (s *Selection) add(ctx context.Context, revisions client.Reader, all *state, set *statefulSet, request *Request, named bool) {
 	s.Workloads = append(s.Workloads, set.owner)
 	earlier, everyPod := interrupted(set), request.All && (named || set.roles != 0)
 	now := progress{began: time.Now()}
 	var held, replaced []string
-	before := len(s.Pods)
+	restart := revision.Restart{Set: set.StatefulSet}
 	for _, m := range slices.DeleteFunc(slices.Clone(all.members), func(m *member) bool { return m.set != set }) {
-		if everyPod {
+		if restart.Pods = append(restart.Pods, m.Pod); everyPod {
 			now.uids = append(now.uids, string(m.UID))
 		}
-		outdated := m.outdated() && set.Spec.UpdateStrategy.Type == appsv1.OnDeleteStatefulSetStrategyType
+		outdated := m.outdated() && revision.OnDelete(set.StatefulSet)
 		switch {
 		case slices.Contains(request.Due[set.owner], m.Name), outdated && (named || everyPod), everyPod && !earlier.hasReplaced(m):
-			s.Pods = append(s.Pods, m.key())
+			s.Pods, restart.Evicted = append(s.Pods, m.key()), append(restart.Evicted, m.Name)
 		case everyPod:
 			replaced = append(replaced, m.Name)
 		case outdated && set.roles != 0:
 			held = append(held, m.Name) // OnDelete may be there to hold a template back
+		}
+	}
+	if rollouts := s.Templates.Add(ctx, revisions, restart); len(rollouts) > 0 && named && !everyPod {
+		now.revision = set.Status.UpdateRevision
+		for _, rollout := range rollouts {
+			rollout.Accepted = asksFor(rollout, set, request, earlier)
 		}
 	}
 	again := fmt.Sprintf("sluice restart -n %s %s", set.Namespace, set.Name)
@@ -121,7 +132,7 @@ func (s *Selection) add(all *state, set *statefulSet, request *Request, named bo
 	switch {
 	case earlier.uids != nil && !everyPod:
 		s.Skipped = append(s.Skipped, fmt.Sprintf("%s has an unfinished restart of all its pods. To resume it:\n  %s --all", set.owner, again))
-		if len(s.Pods) > before {
+		if len(restart.Evicted) > 0 {
 			s.sets = append(s.sets, selected{set: set})
 		}
 	case !earlier.began.IsZero() && (earlier.uids != nil || !everyPod):
@@ -130,9 +141,19 @@ func (s *Selection) add(all *state, set *statefulSet, request *Request, named bo
 			line += "; replaced since then: " + some(replaced)
 		}
 		s.resumed, s.sets = append(s.resumed, line), append(s.sets, selected{set: set, finishes: true})
-	case len(s.Pods) > before, !earlier.began.IsZero():
+	case len(restart.Evicted) > 0, !earlier.began.IsZero():
 		s.sets = append(s.sets, selected{set, now.String(), true})
 	}
+}
+
+// asksFor reports whether naming a StatefulSet is consent to a rollout. It is if the command can mean
+// nothing else. sluice plan prints the same command for its own changes, and a user who resumes a
+// restart means the template that it began with.
+func asksFor(rollout *revision.Rollout, set *statefulSet, request *Request, earlier progress) bool {
+	resumes := !earlier.began.IsZero() && earlier.uids == nil
+	return revision.OnDelete(set.StatefulSet) &&
+		(!resumes || revision.Observed(set.StatefulSet) && earlier.revision == set.Status.UpdateRevision) &&
+		(!slices.Contains(request.Planned, set.owner) || rollout.OnlyConfiguresSluice())
 }
 
 // resolve returns the workloads that the user's names refer to.

@@ -14,8 +14,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/revision"
+	"github.com/sluice-dev/sluice/internal/revision/revisiontest"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -42,11 +47,14 @@ type node struct {
 // simulation stands in for one StatefulSet and its servers. The tests against real ones are in
 // test/e2e. It fails the test if an eviction causes an outage.
 type simulation struct {
-	t          *testing.T
-	random     *rand.Rand
-	roles      roles
-	set        *appsv1.StatefulSet
-	nodes      []*node
+	t      *testing.T
+	random *rand.Rand
+	roles  roles
+	set    *appsv1.StatefulSet
+	nodes  []*node
+	// api holds the ControllerRevisions, and created has the revision of each pod, by UID.
+	api        client.WithWatch
+	created    map[types.UID]string
 	leader     int32
 	partitions []kafka.Partition
 	// hosts are the voters' addresses, which Kafka reports since 3.9.
@@ -68,15 +76,37 @@ func simulate(t *testing.T, r roles, size int) *simulation {
 	c := &simulation{t: t, random: rand.New(rand.NewPCG(1, 1)), roles: r, interrupt: func() {}, set: &appsv1.StatefulSet{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "events", Name: "node"}, Spec: appsv1.StatefulSetSpec{Replicas: new(int32(size))},
 	}}
+	c.api, c.created = fake.NewClientBuilder().WithScheme(kube.Scheme()).Build(), map[types.UID]string{}
+	c.setImage("kafka:1")
 	var all []int32
 	for i := range size {
 		c.nodes, all = append(c.nodes, &node{stage: inSync}), append(all, int32(i))
+		c.podOf(i)
 	}
 	if r.has(broker) {
 		c.addTopic("orders", min(2, size), all...)
 	}
 	return c
 }
+
+func (c *simulation) setImage(image string) {
+	c.set.Spec.Template.Spec.Containers = []corev1.Container{{Name: "server", Image: image}}
+	revisiontest.Record(c.t, c.api, c.set)
+}
+
+// podOf returns a node's pod. A new one gets its revision as from the StatefulSet controller.
+func (c *simulation) podOf(ordinal int) *corev1.Pod {
+	pod := c.nodes[ordinal].pod(ordinal)
+	if c.created[pod.UID] == "" {
+		if c.created[pod.UID] = c.set.Status.UpdateRevision; revision.Partitioned(c.set, pod.Name) {
+			c.created[pod.UID] = c.set.Status.CurrentRevision
+		}
+	}
+	pod.Labels = map[string]string{appsv1.StatefulSetRevisionLabel: c.created[pod.UID]}
+	return pod
+}
+
+func (c *simulation) revisions() client.Reader { return c.api }
 
 func (c *simulation) addTopic(name string, minISR int, replicas ...int32) {
 	c.partitions = append(c.partitions, kafka.Partition{Topic: name, Leader: replicas[0], Replicas: replicas, MinISR: minISR})
@@ -126,7 +156,7 @@ func (c *simulation) survey(context.Context, string) (*state, error) {
 			}
 		}
 		if n.stage != absent && i < int(*c.set.Spec.Replicas) {
-			s.members = append(s.members, &member{part: set.part, set: set, Pod: n.pod(i)})
+			s.members = append(s.members, &member{part: set.part, set: set, Pod: c.podOf(i)})
 		}
 	}
 	return s, nil

@@ -1,9 +1,7 @@
 package restart
 
 import (
-	"cmp"
 	"slices"
-	"strconv"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -12,6 +10,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/revision"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -88,17 +87,7 @@ type member struct {
 	quorumErr error
 }
 
-// podNames returns the names of the pods that the StatefulSet should have.
-func (s *statefulSet) podNames() (names []string) {
-	for i := range *cmp.Or(s.Spec.Replicas, new(int32(1))) {
-		names = append(names, s.Name+"-"+strconv.Itoa(int(s.firstOrdinal()+i)))
-	}
-	return names
-}
-
-func (s *statefulSet) firstOrdinal() int32 {
-	return cmp.Or(s.Spec.Ordinals, &appsv1.StatefulSetOrdinals{}).Start
-}
+func (s *statefulSet) podNames() []string { return revision.PodNames(s.StatefulSet) }
 
 func (s *state) member(name string) *member {
 	if at := slices.IndexFunc(s.members, func(m *member) bool { return m.Name == name }); at >= 0 {
@@ -153,7 +142,7 @@ func (m *member) unavailable() string {
 
 // outdated reports whether the pod was created from an earlier template.
 func (m *member) outdated() bool {
-	return m.set != nil && m.set.Status.UpdateRevision != "" && m.Labels[appsv1.StatefulSetRevisionLabel] != m.set.Status.UpdateRevision
+	return m.set != nil && revision.Outdated(m.set.StatefulSet, m.Pod)
 }
 
 // persistent reports whether any of the pod's volumes outlives it.

@@ -178,7 +178,8 @@ func restartControllers(t *testing.T, namespace string) {
 	before := podUIDs(t, namespace)
 	patch(t, object("apps/v1", "StatefulSet", namespace, "controller"), `{"spec":{"template":{"metadata":{"labels":{"revision":"next"}}}}}`)
 	runRestart(t, namespace, "", 0, "3 pods from an older template")
-	runRestart(t, namespace, "statefulset/controller --timeout 15s", 1, "disruption budget")
+	runRestart(t, namespace, "--all", 1, "metadata.labels[revision]: added next", "--apply-template")
+	runRestart(t, namespace, "statefulset/controller --timeout 15s", 1, "metadata.labels[revision]: added next", "disruption budget")
 	assertReplaced(t, namespace, before)
 	patch(t, object("policy/v1", "PodDisruptionBudget", namespace, "controller"), `{"spec":{"maxUnavailable":1}}`)
 	if order := evicted(runRestart(t, namespace, "statefulset/controller", 0)); len(order) != 3 || !strings.HasSuffix(order[2], "(leader)") {
