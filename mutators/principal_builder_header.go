@@ -80,7 +80,7 @@ func (h *listenerCheck) blocker(ctx context.Context, listener string, port int, 
 	}
 	// Doubt must not take identity from a broker on which it may work.
 	if doubt := obstacles.Worst(proxyheader.Suspected); doubt != nil && !converted && (doubt.Untried || h.writes && !h.mayBeInUse(ctx, port)) {
-		return &blocker{why: verdict.PrincipalHeaderUnknown, message: doubt.String()}
+		return &blocker{why: proxyheader.HeaderUnknown, message: doubt.String()}
 	}
 	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/proxyheader"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -65,7 +66,7 @@ func planListeners(ctx context.Context, review *Review, process *workload.Proces
 		// EnvoyFilters are checked again after sidecar injection, which settles the pod's revision.
 		known := len(others)
 		others = slices.DeleteFunc(others, func(other *blocker) bool {
-			return other.why == verdict.PrincipalNoFilter || other.why == verdict.PrincipalFilterIgnored
+			return other.why == verdict.PrincipalNoFilter || other.why == proxyheader.FilterIgnored
 		})
 		plan.eligible = plan.eligible || len(others) < known
 	}

@@ -13,8 +13,6 @@ const (
 	PrincipalClients              Code = "principal-builder/clients"
 	PrincipalClientsLeft          Code = "principal-builder/clients-left-alone"
 	PrincipalExcludedPort         Code = "principal-builder/excluded-port"
-	PrincipalFilterIgnored        Code = "principal-builder/filter-ignored"
-	PrincipalHeaderUnknown        Code = "principal-builder/header-unknown"
 	PrincipalLabel                Code = "principal-builder/label"
 	PrincipalListener             Code = "principal-builder/listener"
 	PrincipalNoFilter             Code = "principal-builder/no-filter"
@@ -36,7 +34,6 @@ const (
 	PrincipalRedirection          Code = "principal-builder/redirection"
 	PrincipalSidecar              Code = "principal-builder/sidecar"
 	PrincipalSidecarBlocked       Code = "principal-builder/sidecar-blocked"
-	PrincipalSidecarIngress       Code = "principal-builder/sidecar-ingress"
 	PrincipalStrimziUnknown       Code = "principal-builder/strimzi-unknown"
 	PrincipalStrimziVersion       Code = "principal-builder/strimzi-version"
 	PrincipalTrustDomain          Code = "principal-builder/trust-domain"
@@ -127,14 +124,14 @@ var identityReasons = []Reason{
 		Do: "Remove the port from traffic.sidecar.istio.io/excludeInboundPorts or excludeOutboundPorts. If only some IP ranges are redirected, add the port to includeOutboundPorts and remove the pod ranges from excludeOutboundIPRanges.",
 	},
 	{
-		Code: PrincipalFilterIgnored, Outcome: OutcomeSkip,
+		Code: "principal-builder/filter-ignored", Outcome: OutcomeSkip,
 		Title: "The pod's istiod ignores the port's EnvoyFilter",
 		Why: "istiod ignores an EnvoyFilter whose label istio.io/rev is not its own revision, even if the label names a tag of that revision. " +
 			"The sidecar then sends no header, and the broker would reject every connection.",
 		Do: "Remove the label istio.io/rev from the EnvoyFilter, so that every revision reads it.",
 	},
 	{
-		Code: PrincipalHeaderUnknown, Outcome: OutcomeSkip,
+		Code: "principal-builder/header-unknown", Outcome: OutcomeSkip,
 		Title: "The header may not reach the listener",
 		Why: "Something stops the identity header unless an object that Sluice cannot see prevents it: for example, the EnvoyFilters of a remote cluster " +
 			"only work in its primary. sluice inject then leaves the listener in plaintext, unless running pods have mesh identity on the port. " +
@@ -277,7 +274,7 @@ var identityReasons = []Reason{
 		Do: "Make the change that the message names. Then run sluice inject again.",
 	},
 	{
-		Code: PrincipalSidecarIngress, Outcome: OutcomeSkip,
+		Code: "principal-builder/sidecar-ingress", Outcome: OutcomeSkip,
 		Title: "A Sidecar resource stops the header",
 		Why: "If the pod's Sidecar resource has ingress listeners, istiod builds inbound listeners for those ports only, and ignores the Services. " +
 			"Connections to other ports pass through without the header, and so do those to a port that is declared as HTTP. The broker would reject them all. " +

@@ -117,7 +117,7 @@ func (c *Checker) tryMutator(ctx context.Context, n *node, siblings []*workload.
 	n.ports, n.patched = append(n.ports, ports...), len(ports) > 0 && n.process.Owner == nil
 	n.rejectsAll = c.Istio != "" && len(n.ports) > 0 && n.causedBy(verdict.PrincipalProxyVersion)
 	// Only the injector knows a pod's revision for certain: tags made by older releases have no Service.
-	n.injectorMayDiffer = !confirmed && n.causedBy(verdict.PrincipalProxyVersion) || n.causedBy(verdict.PrincipalFilterIgnored)
+	n.injectorMayDiffer = !confirmed && n.causedBy(verdict.PrincipalProxyVersion) || n.causedBy(proxyheader.FilterIgnored)
 }
 
 // servicesKnown reports whether it is a fault that no Service selects the pod. Otherwise the Service

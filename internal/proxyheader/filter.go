@@ -55,7 +55,7 @@ func (r *Receiver) copiesOf(ctx context.Context, name string, port int) (copies 
 func (r *Receiver) ignoredFilter(ctx context.Context, filter surroundings.Object, read mesh.Answer) *Obstacle {
 	label := revisionLabel(filter)
 	found := &Obstacle{
-		Certainty: Certain, Code: verdict.PrincipalFilterIgnored, In: filter, At: label,
+		Certainty: Certain, Code: FilterIgnored, In: filter, At: label,
 		Because: fmt.Sprintf("EnvoyFilter %s has the label %s: %s, and %s", nameOf(filter), mesh.RevisionLabel, label.Text(), r.revisionOfPod(ctx)),
 		Fix:     "remove that label, so that every revision reads the filter",
 	}

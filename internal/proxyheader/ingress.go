@@ -11,14 +11,13 @@ import (
 	"github.com/sluice-dev/sluice/internal/sidecarscope"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
-	"github.com/sluice-dev/sluice/verdict"
 )
 
 // ingress checks that the pod's Sidecar resource leaves the port the inbound filter chain and cluster
 // that the EnvoyFilters patch (buildInboundChainConfigs in pilot/pkg/networking/core).
 func (r *Receiver) ingress(ctx context.Context, port int) *Obstacle {
 	labels := r.Pod.At("metadata", "labels")
-	unread := r.unread(ctx, surroundings.Sidecar, verdict.PrincipalSidecarIngress, func(version surroundings.Object) bool {
+	unread := r.unread(ctx, surroundings.Sidecar, SidecarIngress, func(version surroundings.Object) bool {
 		return sidecarscope.HasIngress(version) && sidecarscope.Selects(version, labels)
 	})
 	possible := r.possibleSidecars(ctx)
@@ -65,7 +64,7 @@ func (r *Receiver) ingressOf(ctx context.Context, sidecar surroundings.Object, p
 		return nil
 	}
 	plain := fmt.Sprintf("{port: {number: %d, protocol: TCP, name: tcp-%[1]d}}", port)
-	found := &Obstacle{Certainty: Certain, Code: verdict.PrincipalSidecarIngress, In: sidecar}
+	found := &Obstacle{Certainty: Certain, Code: SidecarIngress, In: sidecar}
 	if listener := sidecarscope.Ingress(sidecar, port); listener != nil {
 		found.Fix = "replace that listener with " + plain
 		protocol := listener.At("port", "protocol")

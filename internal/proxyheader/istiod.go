@@ -12,7 +12,6 @@ import (
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
-	"github.com/sluice-dev/sluice/verdict"
 )
 
 // This file finds out about the istiod that configures the pod's sidecar: its revision, its
@@ -214,7 +213,7 @@ func (r *Receiver) remote(ctx context.Context, istiod string, annotations map[st
 	// Brokers that got identity before the annotation existed needed a filter in this cluster as well.
 	local, complete := r.copiesOf(ctx, identity.FilterName(port), port)
 	return &Obstacle{
-		Certainty: Suspected, Code: verdict.PrincipalFilterIgnored, Untried: local == nil && complete,
+		Certainty: Suspected, Code: FilterIgnored, Untried: local == nil && complete,
 		Because: fmt.Sprintf("this is a remote cluster, and its istiod reads EnvoyFilters only from the primary (%s: %s)", controlPlaneAnnotation, annotations[controlPlaneAnnotation]),
 		Fix:     fmt.Sprintf("apply the output of sluice identity filter --port %d there, and then list the port in the annotation %s of namespace %s here", port, primaryPortsAnnotation, istiod),
 	}

@@ -15,6 +15,13 @@ import (
 	"github.com/sluice-dev/sluice/workload"
 )
 
+// The mutator's reasons to skip a listener, besides those that package verdict exports.
+const (
+	FilterIgnored  verdict.Code = "principal-builder/filter-ignored"
+	HeaderUnknown  verdict.Code = "principal-builder/header-unknown"
+	SidecarIngress verdict.Code = "principal-builder/sidecar-ingress"
+)
+
 // Receiver is a Kafka pod or pod template that has, or would get, the identity labels. It remembers
 // what it has looked up, and is not safe for concurrent use.
 type Receiver struct {

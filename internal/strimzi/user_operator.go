@@ -3,7 +3,6 @@ package strimzi
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
@@ -50,19 +49,6 @@ func (o *UserOperator) Spares(principal string) bool {
 	default:
 		return o.ignored.Ignores(strings.TrimPrefix(name, "CN=")) == mesh.Yes
 	}
-}
-
-// NodeAuthDisabled reports whether an annotation disables authentication between a Kafka resource's
-// nodes. Strimzi 1.3 and later then make ANONYMOUS a super user; older versions ignore the
-// annotation.
-func NodeAuthDisabled(kafka *document.Node) bool {
-	var security struct {
-		Authentication struct {
-			Type string `json:"type"`
-		} `json:"authentication"`
-	}
-	written := kafka.At("metadata", "annotations", "strimzi.io/internal-cluster-security").Text()
-	return json.Unmarshal([]byte(written), &security) == nil && security.Authentication.Type == "none"
 }
 
 // OwnSuperUsers returns the super users that Strimzi adds for its components
