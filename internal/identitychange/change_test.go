@@ -15,6 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/identity/keeper"
+	"github.com/sluice-dev/sluice/surroundings/surroundingstest"
 )
 
 const never = -1
@@ -120,6 +121,10 @@ func TestPreflightFails(t *testing.T) {
 		"written into the manifest":                                     {[]string{strings.Replace(one[0], "{app: kafka}", "{app: kafka, sluice.dev/identity-9092: mesh}", 1)}, Disable, nil},
 		"no pod of Kafka cluster data/kafka has mesh identity":          {one, Rotate, nil},
 		"a migration of kafka-1 is unfinished":                          {one, Rotate, func(w *world) { _ = w.run(Enable, 3) }},
+		"this is a remote cluster": {one, Enable, func(w *world) {
+			const remote = "{apiVersion: v1, kind: Namespace, metadata: {name: istio-system, annotations: {topology.istio.io/controlPlaneClusters: east}}}"
+			w.State = surroundingstest.Whole{Files: surroundingstest.Files(t, meshObjects, filters(t), remote)}
+		}},
 		"check with sluice verify": {one, Rotate, func(w *world) {
 			w.must(w.run(Enable, never))
 			w.webhookDown = true

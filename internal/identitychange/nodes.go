@@ -10,6 +10,7 @@ import (
 
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/nodeidentity"
+	"github.com/sluice-dev/sluice/internal/proxyheader"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -23,6 +24,9 @@ func (c *cluster) checkListeners(ctx context.Context, next prediction) error {
 		w := next[p.set.Name]
 		left := nodeidentity.PlaintextListeners(w)
 		if len(left) == 0 && len(nodeidentity.Ports(w.Pod)) > 0 {
+			if doubt := c.headerDoubt(ctx, w); doubt != nil {
+				problems = append(problems, fmt.Sprintf("%s may reject every client, because the identity header may not reach it: %s", p, doubt))
+			}
 			continue
 		}
 		review := mutators.NewReview(w, nil, &c.Settings, c.State, c.Namespace)
@@ -53,6 +57,18 @@ func (c *cluster) checkListeners(ctx context.Context, next prediction) error {
 		problems = append(problems, fmt.Sprintf("Add the ports and their EnvoyFilters with: sluice install --set 'settings.identity.ports=[%s]'", joinPorts(ports)))
 	}
 	return errors.New(strings.Join(append(problems, "To migrate only some listeners, follow "+manualSteps), "\n"))
+}
+
+// headerDoubt returns why the header may not reach a predicted pod. The webhook would only warn, because
+// it cannot tell a new listener from one that already works.
+func (c *cluster) headerDoubt(ctx context.Context, w *workload.Workload) *proxyheader.Obstacle {
+	receiver := &proxyheader.Receiver{State: c.State, Pod: w.Pod, Namespace: c.Namespace, Istiod: c.Settings.Mesh.RootNamespace}
+	for _, port := range nodeidentity.Ports(w.Pod) {
+		if doubt := receiver.Check(ctx, port, proxyheader.MutualTLS).Worst(proxyheader.Suspected); doubt != nil {
+			return doubt
+		}
+	}
+	return nil
 }
 
 func joinPorts(ports []int) string {
