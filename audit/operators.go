@@ -2,6 +2,7 @@ package audit
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -74,7 +75,7 @@ func (r *Report) checkOperators(ctx context.Context, c *Cluster, s settings.Sett
 	if slices.ContainsFunc(resources, func(one surroundings.Object) bool { return strimzi.ManagesACLs(one.Root) }) {
 		r.checkUsers(ctx, c)
 	}
-	review := pipeline.New(s, surroundings.With(c.state(s), slices.Concat(operators, resources)...))
+	review := pipeline.New(s, surroundings.With(c.operatorState(ctx, s, resources), slices.Concat(operators, resources)...))
 	for _, object := range slices.Concat(operators, resources) {
 		name, root := workload.Identify(object.Root), object.Root
 		switch surroundings.KindOf(root) {
@@ -97,6 +98,24 @@ func (r *Report) checkOperators(ctx context.Context, c *Cluster, s settings.Sett
 		}
 	}
 	return nil
+}
+
+// operatorState adds the AuthorizationPolicies to the state if only they can protect the internal ports
+// of a Strimzi cluster.
+func (c *Cluster) operatorState(ctx context.Context, s settings.Settings, resources []surroundings.Object) surroundings.Surroundings {
+	state := c.state(s)
+	if !slices.ContainsFunc(resources, func(one surroundings.Object) bool {
+		return surroundings.KindOf(one.Root) == surroundings.StrimziKafka &&
+			strimzi.ReadInternalSecurity(ctx, one.Root, workload.Identify(one.Root).Namespace, state).Authenticated != mesh.Yes
+	}) {
+		return state
+	}
+	kind := surroundings.AuthorizationPolicy
+	all, err := c.ObjectsOf(ctx, kind)
+	if err != nil {
+		return surroundings.WithGaps(state, map[surroundings.Kind]surroundings.Gap{kind: surroundings.ListGap(kind, errors.Unwrap(err))})
+	}
+	return surroundings.With(surroundings.WithSettings(c.moved.State(&snapshot{Cluster: c, overlaid: kind}), s.Mesh), all...)
 }
 
 // checkUsers reports the KafkaUsers that show that their User Operator has stopped.

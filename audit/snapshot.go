@@ -14,6 +14,8 @@ import (
 type snapshot struct {
 	*Cluster
 	lists, configMaps, holders sync.Map
+	// overlaid is a kind that is not watched, and of which a view on top adds all objects.
+	overlaid surroundings.Kind
 }
 
 // lookup is the key of a cached result.
@@ -40,7 +42,7 @@ func (s *snapshot) Objects(ctx context.Context, kind surroundings.Kind, namespac
 		l.objects, l.complete = s.Cluster.Objects(ctx, kind, namespace)
 		return l
 	})
-	return found.objects, found.complete
+	return found.objects, found.complete || kind == s.overlaid
 }
 
 func (s *snapshot) Object(ctx context.Context, kind surroundings.Kind, namespace, name string) (surroundings.Object, surroundings.Knowledge) {

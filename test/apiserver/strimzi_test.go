@@ -93,3 +93,47 @@ func TestAuditChecksStrimzisOwnConnections(t *testing.T) {
 	markRunning(t, namespace)
 	asked(t, "can-connect strimzipodset/orders-data orders-kafka-brokers:9090", namespace, config, "orders-vote excludes port 9090 from its proxy", 1)
 }
+
+func TestAuditChecksWhatStrimziDoesNotProtect(t *testing.T) {
+	for _, definition := range istioKinds(t, companionKinds) {
+		installKind(t, definition)
+	}
+	for _, kind := range []string{"Kafka", "KafkaNodePool", "KafkaConnect", "KafkaUser"} {
+		installKind(t, strimziKind(kind))
+	}
+	namespace := newNamespace(t, inMesh, nil)
+	apply := func(text string) { applyText(t, strings.ReplaceAll(text, "NAMESPACE", namespace)) }
+	const unauthenticated = `annotations: {strimzi.io/internal-cluster-security: '{"encryption": {"type": "none"}, "authentication": {"type": "none"}}'}`
+	apply(strings.Replace(strimziCluster("NAMESPACE"), "{name: orders, namespace: NAMESPACE}, spec: {kafka: {",
+		"{name: orders, namespace: NAMESPACE, "+unauthenticated+"}, spec: {entityOperator: {userOperator: {}}, kafka: {authorization: {type: simple}, ", 1))
+	markRunning(t, namespace)
+	expect := func(code verdict.Code, want verdict.Severity) {
+		t.Helper()
+		cluster, err := audit.Read(t.Context(), plane.config, audit.Names{RootNamespace: meshNamespace, Namespaces: []string{namespace}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		report, err := audit.Audit(t.Context(), cluster, settings.Default())
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got verdict.Severity
+		if at := slices.IndexFunc(report.Issues, func(issue audit.Issue) bool { return issue.Code == code }); at >= 0 {
+			got = report.Issues[at].Severity
+		}
+		if got != want {
+			t.Errorf("%s has the severity %q, want %q: %+v", code, got, want, report.Issues)
+		}
+	}
+	const open, stopped = "security/strimzi-ports-open", "audit/user-operator-stopped"
+	apply(`{apiVersion: security.istio.io/v1, kind: PeerAuthentication, metadata: {name: default, namespace: NAMESPACE}, spec: {mtls: {mode: STRICT}}}`)
+	expect(open, verdict.Error)
+	apply(`{apiVersion: security.istio.io/v1, kind: AuthorizationPolicy, metadata: {name: nodes, namespace: NAMESPACE},
+ spec: {rules: [{from: [{source: {principals: [cluster.local/ns/NAMESPACE/sa/orders-kafka]}}]}]}}`)
+	expect(open, "")
+
+	expect(stopped, "")
+	apply(`{apiVersion: kafka.strimzi.io/v1, kind: KafkaUser, metadata: {name: etl, namespace: NAMESPACE, labels: {strimzi.io/cluster: orders}},
+ status: {conditions: [{type: NotReady, status: "True", message: "java.lang.RuntimeException: AclCache is not ready!"}]}}`)
+	expect(stopped, verdict.Error)
+}
