@@ -200,3 +200,14 @@ broad-role:
   rules: [acl/broad-role]
   look: kubectl get roles,rolebindings -A -o yaml | sluice check -
   shows: acl/broad-role
+
+controller-cut-off:
+  title: A policy of the brokers does not admit the Roles controller
+  rules: [acl/controller-cut-off]
+  look: sluice audit
+  shows: a blocked connection from the controller's Deployment
+controller-without-brokers:
+  title: No broker is ready
+  look: kubectl get pods -n NAMESPACE
+  shows: no ready broker in the namespace that the line names
+  fix: Start the brokers. The controller retries every few seconds.

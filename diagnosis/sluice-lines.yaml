@@ -156,3 +156,8 @@
 - lines: [Partition grants do not count for a request whose partitions cannot be read]
   says: The plugin could not read which partitions a request names, so only ACLs on whole topics applied to it.
   causes: [outdated-plugin]
+
+# The Roles controller
+- lines: ['no broker responds in namespace ...; check that they run']
+  says: The Roles controller cannot reach Kafka, so deleted RoleBindings are not revoked.
+  causes: [controller-cut-off, controller-without-brokers]

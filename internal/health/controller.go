@@ -80,7 +80,7 @@ func (c *checker) expects(r *controller) bool {
 func (c *checker) leadersStatus(ctx context.Context, r *controller) *rbacstatus.Status {
 	var leader, published coordinationv1.Lease
 	for name, lease := range map[string]*coordinationv1.Lease{r.key.Name: &leader, rbacstatus.LeaseName(r.key.Name): &published} {
-		if err := c.reader.Get(ctx, client.ObjectKey{Namespace: r.key.Namespace, Name: name}, lease); client.IgnoreNotFound(err) != nil {
+		if err := client.IgnoreNotFound(c.reader.Get(ctx, client.ObjectKey{Namespace: r.key.Namespace, Name: name}, lease)); err != nil {
 			c.unread(ControllerUnknown, "whether the Roles controller reaches Kafka", "get Leases in namespace "+r.key.Namespace, err)
 			return nil
 		}
