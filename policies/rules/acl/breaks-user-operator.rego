@@ -15,6 +15,7 @@ package sluice.acl
 #   since: "0.3"
 #   proves: risk
 #   symptom: |
+#     AclCache failed to update
 #     java.lang.IllegalArgumentException: Invalid Resource type: DELEGATION_TOKEN
 #   signs:
 #     - 'IllegalArgumentException: Invalid Resource type:'
