@@ -51,7 +51,7 @@ func TestSidecarIngressStopsTheIdentityHeader(t *testing.T) {
 	create(t, sidecar)
 	broker := &attackTarget{securedCluster: g}
 	eventually(t, "the broker rejects a new connection", func(context.Context) error { return not(broker.attempt(g, nodes, 9092, request())) })
-	waitForLog(t, namespace, g.pods[0], "kafka", `\(by the proxy at [^)]*\): no-header`)
+	waitForLog(t, namespace, g.pods[0], "kafka", `Refused a connection from 127\.0\.0\.6: no-header`)
 	const advice = "{port: {number: 9092, protocol: TCP, name: tcp-9092}}"
 	if _, err := liveCommand(t.Context(), t, canConnect, 1, "Sidecar "+namespace+"/metrics", advice); err != nil {
 		t.Error(err)
