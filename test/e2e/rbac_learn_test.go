@@ -72,9 +72,12 @@ func (e *rolesExample) learnAndEnforce(t *testing.T) string {
 	t.Cleanup(func() { deleteNamespace(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "events"}}) })
 	succeeds(t, startOpenCluster)
 	open := &securedCluster{namespace: "events", pods: []string{"kafka-0"}, bootstrap: []string{"bootstrap.events:9092"}, clientPods: e.clientPods}
-	if _, err := kadm.NewClient(open.client(t, alice)).CreateTopics(t.Context(), 3, 1, nil, "orders", "timed"); err != nil {
-		t.Fatal(err)
-	}
+	// The proxy of a client learns of the new broker a moment after its pod is ready.
+	admin := kadm.NewClient(open.client(t, alice))
+	eventually(t, "the topics are created", func(ctx context.Context) error {
+		_, err := admin.CreateTopics(ctx, 3, 1, nil, "orders", "timed")
+		return err
+	})
 	producer, consumer := open.work(t), startConsumer(t, open)
 	consumer.progresses(t)
 

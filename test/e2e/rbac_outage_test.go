@@ -256,7 +256,7 @@ func (e *rolesExample) stopKafka(t *testing.T) string {
 		const failure = "the Roles controller cannot apply the Roles to Kafka cluster kafka"
 		prints(t, "sluice verify", failure)
 		fails(t, "sluice verify", failure)
-		fails(t, "sluice audit", failure)
+		fails(t, "sluice audit", "audit/controller-fails")
 		succeeds(t, "kubectl scale -n kafka statefulset/kafka --replicas 3\nkubectl rollout status -n kafka statefulset/kafka")
 	})
 	succeeds(t, "sluice verify --wait 2m", "the ACLs of Kafka cluster kafka")

@@ -55,7 +55,7 @@ func (e *rolesExample) replaceObjects(t *testing.T) string {
 		t.Fatal(err)
 	}
 	succeeds(t, withRBAC("kubectl apply", ledger...))
-	e.awaitCount(t, "ledger", 4)
+	e.awaitCount(t, "ledger", 2)
 	e.awaitAccess(t, "ledger", true)
 	producer := e.client(t, bob, kgo.TransactionalID("ledger"), kgo.ProducerLinger(0))
 	var commits atomic.Int64

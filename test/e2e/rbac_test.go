@@ -46,7 +46,8 @@ func TestRoles(t *testing.T) {
 	if !*provesRoles {
 		t.Skip("run it with make e2e-roles")
 	}
-	e := startRoles(t)
+	// A recent rule about a risk only warns at admission if it is named.
+	e := startRoles(t, "--set", "settings.actions.rules.acl/broad-role=warn")
 	var rows []string
 	for _, step := range roleSteps {
 		if !t.Run(step.name, func(t *testing.T) {
