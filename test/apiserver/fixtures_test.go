@@ -114,7 +114,7 @@ var templatePaths = map[string][]string{
 
 // podless are the fixture kinds that produce no pods here, including operators' resources.
 var podless = []string{
-	"Service", "ConfigMap", "StrimziPodSet", "LimitRange", "DestinationRule",
+	"Service", "ConfigMap", "StrimziPodSet", "LimitRange", "DestinationRule", "Sidecar", "EnvoyFilter",
 	"Kafka", "KafkaNodePool", "KafkaConnect", "KafkaCluster", "ZookeeperCluster", // Strimzi, Koperator and Pravega
 	"Zookeeper", "KRaftController", "Connect", "SchemaRegistry", // Confluent
 }
@@ -146,6 +146,7 @@ func eachAdmitted(t *testing.T, test func(*testing.T, *admitted)) {
 	admissions.once.Do(func() {
 		fixtures := readFixtures(t)
 		installKind(t, meshKind("EnvoyFilter"))
+		installKind(t, meshKind("Sidecar"))
 		came := make([][]*admitted, len(fixtures))
 		t.Run("admit", func(t *testing.T) {
 			for i, f := range fixtures {
@@ -188,7 +189,8 @@ func (f *fixture) admit(t *testing.T) (all []*admitted) {
 		namespace := newNamespace(t, labels, annotations)
 		haveFilters(t, f.settings.Identity.Ports)
 		g := newGate(t, namespace, f.settings)
-		a := &admitted{fixture: f, name: object.GetKind() + "-" + object.GetName(), namespace: &corev1.Namespace{}, state: append(f.haveServices(t, namespace), f.haveLimits(t, namespace)...)}
+		a := &admitted{fixture: f, name: object.GetKind() + "-" + object.GetName(), namespace: &corev1.Namespace{}, state: slices.Concat(
+			f.have(t, surroundings.Service, namespace), f.have(t, surroundings.Sidecar, namespace), f.haveLimits(t, namespace))}
 		if err := plane.client.Get(t.Context(), client.ObjectKey{Name: namespace}, a.namespace); err != nil {
 			t.Fatal(err)
 		}
@@ -235,28 +237,28 @@ func (f *fixture) haveLimits(t *testing.T, namespace string) []*unstructured.Uns
 	return []*unstructured.Unstructured{limits}
 }
 
-// haveServices creates the fixture's Services for brokers with mesh identity, which applies only to
-// declared ports.
-func (f *fixture) haveServices(t *testing.T, namespace string) (services []*unstructured.Unstructured) {
+// have creates the fixture's objects of one kind for brokers with mesh identity, which depends on
+// the Services that declare their ports and on their Sidecar resource.
+func (f *fixture) have(t *testing.T, kind surroundings.Kind, namespace string) (created []*unstructured.Unstructured) {
 	t.Helper()
 	for _, object := range f.objects {
-		if object.GetKind() != "Service" || len(f.settings.Identity.Ports) == 0 {
+		if object.GetKind() != kind.Name || len(f.settings.Identity.Ports) == 0 {
 			continue
 		}
-		service := object.DeepCopy()
-		service.SetNamespace(namespace)
-		services = append(services, service)
-		if err := plane.client.Create(t.Context(), service.DeepCopy()); err != nil {
+		object = object.DeepCopy()
+		object.SetNamespace(namespace)
+		created = append(created, object)
+		if err := plane.client.Create(t.Context(), object.DeepCopy()); err != nil {
 			t.Fatal(err)
 		}
 	}
-	eventually(t, "the Services", func(ctx context.Context) error {
-		if seen, _ := plane.state.Objects(ctx, surroundings.Service, namespace); len(seen) < len(services) {
-			return fmt.Errorf("%d of %d", len(seen), len(services))
+	eventually(t, "each "+kind.Name, func(ctx context.Context) error {
+		if seen, _ := plane.state.Objects(ctx, kind, namespace); len(seen) < len(created) {
+			return fmt.Errorf("%d of %d", len(seen), len(created))
 		}
 		return nil
 	})
-	return services
+	return created
 }
 
 // collect stores the object's reviews from the gate.

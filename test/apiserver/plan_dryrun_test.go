@@ -19,6 +19,7 @@ import (
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/webhook"
 )
@@ -108,7 +109,7 @@ func (f *fixture) compareWithDryRun(t *testing.T, like string, templates []corev
 	}
 	namespace := newNamespace(t, labels, annotations)
 	haveFilters(t, f.settings.Identity.Ports)
-	f.haveServices(t, namespace)
+	f.have(t, surroundings.Service, namespace)
 	injectSidecars(t, namespace, "istio/proxyv2:1.31.0")
 	createAll(t, brokerSecret(namespace))
 	for _, object := range f.objects {

@@ -85,11 +85,13 @@ func TestRestartShowsAHeldBackTemplateAndNeedsConsent(t *testing.T) {
 
 	var out, refusal bytes.Buffer
 	var report struct {
-		Restarts  []struct{ Pods []string }
+		Restarts []struct {
+			Pods []string `json:"pods"`
+		} `json:"restarts"`
 		Templates []struct {
-			Pods        []string
-			Differences []map[string]string
-		}
+			Pods        []string            `json:"pods"`
+			Differences []map[string]string `json:"differences"`
+		} `json:"templates"`
 	}
 	code := cli.Run(t.Context(), strings.Fields("restart --all --dry-run -o json -n "+namespace+" --kubeconfig "+config+evictAll), strings.NewReader(""), &out, &refusal)
 	if err := json.Unmarshal(out.Bytes(), &report); err != nil || code != 1 || strings.Contains(out.String(), "hunter2") ||
