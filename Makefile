@@ -92,6 +92,17 @@ test-api: test/api/tested ## Compare the exported Go API with the releases; also
 test-helm: test-assets $(helm) $(helm4) ## Test every upgrade and rollback with Helm 3 and Helm 4; test-integration runs a subset
 	SLUICE_HELM_MATRIX=1 $(GO) test -C test/apiserver -vet=off -count=1 -timeout 30m -run 'Helm|TestUpgradesFromReleases' .
 
+.PHONY: compare
+compare: build ## Show which outputs of the commands differ from those of the commit BASE; INPUTS adds directories of manifests
+	@test -n '$(BASE)' || { echo 'set BASE to the commit to compare with, such as BASE=origin/main' >&2; exit 2; }
+	rm -rf bin/compare && mkdir -p bin/compare/source
+	git archive --output bin/compare/source.tar '$(BASE)' && tar -xf bin/compare/source.tar -C bin/compare/source
+	$(MAKE) --no-print-directory -C bin/compare/source build VERSION=$(VERSION)
+	$(GO) run ./test/record -sluice bin/compare/source/bin/sluice -out bin/compare/before $(INPUTS)
+	rm -rf bin/compare/source bin/compare/source.tar
+	$(GO) run ./test/record -out bin/compare/after $(INPUTS)
+	diff -ru bin/compare/before bin/compare/after
+
 .PHONY: test-tools
 test-tools: $(helm) $(helm4) $(kustomize) $(conftest) $(pre_commit) $(promtool) ## Build the third-party tools that the tests use
 
