@@ -14,9 +14,14 @@ import (
 
 const root = "../.."
 
-func TestCompatibleWithLatestRelease(t *testing.T) {
-	for _, change := range incompatibilities(release(t, "5e3bb6e"), load(t, root)) {
-		t.Errorf("%s\nKeep the old name in the package's deprecated.go.", change)
+func TestCompatibleWithReleases(t *testing.T) {
+	current := load(t, root)
+	for _, commit := range []string{"5e3bb6e", "7d3f8612"} {
+		t.Run(commit, func(t *testing.T) {
+			for _, change := range incompatibilities(release(t, commit), current) {
+				t.Errorf("%s\nKeep the old name in the package's deprecated.go.", change)
+			}
+		})
 	}
 }
 

@@ -208,7 +208,7 @@ func (n *names) addSourceMatches(t *testing.T) {
 	}
 }
 
-// addGoNames adds the exported top-level names of the importable packages.
+// addGoNames adds the exported names of the importable packages.
 func (n *names) addGoNames(t *testing.T) {
 	t.Helper()
 	for name, source := range docs.Sources(t, `\.go$`) {
@@ -224,7 +224,59 @@ func (n *names) addGoNames(t *testing.T) {
 				n.add("go", path.Dir(name)+"."+identifier.Name)
 			}
 		}
+		for _, member := range members(file) {
+			n.add("go-member", path.Dir(name)+"."+member)
+		}
 	}
+}
+
+// members returns the exported methods and fields of a file's exported types, as TYPE.NAME. It leaves
+// out fields with a tag, which are settings or output fields.
+func members(file *ast.File) (all []string) {
+	add := func(owner *ast.Ident, names ...*ast.Ident) {
+		for _, name := range names {
+			if owner.IsExported() && name.IsExported() {
+				all = append(all, owner.Name+"."+name.Name)
+			}
+		}
+	}
+	ast.Inspect(file, func(node ast.Node) bool {
+		switch node := node.(type) {
+		case *ast.FuncDecl:
+			if node.Recv != nil {
+				add(receiverType(node), node.Name)
+			}
+		case *ast.TypeSpec:
+			for _, field := range fieldsOf(node.Type) {
+				if field.Tag == nil {
+					add(node.Name, field.Names...)
+				}
+			}
+		default:
+			return true
+		}
+		return false
+	})
+	return all
+}
+
+func receiverType(method *ast.FuncDecl) *ast.Ident {
+	for node := range ast.Preorder(method.Recv.List[0].Type) {
+		if name, ok := node.(*ast.Ident); ok {
+			return name
+		}
+	}
+	return nil
+}
+
+func fieldsOf(definition ast.Expr) []*ast.Field {
+	switch definition := definition.(type) {
+	case *ast.StructType:
+		return definition.Fields.List
+	case *ast.InterfaceType:
+		return definition.Methods.List
+	}
+	return nil
 }
 
 func topLevelNames(file *ast.File) (identifiers []*ast.Ident) {

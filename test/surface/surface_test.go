@@ -1,10 +1,12 @@
 // Package surface checks that no released name is removed: commands, flags, codes, output fields,
 // settings, chart values, annotations, metrics, plugin classes, and the manual's pages and anchors.
-// It also lists the top-level Go names; test/api checks their signatures and members.
+// It also checks that no Go name is added outside internal/; test/api checks the signatures.
 package surface
 
 import (
 	"flag"
+	"go/parser"
+	"go/token"
 	"os"
 	"slices"
 	"strings"
@@ -17,15 +19,20 @@ const released = "testdata/released.txt"
 
 var update = flag.Bool("update", false, "add the current names to "+released+"; none is removed")
 
-func TestReleasedNamesStillExist(t *testing.T) {
-	current := surface(t)
+func releasedNames(t *testing.T) []string {
+	t.Helper()
 	text, err := os.ReadFile(released)
 	if err != nil {
 		t.Fatal(err)
 	}
-	before := strings.Split(strings.TrimSpace(string(text)), "\n")
+	return strings.Split(strings.TrimSpace(string(text)), "\n")
+}
+
+func TestReleasedNamesStillExist(t *testing.T) {
+	before, current := releasedNames(t), surface(t)
 	for _, name := range before {
-		if _, found := slices.BinarySearch(current, name); !found {
+		// A type may become an alias and keep its members, which only test/api can see.
+		if _, found := slices.BinarySearch(current, name); !found && !strings.HasPrefix(name, "go-member ") {
 			t.Errorf("%s was released and no longer exists; keep it alongside its replacement", name)
 		}
 	}
@@ -35,6 +42,33 @@ func TestReleasedNamesStillExist(t *testing.T) {
 		if err := os.WriteFile(released, []byte(strings.Join(slices.Compact(all), "\n")+"\n"), 0o644); err != nil {
 			t.Fatal(err)
 		}
+	}
+}
+
+// An exported name has to be supported for good, so the public packages gain none.
+func TestNewGoNamesAreInternal(t *testing.T) {
+	before := releasedNames(t)
+	for _, entry := range surface(t) {
+		kind, name, _ := strings.Cut(entry, " ")
+		if _, found := slices.BinarySearch(before, entry); !found && (kind == "go" || kind == "go-member") {
+			t.Errorf("%s is a new exported name; unexport it, or move it to a package in internal/", name)
+		}
+	}
+}
+
+func TestMembersAreMethodsAndUntaggedFields(t *testing.T) {
+	file, err := parser.ParseFile(token.NewFileSet(), "", `package p
+type Set[T any] struct { Size, hidden int; Name string "json:\"name\"" }
+type Reader interface { Read() }
+type private struct { Field int }
+func (s *Set[T]) Add() { type Local struct { Field int } }
+func (s Set[T]) grow() {}
+func (private) Method() {}`, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, want := members(file), []string{"Set.Size", "Reader.Read", "Set.Add"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
