@@ -64,7 +64,7 @@ linters:
         leaves:
           files: ["${config-path}/access/*.go", "${config-path}/certs/*.go", "${config-path}/document/*.go", "${config-path}/verdict/*.go", "!$test"]
           list-mode: lax
-          allow: [github.com/sluice-dev/sluice/internal/input, github.com/sluice-dev/sluice/internal/kube]
+          allow: [github.com/sluice-dev/sluice/internal/files/input, github.com/sluice-dev/sluice/internal/kube]
           deny:
             - { pkg: github.com/sluice-dev/sluice, desc: this package must not import other Sluice packages }
         surroundings:
@@ -129,6 +129,53 @@ linters:
             - { pkg: github.com/sluice-dev/sluice/audit, desc: the engine must not import an entry point }
             - { pkg: github.com/sluice-dev/sluice/report, desc: only entry points write reports }
             - { pkg: github.com/sluice-dev/sluice/pipeline, desc: only entry points call the pipeline }
+            - { pkg: github.com/sluice-dev/sluice/internal/ops, desc: the engine must not operate on a cluster }
+        # The domains in internal/. A rule applies to its own layer and all before it.
+        internal-base:
+          files: ["${config-path}/internal/{files,findings,kafka,kube}/**.go", "!$test"]
+          list-mode: lax
+          allow:
+            - github.com/sluice-dev/sluice/access
+            - github.com/sluice-dev/sluice/document
+            - github.com/sluice-dev/sluice/verdict
+            - github.com/sluice-dev/sluice/internal/files
+            - github.com/sluice-dev/sluice/internal/findings
+          deny:
+            - { pkg: github.com/sluice-dev/sluice, desc: see the layers in docs/architecture.md }
+        internal-model:
+          files: ["${config-path}/internal/model/**.go", "!$test"]
+          deny:
+            - { pkg: github.com/sluice-dev/sluice/links, desc: a later layer }
+            - { pkg: github.com/sluice-dev/sluice/internal/network, desc: a later layer }
+        internal-network:
+          files: ["${config-path}/internal/{model,network}/**.go", "!$test"]
+          deny:
+            - { pkg: github.com/sluice-dev/sluice/facts, desc: a later layer }
+            - { pkg: github.com/sluice-dev/sluice/mutators, desc: a later layer }
+            - { pkg: github.com/sluice-dev/sluice/settings, desc: a later layer }
+            - { pkg: github.com/sluice-dev/sluice/internal/meshid, desc: a later layer }
+        internal-meshid:
+          files: ["${config-path}/internal/{model,network,meshid}/**.go", "!$test"]
+          deny:
+            - { pkg: github.com/sluice-dev/sluice/internal/acl, desc: a later layer }
+        internal-acl:
+          files: ["${config-path}/internal/{model,network,meshid,acl}/**.go", "!$test"]
+          deny:
+            - { pkg: github.com/sluice-dev/sluice/internal/rules, desc: a later layer }
+        internal-rules:
+          files: ["${config-path}/internal/{model,network,meshid,acl,rules}/**.go", "!$test"]
+          deny:
+            - { pkg: github.com/sluice-dev/sluice/companions, desc: a later layer }
+            - { pkg: github.com/sluice-dev/sluice/policies, desc: a later layer }
+            - { pkg: github.com/sluice-dev/sluice/pipeline, desc: a later layer }
+            - { pkg: github.com/sluice-dev/sluice/internal/ops, desc: a later layer }
+        internal-ops:
+          files: ["${config-path}/internal/{model,network,meshid,acl,rules,ops}/**.go", "!$test"]
+          deny:
+            - { pkg: github.com/sluice-dev/sluice/audit, desc: a later layer }
+            - { pkg: github.com/sluice-dev/sluice/cli, desc: a later layer }
+            - { pkg: github.com/sluice-dev/sluice/report, desc: a later layer }
+            - { pkg: github.com/sluice-dev/sluice/webhook, desc: a later layer }
         libraries:
           files: ["!$test"]
           deny:

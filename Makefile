@@ -138,7 +138,7 @@ test-revocation: test-assets ## Test the Roles controller with random Roles agai
 .PHONY: race
 race: export CGO_ENABLED := 1
 race: ## Run the concurrent packages' tests under the race detector; needs a C compiler
-	$(GO) test -race ./cli/app ./internal/rbacstatus ./internal/rbacsync ./pipeline ./policies ./surroundings ./wait/... ./webhook
+	$(GO) test -race ./cli/app ./internal/acl/rbacstatus ./internal/acl/rbacsync ./pipeline ./policies ./surroundings ./wait/... ./webhook
 
 include test/assets.mk test/cluster.mk principal/principal.mk
 

@@ -9,7 +9,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/sluice-dev/sluice/internal/health"
+	"github.com/sluice-dev/sluice/internal/ops/health"
 	"github.com/sluice-dev/sluice/settings"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	template "github.com/DataDog/datadog-agent/pkg/template/html"
 
-	"github.com/sluice-dev/sluice/internal/flow"
+	"github.com/sluice-dev/sluice/internal/acl/flow"
 	"github.com/sluice-dev/sluice/verdict"
 )
 

@@ -16,8 +16,8 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
-	"github.com/sluice-dev/sluice/internal/nodeidentity"
-	"github.com/sluice-dev/sluice/internal/rotation"
+	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
+	"github.com/sluice-dev/sluice/internal/meshid/rotation"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/settings"

@@ -12,8 +12,8 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
-	"github.com/sluice-dev/sluice/internal/health"
-	"github.com/sluice-dev/sluice/internal/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/ops/health"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/policies"

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/identity"
-	"github.com/sluice-dev/sluice/internal/nodeidentity"
-	"github.com/sluice-dev/sluice/internal/rotation"
+	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
+	"github.com/sluice-dev/sluice/internal/meshid/rotation"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"

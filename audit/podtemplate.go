@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/nodeidentity"
-	"github.com/sluice-dev/sluice/internal/operatorroll"
+	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
+	"github.com/sluice-dev/sluice/internal/model/operator"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -56,7 +56,7 @@ func (p *planner) addTemplate(ctx context.Context, root *document.Node) error {
 	t := &podTemplate{
 		step:     Step{Object: w.Object, Runs: runs(w), rank: rankOf(w)},
 		onDelete: root.At("spec", "updateStrategy", "type").Text() == "OnDelete",
-		missing:  map[verdict.Code]bool{}, running: len(pods), byOperator: operatorroll.Command(w),
+		missing:  map[verdict.Code]bool{}, running: len(pods), byOperator: operator.RollCommand(w),
 	}
 	t.safely = w.Object.Kind == "StatefulSet" && isServer(w) && t.byOperator == "" &&
 		!slices.ContainsFunc(pods, func(pod *workload.Workload) bool { return workload.ControllerOf(pod.Root) == nil })

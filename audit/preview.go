@@ -5,7 +5,7 @@ import (
 	"maps"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/migration"
+	"github.com/sluice-dev/sluice/internal/network/migration"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
 )

@@ -9,7 +9,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/sluice-dev/sluice/internal/health"
+	"github.com/sluice-dev/sluice/internal/ops/health"
 )
 
 // OldServers returns a message if webhook pods from before an upgrade are still serving, with

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/sluice-dev/sluice/internal/idletunnel"
+	"github.com/sluice-dev/sluice/internal/network/idletunnel"
 )
 
 func TestIdleTunnelFilterMatchesCompanion(t *testing.T) {

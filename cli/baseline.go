@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"github.com/sluice-dev/sluice/cli/app"
-	known "github.com/sluice-dev/sluice/internal/baseline"
-	"github.com/sluice-dev/sluice/internal/input"
+	"github.com/sluice-dev/sluice/internal/files/input"
+	known "github.com/sluice-dev/sluice/internal/findings/baseline"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
 )

@@ -15,8 +15,8 @@ import (
 
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/atomicfile"
-	"github.com/sluice-dev/sluice/internal/input"
+	"github.com/sluice-dev/sluice/internal/files/atomicfile"
+	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/report"
 	"github.com/sluice-dev/sluice/verdict"
 )

@@ -10,7 +10,7 @@ import (
 
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/cli/cluster"
-	"github.com/sluice-dev/sluice/internal/rbacsync"
+	"github.com/sluice-dev/sluice/internal/acl/rbacsync"
 )
 
 func rbacSyncCommand(a *app.App) *cobra.Command {

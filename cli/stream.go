@@ -6,7 +6,7 @@ import (
 	"io"
 
 	"github.com/sluice-dev/sluice/cli/app"
-	"github.com/sluice-dev/sluice/internal/input"
+	"github.com/sluice-dev/sluice/internal/files/input"
 )
 
 // stream concatenates files into one YAML stream.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/catalogue"
-	"github.com/sluice-dev/sluice/internal/idletunnel"
+	"github.com/sluice-dev/sluice/internal/network/idletunnel"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"

@@ -8,7 +8,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/sluice-dev/sluice/internal/input"
+	"github.com/sluice-dev/sluice/internal/files/input"
 )
 
 // lineSize limits how much of a line is held in memory, in bytes.

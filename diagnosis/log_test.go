@@ -11,7 +11,7 @@ import (
 
 	encoding "golang.org/x/text/encoding/unicode"
 
-	"github.com/sluice-dev/sluice/internal/input"
+	"github.com/sluice-dev/sluice/internal/files/input"
 )
 
 const timedOut = "Timed out waiting for connection while in state: CONNECTING"

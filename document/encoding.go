@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/text/encoding/charmap"
 
-	"github.com/sluice-dev/sluice/internal/input"
+	"github.com/sluice-dev/sluice/internal/files/input"
 )
 
 // NewFile returns a File for the raw bytes of an input, decoding UTF-16 if necessary.

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"iter"
 
-	"github.com/sluice-dev/sluice/internal/input"
+	"github.com/sluice-dev/sluice/internal/files/input"
 )
 
 // Read yields the documents of a YAML or JSON stream in order. A malformed document yields a

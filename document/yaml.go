@@ -10,7 +10,7 @@ import (
 
 	"go.yaml.in/yaml/v4/plugin/loaderlimits"
 
-	"github.com/sluice-dev/sluice/internal/input"
+	"github.com/sluice-dev/sluice/internal/files/input"
 )
 
 // limits bounds the nesting depth during parsing. yamlReader limits aliases.

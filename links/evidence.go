@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/fields"
+	"github.com/sluice-dev/sluice/internal/network/fields"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/sluice-dev/sluice/identity"
-	"github.com/sluice-dev/sluice/internal/proxyheader"
+	"github.com/sluice-dev/sluice/internal/meshid/proxyheader"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"

@@ -7,9 +7,9 @@ import (
 	"strconv"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/multicluster"
-	"github.com/sluice-dev/sluice/internal/netpol"
-	"github.com/sluice-dev/sluice/internal/proxyheader"
+	"github.com/sluice-dev/sluice/internal/meshid/proxyheader"
+	"github.com/sluice-dev/sluice/internal/network/multicluster"
+	"github.com/sluice-dev/sluice/internal/network/netpol"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )

@@ -10,7 +10,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
-	"github.com/sluice-dev/sluice/internal/features"
+	"github.com/sluice-dev/sluice/internal/meshid/features"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/verdict"

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/identity"
-	"github.com/sluice-dev/sluice/internal/proxyheader"
+	"github.com/sluice-dev/sluice/internal/meshid/proxyheader"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"

@@ -7,7 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/minor"
+	"github.com/sluice-dev/sluice/internal/findings"
 	"github.com/sluice-dev/sluice/policies"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -54,7 +54,7 @@ func (p *Pipeline) setAction(finding *verdict.Finding, found *policies.Finding, 
 	configured, key := actions.Of(rule, namespace, false)
 	// An entry for the rule still counts if a namespace's broader entry asks for the same action.
 	named := actions.Rules[rule] == configured || actions.Namespaces[namespace].Rules[rule] == configured
-	unseen := !named && minor.Compare(found.Since, cmp.Or(actions.DenyUpTo, minor.Unset)) > 0
+	unseen := !named && findings.CompareVersions(found.Since, cmp.Or(actions.DenyUpTo, findings.UnsetVersion)) > 0
 	finding.Asked, _ = actions.Of(rule, namespace, found.Recent && unseen)
 	if unseen {
 		finding.Asked = finding.Asked.AtMost(verdict.ActionWarn)

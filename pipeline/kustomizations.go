@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/overlay"
+	"github.com/sluice-dev/sluice/internal/files/overlay"
 )
 
 // A kustomization in a plain directory is not rendered. This file finds out what that leaves open.

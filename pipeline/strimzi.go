@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/facts/objects"
-	"github.com/sluice-dev/sluice/internal/strimzi"
-	"github.com/sluice-dev/sluice/internal/strimzinet"
+	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/network/strimzinet"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"

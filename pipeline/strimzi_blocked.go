@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/facts/objects"
-	"github.com/sluice-dev/sluice/internal/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"

@@ -8,8 +8,8 @@ import (
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/internal/featurefacts"
-	"github.com/sluice-dev/sluice/internal/rolefacts"
+	"github.com/sluice-dev/sluice/internal/rules/featurefacts"
+	"github.com/sluice-dev/sluice/internal/rules/rolefacts"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/sluice-dev/sluice/internal/minor"
+	"github.com/sluice-dev/sluice/internal/findings"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -33,7 +33,7 @@ func TestNewRulesHaveSinceAndAClass(t *testing.T) {
 		case isReleased && rule.Since != since:
 			t.Errorf("%s was released with since %q, but has %q", rule.ID, since, rule.Since)
 		case isReleased:
-		case minor.Compare(rule.Since, latest) <= 0:
+		case findings.CompareVersions(rule.Since, latest) <= 0:
 			t.Errorf("%s is in no release: set since to the minor version after %s", rule.ID, latest)
 		case !slices.Contains([]string{"outage", "open-access", provesRisk}, rule.Proves):
 			t.Errorf("%s is in no release: set proves to outage, open-access or risk", rule.ID)

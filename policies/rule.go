@@ -14,7 +14,7 @@ import (
 	"github.com/open-policy-agent/opa/v1/ast"
 
 	"github.com/sluice-dev/sluice/facts"
-	"github.com/sluice-dev/sluice/internal/minor"
+	"github.com/sluice-dev/sluice/internal/findings"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -78,7 +78,9 @@ func IsOfRelease(version string) bool {
 // Recent reports whether the rule only informs, so that an upgrade does not fail a check that
 // passed before. That applies to a rule that proves neither an outage nor open access, until the
 // minor version after the one that adds it.
-func (r *Rule) Recent() bool { return r.Proves == provesRisk && minor.Compare(r.Since, Release) >= 0 }
+func (r *Rule) Recent() bool {
+	return r.Proves == provesRisk && findings.CompareVersions(r.Since, Release) >= 0
+}
 
 // provesRisk is the value of Rule.Proves for a rule that only informs at first.
 const provesRisk = "risk"
@@ -93,7 +95,7 @@ func (r *Rule) Rollout() string {
 	if r.Recent() {
 		text += "It only informs until the next minor version, unless the settings name it. "
 	}
-	if r.Since == minor.Unset {
+	if r.Since == findings.UnsetVersion {
 		return strings.TrimSpace(text)
 	}
 	return text + "A deny for its group or as the default only applies to it if actions.denyUpTo is " + r.Since + " or later."

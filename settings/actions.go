@@ -7,14 +7,14 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"github.com/sluice-dev/sluice/internal/minor"
+	"github.com/sluice-dev/sluice/internal/findings"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
 // RulePattern matches the name of a rule or rule group.
 const RulePattern = `^[a-z0-9]+(-[a-z0-9]+)*(/[a-z0-9]+(-[a-z0-9]+)*)?$`
 
-var minorVersion = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(minor.Pattern) })
+var minorVersion = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(findings.VersionPattern) })
 
 // Actions configures how findings are handled, cluster-wide and per namespace.
 type Actions struct {

@@ -16,7 +16,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	meshidentity "github.com/sluice-dev/sluice/identity"
-	"github.com/sluice-dev/sluice/internal/minor"
+	"github.com/sluice-dev/sluice/internal/findings"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
@@ -57,7 +57,7 @@ func generate(t *testing.T) []byte {
 		rules.PropertyNames = &jsonschema.Schema{Pattern: settings.RulePattern}
 	}
 	property(t, actions, "default").Default = defaults.Actions.Default
-	property(t, actions, "denyUpTo").Pattern = minor.Pattern
+	property(t, actions, "denyUpTo").Pattern = findings.VersionPattern
 	waived := property(t, schema, "waivers")
 	waived.MaxItems, waived.Items.Required = new(uint64(waivers.MaxCount)), []string{"rule", "reason", "expires"}
 	property(t, waived.Items, "rule").Pattern = waivers.RulePattern

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"net"
 
-	"github.com/sluice-dev/sluice/internal/probe/wire"
+	"github.com/sluice-dev/sluice/internal/network/probe/wire"
 	"github.com/sluice-dev/sluice/wait/target"
 )
 

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"testing"
 
-	"github.com/sluice-dev/sluice/internal/probe/wire"
+	"github.com/sluice-dev/sluice/internal/network/probe/wire"
 )
 
 // FuzzReadAPIVersions parses arbitrary bytes as a Kafka response.

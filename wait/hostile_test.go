@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/sluice-dev/sluice/internal/probe/wire"
+	"github.com/sluice-dev/sluice/internal/network/probe/wire"
 	"github.com/sluice-dev/sluice/test/port"
 	"github.com/sluice-dev/sluice/wait/target"
 )

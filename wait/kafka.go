@@ -9,7 +9,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"github.com/sluice-dev/sluice/internal/probe/wire"
+	"github.com/sluice-dev/sluice/internal/network/probe/wire"
 	"github.com/sluice-dev/sluice/wait/target"
 )
 

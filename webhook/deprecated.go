@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
 
-	"github.com/sluice-dev/sluice/internal/install"
+	"github.com/sluice-dev/sluice/internal/ops/install"
 	"github.com/sluice-dev/sluice/settings"
 )
 

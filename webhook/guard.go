@@ -5,7 +5,7 @@ import (
 
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 
-	"github.com/sluice-dev/sluice/internal/guardpolicy"
+	"github.com/sluice-dev/sluice/internal/ops/install"
 	"github.com/sluice-dev/sluice/mutators"
 )
 
@@ -34,7 +34,7 @@ func NewGuard(expression string) Guard {
 				declines("object"),
 				"namespaceObject != null && " + declines("namespaceObject"),
 			}, " || "),
-			MessageExpression: "'" + guardpolicy.NotReviewedPrefix + " ' + (has(object.metadata.name) ? object.metadata.name : object.metadata.generateName) + " +
+			MessageExpression: "'" + install.NotReviewedPrefix + " ' + (has(object.metadata.name) ? object.metadata.name : object.metadata.generateName) + " +
 				"' because the webhook was unavailable, so the pod may not work in the mesh. Recreate it once the webhook is ready.'",
 		}},
 	}

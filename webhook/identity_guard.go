@@ -4,7 +4,7 @@ import (
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 
 	"github.com/sluice-dev/sluice/identity"
-	"github.com/sluice-dev/sluice/internal/guardpolicy"
+	"github.com/sluice-dev/sluice/internal/ops/install"
 	"github.com/sluice-dev/sluice/mutators"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -15,7 +15,7 @@ import (
 const DefaultPrincipalBuilder = "@principal-builder@"
 
 // IdentityGuardName is the name of the IdentityGuard policy and its binding.
-const IdentityGuardName = guardpolicy.IdentityRequired
+const IdentityGuardName = install.IdentityRequiredPolicy
 
 // IdentityGuard is the part of a ValidatingAdmissionPolicy spec that checks that a broker or
 // controller that requests mesh identity either has it or was skipped for a recorded reason. It

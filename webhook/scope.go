@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
 )
 
 // URL paths of the handlers.

@@ -11,7 +11,7 @@ import (
 	"os"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/input"
+	"github.com/sluice-dev/sluice/internal/files/input"
 )
 
 // maxFileSize is the size limit for one input, in bytes. It fits a dump of a whole cluster but

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/overlay"
+	"github.com/sluice-dev/sluice/internal/files/overlay"
 )
 
 // unread returns a warning if a document looks like a manifest, but has content that is not checked.

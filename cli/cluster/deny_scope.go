@@ -6,7 +6,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/sluice-dev/sluice/charts"
-	"github.com/sluice-dev/sluice/internal/minor"
+	"github.com/sluice-dev/sluice/internal/findings"
 )
 
 // broadDeny matches a deny for a group or as a default, in the YAML of settings.actions.
@@ -19,8 +19,8 @@ func (u *upgrade) keepDenyScope(given map[string]any) map[string]any {
 	const path = "settings.actions.denyUpTo"
 	actions, err := yaml.Marshal(valueAt(given, "settings.actions"))
 	if err != nil || !broadDeny.Match(actions) || valueAt(given, path) != nil ||
-		!u.installed.ImageTooOld && valueAt(u.installed.Values, path) != minor.First {
+		!u.installed.ImageTooOld && valueAt(u.installed.Values, path) != findings.FirstVersion {
 		return given
 	}
-	return charts.Overlay(given, map[string]any{"settings": map[string]any{"actions": map[string]any{"denyUpTo": minor.First}}})
+	return charts.Overlay(given, map[string]any{"settings": map[string]any{"actions": map[string]any{"denyUpTo": findings.FirstVersion}}})
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/internal/kafka"
 	"github.com/sluice-dev/sluice/internal/kube"
-	"github.com/sluice-dev/sluice/internal/live"
+	"github.com/sluice-dev/sluice/internal/ops/live"
 	"github.com/sluice-dev/sluice/workload"
 )
 

@@ -12,9 +12,9 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/sluice-dev/sluice/cli/app"
-	"github.com/sluice-dev/sluice/internal/identitychange"
 	"github.com/sluice-dev/sluice/internal/kube"
-	"github.com/sluice-dev/sluice/internal/live"
+	"github.com/sluice-dev/sluice/internal/ops/identitychange"
+	"github.com/sluice-dev/sluice/internal/ops/live"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/sluice-dev/sluice/charts"
-	"github.com/sluice-dev/sluice/internal/nodeidentity"
+	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
 )
 
 // newBuild reports whether an installation exists that this version of the program did not write.

@@ -12,8 +12,8 @@ import (
 
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/cli/app"
-	"github.com/sluice-dev/sluice/internal/restart"
-	"github.com/sluice-dev/sluice/internal/revision"
+	"github.com/sluice-dev/sluice/internal/ops/restart"
+	"github.com/sluice-dev/sluice/internal/ops/revision"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/verdict"
 )

@@ -13,9 +13,9 @@ import (
 
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/cli/app"
-	"github.com/sluice-dev/sluice/internal/health"
-	"github.com/sluice-dev/sluice/internal/install"
 	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/ops/health"
+	"github.com/sluice-dev/sluice/internal/ops/install"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/webhook"
 )

@@ -16,7 +16,7 @@ import (
 
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/charts"
-	"github.com/sluice-dev/sluice/internal/probe/ephemeral"
+	"github.com/sluice-dev/sluice/internal/network/probe/ephemeral"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/sluice-dev/sluice/cli/app"
-	"github.com/sluice-dev/sluice/internal/probe"
-	"github.com/sluice-dev/sluice/internal/probe/ephemeral"
+	"github.com/sluice-dev/sluice/internal/network/probe"
+	"github.com/sluice-dev/sluice/internal/network/probe/ephemeral"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"

@@ -13,7 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/internal/kafka"
-	"github.com/sluice-dev/sluice/internal/live"
+	"github.com/sluice-dev/sluice/internal/ops/live"
 )
 
 // brokerFlags holds the flags that say how to reach a Kafka cluster.

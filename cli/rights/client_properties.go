@@ -9,7 +9,7 @@ import (
 
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/input"
+	"github.com/sluice-dev/sluice/internal/files/input"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/workload"
 )

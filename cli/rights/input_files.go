@@ -11,9 +11,9 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/aclsource"
-	"github.com/sluice-dev/sluice/internal/input"
-	"github.com/sluice-dev/sluice/internal/overlay"
+	"github.com/sluice-dev/sluice/internal/acl/aclsource"
+	"github.com/sluice-dev/sluice/internal/files/input"
+	"github.com/sluice-dev/sluice/internal/files/overlay"
 )
 
 // readFiles adds the ACLs of the listings among the named files to all, and returns the manifests.

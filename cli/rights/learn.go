@@ -9,7 +9,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
-	"github.com/sluice-dev/sluice/internal/learn"
+	"github.com/sluice-dev/sluice/internal/acl/learn"
 )
 
 // learnOptions holds the flags of the acl learn command.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/audit"
 	"github.com/sluice-dev/sluice/internal/kafka"
-	"github.com/sluice-dev/sluice/internal/live"
+	"github.com/sluice-dev/sluice/internal/ops/live"
 	"github.com/sluice-dev/sluice/webhook"
 	"github.com/sluice-dev/sluice/workload"
 )

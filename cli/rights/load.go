@@ -9,7 +9,7 @@ import (
 
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/internal/live"
+	"github.com/sluice-dev/sluice/internal/ops/live"
 	"github.com/sluice-dev/sluice/pipeline"
 )
 

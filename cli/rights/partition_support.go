@@ -12,8 +12,8 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/identity"
-	"github.com/sluice-dev/sluice/internal/features"
-	"github.com/sluice-dev/sluice/internal/live"
+	"github.com/sluice-dev/sluice/internal/meshid/features"
+	"github.com/sluice-dev/sluice/internal/ops/live"
 	"github.com/sluice-dev/sluice/mesh"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/pods"
-	"github.com/sluice-dev/sluice/internal/aclsource"
+	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 )
 
 // maxReasons limits the doubts and errors about single objects that are printed.

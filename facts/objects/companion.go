@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/facts"
-	"github.com/sluice-dev/sluice/internal/about"
+	"github.com/sluice-dev/sluice/internal/findings/about"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 )

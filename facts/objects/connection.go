@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"github.com/sluice-dev/sluice/facts"
-	"github.com/sluice-dev/sluice/internal/about"
-	"github.com/sluice-dev/sluice/internal/clientconfig"
+	"github.com/sluice-dev/sluice/internal/findings/about"
+	"github.com/sluice-dev/sluice/internal/model/clientconfig"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"

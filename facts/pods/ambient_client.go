@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/ambientpath"
+	"github.com/sluice-dev/sluice/internal/meshid/ambientpath"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )

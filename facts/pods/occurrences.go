@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/about"
+	"github.com/sluice-dev/sluice/internal/findings/about"
 	"github.com/sluice-dev/sluice/mesh"
 )
 

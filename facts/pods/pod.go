@@ -4,9 +4,9 @@ import (
 	"context"
 
 	"github.com/sluice-dev/sluice/facts"
-	"github.com/sluice-dev/sluice/internal/featurefacts"
-	"github.com/sluice-dev/sluice/internal/idletunnel"
-	"github.com/sluice-dev/sluice/internal/readiness"
+	"github.com/sluice-dev/sluice/internal/network/idletunnel"
+	"github.com/sluice-dev/sluice/internal/rules/featurefacts"
+	"github.com/sluice-dev/sluice/internal/rules/readiness"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/surroundings"

@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/identity"
-	"github.com/sluice-dev/sluice/internal/rotation"
+	"github.com/sluice-dev/sluice/internal/meshid/rotation"
 )
 
 // rotate handles a rotation request, or leaves it on the Secret for the next pass.

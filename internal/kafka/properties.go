@@ -8,7 +8,7 @@ import (
 
 	"github.com/magiconair/properties"
 
-	"github.com/sluice-dev/sluice/internal/input"
+	"github.com/sluice-dev/sluice/internal/files/input"
 )
 
 // maxFileSize limits a properties file, keystore or truststore.

@@ -18,9 +18,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/audit"
-	"github.com/sluice-dev/sluice/internal/health"
+	"github.com/sluice-dev/sluice/internal/acl/rbacstatus"
 	"github.com/sluice-dev/sluice/internal/kube"
-	"github.com/sluice-dev/sluice/internal/rbacstatus"
+	"github.com/sluice-dev/sluice/internal/ops/health"
 	"github.com/sluice-dev/sluice/webhook"
 )
 

@@ -17,7 +17,7 @@ import (
 
 	"github.com/sluice-dev/sluice/certs"
 	"github.com/sluice-dev/sluice/charts"
-	"github.com/sluice-dev/sluice/internal/install"
+	"github.com/sluice-dev/sluice/internal/ops/install"
 	"github.com/sluice-dev/sluice/webhook"
 )
 

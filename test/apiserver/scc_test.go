@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
-	"github.com/sluice-dev/sluice/internal/install"
+	"github.com/sluice-dev/sluice/internal/ops/install"
 	"github.com/sluice-dev/sluice/webhook"
 )
 

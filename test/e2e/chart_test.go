@@ -1,6 +1,6 @@
 package e2e
 
-// Proves: charts certs internal/install/verify.go
+// Proves: charts certs internal/ops/install/verify.go
 
 import (
 	"cmp"

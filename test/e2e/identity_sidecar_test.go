@@ -1,6 +1,6 @@
 package e2e
 
-// Proves: internal/proxyheader internal/sidecarscope links/header.go
+// Proves: internal/meshid/proxyheader internal/network/sidecarscope links/header.go
 
 import (
 	"context"

@@ -1,6 +1,6 @@
 package e2e
 
-// Proves: internal/live cli/rights/live_brokers.go cli/rights/load.go cli/rights/audit_flows.go
+// Proves: internal/ops/live cli/rights/live_brokers.go cli/rights/load.go cli/rights/audit_flows.go
 
 import (
 	"bytes"

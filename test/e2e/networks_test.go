@@ -1,6 +1,6 @@
 package e2e
 
-// Proves: companions/across_networks.go workload/across_networks.go internal/advertise internal/multicluster docs/multicluster.md
+// Proves: companions/across_networks.go workload/across_networks.go internal/network/advertise internal/network/multicluster docs/multicluster.md
 
 import (
 	"context"

@@ -1,6 +1,6 @@
 package e2e
 
-// Proves: internal/probe cli/connections/probe.go cli/connections/probe_observation.go wait/sluice-wait/trace.go
+// Proves: internal/network/probe cli/connections/probe.go cli/connections/probe_observation.go wait/sluice-wait/trace.go
 
 import (
 	"bytes"

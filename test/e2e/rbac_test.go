@@ -1,6 +1,6 @@
 package e2e
 
-// Proves: internal/rbacsync internal/aclsync internal/kafkaroles examples/roles
+// Proves: internal/acl/rbacsync internal/acl/aclsync internal/acl/kafkaroles examples/roles
 
 import (
 	"context"

@@ -13,7 +13,7 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"github.com/sluice-dev/sluice/internal/baseline"
+	"github.com/sluice-dev/sluice/internal/findings/baseline"
 	"github.com/sluice-dev/sluice/verdict"
 )
 

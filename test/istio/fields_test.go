@@ -16,7 +16,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 
-	"github.com/sluice-dev/sluice/internal/fields"
+	"github.com/sluice-dev/sluice/internal/network/fields"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -104,7 +104,7 @@ func TestFieldTableMatchesAPITypes(t *testing.T) {
 			paths := apiPaths(spec, "", table)
 			for _, path := range paths {
 				if table[path] == fields.Unlisted {
-					t.Errorf("%s is not classified; add it to internal/fields/table.go", path)
+					t.Errorf("%s is not classified; add it to internal/network/fields/table.go", path)
 				}
 			}
 			for _, entry := range slices.Sorted(maps.Keys(table)) {
@@ -121,7 +121,7 @@ func TestFieldTableMatchesIstioAnnotations(t *testing.T) {
 	for _, one := range annotation.AllResourceAnnotations() {
 		known[one.Name] = true
 		if strings.Contains(one.Name, "istio.io/") && fields.AnnotationStatus(one.Name) == fields.Unlisted {
-			t.Errorf("%s is not classified; add it to internal/fields/table.go", one.Name)
+			t.Errorf("%s is not classified; add it to internal/network/fields/table.go", one.Name)
 		}
 	}
 	for _, name := range fields.Annotations() {

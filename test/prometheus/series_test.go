@@ -19,7 +19,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/sluice-dev/sluice/certs"
-	"github.com/sluice-dev/sluice/internal/rbacsync"
+	"github.com/sluice-dev/sluice/internal/acl/rbacsync"
 	"github.com/sluice-dev/sluice/webhook"
 )
 

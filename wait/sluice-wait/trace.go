@@ -6,7 +6,7 @@ import (
 	"flag"
 	"io"
 
-	clientprobe "github.com/sluice-dev/sluice/internal/probe"
+	clientprobe "github.com/sluice-dev/sluice/internal/network/probe"
 	"github.com/sluice-dev/sluice/wait/target"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	clientprobe "github.com/sluice-dev/sluice/internal/probe"
+	clientprobe "github.com/sluice-dev/sluice/internal/network/probe"
 )
 
 func TestTraceReportsAFailureAndExitsWithZero(t *testing.T) {

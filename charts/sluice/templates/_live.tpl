@@ -1,6 +1,6 @@
 {{- /*
 Adapts the chart to the live cluster. Only Helm reads this file; sluice install does the same jobs in
-internal/install. Unless noted, a template takes a list of the root context and a live webhook configuration.
+internal/ops/install. Unless noted, a template takes a list of the root context and a live webhook configuration.
 
 Helm 4 uses server-side apply, and so do cainjector and the webhook of earlier releases when they write
 caBundle. They then co-own each webhook, and Helm cannot remove one: the API server rejects what is left.

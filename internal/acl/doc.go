@@ -1,0 +1,12 @@
+// Package acl groups the code that finds out which ACLs should exist, and writes them to Kafka. Package
+// access has Kafka's ACL semantics.
+//
+// ACLs come from three places:
+//
+//   - kafkaroles translates Roles and RoleBindings.
+//   - aclsource reads scripts in pods and the resources of other ACL tools.
+//   - learn derives them from an authorizer's log.
+//
+// aclsync plans and applies the changes, both for sluice acl apply and for the controller in rbacsync,
+// which publishes its state through rbacstatus. flow lays out who writes and reads each topic.
+package acl

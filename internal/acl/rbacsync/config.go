@@ -1,0 +1,107 @@
+// Package rbacsync is the controller that reconciles Roles and RoleBindings into Kafka's own ACLs.
+// Kafka keeps enforcing those while the controller is down.
+package rbacsync
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"log/slog"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/validation"
+	"sigs.k8s.io/yaml"
+
+	"github.com/sluice-dev/sluice/internal/acl/aclsync"
+	"github.com/sluice-dev/sluice/internal/kube"
+)
+
+// Options configures the controller.
+type Options struct {
+	Config
+	// Kubernetes selects the cluster with the Roles.
+	Kubernetes kube.Cluster
+	// Namespace holds the Lease, and Name is its name. Account is the controller's service account.
+	Namespace, Name, Account string
+	// MetricsListen and HealthListen are addresses. Empty disables the endpoint.
+	MetricsListen, HealthListen string
+	Logger                      *slog.Logger
+}
+
+// Config is the content of the controller's config file, which the chart writes from its values.
+type Config struct {
+	Clusters []Cluster `json:"clusters"`
+	// Shadow reports the changes without making them.
+	Shadow bool `json:"shadow"`
+	// Owner names the receipts. It defaults to a name derived from the UID of kube-system.
+	Owner        string `json:"owner"`
+	Adopt        bool   `json:"adopt"`
+	AllowClosing bool   `json:"allowClosing"`
+	AllowOpening bool   `json:"allowOpening"`
+	// Interval is the longest time between two rounds, such as 1m.
+	Interval string `json:"interval"`
+	// RemovalDelay is how long an ACL stays after it is no longer declared, such as 10s.
+	RemovalDelay string `json:"removalDelay"`
+	// TrustDomain defaults to that of the mesh config in RootNamespace.
+	TrustDomain   string `json:"trustDomain"`
+	RootNamespace string `json:"rootNamespace"`
+	// IdentityPorts are the ports on which to look for a cluster without Bootstrap.
+	IdentityPorts []int `json:"identityPorts"`
+
+	interval, removalDelay time.Duration
+}
+
+// Cluster is a Kafka cluster whose ACLs follow Roles.
+type Cluster struct {
+	// Namespace is where its brokers run. Name is the value of the label that selects it, and
+	// defaults to Namespace.
+	Namespace string `json:"namespace"`
+	Name      string `json:"name"`
+	// Bootstrap is a comma-separated list of HOST:PORT.
+	Bootstrap string `json:"bootstrap"`
+	// PrincipalName is the brokers' sluice.identity.principal.name.
+	PrincipalName string `json:"principalName"`
+	// CommandConfig is the path of a file with Kafka client properties.
+	CommandConfig string `json:"commandConfig"`
+}
+
+// maxInterval is half the age at which the alert on stale ACLs fires.
+const maxInterval = 5 * time.Minute
+
+// ParseConfig reads a config file and fills in its defaults.
+func ParseConfig(text []byte) (c Config, err error) {
+	if err := yaml.UnmarshalStrict(text, &c); err != nil {
+		return c, err
+	}
+	var problems []error
+	if c.interval, err = time.ParseDuration(cmp.Or(c.Interval, "1m")); err != nil || c.interval < time.Second || c.interval > maxInterval {
+		problems = append(problems, fmt.Errorf("interval %q is not a duration from 1s to 5m", c.Interval))
+	}
+	if c.removalDelay, err = time.ParseDuration(cmp.Or(c.RemovalDelay, "10s")); err != nil || c.removalDelay < 0 || c.removalDelay > maxInterval {
+		problems = append(problems, fmt.Errorf("removalDelay %q is not a duration from 0s to 5m", c.RemovalDelay))
+	}
+	if c.Owner != "" {
+		problems = append(problems, aclsync.CheckOwner(c.Owner))
+	}
+	if len(c.Clusters) == 0 {
+		problems = append(problems, errors.New("clusters is empty; list at least one Kafka cluster with its namespace"))
+	}
+	c.RootNamespace = cmp.Or(c.RootNamespace, "istio-system")
+	names := map[string]bool{}
+	for i := range c.Clusters {
+		cluster := &c.Clusters[i]
+		cluster.Name = cmp.Or(cluster.Name, cluster.Namespace)
+		invalid := append(validation.IsDNS1123Label(cluster.Namespace), validation.IsValidLabelValue(cluster.Name)...)
+		switch {
+		case len(invalid) > 0:
+			problems = append(problems, fmt.Errorf("clusters[%d] has an invalid namespace or name: %s", i, strings.Join(invalid, "; ")))
+		case names[cluster.Name]:
+			problems = append(problems, fmt.Errorf("clusters[%d]: the name %s is used twice; give each cluster its own name", i, cluster.Name))
+		case cluster.Bootstrap == "" && len(c.IdentityPorts) == 0:
+			problems = append(problems, fmt.Errorf("clusters[%d] needs a bootstrap address, because no ports have mesh identity", i))
+		}
+		names[cluster.Name] = true
+	}
+	return c, errors.Join(problems...)
+}

@@ -1,0 +1,148 @@
+package rbacsync
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/sluice-dev/sluice/internal/acl/aclsync"
+	"github.com/sluice-dev/sluice/internal/kafka"
+)
+
+// discoveryTimeout bounds the attempt to reach one Service port.
+const discoveryTimeout = 5 * time.Second
+
+// connect opens the client, unless it is open.
+func (r *reconciler) connect(ctx context.Context) (err error) {
+	if r.owner == "" {
+		if r.owner, err = r.ownerName(ctx); err != nil {
+			return err
+		}
+	}
+	if r.kafka != nil {
+		return nil
+	}
+	var options kafka.Options
+	if r.cluster.CommandConfig != "" {
+		// Read it each time, because the Secret may have been rotated.
+		if options, err = kafka.ReadCommandConfig(r.cluster.CommandConfig); err != nil {
+			return err
+		}
+	}
+	options.Bootstrap = strings.FieldsFunc(r.cluster.Bootstrap, func(c rune) bool { return c == ',' || c == ' ' })
+	if len(options.Bootstrap) == 0 {
+		if options.Bootstrap, err = r.discover(ctx, options); err != nil {
+			return err
+		}
+	}
+	connected, err := kafka.Connect(options)
+	if err != nil {
+		return err
+	}
+	r.kafka, r.bootstrap = connected, options.Bootstrap
+	id, err := connected.ClusterID(ctx)
+	if err != nil {
+		return err
+	}
+	if name, _ := r.clusterIDs.LoadOrStore(id, r.cluster.Name); name != r.cluster.Name {
+		return fmt.Errorf("%s and %s have the same Kafka cluster ID, and would remove each other's ACLs; correct rbacSync.clusters", name, r.cluster.Name)
+	}
+	r.log.Info("connected", "bootstrap", r.bootstrap, "clusterID", id, "owner", r.owner)
+	return nil
+}
+
+func (r *reconciler) disconnect() {
+	if r.kafka != nil {
+		r.kafka.Close()
+		r.kafka = nil
+	}
+}
+
+// ownerName is the same after a reinstallation, and differs in a rebuilt Kubernetes cluster, which
+// must not revoke everything while its Roles are still being restored.
+func (r *reconciler) ownerName(ctx context.Context) (string, error) {
+	if r.options.Owner != "" {
+		return r.options.Owner, nil
+	}
+	var system corev1.Namespace
+	if err := r.reader.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &system); err != nil {
+		return "", fmt.Errorf("reading the UID of namespace %s, which names the owner of the ACLs: %w", metav1.NamespaceSystem, err)
+	}
+	return fmt.Sprintf("%s%.8s-%.50s", aclsync.ControllerPrefix, system.UID, r.cluster.Namespace), nil
+}
+
+// discover returns the Service ports with mesh identity at which brokers respond. KRaft controllers
+// do not.
+func (r *reconciler) discover(ctx context.Context, options kafka.Options) (found []string, err error) {
+	var services corev1.ServiceList
+	if err := r.reader.List(ctx, &services, client.InNamespace(r.cluster.Namespace)); err != nil {
+		return nil, fmt.Errorf("listing the Services of namespace %s: %w", r.cluster.Namespace, err)
+	}
+	addresses := identityAddresses(services.Items, r.options.IdentityPorts)
+	if len(addresses) == 0 {
+		return nil, fmt.Errorf("no Service in namespace %s has one of the ports %v; create one, or set a bootstrap address in rbacSync.clusters", r.cluster.Namespace, r.options.IdentityPorts)
+	}
+	ctx, cancel := context.WithTimeout(ctx, discoveryTimeout)
+	defer cancel()
+	ids, failures := make([]string, len(addresses)), make([]error, len(addresses))
+	var attempts sync.WaitGroup
+	for i, address := range addresses {
+		attempts.Go(func() { ids[i], failures[i] = clusterIDAt(ctx, options, address) })
+	}
+	attempts.Wait()
+	first := slices.Index(failures, nil)
+	if first < 0 {
+		return nil, fmt.Errorf("no broker responds in namespace %s; check that they run and that their policies admit the controller (%w)", r.cluster.Namespace, failures[0])
+	}
+	for i, address := range addresses {
+		if failures[i] != nil {
+			continue
+		}
+		if ids[i] != ids[first] {
+			return nil, fmt.Errorf("%s and %s are different Kafka clusters; give each its bootstrap address in rbacSync.clusters", addresses[first], address)
+		}
+		found = append(found, address)
+	}
+	return found, nil
+}
+
+// identityAddresses returns the Service ports that may reach one of the pod ports. Those with a
+// cluster IP come first, because they only route to ready brokers.
+func identityAddresses(services []corev1.Service, ports []int) []string {
+	var balanced, headless []string
+	for i := range services {
+		service := &services[i]
+		for _, port := range service.Spec.Ports {
+			if len(service.Spec.Selector) == 0 || !slices.Contains(ports, int(cmp.Or(port.TargetPort.IntVal, port.Port))) {
+				continue
+			}
+			host := service.Name + "." + service.Namespace + ".svc"
+			if service.Spec.ClusterIP == corev1.ClusterIPNone {
+				headless = append(headless, net.JoinHostPort(host, strconv.Itoa(int(cmp.Or(port.TargetPort.IntVal, port.Port)))))
+			} else {
+				balanced = append(balanced, net.JoinHostPort(host, strconv.Itoa(int(port.Port))))
+			}
+		}
+	}
+	return append(balanced, headless...)
+}
+
+func clusterIDAt(ctx context.Context, options kafka.Options, address string) (string, error) {
+	options.Bootstrap = []string{address}
+	c, err := kafka.Connect(options)
+	if err != nil {
+		return "", err
+	}
+	defer c.Close()
+	return c.ClusterID(ctx)
+}

@@ -1,0 +1,228 @@
+package rbacsync
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/acl/aclsync"
+	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/model/strimzi"
+)
+
+// Event reasons, in addition to those of kafkaroles.
+const (
+	reasonApplied    = "Applied"
+	reasonRevoked    = "Revoked"
+	reasonShadow     = "Shadow"
+	reasonNotApplied = "NotApplied"
+	reasonRejected   = "RejectedByKafka"
+	reasonUnreadable = "BreaksUserOperator"
+	reasonWouldClose = "WouldCloseResource"
+	reasonStrimzi    = "ManagedByStrimzi"
+	reasonNotOwned   = "NotOwned"
+	reasonDenied     = "Denied"
+	reasonOtherACL   = "AlsoAllowed"
+)
+
+// repeatWarnings is shorter than the hour for which the API server keeps Events.
+const repeatWarnings = 50 * time.Minute
+
+// notice is the content of an Event.
+type notice struct{ reason, note string }
+
+func (n notice) isWarning() bool {
+	return !slices.Contains([]string{reasonApplied, reasonRevoked, reasonShadow, reasonOtherACL}, n.reason)
+}
+
+// reported records the last Events of an object, so that an idle round writes none.
+type reported struct {
+	// declared and notices are fingerprints.
+	declared, notices string
+	at                time.Time
+	acls              []access.Binding
+}
+
+func fingerprint(values ...any) string {
+	hash := sha256.New()
+	_, _ = fmt.Fprint(hash, values...) // a hash does not fail
+	return string(hash.Sum(nil))
+}
+
+// report records an Event on each object whose result has changed. failed is the round's error.
+func (r *reconciler) report(s *state, failed error) {
+	var e *effects
+	if failed == nil {
+		e = newEffects(s, r.options.Shadow)
+	}
+	next, warned := make(map[string]reported, len(s.Outcomes)), 0
+	for _, outcome := range s.Outcomes {
+		last, notices := r.reported[outcome.Object.UID], problemsOf(outcome)
+		now := reported{declared: fingerprint(outcome.ACLs, notices), at: time.Now(), acls: outcome.ACLs}
+		switch {
+		case failed == nil:
+			notices = append(notices, e.of(outcome)...)
+			now.notices = fingerprint(notices)
+		case now.declared == last.declared: // an outage changes nothing for it
+			next[outcome.Object.UID] = last
+			continue
+		default:
+			notices = append(notices, notice{reasonNotApplied, "the ACLs could not be read or written, and will be retried: " + failed.Error()})
+		}
+		warns := slices.ContainsFunc(notices, notice.isWarning)
+		if warns {
+			warned++
+		}
+		if now.declared == last.declared && now.notices == last.notices && (!warns || time.Since(last.at) < repeatWarnings) {
+			now = last
+		} else {
+			r.events.record(outcome.Object, r.cluster.Name, notices)
+		}
+		next[outcome.Object.UID] = now
+	}
+	for _, binding := range s.bindings {
+		last, was := r.reported[binding.UID]
+		switch _, is := next[binding.UID]; {
+		case is || !was:
+		case failed != nil || slices.ContainsFunc(last.acls, func(b access.Binding) bool { return e.lingering[b] }):
+			next[binding.UID] = last
+		case !r.options.Shadow:
+			r.events.record(&binding.Object, r.cluster.Name, []notice{{reasonRevoked, "it no longer grants anything here; its Role is gone or has no Kafka rules, or it is for another cluster"}})
+		}
+	}
+	r.reported = next
+	if failed == nil {
+		r.metrics.warnings.WithLabelValues(r.cluster.Name).Set(float64(warned))
+	}
+}
+
+// problemsOf returns the first problem of each reason.
+func problemsOf(outcome *kafkaroles.Outcome) (notices []notice) {
+	for _, problem := range outcome.Problems {
+		notices = addNotice(notices, notice{string(problem.Reason), problem.Error()})
+	}
+	return notices
+}
+
+func addNotice(notices []notice, n notice) []notice {
+	if slices.ContainsFunc(notices, func(other notice) bool { return other.reason == n.reason }) {
+		return notices
+	}
+	return append(notices, n)
+}
+
+// effects describes what a round's ACLs do for their principals.
+type effects struct {
+	*state
+	shadow bool
+	// after holds the resulting ACLs without receipts. foreign holds those that outlive the Roles,
+	// pending those that shadow mode leaves out, and lingering those that are yet to be removed.
+	after                       *access.Index
+	foreign, pending, lingering map[access.Binding]bool
+}
+
+func newEffects(s *state, shadow bool) *effects {
+	e := &effects{state: s, shadow: shadow, foreign: s.plan.Foreign(), pending: map[access.Binding]bool{}, lingering: map[access.Binding]bool{}}
+	for _, change := range slices.Concat(s.plan.Waiting, s.plan.Backlog) {
+		e.lingering[change.ACL] = true
+	}
+	for b := range s.plan.Unremoved {
+		e.lingering[b] = true
+	}
+	for _, change := range s.plan.Add {
+		e.pending[change.ACL] = change.Itself
+	}
+	e.after = access.New(slices.DeleteFunc(s.plan.After(), access.Binding.IsReceipt), access.Config{})
+	return e
+}
+
+// of returns the Events for the ACLs of one object.
+func (e *effects) of(outcome *kafkaroles.Outcome) (notices []notice) {
+	var applied []access.Binding
+	missing := 0
+	for _, b := range outcome.ACLs {
+		if why := e.plan.Withheld[b]; why != nil {
+			notices = addNotice(notices, withheld(b, why))
+			continue
+		}
+		if applied = append(applied, b); e.pending[b] {
+			missing++
+		}
+		if n, ok := e.caveat(b); ok {
+			notices = addNotice(notices, n)
+		}
+	}
+	switch {
+	case len(applied) > 0 && e.shadow:
+		return append(notices, notice{reasonShadow, fmt.Sprintf("shadow mode would add %d of %s", missing, describe(applied))})
+	case len(applied) > 0:
+		return append(notices, notice{reasonApplied, "Kafka has " + describe(applied) + condition(applied)})
+	case outcome.Delegated > 0:
+		return append(notices, notice{reasonApplied, fmt.Sprintf("it delegates %d names or prefixes", outcome.Delegated)})
+	}
+	return notices
+}
+
+// withheld explains why a declared ACL is not added.
+func withheld(b access.Binding, why error) notice {
+	n := notice{reasonNotApplied, fmt.Sprintf("not added: %s: %v", b, why)}
+	switch _, managed := errors.AsType[*strimziError](why); {
+	case managed:
+		n.reason = reasonStrimzi
+	case errors.Is(why, strimzi.ErrUnreadableACL):
+		n.reason = reasonUnreadable
+	case errors.Is(why, aclsync.ErrRejected):
+		n.reason = reasonRejected
+	case errors.Is(why, aclsync.ErrWouldClose):
+		n.reason, n.note = reasonWouldClose, n.note+"; to consent, set rbacSync.allowClosing"
+	}
+	return n
+}
+
+// caveat reports that an ACL does not decide alone: it is overridden, or access outlives it.
+func (e *effects) caveat(b access.Binding) (n notice, ok bool) {
+	var by *access.Binding
+	if !b.Deny {
+		by, _ = e.after.Void(b)
+	}
+	switch _, unowned := slices.BinarySearchFunc(e.plan.Unowned, b, access.Binding.Compare); {
+	case by != nil && by.Deny:
+		return notice{reasonDenied, fmt.Sprintf("the ACL %q is overridden by %q", b, by)}, true
+	case unowned:
+		return notice{reasonNotOwned, fmt.Sprintf("the ACL %q existed before, and stays when this object is deleted; to take it over, set rbacSync.adopt", b)}, true
+	case e.foreign[b]:
+		return notice{reasonOtherACL, fmt.Sprintf("the ACL %q has another owner too, and stays when this object is deleted", b)}, true
+	case by != nil && e.foreign[*by]:
+		return notice{reasonOtherACL, fmt.Sprintf("the ACL %q does not come from a Role, and allows this too", by)}, true
+	}
+	return n, false
+}
+
+// condition qualifies ACLs whose effect depends on broker config, which the controller cannot read.
+func condition(acls []access.Binding) string {
+	if slices.ContainsFunc(acls, access.Binding.MeansPartition) {
+		return " (a partition grant counts only if the brokers have partition ACLs on)"
+	}
+	return ""
+}
+
+// maxDescribed is the number of ACLs that an Event lists.
+const maxDescribed = 3
+
+func describe(acls []access.Binding) string {
+	if len(acls) == 1 {
+		return "its ACL: " + acls[0].String()
+	}
+	var texts []string
+	for _, b := range acls[:min(len(acls), maxDescribed)] {
+		texts = append(texts, b.String())
+	}
+	if len(acls) > maxDescribed {
+		texts = append(texts, "...")
+	}
+	return fmt.Sprintf("its %d ACLs: %s", len(acls), strings.Join(texts, "; "))
+}

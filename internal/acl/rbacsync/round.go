@@ -1,0 +1,294 @@
+package rbacsync
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"maps"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/internal/acl/aclsync"
+	"github.com/sluice-dev/sluice/internal/acl/kafkaroles"
+	"github.com/sluice-dev/sluice/internal/acl/rbacstatus"
+	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/model/strimzi"
+)
+
+// admin is the part of kafka.Client that a round uses.
+type admin interface {
+	aclsync.Kafka
+	CurrentACLs(ctx context.Context) ([]access.Binding, error)
+	UsesZooKeeper() bool
+	AllowIfNone(ctx context.Context, acls []access.Binding) (value, known bool)
+	Own(ctx context.Context, topic string) (access.Operations, error)
+	Close()
+}
+
+// reconciler keeps the ACLs of one Kafka cluster in line with the Roles.
+type reconciler struct {
+	options *Options
+	cluster Cluster
+	// reader is not cached.
+	reader  client.Reader
+	mapper  meta.RESTMapper
+	metrics *Metrics
+	log     *slog.Logger
+	events  *eventWriter
+	publish func(rbacstatus.Cluster)
+	// clusterIDs maps the ID of each Kafka cluster to the name under which it is reconciled.
+	clusterIDs *sync.Map
+
+	// kafka is nil until the first round, and after a failed one. bootstrap holds its addresses.
+	kafka     admin
+	bootstrap []string
+	owner     string
+	// listed is when the Roles were last listed. unchanged is false if one has changed since.
+	listed    time.Time
+	unchanged atomic.Bool
+	removals  removals
+	// rejected holds the changes that Kafka has rejected, until retryRejected. Sending them in every
+	// round would let one Role slow down all rounds.
+	rejected      map[access.Binding]error
+	retryRejected time.Time
+	// status holds the counts of the last round that had a plan.
+	status rbacstatus.Cluster
+	// reported holds the last Events for each object, by UID. logged holds the last of the log
+	// messages that would otherwise repeat in every round.
+	reported map[string]reported
+	logged   struct{ owners, shadow string }
+}
+
+// state is what a round has found.
+type state struct {
+	*kafkaroles.Result
+	bindings []*kafkaroles.Binding
+	// self is the controller's principal under mesh identity. guessed holds the principals that depend on a
+	// trust domain that is only Istio's default, and unnamed is set unless the brokers confirm it.
+	self    string
+	guessed map[string]bool
+	unnamed error
+	// declared holds the ACLs of the Roles, and exists those of current.
+	declared, exists map[access.Binding]bool
+	current          []access.Binding
+	operators        userOperators
+	plan             *aclsync.Plan
+}
+
+// declares reports whether the Roles declare an ACL, or may do so.
+func (s *state) declares(b access.Binding) bool { return s.declared[b] || b.Deny && s.DeniesUnknown }
+
+// objection implements aclsync.Options.Objection.
+func (s *state) objection(b access.Binding) error {
+	if s.unnamed != nil && s.guessed[b.Principal] {
+		return s.unnamed
+	}
+	return s.operators.objection(b.Principal)
+}
+
+// outageListGap is the shortest time between two lists of the Roles while Kafka is unavailable.
+const outageListGap = 10 * time.Second
+
+var errDeniesUnknown = errors.New("the Deny ACLs in a Role's annotation cannot be read, so no access is added and no Deny ACL is removed; " +
+	"see the Events in Kafka's namespace")
+
+// round reads the ACLs and the Roles, and writes the difference. Unless it returns an error, next is
+// when another round is needed. The failure of a single change is no reason for a quick retry.
+func (r *reconciler) round(ctx context.Context) (next time.Time, err error) {
+	s, err := r.reconcile(ctx)
+	if s != nil && ctx.Err() == nil {
+		r.report(s, err)
+	}
+	if err != nil {
+		r.finish(err, false)
+		return next, err
+	}
+	failure := errors.Join(s.unnamed, s.plan.Failure())
+	if failure != nil {
+		r.log.Error("the ACLs differ from the Roles", "error", failure)
+	}
+	r.finish(failure, len(s.plan.Backlog) == 0)
+	if len(s.plan.Backlog) > 0 {
+		return time.Now().Add(firstRetry), nil
+	}
+	return r.removals.next(s.plan.Waiting, time.Now().Add(r.options.interval)), nil
+}
+
+// finish records the result of a round. complete is false if due changes are left for the next.
+func (r *reconciler) finish(err error, complete bool) {
+	r.metrics.finished(r.cluster.Name, err, complete)
+	status := r.status
+	status.Name, status.Namespace, status.LastRound = r.cluster.Name, r.cluster.Namespace, time.Now()
+	if err != nil {
+		status.Error = err.Error()
+	} else if complete {
+		status.LastSuccess = status.LastRound
+	}
+	r.publish(status)
+}
+
+// reconcile returns a state if it has read the Roles.
+func (r *reconciler) reconcile(ctx context.Context) (*state, error) {
+	current, unavailable := r.readACLs(ctx)
+	if unavailable != nil {
+		r.disconnect()
+		// The lists are expensive, and now only serve to tell a changed binding that it has to wait.
+		if r.unchanged.Load() || time.Since(r.listed) < outageListGap {
+			return nil, unavailable
+		}
+	}
+	r.listed = time.Now()
+	r.unchanged.Store(true)
+	s, err := r.declared(ctx)
+	if err != nil {
+		r.unchanged.Store(false)
+		return nil, errors.Join(unavailable, err)
+	}
+	if r.removals.forget(s); unavailable != nil {
+		return s, unavailable
+	}
+	s.current, s.exists = current, setOf(current)
+	if err = r.apply(ctx, s); err != nil {
+		r.disconnect()
+	}
+	return s, err
+}
+
+func (r *reconciler) readACLs(ctx context.Context) ([]access.Binding, error) {
+	if err := r.connect(ctx); err != nil {
+		return nil, err
+	}
+	current, err := r.kafka.CurrentACLs(ctx)
+	return current, withAdvice(err)
+}
+
+func setOf(acls []access.Binding) map[access.Binding]bool {
+	set := make(map[access.Binding]bool, len(acls))
+	for _, b := range acls {
+		set[b] = true
+	}
+	return set
+}
+
+// declared returns what the Roles grant on this Kafka cluster.
+func (r *reconciler) declared(ctx context.Context) (*state, error) {
+	trustDomain, known, err := r.trustDomain(ctx)
+	if err != nil {
+		return nil, err
+	}
+	objects, err := snapshot(ctx, r.reader, r.reported)
+	if err != nil {
+		return nil, err
+	}
+	target := r.options.target(r.cluster, trustDomain)
+	account := target.Account
+	s := &state{bindings: objects.Bindings, self: account(r.options.Namespace, r.options.Account), guessed: map[string]bool{}}
+	target.Account = func(namespace, name string) string {
+		principal := account(namespace, name)
+		if !known {
+			s.guessed[principal] = true
+		}
+		return principal
+	}
+	s.Result = objects.Resolve(target)
+	s.declared = setOf(s.ACLs())
+	for _, other := range r.options.Clusters {
+		if other.Name != r.cluster.Name {
+			s.excuse(objects.Resolve(r.options.target(other, trustDomain)))
+		}
+	}
+	return s, nil
+}
+
+// excuse drops the complaints about delegation for objects that are valid on another cluster.
+func (s *state) excuse(other *kafkaroles.Result) {
+	notDelegated := func(p *kafkaroles.Problem) bool { return p.Reason == kafkaroles.NotDelegated }
+	valid := map[*kafkaroles.Object]bool{}
+	for _, outcome := range other.Outcomes {
+		valid[outcome.Object] = !slices.ContainsFunc(outcome.Problems, notDelegated)
+	}
+	s.Outcomes = slices.DeleteFunc(s.Outcomes, func(outcome *kafkaroles.Outcome) bool {
+		return valid[outcome.Object] && len(outcome.ACLs) == 0 && slices.ContainsFunc(outcome.Problems, notDelegated)
+	})
+}
+
+// apply plans the changes and, unless it is in shadow mode, makes them.
+func (r *reconciler) apply(ctx context.Context, s *state) (err error) {
+	if err := r.checkNaming(ctx, s); err != nil {
+		return err
+	}
+	if s.operators, err = r.userOperator(ctx); err != nil {
+		return err
+	}
+	wanted := slices.DeleteFunc(slices.Collect(maps.Keys(s.declared)), func(b access.Binding) bool {
+		// If it adopted its own access, deleting a Role could lock it out.
+		return b.Principal == s.self && b.Resource == access.Cluster && s.exists[b] && !s.exists[b.Receipt(r.owner)]
+	})
+	s.plan = aclsync.Prepare(s.current, wanted, r.planOptions(s), sync.OnceValue(func() bool {
+		open, known := r.kafka.AllowIfNone(ctx, s.current)
+		return open || !known
+	}))
+	if !r.options.Shadow {
+		if err := s.plan.Apply(ctx, r.kafka); err != nil {
+			return withAdvice(err)
+		}
+	}
+	for b, why := range s.plan.Rejected {
+		if !b.Deny || b.IsReceipt() { // a Deny never waits
+			r.rejected[b] = why
+		}
+	}
+	r.logPlan(s.plan)
+	r.status = rbacstatus.Cluster{Declared: s.plan.Wanted, Withheld: len(s.plan.Withheld), Pending: pending(s.plan, r.options.Shadow)}
+	if len(s.operators) > 0 && r.options.Shadow {
+		r.status.Unreadable = strimzi.FindUnreadable(s.current)
+	} else if len(s.operators) > 0 {
+		r.status.Unreadable = strimzi.FindUnreadable(s.plan.After())
+	}
+	r.metrics.planned(r.cluster.Name, s.plan, r.options.Shadow)
+	return nil
+}
+
+func (r *reconciler) planOptions(s *state) aclsync.Options {
+	if !r.listed.Before(r.retryRejected) {
+		r.rejected, r.retryRejected = map[access.Binding]error{}, r.listed.Add(r.options.interval)
+	}
+	options := aclsync.Options{
+		Owner: r.owner, Prune: true, Adopt: r.options.Adopt, AllowClosing: r.options.AllowClosing, AllowOpening: r.options.AllowOpening,
+		ZooKeeper: r.kafka.UsesZooKeeper(), Rejected: r.rejected, Objection: s.objection,
+	}
+	if s.DeniesUnknown {
+		options.DeniesUnknown = errDeniesUnknown
+	}
+	if len(s.operators) > 0 {
+		options.Harm = strimzi.CheckACL
+	}
+	if !r.options.Shadow {
+		// Both times are that of the list, so a removal needs a list that started after the whole delay.
+		r.removals.schedule(s, r.owner, r.listed.Add(r.options.removalDelay))
+		options.Due, options.MaxRemovals = r.removals.dueAt(r.listed), maxRemovals
+	}
+	return options
+}
+
+// pending counts the ACLs that wait to be removed, or that shadow mode would change.
+func pending(plan *aclsync.Plan, shadow bool) int {
+	if shadow {
+		return aclsync.CountACLs(plan.Add) + aclsync.CountACLs(plan.Remove)
+	}
+	return aclsync.CountACLs(plan.Waiting) + aclsync.CountACLs(plan.Backlog) + len(plan.Unremoved)
+}
+
+func withAdvice(err error) error {
+	if errors.Is(err, kafka.ErrPermissionDenied) {
+		return fmt.Errorf("%w; grant the controller its access with: sluice acl allow-controller --live", err)
+	}
+	return err
+}

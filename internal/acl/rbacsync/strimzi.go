@@ -1,0 +1,98 @@
+package rbacsync
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/surroundings"
+)
+
+// userOperator is a Strimzi User Operator that manages the cluster's ACLs. It deletes those that no
+// KafkaUser declares, so writing them would start a fight.
+type userOperator struct {
+	*strimzi.UserOperator
+	kafka string
+	// users holds the principals that KafkaUsers may stand for.
+	users map[string]bool
+}
+
+type userOperators []userOperator
+
+// strimziError explains why the ACLs of a principal must be left to Strimzi.
+type strimziError struct{ error }
+
+// objection returns a strimziError or nil.
+func (all userOperators) objection(principal string) error {
+	for _, o := range all {
+		switch {
+		case o.users[principal]:
+			return &strimziError{fmt.Errorf("%s belongs to a KafkaUser; declare its ACLs there", principal)}
+		case !o.Spares(principal):
+			return &strimziError{fmt.Errorf("the User Operator of Kafka %s may delete the ACLs of %s; on Strimzi 0.48 or later, write %s as a plain value that matches it, as %s does for service accounts",
+				o.kafka, principal, strimzi.IgnoredUsersVariable, strimzi.AllServiceAccounts)}
+		}
+	}
+	return nil
+}
+
+// userOperator returns the User Operators of this Kafka cluster: that of the Kafka resource whose
+// Service is the bootstrap address, or else all in the namespace.
+func (r *reconciler) userOperator(ctx context.Context) (all userOperators, err error) {
+	resources, err := r.list(ctx, surroundings.StrimziKafka, r.cluster.Namespace)
+	if err != nil {
+		return nil, err
+	}
+	if i := slices.IndexFunc(resources, func(resource unstructured.Unstructured) bool {
+		return strimzi.ClusterAt(r.bootstrap[0]) == resource.GetName()
+	}); i >= 0 {
+		resources = resources[i : i+1]
+	}
+	for _, resource := range resources {
+		text, err := resource.MarshalJSON()
+		if err != nil {
+			return nil, err
+		}
+		root, err := document.ParseJSON(text)
+		if err != nil {
+			return nil, fmt.Errorf("reading Kafka %s: %w", resource.GetName(), err)
+		}
+		operator := userOperator{strimzi.ReadUserOperator(ctx, root, r.cluster.Namespace, surroundings.None{}), resource.GetName(), map[string]bool{}}
+		if operator.UserOperator == nil || !strimzi.ManagesACLs(root) {
+			continue
+		}
+		users, err := r.list(ctx, surroundings.StrimziUser, operator.Namespace)
+		if err != nil {
+			return nil, err
+		}
+		for _, user := range users {
+			operator.users["User:"+user.GetName()], operator.users["User:CN="+user.GetName()] = true, true
+		}
+		all = append(all, operator)
+	}
+	return all, nil
+}
+
+// list returns the custom resources of a namespace, or nil if their CRD is not installed.
+func (r *reconciler) list(ctx context.Context, kind surroundings.Kind, namespace string) ([]unstructured.Unstructured, error) {
+	mapping, err := r.mapper.RESTMapping(schema.GroupKind{Group: kind.Group, Kind: kind.Name})
+	if meta.IsNoMatchError(err) {
+		return nil, nil
+	}
+	var list unstructured.UnstructuredList
+	if err == nil {
+		list.SetGroupVersionKind(mapping.GroupVersionKind.GroupVersion().WithKind(kind.Name + "List"))
+		err = r.reader.List(ctx, &list, client.InNamespace(namespace))
+	}
+	if client.IgnoreNotFound(err) != nil { // not found: the CRD was removed
+		return nil, fmt.Errorf("listing Strimzi's %s resources in namespace %s: %w", kind.Name, namespace, err)
+	}
+	return list.Items, nil
+}

@@ -1,0 +1,150 @@
+// Package kustomize renders a kustomization as kubectl does, and traces the result back to its
+// source files.
+package kustomize
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+
+	"sigs.k8s.io/kustomize/api/krusty"
+	"sigs.k8s.io/kustomize/api/resmap"
+	"sigs.k8s.io/kustomize/api/types"
+	"sigs.k8s.io/kustomize/kyaml/filesys"
+	"sigs.k8s.io/yaml"
+
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/files/input"
+)
+
+// building serializes builds, because kustomize keeps the OpenAPI schema in a global variable.
+var building sync.Mutex
+
+// Render builds the kustomization in the given file. limit bounds the size of all files that it reads,
+// and of the result. Positions in the result refer to the source files, whose paths it also returns.
+func Render(kustomization string, limit int) (rendered *document.File, sources []string, err error) {
+	directory := filepath.Dir(kustomization)
+	root, _, err := filesys.MakeFsOnDisk().CleanedAbs(directory)
+	if err != nil {
+		return nil, nil, err
+	}
+	files := &recorder{FileSystem: filesys.MakeFsOnDisk(), top: root.Join(filepath.Base(kustomization)), left: limit, limit: limit}
+	objects, err := build(files, root.String())
+	if err = cmp.Or(files.failed, err); err != nil {
+		return nil, nil, explain(err, directory)
+	}
+	trace := &tracer{kustomization: kustomization, directory: directory, root: root.String(), read: files.read}
+	for _, object := range objects.Resources() {
+		path := ""
+		if origin, err := object.GetOrigin(); err == nil && origin != nil && origin.Repo == "" {
+			path = root.Join(origin.Path + origin.ConfiguredIn)
+		}
+		trace.origins = append(trace.origins, path)
+	}
+	if files.addedOrigins {
+		err = objects.RemoveOriginAnnotations()
+	}
+	text, marshalErr := objects.AsYaml()
+	if err := errors.Join(err, marshalErr); err != nil {
+		return nil, nil, err
+	}
+	if len(text) > limit {
+		return nil, nil, fmt.Errorf("the rendered manifests: %w", &input.SizeError{Limit: limit})
+	}
+	trace.rendered = document.NewFile(kustomization, text)
+	for _, file := range files.read {
+		sources = append(sources, file.Name)
+	}
+	return document.NewGenerated(kustomization, text, trace.source), sources, nil
+}
+
+// build uses kubectl's options: no plugins, no Helm, and no files outside a kustomization's directory.
+func build(files filesys.FileSystem, directory string) (objects resmap.ResMap, err error) {
+	building.Lock()
+	defer building.Unlock()
+	defer func() {
+		if reason := recover(); reason != nil {
+			err = fmt.Errorf("kustomize cannot process these files: %v", reason)
+		}
+	}()
+	options := krusty.MakeDefaultOptions()
+	options.Reorder = krusty.ReorderOptionUnspecified
+	return krusty.MakeKustomizer(options).Run(files, directory)
+}
+
+// explain adds the way out if the build needs an option that kubectl apply -k does not have.
+func explain(err error, directory string) error {
+	for _, need := range [][2]string{
+		{"--enable-helm", "--enable-helm"},
+		{"external plugins disabled", "--enable-alpha-plugins"},
+		{"is not in or below", "--load-restrictor LoadRestrictionsNone"},
+	} {
+		if strings.Contains(err.Error(), need[0]) {
+			return fmt.Errorf("%w; instead of -k, pipe in the output of kustomize build %s %s", err, need[1], directory)
+		}
+	}
+	return err
+}
+
+// recorder is the file system of a build. It keeps the files that are read.
+type recorder struct {
+	filesys.FileSystem
+	// top is the kustomization that is built. addedOrigins is true if it does not request origin
+	// annotations itself.
+	top          string
+	addedOrigins bool
+	read         []*document.File
+	left, limit  int
+	// failed is kept because kustomize retries an unreadable file as a directory, and reports that.
+	failed error
+}
+
+func (r *recorder) ReadFile(path string) ([]byte, error) {
+	file, err := input.Open(path)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	defer func() { _ = file.Close() }()
+	data, err := input.ReadBytes(file, r.left)
+	if _, large := errors.AsType[*input.SizeError](err); large {
+		r.failed = fmt.Errorf("the files that it includes exceed the limit of %d MiB", r.limit>>20)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	r.left -= len(data)
+	source := document.NewFile(path, data)
+	if err := document.CheckExpansion(source); err != nil {
+		r.failed = err
+		return nil, err
+	}
+	r.read = append(r.read, source)
+	if path == r.top {
+		return r.withOrigins(data), nil
+	}
+	return data, nil
+}
+
+// withOrigins makes kustomize annotate each object with its file. An invalid kustomization is left
+// for kustomize to report.
+func (r *recorder) withOrigins(data []byte) []byte {
+	var k types.Kustomization
+	if k.Unmarshal(data) != nil || k.CheckEmpty() != nil || slices.Contains(k.BuildMetadata, types.OriginAnnotations) {
+		return data
+	}
+	var fields map[string]any
+	if yaml.Unmarshal(data, &fields) != nil {
+		return data
+	}
+	fields["buildMetadata"] = append(k.BuildMetadata, types.OriginAnnotations)
+	changed, err := yaml.Marshal(fields)
+	if err != nil {
+		return data
+	}
+	r.addedOrigins = true
+	return changed
+}

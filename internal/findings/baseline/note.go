@@ -1,0 +1,43 @@
+package baseline
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/sluice-dev/sluice/internal/findings/about"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// maxNoted is the number of items that a note lists.
+const maxNoted = 5
+
+// Note returns a suffix for the message of a finding that is partly known, whose message may only
+// name the known part. It is empty for any other finding.
+func (m Match) Note() string {
+	if len(m.Added) == 0 {
+		return ""
+	}
+	var names []string
+	for _, item := range m.Added {
+		names = append(names, describe(item))
+	}
+	slices.Sort(names)
+	if names = slices.Compact(names); len(names) > maxNoted {
+		names = append(names[:maxNoted], fmt.Sprintf("and %d more", len(names)-maxNoted))
+	}
+	return " (not in the baseline: " + strings.Join(names, "; ") + ")"
+}
+
+func describe(item about.Item) string {
+	if item[about.Cause] != "" {
+		client := verdict.Object{Kind: item[about.ClientKind], Namespace: item[about.ClientNamespace], Name: item[about.Client]}
+		return strings.TrimSpace(client.String()) + " to " + item["target"]
+	}
+	var parts []string
+	for _, key := range slices.Sorted(maps.Keys(item)) {
+		parts = append(parts, key+"="+item[key])
+	}
+	return strings.Join(parts, ", ")
+}

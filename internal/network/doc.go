@@ -1,0 +1,18 @@
+// Package network groups the parts of Kubernetes and Istio networking around package links, which
+// traces a connection.
+//
+// links is built from these:
+//
+//   - netpol evaluates NetworkPolicies.
+//   - sidecarscope selects the Sidecar resource of a pod.
+//   - multicluster locates a pod in a mesh of several clusters and networks.
+//   - fields lists the fields that links models. Any other field makes its answer unknown.
+//
+// These use links, or prepare its input:
+//
+//   - strimzinet turns a Strimzi resource into clients and servers.
+//   - advertise decides whether brokers can safely advertise a Service each.
+//   - migration shows the cluster as --assume-ambient assumes it.
+//
+// idletunnel closes the idle HBONE tunnels that delay a shutdown, and probe tests a real connection.
+package network

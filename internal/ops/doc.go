@@ -1,0 +1,10 @@
+// Package ops groups the operations on a running cluster. They may use every other domain.
+//
+//   - install applies, removes and verifies Sluice itself, and health reports whether it works.
+//   - live finds the brokers of a cluster, and reaches them by port-forward.
+//   - restart evicts Kafka and ZooKeeper pods one at a time. It asks revision whether an eviction would
+//     roll out a template that was held back.
+//   - identitychange enables, rotates and disables mesh identity, as a series of such restarts.
+//
+// None keeps a journal. Each derives its next step from the cluster, so it can be killed and run again.
+package ops

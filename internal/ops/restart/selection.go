@@ -1,0 +1,204 @@
+package restart
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/sluice-dev/sluice/internal/ops/revision"
+	"github.com/sluice-dev/sluice/verdict"
+)
+
+// Request says which pods the user wants restarted.
+type Request struct {
+	// Namespaces limits the search. Empty means all.
+	Namespaces []string
+	// Workloads are NAME, KIND/NAME or NAMESPACE/NAME. Empty means all.
+	Workloads []string
+	// Due lists the pods that a restart would change, by workload.
+	Due map[verdict.Object][]string
+	// Planned lists the workloads for which sluice plan prints a restart, also for changes in shadow mode.
+	Planned []verdict.Object
+	// All also selects the other pods of servers and of named workloads.
+	All bool
+}
+
+// Selection is the result of a Request.
+type Selection struct {
+	// Pods are to be restarted.
+	Pods []types.NamespacedName
+	// Workloads are the StatefulSets that match, whether or not they have such pods.
+	Workloads []verdict.Object
+	// Skipped explains what matches but is left to the user.
+	Skipped []string
+	// Templates are those that restarting the pods would roll out. Run requires consent to each.
+	Templates revision.Review
+
+	sets []selected
+	// resumed describes the interrupted restarts.
+	resumed []string
+}
+
+// selected is a StatefulSet that has pods to restart, or an interrupted restart to finish.
+type selected struct {
+	set *statefulSet
+	// progress is the value to give resumeAnnotation, or empty to keep it. finishes is true if it is
+	// removed at the end.
+	progress string
+	finishes bool
+}
+
+// Empty reports whether there is nothing to do.
+func (s *Selection) Empty() bool { return len(s.sets) == 0 }
+
+// Select finds the pods. It fails if a named workload is unknown, ambiguous or not a plain
+// StatefulSet.
+func (r *Restarter) Select(ctx context.Context, request Request) (*Selection, error) {
+	namespaces := slices.Compact(slices.Sorted(slices.Values(request.Namespaces)))
+	if len(namespaces) == 0 {
+		namespaces = []string{""}
+	}
+	all := &state{}
+	for _, namespace := range namespaces {
+		s, err := r.cluster.survey(ctx, namespace)
+		if err != nil {
+			return nil, err
+		}
+		all.sets, all.members = append(all.sets, s.sets...), append(all.members, s.members...)
+	}
+	named, err := all.resolve(request.Workloads)
+	if err != nil {
+		return nil, err
+	}
+	selection := &Selection{}
+	notOurs := map[verdict.Object]bool{}
+	for _, m := range all.members {
+		why := m.notOurs()
+		if why == "" || notOurs[m.owner] {
+			continue
+		}
+		// The plan cannot tell whether an operator's pods without a template would change.
+		mayBeDue := len(request.Due[m.owner]) > 0 || m.roles != 0 && (request.All || m.set == nil && m.owner.Kind != "Deployment")
+		if notOurs[m.owner] = true; named[m.owner] {
+			return nil, stopped("%s", why)
+		} else if len(named) == 0 && mayBeDue {
+			selection.Skipped = append(selection.Skipped, why)
+		}
+	}
+	for _, set := range all.sets {
+		if !notOurs[set.owner] && (len(named) == 0 || named[set.owner]) {
+			selection.add(ctx, r.cluster.revisions(), all, set, &request, named[set.owner])
+		}
+	}
+	return selection, nil
+}
+
+// add selects the pods of a plain StatefulSet.
+func (s *Selection) add(ctx context.Context, revisions client.Reader, all *state, set *statefulSet, request *Request, named bool) {
+	s.Workloads = append(s.Workloads, set.owner)
+	earlier, everyPod := interrupted(set), request.All && (named || set.roles != 0)
+	now := progress{began: time.Now()}
+	var held, replaced []string
+	restart := revision.Restart{Set: set.StatefulSet}
+	for _, m := range slices.DeleteFunc(slices.Clone(all.members), func(m *member) bool { return m.set != set }) {
+		if restart.Pods = append(restart.Pods, m.Pod); everyPod {
+			now.uids = append(now.uids, string(m.UID))
+		}
+		outdated := m.outdated() && revision.OnDelete(set.StatefulSet)
+		switch {
+		case slices.Contains(request.Due[set.owner], m.Name), outdated && (named || everyPod), everyPod && !earlier.hasReplaced(m):
+			s.Pods, restart.Evicted = append(s.Pods, m.key()), append(restart.Evicted, m.Name)
+		case everyPod:
+			replaced = append(replaced, m.Name)
+		case outdated && set.roles != 0:
+			held = append(held, m.Name) // OnDelete may be there to hold a template back
+		}
+	}
+	if rollouts := s.Templates.Add(ctx, revisions, restart); len(rollouts) > 0 && named && !everyPod {
+		now.revision = set.Status.UpdateRevision
+		for _, rollout := range rollouts {
+			rollout.Accepted = asksFor(rollout, set, request, earlier)
+		}
+	}
+	again := fmt.Sprintf("sluice restart -n %s %s", set.Namespace, set.Name)
+	if len(held) > 0 {
+		s.Skipped = append(s.Skipped, fmt.Sprintf("%s has %s from an older template. To apply the current one:\n  %s", set.owner, count(len(held), "pod"), again))
+	}
+	switch {
+	case earlier.uids != nil && !everyPod:
+		s.Skipped = append(s.Skipped, fmt.Sprintf("%s has an unfinished restart of all its pods. To resume it:\n  %s --all", set.owner, again))
+		if len(restart.Evicted) > 0 {
+			s.sets = append(s.sets, selected{set: set})
+		}
+	case !earlier.began.IsZero() && (earlier.uids != nil || !everyPod):
+		line := fmt.Sprintf("Resuming the restart of %s/%s that began at %s", set.Namespace, set.Name, earlier.began.Format(time.RFC3339))
+		if len(replaced) > 0 {
+			line += "; replaced since then: " + some(replaced)
+		}
+		s.resumed, s.sets = append(s.resumed, line), append(s.sets, selected{set: set, finishes: true})
+	case len(restart.Evicted) > 0, !earlier.began.IsZero():
+		s.sets = append(s.sets, selected{set, now.String(), true})
+	}
+}
+
+// asksFor reports whether naming a StatefulSet is consent to a rollout. It is if the command can mean
+// nothing else. sluice plan prints the same command for its own changes, and a user who resumes a
+// restart means the template that it began with.
+func asksFor(rollout *revision.Rollout, set *statefulSet, request *Request, earlier progress) bool {
+	resumes := !earlier.began.IsZero() && earlier.uids == nil
+	return revision.OnDelete(set.StatefulSet) &&
+		(!resumes || revision.Observed(set.StatefulSet) && earlier.revision == set.Status.UpdateRevision) &&
+		(!slices.Contains(request.Planned, set.owner) || rollout.OnlyConfiguresSluice())
+}
+
+// resolve returns the workloads that the user's names refer to.
+func (s *state) resolve(names []string) (map[verdict.Object]bool, error) {
+	var parts []*part
+	for _, set := range s.sets {
+		parts = append(parts, &set.part)
+	}
+	for _, m := range s.members {
+		parts = append(parts, &m.part)
+	}
+	named := map[verdict.Object]bool{}
+	for _, name := range names {
+		var found []string
+		for _, p := range parts {
+			if p.isCalled(name) {
+				named[p.owner], found = true, append(found, p.owner.Namespace)
+			}
+		}
+		switch found = slices.Compact(slices.Sorted(slices.Values(found))); {
+		case len(found) == 0:
+			return nil, fmt.Errorf("found no Kafka or ZooKeeper workload %q; check the name, --namespace and --kube-context", name)
+		case len(found) > 1:
+			return nil, fmt.Errorf("found %q in the namespaces %s; select one with --namespace", name, strings.Join(found, ", "))
+		}
+	}
+	return named, nil
+}
+
+// isCalled reports whether a name refers to the workload, or to the operator's resource behind it.
+func (p *part) isCalled(name string) bool {
+	qualifier, bare, qualified := strings.Cut(name, "/")
+	if !qualified {
+		bare = name
+	}
+	kind := strings.TrimSuffix(strings.TrimSuffix(strings.ToLower(qualifier), ".apps"), "s")
+	inNamespace := !qualified || qualifier == p.owner.Namespace
+	if bare == p.owner.Name {
+		return inNamespace || strings.EqualFold(kind, p.owner.Kind) || qualifier == "sts" && p.owner.Kind == "StatefulSet"
+	}
+	if p.workload == nil || p.workload.MadeBy() == nil || p.roles == 0 {
+		return false
+	}
+	operator := p.workload.MadeBy()
+	return (inNamespace || strings.EqualFold(kind, operator.Resource)) && slices.ContainsFunc(operator.Labels, func(label string) bool {
+		return bare != "" && p.workload.Pod.At("metadata", "labels", label).Text() == bare
+	})
+}
