@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -136,8 +137,8 @@ func (s *generator) hasPolicy(ctx context.Context, ports []string) bool {
 // account returns the pods' service account as it appears in a principal, or "" for the default
 // service account.
 func (s *generator) account() string {
-	account := s.workload.Pod.At("spec", "serviceAccountName").Text()
-	if account == "" || account == "default" {
+	account := topology.ServiceAccount(s.workload.Pod)
+	if account == topology.DefaultAccount {
 		return ""
 	}
 	return "ns/" + s.namespace() + "/sa/" + account

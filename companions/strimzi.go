@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/network/strimzinet"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
@@ -89,7 +90,7 @@ func (c *strimziGenerator) companions(ctx context.Context) (all Companions) {
 // generatorFor returns a generator for one group, with the ports and Services of all groups.
 func (c *strimziGenerator) generatorFor(ctx context.Context, g *strimzi.Group, own []*links.Client) *generator {
 	object := c.model.Object
-	object.Name = g.Pod.At("spec", "serviceAccountName").Text()
+	object.Name = topology.ServiceAccount(g.Pod)
 	w := &workload.Workload{Object: object, Root: c.model.Resource.Root, Pod: g.Pod, Sidecar: mesh.FindSidecar(g.Pod), Processes: []*workload.Process{c.process}}
 	// Super users with mesh identity administer the cluster through its client listeners.
 	var superUsers []string

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -81,7 +82,7 @@ func (e *End) asReplica(replica *workload.Replica) *End {
 func (e *End) Account() string { return "ns/" + e.Object.Namespace + "/sa/" + e.account() }
 
 // SharesAccount reports whether the pod uses the default service account.
-func (e *End) SharesAccount() bool { return e.account() == "default" }
+func (e *End) SharesAccount() bool { return e.account() == topology.DefaultAccount }
 
 // Sidecar reports whether the pods have a sidecar. In ambient mode they do not.
 func (e *End) Sidecar() mesh.Answer { return e.Proxy.Answer }
@@ -133,10 +134,7 @@ func (e *End) dialsPods(service surroundings.Object) bool {
 func (e *End) labels() *document.Node { return e.Pod.At("metadata", "labels") }
 
 // account returns the name of the service account.
-func (e *End) account() string {
-	spec := e.Pod.Get("spec")
-	return cmp.Or(spec.Get("serviceAccountName").Text(), spec.Get("serviceAccount").Text(), "default")
-}
+func (e *End) account() string { return topology.ServiceAccount(e.Pod) }
 
 // displayName returns the end's name for messages.
 func (e *End) displayName() string { return cmp.Or(e.Called, e.Object.Name) }

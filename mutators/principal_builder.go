@@ -11,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/meshid/features"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/verdict"
@@ -135,13 +136,8 @@ func findPodBlocker(ctx context.Context, review *Review, process *workload.Proce
 	if found := trustDomainConflict(ctx, review); found != nil && process.Owner == nil {
 		return found
 	}
-	account := pod.At("spec", "serviceAccountName")
-	if process.Owner == nil && (account.Text() == "" || account.Text() == "default") { // an operator's nodes do not become super users through their service account
-		near := account
-		if near == nil {
-			near = pod
-		}
-		return &blocker{verdict.PrincipalAccount, script.At(near),
+	if process.Owner == nil && topology.ServiceAccount(pod) == topology.DefaultAccount { // an operator's nodes do not become super users through their service account
+		return &blocker{verdict.PrincipalAccount, script.At(cmp.Or(topology.ServiceAccountField(pod), pod)),
 			"the pod has no dedicated service account; making default a super user would give that access to every pod in the namespace"}
 	}
 	if proxied && (!review.predicting || review.Istio != "") && review.Namespace == "" {

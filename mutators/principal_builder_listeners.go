@@ -11,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/meshid/proxyheader"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -143,7 +144,7 @@ func (l *listenerPlan) collectProperties(ctx context.Context, review *Review, pr
 	for _, name := range names {
 		by.Set(name, "SSL")
 	}
-	self := identity.ID{TrustDomain: review.trustDomain(ctx), Namespace: review.Namespace, Account: review.pod().At("spec", "serviceAccountName").Text()}
+	self := identity.ID{TrustDomain: review.trustDomain(ctx), Namespace: review.Namespace, Account: topology.ServiceAccount(review.pod())}
 	own, found := principalOf(self, process)
 	if found != nil {
 		return found

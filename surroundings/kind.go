@@ -165,7 +165,7 @@ func namesIdentity(text []byte) bool { return bytes.Contains(text, []byte("spiff
 // mayUseIdentity finds Kafka nodes with their own service account. Their namespace or the settings
 // can request mesh identity without a trace in the manifest.
 func mayUseIdentity(text []byte) bool {
-	return bytes.Contains(text, []byte("serviceAccountName")) && (bytes.Contains(text, []byte("kafka")) || bytes.Contains(text, []byte("KAFKA_")))
+	return bytes.Contains(text, []byte("serviceAccount")) && (bytes.Contains(text, []byte("kafka")) || bytes.Contains(text, []byte("KAFKA_")))
 }
 
 // rackNames are the strings that configure or request a broker rack.

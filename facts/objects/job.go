@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
@@ -49,7 +50,7 @@ func jobs(ctx context.Context, w *workload.Workload, in facts.Home, state surrou
 // isKafkaRelated reports whether a pod runs Kafka tools, or its name or service account mentions
 // Kafka or ZooKeeper.
 func isKafkaRelated(w *workload.Workload) bool {
-	called := strings.ToLower(w.Object.Name + " " + w.Pod.At("spec", "serviceAccountName").Text())
+	called := strings.ToLower(w.Object.Name + " " + topology.ServiceAccount(w.Pod))
 	return strings.Contains(called, "kafka") || strings.Contains(called, "zookeeper") ||
 		slices.ContainsFunc(w.Containers(), func(c *document.Node) bool { return workload.Mentions(c, catalogue.KafkaTools...) })
 }

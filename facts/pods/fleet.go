@@ -8,6 +8,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -163,28 +164,24 @@ func (p *process) controllersName() any           { return p.disagrees().control
 func (p *process) disagreementPlace() facts.Place { return p.settingPlace(p.disagrees().property) }
 
 func (p *process) accountPlace() facts.Place {
-	return facts.Nearest(p.Pod, "spec", "serviceAccountName")
-}
-
-func (p *process) serviceAccount() any { return accountOf(p.Workload) }
-
-func accountOf(w *workload.Workload) string {
-	if name := w.Pod.At("spec", "serviceAccountName").Text(); name != "" {
-		return name
+	if field := topology.ServiceAccountField(p.Pod); field != nil {
+		return facts.Nearest(field)
 	}
-	return "default"
+	return facts.Nearest(p.Pod, "spec")
 }
+
+func (p *process) serviceAccount() any { return topology.ServiceAccount(p.Pod) }
 
 // sharesSuperUser ignores the default service account, which identity/default-account-super-user
 // covers, and Cruise Control, which administers the brokers.
 func (p *process) sharesSuperUser() any {
-	account := accountOf(p.Workload)
-	if p.Role.Serves() || p.Role == catalogue.CruiseControl || account == "default" {
+	account := topology.ServiceAccount(p.Pod)
+	if p.Role.Serves() || p.Role == catalogue.CruiseControl || account == topology.DefaultAccount {
 		return false
 	}
 	id := "/ns/" + p.Object.Namespace + "/sa/" + account
 	return slices.ContainsFunc(p.fleet.servers(), func(server *process) bool {
-		return accountOf(server.Workload) == account &&
+		return topology.ServiceAccount(server.Pod) == account &&
 			server.superUserWith(func(user string) bool {
 				return strings.HasPrefix(user, "User:spiffe://") && strings.HasSuffix(user, id)
 			}) != ""

@@ -1,7 +1,6 @@
 package nodeidentity
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"net"
@@ -11,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -36,7 +36,7 @@ func (c *Checker) checkSuperUsers(ctx context.Context, n *node, running []*workl
 			if !denied {
 				continue
 			}
-			report.add(n.Workload, script.At(n.Pod.At("spec", "serviceAccountName")), objects.IdentityProblem{
+			report.add(n.Workload, script.At(topology.ServiceAccountField(n.Pod)), objects.IdentityProblem{
 				Kind: objects.IdentitySuperUser, Impact: c.denialImpact(ctx, server, principal),
 				Detail: fmt.Sprintf("%s is not in super.users of %s, so %s is denied CLUSTER_ACTION", principal, server.ownerName(), client.ownerName()),
 			})
@@ -61,7 +61,7 @@ func (c *Checker) peers(ctx context.Context, n *node, running []*workload.Worklo
 	for _, candidate := range slices.Concat(c.otherStatefulSets(ctx, n, namespaces), running) {
 		namespace := candidate.Object.Namespace
 		key := namespace + "/" + workload.OwnerOf(candidate.Root).Name
-		if seen[key] || namespace == n.Object.Namespace && accountOf(candidate) == accountOf(n.Workload) {
+		if seen[key] || namespace == n.Object.Namespace && topology.ServiceAccount(candidate.Pod) == topology.ServiceAccount(n.Pod) {
 			continue
 		}
 		seen[key] = true
@@ -96,7 +96,7 @@ func (c *Checker) denies(ctx context.Context, server, client *node) (principal s
 		return "", false
 	}
 	domain, known := mesh.TrustDomain(ctx, client.Sidecar, c.Around)
-	id := identity.ID{TrustDomain: domain, Namespace: client.Object.Namespace, Account: accountOf(client.Workload)}
+	id := identity.ID{TrustDomain: domain, Namespace: client.Object.Namespace, Account: topology.ServiceAccount(client.Pod)}
 	principal = "User:" + id.Name(form.Value)
 	return principal, !slices.ContainsFunc(server.superUsers(), func(user string) bool {
 		return user == principal || !known && strings.HasSuffix(user, "/ns/"+id.Namespace+"/sa/"+id.Account)
@@ -153,10 +153,6 @@ func (n *node) ownerName() string {
 		return "a pod of " + owner.Kind + " " + owner.Name
 	}
 	return owner.Kind + " " + owner.Name
-}
-
-func accountOf(w *workload.Workload) string {
-	return cmp.Or(w.Pod.At("spec", "serviceAccountName").Text(), "default")
 }
 
 // quorumMember is a controller or ZooKeeper server, as a node in a namespace addresses it.

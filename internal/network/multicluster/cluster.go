@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
@@ -72,7 +73,7 @@ func NodeOf(ctx context.Context, w *workload.Workload, m *Mesh, usesIdentity boo
 	}
 	if usesIdentity {
 		domain, _ := mesh.TrustDomain(ctx, w.Sidecar, m.state)
-		n.id = identity.ID{TrustDomain: domain, Namespace: n.namespace, Account: cmp.Or(w.Pod.At("spec", "serviceAccountName").Text(), "default")}
+		n.id = identity.ID{TrustDomain: domain, Namespace: n.namespace, Account: topology.ServiceAccount(w.Pod)}
 		n.form, n.trusted = known(p.Property, identity.NameProperty), known(p.Property, identity.TrustDomainsProperty)
 		var set bool
 		if n.superUsers, set = p.Property("super.users"); !set {

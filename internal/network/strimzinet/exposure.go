@@ -10,6 +10,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -146,7 +147,7 @@ func ownAccounts(ctx context.Context, m *strimzi.Model, state surroundings.Surro
 	}
 	for _, operator := range strimzi.Operators(ctx, state, m.Object.Namespace) {
 		if operator.Manages(m.Resource.Root, m.Object.Namespace) {
-			all, operated = append(all, account{operator.Namespace, cmp.Or(operator.Pod.At("spec", "serviceAccountName").Text(), "default")}), true
+			all, operated = append(all, account{operator.Namespace, topology.ServiceAccount(operator.Pod)}), true
 		}
 	}
 	return all, operated

@@ -15,6 +15,7 @@ import (
 
 	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/kube"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 )
 
 // selfProperty holds the SPIFFE ID that a broker sends to itself.
@@ -75,7 +76,7 @@ func (b *Broker) self() identity.ID {
 		return id
 	}
 	first, _, _ := strings.Cut(b.text(identity.TrustDomainsProperty), ",")
-	return identity.ID{TrustDomain: strings.TrimSpace(first), Namespace: b.Object.Namespace, Account: cmp.Or(b.Pod.At("spec", "serviceAccountName").Text(), "default")}
+	return identity.ID{TrustDomain: strings.TrimSpace(first), Namespace: b.Object.Namespace, Account: topology.ServiceAccount(b.Pod)}
 }
 
 // administrator returns the identity to act as, and its principal: the broker's own if that is a

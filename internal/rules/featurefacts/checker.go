@@ -10,6 +10,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/meshid/features"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -173,11 +174,7 @@ func (b *brokers) notApplied(feature *features.Feature, plan *features.Plan) str
 // IsOldProducer reports whether the settings, or one of the brokers that a pod connects to, list its
 // service account as an old producer.
 func IsOldProducer(ctx context.Context, w *workload.Workload, brokers ...*workload.Process) bool {
-	name := w.Pod.At("spec", "serviceAccountName").Text()
-	if name == "" {
-		name = "default"
-	}
-	account := w.Object.Namespace + "/" + name
+	account := w.Object.Namespace + "/" + topology.ServiceAccount(w.Pod)
 	if c := attached(ctx); c != nil && slices.Contains(c.Settings.Identity.OldProducers, account) {
 		return true
 	}
