@@ -9,7 +9,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
-	"github.com/sluice-dev/sluice/mesh"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -120,7 +120,7 @@ func (c *Client) addConfig(ctx context.Context, config *clientconfig.Config, sta
 		}
 	}
 	for _, host := range config.Hosts {
-		c.addHost(host)
+		c.addHost(ctx, host, state)
 	}
 	for _, setting := range config.Unresolved {
 		c.AddUnresolved(setting)
@@ -199,23 +199,21 @@ func (c *Client) add(ctx context.Context, to Address, usage Usage, state surroun
 	if len(c.Dials) < maxAddresses {
 		c.Dials, c.usages[to] = append(c.Dials, to), usage
 	}
-	if usage.Protocol != OtherProtocol {
-		c.addHost(to.Host)
-	}
-	port, name := strconv.Itoa(to.Port), to.Host
-	if host, known := mesh.ResolveHost(ctx, state, name, c.Object.Namespace); known == surroundings.Found {
+	port, resolution := strconv.Itoa(to.Port), topology.Resolve(ctx, state, c.origin(), to.Host)
+	for _, host := range resolution.Services {
 		c.targets[targetOf(host.Namespace, host.Name, port)] = true
-		if name = host.Service.Root.At("spec", "externalName").Text(); name == "" {
-			return
-		}
 	}
-	for _, host := range mesh.Meanings(name, c.Object.Namespace) {
+	for _, host := range resolution.Missing {
 		c.unresolved[targetOf(host.Namespace, host.Name, port)] = true
+	}
+	if usage.Protocol != OtherProtocol {
+		c.addHost(ctx, to.Host, state)
 	}
 }
 
-func (c *Client) addHost(name string) {
-	for _, host := range mesh.Meanings(name, c.Object.Namespace) {
+func (c *Client) addHost(ctx context.Context, name string, state surroundings.Surroundings) {
+	resolution := topology.Resolve(ctx, state, c.origin(), name)
+	for _, host := range slices.Concat(c.origin().Meanings(name), resolution.Services, resolution.Missing) {
 		c.hosts[host.Namespace+"/"+host.Name] = true
 	}
 }

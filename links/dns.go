@@ -14,16 +14,6 @@ import (
 	"github.com/sluice-dev/sluice/verdict"
 )
 
-// hostAlias returns the address that the pod's hostAliases give a host, or "".
-func (e *End) hostAlias(host string) string {
-	for _, alias := range e.Pod.At("spec", "hostAliases").Items() {
-		if slices.ContainsFunc(alias.Get("hostnames").Items(), func(name *document.Node) bool { return strings.EqualFold(name.Text(), host) }) {
-			return alias.Get("ip").Text()
-		}
-	}
-	return ""
-}
-
 // checkResolver checks that the client asks cluster DNS for the name of a Service (getPodDNSType in
 // pkg/kubelet/network/dns of kubernetes/kubernetes). It returns the zero outcome if it does.
 func (c *Connection) checkResolver(ctx context.Context, host string) outcome {

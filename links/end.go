@@ -136,5 +136,9 @@ func (e *End) labels() *document.Node { return e.Pod.At("metadata", "labels") }
 // account returns the name of the service account.
 func (e *End) account() string { return topology.ServiceAccount(e.Pod) }
 
+func (e *End) origin() topology.Origin {
+	return topology.Origin{Namespace: e.Object.Namespace, Pod: e.Pod}
+}
+
 // displayName returns the end's name for messages.
 func (e *End) displayName() string { return cmp.Or(e.Called, e.Object.Name) }

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -31,20 +32,15 @@ type destination struct {
 	sent    []OutboundDecision
 }
 
-// maxAliases bounds a chain of ExternalName Services.
-const maxAliases = 4
-
-// resolve adds the name hop, and returns nil if the connection ends there or leaves the cluster.
+// resolve adds the name hop, and returns nil if the connection ends there or leaves the cluster. It takes
+// the steps of topology.Resolve one by one, to explain the one that fails.
 func (c *Connection) resolve(ctx context.Context, host string, port int) *destination {
-	namespace := c.From.Object.Namespace
-	for range maxAliases {
-		if alias := c.From.hostAlias(host); alias != "" {
-			host = alias
-		}
+	for range topology.MaxAliases {
+		host = c.From.origin().Unalias(host)
 		if _, err := netip.ParseAddr(host); err == nil || host == workload.PodIPHost || workload.IsLoopback(host) {
 			return c.resolveIP(ctx, host, port)
 		}
-		found, known := c.lookUp(ctx, host, namespace)
+		found, known := c.lookUp(ctx, host)
 		switch {
 		case known != surroundings.Found && c.isExternal(ctx, host, port):
 			c.leaveCluster(ctx, host, port)
@@ -58,11 +54,11 @@ func (c *Connection) resolve(ctx context.Context, host string, port int) *destin
 		}
 		resolver := c.checkResolver(ctx, host)
 		resolver.worsen(c.checkDomain(ctx, host))
-		alias := found.Service.Root.At("spec", "externalName").Text()
-		if resolver.Answer == mesh.No || alias == "" || found.Service.Root.At("spec", "type").Text() != "ExternalName" {
+		alias := topology.ExternalName(found.Service)
+		if resolver.Answer == mesh.No || alias == "" {
 			return c.resolveService(ctx, found, port, resolver)
 		}
-		if !slices.Contains(strings.Split(alias, "."), "svc") { // a CNAME is not completed with search domains
+		if !topology.IsServiceAlias(alias) {
 			c.leaveCluster(ctx, strings.TrimSuffix(alias, "."), port)
 			return nil
 		}
@@ -77,17 +73,17 @@ func (c *Connection) resolve(ctx context.Context, host string, port int) *destin
 }
 
 // lookUp resolves a host with the client's own search domains after those of the cluster.
-func (c *Connection) lookUp(ctx context.Context, host, namespace string) (mesh.Host, surroundings.Knowledge) {
-	found, known := c.lookUpName(ctx, host, namespace)
-	for _, search := range c.From.Pod.At("spec", "dnsConfig", "searches").Items() {
+func (c *Connection) lookUp(ctx context.Context, host string) (mesh.Host, surroundings.Knowledge) {
+	var first surroundings.Knowledge
+	for i, name := range c.From.origin().SearchNames(host) {
+		found, known := c.lookUpName(ctx, name, c.From.Object.Namespace)
 		if known == surroundings.Found {
-			break
-		}
-		if other, result := c.lookUpName(ctx, host+"."+search.Text(), namespace); result == surroundings.Found && mesh.InCluster(host+"."+search.Text()) {
-			found, known = other, result
+			return found, known
+		} else if i == 0 {
+			first = known
 		}
 	}
-	return found, known
+	return mesh.Host{}, first
 }
 
 // lookUpName is like mesh.ResolveHost, but knows which pods have DNS records. That includes pods

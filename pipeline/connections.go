@@ -7,9 +7,9 @@ import (
 
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -174,13 +174,13 @@ func (n *Network) configuredAddresses(ctx context.Context, from *Member, onlySer
 	}
 	seen := map[target]bool{}
 	for _, address := range from.client.Dials {
-		host, known := mesh.ResolveHost(ctx, n.tracer.State(), address.Host, from.Object.Namespace)
+		host, found := n.resolve(ctx, from, address.Host)
 		to := target{host.Namespace, host.Name, address.Port}
 		switch {
 		case from.client.UsageOf(address).Protocol != links.OtherProtocol:
-		case known != surroundings.Found && !n.tracer.IsAmbiguous(ctx, address.Host, from.Object.Namespace):
+		case !found && !n.tracer.IsAmbiguous(ctx, address.Host, from.Object.Namespace):
 			continue
-		case known == surroundings.Found && (seen[to] || (onlyServers || links.IsDatagramPort(host.Service, address.Port)) && !n.tracer.Serves(host)):
+		case found && (seen[to] || (onlyServers || links.IsDatagramPort(host.Service, address.Port)) && !n.tracer.Serves(host)):
 			continue
 		}
 		seen[to], all = true, append(all, address)
@@ -189,4 +189,9 @@ func (n *Network) configuredAddresses(ctx context.Context, from *Member, onlySer
 		all = append(all, address)
 	}
 	return all
+}
+
+// resolve returns the Service that a member reaches under a name.
+func (n *Network) resolve(ctx context.Context, from *Member, host string) (mesh.Host, bool) {
+	return topology.Resolve(ctx, n.tracer.State(), topology.Origin{Namespace: from.Object.Namespace, Pod: from.Pod}, host).Service()
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
-	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -33,9 +32,9 @@ func (n *Network) replicationAddress(ctx context.Context, from *Member) (first A
 		if to.Port, _ = strconv.Atoi(number); to.Port == 0 || slices.Contains(from.client.Dials, to) {
 			continue
 		}
-		service, known := mesh.ResolveHost(ctx, n.tracer.State(), host, from.Object.Namespace)
+		service, found := n.resolve(ctx, from, host)
 		switch labels := strings.Split(host, "."); {
-		case known == surroundings.Found && service.Pod == "" && !replica.Unready:
+		case found && service.Pod == "" && !replica.Unready:
 			return to, true
 		case !ok && len(labels) > 2 && labels[1] == from.Object.Namespace && labels[2] == "svc" && strings.Contains(labels[0], replica.Name):
 			first, ok = to, true
