@@ -151,7 +151,7 @@ func Audit(ctx context.Context, c *Cluster, s settings.Settings) (*Report, error
 		}
 		pod := Pod{
 			Object: w.Object, Owner: owner(root), Runs: runs(w), Mesh: runningMode(ctx, w, state), Sidecar: string(w.Sidecar.Kind),
-			Summary: root.At("metadata", "annotations", mutators.SummaryAnnotation).Text(), Problems: []Problem{}, Findings: result.Verdict.Findings, labels: surroundings.Labels(root.At("metadata", "labels")), member: memberOf(w),
+			Summary: root.At("metadata", "annotations", mutators.SummaryAnnotation).Text(), Problems: []Problem{}, Findings: result.Verdict.Findings, labels: surroundings.Labels(root.At("metadata", "labels")), member: memberOf(ctx, w, state),
 		}
 		if pod.Findings == nil {
 			pod.Findings = []verdict.Finding{}

@@ -2,14 +2,17 @@ package audit
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
 	"text/tabwriter"
 
 	"github.com/sluice-dev/sluice/catalogue"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/report"
+	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -39,21 +42,19 @@ const zoneLabel = "topology.kubernetes.io/zone"
 type member struct {
 	// serve is as in ZoneSpread.Serve, or empty for other pods.
 	serve string
-	// cluster is the configured address by which the nodes find each other, or empty if unknown.
-	cluster string
-	rack    mesh.Answer
+	// node is nil for a ZooKeeper server.
+	node *topology.Node
+	rack mesh.Answer
 }
 
-func memberOf(w *workload.Workload) (m member) {
+func memberOf(ctx context.Context, w *workload.Workload, state surroundings.Surroundings) member {
+	m := member{node: topology.NodeOf(ctx, w, state)}
 	var broker, voter bool
 	for _, process := range w.Processes {
 		if process.Role == catalogue.Broker {
 			broker, m.rack = true, process.HasRack()
 		}
 		voter = voter || process.Controller || process.Role == catalogue.ZooKeeper
-		if process.Role.ServesKafka() {
-			m.cluster = cmp.Or(m.cluster, process.Cluster())
-		}
 	}
 	switch {
 	case broker && voter:
@@ -66,14 +67,28 @@ func memberOf(w *workload.Workload) (m member) {
 	return m
 }
 
-// clusterKey identifies a pod's cluster, falling back to its workload if the cluster is unknown.
-func (p *Pod) clusterKey() string {
-	return p.Object.Namespace + "/" + cmp.Or(p.member.cluster, p.workload())
+// clusterKeys returns for each pod a key of its Kafka cluster, or else of its workload.
+func (r *Report) clusterKeys() []string {
+	nodes := make([]*topology.Node, len(r.Pods))
+	for i := range r.Pods {
+		nodes[i] = r.Pods[i].member.node
+	}
+	index := topology.NewIndex(nodes)
+	keys := make([]string, len(nodes))
+	for i, node := range nodes {
+		if pod := &r.Pods[i]; node == nil {
+			keys[i] = pod.Object.Namespace + "/" + pod.workload()
+		} else {
+			keys[i] = fmt.Sprint(pod.Object.Namespace, " ", index.ClusterOf(node))
+		}
+	}
+	return keys
 }
 
 // checkZones fills Zones and reports brokers that lack a rack while others in their cluster have
 // one.
 func (r *Report) checkZones() {
+	clusters := r.clusterKeys()
 	at := map[string]int{}
 	racked := map[string]string{}
 	for i := range r.Pods {
@@ -81,10 +96,10 @@ func (r *Report) checkZones() {
 		if pod.member.serve == "" {
 			continue
 		}
-		if pod.member.rack == mesh.Yes && racked[pod.clusterKey()] == "" {
-			racked[pod.clusterKey()] = pod.Object.Name
+		if pod.member.rack == mesh.Yes && racked[clusters[i]] == "" {
+			racked[clusters[i]] = pod.Object.Name
 		}
-		key := pod.clusterKey() + " " + pod.member.serve
+		key := clusters[i] + " " + pod.member.serve
 		if _, known := at[key]; !known {
 			at[key] = len(r.Zones)
 			r.Zones = append(r.Zones, ZoneSpread{Serve: pod.member.serve, Zones: []Zone{}, Zoneless: []string{}})
@@ -92,9 +107,9 @@ func (r *Report) checkZones() {
 		r.Zones[at[key]].add(pod)
 	}
 	for i := range r.Pods {
-		if pod := &r.Pods[i]; pod.member.rack == mesh.No && racked[pod.clusterKey()] != "" {
+		if pod := &r.Pods[i]; pod.member.rack == mesh.No && racked[clusters[i]] != "" {
 			pod.Problems = append(pod.Problems, Problem{verdict.AuditWithoutRack, verdict.Warning,
-				"has no rack, while other brokers of its cluster have one, such as " + racked[pod.clusterKey()]})
+				"has no rack, while other brokers of its cluster have one, such as " + racked[clusters[i]]})
 		}
 	}
 }

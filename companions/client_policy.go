@@ -7,10 +7,12 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
 )
 
 // dryRun is the annotation that makes Istio evaluate a policy without enforcing it.
@@ -29,7 +31,7 @@ func (s *generator) access(ctx context.Context) {
 		s.omit(verdict.CompanionAccount, s.workload.Pod.Get("spec"), "AuthorizationPolicy for clients skipped: the pods have no dedicated service account that a policy could allow")
 		return
 	}
-	found := s.findCallers()
+	found := s.findCallers(ctx)
 	var rules []authorizationRule
 	var restricted []pods.Port
 	var blocked []openPort
@@ -128,7 +130,7 @@ type callers struct {
 	named []string
 }
 
-func (s *generator) findCallers() callers {
+func (s *generator) findCallers(ctx context.Context) callers {
 	found := callers{ports: map[int][]*links.Client{}}
 	clients := s.inputs.Clients()
 	own := &links.Client{}
@@ -141,7 +143,7 @@ func (s *generator) findCallers() callers {
 		if client.Object == s.workload.Object {
 			continue
 		}
-		node := client.ServesKafka() && client.Shares(own) // they use the same controllers or ZooKeeper
+		node := client.ServesKafka() && s.isNode(ctx, client, client.Shares(own))
 		for j := range s.surface.Ports {
 			if port := &s.surface.Ports[j]; s.connectsTo(client, port.Number) {
 				found.ports[port.Number] = append(found.ports[port.Number], client)
@@ -153,6 +155,17 @@ func (s *generator) findCallers() callers {
 		}
 	}
 	return found
+}
+
+// isNode reports whether another Kafka workload belongs to the cluster. Denying a node would break the
+// cluster, so in doubt it is enough that both configs share an address.
+func (s *generator) isNode(ctx context.Context, other *links.Client, sharesAddress bool) bool {
+	if !sharesAddress && other.Object.Namespace != s.namespace() {
+		return false
+	}
+	w := &workload.Workload{Object: other.Object, Root: other.In.Root, Pod: other.Pod, Processes: other.Processes}
+	same := topology.NodeOf(ctx, s.workload, s.inputs).SameCluster(topology.NodeOf(ctx, w, s.inputs))
+	return same == mesh.Yes || same == mesh.Unknown && sharesAddress
 }
 
 // clients returns all workloads that connect to a port.

@@ -133,7 +133,7 @@ func (s *generator) exempted(exceptions map[int]mtls) (open []openPort) {
 // strictWouldBlock reports whether STRICT mTLS on one of the ports may block a client, and records an
 // omission if so.
 func (s *generator) strictWouldBlock(ctx context.Context, lax []pods.Port) bool {
-	found := s.findCallers()
+	found := s.findCallers(ctx)
 	for i := range lax {
 		port := &lax[i]
 		if port.Bypass != nil {

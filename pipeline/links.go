@@ -3,11 +3,13 @@ package pipeline
 import (
 	"context"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/identity"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -15,7 +17,7 @@ import (
 )
 
 // server returns the pods at an end with their listening ports, after admission unless SkipMutators
-// is set. w is the recognized workload, or nil.
+// is set. w is the recognized workload, or nil. Its cluster is left to assignClusters.
 func (p *Pipeline) server(ctx context.Context, request Request, end *links.End, w *workload.Workload) (*links.Server, error) {
 	server := &links.Server{End: end}
 	replicas := request.Replicas
@@ -43,17 +45,26 @@ func (p *Pipeline) server(ctx context.Context, request Request, end *links.End, 
 	}
 	server.Complete = len(surface.Ports) > 0 && !slices.ContainsFunc(surface.Ports, func(port pods.Port) bool { return !port.TLSKnown }) &&
 		len(w.Processes) == len(slices.DeleteFunc(slices.Clone(w.Pod.At("spec", "containers").Items()), mesh.IsInjected))
-	if broker := brokerOf(w); broker != nil {
-		// Nodes whose quorum is unknown, or on localhost, still share a cluster with their own workload.
-		server.Broker, server.Cluster = true, end.Object.Namespace+" "+broker.Cluster()
-		if broker.Cluster() == "" || broker.HasLocalQuorum() {
-			server.Cluster = workload.OwnerOf(request.Root).String() + " " + end.Object.Namespace
-		}
+	if server.Broker = runsBroker(w); server.Broker {
 		for i := range server.Replicas {
 			server.Replicas[i].Advertised = p.advertised(ctx, template, state, &server.Replicas[i].Replica, server.Ports)
 		}
 	}
 	return server, nil
+}
+
+// assignClusters gives the brokers of each Kafka cluster a common key.
+func (n *Network) assignClusters() {
+	var nodes []*topology.Node
+	for _, server := range n.servers {
+		nodes = append(nodes, n.nodes[server])
+	}
+	index := topology.NewIndex(nodes)
+	for server, node := range n.nodes {
+		if server.Broker {
+			server.Cluster = strconv.Itoa(int(index.ClusterOf(node)))
+		}
+	}
 }
 
 // withPodListeners returns the workload as its first pod runs it, if that reveals listeners which the

@@ -7,6 +7,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -33,7 +34,9 @@ type Network struct {
 	listeners               map[*links.Server][]pods.ClientListener
 	// sources maps each server to the object it came from.
 	sources map[*links.Server]Request
-	users   []*objects.ACLSource
+	// nodes holds the servers that are Kafka nodes, apart from those that Strimzi resources describe.
+	nodes map[*links.Server]*topology.Node
+	users []*objects.ACLSource
 	// routes lists the VirtualServices. The first reviewedRoutes of them are under review.
 	routes         []links.Routes
 	reviewedRoutes int
@@ -131,7 +134,7 @@ const (
 func (p *Pipeline) Network(ctx context.Context, requests, others []Request, extent Extent) (*Network, error) {
 	n := &Network{
 		pipeline: p, extent: extent, sources: map[*links.Server]Request{}, reviewed: map[verdict.Object]bool{},
-		listeners: map[*links.Server][]pods.ClientListener{},
+		listeners: map[*links.Server][]pods.ClientListener{}, nodes: map[*links.Server]*topology.Node{},
 	}
 	kustomized := readKustomizations(requests)
 	n.assumption = kustomized.assumption
@@ -141,6 +144,7 @@ func (p *Pipeline) Network(ctx context.Context, requests, others []Request, exte
 			return nil, err
 		}
 	}
+	n.assignClusters()
 	var made []surroundings.Object
 	for _, m := range n.managed {
 		made = append(made, n.addManaged(ctx, m)...)
@@ -222,6 +226,9 @@ func (n *Network) add(ctx context.Context, one *definition) error {
 	}
 	end.Doubt, server.Definition, server.Definitions = one.doubt, one.index, one.count
 	n.servers, n.sources[server] = append(n.servers, server), request
+	if node := topology.NodeOf(ctx, w, p.surroundings); node != nil {
+		n.nodes[server] = node
+	}
 	n.Members = append(n.Members, &Member{End: end, client: links.NewClient(ctx, end, w, p.surroundings), server: server, underReview: underReview, patched: one.patched})
 	return nil
 }

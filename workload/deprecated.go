@@ -2,6 +2,7 @@ package workload
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	"go.yaml.in/yaml/v4"
@@ -371,3 +372,11 @@ func (w *Workload) ExpectedSidecar() SidecarKind { return w.Sidecar.Expected() }
 //
 // Deprecated: Use w.Sidecar.OutlivesApp.
 func (w *Workload) ProxyOutlivesApp(config *ProxyConfig) bool { return w.Sidecar.OutlivesApp(config) }
+
+// HasLocalQuorum reports whether the node finds its quorum on localhost, so that other nodes with the
+// same config form clusters of their own.
+//
+// Deprecated: Sluice no longer compares the results of Cluster.
+func (p *Process) HasLocalQuorum() bool {
+	return strings.Contains(p.Cluster(), "localhost:") || strings.Contains(p.Cluster(), "127.0.0.1:")
+}

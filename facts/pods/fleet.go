@@ -44,10 +44,29 @@ type fleet struct {
 	// servers returns the Kafka processes in StatefulSets, as written in the manifests and without
 	// Sluice's patches.
 	servers func() []*process
-	// deployed returns the Kafka processes in Deployments. Only the rack facts use it.
+	// deployed returns the Kafka processes in Deployments.
 	deployed func() []*process
 	// grants returns the ACLs that Jobs create.
 	grants func() []Grant
+	// node locates a process in its Kafka cluster.
+	node func(*process) *topology.Node
+}
+
+// otherBrokers yields the brokers of the namespace's other workloads, and whether each is in the same
+// Kafka cluster.
+func (p *process) otherBrokers(yield func(*process, mesh.Answer) bool) {
+	var own *topology.Node
+	for _, other := range slices.Concat(p.fleet.servers(), p.fleet.deployed()) {
+		if other.Role != catalogue.Broker || other.Object == p.Object {
+			continue
+		}
+		if own == nil {
+			own = p.fleet.node(p)
+		}
+		if !yield(other, own.SameCluster(p.fleet.node(other))) {
+			return
+		}
+	}
 }
 
 // brokersBehind returns the known Kafka processes that a Service selects.
@@ -72,6 +91,7 @@ func fleetOf(ctx context.Context, namespace string, state surroundings.Surroundi
 		servers:  func() []*process { return serversIn(ctx, surroundings.StatefulSet, namespace, state) },
 		deployed: func() []*process { return serversIn(ctx, surroundings.Deployment, namespace, state) },
 		grants:   func() []Grant { return Grants(ctx, namespace, state) },
+		node:     func(p *process) *topology.Node { return topology.NodeOf(ctx, p.Workload, state) },
 	}
 }
 
@@ -122,9 +142,9 @@ func (p *process) disagreements() (all []disagreement) {
 	if own < 0 {
 		return nil
 	}
-	members, _ := servers[own].members()
+	node := p.fleet.node(servers[own])
 	for _, other := range servers {
-		if other.Role != catalogue.Controller || !slices.ContainsFunc(members, func(member server) bool { return workload.IsPodOf(member.host, other.Object.Name) }) {
+		if other.Role != catalogue.Controller || node.SameCluster(p.fleet.node(other)) != mesh.Yes {
 			continue
 		}
 		for _, property := range servers[own].differsFrom(other) {
@@ -165,9 +185,9 @@ func (p *process) disagreementPlace() facts.Place { return p.settingPlace(p.disa
 
 func (p *process) accountPlace() facts.Place {
 	if field := topology.ServiceAccountField(p.Pod); field != nil {
-		return facts.Nearest(field)
+		return facts.Place{Node: field}
 	}
-	return facts.Nearest(p.Pod, "spec")
+	return facts.Nearest(p.Pod, "spec", "serviceAccountName")
 }
 
 func (p *process) serviceAccount() any { return topology.ServiceAccount(p.Pod) }

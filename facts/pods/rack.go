@@ -2,7 +2,6 @@ package pods
 
 import (
 	"context"
-	"slices"
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
@@ -40,12 +39,8 @@ func (p *process) workloadWithRack() string {
 	if p.Role != catalogue.Broker || p.willHaveRack() != mesh.No {
 		return ""
 	}
-	cluster := p.Cluster()
-	if cluster == "" {
-		return ""
-	}
-	for _, other := range slices.Concat(p.fleet.servers(), p.fleet.deployed()) {
-		if other.Role == catalogue.Broker && other.Object != p.Object && other.Cluster() == cluster && other.willHaveRack() == mesh.Yes {
+	for other, sameCluster := range p.otherBrokers {
+		if sameCluster == mesh.Yes && other.willHaveRack() == mesh.Yes {
 			return other.Object.Kind + " " + other.Object.Name
 		}
 	}

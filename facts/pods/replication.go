@@ -7,6 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/mesh"
 )
 
 // replicationFacts describe a broker's replication settings. They only cover the worst problem, so
@@ -135,17 +136,19 @@ func (p *process) replicationProblem(copies, needs int, known bool, brokers int)
 	}
 }
 
-// hasAllBrokers reports whether the workload runs its own controllers and is the only known
-// workload with brokers of its cluster. It is false under an operator, which may run more brokers
+// hasAllBrokers reports whether the workload runs its own controllers and no other known
+// workload may have brokers of its cluster. It is false under an operator, which may run more brokers
 // elsewhere.
 func (p *process) hasAllBrokers() bool {
 	if !p.Controller || p.Distribution.Owner != nil || p.described != nil {
 		return false
 	}
-	cluster := p.Cluster()
-	return !slices.ContainsFunc(p.fleet.servers(), func(other *process) bool {
-		return other.Role == catalogue.Broker && other.Object != p.Object && other.Cluster() == cluster
-	})
+	for _, sameCluster := range p.otherBrokers {
+		if sameCluster != mesh.No {
+			return false
+		}
+	}
+	return true
 }
 
 // countOf returns a property's value as a positive integer, or fallback if it is unset. known is

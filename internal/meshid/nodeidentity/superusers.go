@@ -3,7 +3,6 @@ package nodeidentity
 import (
 	"context"
 	"fmt"
-	"net"
 	"slices"
 	"strings"
 
@@ -48,14 +47,15 @@ func (c *Checker) checkSuperUsers(ctx context.Context, n *node, running []*workl
 // peers returns one node for each workload of the same Kafka cluster that runs as another service
 // account. Running pods of the node's own workload count: its template may be changing the account.
 func (c *Checker) peers(ctx context.Context, n *node, running []*workload.Workload) (peers []*node) {
-	quorum := quorumOf(n.Workload)
-	if len(quorum) == 0 {
+	own := topology.NodeOf(ctx, n.Workload, c.Around)
+	if !own.HasRemoteQuorum() {
 		return nil
 	}
 	namespaces := []string{n.Object.Namespace}
-	if host, known := mesh.ResolveHost(ctx, c.Around, quorum[0].host, n.Object.Namespace); known == surroundings.Found && host.Namespace != n.Object.Namespace {
-		remote, _ := c.runningNodes(ctx, n, host.Namespace)
-		namespaces, running = append(namespaces, host.Namespace), slices.Concat(running, remote)
+	if namespace := own.QuorumNamespace(); namespace != n.Object.Namespace {
+		remote, _ := c.runningNodes(ctx, n, namespace)
+		namespaces = append(namespaces, namespace)
+		running = slices.Concat(running, remote)
 	}
 	seen := map[string]bool{}
 	for _, candidate := range slices.Concat(c.otherStatefulSets(ctx, n, namespaces), running) {
@@ -65,7 +65,7 @@ func (c *Checker) peers(ctx context.Context, n *node, running []*workload.Worklo
 			continue
 		}
 		seen[key] = true
-		if w := c.Recogniser.Recognise(ctx, candidate.Root, namespace, c.Around); w != nil && overlap(quorum, quorumOf(w)) {
+		if w := c.Recogniser.Recognise(ctx, candidate.Root, namespace, c.Around); own.SameCluster(topology.NodeOf(ctx, w, c.Around)) == mesh.Yes {
 			peer := c.newNode(ctx, w, w.Pod == w.Root)
 			c.resolve(ctx, peer, nil)
 			peers = append(peers, peer)
@@ -153,48 +153,4 @@ func (n *node) ownerName() string {
 		return "a pod of " + owner.Kind + " " + owner.Name
 	}
 	return owner.Kind + " " + owner.Name
-}
-
-// quorumMember is a controller or ZooKeeper server, as a node in a namespace addresses it.
-type quorumMember struct{ host, chroot, namespace string }
-
-func quorumOf(w *workload.Workload) (members []quorumMember) {
-	process := KafkaProcess(w)
-	if process == nil {
-		return nil
-	}
-	for _, property := range []string{"controller.quorum.voters", "controller.quorum.bootstrap.servers", "zookeeper.connect"} {
-		setting, _ := process.Property(property)
-		addresses, chroot, _ := strings.Cut(setting.Value, "/")
-		for address := range strings.SplitSeq(addresses, ",") {
-			address = strings.TrimSpace(address[strings.IndexByte(address, '@')+1:])
-			if host, _, err := net.SplitHostPort(address); err == nil {
-				address = host
-			}
-			if address != "" && !workload.IsLoopback(address) {
-				members = append(members, quorumMember{address, chroot, w.Object.Namespace})
-			}
-		}
-	}
-	return members
-}
-
-// SameCluster reports whether the configs of two Kafka nodes name a common controller or ZooKeeper.
-func SameCluster(a, b *workload.Workload) bool { return overlap(quorumOf(a), quorumOf(b)) }
-
-// overlap reports whether two nodes name a common quorum member, and so belong to one cluster.
-func overlap(a, b []quorumMember) bool {
-	return slices.ContainsFunc(a, func(member quorumMember) bool { return slices.ContainsFunc(b, member.same) })
-}
-
-func (m quorumMember) same(other quorumMember) bool {
-	if m.chroot != other.chroot {
-		return false
-	}
-	theirs := mesh.Meanings(other.host, other.namespace)
-	return m == other || slices.ContainsFunc(mesh.Meanings(m.host, m.namespace), func(a mesh.Host) bool {
-		return slices.ContainsFunc(theirs, func(b mesh.Host) bool {
-			return a.Namespace == b.Namespace && a.Name == b.Name && (a.Pod == b.Pod || a.Pod == "" || b.Pod == "")
-		})
-	})
 }

@@ -24,7 +24,9 @@ import (
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
 	"github.com/sluice-dev/sluice/internal/model/operator"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/ops/revision"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/settings"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -153,7 +155,7 @@ func (t *Target) observe(ctx context.Context) (*cluster, error) {
 	}
 	named := func(p *pool) bool { return p.set.Namespace == t.Namespace && slices.Contains(t.Names, p.set.Name) }
 	for _, one := range all {
-		member := named(one) || slices.ContainsFunc(all, func(p *pool) bool { return named(p) && nodeidentity.SameCluster(p.written, one.written) })
+		member := named(one) || slices.ContainsFunc(all, func(p *pool) bool { return named(p) && t.sameCluster(ctx, p.written, one.written) })
 		switch {
 		case !member:
 			c.shared = c.shared || one.set.Namespace == t.Namespace
@@ -168,6 +170,10 @@ func (t *Target) observe(ctx context.Context) (*cluster, error) {
 	}
 	err = c.checkComplete()
 	return c, err
+}
+
+func (t *Target) sameCluster(ctx context.Context, a, b *workload.Workload) bool {
+	return topology.NodeOf(ctx, a, t.State).SameCluster(topology.NodeOf(ctx, b, t.State)) == mesh.Yes
 }
 
 func (t *Target) kafkaSets(ctx context.Context, namespace string) (all []*pool, err error) {
@@ -195,7 +201,7 @@ func (c *cluster) readPods(ctx context.Context) error {
 		switch {
 		case at >= 0:
 			c.pools[at].nodes = append(c.pools[at].nodes, node{pod, w})
-		case slices.Contains(c.Names, owner.Name), slices.ContainsFunc(c.pools, func(p *pool) bool { return nodeidentity.SameCluster(p.written, w) }):
+		case slices.Contains(c.Names, owner.Name), slices.ContainsFunc(c.pools, func(p *pool) bool { return c.sameCluster(ctx, p.written, w) }):
 			return fmt.Errorf("pod %s of Kafka cluster %s does not belong to a StatefulSet that runs Kafka, so it cannot be restarted safely; follow %s", pod.Name, c, manualSteps)
 		default:
 			c.shared = true

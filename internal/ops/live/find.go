@@ -5,7 +5,6 @@ package live
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 	"strings"
 
@@ -16,6 +15,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/workload"
 )
 
@@ -35,6 +35,8 @@ type Broker struct {
 	*workload.Workload
 	Process       *workload.Process
 	Authorization *pods.Authorization
+
+	node *topology.Node
 }
 
 func (c *Cluster) String() string { return c.Namespace + "/" + c.Names[0] }
@@ -86,36 +88,44 @@ func (f *Finder) brokerIn(ctx context.Context, pod *workload.Workload) *Broker {
 	if authorization == nil {
 		return nil
 	}
-	return &Broker{pod, pod.Processes[at], authorization}
+	return &Broker{Workload: pod, Process: pod.Processes[at], Authorization: authorization, node: f.Node(ctx, pod)}
 }
 
-// group puts brokers in one cluster if they have the same owner, or the same quorum: a cluster may
-// have several StatefulSets, and the pods of one may differ during a rollout.
-func group(config *rest.Config, brokers []*Broker) []*Cluster {
-	owners := map[pods.ClusterName]*Cluster{}
+// Node locates a workload in its Kafka cluster. It returns nil if the workload runs no Kafka node.
+func (f *Finder) Node(ctx context.Context, w *workload.Workload) *topology.Node {
+	return topology.NodeOf(ctx, w, f.state)
+}
+
+// group divides brokers into clusters, within each namespace. Those of an operator belong to its resource.
+func group(config *rest.Config, brokers []*Broker) (all []*Cluster) {
+	var nodes []*topology.Node
+	for _, broker := range brokers {
+		if !broker.Authorization.Operated {
+			nodes = append(nodes, broker.node)
+		}
+	}
+	type key struct {
+		name    pods.ClusterName
+		cluster topology.Cluster
+	}
+	index, byKey := topology.NewIndex(nodes), map[key]*Cluster{}
+	slices.SortFunc(brokers, func(a, b *Broker) int { return cmp.Compare(a.Object.Name, b.Object.Name) })
 	for _, broker := range brokers {
 		name := broker.Authorization.Cluster
-		if owners[name] == nil {
-			owners[name] = &Cluster{Namespace: name.Namespace, Names: []string{name.Name}, config: config}
+		at := key{name: name, cluster: index.ClusterOf(broker.node)}
+		if at.cluster != 0 {
+			at.name.Name = ""
 		}
-		owners[name].Brokers = append(owners[name].Brokers, broker)
-	}
-	var all []*Cluster
-	for _, one := range slices.SortedFunc(maps.Values(owners), func(a, b *Cluster) int { return cmp.Compare(a.String(), b.String()) }) {
-		if at := slices.IndexFunc(all, one.sharesQuorum); at >= 0 {
-			all[at].Names, all[at].Brokers = append(all[at].Names, one.Names...), append(all[at].Brokers, one.Brokers...)
-		} else {
-			all = append(all, one)
+		if byKey[at] == nil {
+			byKey[at] = &Cluster{Namespace: name.Namespace, config: config}
+			all = append(all, byKey[at])
+		}
+		one := byKey[at]
+		one.Brokers = append(one.Brokers, broker)
+		if i, listed := slices.BinarySearch(one.Names, name.Name); !listed {
+			one.Names = slices.Insert(one.Names, i, name.Name)
 		}
 	}
-	for _, one := range all {
-		slices.SortFunc(one.Brokers, func(a, b *Broker) int { return cmp.Compare(a.Object.Name, b.Object.Name) })
-	}
+	slices.SortStableFunc(all, func(a, b *Cluster) int { return cmp.Compare(a.String(), b.String()) })
 	return all
-}
-
-func (c *Cluster) sharesQuorum(other *Cluster) bool {
-	a, b := c.Brokers[0], other.Brokers[0]
-	return c.Namespace == other.Namespace && !a.Authorization.Operated && !b.Authorization.Operated &&
-		a.Process.Cluster() != "" && !a.Process.HasLocalQuorum() && a.Process.Cluster() == b.Process.Cluster()
 }

@@ -21,7 +21,7 @@ import (
 func (f *Finder) ConnectPod(ctx context.Context, pod *workload.Workload, security kafka.Options, wanted string) (*Connection, error) {
 	node := f.brokerIn(ctx, pod)
 	if node == nil {
-		node = &Broker{pod, nodeidentity.KafkaProcess(pod), &pods.Authorization{}}
+		node = &Broker{Workload: pod, Process: nodeidentity.KafkaProcess(pod), Authorization: &pods.Authorization{}}
 		node.Authorization.SuperUsers, _ = access.SuperUsers(node.text(kafka.SuperUsersProperty))
 		wanted = "" // it names a listener of the brokers
 	}

@@ -9,8 +9,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
 	"github.com/sluice-dev/sluice/internal/model/operator"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
 )
 
@@ -66,7 +66,7 @@ func (s *state) groups() (all []*group) {
 
 func related(a, b *part) bool {
 	return a.owner == b.owner ||
-		a.workload != nil && b.workload != nil && nodeidentity.SameCluster(a.workload, b.workload) ||
+		a.node.SameCluster(b.node) == mesh.Yes ||
 		slices.ContainsFunc(a.ensemble, func(host string) bool {
 			return host != "0.0.0.0" && host != "[::]" && slices.Contains(b.ensemble, host)
 		})

@@ -95,7 +95,7 @@ func (c *liveCluster) survey(ctx context.Context, namespace string) (*state, err
 }
 
 func (c *liveCluster) partOf(ctx context.Context, owner verdict.Object, w *workload.Workload) part {
-	p := part{owner: owner, workload: w, roles: rolesOf(w)}
+	p := part{owner: owner, workload: w, roles: rolesOf(w), node: c.finder.Node(ctx, w)}
 	if p.roles.has(zooKeeper) {
 		p.ensemble = c.finder.ZooKeeperVoters(ctx, w)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/internal/kafka"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/internal/ops/revision"
 	"github.com/sluice-dev/sluice/verdict"
 	"github.com/sluice-dev/sluice/workload"
@@ -60,6 +61,8 @@ type part struct {
 	// workload is nil if only the other revisions of the StatefulSet are recognized.
 	workload *workload.Workload
 	roles    roles
+	// node is nil unless it runs Kafka.
+	node *topology.Node
 	// ensemble lists the hosts of the voters in a ZooKeeper server's config.
 	ensemble []string
 }
