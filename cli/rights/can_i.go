@@ -10,6 +10,7 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/cli/app"
+	"github.com/sluice-dev/sluice/facts/pods"
 )
 
 // canIOptions holds the flags of the can-i command.
@@ -194,14 +195,17 @@ func (q *canIOptions) run(ctx context.Context, arguments []string) error {
 	return q.finish(result)
 }
 
-// workloads returns the workloads named in the query. If --as names a KafkaUser, it also records
-// that user for selecting the Kafka cluster.
+// workloads returns the workloads named in the query. It also records the client of --as for selecting
+// the Kafka cluster.
 func (q *canIOptions) workloads(want query) (all []objectRef) {
 	if want.name != "" {
 		all = append(all, want.objectRef)
 	}
 	if as, ok := parseRef(q.as); ok && as != want.objectRef {
 		all = append(all, as)
+	}
+	if as, ok := parseRef(q.as); ok {
+		q.clientsCluster = func(inv *inventory) []pods.ClusterName { return q.clusterOfClient(inv, as) }
 	}
 	if kind, name, _ := strings.Cut(q.as, "/"); strings.EqualFold(kind, "kafkauser") {
 		q.user = name

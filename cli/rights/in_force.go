@@ -11,6 +11,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
@@ -231,7 +232,7 @@ func (g *aclObject) inherit(role aclObject) error {
 }
 
 // members returns the objects that belong to the chosen cluster, which is zero if no object names one.
-func (r *aclOptions) members(all *aclSet, chosen pods.ClusterName) (members []aclObject, err error) {
+func (r *aclOptions) members(all *aclSet, chosen pods.ClusterName, brokers []*brokerConfig) (members []aclObject, err error) {
 	wanted := aclsource.Target{Namespace: chosen.Namespace}
 	if slices.ContainsFunc(all.inventory.grants, func(g aclObject) bool { return g.is(surroundings.StrimziUser) && g.Cluster == chosen }) ||
 		slices.ContainsFunc(all.inventory.brokers, func(one *brokerConfig) bool { return one.is(surroundings.StrimziKafka) && one.Cluster == chosen }) {
@@ -240,17 +241,24 @@ func (r *aclOptions) members(all *aclSet, chosen pods.ClusterName) (members []ac
 	wanted = wanted.Join(r.flagTarget(all.inventory))
 	var joined aclsource.Target
 	for _, grant := range all.inventory.grants {
-		target := grant.Conditions.Target
-		switch {
-		case !grant.own || grant.Cluster.Name != "" && !r.matchesCluster(grant.Cluster):
+		if !grant.own || grant.Cluster.Name != "" && !r.matchesCluster(grant.Cluster) {
 			continue
-		case target.Conflicts(wanted):
-			if r.cluster == "" {
+		}
+		target := grant.Conditions.Target
+		writes, err := all.inventory.writesTo(&grant, brokers)
+		switch {
+		case err != nil:
+			return nil, err
+		case target.Conflicts(wanted), writes == mesh.No:
+			if r.cluster == "" && len(r.reached) == 0 {
 				all.doubts = append(all.doubts, fmt.Errorf("%s: its ACLs are left out, because it connects to another cluster than %s; confirm that with --cluster", grant.where(), chosen))
 			}
 			continue
 		case target.Conflicts(joined):
 			return nil, fmt.Errorf("the objects belong to several Kafka clusters (%s, %s); select one with --cluster", joined, target)
+		case writes == mesh.Unknown:
+			grant.ACLSource = new(*grant.ACLSource) // the inventory may be used for another cluster
+			grant.suspend(errUnknownCluster)
 		}
 		joined, members = joined.Join(target), append(members, grant)
 	}

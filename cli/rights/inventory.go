@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/pipeline"
@@ -26,6 +27,9 @@ type inventory struct {
 	grants          []aclObject
 	operatorClients []operatorClient
 	roles           roleSource
+	// services holds the Services, and resolve looks up a name in them. Both are nil until objects are read.
+	services surroundings.Surroundings
+	resolve  func(from topology.Origin, host string) topology.Resolution
 	// tree holds the input files, and configMaps the ConfigMaps in them.
 	tree       aclsource.Tree
 	configMaps []origin
@@ -63,6 +67,7 @@ type (
 		*pods.Authorization
 		origin
 		partitions partitionSupport
+		node       func() *topology.Node
 	}
 )
 
@@ -77,8 +82,19 @@ func (inv *inventory) read(ctx context.Context, a *app.App, inputs []*app.Input)
 		return nil, err
 	}
 	inv.roles.namespaces = review.Settings.Roles.Namespaces
+	services := surroundings.NewFiles(review.Settings.Mesh.RootNamespace, a.Namespace)
+	inv.useServices(ctx, services)
 	var failed []error
+	var indexed *document.Document
 	unread := review.EachObject(ctx, inputs, func(object pipeline.Request, own bool) {
+		if surroundings.KindOf(object.Root) == surroundings.Service && object.Document != indexed {
+			// Prepare has reported the errors. A document may be a list of several Services.
+			if indexed = object.Document; own {
+				_ = services.Add(indexed)
+			} else {
+				_ = services.AddContext(indexed)
+			}
+		}
 		if client := review.Pipeline.Client(ctx, object); client != nil && own {
 			inv.clients = append(inv.clients, client)
 		} else if client != nil {
@@ -90,6 +106,13 @@ func (inv *inventory) read(ctx context.Context, a *app.App, inputs []*app.Input)
 	})
 	inv.dropDuplicateListeners()
 	return slices.Concat(problems, unread, failed), ctx.Err()
+}
+
+func (inv *inventory) useServices(ctx context.Context, state surroundings.Surroundings) {
+	inv.services = state
+	inv.resolve = func(from topology.Origin, host string) topology.Resolution {
+		return topology.Resolve(ctx, state, from, host)
+	}
 }
 
 // add records the listeners, authorizer config and ACLs that an object defines.
@@ -108,7 +131,9 @@ func (inv *inventory) add(ctx context.Context, p *pipeline.Pipeline, object pipe
 	listeners, authorization, err := p.Doors(ctx, object)
 	if authorization != nil {
 		answer, why := p.PartitionACLs(ctx, object)
-		inv.brokers = append(inv.brokers, &brokerConfig{authorization, from, supportOf(answer, why, authorization.Brokers)})
+		inv.brokers = append(inv.brokers, &brokerConfig{
+			Authorization: authorization, origin: from, partitions: supportOf(answer, why, authorization.Brokers), node: inv.nodeOf(ctx, p, object),
+		})
 	}
 	inv.listeners = append(inv.listeners, listeners...)
 	inv.standaloneOperator = inv.standaloneOperator || len(workload.Commands(object.Root, "user_operator_run.sh")) > 0
@@ -170,11 +195,28 @@ func (inv *inventory) endpoints(client *pipeline.Client) []endpoint {
 	return inv.endpointsMatching(func(at pods.Address) bool { return client.Names(at.Namespace, at.Service, at.Port) })
 }
 
-// endpointsAt returns the endpoints that host and port resolve to from a namespace.
-func (inv *inventory) endpointsAt(host string, port int, namespace string) []endpoint {
-	meanings := mesh.Meanings(host, namespace)
+// endpointsOf returns the endpoints of a client at an address, or those in its configuration if the
+// address is zero.
+func (inv *inventory) endpointsOf(client *pipeline.Client, to app.Address) []endpoint {
+	if to.Host == "" {
+		return inv.endpoints(client)
+	}
+	return inv.endpointsAt(originOf(client), to)
+}
+
+func originOf(client *pipeline.Client) topology.Origin {
+	return topology.Origin{Namespace: client.Object.Namespace, Pod: client.Pod}
+}
+
+// endpointsAt returns the endpoints that an address resolves to for a pod.
+func (inv *inventory) endpointsAt(from topology.Origin, to app.Address) []endpoint {
+	meanings := from.Meanings(to.Host)
+	if inv.resolve != nil {
+		resolution := inv.resolve(from, to.Host)
+		meanings = slices.Concat(resolution.Services, resolution.Missing)
+	}
 	return inv.endpointsMatching(func(at pods.Address) bool {
-		return at.Port == port && slices.ContainsFunc(meanings, func(candidate mesh.Host) bool {
+		return at.Port == to.Port && slices.ContainsFunc(meanings, func(candidate mesh.Host) bool {
 			return candidate.Namespace == at.Namespace && candidate.Name == at.Service
 		})
 	})

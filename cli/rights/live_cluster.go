@@ -43,6 +43,7 @@ func (inv *inventory) loadCluster(ctx context.Context, a *app.App, connection *c
 		return err
 	}
 	p := pipeline.New(config, surroundings.WithSettings(live, config.Mesh))
+	inv.useServices(ctx, live)
 	kinds := slices.Clone(objects.Granters)
 	for _, one := range wanted {
 		if isOperatorClient(one.kind) {

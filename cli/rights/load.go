@@ -112,6 +112,7 @@ func (q *canIOptions) addRunning(all *aclSet, running *inventory, wanted []objec
 	})...)
 	if len(inv.listeners) == 0 {
 		inv.listeners = running.listeners
+		inv.resolve = running.resolve
 	}
 	if len(inv.operatorClients) == 0 {
 		inv.operatorClients = running.operatorClients
@@ -151,11 +152,7 @@ func (q *canIOptions) listenersInUse(inv *inventory) (used []*pods.ClientListene
 		if q.Namespace != "" && client.Object.Namespace != q.Namespace {
 			continue
 		}
-		endpoints := inv.endpoints(client)
-		if q.to.Host != "" {
-			endpoints = inv.endpointsAt(q.to.Host, q.to.Port, client.Object.Namespace)
-		}
-		for _, endpoint := range endpoints {
+		for _, endpoint := range inv.endpointsOf(client, q.to) {
 			used = append(used, endpoint.listener)
 		}
 	}
@@ -172,14 +169,6 @@ func (q *canIOptions) listenersInUse(inv *inventory) (used []*pods.ClientListene
 		}
 	}
 	return used
-}
-
-// configOf returns the authorizer config of a listener's brokers, or nil.
-func (inv *inventory) configOf(listener *pods.ClientListener) *brokerConfig {
-	if at := slices.IndexFunc(inv.brokers, func(config *brokerConfig) bool { return config.object == listener.Brokers }); at >= 0 {
-		return inv.brokers[at]
-	}
-	return nil
 }
 
 // addRunningConfig adds the config of the running brokers that the client uses, unless the files

@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/cli/app"
 	"github.com/sluice-dev/sluice/cli/cluster"
 	"github.com/sluice-dev/sluice/facts/objects"
+	"github.com/sluice-dev/sluice/facts/pods"
 	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 )
 
@@ -33,6 +34,10 @@ type aclOptions struct {
 	queriesCluster bool
 	// user is the KafkaUser named by --as. It selects the Kafka cluster.
 	user string
+	// clientsCluster finds the Kafka cluster of the workload named by --as, and may be nil. reached is its
+	// result, which stands in for --cluster.
+	clientsCluster func(*inventory) []pods.ClusterName
+	reached        []pods.ClusterName
 	// weighs is true for the commands that call settle. For the others, an ACL that may or may not be
 	// in force is an error.
 	weighs bool

@@ -147,11 +147,7 @@ func writePrincipals(a *app.App, inv *inventory, problems []error, to app.Addres
 // principals returns the client's principal on each listener it uses, or only at to if that is set.
 // A broker is not listed as its own client.
 func (inv *inventory) principals(client *pipeline.Client, to app.Address) (all []principalJSON) {
-	endpoints := inv.endpoints(client)
-	if to.Host != "" {
-		endpoints = inv.endpointsAt(to.Host, to.Port, client.Object.Namespace)
-	}
-	for _, endpoint := range endpoints {
+	for _, endpoint := range inv.endpointsOf(client, to) {
 		if endpoint.listener.Brokers == client.Object {
 			continue
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts/objects"
 	"github.com/sluice-dev/sluice/facts/pods"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/pipeline"
 )
 
@@ -106,7 +107,7 @@ func (q *canIOptions) account(inv *inventory, namespace, name string) (string, e
 	var other *pods.ClientListener
 	for i := range inv.listeners {
 		listener := &inv.listeners[i]
-		if q.to.Host != "" && !slices.ContainsFunc(inv.endpointsAt(q.to.Host, q.to.Port, namespace), func(w endpoint) bool { return w.listener == listener }) {
+		if q.to.Host != "" && !slices.ContainsFunc(inv.endpointsAt(topology.Origin{Namespace: namespace}, q.to), func(w endpoint) bool { return w.listener == listener }) {
 			continue
 		}
 		if listener.By == pods.KnownByMesh {
@@ -165,7 +166,7 @@ func (q *canIOptions) arrivals(inv *inventory, account string, listeners []*pods
 				continue
 			}
 			at := *listener
-			for _, selected := range inv.endpointsAt(q.to.Host, q.to.Port, client.Object.Namespace) {
+			for _, selected := range inv.endpointsAt(originOf(client), q.to) {
 				if selected.listener == listener {
 					at.Addresses = []pods.Address{selected.to}
 				}

@@ -14,9 +14,12 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// matchesCluster reports whether a cluster matches --cluster. All clusters match if the flag is
-// unset.
+// matchesCluster reports whether a cluster matches --cluster, or else is the one that the client
+// connects to. All clusters match if neither is known.
 func (r *aclOptions) matchesCluster(cluster pods.ClusterName) bool {
+	if len(r.reached) > 0 {
+		return slices.Contains(r.reached, cluster)
+	}
 	return r.cluster == "" || r.cluster == cluster.Name || r.cluster == cluster.String()
 }
 
@@ -29,6 +32,9 @@ func (r *aclOptions) choose(all *aclSet) error {
 	all.config.AllowIfNone = r.openToAll
 	inv := all.inventory
 	inv.placeUsers()
+	if r.cluster == "" && r.clientsCluster != nil {
+		r.reached = r.clientsCluster(inv)
+	}
 	clusters, brokers := r.clusters(inv)
 	if len(clusters) > 1 && r.user != "" {
 		r.chooseFor(inv)
@@ -51,7 +57,7 @@ func (r *aclOptions) choose(all *aclSet) error {
 			chosen = pods.ClusterName{Namespace: namespace, Name: name}
 		}
 	}
-	members, err := r.members(all, chosen)
+	members, err := r.members(all, chosen, brokers)
 	if err != nil {
 		return err
 	}
@@ -85,38 +91,37 @@ func (r *aclOptions) chooseFor(inv *inventory) {
 	}
 }
 
-// clusters returns the names of the Kafka clusters that match --cluster, and their brokers. If no
-// operator manages a cluster, brokers with the same namespace and authorizer config count as one
-// cluster.
+// clusters returns the names of the Kafka clusters that match --cluster, and their brokers. Brokers
+// without an operator count as one if they have the same namespace and authorizer config: that gives
+// the same answers, unless a pod writes ACLs to only some of them, which writesTo detects.
 func (r *aclOptions) clusters(inv *inventory) (names []string, brokers []*brokerConfig) {
 	for _, grant := range inv.grants {
 		if grant.own && grant.Cluster.Name != "" && r.matchesCluster(grant.Cluster) {
 			names = append(names, grant.Cluster.String())
 		}
 	}
+	hasResource := false
 	for _, one := range inv.brokers {
 		if one.own && one.isResource() && r.matchesCluster(one.Cluster) {
 			names = append(names, one.Cluster.String())
+			hasResource = true
 		}
 	}
 	slices.Sort(names)
-	if names = slices.Compact(names); len(names) > 0 {
-		for _, one := range inv.brokers {
-			if one.Operated && slices.Contains(names, one.Cluster.String()) {
-				brokers = append(brokers, one)
-			}
-		}
-		return names, brokers
-	}
+	names = slices.Compact(names)
+	operated := slices.Clone(names)
 	alike := map[string]bool{}
 	for _, one := range inv.brokers {
-		if !r.matchesCluster(one.Cluster) {
-			continue
-		}
-		brokers = append(brokers, one)
-		if key := fmt.Sprint(one.Cluster.Namespace, one.Config, one.Undecided); !alike[key] {
-			alike[key] = true
-			names = append(names, one.Cluster.String())
+		switch {
+		case one.Operated && slices.Contains(operated, one.Cluster.String()):
+			brokers = append(brokers, one)
+		case !r.matchesCluster(one.Cluster):
+		case len(operated) == 0, hasResource && one.own && !one.Operated:
+			brokers = append(brokers, one)
+			if key := fmt.Sprint(one.Cluster.Namespace, one.Config, one.Undecided); !alike[key] {
+				alike[key] = true
+				names = append(names, one.Cluster.String())
+			}
 		}
 	}
 	return names, brokers

@@ -13,6 +13,7 @@ import (
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
@@ -188,8 +189,9 @@ func (p *podReader) aim(ctx context.Context, call *script.Call) error {
 			target = Target{Namespace: meaning.Namespace, Strimzi: name}
 		}
 	}
-	if service, known := mesh.ResolveHost(ctx, p.state, host, own); known == surroundings.Found {
+	if service, found := topology.Resolve(ctx, p.state, topology.Origin{Namespace: own, Pod: p.w.Pod}, host).Service(); found {
 		target.Namespace = service.Namespace
+		p.Services = append(p.Services, Service{Namespace: service.Namespace, Name: service.Name})
 	} else if len(meanings) == 1 && (meanings[0].Pod == "" || strings.Contains(host, ".svc")) { // kafka.example.com is not in the namespace com
 		target.Namespace = meanings[0].Namespace
 	}

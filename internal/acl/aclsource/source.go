@@ -42,6 +42,8 @@ type Conditions struct {
 	Reconciled bool
 	// Target is what the object reveals about its Kafka cluster without naming a resource.
 	Target Target
+	// Services lists the Services that a pod's commands connect to, as far as they are known.
+	Services []Service
 	// ConfigMaps names the ConfigMaps whose scripts are accounted for.
 	ConfigMaps []string
 	// Role is the name of a Jikkou role, whose ACLs have no principal. Roles names those that the
@@ -57,6 +59,9 @@ type Target struct {
 	// Provider is the name of a Crossplane ProviderConfig.
 	Provider string
 }
+
+// Service names a Kubernetes Service.
+type Service struct{ Namespace, Name string }
 
 // Uncertain is a group of ACLs that may or may not be in force.
 type Uncertain struct {
