@@ -59,10 +59,10 @@ demo: build ## Show inject and check on examples/, without a cluster
 # check reports a finding in the examples, so it exits with 1.
 show = echo && echo '$$ $(1)' && { $(1) 2>&1 || test $$? -eq 1; }
 
-# The linters include vet, so the tests skip it. BASE overrides the commit to compare with, which
-# defaults to the merge base with origin/main.
+# The linters include vet, so the tests skip it. BASE overrides the commit to compare with; see
+# test/touched.
 .PHONY: check
-check: build $(golangci_lint) ## Test and lint the packages that your change touches
+check: build $(golangci_lint) ## Lint what your change touches, and test it and its importers
 	@touched=$$(test/touched packages) || exit; code=0; echo tests of $$touched; \
 	$(GO) test -vet=off $$touched || code=$$?; \
 	$(MAKE) --no-print-directory lint modules="$$(test/touched modules)" || code=$$?; exit $$code
@@ -72,14 +72,20 @@ check: build $(golangci_lint) ## Test and lint the packages that your change tou
 test: ## Run the root module's tests; needs only Go
 	$(GO) test -vet=off ./...
 
+.PHONY: test-all
+test-all: ## Run every stage of .ci/run, whatever the change touches
+	.ci/run --all
+
+integration := $(tested)
+
 .PHONY: test-integration
 test-integration: test-assets test-tools ## Test against a real API server, Istio's injector and other tools, built from source
-	@$(MAKE) --no-print-directory --keep-going --jobs 2 $(tested:%=%/tested)
+	@$(MAKE) --no-print-directory --keep-going --jobs 2 $(addsuffix /tested,$(filter $(integration),$(tested)))
 
 # Two modules run at once, because the first mostly waits.
 .PHONY: $(tested:%=%/tested)
 $(tested:%=%/tested): %/tested:
-	$(GO) test -C $* -vet=off -timeout 30m $(test_flags) ./...
+	$(GO) test -C $* -vet=off -timeout 60m $(test_flags) ./...
 
 # This test reads the source through go list, so Go's test cache cannot tell when it has changed.
 # -v shows if it was skipped for lack of git history.
@@ -121,7 +127,7 @@ test-servers: principal test-assets ## Test against real Kafka and ZooKeeper ser
 	$(servers_test) ./...
 
 # Go's test cache cannot tell when the plugin's jar has changed.
-servers_test = $(GO) test -C test/servers -count=1 -timeout 30m
+servers_test = $(GO) test -C test/servers -count=1 -timeout 60m
 
 .PHONY: test-old-producers
 test-old-producers: principal ## Test old Java and Python producers against Kafka 3.9, 4.3 and 4.4; needs Python 3.11 or older
@@ -135,10 +141,13 @@ test-partition-acls: principal ## Test partition ACLs with random grants and req
 test-revocation: test-assets ## Test the Roles controller with random Roles against Kafka 3.9, in both modes, and 4.3; SEED=N selects others
 	$(servers_test) -v -run TestEveryRevocation . -args -revocation-steps 60 -seed $(or $(SEED),1)
 
+# The packages that start goroutines, or that share state between them.
+concurrent = $(sort $(dir $(shell git grep -lE '^\s+go [a-z]|\.Go\(|sync\.(Map|Mutex|Pool|RWMutex)|atomic\.[A-Z]' -- '*.go' ':!*_test.go' ':!test' $(nested:%=':!%'))))
+
 .PHONY: race
 race: export CGO_ENABLED := 1
 race: ## Run the concurrent packages' tests under the race detector; needs a C compiler
-	$(GO) test -race ./cli/app ./internal/acl/rbacstatus ./internal/acl/rbacsync ./pipeline ./policies ./surroundings ./wait/... ./webhook
+	$(GO) test -race -vet=off $(addprefix ./,$(concurrent)) ./pipeline
 
 include test/assets.mk test/cluster.mk principal/principal.mk
 

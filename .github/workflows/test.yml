@@ -1,0 +1,40 @@
+# Runs .ci/run. A pull request gets the stages that it can affect, and main gets all of them.
+name: test
+on:
+  pull_request:
+  push:
+    branches: [main]
+  workflow_dispatch:
+permissions:
+  contents: read
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 100
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # for the merge base and the releases
+          persist-credentials: false
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: go.mod
+          cache-dependency-path: "**/go.sum"
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 21
+          cache: maven
+      # The mesh stage needs root. The files go back to the runner, so that it can save the caches.
+      - name: Run the stages
+        run: |
+          trap 'sudo chown -R "$USER" "$HOME/.cache" "$HOME/go" "$GITHUB_WORKSPACE"' EXIT
+          sudo --preserve-env env "PATH=$PATH" .ci/run
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: logs
+          path: bin/ci
