@@ -9,6 +9,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
 )
@@ -44,7 +45,7 @@ func FindExposed(root *document.Node, domain string) *ExternalListener {
 	case surroundings.StrimziKafka:
 		for _, l := range strimzi.Listeners(root) {
 			if slices.ContainsFunc(l.AdvertisedHosts(), func(name string) bool { return strings.HasSuffix(name, "."+domain) }) {
-				return &ExternalListener{l.Node, l.Name, l.Port, l.Node.Get("tls").IsTrue(), authenticates(l.Node), root}
+				return &ExternalListener{l.Node, l.Name, l.Port, l.Node.Get("tls").IsTrue(), strimzi.Authenticates(root, l.Node) != mesh.No, root}
 			}
 		}
 	case ConfluentKafka:
@@ -59,7 +60,7 @@ func FindExposed(root *document.Node, domain string) *ExternalListener {
 	return nil
 }
 
-// authenticates reports whether a Strimzi or Confluent listener authenticates its clients.
+// authenticates reports whether a Confluent listener authenticates its clients.
 func authenticates(listener *document.Node) bool {
 	by := listener.At("authentication", "type").Text()
 	return by != "" && by != "none"

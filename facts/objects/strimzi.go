@@ -26,7 +26,7 @@ var strimziListenerTable = []facts.Row{
 		(*strimziListener).hostRefused, (*strimziListener).hostPlace),
 	facts.Boolean("authenticates",
 		"whether it authenticates clients",
-		(*strimziListener).authenticates, (*strimziListener).authenticationPlace),
+		func(l *strimziListener) any { return !l.isOpen() }, (*strimziListener).authenticationPlace),
 	facts.Boolean("cluster_authorizes",
 		"whether the Kafka resource has an authorizer",
 		(*strimziListener).clusterAuthorizes, (*strimziListener).root),
@@ -145,10 +145,7 @@ func (l *strimziListener) hostPlace() facts.Place {
 	return l.root()
 }
 
-func (l *strimziListener) authenticates() any {
-	authentication := l.node.Get("authentication")
-	return authentication != nil && authentication.Kind != document.Null
-}
+func (l *strimziListener) isOpen() bool { return strimzi.Authenticates(l.Root, l.node) == mesh.No }
 
 func (l *strimziListener) authenticationPlace() facts.Place {
 	return facts.Nearest(l.node, "authentication")
@@ -173,7 +170,7 @@ func (l *strimziListener) anonymousSuperUser() any {
 func (l *strimziListener) offered() any { return l.outside() }
 
 func (l *strimziListener) outside() bool {
-	return facts.IsOneOf(l.node.Get("type").Text(), "nodeport", "loadbalancer", "ingress", "route", "tlsroute") && l.authenticates() == false
+	return facts.IsOneOf(l.node.Get("type").Text(), "nodeport", "loadbalancer", "ingress", "route", "tlsroute") && l.isOpen()
 }
 
 func (l *strimziListener) openListener() any {
@@ -228,7 +225,7 @@ func (u *strimziSuperUser) Occurrences(fact string) []about.Item {
 // anonymousListeners returns the listeners of a Kafka resource that do not authenticate their clients.
 func anonymousListeners(kafka *document.Node) (all []about.Item) {
 	for _, node := range kafka.At("spec", "kafka", "listeners").Items() {
-		if listener := (strimziListener{node: node}); listener.authenticates() == false {
+		if strimzi.Authenticates(kafka, node) == mesh.No {
 			all = append(all, about.Item{"listener": node.Get("name").Text()})
 		}
 	}

@@ -17,25 +17,33 @@ func UsesMeshIdentity(listener *document.Node) bool {
 // AnonymousListeners returns the listeners of a Kafka resource on which a client can be User:ANONYMOUS.
 func AnonymousListeners(kafka *document.Node) (open []*document.Node) {
 	for _, listener := range kafka.At("spec", "kafka", "listeners").Items() {
-		if !authenticates(kafka, listener) {
+		if Authenticates(kafka, listener) != mesh.Yes {
 			open = append(open, listener)
 		}
 	}
 	return open
 }
 
-// authenticates does not trust the type custom by itself: without SASL, its listenerConfig decides.
-func authenticates(kafka, listener *document.Node) bool {
+// Authenticates reports whether a listener of a Kafka resource authenticates every client. The type custom
+// does not by itself: without SASL, its listenerConfig decides, and a third-party class makes that unknown.
+func Authenticates(kafka, listener *document.Node) mesh.Answer {
 	const builder = "principal.builder.class"
 	authentication := listener.Get("authentication")
 	config := authentication.Get("listenerConfig")
+	hasBuilder := config.Get(builder) != nil || kafka.At("spec", "kafka", "config", builder) != nil
 	switch kind := authentication.Get("type").Text(); {
 	case kind != "custom" || authentication.Get("sasl").IsTrue():
-		return kind != ""
+		return mesh.AnswerOf(kind != "")
+	case UsesMeshIdentity(listener) && hasBuilder:
+		return mesh.Yes
 	case UsesMeshIdentity(listener):
-		return config.Get(builder) != nil || kafka.At("spec", "kafka", "config", builder) != nil
+		return mesh.Unknown
+	case listener.Get("tls").IsTrue() && strings.EqualFold(config.Get("ssl.client.auth").Text(), "required"):
+		return mesh.Yes
+	case config.Get(builder) != nil, config.Get(identity.EngineFactoryProperty) != nil:
+		return mesh.Unknown
 	default:
-		return listener.Get("tls").IsTrue() && strings.EqualFold(config.Get("ssl.client.auth").Text(), "required")
+		return mesh.No
 	}
 }
 
