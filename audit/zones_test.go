@@ -4,23 +4,33 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/sluice-dev/sluice/document/documenttest"
+	"github.com/sluice-dev/sluice/internal/model/topology"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/report"
+	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
+	"github.com/sluice-dev/sluice/workload"
 )
 
-func node(name, owner, zone, serve string, rack mesh.Answer) Pod {
+// node returns a pod of a cluster whose StatefulSets each spell the controller's name in their own way.
+func node(t *testing.T, name, owner, zone, serve string, rack mesh.Answer) Pod {
+	t.Helper()
+	suffix := map[string]string{"more": ".streams.svc", "controller": ".streams.svc.cluster.local"}[owner]
+	root := documenttest.Parse(t, `{apiVersion: v1, kind: Pod, metadata: {name: `+name+`}, spec: {containers: [{name: kafka, image: "apache/kafka:4.1.0",
+  env: [{name: KAFKA_PROCESS_ROLES, value: broker}, {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "0@controller-0.quorum`+suffix+`:9093"}]}]}}`)
+	kafka := topology.NodeOf(t.Context(), workload.Recognise(t.Context(), root, "streams", surroundings.None{}), surroundings.None{})
 	return Pod{
 		Object: verdict.Object{Kind: "Pod", Namespace: "streams", Name: name}, Owner: "StatefulSet " + owner,
-		labels: map[string]string{zoneLabel: zone}, member: member{serve: serve, cluster: "voters", rack: rack},
+		labels: map[string]string{zoneLabel: zone}, member: member{serve: serve, node: kafka, rack: rack},
 	}
 }
 
 func TestZoneSpread(t *testing.T) {
 	r := &Report{Pods: []Pod{
-		node("kafka-0", "kafka", "b", "brokers", mesh.Yes), node("kafka-1", "kafka", "a", "brokers", mesh.Yes), node("kafka-2", "kafka", "", "brokers", mesh.No),
-		node("more-0", "more", "a", "brokers", mesh.Unknown),
-		node("controller-0", "controller", "a", "voters", ""), node("controller-1", "controller", "a", "voters", ""),
+		node(t, "kafka-0", "kafka", "b", "brokers", mesh.Yes), node(t, "kafka-1", "kafka", "a", "brokers", mesh.Yes), node(t, "kafka-2", "kafka", "", "brokers", mesh.No),
+		node(t, "more-0", "more", "a", "brokers", mesh.Unknown),
+		node(t, "controller-0", "controller", "a", "voters", ""), node(t, "controller-1", "controller", "a", "voters", ""),
 		{Object: verdict.Object{Kind: "Pod", Namespace: "streams", Name: "connect"}},
 	}}
 	r.checkZones()
@@ -39,7 +49,7 @@ func TestZoneSpread(t *testing.T) {
 }
 
 func TestMissingZonesAreReportedOnce(t *testing.T) {
-	r := &Report{Pods: []Pod{node("kafka-0", "kafka", "", "brokers", mesh.No), node("controller-0", "controller", "", "voters", "")}}
+	r := &Report{Pods: []Pod{node(t, "kafka-0", "kafka", "", "brokers", mesh.No), node(t, "controller-0", "controller", "", "voters", "")}}
 	r.checkZones()
 	var text strings.Builder
 	r.writeZones(&text, report.NewStyle(false))

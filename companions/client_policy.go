@@ -215,7 +215,7 @@ func (s *generator) allowedPrincipals(ctx context.Context, port *pods.Port, own 
 	case port.Outside != "":
 		s.omit(verdict.CompanionOffered, port.Process.Container, "AuthorizationPolicy skipped for port %d: %s exposes it outside the cluster, where clients have no service account", port.Number, port.Outside)
 		return nil, false
-	case len(clients) == 0 && !alone:
+	case len(clients) == 0 && !alone, len(s.surface.Services) == 0 && !port.Nodes: // clients are found through Services
 		s.omit(verdict.CompanionClientsUnknown, port.Process.Container, "AuthorizationPolicy skipped for port %d: no workload in the manifests refers to its address", port.Number)
 		return nil, false
 	case blocked != nil && (!blocked.modeUnknown || s.inputs.AllClients()): // a dry run gets a warning instead

@@ -102,7 +102,7 @@ func (o Origin) Unalias(host string) string {
 func (o Origin) SearchNames(host string) []string {
 	names := []string{host}
 	for _, domain := range o.Pod.At("spec", "dnsConfig", "searches").Items() {
-		if name := host + "." + domain.Text(); mesh.InCluster(name) {
+		if name := host + "." + domain.Text(); mesh.InCluster(name) && !IsServiceAlias(host) {
 			names = append(names, name)
 		}
 	}
