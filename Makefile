@@ -142,7 +142,7 @@ test-revocation: test-assets ## Test the Roles controller with random Roles agai
 	$(servers_test) -v -run TestEveryRevocation . -args -revocation-steps 60 -seed $(or $(SEED),1)
 
 # The packages that start goroutines, or that share state between them.
-concurrent = $(sort $(dir $(shell git grep -lE '^\s+go [a-z]|\.Go\(|sync\.(Map|Mutex|Pool|RWMutex)|atomic\.[A-Z]' -- '*.go' ':!*_test.go' ':!test' $(nested:%=':!%'))))
+concurrent = $(sort $(dir $(shell git grep -lE '^\s+go [a-z]|\.Go.func|sync\.(Map|Mutex|Pool|RWMutex)|atomic\.[A-Z]' -- '*.go' ':!*_test.go' ':!test' $(nested:%=':!%'))))
 
 .PHONY: race
 race: export CGO_ENABLED := 1
