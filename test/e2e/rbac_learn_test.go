@@ -16,11 +16,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// startOpenCluster runs one node of the example in the namespace events, and logs first uses.
+// startOpenCluster runs one node of the example in the namespace events, and logs first uses. A webhook
+// pod that is shutting down may still answer with the previous settings, so it waits for those to go.
 const startOpenCluster = `kubectl create namespace events
 kubectl label namespace events istio-injection=enabled
 sluice install --set 'identity.namespaces=[kafka, events]' --set settings.identity.learn=true
 kubectl rollout status -n sluice-system deploy/sluice
+while kubectl get pods -n sluice-system | grep Terminating >/dev/null; do sleep 1; done
 sed -e 's/namespace: kafka/namespace: events/; s/kafka\.kafka\.svc/kafka.events.svc/g; s/,1@.*9093"/"/; s/replicas: 3/replicas: 1/; s/value: q1Sh/value: e2Sh/' \
   -e 's/KAFKA_DEFAULT_REPLICATION_FACTOR, value: "3"/KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR, value: "1"/' \
   -e 's/KAFKA_MIN_INSYNC_REPLICAS, value: "2"/KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND, value: "true"/' kafka.yaml | kubectl apply -f -

@@ -214,6 +214,8 @@ func (e *rolesExample) grantAndRevoke(t *testing.T) string {
 		create(t, binding.DeepCopy())
 		e.awaitAccess(t, "timed", true)
 		granted = append(granted, time.Since(begin))
+		// The brokers learn of a grant one after another, and a denial by the last is no revocation.
+		time.Sleep(time.Second)
 		begin = time.Now()
 		deleteBinding(t, binding)
 		e.awaitAccess(t, "timed", false)
