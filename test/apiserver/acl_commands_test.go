@@ -2,6 +2,7 @@ package apiserver
 
 import (
 	"bytes"
+	"context"
 	"os"
 	"path/filepath"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
 	"github.com/sluice-dev/sluice/cli"
@@ -112,6 +114,13 @@ func TestACLCommandsReadTheCluster(t *testing.T) {
 	administrator := adminConfig(t)
 	asked(t, "can-i write topic audit --principal User:ANONYMOUS --cluster "+namespace+"/kafka-0", namespace, administrator, "it has not completed", 2)
 	job, now := get(t, &batchv1.Job{}, namespace, "acls"), metav1.Now()
+	// A namespace takes seconds to go, and meanwhile its Job would count for the clusters of later tests.
+	t.Cleanup(func() {
+		err := plane.client.Delete(context.Background(), job, client.PropagationPolicy(metav1.DeletePropagationBackground))
+		if client.IgnoreNotFound(err) != nil {
+			t.Error(err)
+		}
+	})
 	job.Status = batchv1.JobStatus{StartTime: &now, CompletionTime: &now, Succeeded: 1, Conditions: []batchv1.JobCondition{
 		{Type: batchv1.JobSuccessCriteriaMet, Status: "True"}, {Type: batchv1.JobComplete, Status: "True"},
 	}}
