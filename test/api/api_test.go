@@ -88,6 +88,21 @@ func TestAliasesAreCompatibleAndRealChangesAreNot(t *testing.T) {
 	}
 }
 
+func TestAnInternalPackageMayChangeItsDomain(t *testing.T) {
+	const types = "type Rule struct{}\ntype Other struct{}"
+	old := writeModule(t, map[string]string{
+		"a":          "import \"m/internal/c\"\nfunc Moved(c.Rule) {}\nfunc Changed(c.Rule) {}",
+		"internal/c": types,
+	})
+	current := writeModule(t, map[string]string{
+		"a":              "import \"m/internal/acl/c\"\nfunc Moved(c.Rule) {}\nfunc Changed(c.Other) {}",
+		"internal/acl/c": types,
+	})
+	if got := incompatibilities(old, current); len(got) != 1 || qualifiedName(got[0]) != "a.Changed" {
+		t.Errorf("incompatible: %q, want only a.Changed", got)
+	}
+}
+
 // writeModule loads a module named m whose packages have the given declarations.
 func writeModule(t *testing.T, declarations map[string]string) module {
 	t.Helper()

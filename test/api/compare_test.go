@@ -88,9 +88,13 @@ func (m module) changes(before, after *types.Package) []string {
 
 var typeName = regexp.MustCompile(`(?:([\w./-]+)\.)?\b([A-Z]\w*)`)
 
-// resolve fully qualifies the type names in a type expression of package path, following aliases.
+// domain matches the directories between internal and a package. No importer can name them.
+var domain = regexp.MustCompile(`/internal/(?:\w+/)+`)
+
+// resolve fully qualifies the type names in a type expression of package path, following aliases. An
+// internal package is the same in any domain.
 func (m module) resolve(path, expression string) string {
-	return typeName.ReplaceAllStringFunc(expression, func(name string) string {
+	qualified := typeName.ReplaceAllStringFunc(expression, func(name string) string {
 		dots := name[:len(name)-len(strings.TrimLeft(name, "."))]
 		parts := typeName.FindStringSubmatch(name[len(dots):])
 		if parts[1] == "" {
@@ -101,6 +105,7 @@ func (m module) resolve(path, expression string) string {
 		}
 		return dots + parts[1] + "." + parts[2]
 	})
+	return domain.ReplaceAllString(qualified, "/internal/")
 }
 
 // declaration returns the defined type that an exported name stands for, or nil if there is none.
