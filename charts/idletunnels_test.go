@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/sluice-dev/sluice/internal/network/idletunnel"
+	"github.com/sluice-dev/sluice/internal/network/proxyconfig"
 )
 
 func TestIdleTunnelFilterMatchesCompanion(t *testing.T) {
@@ -14,7 +14,7 @@ func TestIdleTunnelFilterMatchesCompanion(t *testing.T) {
 	if i < 0 || at(all[i], "metadata", "namespace") != "mesh" {
 		t.Fatal("the root namespace has no EnvoyFilter")
 	}
-	want := map[string]any{"configPatches": []any{map[string]any{"applyTo": "NETWORK_FILTER", "match": idletunnel.Match(), "patch": idletunnel.Patch()}}}
+	want := map[string]any{"configPatches": []any{map[string]any{"applyTo": "NETWORK_FILTER", "match": proxyconfig.IdleTunnelMatch(), "patch": proxyconfig.IdleTunnelPatch()}}}
 	if got := all[i]["spec"]; !reflect.DeepEqual(got, want) {
 		t.Errorf("the chart has\n%v\nwant\n%v", got, want)
 	}
@@ -27,7 +27,7 @@ func TestIdleTunnelFilterComesWithIdentity(t *testing.T) {
 	if i < 0 {
 		t.Fatal("the chart has no filter")
 	}
-	if got, want := at(all[i], "spec", "workloadSelector", "labels"), (map[string]any{idletunnel.Label: "true"}); !reflect.DeepEqual(got, want) {
+	if got, want := at(all[i], "spec", "workloadSelector", "labels"), (map[string]any{proxyconfig.IdleTunnelLabel: "true"}); !reflect.DeepEqual(got, want) {
 		t.Errorf("the filter selects %v, want %v", got, want)
 	}
 }

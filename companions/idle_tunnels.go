@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/catalogue"
-	"github.com/sluice-dev/sluice/internal/network/idletunnel"
+	"github.com/sluice-dev/sluice/internal/network/proxyconfig"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -23,13 +23,13 @@ func (s *generator) idleTunnels(ctx context.Context) {
 			return p.Role == catalogue.Broker || p.Role == catalogue.Controller
 		})
 	}
-	if !waits || idletunnel.Kept(ctx, s.workload.Sidecar, s.namespace(), s.inputs) == mesh.No {
+	if !waits || proxyconfig.KeepsIdleTunnels(ctx, s.workload.Sidecar, s.namespace(), s.inputs) == mesh.No {
 		return
 	}
 	s.write(surroundings.EnvoyFilter, verdict.CompanionIdleTunnels,
 		s.newManifest("networking.istio.io/v1alpha3", "EnvoyFilter", s.workload.Object.Name+"-idle-tunnels", envoyFilterSpec{
 			workloadSelector{surroundings.Labels(s.labels)},
-			[]configPatch{{ApplyTo: "NETWORK_FILTER", Match: idletunnel.Match(), Patch: idletunnel.Patch()}},
+			[]configPatch{{ApplyTo: "NETWORK_FILTER", Match: proxyconfig.IdleTunnelMatch(), Patch: proxyconfig.IdleTunnelPatch()}},
 		}),
 		"without it, a terminating sidecar waits for the unused HBONE tunnels of ambient clients until it is killed. "+
 			"Applying it to running pods makes their ambient clients reconnect once")

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/network/sidecarscope"
+	"github.com/sluice-dev/sluice/internal/network/proxyconfig"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
@@ -190,13 +190,13 @@ func (t *Tracer) sidecarOf(ctx context.Context, pod *End) surroundings.Object {
 func (t *Tracer) sidecarsOf(ctx context.Context, pod *End) []surroundings.Object {
 	return cached(t.sidecars, podKey{pod.Pod, pod.Object.Namespace}, func() []surroundings.Object {
 		own := t.selecting(ctx, surroundings.Sidecar, pod.Object.Namespace, pod.labels())
-		return sidecarscope.Competing(own, t.selecting(ctx, surroundings.Sidecar, t.state.Mesh(ctx).RootNamespace, nil), pod.labels())
+		return proxyconfig.CompetingSidecars(own, t.selecting(ctx, surroundings.Sidecar, t.state.Mesh(ctx).RootNamespace, nil), pod.labels())
 	})
 }
 
 // checkSidecarResource returns unknown if the Sidecar resource of a pod cannot be determined or evaluated.
 func (c *Connection) checkSidecarResource(ctx context.Context, pod *End) outcome {
-	all := sidecarscope.Possible(c.world.sidecarsOf(ctx, pod))
+	all := proxyconfig.PossibleSidecars(c.world.sidecarsOf(ctx, pod))
 	if len(all) > 1 && !document.Equal(all[0].Root.Get("spec"), all[1].Root.Get("spec")) {
 		return unknown(fmt.Sprintf("Sidecars %s and %s both apply to %s, and Istio uses the oldest; remove one", nameOf(all[0]), nameOf(all[1]), pod.displayName()), all[0], all[0].Root)
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/network/sidecarscope"
+	"github.com/sluice-dev/sluice/internal/network/proxyconfig"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
@@ -162,7 +162,7 @@ func (c *Connection) serverDoubt(ctx context.Context, pod *End, port int, wire W
 		found.worsen(notModeled(pod.displayName()+" has interceptionMode NONE", pod.In, node))
 	}
 	sidecar := c.world.sidecarOf(ctx, pod)
-	if listener := sidecarscope.Ingress(sidecar, port); listener != nil && !c.isLikeServicePort(ctx, listener, port) {
+	if listener := proxyconfig.Ingress(sidecar, port); listener != nil && !c.isLikeServicePort(ctx, listener, port) {
 		found.worsen(notModeled(fmt.Sprintf("Sidecar %s has an ingress listener for port %d", nameOf(sidecar), port), sidecar, listener))
 	}
 	if found.Answer == "" && c.world.discovers(ctx, pod.Object.Namespace) != mesh.Yes && !c.world.registryOnly(ctx, c.From) {
@@ -174,7 +174,7 @@ func (c *Connection) serverDoubt(ctx context.Context, pod *End, port int, wire W
 // isLikeServicePort reports whether a Sidecar's ingress listener treats a Kafka port as a Service's
 // would. Unlike that, it does not follow the mesh's inboundTrafficPolicy.
 func (c *Connection) isLikeServicePort(ctx context.Context, listener *document.Node, port int) bool {
-	return sidecarscope.IsPlain(listener) && c.Server != nil && c.Server.SpeaksKafka(port) && c.world.state.Mesh(ctx).Delivery != surroundings.DeliveryLocalhost
+	return proxyconfig.IsPlain(listener) && c.Server != nil && c.Server.SpeaksKafka(port) && c.world.state.Mesh(ctx).Delivery != surroundings.DeliveryLocalhost
 }
 
 // checkDiscovery returns unknown if istiod may ignore the namespace of a pod in the mesh.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/sluice-dev/sluice/catalogue"
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/network/idletunnel"
+	"github.com/sluice-dev/sluice/internal/network/proxyconfig"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -63,13 +63,13 @@ func (m ShutdownOrder) Mutate(ctx context.Context, review *Review) {
 func (ShutdownOrder) labelForTunnels(ctx context.Context, review *Review) {
 	pod := review.pod()
 	config, err := mesh.ReadProxyConfig(pod)
-	if waits, set := config.ExitOnZeroActiveConnections(); err != nil || set && !waits || pod.At("metadata", "labels", idletunnel.Label) != nil ||
+	if waits, set := config.ExitOnZeroActiveConnections(); err != nil || set && !waits || pod.At("metadata", "labels", proxyconfig.IdleTunnelLabel) != nil ||
 		mesh.HBONEOf(ctx, review.Workload.Sidecar, review.Workload.Object.Namespace, review.Surroundings).Accepted != mesh.Yes {
 		return
 	}
-	review.change(verdict.ShutdownIdleTunnels, cmp.Or(pod.At("metadata", "labels"), pod), review.path(pod, "metadata", "labels", idletunnel.Label),
+	review.change(verdict.ShutdownIdleTunnels, cmp.Or(pod.At("metadata", "labels"), pod), review.path(pod, "metadata", "labels", proxyconfig.IdleTunnelLabel),
 		"the pod now selects the chart's EnvoyFilter that keeps istio-proxy from waiting for idle HBONE tunnels",
-		func(e *document.Editor) { e.SetLabel(pod, idletunnel.Label, "true") })
+		func(e *document.Editor) { e.SetLabel(pod, proxyconfig.IdleTunnelLabel, "true") })
 }
 
 func (ShutdownOrder) annotate(ctx context.Context, review *Review, last string) {

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/sluice-dev/sluice/facts"
-	"github.com/sluice-dev/sluice/internal/network/idletunnel"
+	"github.com/sluice-dev/sluice/internal/network/proxyconfig"
 	"github.com/sluice-dev/sluice/internal/rules/featurefacts"
 	"github.com/sluice-dev/sluice/internal/rules/readiness"
 	"github.com/sluice-dev/sluice/mesh"
@@ -115,7 +115,7 @@ func newPod(ctx context.Context, w *workload.Workload, state surroundings.Surrou
 	if w.Sidecar.Container == nil {
 		p.config.Inherit(mesh.ProxyDefaults(whole)) // an injected sidecar already reflects the defaults
 	}
-	p.keepsIdleTunnels = func() bool { return idletunnel.Kept(ctx, w.Sidecar, w.Object.Namespace, state) == mesh.Yes }
+	p.keepsIdleTunnels = func() bool { return proxyconfig.KeepsIdleTunnels(ctx, w.Sidecar, w.Object.Namespace, state) == mesh.Yes }
 	p.policies = policiesOf(ctx, w, state)
 	p.resolve = func(host string) (mesh.Host, surroundings.Knowledge) {
 		return mesh.ResolveHost(ctx, state, host, w.Object.Namespace)

@@ -4,7 +4,7 @@
 // links is built from these:
 //
 //   - netpol evaluates NetworkPolicies.
-//   - sidecarscope selects the Sidecar resource of a pod.
+//   - proxyconfig selects the Sidecar resource of a pod, and closes its idle HBONE tunnels.
 //   - multicluster locates a pod in a mesh of several clusters and networks.
 //   - fields lists the fields that links models. Any other field makes its answer unknown.
 //
@@ -14,5 +14,5 @@
 //   - advertise decides whether brokers can safely advertise a Service each.
 //   - migration shows the cluster as --assume-ambient assumes it.
 //
-// idletunnel closes the idle HBONE tunnels that delay a shutdown, and probe tests a real connection.
+// probe tests a real connection.
 package network

@@ -2,7 +2,7 @@
 {{- $everywhere := (.Values.shutdownOrder).closeIdleTunnels }}
 {{- if or $everywhere (and .Values.settings.identity.ports .Values.identity.filters) }}
 # Makes sidecars that wait for their last connection close HBONE tunnels that carry none. Keep in
-# sync with package idletunnel.
+# sync with package proxyconfig.
 apiVersion: networking.istio.io/v1alpha3
 kind: EnvoyFilter
 metadata:

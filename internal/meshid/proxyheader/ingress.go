@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/internal/network/sidecarscope"
+	"github.com/sluice-dev/sluice/internal/network/proxyconfig"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 )
@@ -18,7 +18,7 @@ import (
 func (r *Receiver) ingress(ctx context.Context, port int) *Obstacle {
 	labels := r.Pod.At("metadata", "labels")
 	unread := r.unread(ctx, surroundings.Sidecar, SidecarIngress, func(version surroundings.Object) bool {
-		return sidecarscope.HasIngress(version) && sidecarscope.Selects(version, labels)
+		return proxyconfig.HasIngress(version) && proxyconfig.Selects(version, labels)
 	})
 	possible := r.possibleSidecars(ctx)
 	var found Obstacles
@@ -41,7 +41,7 @@ func (r *Receiver) ingress(ctx context.Context, port int) *Obstacle {
 func (r *Receiver) possibleSidecars(ctx context.Context) (possible []surroundings.Object) {
 	own, _ := r.State.Objects(ctx, surroundings.Sidecar, r.Namespace)
 	root, _ := r.State.Objects(ctx, surroundings.Sidecar, r.State.Mesh(ctx).RootNamespace)
-	if !slices.ContainsFunc(own, sidecarscope.HasIngress) && !slices.ContainsFunc(root, sidecarscope.HasIngress) {
+	if !slices.ContainsFunc(own, proxyconfig.HasIngress) && !slices.ContainsFunc(root, proxyconfig.HasIngress) {
 		return nil
 	}
 	// A Sidecar with a revision label may or may not count, so try both.
@@ -50,8 +50,8 @@ func (r *Receiver) possibleSidecars(ctx context.Context) (possible []surrounding
 			read := r.istiodReads(ctx, sidecar)
 			return read == mesh.No || read == mesh.Unknown && !doubtful
 		}
-		competing := sidecarscope.Competing(slices.DeleteFunc(slices.Clone(own), ignored), slices.DeleteFunc(slices.Clone(root), ignored), r.Pod.At("metadata", "labels"))
-		if possible = append(possible, sidecarscope.Possible(competing)...); len(competing) == 0 {
+		competing := proxyconfig.CompetingSidecars(slices.DeleteFunc(slices.Clone(own), ignored), slices.DeleteFunc(slices.Clone(root), ignored), r.Pod.At("metadata", "labels"))
+		if possible = append(possible, proxyconfig.PossibleSidecars(competing)...); len(competing) == 0 {
 			possible = append(possible, surroundings.Object{})
 		}
 	}
@@ -60,12 +60,12 @@ func (r *Receiver) possibleSidecars(ctx context.Context) (possible []surrounding
 
 // ingressOf returns the obstacle that a Sidecar puts before a port, or nil.
 func (r *Receiver) ingressOf(ctx context.Context, sidecar surroundings.Object, port int) *Obstacle {
-	if !sidecarscope.HasIngress(sidecar) {
+	if !proxyconfig.HasIngress(sidecar) {
 		return nil
 	}
 	plain := fmt.Sprintf("{port: {number: %d, protocol: TCP, name: tcp-%[1]d}}", port)
 	found := &Obstacle{Certainty: Certain, Code: SidecarIngress, In: sidecar}
-	if listener := sidecarscope.Ingress(sidecar, port); listener != nil {
+	if listener := proxyconfig.Ingress(sidecar, port); listener != nil {
 		found.Fix = "replace that listener with " + plain
 		protocol := listener.At("port", "protocol")
 		if slices.Contains(httpProtocols, strings.ToUpper(protocol.Text())) {

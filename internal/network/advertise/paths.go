@@ -8,7 +8,7 @@ import (
 
 	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/network/multicluster"
-	"github.com/sluice-dev/sluice/internal/network/sidecarscope"
+	"github.com/sluice-dev/sluice/internal/network/proxyconfig"
 	"github.com/sluice-dev/sluice/links"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -128,7 +128,7 @@ func (p *paths) senders(ctx context.Context) (senders []*links.End, doubt string
 func (p *paths) sidecarsOf(ctx context.Context, labels *document.Node) []surroundings.Object {
 	own, _ := p.state.Objects(ctx, surroundings.Sidecar, p.headless.Namespace)
 	root, _ := p.state.Objects(ctx, surroundings.Sidecar, p.state.Mesh(ctx).RootNamespace)
-	return sidecarscope.Competing(own, root, labels)
+	return proxyconfig.CompetingSidecars(own, root, labels)
 }
 
 // lostPolicy describes a traffic policy of the old names that a new one lacks, or returns "".

@@ -1,9 +1,4 @@
-// Package idletunnel keeps an idle HBONE tunnel from delaying a pod's shutdown.
-//
-// With EXIT_ON_ZERO_ACTIVE_CONNECTIONS, pilot-agent waits until no listener has a connection. It
-// counts a tunnel rather than the connections inside, and ztunnel pools an unused tunnel for five
-// minutes. No pod setting changes either, so an EnvoyFilter makes the sidecar close such a tunnel.
-package idletunnel
+package proxyconfig
 
 import (
 	"context"
@@ -14,16 +9,22 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Label selects the chart's EnvoyFilter if its value is "true". Only new pods get it, because
+// This file keeps an idle HBONE tunnel from delaying a pod's shutdown.
+//
+// With EXIT_ON_ZERO_ACTIVE_CONNECTIONS, pilot-agent waits until no listener has a connection. It
+// counts a tunnel rather than the connections inside, and ztunnel pools an unused tunnel for five
+// minutes. No pod setting changes either, so an EnvoyFilter makes the sidecar close such a tunnel.
+
+// IdleTunnelLabel selects the chart's EnvoyFilter if its value is "true". Only new pods get it, because
 // patching the listener of a running sidecar closes its open tunnels.
-const Label = "sluice.dev/close-idle-tunnels"
+const IdleTunnelLabel = "sluice.dev/close-idle-tunnels"
 
 // listener is the sidecar's listener that terminates HBONE.
 const listener = "connect_terminate"
 
-// Match returns the match of the EnvoyFilter's NETWORK_FILTER patch. It selects only sidecars that
+// IdleTunnelMatch returns the match of the EnvoyFilter's NETWORK_FILTER patch. It selects only sidecars that
 // wait for their last connection.
-func Match() map[string]any {
+func IdleTunnelMatch() map[string]any {
 	return map[string]any{
 		"context": "SIDECAR_INBOUND",
 		"proxy":   map[string]any{"metadata": map[string]any{mesh.ExitOnZeroVariable: "true"}},
@@ -34,9 +35,9 @@ func Match() map[string]any {
 	}
 }
 
-// Patch returns the change. The timeout runs only while a tunnel has no streams, so it cannot close
+// IdleTunnelPatch returns the change. The timeout runs only while a tunnel has no streams, so it cannot close
 // an open connection, however long that is silent.
-func Patch() map[string]any {
+func IdleTunnelPatch() map[string]any {
 	return map[string]any{
 		"operation": "MERGE",
 		"value": map[string]any{"typed_config": map[string]any{
@@ -46,15 +47,15 @@ func Patch() map[string]any {
 	}
 }
 
-// Kept reports whether a pod has a classic sidecar that accepts HBONE and leaves idle tunnels open.
+// KeepsIdleTunnels reports whether a pod has a classic sidecar that accepts HBONE and leaves idle tunnels open.
 // The answer is Unknown if no EnvoyFilter that closes them was seen, but there may be more.
-func Kept(ctx context.Context, proxy mesh.Sidecar, namespace string, state surroundings.Surroundings) mesh.Answer {
+func KeepsIdleTunnels(ctx context.Context, proxy mesh.Sidecar, namespace string, state surroundings.Surroundings) mesh.Answer {
 	if proxy.Expected() != mesh.ClassicSidecar || mesh.HBONEOf(ctx, proxy, namespace, state).Accepted != mesh.Yes {
 		return mesh.No
 	}
 	kept, labels := mesh.Yes, proxy.Pod.At("metadata", "labels")
-	if proxy.Container == nil && labels.Get(Label) == nil { // the webhook adds it after injection
-		labels = document.View(append(slices.Clip(labels.Entries()), document.NewString("true").WithKey(Label))...)
+	if proxy.Container == nil && labels.Get(IdleTunnelLabel) == nil { // the webhook adds it after injection
+		labels = document.View(append(slices.Clip(labels.Entries()), document.NewString("true").WithKey(IdleTunnelLabel))...)
 	}
 	for _, scope := range []string{namespace, state.Mesh(ctx).RootNamespace} {
 		filters, complete := state.Objects(ctx, surroundings.EnvoyFilter, scope)

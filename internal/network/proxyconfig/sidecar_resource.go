@@ -1,6 +1,6 @@
-// Package sidecarscope determines which Sidecar resource applies to a pod, and reads its ingress
-// listeners.
-package sidecarscope
+// Package proxyconfig reads the Istio resources that configure a pod's sidecar: the Sidecar resource that
+// applies to it, and the EnvoyFilter that closes its idle tunnels.
+package proxyconfig
 
 import (
 	"cmp"
@@ -10,10 +10,10 @@ import (
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// Competing returns the Sidecars with the highest precedence for a pod, the oldest first: those of
+// CompetingSidecars returns the Sidecars with the highest precedence for a pod, the oldest first: those of
 // its own namespace that select it, else that namespace's defaults, else the root namespace's. istiod
 // uses the oldest (getSidecarScope in pilot/pkg/model).
-func Competing(own, root []surroundings.Object, labels *document.Node) []surroundings.Object {
+func CompetingSidecars(own, root []surroundings.Object, labels *document.Node) []surroundings.Object {
 	var selecting, defaults []surroundings.Object
 	for _, sidecar := range own {
 		switch {
@@ -34,9 +34,9 @@ func Competing(own, root []surroundings.Object, labels *document.Node) []surroun
 	return selecting
 }
 
-// Possible narrows a result of Competing to the Sidecars that istiod may use. Manifests have no age,
+// PossibleSidecars narrows a result of CompetingSidecars to the Sidecars that istiod may use. Manifests have no age,
 // so any of them may be the oldest.
-func Possible(competing []surroundings.Object) []surroundings.Object {
+func PossibleSidecars(competing []surroundings.Object) []surroundings.Object {
 	if len(competing) > 1 && createdAt(competing[0]) != "" {
 		return competing[:1]
 	}

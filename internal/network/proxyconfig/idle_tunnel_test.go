@@ -1,17 +1,17 @@
-package idletunnel_test
+package proxyconfig_test
 
 import (
 	"strings"
 	"testing"
 
 	"github.com/sluice-dev/sluice/document/documenttest"
-	"github.com/sluice-dev/sluice/internal/network/idletunnel"
+	"github.com/sluice-dev/sluice/internal/network/proxyconfig"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/surroundings/surroundingstest"
 )
 
-func TestKept(t *testing.T) {
+func TestKeepsIdleTunnels(t *testing.T) {
 	t.Parallel()
 	const (
 		classic  = `{metadata: {labels: {app: kafka, networking.istio.io/tunnel: http}}, spec: {containers: [{name: istio-proxy, image: proxyv2}]}}`
@@ -33,17 +33,17 @@ func TestKept(t *testing.T) {
 		{"a filter for other pods", classic, with("app: kafka", "app: web"), mesh.Yes},
 		{"a filter for another listener", classic, with("connect_terminate", "virtualInbound"), mesh.Yes},
 		{"a filter for another option", classic, with("idle_timeout", "max_stream_duration"), mesh.Yes},
-		{"the chart's filter, for a template", template, with("app: kafka", idletunnel.Label+": 'true'"), mesh.No},
-		{"the chart's filter, for a pod from before it", classic, with("app: kafka", idletunnel.Label+": 'true'"), mesh.Yes},
+		{"the chart's filter, for a template", template, with("app: kafka", proxyconfig.IdleTunnelLabel+": 'true'"), mesh.No},
+		{"the chart's filter, for a pod from before it", classic, with("app: kafka", proxyconfig.IdleTunnelLabel+": 'true'"), mesh.Yes},
 		{"a native sidecar", native, with("events", "shop"), mesh.No},
 		{"a sidecar without HBONE", noHBONE, with("events", "shop"), mesh.No},
 	} {
 		state := surroundingstest.Whole{Files: surroundingstest.Files(t, test.filter)}
-		if got := idletunnel.Kept(t.Context(), mesh.FindSidecar(documenttest.Parse(t, test.pod)), "events", state); got != test.want {
+		if got := proxyconfig.KeepsIdleTunnels(t.Context(), mesh.FindSidecar(documenttest.Parse(t, test.pod)), "events", state); got != test.want {
 			t.Errorf("%s: got %s, want %s", test.name, got, test.want)
 		}
 	}
-	if got := idletunnel.Kept(t.Context(), mesh.FindSidecar(documenttest.Parse(t, classic)), "events", surroundings.None{}); got != mesh.Unknown {
+	if got := proxyconfig.KeepsIdleTunnels(t.Context(), mesh.FindSidecar(documenttest.Parse(t, classic)), "events", surroundings.None{}); got != mesh.Unknown {
 		t.Errorf("without cluster state: got %s", got)
 	}
 }
