@@ -11,7 +11,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/sluice-dev/sluice/catalogue"
-	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/acl/rbacstatus"
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/model/clientconfig"
@@ -134,11 +133,7 @@ func (c *checker) lacksBrokers(ctx context.Context, namespace string) bool {
 	recognizer, found := workload.By(used.Catalogue()), false
 	pods := &unstructured.UnstructuredList{Object: map[string]any{"apiVersion": "v1", "kind": "PodList"}}
 	err := kube.Each(ctx, c.reader, pods, pageSize, func(pod *unstructured.Unstructured) error {
-		text, err := pod.MarshalJSON()
-		if err != nil {
-			return err
-		}
-		root, err := document.ParseJSON(text)
+		root, err := kube.Tree(pod)
 		if err != nil || found || workload.ReplicaOf(root).Unready {
 			return err
 		}

@@ -5,7 +5,6 @@ package identitychange
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"io"
 	"slices"
@@ -20,7 +19,6 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/catalogue"
-	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/internal/meshid/nodeidentity"
 	"github.com/sluice-dev/sluice/internal/model/operator"
@@ -119,19 +117,9 @@ func property(w *workload.Workload, name string) string {
 
 // recognize returns nil unless the object runs a broker or controller.
 func (t *Target) recognize(ctx context.Context, object client.Object) (*workload.Workload, error) {
-	kinds, _, err := kube.Scheme().ObjectKinds(object)
+	root, err := kube.Tree(object)
 	if err != nil {
 		return nil, err
-	}
-	object.GetObjectKind().SetGroupVersionKind(kinds[0])
-	object.SetManagedFields(nil)
-	raw, err := json.Marshal(object)
-	if err != nil {
-		return nil, err
-	}
-	root, err := document.ParseJSON(raw)
-	if err != nil {
-		return nil, fmt.Errorf("%s %s: %w", kinds[0].Kind, client.ObjectKeyFromObject(object), err)
 	}
 	if w := workload.By(t.Settings.Catalogue()).Recognise(ctx, root, object.GetNamespace(), t.State); w != nil && nodeidentity.KafkaProcess(w) != nil {
 		return w, nil

@@ -11,7 +11,6 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/sluice-dev/sluice/document"
 	"github.com/sluice-dev/sluice/internal/kube"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
@@ -52,9 +51,9 @@ func (f *Finder) Each(ctx context.Context, kind schema.GroupVersionKind, namespa
 	list := &unstructured.UnstructuredList{}
 	list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
 	err := kube.Each(ctx, f.reader, list, pageSize, func(object *unstructured.Unstructured) error {
-		root, err := parse(object)
+		root, err := kube.Tree(object)
 		if err != nil {
-			return fmt.Errorf("%s/%s: %w", object.GetNamespace(), object.GetName(), err)
+			return err
 		}
 		return do(object, f.recogniser.Recognise(ctx, root, object.GetNamespace(), f.state))
 	}, client.InNamespace(namespace))
@@ -62,13 +61,4 @@ func (f *Finder) Each(ctx context.Context, kind schema.GroupVersionKind, namespa
 		return fmt.Errorf("listing %ss: %w", strings.ToLower(kind.Kind), err)
 	}
 	return nil
-}
-
-func parse(object *unstructured.Unstructured) (*document.Node, error) {
-	object.SetManagedFields(nil)
-	raw, err := object.MarshalJSON()
-	if err != nil {
-		return nil, err
-	}
-	return document.ParseJSON(raw)
 }

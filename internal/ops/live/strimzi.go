@@ -35,6 +35,6 @@ func (c *Cluster) HasUserOperator(ctx context.Context) (bool, error) {
 	if err != nil {
 		return false, fmt.Errorf("reading Kafka %s/%s: %w", c.Namespace, name, err)
 	}
-	root, err := parse(resource)
+	root, err := kube.Tree(resource)
 	return err == nil && strimzi.ManagesACLs(root), err
 }
