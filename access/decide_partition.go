@@ -104,9 +104,17 @@ func (x *Index) partitionsIn(need Requirement) (all []Partition) {
 // GrantedPartitions returns a function that lists the partitions of the topic in need on which
 // grants allow a principal its operation.
 func (x *Index) GrantedPartitions(need Requirement) func(principal string) []int32 {
-	partitions := x.partitionsIn(need)
+	// Trying every partition for every principal would be quadratic.
+	named := map[string][]Partition{}
+	for _, p := range x.partitionsIn(need) {
+		for _, b := range x.at[Pattern{Resource: Topic, Name: p.String()}] {
+			named[b.Principal] = append(named[b.Principal], p)
+		}
+	}
 	return func(principal string) (numbers []int32) {
-		for _, p := range partitions {
+		partitions := slices.Concat(named[principal], named[Everybody])
+		slices.SortFunc(partitions, func(a, b Partition) int { return cmp.Compare(a.Number, b.Number) })
+		for _, p := range slices.Compact(partitions) {
 			if x.partitionACLs && x.grantOn(principal, need.Operation, p) != nil && x.denyOn(principal, need.Operation, p) == nil {
 				numbers = append(numbers, p.Number)
 			}
