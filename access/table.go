@@ -108,8 +108,27 @@ func (t *table) read(line string) (b Binding, ok bool, err error) {
 	for i, cell := range cells {
 		row[t.columns[i]] = strings.TrimSpace(cell)
 	}
+	if err := t.checkDefaults(row); err != nil {
+		return b, false, err
+	}
 	b, err = bindingOfRow(row)
 	return b, err == nil, err
+}
+
+var knownColumns = []string{
+	"", principalColumn, hostColumn, resourceColumn, nameColumn, patternColumn, operationColumn, permissionColumn, errorColumn,
+}
+
+// checkDefaults returns an error if a column that has a default is missing, and may be one with an
+// unknown heading.
+func (t *table) checkDefaults(row map[string]string) error {
+	unknown := slices.IndexFunc(t.columns, func(column string) bool { return !slices.Contains(knownColumns, column) })
+	for _, column := range []string{hostColumn, patternColumn} {
+		if _, has := row[column]; !has && unknown >= 0 {
+			return fmt.Errorf("the table has the unknown column %.40q and no column %s; rename or remove it", t.columns[unknown], column)
+		}
+	}
+	return nil
 }
 
 func bindingOfRow(row map[string]string) (Binding, error) {
