@@ -164,7 +164,7 @@ func (s *script) unroll(clause *syntax.ForClause) {
 		return
 	}
 	items := s.words(loop.Items)
-	if clause.Select || !loop.InPos.IsValid() || slices.ContainsFunc(items, func(w Word) bool { return !w.Known || isGlob(w.Text) }) {
+	if clause.Select || !loop.InPos.IsValid() || slices.ContainsFunc(items, func(w Word) bool { return !w.Known || isGlob(w.Text) && !quotesGlobs(loop.Items) }) {
 		s.bind(loop.Name.Value, Word{})
 		s.repeat(clause.Do)
 		return
@@ -179,6 +179,22 @@ func (s *script) unroll(clause *syntax.ForClause) {
 	if s.branches > 0 {
 		s.bind(loop.Name.Value, Word{})
 	}
+}
+
+// quotesGlobs reports whether no word can be a pattern for file names, as 'User:*' is not.
+func quotesGlobs(words []*syntax.Word) bool {
+	return !slices.ContainsFunc(words, func(word *syntax.Word) bool {
+		return slices.ContainsFunc(word.Parts, func(part syntax.WordPart) bool {
+			switch part := part.(type) {
+			case *syntax.SglQuoted, *syntax.DblQuoted:
+				return false
+			case *syntax.Lit:
+				return isGlob(part.Value)
+			default:
+				return true
+			}
+		})
+	})
 }
 
 // count unrolls "for ((i = FIRST; i < END; i++))". It returns false if the rest of the loop is unknown.
