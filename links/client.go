@@ -55,7 +55,7 @@ const maxAddresses = 1000
 var (
 	// addressForm matches HOST:PORT in URLs, lists and properties. A ZooKeeper server's entry has a
 	// second port, for leader election.
-	addressForm = regexp.MustCompile(`([A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?):([0-9]{2,5})\b(?::([0-9]{3,5})\b)?`)
+	addressForm = regexp.MustCompile(`([A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?\.?):([0-9]{2,5})\b(?::([0-9]{3,5})\b)?`)
 	// identityForm captures the service account of a SPIFFE ID.
 	identityForm = regexp.MustCompile(`spiffe://[^/\s"']+/(ns/[a-z0-9-]+/sa/[a-z0-9.-]+)`)
 	// loginForm captures the username in a client's JAAS configuration, unless it comes from a
@@ -97,8 +97,10 @@ func newClient(end *End) *Client {
 // addConfig adds the addresses in a config, bootstrap addresses first.
 func (c *Client) addConfig(ctx context.Context, config *clientconfig.Config, state surroundings.Surroundings) {
 	for i := range config.Bootstraps {
+		usage := usageOf(&config.Bootstraps[i])
+		usage.list = i + 1
 		for _, to := range config.Bootstraps[i].Addresses {
-			c.add(ctx, Address(to), usageOf(&config.Bootstraps[i]), state)
+			c.add(ctx, Address(to), usage, state)
 		}
 	}
 	// Policies must allow the alternatives, but a failure to reach one is not a finding.

@@ -25,6 +25,9 @@ type Usage struct {
 	// Container is the container that has the address in its config, or nil if that is unknown.
 	Container *document.Node
 	Security  Security
+
+	// list numbers the bootstrap setting, so that the usages of two lists differ.
+	list int
 }
 
 // Security is a Kafka client's security config.

@@ -96,11 +96,14 @@ func (n *Network) addBlocked(ctx context.Context, all *blockedCollector, member 
 	}
 }
 
-// isSpare reports whether a bootstrap address fails to resolve while another of the list does not.
-// A client only needs one.
+// isSpare reports whether a bootstrap address fails to resolve while another of the same setting does
+// not. A client only needs one. The addresses of one setting have an equal Usage.
 func isSpare(c *links.Connection, all []*links.Connection) bool {
 	unresolved := func(c *links.Connection) bool { return c.Hops[0].Answer == mesh.No }
-	return unresolved(c) && slices.ContainsFunc(all, func(other *links.Connection) bool { return other.Protocol == c.Protocol && !unresolved(other) })
+	return unresolved(c) && slices.ContainsFunc(all, func(other *links.Connection) bool {
+		sameList := other.Usage == c.Usage || c.Usage.Protocol == links.OtherProtocol
+		return other.Protocol == c.Protocol && sameList && !unresolved(other)
+	})
 }
 
 // blockedCollector builds BlockedConnections, merging connections with the same cause and fix.

@@ -1,7 +1,6 @@
 package surroundings
 
 import (
-	"bytes"
 	"context"
 	"strings"
 	"testing"
@@ -161,35 +160,14 @@ func TestRelevantIsTrueForAllThatAddReads(t *testing.T) {
 		`{"kind" : "DestinationRule"}`:                    true,
 		"kind: Deployment\n---\nkind: Service":            true,
 		configMap("istio-system", "istio", ""):            true,
-		"kind: StatefulSet\nmetadata: {namespace: kafka}": false,
-		"kind: StatefulSet\nenv: [{name: KAFKA_PROCESS_ROLES, value: broker}]":               true,
-		"kind: StatefulSet\nenv:\n- name: KAFKA_PROCESS_ROLES\n  value: \"controller\"\n":    true,
-		"kind: StatefulSet\nargs: [--override, process.roles=broker]\n":                      false,
-		"kind: StatefulSet\nscript: |\n  process.roles=broker\n":                             true,
-		"kind: StatefulSet\nenv:\n- name: KAFKA_PROCESS_ROLES\n  value: broker,controller\n": false,
-		"kind: StatefulSet\nimage: apache/kafka:4.1.0":                                       true,
-		"kind: StatefulSet\nimage: apache/kafka:3.9.1":                                       false,
-		"kind: Job\nargs: [--allow-principal, User:spiffe://cluster.local/ns/a/sa/b]":        true,
-		"kind: Job\nargs: [--allow-principal, User:alice]":                                   false,
-		"kind: KafkaUser\napiVersion: kafka.strimzi.io/v1":                                   false,
-		"kind: KafkaUser\napiVersion: kafka.banzaicloud.io/v1alpha1":                         true,
-		"kind: List\nitems: [{kind: ServiceAccount}]":                                        true,
-		"kind: ServiceMonitor":                                  false,
-		"kind: StatefulSet\nspec: {serviceName: kafka-service}": false,
-		"apiVersion: v1\nkind:":                                 false,
-		"":                                                      false,
+		"kind: StatefulSet\nmetadata: {namespace: kafka}": true,
+		"kind: List\nitems: [{kind: ServiceAccount}]":     true,
+		"kind: ServiceMonitor":                            false,
+		"apiVersion: v1\nkind:":                           false,
+		"":                                                false,
 	} {
 		if got := Relevant([]byte(text)); got != want {
 			t.Errorf("%q: got %v", text, got)
 		}
-	}
-}
-
-func TestRelevantChecksEachKindOnce(t *testing.T) {
-	asked, usual := 0, hints[Job.Name]
-	t.Cleanup(func() { hints[Job.Name] = usual })
-	hints[Job.Name] = func([]byte) bool { asked++; return false }
-	if Relevant(bytes.Repeat([]byte("- kind: Job\n"), 100)) || asked != 1 {
-		t.Errorf("searched %d times", asked)
 	}
 }

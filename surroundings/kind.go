@@ -61,7 +61,7 @@ var (
 	manifestOnlyKinds = []Kind{
 		AuthorizationPolicy, Certificate, Deployment, Gateway, Job, KoperatorCluster, KoperatorUser, PravegaCluster, Role, ServiceAccount, ServiceEntry, StatefulSet,
 		StrimziConnect, StrimziKafka, StrimziMirrorMaker, StrimziNodePool, SupertubesSelector, VirtualService, podInfo.kind,
-		ConfigMapKind, ContextExport, Secret, {Role.Group, "RoleBinding"},
+		ConfigMapKind, ContextExport, Secret, {Role.Group, "RoleBinding"}, {"kafka.jikkou.io", "KafkaPrincipalRole"},
 	}
 )
 
@@ -131,108 +131,11 @@ func kindOf(apiVersion, kind string) Kind {
 	return Kind{group, kind}
 }
 
-// hints are text prefilters for kinds of which only a few objects are ever looked up, such as
-// workloads that mention an identity and brokers that old clients cannot use.
-var hints = map[string]func(text []byte) bool{
-	Deployment.Name:    func(text []byte) bool { return namesRack(text) || runsStrimziOperator(text) || mayRunIstiod(text) },
-	Job.Name:           namesIdentity,
-	KoperatorUser.Name: func(text []byte) bool { return bytes.Contains(text, []byte(KoperatorUser.Group)) },
-	Role.Name:          func(text []byte) bool { return bytes.Contains(text, []byte("kafka.sluice.dev")) },
-	StatefulSet.Name: func(text []byte) bool {
-		return namesIdentity(text) || hasOneRole(text) || runsNewKafka(text) || namesRack(text) || mayUseIdentity(text) || bytes.Contains(text, []byte("zookeeper")) ||
-			bytes.Contains(text, []byte("AUTHORIZER_CLASS_NAME"))
-	},
-	podInfo.kind.Name: func(text []byte) bool {
-		return bytes.Contains(text, []byte("sluice.dev/identity-")) || runsStrimziOperator(text) || mayRunIstiod(text)
-	},
-}
-
 // StrimziOperatorScript is the program that Strimzi's Cluster Operator container runs.
 const StrimziOperatorScript = "cluster_operator_run.sh"
 
-func runsStrimziOperator(text []byte) bool {
-	return bytes.Contains(text, []byte(StrimziOperatorScript))
-}
-
-// mayRunIstiod finds the container that Istio's chart names discovery, whose environment changes what
-// a Sidecar resource does.
-func mayRunIstiod(text []byte) bool {
-	return bytes.Contains(text, []byte("discovery")) && bytes.Contains(text, []byte("istiod")) && !bytes.Contains(text, []byte("istio-proxy"))
-}
-
-func namesIdentity(text []byte) bool { return bytes.Contains(text, []byte("spiffe://")) }
-
-// mayUseIdentity finds Kafka nodes with their own service account. Their namespace or the settings
-// can request mesh identity without a trace in the manifest.
-func mayUseIdentity(text []byte) bool {
-	return bytes.Contains(text, []byte("serviceAccount")) && (bytes.Contains(text, []byte("kafka")) || bytes.Contains(text, []byte("KAFKA_")))
-}
-
-// rackNames are the strings that configure or request a broker rack.
-var rackNames = [][]byte{[]byte("sluice.dev/rack"), []byte("BROKER_RACK"), []byte("broker.rack")}
-
-func namesRack(text []byte) bool {
-	return slices.ContainsFunc(rackNames, func(name []byte) bool { return bytes.Contains(text, name) })
-}
-
-// runsNewKafka detects an image of Kafka 4 or Confluent Platform 8, which reject old clients.
-func runsNewKafka(text []byte) bool {
-	for _, image := range []string{"kafka:", "cp-server:"} {
-		for rest := text; ; {
-			_, tag, found := bytes.Cut(rest, []byte(image))
-			if !found {
-				break
-			}
-			rest = tag
-			if tag = bytes.TrimPrefix(tag, []byte("v")); bytes.HasPrefix(tag, []byte("4.")) || bytes.HasPrefix(tag, []byte("8.")) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// roleWindow is how many bytes after the property name are searched for its value, allowing for a
-// line break and indentation.
-const roleWindow = 256
-
-// hasOneRole detects the config of a Kafka node that is only a broker or only a controller.
-func hasOneRole(text []byte) bool {
-	for _, name := range []string{"PROCESS_ROLES", "process.roles"} {
-		for rest := text; ; {
-			_, behind, found := bytes.Cut(rest, []byte(name))
-			if !found {
-				break
-			}
-			rest = behind
-			if window := behind[:min(len(behind), roleWindow)]; containsValue(window, "broker") || containsValue(window, "controller") {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// containsValue reports whether word occurs in text as a complete value.
-func containsValue(text []byte, word string) bool {
-	for rest := text; ; {
-		before, behind, found := bytes.Cut(rest, []byte(word))
-		if !found {
-			return false
-		}
-		rest = behind
-		end := bytes.TrimLeft(behind, "\"' \t\r\f")
-		if len(before) > 0 && strings.IndexByte(":=\"' \t\n\r\f", before[len(before)-1]) >= 0 && (len(end) == 0 || strings.IndexByte("\n}#", end[0]) >= 0) {
-			return true
-		}
-	}
-}
-
-// Relevant reports whether a document's text may contain an object that is looked up in Files. It
-// lets a large run parse most documents once instead of twice.
+// Relevant reports whether a document's text may contain a kind of object that Files indexes.
 func Relevant(text []byte) bool {
-	whole := text
-	var asked []string // a long list repeats the same kinds
 	for {
 		at := bytes.Index(text, []byte("kind"))
 		if at < 0 {
@@ -244,16 +147,6 @@ func Relevant(text []byte) bool {
 		}
 		word := text[:len(text)-len(bytes.TrimLeftFunc(text, isAlphanumeric))]
 		name := string(bytes.TrimSuffix(word, []byte("List")))
-		if needed, few := hints[name]; few {
-			if slices.Contains(asked, name) {
-				continue
-			}
-			if needed(whole) || bytes.Contains(whole, []byte("istio.io/dataplane-mode")) { // a pod can enroll itself in ambient mode
-				return true
-			}
-			asked = append(asked, name)
-			continue
-		}
 		named := func(kind Kind) bool { return kind.Name == name }
 		if slices.ContainsFunc(manifestOnlyKinds, named) || slices.ContainsFunc(ConnectionKinds, named) ||
 			slices.ContainsFunc(kinds, func(r kindInfo) bool { return r.kind.Name == name }) {

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/sluice-dev/sluice/document"
-	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/pipeline"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/workload"
@@ -51,25 +50,6 @@ func (r *Review) Network(ctx context.Context, inputs []*Input, extent pipeline.E
 // Has reports whether the inputs or context files contain an object of any of the given kinds.
 func (r *Review) Has(kinds ...surroundings.Kind) bool {
 	return slices.ContainsFunc(kinds, func(kind surroundings.Kind) bool { return len(r.state.NamespacesWith(kind, "")) > 0 })
-}
-
-// mayDetectProtocol reports whether client sidecars may have to detect the protocol of servers
-// without a sidecar: some namespace is in the mesh, and a Service exists outside it.
-func (r *Review) mayDetectProtocol(ctx context.Context) bool {
-	inMesh := func(answer mesh.Answer) func(string) bool {
-		return func(namespace string) bool { return mesh.OfNamespace(ctx, namespace, r.state) == answer }
-	}
-	return slices.ContainsFunc(r.state.NamespacesWith(surroundings.NamespaceKind, ""), inMesh(mesh.Yes)) &&
-		slices.ContainsFunc(r.state.NamespacesWith(surroundings.Service, ""), inMesh(mesh.No))
-}
-
-// mayBlockConnections reports whether connections are worth tracing: there are policies, a
-// Strimzi cluster (whose Services are not in the manifests), possible protocol detection, or
-// addresses that may fail by themselves.
-func (r *Review) mayBlockConnections(ctx context.Context, seen addresses) bool {
-	return r.Has(surroundings.AuthorizationPolicy, surroundings.DestinationRule, surroundings.PeerAuthentication, surroundings.Sidecar, surroundings.VirtualService) ||
-		r.Has(surroundings.NetworkPolicy, surroundings.ServiceEntry, surroundings.StrimziKafka) || r.mayDetectProtocol(ctx) ||
-		r.state.Mesh(ctx).OnlyKnown || seen.mayFail(r.state)
 }
 
 // blockedConnections returns the connections that are certain to fail.

@@ -35,8 +35,7 @@ func (a *App) Prepare(ctx context.Context, inputs []*Input) (*Review, []error, e
 	if err := a.readContexts(ctx, state, contextInputs); err != nil {
 		return nil, nil, err
 	}
-	seen := addresses{}
-	problems := a.scanInputs(ctx, state, inputs, seen)
+	problems := a.scanInputs(ctx, state, inputs)
 	if ctx.Err() != nil {
 		return nil, nil, ctx.Err()
 	}
@@ -51,7 +50,7 @@ func (a *App) Prepare(ctx context.Context, inputs []*Input) (*Review, []error, e
 		}
 		r.Request.Complete = &pipeline.Files{Described: r.Described, Clients: clients}
 	}
-	if a.Judges && (len(r.moved) > 0 || r.mayBlockConnections(ctx, seen)) {
+	if a.Judges {
 		if r.Request.Endings, err = r.blockedConnections(ctx, inputs); err != nil {
 			return nil, nil, err
 		}
@@ -115,8 +114,9 @@ func (a *App) readContexts(ctx context.Context, state *surroundings.Files, input
 	return errors.Join(problems...)
 }
 
-// scanInputs adds the cluster state found in the inputs to state, and their addresses to seen.
-func (a *App) scanInputs(ctx context.Context, state *surroundings.Files, inputs []*Input, seen addresses) (problems []error) {
+// scanInputs adds the cluster state found in the inputs to state. It keeps what it parses, so that no
+// document is parsed twice.
+func (a *App) scanInputs(ctx context.Context, state *surroundings.Files, inputs []*Input) (problems []error) {
 	kept := 0
 	for _, in := range inputs {
 		if !in.IsManifest() {
@@ -128,7 +128,6 @@ func (a *App) scanInputs(ctx context.Context, state *surroundings.Files, inputs 
 			continue
 		}
 		a.Doubt(file, in.IsStandard())
-		seen.read(file.Data)
 		add := func(doc *document.Document) error {
 			file.Keep(doc)
 			return state.Add(doc)
@@ -146,7 +145,6 @@ func (a *App) scanInputs(ctx context.Context, state *surroundings.Files, inputs 
 	a.applyPatches(ctx, inputs)
 	for _, in := range inputs {
 		for _, file := range in.patched() {
-			seen.read(file.Data)
 			_, failed := addAll(ctx, state.Add, document.ReadObjects(file, surroundings.Relevant))
 			problems = append(problems, failed...)
 		}
