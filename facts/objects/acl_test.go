@@ -86,8 +86,8 @@ func TestCommandACLs(t *testing.T) {
 		{"all principals on a prefix", "kafka-acls.sh --add --allow-principal 'User:*' --operation Write --topic t --resource-pattern-type prefixed",
 			[]string{"allow User:* everyone Write topic:prefixed:t(broad) from *"}},
 		{"a producer", "kafka-acls.sh --add --allow-principal User:ANONYMOUS --producer --topic t --transactional-id i --idempotent", []string{
-			"allow User:ANONYMOUS anonymous Write topic:literal:t(narrow) from *", "allow User:ANONYMOUS anonymous Describe topic:literal:t(narrow) from *",
-			"allow User:ANONYMOUS anonymous Create topic:literal:t(narrow) from *", "allow User:ANONYMOUS anonymous Write transactional-id:literal:i(narrow) from *",
+			"allow User:ANONYMOUS anonymous Write topic:literal:t(narrow) from *", "allow User:ANONYMOUS anonymous Create topic:literal:t(narrow) from *",
+			"allow User:ANONYMOUS anonymous Describe topic:literal:t(narrow) from *", "allow User:ANONYMOUS anonymous Write transactional-id:literal:i(narrow) from *",
 			"allow User:ANONYMOUS anonymous Describe transactional-id:literal:i(narrow) from *", "allow User:ANONYMOUS anonymous IdempotentWrite cluster:literal:kafka-cluster(narrow) from *"}},
 		{"a consumer", "kafka-acls.sh --add --allow-principal User:a --consumer --topic t --group g", []string{
 			"allow User:a named Read topic:literal:t(narrow) from *", "allow User:a named Describe topic:literal:t(narrow) from *", "allow User:a named Read group:literal:g(narrow) from *"}},

@@ -7,18 +7,39 @@ import (
 
 	"github.com/sluice-dev/sluice/access"
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/script"
 	"github.com/sluice-dev/sluice/surroundings"
 )
 
-// maxACLs is the maximum number of ACLs checked per object.
+// maxACLs is the number of ACLs of one object that are checked in full.
 const maxACLs = 512
+
+// limitACLs bounds the work for a large object. Beyond maxACLs, it keeps what most rules look for: each
+// new principal, and the ACLs on the cluster or on all names.
+func limitACLs(all []*acl) []*acl {
+	if len(all) <= maxACLs {
+		return all
+	}
+	var kept []*acl
+	seen := map[string]bool{}
+	for _, a := range all {
+		if len(kept) < maxACLs || len(kept) < 16*maxACLs && (!seen[a.permission+a.principal] || a.resource == "cluster" || a.scope() == "all") {
+			seen[a.permission+a.principal] = true
+			kept = append(kept, a)
+		}
+	}
+	return kept
+}
 
 // finishACLs computes the facts that depend on other ACLs or on cluster state, and returns the ACLs
 // as instances.
 func finishACLs(ctx context.Context, all []*acl, state surroundings.Surroundings) []facts.Instance {
-	all = all[:min(len(all), maxACLs)]
+	if len(all) == 0 {
+		return nil
+	}
+	all = limitACLs(all)
 	subjects := make([]facts.Instance, len(all))
 	index := indexOf(all)
 	seen := map[access.Binding]bool{}
@@ -30,7 +51,7 @@ func finishACLs(ctx context.Context, all []*acl, state surroundings.Surroundings
 		a.exists = a.anyAccountExists(ctx, state)
 		a.waypoint = a.allowedWaypoint(ctx, state)
 		written, err := a.bindings()
-		if err != nil || a.permission != "allow" {
+		if err != nil || a.permission != "allow" || a.origin == string(aclsource.FromRole) { // the subjects of a Role overlap by design
 			continue
 		}
 		switch by, implied := index.Void(written[0]); {
@@ -44,7 +65,9 @@ func finishACLs(ctx context.Context, all []*acl, state surroundings.Surroundings
 		seen[written[0]] = true
 	}
 	groupByGrant(all)
-	checkPartitions(ctx, all)
+	if all[0].origin != string(aclsource.FromRole) { // package rolefacts checks those on the Role
+		checkPartitions(ctx, all)
+	}
 	return subjects
 }
 

@@ -75,7 +75,7 @@ func (a *acl) target() featurefacts.Target {
 			return featurefacts.Target{Namespace: a.Name.Namespace, Kind: surroundings.StrimziKafka, Name: name}
 		}
 		return featurefacts.Target{}
-	case "command":
+	case "command", "jikkou", "crossplane":
 		return featurefacts.Target{Namespace: a.clusterNamespace}
 	default:
 		cluster := koperatorClusterName(a.Home)

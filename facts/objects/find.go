@@ -6,6 +6,7 @@ import (
 	"context"
 
 	"github.com/sluice-dev/sluice/facts"
+	"github.com/sluice-dev/sluice/internal/acl/aclsource"
 	"github.com/sluice-dev/sluice/internal/model/strimzi"
 	"github.com/sluice-dev/sluice/operators"
 	"github.com/sluice-dev/sluice/surroundings"
@@ -13,7 +14,7 @@ import (
 
 // Classes are the fact classes that this package computes.
 var Classes = []facts.Class{
-	{Subjects: []facts.Subject{facts.ACL}, Meaning: "one operation of an ACL, from a Strimzi or Koperator KafkaUser, a Supertubes KafkaACL, or a kafka-acls command in a pod", Table: aclTable},
+	{Subjects: []facts.Subject{facts.ACL}, Meaning: "one operation of an ACL, from a RoleBinding, an operator's KafkaUser or KafkaACL, a resource of Jikkou or Crossplane, or a kafka-acls command that a pod runs", Table: aclTable},
 	{Subjects: []facts.Subject{facts.ClientSetting}, Meaning: "a setting in a pod or ConfigMap that selects a client's Kafka protocol version", Table: clientSettingTable},
 	{Subjects: []facts.Subject{facts.Connection}, Meaning: "a connection between pods in the manifests that is blocked before it reaches Kafka or ZooKeeper", Table: connectionTable},
 	{Subjects: []facts.Subject{facts.Dial}, Meaning: "a command in a pod that opens a connection, as a port check or to send a request", Table: dialTable},
@@ -50,8 +51,12 @@ var finders = map[surroundings.Kind]func(context.Context, facts.Home, surroundin
 	supertubesACL: supertubesACLs,
 	{Group: "kafka.banzaicloud.io", Name: "KafkaTopic"}: koperatorTopics,
 
-	{Group: "rbac.authorization.k8s.io", Name: "Role"}:        accesses,
-	{Group: "rbac.authorization.k8s.io", Name: "RoleBinding"}: accesses,
+	{Group: "rbac.authorization.k8s.io", Name: "Role"}:        rbacInstances,
+	{Group: "rbac.authorization.k8s.io", Name: "RoleBinding"}: rbacInstances,
+
+	aclsource.JikkouAuthorization: declaredACLs,
+	aclsource.CrossplaneKinds[0]:  declaredACLs,
+	aclsource.CrossplaneKinds[1]:  declaredACLs,
 
 	{Group: "", Name: "ConfigMap"}:       settingsOfConfigMap,
 	{Group: "", Name: "Pod"}:             podCommands,

@@ -1,8 +1,10 @@
 package aclsource
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
@@ -15,6 +17,9 @@ import (
 // maxACLs limits the ACLs of one pod. Each command multiplies its principals, hosts, resources and operations.
 const maxACLs = 50_000
 
+// maxOperations bounds the repetitions of --operation. Kafka has fewer than 20 operations.
+const maxOperations = 100
+
 var (
 	// connectionOptions take a value that does not affect which ACLs are written.
 	connectionOptions = []string{"bootstrap-server", "bootstrap-controller", "command-config", "authorizer", "authorizer-properties", "zk-tls-config-file"}
@@ -25,8 +30,8 @@ var (
 	}
 )
 
-// command holds the values of a kafka-acls call by option name.
-type command map[string][]string
+// command holds the values of a kafka-acls call by option name. That of a switch is the option itself.
+type command map[string][]script.Word
 
 func (c command) has(option string) bool { return c[option] != nil }
 
@@ -37,9 +42,15 @@ func onlyReads(words []script.Word) bool {
 	})
 }
 
-// parseCommand reads the arguments of a call. On failure it also returns the word at fault.
+// parseCommand reads the arguments of a call. It also returns the first word that the tool rejects or
+// whose value is unknown, and why. Such a value stays as it is written.
 func parseCommand(words []script.Word) (c command, at script.Word, err error) {
 	c = command{}
+	fail := func(word script.Word, format string) {
+		if err == nil {
+			at, err = word, fmt.Errorf(format, word.Text)
+		}
+	}
 	for i := 0; i < len(words); i++ {
 		word := words[i]
 		name, value, joined := strings.Cut(strings.TrimLeft(word.Text, "-"), "=")
@@ -49,19 +60,21 @@ func parseCommand(words []script.Word) (c command, at script.Word, err error) {
 			name, value, connects = "", word.Text, false
 		case slices.Contains(switches, name):
 		case !connects && !slices.Contains(valuedOptions, name):
-			return nil, word, fmt.Errorf("kafka-acls has no option %s", word.Text)
+			fail(word, "kafka-acls has no option %s")
 		case !joined && i+1 == len(words):
-			return nil, word, fmt.Errorf("%s has no value", word.Text)
+			fail(word, "%s has no value")
+			continue
 		case !joined:
 			i++
 			word, value = words[i], words[i].Text
 		}
 		if !connects && !word.Known {
-			return nil, word, fmt.Errorf("the value of %s is unknown", word.Text)
+			fail(word, "the value of %s is unknown")
 		}
-		c[name] = append(c[name], strings.TrimSpace(value))
+		word.Text = strings.TrimSpace(value)
+		c[name] = append(c[name], word)
 	}
-	return c, at, nil
+	return c, at, err
 }
 
 // validate returns an error if the tool rejects the combination of options.
@@ -82,6 +95,8 @@ func (c command) validate() error {
 		return errors.New("--resource-pattern-type is repeated")
 	case c.has("add") && !c.has("allow-principal") && !c.has("deny-principal"):
 		return errors.New("--add needs --allow-principal or --deny-principal")
+	case len(c["operation"]) > maxOperations:
+		return fmt.Errorf("--operation is given more than %d times", maxOperations)
 	case c.patternType() != literal && c.patternType() != prefixed && (c.has("add") || c.patternType() != anyType && c.patternType() != matching):
 		return fmt.Errorf("the pattern type %s is not valid here", c.patternType())
 	default:
@@ -99,7 +114,7 @@ const (
 
 func (c command) patternType() string {
 	if given := c["resource-pattern-type"]; given != nil {
-		return strings.ToLower(given[0])
+		return strings.ToLower(given[0].Text)
 	}
 	return literal
 }
@@ -108,17 +123,25 @@ var resourceOptions = map[access.Resource]string{
 	access.Topic: "topic", access.Group: "group", access.TransactionalID: "transactional-id", access.DelegationToken: "delegation-token", access.User: "user-principal",
 }
 
-// patterns returns the resources that the command names. --cluster counts only with the literal pattern type.
-func (c command) patterns() (all []access.Pattern) {
+// resources returns the resources that the command names. --cluster counts only with the literal pattern type.
+func (c command) resources() (all []Entry) {
+	template := Entry{Pattern: c.patternType()}
+	if given := c["resource-pattern-type"]; given != nil {
+		template.At.Pattern = given[0].Place
+	}
 	for resource := range access.Resources() {
-		if option, ok := resourceOptions[resource]; ok {
-			for _, name := range c[option] {
-				all = append(all, access.Pattern{Resource: resource, Name: name, Prefixed: c.patternType() == prefixed})
-			}
+		for _, name := range c[cmp.Or(resourceOptions[resource], "-")] {
+			one := template
+			one.Resource, one.Name, one.At.Name = resource, name.Text, name.Place
+			all = append(all, one)
 		}
 	}
-	if c.has("idempotent") || c.has("cluster") && c.patternType() == literal {
-		all = append(all, access.Pattern{Resource: access.Cluster, Name: access.ClusterName})
+	named := c["idempotent"]
+	if c.has("cluster") && c.patternType() == literal {
+		named = c["cluster"]
+	}
+	if named != nil {
+		all = append(all, Entry{Resource: access.Cluster, Name: access.ClusterName, Pattern: literal, At: Places{Name: named[0].Place}})
 	}
 	return all
 }
@@ -130,79 +153,104 @@ var roleOperations = map[string]map[access.Resource]access.Operations{
 	"idempotent": {access.Cluster: access.IdempotentWrite},
 }
 
-func (c command) operations(resource access.Resource) (all access.Operations, err error) {
-	if c.has("producer") || c.has("consumer") {
-		for role, operations := range roleOperations {
-			if c.has(role) {
-				all |= operations[resource]
-			}
+// operations returns those that the command grants on a resource, each with the word that asks for it.
+func (c command) operations(on *Entry) (all []script.Word) {
+	if !c.has("producer") && !c.has("consumer") {
+		if c.has("operation") {
+			return c["operation"]
 		}
-		return all, nil
+		return []script.Word{{Text: access.All.String(), Place: on.At.Name}}
 	}
-	if !c.has("operation") {
-		return access.All, nil
-	}
-	for _, name := range c["operation"] {
-		one, err := access.OperationNamed(name)
-		if err != nil {
-			return 0, err
+	var granted access.Operations
+	for _, role := range []string{"producer", "consumer", "idempotent"} {
+		if !c.has(role) {
+			continue
 		}
-		// Brokers check Delete on the cluster, but the tool does not accept it.
-		if one&(resource.Operations()|access.All) == 0 || resource == access.Cluster && one == access.Delete {
-			return 0, fmt.Errorf("the operation %s does not apply to a %s", one, resource.Word())
+		for operation := range (roleOperations[role][on.Resource] &^ granted).Each() {
+			all = append(all, script.Word{Text: operation.String(), Place: c[role][0].Place})
 		}
-		all |= one
+		granted |= roleOperations[role][on.Resource]
 	}
-	return all, nil
+	return all
 }
 
-// entries returns one ACL without resource and operation for each principal and host.
-func (c command) entries() (all []access.Binding) {
+// holders returns an entry without resource and operation for each principal and host.
+func (c command) holders() (all []Entry) {
 	for _, permission := range []string{"allow", "deny"} {
-		hosts := c[permission+"-host"]
-		if hosts == nil {
-			hosts = []string{access.Anywhere}
-		}
 		for _, principal := range c[permission+"-principal"] {
-			for _, host := range hosts {
-				if len(all) <= maxACLs {
-					all = append(all, access.Binding{Principal: principal, Host: host, Deny: permission == "deny"})
-				}
+			hosts := c[permission+"-host"]
+			if hosts == nil {
+				hosts = []script.Word{{Text: access.Anywhere, Place: principal.Place}}
+			}
+			for _, host := range hosts[:min(len(hosts), maxACLs+1-len(all))] {
+				all = append(all, Entry{
+					Principal: principal.Text, Host: host.Text, Deny: permission == "deny",
+					At: Places{Principal: principal.Place, Host: host.Place},
+				})
 			}
 		}
 	}
 	return all
 }
 
+// entries yields what the command writes for each holder, resource and operation, whether or not the
+// tool accepts it.
+func (c command) entries(holders []Entry) iter.Seq[Entry] {
+	return func(yield func(Entry) bool) {
+		resources := c.resources()
+		for h := range holders {
+			for r := range resources {
+				holder, one := &holders[h], resources[r]
+				one.Principal, one.Host, one.Deny = holder.Principal, holder.Host, holder.Deny
+				one.At.Principal, one.At.Host = holder.At.Principal, holder.At.Host
+				for _, operation := range c.operations(&resources[r]) {
+					if one.Operation, one.At.Operation = operation.Text, operation.Place; !yield(one) {
+						return
+					}
+				}
+			}
+		}
+	}
+}
+
 // bindings returns the ACLs that the command adds or removes. A removal without principals yields
-// one ACL without a principal for each resource.
+// ACLs without a principal or operation.
 func (c command) bindings() (all []access.Binding, err error) {
 	if err := c.validate(); err != nil {
 		return nil, rejected(err)
 	}
-	patterns, entries := c.patterns(), c.entries()
+	resources, holders := c.resources(), c.holders()
 	switch {
-	case len(patterns) == 0:
+	case len(resources) == 0:
 		return nil, rejected(errors.New("it names no resource; --cluster counts only with the literal pattern type"))
-	case len(patterns)*len(entries) > maxACLs:
+	case len(resources)*len(holders) > maxACLs:
 		return nil, errTooMany
 	}
-	for _, pattern := range patterns {
-		operations, err := c.operations(pattern.Resource)
+	anyone := len(holders) == 0
+	if anyone {
+		holders = []Entry{{}}
+	}
+	seen := map[access.Binding]bool{}
+	for entry := range c.entries(holders) {
+		operation, err := access.OperationNamed(entry.Operation)
+		// Brokers check Delete on the cluster, but the tool does not accept it.
+		if err == nil && (operation&(entry.Resource.Operations()|access.All) == 0 || entry.Resource == access.Cluster && operation == access.Delete) {
+			err = fmt.Errorf("the operation %s does not apply to a %s", operation, entry.Resource.Word())
+		}
 		if err != nil {
 			return nil, rejected(err)
 		}
-		if len(entries) == 0 && operations != 0 {
-			all = append(all, access.Binding{Pattern: pattern})
-		}
-		for _, b := range entries {
-			b.Pattern = pattern
+		b := access.Binding{Pattern: access.Pattern{Resource: entry.Resource, Name: entry.Name, Prefixed: entry.Pattern == prefixed}}
+		if !anyone {
+			b.Principal, b.Host, b.Deny = entry.Principal, entry.Host, entry.Deny
 			if err := errors.Join(b.Validate(), Unresolved(b)); err != nil {
 				return nil, err
 			}
-			for b.Operation = range operations.Each() {
-				all = append(all, b)
-			}
+			b.Operation = operation
+		}
+		if !seen[b] {
+			seen[b] = true
+			all = append(all, b)
 		}
 	}
 	return all, nil

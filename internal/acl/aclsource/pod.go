@@ -47,7 +47,7 @@ func readPod(ctx context.Context, w *workload.Workload, state surroundings.Surro
 	for _, container := range w.Containers() {
 		trace := script.TraceCommand(p.disk, container)
 		for i := range trace.Calls {
-			if call := &trace.Calls[i]; isTool(call.Words[0].Text) && !onlyReads(call.Words) && p.Unreadable == nil {
+			if call := &trace.Calls[i]; isTool(call.Words[0].Text) && !onlyReads(call.Words) {
 				p.run(ctx, container, call)
 			}
 		}
@@ -64,10 +64,19 @@ func readPod(ctx context.Context, w *workload.Workload, state surroundings.Surro
 func mayUseKafka(w *workload.Workload) bool {
 	var mentions func(node *document.Node) bool
 	mentions = func(node *document.Node) bool {
-		return node != nil && (kafkaVendor.MatchString(node.Text()) || aclWord.MatchString(node.Text()) || slices.ContainsFunc(node.Children, mentions))
+		return node != nil && (mentionsKafkaOrACLs(node.Text()) || slices.ContainsFunc(node.Children, mentions))
 	}
 	return isJob(w) || mentions(w.Pod.Get("spec")) || mentions(w.Root.At("metadata", "name"))
 }
+
+// mentionsKafkaOrACLs tries substrings first, because the expressions are slow and run on every value of a pod.
+func mentionsKafkaOrACLs(text string) bool {
+	lower := strings.ToLower(text)
+	return slices.ContainsFunc(vendorsAndACL, func(word string) bool { return strings.Contains(lower, word) }) &&
+		(kafkaVendor.MatchString(text) || aclWord.MatchString(text))
+}
+
+var vendorsAndACL = []string{"kafka", "confluent", "redpanda", "msk", "eventstreams", "acl"}
 
 func isJob(w *workload.Workload) bool {
 	return w.Object.Kind == "Job" || w.Object.Kind == "CronJob"
@@ -84,6 +93,11 @@ func (p *podReader) failAt(place script.Place, err error) {
 // run applies one call.
 func (p *podReader) run(ctx context.Context, container *document.Node, call *script.Call) {
 	c, word, err := parseCommand(call.Words[1:])
+	namespace, several := p.aim(ctx, call)
+	p.record(c, namespace)
+	if p.Unreadable != nil {
+		return
+	}
 	if err != nil {
 		p.failAt(word.Place, err)
 		return
@@ -92,7 +106,7 @@ func (p *podReader) run(ctx context.Context, container *document.Node, call *scr
 	if len(bindings)+p.changed > maxACLs {
 		err = errTooMany
 	}
-	if err = cmp.Or(err, p.aim(ctx, call)); err != nil {
+	if err = cmp.Or(err, several); err != nil {
 		p.failAt(call.Words[0].Place, err)
 		return
 	}
@@ -116,6 +130,22 @@ func (p *podReader) run(ctx context.Context, container *document.Node, call *scr
 	}
 	if container.Parent().Key == "containers" {
 		p.parallel[container] = append(p.parallel[container], bindings...)
+	}
+}
+
+// record keeps the entries of a call that adds ACLs. namespace is that of its cluster.
+func (p *podReader) record(c command, namespace string) {
+	if !c.has("add") {
+		return
+	}
+	for entry := range c.entries(c.holders()) {
+		if len(p.entries) == maxACLs {
+			return
+		}
+		if entry.Namespace = namespace; c.has("bootstrap-server") {
+			entry.Bootstrap = c["bootstrap-server"][0].Text
+		}
+		p.entries = append(p.entries, entry)
 	}
 }
 
@@ -176,11 +206,12 @@ func addUncertain(groups []Uncertain, b access.Binding, why error) []Uncertain {
 	return groups
 }
 
-// aim records the cluster that a call connects to. All calls of a pod must agree.
-func (p *podReader) aim(ctx context.Context, call *script.Call) error {
+// aim records the cluster that a call connects to, and returns its namespace if that is known. All calls
+// of a pod must agree.
+func (p *podReader) aim(ctx context.Context, call *script.Call) (namespace string, err error) {
 	host, own := links.ReadKafkaTool(call.Words[1:]).Host, p.w.Object.Namespace
 	if host == "" || host == "localhost" || strings.ContainsAny(host, "$`") {
-		return nil
+		return "", nil
 	}
 	var target Target
 	meanings := mesh.Meanings(host, own)
@@ -196,10 +227,10 @@ func (p *podReader) aim(ctx context.Context, call *script.Call) error {
 		target.Namespace = meanings[0].Namespace
 	}
 	if p.Target.Conflicts(target) {
-		return errors.New("this pod changes the ACLs of several Kafka clusters")
+		return target.Namespace, errors.New("this pod changes the ACLs of several Kafka clusters")
 	}
 	p.Target = p.Target.Join(target)
-	return nil
+	return target.Namespace, nil
 }
 
 // Conflicts reports whether two targets are different clusters.

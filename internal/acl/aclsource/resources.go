@@ -34,6 +34,7 @@ func readCrossplane(root *document.Node) *Source {
 	b := &s.ACLs[0]
 	if b.Resource == access.Cluster {
 		b.Name = access.ClusterName // the provider ignores the name
+		s.entries[0].Name = b.Name
 	}
 	why := crossplanePending(root)
 	if b.Deny { // buildACLBuilder in the provider's internal/clients/kafka/acl
@@ -45,13 +46,17 @@ func readCrossplane(root *document.Node) *Source {
 	return s
 }
 
-const jikkouGroup = "kafka.jikkou.io"
+// The kinds of Jikkou that hold ACLs.
+var (
+	JikkouAuthorization = surroundings.Kind{Group: "kafka.jikkou.io", Name: "KafkaPrincipalAuthorization"}
+	jikkouRole          = surroundings.Kind{Group: JikkouAuthorization.Group, Name: "KafkaPrincipalRole"}
+)
 
 // readJikkou reads a KafkaPrincipalAuthorization, whose name is the principal, or a KafkaPrincipalRole.
 func readJikkou(root *document.Node) *Source {
 	s := &Source{At: root}
 	principal := root.At("metadata", "name").Text()
-	if root.Get("kind").Text() == "KafkaPrincipalRole" {
+	if surroundings.KindOf(root) == jikkouRole {
 		s.Role, principal = principal, access.Everybody
 	} else {
 		s.Member = principal

@@ -26,6 +26,8 @@ type Source struct {
 	Unreadable error
 	At         *document.Node
 	Conditions
+
+	entries []Entry
 }
 
 // Conditions holds what qualifies the ACLs of an object.
@@ -78,7 +80,7 @@ func Read(ctx context.Context, in facts.Home, state surroundings.Surroundings) *
 	switch kind := surroundings.KindOf(in.Root); {
 	case slices.Contains(CrossplaneKinds, kind):
 		return readCrossplane(in.Root)
-	case kind.Group == jikkouGroup && (kind.Name == "KafkaPrincipalAuthorization" || kind.Name == "KafkaPrincipalRole"):
+	case kind == JikkouAuthorization, kind == jikkouRole:
 		return readJikkou(in.Root)
 	case kind == surroundings.ConfigMapKind:
 		return readConfigMap(in)
@@ -124,6 +126,7 @@ func Unresolved(b access.Binding) error {
 func (s *Source) add(at *document.Node, text access.BindingText) {
 	b, err := text.Parse()
 	if err == nil {
+		s.entries = append(s.entries, entryOf(b, at))
 		err = Unresolved(b)
 	}
 	if s.fail(at, err); err == nil {

@@ -5,7 +5,11 @@ import (
 	"context"
 	"slices"
 
+	"github.com/sluice-dev/sluice/access"
+	"github.com/sluice-dev/sluice/document"
+	"github.com/sluice-dev/sluice/identity"
 	"github.com/sluice-dev/sluice/internal/findings/about"
+	"github.com/sluice-dev/sluice/mesh"
 	"github.com/sluice-dev/sluice/surroundings"
 	"github.com/sluice-dev/sluice/verdict"
 )
@@ -35,4 +39,47 @@ func BoundTo(ctx context.Context, state surroundings.Surroundings, role verdict.
 		}
 	}
 	return all
+}
+
+// Bound is what one RoleBinding grants.
+type Bound struct {
+	ACLs []access.Binding
+	// Subjects maps each principal to the first subject that has it.
+	Subjects map[string]*document.Node
+	// Invalid lists the parts of the binding itself that the controller rejects.
+	Invalid []*Problem
+}
+
+// ReadBinding resolves the manifest of a RoleBinding as if its namespace could grant anything. The result
+// is empty unless its Role is known and has Kafka rules.
+func ReadBinding(ctx context.Context, state surroundings.Surroundings, root *document.Node, namespace string) (bound Bound) {
+	if root.At("roleRef", "kind").Text() != RoleKind.Name {
+		return bound
+	}
+	role, known := state.Object(ctx, RoleKind, namespace, root.At("roleRef", "name").Text())
+	if known != surroundings.Found {
+		return bound
+	}
+	var objects Objects
+	namespace = cmp.Or(namespace, "NAMESPACE")
+	objects.Add(nil, role.Root, namespace)
+	objects.Add(nil, root, namespace)
+	binding := objects.Bindings[0]
+	domain, _ := mesh.TrustDomain(ctx, mesh.Sidecar{}, state)
+	target := Target{Namespace: namespace, Name: binding.Cluster, Account: func(namespace, name string) string {
+		return "User:" + identity.ID{TrustDomain: cmp.Or(domain, "cluster.local"), Namespace: namespace, Account: name}.String()
+	}}
+	for _, outcome := range objects.Resolve(target).Outcomes {
+		if outcome.Object == &binding.Object {
+			bound.ACLs = outcome.ACLs
+			bound.Invalid = slices.DeleteFunc(outcome.Problems, func(p *Problem) bool { return p.Reason != Invalid || p.In != &binding.Object })
+		}
+	}
+	bound.Subjects = map[string]*document.Node{}
+	for _, subject := range slices.Backward(binding.Subjects) {
+		if principal, err := (&resolver{Target: target}).principal(binding, subject.RoleSubject); err == nil {
+			bound.Subjects[principal] = cmp.Or(subject.At.Get("name"), subject.At)
+		}
+	}
+	return bound
 }

@@ -153,6 +153,8 @@ func ReadRole(doc *document.Document, root *document.Node, namespace string) *Ro
 			role.Rules = append(role.Rules, Rule{At: rule, RoleRule: access.RoleRule{
 				Resources: textsOf(rule.Get("resources")), Names: textsOf(rule.Get("resourceNames")), Verbs: textsOf(rule.Get("verbs")),
 			}})
+		} else if slices.ContainsFunc(textsOf(groups), hasVersion) {
+			role.Rules = append(role.Rules, Rule{At: rule, versioned: true})
 		}
 	}
 	if !role.Relevant() {
@@ -179,6 +181,9 @@ func textsOf(list *document.Node) (texts []string) {
 	}
 	return texts
 }
+
+// hasVersion reports whether an API group is written like an apiVersion.
+func hasVersion(group string) bool { return strings.HasPrefix(group, access.RoleGroup+"/") }
 
 func mentionsGroup(node *document.Node) bool {
 	return node.Text() == access.RoleGroup || slices.ContainsFunc(node.Children, mentionsGroup)

@@ -23,6 +23,8 @@ type Rule struct {
 	At *document.Node
 	// misplaced is true for Kafka rules that are not in the list under rules.
 	misplaced bool
+	// versioned is true if its API group has a version, so that it matches nothing.
+	versioned bool
 }
 
 // Meaning is what a rule grants to a subject.
@@ -59,6 +61,9 @@ func Delegable(resource access.Resource) bool {
 func (r *Rule) Read() (m Meaning) {
 	if r.misplaced {
 		return Meaning{Invalid: []error{errors.New("the rules must be a list under the field rules")}}
+	}
+	if r.versioned {
+		return Meaning{Invalid: []error{fmt.Errorf("an API group has no version, so the rule grants nothing; write %s", access.RoleGroup)}}
 	}
 	if err := malformed(r.At, nil, []string{"apiGroups", "resources", "resourceNames", "verbs", "nonResourceURLs"}, nil); err != nil {
 		return Meaning{Invalid: []error{err}}

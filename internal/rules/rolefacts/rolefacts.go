@@ -23,13 +23,13 @@ import (
 // Class describes the subject facts.KafkaRule.
 var Class = facts.Class{
 	Subjects: []facts.Subject{facts.KafkaRule},
-	Meaning:  "a rule for the API group kafka.sluice.dev in a Role or ClusterRole, or its annotation kafka.sluice.dev/acls",
+	Meaning:  "a rule for the API group kafka.sluice.dev in a Role or ClusterRole, its annotation kafka.sluice.dev/acls, or an invalid part of a RoleBinding for it",
 	Table: append([]facts.Row{
 		facts.Text("subject", []string{string(facts.KafkaRule)},
 			"the subject name (constant)",
 			func(*rule) any { return string(facts.KafkaRule) }, (*rule).place),
-		facts.Text("source", []string{"rule", "annotation"},
-			"where the permissions are written",
+		facts.Text("source", []string{"rule", "annotation", "binding"},
+			"where the permissions are written; binding for a part of a RoleBinding that the controller rejects",
 			func(r *rule) any { return r.source }, (*rule).place),
 		facts.Boolean("in_cluster_role",
 			"whether it is in a ClusterRole; those that are aggregated into admin, edit or view are not subjects",
@@ -92,8 +92,12 @@ type rule struct {
 // maxRules is the number of rules that are checked in one Role.
 const maxRules = 512
 
-// Of returns the instances in an object, or nil if it is no Role with Kafka rules.
+// Of returns the instances in an object, or nil if it is neither a Role with Kafka rules nor a faulty
+// RoleBinding for one.
 func Of(ctx context.Context, in facts.Home, state surroundings.Surroundings, kafkaNamespaces []string) (all []facts.Instance) {
+	if surroundings.KindOf(in.Root) == kafkaroles.BindingKind {
+		return invalidParts(ctx, in, state)
+	}
 	role := kafkaroles.ReadRole(nil, in.Root, in.Name.Namespace)
 	if role == nil {
 		return nil
@@ -137,6 +141,17 @@ func Of(ctx context.Context, in facts.Home, state surroundings.Surroundings, kaf
 			template.invalid, _, _ = strings.Cut(err.Error(), "\n")
 		}
 		all = append(all, &template)
+	}
+	return all
+}
+
+// invalidParts returns the subjects and fields of a RoleBinding that grant nothing.
+func invalidParts(ctx context.Context, in facts.Home, state surroundings.Surroundings) (all []facts.Instance) {
+	for _, problem := range kafkaroles.ReadBinding(ctx, state, in.Root, in.Name.Namespace).Invalid {
+		all = append(all, &rule{
+			Home: in, at: problem.At, source: "binding", invalid: problem.Err.Error(), inKafkaNamespace: mesh.Unknown,
+			bound: func() []about.Item { return nil },
+		})
 	}
 	return all
 }

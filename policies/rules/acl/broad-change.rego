@@ -36,6 +36,7 @@ findings contains {
 } if {
 	input.scope == "all"
 	input.permission == "allow"
+	input.origin != "role" # acl/broad-role reports the Role
 	input.changes != ""
 }
 
@@ -46,5 +47,6 @@ findings contains {
 } if {
 	input.scope == "broad"
 	input.permission == "allow"
+	input.origin != "role" # acl/broad-role reports the Role
 	input.changes != ""
 }

@@ -33,6 +33,7 @@ findings contains {
 	input.operation == "Alter"
 	input.resource == "cluster"
 	input.permission == "allow"
+	input.origin != "role" # acl/broad-role reports the Role
 }
 
 findings contains {
@@ -43,6 +44,7 @@ findings contains {
 	input.operation == "All"
 	input.resource == "cluster"
 	input.permission == "allow"
+	input.origin != "role" # acl/broad-role reports the Role
 }
 
 findings contains {
@@ -53,6 +55,7 @@ findings contains {
 	input.operation == "ClusterAction"
 	input.resource == "cluster"
 	input.permission == "allow"
+	input.origin != "role" # acl/broad-role reports the Role
 }
 
 findings contains {
@@ -64,4 +67,5 @@ findings contains {
 	input.operation == "AlterConfigs"
 	input.resource == "cluster"
 	input.permission == "allow"
+	input.origin != "role" # acl/broad-role reports the Role
 }

@@ -6,7 +6,8 @@ package sluice.acl
 #   A Kafka rule has an unknown resource or verb, a verb that applies to none of its resources, or
 #   an invalid name, or the Role's ACL annotation cannot be parsed. The controller applies the
 #   valid parts of a rule. While an annotation is unreadable it adds no access at all, because a
-#   Deny ACL may be missing.
+#   Deny ACL may be missing. A subject of a RoleBinding that is no Kafka principal, such as a
+#   Kubernetes group, is a warning.
 # custom:
 #   rule: acl/invalid-role
 #   severity: error
@@ -30,5 +31,15 @@ findings contains {
 	"message": input.invalid,
 } if {
 	input.in_cluster_role == false
+	input.source != "binding"
 	input.invalid != ""
+}
+
+findings contains {
+	"rule": "acl/invalid-role",
+	"fact": "invalid",
+	"severity": "warning",
+	"message": sprintf("this part of the RoleBinding grants nothing in Kafka: %s", [input.invalid]),
+} if {
+	input.source == "binding"
 }

@@ -17,3 +17,8 @@ test_invalid_role_ignores_others if {
 	count(invalid_role_findings({})) == 0
 	count(invalid_role_findings({"invalid": "unknown verb", "in_cluster_role": true})) == 0
 }
+
+test_invalid_role_warns_of_a_binding if {
+	some finding in invalid_role_findings({"invalid": "Group devs is no principal", "source": "binding"})
+	finding.severity == "warning"
+}
